@@ -48,8 +48,8 @@ func (a *access) listen(address string) (*net.TCPListener, error) {
 	return api, nil
 }
 
-// linkHost returns the host of links whose listen address has none; "": the default, loopback. If other machines can reach the control
-// API, as in a container, they can reach these links at the same host.
+// linkHost returns the host for links whose listen address has no host; "" means loopback. If other machines can reach the control API,
+// as in a container, these links use the API's host.
 func linkHost(api net.Addr) string {
 	ip := api.(*net.TCPAddr).AddrPort().Addr().Unmap()
 	if ip.IsLoopback() {

@@ -17,7 +17,7 @@ func runCtl(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 // completionTree returns the flags of the proxy and the commands of ctl, for shells.
 func completionTree() completion.Command {
 	var c config
-	var problems []error // of no interest: the shell asks before the user has finished the line
+	var problems []error // ignored: the command line is still incomplete
 	flags := c.flagSet(&problems)
 	flags.Bool("version", false, "print the version and exit")
 	return completion.Command{Name: "chaosproxy", Flags: flags, Commands: []completion.Command{ctl.Tree(ctl.Environment{Getenv: os.Getenv})}}

@@ -66,7 +66,8 @@ func (r *records) open() error {
 	return nil
 }
 
-// session returns what records and replays. The proxy's recorder is nil if neither is wanted, which saves time for each message.
+// session returns the session for --record and --replay. Without these flags the proxy's recorder is nil, which saves time for each
+// message.
 func (r *records) session(o *chaos.Options) *record.Session {
 	options := record.Options{Seed: o.Seed, Replay: r.in, Logger: o.Logger}
 	if r.out != nil {

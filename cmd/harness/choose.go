@@ -22,7 +22,7 @@ type named struct {
 
 	settings string   // flags that change it, as in " --set heartbeat-interval=80ms"
 	values   []string // of the settings, in a sweep
-	folder   string   // in that of the whole run; "": the scenario's name
+	folder   string   // inside the folder of the whole run; "": the scenario's name
 }
 
 // choose returns the scenarios that args name, or the whole catalogue. Its error lists everything that is wrong with args.

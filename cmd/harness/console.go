@@ -68,7 +68,7 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 	return seen, base + "#" + string(token), nil
 }
 
-// beside returns how the user can call a program that is in the same folder as the harness.
+// beside returns the command that starts a program that is in the same folder as the harness.
 func beside(name string) string {
 	if filepath.Base(program()) == program() {
 		return name // it is in PATH

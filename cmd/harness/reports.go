@@ -34,7 +34,8 @@ func writeReport(result *scenario.Result, terminal *report.Terminal) {
 	result.Report, result.Story = path, run.Story
 }
 
-// summarize writes what sums up a whole run, and prints the end of the terminal's output. If GitHub runs the harness, it gets the results, too.
+// summarize writes the summary files of a whole run, and prints the end of the terminal's output. If GitHub runs the harness, it gets
+// the results, too.
 func summarize(f runFlags, run page.Index, folder string, chosen []named, results []scenario.Result, terminal *report.Terminal) error {
 	var where string
 	var err error
@@ -85,7 +86,7 @@ func tellGitHub(terminal *report.Terminal, results []scenario.Result, where stri
 	return errors.Join(report.WriteMarkdown(file, results, where), file.Close())
 }
 
-// writeFile creates a file. After an error it is removed, so that no half of a report is left.
+// writeFile creates a file. After an error it is removed, so that no partial report is left.
 func writeFile(path string, write func(io.Writer) error) error {
 	file, err := os.Create(path)
 	if err != nil {

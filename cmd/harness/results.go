@@ -42,7 +42,7 @@ func exitOf(results []scenario.Result) error {
 }
 
 // notRun returns the result of a scenario that the harness could not run, and the error that ends the command. In a sweep, settings that
-// the nodes refuse are no error: not every combination of values has to make sense.
+// the nodes refuse are not an error: not every combination of values has to make sense.
 func (f runFlags) notRun(sys *system.System, s named, err error) (scenario.Result, error) {
 	result := scenario.Result{Verdict: check.Unknown, Summary: "the harness failed: " + err.Error()}
 	if _, ok := errors.AsType[*cluster.SettingsError](err); !ok {

@@ -36,7 +36,7 @@ type runFlags struct {
 	bin      string
 	token    string          // path of the file with the proxy's token
 	notes    map[int]string  // notes about the lab, by number; nil: none
-	sweep    []sweep.Setting // of which each combination runs; nil: there is only one
+	sweep    []sweep.Setting // each combination of these values runs once; nil: no sweep
 
 	watch func(scenario.Live) (scenario.Observer, error) // scenario.Options.Watch
 }

@@ -94,7 +94,7 @@ func (v variant) apply(sys *system.System, chosen []named) error {
 		}
 	}
 	for _, arg := range v.args {
-		sys.Command = append(sys.Command, strings.ReplaceAll(arg, "${", "$${")) // no placeholder
+		sys.Command = append(sys.Command, strings.ReplaceAll(arg, "${", "$${")) // escaped, so that it is not read as a placeholder
 	}
 	for _, check := range v.mustFail {
 		if !slices.Contains(scenario.FailingChecks(), check) {

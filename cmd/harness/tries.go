@@ -13,8 +13,8 @@ const (
 	defaultTries = 5 // of a scenario whose verdict stays unknown
 )
 
-// untilJudged runs a scenario until its verdict is pass or fail, at most so many times. It repeats an unknown verdict only if another run
-// can do better: the machine was too busy, or the scenario is judgeable, because it is in the catalogue or plants a bug.
+// untilJudged repeats a scenario until its verdict is pass or fail, or no tries are left. It retries only if another run can help: the
+// machine was too busy, or the scenario is judgeable (it is in the catalogue or plants a bug).
 func untilJudged(most int, judgeable bool, once func(try int) (scenario.Result, error)) (scenario.Result, error) {
 	for try := 1; ; try++ {
 		result, err := once(try)

@@ -27,7 +27,7 @@ type upFlags struct {
 	foreground bool
 	freePorts  bool
 	tour       bool // the page explains Raft
-	readyFD    int  // the detached child reports over it whether the start succeeded
+	readyFD    int  // descriptor on which the detached child reports the result of its start
 }
 
 const (

@@ -30,7 +30,7 @@ func (a *access) addFlags(f *pflag.FlagSet) {
 // encrypted reports whether the node uses TLS.
 func (a *access) encrypted() bool { return a.tls != certs.Files{} }
 
-// scheme returns that of the node's URL.
+// scheme returns the scheme of the node's URL.
 func (a *access) scheme() string {
 	if a.encrypted() {
 		return "https://"
@@ -38,7 +38,7 @@ func (a *access) scheme() string {
 	return "http://"
 }
 
-// validate rejects half of the TLS settings, and ports that anybody in the network could use.
+// validate rejects incomplete TLS settings, and ports that anybody in the network could use.
 func (a *access) validate(rpcListen, httpListen string) error {
 	var problems []error
 	for _, file := range []struct{ flag, path string }{{"cert", a.tls.Cert}, {"key", a.tls.Key}, {"ca", a.tls.CA}} {

@@ -116,7 +116,7 @@ func (s *session) do(ctx context.Context, r httpclient.Request) ([]byte, http.He
 	return body, response.Header, errors.Join(err, response.Body.Close())
 }
 
-// answer prints the response's body with --json, or else what text returns after the body is decoded into v.
+// answer prints the response's body if --json is set. Otherwise it decodes the body into v and prints the result of text.
 func (s *session) answer(body []byte, v any, text func() string) error {
 	if s.json {
 		_, err := s.stdout.Write(body)

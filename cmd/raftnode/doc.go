@@ -8,7 +8,7 @@
 //
 // # Commands
 //
-// If the first argument is no flag, it names a command, and no node starts. [commands] lists them: clients of a running cluster, such as
+// If the first argument is not a flag, it names a command, and no node starts. [commands] lists them: clients of a running cluster, such as
 // "raftnode status" (docs/raftnode-commands.md), and tools for the files of a stopped node, such as "raftnode inspect". Their exit codes
 // are 0 done, 1 refused or failed, and 3 wrong arguments.
 //

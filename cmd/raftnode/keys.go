@@ -20,7 +20,7 @@ import (
 
 // written is the response to a write.
 type written struct {
-	Revision uint64 `json:"revision"` // 0: a key was to be deleted, and did not exist
+	Revision uint64 `json:"revision"` // 0: the key to delete did not exist
 }
 
 // getCommand prints the bytes of a value as they are.

@@ -9,7 +9,7 @@ import (
 	"whitewater/pkg/raft/storage"
 )
 
-// errOtherVoters is returned for a data directory that was created with other voters than the settings name.
+// errOtherVoters is returned if the voters in the settings differ from the first voters in the data directory.
 var errOtherVoters = errors.New("the settings do not match the data directory")
 
 // checkVoters compares the first voters of the settings with those in the data directory. Once the directory has a

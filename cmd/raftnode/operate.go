@@ -80,7 +80,7 @@ type newLeader struct {
 	Term   protocol.Term   `json:"term,omitempty"`
 }
 
-// transferCommand succeeds, too, if the node leads already.
+// transferCommand transfers the leadership. It also succeeds if the target is already the leader.
 func transferCommand(flags *pflag.FlagSet) action {
 	return clientCommand(flags, func(ctx context.Context, s *session) (int, error) {
 		var request newLeader

@@ -69,7 +69,7 @@ func restoreCommand(flags *pflag.FlagSet) action {
 	}
 }
 
-// restore creates the directory under another name first, so that an interrupted restore cannot be taken for an empty node.
+// restore creates the directory under another name first, so that an interrupted restore cannot be mistaken for an empty node.
 func restore(file string, options storage.Options, stdout io.Writer) error {
 	dir := filepath.Clean(options.Dir)
 	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	viewTimeout = 5 * time.Second // for the first node to say how the cluster is
+	viewTimeout = 5 * time.Second // for the first node to report the cluster's status
 	viewGrace   = time.Second     // for the others after that; each waits half a second for its peers
 )
 
@@ -85,7 +85,7 @@ func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	return overview.Merge(good), nil
 }
 
-// viewOf returns how the cluster is, as one node sees it.
+// viewOf returns the status of the cluster as one node sees it.
 func viewOf(ctx context.Context, node *httpclient.Client) (view overview.Cluster, err error) {
 	response, err := node.Do(ctx, httpclient.Request{Method: http.MethodGet, Path: "/v1/nodes"})
 	if err != nil {
@@ -98,7 +98,7 @@ func viewOf(ctx context.Context, node *httpclient.Client) (view overview.Cluster
 	return view, nil
 }
 
-// worst returns the error that says most: that of a node which has answered, if there is one.
+// worst returns the most useful error. It prefers an error from a node that could be reached.
 func worst(errs []error) error {
 	for _, err := range errs {
 		if !httpclient.Unreachable(err) {

@@ -13,15 +13,15 @@ import (
 	"whitewater/pkg/chaos/socket"
 )
 
-// address is a port on which a link accepts connections, or several links with different sources and the same target. If several
-// do, the process that opened a connection decides which link gets it. Server.mu guards port, and the listening of its users.
+// address is a port on which one or more links accept connections. Links that share it have different sources and the same target. The
+// process that opened a connection determines which link gets it. Server.mu guards port, and whether each link listens.
 type address struct {
 	port   *socket.Port
 	server *Server
 
 	mu     sync.Mutex // guards the fields below
 	users  []*linkPort
-	shared bool // several links use it, or have used it: the last one does not take over the connections of the others
+	shared bool // several links use or have used it; a remaining link does not get the connections of deleted ones
 }
 
 // linkPort is the part of an address that belongs to one link. A disabled link keeps it.
@@ -31,7 +31,7 @@ type linkPort struct {
 	listening bool
 }
 
-// bind returns a port for l at addr. It is part of a present address if other links there allow it.
+// bind returns a port for l at addr. It shares an existing address if the links there allow that.
 func (st *step) bind(l *managedLink, addr *net.TCPAddr) (*linkPort, error) {
 	a, err := st.addressFor(l.Spec, addr)
 	if err != nil {
@@ -62,7 +62,7 @@ func (s *state) addressFor(l link.Spec, addr *net.TCPAddr) (*address, error) {
 		switch {
 		case other.Name == l.Name || addr.Port == 0 || other.port.Addr().String() != addr.String():
 		case other.Source == "" && l.Source == "":
-			return nil, nil // binding it says that it is in use
+			return nil, nil // the bind will fail with "address in use"
 		case other.Source == l.Source:
 			return nil, invalidf("listen %s: link %q has source %q there; links at one address need different sources", addr, other.Name, other.Source)
 		case other.Target != l.Target:
@@ -74,7 +74,7 @@ func (s *state) addressFor(l link.Spec, addr *net.TCPAddr) (*address, error) {
 	return found, nil
 }
 
-// share makes the callers decide from now on, even if only one link stays.
+// share marks the address as shared. From now on the calling process selects the link, even if only one link remains.
 func (a *address) share() error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -85,7 +85,7 @@ func (a *address) share() error {
 // Addr returns the address with the real port.
 func (a *address) Addr() *net.TCPAddr { return a.port.Addr() }
 
-// current returns the links of the address, and whether the callers decide between them.
+// current returns the links of the address, and whether the calling process selects the link.
 func (a *address) current() (links []*link.Link, shared bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -180,7 +180,7 @@ func (a *address) dispatch(client *net.TCPConn, who caller) {
 	}
 }
 
-// resetMoved resets the connections whose processes have another link at the address since the sources or the links changed.
+// resetMoved resets connections that are on the wrong link after a change of sources or links.
 func (a *address) resetMoved() {
 	links, _ := a.current()
 	sources := make(map[int]string)

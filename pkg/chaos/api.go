@@ -31,7 +31,7 @@ func newAPI(s *Server) *api {
 	a := &api{server: s, heartbeat: eventHeartbeat}
 	a.http = &http.Server{
 		Handler:           a.handler(),
-		MaxHeaderBytes:    32 << 10, // before a request is known to have the token, it can use little
+		MaxHeaderBytes:    32 << 10, // limits the memory that a request can use before its token is checked
 		ReadHeaderTimeout: 5 * time.Second,
 		ReadTimeout:       15 * time.Second,
 		WriteTimeout:      30 * time.Second,

@@ -11,8 +11,8 @@ import (
 	"whitewater/pkg/chaos/process"
 )
 
-// registrationTime is how long after its start a process can still become a source before its connections are judged. A harness
-// learns the PID of a node only when the node runs already.
+// registrationTime is how long after its start a process can be registered as a source while its connections wait. The wait is needed
+// because a harness learns the PID of a node only after starting it.
 const registrationTime = time.Second
 
 // callers finds out which source has opened a connection.
@@ -63,7 +63,7 @@ func (w caller) mayBecomeSource() bool {
 	return w.source == "" && w.err == nil && w.process.Age() < registrationTime
 }
 
-// awaitSource returns a function that calls then once the process is a source, or too old to become one.
+// awaitSource returns a function that waits until the process is a source, or too old to become one, and then runs the callback.
 func (c *callers) awaitSource(who caller, then func(caller)) func(context.Context) {
 	return func(ctx context.Context) {
 		for ctx.Err() == nil {

@@ -70,7 +70,7 @@ func (c Changes) MarshalJSON() ([]byte, error) {
 	return encode(named)
 }
 
-// maxNesting bounds the depth of changes in triggers in changes, because each level is read once for every level around it.
+// maxNesting limits how deeply triggers can be nested in triggers. Each level is parsed again for every level around it.
 const maxNesting = 64
 
 var errOneField = errors.New("a change must have exactly one field, such as heal_all or add_toxic")
@@ -110,7 +110,7 @@ func readChange(fields map[string]json.RawMessage) (Change, error) {
 	return nil, errOneField
 }
 
-// placed adds to an error which of several changes it is about.
+// placed adds the position of the failed change to an error.
 func placed(err error, i, of int) error {
 	if of == 1 {
 		return err

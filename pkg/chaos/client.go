@@ -27,7 +27,7 @@ type Client struct {
 
 const (
 	clientTimeout    = 30 * time.Second
-	clientIdle       = 10 * time.Second // shorter than any server keeps a connection (Toxiproxy: 15 s), so that no request meets the server's close
+	clientIdle       = 10 * time.Second // shorter than any server keeps a connection (Toxiproxy: 15 s), so that the client closes it first
 	maxResponseBytes = 64 << 20
 	maxIdleToServer  = 4
 )

@@ -6,8 +6,9 @@
 //
 // The API calls a link a proxy, as Toxiproxy does.
 //
-// A Change is a type with its own Validate and effect, such as Create, AddToxic, Partition or Reset. kinds.go lists all of them
-// once. The routes and the JSON of the control API, batches, what triggers do, and the requests of the Client follow from that list.
+// A Change is a type with its own Validate and effect, such as Create, AddToxic, Partition or Reset. kinds.go lists all of them once.
+// That list defines the routes and the JSON of the control API, the requests of the Client, and the changes that batches and triggers
+// can make.
 //
 // The proxy has these parts, from the bottom up:
 //
@@ -23,7 +24,7 @@
 // # Invariants
 //
 //  1. Changes of one step take effect on all links at one moment, or not at all (step.go).
-//  2. No change waits for a connection. Server.mu is held over memory, bind and listen only.
+//  2. No change waits for a connection. Server.mu is held only to change memory, to bind and to listen.
 //  3. Requests that Toxiproxy supports use its paths, fields, texts and status codes, so its clients work.
 //
 // Lock order: Server.mu, then the locks of package link. A trigger makes its changes without holding a lock.

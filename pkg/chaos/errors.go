@@ -23,7 +23,7 @@ func (e *Error) Is(target error) bool {
 	return ok && e.Status == t.Status && strings.HasPrefix(e.Text, t.Text)
 }
 
-// The texts are Toxiproxy's where it has the case. errors.Is finds these errors in what a Server or a Client returns.
+// The texts are Toxiproxy's if Toxiproxy has the same error. errors.Is finds these errors in what a Server or a Client returns.
 var (
 	// ErrBadBody is returned when a request's body is not JSON or does not fit.
 	ErrBadBody = &Error{"bad request body", http.StatusBadRequest}

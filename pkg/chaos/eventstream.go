@@ -48,7 +48,7 @@ func eventFilter(r *http.Request) event.Filter {
 // sendEvents writes events as they come. It returns what ended the stream.
 func (a *api) sendEvents(w http.ResponseWriter, r *http.Request, sub *event.Subscription) error {
 	control := http.NewResponseController(w)
-	// The server's own deadlines are for responses that end.
+	// The server's default deadlines would end this stream.
 	if err := control.SetReadDeadline(time.Time{}); err != nil {
 		return err
 	}

@@ -126,7 +126,7 @@ func (s *state) linksOr(name string) ([]*managedLink, error) {
 	return []*managedLink{l}, err
 }
 
-// Release sends the messages on that a fault.Hold has held so far, the oldest first. Later messages are held as before. On a link
+// Release forwards the messages that a fault.Hold has held so far, the oldest first. Later messages are held as before. On a link
 // that a partition cuts, released messages are lost.
 type Release struct {
 	Link  string `json:"link,omitempty"`  // "": every link that has the fault
@@ -174,7 +174,7 @@ func (r Release) apply(st *step) (Released, error) {
 		done.Links = append(done.Links, l.Name)
 		before := held.Promise(last)
 		st.undo = append(st.undo, func() { held.Promise(before) })
-		st.after = append(st.after, func() { // then the messages meet what else the step has changed
+		st.after = append(st.after, func() { // so that the step's other changes apply to the released messages
 			held.Release(last)
 			l.Enforce()
 		})

@@ -118,7 +118,7 @@ func (k kind) pathFields() []string {
 	return names
 }
 
-// fromRequest returns the change that a request asks for. body is nil if the request has none, and may have none.
+// fromRequest returns the change that a request asks for. body is nil if the request has no body and needs none.
 func (k kind) fromRequest(r *http.Request, body []byte, s strictness) (Change, error) {
 	fields := make(map[string]json.RawMessage)
 	switch {

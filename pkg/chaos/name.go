@@ -8,7 +8,7 @@ import (
 
 const maxNameBytes = 1024
 
-// validateName checks a name that a user chooses. It will stand in paths, labels, logs and terminals.
+// validateName checks a name that a user chooses. The name appears in paths, labels, logs and terminals.
 func validateName(name string) error {
 	if name == "" {
 		return ErrMissingField.more(": name")

@@ -16,7 +16,7 @@ type Options struct {
 	Seed    uint64       // of all random decisions
 	Logger  *slog.Logger // nil: no log
 	Limits  Limits
-	Version string       // the response of /version has it besides Toxiproxy's; "": "devel"
+	Version string       // shown by /version, next to Toxiproxy's version; "": "devel"
 	Token   bearer.Token // that requests to the control API must have, for /metrics, too; "": none
 
 	ListenHost       string        // of links whose listen address has no host; "": 127.0.0.1
@@ -30,7 +30,7 @@ type Options struct {
 	Collectors []prometheus.Collector  // more series on /metrics
 }
 
-// Recorder records what happens in a proxy, or prescribes the decisions of its message faults. Package record has one.
+// Recorder records what happens in a proxy. In a replay it supplies the decisions of message faults. Package record has one.
 type Recorder interface {
 	link.Recorder
 	// Step is called with each step, in the order in which they take effect. It must not call the Server.
@@ -41,15 +41,15 @@ type Recorder interface {
 type Limits struct {
 	MaxConnections   int // per link; further ones are reset; 0: 4096
 	MaxBufferedBytes int // that faults hold back, per connection and direction; at this limit the proxy stops reading; 0: 64 MiB
-	MaxBufferedTotal int // that faults hold back, of all connections; at this limit the proxy stops reading where 1 MiB waits; 0: 512 MiB
+	MaxBufferedTotal int // the same for all connections together; at this limit, directions that hold 1 MiB or more stop reading; 0: 512 MiB
 	MaxFrameBytes    int // on msgpack-rpc links; 0: 16 MiB
 	MaxPending       int // requests without a response, per connection of a msgpack-rpc link; 0: 65,536
 	MaxMethods       int // method names with series of their own, per link; the others count as "other"; 0: 64
 	MaxBodyBytes     int // of a request to the control API; 0: 1 MiB
 
 	MaxEventStreams int // open at a time; 0: 64
-	MaxQueuedEvents int // that wait for one reader; a slower reader loses events and gets their number; 0: 4096
-	MaxKeptEvents   int // for readers that reconnect; as many again for messages and applied message faults; 0: 4096
+	MaxQueuedEvents int // that wait for one reader; a slower reader loses events and is told how many; 0: 4096
+	MaxKeptEvents   int // for readers that reconnect; message and fault events have a second buffer of this size; 0: 4096
 }
 
 func (o Options) withDefaults() Options {

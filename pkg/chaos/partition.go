@@ -151,7 +151,7 @@ func (p Partition) separates(a, b string) bool {
 	return from >= 0 && to >= 0 && from != to
 }
 
-// smallestRing is the number of nodes from which on some are not neighbours.
+// smallestRing is the smallest ring in which some nodes are not neighbours.
 const smallestRing = 4
 
 // isFarOnRing reports whether b is outside the majority around a.

@@ -122,8 +122,8 @@ func (k kind) readRequest(r *http.Request, s strictness) (Change, error) {
 	return c, badBody(err)
 }
 
-// first returns the error that Toxiproxy reports first. If the link or the toxic in the path does not exist, or a new toxic exists
-// already, that is more important than err, which is about the fields of the request. c is nil if the request has no valid body.
+// first returns the error that Toxiproxy would report first. A missing link, a missing toxic or a duplicate toxic takes precedence over
+// err, an error in the request's fields. c is nil if the request has no valid body.
 func (a *api) first(r *http.Request, c Change, err error) error {
 	link := r.PathValue("link")
 	if link == "" {

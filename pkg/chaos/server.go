@@ -102,7 +102,7 @@ func (s *Server) Apply(changes ...Change) (Applied, error) {
 	return s.ApplyFor(CauseControl, changes...)
 }
 
-// ApplyFor is Apply for changes with another cause than CauseControl.
+// ApplyFor is Apply for changes with a cause other than CauseControl.
 func (s *Server) ApplyFor(cause string, changes ...Change) (Applied, error) {
 	return s.applyIf(func(*step) error { return nil }, cause, changes...)
 }

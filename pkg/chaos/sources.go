@@ -12,8 +12,8 @@ import (
 // Source says which process a node is. Links with different sources can share a listen address: the proxy finds out which process
 // opened a connection, and gives the connection to the link whose source it is.
 //
-// The descendants of the process belong to the source, too, and all processes of the process group that it leads, even after it has
-// ended. If they are named themselves, their own name counts.
+// The source includes the descendants of the process and the process group that it leads, even after the process has ended. A process
+// that is registered as a source itself keeps its own name.
 type Source struct {
 	Name    string `json:"name"` // the node, as in Proxy.Source
 	PID     int    `json:"pid"`

@@ -12,8 +12,8 @@ import (
 	"whitewater/pkg/chaos/trigger"
 )
 
-// state is everything that changes can change. Server.mu guards it. Slices and maps in it are replaced, never modified, by what a
-// step can undo.
+// state is everything that a Change can modify. Server.mu guards it. Code that a step can undo must replace its slices and maps, never
+// modify them.
 type state struct {
 	links       map[string]*managedLink
 	partitions  map[string]*activePartition

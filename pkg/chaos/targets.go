@@ -25,7 +25,7 @@ func OnLinks(names ...string) Targets { return Targets{Links: names} }
 // Between selects the links that lead from some nodes or groups to others; nil: any.
 func Between(from, to []string) Targets { return Targets{From: from, To: to} }
 
-// Validate reports targets that select links in no way, or in several.
+// Validate returns an error unless exactly one way of selecting links is used.
 func (on Targets) Validate() error {
 	ways := 0
 	for _, given := range []bool{len(on.Links) > 0, on.All, len(on.From)+len(on.To) > 0} {
@@ -97,7 +97,7 @@ func (s *state) namedLinks(names []string, which protocols) ([]*managedLink, err
 	return links, nil
 }
 
-// linksBetween returns the links from some nodes to others. No nodes stand for any.
+// linksBetween returns the links from some nodes to others. An empty list means any node.
 func (s *state) linksBetween(from, to []string, which protocols) []*managedLink {
 	var links []*managedLink
 	for _, l := range s.sortedLinks() {

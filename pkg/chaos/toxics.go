@@ -215,7 +215,7 @@ func (r RemoveToxic) apply(st *step) (any, error) {
 	return nil, nil
 }
 
-// dropToxics removes the toxics that gone selects. A timeout takes the open connections with it.
+// dropToxics removes the toxics that gone selects. Removing a timeout toxic closes the open connections.
 func (st *step) dropToxics(l *managedLink, gone func(*activeToxic) bool) {
 	if slices.ContainsFunc(l.toxics, func(t *activeToxic) bool { return gone(t) && t.Type == toxic.Timeout }) {
 		st.newEpoch(l)

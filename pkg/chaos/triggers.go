@@ -184,7 +184,7 @@ func (s *Server) applyPlan(t *activeTrigger, f trigger.Firing) error {
 	return err
 }
 
-// RemoveTrigger removes a trigger, with its firings that wait.
+// RemoveTrigger removes a trigger and cancels its delayed firings.
 type RemoveTrigger struct {
 	Name string `json:"name"`
 }

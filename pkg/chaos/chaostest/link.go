@@ -79,7 +79,7 @@ func (l *Link) ResetConnections() {
 	do(l.t, l.Server, chaos.ResetConnections(chaos.OnLinks(l.Name)))
 }
 
-// Events opens a stream of the link's events of these kinds, from now on; none is every kind but event.Message. It ends with the
+// Events opens a stream of the link's events of these kinds, from now on; no kinds means every kind but event.Message. It ends with the
 // test.
 func (l *Link) Events(kinds ...string) *event.Stream {
 	l.t.Helper()

@@ -56,7 +56,7 @@ func find(args []string) (command, []string, error) {
 	if len(args) == 0 {
 		return command{}, nil, usagef("no command given")
 	}
-	var follow []string // the second words of commands that begin so
+	var follow []string // the second words of commands that begin with the given word
 	for _, c := range commands() {
 		if n := c.match(args); n > 0 {
 			return c, args[n:], nil

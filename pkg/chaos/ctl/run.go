@@ -36,7 +36,7 @@ const (
 	defaultURL    = "http://localhost:8474"
 )
 
-// Environment is what a command uses of its process.
+// Environment holds the parts of the process environment that a command uses.
 type Environment struct {
 	Getenv         func(string) string
 	Stdin          io.Reader

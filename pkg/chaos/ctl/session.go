@@ -32,7 +32,7 @@ func (s *session) answer(v any, format string, args ...any) error {
 	return err
 }
 
-// done is answer for requests whose answer has no body.
+// done is like answer, for requests whose response has no body.
 func (s *session) done(format string, args ...any) error {
 	if s.json {
 		return nil

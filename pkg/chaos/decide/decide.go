@@ -19,8 +19,8 @@ func (d Direction) Opposite() Direction { return 1 - d }
 // Hash is the name of the function behind Draw. If the function changes, the name must change.
 const Hash = "whitewater-fnv1a64-splitmix64-v1"
 
-// Key identifies a decision. For a message fault it is about the N-th request of this method on this link since the fault was added, or
-// about its response; for a toxic, about the N-th connection. N counts from 1.
+// Key identifies a decision. For a message fault, N numbers the requests of this method on this link since the fault was added. A
+// response has the N of its request. For a toxic, N numbers the connections. N counts from 1.
 type Key struct {
 	Purpose string // "fate", "jitter", …: several independent decisions about the same message
 	Fault   string

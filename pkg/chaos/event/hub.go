@@ -20,7 +20,7 @@ import (
 type Limits struct {
 	MaxStreams int // open at a time
 	MaxQueued  int // events that wait for one reader
-	MaxKept    int // events kept for readers that come back, and as many again of the frequent kinds
+	MaxKept    int // events kept for readers that reconnect; frequent kinds have a second buffer of this size
 }
 
 // Hub numbers events, keeps the last ones and passes them to its subscriptions.
@@ -71,7 +71,7 @@ func (h *Hub) Wants(kind string) bool {
 	return bit == 0 || h.wanted.Load()&bit != 0
 }
 
-// Publish numbers and dates e, sets its detail (as JSON; nil: none), and passes it on. It never waits for a reader, and may be
+// Publish gives e a number and a time, sets its detail (as JSON; nil: none), and passes it on. It never waits for a reader, and may be
 // called while any lock is held.
 func (h *Hub) Publish(e Event, detail any) {
 	if !h.Wants(e.Kind) {

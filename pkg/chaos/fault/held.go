@@ -33,7 +33,7 @@ func (h *held) Abandon(ticket uint64) {
 	}
 }
 
-// Promise notes that a step releases the tickets up to last, and returns what was promised before, for its undoing.
+// Promise notes that a step will release the tickets up to last. It returns the previous value, so that the step can be undone.
 func (h *held) Promise(last uint64) (before uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

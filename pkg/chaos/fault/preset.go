@@ -21,7 +21,7 @@ const (
 // retransmissions. Wi-Fi does lose messages: those sent while a station is out of reach.
 func Presets() map[string][]Fault {
 	all := map[string][]Fault{
-		// The lab's unreliable network. A lost message is answered with an error at once, so a call succeeds with 81 %.
+		// The lab's unreliable network. A lost message is answered with an error at once, so a call succeeds with a probability of 81 %.
 		LabUnreliable: {
 			{Name: "request-delay", Type: Delay, DelayMS: 13, JitterMS: 13},
 			{Name: "request-loss", Type: Error, Probability: new(0.1)},

@@ -83,7 +83,7 @@ func (f Fault) validateForeign() error {
 }
 
 // A second response to one call would end the client's connection, because no open call waits for it. No network does this over TCP.
-// What a network does is to deliver a request twice.
+// But a request can arrive twice.
 func (f Fault) validateDuplicate() error {
 	switch {
 	case f.Kind == match.Response:

@@ -84,8 +84,8 @@ func (c *conn) discardRest(p *pump) {
 	}
 }
 
-// isPointless reports whether the messages that faults hold in direction d are useless: one side is dead, or both have ended
-// and the messages are requests. end is how d has ended; nil if it has not.
+// isPointless reports whether the messages that faults hold in direction d can be discarded. This is true if one side is dead, or if
+// they are requests and both directions have ended. end is why d has ended; nil if it has not.
 func (c *conn) isPointless(d direction, end error) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -103,7 +103,7 @@ func (c *conn) fail(err error) {
 	}
 }
 
-// arrivalPatience is how long a side may receive nothing before a reset discards the data on its way.
+// arrivalPatience is how long awaitArrival waits without progress. After that, the reset discards the unsent data.
 const arrivalPatience = time.Second
 
 // awaitArrival waits until both sides have received what was written to them, because a reset discards what the kernel has not sent.

@@ -172,7 +172,7 @@ func (f *frameFlow) sync() {
 	f.synced = f.policy
 }
 
-// mustWait reports whether too many bytes wait to read more.
+// mustWait reports whether reading must pause because too many bytes are buffered.
 func (f *frameFlow) mustWait() bool {
 	held, chunks := f.delayed.bytes+f.heldBytes, f.delayed.len()
 	if f.chain.Active() {

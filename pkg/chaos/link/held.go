@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 )
 
-// heldQueue is the messages of one direction of one connection that wait in one Reorder or Hold.
+// heldQueue holds the messages that wait in one Reorder or Hold, for one direction of one connection.
 type heldQueue struct {
 	fault    *fault.Active
 	messages []heldMessage // in order of arrival
@@ -82,7 +82,7 @@ func (q *heldQueue) free(now time.Time, p *Policy, ended bool) int {
 	return 0
 }
 
-// release sends the first n messages of q on.
+// release forwards the first n messages of q.
 func (f *frameFlow) release(q *heldQueue, n int, now time.Time) error {
 	leaving := slices.Clone(q.messages[:n])
 	q.messages = slices.Delete(q.messages, 0, n)

@@ -24,7 +24,7 @@ type message struct {
 // messageOverhead is the approximate memory that a waiting message needs besides its bytes.
 const messageOverhead = 256
 
-// cost returns how many bytes m counts while it waits.
+// cost returns how many bytes m counts towards the buffer limits while it waits.
 func (m *message) cost() int { return len(m.frame.Raw) + messageOverhead }
 
 // own copies the frame out of the scanner's buffer, so that m can wait.

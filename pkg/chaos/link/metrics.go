@@ -194,7 +194,7 @@ type Watch struct {
 	counter prometheus.Counter
 }
 
-// Watch returns what counts frames on this link under a name, always with the same counter.
+// Watch returns the Watch with this name for the link. The same name always uses the same counter.
 func (l *Link) Watch(name string, f match.Filter, empty string) Watch {
 	l.metrics.mu.Lock()
 	c, ok := l.metrics.watches[name]

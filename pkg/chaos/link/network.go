@@ -30,15 +30,15 @@ type Options struct {
 type Limits struct {
 	MaxConnections   int // per link; further ones are reset
 	MaxBufferedBytes int // that faults hold back, per connection and direction; at this limit the proxy stops reading
-	MaxBufferedTotal int // that faults hold back, of all connections; at this limit the proxy stops reading where 1 MiB waits
+	MaxBufferedTotal int // the same for all connections together; at this limit, directions that hold 1 MiB or more stop reading
 	MaxFrameBytes    int
 	MaxPending       int // requests without a response, per connection
 	MaxMethods       int // method names with series of their own, per link; the others count as "other"
 }
 
-// Recorder records the decisions of message faults, or prescribes them. It must not wait.
+// Recorder records the decisions of message faults, or supplies them in a replay. It must not wait.
 type Recorder interface {
-	// Recall returns the outcome that a replay prescribes, if there is one.
+	// Recall returns the outcome from the record that is being replayed, if there is one.
 	Recall(fault.Decision) (fault.Outcome, bool)
 	// Record is called with each decision. Its Body is valid during the call only.
 	Record(fault.Decision)

@@ -114,7 +114,7 @@ func (p *pump) pause(wake time.Time) {
 }
 
 const (
-	chunkBytes = 128     // minimum size that a chunk counts for, because even one byte needs memory for its bookkeeping
+	chunkBytes = 128     // a chunk counts as at least this size, because even one byte needs memory for its bookkeeping
 	fairBytes  = 1 << 20 // one direction may always hold this many bytes, even if MaxBufferedTotal is reached
 )
 
@@ -137,8 +137,8 @@ func (p *pump) site() toxic.Site {
 	return at
 }
 
-// write sends b, however long the receiver takes. After an interrupt, or at the time of a toxic, it calls reconsider. An error of
-// reconsider ends the write; otherwise it continues until the returned time, and calls reconsider again.
+// write sends b, however long the receiver takes. It calls reconsider after an interrupt, and when a toxic is due. If reconsider returns
+// an error, the write ends. Otherwise it continues until the returned time and calls reconsider again.
 func (p *pump) write(b []byte, reconsider func() (time.Time, error)) error {
 	again := false
 	for {
@@ -164,7 +164,7 @@ var errReceiverGone = errors.New("the receiver is gone")
 
 func receiverGone(err error) error { return fmt.Errorf("%w: %w", errReceiverGone, err) }
 
-// writeUntilInterrupted sends b until an interrupt, or the time given to allowWrites, interrupts it.
+// writeUntilInterrupted sends b. It stops early at an interrupt, or at the time given to allowWrites.
 func (p *pump) writeUntilInterrupted(b []byte) (written int, err error) {
 	for err == nil && written < len(b) {
 		var n int

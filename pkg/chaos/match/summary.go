@@ -12,7 +12,7 @@ const (
 	maxSummaryText   = 64 // bytes
 )
 
-// Summary returns the fields of body that say most in little space: numbers, booleans, short texts, and the length of each array. It
+// Summary returns the short fields of body: numbers, booleans, short texts, and the length of each array. It
 // returns nil if body is not a map.
 func Summary(body []byte) map[string]any {
 	n, rest, ok := wire.MapHead(body)

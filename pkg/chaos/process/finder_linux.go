@@ -50,7 +50,7 @@ type owner struct {
 
 const (
 	maxRecent = 64 // processes that each search looks at first
-	probes    = 8  // descriptors from that of the last connection on
+	probes    = 8  // descriptors to try, starting at the one that the last connection used
 )
 
 // Caller returns the process that has opened the connection from client to server, two addresses of this machine. If several
@@ -79,8 +79,8 @@ func (f *Finder) Caller(client, server netip.AddrPort) (Process, error) {
 	return o.Process, nil
 }
 
-// probeLocked looks where the recent callers probably have a new socket. A process gets the lowest free descriptor. This is that of
-// its last connection if it has closed that, and otherwise one of the next.
+// probeLocked looks where the recent callers probably have a new socket. A process gets the lowest free descriptor. So it reuses the
+// descriptor of its last connection if that is closed, or gets one of the next few.
 func (f *Finder) probeLocked(inode uint32) (owner, bool) {
 	for _, r := range f.recent {
 		files := filesOf(r.PID)

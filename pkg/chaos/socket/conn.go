@@ -30,7 +30,7 @@ func Dial(ctx context.Context, addr string) (server *net.TCPConn, err error) {
 	return server, err
 }
 
-// resetUnlessKept makes sure that a dial that is cancelled at the moment when it succeeds ends with a reset.
+// resetUnlessKept makes sure that the connection is reset if the dial is cancelled just as it succeeds.
 func resetUnlessKept(_, _ string, raw syscall.RawConn) error {
 	var err error
 	controlErr := raw.Control(func(fd uintptr) {

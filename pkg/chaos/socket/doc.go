@@ -1,4 +1,4 @@
-// Package socket does with TCP sockets what package net cannot: ports that stay bound without listening, copies inside the kernel
+// Package socket provides TCP features that package net lacks: ports that stay bound without listening, copies inside the kernel
 // that can be interrupted without losing a byte, and reads and writes that use no buffer while they wait.
 //
 // Every operation blocks and respects the deadlines of its net.Conn. A deadline in the past interrupts it, and the next call

@@ -90,8 +90,8 @@ func (r *Reader) readFrom(fd uintptr) bool {
 	}
 }
 
-// Recycle keeps b for another read once done, which is no longer needed, contains the last byte of b. The data of a buffer can be cut
-// into slices, which are done in their order. b can be nil. A buffer whose last byte never comes here is garbage.
+// Recycle returns b to the pool if done ends with the last byte of b. done is a slice of b that the caller no longer needs. Pass the
+// slices of a buffer in order. b can be nil. If the last slice is never passed, the garbage collector frees b.
 func (r *Reader) Recycle(b *Buffer, done []byte) {
 	if b != nil && len(done) > 0 && &done[len(done)-1] == &b.bytes[b.used-1] {
 		r.Buffers.pool.Put(b)

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Writer writes to one socket as much as it takes at once. net.TCPConn.Write would go on until everything is written, and report
+// Writer writes as many bytes as one socket accepts at once. net.TCPConn.Write would go on until everything is written, and report
 // nothing before.
 type Writer struct {
 	// Set once, so that a write does not allocate.

@@ -31,7 +31,7 @@ func (s *bandwidthStage) set(now time.Time, a Attributes) {
 
 func (s *bandwidthStage) push(now time.Time, c Chunk) {
 	if len(s.chunks) == 0 && s.free.Before(now) {
-		s.free = now // an idle time does not count for later
+		s.free = now // unused bandwidth is not saved for later
 	}
 	s.put(c)
 }

@@ -2,8 +2,8 @@ package toxic
 
 import "time"
 
-// timeout drops all data, but not the end of the stream. It closes the connection when nothing has come for Timeout ms; 0: never. If a
-// lower toxicity spares a connection that has lost data, that is closed, too.
+// timeout drops all data, but not the end of the stream. It closes the connection when nothing has come for Timeout ms; 0: never. It
+// also closes a connection that has lost data when the toxicity is lowered and no longer selects it.
 type timeout struct {
 	Timeout int64 `json:"timeout"`
 }

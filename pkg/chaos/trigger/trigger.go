@@ -69,7 +69,7 @@ func (t *Trigger) Expose(matches, fired prometheus.Counter) {
 	t.matchesTotal, t.firedTotal = matches, fired
 }
 
-// NeedsRequest reports whether the response to this request can match, because of what the request contains.
+// NeedsRequest reports whether a request meets the condition Rule.Request, so that its response can match.
 func (t *Trigger) NeedsRequest(frame wire.Frame, method string) bool {
 	return t.Request != nil && frame.Kind == wire.Request && t.Filter.HasMethod(method) && t.Request.Eval(frame.Body)
 }
@@ -79,7 +79,7 @@ func (t *Trigger) Matches(frame wire.Frame, method string, needed bool) bool {
 	return t.Filter.Kind == frame.Kind && t.Filter.HasMethod(method) && (t.Request == nil || needed) && t.Filter.HasBody(frame.Body)
 }
 
-// Value returns what Rule.Per counts by. Integers have one form; other values are compared by their bytes.
+// Value returns the field Rule.Per of body as a key for counting. Unsigned integers are compared by value, everything else by its bytes.
 func (t *Trigger) Value(body []byte) string {
 	if t.Per == "" {
 		return ""

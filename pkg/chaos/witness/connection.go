@@ -7,10 +7,10 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// service is how the names of Raft's methods begin.
+// service is the prefix of Raft's method names.
 const service = "Raft."
 
-// connection observes one connection. Only reply, and Stalled for replies, run in another goroutine than the one that moves requests.
+// connection observes one connection. Its methods run in the goroutine that moves requests, except reply, and Stalled for replies.
 type connection struct {
 	w       *Witness
 	info    link.ObservedConnection

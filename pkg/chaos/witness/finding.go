@@ -93,7 +93,7 @@ func (c *connection) see(f *link.ObservedFrame) *sighting {
 	return s
 }
 
-// take is see for a sighting whose memory is reused.
+// take is like see, but reuses the memory of an existing sighting.
 func (s *sighting) take(c *connection, f *link.ObservedFrame) {
 	s.link, s.connection, s.direction, s.kind, s.method, s.id, s.at = c.info.Link, c.info.Number, f.Direction, f.Kind, f.Method, f.ClientID, f.At
 	s.length = len(f.Raw)

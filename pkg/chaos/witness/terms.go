@@ -27,8 +27,8 @@ func (c *cluster) forwarding(a *pending) {
 	}
 }
 
-// checkTerm checks that terms never decrease (§5.1): the reply to a request is not in an earlier term than a message that its sender
-// sent before it got the request.
+// checkTerm checks that terms never decrease (§5.1). If a node sent term t before it received a request, its reply must have term t or
+// higher.
 func (c *cluster) checkTerm(conn *connection, f *link.ObservedFrame, a *pending, from *node, term uint64) {
 	switch {
 	case a.of != nil && a.of != from:

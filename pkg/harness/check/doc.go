@@ -5,8 +5,8 @@
 // each [Check] in [All].
 //
 //   - pass: the check observed what it judges, and found nothing wrong.
-//   - fail: the cluster broke the property. The finding is a proof; each check leaves out what a correct system may do.
-//   - unknown: the run does not show enough. A check that misses evidence says "not observed".
+//   - fail: the cluster broke the property. The finding is a proof; each check accepts everything that a correct system may do.
+//   - unknown: the run does not show enough. A check that lacks evidence says "not observed".
 //
 // A check is a pure function of the run, so a stored run can be judged again on any machine.
 //

@@ -13,9 +13,9 @@ import (
 // heartbeatAgreement: a node counts the same heartbeats as the proxy's watch and the proxy's witness, so that none of the
 // three counts is wrong.
 //
-// A node counts a heartbeat when it has written it completely, the proxy when it has received it completely. So the proxy
-// may be ahead by one for each process of the node, and by what a process may have sent after its last scrape. The node may
-// be ahead by three, and by two for each connection that ended while heartbeats were in it.
+// A node counts a heartbeat when it has written it completely, the proxy when it has received it completely. So the proxy may be ahead
+// by one for each process of the node, plus the heartbeats sent after that process's last scrape. The node may be ahead by three, plus
+// two for each connection that ended with heartbeats in flight.
 func heartbeatAgreement(_ context.Context, r *result) string {
 	proxy, scraped := lastGood(r.run.Proxy)
 	if !scraped {

@@ -18,9 +18,8 @@ const heartbeatsSent = "raft_heartbeats_sent_total"
 
 // heartbeatRate: no node sends a peer more than ten heartbeats in any second. AppendEntries with entries are not heartbeats.
 //
-// Between any two samples of one process the counter may grow by ten for each second begun between them: d seconds are
-// covered by ceil(d) seconds of at most ten heartbeats each. So a failure is a proof however often the node was scraped. A
-// process starts with 0 heartbeats at 0 s.
+// Between two samples of one process that are d seconds apart, the counter may grow by at most 10 × ceil(d). So a failure is a proof,
+// however often the node was scraped. A process starts with 0 heartbeats at 0 s.
 //
 // For a system without this metric, the proxy counts (heartbeat_wire.go).
 func heartbeatRate(_ context.Context, r *result) string {

@@ -144,9 +144,9 @@ func narrow(ops []load.Operation, seen map[string]sighting) {
 	}
 }
 
-// unnoticed reports whether no operation can have noticed an unknown write that was not read: no delete found the key, and
-// each compare-and-set compared with a revision or a value that a known write made. Without revisions, a refused one may have been
-// refused because of the unknown write.
+// unnoticed reports whether unknown writes that were never read are also invisible to all other operations. This needs two things: no
+// delete found the key, and each compare-and-set compared with a revision or value from a known write. Without revisions, an unknown
+// write may be the reason why a compare-and-set was refused.
 func unnoticed(ops []load.Operation) bool {
 	made, values := map[uint64]bool{}, map[string]bool{}
 	for _, op := range ops {

@@ -56,8 +56,8 @@ func without(ops []load.Operation, ids map[int]bool) []load.Operation {
 	return slices.DeleteFunc(slices.Clone(ops), func(op load.Operation) bool { return op.Kind == load.Get && ids[op.ID] })
 }
 
-// unclear reports whether it cannot be told on which write an operation depends: a deletion, a compare-and-set without revisions, or one
-// that no client got a response for.
+// unclear reports whether the write that op depends on is unknown. This is true for a delete, and for a compare-and-set without
+// revisions or without a response.
 func unclear(op load.Operation) bool {
 	return op.Kind == load.Delete || op.Kind == load.CAS && (op.Outcome != load.OK || op.Revision == 0 || op.ExpectValue != "")
 }
@@ -105,7 +105,7 @@ func lastToken(value string) string {
 func withoutValues(ops []load.Operation, ids map[int]bool) []load.Operation {
 	gone := map[int]bool{}
 	values, revisions := map[string]bool{}, map[uint64]bool{}
-	for again := true; again; { // a compare-and-set that goes takes its own value with it
+	for again := true; again; { // removing a compare-and-set also removes the value that it wrote
 		again = false
 		for _, op := range ops {
 			depends := op.Kind == load.Get && op.Found && values[op.Output] ||
@@ -130,8 +130,8 @@ func withoutValues(ops []load.Operation, ids map[int]bool) []load.Operation {
 	return slices.DeleteFunc(slices.Clone(ops), func(op load.Operation) bool { return gone[op.ID] })
 }
 
-// allowed returns values that the unexplained read could have returned instead, if clients only put values: of the latest writes before
-// it, those with which the history is linearizable.
+// allowed returns values that the unexplained read could have returned instead. It tries the values of the latest writes and keeps those
+// that make the history linearizable. It returns nil for keys with appends.
 func (s *search) allowed(c contradiction) []string {
 	read, deadline := c.unexplained, time.Now().Add(explainTime)
 	if read.Kind != load.Get || updatesOf(c.ops) != noAppends {

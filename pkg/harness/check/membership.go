@@ -88,8 +88,8 @@ func (r *Run) configurationsOfCommittedEntries() []configurationReport {
 // change is a configuration in a node's log.
 type change struct {
 	configuration
-	// since is the lowest index at which it can have replaced the configuration before it; 0: it is the same as that one,
-	// or the first that is known.
+	// since is the lowest index at which this configuration may have replaced the previous one. It is 0 if both are equal, or if no previous
+	// one is known.
 	since uint64
 }
 

@@ -117,8 +117,8 @@ func (l *nodeLog) recover(e observe.Event) {
 	}
 }
 
-// continues reports whether the recovered log still has the entries that were reported before. It has them if the last
-// entry that both have is of the recovered log's last term (Log Matching): one leader made both.
+// continues reports whether the recovered log still has the entries that were reported before. This is true if the last entry in both
+// has the recovered log's last term, because then one leader wrote both (Log Matching).
 func (l *nodeLog) continues(e observe.Event) bool {
 	common := l.at(min(l.last(), e.Last))
 	return l.last() == 0 || e.Last == 0 || common.known && common.entry.Term() == e.LastTerm

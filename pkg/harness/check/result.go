@@ -72,7 +72,7 @@ func (r *result) unknown(format string, args ...any) {
 	r.unknowns = append(r.unknowns, fmt.Sprintf(format, args...))
 }
 
-// notObserved is unknown for evidence that the run does not have: the system does not show it, or it was not recorded.
+// notObserved is like unknown, for missing evidence: the system does not show it, or it was not recorded.
 func (r *result) notObserved(format string, args ...any) {
 	r.unknown("not observed: "+format, args...)
 }

@@ -9,9 +9,9 @@ import (
 
 // termMonotonic: the term of a node never decreases, also over a restart.
 //
-// A node that is killed may forget a term that it had only in memory, as nothing depended on it yet. So over a restart only
-// terms count that must have been on disk. Within a process every sample counts, and every event that holds the term of its
-// own moment. Votes and appends do not: their events are written once they are durable, when the term may be higher.
+// A node that is killed may forget a term that it had only in memory, as nothing depended on it yet. So across a restart, the check
+// compares only terms that must have been on disk. Within a process it compares all samples, and the events that show the current term.
+// Events of votes and appends do not show it: they are written after the sync, when the term may be higher.
 func termMonotonic(_ context.Context, r *result) string {
 	for _, node := range r.run.Nodes {
 		durable := uint64(0)

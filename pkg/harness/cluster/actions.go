@@ -65,7 +65,7 @@ func (c *Cluster) setStateLocked(n *Node, s State) {
 }
 
 // Stop ends nodes with SIGTERM and waits for their exit. It is an error if a node does not exit within StopTimeout or, if the system
-// promises a clean stop, exits with another code than 0.
+// promises a clean stop, exits with a code other than 0.
 func (c *Cluster) Stop(ctx context.Context, ids []string) error {
 	nodes, err := c.expectExit(ids)
 	if err != nil {

@@ -6,7 +6,7 @@
 // show what the nodes report in their event logs, for example who leads.
 //
 //   - Everything is in the folder Options.Dir: data, event logs, and the standard output and error of each process.
-//   - No child outlives the harness, however that ends: the kernel kills it (launcher.go).
+//   - No child outlives the harness, even after a crash: the kernel kills it (launcher.go).
 //   - Processes listen on ports that the kernel chooses, and report them in the ready line. When a node restarts with new
 //     ports, its links are updated.
 //   - Exits that no method caused are kept in [Cluster.Unexpected].

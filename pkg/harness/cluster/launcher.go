@@ -46,7 +46,7 @@ func (l *Launcher) run() {
 	}
 }
 
-// start starts cmd in a process group of its own, on a disk that can fail unless that is nil.
+// start starts cmd in a process group of its own. If a disk is given, the process's file operations pass through it.
 func (l *Launcher) start(cmd *exec.Cmd, disk *diskfault.Disk) error {
 	if err := prepare(cmd); err != nil {
 		return err

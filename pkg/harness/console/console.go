@@ -92,7 +92,7 @@ func (c *Console) Close() {
 	c.observer.Close()
 }
 
-// publish sends a state to every open page. It calls OnNodes if the nodes are others than before.
+// publish sends a state to every open page. It calls OnNodes if the nodes have changed.
 func (c *Console) publish(s *State) {
 	s.Scenarios, s.Run = c.runner.offers, c.runner.last()
 	c.feed.publish(s)

@@ -6,7 +6,7 @@
 //	GET  /api/events    the same as server-sent events, four times a second
 //	POST /api/actions   an Action, such as {"do":"kill","node":"n1"}
 //	GET  /api/scenario/ state and events of the cluster on which a scenario runs
-//	GET  /report/       the report of a scenario, for who knows its address
+//	GET  /report/       the report of a scenario, for anyone who knows its address
 //
 // Every response to an action names the shell command and the HTTP request that do the same. Actions on nodes call the methods of the
 // cluster, and actions on links are requests to the proxy, so that every tool sees them.
@@ -16,8 +16,8 @@
 // The API requires a token, which the page takes from the fragment of its address. A browser never sends the fragment. Requests for
 // another host or from another origin are refused. The page loads nothing from elsewhere.
 //
-// A report is a page with a script of its own. Its address contains a secret, because a browser sends no token with a link, and its
-// policy gives it an origin of its own, so that the script cannot use the API.
+// A report is a page with a script of its own. Its address contains a secret, because a browser sends no token with a link. Its
+// Content-Security-Policy gives it a separate origin, so that the script cannot use the API.
 //
 // # Files
 //

@@ -32,7 +32,7 @@ func (o *observer) faults(ctx context.Context) (f faults, err error) {
 func (f faults) cutting(l cluster.Link) []string {
 	var names []string
 	for _, p := range f.partitions {
-		// A partition of packets touches the links of both directions. Only its first group sends in vain.
+		// A OneWayPackets partition lists the links of both directions, but drops only what its first group sends.
 		wrongWay := p.OneWay == chaos.OneWayPackets && len(p.Groups) == 2 && slices.Contains(p.Groups[1], l.From)
 		if slices.Contains(p.Links, l.Name()) && !wrongWay {
 			names = append(names, p.Name)

@@ -12,7 +12,7 @@ import (
 
 const (
 	writeTime = 10 * time.Second // for one state to a slow browser
-	repeated  = time.Second      // how long after it a state is sent again, unless there is a newer one
+	repeated  = time.Second      // interval at which the last state is sent again if there is no newer one
 )
 
 // feed sends the newest State to every open page.

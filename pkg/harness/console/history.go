@@ -21,7 +21,7 @@ type history struct {
 	nodes   map[string]Node
 	events  []Event // the newest first
 	seconds []Second
-	leader  string    // that events name last
+	leader  string    // the last leader that an event named
 	term    uint64    // in which it was elected
 	written time.Time // when a write succeeded last, or the load began
 }
@@ -80,7 +80,7 @@ func (h *history) lastWrite() time.Time {
 	return h.written
 }
 
-// title returns the name of a node, and says so if it led when the page saw it last.
+// title returns the name of a node. It adds "the leader" if the node led at the last observation.
 func (h *history) title(node string) string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -90,7 +90,7 @@ func (h *history) title(node string) string {
 	return node
 }
 
-// complete adds what is remembered to a new observation, and remembers that one.
+// complete adds the history to a new observation, and then stores that observation.
 func (h *history) complete(s *State) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

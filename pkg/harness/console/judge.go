@@ -150,7 +150,7 @@ func oldLeader(n Node) Problem {
 	return Problem{Text: fmt.Sprintf("%s still leads in the old term %d. It cannot commit anything.", n.ID, n.Term)}
 }
 
-// linkProblems has one sentence for each node that is cut off completely, and for each other node that sends in vain.
+// linkProblems has one sentence for each node that is isolated, and reports the cut links between other nodes.
 func (s *State) linkProblems() []Problem {
 	var all []Problem
 	isolated := map[string]bool{}

@@ -133,7 +133,7 @@ func (o *observer) look(ctx context.Context) *State {
 	return s
 }
 
-// ask returns how a node is. A node that has never run is left out.
+// ask returns the state of a node. A node that has never run is left out.
 func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 	if !e.Started {
 		return Node{}

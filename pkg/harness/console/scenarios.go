@@ -47,7 +47,7 @@ type runner struct {
 	file    string             // of its scenario
 	stop    context.CancelFunc // nil: none yet
 	ended   chan struct{}      // closed when the run has ended
-	seen    State              // of its nodes: the last one
+	seen    State              // the last observed state of its nodes
 	nodes   *observer          // of its nodes; nil: they do not run
 	faults  []check.Fault      // for which the page has an event
 	reports map[string]string  // paths of all reports, by the secret part of their address
@@ -229,7 +229,7 @@ func (r *runner) publishLocked() {
 	s := r.seen
 	s.At, s.Actions, s.Spare = time.Now(), []string{}, ""
 	if s.Nodes == nil {
-		s.Nodes = []Node{} // null in JSON would be no list
+		s.Nodes = []Node{} // the page needs [] in JSON, not null
 	}
 	s.Problems = slices.Clone(s.Problems)
 	for i := range s.Problems {

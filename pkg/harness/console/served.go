@@ -6,11 +6,12 @@ import (
 	"time"
 )
 
-// writeGap is how long no write may succeed before clients count as not served. The load makes some ten writes in this time.
+// writeGap is the longest time without a successful write in which clients still count as served. The load makes about ten writes in
+// this time.
 const writeGap = time.Second
 
-// judgeByClients is judge for systems that do not say whom their nodes follow. The clients show whether they are served. written is the
-// time of the last write that has succeeded.
+// judgeByClients replaces judge for systems whose nodes do not report their leader. It uses the results of the clients instead. written
+// is the time of the last write that has succeeded.
 func (s *State) judgeByClients(written time.Time) {
 	for i := range s.Nodes {
 		s.Nodes[i].Member = true

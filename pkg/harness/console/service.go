@@ -168,7 +168,7 @@ func (o *observer) read(ctx context.Context, url string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(response.Body, maxPageBytes))
 }
 
-// post sends JSON to a node. A refusal of the node is one of the console, too.
+// post sends JSON to a node. If the node refuses the request, the console refuses the action.
 func (c *Console) post(ctx context.Context, url, body string) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader([]byte(body)))
 	if err != nil {

@@ -22,7 +22,7 @@ type Shell struct {
 	ProxyURL, ProxyTokenFile string // of the proxy's API; "": it wants no token
 }
 
-// and returns how to do two things.
+// and combines the commands and requests of two actions.
 func (s Shown) and(next Shown) Shown {
 	return Shown{slices.Concat(s.Commands, next.Commands), slices.Concat(s.Calls, next.Calls)}
 }

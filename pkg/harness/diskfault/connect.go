@@ -10,7 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Redirect makes each connection to a TCP port that is a key of ports lead to the port that is its value. Other ports stay as they are.
+// Redirect changes the destination port of the program's TCP connections. ports maps each original port to its replacement. Other ports
+// stay as they are.
 func (d *Disk) Redirect(ports map[uint16]uint16) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

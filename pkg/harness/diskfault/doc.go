@@ -30,7 +30,7 @@
 //
 // # Connections
 //
-// [Disk.Redirect] leads the program's connections to other ports. It is in this package because Linux allows a process only one filter
+// [Disk.Redirect] redirects the program's connections to other ports. It is in this package because Linux allows a process only one filter
 // with a listener.
 //
 // # Limits

@@ -34,7 +34,7 @@ func filter(rules []call) []unix.SockFilter {
 		return unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: action}
 	}
 
-	// Calls of another architecture have other numbers, and so have those of the x32 ABI. They would not be observed.
+	// Calls of another architecture have other numbers, and so do calls of the x32 ABI. They would not be observed.
 	program := []unix.SockFilter{
 		load(offsetArch), jump(unix.BPF_JEQ, arch, 1, 0), ret(unix.SECCOMP_RET_ERRNO | uint32(unix.ENOSYS)),
 		load(offsetCall), jump(unix.BPF_JGE, 0x40000000, 0, 1), ret(unix.SECCOMP_RET_ERRNO | uint32(unix.ENOSYS)),

@@ -15,15 +15,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// launcherName is the first argument of the first step of a start: Start runs this executable under that name. Main then sets the
+// launcherName is the name (argv[0]) under which Start runs this executable again. Main then sets the
 // filter, sends its listener through a socket, and replaces itself with the program.
 const launcherName = "diskfault-launcher"
 
 // mainCalled is true once Main has run. Start needs it, because it runs this executable again and relies on Main there.
 var mainCalled atomic.Bool
 
-// Main must be called first in the main function of every program that uses Start, and in TestMain. In the first step of a start it
-// does not return.
+// Main must be called first in the main function of every program that uses Start, and in TestMain. In a process that Start has
+// launched, it does not return.
 func Main() {
 	if len(os.Args) > 4 && os.Args[0] == launcherName {
 		fmt.Fprintln(os.Stderr, launch(os.Args[1], os.Args[2], os.Args[3], os.Args[4:]))

@@ -6,8 +6,8 @@ import (
 	"sync"
 )
 
-// numbers gives texts of the load numbers from 1. Maelstrom's clients send small whole numbers as keys and values, and many programs
-// accept nothing else. Operation.Sent shows which number stands for what.
+// numbers maps the load's keys and values to numbers, starting at 1. Maelstrom's clients send small whole numbers as keys and values,
+// and many programs accept nothing else. Operation.Sent shows which number stands for what.
 type numbers struct {
 	mu     sync.Mutex // guards the fields below
 	byText map[string]int

@@ -4,5 +4,5 @@
 //   - [Histories] converts what the clients did to histories for Jepsen's checkers and elle-cli. [History.Write] writes one as EDN.
 //
 // In a history, a value is the number of the operation that wrote it, as in history.jsonl. So every value is unique, as the checkers
-// require it, and an operation can be found in the run.
+// require, and an operation can be found in the run.
 package export

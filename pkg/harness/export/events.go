@@ -66,7 +66,7 @@ func (e *events) group(name string) int {
 // track adds a track to a group. Its number is unique in the trace, because Perfetto requires it of threads.
 func (e *events) track(group int, name string) int {
 	e.tracks++
-	number := 1000 + e.tracks // no number of a group: the thread of that number would be the main one
+	number := 1000 + e.tracks // must differ from all group numbers, or viewers treat the track as a main thread
 	e.metadata("thread_name", group, number, map[string]any{"name": name})
 	e.metadata("thread_sort_index", group, number, map[string]any{"sort_index": e.tracks})
 	return number

@@ -146,8 +146,8 @@ func (c *converter) convert(op load.Operation) (conversion, bool) {
 	return conversion{}, false
 }
 
-// compareAndSet names the value that a revision had. No client may have seen it. Then a write is all that is known of an operation that
-// succeeded or may have.
+// compareAndSet converts a compare-and-set, replacing the expected revision by its value. If no client saw that value, the operation
+// becomes a plain write.
 func (c *converter) compareAndSet(op load.Operation) conversion {
 	next := c.value(op.Key, op.Input)
 	expected, seen := op.ExpectValue, op.ExpectValue != "" || op.Expect == 0

@@ -6,7 +6,7 @@ import "context"
 type Driver interface {
 	// Kinds returns the operations that the system supports.
 	Kinds() []Kind
-	// Connect returns the access of one client. It sends nothing yet.
+	// Connect returns the Conn for one client. It sends nothing yet.
 	Connect() Conn
 }
 

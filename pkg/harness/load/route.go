@@ -41,8 +41,8 @@ func (c *client) ask(ctx context.Context, kind Kind, attempt func(Node) (next st
 	}
 }
 
-// firstNode returns the pinned or the first node. Without them it returns the node that accepted the last write for a write, and a
-// random one for a read.
+// firstNode returns the pinned or the first node. If neither is set, a write goes to the node that accepted the last write, and a read
+// to a random node.
 func (c *client) firstNode(kind Kind) string {
 	if chosen := cmp.Or(c.pinned, c.first); chosen != "" {
 		return chosen

@@ -18,7 +18,7 @@ type Client struct {
 	last int64 // msg_id
 }
 
-// NewClient connects a client to the hub. Its name is c and a number from 1, and another one for each client of the cluster. The caller
+// NewClient connects a client to the hub. Its name (c1, c2, …) must be unique in the cluster. The caller
 // must call Close.
 func NewClient(ctx context.Context, hub, cluster, name string) (*Client, error) {
 	link, err := joinHub(ctx, hub, cluster, name)

@@ -86,7 +86,7 @@ type store struct {
 	staleness int // in writes
 	writes    int
 	positions map[string]int       // by node: the state that it has seen, as a number of writes
-	keys      map[string][]version // in the order of the writes; older ones than a read can see are removed
+	keys      map[string][]version // in the order of the writes; versions that no read can see are removed
 }
 
 type version struct {

@@ -103,7 +103,7 @@ func newChart(m metric, x []string, lines [][]string, points []sweep.Point) char
 	return c
 }
 
-// roundUp returns the next number of the form 2, 4 or 10 times a power of ten for a positive one, so that half of it is easy to read, too.
+// roundUp rounds a positive number up to 2, 4 or 10 times a power of ten, so that half of it is a round number, too.
 func roundUp(v float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(v)))
 	for _, step := range []float64{2, 4, 10} {

@@ -35,7 +35,7 @@ func WriteTable(w io.Writer, settings []Setting, points []Point) error {
 	return table.Flush() // also returns the error of an earlier write
 }
 
-// Round returns a duration with as many digits as it can be compared by.
+// Round formats a duration for a table, as in "1.5 s", "120 ms" or "2.3 ms".
 func Round(d time.Duration) string {
 	switch {
 	case d >= time.Second:
@@ -46,7 +46,7 @@ func Round(d time.Duration) string {
 	return fmt.Sprintf("%.1f ms", float64(d)/float64(time.Millisecond))
 }
 
-// shorten returns the begin of a summary, so that a row stays one line.
+// shorten returns the beginning of a summary, so that a row stays one line.
 func shorten(s string) string {
 	const most = 110
 	if runes := []rune(s); len(runes) > most {

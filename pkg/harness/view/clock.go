@@ -13,7 +13,7 @@ type wallClock struct {
 
 type clockMove struct{ at, by time.Duration }
 
-// clockSlack is how much a line may seem to be on the wrong side of a move: the wall clock is not exact.
+// clockSlack is the tolerance when a line's time is compared with the time of a clock move. The wall clock is not exact.
 const clockSlack = 50 * time.Millisecond
 
 func (r *reader) wallClock(node string) wallClock {
@@ -28,8 +28,8 @@ func (r *reader) wallClock(node string) wallClock {
 	return c
 }
 
-// read returns when a line was written whose wall time is this long after the start of the run. Lines are read in their order: a line comes
-// after the fewest moves with which its time is possible.
+// read converts the wall time of a log line, counted from the start of the run, to a time of the run. Call it for the lines in order. It
+// assumes the fewest clock moves that explain the line's time.
 func (c *wallClock) read(wall time.Duration) time.Duration {
 	by, from := c.by, c.from
 	for i, next := range c.moves {

@@ -5,7 +5,7 @@
 //   - Times are nanoseconds since the clients began, so they are negative before that. [Run.Clock] converts them to CLOCK_MONOTONIC,
 //     and [Run.Started] is the wall clock.
 //   - Sizes are bounded, whatever the run did. What is left out is counted.
-//   - What the folder does not have is in [Run.Missing], as a sentence. It is never guessed.
+//   - Data that the folder lacks is described in [Run.Missing]. It is never guessed.
 //
 // # Files
 //

@@ -31,7 +31,7 @@ var phrases = map[string][3]string{
 
 const normal = "the network was normal again"
 
-// Happened returns what a fault of a cluster with these nodes did, as in "The power of n1 and n2 failed.", and what was so after it.
+// Happened describes the beginning and the end of a fault, as in "The power of n1 and n2 failed."
 func Happened(f check.Fault, nodes []string) (begin, end string) {
 	r := reader{}
 	for _, id := range nodes {
@@ -44,10 +44,10 @@ func Happened(f check.Fault, nodes []string) (begin, end string) {
 // happened returns what a fault did, as in "the power of n1 and n2 failed".
 func (r *reader) happened(f *Fault) string { return r.phrase(f, 0) }
 
-// isHappening returns what was so while a fault was active, as in "n1 was down".
+// isHappening describes the state while a fault was active, as in "n1 was down".
 func (r *reader) isHappening(f Fault) string { return r.phrase(&f, 1) }
 
-// isOver returns what was so after a fault, as in "n1 was up again".
+// isOver describes the state after a fault, as in "n1 was up again".
 func (r *reader) isOver(f *Fault) string { return r.phrase(f, 2) }
 
 func (r *reader) phrase(f *Fault, tense int) string {

@@ -14,7 +14,7 @@ import (
 	"whitewater/pkg/chaos/event"
 )
 
-// maxMessages bounds the messages of a Run. Of more, those around the failure stay.
+// maxMessages bounds the messages of a Run. If there are more, those around the failure are kept.
 const maxMessages = 5000
 
 // Message is a request or a reply between two nodes, as the proxy received it.
@@ -80,8 +80,8 @@ func nearest(all []Message, center time.Duration) []Message {
 	return all[from:to]
 }
 
-// fromEvents returns the messages among events of the proxy, and how many events are missing. What a fault did comes right before the
-// message to which it happened.
+// fromEvents returns the messages among events of the proxy, and how many events are missing. The event of a fault comes directly before
+// the event of the affected message.
 func (r *reader) fromEvents(events []event.Event) (all []Message, lost int) {
 	delays := map[string]time.Duration{}
 	for _, e := range events {

@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// maxMoments bounds the course of a run. Of more, those around the failure stay.
+// maxMoments bounds the course of a run. If there are more moments, those around the failure are kept.
 const maxMoments = 40
 
 // Moment is one step in the course of a run, for a reader who does not know the project.
@@ -53,7 +53,7 @@ func (r *reader) moments(failed *Check) []Moment {
 	return r.around(all, failed)
 }
 
-// shortLogs says where the logs of the nodes ended that started again after a fault, if acknowledged writes were missing there:
+// shortLogs describes nodes that restarted after a fault without some acknowledged writes:
 // ". Its log ended at entry 2, but writes up to entry 3 had been acknowledged".
 func (r *reader) shortLogs(f *Fault, failed *Check) string {
 	if failed == nil || failed.Name != "durability" {
@@ -131,7 +131,7 @@ func (r *reader) failure(failed Check) string {
 	return "a rule was broken: " + failed.Property
 }
 
-// focus returns the time around a failure. Of lost writes, it goes from the first acknowledgement to the fault that explains the loss.
+// focus returns the time around a failure. For lost writes, it goes from the first acknowledgement to the fault that explains the loss.
 func (r *reader) focus(failed *Check) *Range {
 	if failed == nil || failed.At == nil {
 		return nil

@@ -81,7 +81,7 @@ type laneBuilder struct {
 	node Node
 }
 
-// become begins a span if the role or the term is another one than before. An empty role stays as it was.
+// become begins a span if the role or the term has changed. An empty role stays as it was.
 func (b *laneBuilder) become(at time.Duration, role string, term uint64) {
 	spans := b.node.Spans
 	if n := len(spans); n > 0 {

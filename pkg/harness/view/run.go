@@ -36,7 +36,7 @@ type Run struct {
 	Acknowledged  map[string]int `json:"acknowledged"` // operations by kind
 	Elections     []Election     `json:"elections"`
 	Operations    []Operation    `json:"operations"`              // by the time of their call
-	Sampled       int            `json:"sampled"`                 // 1 of so many acknowledged operations is in Operations; the others are all there
+	Sampled       int            `json:"sampled"`                 // n: Operations has one in n acknowledged operations, and all unacknowledged ones
 	Lost          []LostWrite    `json:"lost,omitempty"`          // by time
 	Contradiction *Contradiction `json:"contradiction,omitempty"` // nil: the clients' operations can be explained, or were not judged
 	Messages      []Message      `json:"messages"`                // between the nodes, by time

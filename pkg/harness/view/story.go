@@ -12,8 +12,8 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// tellingChecks are the checks whose failure says most to a reader, the most telling first: what clients lose comes before broken rules
-// of Raft.
+// tellingChecks orders the checks by how useful their failure is to a reader. Failures that clients notice come before broken rules of
+// Raft.
 var tellingChecks = []string{"durability", "linearizability", "exactly-once", "set", "unique-ids", "echo", "election-safety", "vote-once", "state-machine-safety"}
 
 // story tells the run in one sentence, for a reader who knows neither the project nor its checks. failed is the check that it is about, or nil.
@@ -46,7 +46,7 @@ func (r *reader) story(failed *Check) string {
 	return fmt.Sprintf("%s broke a rule%s: %s.", where, r.moment(failed.At), failed.Property)
 }
 
-// telling returns the failed check that the story is about; nil: none failed. A planted bug is told by the check that caught it.
+// telling returns the failed check that the story is about; nil: none failed. For a planted bug, this is the check that caught it.
 func (r *reader) telling() *Check {
 	var best *Check
 	rank := func(c *Check) int {

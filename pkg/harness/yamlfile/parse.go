@@ -46,10 +46,10 @@ func (v Value) Load(into any) {
 	}
 }
 
-// checkKeys reports unknown and repeated keys in n, which is to be read into type t; nil for a type that allows every key.
+// checkKeys reports unknown and repeated keys in n, which will be read into type t; nil for a type that allows every key.
 func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 	if t != nil {
-		n = resolve(n) // not without a type, because an alias can contain itself
+		n = resolve(n) // only if the type is known, because an alias can contain itself
 	}
 	for t != nil && t.Kind() == reflect.Pointer {
 		t = t.Elem()

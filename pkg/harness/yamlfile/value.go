@@ -41,7 +41,7 @@ type file struct {
 type wrongValue struct {
 	Problem
 	at     Value
-	refers bool // to another part of the file, which may be the wrong one
+	refers bool // it refers to another part of the file, and the mistake may be there
 }
 
 // problems returns the mistakes in the order of the file, without those that may only be consequences of others.

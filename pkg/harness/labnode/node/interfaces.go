@@ -14,7 +14,7 @@ func checkSendable(method string, args any) {
 	})
 }
 
-// restoreTypes gives the integers in interfaces of a received message their type back.
+// restoreTypes restores the Go type of integers in the interface fields of a received message.
 func restoreTypes(message any) {
 	eachInterface(reflect.ValueOf(message), func(field reflect.Value) {
 		if number := field.Elem(); number.CanInt() {

@@ -17,7 +17,8 @@ const (
 	failTime = 20 * time.Millisecond
 )
 
-// caller returns what ClientEnd.Call of the lab does: it returns true if the other node has executed the method and the reply is valid.
+// caller returns the implementation of the lab's ClientEnd.Call. That function returns true if the other node has executed the method
+// and the reply is valid.
 func caller(name, address string, log messages) func(method string, args, reply any) bool {
 	client := wire.NewClient(wire.ClientOptions{Address: address, MaxPending: 1 << 16})
 	return func(method string, args, reply any) bool {

@@ -24,7 +24,7 @@ const (
 type Member struct {
 	ID       NodeID   `json:"id"`
 	Suffrage Suffrage `json:"suffrage"`
-	// Address is where the member can be dialled, as it says itself. Other nodes may be configured to dial another one.
+	// Address is the address that the member advertises. Other nodes may be configured to dial another one.
 	Address string `json:"address,omitempty"`
 	// Directory is the id of the member's data directory. A node with another one is rejected, because it may have lost votes
 	// and entries. Empty until the member has replied to a leader.
@@ -55,7 +55,7 @@ func Bootstrap(voters []NodeID) Configuration {
 	return c
 }
 
-// Encode returns the configuration as it stands in the log and in snapshots. ParseConfiguration reads it.
+// Encode returns the configuration as it is stored in the log and in snapshots. ParseConfiguration reads it.
 func (c Configuration) Encode() []byte {
 	data, err := json.Marshal(c)
 	if err != nil {
@@ -177,7 +177,7 @@ func (c Configuration) quorum() quorum {
 	return quorum{before}
 }
 
-// Decides reports whether the members for which in is true can decide: they contain a majority of each set of voters.
+// Decides reports whether a set of members contains a majority of each set of voters. The function in selects the members.
 func (c Configuration) Decides(in func(NodeID) bool) bool {
 	votes := make(map[NodeID]bool, len(c.Members))
 	for _, m := range c.Members {

@@ -12,9 +12,9 @@
 //   - Events say what happened, in order, for logs and checks.
 //   - Err is fatal for the node.
 //
-// The caller asks for four things when it is ready, so that one slow peer or disk does not delay the rest: the next request to
-// a peer ([Node.Replicate]), the next entries to apply ([Node.Committed]), the next ones to read from storage because they have
-// left memory ([Node.NextLoad]), and when [Node.Tick] is due ([Node.Deadline]).
+// The caller asks for four things when it is ready, so that one slow peer or disk does not delay the rest. [Node.Replicate] returns the
+// next request to a peer. [Node.Committed] returns the next entries to apply. [Node.NextLoad] says which entries to read from storage.
+// [Node.Deadline] says when [Node.Tick] is due.
 //
 // # Invariants
 //

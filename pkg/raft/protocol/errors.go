@@ -24,7 +24,7 @@ var (
 	ErrTransferTarget = errors.New("leadership can only be transferred to another voter")
 	// ErrChanging is returned by Change while another change of members is running. Try again later.
 	ErrChanging = errors.New("another change of members is running")
-	// ErrCanceled is the result of a change of members that another change took back.
+	// ErrCanceled is the result of a change of members that another change canceled.
 	ErrCanceled = errors.New("the change of members was canceled")
 	// ErrChange is returned by Change if the change is not possible. Nothing was appended.
 	ErrChange = errors.New("invalid change of members")

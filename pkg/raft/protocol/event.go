@@ -73,7 +73,7 @@ type EntriesCommitted struct {
 	Entries []Entry // those in memory: the last ones or, after a restart, perhaps none
 }
 
-// DiskFull is emitted when this node begins or stops to refuse proposals because its disk is nearly full.
+// DiskFull is emitted when this node starts or stops refusing proposals because its disk is nearly full.
 type DiskFull struct {
 	Full          bool
 	Free, Reserve int64 // bytes: it refuses proposals while Free is less than Reserve
@@ -107,7 +107,7 @@ type SnapshotSent struct {
 	Meta SnapshotMeta
 }
 
-// ConfigurationChanged is emitted when a configuration comes into force, and again when it is committed.
+// ConfigurationChanged is emitted when a configuration takes effect, and again when it is committed.
 type ConfigurationChanged struct {
 	Term          Term
 	Index         Index // of its entry or of the snapshot that holds it; 0: the cluster started with it

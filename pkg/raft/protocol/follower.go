@@ -42,7 +42,7 @@ func (n *Node) acceptsLeader(m Message, term Term, leader NodeID) bool {
 	return true
 }
 
-// faultOf describes what no correct leader sends; empty: nothing is wrong.
+// faultOf returns why a request is invalid, or "" if a correct leader could have sent it.
 func faultOf(req AppendEntriesRequest) string {
 	before := Position{Term: req.PrevLogTerm, Index: req.PrevLogIndex}
 	if before.Index == 0 && before.Term != 0 {
@@ -124,7 +124,7 @@ func (n *Node) skipCompacted(req AppendEntriesRequest) AppendEntriesRequest {
 	return req
 }
 
-// replaceFrom appends entries after removing those that conflict with them. It rejects to remove a committed entry.
+// replaceFrom appends entries after removing those that conflict with them. It refuses to remove a committed entry.
 func (n *Node) replaceFrom(leader NodeID, entries []Entry) bool {
 	first := entries[0].Index
 	if first <= n.commitIndex {

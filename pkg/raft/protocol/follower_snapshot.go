@@ -29,7 +29,7 @@ func (n *Node) handleInstallSnapshot(m Message, req InstallSnapshotRequest) {
 	n.out.Chunks = append(n.out.Chunks, Chunk{Meta: meta, Offset: req.Offset, Data: req.Data, reply: reply, term: req.Term})
 }
 
-// faultOfSnapshot describes what no correct leader sends; empty: nothing is wrong.
+// faultOfSnapshot returns why a request is invalid, or "" if a correct leader could have sent it.
 func faultOfSnapshot(req InstallSnapshotRequest) string {
 	if at := req.Meta().Position; at.Index == 0 || at.Term == 0 || at.Term > req.Term {
 		return fmt.Sprintf("a snapshot at %v in term %d", at, req.Term)

@@ -5,19 +5,19 @@ import (
 	"slices"
 )
 
-// A member is its data directory. A node that comes back under the same name with another directory has lost its votes and
-// the entries that it acknowledged. So the leader writes a member's directory into the configuration before anything of
-// the member counts. From then on another directory under this name is rejected.
+// A member is its data directory. A node that comes back under the same name with another directory has lost its votes and the entries
+// that it acknowledged. So the leader writes a member's directory into the configuration before it counts the member's replies. From
+// then on another directory under this name is rejected.
 
-// isReplaced reports whether a member's data directory was replaced: who replies is not the member that the configuration
-// names. A member whose directory is not known yet is accepted by its name, else a cluster might never elect a leader.
+// isReplaced reports whether a member's data directory was replaced: the directory in who differs from the one in the configuration. A
+// member whose directory is not known yet is accepted by its name, else a cluster might never elect a leader.
 func (n *Node) isReplaced(id NodeID, who Identity) bool {
 	m, ok := n.config().Member(id)
 	return ok && m.Directory != "" && m.Directory != who.Directory
 }
 
-// recordIdentities writes new directories and addresses of members into the configuration. It leaves out what would make
-// the configuration invalid, so that no peer can do that with a reply.
+// recordIdentities writes new directories and addresses of members into the configuration. It skips invalid values, so that a peer's
+// reply cannot make the configuration invalid.
 func (n *Node) recordIdentities(known map[NodeID]Identity) {
 	c, changed := n.config(), false
 	for i, m := range c.Members {
@@ -48,7 +48,7 @@ func (n *Node) directoryOf(id NodeID) string {
 	return m.Directory
 }
 
-// misdirected rejects a request for another data directory than this node's. A founder of the cluster has then lost its
+// misdirected rejects a request that is meant for a different data directory. A founder of the cluster has then lost its
 // directory and must stop. A node that joins waits until it is added.
 func (n *Node) misdirected(m Message) bool {
 	who, to := n.opts.Identity, addressee(m.Body)

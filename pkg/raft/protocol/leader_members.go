@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Change starts a change of members. The Change of a later Output ends it. Only one change runs at a time. It need not wait
-// until an entry of this term is committed, as changes without joint consensus must: each step takes a majority of the
-// configuration before it, whichever leaders start one. Errors: ErrNotLeader, ErrTransferring, ErrChanging, ErrChange.
+// Change starts a change of members. A later Output.Change reports the result. Only one change runs at a time. It need not wait until an
+// entry of this term is committed: with joint consensus, each step needs a majority of the previous configuration, whichever leader
+// starts it. Errors: ErrNotLeader, ErrTransferring, ErrChanging, ErrChange.
 func (n *Node) Change(now time.Time, change Change) (Output, error) {
 	n.now = now
 	c := n.config()

@@ -26,7 +26,7 @@ type pendingRead struct {
 
 func (r pendingRead) isLocal() bool { return r.from.Body == nil }
 
-// Read begins a linearizable read under an id that the caller chose. The Reads of a later Output end it.
+// Read begins a linearizable read under an id that the caller chose. A later Output.Reads reports the result.
 func (n *Node) Read(now time.Time, id uint64) Output {
 	n.now = now
 	switch {

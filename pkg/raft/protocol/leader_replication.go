@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// maxHeartbeats is how many heartbeats to one peer may be in flight. At most maxChecks of them ask for a consistency check that the peer may
-// answer only after a sync, so that a slow disk does not silence it.
+// maxHeartbeats is how many heartbeats to one peer may be in flight. At most maxChecks of them ask for a consistency check that the peer
+// may answer only after a sync. So a peer with a slow disk can still reply to one heartbeat.
 const (
 	maxHeartbeats = 3
 	maxChecks     = 2
 )
 
-// smallBatch is the size in bytes below which entries wait for the reply to the last batch if the peer is near.
+// smallBatch is a size in bytes. If the peer is near (see isNear), a smaller batch waits until no entries are in flight.
 const smallBatch = 32 << 10
 
 // Replicate returns what the leader should send to a peer now: entries as far as the window allows, a heartbeat if one is

@@ -29,8 +29,8 @@ func (n *Node) sendSnapshot(peer NodeID, p *progress) {
 	})
 }
 
-// mustWait reports whether another peer that needs a snapshot has replied more recently. Otherwise peers that do not reply
-// would take turns, and those that do would wait.
+// mustWait reports whether another peer that needs a snapshot has replied more recently. This keeps unreachable peers from delaying the
+// snapshots of reachable ones.
 func (n *Node) mustWait(p *progress) bool {
 	for _, other := range n.progress {
 		if n.needsSnapshot(other) && other.contact.After(p.contact) {

@@ -10,8 +10,8 @@ type transfer struct {
 	told     bool // TimeoutNow was sent
 }
 
-// Transfer starts to transfer leadership to a voter; empty: to the one with the longest log. The Transfer of a later Output
-// ends it. Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget.
+// Transfer starts to transfer leadership to a voter; empty: to the one with the longest log. A later Output.Transfer reports the result.
+// Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget.
 func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 	n.now = now
 	switch {

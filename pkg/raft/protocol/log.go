@@ -7,9 +7,9 @@ import (
 	"sort"
 )
 
-// raftLog holds the entries after a position that a snapshot covers, or from index 1. Only the last ones are in memory. Of the
-// others it knows where each term ends, and storage has the rest. Slices that it has returned stay valid: no entry is ever
-// overwritten in place.
+// raftLog holds the entries after a position that a snapshot covers, or from index 1. Only the last ones are in memory. For older
+// entries it keeps only where each term ends; storage has the entries themselves. Slices that it has returned stay valid: no entry is
+// ever overwritten in place.
 type raftLog struct {
 	compacted Position   // of the entry before the first one
 	older     []Position // of the entries that have left memory, the last one of each term; never changed in place
@@ -56,7 +56,7 @@ func (l *raftLog) last() Position {
 // leftMemory reports whether only storage has the entry at i.
 func (l *raftLog) leftMemory(i Index) bool { return l.first() <= i && i <= l.before().Index }
 
-// olderAt returns the place in older of the term that the entry at i has.
+// olderAt returns the index in l.older for the term of entry i.
 func (l *raftLog) olderAt(i Index) int {
 	at, _ := slices.BinarySearchFunc(l.older, i, func(p Position, i Index) int { return cmp.Compare(p.Index, i) })
 	return at
@@ -98,7 +98,7 @@ func (l *raftLog) slice(first, last Index) []Entry {
 	return l.entries[from:to:to]
 }
 
-// entryOverhead is about what an entry takes beside its data, in memory and on disk.
+// entryOverhead is the approximate size of an entry without its data, in memory and on disk.
 const entryOverhead = 48
 
 // DataBytes returns the size of all entries' data.
@@ -125,8 +125,8 @@ func prefix(entries []Entry, count, size int) []Entry {
 	return entries[:end:end]
 }
 
-// extends reports quickly whether l is an earlier state of itself with entries added: both begin in the same memory, which is
-// never overwritten. False can also mean that this is not known.
+// extends reports quickly whether l begins with all entries of earlier. It checks that both share the same memory, which is never
+// overwritten. False can also mean that this is not known.
 func (l *raftLog) extends(earlier raftLog) bool {
 	return l.compacted == earlier.compacted && len(earlier.entries) > 0 && len(l.entries) >= len(earlier.entries) && &l.entries[0] == &earlier.entries[0]
 }
@@ -169,7 +169,7 @@ func (l *raftLog) compact(i Index) {
 // those after upTo. A negative limit keeps all.
 func (l *raftLog) release(upTo Index, limit int) {
 	most := int(min(upTo, l.last().Index)) - int(l.before().Index)
-	if limit < 0 || l.bytes <= limit || most <= len(l.entries)/4 { // copying the others for a few would cost too much
+	if limit < 0 || l.bytes <= limit || most <= len(l.entries)/4 { // freeing a few entries is not worth copying the rest
 		return
 	}
 	count, older := 0, slices.Clone(l.older)

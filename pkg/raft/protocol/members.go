@@ -54,7 +54,7 @@ func (n *Node) recoverConfigurations(state State) error {
 	return nil
 }
 
-// useConfigurations puts the configurations among new entries into force. They were checked before.
+// useConfigurations activates the configurations in new entries. They were checked before.
 func (n *Node) useConfigurations(entries []Entry) {
 	changed := false
 	for _, e := range entries {

@@ -85,7 +85,7 @@ type RequestVoteRequest struct {
 	LastLogIndex Index
 	LastLogTerm  Term
 	PreVote      bool
-	Transfer     bool // the leader asked for this election, so voters need not protect it
+	Transfer     bool // the leader asked for this election, so voters may vote although the leader is alive
 	ToDirectory  string
 }
 

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Options configure a member. Each setting of Raft has its only home here. A zero field means the default that it names.
+// Options configure a member. All settings of Raft are defined here. A zero field means the default in its comment.
 type Options struct {
 	ID NodeID // this node; required
 	// Members are the voters of a new cluster, including this node; empty: the node joins a cluster and waits to be added. A
@@ -23,7 +23,8 @@ type Options struct {
 	HeartbeatInterval time.Duration // least time between heartbeats to one peer; below 100 ms, more than ten a second; 120 ms
 	ElectionTimeout   time.Duration // T: timeouts are drawn from T to 2T; 600 ms
 
-	// DiskTimeout is how long storage may finish nothing before a leader hands over; three ElectionTimeouts; negative: forever.
+	// DiskTimeout is how long a leader waits for storage to finish a batch before it hands over. The default is three ElectionTimeouts;
+	// negative: no limit.
 	DiskTimeout time.Duration
 
 	MaxBatch      int // entries in one AppendEntries; 1024
@@ -37,7 +38,7 @@ type Options struct {
 	// LogMemoryBytes limits the entries in memory. Committed ones beyond it are read from storage when they are needed again.
 	LogMemoryBytes int // 32 MiB; negative: no limit
 
-	// MinFreeBytes is how much space the disk must have left, beside that for a snapshot. Below it a leader refuses proposals.
+	// MinFreeBytes is how much space the disk must have left, in addition to the space for a snapshot. Below it a leader refuses proposals.
 	MinFreeBytes int // 16 MiB; negative: not checked
 
 	MaxApply int // entries given to the state machine at once; 256

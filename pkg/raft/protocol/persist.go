@@ -12,7 +12,7 @@ type disk struct {
 	held    []heldMessage // wait for their batch
 	durable Index         // the log is on disk up to here
 	hardIn  uint64        // the batch with the present term and vote
-	waiting time.Time     // since then, storage has finished no batch although one is pending
+	waiting time.Time     // start of the current wait for storage to finish a batch
 
 	// Changes since the last batch.
 	changedFrom Index        // lowest index with a new entry; 0: none

@@ -53,10 +53,10 @@ type progress struct {
 	epoch          uint64           // counts changes to StateProbe and StateSnapshot: older replies must not move next
 	inflight       []inflight       // requests without a reply
 	limit          int              // entries in the next batch: halved by a failure, doubled by a success
-	retryAt        time.Time        // after a failure, nothing is sent before
+	retryAt        time.Time        // after a failure, nothing is sent before this time
 	contact        time.Time        // last reply to AppendEntries or InstallSnapshot
 	lastSent       time.Time        // last AppendEntries of any kind
-	roundTrip      time.Duration    // of heartbeats, which wait for no disk: near the lowest of the last ones; 0: not known
+	roundTrip      time.Duration    // about the lowest recent round trip of heartbeats, which do not wait for the disk; 0: not known
 	commitSent     Index            // highest commit index sent
 	deferredCommit Index            // commit index that waits for the next heartbeat
 	roundSent      uint64           // latest round of reads that a request will confirm
@@ -103,8 +103,8 @@ func (p *progress) isCurrentRejection(f inflight) bool {
 	return f.epoch == p.epoch && f.prev > p.match && (p.state == StateReplicate || p.state == StateProbe && f.prev == p.next-1)
 }
 
-// wasOvertaken reports whether a peer rejected entries only because they arrived before the ones that it has accepted since. They
-// must be sent again: heartbeats check nothing after match.
+// wasOvertaken reports whether a peer rejected entries only because they arrived out of order, before earlier entries that it has now
+// accepted. They must be sent again: heartbeats check nothing after match.
 func (p *progress) wasOvertaken(f inflight) bool {
 	return f.kind == sentEntries && f.epoch == p.epoch && p.state == StateReplicate && f.prev <= p.match && p.match < f.last
 }
@@ -121,7 +121,7 @@ func (p *progress) succeeded(f inflight, maxBatch int) {
 	}
 }
 
-// refused slows down: the peer's disk is full. It gets one entry, and not before again.
+// refused handles a peer whose disk is full. The leader waits until the given time and then sends only one entry.
 func (p *progress) refused(f inflight, again time.Time) {
 	p.limit, p.retryAt = 1, again
 	if p.state == StateReplicate && f.epoch == p.epoch {
@@ -143,10 +143,10 @@ func (p *progress) accepted(now time.Time, f inflight) {
 	}
 }
 
-// farAway is the round trip from which on waiting for a reply costs more than small batches do.
+// farAway is a round-trip time. At or above it, waiting for a reply costs more than sending small batches.
 const farAway = 2 * time.Millisecond
 
-// isNear reports whether replies from the peer come soon, as far as the network is concerned.
+// isNear reports whether the peer is in StateReplicate and its round trip is known to be below farAway.
 func (p *progress) isNear() bool {
 	return p.state == StateReplicate && 0 < p.roundTrip && p.roundTrip < farAway
 }

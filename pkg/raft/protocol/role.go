@@ -105,7 +105,7 @@ func (n *Node) setLeader(leader NodeID, url string) {
 	n.emit(LeaderChanged{Term: n.hard.Term, Leader: leader})
 }
 
-// enterTerm starts a new term. What is known of a leader's log ends with the old one.
+// enterTerm starts a new term. It forgets what it knew about the previous leader's log.
 func (n *Node) enterTerm(hard HardState) {
 	n.saveHardState(hard)
 	n.leaderCommit, n.verified = 0, n.commitIndex

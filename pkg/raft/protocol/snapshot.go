@@ -10,8 +10,8 @@ func (n *Node) SnapshotAt(index Index) (at SnapshotMeta, ok bool) {
 	return SnapshotMeta{Position: Position{Term: term, Index: index}, Configuration: n.configurationAt(index)}, true
 }
 
-// SnapshotStored reports that a snapshot of this node is durable. Entries that it covers leave the log, except the last
-// SnapshotKeep of those in memory, which spare slow followers a snapshot. A snapshot older than the present one changes nothing.
+// SnapshotStored reports that a snapshot of this node is durable. Entries that it covers leave the log, except the last SnapshotKeep of
+// those in memory. With these, a slow follower can catch up without a snapshot. A snapshot older than the present one changes nothing.
 func (n *Node) SnapshotStored(meta SnapshotMeta) Output {
 	if meta.Index <= n.snapshot.Index || meta.Index > n.commitIndex {
 		return n.take()

@@ -5,12 +5,12 @@ import (
 	"time"
 )
 
-// diskSpace is what is known of the free space of this node's disk. A node that runs out of it stops, so it stops writing early
-// enough to keep what it needs: for its term and its vote, and for a snapshot, which makes the log short again.
+// diskSpace tracks the free space of this node's disk. A full disk would stop the node, so the node refuses writes earlier. It reserves
+// space for its term, its vote and a snapshot, which lets it compact the log.
 type diskSpace struct {
 	free     int64     // once the whole log is saved
 	reported bool      // the last DiskFull event said that it is full
-	unknown  bool      // measure it before anything else is refused or accepted because of it
+	unknown  bool      // free must be measured again before the next decision that depends on it
 	transfer time.Time // when a leader without space tries again to hand over
 }
 

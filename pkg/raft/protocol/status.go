@@ -61,7 +61,7 @@ type Status struct {
 
 	DiskFull      bool                  // a leader would refuse proposals, because the disk has too little space
 	DiskHangs     bool                  // storage has finished nothing for DiskTimeout
-	DiskWaiting   time.Time             // since then, storage has finished nothing although it has work; zero: it has none
+	DiskWaiting   time.Time             // start of the current wait for storage to finish a batch; zero: none is pending
 	LeaderContact time.Time             // last request that was accepted from a leader; zero: none yet
 	QuorumContact time.Time             // on a leader: when a majority had last replied
 	Peers         map[NodeID]PeerStatus // on a leader

@@ -24,7 +24,7 @@ type disk struct {
 
 	failSync bool          // the next sync of a file fails
 	failed   bool          // a sync has failed
-	again    time.Duration // until the process is restarted then
+	again    time.Duration // delay before the restart after a failed sync
 
 	stalledTo  time.Duration
 	bitFlipped bool // in the log

@@ -26,7 +26,7 @@
 //   - The result of a run depends only on options and plan. Its digest proves that. Only the search for linearizability uses
 //     goroutines and a clock.
 //   - The random draws of one link, disk, node or client do not depend on another.
-//   - The checks use what nodes send, store and apply, not what they believe.
+//   - The checks use what nodes send, store and apply, not their internal state.
 //   - No fault exceeds what a cluster must survive: a disk is lost only while a majority of others remains.
 //
 // The goroutines of a replica (pkg/raft), the transport and HTTP are not simulated. Other tests and the harness cover them.

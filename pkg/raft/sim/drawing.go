@@ -278,7 +278,7 @@ func (r row) put(x int, text string) {
 	}
 }
 
-// fill writes one character from a place to before another.
+// fill writes one character into a range of columns, excluding its end.
 func (r row) fill(from, to int, c rune) {
 	for x := max(0, from); x < min(to, len(r)); x++ {
 		r[x] = c

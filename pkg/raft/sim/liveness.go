@@ -85,7 +85,8 @@ func (l *liveness) timerRestarted(s *server, m protocol.Message) {
 	}
 }
 
-// changes counts how often a healed node stopped leading. A leader outside the healed majority may have to.
+// changes counts how often a healed node stopped leading. Leaders outside the healed majority do not count, because they may have to
+// step down.
 func (l *liveness) changes() int {
 	total := 0
 	for at, count := range l.deposed {

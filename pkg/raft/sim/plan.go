@@ -18,7 +18,7 @@ type Plan struct {
 	Clients  int
 	Requests []Request `yaml:",omitempty"` // ascending by At
 	Faults   []Fault   `yaml:",omitempty"` // ascending by At
-	Core     uint64    // the majority that is healed first at the end is drawn from it
+	Core     uint64    // seed for choosing the majority that is healed first
 	Broken   bool      // the other nodes then keep some links to that majority; else they are down
 }
 
@@ -94,7 +94,7 @@ type Fault struct {
 	Target Target
 	Other  Target
 	Step   int    // Kill, Power: after this many further changes of Target's disk, or after 300 ms or For
-	Pick   uint64 // the rest is drawn from it
+	Pick   uint64 // seed for the fault's other random choices
 }
 
 // Target chooses a node when the fault happens.

@@ -8,7 +8,7 @@ import (
 )
 
 // Draw returns the plan of a seed. Each seed disables some faults and configures nodes, network and disks differently (swarm
-// testing). If every run had a little of everything, none would have much of anything.
+// testing). If every run had all kinds of faults, each kind would be too rare to find bugs.
 func Draw(seed uint64) Plan {
 	r := stream(seed, "plan", 0)
 	p := Plan{
@@ -187,7 +187,7 @@ var leaseSequences = [][]Fault{
 
 var leading = Target{Leader: true}
 
-// drawn stands for a Step of one to mostSteps.
+// drawn as a Step means a random Step from 1 to mostSteps.
 const (
 	drawn     = -1
 	mostSteps = 12

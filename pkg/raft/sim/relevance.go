@@ -7,14 +7,14 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// rank says how much a reader of a diagram would miss a moment.
+// rank says how important a moment is in a diagram.
 type rank int
 
 const (
-	noise     rank = iota // nothing came of it
+	noise     rank = iota // it had no effect
 	aside                 // a change that did not lead to the end
-	related               // a smaller change in the past of the end
-	decisive              // a vote, a leader, an entry in the past of the end; a fault
+	related               // a minor change that may have led to the end
+	decisive              // a fault, or a vote, leader or entry that may have led to the end
 	essential             // what the failure names, and the failure itself
 )
 
@@ -38,7 +38,7 @@ func rankAll(all []*moment) {
 			past[m.node] = end.at
 		}
 	}
-	next := map[protocol.NodeID]Happening{} // the last effect seen at a node, which is its next one
+	next := map[protocol.NodeID]Happening{} // each node's next effect in time; the walk goes backwards
 	for _, m := range slices.Backward(all) {
 		reach, ok := past[m.node]
 		m.rank = m.rankBy(failure, ok && m.at <= reach, next[m.node])
@@ -147,8 +147,8 @@ func isDecisive(what Happening) bool {
 	return true
 }
 
-// entriesNamedBy reports whether a moment appended or committed an entry that the failure names, or only others although it
-// names some.
+// entriesNamedBy reports whether a moment appended or committed an entry that the failure names. others is true if the failure names
+// entries and the moment concerns only different ones.
 func (m *moment) entriesNamedBy(failure *Failure) (named, others bool) {
 	others = len(failure.Indexes) > 0 && len(m.effects) > 0
 	for _, effect := range m.effects {

@@ -25,7 +25,7 @@ type Machine interface {
 	Read(key string) Value
 	// LeadershipChanged is called when the node starts or stops leading, and when it enters another term.
 	LeadershipChanged(term protocol.Term, leading bool, commit protocol.Index)
-	// Effects returns what the entries of the last Apply did that contain a client's operation.
+	// Effects returns the effect of each client operation in the last Apply.
 	Effects() []Effect
 	// Digest is equal for equal states, the sessions included.
 	Digest() uint64
@@ -52,7 +52,7 @@ type OperationKind string
 const (
 	Open   OperationKind = "open"   // a session
 	Put    OperationKind = "put"    // the key's value becomes Value
-	Append OperationKind = "append" // Value is put behind the key's value
+	Append OperationKind = "append" // Value is appended to the key's value
 	Create OperationKind = "create" // as Put, if the key is absent
 	Delete OperationKind = "delete" // the key becomes absent
 	Get    OperationKind = "get"    // a linearizable read; it is never proposed

@@ -43,7 +43,7 @@ func (s *shrinker) dropRequests() {
 	})
 }
 
-// coarse is into how many pieces a long list is cut while other passes may still remove larger parts.
+// coarse is the number of pieces into which drop cuts a long list while other passes may still remove larger parts.
 const coarse = 12
 
 // drop is delta debugging: it leaves out smaller and smaller pieces, the last first, until no element can be removed.
@@ -99,7 +99,7 @@ func resized(p Plan, nodes, spares int) Plan {
 	})
 }
 
-// withoutNode returns a plan without one founder. Its faults hit the one before it.
+// withoutNode returns a plan without one of the first voters. That node's faults move to a neighbouring node.
 func withoutNode(p Plan, gone int) Plan {
 	p.Nodes--
 	return retargeted(p, func(node int) int {

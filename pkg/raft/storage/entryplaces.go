@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// placeDistance is the least number of bytes between two entries whose place is remembered, unless they are in different
-// segments. So a read scans little more than what it returns, and the places of 10 GB of log take about 1 MB of memory.
+// placeDistance is the minimum distance in bytes between two remembered places in one segment. So a read scans little more than it
+// returns, and the places of 10 GB of log take about 1 MB of memory.
 const placeDistance = 256 << 10
 
 // entryPlaces knows where to begin when entries are read again.

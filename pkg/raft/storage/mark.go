@@ -15,7 +15,7 @@ const (
 
 // mark says that the log is synced up to a place. Open uses it to distinguish damage from a torn write.
 //
-// It is written after each sync, and never synced itself. So it may be old or missing, but it never says too much. The
+// It is written after each sync, and never synced itself. So it may be old or missing, but it never covers unsynced bytes. The
 // zero mark says nothing.
 type mark struct {
 	segment uint64

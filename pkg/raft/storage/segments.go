@@ -5,7 +5,7 @@ import "whitewater/pkg/raft/protocol"
 // maxDropped is the maximum number of segments that one call of Persist removes, because freeing disk space takes time.
 const maxDropped = 32
 
-// closedSegment is a segment that another one follows.
+// closedSegment is any segment except the last.
 type closedSegment struct {
 	number uint64
 	bytes  int64

@@ -84,7 +84,7 @@ func (s *snapshots) verify(meta protocol.SnapshotMeta) error {
 	return errors.Join(err, content.Close())
 }
 
-// removeUnused removes files that load returned. Before, it makes the other names durable, because the previous process
+// removeUnused removes files that load returned. First it makes the other names durable, because the previous process
 // may have ended between a rename and its sync.
 func (s *snapshots) removeUnused(files []string) error {
 	if err := s.dir.syncDir(snapDir); err != nil {

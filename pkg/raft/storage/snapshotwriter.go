@@ -16,7 +16,7 @@ type snapshotWriter struct {
 	unsynced int64
 }
 
-// newSnapshotWriter creates the file name for a snapshot with at's position and configuration.
+// newSnapshotWriter creates a file with the given name, for a snapshot with at's position and configuration.
 func newSnapshotWriter(v *dataDir, name string, at protocol.SnapshotMeta) (*snapshotWriter, error) {
 	// The file may exist if an earlier attempt could not remove it.
 	if err := v.remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {

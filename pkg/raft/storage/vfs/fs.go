@@ -25,7 +25,7 @@ type FS interface {
 	Remove(name string) error
 	// SyncDir makes the names in a directory durable.
 	SyncDir(dir string) error
-	// Free returns how many bytes can still be written to the disk with a directory.
+	// Free returns how many bytes can still be written to the disk that holds a directory.
 	Free(dir string) (int64, error)
 	// Lock locks an existing file until the result is closed. It returns ErrLocked at once if another process has
 	// the lock.

@@ -287,7 +287,7 @@ func (l memLock) Close() error {
 	return nil
 }
 
-// Put damages a file, or creates one, behind the back of the program that uses the Mem. The new content and all names in
+// Put damages a file, or creates one, unnoticed by the program that uses the Mem. The new content and all names in
 // the directory, which must exist, are durable. Put does not call Fault.
 func (m *Mem) Put(path string, data []byte) {
 	m.mu.Lock()
@@ -303,7 +303,7 @@ func (m *Mem) Put(path string, data []byte) {
 	d.sync()
 }
 
-// Drop removes a file in the way that Put creates one. It does nothing if there is no such file.
+// Drop removes a file durably, without calling Fault. It does nothing if there is no such file.
 func (m *Mem) Drop(path string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

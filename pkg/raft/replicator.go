@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"runtime"
 	"time"
 
 	"whitewater/pkg/raft/engine"
@@ -57,6 +58,7 @@ func (r *Replica) runReplicator(p *peer) {
 		}
 		select {
 		case <-p.work:
+			runtime.Gosched() // clients that can run now add their proposals to the same request
 		case <-fire:
 			r.count(func(s *stats) { s.late("heartbeat", time.Since(due)) })
 		case <-r.ctx.Done():

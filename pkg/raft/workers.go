@@ -2,6 +2,7 @@ package raft
 
 import (
 	"errors"
+	"runtime"
 	"time"
 
 	"whitewater/pkg/raft/engine"
@@ -13,6 +14,9 @@ func (r *Replica) runWorker(w engine.Worker) {
 	for {
 		select {
 		case <-r.work[w]:
+			if w == engine.DiskWriter {
+				runtime.Gosched() // clients that can run now add their proposals to the same sync
+			}
 			for job := r.beginJob(w); job != nil; job = r.beginJob(w) {
 				if err := r.runJob(w, job); err != nil {
 					return

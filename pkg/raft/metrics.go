@@ -319,7 +319,7 @@ func (s *scrape) takeWork(r *Replica, status Status) {
 	s.pairs("raft_reads_total", st.reads, readModes, readResults)
 	lengths := map[string]int{
 		"apply": int(min(status.CommitIndex, status.DurableIndex) - min(status.AppliedIndex, status.DurableIndex)),
-		"disk":  r.engine.Unsaved(), "proposals": len(st.proposedAt), "reads": len(r.reads),
+		"disk":  r.engine.Unsaved(), "proposals": len(st.proposedAt), "reads": r.reads.waiting(),
 	}
 	capacities := map[string]int{"proposals": r.opts.MaxPending}
 	for _, queue := range queues {

@@ -39,34 +39,6 @@ func (r *Replica) Propose(command []byte) (protocol.Position, error) {
 	return position, cmp.Or(err, refusal)
 }
 
-// ReadIndex begins a linearizable read (§8, thesis §6.4) on any member. Serve the read once the state machine has applied
-// the index that it returns. Errors: ErrNoLeader, ErrNotLeader if leadership was lost meanwhile, ErrStopped, the
-// context's.
-func (r *Replica) ReadIndex(ctx context.Context) (protocol.Index, error) {
-	result := make(chan protocol.ReadResult, 1)
-	began := time.Now()
-	var id uint64
-	err := r.step(func(n *protocol.Node, now time.Time) protocol.Output {
-		r.lastRequestID++
-		id = r.lastRequestID
-		r.reads[id] = result
-		return n.Read(now, id)
-	})
-	if err != nil {
-		return 0, err
-	}
-	read, err := await(ctx, r, result)
-	r.count(func(s *stats) {
-		if err != nil {
-			delete(r.reads, id)
-			r.node.CancelRead(id)
-			read.Err = err
-		}
-		s.readEnded(read, time.Since(began))
-	})
-	return read.Index, read.Err
-}
-
 // TransferLeadership hands this member's leadership to another voter; empty: to the one with the longest log. It returns
 // when this member does not lead any more. Meanwhile it accepts no proposals. Errors: ErrNotLeader, ErrTransferring,
 // ErrTransferTarget, ErrTransferFailed if the target did not take over within an election timeout (this member still

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"whitewater/pkg/raft/engine"
@@ -20,18 +21,20 @@ type Replica struct {
 	mu            sync.Mutex // guards all down to err
 	engine        *engine.Engine
 	node          *protocol.Node // the engine's, to read it
-	deadline      time.Time      // of the election timer, as it was last told
+	deadline      time.Time      // at which the election timer fires
 	peers         map[protocol.NodeID]*peer
-	received      map[uint64]*Pending                 // requests of peers without a reply yet, by requestID
-	reads         map[uint64]chan protocol.ReadResult // by the id that the protocol knows them by
-	transfer      chan protocol.TransferResult        // of the TransferLeadership call that waits; nil: none
-	change        chan protocol.ChangeResult          // of the ChangeMembers call that waits; nil: none
-	lastRequestID uint64                              // last key of received or reads
-	eventPos      uint64                              // position of the last event recorded
+	received      map[uint64]*Pending // requests of peers without a reply yet, by requestID
+	reads         reads
+	transfer      chan protocol.TransferResult // of the TransferLeadership call that waits; nil: none
+	change        chan protocol.ChangeResult   // of the ChangeMembers call that waits; nil: none
+	lastRequestID uint64                       // last id of a received request or a read
+	eventPos      uint64                       // position of the last event recorded
 	stats         stats
 	err           error
 
-	timerMoved signal                     // the election deadline is another one
+	leader atomic.Pointer[Leadership] // the result of Leader
+
+	timerMoved signal                     // the election deadline is earlier than before
 	work       [engine.WorkerCount]signal // the worker may have a job
 	changes    chan Leadership
 	snapshots  chan struct{} // holds a token while Snapshot runs
@@ -68,8 +71,8 @@ func New(opts Options) (*Replica, error) {
 	}
 	r := &Replica{
 		opts: opts, start: now, engine: e, node: e.Node(), stats: newStats(now),
-		peers:    make(map[protocol.NodeID]*peer),
-		received: make(map[uint64]*Pending), reads: make(map[uint64]chan protocol.ReadResult),
+		peers:      make(map[protocol.NodeID]*peer),
+		received:   make(map[uint64]*Pending),
 		timerMoved: newSignal(), changes: make(chan Leadership, 1), snapshots: make(chan struct{}, 1),
 	}
 	if opts.Metrics != nil {
@@ -106,6 +109,9 @@ func (r *Replica) GetState() (protocol.Term, bool) {
 	defer r.mu.Unlock()
 	return r.node.Term(), r.node.Role() == protocol.Leader
 }
+
+// Leader returns the current term and its leader, as far as this member knows. Unlike Status, it takes no lock.
+func (r *Replica) Leader() Leadership { return *r.leader.Load() }
 
 // Status returns the whole state at one moment.
 func (r *Replica) Status() Status {

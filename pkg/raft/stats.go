@@ -188,20 +188,23 @@ func (s *stats) applied(entries []protocol.Entry, now time.Time) {
 	s.committedAt = s.committedAt[done:]
 }
 
-func (s *stats) readEnded(read protocol.ReadResult, took time.Duration) {
+// readsEnded counts reads that began at the given times and have the same result.
+func (s *stats) readsEnded(read protocol.ReadResult, now time.Time, began ...time.Time) {
 	mode, result := "read_index", "ok"
 	if read.Lease {
 		mode = "lease"
 	}
 	switch {
 	case read.Err == nil:
-		s.readSeconds.Observe(took.Seconds())
+		for _, at := range began {
+			s.readSeconds.Observe(now.Sub(at).Seconds())
+		}
 	case errors.Is(read.Err, ErrNotLeader), errors.Is(read.Err, ErrNoLeader):
 		result = "not_leader"
 	default:
 		result = "timeout"
 	}
-	s.reads[pair{mode, result}]++
+	s.reads[pair{mode, result}] += uint64(len(began))
 }
 
 // jobDone counts finished work of the engine.

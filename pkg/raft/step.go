@@ -32,6 +32,7 @@ func (r *Replica) advance(change func(now time.Time) protocol.Output) error {
 
 // deliver gives each part of an Output to the goroutine responsible for it. It never blocks.
 func (r *Replica) deliver(now time.Time, out protocol.Output) {
+	r.storeLeader()
 	for _, e := range out.Events { // first: messages may depend on them
 		r.observe(now, e)
 	}
@@ -43,10 +44,7 @@ func (r *Replica) deliver(now time.Time, out protocol.Output) {
 		r.send(m)
 	}
 	for _, read := range out.Reads {
-		if result, ok := r.reads[read.ID]; ok {
-			delete(r.reads, read.ID)
-			result <- read
-		}
+		r.endReads(now, read)
 	}
 	if out.Transfer != nil && r.transfer != nil {
 		r.transfer <- *out.Transfer
@@ -54,11 +52,12 @@ func (r *Replica) deliver(now time.Time, out protocol.Output) {
 	}
 	r.endChange(out.Change)
 	r.wake()
+	r.beginReads()
 }
 
 // wake raises the signals of the goroutines that have something to do.
 func (r *Replica) wake() {
-	if deadline := r.node.Deadline(); !deadline.Equal(r.deadline) {
+	if deadline := r.node.Deadline(); deadline.Before(r.deadline) { // the timer finds a later deadline when it fires
 		r.deadline = deadline
 		r.timerMoved.raise()
 	}
@@ -94,6 +93,14 @@ func (r *Replica) observe(now time.Time, e protocol.Event) {
 		}
 	case protocol.ProtocolViolated:
 		r.opts.Logger.Error("peer broke the protocol", "peer", e.Peer, "what", e.What)
+	}
+}
+
+// storeLeader updates the result of Leader.
+func (r *Replica) storeLeader() {
+	now := Leadership{Term: r.node.Term(), Leader: r.node.Leader(), Self: r.node.Role() == protocol.Leader}
+	if old := r.leader.Load(); old == nil || *old != now {
+		r.leader.Store(new(now))
 	}
 }
 

@@ -82,6 +82,7 @@ func (r *Replica) runElectionTimer() {
 	for {
 		r.mu.Lock()
 		deadline := r.node.Deadline()
+		r.deadline = deadline
 		r.mu.Unlock()
 		timer.Reset(time.Until(deadline))
 		select {

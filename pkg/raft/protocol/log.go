@@ -132,6 +132,9 @@ func (l *raftLog) extends(earlier raftLog) bool {
 }
 
 func (l *raftLog) append(entries ...Entry) {
+	if len(l.entries)+len(entries) > cap(l.entries) {
+		l.entries = slices.Grow(l.entries, len(l.entries)) // append alone grows by a quarter, and so copies each entry five times
+	}
 	l.entries = append(l.entries, entries...)
 	l.bytes += LogBytes(entries)
 }
@@ -189,7 +192,7 @@ func (l *raftLog) release(upTo Index, limit int) {
 // dropFromMemory removes the first entries in memory. It copies the others, so that the memory is freed.
 func (l *raftLog) dropFromMemory(count int) {
 	l.bytes -= LogBytes(l.entries[:count])
-	l.entries = append([]Entry(nil), l.entries[count:]...)
+	l.entries = append(make([]Entry, 0, (len(l.entries)-count)*9/4), l.entries[count:]...) // with room until the next release
 }
 
 // firstOfTerm returns the first index in the log with the term of the entry at i.

@@ -36,7 +36,7 @@ type Options struct {
 	MaxPendingBytes  int // bytes of uncommitted data; one proposal is always allowed; 64 MiB
 
 	// LogMemoryBytes limits the entries in memory. Committed ones beyond it are read from storage when they are needed again.
-	LogMemoryBytes int // 32 MiB; negative: no limit
+	LogMemoryBytes int // 8 MiB; negative: no limit
 
 	// MinFreeBytes is how much space the disk must have left, in addition to the space for a snapshot. Below it a leader refuses proposals.
 	MinFreeBytes int // 16 MiB; negative: not checked
@@ -76,7 +76,7 @@ func (o Options) WithDefaults() Options {
 	setDefault(&o.MaxPending, 4096)
 	setDefault(&o.MaxInflightBytes, 8<<20)
 	setDefault(&o.MaxPendingBytes, 64<<20)
-	setDefault(&o.LogMemoryBytes, 32<<20)
+	setDefault(&o.LogMemoryBytes, 8<<20)
 	setDefault(&o.MinFreeBytes, 16<<20)
 	setDefault(&o.MaxApply, 256)
 	setDefault(&o.SnapshotBytes, 64<<20)

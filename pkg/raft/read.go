@@ -1,0 +1,114 @@
+package raft
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"whitewater/pkg/raft/protocol"
+)
+
+// readBatch is the calls of ReadIndex that share one read of the protocol. Replica.mu guards it until done is closed.
+type readBatch struct {
+	id      uint64      // of the protocol's read; 0: it has not begun
+	callers []time.Time // when each call that still waits began
+	result  protocol.ReadResult
+	done    chan struct{} // closed when result is set
+}
+
+// reads has the calls of ReadIndex that wait. A call never joins the batch in flight: that batch's index may be older than a
+// write that ended before the call began.
+type reads struct {
+	inflight *readBatch // nil: none
+	next     *readBatch // begins when no batch is in flight; nil: none
+}
+
+// waiting returns the number of calls.
+func (r reads) waiting() int {
+	count := 0
+	for _, batch := range []*readBatch{r.inflight, r.next} {
+		if batch != nil {
+			count += len(batch.callers)
+		}
+	}
+	return count
+}
+
+// ReadIndex begins a linearizable read (§8, thesis §6.4) on any member. Serve the read once the state machine has applied
+// the index that it returns. Errors: ErrNoLeader, ErrNotLeader if leadership was lost meanwhile, ErrStopped, the
+// context's.
+func (r *Replica) ReadIndex(ctx context.Context) (protocol.Index, error) {
+	began := time.Now()
+	batch, err := r.joinReads(began)
+	if err != nil {
+		return 0, err
+	}
+	if _, err := await(ctx, r, batch.done); err != nil {
+		r.leaveReads(batch, began, err)
+		return 0, err
+	}
+	return batch.result.Index, batch.result.Err
+}
+
+// joinReads adds a call to the next batch. Errors: ErrStopped.
+func (r *Replica) joinReads(began time.Time) (*readBatch, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.ctx.Err() != nil {
+		return nil, ErrStopped
+	}
+	if r.reads.next == nil {
+		r.reads.next = &readBatch{done: make(chan struct{})}
+	}
+	batch := r.reads.next
+	batch.callers = append(batch.callers, began)
+	r.beginReads()
+	return batch, nil
+}
+
+// leaveReads removes a call that stopped waiting. Nothing more is sent for a batch without calls.
+func (r *Replica) leaveReads(batch *readBatch, began time.Time, cause error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if batch != r.reads.inflight && batch != r.reads.next {
+		return // it has just ended
+	}
+	i := slices.IndexFunc(batch.callers, began.Equal)
+	batch.callers = slices.Delete(batch.callers, i, i+1)
+	r.stats.readsEnded(protocol.ReadResult{Err: cause}, time.Now(), began)
+	switch {
+	case len(batch.callers) > 0:
+	case batch == r.reads.next:
+		r.reads.next = nil
+	default:
+		r.node.CancelRead(batch.id)
+		r.reads.inflight = nil
+		r.beginReads()
+	}
+}
+
+// beginReads gives the next batch to the protocol, unless one is in flight.
+func (r *Replica) beginReads() {
+	batch := r.reads.next
+	if batch == nil || r.reads.inflight != nil || r.ctx.Err() != nil {
+		return
+	}
+	r.lastRequestID++
+	batch.id, r.reads = r.lastRequestID, reads{inflight: batch}
+	now := time.Now() // a lease must be checked at a time after every call began
+	r.deliver(now, r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output { return n.Read(now, batch.id) }))
+	if r.reads.inflight != nil && r.node.Role() == protocol.Leader {
+		r.wakeReplicators()
+	}
+}
+
+// endReads gives a result of the protocol to the batch in flight.
+func (r *Replica) endReads(now time.Time, result protocol.ReadResult) {
+	batch := r.reads.inflight
+	if batch == nil || batch.id != result.ID {
+		return
+	}
+	r.stats.readsEnded(result, now, batch.callers...)
+	batch.result, r.reads.inflight = result, nil
+	close(batch.done)
+}

@@ -119,13 +119,12 @@ func (c *Calls) write(op string, args *api.Args, reply *api.Reply, command Comma
 func (c *Calls) answer(op string, reply *api.Reply, do func(context.Context) error) error {
 	growStack()
 	began := time.Now()
-	ctx, cancel := context.WithTimeout(context.Background(), c.service.options.RequestTimeout)
-	defer cancel()
-	err := error(unavailable("stopping", "this node is stopping"))
-	if !c.service.stopping.Load() {
-		if err = do(ctx); isNoLeader(err) && c.service.leaderAppears(ctx) {
-			err = do(ctx)
-		}
+	ctx := c.service.deadlines.after(began)
+	var err error
+	if c.service.stopping.Load() {
+		err = unavailable("stopping", "this node is stopping")
+	} else if err = do(ctx); isNoLeader(err) && c.service.leaderAppears(ctx) {
+		err = do(ctx)
 	}
 	status := http.StatusOK
 	if rejection, ok := errors.AsType[*rejection](err); ok {

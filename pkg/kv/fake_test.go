@@ -147,6 +147,11 @@ func (f *fakeReplica) ReadIndex(ctx context.Context) (protocol.Index, error) {
 	return index, err
 }
 
+func (f *fakeReplica) Leader() raft.Leadership {
+	s := f.Status()
+	return raft.Leadership{Term: s.Term, Leader: s.Leader, Self: s.Role == protocol.Leader}
+}
+
 func (f *fakeReplica) Status() raft.Status {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -111,7 +111,7 @@ func (s *Service) runChecks(w http.ResponseWriter, r *http.Request, checks []che
 		}
 		fmt.Fprintf(&lines, "[+]%s ok\n", c.name)
 	}
-	s.setHeaders(w, s.replica.Status()) // the read may have waited for a leader
+	s.setHeaders(w) // the read may have waited for a leader
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	w.WriteHeader(status)
 	_, _ = io.WriteString(w, lines.String()) // fails only if the client has gone

@@ -126,7 +126,7 @@ func (s *Service) change(w http.ResponseWriter, r *http.Request, change protocol
 		status = http.StatusAccepted // the change continues
 	}
 	st := s.replica.Status()
-	s.setHeaders(w, st) // the change may have removed the leader
+	s.setHeaders(w) // the change may have removed the leader
 	writeJSON(w, status, membersOf(st))
 	return nil
 }

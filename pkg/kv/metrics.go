@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"net/http"
 	"strconv"
 	"time"
 
@@ -19,10 +20,18 @@ type metrics struct {
 	requests   *prometheus.CounterVec
 	duration   *prometheus.HistogramVec
 	duplicates prometheus.Counter
+	byOp       map[string]opSeries
+}
+
+// opSeries are the series that most requests of one operation update. Finding them by their labels costs more than the update.
+type opSeries struct {
+	ok       prometheus.Counter
+	duration prometheus.Observer
 }
 
 func newMetrics(registry prometheus.Registerer, machine *Machine, now func() time.Time) (*metrics, error) {
 	m := &metrics{
+		byOp: map[string]opSeries{},
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "kv_requests_total",
 			Help: "Client requests answered, by operation and HTTP status code.",
@@ -40,7 +49,7 @@ func newMetrics(registry prometheus.Registerer, machine *Machine, now func() tim
 		}),
 	}
 	for _, op := range ops {
-		m.duration.WithLabelValues(op)
+		m.byOp[op] = opSeries{m.requests.WithLabelValues(op, "200"), m.duration.WithLabelValues(op)}
 		for _, code := range codes {
 			m.requests.WithLabelValues(op, strconv.Itoa(code))
 		}
@@ -54,8 +63,13 @@ func newMetrics(registry prometheus.Registerer, machine *Machine, now func() tim
 }
 
 func (m *metrics) observe(op string, code int, took time.Duration) {
+	series := m.byOp[op]
+	series.duration.Observe(took.Seconds())
+	if code == http.StatusOK {
+		series.ok.Inc()
+		return
+	}
 	m.requests.WithLabelValues(op, strconv.Itoa(code)).Inc()
-	m.duration.WithLabelValues(op).Observe(took.Seconds())
 }
 
 // stateCollector exports the sizes of the state machine, all read at the same moment.

@@ -51,7 +51,7 @@ func (s *Service) transfer(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	s.setHeaders(w, after)
+	s.setHeaders(w)
 	writeJSON(w, http.StatusOK, transferBody{Leader: after.Leader, Term: after.Term})
 	return nil
 }

@@ -15,6 +15,8 @@ type Replica interface {
 	Propose(command []byte) (protocol.Position, error)
 	// ReadIndex returns an index. A read is linearizable once the state machine has applied it (§8).
 	ReadIndex(ctx context.Context) (protocol.Index, error)
+	// Leader returns the current term and its leader. It is much cheaper than Status.
+	Leader() raft.Leadership
 	// Status returns a consistent snapshot of the replica.
 	Status() raft.Status
 	// Entries returns at most count durable entries, beginning at from or at the first entry that the log still holds.

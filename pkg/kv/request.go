@@ -1,7 +1,6 @@
 package kv
 
 import (
-	"bytes"
 	"errors"
 	"io"
 	"net/http"
@@ -13,6 +12,9 @@ import (
 
 // query returns the query parameters. It rejects parameters that are not allowed, and repeated ones except exclude.
 func query(r *http.Request, allowed ...string) (url.Values, error) {
+	if r.URL.RawQuery == "" {
+		return nil, nil
+	}
 	values, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
 		return nil, badRequest("the query cannot be parsed: %v", err)
@@ -74,14 +76,14 @@ func (s *Service) checkLength(r *http.Request) error {
 
 // body reads the request's body, up to MaxValueBytes.
 func (s *Service) body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	var buffer bytes.Buffer
-	if _, err := io.Copy(&buffer, http.MaxBytesReader(w, r.Body, int64(s.options.MaxValueBytes))); err != nil {
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(s.options.MaxValueBytes)))
+	if err != nil {
 		if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 			return nil, tooLarge("the body has more than %d bytes", s.options.MaxValueBytes)
 		}
 		return nil, badRequest("the body cannot be read: %v", err)
 	}
-	return buffer.Bytes(), nil
+	return body, nil
 }
 
 // header returns a header's value and whether it is given. It rejects a repeated header.

@@ -11,7 +11,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -23,6 +22,7 @@ type Service struct {
 	metrics    *metrics
 	routes     map[string]route // by path
 	subtrees   map[string]route // by path prefix, which ends in a slash
+	deadlines  deadlines        // of the client protocol
 	stopping   atomic.Bool
 	clockWrong atomic.Bool // the warning about the clock is already logged
 	leadership *broadcast  // sends when the leader changes
@@ -45,6 +45,7 @@ func NewService(machine *Machine, replica Replica, options Options) (*Service, e
 		return nil, fmt.Errorf("register kv metrics: %w", err)
 	}
 	s := &Service{options: options, machine: machine, replica: replica, metrics: m, leadership: newBroadcast()}
+	s.deadlines.timeout = options.RequestTimeout
 	exposition := promhttp.HandlerFor(options.Metrics, promhttp.HandlerOpts{EnableOpenMetrics: true})
 	s.routes = map[string]route{
 		"/":                   {http.MethodGet: noQuery(s.root)},
@@ -96,7 +97,7 @@ func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		refuseAccess(w, r, err)
 		return
 	}
-	s.setHeaders(w, s.replica.Status())
+	s.setHeaders(w)
 	if err := s.dispatch(w, r); err != nil {
 		refuse(w, r, err)
 	}
@@ -191,10 +192,11 @@ func (r route) allow() string {
 	return strings.Join(methods, ", ")
 }
 
-// setHeaders sets the headers that every response has. A handler calls it again if it has waited for the status to change.
-func (s *Service) setHeaders(w http.ResponseWriter, status raft.Status) {
-	setPosition(w, protocol.Position{Index: s.machine.Applied().Index, Term: status.Term})
-	w.Header().Set("Raft-Leader", string(status.Leader))
+// setHeaders sets the headers that every response has. A handler calls it again if it has waited for the leader to change.
+func (s *Service) setHeaders(w http.ResponseWriter) {
+	known := s.replica.Leader()
+	setPosition(w, protocol.Position{Index: s.machine.Applied().Index, Term: known.Term})
+	w.Header().Set("Raft-Leader", string(known.Leader))
 }
 
 func setPosition(w http.ResponseWriter, at protocol.Position) {

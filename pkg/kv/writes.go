@@ -10,14 +10,16 @@ import (
 	"time"
 
 	"whitewater/pkg/raft"
-	"whitewater/pkg/raft/protocol"
 )
 
-// writeBody is the response to a write that took effect.
-type writeBody struct {
-	Index    protocol.Index `json:"index"`
-	Term     protocol.Term  `json:"term"`
-	Revision protocol.Index `json:"revision"`
+// writeResult responds to a write that took effect. It avoids encoding/json, because this is the most frequent response.
+func writeResult(w http.ResponseWriter, result Result) {
+	body := make([]byte, 0, 64)
+	body = strconv.AppendUint(append(body, `{"index":`...), uint64(result.Position.Index), 10)
+	body = strconv.AppendUint(append(body, `,"term":`...), uint64(result.Position.Term), 10)
+	body = strconv.AppendUint(append(body, `,"revision":`...), uint64(result.Revision), 10)
+	w.Header().Set("Content-Type", "application/json")
+	_, _ = w.Write(append(body, "}\n"...)) // fails only if the client has gone
 }
 
 // putOperation returns the metric label of a PUT: cas if it has a condition.
@@ -66,8 +68,8 @@ func (s *Service) write(w http.ResponseWriter, r *http.Request, op Op) error {
 	if err := s.checkLength(r); err != nil {
 		return err
 	}
-	if status := s.replica.Status(); status.Role != protocol.Leader {
-		return notLeader(status)
+	if !s.replica.Leader().Self {
+		return notLeader(s.replica.Status())
 	}
 	if op != OpDelete {
 		if c.Value, err = s.body(w, r); err != nil {
@@ -78,7 +80,7 @@ func (s *Service) write(w http.ResponseWriter, r *http.Request, op Op) error {
 	if err != nil {
 		return err
 	}
-	writeJSON(w, http.StatusOK, writeBody{result.Position.Index, result.Position.Term, result.Revision})
+	writeResult(w, result)
 	return nil
 }
 
@@ -105,7 +107,7 @@ func (s *Service) deleteSession(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	writeJSON(w, http.StatusOK, writeBody{Index: result.Position.Index, Term: result.Position.Term})
+	writeResult(w, result)
 	return nil
 }
 

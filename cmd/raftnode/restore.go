@@ -90,9 +90,12 @@ func restore(file string, options storage.Options, stdout io.Writer) error {
 	if err := os.Rename(options.Dir, dir); err != nil {
 		return errors.Join(fmt.Errorf("--data-dir: %w: choose a directory that does not exist yet", err), os.RemoveAll(options.Dir))
 	}
+	if err := syncDirectory(filepath.Dir(dir)); err != nil {
+		return err
+	}
 	fmt.Fprintf(stdout, "%s\nrestored to %s: %s is the only member of the new cluster %s\n", describeBackup(backup), dir, options.NodeID, options.ClusterID)
 	printJoin(stdout, options.NodeID, dir, options.ClusterID)
-	return syncDirectory(filepath.Dir(dir))
+	return nil
 }
 
 // printJoin says how to go on with a cluster of one.

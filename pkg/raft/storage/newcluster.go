@@ -9,7 +9,8 @@ import (
 )
 
 // Restore creates the data directory options.Dir for the only member of a new cluster, which begins with a backup. The
-// directory must not exist, or be empty. After an error, remove what was created.
+// directory must not exist, or be empty. An error or a crash can leave the directory of an empty node. So use a temporary name, and
+// rename the directory after Restore has succeeded.
 func Restore(options Options, backup *BackupFile) (err error) {
 	options.Bootstrap = []protocol.NodeID{options.NodeID}
 	log, found, err := Open(options)
@@ -31,19 +32,22 @@ func Restore(options Options, backup *BackupFile) (err error) {
 // BeginCluster makes this node the only member of a new cluster with the id cluster. It keeps the whole log, and appends the new
 // configuration in a new term; it returns that entry. The old cluster's nodes are rejected from then on. found is what Open
 // returned. Close the log afterwards: a node must read the directory anew.
+//
+// The new id is durable before the new configuration. In the other order, a crash could leave a node that elects itself under the old
+// id. After a crash, call BeginCluster again.
 func (l *Log) BeginCluster(cluster string, found Recovered) (protocol.Entry, error) {
 	last, term := found.State.Last(), found.State.Term+1
 	members := alone(l.options.NodeID, found.DirectoryID)
 	e := protocol.Entry{Index: last.Index + 1, Term: term, Kind: protocol.EntryConfiguration, Data: members.Encode()}
-	if err := l.Persist(protocol.Persist{Number: 1, HardState: protocol.HardState{Term: term}, Entries: []protocol.Entry{e}}); err != nil {
-		return e, err
-	}
 	m, err := readMeta(l.dir)
 	if err != nil {
 		return e, err
 	}
 	m.Cluster = cluster
-	return e, writeMeta(l.dir, m)
+	if err := writeMeta(l.dir, m); err != nil {
+		return e, err
+	}
+	return e, l.Persist(protocol.Persist{Number: 1, HardState: protocol.HardState{Term: term}, Entries: []protocol.Entry{e}})
 }
 
 // alone returns the configuration of a cluster of one.

@@ -124,7 +124,7 @@ var importRules = []importRule{
 	{"pkg/chaos/link", []string{"pkg/chaos/decide", "pkg/chaos/event", "pkg/chaos/fault", "pkg/chaos/match", "pkg/chaos/socket", "pkg/chaos/toxic", "pkg/chaos/trigger", "pkg/wire"}, ""},
 	{"pkg/chaos", []string{"pkg/bearer", "pkg/chaos/decide", "pkg/chaos/event", "pkg/chaos/fault", "pkg/chaos/link", "pkg/chaos/match", "pkg/chaos/process", "pkg/chaos/socket", "pkg/chaos/toxic", "pkg/chaos/trigger"}, ""},
 	{"pkg/chaos/record", []string{"pkg/chaos", "pkg/wire"}, ""},
-	{"pkg/chaos/ctl", []string{"pkg/bearer", "pkg/chaos", "pkg/completion"}, ""},
+	{"pkg/chaos/ctl", []string{"pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion"}, ""},
 	{"pkg/chaos/chaostest", []string{"pkg/chaos"}, ""},
 	{"pkg/chaos/witness", []string{"pkg/chaos", "pkg/wire"}, "it must judge Raft by the messages alone, independently of our implementation"},
 	{"pkg/harness/maelstrom", []string{"pkg/wire", "pkg/harness/record"}, "it does not know what clients do or what must hold"},
@@ -133,7 +133,7 @@ var importRules = []importRule{
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
 	{"cmd/raftnode", []string{"pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
-	{"cmd/chaosproxy", []string{"pkg/bearer", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
+	{"cmd/chaosproxy", []string{"pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
 	{"cmd/harness", []string{"pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 

@@ -132,7 +132,9 @@ func fromEnvironment(flags *pflag.FlagSet, environ []string) error {
 			given[name] = value
 		}
 	}
-	delete(given, ctl.URLVariable) // it is for chaosproxy ctl, and can be set in the same shell
+	// These are for chaosproxy ctl, and can be set in the same shell.
+	delete(given, ctl.URLVariable)
+	delete(given, ctl.CAVariable)
 	var errs []error
 	flags.VisitAll(func(f *pflag.Flag) {
 		name := envPrefix + strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_"))
@@ -188,7 +190,7 @@ func (c *config) logger(w io.Writer) *slog.Logger {
 }
 
 func (c *config) options(log *slog.Logger, api net.Addr) chaos.Options {
-	log.Info("starting", "seed", c.seed, "api", api, "token", c.access.token != "")
+	log.Info("starting", "seed", c.seed, "api", api, "token", c.access.token != "", "tls", c.access.cert != "")
 	return chaos.Options{
 		Seed: c.seed, Logger: log, Limits: c.limits, Version: buildVersion(), Token: c.access.token, ListenHost: linkHost(api),
 		ProxyMetrics: c.proxyMetrics, NoRuntimeMetrics: !c.toxiproxy.runtime,

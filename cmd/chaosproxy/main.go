@@ -50,7 +50,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		say(stderr, err)
 		return exitUsage
 	}
-	api, err := c.access.listen(c.listen)
+	log, ended := c.logger(stderr), make(chan struct{})
+	defer close(ended)
+	api, err := c.access.listen(c.listen, log, ended)
 	if err != nil {
 		say(stderr, err)
 		return exitUsage
@@ -59,7 +61,6 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		say(stderr, errors.Join(err, api.Close()))
 		return exitUsage
 	}
-	log := c.logger(stderr)
 	options := c.options(log, api.Addr())
 	session := c.records.session(&options)
 	options.Handlers = map[string]http.Handler{record.Path: session}

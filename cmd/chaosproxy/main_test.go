@@ -18,6 +18,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"whitewater/cmd/cmdtest"
+	"whitewater/pkg/certs"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/record"
 )
@@ -28,7 +29,7 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata/script",
 		RequireExplicitExec: true,
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
-			"exits": exits, "serve": serveLinks, "taken": taken,
+			"exits": exits, "serve": serveLinks, "taken": taken, "certs": makeCerts, "loopback": loopback,
 			"proxy": startProxy, "ctl": runCommand, "endproxy": endProxy, "listens": listens, "dial": dial, "interrupted": interrupted,
 		},
 	})
@@ -55,6 +56,19 @@ func taken(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Check(err)
 	ts.Defer(func() { _ = ln.Close() })
 	ts.Setenv(args[0], ln.Addr().String())
+}
+
+// makeCerts DIR LIFETIME writes ca.crt, and proxy.crt and proxy.key for 127.0.0.1.
+func makeCerts(ts *testscript.TestScript, neg bool, args []string) {
+	lifetime, err := time.ParseDuration(args[1])
+	ts.Check(err)
+	ts.Check(certs.Create(certs.Set{Dir: ts.MkAbs(args[0]), Nodes: []string{"proxy"}, Hosts: []string{"127.0.0.1"}, Lifetime: lifetime}))
+}
+
+// loopback changes CHAOSPROXY_URL to 127.0.0.1:PORT, without a scheme.
+func loopback(ts *testscript.TestScript, neg bool, args []string) {
+	url := ts.Getenv("CHAOSPROXY_URL")
+	ts.Setenv("CHAOSPROXY_URL", "127.0.0.1"+url[strings.LastIndex(url, ":"):])
 }
 
 // serveLinks ARGS... starts the program, lists its links once it is ready, sends it SIGTERM and wants exit code 0. Its

@@ -276,10 +276,10 @@ func TestWatch_UsesNewFiles(t *testing.T) {
 		}
 		create(t, other, time.Hour, "n1")
 		replace(t, FilesOf(other, "n1").Cert, n1.files.Cert)
-		expect("so the node keeps the old ones", first)
+		expect("so this process keeps the old ones", first)
 
 		create(t, dir, 2*time.Hour, "n1")
-		expect("the node uses new TLS files", pair(t, dir, "n1").Leaf.NotAfter)
+		expect("this process uses new TLS files", pair(t, dir, "n1").Leaf.NotAfter)
 
 		time.Sleep(100 * time.Minute)
 		expect("the TLS certificate expires soon", n1.Expires())

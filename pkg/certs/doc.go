@@ -9,6 +9,8 @@
 // certificate that one of the authorities in Files.CA has signed, and compares the id in it with the node that it expects. It does
 // not compare addresses, because members move, and a proxy may be in between. Only clients compare the host names.
 //
+// LoadServer is for a server without peers, such as the control API of chaosproxy.
+//
 // Watch reads the files again when they change. Open connections continue with the old certificates.
 //
 // Create makes certificates for trying this out.

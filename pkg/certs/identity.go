@@ -24,11 +24,12 @@ type Files struct {
 
 // Identity is a node's certificate, and the authorities that it trusts. Its methods may be called concurrently.
 type Identity struct {
-	files    Files
-	id       string
-	log      *slog.Logger
-	current  atomic.Pointer[credentials]
-	refusals refusals
+	files      Files
+	id         string
+	serverOnly bool // it has no id and no authorities: see LoadServer
+	log        *slog.Logger
+	current    atomic.Pointer[credentials]
+	refusals   refusals
 }
 
 // credentials are what the files contain.
@@ -41,24 +42,36 @@ type credentials struct {
 // Load reads the files of the node id. It fails if other nodes would reject the certificate now.
 func Load(files Files, id string, log *slog.Logger) (*Identity, error) {
 	i := &Identity{files: files, id: id, log: log}
-	found, err := files.read()
-	if err == nil {
-		err = i.use(found)
+	return i, i.load()
+}
+
+// LoadServer reads the certificate and the key of a server that has clients but no peers. The certificate can have any name and any
+// authority, but it must be valid now. Use the result with ForClients and Watch.
+func LoadServer(cert, key string, log *slog.Logger) (*Identity, error) {
+	i := &Identity{files: Files{Cert: cert, Key: key}, serverOnly: true, log: log}
+	return i, i.load()
+}
+
+func (i *Identity) load() error {
+	found, err := i.read()
+	if err != nil {
+		return err
 	}
-	return i, err
+	return i.use(found)
 }
 
 // contents are the texts of the files.
 type contents struct{ cert, key, ca string }
 
-func (f Files) read() (c contents, err error) {
-	for _, file := range []struct {
-		path string
-		text *string
-	}{{f.Cert, &c.cert}, {f.Key, &c.key}, {f.CA, &c.ca}} {
-		if *file.text, err = readFile(file.path); err != nil {
-			return contents{}, err
-		}
+func (i *Identity) read() (c contents, err error) {
+	if c.cert, err = readFile(i.files.Cert); err == nil {
+		c.key, err = readFile(i.files.Key)
+	}
+	if err == nil && !i.serverOnly {
+		c.ca, err = readFile(i.files.CA)
+	}
+	if err != nil {
+		return contents{}, err
 	}
 	return c, nil
 }
@@ -83,6 +96,29 @@ func (i *Identity) use(found contents) error {
 	if c.certificate, err = tls.X509KeyPair([]byte(c.cert), []byte(c.key)); err != nil {
 		return fmt.Errorf("%s and %s: %w", i.files.Cert, i.files.Key, err)
 	}
+	check := i.checkNode
+	if i.serverOnly {
+		check = i.checkServer
+	}
+	if err := check(c); err != nil {
+		return err
+	}
+	i.current.Store(c)
+	return nil
+}
+
+// checkServer checks the dates and the usage of the certificate. Only the clients know which authorities they trust.
+func (i *Identity) checkServer(c *credentials) error {
+	leaf, itself := c.certificate.Leaf, x509.NewCertPool()
+	itself.AddCert(leaf)
+	if _, err := leaf.Verify(x509.VerifyOptions{Roots: itself}); err != nil {
+		return fmt.Errorf("%s: %w", i.files.Cert, i.explain(leaf, err))
+	}
+	return nil
+}
+
+// checkNode fills c.authorities, and checks the certificate as other nodes will.
+func (i *Identity) checkNode(c *credentials) error {
 	if !c.authorities.AppendCertsFromPEM([]byte(c.ca)) {
 		return fmt.Errorf("%s has no certificate: it must have those of the authorities, in PEM", i.files.CA)
 	}
@@ -104,7 +140,6 @@ func (i *Identity) use(found contents) error {
 			return fmt.Errorf("%s: %w", i.files.Cert, err)
 		}
 	}
-	i.current.Store(c)
 	return nil
 }
 

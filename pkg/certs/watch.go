@@ -20,7 +20,7 @@ func (i *Identity) Watch(done <-chan struct{}) {
 		case <-done:
 			return
 		}
-		found, err := i.files.read()
+		found, err := i.read()
 		complete := found == last // the files are replaced one after the other
 		last = found
 		if found == used || !complete {
@@ -31,10 +31,10 @@ func (i *Identity) Watch(done <-chan struct{}) {
 			err = i.use(found)
 		}
 		if err != nil {
-			i.log.Warn("the new TLS files cannot be used, so the node keeps the old ones", "err", err)
+			i.log.Warn("the new TLS files cannot be used, so this process keeps the old ones", "err", err)
 			continue
 		}
-		i.log.Info("the node uses new TLS files", "cert", i.files.Cert, "expires", i.Expires().UTC())
+		i.log.Info("this process uses new TLS files", "cert", i.files.Cert, "expires", i.Expires().UTC())
 	}
 }
 
@@ -43,7 +43,7 @@ func (i *Identity) expiry(now time.Time) string {
 	leaf := i.current.Load().certificate.Leaf
 	switch left := leaf.NotAfter.Sub(now); {
 	case left <= 0:
-		return "the TLS certificate has expired: other nodes refuse new connections until you replace the file"
+		return "the TLS certificate has expired: new connections fail until you replace the file"
 	case left < leaf.NotAfter.Sub(leaf.NotBefore)/5:
 		return "the TLS certificate expires soon: replace the file"
 	}

@@ -3,6 +3,7 @@ package chaos
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -33,8 +34,12 @@ const (
 )
 
 // NewClient returns a client for the control API at baseURL, such as http://127.0.0.1:8474.
-func NewClient(baseURL string) *Client {
-	transport := &http.Transport{MaxIdleConnsPerHost: maxIdleToServer, IdleConnTimeout: clientIdle}
+func NewClient(baseURL string) *Client { return NewTLSClient(baseURL, nil) }
+
+// NewTLSClient returns a client that uses trust for an https URL. certs.Trust reads such a configuration from a PEM file. If trust is
+// nil, the client accepts the certificate authorities of the operating system.
+func NewTLSClient(baseURL string, trust *tls.Config) *Client {
+	transport := &http.Transport{TLSClientConfig: trust, MaxIdleConnsPerHost: maxIdleToServer, IdleConnTimeout: clientIdle}
 	return &Client{base: strings.TrimRight(baseURL, "/"), http: &http.Client{Transport: transport, Timeout: clientTimeout}}
 }
 

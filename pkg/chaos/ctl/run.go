@@ -3,16 +3,20 @@ package ctl
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
 	"net"
+	"net/http"
 	"net/url"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"whitewater/pkg/bearer"
+	"whitewater/pkg/certs"
 	"whitewater/pkg/chaos"
 )
 
@@ -24,16 +28,18 @@ const (
 )
 
 // URLVariable is the environment variable with the URL of the server. TokenFlag and TokenVariable name the file with the token that it
-// requires.
+// requires. CAVariable names the file with the authority that signed its certificate.
 const (
 	URLVariable   = "CHAOSPROXY_URL"
 	TokenVariable = "CHAOSPROXY_TOKEN_FILE"
+	CAVariable    = "CHAOSPROXY_TLS_CA"
 	TokenFlag     = "token-file"
 )
 
 const (
 	theirVariable = "TOXIPROXY_URL"
-	defaultURL    = "http://localhost:8474"
+	defaultHost   = "localhost:8474"
+	defaultURL    = "http://" + defaultHost
 )
 
 // Environment holds the parts of the process environment that a command uses.
@@ -47,17 +53,19 @@ type Environment struct {
 type globals struct {
 	host      string
 	tokenFile string
+	caFile    string
 	json      bool
 	help      bool
 }
 
 func (g *globals) define(flags *pflag.FlagSet, env Environment) {
-	host := cmp.Or(env.Getenv(URLVariable), env.Getenv(theirVariable), defaultURL)
+	host := cmp.Or(env.Getenv(URLVariable), env.Getenv(theirVariable))
 	flags.StringVar(&g.host, "host", cmp.Or(g.host, host), "URL of the server; or set "+URLVariable+" or "+theirVariable)
 	flags.StringVar(&g.tokenFile, TokenFlag, cmp.Or(g.tokenFile, env.Getenv(TokenVariable)), "file with the token that the server requires; or set "+TokenVariable)
+	flags.StringVar(&g.caFile, "tls-ca", cmp.Or(g.caFile, env.Getenv(CAVariable)), "PEM file with the authority that signed the server's certificate; or set "+CAVariable)
 	flags.BoolVar(&g.json, "json", g.json, "print the response of the server, as JSON")
 	flags.BoolVarP(&g.help, "help", "h", g.help, "print this and exit")
-	flags.Lookup("host").DefValue, flags.Lookup(TokenFlag).DefValue = defaultURL, ""
+	flags.Lookup("host").DefValue, flags.Lookup(TokenFlag).DefValue, flags.Lookup("tls-ca").DefValue = defaultURL, "", ""
 }
 
 // Run runs a command line and returns the exit code.
@@ -107,11 +115,17 @@ func run(ctx context.Context, args []string, env Environment, name *string) erro
 	if err := c.checkArguments(flags.Args()); err != nil {
 		return err
 	}
-	base, err := baseURL(g.host)
+	base, err := baseURL(cmp.Or(g.host, defaultHost), g.caFile != "")
 	if err != nil {
 		return err
 	}
-	client := chaos.NewClient(base)
+	var trust *tls.Config
+	if g.caFile != "" {
+		if trust, err = certs.Trust(g.caFile); err != nil {
+			return usagef("--tls-ca: %v", err)
+		}
+	}
+	client := chaos.NewTLSClient(base, trust)
 	defer client.Close()
 	if client.Token, err = bearer.ReadFile(g.tokenFile); err != nil {
 		return usagef("--%s: %v", TokenFlag, err)
@@ -126,15 +140,21 @@ func newFlags() *pflag.FlagSet {
 	return flags
 }
 
-// baseURL adds the scheme to an address without one.
-func baseURL(host string) (string, error) {
-	text := host
+// baseURL adds the scheme to an address without one. If encrypted is set, it rejects http, which would expose the token.
+func baseURL(host string, encrypted bool) (string, error) {
+	text, scheme := host, "http://"
+	if encrypted {
+		scheme = "https://"
+	}
 	if !strings.Contains(text, "://") {
-		text = "http://" + text
+		text = scheme + text
 	}
 	u, err := url.Parse(text)
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
 		return "", usagef("--host %q: must be a URL such as %s, or host:port", host, defaultURL)
+	}
+	if encrypted && u.Scheme != "https" {
+		return "", usagef("--host %q does not use TLS: write https://, or remove --tls-ca and %s", host, CAVariable)
 	}
 	return text, nil
 }
@@ -143,6 +163,15 @@ func baseURL(host string) (string, error) {
 func explain(err error) string {
 	if errors.Is(err, chaos.ErrUnauthorized) {
 		return fmt.Sprintf("the server rejects the token, or requires one: give its file with --%s or %s", TokenFlag, TokenVariable)
+	}
+	if _, untrusted := errors.AsType[x509.UnknownAuthorityError](err); untrusted {
+		return fmt.Sprintf("%v: give the authority's certificate with --tls-ca or %s", err, CAVariable)
+	}
+	if errors.Is(err, http.ErrSchemeMismatch) {
+		return fmt.Sprintf("the server does not use TLS: write http:// in --host, and remove --tls-ca and %s", CAVariable)
+	}
+	if strings.Contains(err.Error(), "HTTP request to an HTTPS server") { // the response of net/http
+		return fmt.Sprintf("the server uses TLS: write https:// in --host, and give the authority's certificate with --tls-ca or %s", CAVariable)
 	}
 	if rejected, ok := errors.AsType[*chaos.Error](err); ok {
 		return rejected.Text

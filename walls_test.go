@@ -22,6 +22,7 @@ const (
 	maxFunctionLines = 60
 	maxDocLines      = 60
 	maxCommandLines  = 200
+	maxPackageFiles  = 40 // without tests
 )
 
 // source is one Go file of the module.
@@ -220,9 +221,13 @@ func TestWalls_PureProtocol(t *testing.T) {
 	}
 }
 
-// TestWalls_Size keeps files and functions readable.
+// TestWalls_Size keeps packages, files and functions readable.
 func TestWalls_Size(t *testing.T) {
+	files := map[string]int{}
 	for _, s := range sources(t) {
+		if !s.isTest() {
+			files[s.dir()]++
+		}
 		limit := maxFileLines
 		if strings.HasPrefix(s.path, "cmd/") && !s.isTest() {
 			limit = maxCommandLines
@@ -239,6 +244,11 @@ func TestWalls_Size(t *testing.T) {
 			if lines > maxFunctionLines {
 				t.Errorf("%s: %s has %d lines, at most %d: split the function", s.path, function.Name.Name, lines, maxFunctionLines)
 			}
+		}
+	}
+	for dir, n := range files {
+		if n > maxPackageFiles {
+			t.Errorf("%s has %d files without its tests, at most %d: group small files by subject, or split the package", dir, n, maxPackageFiles)
 		}
 	}
 }

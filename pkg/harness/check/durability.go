@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"whitewater/pkg/harness/load"
 )
@@ -10,7 +11,7 @@ import (
 // durability: no acknowledged write is lost. Each of three comparisons can prove a loss:
 //
 //   - final reads, at each node: the value of a key is not older than any acknowledged write to it. Revisions tell the age; without
-//     them, the times of the operations do (durability_times.go);
+//     them, the times of the operations do (finalReadByTime);
 //   - final logs (durability_logs.go): a majority holds the entry of each acknowledged write;
 //   - restarts (durability_restarts.go): a process recovers what the one before it had on disk.
 //
@@ -104,4 +105,40 @@ func (r *result) finalRead(newest, final load.Operation, ops []load.Operation) {
 		r.fail(final.Return, lastNode(final), "key %s has revision %d at the end, but %s was acknowledged as entry %d at %s: that write is lost",
 			final.Key, final.Revision, callText(newest), newest.Index, r.run.offset(newest.Return))
 	}
+}
+
+// finalReadByTime judges the final read of a key in a system without revisions. A write is lost if the key shows a state that ended
+// before the write began.
+func (r *result) finalReadByTime(final load.Operation, ops []load.Operation) {
+	for _, op := range ops {
+		if !changedKey(op) || op.Kind == load.Delete {
+			continue
+		}
+		if overwritten(op, final, ops) {
+			continue
+		}
+		r.name(op)
+		r.fail(final.Return, lastNode(final), "key %s does not show %s, which was acknowledged by %s at %s: that write is lost",
+			final.Key, callText(op), lastNode(op), r.run.offset(op.Return))
+	}
+}
+
+// overwritten reports whether the final read is compatible with an acknowledged write: it returned the value of that write, or of another
+// one that can have come later.
+func overwritten(op, final load.Operation, ops []load.Operation) bool {
+	switch updatesOf(ops) {
+	case onlyAppends:
+		return strings.Contains(final.Output, op.Input)
+	case mixedUpdates:
+		return true // only the search for a linearization can decide this
+	}
+	for _, other := range ops {
+		if !other.Kind.Write() || other.Outcome == load.Failed || other.Return < op.Call {
+			continue
+		}
+		if final.Found && other.Input == final.Output || !final.Found && other.Kind == load.Delete {
+			return true
+		}
+	}
+	return false
 }

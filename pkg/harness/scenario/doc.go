@@ -6,9 +6,15 @@
 //
 // # Actions
 //
-// The timeline of a scenario is a list of steps, and each step has one action, such as kill or await. Each action has a type in a file
-// of its own. The type contains the action's keys, checks them, and carries the action out. actions in action.go lists all types. To
+// The timeline of a scenario is a list of steps, and each step has one action, such as kill or await. Each action has a type.
+// The type contains the action's keys, checks them, and carries the action out. actions in action.go lists all types. To
 // add an action, write its type and add a line there: the parser, the error messages and the table in docs/scenario-steps.md follow.
+//
+// Small actions share a file with others of the same subject:
+//
+//	process.go       kill, stop, start, restart, pause, resume and wipe nodes, and cut their power
+//	load.go          pause, resume and pin clients, and fill the store
+//	messagefault.go  add message faults, and release held messages
 //
 // # Phases of a run
 //

@@ -73,3 +73,17 @@ func (h *delayHeap) Pop() any {
 	h.items = h.items[:last]
 	return x
 }
+
+// sendDelayed forwards the messages whose delay is over.
+func (f *frameFlow) sendDelayed() error {
+	for f.delayed.len() > 0 {
+		due := f.delayed.next()
+		if due.After(time.Now()) {
+			break
+		}
+		if err := f.proceed(f.delayed.take(), due); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -31,10 +31,10 @@
 //
 //	accept and close connections     listen.go, link.go, conn.go, end.go
 //	move data                        pump.go, byteflow.go, frameflow.go, batch.go
-//	decide about a message           receive.go, faults.go
-//	forward a message                message.go
-//	delay, reorder and hold          delayed.go, held.go
-//	drop                             by a message fault: receive.go, message.go; by a partition: partition.go; by a toxic: package toxic
+//	receive a message                receive.go, message.go, triggers.go
+//	drop, delay, copy or forward it  faults.go
+//	queues of waiting messages       delayed.go, held.go
+//	partitions and toxics            partition.go, package toxic
 //
 // An Observer sees each frame as its sender sent it, before any fault. The package does not know what the messages mean.
 package link

@@ -54,13 +54,7 @@ func (f *frameFlow) receive(frame wire.Frame) error {
 	if f.synced != policy {
 		f.sync()
 	}
-	f.decide(&m)
-	m.delayed = len(m.Waits) > 0
-	f.publishMessage(&m, frame, m.Lost)
-	if m.Lost == fault.Drop && len(m.Copies) == 0 {
-		return nil
-	}
-	return f.proceed(m, m.received)
+	return f.applyFaults(&m)
 }
 
 // count counts a frame as it was received.

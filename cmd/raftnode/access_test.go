@@ -183,7 +183,10 @@ func serveHeaders(t *testing.T) string {
 		t.Fatal(err)
 	}
 	server := newHTTPServer(http.NotFoundHandler(), 1<<10, slog.New(slog.DiscardHandler))
-	server.ReadHeaderTimeout = 50 * time.Millisecond
+	if server.ReadHeaderTimeout <= 0 || server.ReadHeaderTimeout > 5*time.Second {
+		t.Errorf("ReadHeaderTimeout is %v, want a limit of at most 5s", server.ReadHeaderTimeout)
+	}
+	server.ReadHeaderTimeout /= 100
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(l) }()
 	t.Cleanup(func() {

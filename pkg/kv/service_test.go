@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -62,6 +64,43 @@ func TestService_Health(t *testing.T) {
 	n.replica.change(func() { n.replica.err = errors.New("fsync: input/output error") })
 	n.replica.kill()
 	want(t, n.do("GET", "/livez", ""), 503, "[-]disk fsync: input/output error\n[-]replica the replica has stopped\n")
+}
+
+func TestService_LivezReportsHungDisk(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNode(t, Options{})
+		n.replica.change(func() { n.replica.state.DiskHangs, n.replica.state.DiskWaiting = true, time.Now().Add(-3*time.Second) })
+		want(t, n.do("GET", "/livez", ""), 503, "[-]disk the disk has finished no write for 3s\n[+]replica ok\n")
+		n.replica.change(func() { n.replica.state.DiskHangs = false })
+		want(t, n.do("GET", "/livez", ""), 200, "[+]disk ok\n")
+	})
+}
+
+// The metric always shows the difference between the clocks. The log gets one warning each time that it becomes large.
+func TestService_ReportsClockDifference(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log strings.Builder
+		var ahead time.Duration
+		n := newNode(t, Options{
+			Metrics: prometheus.NewRegistry(), Logger: slog.New(slog.NewTextHandler(&log, nil)),
+			Now: func() time.Time { return time.Now().Add(ahead) },
+		})
+		for _, step := range []struct {
+			ahead    time.Duration
+			warnings int // so far
+		}{{0, 0}, {time.Minute, 0}, {2 * time.Hour, 1}, {2 * time.Hour, 1}, {0, 1}, {-time.Hour, 2}} {
+			ahead = step.ahead
+			want(t, n.do("PUT", "/v1/kv/k", "v"), 200, "")
+			synctest.Wait()
+			want(t, n.do("GET", "/metrics", ""), 200, fmt.Sprintf("\nkv_clock_difference_seconds %v\n", ahead.Seconds()))
+			if got := strings.Count(log.String(), `WARN msg="this node's clock differs`); got != step.warnings {
+				t.Fatalf("ahead by %v: %d warnings, want %d:\n%s", ahead, got, step.warnings, &log)
+			}
+		}
+		if !strings.Contains(log.String(), "ahead_by=2h0m0s") {
+			t.Errorf("the warning lacks the difference:\n%s", &log)
+		}
+	})
 }
 
 func TestService_Metrics(t *testing.T) {

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"errors"
+	"log/slog"
 	"slices"
 	"strings"
 	"testing"
@@ -174,5 +175,17 @@ func TestExitFindings_OneForEachNode(t *testing.T) {
 	})
 	if len(found) != 2 || found[0].Node != "n1" || !slices.Equal(found[0].Later, []int64{3}) || found[1].Node != "n3" {
 		t.Errorf("%+v", found)
+	}
+}
+
+// The summary must not hide that earlier tries had no verdict.
+func TestJudge_NamesTheTry(t *testing.T) {
+	summary := func(try int) string {
+		r := &run{s: &Scenario{}, o: Options{Try: try}, log: slog.New(slog.DiscardHandler)}
+		r.findings = []check.Finding{finding("durability", check.Fail, 0)}
+		return r.judge(t.Context(), false).Summary
+	}
+	if first, second := summary(1), summary(2); second != first+", on try 2" {
+		t.Errorf("the first try has the summary %q, and the second %q", first, second)
 	}
 }

@@ -90,7 +90,7 @@ func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 	c.toxiproxy.add(flags, check)
 	c.access.addFlags(flags, check)
 	flags.StringVar(&c.file, "config", "", "file with links to create at the start: a body of POST /populate")
-	flags.Uint64Var(&c.seed, "seed", 0, "seed of all random decisions; 0 draws one and logs it")
+	flags.Uint64Var(&c.seed, "seed", 0, "seed of all random decisions; 0 chooses a random seed and logs it")
 	check("seed", "a whole number from 0 to 18446744073709551615", nil)
 	flags.BoolVar(&c.proxyMetrics, "proxy-metrics", false, "expose toxiproxy_* metrics in addition to chaosproxy_*")
 	check("proxy-metrics", "true or false", nil)
@@ -154,7 +154,7 @@ func fromEnvironment(flags *pflag.FlagSet, environ []string) error {
 		}
 	})
 	for _, name := range slices.Sorted(maps.Keys(given)) {
-		errs = append(errs, fmt.Errorf("%s belongs to no flag: unset it; --help lists the flags, and CHAOSPROXY_LISTEN sets --listen", name))
+		errs = append(errs, fmt.Errorf("%s does not match any flag: unset it; --help lists the flags, and CHAOSPROXY_LISTEN sets --listen", name))
 	}
 	return errors.Join(errs...)
 }

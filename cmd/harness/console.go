@@ -48,7 +48,7 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 		System: sys, Cluster: c, Proxy: proxy.Client, Token: token, Scenarios: offered,
 		OnNodes: func(nodes []string) {
 			if _, err := writeState(f.dir, m.url, c, nodes); err != nil {
-				slog.Error("Prometheus does not learn about changed nodes", "err", err)
+				slog.Error("cannot update the list of nodes for Prometheus", "err", err)
 			}
 		},
 		Shell: console.Shell{

@@ -23,7 +23,7 @@ func newNodeCommand() *cobra.Command {
 	group.PersistentFlags().StringVar(&dir, "dir", defaultUpDir, "folder of the cluster, as given to up --dir")
 	for _, c := range []struct{ action, short string }{
 		{console.Kill, "End a node with SIGKILL"},
-		{console.Restart, "Start a node again; one that runs is killed first"},
+		{console.Restart, "Restart a node; a running node is killed first"},
 		{console.Pause, "Stop a node with SIGSTOP, so that it does not answer"},
 		{console.Resume, "Continue a paused node"},
 	} {

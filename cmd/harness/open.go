@@ -18,7 +18,7 @@ func newOpenCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "open [RUN]",
-		Short: "Open the report of a run in a browser; without RUN, of the newest",
+		Short: "Open the report of a run in a browser (default: the newest run)",
 		Long: "Open the report of a run in a browser. RUN is the folder of a run, or of one scenario in it. Without RUN, the newest run\n" +
 			"is opened. Where there is no desktop, the command only prints the path of the report.",
 		Args: cobra.MaximumNArgs(1),

@@ -64,7 +64,7 @@ func reportOf(run page.Index, folder string, results []scenario.Result, terminal
 	}
 	path := filepath.Join(folder, indexFile)
 	if err := writeFile(path, func(w io.Writer) error { return page.WriteIndex(w, run) }); err != nil {
-		terminal.Warn("no list of the reports: " + err.Error())
+		terminal.Warn("cannot write the list of reports: " + err.Error())
 		return folder
 	}
 	return path

@@ -85,9 +85,9 @@ func newRunCommand() *cobra.Command {
 // add defines the flags of a command.
 func (f *runFlags) add(cmd *cobra.Command) {
 	cmd.Flags().Uint64Var(&f.seed, "seed", 0, "seed of all random choices; 0: choose one")
-	cmd.Flags().StringVar(&f.out, "out", defaultOut, "folder in which each run creates its own")
+	cmd.Flags().StringVar(&f.out, "out", defaultOut, "folder for results; each run creates a subfolder")
 	cmd.Flags().IntVar(&f.parallel, "parallel", runtime.NumCPU(), "number of scenarios that run at the same time")
-	cmd.Flags().IntVar(&f.tries, "tries", defaultTries, "how often a scenario runs at most while its verdict stays unknown, as on a busy machine")
+	cmd.Flags().IntVar(&f.tries, "tries", defaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
 	cmd.Flags().DurationVar(&f.pause, "step-pause", 0, "wait this long between an await and a step that does something, such as 2s to watch the run")
 	cmd.Flags().StringVar(&f.bin, "nodes-bin", "", "folder with raftnode, raftnode-mutants and chaosproxy (default: the harness's own)")
 	addTokenFile(cmd.Flags(), &f.token)

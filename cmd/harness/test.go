@@ -27,13 +27,13 @@ func newTestCommand() *cobra.Command {
 			"SYSTEM is the path of a system file, or one that comes with the harness: " + strings.Join(systemNames(), ", ") + ".\n" +
 			"With --lab there is no SYSTEM: DIR is the folder of package raft in MIT's lab. Its code is not changed.\n" +
 			"With --maelstrom there is no SYSTEM: each node is a process of PROGRAM, which was written for Maelstrom.\n" +
-			"Without SCENARIO, every scenario runs that the system supports.\n\n" +
+			"Without SCENARIO, the harness runs every scenario that the system supports.\n\n" +
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 	}
 	f.add(cmd)
 	cmd.Flags().StringVar(&v.program, "program", "", "run this program instead of the system file's, for example another release")
 	cmd.Flags().StringArrayVar(&v.args, "arg", nil, "a further argument for each node; can be given several times")
-	cmd.Flags().StringSliceVar(&v.mustFail, "must-fail", nil, "the system has a known fault: pass if one of these checks fails")
+	cmd.Flags().StringSliceVar(&v.mustFail, "must-fail", nil, "the system has a known bug: pass if one of these checks fails")
 	cmd.Flags().StringVar(&lab, "lab", "", "folder of package raft in the code of MIT's lab, such as ~/6.5840/src/raft1")
 	cmd.Flags().StringVar(&m.program, "maelstrom", "", "test this program, which reads and writes Maelstrom's messages")
 	cmd.Flags().StringVar(&m.workload, "workload", "lin-kv", "what Maelstrom's clients do: "+strings.Join(driver.Workloads(), ", "))

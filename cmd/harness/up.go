@@ -68,7 +68,7 @@ func up(cmd *cobra.Command, f upFlags) error {
 		return err
 	}
 	if f.tour && !sys.IsRaftnode() {
-		return usage("--tour explains Raft on nodes of raftnode: remove it, or --system")
+		return usage("--tour works only with raftnode: remove --tour or --system")
 	}
 	if f.bin, err = binaries(f.bin, sys, nil); err != nil {
 		return err

@@ -41,7 +41,7 @@ func clientCommand(flags *pflag.FlagSet, do func(ctx context.Context, s *session
 	var addresses, authorities, tokenFile string
 	flags.StringVar(&addresses, "url", os.Getenv(urlVariable), "`ADDRESSES` where nodes listen for clients, HOST:PORT or URLs with commas between them; one is enough; or set "+urlVariable+" (default 127.0.0.1:8101 to 8109)")
 	flags.StringVar(&authorities, "tls-ca", os.Getenv(envName("tls-ca")), "PEM `FILE` with the authorities that sign the nodes' certificates; or set "+envName("tls-ca"))
-	flags.StringVar(&tokenFile, "token-file", os.Getenv(envName("token-file")), "`FILE` with the token that the nodes want; or set "+envName("token-file"))
+	flags.StringVar(&tokenFile, "token-file", os.Getenv(envName("token-file")), "`FILE` with the token that the nodes require; or set "+envName("token-file"))
 	flags.BoolVar(&s.json, "json", false, "print JSON")
 	for _, name := range []string{"url", "tls-ca", "token-file"} {
 		flags.Lookup(name).DefValue = ""
@@ -136,7 +136,7 @@ func (s *session) explain(err error) string {
 	dial, _ := errors.AsType[*net.OpError](err)
 	switch {
 	case refused != nil && refused.Code == "unauthorized":
-		return "the node wants another token, or one at all: give its file with --token-file or " + envName("token-file")
+		return "the token is missing or wrong: give its file with --token-file or " + envName("token-file")
 	case refused != nil && refused.Code == "" && strings.Contains(refused.Message, "HTTPS"):
 		return "the node uses TLS: give the file of its authorities with --tls-ca or " + envName("tls-ca")
 	case untrusted:

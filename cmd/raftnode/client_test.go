@@ -50,7 +50,7 @@ func TestCommands(t *testing.T) {
 		{[]string{"get", "a/b"}, 1, `raftnode: get: there is no key "a/b"`},
 		{[]string{"members"}, 0, "\n" + leader + "    voter     127.0.0.1:"},
 		{[]string{"members", "--add", "n4=nowhere"}, 1, `add has address "nowhere" for n4`},
-		{[]string{"members", "--learner"}, 3, "name it with --add"},
+		{[]string{"members", "--learner"}, 3, "--learner needs --add"},
 		{[]string{"snapshot"}, 0, "takes a snapshot"},
 		{[]string{"snapshot", "--backup", backup}, 0, "backup up to entry "},
 		{[]string{"transfer", follower}, 0, follower + " is the leader of term "},

@@ -29,7 +29,7 @@ func commands() []command {
 	return []command{
 		{"status", "", "show all nodes of a cluster; exit code 1 without a quorum", 0, 0, statusCommand},
 		{"get", "KEY", "print the value of a key", 1, 1, getCommand},
-		{"put", "KEY [VALUE]", "set a key; without VALUE, to what standard input has", 1, 2, putCommand},
+		{"put", "KEY [VALUE]", "set a key to VALUE, or to standard input", 1, 2, putCommand},
 		{"delete", "KEY", "delete a key", 1, 1, deleteCommand},
 		{"members", "", "show the members, or change them", 0, 0, membersCommand},
 		{"transfer", "[NAME]", "make another node the leader", 0, 1, transferCommand},

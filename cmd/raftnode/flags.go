@@ -39,7 +39,7 @@ func (c *config) flagSet() *pflag.FlagSet {
 	f.StringVar(&c.httpListen, "http-listen", "", "`HOST:PORT` to listen on for clients (default --rpc-listen with port + 1000)")
 	f.StringVar(&c.httpAdvertise, "http-advertise", "", "`HOST:PORT` at which clients reach this node after a redirect (default --http-listen)")
 	f.StringVar(&c.storage.Dir, "data-dir", "", "`DIRECTORY` for the log and the snapshots (default ./ID.raft)")
-	f.StringVar(&c.storage.ClusterID, "cluster-id", "", "`NAME` of the cluster (default the one stored in --data-dir, or a hash of the voters' names if that is new)")
+	f.StringVar(&c.storage.ClusterID, "cluster-id", "", "`NAME` of the cluster (default the name stored in --data-dir; for a new directory, a hash of the voters' names)")
 
 	c.access.addFlags(f)
 	f.Var(duration(&c.raft.HeartbeatInterval, time.Millisecond, maxTimer), "heartbeat-interval", "minimum `TIME` between heartbeats to a peer")
@@ -55,7 +55,7 @@ func (c *config) flagSet() *pflag.FlagSet {
 	f.Var(size(&c.kv.MaxKeyBytes, kv.MaxKeyBytes), "max-key-bytes", "maximum `SIZE` of a key")
 	f.Var(size(&c.kv.MaxValueBytes, kv.MaxValueBytes), "max-value-bytes", "maximum `SIZE` of a value, and of a request's body")
 	f.Var(size(&c.transport.Limits.MaxFrameBytes, 1<<31), "max-frame-bytes", "maximum `SIZE` of a message between nodes")
-	f.Var(sizeOrOff(&c.raft.SnapshotBytes, 1<<40), "snapshot-bytes", "take a snapshot when the log has grown by this `SIZE`, and by ten times the size of the last snapshot; 0: never because of its size")
+	f.Var(sizeOrOff(&c.raft.SnapshotBytes, 1<<40), "snapshot-bytes", "take a snapshot when the log has grown by `SIZE` or by 10 × the last snapshot's size, whichever is larger; 0: ignore the log's size")
 	f.Var(numberOrOff(&c.raft.SnapshotEntries, 1<<30), "snapshot-entries", "take a snapshot after this many applied `ENTRIES` in any case; 0: no limit")
 	f.Var(numberOrOff(&c.raft.SnapshotKeep, 1<<30), "snapshot-keep", "maximum number of `ENTRIES` before a snapshot that stay in the log for slow followers; at most --log-memory-bytes")
 	f.Var(size(&c.raft.LogMemoryBytes, 1<<40), "log-memory-bytes", "maximum `SIZE` of the committed entries in memory; older ones are read from the disk when a follower needs them")

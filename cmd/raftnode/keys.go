@@ -25,7 +25,7 @@ type written struct {
 
 // getCommand prints the bytes of a value as they are.
 func getCommand(flags *pflag.FlagSet) action {
-	stale := flags.Bool("stale", false, "print what the node has, even if there is no leader")
+	stale := flags.Bool("stale", false, "print the node's local value, even if there is no leader")
 	return clientCommand(flags, func(ctx context.Context, s *session) (int, error) {
 		path := httpclient.KeyPath(s.args[0])
 		if *stale {

@@ -20,7 +20,7 @@ import (
 // membersCommand shows the members, or changes them in one step.
 func membersCommand(flags *pflag.FlagSet) action {
 	add := flags.StringArray("add", nil, "add the node `NAME=HOST:PORT`, which was started with --join, or make the learner NAME a voter; can be repeated")
-	learner := flags.Bool("learner", false, "what --add names gets the log and does not vote")
+	learner := flags.Bool("learner", false, "add the nodes of --add as learners, which receive the log but do not vote")
 	remove := flags.StringArray("remove", nil, "remove the member `NAME`; can be repeated")
 	return clientCommand(flags, func(ctx context.Context, s *session) (int, error) {
 		r := httpclient.Request{Method: http.MethodGet, Path: "/v1/members"}
@@ -28,7 +28,7 @@ func membersCommand(flags *pflag.FlagSet) action {
 			r.Method = http.MethodPost
 			r.Body = encodeChange(*add, *remove, *learner)
 		} else if *learner {
-			return exitSettings, errors.New("--learner says how to add a node: name it with --add")
+			return exitSettings, errors.New("--learner needs --add: name the node to add")
 		}
 		body, _, err := s.do(ctx, r)
 		if err != nil {

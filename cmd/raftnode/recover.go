@@ -28,7 +28,7 @@ func recoverCommand(flags *pflag.FlagSet) action {
 	var r recovery
 	flags.StringVar(&r.dir, "data-dir", "", "`DIRECTORY` of a stopped node that has survived; required")
 	flags.StringVar(&r.cluster, "cluster-id", "", "`NAME` of the new cluster (default a random one)")
-	flags.StringVar(&r.eventLog, "event-log", "", "append the event recover to `FILE`")
+	flags.StringVar(&r.eventLog, "event-log", "", "append a recover event to `FILE`")
 	yes := flags.Bool("yes", false, "make the changes; without this flag, only print them")
 	return func(_ []string, stdout, stderr io.Writer) int {
 		r.stdout = stdout

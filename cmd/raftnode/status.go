@@ -93,7 +93,7 @@ func viewOf(ctx context.Context, node *httpclient.Client) (view overview.Cluster
 	}
 	defer response.Body.Close()
 	if err := json.NewDecoder(response.Body).Decode(&view); err != nil || len(view.Nodes) == 0 {
-		return view, fmt.Errorf("%s is no raftnode, or an older one: it does not describe a cluster", response.Request.URL.Host)
+		return view, fmt.Errorf("%s did not return the status of a cluster: check that --url names a raftnode of this version", response.Request.URL.Host)
 	}
 	return view, nil
 }

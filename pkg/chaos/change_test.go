@@ -108,7 +108,7 @@ func TestBatch_Refusals(t *testing.T) {
 		`{"changes":[{"partition":{"name":"p","groups":[["n1"],["n9"]]}}]}`:                                `no link has node "n9"`,
 		`{"changes":[{"partition":{"name":"p","groups":[["n1"],["n2"]],"duration_ms":-1}}]}`:               "duration_ms -1",
 		`{"changes":[{"add_fault":{"all":true,"from":["n1"],"fault":{"type":"drop"}}}]}`:                   "give one of",
-		`{"changes":[{"add_fault":{"from":["n1"],"to":["n1"],"fault":{"type":"drop"}}}]}`:                  "none leads from",
+		`{"changes":[{"add_fault":{"from":["n1"],"to":["n1"],"fault":{"type":"drop"}}}]}`:                  "no link leads from",
 		`{"changes":[{"put_group":{"name":"n1","nodes":["n2"]}}]}`:                                         "a node has that name",
 	})
 }

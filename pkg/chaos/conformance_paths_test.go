@@ -210,7 +210,7 @@ func TestConformance_PostToxics(t *testing.T) {
 		{"POST", "/proxies/a/toxics", `{"type":"timeout","stream":"UPstream","attributes":null}`, 200, `{"attributes":{"timeout":0},"name":"timeout_UPstream","type":"timeout","stream":"UPstream","toxicity":1}`},
 		{"POST", "/proxies/a/toxics", `{"type":"noop","name":"latency_downstream","stream":"upstream"}`, 409, refusalBody("409", "toxic already exists")}, // names are unique over both directions
 		{"POST", "/proxies/a/toxics", `{"type":"noop","toxicity":0}`, 200, `{"attributes":{},"name":"noop_downstream","type":"noop","stream":"downstream","toxicity":0}`},
-		{"POST", "/proxies/a/toxics", `{"type":"noop","name":"t","toxicity":1.5}`, 400, refusalBody("400", "toxicity is 1.5: must be from 0 to 1, the share of connections concerned")},
+		{"POST", "/proxies/a/toxics", `{"type":"noop","name":"t","toxicity":1.5}`, 400, refusalBody("400", "toxicity is 1.5: must be from 0 to 1, the share of connections that the toxic affects")},
 	})
 }
 
@@ -229,7 +229,7 @@ func TestConformance_UpdateToxic(t *testing.T) {
 			{method, path, `{"attributes":{"latency":3},"toxicity":0.5}`, 200, toxic(3, 7, "0.5")},
 			{method, path, `{"attributes":null}`, 200, toxic(3, 7, "0.5")},
 			{method, path, `{"name":"u","type":"noop","stream":"upstream"}`, 200, toxic(3, 7, "0.5")},
-			{method, path, `{"toxicity":-1}`, 400, refusalBody("400", "toxicity is -1: must be from 0 to 1, the share of connections concerned")},
+			{method, path, `{"toxicity":-1}`, 400, refusalBody("400", "toxicity is -1: must be from 0 to 1, the share of connections that the toxic affects")},
 			{method, path, `{"attributes":{"latency":1.5},"toxicity":0.1}`, 400, refusalBody("400", "bad request body: json: cannot unmarshal number 1.5 into Go struct field latency.latency of type int64")},
 			{"GET", path, "", 200, toxic(3, 7, "0.5")}, // a refused update changes nothing
 		})

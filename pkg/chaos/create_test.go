@@ -39,7 +39,7 @@ func TestCreate_WithToxics_Refusals(t *testing.T) {
 		`[{"type":"noop"},{"type":"x"}]`:                       `{"error":"invalid toxic type (toxic 2 of proxy \"b\")","status":400}`,
 		`[{"type":"noop","stream":"x"}]`:                       `{"error":"stream was invalid, can be either upstream or downstream (toxic 1 of proxy \"b\")","status":400}`,
 		`[{"type":"noop"},{"type":"noop"}]`:                    `{"error":"toxic already exists (toxic 2 of proxy \"b\")","status":409}`,
-		`[{"type":"noop","toxicity":2}]`:                       `{"error":"toxicity is 2: must be from 0 to 1, the share of connections concerned (toxic 1 of proxy \"b\")","status":400}`,
+		`[{"type":"noop","toxicity":2}]`:                       `{"error":"toxicity is 2: must be from 0 to 1, the share of connections that the toxic affects (toxic 1 of proxy \"b\")","status":400}`,
 		`[{"type":"latency","attributes":{"latency":"slow"}}]`: `json: cannot unmarshal string`,
 		`[null]`: `invalid toxic type`,
 		`{}`:     `bad request body: `,

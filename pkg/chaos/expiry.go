@@ -20,7 +20,7 @@ func newExpiry(now time.Time, durationMS int64) expiry {
 
 func validateDuration(ms int64) error {
 	if ms < 0 || ms > maxDurationMS {
-		return fmt.Errorf("duration_ms %d: must be from 1 to %d, or absent for until it is removed", ms, int64(maxDurationMS))
+		return fmt.Errorf("duration_ms %d: must be from 1 to %d, or absent for no time limit", ms, int64(maxDurationMS))
 	}
 	return nil
 }

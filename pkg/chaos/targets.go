@@ -75,7 +75,7 @@ func (s *state) selected(on Targets, which protocols) ([]*managedLink, error) {
 	}
 	links := s.linksBetween(from, to, which)
 	if len(links) == 0 {
-		return nil, invalidf("links: none leads from %q to %q; an empty side is any node", on.From, on.To)
+		return nil, invalidf("links: no link leads from %q to %q; an empty list means any node", on.From, on.To)
 	}
 	return links, nil
 }

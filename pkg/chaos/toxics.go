@@ -100,7 +100,7 @@ func readAttributes(a toxic.Attributes, text json.RawMessage) error {
 
 func validateToxicity(share float32) error {
 	if !(share >= 0 && share <= 1) { // true for NaN, too
-		return fmt.Errorf("toxicity is %v: must be from 0 to 1, the share of connections concerned", share)
+		return fmt.Errorf("toxicity is %v: must be from 0 to 1, the share of connections that the toxic affects", share)
 	}
 	return nil
 }

@@ -91,7 +91,7 @@ func (c command) checkArguments(args []string) error {
 	case c.most == 0 && len(args) > 0:
 		return usagef("unexpected argument %q", args[0])
 	case c.most >= 0 && len(args) > c.most:
-		return usagef("unexpected argument %q, wanted only: %s", args[c.most], c.args)
+		return usagef("unexpected argument %q, expected only: %s", args[c.most], c.args)
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func setupFaultAdd(flags *pflag.FlagSet) action {
 	flags.Uint64Var(&f.Nth, "nth", 0, "only the n-th matching message of each link, from 1")
 	flags.Uint64Var(&f.Count, "count", 0, "at most this many messages of each link; 0 = no limit")
 	delay := flags.Duration("delay", 0, "for delay: how long messages wait; for duplicate: how long after the request the copy follows")
-	jitter := flags.Duration("jitter", 0, "the delay varies by this")
+	jitter := flags.Duration("jitter", 0, "random variation of the delay")
 	flags.StringVar(&f.Distribution, "distribution", "", "distribution of the jitter; default uniform")
 	flags.IntVar(&f.Copies, "copies", 0, "for duplicate: number of copies; default 1")
 	flags.IntVar(&f.Window, "window", 0, "for reorder: number of messages to collect; default 4")
@@ -118,7 +118,7 @@ func listFaults(ctx context.Context, s *session, args []string) error {
 }
 
 func faultRows(all map[string][]fault.Fault) [][]string {
-	rows := [][]string{{"LINK", "FAULT", "TYPE", "KIND", "METHOD", "PROBABILITY", "DELAY", "MATCHED", "STRUCK", "HOLDING", "ENDS IN"}}
+	rows := [][]string{{"LINK", "FAULT", "TYPE", "KIND", "METHOD", "PROBABILITY", "DELAY", "MATCHED", "APPLIED", "HOLDING", "ENDS IN"}}
 	for _, link := range slices.Sorted(maps.Keys(all)) {
 		for _, f := range all[link] {
 			rows = append(rows, []string{
@@ -143,7 +143,7 @@ func delayOf(f fault.Fault) string {
 
 func setupFaultRelease(flags *pflag.FlagSet) action {
 	link := flags.String("link", "", "only on this link; default: on every link that has the hold")
-	count := flags.Int("count", 0, "this many, the oldest first; 0 = all")
+	count := flags.Int("count", 0, "number of messages to release, oldest first; 0 = all")
 	return func(ctx context.Context, s *session, args []string) error {
 		released, err := chaos.Do(ctx, s.client, chaos.Release{Link: *link, Name: args[0], Count: *count})
 		if err != nil {

@@ -25,7 +25,7 @@ func partitionCommands() []command {
 func setupPartition(flags *pflag.FlagSet) action {
 	var p chaos.Partition
 	flags.StringVarP(&p.Name, "name", "n", "", "the partition's name; default the groups, such as n1,n2/n3")
-	flags.StringVar(&p.OneWay, "one-way", "", "the first group cannot reach the second: call (its calls do not) or packets (its replies do not either)")
+	flags.StringVar(&p.OneWay, "one-way", "", "the first group cannot reach the second: call (blocks its requests) or packets (blocks its replies too)")
 	refuse := flags.Bool("refuse", false, "reset connections; default: everything that is sent is lost")
 	bridge := flags.Bool("bridge", false, "three groups, of which the second reaches both others")
 	ring := flags.Bool("ring", false, "the nodes are a ring, in which each reaches its own majority; give nodes without /")

@@ -162,7 +162,7 @@ func baseURL(host string, encrypted bool) (string, error) {
 // explain returns the text of the error: that of the server, if it has answered.
 func explain(err error) string {
 	if errors.Is(err, chaos.ErrUnauthorized) {
-		return fmt.Sprintf("the server rejects the token, or requires one: give its file with --%s or %s", TokenFlag, TokenVariable)
+		return fmt.Sprintf("the token is missing or wrong: give its file with --%s or %s", TokenFlag, TokenVariable)
 	}
 	if _, untrusted := errors.AsType[x509.UnknownAuthorityError](err); untrusted {
 		return fmt.Sprintf("%v: give the authority's certificate with --tls-ca or %s", err, CAVariable)

@@ -93,10 +93,10 @@ func setupToxicAdd(flags *pflag.FlagSet) action {
 }
 
 func setupToxicUpdate(flags *pflag.FlagSet) action {
-	f := newToxicFlags(flags, "which toxic")
+	f := newToxicFlags(flags, "name of the toxic")
 	return func(ctx context.Context, s *session, args []string) error {
 		if f.name == "" {
-			return usagef("--name is required: which toxic")
+			return usagef("--name is required: give the name of the toxic")
 		}
 		attributes, err := f.json()
 		if err != nil {
@@ -119,10 +119,10 @@ func setupToxicUpdate(flags *pflag.FlagSet) action {
 }
 
 func setupToxicRemove(flags *pflag.FlagSet) action {
-	name := flags.StringP("name", "n", "", "which toxic")
+	name := flags.StringP("name", "n", "", "name of the toxic")
 	return func(ctx context.Context, s *session, args []string) error {
 		if *name == "" {
-			return usagef("--name is required: which toxic")
+			return usagef("--name is required: give the name of the toxic")
 		}
 		if _, err := chaos.Do(ctx, s.client, chaos.RemoveToxic{Link: args[0], Name: *name}); err != nil {
 			return err

@@ -18,7 +18,7 @@ const (
 	reasonToxic       = "a toxic closed it"
 	reasonSource      = "the process that opened it has a link of its own now"
 	reasonReset       = "all of the link's connections were reset"
-	reasonLimit       = "the link has as many connections as it may"
+	reasonLimit       = "the link has reached its connection limit"
 	reasonBadFrame    = "bad frame: "
 	reasonToxicRefuse = "refused by toxic "
 )

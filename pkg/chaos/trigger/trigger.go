@@ -171,7 +171,7 @@ func (t *Trigger) fireLater(f Firing) {
 	case t.ended:
 		return
 	case len(t.waiting) >= maxWaiting:
-		t.noteLocked("after_ms: " + strconv.Itoa(maxWaiting) + " firings wait already; this one was dropped")
+		t.noteLocked("after_ms: " + strconv.Itoa(maxWaiting) + " firings are already waiting; this one was dropped")
 		return
 	}
 	t.timers.Add(1)

@@ -59,7 +59,7 @@ func TestTrigger_Limits(t *testing.T) {
 	for n := range uint64(maxWaiting + 1) {
 		tr.fireLater(Firing{N: n})
 	}
-	if got := tr.Stats(); got.Waiting != maxWaiting || got.Failed != 1 || !strings.Contains(got.LastError, "1024 firings wait already") {
+	if got := tr.Stats(); got.Waiting != maxWaiting || got.Failed != 1 || !strings.Contains(got.LastError, "1024 firings are already waiting") {
 		t.Errorf("after too many firings: %+v", got)
 	}
 	tr.End()

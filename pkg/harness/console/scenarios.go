@@ -168,7 +168,7 @@ func (r *runner) watch(l scenario.Live) (scenario.Observer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.seen.Nodes != nil {
-		o.history.add(Event{At: time.Now(), Text: "The first nodes proved nothing, for example because this machine was busy. These are new ones."})
+		o.history.add(Event{At: time.Now(), Text: "The previous try had no verdict, for example because this machine was busy. This try uses new nodes."})
 	}
 	r.nodes, r.faults = o, nil
 	o.observe(func(s *State) {
@@ -262,7 +262,7 @@ func (r *runner) serveReport(w http.ResponseWriter, request *http.Request) {
 	path := r.reports[request.PathValue("secret")]
 	r.mu.Unlock()
 	if path == "" {
-		fail(w, refuse(http.StatusNotFound, "no report is here since the cluster was started again: the command open of the harness shows it"))
+		fail(w, refuse(http.StatusNotFound, "this link is unknown, or older than the cluster's last start: use harness open to see the report"))
 		return
 	}
 	w.Header().Set("Content-Security-Policy", reportPolicy)

@@ -63,7 +63,7 @@ func (c *Console) planMember(a Action) (step, error) {
 	if a.Do == Add {
 		return inOrder(a.Node+" runs and is a member.", process, change), err
 	}
-	return inOrder(a.Node+" is no member any more, and its process has ended. Its data stays on disk.", change, process), err
+	return inOrder(a.Node+" is no longer a member, and its process has ended. Its data stays on disk.", change, process), err
 }
 
 // inOrder returns a step that consists of two.

@@ -112,7 +112,7 @@ func (o Options) Validate() error {
 		bad("rate", o.Rate, "0 or more operations per second")
 	}
 	if o.Rate > 0 && o.Think > 0 {
-		bad("think", o.Think, "0 if there is a rate, which already sets the pauses")
+		bad("think", o.Think, "0 if a rate is set, because the rate determines the pauses")
 	}
 	if o.Think < 0 {
 		bad("think", o.Think, "0 or more")

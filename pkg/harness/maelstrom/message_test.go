@@ -36,7 +36,7 @@ oh
 func TestEncode_Rejects(t *testing.T) {
 	list := "[" + strings.Repeat("1,", limits.MaxValues) + "1]"
 	for body, want := range map[string]string{
-		`{"type":"gossip","messages":` + list + `}`:   "allowed are",
+		`{"type":"gossip","messages":` + list + `}`:   "the limits are",
 		`{"type":"` + strings.Repeat("t", 300) + `"}`: "300 bytes",
 	} {
 		if _, err := encode(Message{Src: "n1", Dest: "n2", Body: json.RawMessage(body)}); err == nil || !strings.Contains(err.Error(), want) {

@@ -53,7 +53,7 @@ func encode(m Message) ([]byte, error) {
 		return nil, fmt.Errorf("type %q: %w", method, err)
 	}
 	if _, values, _ := wire.Skip(frame); values > limits.MaxValues || len(frame) > limits.MaxFrameBytes {
-		return nil, fmt.Errorf("it has %d bytes and %d values, allowed are %d and %d: send less at a time", len(frame), values, limits.MaxFrameBytes, limits.MaxValues)
+		return nil, fmt.Errorf("it has %d bytes and %d values, but the limits are %d and %d: send less at a time", len(frame), values, limits.MaxFrameBytes, limits.MaxValues)
 	}
 	return frame, nil
 }

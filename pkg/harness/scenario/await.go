@@ -78,7 +78,7 @@ func (a *await) validate(v value, st *Step) {
 		v.at("fired").namesStep(a.Fired, "trigger", func(st *Step) bool { return st.key == "trigger" })
 	}
 	if within := st.within(); time.Duration(a.Quiet) >= within {
-		v.at("quiet").Wrong("%v must be shorter than the time limit of the step, %v: set a longer within", time.Duration(a.Quiet), within)
+		v.at("quiet").Wrong("%v must be shorter than the time limit of the step, %v: increase `within`", time.Duration(a.Quiet), within)
 	}
 }
 

@@ -48,7 +48,7 @@ func (p *partition) changes(ctx context.Context, r *run, st *Step, name string, 
 			return nil, err
 		}
 		if i := slices.IndexFunc(group, func(n string) bool { return slices.Contains(taken, n) }); i >= 0 {
-			return nil, fmt.Errorf("%s is in two groups of the partition: exclude it with not, or use rest", group[i])
+			return nil, fmt.Errorf("%s is in two groups of the partition: exclude it with `not`, or use `rest`", group[i])
 		}
 		taken, groups = append(taken, group...), append(groups, group)
 	}

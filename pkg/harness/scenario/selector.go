@@ -173,7 +173,7 @@ func (v value) optionalNodes(s Selector) {
 			case name == targetRest && !slices.Contains(v.Path(), "groups"):
 				v.Wrong("rest is only for the groups of a partition: use all, with exclusions")
 			case isOfMessage(name) && !slices.Contains(v.Path(), "do"):
-				v.Wrong("%s is only for what a trigger does", name)
+				v.Wrong("%s is allowed only in the `do` list of a trigger", name)
 			}
 		}
 	}

@@ -79,7 +79,7 @@ func (st *Step) validateEffect(v value) {
 
 func (st *Step) validateAs(v value) {
 	if b, ok := st.action.(binding); !ok || !b.binds() {
-		v.Wrong("%s selects no nodes: remove the key as", st.key)
+		v.Wrong("%s selects no nodes: remove the key `as`", st.key)
 	}
 	if !boundName.MatchString(st.As) {
 		v.Wrong("%q: use letters and digits with a capital first, such as L1", st.As)

@@ -27,7 +27,7 @@ func (t *toxic) validate(v value, _ *Step) {
 	t.ends.validate(v)
 	v.at("of").optionalNodes(t.Of)
 	if t.Of.given() && (t.From.given() || t.To.given()) {
-		v.at("of").Wrong("selects links from and to nodes: leave out from and to, or of")
+		v.at("of").Wrong("cannot be combined with `from` or `to`: it already selects the links in both directions")
 	}
 	if !slices.Contains(toxics.Types(), t.Type) {
 		yamlfile.OneOf(v.at("type").Value, "toxic", t.Type, toxics.Types())

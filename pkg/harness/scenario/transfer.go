@@ -28,7 +28,7 @@ func (*transfer) binds() bool { return true }
 func (t *transfer) validate(v value, _ *Step) {
 	v.at("to").optionalNodes(t.To)
 	if t.GivenUp && !t.To.given() {
-		v.at("given_up").Wrong("the key to is missing: name the node that cannot take over")
+		v.at("given_up").Wrong("the key `to` is missing: name the node that cannot take over")
 	}
 }
 

@@ -46,7 +46,7 @@ func (*trigger) effects() []string { return []string{effectFired, effectHits} }
 func (t *trigger) validate(v value, st *Step) {
 	t.When.validate(v.at("when"))
 	if len(t.Do) == 0 {
-		v.Wrong("does nothing: add do with a list of actions")
+		v.Wrong("does nothing: add the key `do` with a list of actions")
 	}
 	for i := range t.Do {
 		t.Do[i].validate(v.at("do", i), st)
@@ -63,7 +63,7 @@ func (c *reaction) validate(v value, st *Step) {
 	c.action = found.(triggerAction)
 	found.validate(v.at(key), st)
 	if _, ok := found.(faultAction); !ok && c.For != 0 {
-		v.at("for").Wrong("%s does not last: remove for", key)
+		v.at("for").Wrong("%s has no duration: remove the key `for`", key)
 	}
 	if p, ok := found.(*partition); ok && p.names(targetRest) && p.names(targetSource, targetTarget) {
 		v.at(key, "groups").Wrong("rest cannot be used together with $source or $target: name the nodes")

@@ -46,7 +46,7 @@ func (s *System) validatePorts(v yamlfile.Value) {
 	}
 	for i, port := range s.Ports {
 		if !partName.MatchString(port) || slices.Contains(s.Ports[:i], port) {
-			v.At("ports", i).Wrong("%q: use a name of its own with small letters, such as client", port)
+			v.At("ports", i).Wrong("%q: use a unique lower-case name, such as client", port)
 		}
 	}
 	for i, port := range s.Peer {
@@ -98,7 +98,7 @@ func (s *System) validateTexts(v yamlfile.Value) {
 	for name, list := range s.Lists {
 		at := v.At("lists", name)
 		if !partName.MatchString(name) || slices.Contains(s.placeholders(true), name) {
-			at.Wrong("%q: use another name, with small letters", name)
+			at.Wrong("%q: use another name, in lower case", name)
 		}
 		if list.Of != "" {
 			yamlfile.OneOf(at.At("of"), "set of nodes", list.Of, []string{ofAll, ofFirst, ofOthers})

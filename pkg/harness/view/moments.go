@@ -94,7 +94,7 @@ func (r *reader) around(all []Moment, failed *Check) []Moment {
 		center = slices.IndexFunc(all, func(m Moment) bool { return m.At >= *failed.At })
 	}
 	first := min(max(0, center-maxMoments*3/4), len(all)-maxMoments)
-	r.missing("The course of the run has %d more steps, which are left out.", len(all)-maxMoments)
+	r.missing("The run has %d more steps, which are left out.", len(all)-maxMoments)
 	return all[first : first+maxMoments]
 }
 

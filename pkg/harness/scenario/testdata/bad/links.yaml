@@ -11,12 +11,12 @@ timeline:
   - corrupt: {method: Raft.AppendEntries} # want 11:5: timeline 6 corrupt: missing required field: field
   - error: {value: 3} # want 12:13: timeline 7 error value: only with type corrupt
   - delay: {delay: 5ms, distribution: odd} # want 13:25: timeline 8 delay distribution: "odd": must be one of uniform, normal, exponential, pareto, nested
-  - drop: {from: $source} # want 14:12: timeline 9 drop from: $source is only for what a trigger does
+  - drop: {from: $source} # want 14:12: timeline 9 drop from: $source is allowed only in the `do` list of a trigger
   - drop: {}
     name: lost
   - release: lost # want 17:5: timeline 11 release: no earlier step with hold has the name "lost"
   - release: kept
-  - toxic: {of: n1, to: n2, type: latency} # want 19:13: timeline 13 toxic of: selects links from and to nodes: leave out from and to, or of
+  - toxic: {of: n1, to: n2, type: latency} # want 19:13: timeline 13 toxic of: cannot be combined with `from` or `to`: it already selects the links in both directions
   - toxic: {to: n2} # want 20:5: timeline 14 toxic type: unknown toxic "": choose from accept_delay, accept_refuse, bandwidth, corrupt, latency, limit_data,
   - toxic: {to: n2, type: latency, stream: sideways} # want 21:36: timeline 15 toxic stream: was invalid, can be either upstream or downstream
   - partition: {shape: bridge, groups: [n1, n2]} # want 22:32: timeline 16 partition groups: a bridge has exactly three, the second of which reaches both others
@@ -24,7 +24,7 @@ timeline:
   - partition: {shape: star, groups: [n1, n2]} # want 24:17: timeline 18 partition shape: "star": must be "bridge", "ring", or empty for groups cut off from each other
   - partition: {nodes: all, groups: [n1, n2]} # want 25:17: timeline 19 partition nodes: only with shape "ring"
   - partition: {shape: bridge, groups: [n1, n2, n3], one_way: call} # want 26:54: timeline 20 partition one_way: a bridge cuts both ways
-  - trigger: {when: {method: x}} # want 27:5: timeline 21 trigger: does nothing: add do with a list of actions
+  - trigger: {when: {method: x}} # want 27:5: timeline 21 trigger: does nothing: add the key `do` with a list of actions
   - trigger: {when: {kind: any}, do: [{release: kept}]} # want 28:22: timeline 22 trigger when kind: "any": must be "request" or "response"
   - trigger: {when: {match: Term Term}, do: [{release: kept}]} # want 29:22: timeline 23 trigger when match: expression "Term Term", character 6: unexpected token Identifier("Term"): write
   - trigger: {phase: during, do: [{release: kept}]} # want 30:15: timeline 24 trigger phase: "during": must be "before" or "after"
@@ -33,7 +33,7 @@ timeline:
       do:
         - {} # want 34:11: timeline 26 trigger do 1: no action: choose from partition, drop, error, delay, duplicate, reorder, hold, corrupt, toxic,
         - {heal: all} # want 35:12: timeline 26 trigger do 2 heal: no earlier step with a fault of links has the name "all"
-        - {heal: lost, for: 1s} # want 36:24: timeline 26 trigger do 3 for: heal does not last: remove for
+        - {heal: lost, for: 1s} # want 36:24: timeline 26 trigger do 3 for: heal has no duration: remove the key `for`
         - partition: {groups: [$source, rest]} # want 37:23: timeline 26 trigger do 4 partition groups: rest cannot be used together with $source or $target: name the nodes
         - drop: {copies: 2} # want 38:18: timeline 26 trigger do 5 drop copies: only with type duplicate
         - {reset: {from: $source, to: n9}} # want 39:35: timeline 26 trigger do 6 reset to: n9 is not in a cluster of 5 nodes and 0 spares

@@ -29,7 +29,7 @@ timeline:
     at: 4s # want 29:5: timeline 21 at: an earlier step has a later time than 4s: steps run in the order of the file
     name: twin # want 30:5: timeline 21 name: an earlier step has the name "twin", too
   - await: {ops: 5}
-    as: L1 # want 32:5: timeline 22 as: await selects no nodes: remove the key as
+    as: L1 # want 32:5: timeline 22 as: await selects no nodes: remove the key `as`
     effect: {hits: 1} # want 33:5: timeline 22 effect: await does not support the key effect: remove it
   - bind: n1
     as: lower # want 35:5: timeline 23 as: "lower": use letters and digits with a capital first, such as L1
@@ -40,7 +40,7 @@ timeline:
   - pin: {node: n1} # want 40:5: timeline 27 pin clients: 0: must be from 1 to 256
   - kill: n1
     name: a b # want 42:5: timeline 28 name: "a b": use letters and digits, joined by dashes
-  - transfer: {given_up: true} # want 43:16: timeline 29 transfer given_up: the key to is missing: name the node that cannot take over
+  - transfer: {given_up: true} # want 43:16: timeline 29 transfer given_up: the key `to` is missing: name the node that cannot take over
   - transfer: {to: n7} # want 44:16: timeline 30 transfer to: n7 is not in a cluster of 3 nodes and 0 spares
   - snapshot: L9 # want 45:5: timeline 31 snapshot: no earlier step has `as: L9`: add it to the step that picks these nodes
   - fill: {keys: 5} # want 46:5: timeline 32 fill bytes: 0: must be from 1 to 65536
@@ -48,7 +48,7 @@ timeline:
   - await: {installed: follower, snapshot: leader} # want 48:13: timeline 34 await installed: "follower": a condition needs nodes, names from earlier steps, any or all, with exclusions
   # want 48:34: timeline 34 await snapshot: "leader": a condition needs nodes, names from earlier steps, any or all, with exclusions
   - await: {snapshot: n1}
-    as: L3 # want 51:5: timeline 35 as: await selects no nodes: remove the key as
+    as: L3 # want 51:5: timeline 35 as: await selects no nodes: remove the key `as`
   - members: {begin: true} # want 52:5: timeline 36 members: changes nothing: name nodes to add or to remove
   - members: {add: n8, remove: N1} # want 53:15: timeline 37 members add: n8 is not in a cluster of 3 nodes and 0 spares
   # want 53:24: timeline 37 members remove: no earlier step has `as: N1`: add it to the step that picks these nodes
@@ -57,7 +57,7 @@ timeline:
     effect: {exits: 1} # want 57:5: timeline 39 effect: wipe does not support the key effect: remove it
   - await: {exited: {of: n1}} # want 58:13: timeline 40 await exited: the key saying is missing
   - await: {voters: followers} # want 59:13: timeline 41 await voters: "followers": a condition needs nodes, names from earlier steps, any or all, with exclusions
-  - await: {quiet: 2s} # want 60:13: timeline 42 await quiet: 2s must be shorter than the time limit of the step, 2s: set a longer within
+  - await: {quiet: 2s} # want 60:13: timeline 42 await quiet: 2s must be shorter than the time limit of the step, 2s: increase `within`
     within: 2s
 expect: # want 62:1: expect: ok is missing: set a minimum number of operations, such as ok: {get: 50}
   recovery: 1s

@@ -12,8 +12,8 @@ client: {driver: redis, url: "redis://${listen.http}", replicas: 3}
 status:
   - {url: "${listen.client}/status", leader: "role =="}
 # want 2:1: nodes: 12: must be from 1 to 9
-# want 3:17: ports 2: "Peer": use a name of its own with small letters
-# want 3:23: ports 3: "client": use a name of its own
+# want 3:17: ports 2: "Peer": use a unique lower-case name
+# want 3:23: ports 3: "client": use a unique lower-case name
 # want 4:1: peer: "client" appears twice
 # want 4:1: peer: unknown port "other": choose from client, Peer, client
 # want 5:1: protocol: needs exactly one port as peer, not 3

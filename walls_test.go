@@ -22,6 +22,7 @@ const (
 	maxFunctionLines = 60
 	maxDocLines      = 60
 	maxCommandLines  = 200
+	maxPackageFiles  = 40 // without tests
 )
 
 // source is one Go file of the module.
@@ -124,7 +125,7 @@ var importRules = []importRule{
 	{"pkg/chaos/link", []string{"pkg/chaos/decide", "pkg/chaos/event", "pkg/chaos/fault", "pkg/chaos/match", "pkg/chaos/socket", "pkg/chaos/toxic", "pkg/chaos/trigger", "pkg/wire"}, ""},
 	{"pkg/chaos", []string{"pkg/bearer", "pkg/chaos/decide", "pkg/chaos/event", "pkg/chaos/fault", "pkg/chaos/link", "pkg/chaos/match", "pkg/chaos/process", "pkg/chaos/socket", "pkg/chaos/toxic", "pkg/chaos/trigger"}, ""},
 	{"pkg/chaos/record", []string{"pkg/chaos", "pkg/wire"}, ""},
-	{"pkg/chaos/ctl", []string{"pkg/bearer", "pkg/chaos", "pkg/completion"}, ""},
+	{"pkg/chaos/ctl", []string{"pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion"}, ""},
 	{"pkg/chaos/chaostest", []string{"pkg/chaos"}, ""},
 	{"pkg/chaos/witness", []string{"pkg/chaos", "pkg/wire"}, "it must judge Raft by the messages alone, independently of our implementation"},
 	{"pkg/harness/maelstrom", []string{"pkg/wire", "pkg/harness/record"}, "it does not know what clients do or what must hold"},
@@ -133,7 +134,7 @@ var importRules = []importRule{
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
 	{"cmd/raftnode", []string{"pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
-	{"cmd/chaosproxy", []string{"pkg/bearer", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
+	{"cmd/chaosproxy", []string{"pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
 	{"cmd/harness", []string{"pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 
@@ -220,9 +221,13 @@ func TestWalls_PureProtocol(t *testing.T) {
 	}
 }
 
-// TestWalls_Size keeps files and functions readable.
+// TestWalls_Size keeps packages, files and functions readable.
 func TestWalls_Size(t *testing.T) {
+	files := map[string]int{}
 	for _, s := range sources(t) {
+		if !s.isTest() {
+			files[s.dir()]++
+		}
 		limit := maxFileLines
 		if strings.HasPrefix(s.path, "cmd/") && !s.isTest() {
 			limit = maxCommandLines
@@ -239,6 +244,11 @@ func TestWalls_Size(t *testing.T) {
 			if lines > maxFunctionLines {
 				t.Errorf("%s: %s has %d lines, at most %d: split the function", s.path, function.Name.Name, lines, maxFunctionLines)
 			}
+		}
+	}
+	for dir, n := range files {
+		if n > maxPackageFiles {
+			t.Errorf("%s has %d files without its tests, at most %d: group small files by subject, or split the package", dir, n, maxPackageFiles)
 		}
 	}
 }

@@ -90,7 +90,7 @@ func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 	c.toxiproxy.add(flags, check)
 	c.access.addFlags(flags, check)
 	flags.StringVar(&c.file, "config", "", "file with links to create at the start: a body of POST /populate")
-	flags.Uint64Var(&c.seed, "seed", 0, "seed of all random decisions; 0 draws one and logs it")
+	flags.Uint64Var(&c.seed, "seed", 0, "seed of all random decisions; 0 chooses a random seed and logs it")
 	check("seed", "a whole number from 0 to 18446744073709551615", nil)
 	flags.BoolVar(&c.proxyMetrics, "proxy-metrics", false, "expose toxiproxy_* metrics in addition to chaosproxy_*")
 	check("proxy-metrics", "true or false", nil)
@@ -132,7 +132,9 @@ func fromEnvironment(flags *pflag.FlagSet, environ []string) error {
 			given[name] = value
 		}
 	}
-	delete(given, ctl.URLVariable) // it is for chaosproxy ctl, and can be set in the same shell
+	// These are for chaosproxy ctl, and can be set in the same shell.
+	delete(given, ctl.URLVariable)
+	delete(given, ctl.CAVariable)
 	var errs []error
 	flags.VisitAll(func(f *pflag.Flag) {
 		name := envPrefix + strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_"))
@@ -152,7 +154,7 @@ func fromEnvironment(flags *pflag.FlagSet, environ []string) error {
 		}
 	})
 	for _, name := range slices.Sorted(maps.Keys(given)) {
-		errs = append(errs, fmt.Errorf("%s belongs to no flag: unset it; --help lists the flags, and CHAOSPROXY_LISTEN sets --listen", name))
+		errs = append(errs, fmt.Errorf("%s does not match any flag: unset it; --help lists the flags, and CHAOSPROXY_LISTEN sets --listen", name))
 	}
 	return errors.Join(errs...)
 }
@@ -188,7 +190,7 @@ func (c *config) logger(w io.Writer) *slog.Logger {
 }
 
 func (c *config) options(log *slog.Logger, api net.Addr) chaos.Options {
-	log.Info("starting", "seed", c.seed, "api", api, "token", c.access.token != "")
+	log.Info("starting", "seed", c.seed, "api", api, "token", c.access.token != "", "tls", c.access.cert != "")
 	return chaos.Options{
 		Seed: c.seed, Logger: log, Limits: c.limits, Version: buildVersion(), Token: c.access.token, ListenHost: linkHost(api),
 		ProxyMetrics: c.proxyMetrics, NoRuntimeMetrics: !c.toxiproxy.runtime,

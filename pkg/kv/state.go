@@ -98,27 +98,31 @@ func (s *state) execute(c Command) Result {
 // write changes one key.
 func (s *state) write(c Command) Result {
 	key := string(c.Key)
+	if c.Op == OpPut && c.Condition == Always { // one search of the tree is enough
+		return s.set(key, nil, c.Value)
+	}
 	old, present := s.keys.Get(key)
 	switch {
 	case !c.allows(old, present):
 		return Result{Verdict: ConditionFailed, Revision: old.revision}
 	case c.Op == OpDelete:
 		return s.remove(key, old, present)
+	case c.Op == OpPut:
+		return s.set(key, nil, c.Value)
+	case uint64(len(old.value)+len(c.Value)) > c.Limit:
+		return Result{Verdict: TooLarge, Revision: old.revision}
 	}
-	var value []byte
-	if c.Op == OpAppend {
-		if uint64(len(old.value)+len(c.Value)) > c.Limit {
-			return Result{Verdict: TooLarge, Revision: old.revision}
-		}
-		value = old.value // append may use its spare capacity, which readers of the old value do not see
-	}
-	// Copy c.Value: it shares memory with the entry, which should be freed.
-	value = append(value, c.Value...)
+	return s.set(key, old.value, c.Value)
+}
+
+// set gives a key the value kept, followed by added. It copies added, so that the entry's memory can be freed.
+func (s *state) set(key string, kept, added []byte) Result {
+	value := append(kept, added...) // may use spare capacity, which readers of kept do not see
+	old, present := s.keys.Set(key, record{value: value, revision: s.applied.Index})
 	if !present {
 		s.bytes += int64(len(key))
 	}
 	s.bytes += int64(len(value) - len(old.value))
-	s.keys.Set(key, record{value: value, revision: s.applied.Index})
 	return Result{Revision: s.applied.Index}
 }
 

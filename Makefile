@@ -104,7 +104,8 @@ fuzz: ## fuzz every parser for FUZZTIME each (default 10s)
 .PHONY: bench
 bench: build ## compare raftnode with etcd, and pkg/raft with other libraries, in ROUNDS interleaved rounds (default 5); LONG=0 leaves out what takes longest: docs/performance.md
 	cd found/etcd && $(GO) build -o ../../$(BIN)/etcd-current go.etcd.io/etcd/server/v3
-	cd bench && $(GO) run . --raftnode ../$(BIN)/raftnode --etcd ../$(BIN)/etcd-current --rounds $(or $(ROUNDS),5) --long-rounds $(or $(LONG),1)
+	cd bench && $(GO) run . --raftnode ../$(BIN)/raftnode --etcd ../$(BIN)/etcd-current --rounds $(or $(ROUNDS),5) --long-rounds $(or $(LONG),5) \
+		--duration $(or $(DURATION),2s) --chart ../$(BIN)/bench.svg
 
 .PHONY: benchmarks
 benchmarks: ## run the benchmarks of the packages

@@ -6,6 +6,6 @@
 //     The clients are goroutines of the leader's process, whose CPU time includes them. The state machine is the same map for all three.
 //
 // It prints a table for each group: the medians, their spread, and the ratios to the best peer. The first table has the time of a
-// bare fdatasync, which no durable write can beat. The last one has what takes minutes, for raftnode and etcd: the return of a follower
-// that missed many writes, and writes while there are many keys.
+// bare fdatasync, which no durable write can beat. The fourth has what takes minutes, for raftnode and etcd: the return of a follower
+// that missed many writes, and writes while there are many keys. Two more tables say which goals are met.
 package main

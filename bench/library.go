@@ -21,7 +21,7 @@ type member interface {
 
 // libraries start a member.
 var libraries = map[string]func(node int, dir string, addresses []string) (member, error){
-	"pkg/raft":       startRaft,
+	inProcess:        startRaft,
 	"hashicorp/raft": startHashicorp,
 	"dragonboat":     startDragonboat,
 }

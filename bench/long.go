@@ -94,8 +94,13 @@ func measureKeys(ctx context.Context, s system, o options, all *results) (err er
 		rates = append(rates, m.PerSecond)
 	}
 	last := len(rates) - 1
-	all.add(fmt.Sprintf("writes with %d keys, of those with %d", o.keys[last], o.keys[0]), s.name, rates[last]/rates[0])
+	all.add(keysRatio(o.keys[last], o.keys[0]), s.name, rates[last]/rates[0])
 	return measureMemory(ctx, s, c, fmt.Sprintf("with %d keys", o.keys[last]), all)
+}
+
+// keysRatio returns the subject that compares the writes at two sizes of the state.
+func keysRatio(many, few int) string {
+	return fmt.Sprintf("writes with %d keys, of those with %d", many, few)
 }
 
 // filler is a target that can write many keys in one request.

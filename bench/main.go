@@ -14,6 +14,7 @@ import (
 
 type options struct {
 	raftnode, etcd     string
+	chart              string // path; "": none
 	rounds, longRounds int
 	duration           time.Duration
 	widths             []int // numbers of clients
@@ -35,10 +36,11 @@ func start() error {
 	o := options{}
 	pflag.StringVar(&o.raftnode, "raftnode", "bin/raftnode", "`PROGRAM` to measure")
 	pflag.StringVar(&o.etcd, "etcd", "bin/etcd-current", "`PROGRAM` to compare it with")
+	pflag.StringVar(&o.chart, "chart", "", "SVG `FILE` to write, with the ratios to the peers")
 	pflag.IntVar(&o.rounds, "rounds", 5, "`NUMBER` of times that each system runs; 0: only the long part")
 	pflag.DurationVar(&o.duration, "duration", 2*time.Second, "`TIME` of each measurement")
 	pflag.IntSliceVar(&o.widths, "clients", []int{1, 16, 64, 256, 1000}, "`NUMBERS` of clients that work at the same time")
-	pflag.IntVar(&o.longRounds, "long-rounds", 1, "`NUMBER` of times that raftnode and etcd run the long part: a follower's return, and writes with many keys; 0: leave it out")
+	pflag.IntVar(&o.longRounds, "long-rounds", 5, "`NUMBER` of times that raftnode and etcd run the long part: a follower's return, and writes with many keys; 0: leave it out")
 	pflag.IntVar(&o.missed, "missed-writes", 200_000, "in the long part, `NUMBER` of writes that a follower misses before it starts again")
 	pflag.IntSliceVar(&o.keys, "keys", []int{10_000, 100_000, 1_000_000}, "in the long part, `NUMBERS` of keys with which writes are measured, the lowest first")
 	pflag.Parse()
@@ -52,7 +54,7 @@ type comparison struct {
 	rounds  int
 	measure func(ctx context.Context, s system, o options, all *results) error // measures a system once
 	systems []system
-	peers   []string
+	all     *results
 }
 
 func run(ctx context.Context, o options) error {
@@ -60,17 +62,24 @@ func run(ctx context.Context, o options) error {
 		return errors.New("--rounds and --long-rounds must not be negative, and --duration must be above 0")
 	}
 	protocol, etcd := protocolOf(o.raftnode), etcdOf(o.etcd)
+	machine, network := &results{peers: []string{theMachine}}, &results{peers: []string{"etcd"}}
+	embedded, long := &results{peers: []string{"hashicorp/raft", "dragonboat"}}, &results{peers: network.peers}
 	for _, c := range []comparison{
-		{o.rounds, measureDisk, []system{{name: "the disk"}}, []string{"the disk"}},
-		{o.rounds, measure, []system{protocol, httpOf(o.raftnode), etcd}, []string{"etcd"}},
-		{o.rounds, measure, []system{libraryOf("pkg/raft"), libraryOf("hashicorp/raft"), libraryOf("dragonboat")}, []string{"hashicorp/raft", "dragonboat"}},
-		{o.longRounds, measureLong, []system{protocol, etcd}, []string{"etcd"}},
+		{o.rounds, measureMachine, []system{{name: theMachine}}, machine},
+		{o.rounds, measure, []system{protocol, httpOf(o.raftnode), etcd}, network},
+		{o.rounds, measure, []system{libraryOf(inProcess), libraryOf("hashicorp/raft"), libraryOf("dragonboat")}, embedded},
+		{o.longRounds, measureLong, []system{protocol, etcd}, long},
 	} {
 		if err := c.run(ctx, o); err != nil {
 			return err
 		}
 	}
-	return nil
+	rates := rateGoals(network, embedded)
+	err := errors.Join(printGoals(os.Stdout, "per second, of the peer's", rates), printGoals(os.Stdout, byProtocol, otherGoals(machine, network, long)))
+	if o.chart != "" {
+		err = errors.Join(err, os.WriteFile(o.chart, chart(rates), 0o644))
+	}
+	return err
 }
 
 // run prints the results of all rounds.
@@ -78,14 +87,31 @@ func (c comparison) run(ctx context.Context, o options) error {
 	if c.rounds == 0 {
 		return nil
 	}
-	all := results{peers: c.peers}
 	for round := range c.rounds {
 		for _, s := range c.systems {
 			fmt.Fprintf(os.Stderr, "round %d of %d: %s\n", round+1, c.rounds, s.name)
-			if err := c.measure(ctx, s, o, &all); err != nil {
+			if err := c.measureOnce(ctx, s, o); err != nil {
 				return fmt.Errorf("%s: %w", s.name, err)
 			}
 		}
 	}
-	return all.print(os.Stdout)
+	return c.all.print(os.Stdout)
+}
+
+// tries is how often a system may fail in one round. A short stall of the machine is enough to start an election in dragonboat.
+const tries = 3
+
+// measureOnce adds the values of one round. It reports each try that fails, and drops its values.
+func (c comparison) measureOnce(ctx context.Context, s system, o options) error {
+	for try := 1; ; try++ {
+		var round results
+		err := c.measure(ctx, s, o, &round)
+		if err == nil {
+			c.all.merge(&round, s.name)
+		}
+		if err == nil || try == tries || ctx.Err() != nil {
+			return err
+		}
+		fmt.Fprintf(os.Stderr, "%s failed and runs again: %v\n", s.name, err)
+	}
 }

@@ -3,26 +3,13 @@ package main
 import (
 	"context"
 	"fmt"
-	"os"
 	"syscall"
 	"time"
 )
 
-func measureDisk(ctx context.Context, s system, o options, all *results) error {
-	file, err := os.CreateTemp("", "bench-")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(file.Name())
-	defer file.Close()
-	l, err := Load{Clients: 1, Duration: o.duration}.run(ctx, disk{file})
-	all.add(fmt.Sprintf("append %d bytes and fdatasync: p50, ms", valueBytes), s.name, milliseconds(l.P50))
-	return err
-}
-
 // measure runs one system once. Each fault gets a new cluster, because the old one has lost a member.
 func measure(ctx context.Context, s system, o options, all *results) error {
-	if err := measureCluster(ctx, s, o, syscall.SIGKILL, "kill -9 of the leader to the next write, ms", all); err != nil {
+	if err := measureCluster(ctx, s, o, syscall.SIGKILL, afterKill, all); err != nil {
 		return err
 	}
 	o.widths = nil // they are measured
@@ -46,7 +33,7 @@ func measureCluster(ctx context.Context, s system, o options, fault syscall.Sign
 	if err := untilDone(ctx, write); err != nil {
 		return fmt.Errorf("first write: %w", err)
 	}
-	all.add("fresh start to first write, ms", s.name, milliseconds(time.Since(began)))
+	all.add(firstWrite, s.name, milliseconds(time.Since(began)))
 	for _, width := range o.widths {
 		if err := measureWidth(ctx, s, c, width, o.duration, all); err != nil {
 			return err
@@ -79,6 +66,9 @@ func measureWidth(ctx context.Context, s system, c *cluster, width int, duration
 		return err
 	}
 	defer t.close()
+	if _, err := t.work(ctx, Load{Clients: width, Count: 2 * width}); err != nil { // so that dials are not measured
+		return fmt.Errorf("warm up %d clients: %w", width, err)
+	}
 	for _, reads := range []bool{false, true} {
 		if _, err := measureLoad(ctx, s, c, t, Load{Reads: reads, Clients: width, Duration: duration}, all); err != nil {
 			return err

@@ -17,7 +17,7 @@ import (
 
 // protocolOf measures raftnode through its client protocol.
 func protocolOf(program string) system {
-	return system{"raftnode, client protocol", func(context.Context) (*cluster, error) {
+	return system{byProtocol, func(context.Context) (*cluster, error) {
 		return startRaftnode(program, func(addresses []string, _ int) (target, error) {
 			c, err := client.New(client.Options{Addresses: addresses})
 			return clientProtocol{c}, err
@@ -27,7 +27,7 @@ func protocolOf(program string) system {
 
 // httpOf measures raftnode through its HTTP API.
 func httpOf(program string) system {
-	return system{"raftnode, HTTP", func(context.Context) (*cluster, error) {
+	return system{byHTTP, func(context.Context) (*cluster, error) {
 		return startRaftnode(program, func(addresses []string, clients int) (target, error) {
 			t := &web{addresses: addresses, http: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: clients}}}
 			t.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }

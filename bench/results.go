@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 )
@@ -31,6 +32,18 @@ func (r *results) add(subject, system string, value float64) {
 	r.values[[2]string{subject, system}] = append(r.values[[2]string{subject, system}], value)
 }
 
+// merge adds the values that other has for a system.
+func (r *results) merge(other *results, system string) {
+	for _, subject := range other.subjects {
+		for _, value := range other.of(subject, system) {
+			r.add(subject, system, value)
+		}
+	}
+}
+
+// of returns the values of all rounds.
+func (r *results) of(subject, system string) []float64 { return r.values[[2]string{subject, system}] }
+
 // print writes a table: for each system the median and, in brackets, the lowest and the highest value. If the system is not a peer, the
 // median of its ratios to the best peer in the same round follows.
 func (r *results) print(out io.Writer) error {
@@ -51,7 +64,7 @@ func (r *results) print(out io.Writer) error {
 	for _, subject := range r.subjects {
 		text += "| " + subject + " |"
 		for _, system := range r.systems {
-			values := r.values[[2]string{subject, system}]
+			values := r.of(subject, system)
 			text += fmt.Sprintf(" %s (%s-%s) |", number(median(values)), number(slices.Min(values)), number(slices.Max(values)))
 			if !slices.Contains(r.peers, system) {
 				text += fmt.Sprintf(" %.2f |", median(r.ratios(subject, values)))
@@ -73,14 +86,18 @@ func (r *results) ratios(subject string, values []float64) []float64 {
 	for round, value := range values {
 		var peers []float64
 		for _, peer := range r.peers {
-			peers = append(peers, r.values[[2]string{subject, peer}][round])
+			peers = append(peers, r.of(subject, peer)[round])
 		}
 		all = append(all, value/best(peers))
 	}
 	return all
 }
 
+// median returns NaN if there are no values.
 func median(values []float64) float64 {
+	if len(values) == 0 {
+		return math.NaN()
+	}
 	sorted := slices.Sorted(slices.Values(values))
 	return sorted[len(sorted)/2]
 }

@@ -57,7 +57,7 @@ func TestMutants(t *testing.T) {
 			session := n.open()
 			n.do(change(sim.Create, session, 1, "x"))
 			again := n.do(change(sim.Create, session, 1, "x"))
-			return again.Outcome == sim.NotFound && !n.machine.Effects()[0].TookPlace
+			return again.Outcome == sim.KeyExisted && !n.machine.Effects()[0].TookPlace
 		}},
 		{"snap-merges", func(n *simulatedNode) bool {
 			session := n.open()

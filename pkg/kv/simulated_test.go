@@ -126,7 +126,7 @@ func outcome(r Result) sim.Outcome {
 	case Done:
 		return sim.Done
 	case ConditionFailed:
-		return sim.NotFound
+		return sim.KeyExisted
 	case SequenceTooOld:
 		return sim.Unknown
 	}
@@ -153,7 +153,7 @@ func (m *simulatedMachine) Apply(ctx context.Context, entries []protocol.Entry) 
 		result := m.machine.results[i]
 		effect := sim.Effect{Index: e.Index, Client: strconv.FormatUint(c.Session, 10), Number: c.Sequence, Answer: outcome(result)}
 		// A write with a failed condition, and the deletion of a missing key, also count as executed.
-		effect.TookPlace = !result.Replayed && (effect.Answer == sim.Done || effect.Answer == sim.NotFound)
+		effect.TookPlace = !result.Replayed && (effect.Answer == sim.Done || effect.Answer == sim.KeyExisted)
 		m.effects = append(m.effects, effect)
 	}
 	return nil

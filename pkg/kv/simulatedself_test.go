@@ -120,7 +120,7 @@ func TestSimulated_Operations(t *testing.T) {
 		{sim.Delete, sim.Done, sim.Value{}},
 		{sim.Put, sim.Done, sim.Value{Present: true, Data: "1"}},
 		{sim.Append, sim.Done, sim.Value{Present: true, Data: "12"}},
-		{sim.Create, sim.NotFound, sim.Value{Present: true, Data: "12"}},
+		{sim.Create, sim.KeyExisted, sim.Value{Present: true, Data: "12"}},
 		{sim.Delete, sim.Done, sim.Value{}},
 		{sim.Create, sim.Done, sim.Value{Present: true, Data: "5"}},
 	} {

@@ -106,7 +106,7 @@ var register = porcupine.Model{
 		case Delete:
 			after = 0
 		case Create:
-			if said = NotFound; before == 0 {
+			if said = KeyExisted; before == 0 {
 				after, said = empty.with(op.Value), Done
 			}
 		case Get:

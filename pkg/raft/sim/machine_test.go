@@ -145,7 +145,7 @@ func (l *ledger) change(op Operation) Outcome {
 		delete(l.state.Keys, op.Key)
 	case Create:
 		if present {
-			return NotFound
+			return KeyExisted
 		}
 		l.state.Keys[op.Key] = op.Value
 	}

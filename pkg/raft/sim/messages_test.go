@@ -77,7 +77,7 @@ func TestClientTexts(t *testing.T) {
 		"c1 #12 refused, not the leader": result(Put, reply{elsewhere: true}),
 		`c1 #12 got "v"`:                 result(Get, reply{value: Value{true, "v"}}),
 		"c1 #12 done":                    result(Put, reply{answer: Answer{Outcome: Done}}),
-		"c1 #12 done, the key existed":   result(Put, reply{answer: Answer{Outcome: NotFound}}),
+		"c1 #12 done, the key existed":   result(Put, reply{answer: Answer{Outcome: KeyExisted}}),
 		"c1 #12 refused, expired":        result(Put, reply{answer: Answer{Outcome: Refused, Reason: "expired"}}),
 		"c1 #12 unknown, lost":           result(Put, reply{answer: Answer{Reason: "lost"}}),
 		"2.5..7 3.8":                     span([]protocol.Entry{{Index: 5, Term: 2}, {Index: 6, Term: 2}, {Index: 7, Term: 2}, {Index: 8, Term: 3}}),

@@ -25,7 +25,7 @@ func (r reply) result(kind OperationKind) string {
 		return fmt.Sprintf("got %q", r.value.Data)
 	case r.answer.Outcome == Done:
 		return "done"
-	case r.answer.Outcome == NotFound:
+	case r.answer.Outcome == KeyExisted:
 		return "done, the key existed"
 	case r.answer.Outcome == Refused:
 		return "refused, " + r.answer.Reason

@@ -76,10 +76,10 @@ type Outcome int
 
 // The outcomes. An Unknown operation may have taken effect, may still do so, or never will.
 const (
-	Unknown  Outcome = iota
-	Done             // it took effect, in this attempt or an earlier one
-	NotFound         // only of Create: the key existed
-	Refused          // it had no effect and never will
+	Unknown    Outcome = iota
+	Done               // it took effect, in this attempt or an earlier one
+	KeyExisted         // only of Create: the key existed
+	Refused            // it had no effect and never will
 )
 
 // Effect says what an applied entry did.

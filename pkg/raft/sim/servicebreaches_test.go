@@ -37,7 +37,7 @@ func serviceBreaches() []breach {
 				all := slices.Clone(m.ledger.Effects())
 				for i := range all {
 					if applied[all[i].Index] {
-						all[i].Answer = NotFound
+						all[i].Answer = KeyExisted
 					}
 					applied[all[i].Index] = true
 				}
@@ -104,7 +104,7 @@ func sessionBreaches() []breach {
 		}), []string{"n", " answers operation #", "which never took place"}},
 		{Acknowledged, "a wrong answer", withFaulty(quiet(), func(_ int, m *faultyMachine) {
 			m.answer = func(_ Operation, own Answer, ended bool) (Answer, bool) {
-				if own.Outcome == NotFound {
+				if own.Outcome == KeyExisted {
 					own.Outcome = Done
 				}
 				return own, ended

@@ -61,8 +61,8 @@ func (n *Node) SendsSnapshot(peer NodeID) bool {
 	return p != nil && p.state == StateSnapshot
 }
 
-// chunkFailed handles a chunk without a reply. It is sent again later, unless there is a newer snapshot, or another peer
-// needs one. The follower keeps the chunks that it has.
+// chunkFailed handles a chunk that got no reply or was not stored. It is sent again later, unless there is a newer snapshot, or
+// another peer needs one. The follower keeps the chunks that it has.
 func (n *Node) chunkFailed(p *progress) {
 	if p.state != StateSnapshot {
 		return
@@ -104,8 +104,10 @@ func (n *Node) handleInstallSnapshotReply(m Message, reply InstallSnapshotReply)
 		next := min(max(0, reply.NextOffset), p.sending.meta.Size)
 		if next == p.sending.offset { // the peer did not store the chunk: its disk may be full
 			p.retryAt = n.now.Add(n.opts.HeartbeatInterval)
+			n.chunkFailed(p)
+		} else {
+			p.sending.offset = next
 		}
-		p.sending.offset = next
 	}
 	n.finishReads()
 }

@@ -111,3 +111,24 @@ func TestSnapshot_NewerThanTheStateMachine(t *testing.T) {
 		t.Errorf("next come %v and %v, want the snapshot at %v", restore, entries, newer.Position)
 	}
 }
+
+// TestSnapshot_FullPeerFreesItsSender: if one follower has no space for the snapshot, the other gets its snapshot first.
+func TestSnapshot_FullPeerFreesItsSender(t *testing.T) {
+	n := leaderWithSnapshot(t)
+	for range 100 {
+		for _, peer := range n.peers {
+			for _, m := range n.Replicate(n.now.Add(5*time.Millisecond), peer).Send {
+				var reply Body = AppendEntriesReply{Term: n.Term(), Success: true}
+				if _, ok := m.Body.(InstallSnapshotRequest); !ok {
+					n.HeartbeatWritten(n.now, peer, m.RequestID)
+				} else if peer == "n2" {
+					reply = InstallSnapshotReply{Term: n.Term()} // it stores nothing
+				} else {
+					return
+				}
+				n.Receive(n.now, Message{From: peer, To: m.From, RequestID: m.RequestID, Body: reply})
+			}
+		}
+	}
+	t.Error("n3 got no chunk in a second: it waits for n2, whose disk is full")
+}

@@ -12,19 +12,22 @@ import (
 )
 
 // traces are the planted bugs in docs/traces.md.
-var traces = []struct{ mutant, title, story string }{
+var traces = []struct {
+	first                uint64 // the search begins at this seed; raise it if the reduced run is a poor example
+	mutant, title, story string
+}{
 	{
-		"ae-commit-unverified", "A follower commits entries that it never compared with the leader's",
+		4, "ae-commit-unverified", "A follower commits entries that it never compared with the leader's",
 		"The broken rule: a follower follows the leader's commit index only up to the last entry that AppendEntries has compared\n" +
 			"(§5.3). With this bug, it goes up to the end of its log.",
 	},
 	{
-		"read-lease-pause", "A leader that was paused serves a read after its lease has expired",
+		1, "read-lease-pause", "A leader that was paused serves a read after its lease has expired",
 		"The broken rule: a leader compares the lease with the clock when it serves a read (thesis §6.4.1). With this bug, the lease\n" +
 			"lasts until a timer notices that no majority replies, and a paused process runs no timers.",
 	},
 	{
-		"vote-forgotten", "A node sends its vote before it is on disk",
+		16, "vote-forgotten", "A node sends its vote before it is on disk",
 		"The broken rule: term and vote are on disk before the reply is sent (Figure 2). With this bug, the reply does not wait.",
 	},
 }
@@ -38,7 +41,7 @@ func TestTraces(t *testing.T) {
 	for _, trace := range traces {
 		mutants.Use(t, trace.mutant)
 		options := sim.Options{Service: simulated{}}
-		failed, _ := firstFailure(sim.Campaign{Options: options, First: 1, Seeds: 500})
+		failed, _ := firstFailure(sim.Campaign{Options: options, First: trace.first, Seeds: 500})
 		if failed == nil {
 			t.Fatalf("%s: no failure in 500 seeds", trace.mutant)
 		}

@@ -55,7 +55,7 @@ var Checks = []Check{
 	{HeartbeatLimit, "no node sends a peer more than ten heartbeats in any second", "each heartbeat"},
 	{Liveness, "a healed majority commits something in time, whatever the other nodes do", "after the faults"},
 	{Calm, "a healed majority loses its leader at most once, whatever the other nodes do; not checked without pre-vote (thesis §4.2.3, §9.6)", "after the faults"},
-	{Convergence, "when all nodes are healed, they apply the same entries and every client gets its reply", "the end"},
+	{Convergence, "when all nodes are healed, they apply the same entries, the configuration has their addresses, and every client gets its reply", "the end"},
 	{Deterministic, "two runs of a plan are equal", "after the second run"},
 	{NoPanic, "no node panics or reports a broken invariant", "each input"},
 }

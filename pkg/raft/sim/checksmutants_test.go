@@ -29,7 +29,7 @@ func TestChecks_Mutants(t *testing.T) {
 		{CommitMajority, "commit-self-unsynced", []string{"n", " commits ", " in term ", "no majority of "}},
 		{CommitMajority, "ae-ack-own-length", []string{"n", " commits ", " in term ", "no majority of "}},
 		{Durability, "vote-forgotten", []string{"n", " starts "}},
-		{Durability, "ack-before-fsync", []string{"n", " starts ", ", but was in term "}},
+		{Durability, "ack-before-fsync", []string{"n", " starts ", ", but had acknowledged "}},
 		{StorageRecovers, "dir-not-synced", []string{"n", " cannot start: "}},
 		{FreshReads, "read-unconfirmed", []string{"n", " serves read #", " from index "}},
 		{FreshReads, "read-shares-index", []string{"n", " serves read #", " from index "}},

@@ -28,6 +28,23 @@ type disk struct {
 
 	stalledTo  time.Duration
 	bitFlipped bool // in the log
+
+	fills int   // FillDisk faults that have not ended
+	free  int64 // bytes that the disk reports during them
+}
+
+// fillableFS is a disk's file system with the free space that FillDisk sets.
+type fillableFS struct {
+	*vfs.Mem
+	disk *disk
+}
+
+// Free implements vfs.FS.
+func (f fillableFS) Free(dir string) (int64, error) {
+	if f.disk.fills > 0 {
+		return f.disk.free, nil
+	}
+	return f.Mem.Free(dir)
 }
 
 // dataDir is a node's data directory, on a disk of its own.

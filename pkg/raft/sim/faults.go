@@ -36,6 +36,8 @@ func (f *faults) inject(fault Fault) {
 	case StallDisk:
 		target.disk.stalledTo = f.r.now + fault.For
 		f.trace("%s %s for %v", fault.Kind, target.id, fault.For)
+	case FillDisk:
+		f.fill(target, fault)
 	case Pause:
 		f.pause(target, fault.For)
 	case Snapshot:
@@ -120,6 +122,15 @@ func (f *faults) crash(s *server, fault Fault) {
 		}
 		s.start()
 	})
+}
+
+// fill makes a disk report at most twice MinFreeBytes as free. With less and less space, a node takes snapshots early, refuses
+// proposals, refuses a leader's entries, and cannot save snapshots.
+func (f *faults) fill(s *server, fault Fault) {
+	d := s.disk
+	d.free = int64(fault.Pick % uint64(2*max(0, f.r.plan.Tuning.MinFreeBytes)+1))
+	text := fmt.Sprintf("%s %s, %d bytes free", fault.Kind, s.id, d.free)
+	f.lasting(fault.For, text, func() { d.fills++ }, func() { d.fills-- })
 }
 
 // pause stops a process for d. It then handles what arrived meanwhile in a random order.

@@ -171,7 +171,8 @@ func (r *run) converge() {
 	}
 }
 
-// agree reports whether all members have applied the whole log, no change of members is running, and no client waits.
+// agree reports whether all members have applied the whole log, the configuration has their addresses, no change of members
+// is running, and no client waits.
 func (r *run) agree() bool {
 	leader := r.leader()
 	if leader == nil || r.faults.wiped != nil || leader.Configuration().Changing() {
@@ -181,6 +182,9 @@ func (r *run) agree() bool {
 		if c.op != nil {
 			return false
 		}
+	}
+	if len(r.staleAddresses(leader)) > 0 {
+		return false
 	}
 	last := leader.LastIndex()
 	for _, id := range leader.Configuration().IDs() {
@@ -194,9 +198,23 @@ func (r *run) agree() bool {
 	return true
 }
 
+// staleAddresses describes each member whose address differs from the one in the leader's configuration.
+func (r *run) staleAddresses(leader *server) []string {
+	var lines []string
+	for _, m := range leader.Configuration().Members {
+		if address := r.byID[m.ID].address; m.Address != address {
+			lines = append(lines, fmt.Sprintf("%s has the address %q, but the configuration of %s has %q", m.ID, address, leader.id, m.Address))
+		}
+	}
+	return lines
+}
+
 // disagreement says what each node and client waits for.
 func (r *run) disagreement() string {
 	lines := []string{r.standings()}
+	if leader := r.leader(); leader != nil {
+		lines = append(lines, r.staleAddresses(leader)...)
+	}
 	for _, c := range r.clients {
 		if c.op != nil {
 			lines = append(lines, fmt.Sprintf("%s waits since %v for #%d %s %s", c.name(), c.began, c.op.ID, c.op.Kind, c.op.Key))

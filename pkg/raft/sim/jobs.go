@@ -61,7 +61,11 @@ func (s *server) runJob(w engine.Worker, job engine.Job) {
 		}
 		s.serve()
 	case *engine.SaveSnapshot:
-		s.r.counts["snapshots"]++
+		if job.NoSpace() != nil {
+			s.r.counts["snapshots without space"]++
+		} else {
+			s.r.counts["snapshots"]++
+		}
 	case *engine.ReadLog:
 		s.r.counts["reads of the log"]++
 	}

@@ -25,6 +25,7 @@ type Plan struct {
 // Tuning is how the nodes are configured. Zero fields mean Raft's defaults.
 type Tuning struct {
 	SnapshotEntries int // entries between two snapshots
+	SnapshotBytes   int // bytes of the log between two snapshots
 	SnapshotKeep    int // entries kept below one; negative: none
 	ChunkBytes      int
 	SegmentBytes    int64
@@ -32,6 +33,7 @@ type Tuning struct {
 	MaxInflight     int
 	MaxPendingBytes int
 	LogMemoryBytes  int           // older entries are read from the disk
+	MinFreeBytes    int           // 0: free space is not checked, and FillDisk has no effect
 	SnapshotSenders int           // followers that are sent a snapshot at the same time
 	ApplyLatency    time.Duration // the longest time to apply a batch
 	ApplyBatch      int           // entries applied at once
@@ -45,6 +47,7 @@ type Network struct {
 	Duplicate float64       // share that arrives twice
 	Delay     time.Duration // the longest time in flight; half of it on average
 	Late      float64       // share that is in flight for up to twice a call's timeout
+	Move      float64       // share of restarts after which a node has another address
 }
 
 // Disk is how long syncs take.
@@ -70,6 +73,7 @@ const (
 	Power     FaultKind = "power"      // like Kill, and unsynced data is lost in one of several ways
 	FailSync  FaultKind = "fail-sync"  // the next sync fails and loses its data; the node restarts after For
 	StallDisk FaultKind = "stall-disk" // writes hang
+	FillDisk  FaultKind = "fill-disk"  // the disk reports little free space, drawn from Pick; writes still succeed
 	Pause     FaultKind = "pause"      // the process stops; messages wait for it
 	Cut       FaultKind = "cut"        // no message passes between Target and Other
 	OneWay    FaultKind = "one-way"    // no message passes from Target to Other

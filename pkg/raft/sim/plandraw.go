@@ -51,8 +51,15 @@ func Draw(seed uint64) Plan {
 		p.Tuning.DisablePreVote, p.Tuning.LeaseReads, p.Broken = true, false, false
 	}
 	p.Tuning.LogMemoryBytes = one(stream(seed, "memory", 0), 0, 1, 500, 3000)
+	p.Tuning.SnapshotBytes = one(stream(seed, "snapshot bytes", 0), 0, 0, 0, 500, 4000)
+	p.Tuning.MinFreeBytes = one(stream(seed, "free bytes", 0), 0, 0, 0, 2000)
+	p.Network.Move = one(stream(seed, "moves", 0), 0, 0, 0, 0.5)
 	p.drawRequests(stream(seed, "requests", 0))
 	p.drawFaults(stream(seed, "faults", 0))
+	if p.Tuning.MinFreeBytes > 0 {
+		p.drawFullDisks(stream(seed, "full disks", 0))
+	}
+	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
 	return p
 }
 
@@ -219,7 +226,21 @@ func (p *Plan) drawFaults(r *rand.Rand) {
 	if r.IntN(3) == 0 { // its effects are still there when the cluster is healed
 		p.drawSequence(r, p.Duration-time.Second)
 	}
-	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
+}
+
+// drawFullDisks makes disks nearly full from time to time: usually one, sometimes all together.
+func (p *Plan) drawFullDisks(r *rand.Rand) {
+	for at := upTo(r, 10*time.Second); at < p.Duration; at += upTo(r, 10*time.Second) {
+		f := p.drawFault(r, at, FillDisk)
+		if r.IntN(4) > 0 {
+			p.Faults = append(p.Faults, f)
+			continue
+		}
+		for node := range p.Nodes + p.Spares {
+			f.Target, f.Pick = Target{Node: node}, r.Uint64()
+			p.Faults = append(p.Faults, f)
+		}
+	}
 }
 
 // drawSequence adds a sequence, a little faster or slower and with other nodes.

@@ -53,16 +53,19 @@ func (p Plan) settings() []string {
 	share(p.Network.Loss, "lost")
 	share(p.Network.Duplicate, "twice")
 	share(p.Network.Late, "late")
+	share(p.Network.Move, "restarts with another address")
 	say(p.Disk.Latency != 0, "syncs take up to %v", p.Disk.Latency)
 	share(p.Disk.Stall, "stalled")
 	t := p.Tuning
 	say(t.SnapshotEntries != 0, "a snapshot each %d entries", t.SnapshotEntries)
+	say(t.SnapshotBytes != 0, "a snapshot each %d bytes", t.SnapshotBytes)
 	say(t.SnapshotKeep != 0, "%d entries kept below it", max(0, t.SnapshotKeep))
 	say(t.ChunkBytes != 0, "chunks of %d bytes", t.ChunkBytes)
 	say(t.SegmentBytes != 0, "segments of %d bytes", t.SegmentBytes)
 	say(t.MaxBatch != 0, "batches of %d", t.MaxBatch)
 	say(t.MaxPendingBytes != 0, "at most %d bytes of proposals", t.MaxPendingBytes)
 	say(t.LogMemoryBytes != 0, "%d bytes of the log in memory", t.LogMemoryBytes)
+	say(t.MinFreeBytes != 0, "%d bytes kept free", t.MinFreeBytes)
 	say(t.MaxInflight != 0, "%d batches in flight", t.MaxInflight)
 	say(t.SnapshotSenders != 0, "%d snapshots sent at once", t.SnapshotSenders)
 	say(t.ApplyLatency != 0, "applying takes up to %v", t.ApplyLatency)
@@ -101,7 +104,7 @@ func (f Fault) String() string {
 		text += " " + f.Other.String()
 	case Split, Members:
 		text += fmt.Sprintf(" (pick %d)", f.Pick)
-	case Bridge:
+	case Bridge, FillDisk:
 		text += fmt.Sprintf(" %s (pick %d)", f.Target, f.Pick)
 	default:
 		text += " " + f.Target.String()

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -69,6 +70,9 @@ func (s *server) request(op Operation, tell func(reply)) {
 		})
 		return out
 	})
+	if errors.Is(refusal, protocol.ErrDiskFull) {
+		s.r.counts["proposals without space"]++
+	}
 	if refusal != nil {
 		s.redirect(tell)
 		return

@@ -90,6 +90,33 @@ func TestRun_FirstFailure(t *testing.T) {
 	}
 }
 
+// TestRun_Settings: each setting causes events that do not occur without it, and the cluster passes all checks.
+func TestRun_Settings(t *testing.T) {
+	faults := withFaults(
+		Fault{At: time.Second, Kind: Kill, Target: leading, For: 100 * time.Millisecond},
+		Fault{At: 4 * time.Second, Kind: FillDisk, Target: leading, For: time.Hour},
+	)
+	without := Run(Options{Service: ledgers{}}, quiet(faults))
+	for _, c := range []struct {
+		set    func(*Plan)
+		events []string
+	}{
+		{func(p *Plan) { p.Tuning.SnapshotBytes = 500 }, []string{"snapshots"}},
+		{func(p *Plan) { p.Network.Move = 1 }, []string{"moves"}},
+		{func(p *Plan) { p.Tuning.MinFreeBytes = 2000 }, []string{"proposals without space", "entries without space", "snapshots without space"}},
+	} {
+		with := Run(Options{Service: ledgers{}}, quiet(faults, c.set))
+		if with.Failure != nil {
+			t.Errorf("%v\n%v", with.Failure, with.Plan)
+		}
+		for _, name := range c.events {
+			if with.Counts[name] == 0 || without.Counts[name] > 0 {
+				t.Errorf("%s: %d with the setting and %d without, want some and none", name, with.Counts[name], without.Counts[name])
+			}
+		}
+	}
+}
+
 func TestRun_OneNode(t *testing.T) {
 	report := Run(Options{Service: ledgers{}}, quiet(func(p *Plan) { p.Nodes = 1 }))
 	if report.Failure != nil {

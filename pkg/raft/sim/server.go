@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"io/fs"
 	"math/rand/v2"
 	"time"
@@ -29,6 +31,7 @@ type server struct {
 	paused    bool
 	inbox     []func() // events that arrived while it was paused
 	directory string
+	address   string // advertised to peers; the network delivers by id
 
 	*protocol.Node // the engine's, to read it
 	engine         *engine.Engine
@@ -48,7 +51,7 @@ type server struct {
 
 func newServer(r *run, index int, founders []protocol.NodeID) *server {
 	s := &server{r: r, id: nodeID(index), index: index, rand: stream(r.plan.Seed, "node", uint64(index)), founders: founders}
-	s.disk = newDisk(s)
+	s.disk, s.address = newDisk(s), "at "+string(s.id)
 	s.joins = index >= len(founders)
 	return s
 }
@@ -76,7 +79,8 @@ func (s *server) start() {
 	}
 	options := storage.Options{
 		Dir: dataDir, ClusterID: "sim", NodeID: s.id, SegmentBytes: s.r.plan.Tuning.SegmentBytes, LogMemoryBytes: s.r.plan.Tuning.LogMemoryBytes,
-		FS: s.disk.fs, Rand: s.disk.random(),
+		FS: fillableFS{s.disk.fs, s.disk}, Rand: s.disk.random(),
+		MinFreeBytes: int64(s.r.plan.Tuning.MinFreeBytes / 2), // as in raftnode
 	}
 	if !s.joins {
 		options.Bootstrap = s.founders
@@ -86,6 +90,7 @@ func (s *server) start() {
 		s.notStarted(err)
 		return
 	}
+	s.drawAddress()
 	s.life++
 	s.disk.bitFlipped = false
 	s.up, s.paused, s.inbox = true, false, nil
@@ -103,6 +108,14 @@ func (s *server) start() {
 	s.r.counts["starts"]++
 	s.r.trace(s.id, Started{found.State})
 	s.input(func(n *protocol.Node, now time.Time) protocol.Output { return n.Recommit(now, found.State.Applied) })
+}
+
+// drawAddress gives the node a new address at some of its restarts.
+func (s *server) drawAddress() {
+	if s.life > 0 && stream(s.r.plan.Seed, "address "+string(s.id), uint64(s.life)).Float64() < s.r.plan.Network.Move {
+		s.address = fmt.Sprintf("at %s:%d", s.id, s.life)
+		s.r.counts["moves"]++
+	}
 }
 
 // notStarted handles a data directory that could not be opened. That is a bug in storage, unless an injected fault explains it.
@@ -130,10 +143,10 @@ func (s *server) options(found storage.Recovered) protocol.Options {
 	t := s.r.plan.Tuning
 	return protocol.Options{
 		ID: s.id, Members: found.Bootstrap, Rand: rand.New(rand.NewPCG(s.rand.Uint64(), 1)),
-		Identity: protocol.Identity{Directory: found.DirectoryID, Address: "at " + string(s.id)},
+		Identity: protocol.Identity{Directory: found.DirectoryID, Address: s.address},
 		MaxBatch: t.MaxBatch, MaxInflight: t.MaxInflight, MaxPendingBytes: t.MaxPendingBytes, MaxSnapshotSenders: t.SnapshotSenders,
-		SnapshotEntries: t.SnapshotEntries, SnapshotKeep: t.SnapshotKeep, SnapshotChunkBytes: t.ChunkBytes,
-		LogMemoryBytes: t.LogMemoryBytes, MinFreeBytes: -1, MaxApply: t.ApplyBatch, LeaseReads: t.LeaseReads,
+		SnapshotEntries: t.SnapshotEntries, SnapshotBytes: t.SnapshotBytes, SnapshotKeep: t.SnapshotKeep, SnapshotChunkBytes: t.ChunkBytes,
+		LogMemoryBytes: t.LogMemoryBytes, MinFreeBytes: cmp.Or(t.MinFreeBytes, -1), MaxApply: t.ApplyBatch, LeaseReads: t.LeaseReads,
 		DisablePreVote: t.DisablePreVote, DisableStickiness: t.DisablePreVote, DisableCheckQuorum: t.DisablePreVote,
 	}
 }
@@ -258,6 +271,9 @@ func (s *server) look(planned time.Duration) {
 // send gives a message to the network.
 func (s *server) send(m protocol.Message) {
 	s.r.oracle.sends(s, m)
+	if reply, ok := m.Body.(protocol.AppendEntriesReply); ok && reply.DiskFull {
+		s.r.counts["entries without space"]++
+	}
 	if request, ok := m.Body.(protocol.InstallSnapshotRequest); ok {
 		filled, err := s.chunkReader(m.To).Fill(request)
 		if err != nil {

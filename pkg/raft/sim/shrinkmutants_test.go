@@ -43,7 +43,7 @@ func TestShrink_Mutants(t *testing.T) {
 			}
 			page := Diagram(steps, nodeIDs(small.Nodes+small.Spares))
 			fitsPage(t, page)
-			rest := page
+			rest := strings.ReplaceAll(page, "RV t", "RequestVote t") // narrow columns abbreviate it
 			for _, part := range c.story {
 				_, after, ok := strings.Cut(rest, part)
 				if !ok {

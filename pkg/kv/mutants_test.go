@@ -1,7 +1,10 @@
 package kv
 
 import (
+	"net/http"
+	"strings"
 	"testing"
+	"time"
 
 	"whitewater/mutants"
 	"whitewater/pkg/raft/protocol"
@@ -77,6 +80,38 @@ func TestMutants(t *testing.T) {
 			}
 			mutants.Use(t, c.name)
 			if !c.story(newSimulatedNode(t)) {
+				t.Error("the bug has no effect")
+			}
+		})
+	}
+}
+
+// TestMutants_Sessions: clients see the planted bugs in the expiry of sessions. No session expires in the simulator.
+func TestMutants_Sessions(t *testing.T) {
+	for name, broken := range map[string]func(*testing.T) bool{
+		"log-clock-jumps": func(t *testing.T) bool {
+			now := time.UnixMilli(1000)
+			n := newNode(t, Options{SessionTTL: time.Hour, Now: func() time.Time { return now }})
+			id := n.openSession(t)
+			want(t, n.appendIn(id, 1, "x"), 200, "")
+			now = now.Add(2 * time.Hour)
+			return n.appendIn(id, 2, "y").StatusCode == http.StatusGone
+		},
+		"expired-outcome-none": func(t *testing.T) bool {
+			n := newNode(t, Options{})
+			id := n.openSession(t)
+			want(t, n.appendIn(id, 1, "x"), 200, "")
+			want(t, n.do("DELETE", "/v1/sessions/"+id, ""), 200, "")
+			return strings.Contains(want(t, n.appendIn(id, 1, "x"), 410, "session_expired"), `"outcome":"none"`)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			mutants.Use(t, "")
+			if broken(t) {
+				t.Error("the service without bugs does it too")
+			}
+			mutants.Use(t, name)
+			if !broken(t) {
 				t.Error("the bug has no effect")
 			}
 		})

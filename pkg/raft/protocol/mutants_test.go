@@ -46,6 +46,10 @@ func TestMutants(t *testing.T) {
 		{"heartbeat-acks-unsynced", "acknowledges its log", randomRunDefault},
 		{"snap-ack-early", "not on its disk", randomRunDefault},
 		{"quota-leak", "proposals of 10 bytes were committed", overloadedLeader},
+		{"hung-disk-leads", "after 1m", func(t testing.TB, _ uint64) { hungLeader(t) }},
+		{"full-leader-accepts", "want ErrDiskFull", func(t testing.TB, _ uint64) { fullLeader(t) }},
+		{"full-follower-accepts", "the full node has", func(t testing.TB, _ uint64) { fullFollower(t) }},
+		{"first-election-waits", "at most 150ms", func(t testing.TB, _ uint64) { firstTimeouts(t) }},
 	} {
 		t.Run(c.mutant, func(t *testing.T) {
 			mutants.Use(t, c.mutant)

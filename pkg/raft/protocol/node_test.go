@@ -38,7 +38,7 @@ func sent(n *Node, out Output) []Message {
 }
 
 // elect makes a node without pre-vote the leader: every peer votes for it.
-func elect(t *testing.T, n *Node) {
+func elect(t testing.TB, n *Node) {
 	t.Helper()
 	for _, m := range sent(n, n.Tick(n.Deadline())) {
 		n.Receive(n.now, Message{From: m.To, To: m.From, RequestID: m.RequestID, Body: RequestVoteReply{Term: n.Term(), VoteGranted: true}})

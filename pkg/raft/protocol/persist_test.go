@@ -37,7 +37,9 @@ func TestHeartbeat_WhileEntriesAreSynced(t *testing.T) {
 }
 
 // TestLeader_DiskHangs: a leader whose storage finishes nothing hands over, and does not campaign until it works again.
-func TestLeader_DiskHangs(t *testing.T) {
+func TestLeader_DiskHangs(t *testing.T) { hungLeader(t) }
+
+func hungLeader(t testing.TB) {
 	n := newTestNode(t, "n1", 3, func(o *Options) { o.DisablePreVote, o.DisableCheckQuorum = true, true })
 	elect(t, n) // its first entry is not durable
 	var sent []Message
@@ -53,7 +55,7 @@ func TestLeader_DiskHangs(t *testing.T) {
 		}
 	}
 	if took := n.now.Sub(began); trigger != DiskHangs || took < n.opts.DiskTimeout || took > n.opts.DiskTimeout+n.opts.ElectionTimeout {
-		t.Errorf("it stopped leading by %q after %v, want %q after %v", trigger, took, DiskHangs, n.opts.DiskTimeout)
+		t.Fatalf("it stopped leading by %q after %v, want %q after %v", trigger, took, DiskHangs, n.opts.DiskTimeout)
 	}
 	if !slices.ContainsFunc(sent, func(m Message) bool { _, ok := m.Body.(TimeoutNowRequest); return ok }) {
 		t.Error("it asked nobody to take over")
@@ -68,13 +70,15 @@ func TestLeader_DiskHangs(t *testing.T) {
 }
 
 // TestNew_FirstTimeouts: the members of a new cluster take turns from the start.
-func TestNew_FirstTimeouts(t *testing.T) {
+func TestNew_FirstTimeouts(t *testing.T) { firstTimeouts(t) }
+
+func firstTimeouts(t testing.TB) {
 	last := time.Duration(0)
 	for _, id := range memberIDs(3) {
 		n := newTestNode(t, id, 3, nil)
 		first := n.Deadline().Sub(n.started)
 		if first < last || first > 150*time.Millisecond {
-			t.Errorf("%s waits %v, want more than %v and at most 150ms", id, first, last)
+			t.Fatalf("%s waits %v, want more than %v and at most 150ms", id, first, last)
 		}
 		last = first
 	}

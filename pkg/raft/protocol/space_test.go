@@ -11,7 +11,7 @@ const (
 	plenty      = 10 * testReserve
 )
 
-func newSmallDisks(t *testing.T) *cluster {
+func newSmallDisks(t testing.TB) *cluster {
 	c := newCluster(t, 1, 3, 0, func(o *Options) { o.MinFreeBytes = testReserve })
 	c.free = map[NodeID]int64{}
 	for _, id := range c.ids {
@@ -44,7 +44,9 @@ func (c *cluster) proposeTo(id NodeID) (err error) {
 }
 
 // TestSpace_FullFollower: a follower without space does not stop the others, gets few requests, and catches up when it has space.
-func TestSpace_FullFollower(t *testing.T) {
+func TestSpace_FullFollower(t *testing.T) { fullFollower(t) }
+
+func fullFollower(t testing.TB) {
 	c := newSmallDisks(t)
 	leader := c.leader()
 	full, other := c.after(leader, 1), c.after(leader, 2)
@@ -60,7 +62,7 @@ func TestSpace_FullFollower(t *testing.T) {
 		t.Errorf("%s has committed %d, want %d; %s leads after %s", other, got, want, c.leader(), leader)
 	}
 	if got := c.nodes[full].LastIndex(); got != before {
-		t.Errorf("the full node has %d entries, want %d", got, before)
+		t.Fatalf("the full node has %d entries, want %d", got, before)
 	}
 	if c.refusals == 0 || c.refusals > 2*20 {
 		t.Errorf("%d refusals in 2 s", c.refusals)
@@ -70,7 +72,9 @@ func TestSpace_FullFollower(t *testing.T) {
 }
 
 // TestSpace_FullLeader: a leader without space refuses proposals and hands over.
-func TestSpace_FullLeader(t *testing.T) {
+func TestSpace_FullLeader(t *testing.T) { fullLeader(t) }
+
+func fullLeader(t testing.TB) {
 	c := newSmallDisks(t)
 	leader := c.leader()
 	c.setFree(leader, testReserve-1)

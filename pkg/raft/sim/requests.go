@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -25,7 +26,7 @@ func (r reply) result(kind OperationKind) string {
 		return fmt.Sprintf("got %q", r.value.Data)
 	case r.answer.Outcome == Done:
 		return "done"
-	case r.answer.Outcome == NotFound:
+	case r.answer.Outcome == KeyExisted:
 		return "done, the key existed"
 	case r.answer.Outcome == Refused:
 		return "refused, " + r.answer.Reason
@@ -69,6 +70,9 @@ func (s *server) request(op Operation, tell func(reply)) {
 		})
 		return out
 	})
+	if errors.Is(refusal, protocol.ErrDiskFull) {
+		s.r.counts["proposals without space"]++
+	}
 	if refusal != nil {
 		s.redirect(tell)
 		return

@@ -81,7 +81,7 @@ func (r *recovery) explain(report *storage.Report) {
 	}
 }
 
-// run copies what it changes, and then changes it.
+// run saves a copy of the files that will change, and then begins the new cluster.
 func (r *recovery) run(report *storage.Report) (err error) {
 	kept := filepath.Join(r.dir, "before-recover-"+time.Now().UTC().Format("20060102T150405.000Z"))
 	if err := keepFiles(r.dir, kept); err != nil {

@@ -70,7 +70,7 @@ func (c Changes) MarshalJSON() ([]byte, error) {
 	return encode(named)
 }
 
-// maxNesting limits how deeply triggers can be nested in triggers. Each level is parsed again for every level around it.
+// maxNesting limits the JSON depth of changes, which grows when triggers add triggers. Each level is parsed again for every level around it.
 const maxNesting = 64
 
 var errOneField = errors.New("a change must have exactly one field, such as heal_all or add_toxic")

@@ -18,7 +18,7 @@ type deadline struct {
 	sharedUntil time.Time
 }
 
-// after returns a context that ends when the timeout has passed since now, or up to a hundredth of the timeout later.
+// after returns a context that expires at now + timeout, or up to 1 % of the timeout later.
 func (d *deadlines) after(now time.Time) context.Context {
 	if last := d.last.Load(); last != nil && now.Before(last.sharedUntil) {
 		return last.ctx

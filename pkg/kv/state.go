@@ -115,9 +115,9 @@ func (s *state) write(c Command) Result {
 	return s.set(key, old.value, c.Value)
 }
 
-// set gives a key the value kept, followed by added. It copies added, so that the entry's memory can be freed.
-func (s *state) set(key string, kept, added []byte) Result {
-	value := append(kept, added...) // may use spare capacity, which readers of kept do not see
+// set stores prefix + suffix as a key's value. It copies suffix, so that the entry's memory can be freed.
+func (s *state) set(key string, prefix, suffix []byte) Result {
+	value := append(prefix, suffix...) // may use spare capacity, which readers of prefix do not see
 	old, present := s.keys.Set(key, record{value: value, revision: s.applied.Index})
 	if !present {
 		s.bytes += int64(len(key))

@@ -12,9 +12,9 @@
 // which must not block. Kill ends all goroutines. The replicator of a removed member ends by itself.
 //
 //	goroutine             waits for                             does
-//	election timer        timer, another deadline               starts elections; on a leader, checks the quorum
+//	election timer        timer, an earlier deadline            starts elections; on a leader, checks the quorum
 //	replicator, per peer  timer, work                           sends what the protocol wants to send this peer
-//	worker, four          work                                  runs the engine's jobs: see package engine
+//	worker, five          work                                  runs the engine's jobs: see package engine
 //	call, per request     the request before it, the reply      sends one request and reports its reply
 //
 // Signals have capacity one: a burst of them wakes their reader once.

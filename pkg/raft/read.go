@@ -16,7 +16,7 @@ type readBatch struct {
 	done    chan struct{} // closed when result is set
 }
 
-// reads has the calls of ReadIndex that wait. A call never joins the batch in flight: that batch's index may be older than a
+// reads holds the waiting ReadIndex calls. A call never joins the batch in flight: that batch's index may be older than a
 // write that ended before the call began.
 type reads struct {
 	inflight *readBatch // nil: none

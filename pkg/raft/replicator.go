@@ -58,7 +58,7 @@ func (r *Replica) runReplicator(p *peer) {
 		}
 		select {
 		case <-p.work:
-			runtime.Gosched() // clients that can run now add their proposals to the same request
+			runtime.Gosched() // lets runnable goroutines add their proposals to the same request
 		case <-fire:
 			r.count(func(s *stats) { s.late("heartbeat", time.Since(due)) })
 		case <-r.ctx.Done():

@@ -57,7 +57,7 @@ func (r *Replica) deliver(now time.Time, out protocol.Output) {
 
 // wake raises the signals of the goroutines that have something to do.
 func (r *Replica) wake() {
-	if deadline := r.node.Deadline(); deadline.Before(r.deadline) { // the timer finds a later deadline when it fires
+	if deadline := r.node.Deadline(); deadline.Before(r.deadline) { // a later deadline needs no signal: the timer reads it when it fires
 		r.deadline = deadline
 		r.timerMoved.raise()
 	}

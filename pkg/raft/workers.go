@@ -15,7 +15,7 @@ func (r *Replica) runWorker(w engine.Worker) {
 		select {
 		case <-r.work[w]:
 			if w == engine.DiskWriter {
-				runtime.Gosched() // clients that can run now add their proposals to the same sync
+				runtime.Gosched() // lets runnable goroutines add their proposals to the same sync
 			}
 			for job := r.beginJob(w); job != nil; job = r.beginJob(w) {
 				if err := r.runJob(w, job); err != nil {

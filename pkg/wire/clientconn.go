@@ -92,7 +92,7 @@ func (cc *clientConn) serve(conn net.Conn) {
 		codec.flush()
 		select {
 		case <-cc.wake:
-			runtime.Gosched() // callers that can run now add their requests to the same write
+			runtime.Gosched() // lets runnable goroutines add their requests to the same write
 		case <-codec.done:
 			cc.end(codec.ended())
 			return

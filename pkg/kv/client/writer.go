@@ -17,7 +17,7 @@ func (w Writer) Put(ctx context.Context, key string, value []byte) (revision uin
 	return w.revision(ctx, "Put", &api.Args{Key: []byte(key), Value: value})
 }
 
-// CompareAndSet sets a key if it has a revision, and returns the new one. Revision 0 means that the key must not exist. It
+// CompareAndSet sets a key if it has the given revision, and returns the new one. Revision 0 means that the key must not exist. It
 // returns ErrConflict if the key has another revision.
 func (w Writer) CompareAndSet(ctx context.Context, key string, revision uint64, value []byte) (uint64, error) {
 	return w.revision(ctx, "CompareAndSet", &api.Args{Key: []byte(key), Value: value, Revision: revision})
@@ -28,7 +28,7 @@ func (w Writer) Append(ctx context.Context, key string, value []byte) (revision 
 	return w.revision(ctx, "Append", &api.Args{Key: []byte(key), Value: value})
 }
 
-// Delete deletes a key if it has a revision; 0: any. A key that does not exist is no error. It returns ErrConflict if the key
+// Delete deletes a key if it has the given revision; 0 matches any. A missing key is not an error. It returns ErrConflict if the key
 // has another revision.
 func (w Writer) Delete(ctx context.Context, key string, revision uint64) error {
 	_, err := w.revision(ctx, "Delete", &api.Args{Key: []byte(key), Revision: revision})

@@ -168,7 +168,7 @@ func (l *raftLog) compact(i Index) {
 	l.compacted = at
 }
 
-// release drops the oldest entries from memory when all take more than limit bytes, until they take half of that. It keeps
+// release drops the oldest entries from memory when their total size exceeds limit, until it is at most limit/2. It keeps
 // those after upTo. A negative limit keeps all.
 func (l *raftLog) release(upTo Index, limit int) {
 	most := int(min(upTo, l.last().Index)) - int(l.before().Index)

@@ -194,7 +194,7 @@ var leaseSequences = [][]Fault{
 
 var leading = Target{Leader: true}
 
-// drawn as a Step means a random Step from 1 to mostSteps.
+// drawn is a placeholder for a random Step from 1 to mostSteps.
 const (
 	drawn     = -1
 	mostSteps = 12

@@ -21,7 +21,7 @@ type (
 
 const (
 	defaultSegmentBytes   = 8 << 20
-	defaultLogMemoryBytes = 32 << 20
+	defaultLogMemoryBytes = 8 << 20
 	minSegmentBytes       = 512
 	maxSegmentBytes       = 1 << 40
 	maxNameBytes          = 1024 // cluster and node ids
@@ -37,7 +37,7 @@ type Options struct {
 	Bootstrap    []protocol.NodeID
 	SegmentBytes int64 // maximum size of a segment, unless one batch is larger; 0: 8 MiB
 	// LogMemoryBytes limits the entries that Open returns. The others are described by protocol.State.Older, and ReadEntries
-	// reads them. 0: 32 MiB; negative: no limit.
+	// reads them. 0: 8 MiB; negative: no limit.
 	LogMemoryBytes int
 	MinFreeBytes   int64        // SaveSnapshot gives up, with syscall.ENOSPC, when the disk has less left
 	FS             FS           // nil: the real file system

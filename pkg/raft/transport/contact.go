@@ -76,7 +76,7 @@ func (t *Transport) logFailureLocked(to protocol.NodeID, c *contact, err error) 
 	t.opts.Logger.Warn(text, "peer", string(to), "address", address, "err", err)
 }
 
-// tryNextAddressLocked replaces a peer that could not be reached for a while by one with its next address. A call that takes
+// tryNextAddressLocked switches to a peer's next address after the peer has been unreachable for a while. A call that takes
 // too long is no reason, because the peer may only be slow.
 func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err error) {
 	p := t.peers[to]

@@ -153,6 +153,6 @@ func (c *Console) Await(t *testing.T, what string, condition func(console.State)
 			return s
 		}
 	}
-	t.Fatalf("timed out waiting for %s: %v\nthe last state: %+v", what, lines.Err(), s)
+	t.Fatalf("the stream ended while waiting for %s: %v\nthe last state: %+v", what, lines.Err(), s)
 	return s
 }

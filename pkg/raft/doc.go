@@ -15,6 +15,7 @@
 //	election timer        timer, an earlier deadline            starts elections; on a leader, checks the quorum
 //	replicator, per peer  timer, work                           sends what the protocol wants to send this peer
 //	worker, five          work                                  runs the engine's jobs: see package engine
+//	reader                reads, the end of the last batch      begins one read of the protocol for all waiting reads
 //	call, per request     the request before it, the reply      sends one request and reports its reply
 //
 // Signals have capacity one: a burst of them wakes their reader once.

@@ -2,6 +2,7 @@ package raft
 
 import (
 	"context"
+	"runtime"
 	"slices"
 	"time"
 
@@ -22,6 +23,9 @@ type reads struct {
 	inflight *readBatch // nil: none
 	next     *readBatch // begins when no batch is in flight; nil: none
 }
+
+// ready reports whether the next batch can begin.
+func (r reads) ready() bool { return r.next != nil && r.inflight == nil }
 
 // waiting returns the number of calls.
 func (r reads) waiting() int {
@@ -59,10 +63,10 @@ func (r *Replica) joinReads(began time.Time) (*readBatch, error) {
 	}
 	if r.reads.next == nil {
 		r.reads.next = &readBatch{done: make(chan struct{})}
+		r.wakeReader()
 	}
 	batch := r.reads.next
 	batch.callers = append(batch.callers, began)
-	r.beginReads()
 	return batch, nil
 }
 
@@ -83,23 +87,39 @@ func (r *Replica) leaveReads(batch *readBatch, began time.Time, cause error) {
 	default:
 		r.node.CancelRead(batch.id)
 		r.reads.inflight = nil
-		r.beginReads()
+		r.wakeReader()
 	}
 }
 
-// beginReads gives the next batch to the protocol, unless one is in flight.
-func (r *Replica) beginReads() {
-	batch := r.reads.next
-	if batch == nil || r.reads.inflight != nil || r.ctx.Err() != nil {
-		return
+// wakeReader signals runReader if a batch can begin.
+func (r *Replica) wakeReader() {
+	if r.reads.ready() {
+		r.readsReady.raise()
+	}
+}
+
+// runReader gives one batch after another to the protocol.
+func (r *Replica) runReader() {
+	for {
+		select {
+		case <-r.readsReady:
+			runtime.Gosched()        // lets runnable goroutines add their reads to the same batch
+			_ = r.step(r.beginReads) // ErrStopped: the calls return it
+		case <-r.ctx.Done():
+			return
+		}
+	}
+}
+
+// beginReads is the input that begins the next batch, unless all its calls have left.
+func (r *Replica) beginReads(n *protocol.Node, now time.Time) protocol.Output {
+	if !r.reads.ready() {
+		return protocol.Output{}
 	}
 	r.lastRequestID++
-	batch.id, r.reads = r.lastRequestID, reads{inflight: batch}
-	now := time.Now() // a lease must be checked at a time after every call began
-	r.deliver(now, r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output { return n.Read(now, batch.id) }))
-	if r.reads.inflight != nil && r.node.Role() == protocol.Leader {
-		r.wakeReplicators()
-	}
+	r.reads.next.id = r.lastRequestID
+	r.reads = reads{inflight: r.reads.next}
+	return n.Read(now, r.lastRequestID)
 }
 
 // endReads gives a result of the protocol to the batch in flight.
@@ -111,4 +131,5 @@ func (r *Replica) endReads(now time.Time, result protocol.ReadResult) {
 	r.stats.readsEnded(result, now, batch.callers...)
 	batch.result, r.reads.inflight = result, nil
 	close(batch.done)
+	r.wakeReader()
 }

@@ -34,6 +34,7 @@ type Replica struct {
 
 	leader atomic.Pointer[Leadership] // the result of Leader
 
+	readsReady signal                     // a batch of reads can begin
 	timerMoved signal                     // the election deadline is earlier than before
 	work       [engine.WorkerCount]signal // the worker may have a job
 	changes    chan Leadership
@@ -73,7 +74,7 @@ func New(opts Options) (*Replica, error) {
 		opts: opts, start: now, engine: e, node: e.Node(), stats: newStats(now),
 		peers:      make(map[protocol.NodeID]*peer),
 		received:   make(map[uint64]*Pending),
-		timerMoved: newSignal(), changes: make(chan Leadership, 1), snapshots: make(chan struct{}, 1),
+		readsReady: newSignal(), timerMoved: newSignal(), changes: make(chan Leadership, 1), snapshots: make(chan struct{}, 1),
 	}
 	if opts.Metrics != nil {
 		if err := registerMetrics(opts.Metrics, r); err != nil {
@@ -97,6 +98,7 @@ func (r *Replica) run() {
 		r.wg.Go(func() { r.runWorker(w) })
 	}
 	r.wg.Go(r.runElectionTimer)
+	r.wg.Go(r.runReader)
 	r.configureLocked(status.Configuration)
 	r.deliver(r.start, r.engine.Step(r.start, func(n *protocol.Node, now time.Time) protocol.Output {
 		return n.Recommit(now, r.opts.State.Applied)

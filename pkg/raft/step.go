@@ -52,7 +52,6 @@ func (r *Replica) deliver(now time.Time, out protocol.Output) {
 	}
 	r.endChange(out.Change)
 	r.wake()
-	r.beginReads()
 }
 
 // wake raises the signals of the goroutines that have something to do.

@@ -13,6 +13,13 @@ import (
 
 // A read must not use a confirmation that was sent before it began: another node may lead by now.
 func TestReadIndex_UsesNoEarlierConfirmation(t *testing.T) {
+	if err := readAfterPartition(t); !errors.Is(err, ErrNotLeader) {
+		t.Errorf("ReadIndex = %v, want %v", err, ErrNotLeader)
+	}
+}
+
+// readAfterPartition cuts a leader off while one read is in flight, and returns the result of a second read.
+func readAfterPartition(t *testing.T) (err error) {
 	run(t, 3, nil, func(c *cluster) {
 		c.propose("x")
 		leader := c.leader()
@@ -25,10 +32,9 @@ func TestReadIndex_UsesNoEarlierConfirmation(t *testing.T) {
 		})
 		synctest.Wait() // its confirmations are in flight, and will succeed
 		c.net.isolate(leader, true)
-		if index, err := c.replicas[leader].ReadIndex(context.Background()); !errors.Is(err, ErrNotLeader) {
-			t.Errorf("the second read = %d, %v; want %v", index, err, ErrNotLeader)
-		}
+		_, err = c.replicas[leader].ReadIndex(context.Background())
 	})
+	return err
 }
 
 // Many reads share few requests. A read that is canceled neither ends the others nor blocks them.

@@ -117,8 +117,8 @@ func (l *nodeLog) recover(e observe.Event) {
 	}
 }
 
-// continues reports whether the recovered log still has the entries that were reported before. This is true if the last entry in both
-// has the recovered log's last term, because then one leader wrote both (Log Matching).
+// continues reports whether the recovered log still has the entries that were reported before. Look at the highest index that both logs have.
+// If the reported entry there has the recovered log's last term, one leader wrote both logs (Log Matching).
 func (l *nodeLog) continues(e observe.Event) bool {
 	common := l.at(min(l.last(), e.Last))
 	return l.last() == 0 || e.Last == 0 || common.known && common.entry.Term() == e.LastTerm

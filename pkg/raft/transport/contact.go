@@ -76,8 +76,8 @@ func (t *Transport) logFailureLocked(to protocol.NodeID, c *contact, err error) 
 	t.opts.Logger.Warn(text, "peer", string(to), "address", address, "err", err)
 }
 
-// tryNextAddressLocked switches to a peer's next address after the peer has been unreachable for a while. A call that takes
-// too long is no reason, because the peer may only be slow.
+// tryNextAddressLocked switches to a peer's next address after the peer has been unreachable for a while. A timeout does
+// not count, because the peer may only be slow.
 func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err error) {
 	p := t.peers[to]
 	if p == nil || t.closed || len(p.addresses) == 1 || errors.Is(err, context.DeadlineExceeded) ||

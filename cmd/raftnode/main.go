@@ -11,6 +11,7 @@ import (
 	"os/signal"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -24,7 +25,12 @@ const (
 	exitSettings = 3
 )
 
-func main() { os.Exit(run(os.Args[1:], os.Environ(), os.Stdout, os.Stderr)) }
+func main() {
+	if os.Getenv("GOGC") == "" {
+		go limitHeapGrowth(time.Tick(time.Second))
+	}
+	os.Exit(run(os.Args[1:], os.Environ(), os.Stdout, os.Stderr))
+}
 
 // errUnusable is wrapped by errors about settings that are well-formed but do not work on this machine.
 var errUnusable = errors.New("cannot be used")

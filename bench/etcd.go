@@ -44,7 +44,7 @@ func etcdOf(program string) system {
 	}}
 }
 
-// connections is a pool of clients, each with one connection. One alone would limit what many goroutines reach.
+// connections is a pool of clients, each with one connection. A single connection would limit the throughput.
 type connections struct {
 	clients []*clientv3.Client
 	next    atomic.Uint64

@@ -19,7 +19,7 @@ type member interface {
 	leads() bool
 }
 
-// libraries start a member.
+// libraries has the function that starts a member, by the name of the library.
 var libraries = map[string]func(node int, dir string, addresses []string) (member, error){
 	inProcess:        startRaft,
 	"hashicorp/raft": startHashicorp,
@@ -62,7 +62,7 @@ type pipes struct {
 	io.WriteCloser
 }
 
-// members lets the clients in the leader's process work.
+// members is the target for a library. It runs each load in the leader's process.
 type members struct {
 	processes []*rpc.Client
 	leader    int // in the last load
@@ -98,7 +98,7 @@ func (t *members) work(ctx context.Context, l Load) (Measured, error) {
 // close has nothing to do: the pipes close when the processes end.
 func (t *members) close() error { return nil }
 
-// Member serves the calls of members.
+// Member is the RPC service of a member's process. members.work calls it.
 type Member struct{ member }
 
 // runMember runs one member until the other end of the pipes is closed. The arguments are those that libraryOf gives.
@@ -124,7 +124,7 @@ func runMember(arguments []string) error {
 	return nil
 }
 
-// Work runs a load if this member leads, or begins to within the time of an attempt.
+// Work runs a load if this member is the leader. It waits up to the timeout of one attempt for the member to become leader.
 func (m *Member) Work(l Load, result *Measured) (err error) {
 	for began := time.Now(); !m.leads(); time.Sleep(time.Millisecond) {
 		if time.Since(began) > attempt {

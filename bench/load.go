@@ -14,7 +14,7 @@ import (
 const (
 	fewKeys    = 1000
 	valueBytes = 128
-	stride     = math.MaxInt32 // from one key to the next; it is a prime, so that every key comes once before one comes again
+	stride     = math.MaxInt32 // step between keys; a prime, so that all keys are used before any repeats
 )
 
 // value is what every write sets.
@@ -28,16 +28,16 @@ type store interface {
 	get(ctx context.Context, key string) error // a linearizable read; a missing key is no error
 }
 
-// Load is what clients do at the same time, one operation after another. It is also sent to other processes, and so is Measured.
+// Load describes the work of concurrent clients. Each client does one operation at a time. Load and Measured are sent between processes.
 type Load struct {
 	Reads    bool // instead of writes
 	Clients  int
 	Keys     int           // 0: fewKeys
 	Duration time.Duration // each client does at least one operation
-	Count    int           // of operations, at least; the first Keys operations use different keys
+	Count    int           // minimum number of operations; the first Keys operations use different keys
 }
 
-// Measured is what the clients reached together.
+// Measured is the throughput and latency of all clients together.
 type Measured struct {
 	Count     int
 	PerSecond float64

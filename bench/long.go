@@ -8,11 +8,11 @@ import (
 
 const (
 	longClients = 256                   // of the long measurements
-	longer      = 3                     // times as long as other loads, because garbage collections of many keys are rare and long
+	longer      = 3                     // multiplies a load's duration, because with many keys garbage collections are rare and long
 	pollPause   = 10 * time.Millisecond // between two looks at a follower that catches up
 )
 
-// measureLong measures what needs many writes first. Each measurement has a new cluster.
+// measureLong runs the measurements that need many writes first. Each measurement has a new cluster.
 func measureLong(ctx context.Context, s system, o options, all *results) error {
 	if err := measureReturn(ctx, s, o.missed, all); err != nil {
 		return err

@@ -12,11 +12,11 @@ func measure(ctx context.Context, s system, o options, all *results) error {
 	if err := measureCluster(ctx, s, o, syscall.SIGKILL, afterKill, all); err != nil {
 		return err
 	}
-	o.widths = nil // they are measured
+	o.widths = nil // the first cluster has measured them already
 	return measureCluster(ctx, s, o, syscall.SIGSTOP, "freezing the leader to the next write, ms", all)
 }
 
-// measureCluster runs a cluster until a signal has hit its leader.
+// measureCluster starts a cluster and measures it under load. Then it sends the signal fault to the leader, and times the next write.
 func measureCluster(ctx context.Context, s system, o options, fault syscall.Signal, subject string, all *results) (err error) {
 	began := time.Now()
 	c, err := s.start(ctx)
@@ -100,7 +100,7 @@ func measureLoad(ctx context.Context, s system, c *cluster, t target, l Load, al
 	return m, err
 }
 
-// measureMemory measures the resident memory at a time that when describes.
+// measureMemory measures the resident memory of the nodes. The label when, such as "after the load", appears in the results.
 func measureMemory(ctx context.Context, s system, c *cluster, when string, all *results) error {
 	leader, err := c.awaitLeader(ctx)
 	if err != nil {
@@ -123,8 +123,8 @@ func measureMemory(ctx context.Context, s system, c *cluster, when string, all *
 func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 
 const (
-	attempt  = 200 * time.Millisecond // time-out of one attempt of untilDone; a request to a frozen leader takes so long
-	patience = 30 * time.Second       // then a cluster that does not answer has failed
+	attempt  = 200 * time.Millisecond // time-out of one attempt of untilDone; a request to a frozen leader takes this long
+	patience = 30 * time.Second       // a cluster has failed if it does not answer within this time
 )
 
 // untilDone repeats do until it succeeds.

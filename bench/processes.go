@@ -88,8 +88,8 @@ func (c *cluster) awaitLeader(ctx context.Context) (leader int, err error) {
 	return leader, nil
 }
 
-// stop kills the processes and removes what they wrote. After an error it keeps that, and adds to the error where it is. It is an error
-// too if a process had ended by itself.
+// stop kills the processes and removes their files. After an error other than cancellation, it keeps the files and adds their path to the
+// error. A process that had exited by itself is also an error.
 func (c *cluster) stop(err error) error {
 	for node, p := range c.processes {
 		if p == nil {

@@ -88,7 +88,7 @@ func ignoreMissing(err, missing error) error {
 	return err
 }
 
-// web keeps to the node that answers, as a client behind curl -L would after the first redirect.
+// web is the target for the HTTP API. It keeps using the node that answers, as a client behind curl -L would after the first redirect.
 type web struct {
 	addresses []string
 	http      *http.Client

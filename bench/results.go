@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// perSecond ends the subjects of which more is better.
+// perSecond is the suffix of the subjects for which a higher value is better.
 const perSecond = "per second"
 
 // results has the values of each subject and system, one for each round.
@@ -102,7 +102,7 @@ func median(values []float64) float64 {
 	return sorted[len(sorted)/2]
 }
 
-// number shows about two digits, and all of those before the point.
+// number formats a value with two decimals below 1, with one below 10, and otherwise with none.
 func number(value float64) string {
 	switch {
 	case value >= 10:

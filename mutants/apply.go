@@ -15,8 +15,8 @@ import (
 // wiring gives raftnode the flag --mutant, and sets planted.
 const wiring = "overlay/flag.txt"
 
-// Apply plants all bugs into a source tree, given by the root of the module, and returns the new text of each file that changes.
-// Its error names every change whose text does not occur exactly once, and every two that overlap.
+// Apply plants all bugs into a source tree, given by the root of the module, and returns the new text of each file that changes. Its
+// error names every change whose text does not occur exactly once, and changes that overlap.
 func Apply(tree fs.FS) (map[string]string, error) {
 	text, err := texts.ReadFile(wiring)
 	if err != nil {
@@ -89,8 +89,8 @@ func check(source string, edits []Edit) error {
 
 var packageClause = regexp.MustCompile(`(?m)^package \w+`)
 
-// rewrite makes edits that are sorted and fit. Its line directives have compile errors and stack traces name the line of the
-// edit for the text that it adds, and the line of the source for everything else.
+// rewrite applies edits that check has sorted and accepted. It adds line directives for compile errors and stack traces. For added text,
+// they point to the bug's text file. For all other text, they point to the original source.
 func rewrite(source string, edits []Edit) string {
 	var b strings.Builder
 	if slices.ContainsFunc(edits, func(e Edit) bool { return strings.Contains(e.New, "mutants.") }) {

@@ -26,7 +26,7 @@ func Is(name string) bool { return chosen.Load() == name }
 // ErrNotPlanted is returned when a bug is chosen in a build that contains none.
 var ErrNotPlanted = errors.New("this build contains no bugs: build it with go run ./mutants/overlay")
 
-// Choose makes the named bug the active one, for the whole process; the empty name ends that.
+// Choose makes the named bug the active one, for the whole process. An empty name turns the bug off.
 func Choose(name string) error {
 	switch {
 	case name != "" && !planted:

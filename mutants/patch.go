@@ -9,9 +9,9 @@ import (
 // Mutant is one bug, as its file describes it.
 type Mutant struct {
 	Name  string
-	What  string // goes wrong, in one sentence: the first paragraph of the file
-	Seen  string // where: names of projects with issue numbers, or a section of the Raft paper
-	Test  string // catches the bug without the simulator: folder and function; empty: none
+	What  string // what goes wrong, in one sentence: the first paragraph of the file
+	Seen  string // where the bug is known from: names of projects with issue numbers, or a section of the Raft paper
+	Test  string // folder and function of a test that catches the bug without the simulator; empty: none
 	Apart bool   // only Test can catch it, so that the simulator need not try
 	Edits []Edit
 }
@@ -19,7 +19,7 @@ type Mutant struct {
 // Edit replaces text in a file that contains it exactly once.
 type Edit struct {
 	Path     string // of the file that describes the edit; slash-separated, from the root of the module, like File
-	Line     int    // there
+	Line     int    // where the edit begins in Path
 	File     string
 	Old, New string
 	newLine  int // where New begins in Path
@@ -103,7 +103,7 @@ func parseEdits(path string, line int, diff string) ([]Edit, error) {
 	return edits, nil
 }
 
-// add takes in a line of the edit, by the sign before it.
+// add appends a line of the diff to Old (sign '-'), to New (sign '+'), or to both.
 func (e *Edit) add(sign byte, text string, line int) {
 	if sign != '+' {
 		e.Old += text + "\n"

@@ -58,13 +58,13 @@ func (t Token) Authorize(r *http.Request) {
 	}
 }
 
-// Allows reports whether a request has the token. How long it takes says nothing about the token.
+// Allows reports whether a request has the token. Its timing does not reveal the token.
 func (t Token) Allows(r *http.Request) bool {
 	scheme, given, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	return t == "" || strings.EqualFold(scheme, "Bearer") && t.Equals(given)
 }
 
-// Equals compares the token with another. How long it takes says nothing about the token.
+// Equals compares the token with another. Its timing does not reveal the token.
 func (t Token) Equals(given string) bool {
 	want, got := sha256.Sum256([]byte(t)), sha256.Sum256([]byte(given))
 	return subtle.ConstantTimeCompare(want[:], got[:]) == 1

@@ -135,7 +135,7 @@ func (c *conn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Close implements net.Conn. It does not wait until the other side can receive TLS's closing message, which frames do not need.
+// Close implements net.Conn. It skips TLS's close_notify message, because sending it could block. Frames do not need it.
 func (c *conn) Close() error { return c.NetConn().Close() }
 
 // refusals are the times at which refused connections were logged, by the client's host.
@@ -144,7 +144,7 @@ type refusals struct {
 	logged map[string]time.Time
 }
 
-// logRefused logs why a connection was refused. A node tries again ten times in a second, so there is one line a minute for each host.
+// logRefused logs why a connection was refused, at most once a minute for each host. A refused node retries ten times a second.
 func (i *Identity) logRefused(host string, err error) {
 	r := &i.refusals
 	r.mu.Lock()

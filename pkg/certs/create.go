@@ -100,7 +100,7 @@ func openAuthority(dir string) (*tls.Certificate, error) {
 	return &pair, err
 }
 
-// write makes a key and a certificate that authority signs; nil: itself.
+// write creates a key and a certificate signed by authority. If authority is nil, the certificate is self-signed.
 func write(files Files, template *x509.Certificate, authority *tls.Certificate) error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -21,7 +21,7 @@ func (i *Identity) Watch(done <-chan struct{}) {
 			return
 		}
 		found, err := i.read()
-		complete := found == last // the files are replaced one after the other
+		complete := found == last // the files are replaced one by one, so wait until two reads agree
 		last = found
 		if found == used || !complete {
 			continue

@@ -23,7 +23,7 @@ func (s *Service) admit(w http.ResponseWriter, r *http.Request) *rejection {
 	return nil
 }
 
-// refuseAccess writes the reason why a request is not allowed: as a page if a user has opened the node's address in a browser.
+// refuseAccess writes why a request is not allowed. A browser that requests / gets an HTML page.
 func refuseAccess(w http.ResponseWriter, r *http.Request, refused *rejection) {
 	switch {
 	case r.URL.Path != "/" || !page.Wanted(r):
@@ -35,8 +35,8 @@ func refuseAccess(w http.ResponseWriter, r *http.Request, refused *rejection) {
 	}
 }
 
-// fromPage reports whether a web page has sent the request, and not the user who opened a node's address in a browser. Every page
-// that the user visits can send requests to the ports of this machine. The node's own page may refresh itself.
+// fromPage reports whether a web page sent the request. A user who opens the node's address in a browser does not count. Every page that
+// the user visits can send requests to the ports of this machine. The node's own page may refresh itself.
 func fromPage(r *http.Request) bool {
 	site := r.Header.Get("Sec-Fetch-Site")
 	if site == "same-origin" && r.Method == http.MethodGet && r.URL.Path == "/" {

@@ -8,7 +8,8 @@
 // [Service] is the http.Handler. For a write it proposes a command to the [Replica] and waits until the entry is applied.
 // For a read it gets a read index from the replica and waits until the machine has applied that index.
 //
-// For GET /v1/nodes and the page for browsers, it asks the other members how they are (Options.Ask). Package overview judges the answers.
+// For GET /v1/nodes and the page for browsers, it asks the other members for their state (Options.Ask). Package overview judges the
+// answers.
 //
 // [Calls] has the methods of the client protocol. They do the same.
 //

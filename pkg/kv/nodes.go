@@ -15,10 +15,10 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// askTimeout is how long a node waits for what its peers say about themselves.
+// askTimeout is how long a node waits for its peers to report their state.
 const askTimeout = 500 * time.Millisecond
 
-// nodes handles GET /v1/nodes: how every member is, as far as this node can reach them.
+// nodes handles GET /v1/nodes: the state of every member that this node can reach.
 func (s *Service) nodes(w http.ResponseWriter, r *http.Request) error {
 	writeJSON(w, http.StatusOK, s.overview(r.Context()))
 	return nil
@@ -43,7 +43,7 @@ func (s *Service) Describe() string {
 	return string(text)
 }
 
-// state returns what this node says about itself.
+// state returns this node's state for the overview.
 func (s *Service) state(st raft.Status) *overview.State {
 	state := &overview.State{
 		URL: s.options.URL, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
@@ -64,7 +64,7 @@ func (s *Service) state(st raft.Status) *overview.State {
 	return state
 }
 
-// overview asks all other members how they are, and judges the answers.
+// overview asks all other members for their state, and judges the answers.
 func (s *Service) overview(ctx context.Context) overview.Cluster {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
@@ -96,7 +96,7 @@ func (s *Service) overview(ctx context.Context) overview.Cluster {
 	return c
 }
 
-// ask returns what a peer says about itself.
+// ask requests a peer's state.
 func (s *Service) ask(ctx context.Context, peer protocol.NodeID) (*overview.State, error) {
 	text, err := s.options.Ask(ctx, peer)
 	switch {

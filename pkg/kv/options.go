@@ -13,13 +13,13 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// Options configure a Service. A zero field means the default that it names.
+// Options configure a Service. A zero field gets the default at the end of its comment.
 type Options struct {
 	Cluster     string // id of the cluster, for /v1/status
 	Incarnation string // id of this run of the process, for /v1/status
 	URL         string // where clients reach this node, for /v1/nodes
 
-	DiskFree func() int64 // how many bytes the disk of the data directory has left; returns 0
+	DiskFree func() int64 // how many bytes the disk of the data directory has left; the default returns 0
 	// Ask returns what Service.Describe returns on another member. The default fails.
 	Ask func(ctx context.Context, peer protocol.NodeID) (string, error)
 
@@ -37,9 +37,9 @@ type Options struct {
 	MaxSessions   int           // each takes a few hundred bytes; 16384
 	SessionTTL    time.Duration // a session expires after this time without a write; 1 h
 
-	Now     func() time.Time     // time.Now
-	Logger  *slog.Logger         // discards
-	Metrics *prometheus.Registry // /metrics shows it, and the service adds its own metrics; a new registry
+	Now     func() time.Time     // default: time.Now
+	Logger  *slog.Logger         // default: nothing is logged
+	Metrics *prometheus.Registry // /metrics shows it, and the service adds its own metrics; default: a new registry
 
 	// OnPanic is called with the value and the stack of a handler's panic. The default ends the process, because the
 	// state may be inconsistent.

@@ -37,7 +37,7 @@ func allowedText(allowed []string) string {
 	return "this path takes " + strings.Join(allowed, ", ")
 }
 
-// number reads a query parameter from least to most. Without the parameter it returns byDefault.
+// number reads a query parameter that must be in [least, most]. Without the parameter it returns byDefault.
 func number(values url.Values, name string, byDefault, least, most uint64) (uint64, error) {
 	if !values.Has(name) {
 		return byDefault, nil

@@ -138,7 +138,7 @@ func (s *Service) counted(op string, handle handler) handler {
 	return s.countedBy(func(*http.Request) string { return op }, handle)
 }
 
-// countedBy is counted with a label that depends on the request.
+// countedBy is like counted, with a label that depends on the request.
 func (s *Service) countedBy(op func(*http.Request) string, handle handler) handler {
 	handle = s.unlessStopping(handle)
 	return func(w http.ResponseWriter, r *http.Request) error {

@@ -66,7 +66,7 @@ func (c contextReader) Read(p []byte) (int, error) {
 	return c.r.Read(p)
 }
 
-// fail records an error unless there is one.
+// fail records an error, unless one is already recorded.
 func (s *snapshotReader) fail(offset int64, format string, args ...any) {
 	if s.err == nil {
 		s.err = &SnapshotError{Offset: offset, Err: fmt.Errorf(format, args...)}
@@ -81,7 +81,7 @@ func (s *snapshotReader) readFailed(err error) {
 	s.fail(s.offset, "read: %w", err)
 }
 
-// number reads a varint from least to most. It rejects a varint that is not in its shortest form.
+// number reads a varint that must be in [least, most]. It rejects a varint that is not in its shortest form.
 func (s *snapshotReader) number(what string, least, most uint64) uint64 {
 	start := s.offset
 	var v uint64

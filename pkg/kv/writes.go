@@ -148,7 +148,7 @@ func (s *Service) commit(ctx context.Context, c Command) (Result, error) {
 	return p.result, rejected(p.result, c)
 }
 
-const maxClockDifference = time.Minute // more is logged
+const maxClockDifference = time.Minute // a larger difference logs a warning
 
 // time returns the time for a command. It logs when this node's clock begins to differ much from the log's.
 func (s *Service) time() uint64 {

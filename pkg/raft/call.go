@@ -97,7 +97,7 @@ func (c *call) markSent() {
 	c.once.Do(func() { close(c.sent) })
 }
 
-// timeout is RPCTimeout and the time that the request's data may take.
+// timeout returns RPCTimeout plus the time to send the request's data at the minimum bandwidth.
 func (c *call) timeout() time.Duration {
 	size := 0
 	switch request := c.message.Body.(type) {

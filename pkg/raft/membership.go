@@ -9,16 +9,17 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// ChangeMembers changes the members of the cluster. Call it on the leader. It returns when the final configuration of the
-// change is committed. Errors: ErrNotLeader, ErrTransferring, ErrChanging and ErrChange, and then nothing was appended;
-// ErrCanceled if another call took the change back; ErrLeadershipLost, ErrStopped; the context's, and then the change
-// continues.
+// ChangeMembers changes the members of the cluster. Call it on the leader. It returns when the final configuration of the change is
+// committed.
+//
+// After ErrNotLeader, ErrTransferring, ErrChanging or ErrChange, nothing was appended. ErrCanceled means that another call canceled the
+// change. After ErrLeadershipLost or ErrStopped, the change may still happen. After the context's error, the change continues.
 func (r *Replica) ChangeMembers(ctx context.Context, change protocol.Change) error {
 	result := make(chan protocol.ChangeResult, 1)
 	var refusal error
 	err := r.step(func(n *protocol.Node, now time.Time) (out protocol.Output) {
 		if out, refusal = n.Change(now, change); refusal == nil {
-			r.endChange(out.Change) // of the change that this one takes back
+			r.endChange(out.Change) // the result of an earlier change that this one cancels
 			out.Change, r.change = nil, result
 		}
 		return out
@@ -41,14 +42,14 @@ func (r *Replica) endChange(result *protocol.ChangeResult) {
 	}
 }
 
-// configureLocked follows a configuration: each new peer gets a replicator.
+// configureLocked applies a configuration: each new peer gets a replicator.
 func (r *Replica) configureLocked(c protocol.Configuration) {
 	for _, id := range c.IDs() {
 		if id != r.opts.ID {
 			r.peerLocked(id)
 		}
 	}
-	r.wakeReplicators() // that of a removed peer ends by itself
+	r.wakeReplicators() // the replicator of a removed peer then ends by itself
 	if r.opts.Configured != nil {
 		r.opts.Configured(c)
 	}

@@ -35,7 +35,7 @@ type Transport interface {
 	Call(ctx context.Context, to protocol.NodeID, request protocol.Body, written func()) (protocol.Body, error)
 }
 
-// Options configure a Replica. A zero field means the default that it names.
+// Options configure a Replica. A zero field gets the default at the end of its comment.
 type Options struct {
 	protocol.Options // this member's name, timers and limits; without Rand, timeouts are drawn from a random seed
 
@@ -49,7 +49,7 @@ type Options struct {
 	Applied   func(protocol.Position)
 	Transport Transport // required, except for a cluster of one
 
-	RPCTimeout      time.Duration // of a call; larger requests get more, at 256 KiB/s; 500 ms
+	RPCTimeout      time.Duration // timeout of a call, plus 1 s for each 256 KiB of data; 500 ms
 	MaxCommandBytes int           // in one command; 2 MiB
 
 	// Configured is called with each configuration that comes into force, first before New returns, and again when it is
@@ -60,7 +60,7 @@ type Options struct {
 	Metrics    prometheus.Registerer // nil: no metrics are exported
 }
 
-// bandwidth is the least that a call's deadline assumes, in bytes per second.
+// bandwidth is the minimum transfer rate that a call's deadline assumes, in bytes per second.
 const bandwidth = 256 << 10
 
 // WithDefaults returns a copy in which zero fields hold their defaults.

@@ -39,10 +39,11 @@ func (r *Replica) Propose(command []byte) (protocol.Position, error) {
 	return position, cmp.Or(err, refusal)
 }
 
-// TransferLeadership hands this member's leadership to another voter; empty: to the one with the longest log. It returns
-// when this member does not lead any more. Meanwhile it accepts no proposals. Errors: ErrNotLeader, ErrTransferring,
-// ErrTransferTarget, ErrTransferFailed if the target did not take over within an election timeout (this member still
-// leads), ErrStopped, the context's (the transfer continues).
+// TransferLeadership transfers leadership to another voter. An empty id chooses the voter with the longest log. It returns when this
+// member is no longer the leader. Meanwhile the member accepts no proposals.
+//
+// ErrTransferFailed means that the target did not take over within an election timeout, and this member still leads. After the context's
+// error, the transfer continues. Other errors: ErrNotLeader, ErrTransferring, ErrTransferTarget, ErrStopped.
 func (r *Replica) TransferLeadership(ctx context.Context, to protocol.NodeID) error {
 	result := make(chan protocol.TransferResult, 1)
 	var refusal error

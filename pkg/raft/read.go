@@ -38,9 +38,8 @@ func (r reads) waiting() int {
 	return count
 }
 
-// ReadIndex begins a linearizable read (§8, thesis §6.4) on any member. Serve the read once the state machine has applied
-// the index that it returns. Errors: ErrNoLeader, ErrNotLeader if leadership was lost meanwhile, ErrStopped, the
-// context's.
+// ReadIndex begins a linearizable read (§8, thesis §6.4) on any member. Serve the read once the state machine has applied the index that
+// it returns. Errors: ErrNoLeader, ErrNotLeader if leadership was lost meanwhile, ErrStopped, the context's error.
 func (r *Replica) ReadIndex(ctx context.Context) (protocol.Index, error) {
 	began := time.Now()
 	batch, err := r.joinReads(began)

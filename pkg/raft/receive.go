@@ -34,7 +34,7 @@ func (r *Replica) Receive(from protocol.NodeID, request protocol.Body) *Pending 
 	return p
 }
 
-// Wait returns the reply once everything that it acknowledges is durable. Errors: ErrStopped, the context's.
+// Wait returns the reply once everything that it acknowledges is durable. Errors: ErrStopped, the context's error.
 func (p *Pending) Wait(ctx context.Context) (protocol.Body, error) {
 	reply, err := await(ctx, p.r, p.reply)
 	if err != nil {

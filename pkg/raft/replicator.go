@@ -73,7 +73,7 @@ func (r *Replica) replicate(p *peer) (due time.Time, installing, member bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := time.Now()
-	// Not advance: that would wake all replicators again.
+	// Do not call advance here: it would wake all replicators again.
 	r.deliver(now, r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output { return n.Replicate(now, p.id) }))
 	r.stats.busy["replicate"] += time.Since(now)
 	if member = r.node.Tracks(p.id); !member {

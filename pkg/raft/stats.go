@@ -63,7 +63,7 @@ type peerStats struct {
 	perSecondMax int
 }
 
-// ring is how many times of heartbeats are kept.
+// ring is the number of heartbeat timestamps that are kept.
 const ring = 64
 
 func newStats(now time.Time) stats {

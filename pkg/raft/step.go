@@ -128,7 +128,7 @@ func (r *Replica) awaitEvent(position uint64) error {
 	return nil
 }
 
-// await returns the result of a call that the protocol has accepted. Errors: ErrStopped, the context's.
+// await returns the result of a call that the protocol has accepted. Errors: ErrStopped, the context's error.
 func await[T any](ctx context.Context, r *Replica, result <-chan T) (T, error) {
 	var none T
 	select {

@@ -60,7 +60,7 @@ func (c *Call) Wait() error {
 	return err
 }
 
-// abandon makes done receive soon, even if the peer never replies.
+// abandon ends the call early: c.done soon receives a value, even if the peer never replies.
 func (c *Call) abandon() {
 	if c.client.dequeue(c) {
 		c.releaseEncoder()

@@ -21,7 +21,7 @@ type clientCodec struct {
 	conn   net.Conn
 	client *Client
 	out    *bufio.Writer // of requests; used by the goroutine of clientConn.run alone
-	unsent []*Call       // with a part in out
+	unsent []*Call       // calls whose requests are not completely flushed from out
 	reader *frameReader
 	dec    decoder
 	body   []byte        // of the last response header; nil for an artificial one

@@ -67,8 +67,8 @@ func newDecoder(h *codec.MsgpackHandle) decoder {
 	return decoder{codec.NewDecoderBytes([]byte{0xc0}, h)}
 }
 
-// decode sets what v points to from body, exactly one value. It zeroes it first, because go-msgpack merges into
-// existing values. The result does not alias body. Errors wrap ErrMalformed.
+// decode decodes body, exactly one value, into the pointer v. It zeroes *v first, because go-msgpack merges into existing values. The
+// result does not alias body. Errors wrap ErrMalformed.
 func (d decoder) decode(body []byte, v any) error {
 	if p := reflect.ValueOf(v); p.Kind() == reflect.Pointer && !p.IsNil() {
 		p.Elem().SetZero()

@@ -38,7 +38,8 @@ type ServerOptions struct {
 	// OnClose, unless nil, is called once for each connection when no more requests can arrive over it. Methods may still
 	// be running, but no call of Arrived follows. It must not block.
 	OnClose func(*Conn)
-	// HTTPAddress is where HTTP clients should connect instead. Those that connect here get it as an answer. "": they get none.
+	// HTTPAddress is where HTTP clients should connect instead. An HTTP request to this server gets a response with that address. If it
+	// is "", no response is sent.
 	HTTPAddress string
 	Logger      *slog.Logger // nil discards
 	Metrics     ServerMetrics

@@ -180,7 +180,7 @@ func (c *serverCodec) setRequest(seq uint64, request runningRequest) {
 	c.requests[seq] = request
 }
 
-// redirectHTTP tells an HTTP client which port it meant. It returns the same for the log.
+// redirectHTTP sends an HTTP client the correct address. It returns the same text as an error, for the log.
 func (c *serverCodec) redirectHTTP() error {
 	text := fmt.Sprintf("received HTTP on the RPC port %s; clients connect to %s", c.conn.conn.LocalAddr(), c.server.options.HTTPAddress)
 	answer := fmt.Appendf(nil, "HTTP/1.1 421 Misdirected Request\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: %d\r\n\r\n%s\n", len(text)+1, text)

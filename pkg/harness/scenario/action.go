@@ -25,8 +25,7 @@ type stepAction interface {
 // triggerAction is an action that a trigger can do.
 type triggerAction interface {
 	action
-	// changes returns the changes at the proxy. A fault among them gets the name, and ends after the time lasts; 0: it does not end by
-	// itself.
+	// changes returns the changes at the proxy. If they add a fault, name is its name and lasts is its duration (0: unlimited).
 	changes(ctx context.Context, r *run, st *Step, name string, lasts Duration) (chaos.Changes, error)
 }
 

@@ -41,7 +41,7 @@ type logCondition struct {
 	Entries int      `yaml:"entries"`
 }
 
-// compacted: the logs of some nodes begin after the end of those of others, which then need a snapshot.
+// compacted holds when the logs of the nodes Of begin after the logs of the nodes Past end. The nodes Past then need a snapshot.
 type compacted struct {
 	Of   Selector `yaml:"of"`
 	Past Selector `yaml:"past"`
@@ -148,7 +148,7 @@ func (a *await) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 	return lastBy(conditions, r.cluster.Snapshot()), nil
 }
 
-// lastBy returns the node that meets the last condition that a single node can meet; nil if there is none.
+// lastBy finds the last condition that needs only one node, and returns the node that meets it. It returns nil if there is none.
 func lastBy(conditions []condition, now cluster.Snapshot) []string {
 	for _, c := range slices.Backward(conditions) {
 		if c.by == nil {

@@ -10,11 +10,11 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// conditions lists the parts of an await that the views of the nodes decide, in the order in which they are awaited. Numbers count
-// from since. last is the highest log index when the wait begins. p resolves selectors.
+// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. Numbers count from
+// since. last is the highest log index when the wait begins. p resolves selectors.
 //
-// Only running nodes count, because the last report of another one says nothing about what it does now. Its log stays as it is, so that
-// behind and compacted.past can be about such nodes.
+// Only running nodes count, because the last report of any other node is out of date. behind and compacted.past are exceptions: a log
+// does not change while its node is not running.
 func (a *await) conditions(since cluster.Snapshot, last uint64, p pool) ([]condition, error) {
 	c := conditionList{since: since, pool: p}
 	c.add(a.Terms > 0, mayHappen, fmt.Sprintf("%d new terms", a.Terms), func(now cluster.Snapshot) bool {
@@ -54,7 +54,7 @@ func (a *await) conditions(since cluster.Snapshot, last uint64, p pool) ([]condi
 		return allRun(of, now, func(n string) bool { return now.Views[n].Begins > max(last, lastIndex(past, now)) })
 	})
 	c.every(a.Snapshot, mayHappen, "to take a snapshot", func(now, before cluster.View) bool { return now.Snapshots > before.Snapshots })
-	// A scenario waits for compacted before, so that nothing but a snapshot can bring these nodes up to date.
+	// This must happen: a scenario first waits for compacted, so only a snapshot can bring these nodes up to date.
 	c.every(a.Installed, mustHappen, "to install a snapshot", func(now, before cluster.View) bool { return now.Installs > before.Installs })
 
 	voters := c.nodes(a.Voters)
@@ -72,7 +72,7 @@ type condition struct {
 	what       string // as in "timed out after 5s waiting for …"
 	mustHappen bool   // a correct cluster does it
 	holds      func(now cluster.Snapshot) bool
-	by         func(now cluster.Snapshot) string // returns the node that meets it, "" if none does; nil if it can take several
+	by         func(now cluster.Snapshot) string // returns the node that meets it, "" if none does; nil unless one node is enough
 }
 
 // conditionList collects the conditions that the file contains.

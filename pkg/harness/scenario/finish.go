@@ -72,7 +72,7 @@ func (r *run) caughtUp() func(cluster.Snapshot) bool {
 	return func(s cluster.Snapshot) bool { return haveCommitted(members, now.Committed, s) }
 }
 
-// drain lets the running operations end for a while, and then ends the load.
+// drain waits up to drainTime for the operations in flight, and then ends the load.
 func (r *run) drain(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, drainTime)
 	defer cancel()

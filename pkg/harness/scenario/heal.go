@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/chaos"
 )
 
-// heal ends a fault of links or disks or a trigger, given by the name of its step, or all of them.
+// heal ends a link fault, a disk fault or a trigger. Its value is the name of the step that began it, or "all".
 type heal string
 
 const healAll heal = "all"
@@ -29,7 +29,7 @@ func (c *heal) validate(v value, _ *Step) {
 	})
 }
 
-// changes is for triggers, which end a fault of links.
+// changes returns the changes with which a trigger ends a link fault.
 func (c *heal) changes(_ context.Context, r *run, _ *Step, _ string, _ Duration) (chaos.Changes, error) {
 	e, err := r.ledger.active(string(*c))
 	if err != nil {

@@ -36,8 +36,8 @@ type value struct {
 // at returns the value at keys and list positions within v.
 func (v value) at(path ...any) value { return value{v.At(path...), v.file} }
 
-// Catalogue reads every scenario of a folder: first those at its top, then those in folders below, by name. The name of a file
-// must be that of its scenario, with .yaml.
+// Catalogue reads every scenario of a folder: first those at its top, then those in folders below, by name. A scenario named NAME must be
+// in the file NAME.yaml.
 func Catalogue(files fs.FS) ([]*Scenario, error) {
 	var top, below []*Scenario
 	var errs []error

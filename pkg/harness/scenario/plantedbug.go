@@ -75,7 +75,7 @@ func conditions() []string {
 	return []string{findStart, findTimeline, "load", "trigger", "event-log", "node-log", "proxy", "proxy-exit"}
 }
 
-// concludeWitness changes the verdict on a planted bug that a check has caught, if the proxy's witness had to catch it too and did not.
+// concludeWitness adjusts the verdict after a check has caught the planted bug. The run passes only if the proxy's witness caught it too.
 func (r *run) concludeWitness(result *Result) {
 	switch rule := r.s.ExpectFail.Witness; {
 	case r.witness == nil:
@@ -92,7 +92,8 @@ func (r *run) concludeWitness(result *Result) {
 	}
 }
 
-// judgedHeartbeats reports whether the witness judged enough heartbeats of a link to find too many: those of two seconds.
+// judgedHeartbeats reports whether the witness judged more than 20 heartbeats (two seconds) on some link. Fewer cannot show that the rate
+// is too high.
 func judgedHeartbeats(w *witness.Report) bool {
 	for _, l := range w.Links {
 		if l.Judged > 2*10 {

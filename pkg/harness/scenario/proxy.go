@@ -16,7 +16,7 @@ import (
 // need to know nothing about a cluster.
 type Network struct{ *chaos.Client }
 
-// ConnectChaos returns the network of the chaosproxy whose control API is at baseURL and requires the token; "": none.
+// ConnectChaos returns the network of the chaosproxy whose control API is at baseURL. token is "" if the API needs none.
 func ConnectChaos(baseURL string, token bearer.Token) Network {
 	client := chaos.NewClient(baseURL)
 	client.Token = token

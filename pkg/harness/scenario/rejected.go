@@ -3,7 +3,7 @@ package scenario
 import "strings"
 
 // rejected reports err, a validation error of package chaos, as a mistake in v. Such an error begins with the name of a field. The
-// mistake is shown at the key of that field, in v or in one of the mappings of v that within names.
+// mistake is shown at the key of that field. The key is searched in v, and then under each key listed in within.
 func (v value) rejected(err error, within ...string) {
 	if err == nil {
 		return

@@ -39,7 +39,7 @@ type Options struct {
 	Bin       string // folder with chaosproxy, and with programs that are not in PATH
 	Seed      uint64
 	TokenFile string         // with the token of the proxy's control API; "": none
-	Try       int            // from 1; above 1, the tries before were unknown
+	Try       int            // counts from 1; all earlier tries had the verdict unknown
 	StepPause time.Duration  // between an await and a step that does something, for people who watch the run
 	Again     string         // the command that repeats this run; for the result
 	Progress  func(Progress) // called five times a second; may be nil
@@ -110,7 +110,7 @@ type run struct {
 	witness  *witness.Report // nil: not known
 
 	proxyExited bool
-	starvedFor  time.Duration // most time within an election timeout for which a process waited for a processor
+	starvedFor  time.Duration // longest total wait of a process for a processor within one election timeout
 
 	mu       sync.Mutex // guards progress, observer
 	progress Progress
@@ -146,7 +146,7 @@ func Run(ctx context.Context, s *Scenario, o Options) (Result, error) {
 	return result, errors.Join(r.write(result), r.closeFiles())
 }
 
-// fit returns the scenario with the system's number of nodes and time limits where the scenario sets none.
+// fit returns a copy of the scenario. If the number of nodes or a time limit is not set, the copy has the system's value.
 func (s Scenario) fit(sys *system.System) *Scenario {
 	s.Cluster.Nodes = cmp.Or(s.Cluster.Nodes, sys.Nodes)
 	s.Expect.Recovery = cmp.Or(s.Expect.Recovery, sys.Recovery)

@@ -173,7 +173,7 @@ func (e Expect) validate(v value) {
 	}
 }
 
-// kinds checks numbers by kind of operation.
+// kinds checks that each key is a kind of operation, and that each number is in [0, most].
 func (v value) kinds(numbers map[string]int, most int) {
 	for kind, n := range numbers {
 		yamlfile.OneOf(v.at(kind).Value, "kind of operation", load.Kind(kind), slices.Concat(load.Kinds(), load.KeylessKinds()))

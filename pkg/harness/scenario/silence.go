@@ -27,8 +27,8 @@ func silent(proxy []observe.Sample) bool {
 	return false
 }
 
-// withoutHits is for nodes that never call each other. It removes the minimum of hits from faults on links, and adds a finding that says
-// that these faults had nothing to act on.
+// withoutHits removes the required minimum of hits from link faults. It is used when the nodes never called each other. It adds a finding
+// that explains this.
 func (r *run) withoutHits(faults []check.Fault) []check.Fault {
 	onLinks := false
 	for _, f := range faults {

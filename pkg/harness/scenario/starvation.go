@@ -12,8 +12,8 @@ import (
 // starvationTick is the time between two measurements.
 const starvationTick = 10 * time.Millisecond
 
-// measureStarvation measures for how long this process waited for a processor, at most within any period, until stop is called. The
-// nodes on the same machine waited as well, so that being late proves nothing against them.
+// measureStarvation measures how long this process waits for a processor. stop returns the highest total within any window of length
+// period. The nodes on this machine waited too, so a late node does not prove a bug.
 func measureStarvation(period time.Duration) (stop func() time.Duration) {
 	quit, result := make(chan struct{}), make(chan time.Duration)
 	go func() {
@@ -38,8 +38,8 @@ func measureStarvation(period time.Duration) (stop func() time.Duration) {
 	}
 }
 
-// waits adds up waits for a processor. Many short ones delay a node as much as a long one, because a request passes through many
-// hands.
+// waits adds up waits for a processor. Many short ones delay a node as much as a long one, because a request needs a processor many
+// times.
 type waits struct {
 	period time.Duration
 	recent []wait // that ended within the last period
@@ -98,7 +98,7 @@ func (r *run) starved() bool {
 	return r.starvedFor >= max(leastStarvation, r.electionTimeout()/2)
 }
 
-// excuse turns failures to do something in time into unknowns if a process was starved.
+// excuse changes the verdict of timing failures to unknown if a process was starved.
 func (r *run) excuse(findings []check.Finding) {
 	if !r.starved() {
 		return
@@ -111,7 +111,7 @@ func (r *run) excuse(findings []check.Finding) {
 	}
 }
 
-// excused adds to a summary why it proves nothing.
+// excused appends to a summary that the machine was too busy for a verdict.
 func (r *run) excused(summary string) string {
 	return fmt.Sprintf("%s; but a process waited %v for a processor: this machine is too busy to judge that", summary, r.starvedFor.Round(time.Millisecond))
 }

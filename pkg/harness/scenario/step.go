@@ -87,7 +87,7 @@ func (st *Step) validateAs(v value) {
 	v.file.bound = append(v.file.bound, st.As)
 }
 
-// namesStep checks the name of an earlier step. action says which steps are possible.
+// namesStep checks that an earlier step has this name and satisfies possible. action describes such steps in the error message.
 func (v value) namesStep(name, action string, possible func(*Step) bool) {
 	if !slices.ContainsFunc(v.file.steps, func(st *Step) bool { return st.Name == name && possible(st) }) {
 		v.Unresolved("no earlier step with %s has the name %q", action, name)
@@ -114,8 +114,8 @@ func (r *run) timeline(ctx context.Context) error {
 	return nil
 }
 
-// pauseBefore returns how long people want to look at the cluster before a step. There is a pause only where nothing is under way that a
-// later step waits for: after an await, unless it has waited for a trigger.
+// pauseBefore returns the pause before step i, for people who watch the run. It pauses only between an await and another action, and not
+// after an await for a trigger. Elsewhere a later step could miss the event that it waits for.
 func (r *run) pauseBefore(i int) time.Duration {
 	if i == 0 || r.s.Timeline[i].key == "await" {
 		return 0
@@ -183,7 +183,7 @@ func timedOut(err error, what string, within time.Duration, must bool) error {
 	return err
 }
 
-// verdictOf returns what an error of a step means for the run. It fails only for what a correct cluster would not have done.
+// verdictOf returns the verdict for a step's error: Fail if a correct cluster cannot cause the error, otherwise Unknown.
 func verdictOf(err error) check.Verdict {
 	if l, ok := errors.AsType[*late](err); ok && l.mustHappen {
 		return check.Fail

@@ -43,7 +43,7 @@ func recordTraffic(ctx context.Context, client *chaos.Client, dir string, log *s
 	return t
 }
 
-// stop ends the record. A nil traffic has nothing to end.
+// stop ends the recording. It does nothing if t is nil.
 func (t *traffic) stop() {
 	if t != nil {
 		t.cancel()

@@ -20,7 +20,7 @@ import (
 type transfer struct {
 	To      Selector `yaml:"to"`       // one node; default: the leader chooses
 	Outage  Duration `yaml:"outage"`   // longest time without an acknowledged write; 0: any
-	GivenUp bool     `yaml:"given_up"` // the target cannot take over: the leader must give up after an election timeout, and lead on
+	GivenUp bool     `yaml:"given_up"` // the target cannot take over: the leader must give up after an election timeout, and stay leader
 }
 
 func (*transfer) binds() bool { return true }
@@ -217,8 +217,9 @@ func acknowledged(history []load.Operation) []ack {
 	return acks
 }
 
-// outageIn returns the longest time without an acknowledgement, from the last one before the request to the first one by the new
-// leader. If the transfer must fail, it ends with the first one after the response. If there is none, the outage has no end.
+// outageIn returns the longest gap between acknowledgements during the transfer. It starts at the last acknowledgement before the
+// request, and stops at the new leader's first. If the transfer must fail, it stops at the first acknowledgement after the response. It
+// returns math.MaxInt64 if that acknowledgement never came.
 func (h *requestedTransfer) outageIn(acks []ack) time.Duration {
 	longest, last := int64(0), h.asked
 	for _, a := range acks {

@@ -114,7 +114,7 @@ func (t *trigger) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 	return nil, r.net.apply(ctx, t.change(st.Name, on, do))
 }
 
-// nameOfFiring names what a trigger does, with a number for each firing.
+// nameOfFiring returns the name for the fault of a trigger's reaction i. $n in it stands for the number of the firing.
 func nameOfFiring(trigger string, i int) string {
 	return fmt.Sprintf("%s%d.$n", firingsOf(trigger), i+1)
 }

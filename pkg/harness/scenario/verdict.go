@@ -49,7 +49,7 @@ type Result struct {
 	Summary     string          `json:"summary"` // one line
 	Seed        uint64          `json:"seed"`
 	Again       string          `json:"again"`         // the command that runs the scenario again with this seed
-	Try         int             `json:"try,omitempty"` // from 1; above 1, the tries before were unknown
+	Try         int             `json:"try,omitempty"` // counts from 1; all earlier tries had the verdict unknown
 	Folder      string          `json:"folder"`
 	Started     time.Time       `json:"started"`
 	Seconds     float64         `json:"seconds"`
@@ -57,7 +57,7 @@ type Result struct {
 	Caught      *Caught         `json:"caught,omitempty"` // with expect_fail
 	Load        map[string]int  `json:"load"`             // acknowledged operations by kind
 	Elections   int             `json:"elections"`
-	Still       float64         `json:"still"`             // most time, in seconds, for which a process waited for a processor within an election timeout
+	Still       float64         `json:"still"`             // longest total wait of a process for a processor within one election timeout, in seconds
 	Starved     bool            `json:"starved,omitempty"` // Still is too long to judge whether nodes were in time
 	Findings    []check.Finding `json:"findings"`
 	Messages    []string        `json:"messages,omitempty"` // the last ones between nodes before the first failure
@@ -235,7 +235,7 @@ func (r *run) missingEvidence() check.Evidence {
 	if r.o.System.Applied == "" {
 		missing |= check.Applied | check.Leaders
 	}
-	// A system with too many heartbeats fails in the scenarios about them, and not in all others for the same reason.
+	// Check the heartbeat rate only in scenarios about heartbeats. Otherwise a system that sends too many would fail every scenario.
 	if r.o.System.Heartbeat.Method == "" || !slices.Contains(r.s.Notes, noteHeartbeats) {
 		missing |= check.Heartbeats
 	}

@@ -17,7 +17,7 @@ const authenticate = Service + ".Authenticate"
 // ErrUnauthorized means that the token is missing or wrong.
 var ErrUnauthorized = errors.New("missing or wrong token")
 
-// handshake limits what a client without the right token can take from a node.
+// handshake limits the time and memory that a client can use before it has authenticated.
 var handshake = struct {
 	time   time.Duration
 	limits wire.Limits

@@ -11,11 +11,11 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// maxPause is the longest time between two tries. Until then the pause grows by a quarter each time, so that a call notices the end
-// of an outage after a fraction of its length.
+// maxPause is the longest time between two tries. The pause grows by only a quarter each time, so it stays short compared with the
+// outage.
 const maxPause = 100 * time.Millisecond
 
-// call calls a method until it has a result, or an error that another try would repeat.
+// call retries a method until it succeeds, the error is not temporary, or ctx ends.
 func (c *Client) call(ctx context.Context, method string, args *api.Args) (*api.Reply, error) {
 	var last error
 	uncertain := false
@@ -87,7 +87,7 @@ func (c *Client) broken(address string, err error, again bool) error {
 	case answered, errors.Is(err, wire.ErrFrameTooLarge), errors.Is(err, wire.ErrUnencodable), errors.Is(err, wire.ErrClientClosed):
 		return err
 	}
-	c.moveOn(address, "") // the next call too must not wait for a node that is frozen
+	c.moveOn(address, "") // so that the next call does not wait for the same frozen node
 	if !unsent && !again {
 		return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
 	}

@@ -37,7 +37,7 @@ type Client struct {
 	closed bool
 }
 
-// New returns a Client. It connects when it is called.
+// New returns a Client. It connects on the first call.
 func New(options Options) (*Client, error) {
 	if len(options.Addresses) == 0 {
 		return nil, errors.New("client: Options.Addresses is empty: name at least one node")
@@ -108,7 +108,8 @@ func (c *Client) node() (*wire.Client, string, error) {
 	return node, c.target, nil
 }
 
-// moveOn makes another node the target, if it is still the one that failed. leader is "" if it is not known.
+// moveOn changes the target to leader, or to the next address if leader is "". It does nothing if the target is no longer the failed
+// node.
 func (c *Client) moveOn(failed, leader string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -9,7 +9,7 @@ import (
 var (
 	// ErrNotFound means that the key does not exist.
 	ErrNotFound = errors.New("the key does not exist")
-	// ErrConflict means that the key has another revision than the call requires. The *Error has the key's.
+	// ErrConflict means that the key does not have the required revision. Error.Revision is its current revision.
 	ErrConflict = errors.New("the key has another revision")
 	// ErrSessionExpired means that the session does not exist any more. Create a new one. If the write was sent more than once,
 	// read the key first: it may have taken effect.

@@ -4,7 +4,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// State is what a node says about itself.
+// State is the state that a node reports.
 type State struct {
 	URL          string          `json:"url"` // where clients reach it
 	Role         string          `json:"role"`
@@ -30,7 +30,7 @@ type Node struct {
 	*State
 }
 
-// Cluster is what one node has found out, or several together.
+// Cluster is the state of all members, as seen by one node or merged from several.
 type Cluster struct {
 	ID     string          `json:"cluster"`
 	Asked  protocol.NodeID `json:"asked"` // the node that has asked the others
@@ -63,8 +63,8 @@ func (c *Cluster) configuration() protocol.Configuration {
 	return members
 }
 
-// Merge joins what several nodes of one cluster have found out. Each node knows best how it is itself. The members are those of the
-// first view with a quorum, or else of the first view. The result is judged. views must not be empty.
+// Merge combines the views of several nodes of one cluster. For a node's state, its own view takes precedence. The members are those of
+// the first view with a quorum, or else of the first view. The result is judged. views must not be empty.
 func Merge(views []Cluster) Cluster {
 	merged := views[0]
 	for _, v := range views {

@@ -1,7 +1,7 @@
-// Package overview describes a whole cluster: how each member is, whether there is a quorum, and what is wrong.
+// Package overview describes a whole cluster: the state of each member, whether there is a quorum, and what is wrong.
 //
-// In: the members of the cluster, and what each of them says about itself, its [State]. Out: a [Cluster] with sentences about each
-// problem. It is the JSON of GET /v1/nodes, the table of "raftnode status", and a node's page for browsers.
+// In: the members of the cluster, and the [State] that each of them reports. Out: a [Cluster] with sentences about each problem. It is
+// the JSON of GET /v1/nodes, the table of "raftnode status", and a node's page for browsers.
 //
 // [Cluster.Judge] finds a quorum by what the voters say: a majority of them must name the same leader in the same term, and this leader
 // must lead. So a leader that has lost its followers is not mistaken for one that can commit.

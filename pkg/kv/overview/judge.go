@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// maxLag is how many committed entries a node may not have applied yet before this is a problem. /readyz has the same limit.
+// maxLag is the maximum number of committed but unapplied entries on a healthy node. /readyz has the same limit.
 const maxLag = 4096
 
 // Judge sets Quorum, Leader, Problems and the Lag of each node.

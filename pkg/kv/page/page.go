@@ -53,7 +53,7 @@ type view struct {
 	Self *overview.Node
 }
 
-// Write writes the page of the node that has asked for c.
+// Write writes the status page of the node c.Asked.
 func Write(w http.ResponseWriter, c overview.Cluster) {
 	v := view{State: "good", Cluster: c, Self: c.Node(c.Asked)}
 	switch {
@@ -87,7 +87,7 @@ func write(w http.ResponseWriter, status int, v view) {
 	_, _ = text.WriteTo(w) // fails only if the client has gone
 }
 
-// Headline says in a few words how the cluster is.
+// Headline describes the cluster's state in a few words.
 func (v view) Headline() string {
 	answering := 0
 	for _, n := range v.Nodes {

@@ -144,11 +144,11 @@ type Storage interface {
 	Persist(batches ...protocol.Persist) error
 }
 
-// Log reads the log that Storage has stored. Its methods run beside Storage.Persist.
+// Log reads the log that Storage has stored. Its methods run concurrently with Storage.Persist.
 type Log interface {
-	// ReadEntries returns durable entries from first on: at least one, and then until they have size bytes of data or more. It
-	// returns none if the log ends before. The error wraps fs.ErrNotExist if a snapshot has replaced the first one. Any other
-	// error is fatal for the member.
+	// ReadEntries returns durable entries starting at index first. It reads at least one, and continues until it has size bytes of data
+	// or more. It returns none if the log ends before that index. The error wraps fs.ErrNotExist if a snapshot has replaced the first
+	// one. Any other error is fatal for the member.
 	ReadEntries(first protocol.Index, size int) ([]protocol.Entry, error)
 	// FreeSpace removes what the log does not need any more, and returns how many bytes the disk has left. It is not called
 	// during Storage.Persist. An error is fatal for the member.
@@ -168,14 +168,13 @@ type StateMachine interface {
 	Restore(ctx context.Context, at protocol.Position, snapshot io.Reader) error
 }
 
-// Snapshots stores snapshots. Its methods run beside each other and beside Storage.Persist.
+// Snapshots stores snapshots. Its methods run concurrently with each other and with Storage.Persist.
 type Snapshots interface {
-	// SaveSnapshot stores the data that write produces. It returns at with size and checksum once the snapshot is durable.
-	// An error is fatal for the member, unless it wraps syscall.ENOSPC: then nothing was stored.
+	// SaveSnapshot stores the data that write produces. Once the snapshot is durable, it returns the metadata with size and checksum
+	// filled in. An error is fatal for the member, unless it wraps syscall.ENOSPC: then nothing was stored.
 	SaveSnapshot(at protocol.SnapshotMeta, write func(io.Writer) error) (protocol.SnapshotMeta, error)
-	// ReceiveSnapshot stores a chunk of a leader's snapshot if it continues what is stored of this snapshot. The next
-	// chunk must begin at next. complete reports that the whole snapshot is durable and matches its checksum. An error is
-	// fatal for the member.
+	// ReceiveSnapshot stores a chunk of a leader's snapshot if it directly follows the part already stored. The next chunk must begin at
+	// next. complete reports that the whole snapshot is durable and matches its checksum. An error is fatal for the member.
 	ReceiveSnapshot(meta protocol.SnapshotMeta, offset int64, data []byte) (next int64, complete bool, err error)
 	// OpenSnapshot opens a stored snapshot, which stays readable until it is closed. The error wraps fs.ErrNotExist if a
 	// newer snapshot has replaced it.

@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// ReadLog reads entries that have left memory.
+// ReadLog reads entries that are no longer in memory.
 type ReadLog struct {
 	Load    protocol.Load
 	log     Log

@@ -32,7 +32,7 @@ func (e *Engine) snapshotDue() bool {
 // a tenth of all bytes written, however large the state is. In return the log takes up to ten times the space of the state.
 const snapshotRatio = 10
 
-// logIsLong reports whether the entries after the last snapshot, of which this many are applied, call for a new one.
+// logIsLong reports whether the log has grown enough for a new snapshot. applied counts the entries applied since the last snapshot.
 func (e *Engine) logIsLong(applied protocol.Index) bool {
 	o, last := e.options, int(e.node.Snapshot().Size)
 	if e.node.DiskLow() && e.sinceSnapshot >= max(o.MinFreeBytes/4, last) {
@@ -119,8 +119,8 @@ func (j *SaveSnapshot) Run(context.Context) error {
 	return nil
 }
 
-// NoSpace returns why the snapshot could not be stored: the disk is full. The member goes on without it, and takes the next one
-// when the log has grown again. nil: it was stored.
+// NoSpace returns an error if the disk was too full to store the snapshot, otherwise nil. The member continues without the snapshot, and
+// takes the next one when the log has grown again.
 func (j *SaveSnapshot) NoSpace() error { return j.noSpace }
 
 func (j *SaveSnapshot) finish(e *Engine, _ time.Time) protocol.Output {

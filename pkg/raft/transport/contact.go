@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// contact is how the calls to one peer have ended since its last reply.
+// contact records the failed calls to one peer since its last successful call.
 type contact struct {
 	first, last time.Time // failed calls; zero: none
 	logged      []error   // the causes that were logged; each is logged once
@@ -19,7 +19,7 @@ type contact struct {
 // misconfigurations are errors that only the operator can correct.
 var misconfigurations = []error{ErrNoAddress, ErrWrongCluster, ErrWrongReceiver}
 
-// errNoAnswer is the cause in contact.logged of all other errors.
+// errNoAnswer stands in contact.logged for every error that is not a misconfiguration.
 var errNoAnswer = errors.New("no answer")
 
 // called notes how a call to a peer has ended. It logs when the peer stops answering and when it answers again. If the
@@ -89,8 +89,8 @@ func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err 
 	t.peers[to] = t.newPeer(to, p.addresses, next)
 }
 
-// announced takes note of the address and the data directory that a request names for its sender. So a member that has
-// moved is found, whether this node leads or not. A process that is not the member changes nothing and is logged.
+// announced records the sender's address from a request, so that leaders and followers find a member that has moved. A sender whose data
+// directory differs from the member's changes nothing, and is logged as a duplicate.
 func (t *Transport) announced(h *Header) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

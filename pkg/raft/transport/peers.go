@@ -78,8 +78,7 @@ func (t *Transport) SetMembers(members []protocol.Member) {
 	}
 }
 
-// addressesLocked returns where a peer may be reached, the most likely address first: the one that it names itself, the one in
-// the configuration, the one in Options.Peers.
+// addressesLocked returns a peer's addresses, the most likely first: from its own requests, from the configuration, from Options.Peers.
 func (t *Transport) addressesLocked(id protocol.NodeID) []string {
 	preset := t.opts.Peers[id]
 	if t.opts.FixedPeers && preset != "" {
@@ -94,7 +93,7 @@ func (t *Transport) addressesLocked(id protocol.NodeID) []string {
 	return all
 }
 
-// connectLocked makes the calls to a peer go to its current address. Without any, the peer is removed later.
+// connectLocked makes the calls to a peer go to its current address. If no address is known, the peer is removed later.
 func (t *Transport) connectLocked(id protocol.NodeID) {
 	if id == t.opts.ID {
 		return

@@ -20,7 +20,7 @@ type Options struct {
 	Directory   string                     // id of the data directory
 	Address     string                     // host:port at which peers reach this node; they learn it from its requests
 	Peers       map[protocol.NodeID]string // host:port for each peer; used if the members' own addresses are not known or fail
-	HTTPAddress string                     // of this node's API; HTTP clients that connect to the port for peers are told
+	HTTPAddress string                     // of this node's API; sent to HTTP clients that connect to the peer port by mistake
 	// FixedPeers makes Peers take precedence: the peers in it are dialled there and nowhere else, as behind a proxy.
 	FixedPeers bool
 

@@ -32,7 +32,7 @@
 //	accept and close connections     listen.go, link.go, conn.go, end.go
 //	move data                        pump.go, byteflow.go, frameflow.go, batch.go
 //	receive a message                receive.go, message.go, triggers.go
-//	drop, delay, copy or forward it  faults.go
+//	drop, delay, copy or forward it  dropdelay.go
 //	queues of waiting messages       delayed.go, held.go
 //	partitions and toxics            partition.go, package toxic
 //

@@ -11,7 +11,6 @@ import (
 	"os/signal"
 	"strings"
 	"syscall"
-	"time"
 
 	"github.com/spf13/pflag"
 
@@ -26,9 +25,6 @@ const (
 )
 
 func main() {
-	if os.Getenv("GOGC") == "" {
-		go limitHeapGrowth(time.Tick(time.Second))
-	}
 	os.Exit(run(os.Args[1:], os.Environ(), os.Stdout, os.Stderr))
 }
 

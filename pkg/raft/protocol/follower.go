@@ -71,6 +71,7 @@ func (n *Node) follow(leader NodeID, url string) {
 	n.leaderContact = n.now
 	n.setLeader(leader, url)
 	n.resetElectionTimer()
+	n.recheckSpace()
 }
 
 // checkAndAppend does the consistency check (§5.3) and appends the entries that are new.

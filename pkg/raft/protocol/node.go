@@ -117,6 +117,7 @@ func (n *Node) Tick(now time.Time) Output {
 		n.checkTransfer()
 		n.checkQuorum()
 		n.checkDisk()
+		n.recheckSpace()
 	default:
 		n.electionTimedOut()
 	}

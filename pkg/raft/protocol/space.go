@@ -34,8 +34,12 @@ func (n *Node) refusesBytes(size int64) bool {
 	return true
 }
 
-// AwaitsSpace reports whether the free space must be measured again: at the start, and after something was refused.
+// AwaitsSpace reports whether the free space must be measured again: at the start, after something was refused, and regularly
+// while the disk is full.
 func (n *Node) AwaitsSpace() bool { return n.space.unknown }
+
+// recheckSpace asks for a new measurement if the disk was full. An idle node would otherwise not notice that it has space again.
+func (n *Node) recheckSpace() { n.space.unknown = n.space.unknown || n.space.reported }
 
 // SetFreeSpace tells how many bytes the disk has left. Call it after Persisted. The next Output has the event.
 func (n *Node) SetFreeSpace(free int64) {

@@ -114,3 +114,21 @@ func TestSpace_AllFull(t *testing.T) {
 		t.Errorf("with space again: %v", err)
 	}
 }
+
+// TestSpace_ReturnsWhileIdle: all nodes notice new space without a write, so the leader accepts the first proposal.
+func TestSpace_ReturnsWhileIdle(t *testing.T) {
+	c := newSmallDisks(t)
+	for _, id := range c.ids {
+		c.setFree(id, testReserve-1)
+		c.free[id] = plenty
+	}
+	c.run(2 * time.Second)
+	for _, id := range c.ids {
+		if c.nodes[id].diskFull() {
+			t.Errorf("%s still reports a full disk", id)
+		}
+	}
+	if err := c.proposeTo(c.leader()); err != nil {
+		t.Errorf("first proposal: %v", err)
+	}
+}

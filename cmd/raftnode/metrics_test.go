@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"maps"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -142,11 +143,19 @@ func TestNode_EndsWhenItsReplicaFails(t *testing.T) {
 	if err := leader.log.Close(); err != nil {
 		t.Fatal(err)
 	}
-	_, _, err := awaitAnswer("PUT", "http://"+leader.http.Addr().String()+"/v1/kv/k", "v", 504)
+	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
+	defer cancel()
+	client := newClient()
+	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	// The status depends on what reaches the closed log first: this write, or an entry that the new leader appends itself.
+	resp, text, err := ask(ctx, client, "PUT", "http://"+leader.http.Addr().String()+"/v1/kv/k", "v", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	reason, err := leader.wait(context.Background())
+	if !slices.Contains([]int{307, 503, 504}, resp.StatusCode) {
+		t.Errorf("write to a closed log: %d %s", resp.StatusCode, text)
+	}
+	reason, err := leader.wait(ctx)
 	if reason != "" || err == nil || !strings.Contains(err.Error(), "storage is closed") {
 		t.Errorf("reason %q, error %v", reason, err)
 	}

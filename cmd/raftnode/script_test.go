@@ -147,7 +147,7 @@ func awaitAnswer(method, url, body string, status int, headers ...string) (*http
 		select {
 		case <-pause.C:
 		case <-ctx.Done():
-			return nil, "", fmt.Errorf("%s %s: timed out waiting for status %d: %s (%w)", method, url, status, text, err)
+			return nil, "", fmt.Errorf("%s %s: timed out waiting for status %d: %s: %w", method, url, status, text, errors.Join(err, ctx.Err()))
 		}
 	}
 }

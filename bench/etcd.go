@@ -18,7 +18,7 @@ import (
 // etcdOf measures etcd through its official client.
 func etcdOf(program string) system {
 	return system{"etcd", func(context.Context) (*cluster, error) {
-		addresses, err := freeAddresses(2 * nodes)
+		addresses, err := reserveAddresses(2 * nodes)
 		if err != nil {
 			return nil, err
 		}

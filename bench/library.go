@@ -33,7 +33,7 @@ func libraryOf(name string) system {
 		if err != nil {
 			return nil, err
 		}
-		addresses, err := freeAddresses(nodes)
+		addresses, err := reserveAddresses(nodes)
 		if err != nil {
 			return nil, err
 		}

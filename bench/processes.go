@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
+
+	"whitewater/pkg/chaos/socket"
 )
 
 const nodes = 3
@@ -138,16 +139,16 @@ func (c *cluster) memory(node int) (float64, error) {
 	return float64(resident*os.Getpagesize()) / 1e6, err
 }
 
-// freeAddresses returns loopback addresses that nothing listens on.
-func freeAddresses(n int) ([]string, error) {
+// reserveAddresses returns loopback addresses for nodes. They stay reserved until the benchmark exits, so that no other socket
+// takes the port of a node that starts or restarts.
+func reserveAddresses(n int) ([]string, error) {
 	var addresses []string
 	for range n {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		port, err := socket.Reserve()
 		if err != nil {
 			return nil, err
 		}
-		defer listener.Close() // after all of them are known, so that none comes twice
-		addresses = append(addresses, listener.Addr().String())
+		addresses = append(addresses, port.Addr().String())
 	}
 	return addresses, nil
 }

@@ -37,7 +37,7 @@ func httpOf(program string) system {
 }
 
 func startRaftnode(program string, connect func(addresses []string, clients int) (target, error)) (*cluster, error) {
-	addresses, err := freeAddresses(2 * nodes)
+	addresses, err := reserveAddresses(2 * nodes)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"whitewater/pkg/chaos"
+	"whitewater/pkg/chaos/socket"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -68,14 +69,12 @@ func (l *lab) start(ctx context.Context, chaosproxyPath string) (err error) {
 
 // startProxy starts a proxy. Those with a control API get their links.
 func (l *lab) startProxy(ctx context.Context, name, path string, args ...string) error {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := socket.Reserve()
 	if err != nil {
 		return err
 	}
-	addr := free.Addr().(*net.TCPAddr)
-	if err := free.Close(); err != nil {
-		return err
-	}
+	defer port.Close() // by then the proxy listens
+	addr := port.Addr()
 	cmd := exec.CommandContext(ctx, path, append(args, "--host", "127.0.0.1", "--port", fmt.Sprint(addr.Port))...)
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("%w (make build builds chaosproxy)", err)

@@ -41,6 +41,21 @@ func Bind(addr *net.TCPAddr) (*Port, error) {
 	return newPort(second, chosen)
 }
 
+// Reserve binds a free loopback port for another program, which may listen there and restart until Close. The kernel does not
+// choose the port for any other socket. The program must set SO_REUSEADDR, as all Go servers do.
+func Reserve() (*Port, error) {
+	addr := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}
+	fd, err := openBound(addr)
+	if err != nil {
+		return nil, bindError(addr, err)
+	}
+	chosen, err := boundAddr(fd)
+	if err != nil {
+		return nil, bindError(addr, closing(fd, err))
+	}
+	return &Port{fd: fd, addr: chosen}, nil
+}
+
 func newPort(fd int, addr *net.TCPAddr) (*Port, error) {
 	real, err := boundAddr(fd)
 	if err == nil {

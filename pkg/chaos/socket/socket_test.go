@@ -182,3 +182,19 @@ func TestReset_IsSeen(t *testing.T) {
 		t.Errorf("read: %v, want a reset", err)
 	}
 }
+
+// A reserved port stays bound while its server is down, and the server can listen there again.
+func TestReserve(t *testing.T) {
+	port, err := Reserve()
+	must(t, err)
+	defer port.Close()
+	for range 2 {
+		dialer := net.Dialer{LocalAddr: port.Addr()}
+		if _, err := dialer.Dial("tcp", "127.0.0.1:1"); !errors.Is(err, syscall.EADDRINUSE) {
+			t.Errorf("dial from the reserved port: got %v, want EADDRINUSE", err)
+		}
+		server, err := net.ListenTCP("tcp", port.Addr())
+		must(t, err)
+		must(t, server.Close())
+	}
+}

@@ -151,7 +151,7 @@ func (c *nodes) url(node string) string {
 	return ""
 }
 
-// request sends a request to a node. It returns the body of the response, or false if the cluster has no leader at the moment.
+// request sends a request to a node. It returns the body of the response, or false if the cluster has no leader or loses it.
 func (c *nodes) request(method, node, path, body string, header http.Header) ([]byte, bool) {
 	c.t.Helper()
 	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
@@ -167,7 +167,7 @@ func (c *nodes) request(method, node, path, body string, header http.Header) ([]
 	}
 	defer response.Body.Close()
 	received, err := io.ReadAll(response.Body)
-	if response.StatusCode == http.StatusServiceUnavailable {
+	if response.StatusCode == http.StatusServiceUnavailable || response.StatusCode == http.StatusGatewayTimeout {
 		return nil, false
 	}
 	if err != nil || response.StatusCode >= http.StatusMultipleChoices {

@@ -38,11 +38,14 @@ type exposition map[string]metric
 // The leader has some of its own.
 func scrapeCluster(t *testing.T) exposition {
 	t.Helper()
-	c := startCluster(t, cluster.Options{})
-	if err := c.Await(t.Context(), "a leader", func(s cluster.Snapshot) bool { return s.Leader() != "" }); err != nil {
+	c := startCluster(t, cluster.Options{Flags: map[string]string{"election-timeout": "3s"}}) // a stall must not change the leader
+	var leader string
+	if err := c.Await(t.Context(), "a leader", func(s cluster.Snapshot) bool {
+		leader = s.Leader()
+		return leader != ""
+	}); err != nil {
 		t.Fatal(err)
 	}
-	leader := c.Snapshot().Leader()
 	exported := exposition{}
 	for _, url := range []string{c.ProxyURL(), c.url(leader)} {
 		response, err := c.client.Get(url + "/metrics")

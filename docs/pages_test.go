@@ -144,9 +144,11 @@ func (s *shell) runUntil(command, want string) string {
 	if *update && want == "?" {
 		patience = 3 * time.Second // take what it prints by then
 	}
+	// A follower rejects a write without effect, but it may not know the new leader yet.
+	repeatable := readOnly.MatchString(command) || strings.HasPrefix(want, `{"error":"not_leader"`)
 	for deadline := time.Now().Add(patience); ; <-ticker.C {
 		got := s.run(command)
-		if same(want, got) || !readOnly.MatchString(command) || time.Now().After(deadline) {
+		if same(want, got) || !repeatable || time.Now().After(deadline) {
 			return got
 		}
 	}

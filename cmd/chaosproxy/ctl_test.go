@@ -18,9 +18,14 @@ import (
 )
 
 // startProxy starts a proxy in the background and names it to the commands behind it, in CHAOSPROXY_URL. It ends with the script.
+// Its log goes to the file proxy.log.
 func startProxy(ts *testscript.TestScript, neg bool, args []string) {
 	program := exec.Command("chaosproxy", append([]string{"--listen", "127.0.0.1:0"}, args...)...)
 	program.Dir = ts.MkAbs(".")
+	log, err := os.Create(ts.MkAbs("proxy.log"))
+	ts.Check(err)
+	defer func() { _ = log.Close() }() // the proxy has its own descriptor
+	program.Stderr = log
 	pipe, err := program.StdoutPipe()
 	ts.Check(err)
 	ts.Check(program.Start())
@@ -34,6 +39,17 @@ func startProxy(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Setenv("ADDR", addr)
 	ts.Setenv("CHAOSPROXY_URL", "http://"+addr)
 	ts.Setenv("PROXY_PID", strconv.Itoa(program.Process.Pid))
+}
+
+// awaitLog TEXT waits until proxy.log contains TEXT.
+func awaitLog(ts *testscript.TestScript, neg bool, args []string) {
+	ticker := time.NewTicker(20 * time.Millisecond)
+	defer ticker.Stop()
+	for deadline := time.Now().Add(time.Minute); !strings.Contains(ts.ReadFile("proxy.log"), args[0]); <-ticker.C {
+		if time.Now().After(deadline) {
+			ts.Fatalf("the log has no %q after a minute:\n%s", args[0], ts.ReadFile("proxy.log"))
+		}
+	}
 }
 
 // runCommand CODE ARGS... runs chaosproxy ctl inside this process, which spares starting one, and wants that exit code.

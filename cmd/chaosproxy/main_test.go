@@ -29,7 +29,7 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata/script",
 		RequireExplicitExec: true,
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
-			"exits": exits, "serve": serveLinks, "taken": taken, "certs": makeCerts, "loopback": loopback,
+			"exits": exits, "serve": serveLinks, "taken": taken, "certs": makeCerts, "loopback": loopback, "awaitlog": awaitLog,
 			"proxy": startProxy, "ctl": runCommand, "endproxy": endProxy, "listens": listens, "dial": dial, "interrupted": interrupted,
 		},
 	})

@@ -107,21 +107,26 @@ func (c *secureCluster) awaitLog(id, text string) {
 
 func TestSecureCluster(t *testing.T) {
 	c := newSecureCluster(t)
-	redirects := 0
-	for id := range c.nodes {
-		c.awaitReady(id)
-		switch status, location := c.ask(id, "PUT", "/v1/kv/k", secret); {
-		case status == http.StatusTemporaryRedirect && strings.HasPrefix(location, "https://127.0.0.1:"):
-			redirects++
-		case status != http.StatusOK:
-			t.Errorf("%s: write: %d %s", id, status, location)
+	// The leader may change while the nodes switch from the relays to each other's addresses.
+	c.until("one node to accept a write and two to redirect it", func() bool {
+		accepted, redirects := 0, 0
+		for id := range c.nodes {
+			c.awaitReady(id)
+			switch status, location := c.ask(id, "PUT", "/v1/kv/k", secret); {
+			case status == http.StatusOK:
+				accepted++
+			case status == http.StatusTemporaryRedirect && strings.HasPrefix(location, "https://127.0.0.1:"):
+				redirects++
+			case status != http.StatusServiceUnavailable && status != http.StatusGatewayTimeout:
+				t.Fatalf("%s: write: %d %s", id, status, location)
+			}
 		}
+		return accepted == 1 && redirects == 2
+	})
+	for id := range c.nodes {
 		if status, _ := c.ask(id, "PUT", "/v1/kv/k?token="+string(secret), ""); status != http.StatusUnauthorized {
 			t.Errorf("%s: write with the token in the URL: %d", id, status)
 		}
-	}
-	if redirects != 2 {
-		t.Errorf("%d nodes redirect writes to the leader, want 2", redirects)
 	}
 	t.Run("curl", func(t *testing.T) { c.useCurl(t) })
 
@@ -163,7 +168,12 @@ func (c *secureCluster) useCurl(t *testing.T) {
 	trusting := []string{"--cacert", c.files("n1").CA, "-X", "PUT", "-d", "x", "-L"}
 	allowed := append(trusting, "--location-trusted", "-H", "Authorization: Bearer "+string(secret))
 	for id := range c.nodes {
-		if got := curl(id, allowed...); got != "200" {
+		var got string
+		until(t, "a leader for the write at "+id, func() bool {
+			got = curl(id, allowed...)
+			return got != "503" && got != "504"
+		})
+		if got != "200" {
 			t.Errorf("%s: write with the token: %s", id, got)
 		}
 		if got := curl(id, trusting...); got != "401" {
@@ -175,8 +185,8 @@ func (c *secureCluster) useCurl(t *testing.T) {
 	}
 }
 
-// serveHeaders returns the address of a node's HTTP server that waits for a client's headers for a short time.
-func serveHeaders(t *testing.T) string {
+// serveHeaders returns the address of a node's HTTP server that waits for a client's headers until the timeout.
+func serveHeaders(t *testing.T, timeout time.Duration) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -186,7 +196,7 @@ func serveHeaders(t *testing.T) string {
 	if server.ReadHeaderTimeout <= 0 || server.ReadHeaderTimeout > 5*time.Second {
 		t.Errorf("ReadHeaderTimeout is %v, want a limit of at most 5s", server.ReadHeaderTimeout)
 	}
-	server.ReadHeaderTimeout /= 100
+	server.ReadHeaderTimeout = timeout
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(l) }()
 	t.Cleanup(func() {
@@ -199,9 +209,8 @@ func serveHeaders(t *testing.T) string {
 
 // A client cannot occupy a connection with headers that never end, nor the memory with large ones.
 func TestHTTPServer_BoundsHeaders(t *testing.T) {
-	address := serveHeaders(t)
-	dial := func(request string) net.Conn {
-		conn, err := net.Dial("tcp", address)
+	dial := func(timeout time.Duration, request string) net.Conn {
+		conn, err := net.Dial("tcp", serveHeaders(t, timeout))
 		if err == nil {
 			err = conn.SetDeadline(time.Now().Add(startTimeout))
 		}
@@ -212,10 +221,10 @@ func TestHTTPServer_BoundsHeaders(t *testing.T) {
 		_, _ = io.WriteString(conn, request) // fails if the server has had enough
 		return conn
 	}
-	if _, err := io.Copy(io.Discard, dial("GET / HTTP/1.1\r\nHost: x\r\n")); errors.Is(err, os.ErrDeadlineExceeded) {
+	if _, err := io.Copy(io.Discard, dial(50*time.Millisecond, "GET / HTTP/1.1\r\nHost: x\r\n")); errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Error("the connection without an end of the headers is still open")
 	}
-	resp, err := http.ReadResponse(bufio.NewReader(dial("GET / HTTP/1.1\r\nHost: x\r\nX: "+strings.Repeat("x", 32<<10)+"\r\n\r\n")), nil)
+	resp, err := http.ReadResponse(bufio.NewReader(dial(startTimeout, "GET / HTTP/1.1\r\nHost: x\r\nX: "+strings.Repeat("x", 32<<10)+"\r\n\r\n")), nil)
 	if err != nil || resp.StatusCode != http.StatusRequestHeaderFieldsTooLarge {
 		t.Errorf("large headers: %v, %v", resp, err)
 	}

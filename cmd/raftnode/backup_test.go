@@ -96,6 +96,10 @@ func TestRecover_OneDiskIsLeft(t *testing.T) {
 		c.want(leader, "PUT", fmt.Sprint("/v1/kv/k", i), fmt.Sprint(i), http.StatusOK)
 	}
 	c.want(survivor, "GET", "/v1/kv/k19", "", http.StatusOK)
+	c.until(survivor+" to store its applied index", func() bool { // a read can return before that
+		status := c.status(survivor)
+		return status.Applied == status.Committed
+	})
 	old := c.status(survivor).Cluster
 	for id := range c.nodes {
 		c.kill(id)

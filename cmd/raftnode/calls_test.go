@@ -36,7 +36,7 @@ func (c *cluster) client() (*client.Client, context.Context) {
 // The client protocol does what HTTP does, on the same port.
 func TestCalls_SameAsHTTP(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t)
+	c := newCluster(t, stableLeader()...)
 	calls, ctx := c.client()
 	first, err := calls.CompareAndSet(ctx, "k", 0, []byte("a"))
 	if err != nil {
@@ -130,7 +130,7 @@ func TestCalls_Python(t *testing.T) {
 	if err != nil {
 		t.Skipf("no Python: %v", err)
 	}
-	c := newCluster(t)
+	c := newCluster(t, stableLeader()...)
 	for id, p := range c.nodes {
 		c.want(id, "GET", "/readyz", "", 200)
 		output, err := exec.Command(python, "../../pkg/kv/client/testdata/client.py", strings.TrimPrefix(p.http, "http://"), "k", id).CombinedOutput()

@@ -29,7 +29,7 @@ func (c *cluster) clientOf(ids ...string) func(args ...string) (code int, stdout
 
 // TestCommands: a client that knows one follower can do everything that the leader does.
 func TestCommands(t *testing.T) {
-	c := newCluster(t)
+	c := newCluster(t, stableLeader()...)
 	leader, follower := c.leader("n1")
 	command := c.clientOf(follower)
 	backup := filepath.Join(t.TempDir(), "all.snap")
@@ -80,7 +80,7 @@ func TestCommands(t *testing.T) {
 
 // TestStatus: one node's address is enough to see all of them, and the exit code tells whether there is a quorum.
 func TestStatus(t *testing.T) {
-	c := newCluster(t)
+	c := newCluster(t, stableLeader()...)
 	leader, follower := c.leader("n1")
 	status := c.clientOf(follower)
 	read := func(want, problems int) (view overview.Cluster) {

@@ -102,6 +102,12 @@ func newCluster(t *testing.T, flags ...string) *cluster {
 	return c
 }
 
+// stableLeader adds long timeouts to flags, for tests in which the leader must not change by itself. A busy machine can stall a
+// node for longer than the default election timeout.
+func stableLeader(flags ...string) []string {
+	return append([]string{"--election-timeout", "3s", "--rpc-timeout", "3s"}, flags...)
+}
+
 func emptyCluster(t *testing.T, flags ...string) *cluster {
 	c := &cluster{t: t, dir: t.TempDir(), flags: flags, relays: map[string]*relay{}, nodes: map[string]*process{}}
 	t.Cleanup(func() {
@@ -159,8 +165,11 @@ func (c *cluster) launch(id string, flags ...string) *process {
 // leader returns the leader and another node.
 func (c *cluster) leader(of string) (leader, follower string) {
 	c.t.Helper()
-	c.want(of, "GET", "/readyz", "", http.StatusOK)
-	leader = c.status(of).Leader // the header of the last response may be out of date
+	c.until(of+" to know a leader", func() bool { // an election may begin right after the readiness check
+		c.want(of, "GET", "/readyz", "", http.StatusOK)
+		leader = c.status(of).Leader
+		return leader != ""
+	})
 	for id, p := range c.nodes {
 		if id != leader && p.cmd.ProcessState == nil {
 			follower = id
@@ -181,7 +190,7 @@ func (c *cluster) want(id, method, path, body string, status int, headers ...str
 // Every node accepts every request: it redirects writes to the leader and serves reads, which see the last write. The cluster
 // survives the loss of its leader, and a killed node keeps its data.
 func TestCluster_AnyNodeTakesAnyRequest(t *testing.T) {
-	c := newCluster(t)
+	c := newCluster(t, stableLeader()...)
 	leader, follower := c.leader("n1")
 	c.want(follower, "GET", "/readyz/leader", "", http.StatusOK)
 	if _, err := noRedirect(c.nodes[follower].http+"/v1/kv/a%2Fb", c.nodes[leader].http+"/v1/kv/a%2Fb"); err != nil {

@@ -73,9 +73,26 @@ func (c *cluster) awaitMembers(id, want string) {
 	})
 }
 
+// awaitDirectories waits until every node's configuration has all data directories. The leader records a member's directory at
+// its first reply, which may come long after the election.
+func (c *cluster) awaitDirectories() {
+	c.t.Helper()
+	for id := range c.nodes {
+		c.until(id+" to know all data directories", func() bool {
+			_, text := c.want(id, "GET", "/v1/members", "", http.StatusOK)
+			return strings.Count(text, `"directory"`) == len(c.nodes)
+		})
+	}
+}
+
 // until waits until seen returns true.
 func (c *cluster) until(what string, seen func() bool) {
 	c.t.Helper()
+	until(c.t, what, seen)
+}
+
+func until(t *testing.T, what string, seen func() bool) {
+	t.Helper()
 	deadline := time.After(startTimeout)
 	pause := time.NewTicker(20 * time.Millisecond)
 	defer pause.Stop()
@@ -83,7 +100,7 @@ func (c *cluster) until(what string, seen func() bool) {
 		select {
 		case <-pause.C:
 		case <-deadline:
-			c.t.Fatalf("timed out waiting for %s", what)
+			t.Fatalf("timed out waiting for %s", what)
 		}
 	}
 }
@@ -192,6 +209,7 @@ func TestMembers_GrowFromOneToThree(t *testing.T) {
 // after a restart.
 func TestMembers_Removed(t *testing.T) {
 	c := newCluster(t)
+	c.awaitDirectories()
 	leader, follower := c.leader("n1")
 	c.want(leader, "PUT", "/v1/kv/k", "three", http.StatusOK)
 	third := strings.Trim(strings.NewReplacer(leader, "", follower, "").Replace("n1n2n3"), " ")
@@ -272,6 +290,8 @@ func TestMembers_ReplacedAllAtOnce(t *testing.T) {
 func (c *cluster) status(id string) (status struct {
 	Cluster, Leader string
 	Term            int
+	Committed       int `json:"commit_index"`
+	Applied         int `json:"applied_index"`
 },
 ) {
 	c.t.Helper()
@@ -285,6 +305,7 @@ func (c *cluster) status(id string) (status struct {
 // A node that has lost its data directory must stop and print instructions. After following them it is a member again.
 func TestMembers_WipedNodeMustBeAddedAgain(t *testing.T) {
 	c := newCluster(t)
+	c.awaitDirectories()
 	leader, follower := c.leader("n1")
 	c.want(leader, "PUT", "/v1/kv/k", "v", http.StatusOK)
 	c.want(follower, "GET", "/v1/kv/k", "", http.StatusOK)
@@ -317,14 +338,11 @@ func TestMembers_WipedNodeMustBeAddedAgain(t *testing.T) {
 // A change that waits for an unreachable node can be canceled. A change goes on after the leader has stopped, and after all
 // nodes have restarted.
 func TestMembers_ChangeUnderWay(t *testing.T) {
-	c := newCluster(t)
+	c := newCluster(t, stableLeader()...)
 	leader, follower := c.leader("n1")
 	client := newClient()
 	c.want(leader, "PUT", "/v1/kv/k", "v", http.StatusOK)
-	c.until("the leader to record all data directories, which changes the configuration", func() bool {
-		_, text := c.want(leader, "GET", "/v1/members", "", http.StatusOK)
-		return strings.Count(text, `"directory"`) == 3
-	})
+	c.awaitDirectories()
 	ctx, giveUp := context.WithCancel(t.Context())
 	defer giveUp()
 	answers := make(chan string, 1)
@@ -354,6 +372,9 @@ func TestMembers_ChangeUnderWay(t *testing.T) {
 	}
 
 	begin()
+	// The write commits the second change. Until the read, the follower may still show the first one.
+	c.want(leader, "PUT", "/v1/kv/k", "joining", http.StatusOK)
+	c.want(follower, "GET", "/v1/kv/k", "", http.StatusOK)
 	c.awaitMembers(follower, "n1 n2 n3 n4(joining)")
 	giveUp() // the client disconnects, but the change goes on
 	<-answers
@@ -365,6 +386,7 @@ func TestMembers_ChangeUnderWay(t *testing.T) {
 			c.kill(id)
 		}
 	}
+	c.flags = nil // the default timeout shortens the next election
 	for _, id := range []string{"n1", "n2", "n3"} {
 		c.start(id)
 	}

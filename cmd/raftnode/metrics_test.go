@@ -28,10 +28,10 @@ func startInProcess(t *testing.T) (nodes map[string]*node, leader *node) {
 	}
 	nodes = map[string]*node{}
 	for id := range relays {
-		c, _, err := load([]string{
+		c, _, err := load(stableLeader(
 			"--id", id, "--peers", strings.Join(peers, ","), "--fixed-peers", "--rpc-listen", "127.0.0.1:0",
 			"--http-listen", "127.0.0.1:0", "--data-dir", filepath.Join(t.TempDir(), id),
-		}, nil)
+		), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,7 +43,7 @@ func startInProcess(t *testing.T) (nodes map[string]*node, leader *node) {
 			if nodes[id] == nil {
 				return
 			}
-			if err := n.stop("test"); err != nil {
+			if err := n.stop(""); err != nil { // with a reason, it would wait to hand over to a stopped node
 				t.Error(err)
 			}
 		})

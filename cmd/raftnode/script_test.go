@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -180,6 +181,7 @@ func ask(ctx context.Context, client *http.Client, method, url, body string, hea
 //	terminate NAME CODE         sends SIGTERM and checks the exit code
 //	code CODE args…             runs raftnode to its end and checks the exit code
 //	damage FILE OFFSET          inverts a byte; FILE may be a pattern
+//	await NAME stderr|PATH REGEXP  waits until the log or the response to GET PATH matches
 //	http NAME METHOD PATH STATUS [BODY]  sends a request, repeats it after 503, and prints ETag and body
 func TestScripts(t *testing.T) {
 	bin := cmdtest.Bin(t)
@@ -203,6 +205,7 @@ func TestScripts(t *testing.T) {
 			"start":     scriptStart,
 			"terminate": scriptStop,
 			"http":      scriptHTTP,
+			"await":     scriptAwait,
 			"code":      scriptCode,
 			"damage":    scriptDamage,
 		},
@@ -253,6 +256,27 @@ func scriptDamage(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 	data[offset] ^= 0xff
 	ts.Check(os.WriteFile(files[0], data, 0o644))
+}
+
+func scriptAwait(ts *testscript.TestScript, _ bool, args []string) {
+	p, source := scriptProcesses(ts)[args[0]], args[1]
+	pattern, err := regexp.Compile("(?m)" + args[2])
+	ts.Check(err)
+	read := func() string {
+		if source == "stderr" {
+			return ts.ReadFile(p.stderr)
+		}
+		_, body, err := awaitAnswer("GET", p.http+source, "", http.StatusOK)
+		ts.Check(err)
+		return body
+	}
+	pause := time.NewTicker(10 * time.Millisecond)
+	defer pause.Stop()
+	for deadline := time.Now().Add(startTimeout); !pattern.MatchString(read()); <-pause.C {
+		if time.Now().After(deadline) {
+			ts.Fatalf("timed out waiting for %q in:\n%s", args[2], read())
+		}
+	}
 }
 
 func scriptHTTP(ts *testscript.TestScript, _ bool, args []string) {

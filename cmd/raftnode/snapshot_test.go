@@ -30,7 +30,8 @@ func (c *cluster) kill(id string) {
 // A follower that was stopped while the log was compacted gets the leader's snapshot. It no longer has keys that were deleted
 // meanwhile. A repeated write gets its first result from every node, also after all nodes have restarted.
 func TestCluster_CatchesUpBySnapshot(t *testing.T) {
-	c := newCluster(t, "--snapshot-entries", "20", "--snapshot-keep", "5")
+	flags := []string{"--snapshot-entries", "20", "--snapshot-keep", "5"}
+	c := newCluster(t, stableLeader(flags...)...)
 	leader, away := c.leader("n1")
 	c.want(leader, "PUT", "/v1/kv/gone", "x", http.StatusOK)
 	c.want(away, "GET", "/v1/kv/gone", "", http.StatusOK)
@@ -80,6 +81,7 @@ func TestCluster_CatchesUpBySnapshot(t *testing.T) {
 		t.Errorf("%s returns %s %s", leader, resp.Status, text)
 	}
 	repeat(away)
+	c.flags = flags // the default timeout shortens the next election
 	for id := range c.nodes {
 		c.kill(id)
 	}
@@ -93,7 +95,7 @@ func TestCluster_CatchesUpBySnapshot(t *testing.T) {
 
 // A client can start a snapshot and transfer leadership.
 func TestCluster_Operated(t *testing.T) {
-	c := newCluster(t, "--snapshot-entries", "0", "--snapshot-keep", "0")
+	c := newCluster(t, stableLeader("--snapshot-entries", "0", "--snapshot-keep", "0")...)
 	leader, follower := c.leader("n1")
 	for i := range 30 {
 		c.want(leader, "PUT", "/v1/kv/k", fmt.Sprint(i), http.StatusOK)

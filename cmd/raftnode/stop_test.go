@@ -15,7 +15,7 @@ import (
 // other nodes accept writes, and then the client may finish.
 func TestStop_HandsOverBeforeItWaitsForClients(t *testing.T) {
 	nodes, leader := startInProcess(t)
-	leader.drainTime = time.Hour // if the leader waited for the client first, the write below would time out
+	leader.drainTime = time.Hour // if the leader waited for the client first, the wait below would time out
 	conn, err := net.Dial("tcp", leader.http.Addr().String())
 	if err != nil {
 		t.Fatal(err)
@@ -41,6 +41,11 @@ func TestStop_HandsOverBeforeItWaitsForClients(t *testing.T) {
 		}
 	}()
 	for id, n := range nodes {
+		// An earlier write could be redirected to the old leader, which may close the connection without a response.
+		until(t, id+" to know the next leader", func() bool {
+			next := n.replica.Leader().Leader
+			return next != "" && next != leader.config.raft.ID
+		})
 		if _, _, err := awaitAnswer("PUT", "http://"+n.http.Addr().String()+"/v1/kv/other", "v", http.StatusOK); err != nil {
 			t.Errorf("write at %s: %v", id, err)
 		}

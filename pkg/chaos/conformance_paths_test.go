@@ -134,8 +134,7 @@ func TestConformance_UpdateProxy_Connections(t *testing.T) {
 	ln, other := listener(t), listener(t)
 	addr := f.link(Proxy{Name: "a", Upstream: ln.Addr().String()})
 	f.toxic("a", toxic.Noop, "upstream", ``)
-	free := listener(t)
-	must(t, free.Close())
+	free := reserved(t)
 	for _, step := range []struct {
 		body string
 		ends bool
@@ -145,7 +144,7 @@ func TestConformance_UpdateProxy_Connections(t *testing.T) {
 		{`{"upstream":"` + other.Addr().String() + `"}`, true},
 		{`{"upstream":"` + ln.Addr().String() + `"}`, true},
 		{`{"enabled":false}`, true},
-		{`{"listen":"` + free.Addr().String() + `"}`, true},
+		{`{"listen":"` + free + `"}`, true},
 	} {
 		p, err := f.Proxy(f.ctx, "a")
 		must(t, err)
@@ -174,7 +173,7 @@ func TestConformance_DeleteProxy(t *testing.T) {
 	t.Parallel()
 	f := newProxyFixture(t, Options{})
 	ln := listener(t)
-	addr := f.link(Proxy{Name: "a", Upstream: ln.Addr().String()})
+	addr := f.link(Proxy{Name: "a", Listen: reserved(t), Upstream: ln.Addr().String()})
 	client, server := pair(t, addr, ln)
 	f.converse(addr, []exchange{
 		{"DELETE", "/proxies/a", "", 204, ""},

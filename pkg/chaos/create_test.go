@@ -32,9 +32,7 @@ func TestCreate_WithToxics(t *testing.T) {
 func TestCreate_WithToxics_Refusals(t *testing.T) {
 	t.Parallel()
 	f := newProxyFixture(t, Options{})
-	free := listener(t)
-	addr := free.Addr().String()
-	must(t, free.Close())
+	addr := reserved(t)
 	for toxics, want := range map[string]string{
 		`[{"type":"noop"},{"type":"x"}]`:                       `{"error":"invalid toxic type (toxic 2 of proxy \"b\")","status":400}`,
 		`[{"type":"noop","stream":"x"}]`:                       `{"error":"stream was invalid, can be either upstream or downstream (toxic 1 of proxy \"b\")","status":400}`,

@@ -20,6 +20,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
+	"whitewater/pkg/chaos/socket"
 	"whitewater/pkg/wire"
 )
 
@@ -211,6 +212,15 @@ func dialReset(t *testing.T, addr string) {
 	} else if !errors.Is(err, syscall.ECONNRESET) {
 		t.Fatalf("dial: %v, want a reset", err)
 	}
+}
+
+// reserved returns an address at which a link or the test can listen. No other socket gets its port before the test ends.
+func reserved(t *testing.T) string {
+	t.Helper()
+	port, err := socket.Reserve()
+	must(t, err)
+	t.Cleanup(func() { _ = port.Close() })
+	return port.Addr().String()
 }
 
 // listener is an upstream.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"sync"
 	"testing"
 	"time"
@@ -45,7 +46,7 @@ func throughLink(t testing.TB, addr string, ln net.Listener) *wire.Client {
 	must(t, server.Register("Echo", Echo{}))
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(ln) }()
-	client := wire.NewClient(wire.ClientOptions{Address: addr, BackoffMin: time.Millisecond, BackoffMax: time.Millisecond})
+	client := wire.NewClient(wire.ClientOptions{Address: addr, DialTimeout: patience, BackoffMin: time.Millisecond, BackoffMax: time.Millisecond})
 	t.Cleanup(func() {
 		must(t, client.Close())
 		must(t, server.Close())
@@ -171,7 +172,7 @@ func FuzzFrames(f *testing.F) {
 		must(t, client.(*net.TCPConn).CloseWrite())
 		must(t, server.SetReadDeadline(time.Now().Add(patience)))
 		received, err := io.ReadAll(server)
-		if err != nil && errors.Is(err, context.DeadlineExceeded) {
+		if errors.Is(err, os.ErrDeadlineExceeded) {
 			t.Fatal("the connection hangs")
 		}
 		if bytes.HasPrefix(sent, []byte{0x16}) {

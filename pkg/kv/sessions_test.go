@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -83,24 +84,26 @@ func TestSession_Ends(t *testing.T) {
 
 // A repeated write waits for the first one in flight and gets its result.
 func TestSession_RepeatInFlight(t *testing.T) {
-	n := newNode(t, Options{RequestTimeout: 250 * time.Millisecond})
-	id := n.openSession(t)
-	n.replica.change(func() { n.replica.held = true })
-	want(t, n.appendIn(id, 1, "x"), 504, "timeout")
-	if body := want(t, n.appendIn(id, 1, "x"), 409, "in_flight"); !strings.Contains(body, `"outcome":"unknown"`) {
-		t.Error(body)
-	}
-	want(t, n.appendIn(id, 2, "y"), 409, "in_flight") // another write of the session
-	if got := len(n.replica.Entries(1, 10)); got != 2 {
-		t.Errorf("%d entries, want 2: the session and one append", got)
-	}
-	n.replica.change(func() { n.replica.held = false })
-	again := n.appendIn(id, 1, "x")
-	want(t, again, 200, `"index":2`)
-	if again.Header.Get("Session-Replayed") != "true" {
-		t.Error("Session-Replayed is missing")
-	}
-	want(t, n.do("GET", "/v1/kv/k", ""), 200, "x")
+	synctest.Test(t, func(t *testing.T) {
+		n := newNode(t, Options{RequestTimeout: 250 * time.Millisecond})
+		id := n.openSession(t)
+		n.replica.change(func() { n.replica.held = true })
+		want(t, n.appendIn(id, 1, "x"), 504, "timeout")
+		if body := want(t, n.appendIn(id, 1, "x"), 409, "in_flight"); !strings.Contains(body, `"outcome":"unknown"`) {
+			t.Error(body)
+		}
+		want(t, n.appendIn(id, 2, "y"), 409, "in_flight") // another write of the session
+		if got := len(n.replica.Entries(1, 10)); got != 2 {
+			t.Errorf("%d entries, want 2: the session and one append", got)
+		}
+		n.replica.change(func() { n.replica.held = false })
+		again := n.appendIn(id, 1, "x")
+		want(t, again, 200, `"index":2`)
+		if again.Header.Get("Session-Replayed") != "true" {
+			t.Error("Session-Replayed is missing")
+		}
+		want(t, n.do("GET", "/v1/kv/k", ""), 200, "x")
+	})
 }
 
 // Many clients send each append several times concurrently. Each token must appear once, in the order of its client.

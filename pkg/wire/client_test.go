@@ -148,10 +148,28 @@ func dialSmallBuffer(ctx context.Context, address string) (net.Conn, error) {
 	return conn, conn.(*net.TCPConn).SetWriteBuffer(16 << 10)
 }
 
+// heldConn blocks writes until release is closed.
+type heldConn struct {
+	net.Conn
+	release <-chan struct{}
+}
+
+func (c heldConn) Write(b []byte) (int, error) {
+	<-c.release
+	return c.Conn.Write(b)
+}
+
 func TestClient_PeerThatDoesNotReadCostsNoMoreThanTheDeadlines(t *testing.T) {
 	address := scriptedPeer(t, func(net.Conn) {})
 	var sent atomic.Int64
-	c := startClient(t, ClientOptions{Address: address, Dial: dialSmallBuffer, WriteTimeout: 300 * time.Millisecond})
+	// The first write must not fail before the second call has ended.
+	held, release := context.WithCancel(withPatience(t))
+	defer release()
+	dial := func(ctx context.Context, address string) (net.Conn, error) {
+		conn, err := dialSmallBuffer(ctx, address)
+		return heldConn{conn, held.Done()}, err
+	}
+	c := startClient(t, ClientOptions{Address: address, Dial: dial, WriteTimeout: 300 * time.Millisecond})
 	args := &Args{Data: make([]byte, 4<<20)} // larger than the socket buffers
 	blocked := c.Go(withPatience(t), "Test.Echo", args, &Reply{}, func() { sent.Add(1) })
 	short, cancel := context.WithTimeout(context.Background(), 10*time.Millisecond)
@@ -160,6 +178,10 @@ func TestClient_PeerThatDoesNotReadCostsNoMoreThanTheDeadlines(t *testing.T) {
 	if err := abandonedWhileWritten.Wait(); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("queued behind the blocked call: %v", err)
 	}
+	if held.Err() != nil {
+		t.Error("the second call waited for the write of the first")
+	}
+	release()
 	if err := blocked.Wait(); !errors.Is(err, ErrConnectionClosed) || errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("blocked call: %v", err)
 	}
@@ -282,7 +304,7 @@ func TestClient_RedialsWhenIDsRunOut(t *testing.T) {
 
 func TestClient_CloseEndsEveryCall(t *testing.T) {
 	service, _, address := startServer(t, ServerOptions{})
-	c := NewClient(ClientOptions{Address: address})
+	c := NewClient(ClientOptions{Address: address, DialTimeout: patience})
 	running := c.Go(withPatience(t), "Test.Block", &Args{}, &Reply{}, nil)
 	within(t, service.blocked, "the call to arrive")
 	if err := c.Close(); err != nil {

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"whitewater/pkg/chaos/socket"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -140,10 +142,15 @@ func (l *logBuffer) String() string {
 
 func (l *logBuffer) logger() *slog.Logger { return slog.New(slog.NewTextHandler(l, nil)) }
 
-// startServer serves a TestService as "Test" on a loopback port.
+// startServer serves a TestService as "Test" on a loopback port. No other socket gets the port after the server has closed it.
 func startServer(t testing.TB, options ServerOptions) (*TestService, *Server, string) {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := socket.Reserve()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = port.Close() })
+	ln, err := net.ListenTCP("tcp", port.Addr())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -177,6 +184,7 @@ func serveOn(t testing.TB, ln net.Listener, options ServerOptions) (*TestService
 func startClient(t testing.TB, options ClientOptions) *Client {
 	t.Helper()
 	options.Codes = testCodes()
+	setDefault(&options.DialTimeout, patience)
 	c := NewClient(options)
 	t.Cleanup(func() {
 		if err := c.Close(); err != nil {

@@ -22,7 +22,11 @@ const endTime = 10 * time.Second
 func nothingLeft(t *testing.T, table processTable, pidfds []int) {
 	t.Helper()
 	for i, fd := range pidfds {
-		n, err := unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}, int(endTime.Milliseconds()))
+		ended := []unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}
+		n, err := unix.Poll(ended, int(endTime.Milliseconds()))
+		for errors.Is(err, unix.EINTR) { // any signal interrupts poll, such as SIGCHLD or the runtime's SIGURG
+			n, err = unix.Poll(ended, int(endTime.Milliseconds()))
+		}
 		if err != nil || n == 0 {
 			t.Errorf("process %d still runs (%v)", table.Pids[i], err)
 		}

@@ -53,9 +53,9 @@ func TestConsole(t *testing.T) {
 	if want := (console.Problem{Text: first + " is down.", Remedy: &console.Action{Do: console.Restart, Node: first}}); len(s.Problems) == 0 || s.Problems[0].Text != want.Text || *s.Problems[0].Remedy != *want.Remedy {
 		t.Errorf("the problems are %+v, want %+v first", s.Problems, want)
 	}
-	if !slices.ContainsFunc(s.Events, func(e console.Event) bool { return e.Text == first+", the leader, was killed." && e.Shown != nil }) {
-		t.Errorf("the events do not show the action: %+v", s.Events)
-	}
+	c.Await(t, "the event of the action", func(s console.State) bool { // a state can show the effect before the event
+		return slices.ContainsFunc(s.Events, func(e console.Event) bool { return e.Text == first+", the leader, was killed." && e.Shown != nil })
+	})
 	if _, err := console.Do(t.Context(), c.URL, consoletest.Token, console.Action{Do: console.Kill, Node: first}); err == nil {
 		t.Error("a node was killed twice")
 	}
@@ -159,13 +159,21 @@ func TestShown(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.Await(t, "the new leader "+to, func(s console.State) bool { return healthy(s) && leader(t, s) == to })
+	// A transfer returns when the old leader knows the new one. The third node may still refuse requests with no_leader.
+	awaitLeader := func(id string) {
+		t.Helper()
+		c.Await(t, "the new leader "+id, func(s console.State) bool { return healthy(s) && leader(t, s) == id })
+	}
+	awaitLeader(to)
 	back, err := console.Do(t.Context(), c.URL, consoletest.Token, console.Action{Do: console.Transfer, Node: "n3"})
 	if err != nil {
 		t.Fatal(err)
 	}
+	awaitLeader("n3")
 	run(moved.Commands[0])
+	awaitLeader(to)
 	run(back.Calls[0])
+	awaitLeader("n3")
 	for _, do := range []string{console.Remove, console.Add} {
 		changed, err := console.Do(t.Context(), c.URL, consoletest.Token, console.Action{Do: do, Node: "n1"})
 		if err != nil {

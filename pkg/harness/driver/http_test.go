@@ -7,7 +7,6 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	"whitewater/pkg/harness/load"
 )
@@ -79,13 +78,16 @@ func TestHTTP_Outcomes(t *testing.T) {
 }
 
 func TestHTTP_NoResponse(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
 	release := make(chan struct{})
-	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-release }))
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		cancel() // the client gives up only after its request has arrived
+		<-release
+	}))
 	defer server.Close()
 	defer close(release)
 	c := newClient(t, newTestHTTP(t, raftnodeRequests()), server.URL)
-	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-	defer cancel()
 	if reply := c.conn.Do(ctx, c.node, &load.Operation{Kind: load.Put, Key: "k"}); reply.Outcome != load.Unknown {
 		t.Errorf("without a response: %+v", reply)
 	}

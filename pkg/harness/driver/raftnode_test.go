@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"log/slog"
-	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"whitewater/pkg/chaos/socket"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/record"
 )
@@ -33,6 +33,23 @@ func start(t *testing.T, o load.Options, endpoints load.Endpoints) *load.Load {
 	return l
 }
 
+// patientDriver is a RaftNode whose attempts ignore RequestTimeout. A short Deadline requires a short RequestTimeout, which would
+// change the outcome of an attempt on a busy machine.
+type patientDriver struct{ RaftNode }
+
+func (d patientDriver) Connect() load.Conn {
+	d.Logger = slog.New(slog.DiscardHandler)
+	return patientConn{d.RaftNode.Connect()}
+}
+
+type patientConn struct{ load.Conn }
+
+func (c patientConn) Do(ctx context.Context, node load.Node, op *load.Operation) load.Reply {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 20*time.Second)
+	defer cancel()
+	return c.Conn.Do(ctx, node, op)
+}
+
 func await(t *testing.T, l *load.Load, n int) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
@@ -47,6 +64,10 @@ func TestLoad_RecordsEveryKindAndReadsTheEnd(t *testing.T) {
 	var record bytes.Buffer
 	l := start(t, load.Options{Clients: 4, Keys: 4, OpsPerKey: 20, Seed: 1, Record: &record}, s.endpoints)
 	await(t, l, 500)
+	l.Pause() // a write that Stop interrupts could take effect after the final reads
+	if err := l.Drain(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 	l.Stop()
 	if err := l.FinalReads(t.Context()); err != nil {
 		t.Fatal(err)
@@ -158,7 +179,7 @@ func TestLoad_UnknownWriteRetiresItsClient(t *testing.T) {
 		return false
 	}
 	l := start(t, load.Options{
-		Clients: 1, Mix: map[load.Kind]int{load.Put: 1}, Seed: 3,
+		Driver: patientDriver{}, Clients: 1, Mix: map[load.Kind]int{load.Put: 1}, Seed: 3,
 		RequestTimeout: 200 * time.Millisecond, Deadline: 200 * time.Millisecond,
 	}, s.endpoints)
 	await(t, l, 3)
@@ -234,14 +255,12 @@ func TestLoad_OutcomesOfAnswers(t *testing.T) {
 }
 
 func TestLoad_RefusedDialIsRefused(t *testing.T) {
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := socket.Reserve()
 	if err != nil {
 		t.Fatal(err)
 	}
-	gone := "http://" + ln.Addr().String()
-	if err := ln.Close(); err != nil {
-		t.Fatal(err)
-	}
+	t.Cleanup(func() { _ = port.Close() })
+	gone := "http://" + port.Addr().String()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	calls := 0
@@ -319,19 +338,17 @@ func TestLoad_PinnedClientsAskOneNode(t *testing.T) {
 	l := start(t, load.Options{Clients: 3, Seed: 4}, s.endpoints)
 	await(t, l, 20)
 	l.Pin("n3", 1, true)
-	from := record.Monotonic() + int64(100*time.Millisecond)
-	await(t, l, 1000)
-	for record.Monotonic() < from {
-		await(t, l, 100)
-	}
-	await(t, l, 300)
-	l.Stop()
-	seen := 0
-	for _, op := range l.History() {
-		if !strings.HasPrefix(op.Client, "c1.") || op.Call < from {
-			continue
+	from := record.Monotonic()
+	var pinned []load.Operation
+	for deadline := time.Now().Add(time.Minute); len(pinned) <= 100; {
+		if time.Now().After(deadline) {
+			t.Fatalf("the pinned client made only %d operations", len(pinned))
 		}
-		seen++
+		await(t, l, 100)
+		pinned = slices.DeleteFunc(l.History(), func(op load.Operation) bool { return !strings.HasPrefix(op.Client, "c1.") || op.Call < from })
+	}
+	l.Stop()
+	for _, op := range pinned[1:] { // the client may have chosen the first one before Pin
 		if op.Kind != load.Get {
 			t.Errorf("pinned client wrote: %+v", op)
 		}
@@ -340,9 +357,6 @@ func TestLoad_PinnedClientsAskOneNode(t *testing.T) {
 				t.Errorf("pinned client asked %s", a.Node)
 			}
 		}
-	}
-	if seen == 0 {
-		t.Error("the pinned client did nothing")
 	}
 }
 
@@ -398,7 +412,7 @@ func TestLoad_NoLeaderNowhereStops(t *testing.T) {
 	}
 	failed := make(chan load.Operation, 100)
 	l := start(t, load.Options{
-		Clients: 1, Seed: 8, Deadline: 200 * time.Millisecond, RequestTimeout: 200 * time.Millisecond,
+		Driver: patientDriver{}, Clients: 1, Seed: 8, Deadline: 200 * time.Millisecond, RequestTimeout: 200 * time.Millisecond,
 		OnDone: func(op load.Operation) {
 			select {
 			case failed <- op:

@@ -5,26 +5,27 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"whitewater/pkg/chaos/socket"
 )
 
 const patience = time.Minute
 
-// address returns a loopback address that was free a moment ago.
+// address reserves a loopback address until the test ends.
 func address(t *testing.T) string {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := socket.Reserve()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer listener.Close()
-	return listener.Addr().String()
+	t.Cleanup(func() { _ = port.Close() })
+	return port.Addr().String()
 }
 
 func startHub(t *testing.T) *Hub {
@@ -160,9 +161,12 @@ func TestClient_Errors(t *testing.T) {
 	if failure, ok := errors.AsType[*Error](err); !ok || failure.Code != CodeNodeNotFound || !failure.Definite() {
 		t.Errorf("a node that does not run: %v", err)
 	}
-	connect(t, hub, "n1") // never responds
+	n1 := connect(t, hub, "n1") // never responds
 	ctx, cancel := context.WithCancel(t.Context())
-	time.AfterFunc(time.Millisecond, cancel)
+	go func() {
+		defer cancel()
+		_, _ = n1.hub.next() // the client gives up only after its request has arrived
+	}()
 	if _, err := c.Call(ctx, "n1", map[string]any{"type": "read"}); !errors.Is(err, context.Canceled) || errors.Is(err, ErrNotSent) {
 		t.Errorf("a node that does not respond: %v", err)
 	}

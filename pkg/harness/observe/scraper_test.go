@@ -4,20 +4,33 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"whitewater/pkg/chaos/socket"
 )
 
-// page serves a growing counter.
+// page serves a growing counter. No other server gets its port before the test ends.
 func page(t *testing.T, start float64, value *atomic.Int64) *httptest.Server {
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	port, err := socket.Reserve()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = port.Close() })
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprintf(w, "# TYPE process_start_time_seconds gauge\nprocess_start_time_seconds %g\n", start)
 		fmt.Fprintf(w, "# TYPE raft_commit_index gauge\nraft_commit_index %d\n", value.Add(1))
 		fmt.Fprintf(w, "# TYPE other gauge\nother 1\n")
 	}))
+	_ = server.Listener.Close()
+	if server.Listener, err = net.ListenTCP("tcp", port.Addr()); err != nil {
+		t.Fatal(err)
+	}
+	server.Start()
 	t.Cleanup(server.Close)
 	return server
 }
@@ -43,6 +56,7 @@ func TestScraper_FollowsRestartsAndKeepsFailures(t *testing.T) {
 	s, err := NewScraper(ScraperOptions{
 		Targets:  func() []Target { return []Target{{Node: "n1", URL: url.Load().(string) + "/metrics"}} },
 		Interval: 2 * time.Millisecond,
+		Timeout:  20 * time.Second,
 		Record:   recorded,
 	})
 	if err != nil {

@@ -8,14 +8,28 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 )
 
+// manualDeadline is a context whose deadline passes when the test cancels it.
+type manualDeadline struct{ context.Context }
+
+func (c manualDeadline) Err() error {
+	if c.Context.Err() != nil {
+		return context.DeadlineExceeded
+	}
+	return nil
+}
+
 func TestSendUntil(t *testing.T) {
+	ctx, expire := context.WithCancel(t.Context())
+	defer expire()
 	asked := 0
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
-		if asked++; err != nil || string(body) != "x" || asked < 3 {
+		if asked++; asked == 5 { // the second call retries, so it has received a response
+			expire()
+		}
+		if err != nil || string(body) != "x" || asked < 3 {
 			http.Error(w, `{"error":"snapshot_in_progress"}`, http.StatusConflict)
 			return
 		}
@@ -25,9 +39,7 @@ func TestSendUntil(t *testing.T) {
 	if err := sendUntil(t.Context(), server.Client(), http.MethodPost, server.URL, []byte("x"), http.StatusAccepted); err != nil || asked != 3 {
 		t.Errorf("asked %d times: %v", asked, err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
-	defer cancel()
-	err := sendUntil(ctx, server.Client(), http.MethodPost, server.URL, nil, http.StatusAccepted)
+	err := sendUntil(manualDeadline{ctx}, server.Client(), http.MethodPost, server.URL, nil, http.StatusAccepted)
 	if err == nil || !strings.Contains(err.Error(), "status 409") || !isLate(err) {
 		t.Errorf("timed out: %v", err)
 	}

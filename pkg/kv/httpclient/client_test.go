@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"whitewater/pkg/bearer"
+	"whitewater/pkg/chaos/socket"
 )
 
 const token bearer.Token = "a-token-for-the-tests"
@@ -20,11 +21,15 @@ func serve(t *testing.T, handle http.HandlerFunc) *httptest.Server {
 	return server
 }
 
-// closed returns the URL of a node that has ended.
+// closed returns the URL of a node that has ended. The port stays reserved, so that no other server gets it.
 func closed(t *testing.T) string {
-	server := serve(t, nil)
-	server.Close()
-	return server.URL
+	t.Helper()
+	port, err := socket.Reserve()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = port.Close() })
+	return "http://" + port.Addr().String()
 }
 
 func put(t *testing.T, c *Client) (string, error) {

@@ -24,6 +24,9 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const patience = 20 * time.Second
 
+// longTimeout prevents an election when a busy machine stalls the leader.
+const longTimeout = 3 * time.Second
+
 // member is a replica with a real transport.
 type member struct {
 	replica   *raft.Replica
@@ -77,8 +80,8 @@ func startMembers(t *testing.T, ids ...protocol.NodeID) map[protocol.NodeID]*mem
 			Describe: func() string { return "I am " + string(id) },
 		})
 		replica, err := raft.New(raft.Options{
-			Options:   protocol.Options{ID: id, Members: ids, Rand: rand.New(rand.NewPCG(uint64(i), 1))},
-			Transport: m.transport, Storage: memory{}, StateMachine: m.applied,
+			Options:   protocol.Options{ID: id, Members: ids, ElectionTimeout: longTimeout, Rand: rand.New(rand.NewPCG(uint64(i), 1))},
+			Transport: m.transport, Storage: memory{}, StateMachine: m.applied, RPCTimeout: longTimeout,
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -159,7 +159,7 @@ func fromEnvironment(flags *pflag.FlagSet, environ []string) error {
 	return errors.Join(errs...)
 }
 
-// finish draws the seed and reads the files.
+// finish reads the files of --replay and --config. It chooses a random seed if none was given.
 func (c *config) finish() error {
 	if err := c.records.read(c); err != nil {
 		return err

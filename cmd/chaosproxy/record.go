@@ -80,7 +80,7 @@ func (r *records) session(o *chaos.Options) *record.Session {
 	return session
 }
 
-// close ends the session after the proxy, logs how a replay went, and closes the file of a record.
+// close ends the session, logs the result of a replay, and closes the file of --record. Close the proxy first.
 func (r *records) close(session *record.Session, log *slog.Logger) error {
 	err := session.Close()
 	if report, noReplay := session.Report(); noReplay == nil {

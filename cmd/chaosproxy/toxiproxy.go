@@ -27,8 +27,8 @@ func (t *toxiproxyFlags) add(flags *pflag.FlagSet, check func(name, rule string,
 	check("runtime-metrics", "true or false", nil)
 }
 
-// withTwoDashes returns args with a second dash before Toxiproxy's own flags, which its users write as -host=0.0.0.0. The parser would
-// read -host as -h. It reports other flags with one dash.
+// withTwoDashes adds a second dash to Toxiproxy's flags, which its users write as -host=0.0.0.0. Without it, the parser would read -host as
+// -h. It returns an error if another long flag has only one dash.
 func withTwoDashes(flags *pflag.FlagSet, args []string) ([]string, error) {
 	theirs := []string{"host", "port", "config", "seed", "proxy-metrics", "runtime-metrics", "version", "help"}
 	args = slices.Clone(args)
@@ -67,7 +67,7 @@ func (t *toxiproxyFlags) settle(flags *pflag.FlagSet, c *config) error {
 
 func sourceOf(f *pflag.Flag) string { return f.Value.(*checked).source }
 
-// errLogLevel is for a bad LOG_LEVEL, which other programs can use, too.
+// errLogLevel reports an invalid LOG_LEVEL. The variable may be set for another program, so the text also suggests --log-level.
 var errLogLevel = errors.New("must be trace, debug, info, warn, error, fatal or panic; unset it for the default, info, or give --log-level")
 
 // logLevel sets the level from LOG_LEVEL, with the values of Toxiproxy, if --log-level is not given.

@@ -27,6 +27,6 @@ func newServer(opts chaos.Options, witnessed bool, log *slog.Logger) (server *ch
 	}
 	opts.Handlers[witness.Path] = w
 	opts.Collectors = []prometheus.Collector{w.Collector()}
-	server = chaos.NewServer(opts) // before that there is no link, and so no finding
+	server = chaos.NewServer(opts) // Found uses server, but cannot run before this line: a finding needs a link
 	return server, w.Close
 }

@@ -15,14 +15,14 @@ import (
 	"whitewater/scenarios"
 )
 
-// named is a scenario of the catalogue or of a file.
+// named is a scenario to run. It comes from the catalogue or from a file.
 type named struct {
 	*scenario.Scenario
 	file string // its path as given; empty: from the catalogue
 
 	settings string   // flags that change it, as in " --set heartbeat-interval=80ms"
-	values   []string // of the settings, in a sweep
-	folder   string   // inside the folder of the whole run; "": the scenario's name
+	values   []string // value of each setting, in a sweep
+	folder   string   // name of its subfolder in the folder of the whole run; "": the scenario's name
 }
 
 // choose returns the scenarios that args name, or the whole catalogue. Its error lists everything that is wrong with args.
@@ -70,7 +70,7 @@ func completeNames(*cobra.Command, []string, string) ([]cobra.Completion, cobra.
 	return names, cobra.ShellCompDirectiveDefault
 }
 
-// completeSystem lists the systems that come with the harness, and after one of them the scenarios.
+// completeSystem completes the first argument with the systems that come with the harness, and later arguments with scenarios.
 func completeSystem(cmd *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	if len(args) == 0 && !cmd.Flags().Changed("lab") && !cmd.Flags().Changed("maelstrom") {
 		return systemNames(), cobra.ShellCompDirectiveDefault
@@ -87,7 +87,7 @@ func partName(arg string) string {
 	return ""
 }
 
-// partOf returns the scenarios of a part of the course's lab, or those that belong to none.
+// partOf returns the scenarios of a part of the course's lab. If part is "", it returns the scenarios that are not in the lab.
 func partOf(all []*scenario.Scenario, part string) []named {
 	var chosen []named
 	for _, s := range all {
@@ -98,7 +98,7 @@ func partOf(all []*scenario.Scenario, part string) []named {
 	return chosen
 }
 
-// find returns the scenario that an argument names, or all of a part of the lab.
+// find returns the scenario that arg names. If arg names a part of the lab, it returns all scenarios of that part.
 func find(all []*scenario.Scenario, arg string) ([]named, error) {
 	if part := partName(arg); part != "" {
 		return partOf(all, part), nil
@@ -128,7 +128,7 @@ func binaries(dir string, sys *system.System, chosen []named) (string, error) {
 		dir = filepath.Dir(self)
 	}
 	programs := []string{"chaosproxy"}
-	if sys.Mutant != nil { // it comes with the harness
+	if sys.Mutant != nil { // only raftnode has mutants, and its programs come with the harness
 		programs = append(programs, sys.Command[0])
 		if slices.ContainsFunc(chosen, func(s named) bool { return s.Cluster.Mutant != "" }) {
 			programs = append(programs, sys.Mutant.Program)

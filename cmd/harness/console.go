@@ -19,7 +19,8 @@ import (
 
 func consoleTokenPath(dir string) string { return filepath.Join(dir, "console.token") }
 
-// consoleToken returns the token of the folder's console. It is made once, so that an open page works again after the next up.
+// consoleToken returns the console's token from dir, and creates it if there is none. The token is reused, so a page that is still open
+// works again after the next "harness up".
 func consoleToken(dir string) (bearer.Token, error) {
 	path := consoleTokenPath(dir)
 	if token, err := bearer.ReadFile(path); !errors.Is(err, fs.ErrNotExist) {
@@ -29,7 +30,7 @@ func consoleToken(dir string) (bearer.Token, error) {
 	return bearer.Token(token), os.WriteFile(path, []byte(token+"\n"), 0o600)
 }
 
-// startConsole serves the page of a running cluster beside the harness's metrics. It returns the address to open.
+// startConsole serves the page of a running cluster on the same port as the harness's metrics. It returns the URL to open.
 func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scenario.Network, m *metrics) (observers, string, error) {
 	token, err := consoleToken(f.dir)
 	if err != nil {
@@ -89,7 +90,7 @@ func shortened(path string) string {
 	return cmp.Or(short, path)
 }
 
-// observers are told what the load does.
+// observers receive each operation of the load when it ends.
 type observers struct {
 	metrics *metrics
 	page    *console.Console

@@ -17,7 +17,7 @@ import (
 	"whitewater/pkg/harness/view"
 )
 
-// exportFormats write a run for other tools into its folder, and return the paths.
+// exportFormats has a function for each --format. The function writes files into the run's folder and returns their paths.
 var exportFormats = map[string]func(dir string) ([]string, error){"trace": exportTrace, "jepsen": exportHistories}
 
 func newExportCommand() *cobra.Command {
@@ -51,7 +51,7 @@ func newExportCommand() *cobra.Command {
 	return cmd
 }
 
-// scenarioFolder returns the folder of a scenario's run: dir, or the only one in dir.
+// scenarioFolder returns dir if it holds a scenario's run, or else the only subfolder of dir that holds one.
 func scenarioFolder(dir string) (string, error) {
 	if _, err := os.Stat(filepath.Join(dir, "result.json")); err == nil {
 		return dir, nil
@@ -98,7 +98,7 @@ func exportHistories(dir string) ([]string, error) {
 			return nil, err
 		}
 		if h.Key != "" {
-			path = filepath.Dir(path) // there can be hundreds
+			path = filepath.Dir(path) // list only the folder, because it can have hundreds of files
 		}
 		paths = append(paths, path)
 	}

@@ -40,7 +40,7 @@ func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, 
 		return err
 	}
 	defer func() { err = errors.Join(err, hub.Close()) }()
-	// One error now is better than one for each node and scenario.
+	// Try the program once first. If it is broken, the user gets one error instead of one for each node and scenario.
 	if err := maelstrom.Try(cmd.Context(), maelstrom.RelayOptions{Hub: hub.Address(), Cluster: "try", Topology: m.sendsTopology(), Program: program, Args: v.args}); err != nil {
 		return usage("--maelstrom: %w", err)
 	}
@@ -81,7 +81,7 @@ func (m maelstromFlags) validate() (program string, err error) {
 
 func (m maelstromFlags) sendsTopology() bool { return m.workload == "broadcast" }
 
-// system describes the nodes as a system file would. Each is a relay with the program beside it.
+// system describes the nodes as a system file would. Each node is a relay process that starts the program as its child.
 func (m maelstromFlags) system(program, hub string) (*system.System, error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -105,7 +105,7 @@ func (m maelstromFlags) system(program, hub string) (*system.System, error) {
 	return s, nil
 }
 
-// relayCommand is hidden: the harness starts it beside each program.
+// relayCommand is the hidden subcommand that the harness starts for each Maelstrom node.
 const relayCommand = "maelstrom-relay"
 
 func newRelayCommand() *cobra.Command {

@@ -20,7 +20,7 @@ import (
 // metrics are the Prometheus metrics of the command up. docs/harness.md lists them.
 type metrics struct {
 	registry   *prometheus.Registry
-	mux        *http.ServeMux // of the metrics and of the console
+	mux        *http.ServeMux // serves the metrics and the console
 	url        string         // where both are served
 	operations *prometheus.CounterVec
 	duration   *prometheus.HistogramVec
@@ -79,7 +79,7 @@ func (m *metrics) done(op load.Operation) {
 	m.duration.WithLabelValues(string(op.Kind), outcomeLabel(op.Outcome)).Observe(float64(op.Ended()-op.Call) / 1e9)
 }
 
-// watch adds the state of a cluster's nodes and of the faults between them.
+// watch makes later scrapes report the state of c's nodes and the active faults of n.
 func (m *metrics) watch(c *cluster.Cluster, n scenario.Network) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -15,8 +15,8 @@ import (
 // watchPause gives people time to see what a step does. Without it, many scenarios end within three seconds.
 const watchPause = 1500 * time.Millisecond
 
-// offer returns the scenarios that the page of a cluster can run: those that fit its system. Planted bugs need a program of their own; if
-// it is missing, so are their scenarios.
+// offer returns the scenarios that the console can run with this system. Scenarios with a planted bug need a separate program, and are left
+// out if that program is missing.
 func offer(f upFlags, sys *system.System) (console.Scenarios, error) {
 	all, err := choose(nil)
 	if err != nil {

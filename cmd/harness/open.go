@@ -59,8 +59,8 @@ func findReport(out, run string) (string, error) {
 	return "", usage("no run with a report in %s: run a scenario first, or give the folder of the runs with --out", out)
 }
 
-// reportIn returns the report in a folder: the list of a run of several scenarios, the folder's own report, or that of the only scenario
-// in it.
+// reportIn returns the path of the report in a folder. It looks for index.html, then for report.html, then for a report.html in a
+// subfolder.
 func reportIn(folder string) (string, error) {
 	var err error
 	for _, name := range []string{indexFile, reportFile} {
@@ -73,7 +73,7 @@ func reportIn(folder string) (string, error) {
 	if len(inside) == 0 {
 		return "", cmp.Or(globErr, err)
 	}
-	return inside[len(inside)-1], nil // of several tries, the last one was judged
+	return inside[len(inside)-1], nil // if there were several tries, the last one has the verdict
 }
 
 // browse opens a file with the desktop's browser, if there is a desktop.

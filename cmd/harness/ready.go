@@ -17,12 +17,13 @@ const (
 	readyPoll = 50 * time.Millisecond
 )
 
-// present returns the nodes that have run.
+// present returns the nodes that have been started at least once.
 func present(c *cluster.Cluster) []cluster.Endpoint {
 	return slices.DeleteFunc(c.Endpoints(), func(e cluster.Endpoint) bool { return !e.Started })
 }
 
-// awaitReady waits until every node of raftnode can serve clients, and lets the proxy count heartbeats. Other systems are ready by now.
+// awaitReady makes the proxy count heartbeats, and waits until every raftnode can serve clients. It does nothing for other systems: they
+// are ready when cluster.Start returns.
 func awaitReady(ctx context.Context, sys *system.System, c *cluster.Cluster, proxy scenario.Network) error {
 	if !sys.IsRaftnode() {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"whitewater/pkg/harness/view"
 )
 
-// Names of the report in the folder of each scenario, and of the list in the folder of a run of several scenarios.
+// Each scenario's folder has a reportFile. A run of several scenarios also has an indexFile, which lists the reports.
 const (
 	reportFile = "report.html"
 	indexFile  = "index.html"
@@ -34,8 +34,7 @@ func writeReport(result *scenario.Result, terminal *report.Terminal) {
 	result.Report, result.Story = path, run.Story
 }
 
-// summarize writes the summary files of a whole run, and prints the end of the terminal's output. If GitHub runs the harness, it gets
-// the results, too.
+// summarize writes the summary files of a whole run and prints the summary. In GitHub Actions, it also reports the results to GitHub.
 func summarize(f runFlags, run page.Index, folder string, chosen []named, results []scenario.Result, terminal *report.Terminal) error {
 	var where string
 	var err error
@@ -48,7 +47,8 @@ func summarize(f runFlags, run page.Index, folder string, chosen []named, result
 	return errors.Join(err, writeJUnit(folder, results), tellGitHub(terminal, results, where, os.Getenv))
 }
 
-// reportOf returns the report to name at the end: that of the only scenario, or a list of all. It returns the folder if there is none.
+// reportOf returns the path to print at the end of a run. For a single scenario, this is its report. Otherwise reportOf writes a list of
+// all reports and returns its path, or the folder if writing fails.
 func reportOf(run page.Index, folder string, results []scenario.Result, terminal *report.Terminal) string {
 	if len(results) == 1 && results[0].Report != "" {
 		return results[0].Report

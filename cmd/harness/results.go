@@ -50,7 +50,7 @@ func (f runFlags) notRun(sys *system.System, s named, err error) (scenario.Resul
 	}
 	result.Summary = "not run: " + err.Error()
 	if f.sweep != nil {
-		if _, reason, found := strings.Cut(err.Error(), "exit status 3: "); found { // what the node said
+		if _, reason, found := strings.Cut(err.Error(), "exit status 3: "); found { // keep only the node's own error message
 			result.Summary = "not run: " + reason
 		}
 		return result, nil

@@ -31,7 +31,7 @@ type runFlags struct {
 	seed     uint64
 	out      string
 	parallel int
-	tries    int           // of a scenario whose verdict stays unknown
+	tries    int           // maximum number of tries while a scenario's verdict is unknown
 	pause    time.Duration // scenario.Options.StepPause
 	bin      string
 	token    string          // path of the file with the proxy's token

@@ -26,7 +26,7 @@ const (
 	upRate      = 20   // operations per second
 	upClients   = 3
 	upMetrics   = "127.0.0.1:8470"
-	loadRenewal = 10 * time.Minute // a load keeps its history in memory, so a new one begins after this time
+	loadRenewal = 10 * time.Minute // a load keeps its history in memory, so it is replaced after this time to free that memory
 )
 
 // serve runs the cluster in this process until ctx ends.

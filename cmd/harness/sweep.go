@@ -68,7 +68,7 @@ func compare(f runFlags, run page.Index, folder string, chosen []named, results 
 	return path, err
 }
 
-// reason names the checks that a verdict other than pass comes from. The report has the details.
+// reason returns the names of the checks that caused a verdict of fail or unknown. The report has the details.
 func reason(r scenario.Result) string {
 	if r.Verdict == check.Pass {
 		return ""

@@ -155,7 +155,7 @@ func possible(cmd *cobra.Command, sys *system.System, all []named, names []strin
 	return chosen, nil
 }
 
-// lacks returns what the scenario needs and a system does not have here.
+// lacks returns the features that the scenario needs and that sys does not have on this machine.
 func (s named) lacks(sys *system.System) []string {
 	missing := s.Missing(sys)
 	if s.MovesClocks() {

@@ -16,7 +16,8 @@ func addTokenFile(flags *pflag.FlagSet, path *string) {
 	flags.Lookup(ctl.TokenFlag).DefValue = ""
 }
 
-// tokenFile returns the absolute path of a file with a valid token, because the proxy runs in another folder; "" stays "".
+// tokenFile checks the token in a file and returns the file's absolute path, because the proxy runs in another folder. It returns "" if
+// path is "".
 func tokenFile(path string) (string, error) {
 	if _, err := bearer.ReadFile(path); err != nil {
 		return "", usage("--%s: %w", ctl.TokenFlag, err)

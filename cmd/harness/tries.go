@@ -10,7 +10,7 @@ import (
 
 const (
 	defaultOut   = "runs"
-	defaultTries = 5 // of a scenario whose verdict stays unknown
+	defaultTries = 5 // maximum number of tries while a scenario's verdict is unknown
 )
 
 // untilJudged repeats a scenario until its verdict is pass or fail, or no tries are left. It retries only if another run can help: the

@@ -56,7 +56,8 @@ func (a *access) validate(rpcListen, httpListen string) error {
 	return errors.Join(problems...)
 }
 
-// isLoopback reports whether only this machine can connect to an address. If its host is unknown, listening fails anyway.
+// isLoopback reports whether only this machine can connect to an address. It also returns true if the address cannot be resolved, because
+// listening on it will fail anyway.
 func isLoopback(address string) bool {
 	resolved, err := net.ResolveTCPAddr("tcp", address)
 	return err != nil || resolved.IP.IsLoopback()

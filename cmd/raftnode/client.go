@@ -22,10 +22,10 @@ import (
 	"whitewater/pkg/kv/httpclient"
 )
 
-// urlVariable names the nodes for all commands that are clients.
+// urlVariable is the environment variable that gives the default of --url.
 const urlVariable = envPrefix + "URL"
 
-// session is the run of a command that talks to a cluster.
+// session holds the settings and the client of a command that sends requests to a cluster.
 type session struct {
 	urls    []string
 	json    bool
@@ -35,7 +35,8 @@ type session struct {
 	connect func(urls ...string) *httpclient.Client
 }
 
-// clientCommand adds the flags of all commands that talk to a cluster. do returns the exit code if there is no error.
+// clientCommand adds the flags that all client commands share, and returns an action that calls do. do returns the exit code. If it returns
+// exitOK with an error, the code becomes exitFailed.
 func clientCommand(flags *pflag.FlagSet, do func(ctx context.Context, s *session) (int, error)) action {
 	s := &session{}
 	var addresses, authorities, tokenFile string
@@ -80,7 +81,7 @@ func (s *session) prepare(addresses, authorities, tokenFile string) error {
 	return err
 }
 
-// localAddresses are those of nodes that were started with --local.
+// localAddresses returns the client addresses of nodes that were started with --local, separated by commas.
 func localAddresses() string {
 	var all []string
 	for i := range maxLocal {

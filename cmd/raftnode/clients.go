@@ -8,11 +8,11 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// maxClients limits the connections to the client port that make calls, and those that have not sent anything yet.
+// maxClients limits the connections that use the binary client protocol or have not sent anything yet. HTTP connections do not count.
 const maxClients = 16384
 
-// serveClients serves the client port: first the calls of the client protocol, and then HTTP. The first byte of a connection tells
-// them apart.
+// serveClients serves both the binary client protocol and HTTP on the client port. The first byte of a connection shows which protocol it
+// uses.
 func (n *node) serveClients() error {
 	web := &handover{Listener: n.http, conns: make(chan net.Conn), closed: make(chan struct{})}
 	n.calls = wire.NewServer(wire.ServerOptions{
@@ -30,9 +30,9 @@ func (n *node) serveClients() error {
 	return nil
 }
 
-// handover is the listener of the HTTP server. It accepts the connections that it is given.
+// handover is the listener of the HTTP server. Its Accept returns the connections that the wire server passes to give.
 type handover struct {
-	net.Listener // for its address
+	net.Listener // only Addr is used
 	conns        chan net.Conn
 	close        sync.Once
 	closed       chan struct{}

@@ -63,7 +63,7 @@ func runCommand(args []string, stdout, stderr io.Writer) (code int, ok bool) {
 	return exitSettings, true
 }
 
-// flags returns the flags of the command, and what it does.
+// flags returns the command's flags, and the action to run after they are parsed.
 func (c command) flags() (*pflag.FlagSet, action) {
 	flags := pflag.NewFlagSet(c.name, pflag.ContinueOnError)
 	flags.SetOutput(io.Discard)

@@ -13,7 +13,7 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// config holds all settings of a node. The flags write into the options of the parts, which also define the defaults.
+// config holds all settings of a node. The flags write directly into the Options of each package, which also define the defaults.
 type config struct {
 	raft      raft.Options
 	kv        kv.Options
@@ -35,13 +35,13 @@ type config struct {
 	printConfig   bool
 	version       bool
 
-	peers   []peer            // of peerList
+	peers   []peer            // parsed from peerList
 	sources map[string]string // where the value of each flag comes from
 }
 
 func defaults() *config {
 	options := raft.Options{}.WithDefaults()
-	options.DiskTimeout = 0 // it follows from --election-timeout
+	options.DiskTimeout = 0 // the default is derived later from --election-timeout
 	return &config{
 		raft:      options,
 		kv:        kv.Options{}.WithDefaults(),

@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	localRPCPort = 7101 // of n1 with --local; n2 has the next one
-	httpPortStep = 1000 // from a node's RPC port to its HTTP port
+	localRPCPort = 7101 // RPC port of n1 with --local; n2 has the next port
+	httpPortStep = 1000 // default HTTP port = RPC port + httpPortStep
 
 	// derivedCluster is the source of a default --cluster-id. The id stored in the data directory takes precedence over it.
 	derivedCluster = "hash of the first voters' names"
@@ -41,7 +41,7 @@ func (c *config) derive(f *pflag.FlagSet) error {
 	return errors.Join(c.deriveRest(f), c.checkPeers())
 }
 
-// derivePeers parses --peers, which --local replaces.
+// derivePeers parses --peers. With --local, it first generates the value of --peers.
 func (c *config) derivePeers(f *pflag.FlagSet) (err error) {
 	local, peers := c.local > 0, c.peerList != ""
 	switch {

@@ -16,7 +16,7 @@ type events struct {
 	done  chan struct{}  // closed when the last line is written
 
 	mu      sync.Mutex // guards the fields below, and keeps the events in order
-	members string     // of the last line about members
+	members string     // the members as last printed
 }
 
 // newEvents starts the goroutine that writes lines to w. finish stops it.

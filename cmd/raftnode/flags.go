@@ -106,7 +106,7 @@ func (c *config) parse(f *pflag.FlagSet, args, environ []string) (problems, err 
 			variables[name] = text
 		}
 	}
-	delete(variables, urlVariable) // it is for commands, and can be set in the same shell
+	delete(variables, urlVariable) // only client commands use it, but it may be set in the shell that starts a node
 	f.VisitAll(func(flag *pflag.Flag) {
 		name := envName(flag.Name)
 		text, ok := variables[name]

@@ -42,7 +42,7 @@ func (c *config) explainOtherDirectory(err error) error {
 		err, id, id)
 }
 
-// configured gives the members' addresses to the transport. The replica calls it while it is locked.
+// configured passes a new configuration to the transport and to watchMembers. It must not block: the replica holds its lock.
 func (n *node) configured(c protocol.Configuration) {
 	n.transport.SetMembers(c.Members)
 	select {

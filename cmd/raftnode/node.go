@@ -41,7 +41,7 @@ type node struct {
 	transport *transport.Transport
 	replica   *raft.Replica
 	service   *kv.Service
-	calls     *wire.Server // of clients
+	calls     *wire.Server // serves the binary client protocol
 	server    *http.Server
 
 	configurations chan protocol.Configuration // for watchMembers; a newer one replaces an unread one
@@ -79,8 +79,8 @@ func (n *node) wait(ctx context.Context) (string, error) {
 	}
 }
 
-// stop stops the node. With a reason, it first hands over its leadership and waits up to drainTime for requests in progress, and writes the
-// reason to the event log.
+// stop stops the node. If reason is not empty, the stop is graceful: the node transfers its leadership, waits up to drainTime for requests
+// in progress, and writes the reason to the event log.
 func (n *node) stop(reason string) error {
 	var errs []error
 	if reason != "" {
@@ -126,7 +126,7 @@ func (n *node) close() error {
 func (n *node) diskFree() int64 {
 	free, err := vfs.Disk().Free(n.config.storage.Dir)
 	if err != nil {
-		return 0 // the log reports failures of the disk
+		return 0 // storage.Log reports disk failures itself
 	}
 	return free
 }

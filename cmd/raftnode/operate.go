@@ -104,7 +104,7 @@ func transferCommand(flags *pflag.FlagSet) action {
 func encode(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {
-		panic(err) // the types here have nothing that JSON cannot hold
+		panic(err) // all types that callers pass can be encoded
 	}
 	return text
 }

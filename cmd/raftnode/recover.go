@@ -122,14 +122,14 @@ func (r *recovery) record(node protocol.NodeID, e protocol.Entry) error {
 	return events.Close()
 }
 
-// keepFiles makes a second data directory inside the first. Snapshots and all segments but the last never change, so links to them
-// are enough and take no space.
+// keepFiles copies the data directory dir to kept. It uses hard links for snapshots and for all segments except the last, because these
+// files never change.
 func keepFiles(dir, kept string) error {
 	for _, folder := range []string{"log", "snap"} {
 		if err := os.MkdirAll(filepath.Join(kept, folder), 0o755); err != nil {
 			return err
 		}
-		entries, err := os.ReadDir(filepath.Join(dir, folder)) // sorted, and segments have their numbers in front
+		entries, err := os.ReadDir(filepath.Join(dir, folder)) // sorted by name, so the newest segment comes last
 		if err != nil {
 			return err
 		}

@@ -19,7 +19,7 @@ import (
 // newClusterID returns a random id for a new cluster.
 func newClusterID() string { return fmt.Sprintf("%016x", rand.Uint64()) }
 
-// openBackup opens a backup and checks all of it, also whether this version can read the state.
+// openBackup opens a backup, verifies all its bytes, and checks that this version can read the state in it.
 func openBackup(file string) (*storage.BackupFile, error) {
 	backup, err := storage.OpenBackup(file)
 	if err != nil {
@@ -52,7 +52,7 @@ func describeBackup(backup *storage.BackupFile) string {
 	return text
 }
 
-// restoreCommand creates the data directory of the first node of a new cluster, which begins with a backup.
+// restoreCommand creates a data directory from a backup, for the first node of a new cluster.
 func restoreCommand(flags *pflag.FlagSet) action {
 	dir := flags.String("data-dir", "", "`DIRECTORY` to create (default ./ID.raft)")
 	id := flags.String("id", "n1", "`NAME` of the node that will use it")
@@ -81,7 +81,7 @@ func restore(file string, options storage.Options, stdout io.Writer) error {
 	}
 	defer backup.Close()
 	options.Dir = dir + ".restoring"
-	if err := os.RemoveAll(options.Dir); err != nil { // of an interrupted attempt
+	if err := os.RemoveAll(options.Dir); err != nil { // an interrupted restore may have left it
 		return err
 	}
 	if err := storage.Restore(options, backup); err != nil {
@@ -98,7 +98,7 @@ func restore(file string, options storage.Options, stdout io.Writer) error {
 	return nil
 }
 
-// printJoin says how to go on with a cluster of one.
+// printJoin prints how to start the only member of a new cluster, and how to add more nodes.
 func printJoin(w io.Writer, id protocol.NodeID, dir, cluster string) {
 	fmt.Fprintf(w, "start it with --id %s --data-dir %s; start others with --join --cluster-id %s and empty directories, and add them with raftnode members --add\n", id, dir, cluster)
 }

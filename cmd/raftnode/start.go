@@ -121,7 +121,7 @@ func (n *node) startReplica() error {
 	calls.HTTPAddress = advertised(n.config.httpAdvertise, n.config.httpListen, n.http)
 	calls.Linger = 3 * n.config.raft.ElectionTimeout
 	calls.Logger, calls.Metrics = n.logger, transport.NewMetrics(n.registry)
-	calls.Describe = func() string { return n.service.Describe() } // the service is there before peers are served
+	calls.Describe = func() string { return n.service.Describe() } // n.service is set before the transport serves peers
 	n.transport = transport.New(calls)
 	n.closers = append(n.closers, n.transport.Close)
 
@@ -187,7 +187,7 @@ func newHTTPServer(handler http.Handler, maxKeyBytes int, logger *slog.Logger) *
 		ReadTimeout:       10 * time.Second,
 		WriteTimeout:      60 * time.Second,
 		IdleTimeout:       2 * time.Minute,
-		MaxHeaderBytes:    16<<10 + 3*maxKeyBytes, // an escaped byte of a key takes three
+		MaxHeaderBytes:    16<<10 + 3*maxKeyBytes, // percent-encoding turns one byte of a key into up to three
 		ErrorLog:          slog.NewLogLogger(logger.Handler(), slog.LevelDebug),
 	}
 }

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	viewTimeout = 5 * time.Second // for the first node to report the cluster's status
-	viewGrace   = time.Second     // for the others after that; each waits half a second for its peers
+	viewTimeout = 5 * time.Second // how long to wait for the first node to report the cluster's status
+	viewGrace   = time.Second     // how much longer to wait for the other nodes; each waits half a second for its peers
 )
 
 // statusCommand shows all nodes. The exit code is 1 if no leader has a quorum.
@@ -59,7 +59,8 @@ func exitCode(c overview.Cluster) int {
 	return exitFailed
 }
 
-// view asks all nodes in --url that can be reached, and joins what they know. Nodes of other clusters do not count.
+// view asks all nodes in --url and merges their answers. The first node in --url that answers determines the cluster id, and answers with
+// another id are ignored.
 func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, viewTimeout)
 	defer cancel()
@@ -117,7 +118,7 @@ func (s *session) show(c overview.Cluster) error {
 	return err
 }
 
-// frame prints one reading of --watch. On a terminal it replaces the one before, line by line, so that nothing flickers.
+// frame prints one update of --watch. On a terminal it overwrites the previous update line by line, to avoid flicker.
 func (s *session) frame(c overview.Cluster, err error) error {
 	text := table(c)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 const (
 	minHeartbeatInterval = 100 * time.Millisecond // below it, a peer may get more than ten heartbeats in a second
 	frameOverhead        = 64 << 10               // space in a frame for everything except keys, values and snapshot data
-	maxAddressBytes      = 256                    // of an advertised address, which is stored in the log
+	maxAddressBytes      = 256                    // limit for an advertised address, because it is stored in the log
 )
 
 // validate checks the settings that depend on each other.
@@ -64,7 +64,7 @@ func unspecified(host string) bool {
 	return host == "" || ip != nil && ip.IsUnspecified()
 }
 
-// inside reports whether a file is in a directory or below it. An empty name is not.
+// inside reports whether a file is in a directory or below it. It returns false if file is "".
 func inside(dir, file string) bool {
 	if file == "" {
 		return false

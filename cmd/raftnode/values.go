@@ -115,7 +115,7 @@ func formatSize(n int) string {
 	return strconv.Itoa(n)
 }
 
-// boolean is a flag that stores true as on, and false as !on.
+// boolean is a true/false flag. If on is false, it stores the opposite value, as --pre-vote does in DisablePreVote.
 func boolean(at *bool, on bool) value[bool] {
 	return value[bool]{
 		at: at, kind: "bool", rule: "true or false",

@@ -4,6 +4,6 @@
 //	token.Authorize(request)          // the client
 //	if !token.Allows(request) { … }   // the server
 //
-// A token travels in the header Authorization only, and never in a URL, which logs and browsers keep. It does not encrypt anything:
-// whoever can read the traffic can read it.
+// A token is sent only in the Authorization header. It is never put in a URL, because logs and browsers keep URLs. This package does not
+// encrypt anything: without TLS, anyone who can read the traffic can read the token.
 package bearer

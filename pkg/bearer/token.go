@@ -15,11 +15,11 @@ import (
 type Token string
 
 const (
-	minBytes = 16 // fewer can be guessed
+	minBytes = 16 // a shorter token could be guessed
 	maxBytes = 1024
 )
 
-// form is what RFC 6750 allows.
+// form is the token syntax of RFC 6750.
 var form = regexp.MustCompile(`^[A-Za-z0-9._~+/-]+=*$`)
 
 // ReadFile reads a token from a file. White space around it is ignored. Without a path there is no token.

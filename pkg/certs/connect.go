@@ -19,7 +19,7 @@ const (
 	maxLogged        = 1000 // maximum number of hosts in refusals
 )
 
-// ForClients returns the configuration of a server for clients. They need no certificate.
+// ForClients returns the TLS configuration of the port that serves clients. Clients need no certificate.
 func (i *Identity) ForClients() *tls.Config {
 	return &tls.Config{
 		MinVersion:     tls.VersionTLS12,
@@ -27,7 +27,7 @@ func (i *Identity) ForClients() *tls.Config {
 	}
 }
 
-// Trust returns the configuration of a client that accepts servers with a certificate of the authorities in a PEM file.
+// Trust returns a client's TLS configuration. It accepts servers whose certificate was signed by an authority in the given PEM file.
 func Trust(authorities string) (*tls.Config, error) {
 	text, err := readFile(authorities)
 	if err != nil {
@@ -51,7 +51,7 @@ func (i *Identity) Dial(ctx context.Context, id, address string) (net.Conn, erro
 		MinVersion: tls.VersionTLS13,
 		// Send the certificate even if the server names other authorities. Then the server can log what is wrong.
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &c.certificate, nil },
-		// crypto/tls would compare the address, and not the node's id.
+		// The default check of crypto/tls compares host names. VerifyConnection replaces it, and compares the node's id.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if err := i.verify(c, state.PeerCertificates, x509.ExtKeyUsageServerAuth); err != nil {
@@ -135,7 +135,8 @@ func (c *conn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Close implements net.Conn. It skips TLS's close_notify message, because sending it could block. Frames do not need it.
+// Close implements net.Conn. It skips TLS's close_notify message, because sending it could block. The receiver can detect a truncated frame
+// without it.
 func (c *conn) Close() error { return c.NetConn().Close() }
 
 // refusals are the times at which refused connections were logged, by the client's host.

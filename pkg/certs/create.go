@@ -23,7 +23,7 @@ import (
 const (
 	authorityName     = "ca"
 	authorityLifetime = 365 * 24 * time.Hour
-	clockDifference   = time.Hour // between this machine and those that check the certificates
+	clockDifference   = time.Hour // allowed clock skew between this machine and those that check the certificates
 )
 
 // Set says which certificates Create makes.
@@ -31,7 +31,7 @@ type Set struct {
 	Dir      string
 	Nodes    []string      // ids
 	Hosts    []string      // names and IP addresses at which clients reach the nodes
-	Lifetime time.Duration // of the nodes' certificates
+	Lifetime time.Duration // how long the nodes' certificates are valid
 }
 
 // FilesOf returns the files of a node in dir, as Create names them.
@@ -73,7 +73,7 @@ func Create(s Set) error {
 	return nil
 }
 
-// openAuthority returns the certificate and the key of the authority in dir.
+// openAuthority returns the certificate and the key of the authority in dir. It creates them if there is no authority yet.
 func openAuthority(dir string) (*tls.Certificate, error) {
 	files := FilesOf(dir, authorityName)
 	pair, err := tls.LoadX509KeyPair(files.Cert, files.Key)

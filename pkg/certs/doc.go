@@ -13,5 +13,5 @@
 //
 // Watch reads the files again when they change. Open connections continue with the old certificates.
 //
-// Create makes certificates for trying this out.
+// Create makes certificates for trying out TLS.
 package certs

@@ -146,7 +146,7 @@ func (i *Identity) checkNode(c *credentials) error {
 // Expires returns when the certificate expires.
 func (i *Identity) Expires() time.Time { return i.current.Load().certificate.Leaf.NotAfter }
 
-// verify checks a chain, the node's own certificate first, against the authorities.
+// verify checks a chain against the authorities. chain[0] is the leaf certificate.
 func (i *Identity) verify(c *credentials, chain []*x509.Certificate, usage x509.ExtKeyUsage) error {
 	intermediates := x509.NewCertPool()
 	for _, parent := range chain[1:] {

@@ -2,7 +2,7 @@ package certs
 
 import "time"
 
-// Watch uses new files soon after they have changed, until done is closed. It logs that, and warns before the certificate expires.
+// Watch reloads the files soon after they change, until done is closed. It logs each reload, and warns before the certificate expires.
 func (i *Identity) Watch(done <-chan struct{}) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()

@@ -21,7 +21,7 @@ type address struct {
 
 	mu     sync.Mutex // guards the fields below
 	users  []*linkPort
-	shared bool // several links use or have used it; a remaining link does not get the connections of deleted ones
+	shared bool // several links use or have used the address; stays true, so that no link gets the callers of a deleted link
 }
 
 // linkPort is the part of an address that belongs to one link. A disabled link keeps it.
@@ -55,7 +55,8 @@ func (st *step) bind(l *managedLink, addr *net.TCPAddr) (*linkPort, error) {
 	return p, nil
 }
 
-// addressFor returns the address that a link can share at addr; nil if no other link is there, or if both have no source.
+// addressFor returns the existing address at addr that l can share. It returns nil if no other link uses addr, or if neither l nor the
+// other link has a source.
 func (s *state) addressFor(l link.Spec, addr *net.TCPAddr) (*address, error) {
 	var found *address
 	for _, other := range s.sortedLinks() {
@@ -126,7 +127,7 @@ func (p *linkPort) yield() error {
 	return p.port.Yield()
 }
 
-// Close gives up the link's part. The last one frees the port.
+// Close removes the link from the address. It frees the port if no other link uses it.
 func (p *linkPort) Close() error {
 	err := p.Unlisten()
 	p.mu.Lock()
@@ -139,7 +140,8 @@ func (p *linkPort) Close() error {
 	return errors.Join(err, p.port.Close())
 }
 
-// accept gives a connection to the link of its source. It waits if a new process can still become a source.
+// accept gives a connection to the link of its source. If the calling process has just started and is not a source yet, the connection
+// waits in another goroutine (see registrationTime).
 func (a *address) accept(client *net.TCPConn) {
 	links, shared := a.current()
 	if !shared && len(links) > 0 {
@@ -154,7 +156,8 @@ func (a *address) accept(client *net.TCPConn) {
 	a.server.network.Go(a.server.callers.awaitSource(who, func(who caller) { a.dispatch(client, who) }))
 }
 
-// dispatch gives a connection to the link of its source, or else to the one without a source, or else resets it.
+// dispatch gives a connection to the link of its source. If there is no such link, it uses the link without a source. If that does not
+// exist either, it resets the connection.
 func (a *address) dispatch(client *net.TCPConn, who caller) {
 	var own, others *link.Link
 	links, _ := a.current()

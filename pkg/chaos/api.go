@@ -24,7 +24,7 @@ const requestIDHeader = "X-Toxiproxy-Request-Id"
 type api struct {
 	server    *Server
 	http      *http.Server
-	heartbeat time.Duration // longest silence of an event stream
+	heartbeat time.Duration // time without events after which an event stream sends a comment
 }
 
 func newAPI(s *Server) *api {
@@ -117,7 +117,7 @@ func (a *api) fail(w http.ResponseWriter, err error) {
 	http.Error(w, string(text), e.Status)
 }
 
-// guard rejects requests of browsers, whatever page they show, and those without the token. It also limits bodies and counts requests.
+// guard rejects requests from browsers and requests without the token. It also limits the size of bodies and counts requests.
 func (a *api) guard(next http.Handler) http.Handler {
 	crossOrigin := http.NewCrossOriginProtection()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

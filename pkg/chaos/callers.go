@@ -11,8 +11,8 @@ import (
 	"whitewater/pkg/chaos/process"
 )
 
-// registrationTime is how long after its start a process can be registered as a source while its connections wait. The wait is needed
-// because a harness learns the PID of a node only after starting it.
+// registrationTime is how long the proxy waits for a new process to be registered as a source, counted from the start of the process. Its
+// connections wait meanwhile. This is needed because a harness learns the PID of a node only after starting it.
 const registrationTime = time.Second
 
 // callers finds out which source has opened a connection.
@@ -41,7 +41,7 @@ func (c *callers) sourceOf(p process.Process) (name string, ok bool) {
 	return c.sources.Load().NameOf(p)
 }
 
-// caller is who opened a connection.
+// caller describes the process that opened a connection.
 type caller struct {
 	process process.Process // zero: not found
 	err     error           // why it was not found

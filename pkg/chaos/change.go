@@ -52,7 +52,7 @@ type Applied struct {
 // The causes of a step.
 const (
 	CauseControl = "control"  // the control API, or Server.Apply
-	CauseExpiry  = "expiry"   // the duration of something was over
+	CauseExpiry  = "expiry"   // the duration of a toxic, a message fault or a partition ended
 	CauseTrigger = "trigger " // a trigger, whose name follows
 	CauseReplay  = "replay"   // a record is being replayed
 )
@@ -70,7 +70,8 @@ func (c Changes) MarshalJSON() ([]byte, error) {
 	return encode(named)
 }
 
-// maxNesting limits the JSON depth of changes, which grows when triggers add triggers. Each level is parsed again for every level around it.
+// maxNesting limits the JSON depth of changes, which grows when triggers add triggers.
+// Each level is parsed again for every level around it.
 const maxNesting = 64
 
 var errOneField = errors.New("a change must have exactly one field, such as heal_all or add_toxic")

@@ -17,10 +17,11 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// Client drives a Server in another process, or the chaosproxy program, over its control API. Do makes a change. Apply and Populate make
-// several, and the other methods read the state. A response with an error is returned as an *Error, in which errors.Is finds this package's errors.
+// Client controls a Server in another process, such as chaosproxy, through the control API. Do makes one change. Apply and Populate make
+// several, and the other methods read the state. An error response is returned as an *Error. Use errors.Is to compare it with the errors of
+// this package.
 type Client struct {
-	Token bearer.Token // that the server requires; "": none; set it before the first request
+	Token bearer.Token // the token that the server requires; "": none; set it before the first request
 
 	base string
 	http *http.Client
@@ -46,7 +47,7 @@ func NewTLSClient(baseURL string, trust *tls.Config) *Client {
 // Close closes idle connections.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
-// applyOne implements Applier. It uses the change's own request if that can express the change.
+// applyOne implements Applier. It uses the route for this kind of change, or POST /batch if no route can express the change.
 func (c *Client) applyOne(ctx context.Context, change Change) (any, error) {
 	k, err := kindOf(change)
 	if err != nil {
@@ -152,17 +153,17 @@ func (c *Client) Presets(ctx context.Context) ([]Preset, error) {
 	return get[[]Preset](ctx, c, "/presets")
 }
 
-// Partitions returns all partitions by name.
+// Partitions returns all partitions, sorted by name.
 func (c *Client) Partitions(ctx context.Context) ([]Partition, error) {
 	return get[[]Partition](ctx, c, "/partitions")
 }
 
-// Groups returns all groups by name.
+// Groups returns all groups, sorted by name.
 func (c *Client) Groups(ctx context.Context) ([]Group, error) {
 	return get[[]Group](ctx, c, "/groups")
 }
 
-// Sources returns all sources by name.
+// Sources returns all sources, sorted by name.
 func (c *Client) Sources(ctx context.Context) ([]Source, error) {
 	return get[[]Source](ctx, c, "/sources")
 }
@@ -182,7 +183,7 @@ func (c *Client) Trigger(ctx context.Context, name string) (Trigger, error) {
 	return get[Trigger](ctx, c, "/triggers/"+url.PathEscape(name))
 }
 
-// Version returns the version of Toxiproxy whose API the server has, and the server's own.
+// Version returns the version of the Toxiproxy API that the server implements, and the version of chaosproxy.
 func (c *Client) Version(ctx context.Context) (toxiproxy, chaosproxy string, err error) {
 	var v struct{ Version, Chaosproxy string }
 	err = c.Get(ctx, "/version", &v)

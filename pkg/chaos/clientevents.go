@@ -54,7 +54,7 @@ type eventReader struct {
 	client *Client
 	filter event.Filter
 
-	lines  *bufio.Scanner // of the open connection; nil: none is open
+	lines  *bufio.Scanner // reads the open connection; nil if none is open
 	close  func() error   // closes the connection
 	silent *time.Timer    // closes it after eventSilence
 }

@@ -9,10 +9,10 @@ import (
 	"whitewater/pkg/chaos/event"
 )
 
-// Error is the response of the control API instead of a result. A Client returns it as the server sent it.
+// Error is an error response of the control API. A Client returns it as the server sent it.
 type Error struct {
 	Text   string `json:"error"`
-	Status int    `json:"status"` // of the HTTP response
+	Status int    `json:"status"` // the HTTP status code
 }
 
 func (e *Error) Error() string { return e.Text }
@@ -25,7 +25,7 @@ func (e *Error) Is(target error) bool {
 
 // The texts are Toxiproxy's if Toxiproxy has the same error. errors.Is finds these errors in what a Server or a Client returns.
 var (
-	// ErrBadBody is returned when a request's body is not JSON or does not fit.
+	// ErrBadBody is returned when a request's body is not JSON or does not have the expected structure.
 	ErrBadBody = &Error{"bad request body", http.StatusBadRequest}
 	// ErrMissingField is returned when a required field is absent; its name follows.
 	ErrMissingField = &Error{"missing required field", http.StatusBadRequest}
@@ -96,7 +96,7 @@ func eventError(err error) error {
 	return invalid(err)
 }
 
-// statusOf returns err as an Error, with status 500 for errors of the operating system.
+// statusOf returns the Error in err. Any other error, such as one from the operating system, becomes an Error with status 500.
 func statusOf(err error) *Error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e

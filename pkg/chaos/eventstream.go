@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	eventHeartbeat    = 15 * time.Second // after this time without an event, the server sends a comment, so that clients notice a dead connection
+	eventHeartbeat    = 15 * time.Second // an idle stream sends a comment this often, so that clients notice a dead connection
 	eventWriteTimeout = 30 * time.Second // for one batch of events; a reader that takes longer is disconnected
 	eventBatchBytes   = 64 << 10
 )
@@ -72,7 +72,7 @@ func (a *api) sendEvents(w http.ResponseWriter, r *http.Request, sub *event.Subs
 	}
 }
 
-// appendEvents waits for events and appends them as they are sent. After a silence it appends a comment.
+// appendEvents waits for events and appends them to dst as server-sent events. If none comes within a.heartbeat, it appends a comment.
 func (a *api) appendEvents(ctx context.Context, dst []byte, sub *event.Subscription) ([]byte, error) {
 	silence, cancel := context.WithTimeout(ctx, a.heartbeat)
 	defer cancel()

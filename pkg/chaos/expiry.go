@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// expiry is when something ends by itself; zero: never.
+// expiry is the time at which a toxic, a message fault or a partition is removed automatically; zero: never.
 type expiry struct{ at time.Time }
 
 const maxDurationMS = 30 * 24 * 60 * 60 * 1000
@@ -27,7 +27,7 @@ func validateDuration(ms int64) error {
 
 func (e expiry) isOver(now time.Time) bool { return !e.at.IsZero() && !e.at.After(now) }
 
-// leftMS returns the rest of the duration, at least 1; 0 if there is no end.
+// leftMS returns the remaining time in milliseconds, at least 1. It returns 0 if there is no time limit.
 func (e expiry) leftMS() int64 {
 	if e.at.IsZero() {
 		return 0
@@ -52,7 +52,7 @@ func (s *state) expiries() []expiry {
 	return slices.DeleteFunc(ends, func(e expiry) bool { return e.at.IsZero() })
 }
 
-// scheduleExpiryLocked sets the timer to the first end of a duration.
+// scheduleExpiryLocked sets the timer to the earliest expiry.
 func (s *Server) scheduleExpiryLocked() {
 	if s.expiry != nil {
 		s.expiry.Stop()

@@ -68,7 +68,8 @@ func (a AddFault) apply(st *step) (AddedFault, error) {
 
 type generationKey struct{ link, fault string }
 
-// nextGeneration counts the faults that a link has had under one name, while the proxy records or replays.
+// nextGeneration increments and returns the number of faults that the link has had under this name. It returns 0 unless the proxy records
+// or replays.
 func (s *state) nextGeneration(link, fault string) uint64 {
 	if s.generations == nil {
 		return 0
@@ -130,7 +131,7 @@ func (s *state) linksOr(name string) ([]*managedLink, error) {
 // that a partition cuts, released messages are lost.
 type Release struct {
 	Link  string `json:"link,omitempty"`  // "": every link that has the fault
-	Name  string `json:"name"`            // of the fault
+	Name  string `json:"name"`            // the name of the Hold fault
 	Count int    `json:"count,omitempty"` // release this many, counted over all links; 0: all
 }
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Group is a name for several nodes. It can stand wherever nodes are named. Its nodes are looked up when a change takes effect, so
-// that a later change of the group has no influence on what is active.
+// Group is a name for several nodes, for use in partitions and in Targets. The nodes are looked up when a change takes effect. So changing
+// the group later does not affect active partitions and faults.
 type Group struct {
 	Name  string   `json:"name"`
 	Nodes []string `json:"nodes"`
@@ -53,7 +53,7 @@ func (r RemoveGroup) apply(st *step) (any, error) {
 	return nil, nil
 }
 
-// Groups returns all groups by name.
+// Groups returns all groups, sorted by name.
 func (s *Server) Groups() []Group {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -64,7 +64,8 @@ func (s *Server) Groups() []Group {
 	return all
 }
 
-// expand replaces groups by their nodes. It rejects a node that no link has, because a misspelt name would have no effect.
+// expand replaces groups by their nodes. It rejects a node that is not the source or target of any link. Otherwise a misspelt name would be
+// ignored silently.
 func (s *state) expand(field string, names []string) ([]string, error) {
 	var nodes []string
 	for _, name := range names {

@@ -20,7 +20,7 @@ func kinds() []kind {
 		define(Create{Enabled: true}, "create", "POST /proxies", all, created),
 		define(Update{}, "update", "PATCH /proxies/{link}", all, ok),
 		define(Delete{}, "delete", "DELETE /proxies/{link}", none, noContent),
-		define(SetUpstreams{}, "set_upstreams", "", none, ok), // POST /upstreams has another body: see api.go
+		define(SetUpstreams{}, "set_upstreams", "", none, ok), // POST /upstreams has a different body: see routes.go
 		define(ResetConnections{}, "reset_connections", "", none, ok),
 		define(Reset{}, "reset", "POST /reset", none, noContent),
 
@@ -49,17 +49,17 @@ func kinds() []kind {
 	}
 }
 
-// What the body of a change's own request contains, if it is not a single field.
+// Values of kind.body, which says what the HTTP request body contains. Any other value names the one field that is sent as the body.
 const (
 	none     = ""
 	all      = "*" // the fields that are not in the path
-	optional = "?" // the same, or nothing
+	optional = "?" // like all, but the body may be empty
 )
 
 // kind is one type of change.
 type kind struct {
 	name         string
-	method, path string // of its own request; "": it has none
+	method, path string // the HTTP route for this kind of change; "": none
 	body         string // none, all, optional, or a field
 	status       int
 	of           reflect.Type

@@ -18,8 +18,10 @@ const (
 
 // Proxy is a link as the control API shows it: Toxiproxy's fields, and Protocol, Source and Target.
 type Proxy struct {
-	Name     string `json:"name"`
-	Listen   string `json:"listen"`             // host:port; no host is Options.ListenHost, port 0 or "" takes a free one; responses have the real address; see Source for sharing one
+	Name string `json:"name"`
+	// Listen is host:port. The default host is Options.ListenHost. Port 0 or an empty Listen takes a free port. Once the link has listened,
+	// API responses show the real address. Several links can share an address: see the type Source.
+	Listen   string `json:"listen"`
 	Upstream string `json:"upstream"`           // host:port; port 0 means that it is not known yet: connections end at once
 	Enabled  bool   `json:"enabled"`            // false refuses connections; absent in JSON = true
 	Protocol string `json:"protocol,omitempty"` // ProtocolBytes or ProtocolMsgpackRPC
@@ -30,7 +32,7 @@ type Proxy struct {
 	Toxics []Toxic `json:"toxics"`
 }
 
-// Create creates a link. With its toxics it takes effect in one step, so that no connection passes without them.
+// Create creates a link. The link and its toxics take effect in the same step, so no connection passes without the toxics.
 type Create Proxy
 
 // Validate implements Change.

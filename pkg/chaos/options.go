@@ -13,20 +13,20 @@ import (
 
 // Options configure a Server. The zero value is usable.
 type Options struct {
-	Seed    uint64       // of all random decisions
+	Seed    uint64       // the seed for all random decisions
 	Logger  *slog.Logger // nil: no log
 	Limits  Limits
 	Version string       // shown by /version, next to Toxiproxy's version; "": "devel"
-	Token   bearer.Token // that requests to the control API must have, for /metrics, too; "": none
+	Token   bearer.Token // the token that the control API requires, including /metrics; "": none
 
-	ListenHost       string        // of links whose listen address has no host; "": 127.0.0.1
+	ListenHost       string        // the host for links whose listen address has none; "": 127.0.0.1
 	DialTimeout      time.Duration // for one connection to an upstream; 0: 5 s
 	ProxyMetrics     bool          // expose toxiproxy_* series, too
 	NoRuntimeMetrics bool          // leave out go_* and process_* series
 
-	Observer   link.Observer           // of the frames on msgpack-rpc links; nil: none
+	Observer   link.Observer           // sees the frames on msgpack-rpc links; nil: none
 	Recorder   Recorder                // nil: none
-	Handlers   map[string]http.Handler // more paths of the control API; they have its protection against browsers
+	Handlers   map[string]http.Handler // more paths of the control API; they also require the token and reject browsers
 	Collectors []prometheus.Collector  // more series on /metrics
 }
 
@@ -40,16 +40,16 @@ type Recorder interface {
 // Limits bound what one process uses.
 type Limits struct {
 	MaxConnections   int // per link; further ones are reset; 0: 4096
-	MaxBufferedBytes int // that faults hold back, per connection and direction; at this limit the proxy stops reading; 0: 64 MiB
-	MaxBufferedTotal int // the same for all connections together; at this limit, directions that hold 1 MiB or more stop reading; 0: 512 MiB
+	MaxBufferedBytes int // bytes that wait in faults, per connection and direction; at this limit the proxy stops reading; 0: 64 MiB
+	MaxBufferedTotal int // the same over all connections; at this limit, directions that hold 1 MiB or more stop reading; 0: 512 MiB
 	MaxFrameBytes    int // on msgpack-rpc links; 0: 16 MiB
 	MaxPending       int // requests without a response, per connection of a msgpack-rpc link; 0: 65,536
 	MaxMethods       int // method names with series of their own, per link; the others count as "other"; 0: 64
-	MaxBodyBytes     int // of a request to the control API; 0: 1 MiB
+	MaxBodyBytes     int // size of a request body in the control API; 0: 1 MiB
 
-	MaxEventStreams int // open at a time; 0: 64
-	MaxQueuedEvents int // that wait for one reader; a slower reader loses events and is told how many; 0: 4096
-	MaxKeptEvents   int // for readers that reconnect; message and fault events have a second buffer of this size; 0: 4096
+	MaxEventStreams int // event streams that are open at the same time; 0: 64
+	MaxQueuedEvents int // events that wait for one reader; a slower reader loses events and is told how many; 0: 4096
+	MaxKeptEvents   int // events kept for readers that reconnect; message and fault events have a second buffer of this size; 0: 4096
 }
 
 func (o Options) withDefaults() Options {

@@ -37,14 +37,14 @@ const (
 type Partition struct {
 	Name      string     `json:"name"`
 	Shape     string     `json:"shape,omitempty"`   // ShapeGroups (default): no group reaches another one
-	Groups    [][]string `json:"groups,omitempty"`  // of nodes or named groups; nodes in none are not affected
-	Nodes     []string   `json:"nodes,omitempty"`   // of a ring, in its order
+	Groups    [][]string `json:"groups,omitempty"`  // each lists nodes or named groups; unlisted nodes are not affected
+	Nodes     []string   `json:"nodes,omitempty"`   // the nodes of a ShapeRing, in their order on the ring
 	Mode      string     `json:"mode"`              // "": ModeBlackHole
 	Direction string     `json:"direction"`         // "": DirectionBoth; one way is between exactly two groups
 	OneWay    string     `json:"one_way,omitempty"` // required for DirectionOneWay; ModeRefuse allows only OneWayCall
 
 	DurationMS int64 `json:"duration_ms,omitempty"` // 0: until it is healed
-	ExpiresMS  int64 `json:"expires_ms,omitempty"`  // in responses: the rest of DurationMS
+	ExpiresMS  int64 `json:"expires_ms,omitempty"`  // in API responses: the time left until the partition heals
 
 	Links []string `json:"links"` // in responses: the links that it cuts
 }
@@ -128,7 +128,7 @@ func (p Partition) Cut(source, target string) link.Cut {
 	if !p.separates(source, target) {
 		return link.Cut{}
 	}
-	forward := p.groupOf(source) == 0 // matters only one way
+	forward := p.groupOf(source) == 0 // used only for DirectionOneWay
 	switch {
 	case p.Direction == DirectionOneWay && p.OneWay == OneWayPackets:
 		return link.Cut{Lost: [2]bool{decide.Upstream: forward, decide.Downstream: !forward}}

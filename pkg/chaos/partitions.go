@@ -81,7 +81,7 @@ func (HealAll) apply(st *step) ([]Partition, error) {
 	return healed, nil
 }
 
-// Partitions returns all partitions by name.
+// Partitions returns all partitions, sorted by name.
 func (s *Server) Partitions() []Partition {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,10 +9,10 @@ import (
 	"slices"
 )
 
-// plan is the changes of a trigger. Their texts can contain placeholders such as $source, which have other values at each firing.
+// plan holds the changes of a trigger. Their strings can contain placeholders such as $source, which are replaced at each firing.
 type plan struct {
 	do           Changes
-	tree         any             // do as decoded JSON; nil if it contains no placeholder
+	tree         any             // the field do as decoded JSON; nil if it contains no placeholder
 	placeholders map[string]bool // the placeholders that it contains, without $
 }
 
@@ -121,8 +121,8 @@ func (p plan) missing(values placeholderValues) error {
 	return nil
 }
 
-// mapTexts returns tree with each text replaced by f's result, keys of objects too. The changes of a trigger inside tree keep their
-// placeholders, because these are about the messages of that trigger.
+// mapTexts returns a copy of tree with f applied to each string, including the keys of objects. It skips the changes of a nested trigger,
+// because their placeholders are replaced when that trigger fires.
 func mapTexts(tree any, f func(string) string) any {
 	switch tree := tree.(type) {
 	case string:

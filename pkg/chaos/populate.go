@@ -57,7 +57,7 @@ func (s *Server) createAll(proxies []Proxy) ([]Proxy, bool) {
 	}
 	a, err := s.Apply(changes...)
 	if err != nil || len(proxies) == 0 {
-		return nil, false // create them one after the other: those before the bad one must stay
+		return nil, false // Populate then creates them one by one, because the links before the failing one must stay
 	}
 	done := make([]Proxy, 0, len(proxies))
 	for _, made := range a.Results {

@@ -76,7 +76,7 @@ func (r RemovePreset) apply(st *step) (Preset, error) {
 	return Preset{r.Name, faults, links}, nil
 }
 
-// Presets returns all presets by name.
+// Presets returns all presets, sorted by name.
 func (s *Server) Presets() []Preset {
 	active := s.Faults()
 	all := fault.Presets()

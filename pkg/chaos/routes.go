@@ -38,7 +38,7 @@ func (a *api) routes() map[string]methods {
 			continue
 		}
 		add(k.path, k.method, a.change(k))
-		if k.method == http.MethodPatch { // Toxiproxy's older clients
+		if k.method == http.MethodPatch { // older Toxiproxy clients send POST instead of PATCH
 			add(k.path, http.MethodPost, a.change(k))
 		}
 	}
@@ -187,7 +187,7 @@ type batchRequest struct {
 	Changes Changes `json:"changes"`
 }
 
-// batchResponse is the response to it.
+// batchResponse is the response to POST /batch.
 type batchResponse[Result any] struct {
 	At      time.Time `json:"at"`
 	Results []Result  `json:"results"` // for each change, the response to its own request; null if that has no body

@@ -26,12 +26,12 @@ type Server struct {
 	network  *link.Network
 	callers  *callers
 	api      *api
-	timers   sync.WaitGroup // of triggers
+	timers   sync.WaitGroup // counts the delayed firings of triggers that have not finished
 
 	mu     sync.Mutex // guards the fields below
 	state  state      // what a Change modifies
 	closed bool
-	epoch  uint64      // the last one given to a link
+	epoch  uint64      // the last epoch given to a link; see settings.epoch
 	expiry *time.Timer // runs expire when the first duration ends; nil if nothing has a duration
 }
 
@@ -107,7 +107,7 @@ func (s *Server) ApplyFor(cause string, changes ...Change) (Applied, error) {
 	return s.applyIf(func(*step) error { return nil }, cause, changes...)
 }
 
-// applyIf is ApplyFor if a condition holds when the step begins.
+// applyIf is like ApplyFor, but first calls condition inside the step. If that returns an error, no change is made.
 func (s *Server) applyIf(condition func(*step) error, cause string, changes ...Change) (Applied, error) {
 	listen := make(map[string]*net.TCPAddr)
 	edits := make([]func(*step) (any, error), 0, len(changes))
@@ -118,7 +118,7 @@ func (s *Server) applyIf(condition func(*step) error, cause string, changes ...C
 		}
 		if l, ok := c.(hasAddress); ok && err == nil {
 			if address, has := l.listenAddress(); has {
-				listen[address], err = s.resolveListen(address) // here, because it can take time
+				listen[address], err = s.resolveListen(address) // before s.mu is taken, because a DNS lookup can be slow
 			}
 		}
 		if err != nil {
@@ -145,8 +145,8 @@ func (s *Server) applyOne(_ context.Context, c Change) (any, error) {
 	return a.Results[0], nil
 }
 
-// Events opens a stream of all events from now on and, with f.After, of those before that the server still keeps. It ends with
-// ctx, with its Close, and with the server.
+// Events opens a stream of the events that f selects, from now on. With f.After, it starts after that event, as far as the server still
+// keeps the events. The stream ends when ctx ends, when it is closed, or when the server is closed.
 func (s *Server) Events(ctx context.Context, f event.Filter) (*event.Stream, error) {
 	stream, err := s.events.Stream(ctx, f)
 	return stream, eventError(err)

@@ -9,8 +9,8 @@ import (
 	"whitewater/pkg/chaos/process"
 )
 
-// Source says which process a node is. Links with different sources can share a listen address: the proxy finds out which process
-// opened a connection, and gives the connection to the link whose source it is.
+// Source maps the name of a node to its process. Links with different sources can share a listen address. The proxy finds the process that
+// opened a connection, and gives the connection to the link with that source.
 //
 // The source includes the descendants of the process and the process group that it leads, even after the process has ended. A process
 // that is registered as a source itself keeps its own name.
@@ -21,8 +21,8 @@ type Source struct {
 	Ended   bool   `json:"ended,omitempty"` // the process has ended; another one with the same PID is not the source
 }
 
-// PutSource names the process of a node, which must run. Call it after each start of the node. A connection that the process opened
-// before waits up to a second for this.
+// PutSource registers the running process of a node. Use it after each start of the node. If the process connects to a shared address
+// before it is registered, the connection waits until the process is one second old at most.
 type PutSource struct {
 	Name string `json:"name"`
 	PID  int    `json:"pid"`
@@ -76,7 +76,7 @@ func (r RemoveSource) apply(st *step) (any, error) {
 	return nil, nil
 }
 
-// setSources replaces the table of sources. Once it is in use, connections that were judged by the old table are judged again.
+// setSources replaces the table of sources. After the step, open connections that now belong to another link are reset.
 func (st *step) setSources(next process.Table) {
 	st.sources = next
 	st.finish = append(st.finish, func() error {
@@ -97,7 +97,7 @@ func shownSource(name string, p process.Process) Source {
 	return Source{Name: name, PID: p.PID, Command: p.Command, Ended: err != nil || !now.Is(p)}
 }
 
-// Sources returns all sources by name.
+// Sources returns all sources, sorted by name.
 func (s *Server) Sources() []Source {
 	s.mu.Lock()
 	sources := s.state.sources

@@ -12,8 +12,8 @@ import (
 	"whitewater/pkg/chaos/trigger"
 )
 
-// state is everything that a Change can modify. Server.mu guards it. Code that a step can undo must replace its slices and maps, never
-// modify them.
+// state is everything that a Change can modify. Server.mu guards it. A failed step restores a shallow copy (see clone). So a change must
+// replace the slices and the map sources, and never modify them in place.
 type state struct {
 	links       map[string]*managedLink
 	partitions  map[string]*activePartition
@@ -49,7 +49,7 @@ func newState() state {
 	return state{links: make(map[string]*managedLink), partitions: make(map[string]*activePartition), groups: make(map[string]Group), sources: process.Table{}}
 }
 
-// clone returns a copy that later changes of the state do not affect.
+// clone returns a shallow copy for undoing a step. The copy shares the slices, the map sources and each managedLink with s.
 func (s *state) clone() state {
 	c := *s
 	c.links, c.partitions, c.groups, c.generations = maps.Clone(s.links), maps.Clone(s.partitions), maps.Clone(s.groups), maps.Clone(s.generations)
@@ -63,7 +63,7 @@ func (s *state) link(name string) (*managedLink, error) {
 	return nil, ErrProxyNotFound
 }
 
-// sortedLinks returns all links by name.
+// sortedLinks returns all links, sorted by name.
 func (s *state) sortedLinks() []*managedLink {
 	return slices.SortedFunc(maps.Values(s.links), func(a, b *managedLink) int { return strings.Compare(a.Name, b.Name) })
 }

@@ -12,8 +12,8 @@ import (
 type Targets struct {
 	Links []string `json:"links,omitempty"`
 	All   bool     `json:"all,omitempty"`
-	From  []string `json:"from,omitempty"` // nodes or groups that are the links' sources; with To alone: any
-	To    []string `json:"to,omitempty"`   // nodes or groups that are the links' targets; with From alone: any
+	From  []string `json:"from,omitempty"` // nodes or groups that are the links' sources; empty: any, if To is set
+	To    []string `json:"to,omitempty"`   // nodes or groups that are the links' targets; empty: any, if From is set
 }
 
 // AllLinks selects every link. Changes that concern messages skip links without a protocol.
@@ -47,7 +47,8 @@ const (
 	onlyRPC     protocols = true
 )
 
-// targets returns the selected links, each once. If messages matter, the proxy must be able to see them.
+// targets returns the selected links, each once. With onlyRPC it rejects a link that carries TLS, because the proxy cannot read its
+// messages.
 func (s *state) targets(on Targets, which protocols) ([]*managedLink, error) {
 	links, err := s.selected(on, which)
 	for _, l := range links {

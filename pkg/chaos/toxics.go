@@ -20,7 +20,7 @@ type Toxic struct {
 	Toxicity   *float32        `json:"toxicity"`   // share of connections that it affects, 0 to 1; nil: 1
 
 	DurationMS int64 `json:"duration_ms,omitempty"` // 0: until it is removed
-	ExpiresMS  int64 `json:"expires_ms,omitempty"`  // in responses: the rest of DurationMS
+	ExpiresMS  int64 `json:"expires_ms,omitempty"`  // in API responses: the time left until the toxic is removed
 }
 
 func (t Toxic) withDefaults() Toxic {
@@ -83,7 +83,7 @@ func directions() []decide.Direction { return []decide.Direction{decide.Upstream
 func (t *activeToxic) shown() Toxic {
 	text, err := json.Marshal(t.Attributes)
 	if err != nil {
-		panic(fmt.Sprintf("attributes of toxic %s: %v", t.Type, err)) // they are structs of numbers
+		panic(fmt.Sprintf("attributes of toxic %s: %v", t.Type, err)) // cannot happen: attributes are structs of numbers
 	}
 	return Toxic{Attributes: text, Name: t.Name, Type: t.Type, Stream: t.stream, Toxicity: &t.Toxicity, DurationMS: t.durationMS, ExpiresMS: t.leftMS()}
 }
@@ -105,7 +105,7 @@ func validateToxicity(share float32) error {
 	return nil
 }
 
-// AddToxic adds a toxic after those that its direction has. It affects open connections, too.
+// AddToxic appends a toxic to the toxics of its direction. It affects open connections, too.
 type AddToxic struct {
 	Link  string `json:"link"`
 	Toxic Toxic  `json:"toxic"`
@@ -147,7 +147,7 @@ func (s *state) toxic(link, name string) (*managedLink, int, error) {
 	return l, i, nil
 }
 
-// UpdateToxic changes a toxic; a nil field is not changed. What the toxic holds stays held, under the new attributes.
+// UpdateToxic changes a toxic; a nil field is not changed. The new attributes also apply to data that already waits in the toxic.
 type UpdateToxic struct {
 	Link       string          `json:"link"`
 	Name       string          `json:"name"`
@@ -195,8 +195,8 @@ func (u UpdateToxic) apply(st *step) (Toxic, error) {
 	return changed.shown(), nil
 }
 
-// RemoveToxic removes a toxic. It does not wait for the connections. If the toxic is a timeout, all connections of the link are closed,
-// as in Toxiproxy, whose users wait for their clients to reconnect.
+// RemoveToxic removes a toxic. It does not wait for the connections. Removing a timeout toxic closes all connections of the link. Toxiproxy
+// does the same, and tests written for it expect their clients to reconnect.
 type RemoveToxic struct {
 	Link string `json:"link"`
 	Name string `json:"name"`

@@ -14,9 +14,9 @@ import (
 
 // Trigger makes changes when it sees a message.
 //
-// With phase trigger.Before, the changes take effect when the message has been received, before any fault decides about it: a
-// partition loses it, a hold holds it. With trigger.After, they take effect when the message has been written to its receiver; a
-// lost message does not count.
+// With phase trigger.Before, the changes take effect after the message is received and before any fault sees it. So a new partition or
+// fault already affects this message, unless AfterMS is set. With trigger.After, they take effect after the message is written to its
+// receiver. A lost message then does not count as a match.
 //
 // Matches are counted exactly, over all links of the trigger together.
 type Trigger struct {
@@ -25,26 +25,29 @@ type Trigger struct {
 	Phase   string  `json:"phase"`              // trigger.Before (default) or trigger.After
 	Times   int     `json:"times"`              // maximum number of firings; 0: 1, -1: no limit
 	AfterMS float64 `json:"after_ms,omitempty"` // time from the match to the changes; the message does not wait for them
-	Do      Changes `json:"do"`                 // with $source, $target, $link, $reverse and $n in its texts: see docs/triggers.md
+	Do      Changes `json:"do"`                 // its strings can contain $source, $target, $link, $reverse, $n: see docs/triggers.md
 
-	// In responses.
+	// The server sets these fields in API responses.
 	Links     []string `json:"links,omitempty"`
 	Matches   uint64   `json:"matches"`
 	Fired     uint64   `json:"fired"`                // firings whose changes have been made or rejected
 	Waiting   int      `json:"waiting,omitempty"`    // delayed firings that have not begun
 	Failed    uint64   `json:"failed,omitempty"`     // firings whose changes were rejected
-	LastError string   `json:"last_error,omitempty"` // why, the last time
+	LastError string   `json:"last_error,omitempty"` // the text of the latest error
 }
 
 // When selects the messages of a Trigger.
 type When struct {
 	Targets        // msgpack-rpc links, looked up when the trigger is added
-	Kind    string `json:"kind"`              // match.Request (default) or match.Response
-	Method  string `json:"method"`            // "": any; the method of a response is that of its request
-	Match   string `json:"match,omitempty"`   // an expression over the fields of the body, see package match
-	Request string `json:"request,omitempty"` // for responses: an expression over the body of their request, if it came after the trigger was added
-	Nth     uint64 `json:"nth,omitempty"`     // fire from the n-th match on; 0: 1
-	Per     string `json:"per,omitempty"`     // a field of the body: Nth counts for each of its values, and the trigger fires once for each
+	Kind    string `json:"kind"`            // match.Request (default) or match.Response
+	Method  string `json:"method"`          // "": any; the method of a response is that of its request
+	Match   string `json:"match,omitempty"` // an expression over the fields of the body, see package match
+	// Request selects responses by an expression over the body of their request. A request that arrived before the trigger was added never
+	// matches.
+	Request string `json:"request,omitempty"`
+	Nth     uint64 `json:"nth,omitempty"` // fire from the n-th match on; 0: 1
+	// Per names a field of the body. The trigger counts matches separately for each value of that field, and fires once per value.
+	Per string `json:"per,omitempty"`
 }
 
 const (
@@ -82,7 +85,7 @@ func (t AddTrigger) Validate() error {
 	return err
 }
 
-// rule returns when t fires.
+// rule returns the trigger.Rule that decides when t fires.
 func (t AddTrigger) rule() (trigger.Rule, error) {
 	t = t.withDefaults()
 	if !(t.AfterMS >= 0 && t.AfterMS <= maxTriggerDelayMS) {

@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/kv/page"
 )
 
-// admit rejects requests without Options.Token, and those of web pages. It returns nil if the request is allowed.
+// admit rejects requests that lack Options.Token or come from a web page. It returns nil if the request is allowed.
 func (s *Service) admit(w http.ResponseWriter, r *http.Request) *rejection {
 	switch {
 	case fromPage(r):
@@ -35,8 +35,8 @@ func refuseAccess(w http.ResponseWriter, r *http.Request, refused *rejection) {
 	}
 }
 
-// fromPage reports whether a web page sent the request. A user who opens the node's address in a browser does not count. Every page that
-// the user visits can send requests to the ports of this machine. The node's own page may refresh itself.
+// fromPage reports whether a web page sent the request. This matters because any page that the user visits can send requests to local
+// ports. It returns false if the user opened the node's address in a browser, or if the node's own page refreshes itself.
 func fromPage(r *http.Request) bool {
 	site := r.Header.Get("Sec-Fetch-Site")
 	if site == "same-origin" && r.Method == http.MethodGet && r.URL.Path == "/" {

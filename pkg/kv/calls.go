@@ -17,7 +17,7 @@ type Calls struct{ service *Service }
 // Calls returns the methods of the client protocol.
 func (s *Service) Calls() *Calls { return &Calls{s} }
 
-// Authenticate accepts every token: a connection that needs one has shown it before its first call; see api.Admit.
+// Authenticate always succeeds. If the node requires a token, api.Admit has checked it before any call gets here.
 func (c *Calls) Authenticate(*api.Args, *api.Reply) error { return nil }
 
 // Get reads a key.
@@ -139,8 +139,8 @@ func (c *Calls) answer(op string, reply *api.Reply, do func(context.Context) err
 	return err
 }
 
-// leaderWait is how long a call waits for a leader before it is refused. An election takes less. A client should not wait longer,
-// because the other nodes may have a leader and this one may be cut off.
+// leaderWait is how long a call waits for a leader before it is refused. This is usually enough for an election that has already begun. A
+// longer wait would delay the client if this node is cut off while the other nodes have a leader.
 const leaderWait = 100 * time.Millisecond
 
 // leaderAppears waits until a leader is known. It returns false if that takes too long.

@@ -10,7 +10,7 @@ import (
 // commandVersion is the first byte of every encoded command.
 const commandVersion = 1
 
-// The snapshot format supports no longer keys and values, so Options.MaxKeyBytes and MaxValueBytes cannot exceed these.
+// These are the largest keys and values that the snapshot format supports. Options.MaxKeyBytes and MaxValueBytes cannot exceed them.
 const (
 	MaxKeyBytes   = 1 << 20
 	MaxValueBytes = 1 << 30
@@ -53,7 +53,7 @@ type Command struct {
 	Condition Condition
 	Time      uint64 // the proposing leader's clock, in milliseconds since 1970
 	Session   uint64 // 0: no session
-	Sequence  uint64 // of the write in its session, from 1; 0 without a session
+	Sequence  uint64 // number of the write in its session, from 1; 0 without a session
 	Revision  uint64 // for IfRevision
 	Limit     uint64 // OpAppend: maximum bytes of the new value; OpCreateSession: maximum number of sessions
 	TTL       uint64 // OpCreateSession: milliseconds without a write after which the session expires

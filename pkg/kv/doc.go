@@ -11,7 +11,7 @@
 // For GET /v1/nodes and the page for browsers, it asks the other members for their state (Options.Ask). Package overview judges the
 // answers.
 //
-// [Calls] has the methods of the client protocol. They do the same.
+// [Calls] has the methods of the client protocol. They read and write in the same way as the HTTP API.
 //
 // docs/http-api.md and docs/client-protocol.md describe the API, and docs/snapshot-format.md the bytes of a snapshot.
 //

@@ -11,7 +11,7 @@ type logClock struct{ last atomic.Pointer[logTime] }
 
 // logTime is the time of the last command that was applied.
 type logTime struct {
-	ms    uint64    // since 1970
+	ms    uint64    // milliseconds since 1970
 	known time.Time // when this node applied it
 }
 

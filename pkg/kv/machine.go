@@ -17,7 +17,7 @@ type Machine struct {
 	mu       sync.RWMutex // guards state
 	state    state
 	advanced *broadcast // sends after each Apply and Restore
-	results  []Result   // of the batch being applied; used by Apply alone
+	results  []Result   // results of the batch being applied; only Apply uses it
 }
 
 // NewMachine returns an empty state machine.

@@ -19,7 +19,7 @@ const changeForm = `{"add":[{"id":"NAME","address":"HOST:PORT","learner":false}]
 
 // membersBody is the configuration that this node uses.
 type membersBody struct {
-	Index     protocol.Index    `json:"index"` // of its entry or snapshot; 0: the cluster's first configuration
+	Index     protocol.Index    `json:"index"` // index of its entry or snapshot; 0: the cluster's first configuration
 	Committed bool              `json:"committed"`
 	Joint     bool              `json:"joint"`
 	Members   []protocol.Member `json:"members"`

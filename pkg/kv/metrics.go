@@ -23,7 +23,7 @@ type metrics struct {
 	byOp       map[string]opSeries
 }
 
-// opSeries are the series that most requests of one operation update. Finding them by their labels costs more than the update.
+// opSeries caches the series that most requests of one operation update. A lookup by labels would cost more than the update itself.
 type opSeries struct {
 	ok       prometheus.Counter
 	duration prometheus.Observer
@@ -75,7 +75,7 @@ func (m *metrics) observe(op string, code int, took time.Duration) {
 // stateCollector exports the sizes of the state machine, all read at the same moment.
 type stateCollector struct {
 	machine                               *Machine
-	now                                   func() time.Time // of the wall clock
+	now                                   func() time.Time // reads the wall clock
 	keys, bytes, sessions, expired, clock *prometheus.Desc
 }
 

@@ -38,7 +38,7 @@ func (s *Service) root(w http.ResponseWriter, r *http.Request) error {
 func (s *Service) Describe() string {
 	text, err := json.Marshal(s.state(s.replica.Status()))
 	if err != nil {
-		panic(err) // the type has nothing that JSON cannot hold
+		panic(err) // an overview.State can always be encoded
 	}
 	return string(text)
 }

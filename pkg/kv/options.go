@@ -23,13 +23,13 @@ type Options struct {
 	// Ask returns what Service.Describe returns on another member. The default fails.
 	Ask func(ctx context.Context, peer protocol.NodeID) (string, error)
 
-	Token bearer.Token // that every request must have; "": none
+	Token bearer.Token // every request must have this token; "": none is needed
 	// LocalOnly means that only this machine may use the API. The host of each request must then be an IP address or localhost. This
 	// prevents DNS rebinding: a web page whose host name resolves to this machine cannot read the API.
 	LocalOnly bool
 
-	RequestTimeout time.Duration // for a request to be committed or read; 5 s
-	ReadyTimeout   time.Duration // for the linearizable read of /readyz; 1 s
+	RequestTimeout time.Duration // how long a write or a read may take; 5 s
+	ReadyTimeout   time.Duration // how long the linearizable read of /readyz may take; 1 s
 	ReadyLag       int           // a node is ready if its applied index is at most this far behind its commit index; 4096
 
 	MaxKeyBytes   int           // 1 KiB

@@ -104,7 +104,7 @@ func refuse(w http.ResponseWriter, r *http.Request, err error) {
 	if r.Body == http.NoBody || r.Header.Get("Expect") != "" { // with Expect, the client has not sent the body yet
 		return
 	}
-	// An error changes nothing: then the client has gone, or takes too long.
+	// Errors are ignored: they mean that the client has gone or is too slow.
 	_ = connection.Flush()
 	_ = connection.SetReadDeadline(time.Now().Add(discardTime))
 	_, _ = io.Copy(io.Discard, r.Body)

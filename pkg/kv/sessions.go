@@ -21,7 +21,7 @@ type expiry struct{ deadline, id uint64 }
 
 // sessionTable holds the sessions that have not expired.
 type sessionTable struct {
-	byID       btree.Map[uint64, session] // values, not pointers: a copy of the map must not change
+	byID       btree.Map[uint64, session] // holds values instead of pointers, so that later writes do not change a snapshot's copy
 	byDeadline *btree.BTreeG[expiry]
 	expired    uint64 // number of sessions that have expired
 }

@@ -27,7 +27,7 @@ func (m *Machine) Snapshot() (write func(io.Writer) error, err error) {
 	return m.view().write, nil
 }
 
-// view may be called from any goroutine.
+// view returns an immutable copy of the state. It may be called from any goroutine.
 func (m *Machine) view() view {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -98,7 +98,7 @@ func (m *Machine) Restore(ctx context.Context, at protocol.Position, data io.Rea
 	return nil
 }
 
-// readState reads a state that view.write wrote. It rejects values that no log can lead to.
+// readState reads a state that view.write wrote. It rejects impossible values, such as a revision above the applied index.
 func readState(b *snapshotReader, at protocol.Position) (state, error) {
 	s := state{applied: at, sessions: newSessionTable()}
 	b.number("term", uint64(at.Term), uint64(at.Term))

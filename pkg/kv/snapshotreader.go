@@ -21,7 +21,7 @@ const readBytes = 64 << 10
 
 // SnapshotError is returned for a snapshot that cannot be read or has another format.
 type SnapshotError struct {
-	Offset int64 // of the first wrong byte
+	Offset int64 // position of the first wrong byte
 	Err    error
 }
 
@@ -33,7 +33,7 @@ func (e *SnapshotError) Unwrap() error { return e.Err }
 // snapshotReader reads the numbers and texts of a snapshot. After an error every method returns zero values.
 type snapshotReader struct {
 	r      *bufio.Reader
-	offset int64 // of the next byte
+	offset int64 // position of the next byte
 	err    error // a *SnapshotError
 }
 

@@ -31,7 +31,7 @@ const (
 // Result is the result of applying one command.
 type Result struct {
 	Verdict  Verdict
-	Position protocol.Position // of the entry that had the effect; for a repeated write, that of the first one
+	Position protocol.Position // position of the command's entry; for a repeated write, of the first attempt's entry
 	Revision protocol.Index    // the key's revision, or the index of the entry that deleted it; 0: the key did not exist
 	Replayed bool              // the command repeats a write, and this is the result of the first one
 }
@@ -47,11 +47,11 @@ type state struct {
 	applied  protocol.Position
 	now      uint64 // log time, in milliseconds since 1970
 	keys     btree.Map[string, record]
-	bytes    int64 // of keys and values
+	bytes    int64 // total size of all keys and values
 	sessions sessionTable
 }
 
-// apply returns the result of the next entry, or ErrGap if e is another one.
+// apply applies an entry and returns its result. It returns ErrGap if e does not directly follow the last applied entry.
 func (s *state) apply(e protocol.Entry) (Result, error) {
 	if e.Index != s.applied.Index+1 {
 		return Result{}, fmt.Errorf("apply entry %d after %d: %w", e.Index, s.applied.Index, ErrGap)

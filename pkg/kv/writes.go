@@ -125,7 +125,7 @@ func (s *Service) commitFor(w http.ResponseWriter, r *http.Request, c Command) (
 	return result, err
 }
 
-// commit proposes a command and waits until it is applied. If the command changed nothing, it returns a rejection.
+// commit proposes a command and waits until it is applied. It returns a rejection if that fails, or if the verdict is not Done.
 func (s *Service) commit(ctx context.Context, c Command) (Result, error) {
 	c.Time = s.time()
 	p, err := s.machine.proposals.propose(ctx, s.replica, c.Session, c.Encode())
@@ -150,7 +150,7 @@ func (s *Service) commit(ctx context.Context, c Command) (Result, error) {
 
 const maxClockDifference = time.Minute // a larger difference logs a warning
 
-// time returns the time for a command. It logs when this node's clock begins to differ much from the log's.
+// time returns the time for a command. It logs a warning when this node's clock moves more than maxClockDifference away from the log's.
 func (s *Service) time() uint64 {
 	wall := s.options.Now()
 	difference := s.machine.clock.difference(wall)
@@ -181,7 +181,7 @@ func (s *Service) notProposed(err error) error {
 	return unavailable("stopping", "%v", err)
 }
 
-// rejected returns the response for a command that was applied and changed nothing. It returns nil for Done.
+// rejected converts the verdict of an applied command to an error response. It returns nil for Done.
 func rejected(result Result, c Command) error {
 	switch result.Verdict {
 	case Done:

@@ -32,7 +32,7 @@ type call struct {
 	r        *Replica
 	to       *peer
 	message  protocol.Message
-	event    uint64          // that the request depends on
+	event    uint64          // position of the event that must be stored before the request is sent
 	previous <-chan struct{} // closed when the request before was sent; nil: this one need not wait
 	sent     chan struct{}   // closed when this request was sent, or never will be
 	once     sync.Once       // closes sent
@@ -46,7 +46,7 @@ func (c *call) run() {
 	defer c.markSent()
 	reply, err := c.make(ctx)
 	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // ErrStopped: nobody needs the result
-		if r.peers[m.To] == c.to { // else the peer's metrics have ended
+		if r.peers[m.To] == c.to { // otherwise the peer and its metrics were removed
 			r.stats.replied(m, reply, err)
 		}
 		if err != nil {

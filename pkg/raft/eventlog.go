@@ -24,8 +24,8 @@ type EventLog struct {
 	mu      sync.Mutex // guards all below
 	changed *sync.Cond
 	lines   []byte // not yet written
-	seq     uint64 // of the last event recorded
-	written uint64 // of the last event in the file
+	seq     uint64 // sequence number of the last event recorded
+	written uint64 // sequence number of the last event in the file
 	err     error
 	closing bool
 	done    chan struct{} // closed when the writer has ended
@@ -135,7 +135,7 @@ func (l *EventLog) fail(err error) {
 	l.changed.Broadcast()
 }
 
-// line is an event as it stands in the file.
+// line is an event as it is written to the file.
 type line struct {
 	Seq         uint64          `json:"seq"`
 	Incarnation string          `json:"inc"`
@@ -157,12 +157,12 @@ type line struct {
 	Entries   [][2]uint64     `json:"entries,omitempty"` // term and checksum of each
 	Durable   bool            `json:"durable,omitempty"`
 
-	*configurationLine // only of configuration
+	*configurationLine // set only for a configuration event
 }
 
 // configurationLine has the additional fields of a configuration event.
 type configurationLine struct {
-	Index     protocol.Index `json:"index"` // of its entry or of the snapshot that holds it; 0: the cluster started with it
+	Index     protocol.Index `json:"index"` // index of the entry or snapshot with the configuration; 0: the cluster started with it
 	Committed bool           `json:"committed"`
 	Joint     bool           `json:"joint"`
 	Members   []memberLine   `json:"members"`

@@ -21,10 +21,10 @@ type noEvents struct{}
 func (noEvents) Record(Event) uint64                 { return 0 }
 func (noEvents) Await(context.Context, uint64) error { return nil }
 
-// Event is one thing that happened to a replica. docs/events.md describes all events. Fields that an event does not have are
-// zero.
+// Event is one thing that happened to a replica. docs/events.md describes all events. From VotedFor on, a field's comment lists the
+// events that set it. In other events the field is zero.
 type Event struct {
-	Name string        // start, role, leader, vote, append, durable, truncate, commit, apply, snapshot, install, configuration, or one of storage
+	Name string        // for example start, vote or commit; docs/events.md lists all names
 	Term protocol.Term // current term
 
 	VotedFor  protocol.NodeID // start
@@ -36,18 +36,18 @@ type Event struct {
 	Candidate protocol.NodeID // vote
 	From      protocol.Index  // truncate
 	First     protocol.Index  // append, durable, commit, apply, snapshot, start
-	Last      protocol.Index  // these, and install
+	Last      protocol.Index  // the same events as First, and install, configuration
 	Entries   []protocol.Entry
-	Durable   bool // append; of configuration: whether it is committed
+	Durable   bool // append, configuration (where it means committed)
 
-	Configuration *protocol.Configuration // configuration, in the entry Last
+	Configuration *protocol.Configuration // configuration; Last is its index
 }
 
 func startEvent(s Status) Event {
 	return Event{Name: "start", Term: s.Term, VotedFor: s.VotedFor, First: s.FirstIndex, Last: s.LastIndex, LastTerm: s.LastTerm}
 }
 
-// configurationEvent describes the first configuration.
+// configurationEvent describes the configuration with which the replica starts.
 func configurationEvent(s Status) Event {
 	return Event{Name: "configuration", Term: s.Term, Last: s.ConfigurationIndex, Durable: s.ConfigurationCommitted, Configuration: &s.Configuration}
 }
@@ -65,7 +65,7 @@ func entriesEvent(name string, term protocol.Term, entries []protocol.Entry) Eve
 	return Event{Name: name, Term: term, First: entries[0].Index, Last: entries[len(entries)-1].Index, Entries: entries}
 }
 
-// eventOf converts an event of the protocol. ok is false if it is only counted in metrics.
+// eventOf converts an event of the protocol. It returns false if the event is not for the EventSink.
 func eventOf(e protocol.Event) (Event, bool) {
 	switch e := e.(type) {
 	case protocol.RoleChanged:

@@ -50,10 +50,10 @@ type Options struct {
 	Transport Transport // required, except for a cluster of one
 
 	RPCTimeout      time.Duration // timeout of a call, plus 1 s for each 256 KiB of data; 500 ms
-	MaxCommandBytes int           // in one command; 2 MiB
+	MaxCommandBytes int           // maximum size of one command; 2 MiB
 
-	// Configured is called with each configuration that comes into force, first before New returns, and again when it is
-	// committed. It is called in order while the replica is locked: it must neither block nor call the replica.
+	// Configured is called when a configuration takes effect, and again when it is committed. The first call is before New returns. It
+	// is called in order while the replica is locked: it must neither block nor call the replica.
 	Configured func(protocol.Configuration)
 	Events     EventSink             // nil: events are not kept
 	Logger     *slog.Logger          // nil: nothing is logged

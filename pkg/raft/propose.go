@@ -9,8 +9,8 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// Start is Propose in the form of the lab: it returns the index and term of the command if this member leads. Otherwise
-// isLeader is false and nothing was appended.
+// Start is Propose with the signature that package lab needs. It returns the index and term of the command. If Propose fails for any
+// reason, isLeader is false and nothing was appended.
 func (r *Replica) Start(command []byte) (index protocol.Index, term protocol.Term, isLeader bool) {
 	position, err := r.Propose(command)
 	if err != nil {

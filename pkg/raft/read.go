@@ -11,7 +11,7 @@ import (
 
 // readBatch is the calls of ReadIndex that share one read of the protocol. Replica.mu guards it until done is closed.
 type readBatch struct {
-	id      uint64      // of the protocol's read; 0: it has not begun
+	id      uint64      // id of the protocol's read; 0: it has not begun
 	callers []time.Time // when each call that still waits began
 	result  protocol.ReadResult
 	done    chan struct{} // closed when result is set

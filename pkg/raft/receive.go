@@ -52,5 +52,5 @@ func (p *Pending) Wait(ctx context.Context) (protocol.Body, error) {
 // ConnectionLost reports that the connection on which a peer sends its requests has ended. A leader that crashes closes
 // its connections at once, so its followers need not wait for the election timeout.
 func (r *Replica) ConnectionLost(from protocol.NodeID) {
-	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { return n.ConnectionLost(now, from) }) // ErrStopped: no matter
+	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { return n.ConnectionLost(now, from) }) // ErrStopped is harmless
 }

@@ -18,15 +18,15 @@ type Replica struct {
 	opts  Options
 	start time.Time
 
-	mu            sync.Mutex // guards all down to err
+	mu            sync.Mutex // guards the fields down to err
 	engine        *engine.Engine
-	node          *protocol.Node // the engine's, to read it
-	deadline      time.Time      // at which the election timer fires
+	node          *protocol.Node // the engine's node; call methods that return an Output only through the engine
+	deadline      time.Time      // when the election timer fires
 	peers         map[protocol.NodeID]*peer
 	received      map[uint64]*Pending // requests of peers without a reply yet, by requestID
 	reads         reads
-	transfer      chan protocol.TransferResult // of the TransferLeadership call that waits; nil: none
-	change        chan protocol.ChangeResult   // of the ChangeMembers call that waits; nil: none
+	transfer      chan protocol.TransferResult // takes the result to the waiting TransferLeadership call; nil: none
+	change        chan protocol.ChangeResult   // takes the result to the waiting ChangeMembers call; nil: none
 	lastRequestID uint64                       // last id of a received request or a read
 	eventPos      uint64                       // position of the last event recorded
 	stats         stats
@@ -150,7 +150,7 @@ func (r *Replica) Leadership() <-chan Leadership { return r.changes }
 
 // Kill ends the replica and returns when all its goroutines have ended.
 func (r *Replica) Kill() {
-	r.mu.Lock() // no step is running that could still start a goroutine
+	r.mu.Lock() // wait for a running step, which could still start a goroutine
 	r.cancel()
 	r.mu.Unlock()
 	r.wg.Wait()

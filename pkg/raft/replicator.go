@@ -13,7 +13,7 @@ type peer struct {
 	id     protocol.NodeID
 	work   signal              // there may be something to send
 	sent   <-chan struct{}     // closed when the last request on the control connection was sent; guarded by Replica.mu
-	chunks *engine.ChunkReader // of the snapshot that is being sent
+	chunks *engine.ChunkReader // reads the snapshot that is being sent
 }
 
 // peerLocked returns the peer with this id and starts its replicator if it is new. A member that does not know the

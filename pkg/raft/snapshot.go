@@ -20,9 +20,8 @@ func (r *Replica) TakeSnapshot() error {
 	return err
 }
 
-// Snapshot stores a snapshot that the program took itself, as the lab's programs do: state is what the state machine held
-// after the entry at index. Calls run one after another, and Kill waits for the one that runs. Errors: ErrSnapshot,
-// ErrStopped.
+// Snapshot stores a snapshot that the program took itself, as package lab does. state is what the state machine held after the entry at
+// index. Calls run one after another, and Kill waits for the one that runs. Errors: ErrSnapshot, ErrStopped.
 func (r *Replica) Snapshot(index protocol.Index, state []byte) error {
 	select {
 	case r.snapshots <- struct{}{}:

@@ -29,7 +29,7 @@ type Call struct {
 	mu        sync.Mutex // guards the fields below
 	encoder   *encoder   // holds the request until it is written
 	codec     *clientCodec
-	id        uint64 // used with codec
+	id        uint64 // request id; valid once codec is set
 	abandoned bool
 }
 

@@ -77,8 +77,8 @@ func setDefault[T int | time.Duration](field *T, value T) {
 type Client struct {
 	options  ClientOptions
 	handle   *codec.MsgpackHandle
-	encoders sync.Pool // of *encoder
-	lastID   uint64    // of a connection's last request; ids have 32 bits
+	encoders sync.Pool // holds *encoder values
+	lastID   uint64    // highest request id that a connection may use; ids have 32 bits
 
 	ctx    context.Context // ends with Close
 	cancel context.CancelFunc
@@ -88,9 +88,9 @@ type Client struct {
 	closed   bool
 	conn     *clientConn // for new calls; nil if there is none
 	pending  int         // calls in flight
-	failures int         // in a row
+	failures int         // number of consecutive failures
 	retryAt  time.Time   // earliest time of the next dial
-	lastErr  error       // of the last failure
+	lastErr  error       // cause of the last failure
 }
 
 // NewClient returns a Client for the peer at options.Address. It does not dial yet. The caller must call Close.
@@ -104,8 +104,9 @@ func NewClient(options ClientOptions) *Client {
 
 // Call calls method and decodes the result into reply, a pointer. It returns when the reply has arrived or ctx has ended.
 //
-// sent, unless nil, is called once the whole request has been written to a connection. It runs on another goroutine,
-// possibly after Call has returned, and must not block. If sent is never called, the peer did not receive the request.
+// sent, unless nil, is called once the whole request has been written to a connection. It runs on another goroutine, possibly after Call
+// has returned, and must not block. Requests are written in batches, so after a failed write the peer may have received a request whose
+// sent is never called.
 //
 // The error is an *Error from the peer, ctx.Err(), or one of this package's errors.
 func (c *Client) Call(ctx context.Context, method string, args, reply any, sent func()) error {

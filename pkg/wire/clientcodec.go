@@ -20,15 +20,15 @@ const abandonedText = "abandoned"
 type clientCodec struct {
 	conn   net.Conn
 	client *Client
-	out    *bufio.Writer // of requests; used by the goroutine of clientConn.run alone
+	out    *bufio.Writer // buffers requests; only the goroutine of clientConn.run uses it
 	unsent []*Call       // calls whose requests are not completely flushed from out
 	reader *frameReader
 	dec    decoder
-	body   []byte        // of the last response header; nil for an artificial one
+	body   []byte        // body of the response whose header was read last; nil for an artificial response
 	done   chan struct{} // closed when net/rpc stops reading
 
 	mu        sync.Mutex // guards the fields below
-	abandoned []uint64   // ids of abandoned calls without an artificial response
+	abandoned []uint64   // ids of abandoned calls that still need their artificial response
 	cause     error      // why the connection ended
 	received  bool       // at least one response has arrived
 }

@@ -20,8 +20,8 @@ type Conn struct {
 
 // Arriver is implemented by pointers to arguments that must know the order in which they arrived.
 //
-// Arrived is called for one request after the other, before the method starts. seq numbers the requests of the
-// connection whose arguments implement Arriver, from 1 without gaps. Arrived must not block.
+// The server calls Arrived for one request at a time, before the request's method starts. seq counts from 1 on each connection, and counts
+// only requests whose arguments implement Arriver. Arrived must not block.
 type Arriver interface {
 	Arrived(conn *Conn, seq uint64)
 }

@@ -67,7 +67,7 @@ func splitFrame(raw []byte) (f Frame, method []byte, err error) {
 	for i := range last {
 		parts[i], rest, _ = cutValue(rest)
 	}
-	parts[last] = rest // may be long, and its end is known
+	parts[last] = rest // the last part ends with the frame, so it need not be scanned
 	f = Frame{Kind: Kind(parts[0][0]), Raw: raw}
 	if f.Kind == Notification {
 		f.Body = parts[2]
@@ -129,8 +129,8 @@ func AppendWithID(dst []byte, f Frame, id uint32) []byte {
 	return append(dst, f.Raw[f.IDOffset+f.IDLen:]...)
 }
 
-// AppendWithField appends f to dst with another value for the field name of its body, a map. edit appends the new
-// value, exactly one, to its dst. If there is no such field, AppendWithField returns dst unchanged and false.
+// AppendWithField appends f to dst, and replaces the value of one field of its body, which must be a map. edit gets the old value and must
+// append exactly one new value to its dst. If there is no such field, AppendWithField returns dst unchanged and false.
 func AppendWithField(dst []byte, f Frame, name string, edit func(dst, value []byte) []byte) ([]byte, bool) {
 	value, rest, ok := cutField(f.Body, name)
 	if !ok {

@@ -47,7 +47,7 @@ func appendAsJSON(dst, b []byte, nesting int) (text, rest []byte, err error) {
 	return dst, rest, err
 }
 
-// appendMapAsJSON converts a map of n pairs, which b holds from its first key on.
+// appendMapAsJSON converts a map of n pairs. b begins at the map's first key.
 func appendMapAsJSON(dst, b []byte, n, nesting int) (text, rest []byte, err error) {
 	dst = append(dst, '{')
 	for i := range n {

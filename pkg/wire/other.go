@@ -7,7 +7,7 @@ import (
 )
 
 const (
-	firstByte        = 0x94 // of a request: an array of four values
+	firstByte        = 0x94 // every request begins with it: the head of an array of four values
 	firstByteTimeout = 5 * time.Second
 )
 
@@ -28,8 +28,8 @@ func (c *startedConn) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// passOn gives the connection to ServerOptions.Other if it does not begin like a request. It returns false if no request can
-// follow. Then the connection has another owner, or is closed.
+// passOn gives the connection to ServerOptions.Other if its first byte does not begin a request. It returns true if this Server should
+// serve the connection, and false if it was passed on or closed.
 func (s *Server) passOn(conn *Conn) bool {
 	if s.options.Other == nil {
 		return true

@@ -22,7 +22,7 @@ type frameReader struct {
 
 	mu          sync.Mutex // guards the fields below and the connection's read deadline
 	interrupted bool
-	deadline    time.Time // of the frame that has begun; zero if none has
+	deadline    time.Time // when the current frame must be complete; zero between frames
 	frame       uint64    // the number of that frame
 }
 

@@ -23,10 +23,10 @@ type Scanner struct {
 	buf        []byte // buf[start:end] has been read and not yet returned
 	start, end int
 	filled     bool        // the last read filled buf
-	walker     valueWalker // of the frame at start
+	walker     valueWalker // finds the end of the frame that begins at start
 	taken      uint64      // frames returned
 	small      int         // successive frames that needed at most a quarter of buf
-	readErr    error       // returned together with the last bytes
+	readErr    error       // error that came with the last bytes read; the next fill returns it
 	err        error       // the first bad frame; permanent
 	names      map[string]string
 }

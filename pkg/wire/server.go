@@ -17,7 +17,7 @@ import (
 // ServerOptions configure a Server.
 type ServerOptions struct {
 	Limits Limits
-	Codes  Codes // of the errors that methods return; see Codes.Encode
+	Codes  Codes // codes for the errors that methods return; see Codes.Encode
 	// MaxConns limits the open connections. Further ones are closed at once. 0: 1024.
 	MaxConns int
 	// MaxInflight limits the running requests of one connection. The next request is read when one of them has ended.
@@ -103,8 +103,8 @@ func (s *Server) Register(name string, rcvr any) error {
 	return nil
 }
 
-// Serve accepts connections from ln until ln fails, or until Close is called. Then it returns ErrServerClosed. Serve
-// closes ln.
+// Serve accepts connections from ln. After Shutdown or Close it returns ErrServerClosed. If something else closes ln, it returns that
+// error. It retries after other errors. Serve closes ln before it returns.
 func (s *Server) Serve(ln net.Listener) error {
 	defer ln.Close()
 	if !s.addListener(ln) {

@@ -18,13 +18,13 @@ type serverCodec struct {
 	conn    *Conn
 	server  *Server
 	reader  *frameReader
-	awake   func() bool // stops waiting for the end of Server.reading
+	awake   func() bool // cancels the AfterFunc that interrupts reader when Server.reading ends
 	dec     decoder
 	enc     *encoder
 	out     *responseWriter
 	slots   chan struct{} // one element for each running request
-	body    []byte        // of the last request header
-	seq     uint64        // of the last request header; the id that net/rpc gets
+	body    []byte        // body of the request whose header was read last
+	seq     uint64        // id of that request, as net/rpc sees it
 	arrived uint64        // number of calls of Arrived
 	bad     error         // why the last arguments could not be decoded; no more requests are read
 

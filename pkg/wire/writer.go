@@ -21,14 +21,14 @@ func (w timedWriter) Write(b []byte) (int, error) {
 	return w.conn.Write(b)
 }
 
-// answer is what a server records about a request once its response has left.
+// answer is what a server records about a request after its response is written.
 type answer struct {
 	method  string
 	code    string // for ServerMetrics.Answered
 	started time.Time
 }
 
-// responseWriter writes the responses of one connection. Those that are ready at the same time leave in one write.
+// responseWriter writes the responses of one connection. It combines responses that are ready at the same time into one write.
 type responseWriter struct {
 	conn     *Conn
 	out      timedWriter

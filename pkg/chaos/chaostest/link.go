@@ -23,7 +23,7 @@ func NewLink(t testing.TB, upstream string) *Link {
 	return AddLink(t, NewServer(t, chaos.Options{}), chaos.Proxy{Name: "link", Upstream: upstream})
 }
 
-// AddLink creates a link, always enabled. This one is for messages:
+// AddLink creates a link and enables it, even if p.Enabled is false. For example, this creates a link that carries messages:
 //
 //	chaostest.AddLink(t, server, chaos.Proxy{Name: "n1->n2", Upstream: addr, Protocol: link.MsgpackRPC, Source: "n1", Target: "n2"})
 func AddLink(t testing.TB, server *chaos.Server, p chaos.Proxy) *Link {

@@ -58,7 +58,7 @@ const maxTailBytes = 256 << 10
 type tail struct {
 	mu      sync.Mutex // guards the fields below
 	text    bytes.Buffer
-	dropped int // lines
+	dropped int // number of old lines that were removed
 }
 
 // Write implements io.Writer.

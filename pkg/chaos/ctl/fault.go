@@ -88,7 +88,7 @@ func setupFaultAdd(flags *pflag.FlagSet) action {
 // fraction converts d to milliseconds.
 func fraction(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
-// shown returns a list of links.
+// shown joins the names of links with commas.
 func shown(links []string) string { return strings.Join(links, ", ") }
 
 func setupFaultRemove(flags *pflag.FlagSet) action {

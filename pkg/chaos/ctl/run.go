@@ -84,7 +84,7 @@ func Run(ctx context.Context, args []string, env Environment) int {
 	return code
 }
 
-// run sets name to the command as soon as it knows it.
+// run parses and runs a command line. It stores the command's name in *name, so that Run can use it in error messages.
 func run(ctx context.Context, args []string, env Environment, name *string) error {
 	var g globals
 	before := newFlags()
@@ -159,7 +159,7 @@ func baseURL(host string, encrypted bool) (string, error) {
 	return text, nil
 }
 
-// explain returns the text of the error: that of the server, if it has answered.
+// explain returns the message to print for err. It adds advice to errors about the token, TLS and the server's address.
 func explain(err error) string {
 	if errors.Is(err, chaos.ErrUnauthorized) {
 		return fmt.Sprintf("the token is missing or wrong: give its file with --%s or %s", TokenFlag, TokenVariable)

@@ -93,7 +93,7 @@ func aligned(rows [][]string) string {
 	return b.String()
 }
 
-// milliseconds converts d. A positive duration has at least 1 ms.
+// milliseconds converts d to milliseconds. A positive d gives at least 1, because 0 would mean no time limit.
 func milliseconds(d time.Duration) int64 {
 	if d > 0 {
 		return max(1, d.Milliseconds())
@@ -101,7 +101,7 @@ func milliseconds(d time.Duration) int64 {
 	return d.Milliseconds()
 }
 
-// untilRemoved returns the rest of a duration; "" if there is no end.
+// untilRemoved formats the remaining time ms. It returns "" for 0, which means no time limit.
 func untilRemoved(ms int64) string {
 	if ms == 0 {
 		return ""

@@ -148,7 +148,7 @@ func toxicRows(toxics []chaos.Toxic) [][]string {
 	return rows
 }
 
-// fields returns an object as name=value, in its own order, and anything else unchanged.
+// fields formats a JSON object as name=value pairs, in their original order. It returns any other JSON value unchanged.
 func fields(object json.RawMessage) string {
 	d := json.NewDecoder(strings.NewReader(string(object)))
 	if open, err := d.Token(); err != nil || open != json.Delim('{') {

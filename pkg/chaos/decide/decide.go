@@ -19,10 +19,10 @@ func (d Direction) Opposite() Direction { return 1 - d }
 // Hash is the name of the function behind Draw. If the function changes, the name must change.
 const Hash = "whitewater-fnv1a64-splitmix64-v1"
 
-// Key identifies a decision. For a message fault, N numbers the requests of this method on this link since the fault was added. A
-// response has the N of its request. For a toxic, N numbers the connections. N counts from 1.
+// Key identifies a decision. For a message fault, N is the number of the message (see fault.Ordinal). For a toxic, N is the number of the
+// connection on its link, from 1.
 type Key struct {
-	Purpose string // "fate", "jitter", …: several independent decisions about the same message
+	Purpose string // separates independent decisions about one message: "fate" (does the fault apply?), "jitter", …
 	Fault   string
 	Link    string
 	Dir     Direction

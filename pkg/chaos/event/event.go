@@ -11,7 +11,7 @@ import (
 const (
 	ConnectionOpened  = "connection_opened"  // a link accepted a connection; ConnectionDetail
 	ConnectionClosed  = "connection_closed"  // a connection ended; ConnectionDetail
-	ConnectionRefused = "connection_refused" // a link reset a new connection; ConnectionDetail
+	ConnectionRefused = "connection_refused" // the proxy refused a new connection; ConnectionDetail
 	Change            = "change"             // a step of changes took effect; ChangeDetail of package chaos
 	Trigger           = "trigger"            // a trigger fired; TriggerDetail
 	Fault             = "fault"              // a message fault was applied to a frame; FaultDetail
@@ -27,7 +27,7 @@ func Kinds() []string {
 
 // Event is one thing that happened in a proxy.
 type Event struct {
-	Seq        uint64          `json:"seq"`                  // counts the events of the proxy from 1; for Lost, the number of the last lost event
+	Seq        uint64          `json:"seq"`                  // numbers the events from 1; for Lost, the number of the last lost event
 	Time       time.Time       `json:"time"`                 // wall clock
 	Mono       int64           `json:"mono"`                 // CLOCK_MONOTONIC in ns, comparable between the processes of one machine
 	Kind       string          `json:"kind"`                 // ConnectionOpened, …
@@ -38,7 +38,7 @@ type Event struct {
 
 // ConnectionDetail describes a connection.
 type ConnectionDetail struct {
-	Client string  `json:"client"`           // its address
+	Client string  `json:"client"`           // the client's address
 	Caller *Caller `json:"caller,omitempty"` // the process that opened it, if several links share the address
 	Reason string  `json:"reason,omitempty"` // why it was closed or refused
 	Reset  bool    `json:"reset,omitempty"`  // client and upstream saw a reset
@@ -54,12 +54,12 @@ type Caller struct {
 type MessageDetail struct {
 	Direction string `json:"direction"` // "upstream" or "downstream"
 	Kind      string `json:"kind"`      // "request", "response" or "notification"
-	Method    string `json:"method"`    // of a response, that of its request
-	ID        uint32 `json:"id"`        // the client's
+	Method    string `json:"method"`    // a response has the method of its request
+	ID        uint32 `json:"id"`        // the id that the client gave the call
 	Bytes     int    `json:"bytes"`
-	// Fields are those of its body: numbers, booleans and short texts as they are, and the length of each array.
+	// Fields summarizes the body: numbers, booleans and short strings with their values, and arrays with their lengths.
 	Fields map[string]any `json:"fields,omitempty"`
-	Fate   []string       `json:"fate,omitempty"` // what faults do to it, in order: "delay", "drop", "black_hole", …; empty if it is just forwarded
+	Fate   []string       `json:"fate,omitempty"` // what faults do to the frame, in order: "delay", "drop", …; empty if only forwarded
 }
 
 // FaultDetail describes a message fault that was applied to a frame.
@@ -67,9 +67,9 @@ type FaultDetail struct {
 	Fault   string  `json:"fault"`  // its name
 	Type    string  `json:"type"`   // "drop", …
 	Kind    string  `json:"kind"`   // "request" or "response"
-	Method  string  `json:"method"` // of a response, that of its request
-	ID      uint32  `json:"id"`     // the client's
-	N       uint64  `json:"n"`      // counts the messages of this method on the link since the fault was added
+	Method  string  `json:"method"` // a response has the method of its request
+	ID      uint32  `json:"id"`     // the id that the client gave the call
+	N       uint64  `json:"n"`      // the message's number for this fault; see fault.Ordinal
 	DelayMS float64 `json:"delay_ms,omitempty"`
 }
 
@@ -78,7 +78,7 @@ type TriggerDetail struct {
 	Trigger string `json:"trigger"`
 	N       uint64 `json:"n"`     // counts the firings of the trigger, from 1
 	Phase   string `json:"phase"` // "before" or "after"
-	Kind    string `json:"kind"`  // of the message: "request" or "response"
+	Kind    string `json:"kind"`  // the kind of the message: "request" or "response"
 	Method  string `json:"method"`
 	Error   string `json:"error,omitempty"` // why the changes could not be made
 }
@@ -94,7 +94,7 @@ type LostDetail struct {
 type Filter struct {
 	Kinds []string // none: every kind but Message
 	Links []string // none: all. Events that do not concern a single link are always selected
-	After string   // resume after the event with this id (Stream.LastID); a number counts from the start of the proxy; "": from now on
+	After string   // resume after this event id (Stream.LastID) or event number (Event.Seq); "": only new events
 }
 
 // Validate reports a kind that does not exist.

@@ -18,7 +18,7 @@ import (
 
 // Limits bound the memory of a Hub. Each must be positive.
 type Limits struct {
-	MaxStreams int // open at a time
+	MaxStreams int // streams that are open at the same time
 	MaxQueued  int // events that wait for one reader
 	MaxKept    int // events kept for readers that reconnect; frequent kinds have a second buffer of this size
 }
@@ -34,8 +34,8 @@ type Hub struct {
 	mu       sync.Mutex // guards the fields below, and the queues of subscriptions; no other lock is taken while it is held
 	closed   bool
 	seq      uint64
-	rare     ring // of every kind that is not frequent
-	frequent ring // separate, so that many messages do not remove the other events
+	rare     ring // the latest events of all kinds except Fault and Message
+	frequent ring // the latest Fault and Message events; separate, so that they do not push out the rare ones
 	subs     map[*Subscription]struct{}
 }
 
@@ -190,7 +190,7 @@ func (h *Hub) Stream(ctx context.Context, f Filter) (*Stream, error) {
 	return NewStream(next, func() { cancel(ErrStreamClosed); sub.Close() }, f.After), nil
 }
 
-// updateWantedLocked computes what depends on the set of subscriptions.
+// updateWantedLocked updates h.wanted and the gauge of open streams after the subscriptions have changed.
 func (h *Hub) updateWantedLocked() {
 	var wanted uint32
 	for sub := range h.subs {
@@ -204,7 +204,7 @@ func (h *Hub) updateWantedLocked() {
 	h.streams.Set(float64(len(h.subs)))
 }
 
-// Close ends every subscription, after the events that wait in it. Nothing is published afterwards.
+// Close ends every subscription. Readers still get the events that are already queued. Later events are discarded.
 func (h *Hub) Close() {
 	h.mu.Lock()
 	defer h.mu.Unlock()

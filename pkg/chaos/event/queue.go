@@ -5,7 +5,7 @@ import "iter"
 // queue is first in, first out.
 type queue struct {
 	events []Event
-	bytes  int // of details
+	bytes  int // total size of the events' details
 }
 
 func (q *queue) push(e Event) {
@@ -27,7 +27,7 @@ func (q *queue) pop() (Event, bool) {
 // ring keeps the last events.
 type ring struct {
 	queue
-	most int    // of events; MaxDetailBytes bounds their details
+	most int    // maximum number of events; MaxDetailBytes limits the size of their details
 	gone uint64 // the number of the last event that it has removed
 }
 
@@ -39,7 +39,7 @@ func (r *ring) put(e Event) {
 	}
 }
 
-// merged yields the events of two queues by their numbers.
+// merged yields the events of two sorted queues in the order of Event.Seq.
 func merged(a, b []Event) iter.Seq[Event] {
 	return func(yield func(Event) bool) {
 		for len(a)+len(b) > 0 {

@@ -9,7 +9,7 @@ import (
 
 // Subscription is one reader of a Hub. Next and Take are for one goroutine at a time.
 type Subscription struct {
-	After string // the id of the event before the first one
+	After string // the subscription starts after the event with this id
 
 	hub    *Hub
 	filter Filter
@@ -18,7 +18,7 @@ type Subscription struct {
 
 	// Guarded by hub.mu.
 	queue queue
-	lost  uint64 // events since the queue was full
+	lost  uint64 // number of events dropped because the queue was full, and not yet reported
 	last  Event  // the last event lost
 }
 
@@ -93,11 +93,11 @@ func (s *Subscription) lossLocked() Event {
 	return e
 }
 
-// lostEvent has the number and time of the last event that it replaces.
+// lostEvent returns a Lost event with the number and time of last, the last event that was lost.
 func lostEvent(last Event, detail LostDetail) Event {
 	text, err := json.Marshal(detail)
 	if err != nil {
-		panic(fmt.Sprintf("detail of a lost event: %v", err)) // it has a number and a bool
+		panic(fmt.Sprintf("detail of a lost event: %v", err)) // cannot happen: LostDetail has only a number and a bool
 	}
 	return Event{Seq: last.Seq, Time: last.Time, Mono: last.Mono, Kind: Lost, Detail: text}
 }

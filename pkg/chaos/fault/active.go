@@ -13,10 +13,10 @@ import (
 type Active struct {
 	Fault
 	Site
-	Held held // of a Hold
+	Held held // the messages that a Hold fault keeps
 
 	filter match.Filter // selects messages
-	value  []byte       // of a Corrupt, as MessagePack; nil: flip a bit
+	value  []byte       // the value that a Corrupt fault writes, as MessagePack; nil: flip a bit
 
 	mu        sync.Mutex // guards the fields below
 	numbers   map[string]uint64
@@ -52,16 +52,19 @@ func New(f Fault, at Site) (*Active, error) {
 
 // Ordinal is a message's number for one fault. Random decisions use N, and Nth uses Order.
 //
-// N counts the messages of its method on the link since the fault was added. Order counts the messages that the fault selects. A
-// response has the numbers of its request, except that Order counts responses if the fault selects them by their body. Both are 0
-// for a response whose request came before the fault.
+// N counts the requests with the same method on the link, from 1, since the fault was added. A fault on requests counts only those that it
+// selects. A response has the N of its request, or 0 if the request arrived before the fault was added.
+//
+// Order counts the messages that the fault selects, over all methods. A response has the Order of its request, or 0 if the request arrived
+// before the fault was added. There is one exception: a fault that selects responses by their body counts the matching responses as they
+// arrive, so their Order is never 0.
 type Ordinal struct {
 	Fault    *Active
 	N, Order uint64
 }
 
-// AssignOrdinals counts a request for all faults. It appends its ordinals for the faults of requests to request, and those for the
-// faults of responses to response.
+// AssignOrdinals numbers a request for each fault that selects it or may select its response. Ordinals for faults on requests are appended
+// to request. Ordinals for faults on responses are appended to response.
 func AssignOrdinals(faults []*Active, method string, body []byte, request, response []Ordinal) (_, _ []Ordinal) {
 	for _, f := range faults {
 		switch {
@@ -75,8 +78,8 @@ func AssignOrdinals(faults []*Active, method string, body []byte, request, respo
 	return request, response
 }
 
-// OrdinalOf returns the number of a message for f, if f selects it. ordinals are those that AssignOrdinals gave the request, or the request of
-// the response.
+// OrdinalOf returns the ordinal of a message for f, and whether f selects the message. ordinals is a result of AssignOrdinals: the first
+// one for a request, the second one for its response.
 func (f *Active) OrdinalOf(kind wire.Kind, method string, body []byte, ordinals []Ordinal) (Ordinal, bool) {
 	if f.filter.Kind != kind || !f.filter.HasMethod(method) {
 		return Ordinal{}, false
@@ -108,7 +111,7 @@ func (f *Active) count(method string) Ordinal {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if _, known := f.numbers[method]; !known && len(f.numbers) >= maxMethods {
-		method = "" // no method has this name
+		method = "" // all further methods share one counter
 	}
 	f.numbers[method]++
 	t := Ordinal{Fault: f, N: f.numbers[method]}

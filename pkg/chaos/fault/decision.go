@@ -12,19 +12,22 @@ import (
 type Decision struct {
 	Ordinal
 	Method string
-	Body   []byte // of the message, undecoded; valid until the next frame is read
+	Body   []byte // the undecoded body of the message; valid until the next frame is read
 	Outcome
 }
 
 // Outcome is the result of a decision. A replay sets it without deciding again.
 type Outcome struct {
 	Applied bool            `json:"hit"`
-	Delay   time.Duration   `json:"delay,omitempty"` // of a Delay
-	Lags    []time.Duration `json:"lags,omitempty"`  // of a Duplicate: how long after the request each copy follows
-	Draw    float64         `json:"draw,omitempty"`  // of a Reorder: a window is sent in this order; of a Corrupt: which bit flips
+	Delay   time.Duration   `json:"delay,omitempty"` // how long a Delay fault delays the message
+	Lags    []time.Duration `json:"lags,omitempty"`  // how long after the request a Duplicate fault sends each copy
+	Draw    float64         `json:"draw,omitempty"`  // random, in [0, 1): the sort key of a Reorder fault, or selects the bit for Corrupt
 }
 
-// Decide decides about a message by the hash. A response whose request came before the fault is affected only if the probability is 1.
+// Decide decides whether and how f affects a message. The random numbers come from decide.Draw and depend on o.N.
+//
+// If a request arrived before f was added, its response has no number (o.N is 0). Decide cannot make an independent random choice for such
+// a response, so f affects it only if Probability is 1.
 func (f *Active) Decide(o Ordinal, method string, body []byte) Decision {
 	d := Decision{Ordinal: o, Method: method, Body: body}
 	d.Applied = (f.Nth == 0 || f.Nth == d.Order) &&
@@ -48,7 +51,7 @@ func (f *Active) Decide(o Ordinal, method string, body []byte) Decision {
 	return d
 }
 
-// draw returns the hash for this message and purpose, in [0, 1).
+// draw returns the random number in [0, 1) for this message and purpose. The same seed always gives the same number.
 func (d *Decision) draw(purpose string) float64 {
 	f, dir := d.Fault, decide.Upstream
 	if f.filter.Kind == wire.Response {
@@ -57,7 +60,8 @@ func (d *Decision) draw(purpose string) float64 {
 	return decide.Draw(f.Seed, decide.Key{Purpose: purpose, Fault: f.Name, Link: f.Link, Dir: dir, Method: d.Method, N: d.N})
 }
 
-// suffix makes the purposes of a duplicate's copies different.
+// suffix returns the text to append to decide.Key.Purpose for copy i of a duplicated request. Each copy then has a different key, and so
+// gets its own random delay.
 func suffix(i int) string {
 	if i == 0 {
 		return ""
@@ -73,7 +77,8 @@ func (d *Decision) drawDelay(suffix string) time.Duration {
 	return d.Fault.Fault.drawDelay(d.draw("jitter"+suffix), v)
 }
 
-// Settle counts the decision. It resets Applied if Count is used up, unless the outcome is imposed by a replay.
+// Settle adds the decision to the fault's counters. It sets Applied to false if the fault has already affected Count messages. imposed
+// means that the outcome comes from a replay, and then Count is ignored.
 func (d *Decision) Settle(imposed bool) {
 	f := d.Fault
 	f.mu.Lock()

@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// The distributions of a delay. Each is bounded, so that no message waits for minutes.
+// The distributions of a delay. Each has an upper bound, so that a rare random number cannot cause an extreme delay.
 const (
 	Uniform     = "uniform"     // DelayMS ± JitterMS
 	Normal      = "normal"      // mean DelayMS, standard deviation JitterMS, at most four deviations away
 	Exponential = "exponential" // DelayMS plus a time with mean JitterMS, at most ten times that
 	Pareto      = "pareto"      // DelayMS plus a time with a long tail: JitterMS × (u^-1/3 - 1), mean JitterMS/2, at most 20 × JitterMS
-	Nested      = "nested"      // DelayMS plus a time up to a limit that is itself uniform up to JitterMS; mean JitterMS/4
+	Nested      = "nested"      // DelayMS plus JitterMS × u × v, with u and v uniform in [0, 1); adds JitterMS/4 on average
 )
 
 // Distributions returns the distributions of a delay.

@@ -8,20 +8,20 @@ import (
 
 // Effect is what the faults of a link do to one message.
 type Effect struct {
-	Waits  []Wait // the faults in which it waits, one after the other, before it is forwarded
-	Copies []Wait // of a request: when its copies follow
-	Lost   string // Drop or Error; "": it is forwarded
-	By     string // the name of the fault that loses it
+	Waits  []Wait // the message goes through these waits in order before it is forwarded
+	Copies []Wait // one entry for each copy of a duplicated request, with the delay of that copy
+	Lost   string // the type of the fault that drops the message, Drop or Error; "": the message is forwarded
+	By     string // the name of that fault
 }
 
 // Wait is one of the waits that faults impose on a message or a copy.
 type Wait struct {
 	Fault *Active
-	Delay time.Duration // of a Delay or a Duplicate
-	Order float64       // of a Reorder: a window is sent in this order
+	Delay time.Duration // how long the message (Delay) or the copy (Duplicate) waits
+	Order float64       // sort key: a Reorder fault sends the collected messages in ascending Order
 }
 
-// Add adds a decision, and reports whether it loses the message. A Corrupt has no effect here: see Corrupted.
+// Add adds a decision to e, and reports whether it drops the message. Add ignores Corrupt faults: see Corrupted.
 func (e *Effect) Add(d *Decision) (lost bool) {
 	switch d.Fault.Type {
 	case Drop, Error:
@@ -45,7 +45,7 @@ func (f *Active) canCorrupt(body []byte) bool {
 	return ok && (f.value != nil || wire.FlippableBits(value) > 0)
 }
 
-// Corrupted returns a copy of the frame with the field that a Corrupt fault changes. ok is false if nothing was changed.
+// Corrupted returns a copy of frame in which a Corrupt fault has changed its field. ok is false if nothing was changed.
 func (d *Decision) Corrupted(frame wire.Frame) (_ wire.Frame, ok bool) {
 	if d.Fault.Type != Corrupt {
 		return frame, false

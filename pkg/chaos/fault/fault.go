@@ -47,12 +47,12 @@ type Fault struct {
 	Value    json.RawMessage `json:"value,omitempty"`     // for Corrupt: the new value; nil: flip one bit of the old one
 
 	DurationMS int64 `json:"duration_ms,omitempty"` // 0: until it is removed
-	ExpiresMS  int64 `json:"expires_ms,omitempty"`  // in responses: the rest of DurationMS
+	ExpiresMS  int64 `json:"expires_ms,omitempty"`  // in API responses: the time left until the fault is removed
 
 	State
 }
 
-// State counts what a Fault has done on one link. Only responses contain it.
+// State counts what a Fault has done on one link. Only responses of the control API contain it.
 type State struct {
 	Matched   uint64 `json:"matched,omitempty"`   // messages selected
 	Applied   uint64 `json:"applied,omitempty"`   // of these, the ones that the fault changed, delayed or lost

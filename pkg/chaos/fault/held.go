@@ -6,16 +6,17 @@ import (
 	"sync/atomic"
 )
 
-// held is the messages that a Hold keeps, as tickets: numbers that grow in the order in which messages came to any hold.
+// held tracks the messages that a Hold fault keeps. Each message has a ticket, a number from a counter that all Hold faults share. So a
+// lower ticket means that the message was held earlier, even on another link.
 type held struct {
 	released atomic.Uint64 // messages up to this ticket may go
 
 	mu       sync.Mutex // guards the fields below
 	tickets  []uint64   // ascending
-	promised uint64     // a step that is not finished releases up to this ticket
+	promised uint64     // a step has released, or is about to release, the messages up to this ticket
 }
 
-// Add gives the next message its ticket, the one after last.
+// Add registers a held message and returns its ticket. It gets the ticket by incrementing last, the shared counter.
 func (h *held) Add(last *atomic.Uint64) uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -52,7 +53,7 @@ func (h *held) Release(last uint64) {
 // IsReleased reports whether the message with this ticket may go.
 func (h *held) IsReleased(ticket uint64) bool { return ticket <= h.released.Load() }
 
-// Tickets returns the tickets of messages that no step has released.
+// Tickets returns the tickets of the held messages, except those that a step is about to release (see Promise).
 func (h *held) Tickets() []uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -17,11 +17,12 @@ const (
 
 // Presets returns the named lists of faults that are added and removed together.
 //
-// TCP repeats a lost packet, so a message is late and not lost. The presets for wide area networks therefore have
-// retransmissions. Wi-Fi does lose messages: those sent while a station is out of reach.
+// TCP retransmits a lost packet, so the message arrives late. The presets for wide area networks therefore model packet loss as an extra
+// delay. Only FlakyWiFi uses Drop, for messages that are sent while a device is out of range.
 func Presets() map[string][]Fault {
 	all := map[string][]Fault{
-		// The lab's unreliable network. A lost message is answered with an error at once, so a call succeeds with a probability of 81 %.
+		// The unreliable network of MIT's Raft lab. It loses 10 % of requests and 10 % of responses, so 81 % of calls succeed. The caller
+		// of a lost message gets an error at once.
 		LabUnreliable: {
 			{Name: "request-delay", Type: Delay, DelayMS: 13, JitterMS: 13},
 			{Name: "request-loss", Type: Error, Probability: new(0.1)},

@@ -82,8 +82,8 @@ func (f Fault) validateForeign() error {
 	return nil
 }
 
-// A second response to one call would end the client's connection, because no open call waits for it. No network does this over TCP.
-// But a request can arrive twice.
+// validateDuplicate allows copies of requests only. The client would find no open call for a second response, and would close its
+// connection.
 func (f Fault) validateDuplicate() error {
 	switch {
 	case f.Kind == match.Response:

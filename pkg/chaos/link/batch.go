@@ -15,11 +15,11 @@ type batch struct {
 // outgoing is a frame that is about to be written.
 type outgoing struct {
 	end      int    // where its bytes end in the batch
-	call     uint32 // of a request: its id in conn.calls; 0: none
+	call     uint32 // the id of a request in conn.calls; 0 for other frames
 	received time.Time
-	since    time.Time           // when the last message fault ended; toxics count from then
-	timing   prometheus.Observer // gets the time since it was received; nil: none
-	after    []sighting          // matches that count once the frame has been written
+	since    time.Time           // when the frame's last wait in a message fault ended; latency toxics count from then
+	timing   prometheus.Observer // records the time from receiving the frame to writing it; nil: none
+	after    []sighting          // trigger matches that are counted once the frame has been written
 }
 
 // observeTime reports how long the frame took.
@@ -57,7 +57,8 @@ func (b *batch) begins(i int) int {
 	return b.frames[i-1].end
 }
 
-// sendBatch writes the batch. After an interrupt it completes the current frame, and decides again about the frames after it.
+// sendBatch writes the batch. After an interrupt it completes the current frame. Then it checks again whether a partition drops the
+// remaining frames.
 func (f *frameFlow) sendBatch() error {
 	b := &f.batch
 	if len(b.frames) == 0 {

@@ -13,13 +13,13 @@ type byteFlow struct {
 	*pump
 	splicer socket.Splicer
 	synced  *Policy // the policy that the chain follows
-	first   []byte  // what has been read already; nil once it is in the chain
+	first   []byte  // bytes that a frameFlow read before it detected TLS; nil once they are in the chain
 	chain   toxic.Chain
 	reader  socket.Reader
 	end     bool  // the stream has ended; its end is in the chain
-	broken  error // why; nil if the sender ended it
+	broken  error // the error that ended the stream; nil if the sender closed it normally
 	done    bool
-	held    bool  // by a partition
+	held    bool  // a partition blocks this direction
 	dialErr error // the dial failed while the link was cut: to be reported when the partition heals
 }
 
@@ -113,11 +113,11 @@ func (f *byteFlow) sync(policy *Policy) error {
 	return err
 }
 
-// flush writes what has passed the toxics, and returns when more will (zero: not before new data).
+// flush writes the chunks that have passed the toxics. It returns when the next chunk is due; zero: not before new data arrives.
 func (f *byteFlow) flush() (due time.Time, err error) {
 	for !f.done {
 		if f.cutNow() {
-			return time.Time{}, nil // run holds it
+			return time.Time{}, nil // run waits until the partition heals
 		}
 		c, ok, due := f.chain.Pop(time.Now())
 		switch {
@@ -142,7 +142,7 @@ func (f *byteFlow) flush() (due time.Time, err error) {
 	return time.Time{}, nil
 }
 
-// reconsider decides about a write that has been interrupted. The write continues, unless the connection ends.
+// reconsider applies the current policy after a write was interrupted. The write continues, unless the connection ends.
 func (f *byteFlow) reconsider() (due time.Time, err error) {
 	policy, err := f.currentPolicy()
 	if err != nil {
@@ -184,7 +184,7 @@ func (f *byteFlow) splice() error {
 	return nil
 }
 
-// noteEnd puts the end of the stream into the chain, if err is one.
+// noteEnd puts the end of the stream into the chain, unless err is nil or comes from an interrupt or a deadline.
 func (f *byteFlow) noteEnd(err error) {
 	if err == nil || f.interrupted(err) {
 		return

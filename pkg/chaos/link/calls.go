@@ -65,7 +65,8 @@ func (t *calls) note(id uint32) any {
 	return t.open[id].note
 }
 
-// errorResponses are error responses that the upstream direction has made, for the downstream one to send.
+// errorResponses queues the responses to requests that an Error fault dropped. The upstream pump adds them, and the downstream pump sends
+// them to the client.
 type errorResponses struct {
 	mu     sync.Mutex // guards frames, bytes
 	frames [][]byte

@@ -55,7 +55,7 @@ func newConn(l *Link, client *net.TCPConn, caller *event.Caller, number uint64, 
 	return c
 }
 
-// log returns a logger for this connection. It is not kept, because there can be thousands of idle connections.
+// log returns a logger for this connection. It creates one for each call, to save memory when thousands of connections are idle.
 func (c *conn) log() *slog.Logger {
 	return c.link.net.Logger.With("link", c.link.Name, "connection", c.number)
 }

@@ -27,8 +27,8 @@ type Connection struct {
 type Traffic struct {
 	ReceivedBytes uint64   `json:"received_bytes"` // from its sender
 	SentBytes     uint64   `json:"sent_bytes"`     // to its receiver
-	HeldBytes     int64    `json:"held_bytes"`     // in faults
-	Toxics        []string `json:"toxics"`         // that affect this connection, in order
+	HeldBytes     int64    `json:"held_bytes"`     // bytes that wait in faults and toxics
+	Toxics        []string `json:"toxics"`         // names of the toxics that affect this direction, in order
 }
 
 // Connections returns the open connections in the order in which they were accepted.

@@ -80,7 +80,9 @@ func (f *frameFlow) proceed(m message, since time.Time) error {
 			return nil
 		}
 	}
-	if f.cutNow() { // f.policy can be older than the step that released m
+	// Check the newest policy, because f.policy can be out of date. One step can both release m from a Hold and start a partition, and that
+	// partition must drop m.
+	if f.cutNow() {
 		f.countLost()
 		return nil
 	}
@@ -96,7 +98,7 @@ func (f *frameFlow) sendCopies(m message, since time.Time) error {
 	if len(lags) == 0 {
 		return nil
 	}
-	m.own() // once for all of them
+	m.own() // copy the frame's bytes once; all copies of the request share them
 	m.Copies, m.Lost, m.ordinals, m.requestMatched, m.after, m.isCopy = nil, "", nil, nil, nil, true
 	for _, lag := range lags {
 		if lag.Delay > 0 && slices.Contains(f.policy.Faults, lag.Fault) {
@@ -122,7 +124,7 @@ func (f *frameFlow) forward(m message, since time.Time) error {
 	case m.frame.Kind == wire.Request:
 		id, err := f.conn.calls.add(m.call)
 		if err != nil && m.isCopy {
-			return nil // the proxy made this copy, so it must not end the client's connection
+			return nil // too many open calls: drop the copy, because the client did not send it and must keep its connection
 		}
 		if err != nil {
 			return err

@@ -19,14 +19,16 @@ func isEOF(end error) bool {
 	return errors.Is(end, io.EOF) || errors.Is(end, io.ErrUnexpectedEOF)
 }
 
-// endOf returns why p's reading has ended. After a reset, the kernel reports the error only once. If a write has got it, a read sees an
-// ordinary end of the stream, which endOf turns back into the error.
+// endOf returns the real reason why p's read ended with err. The kernel reports a reset only once. If a write got that error first, the
+// read sees a normal EOF. endOf detects this case and returns ECONNRESET.
 func (c *conn) endOf(p *pump, err error) error {
 	if !isEOF(err) || !socket.Dead(p.src) {
 		return err
 	}
 	c.mu.Lock()
-	closed := c.eof[p.dir.Opposite()] // read last: a socket is also dead once both sides have closed it
+	// A socket is also dead after both sides have closed it normally. Read eof after the call of socket.Dead, so that a concurrent passEnd
+	// is not mistaken for a reset.
+	closed := c.eof[p.dir.Opposite()]
 	c.mu.Unlock()
 	if closed {
 		return err

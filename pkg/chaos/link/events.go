@@ -34,7 +34,7 @@ func (c *conn) publishClosed(byReset bool, reason string) {
 	c.publish(event.ConnectionClosed, event.ConnectionDetail{Reason: reason, Reset: byReset})
 }
 
-// fateDiscarded is the fate of the response to a copy of a request.
+// fateDiscarded appears in event.MessageDetail.Fate when the proxy discards the response to a copy of a request.
 const fateDiscarded = "discarded"
 
 // publishMessage publishes a message as it was received in frame, if a reader asks for messages. last says what dropped it; "" if it is

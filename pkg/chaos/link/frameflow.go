@@ -19,11 +19,11 @@ type frameFlow struct {
 	metrics   *linkMetrics
 	scanner   *wire.Scanner
 	readAt    time.Time       // when the bytes in the scanner's buffer were read
-	policy    *Policy         // that currentPolicy returned last
-	ordinals  []fault.Ordinal // of the current request
+	policy    *Policy         // the policy that the flow read last; a newer one may exist
+	ordinals  []fault.Ordinal // the current request's ordinals, for faults on requests
 	delayed   delayQueue      // messages in Delay and Duplicate faults
 	held      []*heldQueue    // messages in Reorder and Hold faults
-	heldBytes int             // of messages in held
+	heldBytes int             // total cost of the messages in held; see message.cost
 	chain     toxic.Chain
 	synced    *Policy // the policy that the chain follows
 	batch     batch
@@ -107,7 +107,7 @@ func (f *frameFlow) readFrames() error {
 		}
 		return f.rejectFrame(err)
 	case f.end.err != nil:
-		return nil // work passes it on
+		return nil // f.work passes on the end of the stream
 	}
 	return err
 }
@@ -250,7 +250,7 @@ func (f *frameFlow) emitRaw(frame []byte, received time.Time) error {
 	return f.emit(outgoing{received: received, since: received}, func(dst []byte) []byte { return append(dst, frame...) })
 }
 
-// flush writes what has passed the toxics, and returns when more will (zero: not before a new frame).
+// flush writes the chunks that have passed the toxics. It returns when the next chunk is due; zero: not before a new frame arrives.
 func (f *frameFlow) flush() (due time.Time, err error) {
 	for !f.end.passed {
 		c, ok, due := f.chain.Pop(time.Now())
@@ -283,8 +283,8 @@ func (f *frameFlow) flush() (due time.Time, err error) {
 	return time.Time{}, nil
 }
 
-// deliver writes a frame that has passed the toxics, or a slice of one. Whether a frame passes is decided at its first byte. If a
-// toxic has dropped that, the rest is dropped, too.
+// deliver writes a frame that has passed the toxics, or a slice of one. The first slice decides for the whole frame: if a partition or a
+// toxic drops it, the other slices are dropped, too.
 func (f *frameFlow) deliver(c toxic.Chunk) error {
 	if c.Begins {
 		passes, err := f.passes()
@@ -310,7 +310,7 @@ func (f *frameFlow) deliver(c toxic.Chunk) error {
 	return nil
 }
 
-// reconsider decides about a write that has been interrupted. The frame is always completed, unless the connection ends.
+// reconsider applies the current policy after a write was interrupted. The frame is always completed, unless the connection ends.
 func (f *frameFlow) reconsider() (due time.Time, err error) {
 	if f.policy, err = f.currentPolicy(); err != nil {
 		return time.Time{}, err
@@ -322,7 +322,8 @@ func (f *frameFlow) reconsider() (due time.Time, err error) {
 	return due, f.conn.endBy(f.chain.Verdict())
 }
 
-// resume allows writes again after an interrupt between two frames. work then looks for its reason.
+// resume allows writes again after an interrupt between two frames. It marks the pump as changed, so that f.work handles the cause of the
+// interrupt later.
 func (f *frameFlow) resume() error {
 	if _, err := f.reconsider(); err != nil {
 		return err

@@ -12,16 +12,16 @@ import (
 type heldQueue struct {
 	fault    *fault.Active
 	messages []heldMessage // in order of arrival
-	due      time.Time     // of a Reorder: when it stops collecting
+	due      time.Time     // when a Reorder fault stops collecting and sends the messages
 }
 
 type heldMessage struct {
 	message
-	order  float64 // of a Reorder
-	ticket uint64  // of a Hold
+	order  float64 // the sort key in a Reorder fault
+	ticket uint64  // the message's ticket in a Hold fault; 0 in a Reorder fault
 }
 
-// hold keeps m until s ends. If m fills the window of a Reorder, the whole window is sent.
+// hold queues m in the Hold or Reorder fault of s. If m fills the window of a Reorder fault, all messages in the window are sent.
 func (f *frameFlow) hold(m message, s fault.Wait) error {
 	m.own()
 	i := slices.IndexFunc(f.held, func(q *heldQueue) bool { return q.fault == s.Fault })
@@ -63,7 +63,7 @@ func (f *frameFlow) sendHeld() error {
 	return nil
 }
 
-// free returns how many messages at the front of q may go. ended is whether no more will come.
+// free returns how many messages at the front of q can be released. ended means that no more messages will arrive.
 func (q *heldQueue) free(now time.Time, p *Policy, ended bool) int {
 	switch {
 	case len(q.messages) == 0:

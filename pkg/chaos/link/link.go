@@ -42,7 +42,7 @@ func (n *Network) NewLink(s Spec) *Link {
 	return &Link{Spec: s, net: n, metrics: n.metrics.addLink(s.Name, n.Limits.MaxMethods), conns: make(map[*conn]struct{})}
 }
 
-// Forget removes the link's series.
+// Forget removes the link's Prometheus series.
 func (l *Link) Forget() { l.metrics.remove() }
 
 // policy returns the current policy; nil if the link is deleted.
@@ -130,7 +130,9 @@ func (l *Link) open() []*conn {
 
 // Enforce makes every connection look at the current policy. It does not wait for them.
 func (l *Link) Enforce() {
-	conns := l.open() // before the policy: accept checks later connections itself
+	// List the connections before reading the policy, so that no connection gets a policy older than itself. Accept applies the policy to
+	// connections that are added later.
+	conns := l.open()
 	p := l.policy()
 	for _, c := range conns {
 		c.applyPolicy(p)
@@ -150,7 +152,7 @@ func (l *Link) ResetConnections() {
 func hasPort(addr string) bool {
 	_, port, err := net.SplitHostPort(addr)
 	if err != nil {
-		return true // dialling it says what is wrong
+		return true // the dial will report the malformed address
 	}
 	n, err := strconv.Atoi(port)
 	return err != nil || n != 0

@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/chaos/socket"
 )
 
-// Serve calls accept for each connection, in a goroutine of its own, until ln is closed. accept owns the connection.
+// Serve starts one goroutine that calls accept for each connection in turn, until ln is closed. accept owns the connection.
 func (n *Network) Serve(ln *net.TCPListener, accept func(*net.TCPConn)) {
 	n.wg.Go(func() {
 		for {

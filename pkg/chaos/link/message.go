@@ -12,10 +12,10 @@ type message struct {
 	frame    wire.Frame
 	owned    bool // the frame's bytes belong to the message and not to the scanner
 	received time.Time
-	call     // of a response: that of its request
+	call     // a response has the call of its request
 	fault.Effect
 	delayed bool       // a fault delays it, or has delayed it
-	after   []sighting // of triggers that fire once the message has been written
+	after   []sighting // trigger matches that are counted once the message has been written
 }
 
 // messageOverhead is the approximate memory that a waiting message needs besides its bytes.

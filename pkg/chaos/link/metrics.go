@@ -14,18 +14,19 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// latencyBuckets are those of every latency in this project.
+// latencyBuckets returns the histogram buckets for latencies, in seconds.
 func latencyBuckets() []float64 {
 	return []float64{50e-6, 100e-6, 250e-6, 500e-6, 1e-3, 2.5e-3, 5e-3, 10e-3, 25e-3, 50e-3, 100e-3, 250e-3, 500e-3, 1, 2.5, 5, 10}
 }
 
-// What a partition does, as a value of the labels fault and action besides the types of toxics and message faults.
+// The modes of a partition. Like the types of message faults, they are used as label values in the metrics.
 const (
 	BlackHole = "black_hole"
 	Refuse    = "refuse"
 )
 
-// FaultTypes returns the types of all faults that a link can have: the values of the label fault. A toxic and a message fault can share one.
+// FaultTypes returns the values of the metric label "fault": the types of toxics and message faults, and the modes of partitions. "corrupt"
+// is both a toxic and a message fault, and appears once.
 func FaultTypes() []string {
 	types := slices.Concat(toxic.Types(), fault.Types(), []string{BlackHole, Refuse})
 	slices.Sort(types)
@@ -35,7 +36,7 @@ func FaultTypes() []string {
 // otherMethod is the label of methods without a series of their own.
 const otherMethod = "other"
 
-// vectors are the series of all links. They count events; what can be read from the state at any time is collected by package chaos.
+// vectors holds the counters and histograms of all links. Package chaos collects the metrics that it can read from the current state.
 type vectors struct {
 	connections, frames, watched, affected, matched, protocolErrors *prometheus.CounterVec
 	delay, forward                                                  *prometheus.HistogramVec
@@ -64,7 +65,7 @@ func newVectors(r prometheus.Registerer) *vectors {
 	}
 }
 
-// linkMetrics are the series of one link. All but those of methods and watches exist from its creation.
+// linkMetrics holds the series of one link. Series for methods and watches are created on demand, all others with the link.
 type linkMetrics struct {
 	all        *vectors
 	name       string
@@ -187,7 +188,7 @@ func (l *Link) Received(d direction) uint64 { return l.metrics.received[d].Load(
 // Sent returns how many bytes the receivers of one direction have got.
 func (l *Link) Sent(d direction) uint64 { return l.metrics.sent[d].Load() }
 
-// Watch counts some of a link's frames as they are received, before any fault. Watches can be compared.
+// Watch counts some of a link's frames as they are received, before any fault. Watches can be compared with ==.
 type Watch struct {
 	Filter  match.Filter
 	Empty   string // a field of the body that must be an empty array or nil; "": none

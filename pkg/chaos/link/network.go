@@ -14,9 +14,9 @@ import (
 	"whitewater/pkg/chaos/socket"
 )
 
-// Options configure a Network. Fields without "nil" are required.
+// Options configure a Network. A field is required unless its comment allows nil.
 type Options struct {
-	Seed        uint64 // of the random decisions of toxics
+	Seed        uint64 // the seed for the random decisions of toxics
 	Logger      *slog.Logger
 	Limits      Limits
 	DialTimeout time.Duration // for one connection to an upstream
@@ -29,7 +29,7 @@ type Options struct {
 // Limits bound what connections can use. Each must be positive.
 type Limits struct {
 	MaxConnections   int // per link; further ones are reset
-	MaxBufferedBytes int // that faults hold back, per connection and direction; at this limit the proxy stops reading
+	MaxBufferedBytes int // bytes that wait in faults, per connection and direction; at this limit the proxy stops reading
 	MaxBufferedTotal int // the same for all connections together; at this limit, directions that hold 1 MiB or more stop reading
 	MaxFrameBytes    int
 	MaxPending       int // requests without a response, per connection
@@ -51,8 +51,8 @@ type Network struct {
 	policies atomic.Pointer[map[*Link]*Policy] // replaced as a whole
 	pipes    socket.Pipes
 	buffers  socket.Buffers
-	waiting  atomic.Int64  // bytes in faults, of all connections
-	tickets  atomic.Uint64 // the last one given to a held message
+	waiting  atomic.Int64  // bytes that wait in faults, summed over all connections
+	tickets  atomic.Uint64 // the last ticket (sequence number) that a Hold fault gave to a message
 
 	ctx    context.Context // ends with the network
 	cancel context.CancelFunc

@@ -31,7 +31,7 @@ type ConnectionObserver interface {
 	// request that a fault loses.
 	Forwarding(note any)
 
-	// Stalled is called when a direction is read again after a long time.
+	// Stalled is called when the proxy reads a direction again, after a pause of over 50 ms or one caused by a buffer limit.
 	Stalled(Stall)
 
 	// Closed is called once. Another call can still be running.
@@ -42,17 +42,17 @@ type ConnectionObserver interface {
 type ObservedFrame struct {
 	wire.Frame
 	Direction string // "upstream" from the client, "downstream" from the upstream
-	Method    string // of a response, that of its request
+	Method    string // a response has the method of its request
 	ClientID  uint32 // the client's id of the call
 	At        time.Time
-	Note      any // of a response: the note for its request
+	Note      any // set in a response: the note that Received returned for its request
 }
 
 // Stall is a time in which the proxy did not read one direction. Frames that arrived during it were received late.
 type Stall struct {
 	Direction string
 	From, To  time.Time
-	PushBack  bool // the reason is Limits.MaxBufferedBytes
+	PushBack  bool // the proxy stopped reading because of Limits.MaxBufferedBytes or Limits.MaxBufferedTotal
 }
 
 // stallAfter is the time between two reads after which a Stall is reported. With PushBack, every pause is reported.
@@ -63,7 +63,7 @@ type observed struct {
 	to       ConnectionObserver
 	frame    ObservedFrame // reused for each frame
 	left     time.Time     // when the last read ended
-	pushBack bool          // the proxy has stopped reading since then
+	pushBack bool          // a buffer limit has stopped reading since the last read
 }
 
 // observe returns the observer of connection c, or nil if the connection is not observed.

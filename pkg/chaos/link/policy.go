@@ -20,7 +20,7 @@ const (
 type Policy struct {
 	Epoch    uint64 // connections accepted under another epoch are closed
 	Enabled  bool
-	Upstream string // host:port; with port 0, new connections are reset
+	Upstream string // host:port; with port 0, new connections are refused
 	Cut      Cut
 	Toxics   []*toxic.Toxic
 	Faults   []*fault.Active
@@ -28,8 +28,8 @@ type Policy struct {
 	Triggers []*trigger.Trigger
 
 	known  bool              // Upstream has a port
-	accept []*toxic.Toxic    // of Toxics, those that act when a connection is accepted
-	stream [2][]*toxic.Toxic // of Toxics, the others by direction
+	accept []*toxic.Toxic    // the Toxics that act when a connection is accepted
+	stream [2][]*toxic.Toxic // the other Toxics, by direction
 }
 
 // Cut is what partitions do to a link.

@@ -137,8 +137,8 @@ func (p *pump) site() toxic.Site {
 	return at
 }
 
-// write sends b, however long the receiver takes. It calls reconsider after an interrupt, and when a toxic is due. If reconsider returns
-// an error, the write ends. Otherwise it continues until the returned time and calls reconsider again.
+// write sends b, however long the receiver takes. It calls reconsider after an interrupt. If reconsider returns an error, the write ends.
+// Otherwise the write continues, and calls reconsider again at the returned time, when a toxic is due.
 func (p *pump) write(b []byte, reconsider func() (time.Time, error)) error {
 	again := false
 	for {
@@ -146,7 +146,7 @@ func (p *pump) write(b []byte, reconsider func() (time.Time, error)) error {
 		b = b[n:]
 		if !p.interrupted(err) {
 			if again {
-				p.markChanged() // reconsider has reset the mark, and the caller needs it
+				p.markChanged() // reconsider cleared p.changed, but the caller must still see the interrupt
 			}
 			return err
 		}
@@ -181,7 +181,7 @@ func (p *pump) writeUntilInterrupted(b []byte) (written int, err error) {
 // allowWrites allows writes after an interruption, until due (zero: no limit).
 func (p *pump) allowWrites(due time.Time) {
 	p.conn.ignore(p.dst.SetWriteDeadline(due))
-	if p.changed.Load() { // since currentPolicy was called
+	if p.changed.Load() { // an interrupt came after currentPolicy, and the line above may have overwritten its deadline
 		p.conn.ignore(p.dst.SetWriteDeadline(time.Unix(1, 0)))
 	}
 }

@@ -14,7 +14,8 @@ type tlsBegun struct{ received []byte }
 
 func (*tlsBegun) Error() string { return "the connection carries TLS" }
 
-// asTLS returns a *tlsBegun if err is about a stream that begins with a TLS handshake. Otherwise it returns nil. The client must begin.
+// asTLS returns a *tlsBegun if the stream begins with a TLS handshake, and nil otherwise. A handshake from the upstream counts only if the
+// client has sent one first.
 func (f *frameFlow) asTLS() error {
 	received := f.scanner.Partial()
 	if f.begun || len(received) == 0 || received[0] != tlsHandshake || f.dir == downstream && !f.conn.encrypted.Load() {

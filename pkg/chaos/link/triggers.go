@@ -6,7 +6,7 @@ import (
 	"whitewater/pkg/chaos/trigger"
 )
 
-// sighting is a match of a trigger of phase After, which counts once the message has been written.
+// sighting is a match of a trigger on one message. In phase After, it is counted only once the message has been written.
 type sighting struct {
 	trigger *trigger.Trigger
 	value   string

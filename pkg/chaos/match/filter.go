@@ -47,7 +47,7 @@ func (f Filter) HasMethod(method string) bool { return f.Method == "" || f.Metho
 // HasBody reports whether f selects messages with this body.
 func (f Filter) HasBody(body []byte) bool { return f.Body == nil || f.Body.Eval(body) }
 
-// Match reports whether f selects the frame, whose method is given because a response does not contain it.
+// Match reports whether f selects the frame. The caller passes the method, because a response frame does not contain it.
 func (f Filter) Match(frame wire.Frame, method string) bool {
 	return f.Kind == frame.Kind && f.HasMethod(method) && f.HasBody(frame.Body)
 }

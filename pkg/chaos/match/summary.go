@@ -35,7 +35,7 @@ func Summary(body []byte) map[string]any {
 	return fields
 }
 
-// brief decodes the first value of b if it is short. Of an array it returns the length.
+// brief decodes the first value of b for a Summary. It returns the length for an array, and nil for a map or a long or binary string.
 func brief(b []byte) (value any, rest []byte, ok bool) {
 	if rest, _, ok = wire.Skip(b); !ok {
 		return nil, nil, false

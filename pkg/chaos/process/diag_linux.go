@@ -13,7 +13,7 @@ import (
 // The messages of the kernel's socket diagnosis, in the byte order of the machine except for ports and addresses:
 //
 //	request   16 nlmsghdr: length, type, flags, sequence, pid | 8 family, protocol, extensions, 0, states | 48 socket id
-//	response  16 nlmsghdr                                     | 4 family, state, timer, retransmits       | 48 socket id | 5 × 4: …, uid, inode
+//	response  16 nlmsghdr                                     | 4 family, state, timer, retransmits | 48 socket id | 5 × 4: …, uid, inode
 //	error     16 nlmsghdr                                     | 4 negative errno
 //
 // A socket id has the local port, the remote port, the local address, the remote address, the interface and a cookie.
@@ -27,7 +27,7 @@ const (
 	responseID = headerBytes + 4
 	inodeAt    = responseBytes - 4
 
-	diagPatience = 1 // second; the kernel answers at once
+	diagPatience = 1 // receive timeout in seconds; the kernel normally answers at once
 )
 
 // socketInode returns the inode of the local socket whose connection leads from client to server. It is an exact look-up, whose

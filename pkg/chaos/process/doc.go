@@ -6,5 +6,5 @@
 // the caller. This needs no privileges for processes of the same user. Processes of other users, of other containers and of other
 // machines are not found.
 //
-// It needs Linux. Elsewhere it compiles, and every function returns ErrUnsupported.
+// It needs Linux. On other systems it compiles, but Read and Finder.Caller return ErrUnsupported.
 package process

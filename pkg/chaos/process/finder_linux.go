@@ -38,7 +38,7 @@ func (p Process) Age() time.Duration {
 // Finder finds the processes that open connections. The zero value is ready for use, by several goroutines.
 type Finder struct {
 	mu     sync.Mutex       // guards the fields below
-	owners map[uint32]owner // by the inodes of their sockets, as the last search has seen them
+	owners map[uint32]owner // the owner of each socket that the last search saw, by inode
 	recent []owner          // the last callers, the latest first: most connections come from few processes
 }
 
@@ -72,7 +72,7 @@ func (f *Finder) Caller(client, server netip.AddrPort) (Process, error) {
 	if !ok {
 		return Process{}, fmt.Errorf("%w: the caller at %s has closed its socket, or belongs to another user", ErrNotFound, client)
 	}
-	delete(f.owners, inode) // a socket opens one connection
+	delete(f.owners, inode) // a socket opens only one connection, so this entry is not needed again
 	f.recent = slices.DeleteFunc(f.recent, func(r owner) bool { return r.PID == o.PID })
 	f.recent = slices.Insert(f.recent, 0, o)
 	f.recent = f.recent[:min(len(f.recent), maxRecent)]
@@ -154,7 +154,7 @@ func (f *Finder) addSocketsLocked(pid int) {
 // filesOf returns the folder of the files that a process has open.
 func filesOf(pid int) string { return "/proc/" + strconv.Itoa(pid) + "/fd/" }
 
-// socketAt returns the inode of the socket to which a link leads. ok is false for another file, or if there is none.
+// socketAt returns the inode of the socket that the symbolic link at path points to. ok is false if path is missing or not a socket.
 func socketAt(dir int, path string) (inode uint32, ok bool) {
 	var target [32]byte
 	n, err := unix.Readlinkat(dir, path, target[:])

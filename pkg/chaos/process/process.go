@@ -21,7 +21,7 @@ type Process struct {
 	Command string // the first 15 bytes of the program's name
 	Start   uint64 // clock ticks between the boot of the machine and the start of the process
 
-	parent, group int // PIDs
+	parent, group int // the PIDs of the parent and of the process group's leader
 }
 
 // Is reports whether p and q are the same process.

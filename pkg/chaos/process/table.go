@@ -3,9 +3,9 @@ package process
 // Table has named processes. It must not be changed while it is in use.
 type Table map[string]Process
 
-// NameOf returns the name of p: that of p itself, of its closest ancestor in the table, or of the leader of its process group. If
-// an ancestor and the group's leader have different names, the process that started later counts. So nodes that share the process
-// group of the program that started them keep their own names.
+// NameOf returns the name of p in the table. If p is not in the table, it inherits the name of its closest ancestor there, or of the leader
+// of its process group. If both are in the table, the one that started later wins. So the children of a node get the node's name, even if
+// they are in the process group of the program that started the node.
 func (t Table) NameOf(p Process) (name string, ok bool) {
 	name, closest, ok := t.ancestor(p)
 	if ok && closest.Is(p) {

@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/chaos"
 )
 
-// Path is where a Session belongs in chaos.Options.Handlers.
+// Path is the key under which to register a Session in chaos.Options.Handlers.
 const Path = "/replay"
 
 // ServeHTTP answers GET with the Report, or with 404 and ErrNoReplay.

@@ -15,15 +15,15 @@ import (
 // Report says how close a replay is to its record.
 type Report struct {
 	Recorded   int         `json:"recorded"`   // decisions in the record
-	Matched    int         `json:"matched"`    // of them, those that the replay had to make again
-	Share      float64     `json:"share"`      // Matched/Recorded; without recorded decisions 1, or 0 if the replay made some
+	Matched    int         `json:"matched"`    // recorded decisions that the replay has used
+	Share      float64     `json:"share"`      // Matched/Recorded; if Recorded is 0: 1 if Unrecorded is 0 too, else 0
 	Unrecorded int         `json:"unrecorded"` // decisions that the record does not have
 	Torn       bool        `json:"torn"`       // the record ends in an incomplete line
 	Divergence *Divergence `json:"divergence"` // the first message that differs from the recorded one
 
-	Steps    int      `json:"steps"`  // in the record, of the control API
-	Made     int      `json:"made"`   // of them, those made so far
-	Failed   []string `json:"failed"` // the errors of the first ones that were rejected
+	Steps    int      `json:"steps"`  // recorded steps that came from the control API
+	Made     int      `json:"made"`   // how many of these steps the replay has made so far
+	Failed   []string `json:"failed"` // the errors of the first 16 steps that were rejected
 	Triggers struct {
 		Recorded int `json:"recorded"` // steps that triggers made
 		Made     int `json:"made"`

@@ -14,10 +14,10 @@ import (
 
 // Options configure a Session. The zero value neither records nor replays.
 type Options struct {
-	Seed   uint64       // that of the proxy
+	Seed   uint64       // the proxy's seed
 	Out    io.Writer    // gets the record; nil: none
 	Fields []string     // fields of the messages' bodies to note with each decision, so that a replay can tell where it diverges
-	Replay *Record      // is replayed by Start; nil: none
+	Replay *Record      // the record that Start replays; nil: none
 	Logger *slog.Logger // nil: no log
 }
 
@@ -57,7 +57,7 @@ func (s *Session) Start(server *chaos.Server) {
 	}
 }
 
-// Close ends the session, and returns why the record is not complete. Close the proxy first.
+// Close ends the session. It returns an error if the record could not be written completely. Close the proxy first.
 func (s *Session) Close() error {
 	s.cancel()
 	s.wg.Wait()

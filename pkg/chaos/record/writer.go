@@ -25,7 +25,7 @@ type head struct {
 	Fields  []string  `json:"fields,omitempty"` // see Options.Fields
 }
 
-// line is any other line. One of its pointers is set.
+// line is a line of a record after the first. Either Step or Decision is set.
 type line struct {
 	Offset   time.Duration `json:"offset"` // ns since the start of the session
 	Step     *step         `json:"step,omitempty"`
@@ -104,7 +104,7 @@ type writer struct {
 
 	mu  sync.Mutex // guards the fields below
 	out *bufio.Writer
-	err error // the first one: nothing is written after it
+	err error // the first error; nothing is written after it
 }
 
 func newWriter(o Options, start time.Time) *writer {
@@ -132,7 +132,8 @@ func (w *writer) step(a chaos.Applied) {
 	w.flush()
 }
 
-// isSource reports whether c is about the process of a node. A replay has other processes, and whoever starts them registers them.
+// isSource reports whether c registers or removes a source. Such changes are not recorded, because the nodes have different PIDs in a
+// replay. The program that starts the nodes must register them again.
 func isSource(c chaos.Change) bool {
 	switch c.(type) {
 	case chaos.PutSource, chaos.RemoveSource:

@@ -30,7 +30,8 @@ func Dial(ctx context.Context, addr string) (server *net.TCPConn, err error) {
 	return server, err
 }
 
-// resetUnlessKept makes sure that the connection is reset if the dial is cancelled just as it succeeds.
+// resetUnlessKept sets SO_LINGER to 0, so that the connection is reset if the dial is cancelled just as it succeeds. The caller of Dial
+// must call SetLinger(-1) to get a normal close again.
 func resetUnlessKept(_, _ string, raw syscall.RawConn) error {
 	var err error
 	controlErr := raw.Control(func(fd uintptr) {

@@ -83,7 +83,7 @@ func (p *Port) Listen() (*net.TCPListener, error) {
 	}
 	ln, err := p.listener()
 	if err != nil {
-		_ = unix.Shutdown(p.fd, unix.SHUT_RD) // no listener would accept them; err is more useful
+		_ = unix.Shutdown(p.fd, unix.SHUT_RD) // stop listening, because nothing would accept connections; report err, not this error
 		return nil, err
 	}
 	p.ln = ln

@@ -38,14 +38,14 @@ type Reader struct {
 	in     syscall.RawConn
 	onRead func(fd uintptr) bool
 
-	most   int // of the last read
+	most   int // the byte limit of the current read
 	buffer *Buffer
 	n      int
 	err    error
 }
 
-// Read waits for data and returns it, at most that many bytes. in is the buffer that holds the data, for Recycle; it is nil for
-// small data, which is copied. Every call must be for the same socket.
+// Read waits for data and returns it. The parameter most limits its length. The result in is the buffer that holds the data: pass it to
+// Recycle. Small data is copied, and then the buffer is nil. Every call must be for the same socket.
 func (r *Reader) Read(src *net.TCPConn, most int) (data []byte, in *Buffer, err error) {
 	if r.in == nil {
 		if r.in, err = src.SyscallConn(); err != nil {

@@ -24,13 +24,13 @@ type Splicer struct {
 	in, out       syscall.RawConn
 	onFill, onDry func(fd uintptr) bool
 
-	n   int // of the last splice
+	n   int // bytes that the last splice moved
 	err error
 }
 
 type pipe struct {
 	r, w int
-	held int // bytes
+	held int // bytes in the pipe
 }
 
 // PipeBytes is the capacity of a pipe.

@@ -8,14 +8,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Writer writes as many bytes as one socket accepts at once. net.TCPConn.Write would go on until everything is written, and report
-// nothing before.
+// Writer writes as many bytes as one socket accepts at once, so that the caller can count progress. net.TCPConn.Write would block until
+// everything is written.
 type Writer struct {
 	// Set once, so that a write does not allocate.
 	out     syscall.RawConn
 	onWrite func(fd uintptr) bool
 
-	data []byte // of the last write
+	data []byte // the bytes of the current write
 	n    int
 	err  error
 }

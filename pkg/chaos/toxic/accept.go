@@ -17,7 +17,7 @@ type acceptRefuse struct{ atAccept }
 
 func (*acceptRefuse) Validate() error { return nil }
 
-// atAccept implements Attributes.stage for toxics without one.
+// atAccept implements Attributes.stage for toxics that act when a connection is accepted. They have no stage.
 type atAccept struct{}
 
 func (atAccept) stage(time.Time, *Toxic, Site) stage { return nil }
@@ -31,7 +31,7 @@ func (t *Toxic) AtAccept() bool {
 	return false
 }
 
-// Refusing returns the first toxic that refuses the connection; nil: none. at.Dir has no meaning.
+// Refusing returns the first toxic that refuses the connection; nil: none. at.Dir is ignored.
 func Refusing(toxics []*Toxic, at Site) *Toxic {
 	for _, t := range toxics {
 		at.Dir = t.Dir
@@ -42,7 +42,7 @@ func Refusing(toxics []*Toxic, at Site) *Toxic {
 	return nil
 }
 
-// DelayAtAccept returns how long the connection must wait before it is used. at.Dir has no meaning.
+// DelayAtAccept returns how long the connection must wait before it is used. at.Dir is ignored.
 func DelayAtAccept(toxics []*Toxic, at Site) (sum time.Duration) {
 	for _, t := range toxics {
 		at.Dir = t.Dir

@@ -2,8 +2,8 @@ package toxic
 
 import "time"
 
-// bandwidth limits the rate to Rate KB/s (of 1000 bytes), in slices of at most 100 ms. Rate 0 blocks all bytes, and everything after
-// them.
+// bandwidth limits the rate to Rate KB/s (1 KB = 1000 bytes). Each slice holds the data of at most 100 ms. Rate 0 blocks all data, and also
+// an end of stream that waits behind data.
 type bandwidth struct {
 	Rate int64 `json:"rate"`
 }
@@ -14,7 +14,7 @@ func (a *bandwidth) stage(now time.Time, _ *Toxic, _ Site) stage {
 	return &bandwidthStage{rate: a.bytesPerSecond(), free: now}
 }
 
-// bytesPerSecond is limited, so that no product overflows.
+// bytesPerSecond converts Rate. It caps Rate first, so that the conversion does not overflow.
 func (a *bandwidth) bytesPerSecond() int64 { return 1000 * min(a.Rate, 1e12) }
 
 const bandwidthSlice = 100 * time.Millisecond

@@ -23,8 +23,8 @@ type stage interface {
 // Chain applies the toxics of one direction of one connection, in order. The zero value has none.
 type Chain struct {
 	slots   []slot
-	out     []Chunk // have passed all stages
-	verdict End     // EndClose or EndReset, once a stage has decided that; it goes before all chunks
+	out     []Chunk // chunks that have passed all stages
+	verdict End     // EndClose or EndReset once a stage ends the connection; Pop returns it ahead of any waiting chunk
 	lost    []uint32
 }
 

@@ -2,17 +2,17 @@ package toxic
 
 import "time"
 
-// Chunk is bytes on their way through a Chain, or an end.
+// Chunk holds bytes on their way through a Chain, or marks the end of the stream or the connection.
 type Chunk struct {
 	Data     []byte
 	Received time.Time
 	End      End
-	With     any // set by the caller; it stays with the last byte, and is dropped with it
+	With     any // any value of the caller; if the chunk is split, only the last slice keeps it
 
 	// Only if chunks are frames or slices of frames (Site.Framed).
 	Frame  uint64 // the number of the frame
 	Begins bool   // the frame begins here
-	Call   uint32 // of a request: its entry in the caller's table, see Chain.TakeLost; it stays with the first byte; 0: none
+	Call   uint32 // the caller's id for a request (see Chain.TakeLost); only the first slice keeps it; 0: none
 	lost   bool   // a stage has dropped the data; only Call is left
 }
 
@@ -21,10 +21,10 @@ type End int
 
 const (
 	EndNone   End = iota
-	EndStream     // this direction
-	EndLast       // the connection
-	EndClose      // the connection, without waiting for earlier chunks
-	EndReset      // the same, by a reset
+	EndStream     // this direction ends
+	EndLast       // the connection is closed after the earlier chunks are sent
+	EndClose      // the connection is closed without waiting for earlier chunks
+	EndReset      // the connection is reset without waiting for earlier chunks
 )
 
 // shift removes the first item. It keeps the memory of the slice if that becomes empty.
@@ -53,7 +53,7 @@ func (q *queue) take() (c Chunk) {
 	return c
 }
 
-// cut removes at most that many bytes from the front.
+// cut removes and returns the first chunk. If the chunk is longer than the limit most, it takes only that many bytes.
 func (q *queue) cut(most int) Chunk {
 	head := &q.chunks[0]
 	if most >= len(head.Data) {
@@ -66,10 +66,10 @@ func (q *queue) cut(most int) Chunk {
 	return slice
 }
 
-// push is the push of a stage that only collects.
+// push is the default for stage.push: it queues the chunk.
 func (q *queue) push(_ time.Time, c Chunk) { q.put(c) }
 
-// pop is the pop of a stage that delays nothing.
+// pop is the default for stage.pop: it returns the first chunk without delay.
 func (q *queue) pop(time.Time) (c Chunk, ok bool, due time.Time) {
 	if len(q.chunks) == 0 {
 		return Chunk{}, false, time.Time{}

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// corrupt flips a random bit in some bytes: in a share of Rate of them, or in one of each Every bytes.
+// corrupt flips one random bit in some bytes. It changes each byte with probability Rate, or every n-th byte, where n is Every.
 type corrupt struct {
 	Rate  float64 `json:"rate"`
 	Every int64   `json:"every"`
@@ -50,7 +50,8 @@ func (s *corruptStage) push(_ time.Time, c Chunk) {
 	s.put(c)
 }
 
-// gap draws the distance to the next byte to change. For a rate it has a geometric distribution, which needs no draw for each byte.
+// gap returns the distance to the next byte to change. With Rate, it draws the distance from a geometric distribution. That avoids drawing
+// a random number for each byte.
 func (s *corruptStage) gap() int64 {
 	const never = math.MaxInt64
 	switch {

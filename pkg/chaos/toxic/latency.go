@@ -45,7 +45,7 @@ func (s *latencyStage) pop(now time.Time) (Chunk, bool, time.Time) {
 	}
 	_, s.units = shift(s.units)
 	c := s.take()
-	c.Received = due // for the next latency toxic
+	c.Received = due // so that a later latency toxic adds its delay to this one
 	return c, true, time.Time{}
 }
 

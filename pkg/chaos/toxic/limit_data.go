@@ -2,8 +2,8 @@ package toxic
 
 import "time"
 
-// limitData closes the connection after Bytes bytes; with 0 at the first byte. It counts from when it was added. An update does not
-// reset the count.
+// limitData closes the connection after Bytes bytes. If Bytes is 0, it closes when the first byte arrives. The count starts when the toxic
+// is added, and an update does not reset it.
 type limitData struct {
 	Bytes int64 `json:"bytes"`
 }

@@ -21,7 +21,7 @@ func (a *resetPeer) stage(now time.Time, t *Toxic, at Site) stage {
 type resetPeerStage struct {
 	queue
 	after time.Duration
-	since time.Time // zero: nothing has come yet
+	since time.Time // when the timeout started; zero: no chunk has arrived yet
 }
 
 func (s *resetPeerStage) set(_ time.Time, a Attributes) {

@@ -2,8 +2,8 @@ package toxic
 
 import "time"
 
-// timeout drops all data, but not the end of the stream. It closes the connection when nothing has come for Timeout ms; 0: never. It
-// also closes a connection that has lost data when the toxicity is lowered and no longer selects it.
+// timeout drops all data, but not the end of the stream. It closes the connection when nothing has arrived for Timeout ms; 0: never. If an
+// update lowers the toxicity, the toxic can stop affecting a connection. That connection is closed if it has lost data.
 type timeout struct {
 	Timeout int64 `json:"timeout"`
 }
@@ -15,9 +15,9 @@ func (a *timeout) stage(now time.Time, _ *Toxic, _ Site) stage {
 }
 
 type timeoutStage struct {
-	queue  // of ends, and of lost requests
+	queue  // holds only end markers and markers of dropped frames
 	after  time.Duration
-	silent time.Time // since when
+	silent time.Time // when the last chunk arrived, or when the stage was created
 	lost   bool
 }
 

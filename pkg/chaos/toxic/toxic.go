@@ -28,7 +28,7 @@ const (
 	ResetPeer    = "reset_peer"    // resets the connection after a time
 	Slicer       = "slicer"        // sends small slices
 	LimitData    = "limit_data"    // closes after a number of bytes
-	PacketLoss   = "packet_loss"   // drops some of what was read at once
+	PacketLoss   = "packet_loss"   // drops random chunks
 	Corrupt      = "corrupt"       // flips bits
 	AcceptDelay  = "accept_delay"  // waits before it uses a new connection
 	AcceptRefuse = "accept_refuse" // resets new connections
@@ -72,20 +72,20 @@ type Toxic struct {
 	Attributes Attributes
 }
 
-// Spares reports whether t does not affect the connection. The response is the same each time.
+// Spares reports whether t leaves the connection unaffected. The result is always the same for the same toxic and site.
 func (t *Toxic) Spares(at Site) bool {
 	key := decide.Key{Purpose: "fate", Fault: t.Name, Link: at.Link, Dir: at.Dir, N: at.Number}
 	return decide.Draw(at.Seed, key) >= float64(t.Toxicity)
 }
 
-// Site identifies the place of a Chain, for random decisions.
+// Site identifies the connection and direction of a Chain, for random decisions.
 type Site struct {
 	Seed   uint64
 	Link   string
 	Dir    decide.Direction
-	Number uint64   // of the connection on its link, from 1
+	Number uint64   // the number of the connection on its link, from 1
 	Framed bool     // chunks are frames or slices of them
-	Born   []*Toxic // active when the connection was accepted
+	Born   []*Toxic // the toxics that were active when the connection was accepted
 }
 
 // isOlderThan reports whether the connection was accepted before t was added.
@@ -93,13 +93,13 @@ func (s Site) isOlderThan(t *Toxic) bool {
 	return !slices.ContainsFunc(s.Born, func(b *Toxic) bool { return b.ID == t.ID })
 }
 
-// rng returns a generator for t that depends only on the seed and the place.
+// rng returns a random generator that depends only on the site and the name of t.
 func (s Site) rng(t *Toxic) *rand.Rand {
 	key := decide.Key{Purpose: "jitter", Fault: t.Name, Link: s.Link, Dir: s.Dir, N: s.Number}
 	return rand.New(rand.NewPCG(s.Seed, uint64(decide.Draw(s.Seed, key)*(1<<53))))
 }
 
-// atLeastZero validates a number.
+// atLeastZero returns an error if an attribute is negative.
 func atLeastZero(name string, value int64) error {
 	if value < 0 {
 		return fmt.Errorf("attribute %s is %d: must be 0 or more", name, value)
@@ -107,7 +107,7 @@ func atLeastZero(name string, value int64) error {
 	return nil
 }
 
-// share validates a share.
+// share returns an error unless an attribute is from 0 to 1.
 func share(name string, value float64) error {
 	if !(value >= 0 && value <= 1) {
 		return fmt.Errorf("attribute %s is %v: must be from 0 to 1", name, value)
@@ -118,7 +118,7 @@ func share(name string, value float64) error {
 // maxDelay bounds delays, so that no sum overflows.
 const maxDelay = 365 * 24 * time.Hour
 
-// milliseconds converts an attribute.
+// milliseconds converts ms to a duration of at most maxDelay.
 func milliseconds(ms int64) time.Duration {
 	return time.Duration(min(ms, int64(maxDelay/time.Millisecond))) * time.Millisecond
 }

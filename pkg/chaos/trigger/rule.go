@@ -17,14 +17,15 @@ const (
 
 // Rule says when a trigger fires.
 type Rule struct {
-	Name    string
-	Phase   string        // Before or After
-	Times   int           // maximum number of firings; -1: no limit
-	Delay   time.Duration // from the match to the firing; 0: the firing completes before the message is forwarded
-	Filter  match.Filter
-	Request *match.Program // for responses: selects by the body of their request, if it came while the trigger was there; nil: any
-	Nth     uint64         // fire from the n-th match on; 0: 1
-	Per     string         // a field of the body: count matches for each of its values, and fire once for each; "": count all together
+	Name   string
+	Phase  string        // Before or After
+	Times  int           // maximum number of firings; -1: no limit
+	Delay  time.Duration // time from the match to the firing; 0: the message's goroutine fires the trigger at once
+	Filter match.Filter
+	// Request selects responses by the body of their request; nil: any. A request that arrived before the trigger was added never matches.
+	Request *match.Program
+	Nth     uint64 // fire from the n-th match on; 0: 1
+	Per     string // a field of the body: count matches for each of its values, and fire once for each; "": count all together
 }
 
 // Validate reports the first field whose value is not allowed.

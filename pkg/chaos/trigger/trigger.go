@@ -28,12 +28,14 @@ type Trigger struct {
 
 	matchesTotal, firedTotal prometheus.Counter
 
-	turn sync.Mutex // held by a delayed firing while it makes its changes, so that other changes do not queue behind hundreds of them
+	// turn lets only one delayed firing run at a time. Otherwise hundreds of firings could queue for the server's lock and delay other
+	// changes.
+	turn sync.Mutex
 
 	mu      sync.Mutex // guards the fields below; no other lock is taken while it is held
 	ended   bool
 	stats   Stats
-	started uint64 // firings, with those that wait for Delay
+	started uint64 // number of firings, including those that still wait for Delay
 	per     map[string]perValue
 	waiting map[uint64]*time.Timer // by Firing.N
 }
@@ -44,7 +46,7 @@ type Stats struct {
 	Fired     uint64 // firings whose changes have been made or rejected
 	Waiting   int    // delayed firings that have not begun
 	Failed    uint64 // firings whose changes were rejected
-	LastError string // why, the last time
+	LastError string // the text of the latest error
 }
 
 // perValue is what the trigger knows about one value of Rule.Per.
@@ -74,7 +76,7 @@ func (t *Trigger) NeedsRequest(frame wire.Frame, method string) bool {
 	return t.Request != nil && frame.Kind == wire.Request && t.Filter.HasMethod(method) && t.Request.Eval(frame.Body)
 }
 
-// Matches reports whether the trigger is about this message. needed is what NeedsRequest said about the request of a response.
+// Matches reports whether the trigger selects this message. For a response, needed is the result of NeedsRequest for its request.
 func (t *Trigger) Matches(frame wire.Frame, method string, needed bool) bool {
 	return t.Filter.Kind == frame.Kind && t.Filter.HasMethod(method) && (t.Request == nil || needed) && t.Filter.HasBody(frame.Body)
 }
@@ -95,7 +97,8 @@ func (t *Trigger) Value(body []byte) string {
 	return "=" + string(v)
 }
 
-// Count counts a match with this Value, and fires if it is time to. f describes the message; Count sets f.N.
+// Count counts a match, and fires the trigger if Nth, Per and Times allow it. value is the result of Value. f describes the message; Count
+// sets f.N.
 func (t *Trigger) Count(value string, f Firing) {
 	var fires bool
 	if f.N, fires = t.count(value); !fires {
@@ -143,7 +146,7 @@ func (t *Trigger) countValueLocked(value string) (fires bool) {
 	return fires
 }
 
-// Note counts a firing. err is why its changes were rejected.
+// Note counts a finished firing. err is nil if its changes were made, and otherwise says why they were rejected.
 func (t *Trigger) Note(err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

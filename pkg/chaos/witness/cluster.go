@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// cluster is what the messages of one cluster have shown.
+// cluster holds what the witness has learned from the messages of one cluster.
 type cluster struct {
 	id string
 	w  *Witness
@@ -21,7 +21,7 @@ type cluster struct {
 	entries entries
 }
 
-// member is all nodes with one name.
+// member groups the nodes that have the same name. There are several if the member restarted with a new data directory.
 type member struct {
 	name    string
 	nodes   []*node
@@ -31,7 +31,7 @@ type member struct {
 // node is a member with one data directory.
 type node struct {
 	name, directory string
-	term            uint64    // the highest that it has sent
+	term            uint64    // the highest term that the node has sent
 	by              *sighting // the message with that term
 	votes           votes
 }
@@ -77,11 +77,11 @@ func (c *cluster) request(conn *connection, f *link.ObservedFrame, method method
 	return a
 }
 
-// reply checks the reply to a.
+// reply checks m, the reply to the pending request a.
 func (c *cluster) reply(conn *connection, f *link.ObservedFrame, a *pending, m *message) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	directory := conn.callee // replies to ReadIndex do not contain it
+	directory := conn.callee // taken from the connection, because replies to ReadIndex do not contain the directory
 	if c.closed || a.method == readIndex && directory == "" {
 		return
 	}
@@ -129,7 +129,7 @@ func (c *cluster) member(name []byte) *member {
 	return m
 }
 
-// sorted returns the nodes by name.
+// sorted returns the nodes, sorted by name and directory.
 func (c *cluster) sorted() []*node {
 	var all []*node
 	for _, m := range c.nodes {

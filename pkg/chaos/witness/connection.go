@@ -10,7 +10,8 @@ import (
 // service is the prefix of Raft's method names.
 const service = "Raft."
 
-// connection observes one connection. Its methods run in the goroutine that moves requests, except reply, and Stalled for replies.
+// connection observes one connection. Its methods run in the goroutine that moves requests. The exceptions are Received, reply and Stalled
+// for the downstream direction, which run in the goroutine that moves replies.
 type connection struct {
 	w       *Witness
 	info    link.ObservedConnection
@@ -20,7 +21,7 @@ type connection struct {
 	last   *cluster // the cluster of the last request
 	pace   pace
 	commit commitMark
-	sums   []entrySum // of the current request
+	sums   []entrySum // the log entries of the current request
 
 	callee string // the data directory of the called node, from its last reply; used only by the goroutine that moves replies
 }
@@ -145,7 +146,7 @@ func (c *connection) Forwarding(note any) {
 	}
 }
 
-// Stalled implements link.ConnectionObserver. It matters for heartbeats, which are requests.
+// Stalled implements link.ConnectionObserver. Only the heartbeat rule uses stalls, so only the direction of requests matters.
 func (c *connection) Stalled(s link.Stall) {
 	if s.Direction == upstream {
 		c.pace.stalled(s.To)

@@ -28,10 +28,10 @@ func ignoredNames() [ignoredReasons]string {
 type skipped uint8
 
 const (
-	skippedLeaders skipped = iota // the term has been removed
-	skippedVotes                  // the term has been removed
+	skippedLeaders skipped = iota // the witness no longer remembers the leader of that term
+	skippedVotes                  // the witness no longer remembers the vote in that term
 	skippedTerms                  // the receiver has another data directory now
-	skippedEntries                // the index has been removed
+	skippedEntries                // the witness no longer remembers the entry at that index
 	skippedReasons
 )
 
@@ -55,13 +55,13 @@ type counts struct {
 	links map[string]*linkCounts
 }
 
-// linkCounts counts the messages of one link, and the seconds that ended with a heartbeat.
+// linkCounts counts the messages and windows of one link. A window is the second that ends with a heartbeat.
 type linkCounts struct {
 	frames                       [2][methods]atomic.Uint64 // by kind
 	forwarded                    [methods]atomic.Uint64    // requests, and their copies
 	heartbeatsForwarded          atomic.Uint64
 	heartbeats, judged, excluded atomic.Uint64
-	most                         atomic.Int64 // in any second that was checked
+	most                         atomic.Int64 // the highest number of heartbeats in any checked window
 }
 
 func newCounts() *counts { return &counts{links: make(map[string]*linkCounts)} }
@@ -87,7 +87,7 @@ func (c *counts) link(name string) *linkCounts {
 // count counts a message.
 func (l *linkCounts) count(kind wire.Kind, m method) { l.frames[kind][m].Add(1) }
 
-// noteMost notes the number of heartbeats in a second.
+// noteMost raises l.most to n if n is higher.
 func (l *linkCounts) noteMost(n int) {
 	for {
 		most := l.most.Load()

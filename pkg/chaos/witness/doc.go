@@ -1,5 +1,5 @@
-// Package witness checks the rules of Raft on the messages that a fault proxy receives, before any fault. docs/raft-messages.md describes the
-// messages.
+// Package witness checks the rules of Raft on the messages that a fault proxy receives, before any fault. docs/raft-messages.md describes
+// the messages.
 //
 // In: the frames on the msgpack-rpc links of a chaos.Server (Witness is a link.Observer). Out: findings, for GET /witness and
 // Options.Found, and counts for /metrics. Each rule has a file:
@@ -15,7 +15,7 @@
 //
 //  1. A finding is a proof: a correct cluster causes none. Messages that cannot be compared, because of a limit, are counted.
 //  2. Memory is bounded: clusters, nodes, terms, entries and findings have limits.
-//  3. Messages that are not Raft's are counted and ignored.
+//  3. Messages of other services are ignored. Raft messages that cannot be checked are counted.
 //  4. Clusters are separate. Each request contains the id of its cluster.
 //
 // A node with a new data directory is a new node.

@@ -91,7 +91,8 @@ func readEntry(b []byte, seed maphash.Seed) (e entrySum, rest []byte, ok bool) {
 	return e, rest, ok && e.index > 0
 }
 
-// checkEntries checks that entries with the same index and term are equal (§5.3, Log Matching): a leader creates at most one.
+// checkEntries checks that entries with the same index and term are equal (§5.3, Log Matching). This must hold because a leader creates at
+// most one entry for each index in its term.
 func (c *cluster) checkEntries(conn *connection, f *link.ObservedFrame) {
 	es := &c.entries
 	for i := range conn.sums {
@@ -133,7 +134,7 @@ func (es *entries) put(conn *connection, f *link.ObservedFrame, e *entrySum) {
 	es.next = (es.next + 1) % es.limit
 }
 
-// shown returns the message in which the entry was first seen. Only the entry was kept of it.
+// shown describes the message in which the entry was first seen. It has the first bytes of the entry, but not those of the frame.
 func (r *remembered) shown() *Sighting {
 	name := methodNames()[appendEntries]
 	return &Sighting{

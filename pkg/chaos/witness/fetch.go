@@ -6,7 +6,7 @@ import (
 	"whitewater/pkg/chaos"
 )
 
-// Path is where a Witness belongs in chaos.Options.Handlers.
+// Path is the key under which to register a Witness in chaos.Options.Handlers.
 const Path = "/witness"
 
 // Fetch returns the report of the witness behind a control API.

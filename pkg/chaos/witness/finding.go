@@ -49,23 +49,23 @@ type Sighting struct {
 	Direction  string    `json:"direction"`
 	Kind       string    `json:"kind"`
 	Method     string    `json:"method"`
-	ID         uint32    `json:"id"`               // the client's
-	Bytes      string    `json:"bytes,omitempty"`  // the first ones of the frame, in hex
-	Length     int       `json:"length,omitempty"` // of the whole frame
+	ID         uint32    `json:"id"`               // the id that the client gave the call
+	Bytes      string    `json:"bytes,omitempty"`  // the first bytes of the frame, in hex
+	Length     int       `json:"length,omitempty"` // the size of the whole frame in bytes
 	Field      *Field    `json:"field,omitempty"`  // the field that the rule is about
 }
 
 // Field is a part of a frame.
 type Field struct {
 	Name   string `json:"name"`
-	Offset int    `json:"offset,omitempty"` // in the frame, of the value
-	Bytes  string `json:"bytes"`            // the first ones of the value, in hex
-	Length int    `json:"length"`           // of the whole value
+	Offset int    `json:"offset,omitempty"` // where the value begins in the frame
+	Bytes  string `json:"bytes"`            // the first bytes of the value, in hex
+	Length int    `json:"length"`           // the size of the whole value in bytes
 }
 
 const (
-	maxFrameBytes = 256 // that are kept of a frame
-	maxFieldBytes = 64  // that are kept of a field
+	maxFrameBytes = 256 // a sighting keeps this many bytes of a frame
+	maxFieldBytes = 64  // a sighting keeps this many bytes of a field
 )
 
 // sighting is the compact form of a Sighting.
@@ -86,7 +86,7 @@ type sighting struct {
 	fieldBytes  []byte
 }
 
-// see returns a copy of what a finding shows of a message.
+// see copies the parts of a message that a finding needs.
 func (c *connection) see(f *link.ObservedFrame) *sighting {
 	s := &sighting{}
 	s.take(c, f)

@@ -8,17 +8,17 @@ import (
 )
 
 const (
-	// maxHeartbeats is the most allowed on a connection in any second.
+	// maxHeartbeats is how many heartbeats a connection may carry in any second.
 	maxHeartbeats = 10
 	second        = time.Second
-	// allowance is how long a frame can wait in the proxy without a link.Stall. Two frames can be received that much closer together
-	// than they arrived.
+	// allowance is how long a frame can wait unread before the proxy reports a link.Stall. So the measured time between two frames can be
+	// too short by this much.
 	allowance = 50 * time.Millisecond
 )
 
 // pace is a ring of the last eleven heartbeats of a connection.
 type pace struct {
-	last  []sighting // nil before the first
+	last  []sighting // nil before the first heartbeat
 	next  int
 	count int
 	stall time.Time // when the last stall ended

@@ -70,7 +70,7 @@ func readMessage(body []byte) (m message, ok bool) {
 // set sets a field. It ignores fields that no rule uses.
 func (m *message) set(name, value []byte) (ok bool) {
 	if len(value) == 1 && value[0] == 0xc0 {
-		return true // nil is absent
+		return true // treat MessagePack nil as a missing field
 	}
 	switch string(name) {
 	case "Cluster":

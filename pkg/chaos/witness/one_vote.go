@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// vote is granted in a reply, or a candidate's vote for itself. Pre-votes do not count.
+// vote is a vote that a node granted in a reply, or a candidate's vote for itself. Pre-votes do not count.
 type vote struct {
 	term      uint64
 	candidate string

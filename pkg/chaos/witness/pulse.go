@@ -9,11 +9,12 @@ import (
 // beatEvery is the time between two beats.
 const beatEvery = 20 * time.Millisecond
 
-// pulse notices when the process is suspended: then its beats come late.
+// pulse detects that the proxy's process was suspended. It records the time at regular intervals, called beats. A late beat means that the
+// process did not run.
 type pulse struct {
 	born  time.Time
 	last  atomic.Int64 // the last beat, ns since born; 0: not started
-	stall atomic.Int64 // the last late beat
+	stall atomic.Int64 // the time of the last late beat, ns since born
 	ended chan struct{}
 	once  sync.Once
 	wg    sync.WaitGroup

@@ -16,7 +16,7 @@ type Report struct {
 	Since       time.Time             `json:"since"`
 	Mono        int64                 `json:"mono"`         // when this was written, CLOCK_MONOTONIC ns
 	Ignored     map[string]uint64     `json:"ignored"`      // messages that were not checked, by reason
-	NotCompared map[string]uint64     `json:"not_compared"` // because of a limit
+	NotCompared map[string]uint64     `json:"not_compared"` // comparisons with earlier messages that were skipped, by subject
 	Compared    uint64                `json:"entries_compared"`
 	Links       map[string]LinkReport `json:"links"`
 	Violations  map[string]uint64     `json:"violations"` // by rule
@@ -31,11 +31,11 @@ type LinkReport struct {
 	Heartbeats uint64            `json:"heartbeats"`
 	Forwarded  Forwarded         `json:"forwarded"`
 	Judged     uint64            `json:"windows_judged"`
-	Excluded   uint64            `json:"windows_excluded"` // the proxy was suspended or did not read
+	Excluded   uint64            `json:"windows_excluded"` // windows not checked, because the proxy was suspended or did not read
 	Most       int64             `json:"most_in_a_second"`
 }
 
-// Forwarded counts the requests and heartbeats that reached the link's target, with their copies.
+// Forwarded counts the requests and heartbeats that the proxy began to write to the link's target, including copies.
 type Forwarded struct {
 	Requests   map[string]uint64 `json:"requests"`
 	Heartbeats uint64            `json:"heartbeats"`
@@ -45,16 +45,16 @@ type Forwarded struct {
 type ClusterReport struct {
 	ID      string         `json:"id"`
 	Nodes   []NodeReport   `json:"nodes"`
-	Leaders []LeaderReport `json:"leaders"` // of the latest terms
-	Votes   []VoteReport   `json:"votes"`   // in the latest terms
-	Entries int            `json:"entries"` // remembered
+	Leaders []LeaderReport `json:"leaders"` // the leaders of the latest terms
+	Votes   []VoteReport   `json:"votes"`   // the votes in the latest terms
+	Entries int            `json:"entries"` // number of log entries that the witness remembers
 }
 
 // NodeReport is a member with one data directory.
 type NodeReport struct {
 	Name      string `json:"name"`
 	Directory string `json:"directory"`
-	Term      uint64 `json:"term"` // the highest that it has sent
+	Term      uint64 `json:"term"` // the highest term that the node has sent
 }
 
 // LeaderReport is the leader of a term.
@@ -70,7 +70,7 @@ type VoteReport struct {
 	Node      string `json:"node"`
 	Directory string `json:"directory"`
 	Candidate string `json:"candidate"`
-	Own       bool   `json:"own,omitempty"` // for itself
+	Own       bool   `json:"own,omitempty"` // the node voted for itself
 	Mono      int64  `json:"mono"`
 }
 
@@ -147,7 +147,7 @@ func (w *Witness) ServeHTTP(answer http.ResponseWriter, r *http.Request) {
 		answer.Header().Set("Content-Type", "application/json")
 		encoder := json.NewEncoder(answer)
 		encoder.SetEscapeHTML(false)
-		_ = encoder.Encode(w.Report()) // the client is gone
+		_ = encoder.Encode(w.Report()) // fails only if the client is gone
 	case http.MethodDelete:
 		w.Clear()
 		answer.WriteHeader(http.StatusNoContent)

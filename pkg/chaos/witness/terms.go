@@ -13,8 +13,8 @@ func (n *node) noteTerm(conn *connection, f *link.ObservedFrame, term uint64) {
 	}
 }
 
-// forwarding notes the highest term that the receiver has sent before it gets the request. Its reply must not be in an earlier term. Only
-// the first copy of a request counts, because the reply can be to that one.
+// forwarding records the highest term that the receiver has sent before it gets the request. Its reply must not have a lower term. If the
+// request is duplicated, only the first copy sets this term, because the reply may answer that copy.
 func (c *cluster) forwarding(a *pending) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

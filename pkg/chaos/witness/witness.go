@@ -17,11 +17,11 @@ type Options struct {
 
 // Limits bound what a Witness remembers.
 type Limits struct {
-	Clusters int // messages of more clusters are ignored; 0: 16
+	Clusters int // clusters to track; messages of further clusters are ignored; 0: 16
 	Nodes    int // per cluster; each data directory is a node; 0: 64
-	Terms    int // the latest ones, per cluster for leaders and per node for votes; 0: 256
-	Entries  int // the latest ones, per cluster; 0: 32,768
-	Findings int // the first ones that are kept, per rule; 0: 16
+	Terms    int // latest terms to remember, per cluster for leaders and per node for votes; 0: 256
+	Entries  int // latest log entries to remember, per cluster; 0: 32,768
+	Findings int // findings to keep per rule; later ones are only counted; 0: 16
 }
 
 func (l Limits) withDefaults() Limits {

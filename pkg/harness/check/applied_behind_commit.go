@@ -9,8 +9,8 @@ import (
 
 // appliedBehindCommit: lastApplied ≤ commitIndex ≤ last index, in every sample and in the order of the events.
 //
-// A snapshot ends at or below the applied index, and the log begins at or below the end of the snapshot. In samples the
-// snapshot is compared with the commit index: a leader's snapshot is installed before it is applied.
+// A snapshot must end at or below the applied index, and compaction must remove only entries that the snapshot covers. In samples, the
+// snapshot index is compared with the commit index instead, because a follower installs a leader's snapshot before it applies it.
 func appliedBehindCommit(_ context.Context, r *result) string {
 	for _, node := range r.run.Nodes {
 		for _, s := range r.run.Samples[node] {
@@ -25,7 +25,7 @@ func appliedBehindCommit(_ context.Context, r *result) string {
 	return fmt.Sprintf("applied ≤ committed ≤ last index in %d observations", r.judged)
 }
 
-// atMost compares two metrics of one sample.
+// atMost reports a failure if the metric low is greater than the metric high in one sample.
 func (r *result) atMost(node string, s observe.Sample, low, high string) {
 	a, hasA := s.Series[low]
 	b, hasB := s.Series[high]

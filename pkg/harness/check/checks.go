@@ -37,9 +37,9 @@ type Finding struct {
 type Check struct {
 	Name     string // as in scenario files and reports
 	Property string // what must hold
-	needs    string // what the run must contain; otherwise the verdict is Unknown
+	needs    string // names the evidence in messages that say it is missing
 	judge    func(context.Context, *result) (summary string)
-	from     Evidence // what the run must show
+	from     Evidence // evidence that the check uses; if it is in Run.Missing, the verdict is NotObserved
 }
 
 // Evidence is what a run can show. Values are combined with |.
@@ -58,7 +58,7 @@ const (
 	Heartbeats
 )
 
-// shownBy has the key of a system file that gives a kind of evidence.
+// shownBy maps each kind of evidence to the key in a system file that provides it.
 var shownBy = map[Evidence]string{Raftnode: "events", Leaders: "applied", Applied: "applied", Heartbeats: "heartbeat"}
 
 // All returns the checks for systems with keys, in the order of the report. [Keyless] returns the others.
@@ -89,7 +89,8 @@ func All() []Check {
 	}
 }
 
-// Judge runs every check that concerns the clients' operations. Checks that have not started when the context ends return Unknown.
+// Judge runs every check that applies to the run, which depends on whether the system has keys. Checks that have not started when the
+// context ends return Unknown.
 func Judge(ctx context.Context, run *Run) []Finding {
 	var findings []Finding
 	for _, c := range run.checks() {

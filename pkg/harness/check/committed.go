@@ -51,8 +51,8 @@ func (r *Run) appliedIndexes() appliedIndexes {
 	return all
 }
 
-// elsewhere reports whether another node had applied exactly up to index before a moment. That node can have sent a
-// snapshot that ends there.
+// elsewhere reports whether another node's applied index was exactly index at some time up to before. If so, that node may have sent a
+// snapshot that ends at index.
 func (a appliedIndexes) elsewhere(node string, index uint64, before int64) bool {
 	for other, indexes := range a {
 		if since, known := indexes[index]; known && other != node && since <= before {

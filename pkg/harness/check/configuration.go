@@ -10,7 +10,7 @@ import (
 
 // configuration is the set of members that one log entry defines.
 type configuration struct {
-	index   uint64 // of that entry
+	index   uint64 // index of that log entry
 	joint   bool
 	members []observe.Member // ascending by id
 }
@@ -142,13 +142,13 @@ func (c configuration) has(suffrage string) bool {
 // changing reports whether a change of voters is under way.
 func (c configuration) changing() bool { return c.has(observe.Joining) || c.has(observe.Leaving) }
 
-// completed is the configuration after the change under way.
+// completed returns the configuration that results if the current change completes.
 func (c configuration) completed() configuration { return c.resolve(observe.Joining, observe.Leaving) }
 
-// rolledBack is the configuration before the change under way.
+// rolledBack returns the configuration that results if the current change is rolled back.
 func (c configuration) rolledBack() configuration { return c.resolve(observe.Leaving, observe.Joining) }
 
-// resolve makes the members of one suffrage voters and removes those of another.
+// resolve returns a copy of c in which members with the suffrage keep are voters. Members with the suffrage remove are left out.
 func (c configuration) resolve(keep, remove string) configuration {
 	var next configuration
 	for _, m := range c.members {

@@ -8,7 +8,7 @@ type period struct {
 	down           map[string]bool    // nodes that are killed or paused; every node while a disk is faulty
 	cut            map[[2]string]bool // calls {caller, callee} that get no reply
 	lossy          map[[2]string]bool // calls that may get no reply, or a late one
-	configurations []configuration    // that may be current
+	configurations []configuration    // configurations that some node may use in this period
 }
 
 // periods splits the run wherever a fault begins or ends, or the members change.

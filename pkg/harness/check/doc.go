@@ -1,19 +1,20 @@
 // Package check judges recorded runs: did the cluster keep the promises of Raft and of its key-value store?
 //
-// [Judge] takes a [Run], which holds everything recorded about one run of a scenario: the clients' history, the nodes'
-// event logs, samples of their metrics, what the proxy saw, the faults and the final logs. It returns one [Finding] for
-// each [Check] in [All].
+// [Judge] takes a [Run], which holds everything recorded about one run of a scenario: the clients' history, the nodes' event logs,
+// samples of their metrics, what the proxy saw, the faults and the final logs. It returns one [Finding] for each [Check] that applies to
+// the run; see [All] and [Keyless].
 //
 //   - pass: the check observed what it judges, and found nothing wrong.
 //   - fail: the cluster broke the property. The finding is a proof; each check accepts everything that a correct system may do.
-//   - unknown: the run does not show enough. A check that lacks evidence says "not observed".
+//   - unknown: the run does not show enough. If the system or the load cannot provide the evidence at all, the verdict is [NotObserved]
+//     instead.
 //
 // A check is a pure function of the run, so a stored run can be judged again on any machine.
 //
 // # Files
 //
-// Each check is in the file with its name: linearizability.go, vote_once.go. Where a check needs more than one file, all
-// of them begin with its name. The other files hold what several checks use:
+// Most checks are in a file with their name: linearizability.go, vote_once.go. Where a check needs more than one file, all of them begin
+// with its name. The other files hold what several checks use:
 //
 //	checks.go         the table of checks
 //	run.go            the recorded run

@@ -10,8 +10,8 @@ import (
 
 // durability: no acknowledged write is lost. Each of three comparisons can prove a loss:
 //
-//   - final reads, at each node: the value of a key is not older than any acknowledged write to it. Revisions tell the age; without
-//     them, the times of the operations do (finalReadByTime);
+//   - final reads, at each node: the value of a key is not older than any acknowledged write to it. The check compares revisions or, if
+//     the system has none, the times of the operations (finalReadByTime);
 //   - final logs (durability_logs.go): a majority holds the entry of each acknowledged write;
 //   - restarts (durability_restarts.go): a process recovers what the one before it had on disk.
 //
@@ -89,7 +89,7 @@ func (r *result) finalReads() (compared int) {
 	return compared
 }
 
-// finalRead judges the final read of a key by the newest acknowledged write to it.
+// finalRead compares the final read of a key with the newest acknowledged write to that key.
 func (r *result) finalRead(newest, final load.Operation, ops []load.Operation) {
 	deleted := newest.Kind == load.Delete
 	for _, op := range ops {
@@ -107,8 +107,8 @@ func (r *result) finalRead(newest, final load.Operation, ops []load.Operation) {
 	}
 }
 
-// finalReadByTime judges the final read of a key in a system without revisions. A write is lost if the key shows a state that ended
-// before the write began.
+// finalReadByTime judges the final read of a key in a system without revisions. An acknowledged write is lost if the read shows neither
+// that write nor one that may have replaced it.
 func (r *result) finalReadByTime(final load.Operation, ops []load.Operation) {
 	for _, op := range ops {
 		if !changedKey(op) || op.Kind == load.Delete {

@@ -20,8 +20,7 @@ func (l *finalLog) holds(index, term uint64, committed map[uint64]commitReport) 
 	return l.explained && committed[index].entry.Term() == term && (!reported.known || reported.entry.Term() == term)
 }
 
-// finalLogs looks for the entry of each acknowledged write in the logs of the members at the end. Each leader since the
-// write must have had it.
+// finalLogs checks that a majority of the final members have the entry of each acknowledged write in their final logs.
 func (r *result) finalLogs() {
 	if len(r.run.Logs) == 0 {
 		r.notObserved("the final log of any node")

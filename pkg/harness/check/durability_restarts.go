@@ -2,14 +2,14 @@ package check
 
 import "whitewater/pkg/harness/observe"
 
-// recovery compares what the processes of one node recovered with what those before them had on disk.
+// recovery checks the restarts of one node. Each process must recover the log that the previous process had on disk.
 type recovery struct {
 	*result
 	committed map[uint64]commitReport
 	applied   appliedIndexes
-	log       nodeLog // before the current event
+	log       nodeLog // the node's log before the current event
 	compacted uint64  // on disk, the log began after this index
-	ownIndex  uint64  // the node had applied up to here
+	ownIndex  uint64  // highest index that this node has applied
 }
 
 func (r *result) restarts() {
@@ -71,8 +71,8 @@ func (n *recovery) lastEntry(e observe.Event) {
 	}
 }
 
-// replaced reports whether a later leader can have replaced the end of the log, by entries or by a snapshot, although a kill
-// lost the event. Then the new last entry has a later term, another node had it too, and no committed entry is missing.
+// replaced reports whether a later leader may have replaced the end of the log just before a kill, so that no event shows it. This
+// requires that the new last entry has a later term, that another node had it too, and that no committed entry is missing.
 func (n *recovery) replaced(held slot, e observe.Event) bool {
 	if held.known && held.entry.Term() >= e.LastTerm || !n.run.reportedElsewhere(e.Node, position{e.Last, e.LastTerm}) {
 		return false

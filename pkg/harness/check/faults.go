@@ -19,7 +19,7 @@ const (
 // Directions of a partition.
 const (
 	DirectionBoth    = "both"    // requests and replies are lost; "" means the same
-	DirectionCall    = "call"    // as both, on the caller's links only: the callee's own calls work
+	DirectionCall    = "call"    // like DirectionBoth, but calls in the opposite direction still work
 	DirectionPackets = "packets" // what the caller sends is lost: its requests, and its replies to the callee
 )
 
@@ -33,10 +33,10 @@ type Fault struct {
 	From      int64       `json:"from"`
 	To        int64       `json:"to,omitempty"`        // 0: until the end of the run
 	Links     [][2]string `json:"links,omitempty"`     // affected links as {caller, callee}
-	Direction string      `json:"direction,omitempty"` // of a partition
+	Direction string      `json:"direction,omitempty"` // partitions only: one of the Direction constants
 
-	Effect    map[string]float64 `json:"effect,omitempty"`     // measured, by name: frames dropped, leader changes, …
-	MinEffect map[string]float64 `json:"min_effect,omitempty"` // what Effect must reach for the run to count
+	Effect    map[string]float64 `json:"effect,omitempty"`     // measured effects by name: frames dropped, leader changes, …
+	MinEffect map[string]float64 `json:"min_effect,omitempty"` // with a smaller Effect, the run is unknown
 }
 
 // String returns the fault as in "kill crash of leader (n1)".

@@ -10,8 +10,8 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// heartbeatAgreement: a node counts the same heartbeats as the proxy's watch and the proxy's witness, so that none of the
-// three counts is wrong.
+// heartbeatAgreement: three independent counts of heartbeats agree. They come from the sending node, from the proxy's watch (a counter of
+// matching frames), and from the proxy's witness (docs/witness.md).
 //
 // A node counts a heartbeat when it has written it completely, the proxy when it has received it completely. So the proxy may be ahead
 // by one for each process of the node, plus the heartbeats sent after that process's last scrape. The node may be ahead by three, plus
@@ -68,7 +68,7 @@ func (r *result) compareCounts(node, peer, counter string, received float64, pro
 
 // sentHeartbeats is what is known of the heartbeats from a node to a peer.
 type sentHeartbeats struct {
-	counted   float64 // by the node, over all its processes
+	counted   float64 // heartbeats that the node counted, over all its processes
 	uncounted float64 // upper bound of those that were sent but are in no sample
 	later     float64 // upper bound of those that were counted after the proxy was scraped
 }
@@ -95,8 +95,9 @@ func (r *Run) countSent(node, peer string, asked, answered int64) (sent sentHear
 	return sent, known
 }
 
-// countOf returns what the samples of one process show of a counter. The counter disappears when its peer is removed and
-// begins again at 0 when the peer is added again; uncounted is how much it may have grown after its last sample before that.
+// countOf returns the total of a heartbeat counter over the samples of one process. The counter disappears when its peer is removed, and
+// restarts at 0 when the peer is added again. uncounted is an upper bound of the heartbeats sent between the last sample and each
+// removal.
 func (r *Run) countOf(samples []observe.Sample, key string) (counted, uncounted float64, has bool) {
 	before, present := 0.0, false
 	var at int64
@@ -129,8 +130,8 @@ func (r *Run) heartbeatsIn(ns int64) float64 {
 // killTime is how long after the beginning of a kill fault the process may still run, in nanoseconds.
 const killTime = int64(time.Second)
 
-// processEnd returns the latest moment at which the process that ran at since can have ended: soon after its kill, before
-// the node's next start, or at limit.
+// processEnd returns an upper bound for the end of the process that was running at the time since. It is the earliest of three times:
+// killTime after the next kill, the node's next start, and limit.
 func (r *Run) processEnd(node string, since, limit int64) int64 {
 	for _, e := range r.Events[node] {
 		if e.Event == observe.EventStart && e.Mono > since {

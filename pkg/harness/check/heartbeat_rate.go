@@ -86,8 +86,8 @@ func aboveLimit(samples []observe.Sample, key string, late float64) (a, b readin
 	for i := range readings {
 		readings[i].slack += late
 	}
-	// Within the limit, value - 10 × seconds does not grow from one reading to a later one, apart from the part of a second
-	// that is rounded up. So only a reading above the lowest one so far needs the comparison with each reading before it.
+	// Avoid comparing all pairs. A pair can exceed the limit only if value - 10 × seconds is higher at the later reading. So skip each
+	// reading at which this number is not above its minimum so far.
 	lowest := math.Inf(1)
 	for j, b := range readings {
 		if b.value-heartbeatLimit*(b.seconds+b.slack) > lowest {
@@ -128,8 +128,8 @@ func readingsOf(samples []observe.Sample, key string) []reading {
 // watchedFrames is the proxy's count of the frames that match a watch. The watch for heartbeats has the name heartbeat.
 const watchedFrames = "chaosproxy_watch_frames_total"
 
-// bunching is the delay, in seconds, after which the proxy can receive several heartbeats at once: on a busy machine, it may not read a
-// connection for a while.
+// bunching is how many seconds late the proxy may count a heartbeat. On a busy machine, the proxy may not read a connection for a while,
+// and then receives several heartbeats at once.
 const bunching = 1.0
 
 // heartbeatsOnWire judges the proxy's counts of heartbeats.

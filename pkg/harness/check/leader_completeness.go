@@ -12,10 +12,10 @@ import (
 // leaderCompleteness: the log of a leader holds, at its election, every entry that was committed in an earlier term
 // (Figure 3, Leader Completeness).
 //
-// An entry that a node of term t reported as committed was committed in term t or earlier, so it concerns the leaders of
-// later terms; no clock is needed. Entries that a leader reported as durable during its term were on its disk before the
-// election and count as part of its log. The check skips entries of unknown content. It also skips entries that the leader's
-// snapshot covers, because state-machine-safety judges snapshots.
+// If a node in term t reports an entry as committed, the entry was committed in term t or earlier. So every leader of a later term must
+// have it, and the check needs no clock. An append event with Durable can be written after the election although its entries were on disk
+// before. These entries count as part of the log at the election. The check skips entries of unknown content. It also skips entries that
+// the leader's snapshot covers, because state-machine-safety judges snapshots.
 func leaderCompleteness(_ context.Context, r *result) string {
 	r.needEvents()
 	committed, leaders := r.run.commitTerms(), r.run.leaderships()
@@ -86,8 +86,8 @@ type leadership struct {
 	node        string
 	incarnation string
 	term        uint64
-	mono        int64 // of the election
-	until       int64 // of the next change of role; 0: none was reported
+	mono        int64 // time of the election
+	until       int64 // time of the next role or stop event; 0: none was reported
 	log         nodeLog
 }
 

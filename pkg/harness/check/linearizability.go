@@ -18,8 +18,8 @@ import (
 // linearizability: each key behaves like a single copy that executes one operation at a time, at some moment between the
 // operation's call and its return. Porcupine searches for such an order.
 //
-// An operation of unknown outcome may take effect at any later time, once, or never. A failed one must have no effect. The
-// revisions of a key must increase. A search that runs out of time or memory is unknown.
+// An operation of unknown outcome may take effect at any later time, once, or never. A failed one must have no effect. The revisions of a
+// key must increase. If the search runs out of time or memory, the verdict is unknown.
 func linearizability(ctx context.Context, r *result) string {
 	s := startSearch(ctx, r.run.Limits)
 	defer s.close()
@@ -84,7 +84,7 @@ func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 // contradiction is the first response of a key that no order explains.
 type contradiction struct {
 	unexplained load.Operation
-	ops         []load.Operation // of the key, as they were known when the response came
+	ops         []load.Operation // the key's history as it was known at the time of that response
 }
 
 // reportContradictions reports one response for each key, by time. For the first one it adds the smallest part of the history that shows

@@ -66,8 +66,8 @@ func (s *search) stop(reason string) {
 
 func (s *search) stopped() bool { return s.over.Load() }
 
-// whyStopped returns the limit that an undecided search has reached. Porcupine measures the time as well and may notice
-// first, so this waits for watch.
+// whyStopped returns the limit that an undecided search has reached. Porcupine has its own timer and may stop before watch has set the
+// reason, so whyStopped waits until watch returns.
 func (s *search) whyStopped() string {
 	s.wg.Wait()
 	return s.reason

@@ -16,11 +16,12 @@ import (
 type register struct {
 	present  bool
 	value    string
-	revision uint64 // of the last change; if not exact, the revision is higher than this
+	revision uint64 // revision of the last change; if exact is false, the real revision is higher
 	exact    bool
 }
 
-// at returns the state if its revision is r, and false if it cannot be. r = 0 means that the operation returned no revision.
+// at reports whether the key can be at revision r, and returns the state with that revision. r = 0 means that the operation returned no
+// revision.
 func (s register) at(r uint64) (register, bool) {
 	switch {
 	case r == 0:
@@ -106,7 +107,7 @@ func (s register) compareAndSet(op load.Operation, answered bool) (register, boo
 		}
 		next, increases := s.write(op.Input, op.Revision)
 		return next, met && increases
-	case !s.present: // refused, which is right if a revision was expected and none was returned
+	case !s.present: // refused on a missing key: correct if the client expected the key and got no revision
 		return s, expectsKey && op.Revision == 0
 	case op.ExpectValue != "":
 		return s, !met

@@ -72,7 +72,7 @@ func updatesOf(ops []load.Operation) updates {
 // sighting says that a value was in the store by a certain time.
 type sighting struct {
 	by       int64  // when the first read that returned it ended
-	revision uint64 // of its write; 0: not known
+	revision uint64 // revision of the write that stored the value; 0: not known
 }
 
 // see records that a read returned the value and ended at by. revision is that of the value's write; 0: not known.
@@ -87,8 +87,8 @@ func see(seen map[string]sighting, value string, by int64, revision uint64) {
 	seen[value] = s
 }
 
-// tokensRead returns the tokens that reads of an append-only key returned, and narrows the unknown appends among them. A token was in the
-// store before the tokens behind it, so also before their appends were acknowledged.
+// tokensRead returns the tokens that reads of an append-only key returned. It also changes ops; see narrow. Tokens appear in a value in
+// the order of their appends. So a token was stored before any later token in the value was acknowledged.
 func tokensRead(ops []load.Operation) map[string]sighting {
 	seen, acknowledged := map[string]sighting{}, map[string]int64{}
 	for _, op := range ops {
@@ -103,7 +103,7 @@ func tokensRead(ops []load.Operation) map[string]sighting {
 		by := op.Return
 		for _, token := range slices.Backward(strings.SplitAfter(op.Output, ";")) {
 			revision := uint64(0)
-			if strings.HasSuffix(op.Output, token) { // the last append made the revision
+			if strings.HasSuffix(op.Output, token) { // the read returns the revision of the last append
 				revision = op.Revision
 			}
 			see(seen, token, by, revision)
@@ -116,7 +116,7 @@ func tokensRead(ops []load.Operation) map[string]sighting {
 	return seen
 }
 
-// valuesRead does the same for puts and compare-and-sets.
+// valuesRead returns the values that reads of a key without appends returned. It also changes ops; see narrow.
 func valuesRead(ops []load.Operation) map[string]sighting {
 	seen := map[string]sighting{}
 	for _, op := range ops {
@@ -128,7 +128,8 @@ func valuesRead(ops []load.Operation) map[string]sighting {
 	return seen
 }
 
-// narrow gives the unknown writes whose value was read the outcome that the read proves.
+// narrow marks each write of unknown outcome as successful if a read returned its value. The write gets its return time and revision from
+// seen.
 func narrow(ops []load.Operation, seen map[string]sighting) {
 	for i := range ops {
 		op := &ops[i]

@@ -12,14 +12,14 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Limits of what is done to explain a contradiction that has been found.
+// Limits on the work to explain a contradiction.
 const (
 	explainTime   = 2 * time.Second
 	maxCandidates = 20 // values tried as another response
 )
 
-// smallestPart leaves out operations as long as the rest is still not linearizable. It returns what is left, by time. Without an operation,
-// a linearizable history stays linearizable (see without), so the small history proves the same as the whole one.
+// smallestPart leaves out operations as long as the rest is still not linearizable. It returns the rest, ordered by call time. The
+// function without never makes a linearizable history non-linearizable. So a contradiction in the rest proves one in the whole history.
 func (s *search) smallestPart(ops []load.Operation) []load.Operation {
 	deadline := time.Now().Add(explainTime)
 	for size := len(ops) / 2; size > 0; size /= 2 {
@@ -125,7 +125,7 @@ func withoutValues(ops []load.Operation, ids map[int]bool) []load.Operation {
 	if slices.ContainsFunc(ops, func(op load.Operation) bool {
 		return gone[op.ID] && op.Kind == load.Put && op.Revision == 0
 	}) && slices.ContainsFunc(ops, func(op load.Operation) bool { return op.Kind == load.CAS && !gone[op.ID] }) {
-		return ops // one of them may have compared with a write whose revision is not known
+		return ops // a remaining compare-and-set may depend on a removed put whose revision is not known
 	}
 	return slices.DeleteFunc(slices.Clone(ops), func(op load.Operation) bool { return gone[op.ID] })
 }

@@ -10,9 +10,9 @@ import (
 // logMatching: logs that hold an entry with the same index and term hold the same entries up to it (Figure 3, Log Matching).
 // Terms never decrease along a log, no log has a gap, and a leader never truncates its own (Leader Append-Only).
 //
-// Each appended entry, and each entry of the final logs, is compared with the first one of the same index and term: its
-// checksum and the entry before it. By induction that covers all entries before. A log that begins after a snapshot is
-// compared from there on. Entries at the same index may differ if their terms differ.
+// Each appended entry, and each entry of the final logs, is compared with the first entry seen with the same index and term. Both must
+// have the same checksum and the same previous entry. By induction, all earlier entries then match too. A log that begins after a
+// snapshot is compared from there on. Entries at the same index may differ if their terms differ.
 func logMatching(_ context.Context, r *result) string {
 	r.needEvents()
 	m := logMatcher{result: r, first: map[position]appended{}}
@@ -39,7 +39,7 @@ type appended struct {
 // node follows the log of one node through its events.
 func (m *logMatcher) node(node string) {
 	var log nodeLog
-	role, incarnation := "", "" // incarnation is the last one with a start event, which says where its log ended
+	role, incarnation := "", "" // incarnation is from the latest start event; without one, the end of the log is not known
 	for _, e := range m.run.Events[node] {
 		switch e.Event {
 		case observe.EventStart:
@@ -93,7 +93,7 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 	}
 }
 
-// finalLog compares the log that a node had at the end. reported is the same log by the node's events.
+// finalLog compares the log that a node had at the end. reported is the same log, rebuilt from the node's events.
 func (m *logMatcher) finalLog(node string, reported *nodeLog) {
 	final := m.run.Logs[node]
 	var log nodeLog

@@ -35,8 +35,8 @@ func membership(_ context.Context, r *result) string {
 	return fmt.Sprintf("%d configurations committed in valid steps; %d elections and %d commits by their majorities", len(committed), elections, commits)
 }
 
-// committedConfigurations returns the committed configurations by index. A node that finds two of them committed at once
-// reports only the last one, so the configuration of a leader's entry counts as well if the entry was committed.
+// committedConfigurations returns the committed configurations by index. If two are committed at once, a node reports only the second as
+// committed. To find the first, this function also includes each configuration that a leader appended and whose entry was committed.
 func (r *result) committedConfigurations() []configurationReport {
 	first := map[uint64]configurationReport{}
 	for _, c := range slices.Concat(r.run.configurations(), r.run.configurationsOfCommittedEntries()) {
@@ -88,13 +88,13 @@ func (r *Run) configurationsOfCommittedEntries() []configurationReport {
 // change is a configuration in a node's log.
 type change struct {
 	configuration
-	// since is the lowest index at which this configuration may have replaced the previous one. It is 0 if both are equal, or if no previous
-	// one is known.
+	// since is the lowest index at which this configuration may have replaced the previous one. It is 0 if both are equal, or if no
+	// previous one is known.
 	since uint64
 }
 
-// oneChangeAtATime judges the changes that a node made as leader. A follower can receive several configurations at once and
-// report only the last, so for those since is the lowest possible index.
+// oneChangeAtATime judges the changes that a node made as leader. A follower can receive several configurations at once and report only
+// the last. So for a configuration received as follower, change.since is the first index after the previous known configuration.
 func (r *result) oneChangeAtATime(events []observe.Event) {
 	var changes []change
 	committed, leads := uint64(0), false

@@ -89,7 +89,7 @@ func (m *majorities) elected(current configuration, e observe.Event) {
 	}
 }
 
-// commit judges where the leader's newest committed entry was on disk.
+// commit checks that a majority had the leader's newest committed entry on disk.
 func (m *majorities) commit(current configuration, e observe.Event) {
 	m.commits++
 	entry := knownSlot(e.Entries[len(e.Entries)-1])
@@ -117,8 +117,8 @@ func (m *majorities) count(c configuration, agrees func(id string) bool) (counte
 	return counted, excluded
 }
 
-// lostDisk reports whether a node's disk was wiped since it became a member of c. A node that was removed after the wipe has
-// become a member again with its new disk.
+// lostDisk reports whether a node's disk was wiped since it became a member of c. It returns false if the node was removed after the wipe
+// and then added again.
 func (m *majorities) lostDisk(id string, c configuration) bool {
 	wiped := m.node(id).wiped
 	if wiped == nil || wiped.suffrage(id) == "" {

@@ -41,7 +41,7 @@ func (s slot) moreSpecific(other slot) bool {
 
 // nodeLog is the Raft log of a node, rebuilt from its events. Entries that the node's own snapshots cover stay known.
 type nodeLog struct {
-	slots     []slot // of index 1, 2, …
+	slots     []slot // slots[i] holds index i+1
 	compacted uint64 // the node's log begins after this index
 	durable   uint64 // entries up to this index are on disk
 	committed uint64 // the highest index that any of the node's processes reported as committed
@@ -63,7 +63,7 @@ func (l *nodeLog) clone() nodeLog {
 	return c
 }
 
-// maxIndex bounds the memory that a damaged event can claim.
+// maxIndex is the highest index that apply accepts. A damaged event with a huge index would otherwise allocate too much memory.
 const maxIndex = 1 << 28
 
 // apply changes the log as an event says.
@@ -117,8 +117,9 @@ func (l *nodeLog) recover(e observe.Event) {
 	}
 }
 
-// continues reports whether the recovered log still has the entries that were reported before. Look at the highest index that both logs have.
-// If the reported entry there has the recovered log's last term, one leader wrote both logs (Log Matching).
+// continues reports whether the recovered log still has the entries that were reported before. It looks at the highest index that both
+// logs have. If the reported entry there has the recovered log's last term, both logs are copies of the same leader's log up to that
+// index (Log Matching).
 func (l *nodeLog) continues(e observe.Event) bool {
 	common := l.at(min(l.last(), e.Last))
 	return l.last() == 0 || e.Last == 0 || common.known && common.entry.Term() == e.LastTerm

@@ -32,7 +32,8 @@ func (r *Run) processes(node string) []process {
 		if len(all) > 0 && !wiped {
 			before := all[len(all)-1]
 			stopped := before.events[len(before.events)-1].Event == observe.EventStop
-			// The first commit of a process shows what it has recovered. Until then, the events of the process before may be incomplete.
+			// A kill can lose events. What they would have shown stays unknown until a later process commits, because its first commit
+			// shows what it recovered. So a clean stop of the previous process is not always enough.
 			p.restarted, p.complete = true, stopped && (before.complete || !before.restarted || before.committed())
 		}
 		all = append(all, p)

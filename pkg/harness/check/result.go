@@ -21,9 +21,9 @@ type result struct {
 	judged   int // observations judged so far
 	failures int
 	first    Finding  // the earliest failure
-	evidence []string // of failures
+	evidence []string // lines that describe the failures
 	named    []int    // ids of the operations that show a failure
-	allowed  []string // what the first of them could have returned
+	allowed  []string // values that the operation named[0] could have returned
 	unknowns []string
 	idle     bool // the load has no operations for this check
 }
@@ -46,7 +46,7 @@ func (r *result) name(ops ...load.Operation) {
 	}
 }
 
-// failEvent reports that an event shows the property broken.
+// failEvent reports a failure, with the event e as its evidence.
 func (r *result) failEvent(e observe.Event, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	r.addFailure(e.Mono, e.Node, fmt.Sprintf("%s %s (%s; %s)", r.run.offset(e.Mono), text, source(&e), r.run.activeFaults(e.Mono)))

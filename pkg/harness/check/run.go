@@ -64,7 +64,7 @@ type Expectations struct {
 // Limits bound the search for a linearization, for all keys together. Beyond them the verdict is unknown.
 type Limits struct {
 	Time        time.Duration // default 20s
-	MemoryBytes uint64        // of live heap; default 1 GiB
+	MemoryBytes uint64        // allowed growth of the heap during the search; default 1 GiB
 }
 
 // offset formats a moment as seconds since the start of the load.

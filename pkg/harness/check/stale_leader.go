@@ -62,8 +62,8 @@ func (r *Run) lastSeenLeading(l leadership) int64 {
 // stepDownTime is how long a leader may take to learn of a higher term, in nanoseconds.
 func (r *Run) stepDownTime() int64 { return 5 * int64(r.ElectionTimeout) }
 
-// reachableLeader looks for a time longer than stepDownTime, after the later leader's election, in which the old leader led
-// and its calls were answered. It returns the beginning.
+// reachableLeader looks for an interval in which the old leader still led although its calls were answered. The interval must follow the
+// later leader's election and be longer than stepDownTime. from is its beginning.
 func (r *Run) reachableLeader(periods []period, old, later leadership, end int64) (from int64, found bool) {
 	from = later.mono
 	for _, p := range periods {

@@ -11,9 +11,9 @@ import (
 // (Figure 3, State Machine Safety). A process commits and applies every entry in order. It begins with entry 1, or after the
 // end of its snapshot, and a snapshot ends at an entry that was applied.
 //
-// Entries may be skipped in two places: up to the end of an installed snapshot, and after a start, up to the newest snapshot
-// that the node reported. A kill can lose the event of a newer snapshot. Then a state machine must have been at that index
-// before, and the node's metrics must show a snapshot that reaches it.
+// Entries may be skipped in two places: up to the end of an installed snapshot, and after a start, up to the newest snapshot that the
+// node reported. A kill can lose the event of a newer snapshot. The check accepts such a snapshot only if some node had applied exactly
+// up to its last index, and the restarted node's metrics do not contradict it.
 func stateMachineSafety(_ context.Context, r *result) string {
 	r.needEvents()
 	s := safety{result: r, committed: r.run.committedEntries(), applied: r.run.appliedIndexes(), allEvents: len(r.unknowns) == 0}
@@ -34,8 +34,8 @@ type safety struct {
 	committed   map[uint64]commitReport
 	applied     appliedIndexes
 	allEvents   bool   // no node's events are missing
-	snapshot    uint64 // of the current node: where its newest known snapshot ends
-	commitIndex uint64 // of the current node
+	snapshot    uint64 // last index of the newest known snapshot of the node being checked
+	commitIndex uint64 // commit index of the node being checked
 }
 
 // progress is how far one process has committed, or applied.

@@ -28,7 +28,8 @@ func termMonotonic(_ context.Context, r *result) string {
 	return fmt.Sprintf("no term decreased in %d observations", r.judged)
 }
 
-// termsIncrease judges one process. durable is the highest term on disk, before it and after it.
+// termsIncrease judges one process. durable is the highest term on disk before the process started. The result is the highest term on
+// disk when it ended.
 func (r *result) termsIncrease(p process, durable uint64) uint64 {
 	before := uint64(0)
 	for _, e := range p.events {

@@ -11,8 +11,8 @@ import (
 // trafficAgreement: no node received more heartbeats, AppendEntries or vote requests than the proxy forwarded to it. So no
 // message bypasses the proxy, and the nodes' counters, on which other checks rest, are not too high.
 //
-// The proxy counts a message, and each copy of it, before it sends the first byte. It is asked last, so a node's count may
-// be lower. Nodes that received corrupted messages are not judged.
+// The proxy counts a message, and each copy of it, before it sends the first byte. The harness reads the proxy's counts after those of
+// the nodes, so a node's count may be lower. Nodes that received corrupted messages are not judged.
 func trafficAgreement(_ context.Context, r *result) string {
 	proxy, scraped := lastGood(r.run.Proxy)
 	if !scraped {

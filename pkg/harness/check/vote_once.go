@@ -10,12 +10,12 @@ import (
 
 // voteOnce: a node votes for at most one candidate in a term (§5.2), also after a restart.
 //
-// A node may vote for the same candidate again, because the first reply can be lost. Pre-votes do not count. A node whose
-// disk was wiped may vote again; the check membership fails if a leader needed that vote.
+// A node may vote for the same candidate again, because the first reply can be lost. Pre-votes do not count. A node whose disk was wiped
+// may vote again; the membership check fails if a leader needed that vote.
 func voteOnce(_ context.Context, r *result) string {
 	r.needEvents()
 	for _, node := range r.run.Nodes {
-		votes := map[uint64]observe.Event{} // the first of each term
+		votes := map[uint64]observe.Event{} // the node's first vote in each term
 		for _, e := range r.run.Events[node] {
 			first, voted := votes[e.Term]
 			switch {

@@ -56,7 +56,7 @@ func ClockError(s *system.System) error {
 	return nil
 }
 
-// clockVariables let a node read its clock file.
+// clockVariables writes the node's clock file and returns the environment variables that make the node read it.
 func (n *Node) clockVariables() ([]string, error) {
 	libraries, err := filepath.Glob(clockLibraries)
 	if err != nil {

@@ -21,8 +21,8 @@ const proxyProgram = "chaosproxy"
 
 // Ports are fixed ports, for a cluster that is used by hand. With 0 the harness chooses.
 type Ports struct {
-	Nodes map[string]int // of the first node, by name of the port; the others have the next numbers
-	Links int            // of the first link
+	Nodes map[string]int // ports of n1, by port name; n2 uses each port + 1, and so on
+	Links int            // port of the first link; other links use the following ports
 	API   int            // the proxy's control API
 }
 
@@ -38,7 +38,7 @@ type Options struct {
 	Flags     map[string]string // further flags of the nodes, without dashes
 	Mutant    string            // name of a planted bug; "" for none
 	Snapshots int               // entries between two snapshots; 0: the system's default
-	Seed      uint64            // of the proxy
+	Seed      uint64            // seed for the proxy's random choices
 	Ports     Ports
 	Clocks    bool // MoveClocks can be called; see ClockError
 	Disks     bool // disks can fail and lose power, which makes writes slower
@@ -46,8 +46,8 @@ type Options struct {
 
 	Connect      func(baseURL string) Proxy // returns a client of the proxy at this URL
 	BeforeKill   func(nodes []string)       // called with the running nodes that are about to be ended; nil: nothing
-	ReadyTimeout time.Duration              // until started nodes are ready; default 20s
-	StopTimeout  time.Duration              // from SIGTERM to the exit; default 10s
+	ReadyTimeout time.Duration              // time limit for started nodes to become ready; default 20s
+	StopTimeout  time.Duration              // time limit for a node to exit after SIGTERM; default 10s
 	Logger       *slog.Logger               // nil discards
 }
 
@@ -72,7 +72,7 @@ type Cluster struct {
 	proxyURL string
 	proxyRun *Process
 	nodes    []*Node
-	dial     map[Link]string // the address on which a link listens; without From, that for all callers
+	dial     map[Link]string // listen address of each link; a key with an empty From gives the address that callers share
 	watcher  *watcher
 	watches  sync.WaitGroup // for watchExit, one per process
 	polls    sync.WaitGroup // for poll, one per node
@@ -214,10 +214,10 @@ func (c *Cluster) EventLog(id string) string {
 // Endpoint holds the addresses of a node.
 type Endpoint struct {
 	ID       string
-	URL      string // for clients
+	URL      string // address that clients use
 	Peer     string // host:port of the first peer port; "": none
 	Metrics  string // URL of raftnode's metrics; "": none
-	Messages string // file with the calls of the node; "": none
+	Messages string // file in which the node logs its calls to other nodes; "": none
 	Status   []observe.StatusPage
 	State    State
 	Started  bool // a process of this node has been ready

@@ -1,16 +1,16 @@
 // Package cluster runs the processes of a cluster under test: N nodes, and a proxy with a link for every ordered pair of
 // nodes.
 //
-// [Start] returns once every process has printed its ready line and every link leads to its node. The methods of [Cluster]
-// then act on nodes by name: Kill, Stop, Restart, Pause, Resume, Power, Wipe, Join. [Cluster.Snapshot] and [Cluster.Await]
-// show what the nodes report in their event logs, for example who leads.
+// [Start] returns once the proxy and the initial members are ready and every link leads to its node. The methods of [Cluster] then act on
+// nodes by name: Kill, Stop, Restart, Pause, Resume, Power, Wipe, Join. [Cluster.Snapshot] and [Cluster.Await] show what the nodes report
+// in their event logs, for example who leads.
 //
 //   - Everything is in the folder Options.Dir: data, event logs, and the standard output and error of each process.
 //   - No child outlives the harness, even after a crash: the kernel kills it (launcher.go).
-//   - Processes listen on ports that the kernel chooses, and report them in the ready line. When a node restarts with new
-//     ports, its links are updated.
+//   - The harness reserves the ports of each node before it starts the node (ports.go). A restarted node keeps its ports.
 //   - Exits that no method caused are kept in [Cluster.Unexpected].
 //   - With Options.Disks, the disks of nodes can fail, and a power loss undoes what a node had not synced (package diskfault).
 //
-// The package knows a node only by its command line, ready line, signals and event log.
+// The package knows a node only through its system file (package system): how to start it, when it is ready, and where it reports its
+// state.
 package cluster

@@ -13,8 +13,8 @@ var errLauncherClosed = errors.New("launcher is closed")
 
 // Launcher starts child processes that the kernel kills when the harness ends, however it ends.
 //
-// It uses the parent-death signal. That signal is sent when the thread that started the child ends, not the process, so one
-// goroutine starts all children and keeps its thread.
+// It uses the parent-death signal. The kernel sends that signal when the thread that started the child ends, even if the parent process
+// still runs. So one goroutine starts all children and stays locked to its thread.
 type Launcher struct {
 	requests chan launch
 	quit     chan struct{}

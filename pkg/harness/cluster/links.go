@@ -13,7 +13,7 @@ import (
 // Link is an ordered pair of nodes. From calls To through it.
 type Link struct {
 	From, To string
-	Port     string // of To, if the system has several peer ports; "": the first one
+	Port     string // name of the peer port of To; "": its first peer port
 }
 
 // Name returns the link's name in the proxy, as in "n1->n2" or "n1->n2 election".
@@ -25,14 +25,14 @@ type LinkSpec struct {
 	Listen   string // host:port; with port 0 the kernel chooses one
 	Upstream string // host:port of the node that is called
 	Shared   bool   // all links with the same upstream listen on one address
-	Protocol string // of the calls: msgpack-rpc, or "" for any other
+	Protocol string // protocol of the calls: msgpack-rpc, or "" for any other
 }
 
 // Proxy is the client of the fault proxy.
 type Proxy interface {
 	// CreateLinks creates links. It returns the address on which each link listens.
 	CreateLinks(ctx context.Context, links []LinkSpec) (map[Link]string, error)
-	// SetSource says which process a node is, so that the proxy can tell who calls a shared address.
+	// SetSource tells the proxy the process id of a node. The proxy needs it to identify the caller on a shared address.
 	SetSource(ctx context.Context, node string, pid int) error
 }
 

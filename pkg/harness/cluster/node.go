@@ -34,18 +34,18 @@ type Node struct {
 	Dir string // contains data/, stdout.log, stderr.log
 
 	place      system.Place
-	spec       system.Node // of the last start
+	spec       system.Node // command line and addresses used at the last start
 	ports      []*reservation
 	state      State
 	process    *Process
 	expected   bool            // the exit of the process is expected
 	joins      bool            // the node was started by Join
-	clock      time.Duration   // difference of its wall clock to the machine's
+	clock      time.Duration   // offset of the node's wall clock from the machine's
 	served     bool            // a process of this node has been ready
 	ended      chan struct{}   // closed once the exit of the process has been recorded
 	disk       *diskfault.Disk // nil without Options.Disks
-	fault      diskfault.Fault // of the disk
-	diskFailed bool            // the process has had a fault that returns errors
+	fault      diskfault.Fault // current disk fault
+	diskFailed bool            // a disk fault may have returned an error to the current process
 }
 
 // DataDir returns the node's data directory.
@@ -184,7 +184,8 @@ func (c *Cluster) startNode(ctx context.Context, n *Node) error {
 	return nil
 }
 
-// endPrevious waits for the end of the node's last process. One that was not ready in time still runs, and is killed.
+// endPrevious waits for the end of the node's last process. It kills the process if it still runs, which happens if it was not ready in
+// time.
 func (c *Cluster) endPrevious(n *Node) error {
 	if n.ended == nil {
 		return nil
@@ -197,7 +198,7 @@ func (c *Cluster) endPrevious(n *Node) error {
 			return err
 		}
 	}
-	<-n.ended // the ports are held again
+	<-n.ended // wait until watchExit has reserved the ports again
 	return nil
 }
 
@@ -221,7 +222,7 @@ func (c *Cluster) described() system.Cluster {
 	return d
 }
 
-// writeFiles creates the node's folder, its data directory, and the files of the system file.
+// writeFiles creates the node's folder, its data directory, and the files that the system file defines.
 func (n *Node) writeFiles(files map[string]string) error {
 	if err := os.MkdirAll(n.DataDir(), 0o755); err != nil {
 		return err
@@ -283,7 +284,7 @@ func (c *Cluster) awaitReady(ctx context.Context, n *Node, starts int) error {
 		return err
 	}
 	if n.EventLog() != "" {
-		// Until then the node's view shows the process before this one.
+		// Wait for the start event. Until it has been read, the node's view still describes the previous process.
 		err := c.Await(ctx, "the start event of "+n.ID, func(s Snapshot) bool { return s.Views[n.ID].Starts > starts })
 		if err != nil {
 			return err
@@ -298,7 +299,8 @@ func (c *Cluster) awaitReady(ctx context.Context, n *Node, starts int) error {
 	return nil
 }
 
-// rejectsSettings reports whether a node that was never ready has ended because of its command line.
+// rejectsSettings reports whether a node has exited because of its command line. If the system defines no exit code for this case, any
+// exit of a node that was never ready counts.
 func (c *Cluster) rejectsSettings(n *Node) bool {
 	if !n.process.hasExited() {
 		return false

@@ -12,7 +12,7 @@ import (
 // statusPoll is the time between two readings of a node's state.
 const statusPoll = 30 * time.Millisecond
 
-// pollStatus keeps the views of nodes that write no events. It returns a function that ends it.
+// pollStatus starts to poll the status pages of nodes that write no events, and updates their views. stop ends the polling.
 func (c *Cluster) pollStatus() (stop func(), err error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var readers []*observe.StatusReader

@@ -25,13 +25,13 @@ const (
 
 // Command is a program to start.
 type Command struct {
-	Name    string // for messages
+	Name    string // name of the process in error messages
 	Dir     string // the working directory; stdout.log and stderr.log in it get the output
 	Program string
 	Args    []string
 	Env     []string          // NAME=value, added to the harness's own environment
 	Ready   func(string) bool // recognises the line of output that AwaitReady waits for; nil: one that begins with "ready "
-	Disk    *diskfault.Disk   // nil: one that cannot fail
+	Disk    *diskfault.Disk   // injects disk faults; nil: no faults
 }
 
 // Process is a child process. Its output is appended to stdout.log and stderr.log in its folder.
@@ -41,7 +41,7 @@ type Process struct {
 	cmd    *exec.Cmd
 	ready  chan string   // receives the ready line
 	exited chan struct{} // closed once the process has ended
-	err    error         // of cmd.Wait; read after exited
+	err    error         // result of cmd.Wait; read it only after exited is closed
 	log    string        // file with its standard error
 }
 
@@ -202,7 +202,7 @@ func (w *lineWatcher) scan(p []byte) {
 		if w.match(string(w.line)) {
 			select {
 			case w.found <- string(w.line):
-			default: // the other output had such a line, too
+			default: // the watcher of the other stream (stdout or stderr) has already sent a line
 			}
 			w.done = true
 		}

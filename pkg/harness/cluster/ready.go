@@ -14,7 +14,7 @@ import (
 // readyPoll is the time between two checks whether a node is ready.
 const readyPoll = 20 * time.Millisecond
 
-// readyLine recognises the line of output that says that a node is ready; nil if the system has none.
+// readyLine returns a function that recognises a node's ready line. It returns nil if the system prints no such line.
 func readyLine(r system.Ready) func(string) bool {
 	if r.Output == "" {
 		return nil

@@ -17,14 +17,14 @@ type View struct {
 	Begins        uint64        // the log begins after this index
 	Last          uint64        // last log index
 	Commit        uint64        // commit index
-	Configuration Configuration // the current one
+	Configuration Configuration // the configuration that the node uses now
 
 	// Counters over all processes of the node.
-	Starts      int // of processes
+	Starts      int // processes started
 	Campaigns   int // elections and pre-votes that the node started
-	Truncations int // of the log
-	Snapshots   int // that the node took
-	Installs    int // of snapshots from a leader
+	Truncations int // times that the node truncated its log
+	Snapshots   int // snapshots that the node took
+	Installs    int // snapshots installed from a leader
 }
 
 // Leads reports whether the node runs as a leader. Another one may lead in a higher term.
@@ -80,7 +80,7 @@ func (v *View) apply(e observe.Event) bool {
 
 // Configuration is the set of members that a node knows.
 type Configuration struct {
-	Index     uint64 // of the log entry that defines it
+	Index     uint64 // index of the log entry that defines the configuration
 	Committed bool
 	Joint     bool
 	Members   []observe.Member
@@ -112,7 +112,7 @@ type Election struct {
 
 // Snapshot is the state of the cluster as far as all event logs show it.
 type Snapshot struct {
-	Views     map[string]View // of every node, also of one that does not run
+	Views     map[string]View // by node, including nodes that do not run
 	Elections []Election      // in the order in which they were read
 	Committed uint64          // the highest index that any node has ever reported as committed
 }

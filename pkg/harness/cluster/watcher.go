@@ -23,7 +23,8 @@ type watcher struct {
 	err       error         // why the event logs cannot be followed any more
 }
 
-// newWatcher starts to follow the event logs, given by node. The files need not exist yet. A node without a log gets its view by update.
+// newWatcher starts to follow the event logs, given by node. The files need not exist yet. For a node without an event log, poll keeps
+// the view up to date.
 func newWatcher(nodes []string, logs map[string]string) *watcher {
 	ctx, cancel := context.WithCancel(context.Background())
 	w := &watcher{cancel: cancel, done: make(chan struct{}), views: map[string]View{}, changed: make(chan struct{})}

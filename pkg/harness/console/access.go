@@ -9,7 +9,7 @@ import (
 // policy lets the page load its own files and talk to its own server, and nothing else.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-// guard refuses what a page of another site could send, and requests to the API without the token.
+// guard rejects requests that could come from another site's page, and API requests without the token.
 func (c *Console) guard(pages, api http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", pages)
@@ -28,7 +28,7 @@ func (c *Console) guard(pages, api http.Handler) http.Handler {
 		header.Set("Referrer-Policy", "no-referrer")
 		header.Set("Cache-Control", "no-store")
 		switch origin := r.Header.Get("Origin"); {
-		case !isLoopback(r.Host): // a name that somebody else's DNS points to this machine
+		case !isLoopback(r.Host): // DNS rebinding: an attacker's host name can resolve to this machine
 			fail(w, &refusal{http.StatusMisdirectedRequest, "the console answers only to 127.0.0.1, [::1] and localhost"})
 		case origin != "" && origin != "http://"+r.Host:
 			fail(w, &refusal{http.StatusForbidden, "pages of other sites cannot use the console"})
@@ -42,7 +42,7 @@ func (c *Console) guard(pages, api http.Handler) http.Handler {
 func isLoopback(hostport string) bool {
 	host, _, err := net.SplitHostPort(hostport)
 	if err != nil {
-		return false // port 80 is not ours
+		return false // no port means port 80, which the console never uses
 	}
 	address, err := netip.ParseAddr(host)
 	return host == "localhost" || err == nil && address.IsLoopback()

@@ -16,22 +16,22 @@ import (
 
 const (
 	maxActionBytes = 1 << 12
-	actionTime     = time.Minute // a node that restarts must be ready by then
+	actionTime     = time.Minute // timeout of an action, including the wait until a restarted node is ready
 )
 
 // What an Action can do.
 const (
-	Kill     = "kill"     // a node, with SIGKILL
-	Restart  = "restart"  // a node, also one that runs
-	Pause    = "pause"    // a node, with SIGSTOP
-	Resume   = "resume"   // a paused node
+	Kill     = "kill"     // kills a node with SIGKILL
+	Restart  = "restart"  // starts a node again; a running node is killed first
+	Pause    = "pause"    // pauses a node with SIGSTOP
+	Resume   = "resume"   // resumes a paused node
 	Transfer = "transfer" // makes a node the leader
 	Isolate  = "isolate"  // cuts all links of a node
-	Cut      = "cut"      // loses everything that From sends to To
+	Cut      = "cut"      // drops everything that From sends to To
 	Delay    = "delay"    // delays the requests that From sends to To
-	Drop     = "drop"     // loses some of these requests
+	Drop     = "drop"     // drops half of the requests that From sends to To
 	Remove   = "remove"   // takes a node out of the members, and ends its process
-	Add      = "add"      // makes it a member, and starts it if it does not run
+	Add      = "add"      // makes a node a member, and starts it if it is not running
 	Snapshot = "snapshot" // makes a node take a snapshot
 	Heal     = "heal"     // ends all faults from From to To, or on all links of Node, or everywhere
 
@@ -52,13 +52,13 @@ type Action struct {
 	Scenario string `json:"scenario,omitempty"` // its name
 }
 
-// Result is the response.
+// Result is the response to an Action.
 type Result struct {
 	Text string `json:"text"` // what has happened
 	Shown
 }
 
-// refusal is an error of the caller.
+// refusal is an error that the client caused, with its HTTP status.
 type refusal struct {
 	status int
 	text   string
@@ -74,7 +74,7 @@ func refuse(status int, format string, args ...any) error {
 type step struct {
 	Result
 	run     func(context.Context) error
-	outcome func() string // replaces Text afterwards; nil: Text is known before
+	outcome func() string // called after run to replace Text; nil: Text is already final
 }
 
 // fail answers with an error as JSON.
@@ -138,7 +138,7 @@ func (c *Console) act(ctx context.Context, a Action) (Result, error) {
 	return s.Result, nil
 }
 
-// plan checks an action.
+// plan checks an action and returns the step that carries it out.
 func (c *Console) plan(ctx context.Context, a Action) (step, error) {
 	if err := c.allows(a.Do); err != nil {
 		return step{}, err

@@ -14,7 +14,7 @@ type clients struct {
 	load *load.Load // nil: none
 }
 
-// Use makes a load the one that the page shows, and can stop and start. If the one before it is stopped, the new one is stopped, too.
+// Use sets the load that the page shows and controls. If the previous load is paused, Use pauses the new one, too.
 func (o *observer) Use(l *load.Load) {
 	o.clients.mu.Lock()
 	defer o.clients.mu.Unlock()

@@ -38,7 +38,7 @@ type Console struct {
 	options Options
 	feed    *feed
 	runner  *runner
-	nodes   []string // the last call of OnNodes; only publish uses it
+	nodes   []string // argument of the last call of OnNodes; only publish uses it
 	handler http.Handler
 
 	acting sync.Mutex // held during an action; guards closed

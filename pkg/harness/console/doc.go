@@ -25,7 +25,7 @@
 //	feed.go      the stream of states
 //	state.go     State, which the page shows
 //	judge.go     what is wrong, in sentences
-//	served.go    the same for a system that says little about itself
+//	served.go    the same, from the clients' results, for systems other than raftnode
 //	observe.go   asks the nodes and the proxy, four times a second
 //	system.go    what a system shows, and what can be done to it
 //	history.go   roles, events and operations of the last minute

@@ -28,7 +28,7 @@ func (o *observer) faults(ctx context.Context) (f faults, err error) {
 	return f, err
 }
 
-// cutting returns the partitions that lose everything that l.From sends to l.To.
+// cutting returns the names of the partitions that drop everything that l.From sends to l.To.
 func (f faults) cutting(l cluster.Link) []string {
 	var names []string
 	for _, p := range f.partitions {

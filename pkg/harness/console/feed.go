@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	writeTime = 10 * time.Second // for one state to a slow browser
+	writeTime = 10 * time.Second // timeout for sending one state to a browser
 	repeated  = time.Second      // interval at which the last state is sent again if there is no newer one
 )
 
@@ -49,8 +49,8 @@ func (f *feed) serveState(w http.ResponseWriter, _ *http.Request) {
 	_, _ = w.Write(append(bytes.Clone(text), '\n')) // the client may have gone
 }
 
-// serveEvents sends every state until the client goes. A slow client misses some. The last state is repeated, so that the page knows that the
-// connection works.
+// serveEvents sends each new state until the client disconnects. A slow client misses some states. If there is no new state, the last one
+// is sent again, so that the page knows that the connection works.
 func (f *feed) serveEvents(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	control := http.NewResponseController(w)

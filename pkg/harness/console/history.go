@@ -11,7 +11,7 @@ import (
 
 const (
 	remembered = time.Minute // how far back the page shows roles and operations
-	maxSpans   = 200         // of one node
+	maxSpans   = 200         // maximum number of spans per node
 	maxEvents  = 40
 )
 
@@ -22,7 +22,7 @@ type history struct {
 	events  []Event // the newest first
 	seconds []Second
 	leader  string    // the last leader that an event named
-	term    uint64    // in which it was elected
+	term    uint64    // the term in which that leader was elected
 	written time.Time // when a write succeeded last, or the load began
 }
 
@@ -58,7 +58,7 @@ func (h *history) count(op load.Operation) {
 	}
 }
 
-// wroteLocked notes that a write has succeeded. If none has for a while, that is an event.
+// wroteLocked records a successful write. It adds an event if no write had succeeded for longer than writeGap.
 func (h *history) wroteLocked(now time.Time) {
 	if gap := now.Sub(h.written); gap > writeGap {
 		h.addLocked(Event{At: now, Text: fmt.Sprintf("Clients can write again. For %.1f s, no write had succeeded.", gap.Seconds())})
@@ -73,7 +73,7 @@ func (h *history) expectWrites() {
 	h.written = time.Now()
 }
 
-// lastWrite returns when a write succeeded last, or when the load began after that.
+// lastWrite returns the time of the last successful write or of the load's start, whichever is later.
 func (h *history) lastWrite() time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()

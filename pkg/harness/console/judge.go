@@ -48,7 +48,7 @@ func only(working []string) string {
 	return list(working) + " do"
 }
 
-// voters returns the members that the most advanced node knows, or all nodes if none answers.
+// voters returns the members according to the node with the highest commit index, or all nodes if none has reported members.
 func (s *State) voters() []string {
 	var best Node
 	for _, n := range s.Nodes {

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	delayMS   = 200 // of Delay: longer than a heartbeat, shorter than most election timeouts
-	dropShare = 0.5 // of Drop
+	delayMS   = 200 // the action Delay adds this; longer than a heartbeat interval, shorter than most election timeouts
+	dropShare = 0.5 // share of requests that the action Drop drops
 )
 
 // planFault returns the step that adds a fault between nodes.
@@ -51,7 +51,7 @@ func (c *Console) planFault(a Action) (step, error) {
 	return s, nil
 }
 
-// planLatency returns the step that delays bytes, for a link whose messages the proxy does not know.
+// planLatency returns the step that delays a link's bytes. It is used if the proxy cannot parse the system's messages.
 func (c *Console) planLatency(a Action) step {
 	t := chaos.Toxic{Name: "late", Type: toxic.Latency, Stream: "upstream", Attributes: fmt.Appendf(nil, `{"latency":%d}`, delayMS)}
 	s := step{Result: Result{Text: fmt.Sprintf("Requests from %s to %s arrive %d ms late.", a.From, a.To, delayMS)}}
@@ -66,7 +66,7 @@ func (c *Console) planLatency(a Action) step {
 	return s
 }
 
-// apply makes changes at the proxy. An error that the caller caused keeps its status.
+// apply returns a function that makes the changes at the proxy.
 func (c *Console) apply(changes ...chaos.Change) func(context.Context) error {
 	return func(ctx context.Context) error {
 		_, err := c.proxy.Apply(ctx, changes...)

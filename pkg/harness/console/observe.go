@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	period       = 250 * time.Millisecond // between two observations
-	answerTime   = time.Second            // for a node or the proxy
+	period       = 250 * time.Millisecond // time between two observations
+	answerTime   = time.Second            // how long to wait for a node or the proxy to answer
 	maxPageBytes = 1 << 20
 )
 
@@ -133,7 +133,7 @@ func (o *observer) look(ctx context.Context) *State {
 	return s
 }
 
-// ask returns the state of a node. A node that has never run is left out.
+// ask returns the state of a node, or a zero Node if the node has never run.
 func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 	if !e.Started {
 		return Node{}
@@ -144,9 +144,9 @@ func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 		if o.can.raftnode {
 			read = o.readStatus
 		}
-		_ = read(ctx, &n) // a node that does not answer stays silent
+		_ = read(ctx, &n) // after an error, the role stays Silent
 	}
-	switch o.cluster.State(e.ID) { // it may have changed since
+	switch o.cluster.State(e.ID) { // the state may have changed during the request
 	case cluster.Paused:
 		n.Role = Paused
 	case cluster.Down, cluster.Absent:
@@ -155,7 +155,7 @@ func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 	return n
 }
 
-// readStatus sets what a raftnode says.
+// readStatus fills n from a raftnode's GET /v1/status.
 func (o *observer) readStatus(ctx context.Context, n *Node) error {
 	var s status
 	if err := o.get(ctx, n.URL+"/v1/status", &s); err != nil {
@@ -165,7 +165,7 @@ func (o *observer) readStatus(ctx context.Context, n *Node) error {
 	return nil
 }
 
-// missing returns the first node that is not in the state: it was removed, or has never run. "": all are.
+// missing returns the first node that is not in s, because it was removed or has never run. It returns "" if there is none.
 func (s *State) missing(all []cluster.Endpoint) string {
 	for _, e := range all {
 		if s.node(e.ID) == nil {
@@ -203,7 +203,7 @@ func (o *observer) links(ctx context.Context) ([]Link, error) {
 			all = append(all, Link{From: l.From, To: l.To, Cut: cut, Faults: faults})
 			continue
 		}
-		all[i].Cut = all[i].Cut && cut // it is another port of the same node
+		all[i].Cut = all[i].Cut && cut // a node can have several ports; the direction is cut only if all are
 		all[i].Faults = append(all[i].Faults, faults...)
 	}
 	return all, err

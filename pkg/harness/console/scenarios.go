@@ -19,10 +19,10 @@ import (
 
 // Scenarios are what the page can run. Each runs on a cluster of its own.
 type Scenarios struct {
-	All     []*scenario.Scenario // none: the page does not offer any
+	All     []*scenario.Scenario // if empty, the page offers no scenarios
 	Command string               // runs the scenario whose name follows it, such as "bin/harness run"
 
-	// Run runs a scenario with this function in its options.
+	// Run runs a scenario. It must pass watch as scenario.Options.Watch.
 	Run func(ctx context.Context, s *scenario.Scenario, watch func(scenario.Live) (scenario.Observer, error)) (scenario.Result, error)
 }
 
@@ -39,17 +39,17 @@ type runner struct {
 	scenarios Scenarios
 	offers    []Offer // what the page shows of each scenario
 	system    *system.System
-	feed      *feed       // of the page that shows the run
-	tell      func(Event) // tells the page of the console's own cluster
+	feed      *feed       // sends states to the page that shows the run
+	tell      func(Event) // adds an event to the page of the console's own cluster
 
 	mu      sync.Mutex         // guards the fields below
 	run     *Run               // nil: none yet
-	file    string             // of its scenario
+	file    string             // text of the run's scenario file
 	stop    context.CancelFunc // nil: none yet
 	ended   chan struct{}      // closed when the run has ended
-	seen    State              // the last observed state of its nodes
-	nodes   *observer          // of its nodes; nil: they do not run
-	faults  []check.Fault      // for which the page has an event
+	seen    State              // the last observed state of the run's nodes
+	nodes   *observer          // observes the run's nodes; nil: they are not running
+	faults  []check.Fault      // faults that the page has already shown as events
 	reports map[string]string  // paths of all reports, by the secret part of their address
 }
 
@@ -136,7 +136,7 @@ func (w watched) Progress(p scenario.Progress) {
 	r := w.runner
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.nodes != w.observer { // they have ended
+	if r.nodes != w.observer { // the nodes that w observed have ended
 		return
 	}
 	r.run.Line, r.run.Now = p.Line, phases[p.Phase]
@@ -253,7 +253,7 @@ func (r *runner) publishLocked() {
 	r.feed.publish(&s)
 }
 
-// reportPolicy lets a report run its script, which its own policy names, but gives it no access to the console.
+// reportPolicy lets a report run scripts, but gives it no access to the console. The policy inside the report limits which scripts run.
 const reportPolicy = "sandbox allow-scripts; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // serveReport serves a report to everyone who knows its address. A browser cannot send the token with a link.

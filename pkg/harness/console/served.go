@@ -6,12 +6,11 @@ import (
 	"time"
 )
 
-// writeGap is the longest time without a successful write in which clients still count as served. The load makes about ten writes in
-// this time.
+// writeGap is how long all writes may fail before the page says that clients cannot write. The load makes about ten writes in this time.
 const writeGap = time.Second
 
-// judgeByClients replaces judge for systems whose nodes do not report their leader. It uses the results of the clients instead. written
-// is the time of the last write that has succeeded.
+// judgeByClients replaces judge for systems other than raftnode, whose nodes do not report which leader they follow. It uses the clients'
+// results instead. written is the time of the last successful write.
 func (s *State) judgeByClients(written time.Time) {
 	for i := range s.Nodes {
 		s.Nodes[i].Member = true

@@ -36,8 +36,8 @@ func (c *Console) planTransfer(to string) (step, error) {
 	}}, nil
 }
 
-// planMember returns the step that changes the members, and starts or ends the process of the changed one. Another node is asked for the
-// change, and redirects to the leader.
+// planMember returns the step that adds or removes a member, and starts or kills its process. The request goes to another node, which
+// redirects it to the leader.
 func (c *Console) planMember(a Action) (step, error) {
 	endpoints := c.cluster.Endpoints()
 	i := slices.IndexFunc(endpoints, func(e cluster.Endpoint) bool { return e.ID != a.Node && e.State == cluster.Running })
@@ -66,7 +66,7 @@ func (c *Console) planMember(a Action) (step, error) {
 	return inOrder(a.Node+" is no longer a member, and its process has ended. Its data stays on disk.", change, process), err
 }
 
-// inOrder returns a step that consists of two.
+// inOrder returns a step that runs first and then second.
 func inOrder(text string, first, second step) step {
 	return step{
 		Result: Result{text, first.and(second.Shown)},
@@ -104,11 +104,11 @@ func (c *Console) planSnapshot(node string) (step, error) {
 }
 
 const (
-	snapshotTime = 5 * time.Second // for a new snapshot; without new entries there is none
+	snapshotTime = 5 * time.Second // how long to wait for a new snapshot; a node without new entries takes none
 	snapshotPoll = 50 * time.Millisecond
 )
 
-// awaitSnapshot returns the index of the first snapshot after the one with index before, or before if there is none in time.
+// awaitSnapshot waits until the node's snapshot index differs from before, and returns it. After snapshotTime it returns before.
 func (c *Console) awaitSnapshot(ctx context.Context, url string, before uint64) (uint64, error) {
 	deadline := time.Now().Add(snapshotTime)
 	ticker := time.NewTicker(snapshotPoll)

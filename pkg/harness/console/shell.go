@@ -18,8 +18,8 @@ type Shell struct {
 	Proxy  string // "bin/chaosproxy ctl"
 	Client string // "bin/raftnode"
 
-	URL, TokenFile           string // of the console's API
-	ProxyURL, ProxyTokenFile string // of the proxy's API; "": it wants no token
+	URL, TokenFile           string // address and token file of the console's API
+	ProxyURL, ProxyTokenFile string // the same for the proxy's API; ProxyTokenFile is "" if it needs no token
 }
 
 // and combines the commands and requests of two actions.
@@ -32,12 +32,12 @@ func (s Shell) action(a Action, commands ...string) Shown {
 	return Shown{commands, []string{curl(s.TokenFile, s.URL+"/api/actions", "-d "+quoted(a))}}
 }
 
-// node acts on the process of a node.
+// node returns the command and the request that act on a node's process.
 func (s Shell) node(a Action) Shown {
 	return s.action(a, fmt.Sprintf("%s %s %s", s.Node, a.Do, a.Node))
 }
 
-// load starts or stops the clients.
+// load returns the command and the request that start or stop the clients.
 func (s Shell) load(a Action, word string) Shown {
 	return s.action(a, s.Load+" "+word)
 }
@@ -92,7 +92,7 @@ func (s Shell) fault(f fault.Fault, a Action) Shown {
 	return s.proxy(fmt.Sprintf("fault add --from %s --to %s --type %s %s --name %s", a.From, a.To, f.Type, how, f.Name), "/faults", "-d "+quoted(body))
 }
 
-// latency adds a toxic that delays what a link sends to its upstream.
+// latency returns the command and the request that add a latency toxic to a link's upstream direction.
 func (s Shell) latency(link string, t chaos.Toxic) Shown {
 	body := map[string]any{"name": t.Name, "type": t.Type, "stream": t.Stream, "attributes": t.Attributes}
 	return s.proxy(fmt.Sprintf("toxic add %s -u -n %s -t %s -a latency=%d", quote(link), t.Name, t.Type, delayMS), "/proxies/"+url.PathEscape(link)+"/toxics", "-d "+quoted(body))

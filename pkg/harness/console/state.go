@@ -18,7 +18,7 @@ type State struct {
 	Events   []Event   `json:"events"`  // the newest first
 
 	Facts   []string `json:"facts"`   // what nodes say about themselves: leader, term, committed, applied
-	Hidden  string   `json:"hidden"`  // a sentence about the other facts; "": there are none
+	Hidden  string   `json:"hidden"`  // a sentence that lists the facts that nodes do not report; "": they report all
 	Actions []string `json:"actions"` // what can be done to this system
 	Spare   string   `json:"spare"`   // a node that does not run and can be added; "": none
 
@@ -45,7 +45,7 @@ type Problem struct {
 // Role is what a node does.
 type Role string
 
-// The roles. The first three are those of Raft; a system that does not show them has Runs.
+// The roles. The first three are Raft's. If a system does not report roles, its running nodes have the role Runs.
 const (
 	Leader    Role = "leader"
 	Follower  Role = "follower"
@@ -56,22 +56,22 @@ const (
 	Silent    Role = "silent" // its process runs, but it does not answer
 )
 
-// Node is a node. If it does not answer, the numbers are the last ones that it reported.
+// Node is the state of one node. If the node does not answer, the numbers are the last ones that it reported.
 type Node struct {
 	ID      string   `json:"id"`
 	URL     string   `json:"url"`
 	Role    Role     `json:"role"`
 	Term    uint64   `json:"term"`
-	Leader  string   `json:"leader"` // that it follows; "": none
+	Leader  string   `json:"leader"` // the leader that this node follows; "": none
 	Last    uint64   `json:"last"`   // index of the last entry of its log
 	Commit  uint64   `json:"commit"`
 	Applied uint64   `json:"applied"`
-	Members []string `json:"members"` // that it knows
-	Member  bool     `json:"member"`  // whether it is one
-	Past    []Span   `json:"past"`    // the last minute
+	Members []string `json:"members"` // the members according to this node
+	Member  bool     `json:"member"`  // whether this node is a member
+	Past    []Span   `json:"past"`    // its roles in the last minute
 }
 
-// answers reports whether the node takes part in the cluster.
+// answers reports whether the node is running and not silent.
 func (n Node) answers() bool {
 	return slices.Contains([]Role{Leader, Follower, Candidate, Runs}, n.Role)
 }
@@ -95,7 +95,7 @@ type Link struct {
 type Second struct {
 	Unix   int64 `json:"unix"`
 	OK     int   `json:"ok"`
-	Failed int   `json:"failed"` // or their outcome is unknown
+	Failed int   `json:"failed"` // includes operations whose outcome is unknown
 }
 
 // Event is something that has happened.
@@ -122,16 +122,16 @@ type Offer struct {
 type Run struct {
 	Name string `json:"name"`
 	Text string `json:"text"`           // what it does
-	Now  string `json:"now,omitempty"`  // the current step, or what happens between them; "": the run has ended
-	Line int    `json:"line,omitempty"` // of the current step in File; 0: no step
+	Now  string `json:"now,omitempty"`  // the current step, or the phase outside the steps; "": the run has ended
+	Line int    `json:"line,omitempty"` // line of the current step in File; 0: no step
 	File string `json:"file,omitempty"` // text of the scenario's file; only /api/scenario has it
 
 	Verdict Tone   `json:"verdict,omitempty"`
 	Story   string `json:"story,omitempty"`  // the verdict in words
-	Report  string `json:"report,omitempty"` // its path on disk
-	Link    string `json:"link,omitempty"`   // its address, relative to the page
+	Report  string `json:"report,omitempty"` // path of the report on disk
+	Link    string `json:"link,omitempty"`   // URL of the report, relative to the page
 
-	Shown // how to start it
+	Shown // how to start the run from a shell
 }
 
 // node returns the node with this id, or nil.

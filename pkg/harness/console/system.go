@@ -76,7 +76,7 @@ func newReaders(c *cluster.Cluster) (map[string]*observe.StatusReader, error) {
 	return readers, nil
 }
 
-// readPages sets what the status pages of a node show. If it has none, it is only known that its process runs.
+// readPages fills n from the node's status pages. A node without status pages gets the role Runs.
 func (o *observer) readPages(ctx context.Context, n *Node) error {
 	reader := o.readers[n.ID]
 	if reader == nil {

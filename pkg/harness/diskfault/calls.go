@@ -25,7 +25,7 @@ var (
 	waitsForDisk       = []condition{{arg: 2, bits: unix.MS_SYNC}}
 )
 
-// intercepts lists the calls, the most frequent first. Programs fall back to others if one is refused.
+// intercepts lists the intercepted calls, the most frequent first. If a call is refused, programs fall back to other calls.
 var intercepts = slices.Concat([]call{
 	{nr: unix.SYS_WRITE, handle: write},
 	{nr: unix.SYS_PWRITE64, handle: write},
@@ -71,7 +71,7 @@ func write(s *session, n *notification) answer {
 	if n.nr != unix.SYS_WRITE && n.nr != unix.SYS_PWRITE64 {
 		length = s.vectorLength(n)
 	}
-	if n.nr != unix.SYS_WRITE && n.nr != unix.SYS_WRITEV && int64(n.args[3]) >= 0 { // pwritev2 accepts -1
+	if n.nr != unix.SYS_WRITE && n.nr != unix.SYS_WRITEV && int64(n.args[3]) >= 0 { // for pwritev2, -1 means the current offset
 		offset = int64(n.args[3])
 	}
 	if n.nr == unix.SYS_PWRITEV2 {
@@ -90,7 +90,7 @@ func write(s *session, n *notification) answer {
 
 // vectorLength adds up the lengths in an array of struct iovec.
 func (s *session) vectorLength(n *notification) (total int64) {
-	const size, most = 16, 1024 // the kernel's limit
+	const size, most = 16, 1024 // bytes of one iovec, and the kernel's limit on their number
 	vector := make([]byte, size*min(n.args[2], most))
 	vector = vector[:s.read(n, n.args[1], vector)]
 	for ; len(vector) >= size; vector = vector[size:] {
@@ -121,7 +121,7 @@ func (s *session) write(n *notification, f openFile, start, end int64, synchrono
 	return notDurable()
 }
 
-// refuseFile refuses to copy into a file of the data directory, so that the program writes instead.
+// refuseFile returns a handler that fails a copy into a file of the data directory, so that the program falls back to write.
 func refuseFile(arg int, errno unix.Errno) func(*session, *notification) answer {
 	return func(s *session, n *notification) answer {
 		if _, ok := s.file(n, arg); ok {
@@ -164,7 +164,7 @@ func fallocate(s *session, n *notification) answer {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if n.args[1]&^unix.FALLOC_FL_KEEP_SIZE != 0 {
-		d.save(&f, start, toEnd) // it moves or removes contents
+		d.save(&f, start, toEnd) // the other modes can move or remove contents
 		return proceed
 	}
 	if !d.room(&f, start, start+length) {

@@ -33,7 +33,7 @@ func connect(s *session, n *notification) answer {
 		return proceed
 	}
 	if err := setPort(n, port); err != nil {
-		return answer{errno: unix.ECONNREFUSED} // it must not get around the proxy
+		return answer{errno: unix.ECONNREFUSED} // otherwise the connection would bypass the proxy
 	}
 	return proceed
 }

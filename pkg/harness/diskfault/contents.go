@@ -18,16 +18,16 @@ const (
 	toEnd     = math.MaxInt64
 )
 
-// file records what changes have destroyed since the last sync of a file.
+// file holds what is needed to undo the changes to a file since its last sync.
 type file struct {
-	size    int64            // at that sync
-	least   int64            // the smallest size since
-	blocks  map[int64][]byte // overwritten ones, by number; nil: zeros
-	written int64            // bytes
+	size    int64            // size at the last sync
+	least   int64            // smallest size since the last sync
+	blocks  map[int64][]byte // old contents of overwritten blocks, by block number; nil: all zeros
+	written int64            // bytes written since the last sync
 	unseen  string           // why changes of the contents are not observed; "": they are
 }
 
-// save records what a change of the bytes from start to end is about to destroy.
+// save keeps a copy of the bytes from start to end, before the program changes them.
 func (d *Disk) save(f *openFile, start, end int64) *file {
 	old := d.files[f.id()]
 	if old == nil {
@@ -61,7 +61,7 @@ func (d *Disk) saveBlocks(f *openFile, old *file, start, end int64) error {
 			return err
 		}
 		if len(bytes.Trim(block[:n], "\x00")) == 0 {
-			block = nil // programs that allocate files in advance overwrite many zeros
+			block = nil // saves memory: programs that preallocate files overwrite many zero blocks
 		}
 		if d.saved += len(block); d.saved > maxSaved {
 			return errors.New("the program has overwritten too much without a sync")
@@ -87,7 +87,7 @@ func (d *Disk) drop(id identity) {
 	}
 }
 
-// syncFile makes the contents of a file durable, and all names.
+// syncFile makes the contents of one file durable. It also makes all name changes durable.
 func (d *Disk) syncFile(id identity) {
 	if f := d.files[id]; f != nil && f.unseen == "" {
 		d.drop(id)

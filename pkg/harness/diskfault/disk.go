@@ -21,12 +21,12 @@ type Disk struct {
 	fault      Fault
 	changed    chan struct{} // closed and replaced when the fault changes
 	hits       int64
-	files      map[identity]*file // with contents that are not durable
+	files      map[identity]*file // files whose contents are not durable
 	saved      int                // bytes of old contents in files
-	names      []nameChange       // that are not durable, in order
-	links      int                // in kept so far
+	names      []nameChange       // name changes that are not durable, in order
+	links      int                // number of hard links created in kept so far
 	unobserved string             // why some operations were not observed; "": all were
-	redirect   map[uint16]uint16  // ports of connections
+	redirect   map[uint16]uint16  // new destination port, by original port
 }
 
 // New returns a healthy disk for a data directory, which need not exist yet. What is in it counts as durable.

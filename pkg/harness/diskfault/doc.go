@@ -1,4 +1,4 @@
-// Package diskfault gives disk faults and power losses to any program, without root and without changing the program.
+// Package diskfault injects disk faults and power losses into any program, without root and without changing the program.
 //
 // A seccomp filter makes the kernel report the program's file operations to this process, which lets them run, delays them, or
 // answers them with an error. It also records what the program has not synced yet, so that [Disk.Lose] can undo it.
@@ -21,10 +21,10 @@
 //
 // A real power loss can leave many states. Lose produces one that ext4 and XFS allow:
 //
-//   - Contents are durable after a sync of the file, and through a descriptor with O_SYNC or O_DSYNC.
+//   - Contents are durable after a sync of the file, or after a write to a descriptor with O_SYNC or O_DSYNC.
 //   - New, changed and removed names are durable after the next sync of anything, because that writes the filesystem's journal.
 //   - Every other change is undone. If an operation ran at the same time as a sync, its effect may stay.
-//   - What a killed process did not sync is still not durable while the next one runs.
+//   - Data that a killed process did not sync can still be lost after the program has been restarted.
 //
 // The kernel also writes data by itself, usually within 30 seconds. Lose does not count on that.
 //

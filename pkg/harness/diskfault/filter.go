@@ -34,13 +34,13 @@ func filter(rules []call) []unix.SockFilter {
 		return unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: action}
 	}
 
-	// Calls of another architecture have other numbers, and so do calls of the x32 ABI. They would not be observed.
+	// Refuse calls of another architecture or of the x32 ABI. They have other numbers, so the rules would miss them.
 	program := []unix.SockFilter{
 		load(offsetArch), jump(unix.BPF_JEQ, arch, 1, 0), ret(unix.SECCOMP_RET_ERRNO | uint32(unix.ENOSYS)),
 		load(offsetCall), jump(unix.BPF_JGE, 0x40000000, 0, 1), ret(unix.SECCOMP_RET_ERRNO | uint32(unix.ENOSYS)),
 	}
 	for _, r := range rules {
-		rest := 2*len(r.when) + 1 // instructions behind the comparison of the number
+		rest := 2*len(r.when) + 1 // instructions to skip if the call's number does not match
 		program = append(program, load(offsetCall), jump(unix.BPF_JEQ, uint32(r.nr), 0, rest))
 		for _, c := range r.when {
 			rest -= 2

@@ -17,13 +17,13 @@ import (
 type nameChange struct {
 	path string
 	from string // a rename: the former name
-	was  object // what path stood for
+	was  object // what was at path before the change
 }
 
 // object is what a name stands for. The zero value is nothing: the name does not exist.
 type object struct {
-	link string      // a further link to the file, in Disk.kept
-	dir  fs.FileMode // of a directory, which is empty
+	link string      // for a file: a hard link to it in Disk.kept
+	dir  fs.FileMode // for a directory: its mode; only an empty directory can be removed
 }
 
 func exists(path string) bool {
@@ -71,7 +71,7 @@ func (d *Disk) keep(path string) object {
 	return object{link: link}
 }
 
-// undo reverts a change. All later ones have been reverted. It returns false if the program's call had failed.
+// undo reverts a change. The caller must revert all later changes first. undo returns false if the program's call had failed.
 func (c nameChange) undo() (changed bool, err error) {
 	switch {
 	case c.from != "" && exists(c.from), c.from == "" && exists(c.path) == (c.was != object{}):
@@ -101,7 +101,7 @@ func (d *Disk) syncNames() {
 			continue
 		}
 		if st.Nlink == 1 {
-			d.drop(identity{st.Dev, st.Ino}) // its inode can be used again
+			d.drop(identity{st.Dev, st.Ino}) // this is the last link, so a new file may reuse the inode number
 		}
 		if err := os.Remove(c.was.link); err != nil {
 			d.unobserved = err.Error()

@@ -30,8 +30,8 @@ func (f Fault) Fails() bool { return f.SyncError || f.WriteError || f.Full }
 
 // Loss is what a power loss undid. All paths are absolute.
 type Loss struct {
-	Bytes       int64    // that were written but not synced
-	Files       []string // that got older contents
-	Names       []string // that were created, replaced or removed after the last sync
+	Bytes       int64    // bytes that were written but not synced
+	Files       []string // files whose older contents were restored
+	Names       []string // paths that were created, replaced or removed after the last sync
 	NotObserved []string // files that kept all changes, with the reason
 }

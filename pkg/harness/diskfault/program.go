@@ -15,7 +15,7 @@ import (
 
 // openFile is an open file of the program.
 type openFile struct {
-	link string // in /proc: opening it opens the file, also after its name is gone
+	link string // path that opens the file; usually in /proc, so it works after the file is removed
 	unix.Stat_t
 }
 
@@ -26,8 +26,8 @@ func (f *openFile) id() identity { return identity{f.Dev, f.Ino} }
 
 func isRegular(st *unix.Stat_t) bool { return st.Mode&unix.S_IFMT == unix.S_IFREG }
 
-// file returns the file or directory behind the descriptor in an argument. ok is false if it is not in the data directory, and for a
-// file without a name, which no power loss can bring back.
+// file returns the file or directory of the descriptor in argument arg. ok is false if it is outside the data directory, or if it has no
+// name (its link count is 0).
 func (s *session) file(n *notification, arg int) (f openFile, ok bool) {
 	f.link = fmt.Sprintf("/proc/%d/fd/%d", n.tid, int32(n.args[arg]))
 	if err := unix.Stat(f.link, &f.Stat_t); err != nil {
@@ -71,7 +71,7 @@ func (s *session) read(n *notification, address uint64, to []byte) int {
 		return 0
 	}
 	defer memory.Close()
-	got, _ := memory.ReadAt(to, int64(address)) // fewer bytes are expected
+	got, _ := memory.ReadAt(to, int64(address)) // a short read is normal at the end of a mapping
 	return got
 }
 

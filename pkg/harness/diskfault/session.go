@@ -37,11 +37,11 @@ type response struct {
 	flags uint32
 }
 
-// answer says how a system call ends: with an error, or with 0 although nothing was done.
+// answer says how a system call ends. Unless run or later is set, the call is not executed and returns errno; 0 means success.
 type answer struct {
 	errno unix.Errno
-	run   bool // the kernel runs the call instead
-	later bool // a goroutine answers
+	run   bool // the kernel executes the call
+	later bool // a goroutine sends the answer later
 }
 
 var (
@@ -64,7 +64,7 @@ func (s *session) run() {
 		s.disk.mu.Unlock()
 	}
 	close(s.ended)
-	s.disk.mu.Lock() // a sync that is being answered needs the listener
+	s.disk.mu.Lock() // the goroutines of sync use the listener while they hold this lock
 	defer s.disk.mu.Unlock()
 	closeFD(s.listener)
 	s.listener = -1
@@ -119,7 +119,8 @@ func (s *session) send(id uint64, a answer) bool {
 	return control(s.listener, unix.SECCOMP_IOCTL_NOTIF_SEND, unsafe.Pointer(&r)) == 0
 }
 
-// sync lets the kernel run a call that makes changes durable, and calls durable then. With Fault.SyncLost, lost answers instead.
+// sync answers a call that makes changes durable, after Fault.SyncDelay. Normally it lets the kernel run the call, and then calls durable.
+// With Fault.SyncError the call fails. With Fault.SyncLost, the function lost gives the answer.
 func (s *session) sync(n *notification, durable func(), lost func() answer) answer {
 	d, id := s.disk, n.id
 	go func() {
@@ -140,7 +141,7 @@ func (s *session) sync(n *notification, durable func(), lost func() answer) answ
 	return later
 }
 
-// delay waits as long as Fault.SyncDelay says. The caller holds Disk.mu, which is free in the meantime.
+// delay waits for Fault.SyncDelay. The caller holds Disk.mu, and delay releases it while waiting.
 func (s *session) delay() {
 	d, begin := s.disk, time.Now()
 	for first := true; ; first = false {
@@ -163,7 +164,7 @@ func (s *session) delay() {
 		timer.Stop()
 		d.mu.Lock()
 		if ended {
-			return // send fails
+			return // the program has ended, so the caller's send will fail
 		}
 	}
 }

@@ -11,8 +11,8 @@ import (
 
 // Etcd is the driver of etcd's JSON interface, version 3 (https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/).
 //
-// etcd has no sessions, so a write is not repeated after an unknown attempt. An append reads the key and writes it back if it has not
-// changed since.
+// etcd has no sessions, so a write is not retried after an attempt with an unknown outcome. An append reads the key, and writes the longer
+// value only if the key has not changed since.
 type Etcd struct{}
 
 // Kinds implements load.Driver.
@@ -102,7 +102,7 @@ func (c *etcdConn) append(ctx context.Context, node load.Node, op *load.Operatio
 	}
 }
 
-// swap writes a key if its revision is the expected one; 0: if it does not exist.
+// swap writes a key only if its revision equals expect. An expect of 0 means that the key must not exist.
 func (c *etcdConn) swap(ctx context.Context, node load.Node, key string, expect uint64, value string) (load.Reply, etcdResponse) {
 	k := []byte(key)
 	return c.call(ctx, node, "txn", fields{

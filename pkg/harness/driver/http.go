@@ -17,10 +17,10 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// HTTP is the driver of stores with an HTTP interface. Templates say what is sent for each kind of operation, and expressions say what the
-// responses mean. If no expression says so, the outcome is unknown.
+// HTTP is the driver of stores with an HTTP interface. Templates define the request for each kind of operation, and expressions interpret
+// the response. If neither the ok nor the refused expression is true, the outcome is unknown.
 type HTTP struct {
-	requests map[string]compiledRequest // by kind, and nameCreate
+	requests map[string]compiledRequest // the key is a load.Kind or nameCreate
 }
 
 func newHTTP(requests map[string]Request) (HTTP, error) {

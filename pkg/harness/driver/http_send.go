@@ -72,7 +72,7 @@ func send(ctx context.Context, client *http.Client, base string, r request) (loa
 	return reply, a
 }
 
-// exchange returns the response, and whether the request may have reached the node. Without a connection it has not.
+// exchange returns the response, and whether the request may have reached the node. That is false only if no connection was made.
 func exchange(ctx context.Context, client *http.Client, url string, r request) (answer, bool, error) {
 	var connected atomic.Bool // written by the transport's goroutine
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
@@ -105,8 +105,8 @@ func exchange(ctx context.Context, client *http.Client, url string, r request) (
 	return result, true, nil
 }
 
-// classify returns the outcome of an attempt that was answered. Status 404 and 412 count as refused here; for some kinds of
-// operation they are the store's response (isStoreResponse).
+// classify returns the outcome of an attempt that was answered. Status 404 and 412 count as refused here. For some operations they are
+// normal results, which the caller detects with isStoreResponse.
 func classify(a answer) load.Outcome {
 	switch {
 	case a.fields.Outcome == "unknown", a.status == http.StatusGatewayTimeout:

@@ -39,7 +39,7 @@ func Workloads() []string { return slices.Sorted(maps.Keys(workloads)) }
 type Maelstrom struct {
 	workload     string
 	keys, values numbers
-	clients      atomic.Int64 // connected so far; each has another name
+	clients      atomic.Int64 // number of connections so far; gives each a unique client name
 }
 
 // NewMaelstrom returns the driver for a workload.
@@ -119,7 +119,7 @@ func (m *Maelstrom) request(op *load.Operation) map[string]any {
 		}
 		return map[string]any{"type": "add", "element": json.Number(op.Input)}
 	}
-	return map[string]any{"type": "read"} // of a set
+	return map[string]any{"type": "read"} // load.Read, which reads the whole set
 }
 
 // accept sets the results of an operation from the body of the response.

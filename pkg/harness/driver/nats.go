@@ -24,7 +24,7 @@ type NATS struct {
 // streamState is what the clients know of the stream.
 type streamState struct {
 	exists  bool
-	missing time.Time // since when the servers do not find the stream; zero: they find it
+	missing time.Time // when the servers first reported the stream as missing; zero: it is not missing
 }
 
 func newNATS(replicas int) NATS {
@@ -138,7 +138,7 @@ func (d NATS) createStream(ctx context.Context, js jetstream.JetStream) (err err
 	return err
 }
 
-// lookForStream asks whether the stream still exists. Servers that have just started do not find it until they have read their logs. If they
+// lookForStream asks whether the stream still exists. Servers that have just started do not find it until they read their logs. If they
 // still do not find it after streamLost, they have lost it, and the next operation creates it again.
 func (d NATS) lookForStream(ctx context.Context, js jetstream.JetStream) {
 	_, err := js.Stream(ctx, natsStream)

@@ -17,10 +17,10 @@ import (
 const readyLine = "ready"
 
 const (
-	maxLineBytes = 16 << 20    // of an answer
-	maxTailBytes = 4 << 10     // of its standard error
-	maxExcerpt   = 200         // bytes of a line in a message
-	programGrace = time.Second // for reading the output of a program that has ended
+	maxLineBytes = 16 << 20    // maximum length of an answer
+	maxTailBytes = 4 << 10     // how much of the program's standard error is kept
+	maxExcerpt   = 200         // how many bytes of a line an error message quotes
+	programGrace = time.Second // how long to keep reading output after the program has ended
 )
 
 // program is a running client program.
@@ -133,7 +133,7 @@ func (p *program) exchange(question []byte) ([]byte, error) {
 		case <-p.ended:
 		}
 	}
-	p.kill() // it may still run, without its standard input
+	p.kill() // the program may have closed its standard input and still be running
 	return nil, p.endedEarly()
 }
 

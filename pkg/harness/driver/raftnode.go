@@ -14,7 +14,7 @@ import (
 // Writes belong to a session, and each session has one write at a time. A retry has the sequence number of the first attempt, so that
 // it cannot take effect twice.
 type RaftNode struct {
-	NoSessions bool         // writes have no session, and are not repeated after an unknown attempt
+	NoSessions bool         // writes have no session, and are not retried after an unknown outcome
 	Logger     *slog.Logger // required
 }
 
@@ -29,7 +29,7 @@ type raftConn struct {
 	driver  RaftNode
 	http    *http.Client
 	session string
-	seq     uint64 // of the last write in the session
+	seq     uint64 // sequence number of the last write in the session
 }
 
 // Close implements load.Conn.
@@ -62,7 +62,7 @@ func (c *raftConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 	return reply
 }
 
-// isStoreResponse reports whether a status is a response of the store to an operation of this kind.
+// isStoreResponse reports whether a status means that the store executed an operation of this kind, such as 404 for a get.
 func isStoreResponse(status int, kind load.Kind) bool {
 	switch status {
 	case http.StatusOK, http.StatusCreated, http.StatusNoContent:

@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Redis is the driver of Redis and of other stores with its protocol. It needs scripts in Lua for compare-and-set, which compares values.
+// Redis is the driver of Redis and of other stores with its protocol. Compare-and-set compares values, and needs Lua scripts.
 type Redis struct{}
 
 // Kinds implements load.Driver.
@@ -93,8 +93,8 @@ func execute(ctx context.Context, conn redis.Conn, op *load.Operation) error {
 	return err
 }
 
-// refuses reports whether an error response means that the command had no effect: Redis checks these conditions before it executes a
-// command. Other stores with the same protocol have further errors, which can come later.
+// refuses reports whether an error response means that the command had no effect. Redis returns the listed errors before it executes a
+// command. Any other error may come after the command took effect, especially from other stores with this protocol.
 func refuses(e redis.Error) bool {
 	code, _, _ := strings.Cut(string(e), " ")
 	return slices.Contains([]string{

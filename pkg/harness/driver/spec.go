@@ -15,12 +15,12 @@ import (
 // Spec is the part of a system file about its clients.
 type Spec struct {
 	Driver string `yaml:"driver"`
-	URL    string `yaml:"url"` // of a node, as the driver needs it
+	URL    string `yaml:"url"` // address of a node, in the form that the driver needs
 
 	Command    []string           `yaml:"command"`    // exec: the client program
 	Operations []load.Kind        `yaml:"operations"` // exec: what the program can do; none: everything
 	Requests   map[string]Request `yaml:"requests"`   // http: by kind of operation
-	Replicas   int                `yaml:"replicas"`   // nats: of the stream; default 1
+	Replicas   int                `yaml:"replicas"`   // nats: number of replicas of the stream; default 1
 	Workload   string             `yaml:"workload"`   // maelstrom: what its clients do
 }
 
@@ -80,7 +80,7 @@ func (s Spec) Validate(v yamlfile.Value) {
 	}
 }
 
-// New returns the driver that a spec names. The error of a client program that does not start says why.
+// New returns the driver that a spec names. For exec, it starts the client program once, and returns an error if that fails.
 func New(ctx context.Context, s Spec, logger *slog.Logger) (load.Driver, error) {
 	switch s.Driver {
 	case nameRaftNode:

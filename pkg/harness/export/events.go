@@ -40,13 +40,13 @@ const (
 // minSlice is the shortest slice that viewers still connect with an arrow.
 const minSlice = time.Microsecond
 
-// slice is something that lasts.
+// slice is a time span on a track.
 type slice struct {
 	from, to time.Duration
 	name     string
 	args     map[string]any
 	flow     int    // number of an arrow; 0: none
-	end      string // phase of the arrow: where it begins or ends
+	end      string // phaseFlowBegin or phaseFlowEnd: which end of the arrow this slice is
 }
 
 // events collects the events of a trace. A process of the format is a group of tracks here, and a thread is a track.
@@ -84,7 +84,7 @@ func (e *events) counter(group int, name string, at time.Duration, value int64) 
 	e.all = append(e.all, traceEvent{Name: name, Phase: phaseCounter, Process: group, Arguments: map[string]any{"value": value}, at: at})
 }
 
-// slices adds slices to a track. The format has no slices that overlap only in part, so such slices get further tracks.
+// slices adds slices to a track. The format does not allow partial overlaps, so a slice that overlaps another goes to an extra track.
 func (e *events) slices(group int, name string, all []slice) {
 	slices.SortStableFunc(all, func(a, b slice) int { return cmp.Compare(a.from, b.from) })
 	var tracks []int
@@ -106,7 +106,7 @@ func (e *events) slices(group int, name string, all []slice) {
 		if s.flow != 0 {
 			arrow := traceEvent{Name: "message", Category: "message", Phase: s.end, ID: s.flow, Process: group, Thread: tracks[i], at: s.from}
 			if s.end == phaseFlowEnd {
-				arrow.Binding = "e" // to the slice around it, and not to the next one
+				arrow.Binding = "e" // the arrow ends at the enclosing slice instead of the next slice
 			}
 			e.all = append(e.all, arrow)
 		}

@@ -15,7 +15,7 @@ import (
 // History is a part of a run that one model of Jepsen can check.
 type History struct {
 	Model string // as elle-cli calls it: list-append, cas-register or set-full
-	Key   string // of the only register in it; "": the model has several keys, or none
+	Key   string // key of the register, for cas-register; "" for other models
 	Ops   []Op   // by time
 }
 
@@ -76,14 +76,14 @@ type converter struct {
 	written   map[string]int         // operation that wrote a value, by key and value
 	versions  map[version]string     // value of each revision that a client has seen
 	histories map[[2]string]*History // by model and key
-	processes map[string]int         // by client
-	last      int                    // process
+	processes map[string]int         // current Jepsen process number of each client
+	last      int                    // next unused process number
 }
 
-// conversion is an operation in the words of a model.
+// conversion is an operation converted for a Jepsen model.
 type conversion struct {
 	model, key, f string
-	invoked, done string // values
+	invoked, done string // Op.Value of the invocation and of the completion
 	failed        bool   // it was answered, and had no effect
 }
 
@@ -110,7 +110,7 @@ func (c *converter) add(op load.Operation) {
 	case op.Outcome == load.Unknown:
 		delete(c.processes, op.Client)
 		if op.Ended() == load.Forever {
-			return // an invocation without a completion means the same
+			return // Jepsen treats an invocation without a completion as unknown, too
 		}
 		end.Type, end.Value = "info", converted.invoked
 	case op.Outcome == load.Failed, converted.failed:

@@ -77,8 +77,8 @@ type call struct {
 	reply   *view.Message
 }
 
-// addMessages shows each call twice: at the node that called, until it had the reply, and at the other node, until it replied. An arrow
-// leads from one to the other.
+// addMessages shows each call as two slices, connected by an arrow. The caller's slice lasts until the reply arrives. The receiver's slice
+// lasts until it sends the reply.
 func addMessages(e *events, messages []view.Message, groups map[string]int) {
 	var calls []*call
 	open := map[string]*call{}
@@ -145,8 +145,8 @@ func (c *call) args() map[string]any {
 	return args
 }
 
-// addClients gives each client a track. After an operation of unknown outcome a client has another name, as in c1.2 for c1.1, but the
-// same track.
+// addClients gives each client a track. A client gets a new name after an operation of unknown outcome (c1.1 becomes c1.2), but stays on
+// the same track.
 func addClients(e *events, operations []view.Operation) {
 	group := e.group("clients")
 	tracks := map[string][]slice{}

@@ -34,7 +34,7 @@ func (l *lab) write(dir string) error {
 		return err
 	}
 	files := map[string]string{"lab/main.go": l.mainFile()}
-	replace := map[string]string{} // path in the lab by path of the copy
+	replace := map[string]string{} // maps a path in the lab to the path of its edited copy
 	add := func(target, text string) {
 		name := fmt.Sprintf("changed/%d.go", len(replace))
 		files[name], replace[target] = text, filepath.Join(dir, filepath.FromSlash(name))
@@ -128,7 +128,7 @@ func main() {
 `, l.labrpc.path, l.saves.path, l.raft.path)
 }
 
-// relativeFile is a file in a message of the compiler, which shortens paths if it can.
+// relativeFile matches a relative path at the start of a compiler message.
 var relativeFile = regexp.MustCompile(`(?m)^\.\.?/[^:]+\.go`)
 
 // runGo runs the go command and returns its output.

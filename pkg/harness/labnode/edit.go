@@ -25,7 +25,7 @@ type insertion struct {
 
 func (f folder) edit(file *ast.File) *edits {
 	name := f.fset.Position(file.Package).Filename
-	return &edits{file: name, in: f, parts: []insertion{{0, "/*line " + name + ":1:1*/"}}} // for the messages of the compiler
+	return &edits{file: name, in: f, parts: []insertion{{0, "/*line " + name + ":1:1*/"}}} // compiler errors name the original file
 }
 
 // inside adds text directly after a brace.

@@ -22,13 +22,13 @@ type lab struct {
 	Root   string // folder with go.mod
 	raft   folder
 	labrpc folder
-	saves  folder // with the type Persister
+	saves  folder // the package that defines Persister
 }
 
 // folder is one package.
 type folder struct {
-	path  string // for an import
-	name  string // of the package
+	path  string // import path
+	name  string // package name
 	dir   string
 	files map[string]*ast.File // by name; without tests
 	fset  *token.FileSet
@@ -40,7 +40,7 @@ func find(ctx context.Context, dir string) (*lab, error) {
 	if err != nil {
 		return nil, err
 	}
-	if dir, err = filepath.EvalSymlinks(dir); err != nil { // the go command does it, too
+	if dir, err = filepath.EvalSymlinks(dir); err != nil { // the go command resolves symbolic links, too
 		return nil, err
 	}
 	l := &lab{}
@@ -114,7 +114,8 @@ func (l *lab) read(dir string) (folder, error) {
 	return f, err
 }
 
-// packageOf returns the package of a type that a parameter of Make has. In file, the type can be qualified.
+// packageOf returns the package that defines the type want, which a parameter of Make uses. It resolves a qualified name through the
+// imports of file.
 func (l *lab) packageOf(file *ast.File, param ast.Expr, want string) (folder, error) {
 	if slice, ok := param.(*ast.ArrayType); ok {
 		param = slice.Elt
@@ -149,7 +150,7 @@ func (l *lab) packageOf(file *ast.File, param ast.Expr, want string) (folder, er
 	return folder{}, wrongMake(makes, l.raft)
 }
 
-// function returns a function, or with a receiver type a method, and its file.
+// function finds a function and its file. If receiver is not empty, it finds a method of that type instead.
 func (f folder) function(name, receiver string) (*ast.File, *ast.FuncDecl) {
 	for _, file := range f.sorted() {
 		for _, d := range file.Decls {

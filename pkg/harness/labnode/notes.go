@@ -15,7 +15,7 @@ func Notes() map[int]string {
 	for _, row := range noteRow.FindAllStringSubmatch(whitewater.LabNotes, -1) {
 		number, err := strconv.Atoi(row[1])
 		if err != nil {
-			panic(err) // the page is embedded
+			panic(err) // unreachable: noteRow matches only digits, in an embedded file
 		}
 		notes[number] = row[2]
 	}

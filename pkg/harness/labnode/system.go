@@ -13,7 +13,8 @@ var systemFile []byte
 
 // System compiles the lab whose package raft is in a folder, and describes it as a system. The program is written to the folder out.
 //
-// If the messages have other names than those of the paper's Figure 2, faults of single messages and the count of heartbeats are left out.
+// If AppendEntries and its fields do not have the names from Figure 2 of the Raft paper, the system supports neither message faults nor
+// heartbeat counts.
 func System(ctx context.Context, raft, out string) (*system.System, error) {
 	l, err := find(ctx, raft)
 	if err != nil {

@@ -54,7 +54,7 @@ func (c *client) do(ctx context.Context, s step) Operation {
 	deadline, cancel := context.WithTimeout(ctx, c.options.Deadline)
 	defer cancel()
 	c.ask(deadline, op.Kind, func(node Node) (next string, done bool) {
-		return c.try(ctx, &op, node) // not cut short by the deadline, which would make the outcome unknown
+		return c.try(ctx, &op, node) // use ctx, not deadline: cancelling an attempt would make its outcome unknown
 	})
 	op.Return = record.Monotonic()
 	switch op.Outcome {
@@ -87,8 +87,8 @@ func (c *client) setInput(op *Operation) {
 	}
 }
 
-// try makes one attempt. It returns true if the outcome of the operation is then settled, else the node to ask next, if that
-// is known.
+// try makes one attempt. done is true if the operation must not be tried again. Otherwise next is the URL of the node to try next, or ""
+// if the reply names none.
 func (c *client) try(ctx context.Context, op *Operation, node Node) (next string, done bool) {
 	ctx, cancel := context.WithTimeout(ctx, c.options.RequestTimeout)
 	defer cancel()

@@ -1,8 +1,8 @@
-// Package load runs clients that write and read a cluster's key-value store over HTTP, and records the history of their
+// Package load runs clients that write and read a cluster's key-value store through a [Driver], and records the history of their
 // operations.
 //
-// [Start] takes [Options], and [Endpoints], which returns the current addresses of the nodes. [Load.History] returns one
-// [Operation] for each call of a client, with every HTTP attempt made for it.
+// [Start] takes [Options], and [Endpoints], which returns the current addresses of the nodes. [Load.History] returns one [Operation] for
+// each call of a client, with every attempt made for it.
 //
 // # Outcomes
 //
@@ -17,8 +17,8 @@
 //   - Without a session, a write is retried only if it was refused, because a retry would be a new write.
 //   - Every value and every appended token is unique.
 //   - Operation.Call is taken before the first byte is sent, Operation.Return after the last byte was received.
-//   - The operations of a client depend only on the seed and its number. Only the revision that a compare-and-set expects
-//     comes from the cluster's answers.
+//   - The operations of a client depend only on the seed and its number. Only the revision or value that a compare-and-set expects comes
+//     from the cluster's answers.
 //
 // Clients call the nodes directly, not through the fault proxy.
 package load

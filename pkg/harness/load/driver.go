@@ -22,7 +22,7 @@ type Conn interface {
 // Reply is the result of an attempt.
 type Reply struct {
 	Outcome Outcome // OK, Refused or Unknown
-	Status  int     // of HTTP; 0: none
+	Status  int     // HTTP status; 0: none
 	Err     string  // why the outcome is not OK
 
 	// Repeatable means that a write can be retried safely: if this attempt took effect, the retry changes nothing. Reads are always

@@ -10,14 +10,16 @@ import (
 // finalReaders is the number of clients that make the final reads.
 const finalReaders = 4
 
-// finalRead is a read of a key that begins at a certain node.
+// finalRead is a key to read and the node to ask first.
 type finalRead struct{ key, node string }
 
-// FinalReads reads every key of the history at every node, and records these operations as Final. A node can redirect the client to
-// another one. Each read is retried until it succeeds or the context ends. If a read never succeeded, the error wraps the context's.
-// It must be called after Stop, when all faults have ended.
+// FinalReads reads every key of the history once for each node, and records these operations as Final. Each read goes to its node first,
+// but moves to another node after a redirect or an error. It is retried until it succeeds, the driver reports a permanent error, or ctx
+// ends. If any read fails, FinalReads returns an error, which wraps ctx.Err() if ctx has ended. Call it after Stop, when all faults have
+// ended.
 //
-// A system with a set has no keys. Its set is read at every node instead; see readSets.
+// Some systems store one shared set of numbers instead of keys (operations Add and Read). For them, FinalReads reads that set at every
+// node; see readSets.
 func (l *Load) FinalReads(ctx context.Context) error {
 	if l.options.Mix[Read] > 0 {
 		return l.readSets(ctx)

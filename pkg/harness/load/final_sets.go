@@ -13,8 +13,8 @@ import (
 // setPoll is the time between two reads of a set that is not complete.
 const setPoll = 50 * time.Millisecond
 
-// readSets reads the set at every node until it contains each acknowledged element or the context ends. Only the last read of each node
-// is recorded as Final. A set that stays incomplete is not an error here, because package check judges it.
+// readSets reads the set at every node until it contains each acknowledged element or the context ends. It records one Final read for
+// each node, the one that readSet returns. A set that stays incomplete is not an error here, because package check judges it.
 func (l *Load) readSets(ctx context.Context) error {
 	added := l.journal.added()
 	nodes := l.endpoints()

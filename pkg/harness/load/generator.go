@@ -9,7 +9,7 @@ import (
 
 // step is the next operation of a client.
 type step struct {
-	id   int // of the operation
+	id   int // becomes Operation.ID
 	kind Kind
 	key  string // "": the kind has no key
 }
@@ -24,13 +24,13 @@ type generator struct {
 	rand  *rand.Rand
 	kinds []Kind
 	upTo  []int // for each kind, the sum of the weights up to and including its own
-	keys  int   // slots
+	keys  int   // number of slots; each has one register and one append-only key at a time
 	life  int   // number of steps before the client replaces its keys
 
 	appendShare float64 // fraction of reads that use append-only keys
 
 	steps    int
-	register string // the last one: its revision is likely to be known, so compare-and-set uses it again
+	register string // the register used last; compare-and-set reuses it, because the client probably knows its revision
 }
 
 func newGenerator(o Options, client int) *generator {
@@ -53,7 +53,7 @@ func newGenerator(o Options, client int) *generator {
 	return g
 }
 
-// next returns the next step. With readsOnly it is a read; this does not change the steps after it.
+// next returns the next step. With readsOnly, an operation on a key becomes a Get. This does not change the steps after it.
 func (g *generator) next(readsOnly bool) step {
 	kind := g.kind()
 	if slices.Contains(KeylessKinds(), kind) {

@@ -116,7 +116,7 @@ func (j *journal) keys() []string {
 	for _, op := range j.history {
 		seen[op.Key] = true
 	}
-	delete(seen, "") // of operations without a key
+	delete(seen, "") // operations without a key have the key ""
 	return slices.Sorted(maps.Keys(seen))
 }
 

@@ -30,7 +30,7 @@ const (
 // The operations of systems that have no keys.
 const (
 	Echo     Kind = "echo"     // returns Input
-	Generate Kind = "generate" // returns another Output each time
+	Generate Kind = "generate" // returns a different Output each time
 	Add      Kind = "add"      // adds Input, a number, to the set that all nodes share
 	Read     Kind = "read"     // returns the set as the node knows it: numbers, with spaces between them
 )
@@ -58,16 +58,16 @@ type Operation struct {
 	// ExpectValue is the value that a cas expects in a system that has no revisions.
 	ExpectValue string `json:"expect_value,omitempty"`
 
-	Sent    string `json:"sent,omitempty"` // the last request, if it has other names for keys and values
+	Sent    string `json:"sent,omitempty"` // text of the last request, if the driver translates keys and values
 	Session string `json:"session,omitempty"`
 	Seq     uint64 `json:"seq,omitempty"`
 
 	Output   string `json:"output,omitempty"`   // get: the value
 	Found    bool   `json:"found,omitempty"`    // get, delete: the key existed
-	Revision uint64 `json:"revision,omitempty"` // of the key, from the response; 0: none
-	Index    uint64 `json:"index,omitempty"`    // of the log entry, from the response
+	Revision uint64 `json:"revision,omitempty"` // the key's revision, from the response; 0: none
+	Index    uint64 `json:"index,omitempty"`    // index of the log entry, from the response
 	Term     uint64 `json:"term,omitempty"`
-	Swapped  bool   `json:"swapped,omitempty"`  // cas: the revision was the expected one
+	Swapped  bool   `json:"swapped,omitempty"`  // cas: the key had the expected revision or value
 	Replayed bool   `json:"replayed,omitempty"` // an earlier attempt had taken effect, and the node returned its response
 
 	Intended int64     `json:"intended,omitempty"` // with Options.Rate: when it was due; latency counts from here
@@ -81,7 +81,7 @@ type Operation struct {
 // Attempt is one request made for an operation.
 type Attempt struct {
 	Node    string  `json:"node"`
-	URL     string  `json:"url"` // of the node
+	URL     string  `json:"url"` // address of the node
 	Call    int64   `json:"call"`
 	Return  int64   `json:"return"`
 	Status  int     `json:"status,omitempty"` // HTTP status; 0: no response
@@ -113,8 +113,8 @@ func OnlyLocal(history []Operation) bool {
 	return attempts > 0
 }
 
-// FirstProblem describes the first operation of a kind that was not acknowledged, such as "get at n1: connection refused". The kind "" means
-// any. It returns "" if there is no such operation.
+// FirstProblem describes the first unacknowledged operation of the given kind, as in "get at n1: connection refused". An empty kind
+// matches all operations. It returns "" if there is no such operation.
 func FirstProblem(history []Operation, kind Kind) string {
 	for _, op := range history {
 		if n := len(op.Attempts); op.Outcome != OK && n > 0 && (kind == "" || op.Kind == kind) {

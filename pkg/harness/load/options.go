@@ -25,21 +25,21 @@ type Options struct {
 
 	Clients int // default 8
 	Keys    int // registers, and append-only keys, in use at the same time; default 16 of each
-	// Mix contains the weights of the kinds of operations; the driver may lack some kinds. Default: get 40, put 25, append 20, cas 10,
-	// delete 5, and 1 for kinds without keys.
+	// Mix contains the weights of the kinds of operations. Kinds that the driver does not support are ignored. Default: get 40, put 25,
+	// append 20, cas 10, delete 5, and 1 for kinds without keys.
 	Mix map[Kind]int
 
 	// OpsPerKey is the approximate number of operations on a key before a new key replaces it. With more operations on a key,
 	// the check of linearizability takes longer. Default 150.
 	OpsPerKey int
 
-	Rate  float64       // operations per second of all clients together, on a fixed schedule; 0: each client continues after its last response
+	Rate  float64       // total operations per second, on a fixed schedule; 0: no schedule
 	Think time.Duration // without a rate: mean pause between the operations of a client; default none
 
 	Paused bool // the clients wait for Resume
 
-	RequestTimeout time.Duration // of one attempt; default 1s
-	Deadline       time.Duration // of one operation: no attempt begins later; default 5s
+	RequestTimeout time.Duration // time limit of one attempt; default 1s
+	Deadline       time.Duration // an operation is not retried after this time; default 5s
 
 	Seed uint64
 

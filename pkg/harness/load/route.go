@@ -10,11 +10,11 @@ import (
 const (
 	backoffMin   = 5 * time.Millisecond
 	backoffMax   = 100 * time.Millisecond
-	maxRedirects = 3 // in a row: two nodes may each believe that the other one leads
+	maxRedirects = 3 // limit of consecutive redirects, because two nodes may each redirect to the other
 )
 
-// ask calls attempt with one node after another until it returns true or the context ends. It begins with the node that is
-// most likely to respond, continues with the node that an attempt names, and pauses before it tries another one.
+// ask calls attempt with one node after another until it returns true or the context ends. It begins with firstNode. If an attempt names
+// the next node, ask goes there at once. Otherwise it pauses and tries the next node in the list. A pinned client never changes its node.
 func (c *client) ask(ctx context.Context, kind Kind, attempt func(Node) (next string, done bool)) {
 	target, redirects := c.firstNode(kind), 0
 	for tries := 0; ctx.Err() == nil; {
@@ -41,8 +41,8 @@ func (c *client) ask(ctx context.Context, kind Kind, attempt func(Node) (next st
 	}
 }
 
-// firstNode returns the pinned or the first node. If neither is set, a write goes to the node that accepted the last write, and a read
-// to a random node.
+// firstNode returns the node for the first attempt: c.pinned, or else c.first. If neither is set, a write goes to the node that accepted
+// the last write, and a read to a random node.
 func (c *client) firstNode(kind Kind) string {
 	if chosen := cmp.Or(c.pinned, c.first); chosen != "" {
 		return chosen
@@ -57,7 +57,7 @@ func (c *client) firstNode(kind Kind) string {
 	return nodes[c.rand.IntN(len(nodes))].ID
 }
 
-// pause waits longer after each try. Half of the time is random, so that clients do not retry at the same moment.
+// pause waits with exponential backoff. The wait varies randomly by ±50%, so that clients do not retry at the same moment.
 func (c *client) pause(ctx context.Context, tries int) {
 	d := min(backoffMax, backoffMin<<min(tries, 10))
 	wait(ctx, d/2+time.Duration(c.rand.Int64N(int64(d))))

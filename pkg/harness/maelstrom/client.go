@@ -15,7 +15,7 @@ var ErrNotSent = errors.New("the request was not sent")
 type Client struct {
 	name string
 	hub  *hubLink
-	last int64 // msg_id
+	last int64 // msg_id of the last request
 }
 
 // NewClient connects a client to the hub. Its name (c1, c2, …) must be unique in the cluster. The caller

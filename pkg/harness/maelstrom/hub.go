@@ -35,7 +35,7 @@ type cluster struct {
 	services map[string]service
 }
 
-// member is a node or a client, over its connection.
+// member is a node or a client that is connected to the hub.
 type member struct {
 	name string
 	out  chan Message
@@ -95,7 +95,7 @@ func (h *Hub) serve(conn net.Conn) {
 		return
 	}
 	m := &member{name: hello.Src, out: make(chan Message, outgoing)}
-	m.put(newMessage(hello.Dest, m.name, map[string]any{"type": typeJoin + "_ok"})) // sent after it has joined, and before all else
+	m.put(newMessage(hello.Dest, m.name, map[string]any{"type": typeJoin + "_ok"})) // queued first, but sent only after the join
 	c := h.join(hello.Dest, m)
 	defer h.leave(c, m)
 	h.wg.Go(func() {
@@ -159,7 +159,7 @@ func (h *Hub) carry(c *cluster, m Message) {
 	}
 	request, from := m.header(), c.members[m.Src]
 	if request.MsgID == nil || request.InReplyTo != nil || from == nil {
-		return // a response to a client that has gone
+		return // nobody to answer, as for a response to a client that has disconnected
 	}
 	body := (&Error{CodeNodeNotFound, m.Dest + " is not connected"}).body()
 	if s, ok := c.services[m.Dest]; ok {
@@ -169,7 +169,7 @@ func (h *Hub) carry(c *cluster, m Message) {
 	from.put(newMessage(m.Dest, m.Src, body))
 }
 
-// put queues a message for a member. It is lost if the member has not read for too long.
+// put queues a message for a member. If the queue is full, the message is lost.
 func (m *member) put(message Message) {
 	select {
 	case m.out <- message:

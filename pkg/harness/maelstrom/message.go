@@ -26,7 +26,7 @@ type header struct {
 	InReplyTo *int64 `json:"in_reply_to"`
 }
 
-// header returns the reserved fields. Nodes may use them differently among themselves; then they are missing.
+// header returns the reserved fields. It returns a zero header if one has an unexpected type, as messages between nodes may.
 func (m Message) header() header {
 	var h header
 	if json.Unmarshal(m.Body, &h) != nil {
@@ -76,7 +76,7 @@ func parse(line []byte) (Message, error) {
 
 // lineError says that a line is not a message.
 type lineError struct {
-	line string // its beginning
+	line string // the beginning of the line
 	err  error
 }
 

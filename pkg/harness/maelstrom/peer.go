@@ -14,8 +14,8 @@ import (
 
 const (
 	methodHello   = "hello"   // asks whether the other relay can be reached
-	methodUntyped = "message" // of messages whose body has no type
-	fieldSrc      = "$src"    // in the argument: the source of the message, which is not always the node that sends it
+	methodUntyped = "message" // method for messages whose body has no type
+	fieldSrc      = "$src"    // extra field for the message's src, which may differ from the node that sends it
 	emptyMap      = 0x80      // in MessagePack
 
 	helloTimeout = time.Second
@@ -58,7 +58,7 @@ func encode(m Message) ([]byte, error) {
 	return frame, nil
 }
 
-// decode returns the message to dest that the argument of a request holds.
+// decode converts the argument of a request back to a message, addressed to dest.
 func decode(dest string, argument []byte) (Message, error) {
 	text, err := wire.ToJSON(argument)
 	if err != nil {
@@ -125,7 +125,7 @@ func (p *peer) dialAgain(ctx context.Context) *peerConn {
 	}
 }
 
-// peerConn is a connection to another relay. A nil one has failed.
+// peerConn is a connection to another relay. A nil *peerConn means that there is no connection.
 type peerConn struct {
 	conn     net.Conn
 	answered chan struct{} // closed with the first response
@@ -242,7 +242,7 @@ func (r *relay) serve(ctx context.Context, conn net.Conn) {
 		if err != nil || frame.Kind != wire.Request {
 			return
 		}
-		if hello := frame.Method == methodHello && len(frame.Body) == 1; !hello { // a message has at least its source
+		if hello := frame.Method == methodHello && len(frame.Body) == 1; !hello { // a program's own "hello" has fieldSrc
 			m, err := decode(r.options.ID, frame.Body)
 			if err != nil {
 				fmt.Fprintf(r.options.Stderr, "harness: lost a message of type %s: %v\n", frame.Method, err)

@@ -28,7 +28,7 @@ type program struct {
 	stop   context.CancelFunc // ends it with SIGTERM
 	stdin  io.WriteCloser
 	out    reader
-	in     chan Message // waits for the program to read
+	in     chan Message // messages that wait to be written to stdin
 	stderr *lastLine
 	notes  *record.Writer
 }
@@ -76,7 +76,7 @@ func startProgram(o RelayOptions) (*program, error) {
 	return p, nil
 }
 
-// adviceOn says what to do if a script does not start. The kernel does not say that the interpreter is missing.
+// adviceOn returns advice for a script that does not start. If the interpreter is missing, the kernel only says "no such file".
 func adviceOn(err error) string {
 	switch {
 	case errors.Is(err, syscall.ENOEXEC):
@@ -106,7 +106,7 @@ func (p *program) feed(ctx context.Context) error {
 				return err
 			}
 			if _, err := p.stdin.Write(m.line()); err != nil {
-				return nil // it has ended or is about to: fromProgram says so
+				return nil // the program has ended or is ending; fromProgram reports that
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// waiting is how many messages can wait for a program or a peer. Further ones to a peer are lost.
+// waiting is the capacity of the message queues of a program and of each peer. If a peer's queue is full, new messages are lost.
 const waiting = 1 << 14
 
 // AnswerTime is how long a program may take to start and answer its first messages. On a busy machine that takes seconds.
@@ -28,16 +28,16 @@ const Ready = "ready"
 // relayClient is the name under which a relay itself calls its program.
 const relayClient = "c0"
 
-// RelayOptions configure RunRelay. All fields are required but Topology, Args and Messages.
+// RelayOptions configure RunRelay. Topology, Args and Messages are optional.
 type RelayOptions struct {
-	ID       string            // of the node
+	ID       string            // name of the node
 	Listen   string            // host:port for other relays
 	Peers    map[string]string // the address under which this relay reaches each other node
 	Hub      string            // host:port
-	Cluster  string            // its name at the hub
+	Cluster  string            // name of the cluster at the hub
 	Topology bool              // send the program a topology message
 	Program  string            // path
-	Args     []string          // of the program
+	Args     []string          // arguments of the program
 	Stdout   io.Writer         // receives the line Ready
 	Stderr   io.Writer         // receives what the program writes to its standard error
 	Messages io.Writer         // receives each message of the program as a line of JSON; nil: none
@@ -46,16 +46,16 @@ type RelayOptions struct {
 // relay runs a program as its child process and carries the program's messages.
 type relay struct {
 	options  RelayOptions
-	nodes    []string // all, sorted
+	nodes    []string // names of all nodes, sorted
 	program  *program
 	peers    map[string]*peer
 	hub      *hubLink
-	services []string     // their names
-	answers  chan Message // of the program to the relay itself
+	services []string     // names of the hub's services
+	answers  chan Message // the program's answers to the relay's own requests
 }
 
-// RunRelay runs a program until ctx ends. Before that, it returns only with an error: the program has ended, or has written something
-// that is not a message.
+// RunRelay runs a program until ctx ends. It returns an error earlier if, for example, the program ends or writes a line that is not a
+// message.
 func RunRelay(ctx context.Context, o RelayOptions) error {
 	// The kernel kills the program when the thread that started it ends, so this goroutine keeps its thread.
 	runtime.LockOSThread()
@@ -80,8 +80,8 @@ func RunRelay(ctx context.Context, o RelayOptions) error {
 	return r.run(ctx, cancel, listener)
 }
 
-// Try starts a program as the only node of a cluster, and ends it once it is ready. The error says why it cannot be used. Of the options it
-// needs Hub, Cluster and Program.
+// Try checks that a program works. It starts the program as the only node of a cluster, and stops it once it is ready. Only the options
+// Hub, Cluster and Program are required.
 func Try(ctx context.Context, o RelayOptions) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -155,7 +155,7 @@ func (r *relay) start(ctx context.Context) error {
 	return err
 }
 
-// clientName matches the names of clients, which may have gone.
+// clientName matches the name of any client, whether or not it is still connected.
 var clientName = regexp.MustCompile(`^c[0-9]+$`)
 
 // fromProgram carries what the program writes.
@@ -222,7 +222,7 @@ func (r *relay) fromHub(ctx context.Context) error {
 	}
 }
 
-// Grid returns the neighbours of each node, if the nodes stand in a square, row after row.
+// Grid arranges the nodes in a square grid, row by row, and returns the neighbours of each.
 func Grid(nodes []string) map[string][]string {
 	side := 1
 	for side*side < len(nodes) {

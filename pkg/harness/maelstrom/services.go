@@ -28,7 +28,7 @@ func newServices() map[string]service {
 // Services returns the names of the services.
 func Services() []string { return slices.Sorted(maps.Keys(newServices())) }
 
-// request is a request to a store of keys. Keys and values can be any JSON; equal ones have equal texts.
+// request is a request to a key-value service. Keys and values can be any JSON. They are normalized, so == compares them.
 type request struct {
 	Type   string `json:"type"`
 	Key    value  `json:"key"`
@@ -80,10 +80,10 @@ func (r request) execute(key register) map[string]any {
 	return map[string]any{"type": "cas_ok"}
 }
 
-// store is a linearizable store or, if reads can be stale, a sequentially consistent one: a node reads the state after any of the last
-// writes, but never an older state than it has seen before. Writes always act on the newest state.
+// store is a key-value service. It is linearizable if staleness is 0, and sequentially consistent otherwise. Then a read may return an old
+// state, but never one older than the node has already seen. Writes always act on the newest state.
 type store struct {
-	staleness int // in writes
+	staleness int // a read can miss at most this many of the newest writes
 	writes    int
 	positions map[string]int       // by node: the state that it has seen, as a number of writes
 	keys      map[string][]version // in the order of the writes; versions that no read can see are removed

@@ -62,15 +62,16 @@ type Event struct {
 	Candidate string `json:"candidate,omitempty"` // vote
 	Granted   bool   `json:"granted,omitempty"`   // vote
 
-	// First and Last are the first and last entry of append, durable, commit and apply, and of the log at a start. A
-	// snapshot ends at Last, and the log then begins after First. After an install the log begins after Last.
+	// First and Last are log indexes. In append, durable, commit and apply events, they are the range of entries. In a start event, they
+	// are the range of the recovered log. In a snapshot event, the snapshot ends at Last and the log now begins after First. In an
+	// install event, the log now begins after Last.
 	First   uint64  `json:"first,omitempty"`
 	Last    uint64  `json:"last,omitempty"`
 	Entries []Entry `json:"entries,omitempty"` // append, commit, apply: First to Last
 	Durable bool    `json:"durable,omitempty"` // append
 	From    uint64  `json:"-"`                 // truncate: the first index that was removed; "from" in the file
 
-	// Index is that of the log entry with the configuration, or of the last entry in the snapshot that contains it. The first
+	// Index is the index of the log entry with the configuration, or of the last entry in the snapshot that contains it. The first
 	// configuration has index 0.
 	Index     uint64   `json:"index,omitempty"`     // configuration
 	Committed bool     `json:"committed,omitempty"` // configuration

@@ -57,7 +57,7 @@ func decodeEvents(r io.Reader) ([]Event, error) {
 type decoder struct {
 	lines       int
 	incarnation string
-	seq         uint64          // of the last event
+	seq         uint64          // Seq of the last event
 	ended       map[string]bool // earlier incarnations
 	damaged     int             // number of the line before this one if it is damaged, else 0
 }
@@ -67,7 +67,7 @@ func (d *decoder) next(line []byte) (e Event, ok bool, err error) {
 	d.lines++
 	e, err = decodeEvent(line)
 	if err != nil {
-		// A kill interrupted the write, and the next incarnation continued the line.
+		// A kill may have interrupted the write. Then the first event of the next incarnation can be on the same line.
 		following, found := eventAfterDamage(line)
 		if !found {
 			if d.damaged != 0 {

@@ -40,7 +40,7 @@ func Follow(ctx context.Context, logs map[string]string, handle func(Event)) err
 	}
 }
 
-// growingLog is an event log of which the beginning has been read.
+// growingLog reads an event log that a node is still writing.
 type growingLog struct {
 	path    string
 	decoder decoder

@@ -18,7 +18,7 @@ import (
 type Sample struct {
 	Node           string             `json:"node"`
 	Mono           int64              `json:"mono"`             // when the scrape began, CLOCK_MONOTONIC nanoseconds
-	ScrapeDuration time.Duration      `json:"duration"`         // the values are of a moment between Mono and Mono + ScrapeDuration
+	ScrapeDuration time.Duration      `json:"duration"`         // the values were read between Mono and End()
 	Series         map[string]float64 `json:"series,omitempty"` // by Key
 	Start          float64            `json:"start,omitempty"`  // process_start_time_seconds, which differs between processes of a node
 	Err            string             `json:"err,omitempty"`    // why the scrape failed; "" if it did not

@@ -21,14 +21,14 @@ import (
 type Target struct {
 	Node  string
 	URL   string       // "http://host:port/metrics"
-	Token bearer.Token // that it requires; "": none
+	Token bearer.Token // token that the page requires; "": none
 }
 
 // ScraperOptions configure a Scraper. Targets is required; for the other fields the zero value means the default.
 type ScraperOptions struct {
 	Targets  func() []Target // called before each round of scrapes
-	Interval time.Duration   // between rounds; default 200ms
-	Timeout  time.Duration   // of one scrape; default 1s
+	Interval time.Duration   // time between rounds; default 200ms
+	Timeout  time.Duration   // time limit of one scrape; default 1s
 	Record   io.Writer       // receives each sample as a line of JSON; nil: none
 	Logger   *slog.Logger    // nil discards
 }

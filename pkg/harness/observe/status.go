@@ -14,15 +14,15 @@ import (
 	"github.com/expr-lang/expr/vm"
 )
 
-// Status is the state of a node, as its status pages show it. What no page shows is nil.
+// Status is the state of a node, as its status pages show it. A field is nil if no page shows it.
 type Status struct {
 	Leads  *bool
 	Term   *uint64
 	Commit *uint64
 }
 
-// StatusPage is an HTTP page with the state of a node: JSON, or Prometheus's text format. The expressions are over the names on the page;
-// an empty one means that the page does not show the value.
+// StatusPage is an HTTP page with the state of a node: JSON, or Prometheus's text format. Leads, Term and Commit are expressions that use
+// the page's JSON fields or metric names. An empty expression means that the page does not show the value.
 type StatusPage struct {
 	URL, Body           string // with a body, the request is a POST
 	Leads, Term, Commit string

@@ -15,7 +15,7 @@ type metric struct {
 	title string
 	of    func(*sweep.Measured) float64
 	text  func(float64) string
-	top   float64 // of the axis if all values are 0
+	top   float64 // top of the y axis if all values are 0
 }
 
 var metrics = []metric{
@@ -57,8 +57,8 @@ type line struct {
 	Dots   []mark
 }
 
-// newChart draws a metric. x has the values of the first setting, and lines those of the others. A run that did not take place interrupts
-// its line.
+// newChart draws a metric. x has the values of the first setting. Each element of lines is one combination of the other settings. A run
+// that did not take place leaves a gap in its line.
 func newChart(m metric, x []string, lines [][]string, points []sweep.Point) chart {
 	c := chart{Title: m.title}
 	highest := 0.0

@@ -30,11 +30,11 @@ type Entry struct {
 	Verdict check.Verdict
 	Planted bool   // a check caught a planted bug
 	Story   string // one sentence
-	Summary string // instead of a missing story
+	Summary string // shown if Story is empty
 	Seconds float64
 	Seed    uint64
 	Again   string // the command that runs it again
-	Link    string // to the report; "": there is none
+	Link    string // link to the report; "": there is none
 }
 
 // group is the scenarios with one verdict.

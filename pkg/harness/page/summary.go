@@ -17,11 +17,11 @@ type summary struct {
 	Failed, Open, Passed, NotObserved []view.Check
 	Word                              string // the verdict for a reader
 	Class                             string // pass, fail or unknown: its colour
-	Counts                            string // of operations, by outcome
+	Counts                            string // numbers of operations by outcome, as text
 	LostTogether                      []lostTogether
 }
 
-// lostTogether are lost writes that were in the same logs until the same moments.
+// lostTogether is a group of lost writes that were last seen in the same logs at the same times.
 type lostTogether struct {
 	Seen   string
 	Writes []view.LostWrite
@@ -97,7 +97,7 @@ var functions = template.FuncMap{
 	"others":       func(lost []view.LostWrite) []view.LostWrite { return lost[min(len(lost), shownLost):] },
 	"number":       func(d time.Duration) float64 { return d.Seconds() },
 	"sentence": func(s string) string {
-		if s == "" || len(s) > 1 && s[1] >= '0' && s[1] <= '9' { // n1 stays as it is
+		if s == "" || len(s) > 1 && s[1] >= '0' && s[1] <= '9' { // do not capitalize a node name such as n1
 			return s
 		}
 		return strings.ToUpper(s[:1]) + s[1:]

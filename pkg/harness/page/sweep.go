@@ -22,7 +22,7 @@ var sweepTemplate = template.Must(template.New("sweep").Funcs(functions).Funcs(t
 
 // Sweep is a comparison of settings.
 type Sweep struct {
-	Command  string // that repeats it
+	Command  string // the command that repeats the sweep
 	Seed     uint64
 	Started  time.Time
 	Took     time.Duration

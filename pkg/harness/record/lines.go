@@ -43,7 +43,7 @@ func (w *Writer) Write(value any) error {
 // Reader reads lines.
 type Reader struct {
 	r   *bufio.Reader
-	max int // bytes in a line
+	max int // maximum length of a line in bytes
 }
 
 // NewReader returns a Reader of r.

@@ -53,7 +53,7 @@ func details(r scenario.Result) []string {
 	return append(lines, "again:  "+r.Again)
 }
 
-// notObserved returns the names of the checks that no result could judge, by the reason.
+// notObserved returns the names of the checks that were not observed in any result, grouped by the reason.
 func notObserved(results []scenario.Result) map[string][]string {
 	judged := map[string]bool{}
 	var open []check.Finding

@@ -72,7 +72,7 @@ func WriteMarkdown(w io.Writer, results []scenario.Result, where string) error {
 	return err
 }
 
-// markdown returns text that Markdown and HTML show as it is, in one line of a table.
+// markdown escapes text for a cell of a Markdown table, and joins its lines.
 func markdown(s string) string {
 	var text strings.Builder
 	for _, r := range oneLine(s) {

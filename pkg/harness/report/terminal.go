@@ -50,7 +50,7 @@ type Terminal struct {
 	out     io.Writer
 	running []line    // running scenarios, in the order in which they started
 	drawn   int       // lines on the screen that the next redraw replaces
-	last    time.Time // of the last redraw
+	last    time.Time // time of the last redraw
 	err     error     // first error of out
 }
 

@@ -18,7 +18,7 @@ type action interface {
 // stepAction is an action that a step can do.
 type stepAction interface {
 	action
-	// do carries the action out. It returns the nodes for the step's `as`.
+	// do carries the action out. It returns the nodes that get the name in the step's `as` key.
 	do(ctx context.Context, r *run, st *Step) ([]string, error)
 }
 
@@ -34,7 +34,7 @@ type faultAction interface {
 	stepAction
 	endedBy() ending
 	// effects returns the names of the effects that are measured, besides leaders, terms and lost_terms. Unless the step sets minimum
-	// effects, the first one must not be 0.
+	// effects, the run is unknown if the first effect in this list is 0.
 	effects() []string
 }
 
@@ -57,9 +57,9 @@ const (
 
 // definition describes an action to the parser and to the documentation.
 type definition struct {
-	key    string // in a step or a trigger
-	action action // a new value to read into
-	does   string // for docs/scenario-steps.md
+	key    string // the action's YAML key in a step or a trigger
+	action action // an empty action that the parser fills
+	does   string // description for docs/scenario-steps.md
 }
 
 // actions lists every action. Everything else about an action is in the file of its type.

@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// await waits until everything that it names holds. Numbers count from the last step that changed something.
+// await waits for each of its conditions in turn. Counts start at the last step that changed something (see mark).
 type await struct {
 	Ops         int          `yaml:"ops"`         // operations acknowledged
 	Fired       string       `yaml:"fired"`       // the trigger of this name has fired
@@ -41,16 +41,17 @@ type logCondition struct {
 	Entries int      `yaml:"entries"`
 }
 
-// compacted holds when the logs of the nodes Of begin after the logs of the nodes Past end. The nodes Past then need a snapshot.
+// compacted holds when each node in Of has compacted its log beyond the last entry of every node in Past. The nodes in Past then need a
+// snapshot to catch up.
 type compacted struct {
 	Of   Selector `yaml:"of"`
 	Past Selector `yaml:"past"`
 }
 
-// exited: processes have ended by themselves with an error.
+// exited holds when the processes of the nodes in Of have ended by themselves with an error.
 type exited struct {
 	Of     Selector `yaml:"of"`
-	Saying string   `yaml:"saying"` // a part of the last line of their logs
+	Saying string   `yaml:"saying"` // text that the exit status or the last line of standard error must contain
 }
 
 // mark is the state just before the last step that changed something.
@@ -82,7 +83,8 @@ func (a *await) validate(v value, st *Step) {
 	}
 }
 
-// conditions checks the fields of a struct that the file has. If one of them is a struct, the file must have all of its fields.
+// conditions validates those fields of a struct that the scenario file sets. If such a field is itself a struct, the file must set all of
+// its fields.
 func (v value) conditions(of reflect.Value) {
 	for i, key := range yamlfile.Keys(of.Type()) {
 		at := v.at(key)

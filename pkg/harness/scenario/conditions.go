@@ -10,8 +10,8 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. Numbers count from
-// since. last is the highest log index when the wait begins. p resolves selectors.
+// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. Counts start at the
+// snapshot since. last is the highest log index when the wait begins. p resolves selectors.
 //
 // Only running nodes count, because the last report of any other node is out of date. behind and compacted.past are exceptions: a log
 // does not change while its node is not running.
@@ -61,7 +61,7 @@ func (a *await) conditions(since cluster.Snapshot, last uint64, p pool) ([]condi
 	c.add(a.Voters.given(), mustHappen, a.Voters.String()+" to be the voters", func(now cluster.Snapshot) bool { return areVoters(voters, now) })
 	caughtUp, goal := c.nodes(a.CaughtUp), uint64(0)
 	c.add(a.CaughtUp.given(), mustHappen, a.CaughtUp.String()+" to catch up", func(now cluster.Snapshot) bool {
-		goal = cmp.Or(goal, now.Committed) // as it is when everything else holds
+		goal = cmp.Or(goal, now.Committed) // set the goal once, after all earlier conditions were met
 		return haveCommitted(caughtUp, goal, now)
 	})
 	return c.all, errors.Join(c.errs...)
@@ -70,7 +70,7 @@ func (a *await) conditions(since cluster.Snapshot, last uint64, p pool) ([]condi
 // condition is something that an await waits for.
 type condition struct {
 	what       string // as in "timed out after 5s waiting for …"
-	mustHappen bool   // a correct cluster does it
+	mustHappen bool   // a correct cluster always meets the condition, so a timeout fails the run
 	holds      func(now cluster.Snapshot) bool
 	by         func(now cluster.Snapshot) string // returns the node that meets it, "" if none does; nil unless one node is enough
 }
@@ -80,7 +80,7 @@ type conditionList struct {
 	since cluster.Snapshot
 	pool  pool
 	all   []condition
-	errs  []error // of selectors
+	errs  []error // errors from resolving selectors
 }
 
 func (c *conditionList) nodes(s Selector) []string {

@@ -17,7 +17,7 @@ type disk struct {
 	Slow      Duration `yaml:"slow"`       // each sync takes this much longer
 	Hang      bool     `yaml:"hang"`       // syncs do not return
 	Error     string   `yaml:"error"`      // sync, write or both fail with EIO
-	Space     *int64   `yaml:"space"`      // bytes that are left; writes fail with ENOSPC then
+	Space     *int64   `yaml:"space"`      // free bytes; once they are used up, writes fail with ENOSPC
 	LostSyncs bool     `yaml:"lost_syncs"` // syncs report success but save nothing, so a later power loss removes the data
 }
 
@@ -100,8 +100,8 @@ func (d *disk) end(ctx context.Context, r *run, e *entry) error {
 	return r.cluster.Restart(ctx, slices.DeleteFunc(slices.Clone(e.Nodes), stopped))
 }
 
-// syncDisks writes all data of nodes to disk. Without it, a power loss soon after the start would remove files that Linux writes to disk
-// within half a minute.
+// syncDisks writes all data of nodes to disk. Linux does this by itself within half a minute, but the simulated disk does not. Without
+// this step, a power loss would also remove files that a node wrote at its start and never synced.
 type syncDisks struct{ targeted }
 
 func (s *syncDisks) do(ctx context.Context, r *run, st *Step) ([]string, error) {

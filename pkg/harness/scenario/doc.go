@@ -1,14 +1,15 @@
 // Package scenario runs scenarios: YAML files that say which cluster to start, how to load it, what to do to it, and what must
 // hold. docs/scenarios.md describes the format.
 //
-// [Parse] reads a file, or returns a [*FileError] with every mistake in it. [Run] runs a scenario and returns a [Result]: the
+// [Parse] reads a file, or returns a [*yamlfile.Error] with every mistake in it. [Run] runs a scenario and returns a [Result]: the
 // verdict, the findings behind it, and the faults with their effects.
 //
 // # Actions
 //
-// The timeline of a scenario is a list of steps, and each step has one action, such as kill or await. Each action has a type.
-// The type contains the action's keys, checks them, and carries the action out. actions in action.go lists all types. To
-// add an action, write its type and add a line there: the parser, the error messages and the table in docs/scenario-steps.md follow.
+// The timeline of a scenario is a list of steps, and each step has one action, such as kill or await. Each action has a type. The type
+// contains the action's keys, checks them, and carries the action out. The function actions in action.go lists all types. To add an
+// action, write its type and add a line to that list. The parser, the error messages and the table in docs/scenario-steps.md are derived
+// from the list.
 //
 // Small actions share a file with others of the same subject:
 //

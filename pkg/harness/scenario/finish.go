@@ -15,10 +15,10 @@ import (
 
 const (
 	defaultRecovery = 10 * time.Second
-	drainTime       = 3 * time.Second // for the operations that run at the end
+	drainTime       = 3 * time.Second // time limit for the operations still in flight at the end
 	finalReadTime   = 10 * time.Second
 	fetchTime       = 10 * time.Second
-	scrapeTime      = 3 * time.Second // long, so that a busy machine does not cost a sample
+	scrapeTime      = 3 * time.Second // long, so that scrapes do not time out on a busy machine
 )
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
@@ -53,7 +53,8 @@ func (r *run) recover(ctx context.Context) error {
 			return err
 		}
 	}
-	// Under load, because a new leader without a no-op entry commits the old entries only with its first new one.
+	// For systems other than raftnode, the load still runs during this wait. Their leaders may append no no-op entry, and then commit old
+	// entries only together with a new write.
 	if r.o.System.ShowsCommit() {
 		err := r.cluster.Await(ctx, "all members", r.caughtUp())
 		if err != nil {
@@ -111,7 +112,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 		}
 	}
 	r.unwatch()
-	end := r.cluster.Kill // some systems wait for their peers before they stop
+	end := r.cluster.Kill // the default, because after SIGTERM some systems wait for their peers
 	if r.o.System.CleanStop {
 		end = func(nodes []string) error { return r.cluster.Stop(ctx, nodes) }
 	}

@@ -15,11 +15,11 @@ import (
 
 // The effects of faults. A step can set a minimum for each.
 const (
-	effectHits    = "hits"       // messages that the proxy changed, delayed or lost, or connections that it refused
+	effectHits    = "hits"       // messages, connections or file operations that the fault affected
 	effectFired   = "fired"      // times that a trigger fired and its changes succeeded
 	effectExits   = "exits"      // processes that ended
 	effectStops   = "stops"      // processes that were paused
-	effectBytes   = "bytes"      // bytes lost with the power
+	effectBytes   = "bytes"      // unsynced bytes that a power loss removed
 	effectLeaders = "leaders"    // leaders elected while the fault was active
 	effectTerms   = "terms"      // terms begun in that time
 	effectLost    = "lost_terms" // terms begun and ended in that time without a leader
@@ -36,7 +36,7 @@ type entry struct {
 	proxyFault
 	action faultAction
 	down   []string // nodes that must come back before the fault is over
-	hits   float64  // the proxy's count at the beginning
+	hits   float64  // hit count of the proxy or the disks when the fault began
 	term   uint64   // the highest term at the beginning
 }
 
@@ -138,7 +138,7 @@ func lostTerms(since uint64, now cluster.Snapshot) int {
 	return lost
 }
 
-// active returns the fault of the step with a name.
+// active returns the active fault that the named step began, or an error if it has ended.
 func (l *ledger) active(name string) (*entry, error) {
 	for _, e := range l.open() {
 		if e.Name == name {
@@ -208,7 +208,7 @@ func hitsByLink(s observe.Sample) hits {
 	return counts
 }
 
-// label returns the value of a label, which must not need escapes.
+// label returns the value of a label in a series key. It does not handle escaped characters.
 func label(series, name string) string {
 	_, rest, _ := strings.Cut(series, name+`="`)
 	value, _, _ := strings.Cut(rest, `"`)

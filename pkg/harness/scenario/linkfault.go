@@ -77,10 +77,10 @@ func (r *run) addFaults(ctx context.Context, st *Step, changes chaos.Changes) er
 
 // proxyFault describes changes at the proxy for the ledger.
 type proxyFault struct {
-	links     []cluster.Link // on which they have an effect
-	direction string         // of a partition
+	links     []cluster.Link // links that the changes affect
+	direction string         // partitions only: see check.Fault.Direction
 	counted   []string       // names under which the proxy counts this effect; empty: all
-	undo      chaos.Changes  // what ends them
+	undo      chaos.Changes  // changes that end the fault
 }
 
 func proxyFaultOf(changes chaos.Changes, all []cluster.Link) proxyFault {
@@ -117,8 +117,8 @@ func proxyFaultOf(changes chaos.Changes, all []cluster.Link) proxyFault {
 	return f
 }
 
-// losesCalls reports whether a cut stops every call. A cut that loses only replies is not counted here, because the direction of the
-// partition already says so.
+// losesCalls reports whether a cut stops every call. It returns false for a cut that loses only replies. Package check derives those
+// losses from the partition's direction.
 func losesCalls(c link.Cut) bool { return c.Refused || c.Lost[decide.Upstream] }
 
 func selects(on chaos.Targets, l cluster.Link) bool {

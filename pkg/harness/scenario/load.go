@@ -36,7 +36,7 @@ func (l *loadControl) do(ctx context.Context, r *run, st *Step) ([]string, error
 // fill writes keys that the load does not use, so that snapshots become larger.
 type fill struct {
 	Keys  int `yaml:"keys"`
-	Bytes int `yaml:"bytes"` // of each value
+	Bytes int `yaml:"bytes"` // size of each value
 }
 
 const (

@@ -81,7 +81,7 @@ func (c memberChange) body() []byte {
 	}
 	text, err := json.Marshal(body)
 	if err != nil {
-		panic(fmt.Sprintf("encode a change of members: %v", err)) // it is made of strings
+		panic(fmt.Sprintf("encode a change of members: %v", err)) // cannot happen: body contains only strings
 	}
 	return text
 }

@@ -22,14 +22,14 @@ type messageFault struct {
 	Probability  *float64  `yaml:"probability"`  // default 1
 	Nth          uint64    `yaml:"nth"`          // only the n-th such message of each link
 	Count        uint64    `yaml:"count"`        // at most this many messages of each link
-	Delay        Duration  `yaml:"delay"`        // of delay and duplicate
-	Jitter       Duration  `yaml:"jitter"`       // of delay and duplicate
-	Distribution string    `yaml:"distribution"` // of the delay; default uniform: delay ± jitter
-	Copies       int       `yaml:"copies"`       // of duplicate; default 1
-	Window       int       `yaml:"window"`       // of reorder: messages to collect; default 4
-	WindowTime   Duration  `yaml:"window_time"`  // of reorder: longest time to collect; default 100ms
-	Field        string    `yaml:"field"`        // of corrupt
-	Value        yaml.Node `yaml:"value"`        // of corrupt: the new value; default: one bit flips
+	Delay        Duration  `yaml:"delay"`        // used by delay and duplicate
+	Jitter       Duration  `yaml:"jitter"`       // used by delay and duplicate
+	Distribution string    `yaml:"distribution"` // distribution of the delay; default uniform: delay ± jitter
+	Copies       int       `yaml:"copies"`       // for duplicate: number of copies; default 1
+	Window       int       `yaml:"window"`       // for reorder: messages to collect; default 4
+	WindowTime   Duration  `yaml:"window_time"`  // for reorder: longest time to collect; default 100ms
+	Field        string    `yaml:"field"`        // for corrupt: the field to change
+	Value        yaml.Node `yaml:"value"`        // for corrupt: the new value; default: one bit flips
 }
 
 func (f *messageFault) validate(v value, _ *Step) {
@@ -76,7 +76,7 @@ func asJSON(n yaml.Node) (json.RawMessage, error) {
 	return json.Marshal(value)
 }
 
-// release is the name of a hold whose messages are sent. The hold stays active.
+// release sends the messages that a hold fault has kept. Its value is the name of the hold step. The hold stays active.
 type release string
 
 func (c *release) validate(v value, _ *Step) {

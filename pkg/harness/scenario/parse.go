@@ -23,8 +23,8 @@ func Parse(name string, text []byte) (*Scenario, error) {
 // file collects the parts of a scenario file that later parts refer to.
 type file struct {
 	scenario *Scenario
-	steps    []*Step  // validated so far
-	bound    []string // names that these bind
+	steps    []*Step  // steps validated so far
+	bound    []string // names that these steps define with `as`
 }
 
 // value is a value in a scenario file.
@@ -33,7 +33,7 @@ type value struct {
 	file *file
 }
 
-// at returns the value at keys and list positions within v.
+// at returns a value nested in v. Each element of path is a mapping key or a list position.
 func (v value) at(path ...any) value { return value{v.At(path...), v.file} }
 
 // Catalogue reads every scenario of a folder: first those at its top, then those in folders below, by name. A scenario named NAME must be

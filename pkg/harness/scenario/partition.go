@@ -13,8 +13,8 @@ import (
 type partition struct {
 	linkFault
 	Groups []Selector `yaml:"groups"`
-	Shape  string     `yaml:"shape"`   // default: no group reaches another one; bridge; ring
-	Nodes  Selector   `yaml:"nodes"`   // of a ring, which has no groups
+	Shape  string     `yaml:"shape"`   // bridge or ring; by default, no group reaches another one
+	Nodes  Selector   `yaml:"nodes"`   // nodes of a ring; used instead of Groups
 	Mode   string     `yaml:"mode"`    // black_hole (default) or refuse
 	OneWay string     `yaml:"one_way"` // call or packets; default: both ways
 }

@@ -36,8 +36,8 @@ func (r *run) nodes(are candidates) []string {
 	return nodes
 }
 
-// pick returns the nodes that a selector means, except for those in taken. If the selector names a role, pick waits for a leader first.
-// Random choices depend only on the seed and the position of the step.
+// pick returns the nodes that a selector selects. Roles other than leader skip the nodes in taken. If the selector depends on who leads,
+// pick waits for a leader first. Random choices depend only on the seed and the position of the step.
 func (r *run) pick(ctx context.Context, st *Step, s Selector, from candidates, taken ...string) ([]string, error) {
 	if s.needsLeader() {
 		ctx, cancel := context.WithTimeout(ctx, st.within())
@@ -79,19 +79,19 @@ func (r *run) voters(s cluster.Snapshot) []string {
 
 // pool contains the nodes that a selector picks from, and what their names and roles mean. All lists are in order.
 type pool struct {
-	nodes    []string // of the cluster
+	nodes    []string // all nodes of the cluster
 	voters   []string
 	eligible []string            // those that the action can act on
 	leader   string              // "": none
-	bound    map[string][]string // by name
-	taken    []string            // by earlier groups
+	bound    map[string][]string // nodes by the name that a step gave them with `as`
+	taken    []string            // nodes that are in earlier groups of the partition
 	rand     *rand.Rand
 }
 
 // errNoLeader is returned when a selector names the leader and there is none.
 var errNoLeader = errors.New("no running node leads")
 
-// pick returns nodes in order.
+// pick returns the selected nodes, sorted by name. It is an error if there are none.
 func (s Selector) pick(p pool) ([]string, error) {
 	var picked []string
 	for _, it := range s.items {
@@ -156,7 +156,7 @@ func (p pool) named(name string) ([]string, error) {
 	return nil, fmt.Errorf("%q is not a node of this cluster", name)
 }
 
-// draw returns count of the nodes at random. If count is 0, it returns all of them.
+// draw returns count randomly chosen nodes. If count is 0, it returns all of them.
 func (p pool) draw(from []string, count int) ([]string, error) {
 	if count == 0 {
 		return from, nil

@@ -12,8 +12,8 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// Network is the chaosproxy between the nodes. Each ordered pair of nodes has its own link for each peer port. The embedded Client has the methods that
-// need to know nothing about a cluster.
+// Network is the chaosproxy between the nodes. Each ordered pair of nodes has its own link for each peer port. The embedded Client
+// provides the proxy's general API.
 type Network struct{ *chaos.Client }
 
 // ConnectChaos returns the network of the chaosproxy whose control API is at baseURL. token is "" if the API needs none.
@@ -75,7 +75,7 @@ func (n Network) endTrigger(ctx context.Context, name string) (chaos.Trigger, er
 	return t, err
 }
 
-// isGone reports whether err means that the fault or trigger to end is not active.
+// isGone reports whether err means that the partition, message fault or toxic to remove does not exist.
 func isGone(err error) bool {
 	return errors.Is(err, chaos.ErrPartitionNotFound) || errors.Is(err, chaos.ErrFaultNotFound) || errors.Is(err, chaos.ErrToxicNotFound)
 }
@@ -114,7 +114,7 @@ func (n Network) beginningWith(ctx context.Context, prefix string) (chaos.Change
 	return end, err
 }
 
-// ActiveFaults reports, for each type of fault, whether the proxy has an active one.
+// ActiveFaults reports whether the proxy has an active partition (key "partition") or message fault (key "message").
 func (n Network) ActiveFaults(ctx context.Context) (map[string]bool, error) {
 	partitions, err := n.Partitions(ctx)
 	if err != nil {

@@ -16,12 +16,12 @@ import (
 )
 
 const (
-	requestRetry     = 20 * time.Millisecond // between attempts
-	requestTimeout   = 2 * time.Second       // of one attempt
+	requestRetry     = 20 * time.Millisecond // pause between attempts
+	requestTimeout   = 2 * time.Second       // time limit of one attempt
 	maxResponseBytes = 16 << 20
 )
 
-// newClient returns a client whose idle connections the caller closes.
+// newClient returns a new HTTP client. The caller must close its idle connections.
 func newClient() *http.Client { return &http.Client{Transport: &http.Transport{}} }
 
 // send sends one request to a node's client API.

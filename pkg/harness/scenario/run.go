@@ -38,9 +38,9 @@ type Options struct {
 	Dir       string // folder for everything that the run writes; must be empty or missing
 	Bin       string // folder with chaosproxy, and with programs that are not in PATH
 	Seed      uint64
-	TokenFile string         // with the token of the proxy's control API; "": none
+	TokenFile string         // file with the token of the proxy's control API; "": none
 	Try       int            // counts from 1; all earlier tries had the verdict unknown
-	StepPause time.Duration  // between an await and a step that does something, for people who watch the run
+	StepPause time.Duration  // pause between an await and the next action, for people who watch the run
 	Again     string         // the command that repeats this run; for the result
 	Progress  func(Progress) // called five times a second; may be nil
 
@@ -51,9 +51,9 @@ type Options struct {
 // Progress is the current state of a run.
 type Progress struct {
 	Phase  string        // start, the name of a step, recover, final, judge
-	Line   int           // of the current step in the scenario's file; 0: before or after the steps
+	Line   int           // line of the current step in the scenario's file; 0: before or after the steps
 	OK     int           // operations acknowledged so far
-	Faults []check.Fault // that have begun, in this order, without their effects
+	Faults []check.Fault // faults that have begun, oldest first, without their effects
 }
 
 // Active returns the names of the active faults.
@@ -94,14 +94,14 @@ type run struct {
 	load    *load.Load
 	kinds   []load.Kind // operations that the system has
 	served  bool        // an operation has succeeded
-	files   []*os.File  // still open
+	files   []*os.File  // files that closeFiles must close
 
 	bound     map[string][]string // nodes by the name that a step gave them
 	mark      mark
 	ledger    ledger
 	transfers []requestedTransfer
 
-	findings []check.Finding // of the runner itself
+	findings []check.Finding // findings that this package makes, in addition to those of package check
 	late     map[string]bool // names of the findings that say that something took too long
 	began    int64           // when the load began
 	ended    int64           // when it ended; 0: not yet
@@ -115,7 +115,7 @@ type run struct {
 	mu       sync.Mutex // guards progress, observer
 	progress Progress
 	observer Observer      // nil: none
-	phased   chan struct{} // has a value after the phase has changed
+	phased   chan struct{} // signals to reportProgress that the phase has changed
 }
 
 // Run runs a scenario and judges it. What the cluster does wrong is in the result. An error means that the harness failed, for instance
@@ -222,7 +222,7 @@ func (r *run) carryOut(ctx context.Context) error {
 		return nil
 	}
 	if err := r.timeline(ctx); errors.Is(err, diskfault.ErrIncomplete) {
-		return err // the nodes' files no longer show what the nodes would have lost
+		return err // the simulated power loss is incomplete, so the run cannot be judged
 	} else if err != nil {
 		r.addFinding(findTimeline, verdictOf(err), err)
 	}
@@ -247,7 +247,7 @@ func (r *run) phase(name string, line int) {
 	r.log.Info("phase", "phase", name)
 	faults := r.ledger.faults()
 	for i := range faults {
-		faults[i].Effect, faults[i].MinEffect = nil, nil // the run still changes them
+		faults[i].Effect, faults[i].MinEffect = nil, nil // do not share maps that this goroutine still changes
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -285,7 +285,7 @@ func (r *run) watch() error {
 	return nil
 }
 
-// unwatch is called before the nodes end. It may be called more than once.
+// unwatch closes the observer. Call it before the nodes end. It may be called more than once.
 func (r *run) unwatch() {
 	r.mu.Lock()
 	o := r.observer
@@ -371,7 +371,8 @@ func (r *run) startCluster(ctx context.Context) error {
 	return c.Await(ctx, "the first leader", func(s cluster.Snapshot) bool { return s.Leader() != "" })
 }
 
-// newClusterID is random even for equal seeds, so that two runs on one machine cannot reach each other.
+// newClusterID returns a random id that does not depend on the seed. Nodes of two runs on one machine thus never have the same cluster
+// id.
 func newClusterID() string { return strings.ToLower(rand.Text()[:12]) }
 
 // startLoad starts the clients and the scraper.
@@ -454,7 +455,7 @@ func (r *run) scraped() []observe.Target {
 	return all
 }
 
-// endAll ends whatever has been started. Clients of a process end before the process.
+// endAll ends whatever has been started. It stops the load, the scraper and the other clients before the processes that they call.
 func (r *run) endAll() error {
 	r.unwatch()
 	var errs []error

@@ -16,8 +16,8 @@ import (
 type Scenario struct {
 	Name        string      `yaml:"name"` // lower-case words joined by dashes
 	Description string      `yaml:"description"`
-	Part        string      `yaml:"part"`  // part of the course's lab whose test this is: 2A to 2D
-	Notes       []int       `yaml:"notes"` // numbers in docs/lab-notes.md that it concerns
+	Part        string      `yaml:"part"`  // for a test from the course's lab: its part, 2A to 2D
+	Notes       []int       `yaml:"notes"` // numbers of the related notes in docs/lab-notes.md
 	Cluster     ClusterSpec `yaml:"cluster"`
 	CheckQuorum bool        `yaml:"check_quorum"` // a leader must step down while it cannot reach a majority
 	Load        LoadSpec    `yaml:"load"`
@@ -31,7 +31,8 @@ type Scenario struct {
 // Source returns the text of the file.
 func (s *Scenario) Source() []byte { return s.source }
 
-// Summary returns the first sentence of the description, without its full stop. In a part of the lab, the name of the lab's test comes first.
+// Summary returns the first sentence of the description, without its full stop. If Part is set and that sentence is only the name of the
+// lab's test, Summary adds the second sentence.
 func (s *Scenario) Summary() string {
 	what, rest, _ := strings.Cut(strings.Join(strings.Fields(s.Description), " "), ". ")
 	if s.Part != "" && !strings.Contains(what, " ") {
@@ -45,7 +46,7 @@ func (s *Scenario) Summary() string {
 type ClusterSpec struct {
 	Nodes  int               `yaml:"nodes"`  // the first members: n1, n2, …; 0: as many as the system file says
 	Spares int               `yaml:"spares"` // further nodes, which a start step starts
-	Flags  map[string]string `yaml:"flags"`  // of raftnode, without dashes
+	Flags  map[string]string `yaml:"flags"`  // flags of raftnode, without leading dashes
 	// Snapshots is the number of entries between two snapshots of a node; 0: its default.
 	Snapshots int    `yaml:"snapshots"`
 	Mutant    string `yaml:"mutant"` // the planted bug that the nodes run with
@@ -55,11 +56,11 @@ type ClusterSpec struct {
 type LoadSpec struct {
 	Off            bool           `yaml:"off"` // clients do nothing
 	Clients        int            `yaml:"clients"`
-	Keys           int            `yaml:"keys"`            // in use at a time, for each data type
+	Keys           int            `yaml:"keys"`            // keys of each type (register, append-only) in use at a time
 	Rate           float64        `yaml:"rate"`            // operations per second of all clients together; 0: no limit
 	Mix            map[string]int `yaml:"mix"`             // weight by kind of operation
-	RequestTimeout Duration       `yaml:"request_timeout"` // of one attempt
-	Deadline       Duration       `yaml:"deadline"`        // of one operation with all its attempts
+	RequestTimeout Duration       `yaml:"request_timeout"` // time limit of one attempt
+	Deadline       Duration       `yaml:"deadline"`        // an operation is not retried after this time
 }
 
 // Expect is what must hold besides the built-in checks.
@@ -79,7 +80,7 @@ type Bounds struct {
 type ExpectFail struct {
 	Checks  []string `yaml:"checks"`
 	Witness string   `yaml:"witness"` // a rule of the proxy's witness that must be violated, too
-	Within  Duration `yaml:"within"`  // from the start of the load to the failure; 0: any time
+	Within  Duration `yaml:"within"`  // time limit from the start of the load to the failure; 0: any time
 }
 
 // Duration is a time.Duration written like 500ms or 2s.
@@ -181,7 +182,7 @@ func (v value) kinds(numbers map[string]int, most int) {
 	}
 }
 
-// FailingChecks returns what [ExpectFail] can name.
+// FailingChecks returns the names that are allowed in [ExpectFail.Checks].
 func FailingChecks() []string {
 	known := []string{findTimeline, findOutage, findExit}
 	for _, c := range append(check.All(), check.Keyless()...) {

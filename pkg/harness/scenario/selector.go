@@ -44,7 +44,7 @@ type Selector struct {
 
 // item is one item of a selector's list.
 type item struct {
-	count  int // 0: as many as the target means
+	count  int // number of nodes to pick; 0: the target's default
 	target string
 	not    []string
 }
@@ -179,7 +179,8 @@ func (v value) optionalNodes(s Selector) {
 	}
 }
 
-// namedNodes checks a selector of a condition. It must not depend on who leads, because the condition may wait for that.
+// namedNodes checks a selector of a condition. It must not depend on who leads, because the leader may change during the wait. It must
+// not pick nodes at random either.
 func (v value) namedNodes(s Selector) {
 	v.nodes(s)
 	if s.needsLeader() || s.names(targetMinority, targetMajority) || slices.ContainsFunc(s.items, func(it item) bool { return it.count > 0 }) {

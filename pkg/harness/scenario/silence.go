@@ -11,7 +11,7 @@ import (
 // connectionSeries is the proxy's metric with the connections between nodes.
 const connectionSeries = "chaosproxy_connections_total"
 
-// silent reports whether no node has ever called another one, by the last sample of the proxy's metrics.
+// silent reports whether no node has ever called another one, according to the last sample of the proxy's metrics.
 func silent(proxy []observe.Sample) bool {
 	for _, s := range slices.Backward(proxy) {
 		if s.Err != "" {

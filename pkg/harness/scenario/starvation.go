@@ -42,7 +42,7 @@ func measureStarvation(period time.Duration) (stop func() time.Duration) {
 // times.
 type waits struct {
 	period time.Duration
-	recent []wait // that ended within the last period
+	recent []wait // waits that ended within the last period
 	sum    time.Duration
 	most   time.Duration // highest sum so far
 }
@@ -73,7 +73,8 @@ func (s *Scenario) pauses() bool {
 	})
 }
 
-// slowestScrape returns the longest time that a process took to answer with its metrics. Without a processor it cannot answer.
+// slowestScrape returns the longest time that a process took to answer with its metrics. A slow answer suggests that the process was
+// waiting for a processor.
 func slowestScrape(samples map[string][]observe.Sample) time.Duration {
 	var slowest time.Duration
 	for _, process := range samples {

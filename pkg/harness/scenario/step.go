@@ -15,15 +15,15 @@ import (
 // Step is one entry of the timeline: an action, and when it begins.
 type Step struct {
 	Name   string             `yaml:"name"`   // default: the action and the step's position, such as kill-3
-	As     string             `yaml:"as"`     // gives the nodes that the action picks a name
-	At     Duration           `yaml:"at"`     // earliest begin, from the start of the timeline
-	After  Duration           `yaml:"after"`  // earliest begin, from the end of the step before
+	As     string             `yaml:"as"`     // a name for the nodes that the action picks, for use in later steps
+	At     Duration           `yaml:"at"`     // earliest start, measured from the start of the timeline
+	After  Duration           `yaml:"after"`  // earliest start, measured from the end of the previous step
 	Within Duration           `yaml:"within"` // time limit for what the step waits for; default 10s
-	Effect map[string]float64 `yaml:"effect"` // the minimum of each effect; by default, any effect is enough. With less the run is unknown
+	Effect map[string]float64 `yaml:"effect"` // minimum of each effect, or the run is unknown; default: see faultAction.effects
 
-	position int    // in the timeline, from 0
-	line     int    // in the file, from 1
-	key      string // of the action
+	position int    // position in the timeline, from 0
+	line     int    // line in the file, from 1
+	key      string // YAML key of the action, such as kill
 	action   stepAction
 }
 
@@ -39,7 +39,7 @@ func (st *Step) within() time.Duration { return st.Within.Or(defaultWithin) }
 
 var faultName = regexp.MustCompile(`^[A-Za-z0-9]+([_-][A-Za-z0-9]+)*$`)
 
-// validate reads and checks the action, too.
+// validate checks the step. It also reads the step's action from the file and checks it.
 func (st *Step) validate(v value, position int) {
 	key, found := v.action(*st)
 	if found == nil {
@@ -150,7 +150,7 @@ func sleepUntil(ctx context.Context, due time.Time) error {
 	}
 }
 
-// late means that something did not happen in time. It is ignored if the machine was too busy.
+// late means that something did not happen in time. If the machine was too busy, it makes the run unknown instead of failed.
 type late struct {
 	text       string
 	mustHappen bool // a correct cluster would have done it

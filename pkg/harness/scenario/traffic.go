@@ -13,7 +13,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Files with the messages between nodes, as events of the proxy. When the first one is full, it becomes the second one.
+// Files with the messages between nodes, as events of the proxy. When messagesFile is full, it is renamed to olderMessagesFile.
 const (
 	messagesFile      = "messages.jsonl"
 	olderMessagesFile = "messages-older.jsonl"
@@ -26,9 +26,9 @@ type traffic struct {
 	wait   sync.WaitGroup
 
 	dir     string
-	most    int // bytes in a file
+	most    int // maximum size of a file in bytes
 	file    *os.File
-	written int // bytes in it
+	written int // bytes written to the current file
 }
 
 // recordTraffic begins to record. Without the messages a run can still be judged, so errors are only logged.

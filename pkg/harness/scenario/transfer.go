@@ -32,16 +32,16 @@ func (t *transfer) validate(v value, _ *Step) {
 	}
 }
 
-// requestedTransfer is a transfer that was requested.
+// requestedTransfer records one leadership transfer, so that judgeTransfers can judge it after the run.
 type requestedTransfer struct {
 	step     string
-	from, to string // to is the target, "" for any node; later the new leader
-	term     uint64 // in which from leads
+	from, to string // old leader and target ("": any node); checkResponse replaces the target with the new leader
+	term     uint64 // term of the old leader
 	preVote  bool   // nodes ask for pre-votes, unless a leader tells them to campaign
-	asked    int64  // CLOCK_MONOTONIC nanoseconds, as all times of a run
+	asked    int64  // when the request was sent, in CLOCK_MONOTONIC nanoseconds
 	answered int64
-	outage   time.Duration // longest time allowed; 0: any
-	givenUp  bool          // it must fail
+	outage   time.Duration // longest allowed time without an acknowledged write; 0: any
+	givenUp  bool          // the transfer is expected to fail
 }
 
 func (t *transfer) do(ctx context.Context, r *run, st *Step) ([]string, error) {
@@ -141,8 +141,8 @@ func (h *requestedTransfer) checkResponse(status int, answer []byte) error {
 	return nil
 }
 
-// checkElections checks the elections since the request: there must be one, of the target, in the next term, and the old leader must
-// have caused it, not an election timeout.
+// checkElections checks that there was exactly one election since the request, and that the target won it in the next term. The transfer
+// must have started that election, not an election timeout.
 func (h *requestedTransfer) checkElections(since []cluster.Election) error {
 	switch e := since[0]; {
 	case len(since) > 1, e.Node != h.to, e.Term != h.term+1:

@@ -15,7 +15,7 @@ type trigger struct {
 	Do    []reaction `yaml:"do"`
 	Phase string     `yaml:"phase"` // before (default): the faults affect this message too; after: only later ones
 	Times int        `yaml:"times"` // maximum number of firings; default 1, -1: no limit
-	Delay Duration   `yaml:"delay"` // from the message to the reactions
+	Delay Duration   `yaml:"delay"` // time from the message to the reactions
 }
 
 // when selects messages.

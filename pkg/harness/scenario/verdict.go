@@ -36,8 +36,8 @@ const (
 	defaultHeartbeatInterval = 120 * time.Millisecond
 )
 
-// Result is the result of a run. Start and End are those of the load; they and the times in findings and faults are CLOCK_MONOTONIC
-// nanoseconds.
+// Result is the result of a run. Start and End are the times when the load began and ended. They, and the times in findings and faults,
+// are CLOCK_MONOTONIC nanoseconds.
 type Result struct {
 	Scenario    string          `json:"scenario"`
 	Notes       []string        `json:"notes,omitempty"` // the lab's notes that the scenario concerns; set by the caller
@@ -57,10 +57,10 @@ type Result struct {
 	Caught      *Caught         `json:"caught,omitempty"` // with expect_fail
 	Load        map[string]int  `json:"load"`             // acknowledged operations by kind
 	Elections   int             `json:"elections"`
-	Still       float64         `json:"still"`             // longest total wait of a process for a processor within one election timeout, in seconds
-	Starved     bool            `json:"starved,omitempty"` // Still is too long to judge whether nodes were in time
+	Still       float64         `json:"still"`             // longest wait for a processor, summed over one election timeout, in seconds
+	Starved     bool            `json:"starved,omitempty"` // the wait in Still was too long to judge timing
 	Findings    []check.Finding `json:"findings"`
-	Messages    []string        `json:"messages,omitempty"` // the last ones between nodes before the first failure
+	Messages    []string        `json:"messages,omitempty"` // the last messages between nodes before the first failure
 	Faults      []check.Fault   `json:"faults"`
 	Leaders     []Leader        `json:"leaders,omitempty"` // every election, by time
 	Clocks      []ClockMove     `json:"clocks,omitempty"`  // by time
@@ -83,7 +83,7 @@ type Leader struct {
 
 // Caught says how a planted bug was found.
 type Caught struct {
-	By    string  `json:"by"`    // check
+	By    string  `json:"by"`    // name of the check that failed first
 	After float64 `json:"after"` // seconds since the load began; the whole run if the finding has no time
 }
 
@@ -135,8 +135,8 @@ func (r *run) judge(ctx context.Context, interrupted bool) Result {
 	return result
 }
 
-// exitFindings returns a finding for each node whose process has exited although no step ended it. After an error of its disk a node may
-// stop.
+// exitFindings returns a finding for each node whose process has exited although no step ended it. It ignores exits after a disk error,
+// because a node is allowed to stop then.
 func exitFindings(exits []cluster.Exit) []check.Finding {
 	var all []check.Finding
 	for _, e := range exits {
@@ -173,7 +173,8 @@ func (r *run) judgeElections(elections int) {
 	r.findings = append(r.findings, f)
 }
 
-// electionsUntil counts the elections before the nodes were stopped. While they stop, the others may replace a leader.
+// electionsUntil counts the elections up to the end of the load. Later ones do not count, because stopping the nodes can cause an
+// election.
 func electionsUntil(elections []cluster.Election, ended int64) int {
 	count := 0
 	for _, e := range elections {

@@ -16,19 +16,19 @@ type Point struct {
 	Verdict  check.Verdict
 	Summary  string    // why the verdict is not pass
 	Measured *Measured // nil: the run did not take place
-	Link     string    // to its report; "": there is none
+	Link     string    // link to its report; "": there is none
 }
 
 // Measured is what users of a cluster notice.
 type Measured struct {
 	Elections  int           // leaders elected while clients were active, after the first one
 	Leaderless time.Duration // from the last commit under a leader to the election of the next, summed up
-	Median     time.Duration // latency of acknowledged writes, from the moment at which each was due
+	Median     time.Duration // latency of acknowledged writes, measured from each write's scheduled start
 	P99        time.Duration
 }
 
-// Measure evaluates a run. operations are those of the clients, and they must write all the time: otherwise the time without commits
-// says nothing about leaders.
+// Measure computes the numbers for a run from the clients' operations. The clients must write continuously, because time without commits
+// before an election is counted as time without a leader.
 func Measure(run *view.Run, operations []load.Operation) *Measured {
 	var m Measured
 	var commits []time.Duration
@@ -45,7 +45,7 @@ func Measure(run *view.Run, operations []load.Operation) *Measured {
 			continue
 		}
 		m.Elections++
-		last := run.Elections[i-1].At // a leader that committed nothing did not help
+		last := run.Elections[i-1].At // if the previous leader committed nothing, all its time counts as leaderless
 		if next, _ := slices.BinarySearch(commits, won.At); next > 0 {
 			last = max(last, commits[next-1])
 		}

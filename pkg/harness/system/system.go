@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// System is one system file. Texts can contain placeholders; see Values.
+// System is one system file. Texts can contain placeholders, which values.go lists.
 type System struct {
 	Name        string `yaml:"name"`
 	Description string `yaml:"description"`
@@ -17,10 +17,10 @@ type System struct {
 
 	// Ports are the names of the ports that a node listens on. The harness chooses their numbers.
 	Ports []string `yaml:"ports"`
-	// Peer has the ports on which nodes call each other. These calls go through the proxy. None: the nodes do not call each other.
+	// Peer names the ports on which nodes call each other, through the proxy. It is empty if the nodes do not call each other.
 	Peer     yamlfile.Words `yaml:"peer"`
-	Redirect bool           `yaml:"redirect"` // nodes call each other at the addresses on which they listen, and the harness redirects these calls to the proxy
-	Protocol string         `yaml:"protocol"` // of the calls between nodes: msgpack-rpc, or "" for any other
+	Redirect bool           `yaml:"redirect"` // nodes dial each other's listen addresses; the harness redirects them to the proxy
+	Protocol string         `yaml:"protocol"` // protocol between nodes: msgpack-rpc, or "" for any other
 
 	Command []string          `yaml:"command"` // program and arguments
 	First   []string          `yaml:"first"`   // further arguments of the first members
@@ -46,11 +46,11 @@ type System struct {
 
 	// These keys are for raftnode and similar systems.
 	Metrics      string  `yaml:"metrics"`  // URL of a page with raftnode's metrics (docs/metrics.md)
-	Applied      string  `yaml:"applied"`  // file with raftnode's events start, role, apply and install, for systems without the others
+	Applied      string  `yaml:"applied"`  // file with only the events start, role, apply and install
 	Messages     string  `yaml:"messages"` // file with the calls of a node: lines of JSON with mono, from, to and text
 	Events       Events  `yaml:"events"`
 	CleanStop    bool    `yaml:"clean_stop"`    // the exit code after SIGTERM is 0
-	SettingsExit int     `yaml:"settings_exit"` // exit code for a wrong command line; 0: any exit before a node is ready for the first time
+	SettingsExit int     `yaml:"settings_exit"` // exit code for wrong settings; 0: any exit before the node is first ready
 	Flags        bool    `yaml:"flags"`         // a scenario can add flags to the command line
 	Mutant       *Mutant `yaml:"mutant"`
 
@@ -60,7 +60,7 @@ type System struct {
 // List is a text with a part for each node, such as the addresses of all members.
 type List struct {
 	Of   string `yaml:"of"`   // all (default), first or others
-	Each string `yaml:"each"` // with the placeholders of that node
+	Each string `yaml:"each"` // text for each node; placeholders refer to that node
 	Join string `yaml:"join"` // stands between two parts; default ","
 }
 
@@ -71,7 +71,7 @@ const (
 	ofOthers = "others" // all but the node itself
 )
 
-// Ready says when a node that was started can serve. Without a value, it can once it listens on all its ports.
+// Ready says how to detect that a started node can serve. Without HTTP and Output, a node is ready when it listens on all its ports.
 type Ready struct {
 	HTTP   string `yaml:"http"`   // this URL responds with a 2xx status
 	Output string `yaml:"output"` // a line of the output matches this regular expression
@@ -79,11 +79,11 @@ type Ready struct {
 	Within yamlfile.Duration `yaml:"within"`
 }
 
-// Status reads the state of a node from an HTTP page, which is JSON or in Prometheus's text format. Each field is an expression over the
-// names on the page. One that the system does not show is left out; what needs it is reported as not observed.
+// Status says how to read a node's state from an HTTP page in JSON or in Prometheus's text format. Leader, Term and Commit are expressions
+// over the names on the page. Each is optional. A check that needs a missing one is reported as not observed.
 type Status struct {
 	URL    string `yaml:"url"`
-	Body   string `yaml:"body"`   // with it, the request is a POST
+	Body   string `yaml:"body"`   // if set, the request is a POST with this body
 	Leader string `yaml:"leader"` // true on the leader
 	Term   string `yaml:"term"`
 	Commit string `yaml:"commit"` // index of the last committed entry
@@ -98,7 +98,7 @@ type Heartbeat struct {
 // Events says how a node writes raftnode's events (docs/events.md).
 type Events struct {
 	File string   `yaml:"file"`
-	Args []string `yaml:"args"` // with them, the node writes the file
+	Args []string `yaml:"args"` // arguments that make the node write File
 }
 
 // Mutant is a build of the program with planted bugs, of which a scenario chooses one.
@@ -132,7 +132,8 @@ func (s *System) FirstPeer() string {
 	return s.Peer[0]
 }
 
-// SharesAddress reports whether all nodes reach a node under the same address. Then only the calling process shows who calls.
+// SharesAddress reports whether all nodes use the same address to reach a given node. The caller of a connection can then be identified
+// only by its process.
 func (s *System) SharesAddress() bool {
 	for _, l := range s.Lists {
 		if strings.Contains(l.Each, "${"+valueLink+".") {

@@ -24,7 +24,7 @@ type Cluster struct {
 	First int     // number of first members
 	// Address returns the address under which other nodes reach a peer port of a node.
 	Address func(to, port string) string
-	// Link returns the address under which only one node reaches a peer port of another one.
+	// Link returns the address at which the node from reaches a peer port of the node to. No other node uses this address.
 	Link func(from, to, port string) string
 }
 
@@ -44,12 +44,12 @@ const (
 	valueEntries = "entries" // only in snapshots
 )
 
-// The placeholders of a port have its name behind a dot, as in ${listen.client}.
+// These placeholders are followed by a dot and the name of a port, as in ${listen.client}.
 const (
 	valueListen = "listen" // host:port on which the node must listen
 	valuePort   = "port"   // the number alone
 	valueAddr   = "addr"   // host:port for other nodes: for a peer port, that of the proxy
-	valueLink   = "link"   // in a list: as addr, but each node gets an address of its own
+	valueLink   = "link"   // only in a list: like addr, but a different address for each calling node
 )
 
 // Here replaces the placeholder ${here}, the only one that is the same for all nodes and runs.
@@ -67,14 +67,14 @@ type values struct {
 	system  *System
 	cluster Cluster
 	node    int // position in cluster.Nodes
-	reader  int // position of the node whose list contains this one; else the same
+	reader  int // in a list: position of the node that receives the list; otherwise equal to node
 	mutant  string
 	entries int
 }
 
 func (v values) replace(text string) string { return yamlfile.Expand(text, v.value) }
 
-// value returns the value of a placeholder. System.validate has rejected all others.
+// value returns the value of a placeholder. System.validate has already rejected unknown names.
 func (v values) value(name string) string {
 	node := v.cluster.Nodes[v.node]
 	switch name {

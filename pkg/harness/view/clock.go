@@ -2,13 +2,13 @@ package view
 
 import "time"
 
-// wallClock converts the wall times in a log to times of the run. A scenario may have moved the node's clock. Some programs log the true time
-// nevertheless, such as raftnode.
+// wallClock converts the wall times in a log to times of the run. A scenario may have moved the node's clock, which shifts the times in its
+// log. Some programs, such as raftnode, still log the true time.
 type wallClock struct {
-	zero  time.Duration // time of the run when it started
-	moves []clockMove   // that come after the last line; the last element is the end of the run
-	by    time.Duration // sum of those before it
-	from  time.Duration // when the last one of them was
+	zero  time.Duration // when the run started, relative to the start of the clients
+	moves []clockMove   // clock moves after the last line read; the last element marks the end of the run
+	by    time.Duration // sum of the clock moves before that line
+	from  time.Duration // time of the last clock move before that line
 }
 
 type clockMove struct{ at, by time.Duration }

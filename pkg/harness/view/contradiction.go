@@ -18,8 +18,8 @@ type Contradiction struct {
 	Sources     []Operation `json:"sources,omitempty"` // the writes of Allowed that are not in Operations
 }
 
-// ByEntry reports whether the contradiction is in the order of the entries: the unexplained operation is a write, so its value cannot be
-// wrong.
+// ByEntry reports whether the unexplained operation is a write with a revision. A write returns no value, so the contradiction is then in
+// the order of the log entries.
 func (c Contradiction) ByEntry() bool {
 	i := slices.IndexFunc(c.Operations, func(op Operation) bool { return op.ID == c.Unexplained })
 	return i >= 0 && c.Operations[i].Kind.Write() && c.Operations[i].Revision != 0
@@ -48,7 +48,7 @@ func (r *reader) contradiction() *Contradiction {
 	return &found
 }
 
-// sources returns the writes that could have left the allowed values, without those that the contradiction shows anyway.
+// sources returns the writes of the allowed values, except those that are already in c.Operations.
 func (r *reader) sources(c Contradiction) []Operation {
 	var writes []Operation
 	for _, op := range r.run.Operations {
@@ -60,7 +60,7 @@ func (r *reader) sources(c Contradiction) []Operation {
 	return writes
 }
 
-// onlyTokens replaces the tokens that say nothing about the contradiction by "…".
+// onlyTokens keeps the appended tokens that are in telling, and replaces each run of other tokens by "…".
 func onlyTokens(value string, telling map[string]bool) string {
 	text := ""
 	for token := range strings.SplitAfterSeq(value, ";") {

@@ -14,9 +14,9 @@ import (
 	"time"
 )
 
-// Bounds of what a Run has of the logs.
+// Limits on how much of each log a Run keeps.
 const (
-	maxFirstLines = 500 // of each log
+	maxFirstLines = 500 // lines from the beginning of the log
 	maxLastLines  = 2500
 	maxLineBytes  = 2000
 )
@@ -80,7 +80,7 @@ func (r *reader) log(from, path string) (lines []Line, left int, err error) {
 	return append(lines, last...), left, scanner.Err()
 }
 
-// parsedLine is a line of a log in one of the usual formats. A line without a time belongs to the one before it.
+// parsedLine is a log line in one of the common formats. A line without a time gets the time of the line before it.
 type parsedLine struct {
 	time        time.Time
 	level, text string

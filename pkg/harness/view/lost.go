@@ -14,7 +14,7 @@ import (
 // LostWrite is a write that was acknowledged and is gone.
 type LostWrite struct {
 	Operation Operation `json:"operation"`
-	Seen      string    `json:"seen"` // "in the log of n1 until …": the end of a sentence about one or several writes; "" if the nodes write no events
+	Seen      string    `json:"seen"` // where it was last seen: "in the log of n1 until …"; "" if the nodes write no events
 }
 
 // lostWrites returns the writes that the durability check names.
@@ -34,7 +34,7 @@ func (r *reader) lostWrites() []LostWrite {
 // lastSeen says which nodes had the entry of an operation in their log, and what became of it.
 func (r *reader) lastSeen(op Operation) string {
 	var fates []string
-	nodes := map[string][]string{} // by fate
+	nodes := map[string][]string{} // the key is the text that held returns
 	kept := 0
 	for _, n := range r.run.Nodes {
 		fate, last := r.held(n.ID, op.Index, op.Term)

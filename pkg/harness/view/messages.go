@@ -25,7 +25,7 @@ type Message struct {
 	Method string         `json:"method"`
 	Reply  bool           `json:"reply,omitempty"`
 	Call   string         `json:"call"`            // the same for a request and its reply
-	Delay  time.Duration  `json:"delay,omitempty"` // by faults
+	Delay  time.Duration  `json:"delay,omitempty"` // delay that faults added
 	Fate   []string       `json:"fate,omitempty"`  // what faults did to it
 	Lost   bool           `json:"lost,omitempty"`  // it never arrived
 	Fields map[string]any `json:"fields,omitempty"`
@@ -67,7 +67,7 @@ func (r *reader) center() time.Duration {
 	return 0
 }
 
-// nearest returns at most maxMessages of all, which are sorted: those around a time.
+// nearest returns the maxMessages messages that are closest in time to center. all must be sorted by time.
 func nearest(all []Message, center time.Duration) []Message {
 	from, to := 0, len(all)
 	for to-from > maxMessages {

@@ -20,7 +20,7 @@ type Moment struct {
 	Text string        `json:"text"`
 }
 
-// moments tells the course of the run: when clients began and ended, faults, elections, unexpected exits, and the failure of the story.
+// moments lists the main steps of the run: the start and end of the clients, faults, elections, unexpected exits, and the failed check.
 func (r *reader) moments(failed *Check) []Moment {
 	var all []Moment
 	add := func(at time.Duration, kind, text string) { all = append(all, Moment{at, kind, upperFirst(text) + "."}) }

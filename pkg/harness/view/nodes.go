@@ -15,9 +15,9 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// Bounds of what a Run has of one node.
+// Limits on how much a Run keeps for one node.
 const (
-	maxPoints = 2000 // of each index; more than a screen has pixels
+	maxPoints = 2000 // for Commit and for Applied; more than a screen is wide in pixels
 	maxEvents = 2000
 )
 
@@ -56,7 +56,7 @@ func (r *reader) nodeIDs() []string {
 	return ids
 }
 
-// node builds the lane of a node.
+// node builds the timeline of a node from its events.
 func (r *reader) node(id string) Node {
 	events := r.events[id]
 	b := laneBuilder{reader: r, node: Node{ID: id, Commit: []Point{}, Applied: []Point{}, Events: []Event{}}}
@@ -81,7 +81,7 @@ type laneBuilder struct {
 	node Node
 }
 
-// become begins a span if the role or the term has changed. An empty role stays as it was.
+// become begins a new span if the role or the term has changed. If role is "", the node keeps its role.
 func (b *laneBuilder) become(at time.Duration, role string, term uint64) {
 	spans := b.node.Spans
 	if n := len(spans); n > 0 {
@@ -127,7 +127,8 @@ func (b *laneBuilder) down(last, next int64) {
 	b.node.Applied = append(b.node.Applied, Point{at, -1})
 }
 
-// exit returns when a process ended: when a fault killed it or the harness saw it exit. Otherwise only its last event is known.
+// exit returns when a process ended. last is the time of its last event, and next is the time of the next start, or 0. If no fault killed
+// it and no exit was seen, the result is last, or the end of the run for a process that was still running.
 func (r *reader) exit(node string, last, next int64) int64 {
 	ended := last
 	if events := r.events[node]; next == 0 && events[len(events)-1].Event != observe.EventStop {
@@ -202,7 +203,7 @@ func kills(f check.Fault) bool {
 	return slices.Contains([]string{check.FaultKill, check.FaultPower, check.FaultRestart, "stop"}, f.Kind)
 }
 
-// thin leaves out points so that at most maxPoints are left. Those at which the node went down stay.
+// thin reduces the points to about maxPoints. It always keeps the last point, and those at which the node went down.
 func thin(points []Point) []Point {
 	every := 1 + len(points)/maxPoints
 	kept := points[:0]

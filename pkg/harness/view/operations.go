@@ -15,13 +15,13 @@ import (
 	"whitewater/pkg/harness/scenario"
 )
 
-// Bounds of what a Run has of the clients.
+// Limits on how much of the clients' history a Run keeps.
 const (
 	maxOperations = 100_000
-	maxValueBytes = 2000 // of a value or an error
+	maxValueBytes = 2000 // longer values and error texts are shortened
 )
 
-// History reads everything that the clients of a run did, and when they began: start is CLOCK_MONOTONIC, as all times of an operation.
+// History reads all operations of a run's clients, and the time at which the clients began. All times are CLOCK_MONOTONIC nanoseconds.
 func History(dir string) (operations []load.Operation, start int64, err error) {
 	text, err := os.ReadFile(filepath.Join(dir, "result.json"))
 	if err != nil {
@@ -83,7 +83,7 @@ func shorten(value string) string {
 	return "…" + value[len(value)-maxValueBytes:]
 }
 
-// readLines reads a file with one JSON value in each line. With an error it returns what comes before.
+// readLines reads a file with one JSON value in each line. On an error, it also returns the values read so far.
 func readLines[T any](path string) (values []T, err error) {
 	file, err := os.Open(path)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 // Run is one run of a scenario.
 type Run struct {
 	Scenario    string `json:"scenario"`
-	File        string `json:"file,omitempty"` // of a scenario outside the catalogue
+	File        string `json:"file,omitempty"` // path of the scenario file; "": from the catalogue
 	Description string `json:"description"`    // what the scenario shows
 	Source      string `json:"source"`         // text of the scenario file
 	Seed        uint64 `json:"seed,string"`    // a string, because JavaScript cannot hold every uint64
@@ -23,7 +23,7 @@ type Run struct {
 	End     time.Duration `json:"end"`          // when the clients ended
 
 	Verdict    check.Verdict `json:"verdict"`
-	Summary    string        `json:"summary"`               // the harness's own line
+	Summary    string        `json:"summary"`               // the summary line that the harness printed
 	Story      string        `json:"story"`                 // one sentence for a reader who does not know the project
 	PlantedBug string        `json:"planted_bug,omitempty"` // the nodes ran with this bug, and a check must find it
 	CaughtBy   string        `json:"caught_by,omitempty"`   // the check that found the planted bug
@@ -36,7 +36,7 @@ type Run struct {
 	Acknowledged  map[string]int `json:"acknowledged"` // operations by kind
 	Elections     []Election     `json:"elections"`
 	Operations    []Operation    `json:"operations"`              // by the time of their call
-	Sampled       int            `json:"sampled"`                 // n: Operations has one in n acknowledged operations, and all unacknowledged ones
+	Sampled       int            `json:"sampled"`                 // Operations has 1 in Sampled acknowledged operations, and all others
 	Lost          []LostWrite    `json:"lost,omitempty"`          // by time
 	Contradiction *Contradiction `json:"contradiction,omitempty"` // nil: the clients' operations can be explained, or were not judged
 	Messages      []Message      `json:"messages"`                // between the nodes, by time
@@ -60,7 +60,7 @@ type Check struct {
 	Node       string         `json:"node,omitempty"`
 	Evidence   []string       `json:"evidence,omitempty"`
 	Operations []int          `json:"operations,omitempty"` // ids of the operations that show the failure
-	Allowed    []string       `json:"-"`                    // of linearizability: see Contradiction
+	Allowed    []string       `json:"-"`                    // linearizability only: see Contradiction.Allowed
 }
 
 // Fault is a fault and the time in which it was active.
@@ -71,16 +71,16 @@ type Fault struct {
 	Target string             `json:"target,omitempty"` // as the scenario names it
 	Nodes  []string           `json:"nodes,omitempty"`
 	Links  [][2]string        `json:"links,omitempty"` // affected links, as caller and callee
-	On     []string           `json:"on"`              // the nodes to which it happened: of a partition, those that were cut off
+	On     []string           `json:"on"`              // affected nodes; for a partition, those that were cut off
 	From   time.Duration      `json:"from"`
-	To     time.Duration      `json:"to"` // of a fault that never ended: the end of the run
+	To     time.Duration      `json:"to"` // the end of the run if the fault never ended
 	Effect map[string]float64 `json:"effect,omitempty"`
 }
 
 // Node is what one node did.
 type Node struct {
 	ID      string  `json:"id"`
-	Spans   []Span  `json:"spans"`   // one after the other, from the node's first start; nil: the system does not show roles
+	Spans   []Span  `json:"spans"`   // in order, without gaps, from the node's first start
 	Commit  []Point `json:"commit"`  // the commit index, whenever it changed
 	Applied []Point `json:"applied"` // the index of the last applied entry
 	Events  []Event `json:"events"`  // votes, snapshots and other events that a reader looks for
@@ -127,15 +127,15 @@ type Operation struct {
 	Kind     load.Kind     `json:"kind"`
 	Key      string        `json:"key,omitempty"`
 	Input    string        `json:"input,omitempty"`
-	Output   string        `json:"output,omitempty"` // only of operations that a failed check names; else it would be most of the data
+	Output   string        `json:"output,omitempty"` // set only if a failed check names the operation, to keep the Run small
 	Found    bool          `json:"found,omitempty"`  // get, delete: the key existed
-	Node     string        `json:"node,omitempty"`   // that answered, or to which the last attempt went
+	Node     string        `json:"node,omitempty"`   // the node that received the last attempt
 	Call     time.Duration `json:"call"`
-	Return   time.Duration `json:"return"` // the response, or when the client gave up
+	Return   time.Duration `json:"return"` // when the response arrived or the client gave up
 	Outcome  load.Outcome  `json:"outcome"`
 	Error    string        `json:"error,omitempty"`
-	Index    uint64        `json:"index,omitempty"`    // of the log entry
-	Revision uint64        `json:"revision,omitempty"` // of the key: the entry of its last write
+	Index    uint64        `json:"index,omitempty"`    // index of the log entry
+	Revision uint64        `json:"revision,omitempty"` // the key's revision: the index of its last write
 	Term     uint64        `json:"term,omitempty"`
 	Final    bool          `json:"final,omitempty"` // one of the reads that the harness makes at the end
 }

@@ -16,7 +16,7 @@ import (
 // Raft.
 var tellingChecks = []string{"durability", "linearizability", "exactly-once", "set", "unique-ids", "echo", "election-safety", "vote-once", "state-machine-safety"}
 
-// story tells the run in one sentence, for a reader who knows neither the project nor its checks. failed is the check that it is about, or nil.
+// story describes the run in one sentence, for a reader who does not know the project. failed is the check to describe, or nil.
 func (r *reader) story(failed *Check) string {
 	switch {
 	case failed == nil && r.run.Verdict == check.Pass:
@@ -88,7 +88,7 @@ func (r *reader) storyOfPass() string {
 	return fmt.Sprintf("%s served %s %s, and %s found nothing wrong.", count(len(r.run.Nodes), "node"), count(ok, "operation"), during, count(judged, "check"))
 }
 
-// storyOfLoss: "n1 acknowledged 14 writes that were gone after the power of n1 and n2 failed at 3.2 s."
+// storyOfLoss describes lost writes: "n1 acknowledged 14 writes that were gone after the power of n1 and n2 failed at 3.2 s."
 func (r *reader) storyOfLoss(lost []Operation) string {
 	var by []string
 	last := lost[0].Return
@@ -106,7 +106,8 @@ func (r *reader) storyOfLoss(lost []Operation) string {
 	return text + " at the end."
 }
 
-// storyOfRestart: "n1 came back at 2.3 s without 32 log entries that had been on its disk before the power of n1 failed at 2.1 s."
+// storyOfRestart describes entries lost in a restart: "n1 came back at 2.3 s without 32 log entries that it had reported to be on its disk,
+// after the power of n1 failed at 2.1 s."
 func (r *reader) storyOfRestart(node string, at time.Duration) string {
 	text := fmt.Sprintf("%s came back at %s without %s that it had reported to be on its disk", node, seconds(at), count(r.forgot(node, at), "log entry"))
 	if f := r.causeOfLoss(at, at); f != nil && f.From < at {
@@ -115,7 +116,7 @@ func (r *reader) storyOfRestart(node string, at time.Duration) string {
 	return text + "."
 }
 
-// forgot returns how many entries a node had on its disk before it started at a moment, and did not have then.
+// forgot returns how many durable entries a node had lost when it restarted at the given time.
 func (r *reader) forgot(node string, at time.Duration) int {
 	durable := uint64(0)
 	for _, e := range r.events[node] {
@@ -131,8 +132,8 @@ func (r *reader) forgot(node string, at time.Duration) int {
 	return 0
 }
 
-// causeOfLoss returns the fault that best explains a loss of writes that were acknowledged between two moments: the most destructive
-// of those that came later, or were active then.
+// causeOfLoss returns the fault that best explains the loss of writes acknowledged between first and last. It ignores faults that ended
+// before first, and chooses the most destructive of the rest.
 func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
 	destructive := []string{check.FaultPower, "wipe", check.FaultKill, check.FaultRestart, check.FaultDisk, check.FaultPartition, check.FaultPause}
 	var best *Fault
@@ -153,7 +154,7 @@ func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
 
 func distance(a, b time.Duration) time.Duration { return max(a-b, b-a) }
 
-// storyOfRead: "n1 answered a read of r1.0 with an old value […]. A newer value had been acknowledged 40 ms before the read began."
+// storyOfRead describes a wrong response: "n1 answered a read of key r1.0 with an old value. A newer value had been acknowledged […]."
 func (r *reader) storyOfRead(op Operation) string {
 	during := ""
 	for _, f := range r.run.Faults {
@@ -171,7 +172,8 @@ func (r *reader) storyOfRead(op Operation) string {
 	return fmt.Sprintf("At %s, %s gave an answer about key %s that contradicts earlier answers%s.", seconds(op.Return), op.Node, op.Key, during)
 }
 
-// newestBefore returns the newest write to the key of a read that was acknowledged before the read began, if the read does not show it.
+// newestBefore returns the newest write to the same key that was acknowledged before the read began. It returns nil if there is none, or if
+// the read returned that write's value.
 func (r *reader) newestBefore(read Operation) *Operation {
 	var newest *Operation
 	for i := range r.run.Operations {
@@ -186,7 +188,7 @@ func (r *reader) newestBefore(read Operation) *Operation {
 	return newest
 }
 
-// unexplained returns the operation whose response is wrong, of those that a failure of linearizability names.
+// unexplained picks from ops the operation whose response is wrong. A failed linearizability check lists it first.
 func unexplained(failed Check, ops []Operation) Operation {
 	i := slices.IndexFunc(ops, func(op Operation) bool { return op.ID == failed.Operations[0] })
 	return ops[max(i, 0)]
@@ -224,7 +226,7 @@ func withoutTime(summary string) string {
 }
 
 func upperFirst(s string) string {
-	if s == "" || len(s) > 1 && s[1] >= '0' && s[1] <= '9' { // n1 stays as it is
+	if s == "" || len(s) > 1 && s[1] >= '0' && s[1] <= '9' { // do not capitalize a node name such as n1
 		return s
 	}
 	return strings.ToUpper(s[:1]) + s[1:]

@@ -46,10 +46,10 @@ func (v Value) Load(into any) {
 	}
 }
 
-// checkKeys reports unknown and repeated keys in n, which will be read into type t; nil for a type that allows every key.
+// checkKeys reports unknown and repeated keys in n, which will be read into type t. If t is nil, every key is allowed.
 func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 	if t != nil {
-		n = resolve(n) // only if the type is known, because an alias can contain itself
+		n = resolve(n) // an alias can contain itself, and only a known type ends the recursion
 	}
 	for t != nil && t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -94,7 +94,7 @@ func problem(at *yaml.Node, format string, args ...any) Problem {
 // key is a key that a mapping can have.
 type key struct {
 	name  string
-	holds reflect.Type // nil for one of Extended
+	holds reflect.Type // type of the value; nil for a key from Extended.MoreKeys
 }
 
 // keysOf returns the keys of a mapping that is read into t; none if it can have every key.

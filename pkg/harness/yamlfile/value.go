@@ -37,7 +37,7 @@ type file struct {
 	kinds  map[string]reflect.Kind // the types that have been read, by name
 }
 
-// wrongValue is a mistake that may only be a consequence of a mistake in shape.
+// wrongValue is a mistake in a value. It is not reported if a mistake in file.shape may have caused it.
 type wrongValue struct {
 	Problem
 	at     Value
@@ -133,7 +133,7 @@ func (v Value) Wrong(format string, args ...any) { v.report(false, fmt.Sprintf(f
 func (v Value) Unresolved(format string, args ...any) { v.report(true, fmt.Sprintf(format, args...)) }
 
 func (v Value) report(refers bool, text string) {
-	text, _, _ = strings.Cut(text, "\n") // behind the first line, some libraries repeat the value
+	text, _, _ = strings.Cut(text, "\n") // some libraries repeat the value after the first line
 	if len(v.path) > 0 {
 		text = strings.Join(v.path, " ") + ": " + text
 	}

@@ -23,8 +23,8 @@ var handshake = struct {
 	limits wire.Limits
 }{5 * time.Second, wire.Limits{MaxFrameBytes: 4 << 10, MaxValues: 32}}
 
-// Admit returns a function for wire.ServerOptions.Authenticate. It accepts the connections whose first call shows the token.
-// Without a token it returns nil: every connection may call.
+// Admit returns a function for wire.ServerOptions.Authenticate. That function accepts a connection only if its first call is Authenticate
+// with the right token. If token is empty, Admit returns nil, so every connection is accepted.
 func Admit(token bearer.Token) func(context.Context, net.Conn) (net.Conn, string, error) {
 	if token == "" {
 		return nil
@@ -59,8 +59,8 @@ func shows(request wire.Frame, token bearer.Token) bool {
 	return token.Equals(given)
 }
 
-// Introduce shows the token to a node, on a new connection. Without a token it does nothing. It returns ErrUnauthorized if the
-// node refuses the token.
+// Introduce sends the token to a node as the first call of a new connection. It does nothing if token is empty. It returns ErrUnauthorized
+// if the node rejects the token.
 func Introduce(conn net.Conn, token bearer.Token) error {
 	if token == "" {
 		return nil

@@ -42,7 +42,7 @@ func (c *Client) call(ctx context.Context, method string, args *api.Args) (*api.
 	}
 }
 
-// repeatable reports whether a second request has no second effect.
+// repeatable reports whether it is safe to send the request again. A repeated CreateSession at worst leaves an unused session.
 func repeatable(method string, args *api.Args) bool {
 	return args.Sequence > 0 || method == "Get" || method == "CreateSession" || method == "DeleteSession"
 }
@@ -75,14 +75,14 @@ func (c *Client) try(ctx context.Context, method string, args *api.Args) (*api.R
 	return reply, nil
 }
 
-// broken returns the error of a call without an answer.
+// broken converts the error of a failed RPC. It returns a *temporary if the call can be retried. again means that the call is repeatable.
 func (c *Client) broken(address string, err error, again bool) error {
 	unreachable, unsent := errors.AsType[*wire.UnreachableError](err)
 	if unsent && errors.Is(unreachable.Cause, api.ErrUnauthorized) {
 		return fmt.Errorf("%s: %w", address, api.ErrUnauthorized)
 	}
 	unsent = unsent || errors.Is(err, wire.ErrOverloaded)
-	_, answered := errors.AsType[*wire.Error](err) // the node cannot read the call, or this client its answer
+	_, answered := errors.AsType[*wire.Error](err) // an RPC error from the node, such as an unknown method
 	switch {
 	case answered, errors.Is(err, wire.ErrFrameTooLarge), errors.Is(err, wire.ErrUnencodable), errors.Is(err, wire.ErrClientClosed):
 		return err
@@ -94,7 +94,7 @@ func (c *Client) broken(address string, err error, again bool) error {
 	return &temporary{err, !unsent}
 }
 
-// refused returns the error of a call that a node did not carry out.
+// refused converts an error reply. It returns a *temporary if the call can be retried. again means that the call is repeatable.
 func (c *Client) refused(address string, reply *api.Reply, again bool) error {
 	err := refusal(reply)
 	switch reply.Error {

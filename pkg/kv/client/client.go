@@ -16,8 +16,8 @@ import (
 
 // Options configure a Client.
 type Options struct {
-	Addresses []string     // client addresses of some nodes, as host:port. The Client learns the leader's from them
-	Token     bearer.Token // of the nodes; "": none
+	Addresses []string     // host:port of some nodes' client ports; these nodes tell the Client where the leader is
+	Token     bearer.Token // the token that the nodes require; "": none
 	TLS       *tls.Config  // nil: no TLS
 	// RetryAfter is how long a call waits for a node before it tries the next. It applies only to calls that can be repeated:
 	// reads, and writes of a Session. 0: 2 s.
@@ -33,7 +33,7 @@ type Client struct {
 	mu     sync.Mutex // guards the fields below
 	nodes  map[string]*wire.Client
 	target string // the address to call: the leader's, as far as is known
-	next   int    // index in options.Addresses of the node to try if target does not answer
+	next   int    // index in options.Addresses; moveOn advances it when it knows no leader
 	closed bool
 }
 
@@ -72,7 +72,7 @@ func (c *Client) Close() error {
 // Item is the value of a key.
 type Item struct {
 	Value    []byte
-	Revision uint64 // of the entry that wrote it
+	Revision uint64 // index of the log entry that wrote the value
 }
 
 // Get returns the latest value of a key (linearizable), or ErrNotFound.

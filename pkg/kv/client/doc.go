@@ -7,7 +7,7 @@
 // A call finds the leader and tries again until it has a result or its context ends. No write takes effect twice:
 //
 //   - A write of a [Client] is not sent again once it may have had an effect. It then fails with [ErrOutcomeUnknown].
-//   - A write of a [Session] is sent again, because the cluster recognises it.
+//   - A write of a [Session] is sent again, because the cluster detects the duplicate by its sequence number.
 //
 // All calls to a node share one connection. All methods may be called from any goroutine.
 package client

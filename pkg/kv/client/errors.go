@@ -22,7 +22,7 @@ var (
 type Error struct {
 	Code     string // as in the HTTP API
 	Message  string
-	Revision uint64 // of the key, if Code is precondition_failed
+	Revision uint64 // the key's current revision, if Code is precondition_failed
 	err      error  // one of the errors above, or nil
 }
 

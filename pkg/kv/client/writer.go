@@ -28,8 +28,8 @@ func (w Writer) Append(ctx context.Context, key string, value []byte) (revision 
 	return w.revision(ctx, "Append", &api.Args{Key: []byte(key), Value: value})
 }
 
-// Delete deletes a key if it has the given revision; 0 matches any. A missing key is not an error. It returns ErrConflict if the key
-// has another revision.
+// Delete deletes a key. If revision is 0, it deletes any revision, and a missing key is not an error. Otherwise it returns ErrConflict if
+// the key has another revision or does not exist.
 func (w Writer) Delete(ctx context.Context, key string, revision uint64) error {
 	_, err := w.revision(ctx, "Delete", &api.Args{Key: []byte(key), Revision: revision})
 	return err

@@ -32,7 +32,7 @@ type Client struct {
 	http  *http.Client
 }
 
-// New returns a client of the nodes at these URLs, without a path. trust is for https; nil means the authorities of the system.
+// New returns a client for the nodes at these URLs, which must have no path. trust configures https; nil uses the system's authorities.
 func New(urls []string, token bearer.Token, trust *tls.Config) *Client {
 	return &Client{
 		Patience: 5 * time.Second, urls: urls, token: token,
@@ -41,7 +41,7 @@ func New(urls []string, token bearer.Token, trust *tls.Config) *Client {
 				DialContext:     (&net.Dialer{Timeout: dialTimeout}).DialContext,
 				TLSClientConfig: trust,
 			},
-			// net/http would leave out the token for another host.
+			// Client.follow handles redirects, because net/http would not send the token to another host.
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},
 	}
@@ -58,9 +58,8 @@ type Request struct {
 // KeyPath returns the path of a key, which may have any bytes.
 func KeyPath(key string) string { return "/v1/kv/" + url.PathEscape(key) }
 
-// Do sends a request and returns the response of the node that has carried it out. The caller must close its body. The error is an
-// *Error if a node has refused the request. Otherwise it is one about the network, and wraps ErrUnknown if the request may have taken
-// effect.
+// Do sends a request and returns the response of the node that carried it out. The caller must close its body. If a node refuses the
+// request, the error is an *Error. A network error wraps ErrUnknown if the request may have taken effect.
 func (c *Client) Do(ctx context.Context, r Request) (*http.Response, error) {
 	deadline := time.Now().Add(c.Patience)
 	for {
@@ -82,7 +81,7 @@ func (c *Client) Do(ctx context.Context, r Request) (*http.Response, error) {
 // repeatable is an error of a request that had no effect and may succeed soon.
 type repeatable struct{ error }
 
-// toAny sends a request to the first node that can carry it out. A node that is cut off from the others does not know their leader.
+// toAny tries the nodes in order. It goes on after an answer such as "no leader", because that node may be cut off from the others.
 func (c *Client) toAny(ctx context.Context, r Request) (*http.Response, error) {
 	var unreachable, refused error
 	for _, base := range c.urls {

@@ -15,7 +15,7 @@ const maxErrorBytes = 64 << 10
 // ErrUnknown is wrapped by errors of requests that may have taken effect, or may still do so.
 var ErrUnknown = errors.New("the outcome is unknown, because the connection broke")
 
-// Error is the response of a node that has not carried out a request.
+// Error is an error response from a node. Outcome says whether the request may still take effect.
 type Error struct {
 	Status  int
 	Code    string `json:"error"` // as in docs/http-api.md; "" if the response is not from a raftnode

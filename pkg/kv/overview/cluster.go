@@ -36,7 +36,7 @@ type Cluster struct {
 	Asked  protocol.NodeID `json:"asked"` // the node that has asked the others
 	Joint  bool            `json:"joint"` // the voters are being changed: both the old and the new ones need a majority
 	Quorum bool            `json:"quorum"`
-	Leader protocol.NodeID `json:"leader"` // of the quorum; "": none
+	Leader protocol.NodeID `json:"leader"` // the leader that a majority follows; "": none
 	// Problems has one sentence for each thing that is wrong, the most important first.
 	Problems []string `json:"problems"`
 	Nodes    []Node   `json:"nodes"`

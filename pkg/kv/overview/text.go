@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Contact returns the time since the last contact for people, such as "12ms", "3.4s" or "2m0s"; "-": there was none.
+// Contact formats the time since the last contact, such as "12ms", "3.4s" or "2m0s". It returns "-" if there was no contact.
 func (s *State) Contact() string {
 	if s.ContactMS == nil {
 		return "-"
@@ -20,7 +20,7 @@ func (s *State) Contact() string {
 	return d.String()
 }
 
-// DiskFree returns the free space for people, such as "41.2 GiB"; "-": it is not known.
+// DiskFree formats the free space, such as "41.2 GiB". It returns "-" if it is not known.
 func (s *State) DiskFree() string {
 	if s.DiskFreeBytes == 0 {
 		return "-"

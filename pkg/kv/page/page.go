@@ -34,7 +34,7 @@ var (
 		hash(style), hash(script))
 )
 
-// hash returns the source expression of an inline style or script.
+// hash returns the Content-Security-Policy source that allows an inline style or script.
 func hash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
@@ -74,7 +74,7 @@ func WriteRefusal(w http.ResponseWriter, status int, reason string) {
 func write(w http.ResponseWriter, status int, v view) {
 	var text bytes.Buffer
 	if err := pages.Execute(&text, v); err != nil {
-		panic(err) // the template fits its type
+		panic(err) // only a bug in the embedded template can cause this
 	}
 	h := w.Header()
 	h.Set("Content-Type", "text/html; charset=utf-8")
@@ -120,7 +120,7 @@ func (v view) Role(n overview.Node) string {
 	return role + ", " + string(n.Suffrage)
 }
 
-// ago describes the time since the last contact. It does not change while all is well.
+// ago describes the time since the last contact. Below one second it returns "now", so that the page of a healthy cluster stays still.
 func ago(s *overview.State) string {
 	switch {
 	case s.ContactMS == nil:

@@ -17,7 +17,7 @@ type ChunkReader struct {
 
 	mu     sync.Mutex // guards what follows; held while a chunk is read
 	meta   protocol.SnapshotMeta
-	reader SnapshotReader // of meta; nil: none is open
+	reader SnapshotReader // reads the snapshot that meta describes; nil: none is open
 	closed bool
 }
 

@@ -25,7 +25,7 @@ func (e *Engine) nextRead() Job {
 // Run implements Job.
 func (j *ReadLog) Run(context.Context) error {
 	entries, err := j.log.ReadEntries(j.Load.First, j.Load.Bytes)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a snapshot has replaced them, so the protocol does not need them any more
+	if err != nil && !errors.Is(err, fs.ErrNotExist) { // ErrNotExist: a snapshot replaced the entries, so they are not needed
 		return fmt.Errorf("read the log from entry %d on: %w", j.Load.First, err)
 	}
 	j.entries = entries

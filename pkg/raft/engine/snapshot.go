@@ -28,8 +28,9 @@ func (e *Engine) snapshotDue() bool {
 	return ok
 }
 
-// snapshotRatio is how many times longer than the last snapshot the log must get before the next one. So snapshots are less than
-// a tenth of all bytes written, however large the state is. In return the log takes up to ten times the space of the state.
+// snapshotRatio limits how often snapshots are taken: the log must first grow by this many times the size of the last snapshot. So
+// snapshots are less than a tenth of all bytes written, however large the state is. In return the log takes up to ten times the space
+// of the state.
 const snapshotRatio = 10
 
 // logIsLong reports whether the log has grown enough for a new snapshot. applied counts the entries applied since the last snapshot.

@@ -9,11 +9,11 @@ import (
 type campaign struct {
 	open     bool
 	preVote  bool
-	transfer bool // the leader asked for it
+	transfer bool // the leader asked for this election with TimeoutNow
 	began    time.Time
 	asked    map[uint64]NodeID   // vote requests without a reply, by requestID
-	votes    map[NodeID]bool     // the replies
-	known    map[NodeID]Identity // who sent them
+	votes    map[NodeID]bool     // whether each voter that replied granted its vote
+	known    map[NodeID]Identity // the identity of each voter that replied
 }
 
 // electionTimedOut starts a pre-vote, or an election if pre-vote is disabled.
@@ -89,7 +89,7 @@ func (n *Node) handleRequestVoteReply(m Message, reply RequestVoteReply) {
 	n.countVote(voter, reply.Identity, reply.VoteGranted)
 }
 
-// countVote counts a vote, and ends the campaign if it decides it.
+// countVote counts a vote, and ends the campaign once it is won or lost.
 func (n *Node) countVote(voter NodeID, who Identity, granted bool) {
 	if n.isReplaced(voter, who) {
 		return

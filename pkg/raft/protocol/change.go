@@ -8,7 +8,7 @@ import (
 
 // Change adds and removes any number of members in one step of joint consensus (§6).
 type Change struct {
-	Add    []Member // with suffrage Learner, or else voters, once they have caught up; Directory is ignored
+	Add    []Member // each becomes a voter once it has caught up, unless its Suffrage is Learner; Directory is ignored
 	Remove []NodeID
 }
 

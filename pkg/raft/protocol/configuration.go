@@ -26,8 +26,8 @@ type Member struct {
 	Suffrage Suffrage `json:"suffrage"`
 	// Address is the address that the member advertises. Other nodes may be configured to dial another one.
 	Address string `json:"address,omitempty"`
-	// Directory is the id of the member's data directory. A node with another one is rejected, because it may have lost votes
-	// and entries. Empty until the member has replied to a leader.
+	// Directory is the id of the member's data directory. A node with this ID but a different directory is rejected, because it may
+	// have lost votes and entries. Empty until the member has replied to a leader.
 	Directory string `json:"directory,omitempty"`
 }
 
@@ -35,7 +35,7 @@ type Member struct {
 // members catch up, the second is joint, and the third has only voters and learners again. A configuration is current as
 // soon as it is in the log.
 type Configuration struct {
-	Joint   bool     `json:"joint,omitempty"` // decisions need a majority of the old voters and one of the new
+	Joint   bool     `json:"joint,omitempty"` // decisions need a majority of the old voters and a majority of the new voters
 	Members []Member `json:"members"`         // ascending by id
 }
 
@@ -55,7 +55,8 @@ func Bootstrap(voters []NodeID) Configuration {
 	return c
 }
 
-// Encode returns the configuration as it is stored in the log and in snapshots. ParseConfiguration reads it.
+// Encode returns the configuration as JSON, for the log and for snapshots. The encoding must not change between versions:
+// ParseConfiguration rejects stored data unless Encode produces exactly the same bytes.
 func (c Configuration) Encode() []byte {
 	data, err := json.Marshal(c)
 	if err != nil {
@@ -64,7 +65,8 @@ func (c Configuration) Encode() []byte {
 	return data
 }
 
-// ParseConfiguration reads a configuration that Encode wrote. It rejects what no correct leader writes.
+// ParseConfiguration reads a configuration that Encode wrote. It rejects invalid configurations, and data that Encode would write
+// differently.
 func ParseConfiguration(data []byte) (Configuration, error) {
 	if len(data) > MaxConfigurationBytes {
 		return Configuration{}, fmt.Errorf("configuration of %d bytes: at most %d", len(data), MaxConfigurationBytes)
@@ -177,7 +179,7 @@ func (c Configuration) quorum() quorum {
 	return quorum{before}
 }
 
-// Decides reports whether a set of members contains a majority of each set of voters. The function in selects the members.
+// Decides reports whether a set of members contains a majority of each set of voters. in(id) reports whether id is in the set.
 func (c Configuration) Decides(in func(NodeID) bool) bool {
 	votes := make(map[NodeID]bool, len(c.Members))
 	for _, m := range c.Members {

@@ -11,8 +11,8 @@ var (
 	// ErrOverloaded is returned by Propose when Options.MaxPending or MaxPendingBytes would be exceeded. Nothing was appended;
 	// try again later.
 	ErrOverloaded = errors.New("too many proposals wait for a majority")
-	// ErrDiskFull is returned by Propose when the disk has less than Options.MinFreeBytes and the size of a snapshot left. Nothing
-	// was appended; free some space, or try again later at the next leader.
+	// ErrDiskFull is returned by Propose when the free space is below Options.MinFreeBytes plus the size of the newest snapshot.
+	// Nothing was appended; free some space, or try again later at the next leader.
 	ErrDiskFull = errors.New("the leader's disk is nearly full")
 	// ErrTransferring is returned by Propose, Transfer and Change while leadership is being transferred. Try again at the new
 	// leader.
@@ -31,7 +31,7 @@ var (
 	// ErrOtherDirectory is an Output's Err if the cluster knows this node by another data directory. The node has lost its
 	// votes and the entries that it acknowledged, so it must not continue under its old name.
 	ErrOtherDirectory = errors.New("the cluster knows this node by another data directory")
-	// ErrDiverged is an Output's Err if a leader contradicts an entry that is committed here. A promise of Raft is broken
+	// ErrDiverged is an Output's Err if a leader contradicts an entry that is committed here. A safety property of Raft is broken
 	// already, so the node must stop.
 	ErrDiverged = errors.New("the leader's log contradicts a committed entry")
 )

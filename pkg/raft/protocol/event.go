@@ -12,7 +12,7 @@ type RoleChanged struct {
 	Term     Term // after the change
 }
 
-// LeaderChanged is emitted when the known leader changes. An empty Leader is unknown.
+// LeaderChanged is emitted when the known leader changes. Leader is empty if no leader is known.
 type LeaderChanged struct {
 	Term   Term
 	Leader NodeID
@@ -70,7 +70,7 @@ type EntriesCommitted struct {
 	Role    Role
 	First   Index
 	Last    Position
-	Entries []Entry // those in memory: the last ones or, after a restart, perhaps none
+	Entries []Entry // the newly committed entries that are in memory; after a restart, the first ones or all may be missing
 }
 
 // DiskFull is emitted when this node starts or stops refusing proposals because its disk is nearly full.
@@ -82,7 +82,7 @@ type DiskFull struct {
 // HeartbeatMerged is emitted when a new commit index must wait for the next heartbeat, because of the limit on heartbeats.
 type HeartbeatMerged struct{ Peer NodeID }
 
-// ProtocolViolated is emitted when a peer sent what no correct peer sends. The message was rejected.
+// ProtocolViolated is emitted when a peer sent a message that breaks the protocol. The message was rejected.
 type ProtocolViolated struct {
 	Peer NodeID
 	What string
@@ -110,7 +110,7 @@ type SnapshotSent struct {
 // ConfigurationChanged is emitted when a configuration takes effect, and again when it is committed.
 type ConfigurationChanged struct {
 	Term          Term
-	Index         Index // of its entry or of the snapshot that holds it; 0: the cluster started with it
+	Index         Index // index of the entry or snapshot that holds the configuration; 0: the cluster started with it
 	Configuration Configuration
 	Committed     bool
 }

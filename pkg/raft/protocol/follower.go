@@ -24,7 +24,7 @@ func (n *Node) handleAppendEntries(m Message, req AppendEntriesRequest) {
 	n.sendDurable(m.From, m.RequestID, reply)
 }
 
-// acceptsLeader reports whether the sender is the leader of term, and enters a higher term.
+// acceptsLeader reports whether the sender is the leader of term. If term is higher than this node's, the node enters it.
 func (n *Node) acceptsLeader(m Message, term Term, leader NodeID) bool {
 	switch {
 	case m.From != leader:

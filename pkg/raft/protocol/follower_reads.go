@@ -6,8 +6,8 @@ import "slices"
 // request for all that wait.
 type forwardedReads struct {
 	asked     []uint64 // reads that the request in flight is for
-	requestID uint64   // of that request; 0: none is in flight
-	waiting   []uint64 // began later, so they need the next request
+	requestID uint64   // id of that request; 0: none is in flight
+	waiting   []uint64 // reads that began later and need the next request
 }
 
 // forwardReads asks the leader on behalf of all waiting reads, unless a request is in flight. A read that began after that
@@ -61,7 +61,7 @@ func (n *Node) forwardFailed(requestID uint64) {
 	n.forwardReads()
 }
 
-// failForwardedReads ends all forwarded reads when another node leads, or none.
+// failForwardedReads ends all forwarded reads with ErrNoLeader. It is called when the known leader changes.
 func (n *Node) failForwardedReads() {
 	for _, id := range slices.Concat(n.forwarded.asked, n.forwarded.waiting) {
 		n.endRead(id, 0, ErrNoLeader)

@@ -43,7 +43,8 @@ func faultOfSnapshot(req InstallSnapshotRequest) string {
 	return ""
 }
 
-// covers reports whether the log has everything that a snapshot has: committed, or with the same last entry.
+// covers reports whether this node already has every entry of a snapshot: it has committed the snapshot's index, or its log contains
+// the snapshot's last entry.
 func (n *Node) covers(meta SnapshotMeta) bool {
 	term, ok := n.log.term(meta.Index)
 	return meta.Index <= n.commitIndex || ok && term == meta.Term
@@ -91,8 +92,8 @@ func (n *Node) install(meta SnapshotMeta) {
 	n.reconfigured()
 }
 
-// Installing reports whether a snapshot is replacing the log and this is not durable yet. Until it is, do not give storage a
-// chunk of another snapshot: it could drop this one.
+// Installing reports whether a snapshot is replacing the log and this is not durable yet. Until it is, do not give storage a chunk of
+// another snapshot: storage could then remove the snapshot that is being installed.
 func (n *Node) Installing() bool {
 	return slices.ContainsFunc(n.disk.pending, func(b batch) bool { return !b.install.IsZero() })
 }

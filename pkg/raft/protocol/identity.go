@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// A member is its data directory. A node that comes back under the same name with another directory has lost its votes and the entries
-// that it acknowledged. So the leader writes a member's directory into the configuration before it counts the member's replies. From
-// then on another directory under this name is rejected.
+// A member is identified by its data directory. A node that comes back under the same name with another directory has lost its votes
+// and the entries that it acknowledged. So the leader writes a member's directory into the configuration before it counts the member's
+// replies. From then on another directory under this name is rejected.
 
 // isReplaced reports whether a member's data directory was replaced: the directory in who differs from the one in the configuration. A
 // member whose directory is not known yet is accepted by its name, else a cluster might never elect a leader.
@@ -48,8 +48,8 @@ func (n *Node) directoryOf(id NodeID) string {
 	return m.Directory
 }
 
-// misdirected rejects a request that is meant for a different data directory. A founder of the cluster has then lost its
-// directory and must stop. A node that joins waits until it is added.
+// misdirected rejects a request that is meant for a different data directory. If this node is one of the cluster's first voters and its
+// configuration names no directory for it, it has lost its directory and must stop. A node that joins waits until it is added.
 func (n *Node) misdirected(m Message) bool {
 	who, to := n.opts.Identity, addressee(m.Body)
 	if to == "" || to == who.Directory {

@@ -19,8 +19,8 @@ func (n *Node) Checkpoint() Checkpoint {
 	return Checkpoint{n.hard, n.role, n.commitIndex, n.lastApplied, n.log}
 }
 
-// Check returns which property of Figure 3 the state breaks, alone or compared with the state before one input. It looks only
-// at what that input changed, so call it after every input.
+// Check returns an error if the node breaks a property of Figure 3. before is the state before the last input. It looks only at what
+// that input changed, so call it after every input.
 func (n *Node) Check(before Checkpoint) error {
 	if err := n.checkState(); err != nil {
 		return err
@@ -60,7 +60,8 @@ func (n *Node) checkState() error {
 	return nil
 }
 
-// checkStep checks what may only grow.
+// checkStep checks that term, commit index and applied index did not fall, and that the vote did not change within a term. It also
+// checks that a leader's new commit index is at an entry of its own term.
 func (n *Node) checkStep(before Checkpoint) error {
 	switch {
 	case n.hard.Term < before.hard.Term:

@@ -12,8 +12,8 @@ import "time"
 // lease returns how long a lease lasts.
 func (o Options) lease() time.Duration { return o.ElectionTimeout - o.ElectionTimeout/10 }
 
-// holdsLease reports whether reads may be served without a confirmation. After TimeoutNow was sent there is no lease in this
-// term, because its receiver starts an election whatever its voters have promised.
+// holdsLease reports whether reads may be served without a confirmation. After TimeoutNow was sent there is no lease in this term,
+// because voters in the receiver's election do not wait for the election timeout.
 func (n *Node) holdsLease() bool {
 	if !n.opts.LeaseReads || n.role != Leader || n.leaseOver {
 		return false

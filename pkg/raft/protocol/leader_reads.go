@@ -10,14 +10,14 @@ import (
 // gets the number of a round. Requests carry the number of the last round, and when a majority has replied to such requests
 // in this term, the reads up to that round are confirmed.
 type reads struct {
-	round   uint64 // of the last read
+	round   uint64 // round number of the newest read
 	pending []pendingRead
-	early   []pendingRead // wait for the first commit of this term
+	early   []pendingRead // reads that wait for the first commit of this term
 }
 
 // pendingRead is a read of this node, or one that a follower asked for.
 type pendingRead struct {
-	id    uint64  // of a read of this node
+	id    uint64  // the id given to Read; 0 for a follower's read
 	from  Message // the follower's request; else zero
 	round uint64
 	index Index

@@ -217,7 +217,7 @@ func (n *Node) handleAppendEntriesReply(m Message, reply AppendEntriesReply) {
 	n.finishReads()
 }
 
-// resumeAt returns the next index to try after a rejection at prev: one rejection per differing term (§5.3).
+// resumeAt returns the next index to try after a rejection at prev. It skips a whole conflicting term at once (§5.3).
 func (n *Node) resumeAt(prev Index, reply AppendEntriesReply) Index {
 	if reply.ConflictTerm == 0 {
 		return reply.ConflictIndex
@@ -230,8 +230,8 @@ func (n *Node) resumeAt(prev Index, reply AppendEntriesReply) Index {
 	return reply.ConflictIndex
 }
 
-// requestFailed handles a request that will get no reply. The leader retries after an eighth of the heartbeat interval, with
-// half as many entries.
+// requestFailed handles a request that will get no reply. The leader retries after an eighth of the heartbeat interval, and halves the
+// batch limit if the request had several entries.
 func (n *Node) requestFailed(p *progress, requestID uint64) {
 	f, ok := p.lose(requestID)
 	if !ok {
@@ -243,7 +243,7 @@ func (n *Node) requestFailed(p *progress, requestID uint64) {
 	}
 	if f.kind == sentEntries && f.epoch == p.epoch {
 		if f.last > f.prev+1 {
-			p.limit = max(1, p.limit/2) // the failure of a single entry says nothing about its size
+			p.limit = max(1, p.limit/2) // the batch may have been too large; a single entry cannot be split
 		}
 		if p.state == StateReplicate {
 			p.probe(requestLost, p.match+1)

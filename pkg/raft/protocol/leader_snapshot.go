@@ -2,8 +2,8 @@ package protocol
 
 import "time"
 
-// snapshotTransfer is a snapshot that a leader sends to a follower. One chunk is in flight at a time. The reply says where the next
-// one must begin, so that a lost chunk does not cost those before it.
+// snapshotTransfer is a snapshot that a leader sends to a follower. One chunk is in flight at a time. The reply says where the next one
+// must begin, so that the leader need not repeat earlier chunks when one is lost.
 type snapshotTransfer struct {
 	meta   SnapshotMeta
 	offset int64

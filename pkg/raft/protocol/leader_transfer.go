@@ -2,8 +2,8 @@ package protocol
 
 import "time"
 
-// transfer is a transfer of leadership (thesis §3.10). The leader accepts no proposals until the target has its whole log,
-// and then sends it TimeoutNow. After an election timeout it gives up and continues to lead.
+// transfer is a transfer of leadership (thesis §3.10). The leader accepts no proposals until the target has its whole log, and then
+// sends it TimeoutNow. At its first timer check after an election timeout, it gives up and continues to lead.
 type transfer struct {
 	to       NodeID // empty: there is no transfer
 	deadline time.Time

@@ -3,7 +3,7 @@ package protocol
 // Load asks for entries that have left memory and are needed again: by a follower that is far behind, or by the state machine
 // after a restart.
 type Load struct {
-	Peer  NodeID // a leader's follower; empty: the state machine
+	Peer  NodeID // the follower that needs the entries; empty: the state machine
 	First Index
 	Bytes int // how much data to read at once
 }
@@ -28,8 +28,8 @@ func (n *Node) NextLoad() (load Load, ok bool) {
 	return load, chosen != nil
 }
 
-// Loaded reports which entries storage had from load.First on; none: they are not on disk any more. The log may have changed
-// meanwhile, so it keeps only those that are still in it.
+// Loaded gives the node the entries that storage read, starting at load.First. entries is empty if they are no longer on disk. The log
+// may have changed meanwhile, so the node keeps only the entries that are still in the log.
 func (n *Node) Loaded(load Load, entries []Entry) Output {
 	for len(entries) > 0 {
 		last := entries[len(entries)-1]
@@ -39,7 +39,7 @@ func (n *Node) Loaded(load Load, entries []Entry) Output {
 		entries = entries[:len(entries)-1]
 	}
 	if load.Peer == "" {
-		committed := max(0, int(n.appliable())-int(load.First)+1) // the others may be replaced before they are applied
+		committed := max(0, int(n.appliable())-int(load.First)+1) // later entries may be replaced before they are applied
 		n.loaded = entries[:min(committed, len(entries))]
 	} else if p := n.progress[load.Peer]; p != nil {
 		n.loads++
@@ -59,7 +59,7 @@ func after(entries []Entry, i Index) []Entry {
 // appliable returns the highest index that the state machine may execute: it is committed and durable here.
 func (n *Node) appliable() Index { return min(n.commitIndex, n.disk.durable) }
 
-// nextFor returns the entries from the next one of a peer on, as far as they are in memory.
+// nextFor returns the entries starting at p.next, as far as they are in memory.
 func (n *Node) nextFor(p *progress) []Entry {
 	if n.log.leftMemory(p.next) {
 		return after(p.loaded, p.next)

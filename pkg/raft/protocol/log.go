@@ -11,9 +11,9 @@ import (
 // entries it keeps only where each term ends; storage has the entries themselves. Slices that it has returned stay valid: no entry is
 // ever overwritten in place.
 type raftLog struct {
-	compacted Position   // of the entry before the first one
-	older     []Position // of the entries that have left memory, the last one of each term; never changed in place
-	entries   []Entry    // all after those
+	compacted Position   // position of the entry before the first one
+	older     []Position // for entries that have left memory: the last position of each term; never changed in place
+	entries   []Entry    // the entries in memory; they follow older
 	bytes     int        // LogBytes of entries
 }
 

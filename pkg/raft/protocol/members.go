@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// A node uses a configuration as soon as it is in its log, committed or not (§6). It keeps the newest one that can no longer
-// be truncated, and all after it, to go back to them when the log is truncated.
+// A node uses a configuration as soon as it is in its log, committed or not (§6). A truncation can remove uncommitted configurations,
+// so the node also keeps the earlier ones, back to the one at its snapshot.
 
 // indexedConfiguration is a configuration and the index of its entry, or of the snapshot that holds it; 0 for the one with
 // which the cluster started.
@@ -82,7 +82,7 @@ func (n *Node) truncateConfigurations(from Index) {
 	}
 }
 
-// compactConfigurations forgets those that a newer one at or below a snapshot's index has replaced.
+// compactConfigurations drops the configurations that were already replaced at the snapshot's index.
 func (n *Node) compactConfigurations(snapshot Index) {
 	for len(n.configurations) > 1 && n.configurations[1].index <= snapshot {
 		n.configurations = n.configurations[1:]
@@ -115,9 +115,9 @@ func (n *Node) reconfigured() {
 	}
 }
 
-// canCampaign reports whether this node may start an election: it is a voter, and the configuration names its data directory.
-// While the current configuration may be uncommitted, the one before it counts too: one of its voters may be the only node
-// that can be elected (thesis §4.2.2).
+// canCampaign reports whether this node may start an election: it is a voter, and the configuration does not name another data
+// directory for it. While the current configuration may be uncommitted, the one before it counts too: one of its voters may be the only
+// node that can be elected (thesis §4.2.2).
 func (n *Node) canCampaign() bool {
 	if n.diskHangs() {
 		return false // it could not save its vote

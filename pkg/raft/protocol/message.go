@@ -47,7 +47,7 @@ func IsHeartbeat(b Body) bool {
 	return ok && len(request.Entries) == 0
 }
 
-// Identity tells which server replies under a name.
+// Identity describes the sender of a reply. It distinguishes servers that use the same node id.
 type Identity struct {
 	Directory string // id of its data directory; empty if the cluster does not tell directories apart
 	Address   string // host:port at which it can be dialled
@@ -62,7 +62,7 @@ type AppendEntriesRequest struct {
 	PrevLogTerm  Term
 	Entries      []Entry
 	LeaderCommit Index
-	ToDirectory  string // of the receiver, according to the configuration; empty: not known
+	ToDirectory  string // the receiver's data directory, according to the configuration; empty: not known
 }
 
 // AppendEntriesReply answers an AppendEntriesRequest.
@@ -114,7 +114,7 @@ type ReadIndexRequest struct {
 	Term Term // the sender's
 }
 
-// ReadIndexReply answers a ReadIndexRequest. Without Success the receiver does not lead.
+// ReadIndexReply answers a ReadIndexRequest. Success is false if the node that was asked is not the leader.
 type ReadIndexReply struct {
 	Term         Term
 	Success      bool
@@ -131,8 +131,8 @@ type InstallSnapshotRequest struct {
 	LeaderURL         string
 	LastIncludedIndex Index
 	LastIncludedTerm  Term
-	Configuration     string // at that position, encoded
-	Size              int64  // of the whole snapshot
+	Configuration     string // the encoded configuration at LastIncludedIndex
+	Size              int64  // size of the whole snapshot in bytes
 	Checksum          uint32 // CRC-32C of the whole snapshot
 	Offset            int64
 	Data              []byte

@@ -8,10 +8,10 @@ import (
 // Node is the Raft state of one member. It is not safe for concurrent use: the caller's lock guards it.
 type Node struct {
 	opts    Options
-	now     time.Time // of the present input
+	now     time.Time // time of the current input
 	started time.Time
 
-	isNewCluster bool // there was no term before this process started
+	isNewCluster bool // the node started in term 0, as one of the first voters
 
 	// Persistent state (Figure 2), as it will be once the issued batches are durable.
 	hard           HardState
@@ -26,9 +26,9 @@ type Node struct {
 	loaded      []Entry      // read from storage for the state machine
 
 	role      Role
-	leader    NodeID // of the current term; empty: not known
+	leader    NodeID // leader of the current term; empty: not known
 	leaderURL string
-	deadline  time.Time // of the election timer; on a leader, of the next check of its quorum
+	deadline  time.Time // when the election timer fires; on a leader, when it next checks its quorum
 
 	// From the current configuration.
 	peers  []NodeID // all members except this node
@@ -37,7 +37,7 @@ type Node struct {
 	// As a follower.
 	leaderCommit  Index     // highest commit index that the leader has sent
 	verified      Index     // up to here this log matches the leader's
-	leaderContact time.Time // last request that was accepted from a leader
+	leaderContact time.Time // when this node last accepted a leader's request, or stopped leading
 	suspect       bool      // the leader's connection ended
 	forwarded     forwardedReads
 
@@ -50,17 +50,17 @@ type Node struct {
 	reads         reads
 	transfer      transfer
 	changing      bool // a change of members was started here
-	pendingBytes  int  // data of uncommitted entries
+	pendingBytes  int  // bytes of data in uncommitted entries
 	loads         uint64
 	leaseOver     bool // TimeoutNow was sent in this term
 
 	disk               disk
 	space              diskSpace
 	lastRequestID      uint64
-	lastWrongDirectory string // that a peer expected here
+	lastWrongDirectory string // the last wrong directory id in a request; kept to avoid reporting it again
 	out                Output
 
-	// Messages of this input, by what must be durable first.
+	// Messages of the current input. They wait until the term and vote are durable, or until all changes are.
 	sendWhenTermDurable []Message
 	sendWhenDurable     []Message
 }
@@ -105,7 +105,7 @@ func New(opts Options, state State, now time.Time) (*Node, error) {
 	return n, nil
 }
 
-// Deadline returns when Tick must be called next. It moves with every input.
+// Deadline returns when Tick must be called next. Any input can change it.
 func (n *Node) Deadline() time.Time { return n.deadline }
 
 // Tick handles an expired timer. Before Deadline it does nothing.
@@ -174,8 +174,8 @@ func (n *Node) Failed(now time.Time, to NodeID, requestID uint64) Output {
 	return n.take()
 }
 
-// ConnectionLost reports that the connection on which from sends its requests has ended. If from leads, it may be dead. This
-// node then starts a pre-vote soon, and does not wait before it votes.
+// ConnectionLost reports that the connection that carries a peer's requests has ended. If the peer is the leader, it may be dead. This
+// node then campaigns soon, and grants votes without waiting for the election timeout. With LeaseReads it does nothing.
 func (n *Node) ConnectionLost(now time.Time, from NodeID) Output {
 	n.now = now
 	// With leases, a vote before the election timeout could elect a second leader while the first still serves reads.

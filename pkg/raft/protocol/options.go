@@ -8,19 +8,20 @@ import (
 	"time"
 )
 
-// Options configure a member. All settings of Raft are defined here. A zero field means the default in its comment.
+// Options configure a member. All settings of Raft are defined here. A zero field means the default, which is the value after a
+// semicolon in the field's comment.
 type Options struct {
 	ID NodeID // this node; required
 	// Members are the voters of a new cluster, including this node; empty: the node joins a cluster and waits to be added. A
 	// configuration in the log or in a snapshot replaces them.
 	Members  []NodeID
-	Identity Identity // of this node
+	Identity Identity // this node's data directory and address
 
 	// Rand draws election timeouts. Required. Each node needs its own seed: with the same one, all start elections together
 	// forever.
 	Rand *rand.Rand
 
-	HeartbeatInterval time.Duration // least time between heartbeats to one peer; below 100 ms, more than ten a second; 120 ms
+	HeartbeatInterval time.Duration // minimum time between heartbeats to one peer (under 100 ms allows over ten a second); 120 ms
 	ElectionTimeout   time.Duration // T: timeouts are drawn from T to 2T; 600 ms
 
 	// DiskTimeout is how long a leader waits for storage to finish a batch before it hands over. The default is three ElectionTimeouts;
@@ -55,14 +56,14 @@ type Options struct {
 	DisableCheckQuorum bool // lead without replies from a majority (thesis §6.2)
 	DisableNoop        bool // append no entry at the start of a leadership; reads then wait for the first command
 
-	// LeaseReads lets a leader serve reads without a confirmation while it holds a lease. It needs stickiness and
-	// check-quorum. leader_lease.go says what it assumes of clocks.
+	// LeaseReads lets a leader serve reads without a confirmation while it holds a lease. DisableStickiness and DisableCheckQuorum must
+	// be false. leader_lease.go says what it assumes of clocks.
 	LeaseReads bool
 
 	LeaderURL string // sent to followers for their clients; Raft does not read it
 }
 
-// maxTimeout is the longest ElectionTimeout. Its double does not overflow.
+// maxTimeout is the longest ElectionTimeout. The limit keeps multiples of the timeout from overflowing.
 const maxTimeout = 24 * time.Hour
 
 // WithDefaults returns a copy in which zero fields hold their defaults.

@@ -6,7 +6,7 @@ type Output struct {
 	Persist  *Persist  // nil: nothing to save
 	Send     []Message // may leave now: everything that they acknowledge is durable
 	Reads    []ReadResult
-	Chunks   []Chunk // of a leader's snapshot, to store; report each to Node.ChunkStored
+	Chunks   []Chunk // parts of a leader's snapshot to store; report each to Node.ChunkStored
 	Transfer *TransferResult
 	Change   *ChangeResult
 	Events   []Event
@@ -40,13 +40,13 @@ type Chunk struct {
 	Data   []byte
 
 	reply Message // without a body: where the reply goes
-	term  Term    // in which the chunk arrived
+	term  Term    // the term in which the chunk arrived
 }
 
 // emit adds an event to the output.
 func (n *Node) emit(e Event) { n.out.Events = append(n.out.Events, e) }
 
-// requestID returns a new number for a request of this node.
+// newRequestID returns a new number for a request of this node.
 func (n *Node) newRequestID() uint64 {
 	n.lastRequestID++
 	return n.lastRequestID

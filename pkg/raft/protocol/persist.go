@@ -9,17 +9,17 @@ import (
 type disk struct {
 	issued  uint64        // number of the last batch
 	pending []batch       // issued and not durable yet, oldest first
-	held    []heldMessage // wait for their batch
+	held    []heldMessage // messages that wait until their batch is durable
 	durable Index         // the log is on disk up to here
-	hardIn  uint64        // the batch with the present term and vote
+	hardIn  uint64        // number of the batch with the current term and vote
 	waiting time.Time     // start of the current wait for storage to finish a batch
 
 	// Changes since the last batch.
 	changedFrom Index        // lowest index with a new entry; 0: none
 	cut         Index        // lowest index from which the log was truncated; 0: it was not
-	hardChanged bool         // term or vote
+	hardChanged bool         // the term or the vote changed
 	voted       bool         // a vote is among the changes
-	install     SnapshotMeta // replaced the log; zero: none
+	install     SnapshotMeta // the snapshot that replaced the log; zero: none
 	compact     Position     // the log was compacted up to here; zero: it was not
 }
 
@@ -35,7 +35,7 @@ type batch struct {
 	install SnapshotMeta
 }
 
-// heldMessage depends on state that is not durable yet. It is sent once batch after is durable.
+// heldMessage depends on state that is not durable yet. It is sent once the batch numbered after is durable.
 type heldMessage struct {
 	after uint64
 	Message
@@ -70,7 +70,7 @@ func (n *Node) issue() *Persist {
 	return persist
 }
 
-// sendOrHold sends messages once the batch with the number after and all before it are durable.
+// sendOrHold sends messages now if the batch numbered after is durable. Otherwise it holds them until Persisted reports that batch.
 func (n *Node) sendOrHold(after uint64, messages []Message) {
 	if len(n.disk.pending) == 0 || n.disk.pending[0].number > after {
 		n.out.Send = append(n.out.Send, messages...)
@@ -173,7 +173,7 @@ func (n *Node) truncate(from Index) {
 	}
 }
 
-// replaceLog drops the whole log in favour of a snapshot. Nothing is durable until that change is.
+// replaceLog drops the whole log in favour of a snapshot. The durable index is 0 until storage has saved this change.
 func (n *Node) replaceLog(meta SnapshotMeta) {
 	n.log = raftLog{compacted: meta.Position}
 	n.disk.durable, n.disk.changedFrom, n.disk.cut = 0, 0, 0

@@ -24,8 +24,8 @@ const (
 	logsDiffer        peerTrigger = "logs_differ"        // a consistency check failed
 	requestLost       peerTrigger = "request_lost"       // entries got no reply; a lost probe is sent again
 	entriesGone       peerTrigger = "entries_gone"       // the next entry was compacted
-	snapshotInstalled peerTrigger = "snapshot_installed" // the peer has it
-	snapshotDropped   peerTrigger = "snapshot_dropped"   // there is a newer one, another peer needs one while chunks are lost, or the peer has another data directory
+	snapshotInstalled peerTrigger = "snapshot_installed" // the peer has installed the snapshot
+	snapshotDropped   peerTrigger = "snapshot_dropped"   // the leader stopped sending the snapshot; see chunkFailed and matchReply
 )
 
 var peerTransitions = map[PeerState]map[peerTrigger]PeerState{
@@ -54,20 +54,20 @@ type progress struct {
 	inflight       []inflight       // requests without a reply
 	limit          int              // entries in the next batch: halved by a failure, doubled by a success
 	retryAt        time.Time        // after a failure, nothing is sent before this time
-	contact        time.Time        // last reply to AppendEntries or InstallSnapshot
-	lastSent       time.Time        // last AppendEntries of any kind
+	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot
+	lastSent       time.Time        // send time of the last AppendEntries, including heartbeats
 	roundTrip      time.Duration    // about the lowest recent round trip of heartbeats, which do not wait for the disk; 0: not known
 	commitSent     Index            // highest commit index sent
 	deferredCommit Index            // commit index that waits for the next heartbeat
 	roundSent      uint64           // latest round of reads that a request will confirm
 	roundAcked     uint64           // latest round of reads that the peer has confirmed
 	leaseFrom      time.Time        // send time of the latest request that the peer accepted
-	sending        snapshotTransfer // in StateSnapshot
-	loaded         []Entry          // read from storage, because next has left memory
+	sending        snapshotTransfer // the snapshot being sent in StateSnapshot
+	loaded         []Entry          // entries read from storage, because the entry at next has left memory
 	lastLoad       uint64           // number of the load that read them
-	directory      string           // of the peer in the configuration; all of this is about this directory
-	replaced       bool             // another directory replies under this name: it gets no entries
-	removeAt       time.Time        // a removed peer is served until then; zero: it is a member
+	directory      string           // the peer's data directory in the configuration; another one needs a new progress
+	replaced       bool             // the peer replied with a different data directory, so it gets no entries
+	removeAt       time.Time        // the leader sends to a removed peer until then; zero: it is a member
 
 	// A joining peer catches up in rounds (thesis §4.2.1). Each round covers what the log held when it began.
 	joining    bool
@@ -179,12 +179,12 @@ const (
 type inflight struct {
 	requestID uint64
 	kind      requestKind
-	prev      Index  // of the consistency check
+	prev      Index  // PrevLogIndex of the request
 	last      Index  // up to here the logs match if it succeeds
-	round     uint64 // of reads that the reply confirms
+	round     uint64 // latest round of reads that the reply confirms
 	epoch     uint64
 	written   bool // the whole request has left
-	bytes     int  // of the entries' data
+	bytes     int  // size of the entries' data
 	sent      time.Time
 }
 
@@ -193,7 +193,7 @@ func (p *progress) find(requestID uint64) int {
 	return slices.IndexFunc(p.inflight, func(f inflight) bool { return f.requestID == requestID })
 }
 
-// count returns how many requests of a kind are in flight; of entries, only those of this epoch.
+// count returns how many requests of a kind are in flight. For sentEntries it counts only the current epoch.
 func (p *progress) count(kind requestKind) int {
 	count := 0
 	for _, f := range p.inflight {
@@ -204,7 +204,7 @@ func (p *progress) count(kind requestKind) int {
 	return count
 }
 
-// inflightBytes returns the data of all entries in flight, of every epoch.
+// inflightBytes returns the data size of all entries in flight, of every epoch.
 func (p *progress) inflightBytes() int {
 	bytes := 0
 	for _, f := range p.inflight {

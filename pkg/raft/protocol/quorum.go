@@ -6,7 +6,8 @@ import "slices"
 // set.
 type quorum [][]NodeID
 
-// tally counts votes. An election is won with a majority of each set, and lost when a majority of some set has rejected.
+// tally counts votes. An election is won with a majority of each set, and lost when so many voters of one set have rejected that a
+// majority is impossible.
 func (q quorum) tally(votes map[NodeID]bool) (won, lost bool) {
 	won = true
 	for _, voters := range q {

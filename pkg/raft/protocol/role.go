@@ -23,9 +23,9 @@ type Trigger string
 // The triggers.
 const (
 	StartPreVote  Trigger = "start_pre_vote" // the election timeout passed, or the leader's connection ended
-	StartElection Trigger = "start_election" // the same without pre-vote, or a pre-vote was won
+	StartElection Trigger = "start_election" // as StartPreVote if pre-vote is off; or a pre-vote was won, or TimeoutNow arrived
 	WinElection   Trigger = "win_election"   // a majority voted for this node
-	LoseElection  Trigger = "lose_election"  // a majority rejected
+	LoseElection  Trigger = "lose_election"  // so many voters rejected that a majority is impossible
 	HigherTerm    Trigger = "higher_term"    // a message had a higher term
 	LeaderFound   Trigger = "leader_found"   // the term's leader sent a request
 	GrantVote     Trigger = "grant_vote"     // this node voted for another
@@ -80,7 +80,7 @@ func (n *Node) become(trigger Trigger) {
 	n.campaign = campaign{}
 	n.progress = nil
 	if from == Leader {
-		n.leaderContact = n.now // otherwise it would be as old as the leadership
+		n.leaderContact = n.now // a leader does not update this field, so it still has a time before the election
 		n.dropReads()
 		n.endTransfer(nil)
 		n.endChange(ErrNotLeader)

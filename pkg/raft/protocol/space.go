@@ -8,7 +8,7 @@ import (
 // diskSpace tracks the free space of this node's disk. A full disk would stop the node, so the node refuses writes earlier. It reserves
 // space for its term, its vote and a snapshot, which lets it compact the log.
 type diskSpace struct {
-	free     int64     // once the whole log is saved
+	free     int64     // bytes that will be free once the whole log is saved
 	reported bool      // the last DiskFull event said that it is full
 	unknown  bool      // free must be measured again before the next decision that depends on it
 	transfer time.Time // when a leader without space tries again to hand over

@@ -47,7 +47,7 @@ type Status struct {
 	VotedFor     NodeID
 	Leader       NodeID // empty: not known
 	LeaderURL    string
-	FirstIndex   Index // of the log; LastIndex+1 if it has no entries
+	FirstIndex   Index // index of the log's first entry; LastIndex+1 if it has no entries
 	LastIndex    Index
 	LastTerm     Term
 	DurableIndex Index
@@ -56,13 +56,13 @@ type Status struct {
 	Snapshot     SnapshotMeta
 
 	Configuration          Configuration // the current one; shared, do not write to it
-	ConfigurationIndex     Index         // of its entry or of the snapshot that holds it; 0: the cluster started with it
+	ConfigurationIndex     Index         // index of its entry or of the snapshot that holds it; 0: the cluster started with it
 	ConfigurationCommitted bool
 
 	DiskFull      bool                  // a leader would refuse proposals, because the disk has too little space
 	DiskHangs     bool                  // storage has finished nothing for DiskTimeout
 	DiskWaiting   time.Time             // start of the current wait for storage to finish a batch; zero: none is pending
-	LeaderContact time.Time             // last request that was accepted from a leader; zero: none yet
+	LeaderContact time.Time             // when this node last accepted a leader's request, or stopped leading; zero: never
 	QuorumContact time.Time             // on a leader: when a majority had last replied
 	Peers         map[NodeID]PeerStatus // on a leader
 }

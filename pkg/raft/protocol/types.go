@@ -103,7 +103,7 @@ type State struct {
 	// slow followers.
 	Compacted Position
 	Applied   Position // an entry that the state machine had executed before; zero: not known. See Node.Recommit
-	// Older describes the first entries of the log, which storage has not loaded: the last one of each term.
+	// Older describes the first entries of the log, which storage has not loaded. It holds the last position of each of their terms.
 	Older          []Position
 	Configurations []Entry // the configurations among them
 	Entries        []Entry // all entries after those, without a gap

@@ -13,8 +13,8 @@ const (
 	Granted      VoteDecision = "granted"
 )
 
-// handleRequestVote handles a request for a vote or a pre-vote. A request for a vote in a higher term changes this node's term,
-// even if the vote is rejected.
+// handleRequestVote handles a request for a vote or a pre-vote. A vote request with a higher term makes this node enter that term,
+// unless the decision is NotMember or LeaderAlive. A pre-vote request never changes the term.
 func (n *Node) handleRequestVote(m Message, req RequestVoteRequest) {
 	decision := n.decideVote(m.From, req)
 	n.emit(VoteDecided{PreVote: req.PreVote, Candidate: m.From, Decision: decision})
@@ -22,16 +22,16 @@ func (n *Node) handleRequestVote(m Message, req RequestVoteRequest) {
 		if n.hard.VotedFor != m.From { // else the vote was sent before, and is durable or about to be
 			n.saveHardState(HardState{Term: n.hard.Term, VotedFor: m.From})
 		}
-		n.become(GrantVote) // a candidate or a leader has voted for itself
+		n.become(GrantVote) // only a follower or pre-candidate gets here: other roles have voted for themselves in this term
 		n.resetElectionTimer()
 	}
 	n.sendDurable(m.From, m.RequestID, RequestVoteReply{Identity: n.opts.Identity, Term: n.hard.Term, VoteGranted: decision == Granted})
 }
 
-// decideVote decides a request (§5.2, §5.4.1). It enters a higher term unless a leader is alive.
+// decideVote decides a request (§5.2, §5.4.1). It may enter the request's term; see handleRequestVote.
 func (n *Node) decideVote(from NodeID, req RequestVoteRequest) VoteDecision {
 	if len(n.config().Members) == 0 {
-		return NotMember // another node may have voted under this name before
+		return NotMember // not added yet: this node may replace one that has already voted under the same id
 	}
 	if req.Term == 0 || req.Term < n.hard.Term || req.PreVote && req.Term == n.hard.Term {
 		return StaleTerm

@@ -10,11 +10,11 @@ import (
 // Campaign runs the plans of many seeds on all processors.
 type Campaign struct {
 	Options Options // Trace is called by several goroutines at once
-	First   uint64  // seed
+	First   uint64  // the first seed
 	Seeds   uint64
 	Twice   bool              // each seed runs twice, and its digests must agree
 	Draw    func(uint64) Plan // nil: Draw
-	// Each gets every report, one at a time. If it returns false, the campaign ends after the lower seeds. nil: all run.
+	// Each gets every report, one at a time. If it returns false, no more seeds start, and the running ones finish. nil: all seeds run.
 	Each func(Report) bool
 }
 
@@ -22,8 +22,8 @@ type Campaign struct {
 type Totals struct {
 	Seeds     int
 	Events    int
-	Simulated time.Duration // of clusters
-	Took      time.Duration // of wall-clock time
+	Simulated time.Duration // virtual time of all runs
+	Took      time.Duration // wall-clock time
 	Counts    map[string]int
 	Failures  []Report
 	Undecided []uint64 // seeds whose history could not be judged in time

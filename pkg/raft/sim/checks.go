@@ -31,7 +31,7 @@ const (
 type Check struct {
 	Name string
 	Says string
-	When string // it is checked
+	When string // when the property is checked
 }
 
 // Checks lists all checks.

@@ -20,7 +20,7 @@ type client struct {
 	queue   []Request
 	op      *Operation // the present one
 	began   time.Duration
-	attempt int // counts all attempts; a late reply to an earlier one counts too
+	attempt int // number of the current attempt; a late reply to an earlier attempt can still end the operation
 }
 
 func newClient(r *run, index int) *client {
@@ -104,8 +104,8 @@ func (c *client) replyTimeout() time.Duration {
 	return between(c.rand, time.Second, 4*time.Second)
 }
 
-// choose returns the node to ask: the one that the client believes to be the leader, else any. After healing it is one of
-// the healed nodes.
+// choose returns the node to ask: the one that the client believes to be the leader, else any. After healing, a random choice is always
+// a healed node.
 func (c *client) choose() *server {
 	if s := c.r.byID[c.leader]; s != nil {
 		return s

@@ -27,7 +27,7 @@ type disk struct {
 	again    time.Duration // delay before the restart after a failed sync
 
 	stalledTo  time.Duration
-	bitFlipped bool // in the log
+	bitFlipped bool // flipBit has damaged the log
 
 	fills int   // FillDisk faults that have not ended
 	free  int64 // bytes that the disk reports during them
@@ -93,13 +93,13 @@ func (d *disk) change(step vfs.Step) (keep int, err error) {
 	return 0, nil
 }
 
-// faulted reports whether the disk explains an error of storage.
+// faulted reports whether an injected fault has happened, so that a storage error is expected.
 func (d *disk) faulted() bool { return d.dead || d.failed }
 
 // stopped resets the faults that end with the process.
 func (d *disk) stopped() { d.crashIn, d.dead, d.failSync, d.failed = 0, false, false, false }
 
-// lose removes what does not survive the end of the process, or of the power.
+// lose removes the data that does not survive a Kill or Power fault.
 func (d *disk) lose(how FaultKind) {
 	loss := vfs.KeepAll
 	if how == Power {

@@ -24,16 +24,16 @@ const (
 
 // drawing lays moments out on a page.
 type drawing struct {
-	columns []protocol.NodeID       // "" are the clients
-	x       map[protocol.NodeID]int // where each begins
-	width   int                     // of each
+	columns []protocol.NodeID       // "" is the column of the clients
+	x       map[protocol.NodeID]int // where each column begins
+	width   int                     // width of each column
 	sign    map[protocol.NodeID]rune
 	short   bool // AE instead of AppendEntries
 	stamp   string
 	out     []string
 }
 
-// draw draws the kept moments of all, which also say when a node leads or is down.
+// draw draws the moments in kept. It uses the full list, all, to track when a node leads or is down.
 func draw(all, kept []*moment, nodes []protocol.NodeID) []string {
 	d := &drawing{x: map[protocol.NodeID]int{}, sign: map[protocol.NodeID]rune{}}
 	d.layOut(kept, nodes)
@@ -106,7 +106,7 @@ func (m *moment) ends() (from, to protocol.NodeID) {
 	return m.node, m.node
 }
 
-// label is what stands on the arrow: the cause without its details.
+// label returns the text on the arrow: the cause without its details.
 func (m *moment) label() string {
 	if m.cause == nil {
 		return ""
@@ -227,7 +227,7 @@ func (d *drawing) arrow(line row, m *moment, effects string) string {
 	return effects
 }
 
-// failure writes the broken promise below the columns.
+// failure writes the failed check below the columns.
 func (d *drawing) failure(m *moment, f *Failure) {
 	for i, text := range wrap("BROKEN: "+plain(f.String()), pageWidth-margin-1, failureLines) {
 		line := newRow()

@@ -13,8 +13,8 @@ import (
 type faults struct {
 	r     *run
 	over  bool     // the cluster is being healed: no fault begins
-	ends  []func() // end the present faults, oldest first
-	wiped *server  // lost its disk and is still a member with its old data directory
+	ends  []func() // functions that end the current faults, oldest first
+	wiped *server  // the node that lost its disk and is still a member with its old data directory
 }
 
 func newFaults(r *run) faults { return faults{r: r} }

@@ -18,7 +18,7 @@ const (
 	calmTime        = 10 * electionTimeout
 	convergeLimit   = 100 * electionTimeout
 
-	mostChanges = 1 // of the leader within calmTime
+	mostChanges = 1 // leader changes allowed within calmTime
 )
 
 // heal ends the faults for one majority, which must then commit something in time. The other nodes stay broken, and some of
@@ -67,7 +67,8 @@ func (r *run) heal() {
 	r.liveness.open = false
 }
 
-// backlog returns the longest time in which one of the nodes applies the entries that it lacks. As a leader it answers after that.
+// backlog estimates the longest time that one of the nodes needs to apply its remaining entries. If that node becomes the leader,
+// clients must wait this long.
 func (r *run) backlog(nodes []*server) time.Duration {
 	var last, applied protocol.Index
 	for i, s := range nodes {
@@ -83,7 +84,8 @@ func (r *run) backlog(nodes []*server) time.Duration {
 	return time.Duration(int(last-applied)/t.ApplyBatch) * t.ApplyLatency
 }
 
-// drawCore draws the nodes to heal: the fewest that form a majority of every configuration that some node uses.
+// drawCore draws the core, the nodes that are healed first. It is a minimal set that forms a majority of every configuration that some
+// node uses.
 func (r *run) drawCore() []*server {
 	var configs []protocol.Configuration
 	for _, s := range r.servers {

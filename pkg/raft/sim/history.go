@@ -12,7 +12,7 @@ type history struct{ operations []porcupine.Operation }
 
 type outcome struct {
 	answer Outcome
-	value  content // of Get
+	value  content // the value that a Get returned
 	known  bool    // false: the client got no result
 }
 
@@ -55,11 +55,11 @@ func (r *run) unexplained(operations []porcupine.Operation) string {
 	return "key " + strings.Join(keys, ", ")
 }
 
-// content is the hash of a key's value. The search compares states far more often than it makes new ones. 0: the key is
-// absent.
+// content is the hash of a key's value. A hash is faster than the value, because the search compares states far more often than it
+// makes new ones. 0: the key is absent.
 type content uint64
 
-const empty content = 14695981039346656037 // FNV-1a's offset basis: of no bytes at all
+const empty content = 14695981039346656037 // FNV-1a's offset basis: the hash of an empty value
 
 func (c content) with(data string) content {
 	if c == 0 {

@@ -9,7 +9,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// startJobs starts the next job of each worker that is free. It ends after as long as a disk or a state machine may take.
+// startJobs starts the next job of each worker that is free. The job ends after the simulated latency of the disk or state machine.
 func (s *server) startJobs() {
 	for w := range engine.WorkerCount {
 		if job := s.engine.Begin(w); job != nil {

@@ -16,7 +16,7 @@ type promise struct {
 	heartbeat bool
 	to        protocol.NodeID
 	term      protocol.Term
-	index     protocol.Index // the sender's log is durable up to here
+	index     protocol.Index // the replying node's log is durable up to here
 }
 
 // promiseOf returns what a positive reply to a request would mean.
@@ -35,7 +35,7 @@ func promiseOf(m protocol.Message) promise {
 	return promise{term: termOf(m.Body)}
 }
 
-// accepted reports whether a reply is positive and means something.
+// accepted reports whether a reply grants a vote, or acknowledges entries or a snapshot.
 func accepted(b protocol.Body) bool {
 	switch b := b.(type) {
 	case protocol.RequestVoteReply:

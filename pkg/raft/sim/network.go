@@ -12,8 +12,8 @@ import (
 type network struct {
 	r       *run
 	randoms map[[2]protocol.NodeID]*rand.Rand
-	cut     map[[2]protocol.NodeID]int // from the first to the second
-	deaf    map[protocol.NodeID]int    // it receives no requests
+	cut     map[[2]protocol.NodeID]int // number of faults that cut the link, by {from, to}
+	deaf    map[protocol.NodeID]int    // number of faults that drop requests to the node
 	slow    map[protocol.NodeID]int
 	core    map[protocol.NodeID]bool // the healed majority: its links lose nothing unless they are cut
 }
@@ -45,7 +45,7 @@ func (n *network) random(from, to *server) *rand.Rand {
 // pending is a request that a node has received but not answered.
 type pending struct {
 	from      *server
-	life      int    // of the sender: only this incarnation waits for the reply
+	life      int    // the sender's server.life: only this incarnation waits for the reply
 	requestID uint64 // the sender's
 	promise   promise
 }

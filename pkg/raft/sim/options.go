@@ -20,7 +20,7 @@ type Report struct {
 
 	Events    int            // inputs of nodes, each with all its checks
 	Simulated time.Duration  // virtual time
-	Counts    map[string]int // of events by name; "undecided": 1 if the search for linearizability took too long
+	Counts    map[string]int // number of events by name; "undecided": 1 if the search for linearizability took too long
 }
 
 // Failure is a check that failed.

@@ -20,9 +20,9 @@ type oracle struct {
 	directory   map[string]*promised
 	acks        map[ackKey]protocol.Index // highest index acknowledged to the leader of a term
 
-	effects map[effectKey]Effect    // that happened
+	effects map[effectKey]Effect    // operations that took effect
 	at      []effectAt              // effect of entry i+1 at i
-	digests map[protocol.Index]seen // of the state after an index
+	digests map[protocol.Index]seen // digest of the state after an index
 
 	beats map[[2]protocol.NodeID]*beats
 }
@@ -30,14 +30,14 @@ type oracle struct {
 type entryRecord struct {
 	protocol.Entry
 	checksum uint32
-	before   protocol.Term // of the entry before
+	before   protocol.Term // term of the previous entry
 }
 
 // promised is what a node with this data directory has sent to others.
 type promised struct {
 	term  protocol.Term
 	votes map[protocol.Term]protocol.NodeID
-	voted protocol.Term     // the latest of them
+	voted protocol.Term     // the highest term in votes
 	acked protocol.Position // highest entry acknowledged; a later leader may have replaced it
 }
 
@@ -222,7 +222,7 @@ func (o *oracle) answered(s *server, m protocol.Message) {
 	}
 }
 
-// stopped keeps everything: votes and acknowledgements outlive the process.
+// stopped adds the stop to the digest. It keeps the node's votes and acknowledgements, because they must outlive the process.
 func (o *oracle) stopped(s *server) { o.r.digest.add(uint64(o.r.now), uint64(s.index)) }
 
 // leaderElected checks a new leader.

@@ -4,9 +4,9 @@ import (
 	"time"
 )
 
-// Plan is everything that happens to a cluster from outside. The rest (delays and losses of messages, latencies, election
-// timeouts) is drawn from Seed, separately for each link, disk and node. So a plan without one fault or request changes
-// little else.
+// Plan is everything that happens to a cluster from outside. The rest (delays and losses of messages, latencies, election timeouts) is
+// drawn from Seed, separately for each link, disk and node. So removing one fault or request from a plan has little effect on the rest
+// of the run.
 type Plan struct {
 	Seed     uint64
 	Nodes    int // voters at the start
@@ -26,7 +26,7 @@ type Plan struct {
 type Tuning struct {
 	SnapshotEntries int // entries between two snapshots
 	SnapshotBytes   int // bytes of the log between two snapshots
-	SnapshotKeep    int // entries kept below one; negative: none
+	SnapshotKeep    int // entries kept below a snapshot; negative: none
 	ChunkBytes      int
 	SegmentBytes    int64
 	MaxBatch        int
@@ -38,7 +38,7 @@ type Tuning struct {
 	ApplyLatency    time.Duration // the longest time to apply a batch
 	ApplyBatch      int           // entries applied at once
 	LeaseReads      bool
-	DisablePreVote  bool // with stickiness and check-quorum
+	DisablePreVote  bool // also disables stickiness and check-quorum
 }
 
 // Network is what happens to messages at all times.
@@ -52,7 +52,7 @@ type Network struct {
 
 // Disk is how long syncs take.
 type Disk struct {
-	Latency time.Duration // the longest
+	Latency time.Duration // the longest normal sync
 	Stall   float64       // share that take up to a second
 }
 
@@ -82,7 +82,7 @@ const (
 	Split     FaultKind = "split"      // two sides, drawn from Pick
 	Bridge    FaultKind = "bridge"     // two sides with only Target in common
 	Slow      FaultKind = "slow"       // messages to and from Target take up to a second
-	Snapshot  FaultKind = "snapshot"   // Target takes one
+	Snapshot  FaultKind = "snapshot"   // Target takes a snapshot
 	Transfer  FaultKind = "transfer"   // the leader transfers leadership to Other
 	Members   FaultKind = "members"    // the leader changes the members, drawn from Pick
 	Remove    FaultKind = "remove"     // the leader removes Other from the members
@@ -97,12 +97,12 @@ type Fault struct {
 	Kind   FaultKind
 	Target Target
 	Other  Target
-	Step   int    // Kill, Power: after this many further changes of Target's disk, or after 300 ms or For
+	Step   int    // Kill, Power: crash at the Step-th next disk change, at the latest after min(For, 300 ms); 0: at once
 	Pick   uint64 // seed for the fault's other random choices
 }
 
 // Target chooses a node when the fault happens.
 type Target struct {
-	Leader bool // the leader, if there is one
-	Node   int  // else this one, from 0
+	Leader bool // choose the current leader; if there is none, the fault is skipped
+	Node   int  // the node to choose if Leader is false, counted from 0
 }

@@ -45,7 +45,7 @@ func Draw(seed uint64) Plan {
 		p.Spares = 0
 	}
 	if p.Network.Delay > 50*time.Millisecond {
-		p.Tuning.LeaseReads = false // no lease would last
+		p.Tuning.LeaseReads = false // a lease would expire too soon to be useful
 	}
 	if r.IntN(8) == 0 { // without pre-vote, a node with few links can disturb the others forever
 		p.Tuning.DisablePreVote, p.Tuning.LeaseReads, p.Broken = true, false, false

@@ -26,7 +26,7 @@ func (p Plan) String() string {
 	return b.String()
 }
 
-// fewRequests are listed one by one.
+// fewRequests is the largest number of requests that String lists one by one.
 const fewRequests = 8
 
 func counted(n int, what string) string {

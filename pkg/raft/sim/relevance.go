@@ -18,8 +18,8 @@ const (
 	essential             // what the failure names, and the failure itself
 )
 
-// rankAll walks back from the end of a run: the changes of the nodes concerned, the messages that brought them, and what
-// their senders had done by then (happens-before).
+// rankAll ranks each moment, walking back from the end of the run. It starts at the nodes that the failure names, and follows the
+// messages that changed them back to their senders (happens-before).
 func rankAll(all []*moment) {
 	if len(all) == 0 {
 		return

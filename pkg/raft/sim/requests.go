@@ -9,10 +9,10 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// reply is a node's reply to a client. With elsewhere, the client should ask leader, if that is known.
+// reply is a node's reply to a client. If elsewhere is true, the client should ask leader, if that is known.
 type reply struct {
 	answer    Answer
-	value     Value // of Get
+	value     Value // the result of a Get
 	elsewhere bool
 	leader    protocol.NodeID
 }

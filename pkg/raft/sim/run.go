@@ -25,15 +25,15 @@ type run struct {
 	faults   faults
 
 	digest     digest
-	operations uint64 // begun
+	operations uint64 // number of operations that have begun
 	events     int
 	acting     protocol.NodeID // node that got the last input
 	counts     map[string]int
 	failure    *Failure // the first one; nothing happens after it
 }
 
-// Run runs a cluster according to plan and checks it. The result depends only on the arguments: there is no clock, no
-// goroutine and no other randomness. The exception is the final search for linearizability, which gives up after 20 s:
+// Run runs a cluster according to plan and checks it. The result depends only on the arguments: there is no clock, no goroutine and no
+// other randomness. The exception is the final search for linearizability, which gives up after judgeLimit and then sets
 // Counts["undecided"].
 func Run(o Options, plan Plan) (report Report) {
 	r := newRun(o, plan)

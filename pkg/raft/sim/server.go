@@ -33,12 +33,12 @@ type server struct {
 	directory string
 	address   string // advertised to peers; the network delivers by id
 
-	*protocol.Node // the engine's, to read it
+	*protocol.Node // the engine's node; call methods that return an Output only through the engine
 	engine         *engine.Engine
 	before         protocol.Configuration // in force before the last input
 	log            *storage.Log
 	machine        Machine
-	wake           time.Duration // when the next look at the timers is scheduled; 0: none is
+	wake           time.Duration // time of the next scheduled tick; 0: none
 
 	chunks        map[protocol.NodeID]*engine.ChunkReader
 	pending       map[uint64]pending // requests of peers without a reply, by requestID
@@ -178,7 +178,7 @@ func (s *server) input(give engine.Input) {
 	s.change(func(now time.Time) protocol.Output { return s.engine.Step(now, give) })
 }
 
-// change changes the engine, judges the step and delivers the output. A leader then replicates.
+// change runs one step of the engine, checks the step and delivers the output. A leader then replicates.
 func (s *server) change(change func(now time.Time) protocol.Output) {
 	s.step(change)
 	if s.up && s.Role() == protocol.Leader {
@@ -241,7 +241,7 @@ func (s *server) deliver(out protocol.Output) {
 	}
 }
 
-// settle schedules the next look at the timers, and starts the jobs that are ready.
+// settle schedules the next tick, and starts the jobs that are ready.
 func (s *server) settle() {
 	due := s.Deadline()
 	if s.Role() == protocol.Leader {
@@ -259,7 +259,7 @@ func (s *server) settle() {
 	s.startJobs()
 }
 
-// look gives the node a tick. Only the earliest scheduled look counts.
+// look gives the node a tick. It does nothing if settle has scheduled a different time since.
 func (s *server) look(planned time.Duration) {
 	if s.wake != planned {
 		return

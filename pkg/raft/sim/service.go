@@ -18,8 +18,8 @@ type Service interface {
 type Machine interface {
 	raft.StateMachine
 
-	// Write proposes an operation with propose and returns its error unchanged. The returned function returns the answer
-	// once there is one. It is called after each applied entry, each restore, and each change of leadership.
+	// Write proposes an operation by calling propose, and returns propose's error unchanged. The returned function returns the answer
+	// once there is one. It is called after each applied batch, each restore, and each change of leadership.
 	Write(op Operation, now time.Time, propose func(command []byte) (protocol.Position, error)) (func() (Answer, bool), error)
 	// Read returns a key's value in the applied state.
 	Read(key string) Value
@@ -33,11 +33,11 @@ type Machine interface {
 
 // Operation is one request of a client. A client that repeats it sends the same value.
 type Operation struct {
-	ID      uint64 // of the operation, from 1, unique in a run
+	ID      uint64 // counted from 1, unique in a run
 	Kind    OperationKind
 	Client  int
-	Session string // what Open answered; empty for Open
-	Number  uint64 // of the session's operations, from 1; 0 for Open and Get
+	Session string // the session id that Open returned; empty for Open and Get
+	Number  uint64 // sequence number within the session, from 1; 0 for Open and Get
 	Key     string
 	Value   string
 }
@@ -50,7 +50,7 @@ type OperationKind string
 
 // The operations. All except Get and Open take effect once, however often they are repeated.
 const (
-	Open   OperationKind = "open"   // a session
+	Open   OperationKind = "open"   // opens a session
 	Put    OperationKind = "put"    // the key's value becomes Value
 	Append OperationKind = "append" // Value is appended to the key's value
 	Create OperationKind = "create" // as Put, if the key is absent
@@ -67,8 +67,8 @@ type Value struct {
 // Answer is the result of an attempt.
 type Answer struct {
 	Outcome Outcome
-	Session string // of Open
-	Reason  string // of Unknown and Refused, for traces
+	Session string // the new session id, for Open
+	Reason  string // why the outcome is Unknown or Refused, for traces
 }
 
 // Outcome of an attempt.
@@ -78,7 +78,7 @@ type Outcome int
 const (
 	Unknown    Outcome = iota
 	Done               // it took effect, in this attempt or an earlier one
-	KeyExisted         // only of Create: the key existed
+	KeyExisted         // only for Create: the key existed
 	Refused            // it had no effect and never will
 )
 
@@ -86,7 +86,7 @@ const (
 type Effect struct {
 	Index     protocol.Index
 	Client    string // the session
-	Number    uint64 // of the session's operation
+	Number    uint64 // the operation's sequence number within the session
 	TookPlace bool   // false: it was repeated or refused
 	Answer    Outcome
 }

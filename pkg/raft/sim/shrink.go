@@ -46,13 +46,13 @@ func size(p Plan) string {
 // shrinker holds the smallest plan found so far.
 type shrinker struct {
 	run      func(Plan) Report
-	left     int             // runs
+	left     int             // number of runs that are left
 	tried    map[uint64]bool // plans, by key
 	accepted int
 	fine     bool // try single elements, because removing larger groups does not help any more
 
 	plan   Plan
-	report Report // of plan
+	report Report // the result of running plan
 }
 
 // passes run one after another, as long as one of them helps.
@@ -73,7 +73,7 @@ var passes = []struct {
 // otherSeeds are tried when a smaller plan does not fail: what was left out has changed the random draws of the rest.
 var otherSeeds = []uint64{1, 2, 3}
 
-// manySeeds are for changes that affect all draws and are worth the runs.
+// manySeeds are tried when nodes are removed. That changes all random draws, and a smaller cluster is worth the extra runs.
 var manySeeds = []uint64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}
 
 // accept keeps a plan if it fails the same check, under its own seed or another.

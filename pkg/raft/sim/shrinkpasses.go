@@ -68,7 +68,7 @@ func (s *shrinker) drop(count func(Plan) int, without func(p Plan, from, to int)
 	}
 }
 
-// leastNodes is the smallest cluster that readers expect: its majority is neither one node nor all.
+// leastNodes is the smallest cluster that Shrink tries. In a smaller one, a majority would need every node.
 const leastNodes = 3
 
 // dropNodes tries smaller clusters.

@@ -99,8 +99,8 @@ func (f *BackupFile) Data() io.Reader {
 
 type backupData struct {
 	content *snapContent
-	block   int64  // number of the next one
-	unread  []byte // of the block before, in buf
+	block   int64  // number of the next block
+	unread  []byte // the unread rest of the previous block; points into buf
 	buf     []byte
 }
 

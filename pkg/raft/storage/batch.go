@@ -145,8 +145,8 @@ type records interface {
 	addEntry(protocol.Entry) error // data aliases the batch
 }
 
-// decodeBatch passes the records of a verified batch to to. Its errors are not errDamaged, because the checksum shows
-// that these bytes were written.
+// decodeBatch passes the records of a verified batch to a receiver. Its errors never wrap errDamaged: the checksum is correct, so the
+// batch cannot be a torn write.
 func decodeBatch(b []byte, to records) error {
 	rest := b[batchHeadBytes : len(b)-batchTailBytes]
 	for n := binary.BigEndian.Uint32(b[8:]); n > 0; n-- {

@@ -13,9 +13,9 @@ const scanBuffer = 256 << 10
 // batchScanner reads the batches of one segment in order.
 type batchScanner struct {
 	name string
-	at   place // of the next batch
+	at   place // place of the next batch
 	last int64 // offset of the batch that next returned last; 0 before the first
-	size int64 // of the file
+	size int64 // size of the file
 	r    *bufio.Reader
 }
 

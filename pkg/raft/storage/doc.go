@@ -26,10 +26,9 @@
 //
 // # Concurrency
 //
-// Persist must not be called concurrently with itself. All other methods may be called at any time. Locks are taken in this
-// order: Log.disk; snapshots.save, receive, names; snapshots.mu; entryPlaces.mu; dataDir.observing. The first four are held
-// during I/O. Persist takes none of the locks save, receive and names, so it never waits for a snapshot. ReadEntries does not wait
-// for Persist.
+// Persist must not be called concurrently with itself. All other methods may be called at any time. Locks are taken in this order:
+// Log.disk; snapshots.save, receive, names; snapshots.mu; entryPlaces.mu. The first four are held during I/O. Persist takes none of the
+// locks save, receive and names, so it never waits for a snapshot. ReadEntries does not wait for Persist.
 //
 // # Limits
 //

@@ -16,7 +16,7 @@ type entryPlaces struct {
 	mu     sync.Mutex   // guards what follows; never held during I/O
 	places []entryPlace // ascending by index and by place
 	end    entryPlace   // the log is durable up to here
-	log    termIndex    // of the durable log
+	log    termIndex    // terms of the durable log
 }
 
 // entryPlace is the place of a batch and the index of its first entry.
@@ -26,7 +26,7 @@ type entryPlace struct {
 	offset  int64
 }
 
-// wrote notes a batch with entries. They replace all from first on.
+// wrote notes a batch with entries. They replace all entries with index first or higher.
 func (p *entryPlaces) wrote(first protocol.Index, segment uint64, offset int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -52,8 +52,8 @@ func (p *entryPlaces) dropped(first uint64) {
 	p.places = slices.DeleteFunc(p.places, func(at entryPlace) bool { return at.segment < first })
 }
 
-// find returns where to begin to read for the entry at i, where the durable log ends, and its terms. ok is false if no place
-// is known: then the entry is not durable yet.
+// find returns where to start reading for entry i, where the durable log ends, and the log's terms. ok is false if the entry is not
+// durable yet, or its segment was removed.
 func (p *entryPlaces) find(i protocol.Index) (from, end entryPlace, log termIndex, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -21,7 +21,7 @@ var (
 	ErrFailed = errors.New("storage failed")
 	// ErrClosed means that Close was called.
 	ErrClosed = errors.New("storage is closed")
-	// ErrNoSnapshot means that the snapshot is not stored, or not any more. Take a newer one.
+	// ErrNoSnapshot means that the snapshot is not stored, or not any more. Open a newer snapshot instead.
 	ErrNoSnapshot = fmt.Errorf("no such snapshot: %w", fs.ErrNotExist)
 	// ErrCompacted means that a snapshot has replaced an entry that ReadEntries was asked for. Read the snapshot.
 	ErrCompacted = fmt.Errorf("a snapshot has replaced the entry: %w", fs.ErrNotExist)
@@ -40,7 +40,7 @@ var errDamaged = errors.New("does not verify")
 // CorruptError means that the data directory is damaged, and not only by a torn write. Open has changed nothing.
 type CorruptError struct {
 	File   string // path of the damaged or missing file
-	Offset int64  // of the first damaged batch, in bytes; 0 for the whole file
+	Offset int64  // offset of the first damaged batch, in bytes; 0 for the whole file
 	Err    error
 }
 

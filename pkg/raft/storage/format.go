@@ -18,9 +18,9 @@ const (
 	batchHeadBytes  = 16
 	batchTailBytes  = 8
 	recordHeadBytes = 5
-	entryHeadBytes  = 17 // of an entry record's payload
-	stateHeadBytes  = 8  // of a hard state record's payload, without the vote
-	baseHeadBytes   = 45 // of a base record's payload
+	entryHeadBytes  = 17 // fixed part of an entry record's payload
+	stateHeadBytes  = 8  // fixed part of a hard state record's payload, without the vote
+	baseHeadBytes   = 45 // fixed part of a base record's payload
 	alignment       = 8  // batches start and end at multiples of this
 
 	maxRecordBytes = 64 << 20 // payload of one record

@@ -12,7 +12,7 @@ type group struct {
 	install *base // takes effect before the entries
 	entries []protocol.Entry
 	compact *base     // takes effect after them
-	terms   termIndex // of the log with the group
+	terms   termIndex // the log's terms as they will be after this group is written
 }
 
 func (g *group) isEmpty(hard protocol.HardState) bool {
@@ -21,9 +21,9 @@ func (g *group) isEmpty(hard protocol.HardState) bool {
 
 // gather checks the batches and combines them.
 //
-// Only the last hard state is written, before all entries. So a term or vote may become durable before entries of an
-// earlier term, but never after entries of its own term. Entries before an installed snapshot are dropped. Both are
-// safe, because nobody learns of a batch until the whole group is durable.
+// Only the last hard state is written, before all entries. So a term or vote may become durable before entries of an earlier term, but
+// never after entries of its own term. Entries before an installed snapshot are dropped. Both are safe, because Persist reports no
+// batch as saved until the whole group is durable.
 func (l *Log) gather(batches []protocol.Persist) (group, error) {
 	g := group{hard: l.hard, terms: l.terms.clone()}
 	for _, b := range batches {

@@ -21,7 +21,7 @@ type Report struct {
 	Bootstrap   []protocol.NodeID // the cluster's first voters; empty if the node joined the cluster
 	MarkSegment uint64            // the log is known to be synced up to MarkOffset of this segment; 0: no mark
 	MarkOffset  int64
-	Applied     protocol.Position // of the last entry that is known to have been applied; zero: not known
+	Applied     protocol.Position // position of the last entry that is known to have been applied; zero: not known
 
 	Segments  []SegmentReport
 	Snapshots []SnapshotReport
@@ -83,7 +83,7 @@ type TermReport struct {
 // RecordReport describes one record of the log.
 type RecordReport struct {
 	File   string
-	Offset int64 // of its batch
+	Offset int64 // offset of the record's batch
 	Text   string
 }
 

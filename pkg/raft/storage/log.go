@@ -25,13 +25,13 @@ type Log struct {
 	directory      directoryID
 	mark           *handle
 	applied        appliedRecord // has its own lock
-	segment        *handle       // the last one; the next write is at offset
+	segment        *handle       // the last segment; the next write is at offset
 	number         uint64
 	offset         int64
-	previousLength int64 // of the previous segment
+	previousLength int64 // length of the previous segment
 	nameUnsynced   bool  // the directory entry of segment is not durable yet
 	closed         closedSegments
-	terms          termIndex   // of the written log
+	terms          termIndex   // terms of all written entries, synced or not
 	places         entryPlaces // has its own lock
 	hard           protocol.HardState
 	base           base // the newest base record, with reset always false
@@ -44,10 +44,10 @@ type Log struct {
 
 // stats describes the size of a Log.
 type stats struct {
-	logBytes  int64 // of all segments
+	logBytes  int64 // total size of all segments
 	segments  int
 	compacted protocol.Position // the log begins after this entry; zero: at index 1
-	lastIndex protocol.Index    // of the last durable entry, or compacted.Index if there is none
+	lastIndex protocol.Index    // index of the last durable entry, or compacted.Index if there is none
 }
 
 func (l *Log) stats() stats {
@@ -101,7 +101,7 @@ func (l *Log) write(g group) error {
 		}
 		rest = rest[n:]
 		if len(rest) == 0 && g.compact != nil {
-			b.bases = append(b.bases, *g.compact) // the last batch, because the compacted entries must be in the log
+			b.bases = append(b.bases, *g.compact) // in the last batch, because it may compact entries of this group
 		}
 		if err := l.append(b); err != nil || len(rest) == 0 {
 			return err

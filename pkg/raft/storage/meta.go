@@ -19,7 +19,7 @@ type meta struct {
 	Directory string          `json:"directory"` // 32 hex digits
 	// Bootstrap lists the cluster's first voters, ascending. It is empty if the node joined the cluster.
 	Bootstrap []protocol.NodeID `json:"bootstrap"`
-	CRC32C    uint32            `json:"crc32c"` // of the other fields, each followed by a zero byte
+	CRC32C    uint32            `json:"crc32c"` // checksum of the other fields, each followed by a zero byte
 }
 
 func (m meta) checksum() uint32 {

@@ -39,7 +39,7 @@ type Options struct {
 	// LogMemoryBytes limits the entries that Open returns. The others are described by protocol.State.Older, and ReadEntries
 	// reads them. 0: 8 MiB; negative: no limit.
 	LogMemoryBytes int
-	MinFreeBytes   int64        // SaveSnapshot gives up, with syscall.ENOSPC, when the disk has less left
+	MinFreeBytes   int64        // SaveSnapshot gives up, with syscall.ENOSPC, when fewer bytes are free
 	FS             FS           // nil: the real file system
 	Rand           io.Reader    // source of a new directory's id; nil: crypto/rand
 	Logger         *slog.Logger // nil discards

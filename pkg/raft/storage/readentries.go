@@ -23,7 +23,7 @@ func (l *Log) ReadEntries(first protocol.Index, size int) ([]protocol.Entry, err
 		}
 		r := &entryReader{log: log, next: first, size: size}
 		err := l.scanEntries(r, from, end)
-		// A segment can be removed before it is opened. Then places knows a later one.
+		// Compaction can remove a segment between find and scanEntries. In that case, look up the place again.
 		if !errors.Is(err, fs.ErrNotExist) {
 			return r.found, err
 		}

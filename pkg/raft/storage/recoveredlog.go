@@ -8,13 +8,13 @@ import (
 
 // recoveredLog is the log as far as recovery has read it. Only the last entries are in memory.
 type recoveredLog struct {
-	// terms covers all entries. It begins after the floor, the index before the first recovered entry. That can be above the
-	// compacted index if segments were removed. Then a later base record must confirm that.
+	// terms covers all entries. It begins after the floor, the index before the first recovered entry. If segments were removed, the
+	// floor can be above the compacted index read so far. A later base record must then compact the log at least up to the floor.
 	terms          termIndex
-	configurations []protocol.Entry // all in the log
-	entries        []protocol.Entry // the last ones
+	configurations []protocol.Entry // all configuration entries in the log
+	entries        []protocol.Entry // the newest entries, which are kept in memory
 	bytes          int              // protocol.LogBytes of entries
-	limit          int              // of bytes; negative: none
+	limit          int              // upper limit for bytes; negative: none
 }
 
 func (l *recoveredLog) floor() protocol.Index { return l.terms.compacted.Index }
@@ -82,7 +82,7 @@ func (l *recoveredLog) fill(state *protocol.State) {
 	state.Entries, state.Older, state.Configurations = l.entries, l.terms.upTo(first-1), nil
 	for _, c := range l.configurations {
 		if c.Index < first {
-			c.Data = slices.Clone(c.Data) // it is a part of a whole batch
+			c.Data = slices.Clone(c.Data) // otherwise Data would keep the buffer of its whole batch in memory
 			state.Configurations = append(state.Configurations, c)
 		}
 	}

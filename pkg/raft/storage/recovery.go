@@ -32,10 +32,10 @@ type tail struct {
 	segment        *handle
 	number         uint64
 	first          protocol.Index // for the header, if the segment must be written again
-	previousLength int64          // of the previous segment; 0 for the first
+	previousLength int64          // length of the previous segment; 0 for the first
 	last           int64          // offset of the last whole batch; 0 if it is the first, so that it includes the header
 	end            int64          // where the last whole batch ends; 0 if there is none
-	size           int64          // of the file; the bytes from end to size are torn
+	size           int64          // size of the file; the bytes from end to size are torn
 }
 
 // read reads all segments. If it succeeds, r.tail has the last one open.
@@ -63,8 +63,8 @@ func (r *recovery) read() error {
 	return nil
 }
 
-// segments returns the numbers of the segments after the last gap. The last one must not be before the marked one.
-// read uses the base records to decide whether the earlier segments are needed.
+// segments returns the numbers of the segments after the last gap. It fails if the mark names a segment after the last one. read uses
+// the base records to decide whether the earlier segments are needed.
 func (r *recovery) segments() ([]uint64, error) {
 	names, err := r.dir.fs.ReadDir(r.dir.path(logDir))
 	if err != nil {
@@ -211,7 +211,7 @@ func (r *recovery) classify(bad int64, damage error, last bool) error {
 type replay struct {
 	*recovery
 	hasState bool
-	first    protocol.Index // of its entries; 0: it has none
+	first    protocol.Index // index of the batch's first entry; 0: it has none
 }
 
 // take applies a verified batch, which begins at offset.

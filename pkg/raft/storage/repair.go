@@ -77,7 +77,7 @@ func (r *recovery) rewrite() error {
 		return readError(t.segment.name, t.last, err)
 	}
 	at := place{r.directory, t.number, max(t.last, headerBytes)}
-	if err := checkBatch(b[at.offset-t.last:], at); err != nil { // the kernel may have dropped such pages meanwhile
+	if err := checkBatch(b[at.offset-t.last:], at); err != nil { // the kernel may have dropped pages of a failed sync meanwhile
 		return fmt.Errorf("%s: the batch at offset %d has changed since it was first read: %w", r.dir.path(t.segment.name), at.offset, err)
 	}
 	return r.dir.write(t.segment, b, t.last)

@@ -23,7 +23,7 @@ func (c closedSegments) cut(index protocol.Index) {
 	}
 }
 
-// first returns the number of the first segment; last is the one that is written.
+// first returns the number of the first segment. last is the number of the segment that is open for writing.
 func (c closedSegments) first(last uint64) uint64 { return last - uint64(len(c)) }
 
 func (c closedSegments) bytes() int64 {
@@ -62,7 +62,7 @@ func (l *Log) FreeSpace() (int64, error) {
 	return free, err
 }
 
-// discard removes segments that had been removed before a power loss.
+// discard removes segments that were removed earlier and that a power loss restored.
 func (l *Log) discard(numbers []uint64) error {
 	var names []string
 	for _, number := range numbers {

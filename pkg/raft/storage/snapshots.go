@@ -17,8 +17,8 @@ const (
 	savingName    = snapDir + "/saving"
 	receivingName = snapDir + "/receiving"
 
-	keptSnapshots = 2 // usable ones
-	maxPending    = 4 // not usable yet
+	keptSnapshots = 2 // how many usable snapshots are kept
+	maxPending    = 4 // how many snapshots are kept that are not usable yet
 )
 
 // snapshots manages the snapshot files of a data directory. The package comment gives the order of the locks.
@@ -35,7 +35,7 @@ type snapshots struct {
 	names    sync.Mutex // held while files in snap/ are renamed or removed
 
 	mu     sync.Mutex        // guards the fields below; never held during I/O
-	log    termIndex         // of the durable log
+	log    termIndex         // terms of the durable log
 	stored []*storedSnapshot // ascending by index
 	closed bool
 }

@@ -68,8 +68,8 @@ func (d *snapshotWriter) discard() {
 type blockSums struct {
 	size   int64
 	all    uint32   // checksum of all data
-	blocks []uint32 // of the complete blocks
-	block  uint32   // of the current block so far
+	blocks []uint32 // checksums of the complete blocks
+	block  uint32   // checksum of the current block so far
 }
 
 // Write implements io.Writer. It never fails.

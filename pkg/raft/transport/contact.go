@@ -12,14 +12,14 @@ import (
 
 // contact records the failed calls to one peer since its last successful call.
 type contact struct {
-	first, last time.Time // failed calls; zero: none
+	first, last time.Time // times of the first and the last failed call
 	logged      []error   // the causes that were logged; each is logged once
 }
 
 // misconfigurations are errors that only the operator can correct.
 var misconfigurations = []error{ErrNoAddress, ErrWrongCluster, ErrWrongReceiver}
 
-// errNoAnswer stands in contact.logged for every error that is not a misconfiguration.
+// errNoAnswer represents, in contact.logged, every error that is not a misconfiguration.
 var errNoAnswer = errors.New("no answer")
 
 // called notes how a call to a peer has ended. It logs when the peer stops answering and when it answers again. If the
@@ -50,7 +50,8 @@ func (t *Transport) called(to protocol.NodeID, err error) {
 	t.tryNextAddressLocked(to, now, err)
 }
 
-// logFailureLocked logs a misconfiguration at once, and other errors if the peer has not answered for Options.SilentAfter.
+// logFailureLocked logs each cause of failure once, after calls to the peer have failed for Options.SilentAfter. It logs a
+// misconfiguration at once, unless the peer has several addresses: another one may be correct.
 func (t *Transport) logFailureLocked(to protocol.NodeID, c *contact, err error) {
 	p := t.peers[to]
 	if p != nil && p.removal != nil {
@@ -105,8 +106,8 @@ func (t *Transport) announced(h *Header) {
 	}
 }
 
-// logDuplicateLocked logs once that two processes have the same id. A node that was removed and added again is no duplicate:
-// for a moment its requests may arrive before the configuration that names its new directory.
+// logDuplicateLocked logs once that two processes have the same id. It first waits for Options.SilentAfter, because a node that was
+// removed and added again looks like a duplicate until the configuration with its new directory arrives.
 func (t *Transport) logDuplicateLocked(h *Header, m protocol.Member) {
 	d := t.duplicates[h.From]
 	if d.directory != h.Directory {
@@ -125,6 +126,6 @@ func (t *Transport) logDuplicateLocked(h *Header, m protocol.Member) {
 // duplicate is a process that sends requests under a member's id from another data directory.
 type duplicate struct {
 	directory string
-	since     time.Time // of its first request
+	since     time.Time // time of its first request
 	logged    bool
 }

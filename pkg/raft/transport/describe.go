@@ -33,7 +33,7 @@ func (s *NodeService) Describe(args *DescribeArgs, reply *DescribeReply) error {
 	return nil
 }
 
-// Describe returns the text of a peer's Options.Describe. Errors are for people, and are not logged.
+// Describe returns the text of a peer's Options.Describe. Its errors are worded for display to the user, and are not logged.
 func (t *Transport) Describe(ctx context.Context, peer protocol.NodeID) (string, error) {
 	p, err := t.startCall(peer)
 	if err != nil {

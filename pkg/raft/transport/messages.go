@@ -44,10 +44,10 @@ type Header struct {
 	Cluster   string
 	From, To  protocol.NodeID
 	Directory string // id of the sender's data directory
-	Address   string // host:port at which the sender can be dialled, as it says itself; empty: not known
+	Address   string // host:port that the sender advertises; empty: not known
 
-	conn *wire.Conn // over which the request arrived
-	seq  uint64     // its number on conn
+	conn *wire.Conn // the connection over which the request arrived
+	seq  uint64     // the request's sequence number on conn
 }
 
 // Arrived implements wire.Arriver.

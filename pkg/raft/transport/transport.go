@@ -20,13 +20,13 @@ type Options struct {
 	Directory   string                     // id of the data directory
 	Address     string                     // host:port at which peers reach this node; they learn it from its requests
 	Peers       map[protocol.NodeID]string // host:port for each peer; used if the members' own addresses are not known or fail
-	HTTPAddress string                     // of this node's API; sent to HTTP clients that connect to the peer port by mistake
+	HTTPAddress string                     // this node's API address; sent to HTTP clients that dial the peer port by mistake
 	// FixedPeers makes Peers take precedence: the peers in it are dialled there and nowhere else, as behind a proxy.
 	FixedPeers bool
 
 	Security Security // nil: connections are plain TCP, and everybody who can connect can vote
 
-	Describe func() string // answers the peers' Transport.Describe; nil: with ""
+	Describe func() string // returns the text for a peer that calls Transport.Describe; nil: the text is empty
 
 	DialTimeout time.Duration // 0: 1 s
 	BackoffMax  time.Duration // longest wait between two dials; 0: 100 ms, so that a restarted peer is found soon
@@ -41,7 +41,7 @@ type Options struct {
 type Security interface {
 	// Dial connects to the node id. It fails if another node answers.
 	Dial(ctx context.Context, id, address string) (net.Conn, error)
-	// Accept returns the connection to use instead of one that a node has opened, and that node's id.
+	// Accept secures an incoming connection. It returns the secured connection and the id of the node that dialled.
 	Accept(ctx context.Context, conn net.Conn) (secured net.Conn, id string, err error)
 }
 
@@ -54,9 +54,9 @@ type Transport struct {
 
 	mu         sync.Mutex // guards the fields down to closed
 	peers      map[protocol.NodeID]*peer
-	members    map[protocol.NodeID]protocol.Member // of SetMembers
-	addresses  map[protocol.NodeID]string          // that the members name in their requests
-	contacts   map[protocol.NodeID]*contact        // of peers that have not answered the last call
+	members    map[protocol.NodeID]protocol.Member // from the last call of SetMembers
+	addresses  map[protocol.NodeID]string          // the address that each member advertises in its requests
+	contacts   map[protocol.NodeID]*contact        // failed calls, for each peer whose last call failed
 	duplicates map[protocol.NodeID]duplicate
 	closed     bool
 
@@ -109,8 +109,8 @@ func (t *Transport) newClient(id protocol.NodeID, address string, metrics wire.C
 	return wire.NewClient(options)
 }
 
-// Call implements raft.Transport. It returns ErrNoAddress, ErrWrongCluster, ErrWrongReceiver, ErrStopping, or an error of
-// package wire. It logs when a peer stops answering, and when it answers again.
+// Call implements raft.Transport. It returns ErrNoAddress, ErrWrongCluster, ErrWrongReceiver, ErrWrongSender, ErrStopping, or an error
+// of package wire. It logs when a peer stops answering, and when it answers again.
 func (t *Transport) Call(ctx context.Context, to protocol.NodeID, request protocol.Body, written func()) (protocol.Body, error) {
 	reply, err := t.call(ctx, to, request, written)
 	t.called(to, err)

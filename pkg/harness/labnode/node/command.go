@@ -7,11 +7,11 @@ import (
 
 // command is an entry of the log. Raft carries it as JSON text, so that it is readable in the messages between the nodes.
 type command struct {
-	ID      string `json:"id"` // of the request that waits for it
+	ID      string `json:"id"` // identifies the request that waits for this command
 	Op      string `json:"op"` // put, append, cas, delete, get or session
 	Key     string `json:"key,omitempty"`
 	Value   []byte `json:"value,omitempty"`
-	Expect  int    `json:"expect,omitempty"` // cas: revision of the key; 0: it does not exist
+	Expect  int    `json:"expect,omitempty"` // cas: expected revision; 0: the key must not exist
 	Session int    `json:"session,omitempty"`
 	Seq     uint64 `json:"seq,omitempty"` // number of the write within the session
 }

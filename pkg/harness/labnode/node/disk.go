@@ -25,7 +25,7 @@ type disk struct {
 	files [2]*os.File
 
 	mu     sync.Mutex // guards the fields below
-	number uint64     // of the last save
+	number uint64     // sequence number of the last save
 }
 
 const diskHead = 4 + 3*8
@@ -59,7 +59,7 @@ func syncFolder(dir string) error {
 	return errors.Join(folder.Sync(), folder.Close())
 }
 
-// save returns when the newest state is on the disk. read returns it; it is called while no other save runs.
+// save writes the state that read returns, and syncs it. It calls read under the lock, so an older state never replaces a newer one.
 func (d *disk) save(read func() (state, snapshot []byte)) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -31,7 +31,7 @@ type event struct {
 	Role    string      `json:"role,omitempty"`
 	First   int         `json:"first,omitempty"`
 	Last    int         `json:"last,omitempty"`
-	Entries [][2]uint64 `json:"entries,omitempty"` // of apply: 0, because the lab does not show the entry's term, and a checksum
+	Entries [][2]uint64 `json:"entries,omitempty"` // apply: term and checksum; the term is 0, as the lab does not report it
 }
 
 func openEvents(path, node string) (*events, error) {
@@ -39,7 +39,7 @@ func openEvents(path, node string) (*events, error) {
 	return &events{node: node, inc: rand.Text()[:16], file: file}, err
 }
 
-// write writes an event before it has an effect that others can see.
+// write appends an event to the file. Where possible, call it before others can see the event's effect.
 func (l *events) write(e event) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

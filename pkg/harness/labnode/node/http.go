@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	requestTime  = 5 * time.Second // until a command is applied
+	requestTime  = 5 * time.Second // how long a request waits for its command to be applied
 	maxBodyBytes = 16 << 20
 )
 
@@ -96,7 +96,7 @@ func readHeaders(r *http.Request, c *command) (err error) {
 	return nil
 }
 
-// commit returns the result of a command. If there is none, it has responded and returns false.
+// commit proposes a command and returns its result. On failure, it writes the error response itself and returns false.
 func (s *service) commit(w http.ResponseWriter, r *http.Request, c command) (result, bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), requestTime)
 	defer cancel()

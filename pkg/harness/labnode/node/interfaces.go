@@ -2,8 +2,8 @@ package node
 
 import "reflect"
 
-// checkSendable ends the process if a message has a value that would arrive with another type: MessagePack keeps the types of fields, but
-// not those of values in interfaces. The commands of this package are strings; a Raft may add entries of its own with simple values.
+// checkSendable ends the process if a message has a value that would arrive with another type. MessagePack loses the Go type of a value in
+// an interface, so only simple types are allowed there. This package's commands are strings, but a Raft may add its own entries.
 func checkSendable(method string, args any) {
 	eachInterface(reflect.ValueOf(args), func(field reflect.Value) {
 		switch value := field.Interface().(type) {

@@ -11,7 +11,7 @@ import (
 	"syscall"
 )
 
-// Raft has the methods that the Raft of every year has.
+// Raft has the methods that are the same in every year's version of the lab.
 type Raft interface {
 	Start(command any) (index, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
@@ -93,7 +93,7 @@ func readOptions() (o options) {
 	flags.StringVar(&o.messages, "messages", "", "file for the calls of other nodes")
 	flags.IntVar(&o.snapshot, "snapshot-entries", 5000, "entries between two snapshots")
 	if err := flags.Parse(os.Args[1:]); err != nil {
-		panic(err) // ExitOnError
+		panic(err) // unreachable: with ExitOnError, Parse exits
 	}
 	o.peers = strings.Split(*peers, ",")
 	return o

@@ -13,7 +13,7 @@ import (
 const (
 	// callTime is the maximum time that a call waits for its reply. In the lab's simulated network it is up to seven seconds.
 	callTime = 4 * time.Second
-	// failTime is the shortest time after which a call fails, so that a Raft that repeats it at once does not use up the processor.
+	// failTime is the minimum duration of a failed call. Without it, a Raft that retries at once would use all of the CPU.
 	failTime = 20 * time.Millisecond
 )
 

@@ -19,8 +19,8 @@ type service struct {
 	committed atomic.Int64 // index of the last entry that was applied
 
 	store       *store         // belongs to the goroutine that applies
-	snapshotted int            // where the last snapshot ends
-	sums        map[int]uint32 // checksum of each entry that was applied since
+	snapshotted int            // index of the last entry in the newest snapshot
+	sums        map[int]uint32 // checksum of each entry applied since that snapshot, by index
 
 	mu      sync.Mutex // guards waiting, and is never held during a call of Raft
 	waiting map[string]chan result
@@ -56,7 +56,7 @@ func readMessage(applyMsg any) (m message) {
 func (s *service) receive(m message) {
 	switch {
 	case m.SnapshotValid:
-		// Until 2022, Raft decides whether a snapshot is still new.
+		// In the labs up to 2022, the service must ask Raft with CondInstallSnapshot whether to install the snapshot.
 		old, ok := s.raft.(interface {
 			CondInstallSnapshot(term, index int, snapshot []byte) bool
 		})
@@ -86,7 +86,7 @@ func (s *service) restore(data []byte) {
 
 func (s *service) apply(index int, entry any) {
 	sum := crc32.Checksum(fmt.Appendf(nil, "%d %T %v", index, entry, entry), crc32.MakeTable(crc32.Castagnoli))
-	if index <= s.applied() { // the lab allows it
+	if index <= s.applied() { // the lab allows Raft to deliver an entry again
 		if before, known := s.sums[index]; known && before != sum {
 			fail("Raft applied entry %d twice, with different commands", index)
 		}

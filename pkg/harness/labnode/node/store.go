@@ -22,10 +22,10 @@ type session struct {
 // result is the outcome of a command.
 type result struct {
 	Index    int    `json:"index"`
-	Revision int    `json:"revision"` // of the key; 0: it does not exist
+	Revision int    `json:"revision"` // revision of the key; 0: it does not exist
 	Value    []byte `json:"-"`
 	Status   status `json:"status"`
-	Replayed bool   `json:"-"` // the command repeats an earlier one, whose result this is
+	Replayed bool   `json:"-"` // the command is a retry, and this is the first attempt's result
 }
 
 type status string
@@ -91,7 +91,7 @@ func (s *store) execute(index int, c command) result {
 
 // snapshot is the content of a snapshot.
 type snapshot struct {
-	Index int    `json:"index"` // of the last entry that it contains
+	Index int    `json:"index"` // index of the last entry in the snapshot
 	Store *store `json:"store"`
 }
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// Loss says which changes a crash loses, of those that were not synced.
+// Loss says which unsynced changes a crash loses.
 type Loss int
 
 // The losses. The package comment describes them.

@@ -35,9 +35,9 @@ type Step struct {
 
 // Mem is a file system in memory that can simulate faults and crashes. A new Mem has only the directory "/".
 type Mem struct {
-	// Fault, unless nil, is called before each change that would succeed. Calls are never concurrent. If it returns an error,
-	// the change fails; of a write, the first keep bytes are written. io.ErrShortWrite makes a write short without an error.
-	// Fault may call Crash and methods that read. The only changes that it may make are Put and Drop.
+	// Fault, unless nil, is called before each change that would succeed. Calls are never concurrent. If it returns an error, the
+	// change fails. A failed write still writes its first keep bytes. io.ErrShortWrite makes a write short without an error. Fault may
+	// call Crash and methods that read. The only changes that it may make are Put and Drop.
 	Fault func(Step) (keep int, err error)
 	// ReadFault, unless nil, is called before each ReadAt, possibly concurrently. It may call what Fault may call.
 	ReadFault func(name string, offset int64) error
@@ -54,7 +54,7 @@ type Mem struct {
 type memDir struct {
 	durable bool // whether the directory's own name is durable
 	names   map[string]*memFile
-	synced  map[string]*memFile // as a power loss leaves them
+	synced  map[string]*memFile // the names that survive a power loss
 	changes []naming            // since the last sync
 }
 

@@ -8,8 +8,8 @@ import (
 
 // memFile is a file of a Mem. Mem.mu guards it.
 type memFile struct {
-	data    content // as reads return it
-	synced  content // as a power loss leaves it
+	data    content // the content that reads return
+	synced  content // the content that survives a power loss
 	changes []change
 }
 

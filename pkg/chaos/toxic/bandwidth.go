@@ -46,7 +46,7 @@ func (s *bandwidthStage) pop(now time.Time) (Chunk, bool, time.Time) {
 	case s.rate == 0:
 		return Chunk{}, false, time.Time{}
 	}
-	size := min(int64(len(s.chunks[0].Data)), max(1, s.rate*int64(bandwidthSlice)/int64(time.Second)))
+	size := min(int64(len(s.chunks[0].Data)), max(1, s.rate/int64(time.Second/bandwidthSlice)))
 	carried := s.free.Add(time.Duration(float64(size) / float64(s.rate) * float64(time.Second)))
 	if carried.After(now) {
 		return Chunk{}, false, carried

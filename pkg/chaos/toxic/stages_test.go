@@ -368,3 +368,13 @@ func TestChain_RemovalKeepsOrder(t *testing.T) {
 		t.Errorf("came out as %q, active %v, held %d", got, c.Active(), c.Held())
 	}
 }
+
+// People use a huge rate to mean no limit. It must not overflow into slices of one byte.
+func TestBandwidth_HugeRate(t *testing.T) {
+	now := time.Now()
+	s := (&bandwidth{Rate: 100_000_000}).stage(now, nil, Site{})
+	s.push(now, Chunk{Data: []byte("whole")})
+	if got, _, _ := s.pop(now.Add(time.Millisecond)); string(got.Data) != "whole" {
+		t.Errorf("first slice %q, want the whole chunk", got.Data)
+	}
+}

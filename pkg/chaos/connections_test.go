@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/link"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -82,7 +82,7 @@ func TestConnections_ShowWhomAToxicSpares(t *testing.T) {
 	must(t, err)
 	for _, c := range f.connections("b") {
 		want := []string{"all"}
-		if decide.Draw(9, decide.Key{Purpose: "fate", Fault: "some", Link: "b", Dir: decide.Upstream, N: c.Number}) < 0.5 {
+		if random.Draw(9, random.Key{Purpose: "fate", Fault: "some", Link: "b", Dir: random.Upstream, N: c.Number}) < 0.5 {
 			want = []string{"some", "all"}
 		}
 		if !slices.Equal(c.Upstream.Toxics, want) || len(c.Downstream.Toxics) > 0 {

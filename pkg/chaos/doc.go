@@ -12,7 +12,7 @@
 //
 // The proxy has these parts, from the bottom up:
 //
-//	decide, match   random decisions as a hash; expressions over a message's body
+//	random, match   random decisions as a hash; expressions over a message's body
 //	socket, toxic   copies in the kernel; faults of bytes
 //	fault, trigger  faults of whole messages; which messages cause changes
 //	event           what happened, for readers

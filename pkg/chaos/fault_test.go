@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/match"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/wire"
 )
 
@@ -40,8 +40,8 @@ func TestFault_DropWithProbabilityFollowsTheSeed(t *testing.T) {
 	t.Parallel()
 	var want []byte
 	for i := range uint64(100) {
-		key := decide.Key{Purpose: "fate", Fault: "drop_request", Link: "n1->n2", Dir: decide.Upstream, Method: "M", N: i + 1}
-		if decide.Draw(5, key) >= 0.3 {
+		key := random.Key{Purpose: "fate", Fault: "drop_request", Link: "n1->n2", Dir: random.Upstream, Method: "M", N: i + 1}
+		if random.Draw(5, key) >= 0.3 {
 			want = append(want, byte(i%8))
 		}
 	}

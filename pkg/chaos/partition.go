@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/link"
+	"whitewater/pkg/chaos/random"
 )
 
 // The modes, shapes, directions and one-way meanings of a Partition.
@@ -131,7 +131,7 @@ func (p Partition) Cut(source, target string) link.Cut {
 	forward := p.groupOf(source) == 0 // used only for DirectionOneWay
 	switch {
 	case p.Direction == DirectionOneWay && p.OneWay == OneWayPackets:
-		return link.Cut{Lost: [2]bool{decide.Upstream: forward, decide.Downstream: !forward}}
+		return link.Cut{Lost: [2]bool{random.Upstream: forward, random.Downstream: !forward}}
 	case p.Direction == DirectionOneWay && !forward:
 		return link.Cut{}
 	case p.Mode == ModeRefuse:

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/match"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/chaos/socket"
 	"whitewater/pkg/chaos/toxic"
 )
@@ -306,8 +306,8 @@ func TestAcceptRefuse_HonoursToxicity(t *testing.T) {
 	must(t, err)
 	refused := 0
 	for n := range uint64(12) {
-		key := decide.Key{Purpose: "fate", Fault: "accept_refuse_downstream", Link: "b", Dir: decide.Downstream, N: n + 1}
-		if decide.Draw(9, key) < 0.5 {
+		key := random.Key{Purpose: "fate", Fault: "accept_refuse_downstream", Link: "b", Dir: random.Downstream, N: n + 1}
+		if random.Draw(9, key) < 0.5 {
 			dialReset(t, addr)
 			refused++
 		} else {

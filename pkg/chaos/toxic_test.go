@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/chaos/decide"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -200,8 +200,8 @@ func TestToxicity_IsDecidedPerConnection(t *testing.T) {
 	for n := range uint64(12) {
 		client, server := pair(t, addr, ln)
 		client.send([]byte("x"))
-		key := decide.Key{Purpose: "fate", Fault: "reset_peer_upstream", Link: "b", Dir: decide.Upstream, N: n + 1}
-		if decide.Draw(9, key) < 0.5 {
+		key := random.Key{Purpose: "fate", Fault: "reset_peer_upstream", Link: "b", Dir: random.Upstream, N: n + 1}
+		if random.Draw(9, key) < 0.5 {
 			client.expectReset()
 			hit++
 		} else {

@@ -1,10 +1,9 @@
 package fault
 
 import (
-	"strconv"
 	"time"
 
-	"whitewater/pkg/chaos/decide"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/wire"
 )
 
@@ -24,7 +23,7 @@ type Outcome struct {
 	Draw    float64         `json:"draw,omitempty"`  // random, in [0, 1): the sort key of a Reorder fault, or selects the bit for Corrupt
 }
 
-// Decide decides whether and how f affects a message. The random numbers come from decide.Draw and depend on o.N.
+// Decide decides whether and how f affects a message. The random numbers come from random.Draw and depend on o.N.
 //
 // If a request arrived before f was added, its response has no number (o.N is 0). Decide cannot make an independent random choice for such
 // a response, so f affects it only if Probability is 1.
@@ -53,28 +52,11 @@ func (f *Active) Decide(o Ordinal, method string, body []byte) Decision {
 
 // draw returns the random number in [0, 1) for this message and purpose. The same seed always gives the same number.
 func (d *Decision) draw(purpose string) float64 {
-	f, dir := d.Fault, decide.Upstream
+	f, dir := d.Fault, random.Upstream
 	if f.filter.Kind == wire.Response {
-		dir = decide.Downstream
+		dir = random.Downstream
 	}
-	return decide.Draw(f.Seed, decide.Key{Purpose: purpose, Fault: f.Name, Link: f.Link, Dir: dir, Method: d.Method, N: d.N})
-}
-
-// suffix returns the text to append to decide.Key.Purpose for copy i of a duplicated request. Each copy then has a different key, and so
-// gets its own random delay.
-func suffix(i int) string {
-	if i == 0 {
-		return ""
-	}
-	return strconv.Itoa(i + 1)
-}
-
-func (d *Decision) drawDelay(suffix string) time.Duration {
-	v := 0.0
-	if d.Fault.Distribution == Nested {
-		v = d.draw("range" + suffix)
-	}
-	return d.Fault.Fault.drawDelay(d.draw("jitter"+suffix), v)
+	return random.Draw(f.Seed, random.Key{Purpose: purpose, Fault: f.Name, Link: f.Link, Dir: dir, Method: d.Method, N: d.N})
 }
 
 // Settle adds the decision to the fault's counters. It sets Applied to false if the fault has already affected Count messages. imposed

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/pkg/chaos/decide"
+	"whitewater/pkg/chaos/random"
 )
 
 func TestDistributions(t *testing.T) {
@@ -25,8 +25,8 @@ func TestDistributions(t *testing.T) {
 		var sum float64
 		var all []float64
 		for i := range uint64(draws) {
-			u := decide.Draw(1, decide.Key{Purpose: "jitter", N: i})
-			v := decide.Draw(1, decide.Key{Purpose: "range", N: i})
+			u := random.Draw(1, random.Key{Purpose: "jitter", N: i})
+			v := random.Draw(1, random.Key{Purpose: "range", N: i})
 			ms := f.drawDelay(u, v).Seconds() * 1000
 			sum += ms
 			all = append(all, ms)

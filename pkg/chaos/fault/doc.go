@@ -7,7 +7,7 @@
 //
 // # Invariants
 //
-//  1. Random decisions are a hash of the seed, the fault, the link and the message's number (package decide). The order in
+//  1. Random decisions are a hash of the seed, the fault, the link and the message's number (package random). The order in
 //     which other messages arrive has no influence.
 //  2. A response has the number of its request.
 //  3. A fault selects a message by the body that the sender sent. Changes by other faults do not matter.

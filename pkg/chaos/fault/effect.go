@@ -1,10 +1,6 @@
 package fault
 
-import (
-	"time"
-
-	"whitewater/pkg/wire"
-)
+import "time"
 
 // Effect is what the faults of a link do to one message.
 type Effect struct {
@@ -25,40 +21,14 @@ type Wait struct {
 func (e *Effect) Add(d *Decision) (lost bool) {
 	switch d.Fault.Type {
 	case Drop, Error:
-		e.Lost, e.By = d.Fault.Type, d.Fault.Name
+		e.drop(d)
 		return true
 	case Delay:
-		e.Waits = append(e.Waits, Wait{Fault: d.Fault, Delay: d.Delay})
+		e.delay(d)
 	case Reorder, Hold:
-		e.Waits = append(e.Waits, Wait{Fault: d.Fault, Order: d.Draw})
+		e.hold(d)
 	case Duplicate:
-		for _, lag := range d.Lags {
-			e.Copies = append(e.Copies, Wait{Fault: d.Fault, Delay: lag})
-		}
+		e.duplicate(d)
 	}
 	return false
-}
-
-// canCorrupt reports whether the body has the field, and something in it to change.
-func (f *Active) canCorrupt(body []byte) bool {
-	value, ok := wire.Field(body, f.Field)
-	return ok && (f.value != nil || wire.FlippableBits(value) > 0)
-}
-
-// Corrupted returns a copy of frame in which a Corrupt fault has changed its field. ok is false if nothing was changed.
-func (d *Decision) Corrupted(frame wire.Frame) (_ wire.Frame, ok bool) {
-	if d.Fault.Type != Corrupt {
-		return frame, false
-	}
-	raw, ok := wire.AppendWithField(nil, frame, d.Fault.Field, func(dst, value []byte) []byte {
-		if d.Fault.value != nil {
-			return append(dst, d.Fault.value...)
-		}
-		return wire.AppendFlipped(dst, value, d.Draw)
-	})
-	if !ok {
-		return frame, false
-	}
-	changed, err := wire.ParseFrame(raw)
-	return changed, err == nil
 }

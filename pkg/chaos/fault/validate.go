@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"whitewater/pkg/chaos/match"
-	"whitewater/pkg/wire"
 )
 
 // Bounds of a Fault's fields.
@@ -82,43 +81,12 @@ func (f Fault) validateForeign() error {
 	return nil
 }
 
-// validateDuplicate allows copies of requests only. The client would find no open call for a second response, and would close its
-// connection.
-func (f Fault) validateDuplicate() error {
-	switch {
-	case f.Kind == match.Response:
-		return fmt.Errorf("kind %q: a second response to one call would break the caller's codec; duplicate the request, whose second response is discarded", f.Kind)
-	case f.Copies < 1 || f.Copies > MaxCopies:
-		return fmt.Errorf("copies %d: must be from 1 to %d", f.Copies, MaxCopies)
-	}
-	return nil
-}
-
 func (f Fault) validateReorder() error {
 	switch {
 	case f.Window < 2 || f.Window > maxWindow:
 		return fmt.Errorf("window %d: must be from 2 to %d messages", f.Window, maxWindow)
 	case !(f.WindowMS > 0 && f.WindowMS <= maxDelayMS):
 		return fmt.Errorf("window_ms %v: must be above 0 and at most %d", f.WindowMS, maxDelayMS)
-	}
-	return nil
-}
-
-func (f Fault) validateCorrupt() error {
-	switch {
-	case f.Field == "":
-		return errors.New("missing required field: field")
-	case len(f.Field) > maxFieldBytes:
-		return fmt.Errorf("field: %d bytes, more than %d", len(f.Field), maxFieldBytes)
-	case f.Value == nil:
-		return nil
-	}
-	value, err := wire.AppendJSON(nil, f.Value)
-	if err != nil {
-		return fmt.Errorf("value: %w", err)
-	}
-	if len(value) > maxValueBytes {
-		return fmt.Errorf("value: %d bytes as MessagePack, more than %d", len(value), maxValueBytes)
 	}
 	return nil
 }

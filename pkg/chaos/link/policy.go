@@ -3,17 +3,17 @@ package link
 import (
 	"slices"
 
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/fault"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/chaos/toxic"
 	"whitewater/pkg/chaos/trigger"
 )
 
-type direction = decide.Direction
+type direction = random.Direction
 
 const (
-	upstream   = decide.Upstream
-	downstream = decide.Downstream
+	upstream   = random.Upstream
+	downstream = random.Downstream
 )
 
 // Policy is the state of one link and its active faults. It must not be changed after Network.Publish.

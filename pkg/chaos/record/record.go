@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"whitewater/pkg/chaos/decide"
+	"whitewater/pkg/chaos/random"
 )
 
 // Record is a record that can be replayed.
@@ -71,8 +71,8 @@ func (r *Record) addHead(text []byte) error {
 	if r.head.Version != version {
 		return fmt.Errorf("the record has version %d, and this program reads %d", r.head.Version, version)
 	}
-	if r.head.Hash != decide.Hash {
-		return fmt.Errorf("the decisions were made by the hash %q, and this program has %q: replay the record with the program that wrote it", r.head.Hash, decide.Hash)
+	if r.head.Hash != random.Hash {
+		return fmt.Errorf("the decisions were made by the hash %q, and this program has %q: replay the record with the program that wrote it", r.head.Hash, random.Hash)
 	}
 	return nil
 }

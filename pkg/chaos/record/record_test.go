@@ -17,8 +17,8 @@ import (
 	"go.uber.org/goleak"
 
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/fault"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/wire"
 )
 
@@ -179,7 +179,7 @@ func TestRead_Refusals(t *testing.T) {
 		{"{}\n", "line 1: --record did not write this file"},
 		{"hello\n", "line 1: --record did not write this file"},
 		{strings.Replace(text, `"record":1`, `"record":2`, 1), "version 2"},
-		{strings.Replace(text, decide.Hash, "md5", 1), `"md5"`},
+		{strings.Replace(text, random.Hash, "md5", 1), `"md5"`},
 		{lines[0] + "{}\n", "line 2: it is neither a step nor a decision"},
 		{lines[0] + "[]\n", "line 2: "},
 		{lines[0] + strings.Repeat("x", maxLineBytes+1) + "\n", "line 2: it is longer than"},
@@ -256,8 +256,8 @@ type fullDisk struct{}
 func (fullDisk) Write([]byte) (int, error) { return 0, os.ErrInvalid }
 
 func FuzzRead(f *testing.F) {
-	f.Add([]byte(`{"record":1,"decision_hash":"` + decide.Hash + `","seed":7}` + "\n" + `{"offset":5,"step":{"cause":"control","changes":[{"heal_all":{}}]}}` + "\n"))
-	f.Add([]byte(`{"record":1,"decision_hash":"` + decide.Hash + `"}` + "\n" + `{"decision":{"fault":"f","life":1,"n":3,"hit":true,"lags":[5]}}` + "\n"))
+	f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `","seed":7}` + "\n" + `{"offset":5,"step":{"cause":"control","changes":[{"heal_all":{}}]}}` + "\n"))
+	f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `"}` + "\n" + `{"decision":{"fault":"f","life":1,"n":3,"hit":true,"lags":[5]}}` + "\n"))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		if r, err := Read(bytes.NewReader(text)); err == nil {
 			newReplay(r).shown()

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/fault"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/wire"
 )
 
@@ -19,7 +19,7 @@ const version = 1
 // head is the first line of a record.
 type head struct {
 	Version int       `json:"record"`
-	Hash    string    `json:"decision_hash"` // decide.Hash of the program that recorded
+	Hash    string    `json:"decision_hash"` // random.Hash of the program that recorded
 	Seed    uint64    `json:"seed"`
 	At      time.Time `json:"at"`
 	Fields  []string  `json:"fields,omitempty"` // see Options.Fields
@@ -109,7 +109,7 @@ type writer struct {
 
 func newWriter(o Options, start time.Time) *writer {
 	w := &writer{start: start, fields: o.Fields, out: bufio.NewWriterSize(o.Out, 64<<10)}
-	w.write(head{version, decide.Hash, o.Seed, start, o.Fields})
+	w.write(head{version, random.Hash, o.Seed, start, o.Fields})
 	w.flush()
 	return w
 }

@@ -13,7 +13,7 @@
 //  2. Chunks keep their order while toxics are added, changed and removed. The chunks of a removed toxic go on at once. If a removed
 //     timeout has lost data, the connection ends instead.
 //  3. All slices of a frame are lost or none, unless the connection ends. Chain.TakeLost reports lost frames.
-//  4. Random decisions depend on the seed, the toxic, the link and the connection (package decide).
+//  4. Random decisions depend on the seed, the toxic, the link and the connection (package random).
 //
 // A Chain is for one goroutine. Toxics are immutable and shared.
 package toxic

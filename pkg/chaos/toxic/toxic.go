@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/pkg/chaos/decide"
+	"whitewater/pkg/chaos/random"
 )
 
 // Attributes are the settings of a type of toxic. Each type has a file of its own.
@@ -67,22 +67,22 @@ func NewAttributes(toxicType string) Attributes {
 type Toxic struct {
 	ID         *int // stays the same when the toxic is updated
 	Name, Type string
-	Dir        decide.Direction
+	Dir        random.Direction
 	Toxicity   float32 // share of connections that it affects, 0 to 1
 	Attributes Attributes
 }
 
 // Spares reports whether t leaves the connection unaffected. The result is always the same for the same toxic and site.
 func (t *Toxic) Spares(at Site) bool {
-	key := decide.Key{Purpose: "fate", Fault: t.Name, Link: at.Link, Dir: at.Dir, N: at.Number}
-	return decide.Draw(at.Seed, key) >= float64(t.Toxicity)
+	key := random.Key{Purpose: "fate", Fault: t.Name, Link: at.Link, Dir: at.Dir, N: at.Number}
+	return random.Draw(at.Seed, key) >= float64(t.Toxicity)
 }
 
 // Site identifies the connection and direction of a Chain, for random decisions.
 type Site struct {
 	Seed   uint64
 	Link   string
-	Dir    decide.Direction
+	Dir    random.Direction
 	Number uint64   // the number of the connection on its link, from 1
 	Framed bool     // chunks are frames or slices of them
 	Born   []*Toxic // the toxics that were active when the connection was accepted
@@ -95,8 +95,8 @@ func (s Site) isOlderThan(t *Toxic) bool {
 
 // rng returns a random generator that depends only on the site and the name of t.
 func (s Site) rng(t *Toxic) *rand.Rand {
-	key := decide.Key{Purpose: "jitter", Fault: t.Name, Link: s.Link, Dir: s.Dir, N: s.Number}
-	return rand.New(rand.NewPCG(s.Seed, uint64(decide.Draw(s.Seed, key)*(1<<53))))
+	key := random.Key{Purpose: "jitter", Fault: t.Name, Link: s.Link, Dir: s.Dir, N: s.Number}
+	return rand.New(rand.NewPCG(s.Seed, uint64(random.Draw(s.Seed, key)*(1<<53))))
 }
 
 // atLeastZero returns an error if an attribute is negative.

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/chaos/decide"
 	"whitewater/pkg/chaos/link"
+	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 )
@@ -119,7 +119,7 @@ func proxyFaultOf(changes chaos.Changes, all []cluster.Link) proxyFault {
 
 // losesCalls reports whether a cut stops every call. It returns false for a cut that loses only replies. Package check derives those
 // losses from the partition's direction.
-func losesCalls(c link.Cut) bool { return c.Refused || c.Lost[decide.Upstream] }
+func losesCalls(c link.Cut) bool { return c.Refused || c.Lost[random.Upstream] }
 
 func selects(on chaos.Targets, l cluster.Link) bool {
 	return on.All || (len(on.From) == 0 || slices.Contains(on.From, l.From)) && (len(on.To) == 0 || slices.Contains(on.To, l.To))

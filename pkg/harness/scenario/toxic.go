@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/chaos/decide"
+	"whitewater/pkg/chaos/random"
 	toxics "whitewater/pkg/chaos/toxic"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -90,7 +90,7 @@ func (t *toxic) on(links []string, name string, lasts Duration) (chaos.Changes, 
 	}
 	streams := []string{t.Stream}
 	if t.Stream == "" {
-		streams = []string{decide.Upstream.String(), decide.Downstream.String()}
+		streams = []string{random.Upstream.String(), random.Downstream.String()}
 	}
 	var changes chaos.Changes
 	for _, link := range links {

@@ -1,4 +1,4 @@
-// Package decide makes random decisions by a hash, and not by a shared generator.
+// Package random makes random decisions by a hash, and not by a shared generator.
 //
 // In: a seed, and a Key that identifies the decision. Out: a number in [0, 1).
 //
@@ -9,4 +9,4 @@
 //  2. The numbers of different keys are independent.
 //  3. Tests fix the function by example values. It has a name, Hash. A new function needs a new name, because recorded seeds have
 //     another meaning then.
-package decide
+package random

@@ -6,6 +6,11 @@ import (
 	"sync/atomic"
 )
 
+// hold makes the message wait until a Hold fault is released, or until the window of a Reorder fault ends.
+func (e *Effect) hold(d *Decision) {
+	e.Waits = append(e.Waits, Wait{Fault: d.Fault, Order: d.Draw})
+}
+
 // held tracks the messages that a Hold fault keeps. Each message has a ticket, a number from a counter that all Hold faults share. So a
 // lower ticket means that the message was held earlier, even on another link.
 type held struct {

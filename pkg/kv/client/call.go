@@ -84,8 +84,10 @@ func (c *Client) broken(address string, err error, again bool) error {
 	unsent = unsent || errors.Is(err, wire.ErrOverloaded)
 	_, answered := errors.AsType[*wire.Error](err) // an RPC error from the node, such as an unknown method
 	switch {
-	case answered, errors.Is(err, wire.ErrFrameTooLarge), errors.Is(err, wire.ErrUnencodable), errors.Is(err, wire.ErrClientClosed):
+	case answered, errors.Is(err, wire.ErrFrameTooLarge), errors.Is(err, wire.ErrUnencodable):
 		return err
+	case errors.Is(err, wire.ErrClientClosed): // the next try fails at once, and call reports whether the outcome is unknown
+		return &temporary{err, !unsent}
 	}
 	c.moveOn(address, "") // so that the next call does not wait for the same frozen node
 	if !unsent && !again {

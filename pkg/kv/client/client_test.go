@@ -186,3 +186,33 @@ func TestNew_Invalid(t *testing.T) {
 		}
 	}
 }
+
+// A write that Close interrupts may still be applied.
+func TestClient_CloseDuringWrite(t *testing.T) {
+	t.Parallel()
+	silent, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer silent.Close()
+	c, ctx := startClient(t, Options{Addresses: []string{silent.Addr().String()}})
+	result := make(chan error, 1)
+	go func() {
+		_, err := c.Put(ctx, "k", nil)
+		result <- err
+	}()
+	conn, err := silent.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	if _, err := conn.Read(make([]byte, 1)); err != nil {
+		t.Fatal(err)
+	}
+	if err := c.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if err := <-result; !errors.Is(err, ErrOutcomeUnknown) {
+		t.Errorf("got %v, want ErrOutcomeUnknown", err)
+	}
+}

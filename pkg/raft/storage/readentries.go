@@ -13,6 +13,7 @@ import (
 // can return up to 16 MiB more. It returns none if the log ends before first, and ErrCompacted if it begins after first. It
 // does not wait for Persist.
 func (l *Log) ReadEntries(first protocol.Index, size int) ([]protocol.Entry, error) {
+	var tried entryPlace
 	for {
 		from, end, log, ok := l.places.find(first)
 		if first <= log.compacted.Index {
@@ -23,10 +24,12 @@ func (l *Log) ReadEntries(first protocol.Index, size int) ([]protocol.Entry, err
 		}
 		r := &entryReader{log: log, next: first, size: size}
 		err := l.scanEntries(r, from, end)
-		// Compaction can remove a segment between find and scanEntries. In that case, look up the place again.
-		if !errors.Is(err, fs.ErrNotExist) {
+		// Compaction can remove a segment between find and scanEntries. In that case, look up the place again. If the place
+		// stays the same, something else has removed the file.
+		if !errors.Is(err, fs.ErrNotExist) || from == tried {
 			return r.found, err
 		}
+		tried = from
 	}
 }
 

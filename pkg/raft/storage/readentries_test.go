@@ -3,6 +3,7 @@ package storage
 import (
 	"bytes"
 	"errors"
+	"io/fs"
 	"slices"
 	"testing"
 
@@ -133,4 +134,17 @@ func (f countingFile) ReadAt(p []byte, offset int64) (int, error) {
 	n, err := f.File.ReadAt(p, offset)
 	f.fs.read += n
 	return n, err
+}
+
+// A segment that was deleted from outside is an error, and not a reason to look for it forever.
+func TestReadEntries_SegmentDeleted(t *testing.T) {
+	t.Parallel()
+	files := vfs.NewMem()
+	log, _ := mustOpen(t, testOptions(files))
+	mustPersist(t, log, persist(1, "", protocol.Entry{Index: 1, Term: 1}))
+	must(t, files.Remove(log.dir.path(segmentName(log.number))))
+	if _, err := log.ReadEntries(1, 1); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("got %v, want fs.ErrNotExist", err)
+	}
+	mustClose(t, log)
 }

@@ -56,8 +56,8 @@ func (r *recovery) read() error {
 		}
 	}
 	if floor := r.log.floor(); floor > r.base.compacted.Index {
-		return r.missing(r.first-1, fmt.Sprintf("the log begins after index %d, and must have all entries from index %d",
-			floor, r.base.compacted.Index+1))
+		why := fmt.Sprintf("the log begins after index %d, and must have all entries from index %d", floor, r.base.compacted.Index+1)
+		return errors.Join(r.missing(r.first-1, why), r.tail.segment.Close())
 	}
 	r.log.terms.compacted = r.base.compacted // the header of a segment does not tell the term
 	return nil

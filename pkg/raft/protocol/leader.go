@@ -64,6 +64,7 @@ func (n *Node) checkQuorum() {
 	expiry := n.quorumContact().Add(n.opts.ElectionTimeout)
 	if n.opts.DisableCheckQuorum || n.now.Before(expiry) {
 		n.deadline = maxTime(expiry, n.now.Add(n.opts.HeartbeatInterval))
+		n.scheduleTransferCheck()
 		return
 	}
 	n.stepDown(QuorumLost)

@@ -3,7 +3,7 @@ package protocol
 import "time"
 
 // transfer is a transfer of leadership (thesis §3.10). The leader accepts no proposals until the target has its whole log, and then
-// sends it TimeoutNow. At its first timer check after an election timeout, it gives up and continues to lead.
+// sends it TimeoutNow. After an election timeout, it gives up and continues to lead.
 type transfer struct {
 	to       NodeID // empty: there is no transfer
 	deadline time.Time
@@ -27,10 +27,15 @@ func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 		return n.take(), ErrTransferTarget
 	}
 	n.transfer = transfer{to: to, deadline: now.Add(n.opts.ElectionTimeout)}
-	if n.transfer.deadline.Before(n.deadline) {
+	n.scheduleTransferCheck()
+	return n.take(), nil
+}
+
+// scheduleTransferCheck makes the timer expire no later than the deadline of the transfer, if there is one.
+func (n *Node) scheduleTransferCheck() {
+	if n.transfer.to != "" && n.transfer.deadline.Before(n.deadline) {
 		n.deadline = n.transfer.deadline
 	}
-	return n.take(), nil
 }
 
 // mostCaughtUp returns the other voter with the longest log, except those that are being removed; empty: there is none.
@@ -40,11 +45,20 @@ func (n *Node) mostCaughtUp() NodeID {
 		if m, _ := n.config().Member(peer); m.Suffrage != Voter {
 			continue
 		}
-		if best == "" || n.progress[peer].match > n.progress[best].match {
+		if best == "" || n.betterTarget(n.progress[peer], n.progress[best]) {
 			best = peer
 		}
 	}
 	return best
+}
+
+// betterTarget reports whether a has a longer log than b, or the same log while b has stopped replying. In an idle cluster, the log
+// of a dead node is as long as the others.
+func (n *Node) betterTarget(a, b *progress) bool {
+	if a.match != b.match {
+		return a.match > b.match
+	}
+	return a.contact.Sub(b.contact) > n.opts.HeartbeatInterval
 }
 
 // sendTimeoutNow sends TimeoutNow to the target once it has the whole log.

@@ -153,11 +153,11 @@ func TestPlan_String(t *testing.T) {
 // TestFault_String: the text has only the fields that this kind of fault uses.
 func TestFault_String(t *testing.T) {
 	for want, f := range map[string]Fault{
-		"remove n3":                            {Kind: Remove, Target: Target{Node: 1}, Other: Target{Node: 2}},
-		"cut n2 n3 for 2s":                     {Kind: Cut, Target: Target{Node: 1}, Other: Target{Node: 2}, For: 2 * time.Second, Step: 7},
-		"kill n2, at change 7 of its disk":     {Kind: Kill, Target: Target{Node: 1}, Step: 7},
-		"transfer to n3":                       {Kind: Transfer, Other: Target{Node: 2}},
-		"pause the leader (else n1) for 500ms": {Kind: Pause, Target: leading, For: 500 * time.Millisecond},
+		"remove n3":                        {Kind: Remove, Target: Target{Node: 1}, Other: Target{Node: 2}},
+		"cut n2 n3 for 2s":                 {Kind: Cut, Target: Target{Node: 1}, Other: Target{Node: 2}, For: 2 * time.Second, Step: 7},
+		"kill n2, at change 7 of its disk": {Kind: Kill, Target: Target{Node: 1}, Step: 7},
+		"transfer to n3":                   {Kind: Transfer, Other: Target{Node: 2}},
+		"pause the leader for 500ms":       {Kind: Pause, Target: leading, For: 500 * time.Millisecond},
 	} {
 		if got := f.String(); got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -121,7 +121,7 @@ func (f Fault) String() string {
 // String names the node, as traces do.
 func (t Target) String() string {
 	if t.Leader {
-		return fmt.Sprintf("the leader (else n%d)", t.Node+1)
+		return "the leader"
 	}
 	return fmt.Sprintf("n%d", t.Node+1)
 }

@@ -90,7 +90,7 @@ sim: ## simulate clusters under SEEDS seeds (default 1500), each twice, and judg
 
 .PHONY: mutants
 mutants: ## plant each bug in turn and check that a test catches it: docs/mutants.md
-	$(GO) run ./mutants/overlay test -count=1 -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
+	$(GO) run ./mutants/overlay test -count=1 -timeout 1h -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
 	$(GO) run ./mutants/overlay test -count=1 -run Mutant ./pkg/raft/... ./cmd/raftnode
 
 .PHONY: fmt

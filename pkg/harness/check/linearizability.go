@@ -85,14 +85,20 @@ func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 type contradiction struct {
 	unexplained load.Operation
 	ops         []load.Operation // the key's history as it was known at the time of that response
+	inexact     bool             // the search reached a limit, so an earlier response may be the unexplained one
 }
 
 // reportContradictions reports one response for each key, by time. For the first one it adds the smallest part of the history that shows
-// the contradiction, what the response could have been, and a picture.
+// the contradiction, what the response could have been, and a picture. An inexact contradiction names only its key.
 func (r *result) reportContradictions(s *search, found []contradiction) {
 	slices.SortFunc(found, func(a, b contradiction) int { return cmp.Compare(a.unexplained.Ended(), b.unexplained.Ended()) })
 	for i, c := range found {
 		op := c.unexplained
+		if c.inexact {
+			last := slices.MaxFunc(c.ops, func(a, b load.Operation) int { return cmp.Compare(a.Ended(), b.Ended()) })
+			r.fail(last.Ended(), "", "key %s is not linearizable; the first wrong response was not found and may be earlier: %s", op.Key, s.whyStopped())
+			continue
+		}
 		r.fail(op.Ended(), lastNode(op), "key %s is not linearizable: no order of its operations explains %s, called by client %s at %s",
 			op.Key, describe(op), op.Client, r.run.offset(op.Call))
 		if i > 0 {
@@ -125,15 +131,19 @@ func lastNode(op load.Operation) string {
 }
 
 // contradiction finds the shortest prefix of the history that is not linearizable. Every prefix of a linearizable history is
-// linearizable, so a binary search finds it.
+// linearizable, so a binary search finds it. If the search reaches a limit, the result is the shortest prefix that is known not to be
+// linearizable.
 func (s *search) contradiction(ops []load.Operation) contradiction {
 	ops = slices.Clone(ops)
 	slices.SortStableFunc(ops, func(a, b load.Operation) int { return cmp.Compare(a.Return, b.Return) })
+	inexact := false
 	n := sort.Search(len(ops), func(n int) bool {
-		return s.linearizable(prefix(ops, n+1)) != porcupine.Ok
+		found := s.linearizable(prefix(ops, n+1))
+		inexact = inexact || found == porcupine.Unknown
+		return found == porcupine.Illegal
 	})
 	n = min(n, len(ops)-1)
-	return contradiction{ops[n], prefix(ops, n+1)}
+	return contradiction{ops[n], prefix(ops, n+1), inexact}
 }
 
 // prefix returns the history as it was known at the n-th response. Writes that had begun but not returned have an unknown

@@ -213,3 +213,18 @@ func TestLinearizability_SmallestPart(t *testing.T) {
 		t.Errorf("allowed %v, want v30 alone", f.Allowed)
 	}
 }
+
+func TestLinearizability_AStoppedSearchBlamesNoOperation(t *testing.T) {
+	ops := []load.Operation{
+		wrote(ok(1, "c1", load.Put, "k", 1, 2), "v1", 0, 0),
+		readOf(ok(2, "c1", load.Get, "k", 3, 4), "never written", 0),
+		readOf(ok(3, "c1", load.Get, "k", 5, 6), "v1", 0),
+	}
+	s, r := &search{}, &result{run: soundRun()}
+	s.stop("out of time")
+	r.reportContradictions(s, []contradiction{s.contradiction(ops)})
+	f := r.finding(Check{}, "")
+	if f.Verdict != Fail || len(f.Operations) > 0 || f.When != ops[2].Return || !strings.Contains(f.Summary, "out of time") {
+		t.Errorf("finding: %s", show(f))
+	}
+}

@@ -46,5 +46,8 @@ func loadSuffices(_ context.Context, r *result) string {
 			}
 		}
 	}
+	if r.run.Missing&Clients != 0 {
+		return fmt.Sprintf("%d faults had an effect", len(r.run.Faults))
+	}
 	return fmt.Sprintf("%d operations succeeded, %d faults had an effect", r.judged, len(r.run.Faults))
 }

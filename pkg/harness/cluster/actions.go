@@ -65,7 +65,7 @@ func (c *Cluster) setStateLocked(n *Node, s State) {
 }
 
 // Stop ends nodes with SIGTERM and waits for their exit. It is an error if a node does not exit within StopTimeout or, if the system
-// promises a clean stop, exits with a code other than 0.
+// promises a clean stop, exits with a code other than 0. Paused nodes are continued, so that they can exit.
 func (c *Cluster) Stop(ctx context.Context, ids []string) error {
 	nodes, err := c.expectExit(ids)
 	if err != nil {
@@ -76,6 +76,9 @@ func (c *Cluster) Stop(ctx context.Context, ids []string) error {
 	var errs []error
 	for _, n := range nodes {
 		errs = append(errs, n.process.Signal(syscall.SIGTERM))
+		if c.State(n.ID) == Paused { // a paused process cannot handle SIGTERM
+			errs = append(errs, n.process.Signal(syscall.SIGCONT))
+		}
 	}
 	for _, n := range nodes {
 		select {

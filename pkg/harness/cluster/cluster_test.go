@@ -83,6 +83,16 @@ func TestPauseResume(t *testing.T) {
 	}
 }
 
+func TestStop_OfAPausedNode(t *testing.T) {
+	c, _ := startFake(t, nil)
+	if err := c.Pause(t.Context(), []string{"n2"}); err != nil {
+		t.Fatal(err)
+	}
+	if err := c.Stop(t.Context(), []string{"n2"}); err != nil {
+		t.Errorf("a paused node does not stop cleanly: %v", err)
+	}
+}
+
 func TestStop_DemandsExitCodeZero(t *testing.T) {
 	c, _ := startFake(t, func(o *Options) { o.Flags = map[string]string{"fail": "stop"} })
 	if err := c.Stop(t.Context(), []string{"n1"}); err == nil || !strings.Contains(err.Error(), "must exit with code 0") {

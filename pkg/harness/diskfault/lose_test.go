@@ -45,6 +45,7 @@ var lossCases = []lossCase{
 	{name: "new directories above a synced file", ops: []string{"mkdir a", "mkdir a/b", "append a/b/f x", "sync a/b/f"}, want: files{"a/": "", "a/b/": "", "a/b/f": "x"}},
 	{name: "renamed", before: []string{"append a 1"}, ops: []string{"rename a b"}, want: files{"a": "1"}},
 	{name: "renamed, then synced", before: []string{"append a 1"}, ops: []string{"rename a b", "sync-dir ."}, want: files{"b": "1"}},
+	{name: "renameat2", before: []string{"append a 1"}, ops: []string{"rename-noreplace a b"}, want: files{"a": "1"}},
 	{name: "replaced", before: []string{"append a old"}, ops: []string{"append t new", "sync t", "rename t a"}, want: files{"a": "old", "t": "new"}},
 	{name: "removed", before: []string{"append a 1"}, ops: []string{"append a 2", "remove a"}, want: files{"a": "1"}, bytes: 1},
 	{name: "removed and made again", before: []string{"append a 1"}, ops: []string{"remove a", "append a 2"}, want: files{"a": "1"}, bytes: 1},

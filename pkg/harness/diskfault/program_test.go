@@ -122,6 +122,8 @@ func operation(words []string) error {
 		return nil
 	case "rename":
 		return os.Rename(name, text)
+	case "rename-noreplace":
+		return unix.Renameat2(unix.AT_FDCWD, name, unix.AT_FDCWD, text, unix.RENAME_NOREPLACE)
 	case "link":
 		return os.Link(name, text)
 	case "symlink":

@@ -103,7 +103,7 @@ func control(fd int, request uintptr, data unsafe.Pointer) unix.Errno {
 
 func (s *session) handle(n *notification) answer {
 	for _, c := range intercepts {
-		if c.nr == n.nr {
+		if c.nr == n.nr && c.handle != nil { // the kernel applies the rules that only refuse
 			return c.handle(s, n)
 		}
 	}

@@ -97,7 +97,11 @@ func (d *disk) end(ctx context.Context, r *run, e *entry) error {
 	stopped := func(n string) bool {
 		return slices.ContainsFunc(r.ledger.endedBy(byRestart), func(other *entry) bool { return slices.Contains(other.down, n) })
 	}
-	return r.cluster.Restart(ctx, slices.DeleteFunc(slices.Clone(e.Nodes), stopped))
+	nodes := slices.DeleteFunc(slices.Clone(e.Nodes), stopped)
+	if err := r.cluster.Restart(ctx, nodes); err != nil {
+		return err
+	}
+	return r.end(ctx, r.ledger.back(byRestart, nodes))
 }
 
 // syncDisks writes all data of nodes to disk. Linux does this by itself within half a minute, but the simulated disk does not. Without

@@ -158,9 +158,13 @@ func (l *ledger) endedBy(by ending) []*entry {
 	return slices.DeleteFunc(l.open(), func(e *entry) bool { return e.action.endedBy() != by })
 }
 
-// back notes that nodes run again. It returns the faults that are over because of that.
+// back notes that nodes run again. It returns the faults that are over because of that. A restart also ends the pause of a node,
+// because the new process is not paused.
 func (l *ledger) back(by ending, nodes []string) []*entry {
 	var over []*entry
+	if by == byRestart {
+		over = l.back(byResume, nodes)
+	}
 	for _, e := range l.endedBy(by) {
 		e.down = slices.DeleteFunc(e.down, func(n string) bool { return slices.Contains(nodes, n) })
 		if len(e.down) == 0 {

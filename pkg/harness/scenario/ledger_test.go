@@ -65,8 +65,17 @@ func TestLedger_AFaultEndsWhenItsLastNodeIsBack(t *testing.T) {
 	if over := l.back(byRestart, []string{"n1"}); len(over) != 0 {
 		t.Errorf("over with one of two nodes back: %v", over)
 	}
-	if over := l.back(byRestart, []string{"n2", "n3"}); len(over) != 1 || over[0].Name != "k" {
+	if over := l.back(byRestart, []string{"n2"}); len(over) != 1 || over[0].Name != "k" {
 		t.Errorf("a restart ends %v, want only the kill", over)
+	}
+}
+
+func TestLedger_ARestartEndsAPause(t *testing.T) {
+	var l ledger
+	l.begin(stepOf("p", &pause{}, nil), "n1", []string{"n1"}, proxyFault{}, cluster.Snapshot{}, nil)
+	l.begin(stepOf("k", &kill{}, nil), "n1", []string{"n1"}, proxyFault{}, cluster.Snapshot{}, nil)
+	if over := l.back(byRestart, []string{"n1"}); len(over) != 2 {
+		t.Errorf("a restart ends %v, want the pause and the kill", over)
 	}
 }
 

@@ -91,6 +91,7 @@ func (*fill) needs() []need         { return []need{needEvents} }
 func (*wipe) needs() []need         { return []need{needEvents} }
 func (*start) needs() []need        { return []need{needEvents} }
 func (k *kill) needs() []need       { return append(k.Selector.needs(), needDisk) }
+func (s *stop) needs() []need       { return append(s.Selector.needs(), needDisk) }
 func (p *power) needs() []need      { return append(p.Selector.needs(), needDisk) }
 func (s *syncDisks) needs() []need  { return append(s.Selector.needs(), needDisk) }
 func (s *restart) needs() []need    { return append(s.Selector.needs(), needDisk) }
@@ -98,6 +99,7 @@ func (d *disk) needs() []need       { return append(d.Of.needs(), needDisk) }
 func (*messageFault) needs() []need { return []need{needMessages} }
 func (*preset) needs() []need       { return []need{needMessages} }
 func (*trigger) needs() []need      { return []need{needMessages} }
+func (c *clock) needs() []need      { return c.Nodes.needs() }
 func (p *pin) needs() []need        { return p.Node.needs() }
 func (t *toxic) needs() []need {
 	return slices.Concat([]need{needPeers}, t.From.needs(), t.To.needs(), t.Of.needs())

@@ -132,6 +132,9 @@ func (it item) pick(p pool) ([]string, error) {
 		}
 		return p.draw(possible, count)
 	case targetMinority:
+		if len(p.voters) < 3 {
+			return nil, fmt.Errorf("minority needs at least 3 voters, but the voters are: %s", listed(p.voters))
+		}
 		return p.draw(possible, (len(p.voters)-1)/2)
 	case targetMajority:
 		return p.draw(possible, len(p.voters)/2+1)

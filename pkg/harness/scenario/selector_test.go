@@ -98,3 +98,13 @@ func TestSelector_NeedsLeader(t *testing.T) {
 		}
 	}
 }
+
+func TestSelector_MinorityNeedsThreeVoters(t *testing.T) {
+	for voters, want := range map[int]int{1: 0, 2: 0, 3: 1} {
+		p := poolOfFive(1)
+		p.voters = p.voters[:voters]
+		if got, err := selector(t, "minority").pick(p); len(got) != want || (err != nil) != (want == 0) {
+			t.Errorf("the minority of %d voters is %v (%v), want %d nodes", voters, got, err, want)
+		}
+	}
+}

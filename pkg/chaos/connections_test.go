@@ -8,6 +8,7 @@ import (
 
 	"whitewater/pkg/chaos/link"
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -82,7 +83,7 @@ func TestConnections_ShowWhomAToxicSpares(t *testing.T) {
 	must(t, err)
 	for _, c := range f.connections("b") {
 		want := []string{"all"}
-		if random.Draw(9, random.Key{Purpose: "fate", Fault: "some", Link: "b", Dir: random.Upstream, N: c.Number}) < 0.5 {
+		if random.Draw(9, random.Key{Purpose: "fate", Fault: "some", Link: "b", Dir: stream.Upstream, N: c.Number}) < 0.5 {
 			want = []string{"some", "all"}
 		}
 		if !slices.Equal(c.Upstream.Toxics, want) || len(c.Downstream.Toxics) > 0 {

@@ -12,6 +12,7 @@
 //
 // The proxy has these parts, from the bottom up:
 //
+//	stream          the two directions of a connection
 //	random, match   random decisions as a hash; expressions over a message's body
 //	socket, toxic   copies in the kernel; faults of bytes
 //	fault, trigger  faults of whole messages; which messages cause changes

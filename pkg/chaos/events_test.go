@@ -16,34 +16,34 @@ import (
 	"whitewater/pkg/chaos/toxic"
 )
 
-// stream is an event.Stream as a test reads it.
-type stream struct {
+// subscriber is an event.Stream as a test reads it.
+type subscriber struct {
 	*event.Stream
 	t *testing.T
 }
 
 // events opens a stream over HTTP.
-func (f *proxyFixture) events(filter event.Filter) *stream {
+func (f *proxyFixture) events(filter event.Filter) *subscriber {
 	f.t.Helper()
 	ctx, cancel := context.WithTimeout(f.ctx, patience)
 	opened, err := f.Events(ctx, filter)
 	must(f.t, err)
 	f.t.Cleanup(func() { opened.Close(); cancel() })
-	return &stream{opened, f.t}
+	return &subscriber{opened, f.t}
 }
 
 // local opens a stream inside the process.
-func (f *proxyFixture) local(filter event.Filter) *stream {
+func (f *proxyFixture) local(filter event.Filter) *subscriber {
 	f.t.Helper()
 	ctx, cancel := context.WithTimeout(f.ctx, patience)
 	opened, err := f.server.Events(ctx, filter)
 	must(f.t, err)
 	f.t.Cleanup(func() { opened.Close(); cancel() })
-	return &stream{opened, f.t}
+	return &subscriber{opened, f.t}
 }
 
 // expect reads the next event, which must be of that kind, and its detail.
-func (s *stream) expect(kind string, detail any) event.Event {
+func (s *subscriber) expect(kind string, detail any) event.Event {
 	s.t.Helper()
 	e, err := s.Next()
 	must(s.t, err)
@@ -57,7 +57,7 @@ func (s *stream) expect(kind string, detail any) event.Event {
 }
 
 // numbers reads n events and returns their numbers; a loss as -count.
-func (s *stream) numbers(n int) []int {
+func (s *subscriber) numbers(n int) []int {
 	s.t.Helper()
 	var all []int
 	for range n {
@@ -251,7 +251,7 @@ func TestEvents_ClientComesBack(t *testing.T) {
 	opened, err := far.Events(f.ctx, event.Filter{Kinds: []string{event.Trigger}})
 	must(t, err)
 	defer opened.Close()
-	events := &stream{opened, t}
+	events := &subscriber{opened, t}
 
 	f.server.Publish(event.Event{Kind: event.Trigger, Link: "1"}, nil)
 	events.expect(event.Trigger, nil)

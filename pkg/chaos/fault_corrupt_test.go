@@ -8,6 +8,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/match"
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/wire"
 )
 
@@ -48,7 +49,7 @@ func TestCorrupt_FlipsABit(t *testing.T) {
 		must(t, err)
 		server.send(wire.AppendWithID(nil, frame, server.frame().ID))
 		out := client.frame()
-		place := random.Draw(2, random.Key{Purpose: "bit", Fault: "c", Link: "n1->n2", Dir: random.Downstream, Method: "M", N: n + 1})
+		place := random.Draw(2, random.Key{Purpose: "bit", Fault: "c", Link: "n1->n2", Dir: stream.Downstream, Method: "M", N: n + 1})
 		want := wire.AppendFlipped(nil, []byte{0xcd, 0x12, 0x34}, place)
 		if got, _ := wire.Field(out.Body, "Term"); !bytes.Equal(got, want) || got[0] != 0xcd {
 			t.Fatalf("reply %d has %x, want %x", n, got, want)

@@ -9,6 +9,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/match"
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 )
 
 // reordered is the order in which the fault "r" of a proxy with seed 4 sends the requests first … last of method M, whose
@@ -19,7 +20,7 @@ func reordered(first, last int) []int {
 		window = append(window, n)
 	}
 	place := func(n int) float64 {
-		return random.Draw(4, random.Key{Purpose: "order", Fault: "r", Link: "n1->n2", Dir: random.Upstream, Method: "M", N: uint64(n)})
+		return random.Draw(4, random.Key{Purpose: "order", Fault: "r", Link: "n1->n2", Dir: stream.Upstream, Method: "M", N: uint64(n)})
 	}
 	slices.SortFunc(window, func(a, b int) int { return cmp.Compare(place(a), place(b)) })
 	return window
@@ -89,7 +90,7 @@ func TestReorder_Replies(t *testing.T) {
 	place := make(map[uint32]float64)
 	for n := range uint64(5) {
 		in := server.frame()
-		place[uint32(n+1)] = random.Draw(4, random.Key{Purpose: "order", Fault: "r", Link: "n1->n2", Dir: random.Downstream, Method: "M", N: n + 1})
+		place[uint32(n+1)] = random.Draw(4, random.Key{Purpose: "order", Fault: "r", Link: "n1->n2", Dir: stream.Downstream, Method: "M", N: n + 1})
 		server.send(response(in.ID, 0))
 	}
 	last := -1.0

@@ -7,6 +7,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/match"
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 )
 
 func TestFault_Nth(t *testing.T) {
@@ -69,7 +70,7 @@ func TestFault_Match(t *testing.T) {
 	f.fault(fault.Fault{Name: "some", Type: fault.Drop, Match: "len(Entries) > 4", Probability: new(0.5)})
 	var want []int
 	for i := 1; i <= 14; i++ { // n counts those that match
-		if i <= 4 || random.Draw(9, random.Key{Purpose: "fate", Fault: "some", Link: "n1->n2", Dir: random.Upstream, Method: "M", N: uint64(i - 4)}) >= 0.5 {
+		if i <= 4 || random.Draw(9, random.Key{Purpose: "fate", Fault: "some", Link: "n1->n2", Dir: stream.Upstream, Method: "M", N: uint64(i - 4)}) >= 0.5 {
 			want = append(want, i)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/match"
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/wire"
 )
 
@@ -40,7 +41,7 @@ func TestFault_DropWithProbabilityFollowsTheSeed(t *testing.T) {
 	t.Parallel()
 	var want []byte
 	for i := range uint64(100) {
-		key := random.Key{Purpose: "fate", Fault: "drop_request", Link: "n1->n2", Dir: random.Upstream, Method: "M", N: i + 1}
+		key := random.Key{Purpose: "fate", Fault: "drop_request", Link: "n1->n2", Dir: stream.Upstream, Method: "M", N: i + 1}
 		if random.Draw(5, key) >= 0.3 {
 			want = append(want, byte(i%8))
 		}

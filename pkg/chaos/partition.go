@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/pkg/chaos/link"
-	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 )
 
 // The modes, shapes, directions and one-way meanings of a Partition.
@@ -131,7 +131,7 @@ func (p Partition) Cut(source, target string) link.Cut {
 	forward := p.groupOf(source) == 0 // used only for DirectionOneWay
 	switch {
 	case p.Direction == DirectionOneWay && p.OneWay == OneWayPackets:
-		return link.Cut{Lost: [2]bool{random.Upstream: forward, random.Downstream: !forward}}
+		return link.Cut{Lost: [2]bool{stream.Upstream: forward, stream.Downstream: !forward}}
 	case p.Direction == DirectionOneWay && !forward:
 		return link.Cut{}
 	case p.Mode == ModeRefuse:

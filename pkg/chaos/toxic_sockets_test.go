@@ -10,6 +10,7 @@ import (
 	"whitewater/pkg/chaos/match"
 	"whitewater/pkg/chaos/random"
 	"whitewater/pkg/chaos/socket"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -306,7 +307,7 @@ func TestAcceptRefuse_HonoursToxicity(t *testing.T) {
 	must(t, err)
 	refused := 0
 	for n := range uint64(12) {
-		key := random.Key{Purpose: "fate", Fault: "accept_refuse_downstream", Link: "b", Dir: random.Downstream, N: n + 1}
+		key := random.Key{Purpose: "fate", Fault: "accept_refuse_downstream", Link: "b", Dir: stream.Downstream, N: n + 1}
 		if random.Draw(9, key) < 0.5 {
 			dialReset(t, addr)
 			refused++

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -200,7 +201,7 @@ func TestToxicity_IsDecidedPerConnection(t *testing.T) {
 	for n := range uint64(12) {
 		client, server := pair(t, addr, ln)
 		client.send([]byte("x"))
-		key := random.Key{Purpose: "fate", Fault: "reset_peer_upstream", Link: "b", Dir: random.Upstream, N: n + 1}
+		key := random.Key{Purpose: "fate", Fault: "reset_peer_upstream", Link: "b", Dir: stream.Upstream, N: n + 1}
 		if random.Draw(9, key) < 0.5 {
 			client.expectReset()
 			hit++

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/chaos/toxic"
 )
 
@@ -25,7 +25,7 @@ type Toxic struct {
 
 func (t Toxic) withDefaults() Toxic {
 	if t.Stream == "" {
-		t.Stream = random.Downstream.String()
+		t.Stream = stream.Downstream.String()
 	}
 	if t.Name == "" {
 		t.Name = t.Type + "_" + t.Stream
@@ -52,7 +52,7 @@ type activeToxic struct {
 
 func newActiveToxic(now time.Time, t Toxic) (*activeToxic, error) {
 	t = t.withDefaults()
-	i := slices.IndexFunc(directions(), func(d random.Direction) bool { return strings.EqualFold(t.Stream, d.String()) })
+	i := slices.IndexFunc(directions(), func(d stream.Direction) bool { return strings.EqualFold(t.Stream, d.String()) })
 	if i < 0 {
 		return nil, ErrInvalidStream
 	}
@@ -78,7 +78,7 @@ func newActiveToxic(now time.Time, t Toxic) (*activeToxic, error) {
 	}, nil
 }
 
-func directions() []random.Direction { return []random.Direction{random.Upstream, random.Downstream} }
+func directions() []stream.Direction { return []stream.Direction{stream.Upstream, stream.Downstream} }
 
 func (t *activeToxic) shown() Toxic {
 	text, err := json.Marshal(t.Attributes)

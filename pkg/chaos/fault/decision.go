@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/wire"
 )
 
@@ -52,9 +53,9 @@ func (f *Active) Decide(o Ordinal, method string, body []byte) Decision {
 
 // draw returns the random number in [0, 1) for this message and purpose. The same seed always gives the same number.
 func (d *Decision) draw(purpose string) float64 {
-	f, dir := d.Fault, random.Upstream
+	f, dir := d.Fault, stream.Upstream
 	if f.filter.Kind == wire.Response {
-		dir = random.Downstream
+		dir = stream.Downstream
 	}
 	return random.Draw(f.Seed, random.Key{Purpose: purpose, Fault: f.Name, Link: f.Link, Dir: dir, Method: d.Method, N: d.N})
 }

@@ -4,16 +4,16 @@ import (
 	"slices"
 
 	"whitewater/pkg/chaos/fault"
-	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/chaos/toxic"
 	"whitewater/pkg/chaos/trigger"
 )
 
-type direction = random.Direction
+type direction = stream.Direction
 
 const (
-	upstream   = random.Upstream
-	downstream = random.Downstream
+	upstream   = stream.Upstream
+	downstream = stream.Downstream
 )
 
 // Policy is the state of one link and its active faults. It must not be changed after Network.Publish.

@@ -1,20 +1,10 @@
 package random
 
-import "fmt"
+import (
+	"fmt"
 
-// Direction is the direction of bytes on a link.
-type Direction int
-
-const (
-	Upstream   Direction = iota // from the client to the server
-	Downstream                  // from the server to the client
+	"whitewater/pkg/chaos/stream"
 )
-
-// String returns Toxiproxy's name of d: "upstream" or "downstream".
-func (d Direction) String() string { return [...]string{"upstream", "downstream"}[d] }
-
-// Opposite returns the other direction.
-func (d Direction) Opposite() Direction { return 1 - d }
 
 // Hash is the name of the function behind Draw. If the function changes, the name must change.
 const Hash = "whitewater-fnv1a64-splitmix64-v1"
@@ -25,7 +15,7 @@ type Key struct {
 	Purpose string // separates independent decisions about one message: "fate" (does the fault apply?), "jitter", …
 	Fault   string
 	Link    string
-	Dir     Direction
+	Dir     stream.Direction
 	Method  string
 	N       uint64
 }

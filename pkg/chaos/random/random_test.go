@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"testing"
+
+	"whitewater/pkg/chaos/stream"
 )
 
 // These values fix the function. If it changes, its name must change, too.
@@ -17,11 +19,11 @@ func TestDraw_Golden(t *testing.T) {
 		want string
 	}{
 		{0, Key{}, "0.492574527088072"},
-		{1, Key{"fate", "drop_request", "n1->n2", Upstream, "Raft.AppendEntries", 1}, "0.339345559314248"},
-		{1, Key{"fate", "drop_request", "n1->n2", Upstream, "Raft.AppendEntries", 2}, "0.238647176293359"},
-		{1, Key{"jitter", "drop_request", "n1->n2", Upstream, "Raft.AppendEntries", 1}, "0.972740993179653"},
-		{1, Key{"fate", "drop_request", "n1->n2", Downstream, "Raft.AppendEntries", 1}, "0.109390157954799"},
-		{math.MaxUint64, Key{"fate", "f", "l", Downstream, "", math.MaxUint64}, "0.224110578894071"},
+		{1, Key{"fate", "drop_request", "n1->n2", stream.Upstream, "Raft.AppendEntries", 1}, "0.339345559314248"},
+		{1, Key{"fate", "drop_request", "n1->n2", stream.Upstream, "Raft.AppendEntries", 2}, "0.238647176293359"},
+		{1, Key{"jitter", "drop_request", "n1->n2", stream.Upstream, "Raft.AppendEntries", 1}, "0.972740993179653"},
+		{1, Key{"fate", "drop_request", "n1->n2", stream.Downstream, "Raft.AppendEntries", 1}, "0.109390157954799"},
+		{math.MaxUint64, Key{"fate", "f", "l", stream.Downstream, "", math.MaxUint64}, "0.224110578894071"},
 	} {
 		if got := fmt.Sprintf("%.15f", Draw(row.seed, row.key)); got != row.want {
 			t.Errorf("seed %d, %s: %s, want %s", row.seed, row.key, got, row.want)
@@ -38,7 +40,7 @@ func TestDraw_Uniform(t *testing.T) {
 		key := Key{Purpose: "fate", Fault: "f", Link: "n1->n2", Method: "M", N: i}
 		u := Draw(42, key)
 		count[int(u*bins)]++
-		key.Dir = Downstream
+		key.Dir = stream.Downstream
 		if u < 0.1 && Draw(42, key) < 0.1 {
 			both++
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 )
 
 // Attributes are the settings of a type of toxic. Each type has a file of its own.
@@ -67,7 +68,7 @@ func NewAttributes(toxicType string) Attributes {
 type Toxic struct {
 	ID         *int // stays the same when the toxic is updated
 	Name, Type string
-	Dir        random.Direction
+	Dir        stream.Direction
 	Toxicity   float32 // share of connections that it affects, 0 to 1
 	Attributes Attributes
 }
@@ -82,7 +83,7 @@ func (t *Toxic) Spares(at Site) bool {
 type Site struct {
 	Seed   uint64
 	Link   string
-	Dir    random.Direction
+	Dir    stream.Direction
 	Number uint64   // the number of the connection on its link, from 1
 	Framed bool     // chunks are frames or slices of them
 	Born   []*Toxic // the toxics that were active when the connection was accepted

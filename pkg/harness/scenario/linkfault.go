@@ -10,7 +10,7 @@ import (
 
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/link"
-	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 )
@@ -119,7 +119,7 @@ func proxyFaultOf(changes chaos.Changes, all []cluster.Link) proxyFault {
 
 // losesCalls reports whether a cut stops every call. It returns false for a cut that loses only replies. Package check derives those
 // losses from the partition's direction.
-func losesCalls(c link.Cut) bool { return c.Refused || c.Lost[random.Upstream] }
+func losesCalls(c link.Cut) bool { return c.Refused || c.Lost[stream.Upstream] }
 
 func selects(on chaos.Targets, l cluster.Link) bool {
 	return on.All || (len(on.From) == 0 || slices.Contains(on.From, l.From)) && (len(on.To) == 0 || slices.Contains(on.To, l.To))

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/chaos/random"
+	"whitewater/pkg/chaos/stream"
 	toxics "whitewater/pkg/chaos/toxic"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -90,7 +90,7 @@ func (t *toxic) on(links []string, name string, lasts Duration) (chaos.Changes, 
 	}
 	streams := []string{t.Stream}
 	if t.Stream == "" {
-		streams = []string{random.Upstream.String(), random.Downstream.String()}
+		streams = []string{stream.Upstream.String(), stream.Downstream.String()}
 	}
 	var changes chaos.Changes
 	for _, link := range links {

@@ -20,7 +20,7 @@ const (
 	localRPCPort = 7101 // RPC port of n1 with --local; n2 has the next port
 	httpPortStep = 1000 // default HTTP port = RPC port + httpPortStep
 
-	// derivedCluster is the source of a default --cluster-id. The id stored in the data directory takes precedence over it.
+	// derivedCluster marks a default --cluster-id in config.sources. An id stored in the data directory overrides that default.
 	derivedCluster = "hash of the first voters' names"
 )
 

@@ -112,7 +112,8 @@ func (p *linkPort) Listen() error {
 	return nil
 }
 
-// Unlisten makes the link refuse connections. While other links listen at the address, the link itself resets them.
+// Unlisten makes the link refuse connections. If other links still listen at the address, the port stays open, and this link resets each
+// new connection that it gets.
 func (p *linkPort) Unlisten() error {
 	p.listening = false
 	if slices.ContainsFunc(p.users, (*linkPort).Listening) {
@@ -121,7 +122,7 @@ func (p *linkPort) Unlisten() error {
 	return p.port.Unlisten()
 }
 
-// yield frees the port for another socket that overlaps it. No other link may use the address.
+// yield frees the port for another socket that overlaps it. Call it only if no other link uses the address.
 func (p *linkPort) yield() error {
 	p.listening = false
 	return p.port.Yield()

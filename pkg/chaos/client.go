@@ -195,7 +195,7 @@ func (c *Client) Metrics(ctx context.Context, names ...string) ([]byte, error) {
 	return c.exchange(ctx, http.MethodGet, "/metrics?"+url.Values{"name[]": names}.Encode(), nil)
 }
 
-// exchange sends a request, with in as its JSON body unless it is nil, and returns the body of the response.
+// exchange sends a request and returns the body of the response. The last argument is sent as the JSON body; nil: no body.
 func (c *Client) exchange(ctx context.Context, method, path string, in any) ([]byte, error) {
 	text, err := c.send(ctx, method, path, in)
 	if err != nil {
@@ -238,7 +238,7 @@ func (c *Client) send(ctx context.Context, method, path string, in any) (respons
 	return text, nil
 }
 
-// readError returns the error in a response. A body that is not an Error becomes its text.
+// readError returns the error in a response. If the body is not an Error in JSON, the whole body becomes Error.Text.
 func readError(status int, text []byte) error {
 	var e Error
 	if err := json.Unmarshal(text, &e); err != nil || e.Text == "" {

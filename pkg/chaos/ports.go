@@ -103,7 +103,7 @@ func (st *step) move(l *managedLink, addr *net.TCPAddr) error {
 	return nil
 }
 
-// bindBeside binds addr. If l's present port overlaps addr, it stops listening first.
+// bindBeside binds addr. If l's current port blocks addr and no other link uses that port, bindBeside yields the port and tries again.
 func (st *step) bindBeside(l *managedLink, addr *net.TCPAddr) (*linkPort, error) {
 	port, err := st.bind(l, addr)
 	if !errors.Is(err, syscall.EADDRINUSE) || addr.Port != l.port.Addr().Port || len(l.port.users) > 1 {

@@ -87,7 +87,7 @@ func (s *Server) linkFault(link, name string) (fault.Fault, error) {
 	return fault.Fault{}, ErrFaultNotFound.more(": %.64q", name)
 }
 
-// change returns the handler of a kind's own request. Toxiproxy's requests may have unknown fields, others may not.
+// change returns the handler for the route of k. Routes under /proxies ignore unknown fields, as Toxiproxy does. Others reject them.
 func (a *api) change(k kind) func(*http.Request) (apiResponse, error) {
 	s := strict
 	if strings.HasPrefix(k.path, "/proxies") {

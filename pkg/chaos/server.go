@@ -152,6 +152,6 @@ func (s *Server) Events(ctx context.Context, f event.Filter) (*event.Stream, err
 	return stream, eventError(err)
 }
 
-// Publish adds an event of another source, such as an observer's event.Violation. The server sets its number and time. detail is
+// Publish adds an event from outside the server, such as an observer's event.Violation. The server sets its number and time. detail is
 // encoded as JSON; nil: none. Publish never waits for a reader.
 func (s *Server) Publish(e event.Event, detail any) { s.events.Publish(e, detail) }

@@ -22,7 +22,7 @@ type Source struct {
 }
 
 // PutSource registers the running process of a node. Use it after each start of the node. If the process connects to a shared address
-// before it is registered, the connection waits until the process is one second old at most.
+// before it is registered, the connection waits for the registration. The wait ends at the latest one second after the process started.
 type PutSource struct {
 	Name string `json:"name"`
 	PID  int    `json:"pid"`

@@ -16,7 +16,7 @@ type Targets struct {
 	To    []string `json:"to,omitempty"`   // nodes or groups that are the links' targets; empty: any, if From is set
 }
 
-// AllLinks selects every link. Changes that concern messages skip links without a protocol.
+// AllLinks selects every link. Changes that concern messages skip links whose protocol is not ProtocolMsgpackRPC.
 func AllLinks() Targets { return Targets{All: true} }
 
 // OnLinks selects links by name.

@@ -51,7 +51,7 @@ const (
 type Command struct {
 	Op        Op
 	Condition Condition
-	Time      uint64 // the proposing leader's clock, in milliseconds since 1970
+	Time      uint64 // log time chosen by the proposing leader (see logClock), in milliseconds since 1970
 	Session   uint64 // 0: no session
 	Sequence  uint64 // number of the write in its session, from 1; 0 without a session
 	Revision  uint64 // for IfRevision

@@ -13,7 +13,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// view is an immutable copy of the state. The copy takes constant time: both share memory until the state changes.
+// view is an immutable copy of the state. Copying takes constant time: the view and the state share memory until the state changes.
 type view struct {
 	applied  protocol.Position
 	now      uint64
@@ -21,8 +21,8 @@ type view struct {
 	sessions *btree.Map[uint64, session]
 }
 
-// Snapshot returns a function that writes the current state. It may be called later, from any goroutine, while Apply goes
-// on. Equal states give equal bytes on every node. The error is always nil.
+// Snapshot returns a function that writes the current state. That function may be called later, from any goroutine, while Apply goes on.
+// Equal states give equal bytes on every node. The error is always nil.
 func (m *Machine) Snapshot() (write func(io.Writer) error, err error) {
 	return m.view().write, nil
 }

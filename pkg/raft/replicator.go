@@ -37,8 +37,8 @@ func (r *Replica) wakeReplicators() {
 	}
 }
 
-// runReplicator sends one peer what the protocol wants to send it. It never waits for a reply. It ends when the peer is
-// not a member any more.
+// runReplicator sends one peer what the protocol wants to send it. It never waits for a reply. It ends when the protocol no longer tracks
+// the peer; see protocol.Node.Tracks.
 func (r *Replica) runReplicator(p *peer) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
@@ -68,7 +68,7 @@ func (r *Replica) runReplicator(p *peer) {
 }
 
 // replicate sends what is due. It returns when to call it again (zero: only when there is work), whether a snapshot is
-// being sent, and whether the peer is still a member.
+// being sent, and whether the protocol still tracks the peer.
 func (r *Replica) replicate(p *peer) (due time.Time, installing, member bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -148,8 +148,8 @@ var (
 	ErrStreamClosed = errors.New("the stream was closed")
 )
 
-// Subscribe returns a subscription to the events that f selects: all from now on and, if f.After is set, those after it that
-// the hub still keeps.
+// Subscribe returns a subscription to the events that f selects, from now on. If f.After is set, the subscription starts after that event
+// instead, as far as the hub still keeps the events.
 func (h *Hub) Subscribe(f Filter) (*Subscription, error) {
 	if err := f.Validate(); err != nil {
 		return nil, err

@@ -14,7 +14,7 @@ func (e *Effect) duplicate(d *Decision) {
 	}
 }
 
-// suffix returns the text to append to decide.Key.Purpose for copy i of a duplicated request. Each copy then has a different key, and so
+// suffix returns the text to append to random.Key.Purpose for copy i of a duplicated request. Each copy then has a different key, and so
 // gets its own random delay.
 func suffix(i int) string {
 	if i == 0 {

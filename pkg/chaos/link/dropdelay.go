@@ -50,7 +50,8 @@ func (f *frameFlow) decide(m *message) {
 	}
 }
 
-// settle lets a replay replace the outcome, counts the decision and records it.
+// settle adds d to the fault's counters and passes it to the recorder, if there is one. In a replay, it first replaces d.Outcome with the
+// recorded outcome, if the record has one.
 func (f *frameFlow) settle(d *fault.Decision) {
 	recorder := f.conn.link.net.Recorder
 	if recorder == nil {

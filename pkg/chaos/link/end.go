@@ -11,8 +11,8 @@ import (
 	"whitewater/pkg/chaos/socket"
 )
 
-// How a connection ends by itself: each direction passes on the end of its stream after its data, and the connection ends with the
-// second one. If one side breaks, the other one gets its remaining data and then a reset.
+// How a connection ends by itself: each direction passes on the end of its stream after its data. The connection ends when both directions
+// have ended. If one side breaks, the other one gets its remaining data and then a reset.
 
 // isEOF reports whether the sender ended the stream.
 func isEOF(end error) bool {
@@ -44,8 +44,8 @@ func (c *conn) passEnd(p *pump) {
 	c.ignore(p.dst.CloseWrite())
 }
 
-// finish notes that a direction has ended: its end has been passed on, or err says that its receiver is gone. The connection ends
-// with the second direction.
+// finish notes that a direction has ended: its end has been passed on, or err says that its receiver is gone. The connection ends when both
+// directions have ended.
 func (c *conn) finish(d direction, err error) {
 	c.mu.Lock()
 	c.ended[d] = true

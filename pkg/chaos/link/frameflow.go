@@ -226,7 +226,8 @@ func isProtocolError(err error) bool {
 	return false
 }
 
-// emit sends the frame that put appends: with the batch, or through the toxics if there are any.
+// emit sends one frame. The function put appends the frame's bytes to a buffer. The frame goes through the toxics if there are any, and
+// otherwise into the batch.
 func (f *frameFlow) emit(o outgoing, put func(dst []byte) []byte) error {
 	if !f.chain.Active() {
 		f.batch.add(o, put)
@@ -333,7 +334,7 @@ func (f *frameFlow) resume() error {
 	return nil
 }
 
-// sendErrorResponses sends the error responses of the upstream direction.
+// sendErrorResponses sends the client the error responses that the upstream pump has queued.
 func (f *frameFlow) sendErrorResponses() error {
 	frames := f.conn.errorResponses.take()
 	for _, frame := range frames {

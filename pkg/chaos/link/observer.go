@@ -97,7 +97,7 @@ func (o *observed) received(m *message) (note any) {
 	return note
 }
 
-// forwarding reports the request with this entry in the table of calls; 0: none.
+// forwarding tells the observer that a request is about to be written. entry is the request's id in calls. With 0, nothing is reported.
 func (o *observed) forwarding(calls *calls, entry uint32) {
 	if o != nil && entry != 0 {
 		o.to.Forwarding(calls.note(entry))

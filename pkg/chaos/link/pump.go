@@ -36,8 +36,8 @@ func newPump(c *conn, dir direction, src, dst *net.TCPConn) *pump {
 	return p
 }
 
-// interrupt makes the pump look at the current policy and for new work. It ends a read, and a write to dst unless dst is nil. It
-// does not wait.
+// interrupt makes the pump look at the current policy and for new work. It makes a blocked read return. If dst is not nil, a blocked write
+// to dst returns too. interrupt does not wait.
 func (p *pump) interrupt(dst *net.TCPConn) {
 	p.markChanged()
 	past := time.Unix(1, 0)
@@ -67,7 +67,8 @@ func (p *pump) currentPolicy() (*Policy, error) {
 	return policy, nil
 }
 
-// prepareRead sets the time at which the next read ends; zero: never. It returns false after an interrupt: call currentPolicy first.
+// prepareRead sets the time at which the next read ends; zero: never. It returns false if the pump was interrupted. The caller must then
+// call currentPolicy again before it reads.
 func (p *pump) prepareRead(wake time.Time) bool {
 	if p.stale && p.dst != nil {
 		p.conn.ignore(p.dst.SetWriteDeadline(time.Time{}))
@@ -118,7 +119,7 @@ const (
 	fairBytes  = 1 << 20 // one direction may always hold this many bytes, even if MaxBufferedTotal is reached
 )
 
-// isFull notes how many bytes wait in how many chunks, and reports whether the pump must stop reading.
+// isFull records how much data waits in this direction, and reports whether the pump must stop reading.
 func (p *pump) isFull(bytes, chunks int) bool {
 	net := p.conn.link.net
 	if before := p.waiting.Swap(int64(bytes)); before != int64(bytes) {

@@ -44,7 +44,7 @@ type Reader struct {
 	err    error
 }
 
-// Read waits for data and returns it. The parameter most limits its length. The result in is the buffer that holds the data: pass it to
+// Read waits for data and returns it. The parameter most limits its length. The second result is the buffer that holds the data: pass it to
 // Recycle. Small data is copied, and then the buffer is nil. Every call must be for the same socket.
 func (r *Reader) Read(src *net.TCPConn, most int) (data []byte, in *Buffer, err error) {
 	if r.in == nil {

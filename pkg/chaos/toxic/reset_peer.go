@@ -2,8 +2,8 @@ package toxic
 
 import "time"
 
-// resetPeer resets the connection Timeout ms after its first chunk or end of stream. If the connection is older than the toxic, the time
-// counts from when the toxic was added. Until the reset it holds everything.
+// resetPeer waits for the first chunk or the end of the stream, and resets the connection Timeout ms later. If the connection is older than
+// the toxic, the time counts from when the toxic was added. Until the reset, nothing is forwarded.
 type resetPeer struct {
 	Timeout int64 `json:"timeout"`
 }

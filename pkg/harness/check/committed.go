@@ -51,7 +51,7 @@ func (r *Run) appliedIndexes() appliedIndexes {
 	return all
 }
 
-// elsewhere reports whether another node's applied index was exactly index at some time up to before. If so, that node may have sent a
+// elsewhere reports whether another node's applied index was exactly index at the given time or earlier. If so, that node may have sent a
 // snapshot that ends at index.
 func (a appliedIndexes) elsewhere(node string, index uint64, before int64) bool {
 	for other, indexes := range a {

@@ -42,7 +42,7 @@ func (r *Run) configurations() []configurationReport {
 	return all
 }
 
-// newestCommitted returns the committed configuration with the highest index among those reported before or at the time by.
+// newestCommitted returns the committed configuration with the highest index among those reported at the given time or earlier.
 func newestCommitted(reports []configurationReport, by int64) (newest configurationReport, found bool) {
 	for _, c := range reports {
 		if c.committed && c.mono <= by && (!found || c.index > newest.index) {
@@ -81,7 +81,7 @@ func (r *Run) currentBetween(reports []configurationReport, from, to int64) []co
 	return current
 }
 
-// same reports whether both have the same members in the same state.
+// same reports whether c and other have the same members in the same state.
 func (c configuration) same(other configuration) bool {
 	return c.joint == other.joint && slices.Equal(c.members, other.members)
 }

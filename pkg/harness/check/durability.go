@@ -123,8 +123,8 @@ func (r *result) finalReadByTime(final load.Operation, ops []load.Operation) {
 	}
 }
 
-// overwritten reports whether the final read is compatible with an acknowledged write: it returned the value of that write, or of another
-// one that can have come later.
+// overwritten reports whether the final read is compatible with an acknowledged write: the read returned the value of that write, or of
+// another write that may have taken effect later.
 func overwritten(op, final load.Operation, ops []load.Operation) bool {
 	switch updatesOf(ops) {
 	case onlyAppends:

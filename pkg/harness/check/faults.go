@@ -72,7 +72,7 @@ func (f Fault) affects(node string) bool {
 	return f.Target == node && len(f.Nodes) == 0 || slices.Contains(f.Nodes, node)
 }
 
-// firstKill returns the moment at which the node was first killed after since, or limit if that is earlier.
+// firstKill returns when the node was first killed in the interval (since, limit). Without such a kill it returns limit.
 func (r *Run) firstKill(node string, since, limit int64) int64 {
 	for _, f := range r.Faults {
 		if f.kills() && f.From > since && f.affects(node) {

@@ -79,8 +79,8 @@ type reading struct {
 	mono                  int64
 }
 
-// aboveLimit finds the first two readings between which the counter grew by more than the limit. late is the number of seconds by which
-// a heartbeat can be counted too late.
+// aboveLimit finds the first two readings between which the counter grew by more than the limit. The parameter late is the longest delay,
+// in seconds, between sending a heartbeat and counting it.
 func aboveLimit(samples []observe.Sample, key string, late float64) (a, b reading, found bool) {
 	readings := readingsOf(samples, key)
 	for i := range readings {

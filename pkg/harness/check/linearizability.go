@@ -81,15 +81,16 @@ func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 	return all
 }
 
-// contradiction is the first response of a key that no order explains.
+// contradiction is the first response in a key's history that no order of the operations explains.
 type contradiction struct {
 	unexplained load.Operation
 	ops         []load.Operation // the key's history as it was known at the time of that response
 	inexact     bool             // the search reached a limit, so an earlier response may be the unexplained one
 }
 
-// reportContradictions reports one response for each key, by time. For the first one it adds the smallest part of the history that shows
-// the contradiction, what the response could have been, and a picture. An inexact contradiction names only its key.
+// reportContradictions reports each contradiction as a failure, starting with the earliest unexplained response. The first failure also
+// gets a picture, the values that the response could have had, and the smallest part of the history that shows the contradiction. If a
+// contradiction is inexact, its failure names only the key.
 func (r *result) reportContradictions(s *search, found []contradiction) {
 	slices.SortFunc(found, func(a, b contradiction) int { return cmp.Compare(a.unexplained.Ended(), b.unexplained.Ended()) })
 	for i, c := range found {

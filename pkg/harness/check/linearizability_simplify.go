@@ -75,7 +75,7 @@ type sighting struct {
 	revision uint64 // revision of the write that stored the value; 0: not known
 }
 
-// see records that a read returned the value and ended at by. revision is that of the value's write; 0: not known.
+// see records that a read returned the value. The parameter by is when the read ended. revision is that of the value's write; 0: not known.
 func see(seen map[string]sighting, value string, by int64, revision uint64) {
 	s, known := seen[value]
 	if !known || by < s.by {

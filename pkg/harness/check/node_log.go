@@ -23,7 +23,7 @@ func (s slot) String() string {
 	return s.entry.String()
 }
 
-// matches reports whether both can be the same entry.
+// matches reports whether s and other can be the same entry.
 func (s slot) matches(other slot) bool {
 	switch {
 	case !s.known || !other.known:
@@ -103,8 +103,8 @@ func (l *nodeLog) apply(e observe.Event) {
 	}
 }
 
-// recover sets the log to what a start event says. A kill can lose entries. It can also lose the last events before it,
-// though their effect is on disk: appended or replaced entries, a compaction, an installed snapshot.
+// recover sets the log to what a start event says. A kill can lose entries. It can also lose the last events of the killed process, though
+// their effect is on disk: appended or replaced entries, a compaction, an installed snapshot.
 func (l *nodeLog) recover(e observe.Event) {
 	compacted := max(e.First, 1) - 1
 	if compacted > l.compacted || !l.continues(e) {

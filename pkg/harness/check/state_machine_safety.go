@@ -91,8 +91,8 @@ func (s *safety) advance(to *progress, p process, e observe.Event) {
 	}
 }
 
-// unreportedSnapshot reports whether a process can have started from a snapshot that ends at index, although no event
-// reported it: the process before was killed after it had stored or installed the snapshot.
+// unreportedSnapshot reports whether a process can have started from a snapshot that ends at index, although no event reported that
+// snapshot. This happens if the previous process stored or installed the snapshot and was killed before it wrote the event.
 func (s *safety) unreportedSnapshot(p process, index uint64) bool {
 	start := p.events[0]
 	if !p.restarted || start.Event != observe.EventStart || index < s.snapshot || index+1 < start.First || index > start.Last {

@@ -43,7 +43,7 @@ type Node struct {
 	clock      time.Duration   // offset of the node's wall clock from the machine's
 	served     bool            // a process of this node has been ready
 	ended      chan struct{}   // closed once the exit of the process has been recorded
-	disk       *diskfault.Disk // nil without Options.Disks
+	disk       *diskfault.Disk // nil unless Options.Disks or System.Redirect is set
 	fault      diskfault.Fault // current disk fault
 	diskFailed bool            // a disk fault may have returned an error to the current process
 }
@@ -275,7 +275,7 @@ func lookUp(name, bin, install string) (string, error) {
 	return "", fmt.Errorf("%s is not installed: install it, or write its path in the system file", name)
 }
 
-// awaitReady waits until a node's new process can serve. starts is the number of start events before it.
+// awaitReady waits until a node's new process can serve. starts is the number of start events from the node's earlier processes.
 func (c *Cluster) awaitReady(ctx context.Context, n *Node, starts int) error {
 	if err := n.awaitService(ctx); err != nil {
 		if c.rejectsSettings(n) {

@@ -139,7 +139,7 @@ func (p *Process) hasExited() bool {
 // Exited returns a channel that is closed once the process has ended and its output is in the files.
 func (p *Process) Exited() <-chan struct{} { return p.exited }
 
-// ExitText returns the exit status or signal, and the last line of standard error. It must be called after Exited.
+// ExitText returns the exit status or signal, and the last line of standard error. Wait for <-p.Exited() before calling it.
 func (p *Process) ExitText() string {
 	how := fmt.Sprint(p.err)
 	if p.cmd.ProcessState != nil {
@@ -148,10 +148,10 @@ func (p *Process) ExitText() string {
 	return how + ": " + lastLine(p.log)
 }
 
-// clean reports whether the exit code was 0. It must be called after Exited.
+// clean reports whether the exit code was 0. Wait for <-p.Exited() before calling it.
 func (p *Process) clean() bool { return p.cmd.ProcessState != nil && p.cmd.ProcessState.Success() }
 
-// exitCode returns the exit code, -1 after a signal. It must be called after Exited.
+// exitCode returns the exit code, -1 after a signal. Wait for <-p.Exited() before calling it.
 func (p *Process) exitCode() int {
 	if p.cmd.ProcessState == nil {
 		return -1

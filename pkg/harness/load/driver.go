@@ -25,8 +25,8 @@ type Reply struct {
 	Status  int     // HTTP status; 0: none
 	Err     string  // why the outcome is not OK
 
-	// Repeatable means that a write can be retried safely: if this attempt took effect, the retry changes nothing. Reads are always
-	// retried.
+	// Repeatable means that a write can be retried safely: if this attempt took effect, the retry changes nothing. Reads are always safe to
+	// retry.
 	Repeatable bool
 	// Final means that a retry cannot succeed, for example because the request is not valid.
 	Final bool

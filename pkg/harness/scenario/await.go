@@ -67,7 +67,7 @@ func (r *run) setMark() {
 	}
 }
 
-// binds reports whether a condition is met by a single node.
+// binds reports whether the await has a condition that needs only one node. The step's `as` can then name that node.
 func (a *await) binds() bool { return a.Elected.given() || a.Leader.given() || a.Campaigning.given() }
 
 func (a *await) validate(v value, st *Step) {
@@ -207,7 +207,7 @@ func (r *run) awaitExit(ctx context.Context, x exited, within time.Duration) err
 	return nil
 }
 
-// awaitQuiet returns nil if no term begins for a time.
+// awaitQuiet waits for the given duration. It returns an error as soon as a term begins or a leader is elected.
 func (r *run) awaitQuiet(ctx context.Context, long time.Duration) error {
 	since := r.cluster.Snapshot()
 	quiet, cancel := context.WithTimeout(ctx, long)

@@ -10,8 +10,8 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. Counts start at the
-// snapshot since. last is the highest log index when the wait begins. p resolves selectors.
+// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. The parameter since is the
+// state from which counts start. last is the highest log index when the wait begins. p resolves selectors.
 //
 // Only running nodes count, because the last report of any other node is out of date. behind and compacted.past are exceptions: a log
 // does not change while its node is not running.

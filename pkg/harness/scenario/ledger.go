@@ -127,7 +127,7 @@ func (e *entry) end(now cluster.Snapshot, counts hits) {
 	e.Effect[effectLost] = float64(lostTerms(e.term, now))
 }
 
-// lostTerms counts the terms after since that have ended without a leader.
+// lostTerms counts the terms that are higher than the given term and have ended without a leader.
 func lostTerms(since uint64, now cluster.Snapshot) int {
 	lost := 0
 	for term := since + 1; term < now.MaxTerm(); term++ {

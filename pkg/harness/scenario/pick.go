@@ -25,7 +25,7 @@ func isStartable(e cluster.Endpoint) bool   { return e.State == cluster.Absent }
 func hasRun(e cluster.Endpoint) bool        { return e.Started }
 func hasStopped(e cluster.Endpoint) bool    { return hasRun(e) && !hasProcess(e) }
 
-// nodes returns the nodes of a kind, in order.
+// nodes returns the nodes for which the given function returns true, in order.
 func (r *run) nodes(are candidates) []string {
 	var nodes []string
 	for _, e := range r.cluster.Endpoints() {

@@ -217,9 +217,9 @@ func acknowledged(history []load.Operation) []ack {
 	return acks
 }
 
-// outageIn returns the longest gap between acknowledgements during the transfer. It starts at the last acknowledgement before the
-// request, and stops at the new leader's first. If the transfer must fail, it stops at the first acknowledgement after the response. It
-// returns math.MaxInt64 if that acknowledgement never came.
+// outageIn returns the longest gap between acknowledgements during the transfer. The measurement starts at the last acknowledgement before
+// the request, and stops at the first one from the new leader. If the transfer is expected to fail, the measurement stops at the first
+// acknowledgement after the response. outageIn returns math.MaxInt64 if that acknowledgement never came.
 func (h *requestedTransfer) outageIn(acks []ack) time.Duration {
 	longest, last := int64(0), h.asked
 	for _, a := range acks {

@@ -62,8 +62,8 @@ type Result struct {
 	Findings    []check.Finding `json:"findings"`
 	Messages    []string        `json:"messages,omitempty"` // the last messages between nodes before the first failure
 	Faults      []check.Fault   `json:"faults"`
-	Leaders     []Leader        `json:"leaders,omitempty"` // every election, by time
-	Clocks      []ClockMove     `json:"clocks,omitempty"`  // by time
+	Leaders     []Leader        `json:"leaders,omitempty"` // every election, oldest first
+	Clocks      []ClockMove     `json:"clocks,omitempty"`  // oldest first
 	Clock       int64           `json:"clock"`             // CLOCK_MONOTONIC at Started
 	Start       int64           `json:"start"`
 	End         int64           `json:"end"`

@@ -63,8 +63,8 @@ func (c *Cluster) configuration() protocol.Configuration {
 	return members
 }
 
-// Merge combines the views of several nodes of one cluster. For a node's state, its own view takes precedence. The members are those of
-// the first view with a quorum, or else of the first view. The result is judged. views must not be empty.
+// Merge combines the views of several nodes of one cluster. A node's state comes from that node's own view, if there is one. The members
+// are those of the first view with a quorum, or else of the first view. Merge calls Judge on the result. views must not be empty.
 func Merge(views []Cluster) Cluster {
 	merged := views[0]
 	for _, v := range views {

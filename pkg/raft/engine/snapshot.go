@@ -29,8 +29,8 @@ func (e *Engine) snapshotDue() bool {
 }
 
 // snapshotRatio limits how often snapshots are taken: the log must first grow by this many times the size of the last snapshot. So
-// snapshots are less than a tenth of all bytes written, however large the state is. In return the log takes up to ten times the space
-// of the state.
+// snapshots of a state with a steady size are less than a tenth of all bytes written. In return the log takes up to ten times the space of
+// the state.
 const snapshotRatio = 10
 
 // logIsLong reports whether the log has grown enough for a new snapshot. applied counts the entries applied since the last snapshot.

@@ -88,7 +88,7 @@ func (n *Node) checkAndAppend(leader NodeID, req AppendEntriesRequest) AppendEnt
 		first := n.log.firstOfTerm(req.PrevLogIndex, term)
 		return AppendEntriesReply{ConflictTerm: term, ConflictIndex: max(first, n.commitIndex+1)}
 	}
-	// Entries that the log already has stay: an old or repeated request must not remove later ones.
+	// Keep the entries that are already in the log: an old or repeated request must not remove later ones.
 	fresh := slices.IndexFunc(req.Entries, func(e Entry) bool {
 		term, ok := n.log.term(e.Index)
 		return !ok || term != e.Term

@@ -10,8 +10,8 @@ type forwardedReads struct {
 	waiting   []uint64 // reads that began later and need the next request
 }
 
-// forwardReads asks the leader on behalf of all waiting reads, unless a request is in flight. A read that began after that
-// request must not use its index.
+// forwardReads asks the leader on behalf of all waiting reads, unless a request is in flight. A read that began after that request was sent
+// must not use the index in the reply, because the index could be stale.
 func (n *Node) forwardReads() {
 	f := &n.forwarded
 	if f.requestID != 0 || len(f.waiting) == 0 || n.leader == "" {

@@ -66,8 +66,8 @@ func (n *Node) advanceChange() {
 	}
 }
 
-// caughtUp reports whether all joining members have nearly the whole log and have replied within an election timeout. This leader may
-// be one of them: it was elected as a voter of the configuration before.
+// caughtUp reports whether all joining members have nearly the whole log and have replied within an election timeout. The leader itself can
+// be a joining member, if it was elected as a voter of an earlier configuration. It then counts as caught up.
 func (n *Node) caughtUp(c Configuration) bool {
 	return !slices.ContainsFunc(c.Members, func(m Member) bool {
 		p := n.progress[m.ID]
@@ -83,8 +83,8 @@ func (n *Node) endChange(err error) {
 	}
 }
 
-// trackPeers creates a progress for each new peer. The leader keeps sending to a removed peer for two election timeouts, so that it
-// learns of its removal.
+// trackPeers creates a progress for each new peer. The leader keeps sending to a removed peer for two election timeouts, so that the peer
+// learns that it was removed.
 func (n *Node) trackPeers() {
 	for id, p := range n.progress {
 		if !slices.Contains(n.peers, id) && p.removeAt.IsZero() {

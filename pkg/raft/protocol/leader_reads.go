@@ -105,7 +105,7 @@ func (n *Node) finishRead(r pendingRead) {
 	})
 }
 
-// sendConfirm asks a peer to confirm this leadership if reads wait for it and no request in flight will do so.
+// sendConfirm asks a peer to confirm this leadership if reads need a confirmation and no request in flight will bring one.
 func (n *Node) sendConfirm(peer NodeID, p *progress) {
 	if len(n.reads.pending) == 0 || !n.config().Votes(peer) || max(p.roundSent, p.roundAcked) >= n.reads.round || p.count(sentConfirm) > 0 {
 		return

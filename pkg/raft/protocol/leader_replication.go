@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// maxHeartbeats is how many heartbeats to one peer may be in flight. At most maxChecks of them ask for a consistency check that the peer
-// may answer only after a sync. So a peer with a slow disk can still reply to one heartbeat.
+// maxHeartbeats is how many heartbeats to one peer may be in flight. At most maxChecks of them ask for a consistency check whose reply
+// might have to wait for the peer's sync. So a peer with a slow disk can still reply to one heartbeat.
 const (
 	maxHeartbeats = 3
 	maxChecks     = 2

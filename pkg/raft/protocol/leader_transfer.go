@@ -2,8 +2,8 @@ package protocol
 
 import "time"
 
-// transfer is a transfer of leadership (thesis §3.10). The leader accepts no proposals until the target has its whole log, and then
-// sends it TimeoutNow. After an election timeout, it gives up and continues to lead.
+// transfer is a transfer of leadership (thesis §3.10). The leader accepts no proposals during the transfer. It sends TimeoutNow once the
+// target has all entries. After an election timeout, the leader gives up and continues to lead.
 type transfer struct {
 	to       NodeID // empty: there is no transfer
 	deadline time.Time
@@ -52,8 +52,8 @@ func (n *Node) mostCaughtUp() NodeID {
 	return best
 }
 
-// betterTarget reports whether a has a longer log than b, or the same log while b has stopped replying. In an idle cluster, the log
-// of a dead node is as long as the others.
+// betterTarget reports whether peer a is a better target than peer b. The higher match index wins. In an idle cluster a dead node has the
+// same match index as the others. So in a tie, a wins if its last reply is more than a heartbeat interval newer than b's.
 func (n *Node) betterTarget(a, b *progress) bool {
 	if a.match != b.match {
 		return a.match > b.match

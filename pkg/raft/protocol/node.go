@@ -187,7 +187,8 @@ func (n *Node) ConnectionLost(now time.Time, from NodeID) Output {
 }
 
 // Committed returns what to apply next: a snapshot to restore, or, if that is zero, at most count entries that are
-// committed, durable here, and after the last applied one. There are none while NextLoad asks for them.
+// committed, durable here, and after the last applied one. It returns no entries if the next one must first be read from storage; see
+// NextLoad.
 func (n *Node) Committed(count int) (SnapshotMeta, []Entry) {
 	last := n.appliable()
 	if n.restore.Index > n.lastApplied {

@@ -44,7 +44,7 @@ type Options struct {
 
 	MaxApply int // entries given to the state machine at once; 256
 
-	// A snapshot is taken when the log has grown by SnapshotBytes since the last one, and by ten times the last one's size.
+	// A snapshot is taken when the log has grown by SnapshotBytes or by ten times the last snapshot's size, whichever is larger.
 	SnapshotBytes      int // 64 MiB; negative: never because of the size
 	SnapshotEntries    int // applied entries after which a snapshot is taken in any case; 0 or negative: no limit
 	SnapshotKeep       int // entries in memory that stay in the log below a snapshot, for slow followers; 1000; negative: none

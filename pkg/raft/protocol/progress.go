@@ -50,7 +50,7 @@ var peerTransitions = map[PeerState]map[peerTrigger]PeerState{
 type progress struct {
 	match, next    Index // matchIndex and nextIndex (Figure 2)
 	state          PeerState
-	epoch          uint64           // counts changes to StateProbe and StateSnapshot: older replies must not move next
+	epoch          uint64           // grows on entering StateProbe or StateSnapshot; rejections from an older epoch are ignored
 	inflight       []inflight       // requests without a reply
 	limit          int              // entries in the next batch: halved by a failure, doubled by a success
 	retryAt        time.Time        // after a failure, nothing is sent before this time

@@ -19,7 +19,7 @@ func (n *Node) SnapshotStored(meta SnapshotMeta) Output {
 	n.snapshot = meta
 	n.compactConfigurations(meta.Index)
 	if meta.Index > n.lastApplied {
-		n.restore = meta // storage had received a newer one from a leader, and the log has reached it meanwhile
+		n.restore = meta // storage returned a newer snapshot, which came from a leader and is ahead of the state machine
 	}
 	keep := Index(max(0, n.opts.SnapshotKeep))
 	if n.DiskLow() {

@@ -17,15 +17,15 @@ type diskSpace struct {
 // reserve is how much space this node keeps free.
 func (n *Node) reserve() int64 { return int64(n.opts.MinFreeBytes) + n.snapshot.Size }
 
-// DiskLow reports whether the disk has less than twice the reserve. Then a snapshot should be taken early, and the log keeps
-// nothing before it.
+// DiskLow reports whether the disk has less than twice the reserve. The node then takes snapshots early, and keeps no entries that a new
+// snapshot covers.
 func (n *Node) DiskLow() bool { return n.opts.MinFreeBytes > 0 && n.space.free < 2*n.reserve() }
 
 // diskFull reports whether a leader must refuse proposals.
 func (n *Node) diskFull() bool { return n.opts.MinFreeBytes > 0 && n.space.free < n.reserve() }
 
-// refusesBytes reports whether a follower must refuse a leader's data. It may use half of the reserve, so that a cluster whose
-// disks are all nearly full can still elect leaders and change its members.
+// refusesBytes reports whether a follower must refuse a leader's data. A follower is allowed to use half of the reserve, so that a cluster
+// whose disks are all nearly full can still elect leaders and change its members.
 func (n *Node) refusesBytes(size int64) bool {
 	if n.opts.MinFreeBytes <= 0 || n.space.free-size >= n.reserve()/2 {
 		return false
@@ -41,7 +41,8 @@ func (n *Node) AwaitsSpace() bool { return n.space.unknown }
 // recheckSpace asks for a new measurement if the disk was full. An idle node would otherwise not notice that it has space again.
 func (n *Node) recheckSpace() { n.space.unknown = n.space.unknown || n.space.reported }
 
-// SetFreeSpace tells how many bytes the disk has left. Call it after Persisted. The next Output has the event.
+// SetFreeSpace tells the node how many bytes the disk has left. Call it after Persisted. If the disk has become full or has space again,
+// the next Output has a DiskFull event.
 func (n *Node) SetFreeSpace(free int64) {
 	unsaved := n.log.slice(n.disk.durable+1, n.log.last().Index)
 	n.space.free, n.space.unknown = free-int64(LogBytes(unsaved)), false

@@ -31,7 +31,7 @@ func (n *Node) handleRequestVote(m Message, req RequestVoteRequest) {
 // decideVote decides a request (§5.2, §5.4.1). It may enter the request's term; see handleRequestVote.
 func (n *Node) decideVote(from NodeID, req RequestVoteRequest) VoteDecision {
 	if len(n.config().Members) == 0 {
-		return NotMember // not added yet: this node may replace one that has already voted under the same id
+		return NotMember // not added yet: an earlier node with the same id might have voted in this term already
 	}
 	if req.Term == 0 || req.Term < n.hard.Term || req.PreVote && req.Term == n.hard.Term {
 		return StaleTerm

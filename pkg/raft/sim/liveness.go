@@ -164,7 +164,8 @@ func (l *liveness) refusals(candidate protocol.NodeID) string {
 	return "; " + strings.Join(parts, ", ")
 }
 
-// missedLeader says which leader a candidate cannot receive messages from, and which node passes its higher term on.
+// missedLeader names a leader whose messages do not reach the candidate s. It also names a node that s can reach, and that can therefore
+// pass the candidate's higher term on to the leader.
 func (l *liveness) missedLeader(s *server) string {
 	cut := func(from, to protocol.NodeID) bool { return l.r.network.cut[[2]protocol.NodeID{from, to}] > 0 }
 	for _, leader := range l.core {

@@ -108,8 +108,8 @@ var weights = []struct {
 
 // sequences are faults that find bugs together, one after another. Times count from the first one.
 var sequences = [][]Fault{
-	// A leader with uncommitted entries returns just when the leader that committed others leaves. Its longer log must not
-	// win.
+	// An old leader with uncommitted entries returns just when the new leader, which has committed other entries, is isolated. The old
+	// leader must not win the election, even if its log is longer.
 	{
 		{Kind: Isolate, Target: leading, For: 1800 * time.Millisecond},
 		{Kind: Isolate, Target: leading, At: 1790 * time.Millisecond, For: 2 * time.Second},
@@ -135,7 +135,7 @@ var sequences = [][]Fault{
 		{Kind: Remove, Other: Target{Node: 2}, At: 1600 * time.Millisecond},
 		{Kind: Isolate, Target: leading, At: 2590 * time.Millisecond, For: 3 * time.Second},
 	},
-	// Entries that a node acknowledged must survive its loss of power when it and a slow follower are the majority.
+	// A node acknowledges entries, loses power, and then forms a majority with a follower that lacks them. The entries must survive.
 	{
 		{Kind: Isolate, Target: Target{Node: 0}, For: time.Second},
 		{Kind: Power, Target: Target{Node: 1}, At: 900 * time.Millisecond, For: 50 * time.Millisecond},

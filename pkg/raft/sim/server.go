@@ -13,8 +13,8 @@ import (
 	"whitewater/pkg/raft/storage"
 )
 
-// server is one node: an engine over its storage and state machine, driven by events instead of goroutines. later schedules
-// an event of the running process. If the process ends before, the event is dropped.
+// server is one node: an engine over its storage and state machine, driven by events instead of goroutines. The method later schedules an
+// event of the running process. The event is dropped if the process ends first.
 type server struct {
 	r     *run
 	id    protocol.NodeID

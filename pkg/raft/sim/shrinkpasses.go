@@ -256,7 +256,7 @@ func (s *shrinker) closeGaps() {
 	}
 }
 
-// earlier returns a plan in which everything from at on happens earlier.
+// earlier returns a plan in which each fault and request with At >= at happens earlier by the given duration.
 func earlier(p Plan, at, by time.Duration) Plan {
 	p.Duration = max(0, p.Duration-by)
 	p.Faults, p.Requests = slices.Clone(p.Faults), slices.Clone(p.Requests)

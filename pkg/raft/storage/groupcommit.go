@@ -21,9 +21,10 @@ func (g *group) isEmpty(hard protocol.HardState) bool {
 
 // gather checks the batches and combines them.
 //
-// Only the last hard state is written, before all entries. So a term or vote may become durable before entries of an earlier term, but
-// never after entries of its own term. Entries before an installed snapshot are dropped. Both are safe, because Persist reports no
-// batch as saved until the whole group is durable.
+// The group keeps only the last hard state, which is written ahead of the entries. So after a crash the disk can hold a new term or vote
+// and lack entries of earlier batches. It never holds an entry whose term is above the stored term. A batch that installs a snapshot drops
+// the entries of the group's earlier batches. The reordering and the dropping are safe, because Persist reports no batch as saved until the
+// whole group is durable.
 func (l *Log) gather(batches []protocol.Persist) (group, error) {
 	g := group{hard: l.hard, terms: l.terms.clone()}
 	for _, b := range batches {

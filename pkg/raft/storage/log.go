@@ -58,7 +58,7 @@ func (l *Log) stats() stats {
 
 func (l *Log) logBytes() int64 { return l.closed.bytes() + l.offset }
 
-// Persist makes the batches durable, in order, with one write and one fdatasync. More than 16 MiB need several.
+// Persist makes the batches durable, in order, with one write and one fdatasync. More than 16 MiB of entries need several writes and syncs.
 //
 // When Persist returns nil, the batches survive a power loss. After an error, all later calls return the same error,
 // and only the next Open finds out what is on disk. Persist does not keep the entries. It must not be called

@@ -147,8 +147,7 @@ func (l *Log) resume(r *recovery, torn int64) error {
 	return nil
 }
 
-// initialise creates a new data directory. It writes the file meta last. If it is interrupted before, the next Open
-// starts again.
+// initialise creates a new data directory. It writes the file meta last. If a crash leaves no meta file, the next Open starts again.
 func (l *Log) initialise() (meta, error) {
 	v := l.dir
 	var d directoryID

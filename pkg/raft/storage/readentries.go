@@ -9,9 +9,9 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// ReadEntries returns durable entries from first on. It stops after the batch in which they reach size bytes of data, so it
-// can return up to 16 MiB more. It returns none if the log ends before first, and ErrCompacted if it begins after first. It
-// does not wait for Persist.
+// ReadEntries returns durable entries starting at index first. It reads whole batches until it has size bytes of data, so the result can
+// exceed size by one batch. It returns no entries if the log ends before that index, and ErrCompacted if the log begins after it. It does
+// not wait for Persist.
 func (l *Log) ReadEntries(first protocol.Index, size int) ([]protocol.Entry, error) {
 	var tried entryPlace
 	for {

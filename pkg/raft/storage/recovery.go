@@ -183,8 +183,8 @@ func (r *recovery) readHeader() (damage, err error) {
 	return nil, nil
 }
 
-// classify decides whether bytes that do not verify are damage, which it returns as an error, or a torn write. It is
-// torn only if it is the last write and was not synced.
+// classify decides whether bytes that do not verify are damage, which it returns as an error, or a torn write. The bytes count as torn only
+// if they belong to the last write and are not known to be synced.
 func (r *recovery) classify(bad int64, damage error, last bool) error {
 	t := &r.tail
 	name := t.segment.name

@@ -34,7 +34,7 @@ func (s *snapshots) load(r *recovery) (unused []string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		// A snapshot before the beginning of the log was usable once.
+		// A snapshot below the compacted index cannot be compared with the log. It counts as an older usable snapshot.
 		usable := log.holds(meta.Position)
 		if !usable && meta.Index >= log.compacted.Index {
 			unused = append(unused, file)

@@ -13,8 +13,8 @@ import (
 // complete is true once the whole snapshot is durable and its checksum matches. Then Persist may install it. If the
 // checksum does not match, the next offset is 0.
 //
-// A chunk for another snapshot replaces what was received, if it begins at 0. Chunks that leave a gap, do not fit the
-// snapshot's size, or belong to a snapshot that is not newer than this node's are ignored.
+// A chunk at offset 0 of another snapshot replaces the data received so far. Chunks that leave a gap, do not fit the snapshot's size, or
+// belong to a snapshot that is not newer than this node's are ignored.
 //
 // The error is ErrClosed, or one of the file system. After an error the snapshot must be sent again from 0, and the log
 // still works. ReceiveSnapshot does not block Persist.

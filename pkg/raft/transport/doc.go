@@ -11,9 +11,9 @@
 // second kind from a peer closes, the transport tells the replica. So followers notice the death of a leader within
 // milliseconds.
 //
-// The transport finds a peer whose address has changed. It dials the peer at the address that it names in its requests, then at the one
-// in the members' configuration, then at the one in Options.Peers. With Options.FixedPeers only the last one counts, so that a proxy
-// can be put between any two nodes.
+// The transport finds a peer whose address has changed. It first dials the peer at the address in the peer's own requests, then at the one
+// in the members' configuration, then at the one in Options.Peers. With Options.FixedPeers only the last one counts, so that a proxy can be
+// put between any two nodes.
 //
 // With Options.Security, a node rejects requests whose sender is not the node that the connection's certificate names. Without it,
 // everybody who can connect can vote.

@@ -26,8 +26,11 @@ func (l *Log) ReadEntries(first protocol.Index, size int) ([]protocol.Entry, err
 		err := l.scanEntries(r, from, end)
 		// Compaction can remove a segment between find and scanEntries. In that case, look up the place again. If the place
 		// stays the same, something else has removed the file.
-		if !errors.Is(err, fs.ErrNotExist) || from == tried {
+		if !errors.Is(err, fs.ErrNotExist) {
 			return r.found, err
+		}
+		if from == tried { // err is not wrapped, because fs.ErrNotExist tells callers that the entry was compacted
+			return nil, l.dir.corrupt(logDir, 0, fmt.Errorf("a segment is missing: %v", err))
 		}
 		tried = from
 	}

@@ -143,8 +143,9 @@ func TestReadEntries_SegmentDeleted(t *testing.T) {
 	log, _ := mustOpen(t, testOptions(files))
 	mustPersist(t, log, persist(1, "", protocol.Entry{Index: 1, Term: 1}))
 	must(t, files.Remove(log.dir.path(segmentName(log.number))))
-	if _, err := log.ReadEntries(1, 1); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("got %v, want fs.ErrNotExist", err)
+	_, err := log.ReadEntries(1, 1)
+	if _, ok := errors.AsType[*CorruptError](err); !ok || errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("got %v, want a CorruptError that does not look like a compaction", err)
 	}
 	mustClose(t, log)
 }

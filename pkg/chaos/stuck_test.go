@@ -13,6 +13,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/socket"
 	"whitewater/pkg/chaos/toxic"
+	"whitewater/pkg/wire"
 )
 
 // stuckLinks creates links whose connections are blocked, each for another reason, and returns their names.
@@ -34,7 +35,11 @@ func (f *proxyFixture) stuckLinks(perLink int) []string {
 		"upstream-silent": nil,
 	}
 	var names []string
-	requests := bytes.Repeat(request(1, "A.B", 0), 1<<17)
+	// A request with 250 bytes as its body. Smaller frames would keep the proxy busy for seconds before it blocks.
+	frame := append([]byte("\x94\x00\x01\xa3A.B\x91\xc4\xfa"), make([]byte, 250)...)
+	_, err := wire.ParseFrame(frame)
+	must(f.t, err)
+	requests := bytes.Repeat(frame, 10_000)
 	var writing sync.WaitGroup
 	defer writing.Wait()
 	for name, change := range ways {

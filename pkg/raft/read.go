@@ -9,7 +9,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// readBatch is the calls of ReadIndex that share one read of the protocol. Replica.mu guards it until done is closed.
+// readBatch groups the ReadIndex calls that share one call of protocol.Node.Read. Replica.mu guards it until done is closed.
 type readBatch struct {
 	id      uint64      // id of the protocol's read; 0: it has not begun
 	callers []time.Time // when each call that still waits began
@@ -103,14 +103,14 @@ func (r *Replica) runReader() {
 		select {
 		case <-r.readsReady:
 			runtime.Gosched()        // lets runnable goroutines add their reads to the same batch
-			_ = r.step(r.beginReads) // ErrStopped: the calls return it
+			_ = r.step(r.beginReads) // fails only with ErrStopped, which the waiting calls detect themselves
 		case <-r.ctx.Done():
 			return
 		}
 	}
 }
 
-// beginReads is the input that begins the next batch, unless all its calls have left.
+// beginReads begins the next batch, unless all its callers have stopped waiting.
 func (r *Replica) beginReads(n *protocol.Node, now time.Time) protocol.Output {
 	if !r.reads.ready() {
 		return protocol.Output{}

@@ -81,8 +81,8 @@ func (f *frameFlow) proceed(m message, since time.Time) error {
 			return nil
 		}
 	}
-	// Check the newest policy, because f.policy can be out of date. One step can both release m from a Hold and start a partition, and that
-	// partition must drop m.
+	// Check the newest policy, because f.policy can be out of date. A partition may have started at the moment when m was
+	// released from a Hold. That partition must drop m.
 	if f.cutNow() {
 		f.countLost()
 		return nil
@@ -136,7 +136,7 @@ func (f *frameFlow) forward(m message, since time.Time) error {
 	return f.emit(outgoing{call: entry, received: m.received, since: since, timing: f.timing(&m), after: m.after}, put)
 }
 
-// timing returns the metric for the time that m takes; nil: none.
+// timing returns the histogram for the time from receiving m to writing it, or nil if m is not timed.
 func (f *frameFlow) timing(m *message) prometheus.Observer {
 	switch {
 	case m.isCopy || m.frame.Kind == wire.Notification:

@@ -58,7 +58,7 @@ func (s *search) linearizable(ops []load.Operation) porcupine.CheckResult {
 	}
 	found := porcupine.CheckOperationsTimeout(model(s.stopped), porcupineOperations(ops), s.timeLeft())
 	if s.stopped() {
-		return porcupine.Unknown // the model rejected steps only to end the search
+		return porcupine.Unknown // a stopped search rejects every step, so its result proves nothing
 	}
 	return found
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // Lose simulates a power loss: it undoes every change that is not durable. What is left is durable. Kill the program first; Lose
-// waits until all its processes have ended. If it returns ErrUnsupported, it has undone nothing, because it missed operations.
+// waits until all its processes have ended. If some file operations were not tracked, Lose undoes nothing and returns ErrUnsupported.
 func (d *Disk) Lose(ctx context.Context) (Loss, error) {
 	if err := d.awaitEnd(ctx); err != nil {
 		return Loss{}, err

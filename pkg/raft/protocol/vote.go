@@ -5,7 +5,7 @@ type VoteDecision string
 
 // The decisions, in the order in which they are checked.
 const (
-	NotMember    VoteDecision = "not_member" // the request is for another data directory, or this node was not added yet
+	NotMember    VoteDecision = "not_member" // this node was not added yet, or has lost its data since (see misdirected)
 	StaleTerm    VoteDecision = "stale_term"
 	LeaderAlive  VoteDecision = "leader_alive"
 	AlreadyVoted VoteDecision = "already_voted"

@@ -6,7 +6,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// group is the combined content of the batches of one Persist.
+// group merges the batches of one call of Log.Persist.
 type group struct {
 	hard    protocol.HardState
 	install *base // takes effect before the entries

@@ -90,8 +90,8 @@ func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err 
 	t.peers[to] = t.newPeer(to, p.addresses, next)
 }
 
-// announced records the sender's address from a request, so that leaders and followers find a member that has moved. A sender whose data
-// directory differs from the member's changes nothing, and is logged as a duplicate.
+// announced records the sender's address from a request, so that leaders and followers find a member that has moved. If the sender has
+// a member's id but another data directory, its address is ignored. If this continues, the sender is logged as a duplicate.
 func (t *Transport) announced(h *Header) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -6,7 +6,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// checked is the value of a flag. It records an error and lets the parser continue, so that one run of the program reports all errors.
+// checked wraps a flag's value to validate it. It records each error and lets the parser continue, so that one run of the program reports
+// all errors.
 type checked struct {
 	pflag.Value
 	source   string      // the flag or the environment variable that gave the value

@@ -72,7 +72,7 @@ func parse(args, environ []string, stdout io.Writer) (config, error) {
 	return c, errors.Join(errors.Join(problems...), err)
 }
 
-// flagSet binds the flags to c. It adds errors of their values to problems.
+// flagSet binds the flags to c. During parsing, each invalid value adds an error to problems.
 func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 	flags := pflag.NewFlagSet("chaosproxy", pflag.ContinueOnError)
 	flags.SetOutput(io.Discard)
@@ -110,8 +110,8 @@ func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 	return flags
 }
 
-// listenOn reports whether the listen address is valid. Without a host it becomes loopback, because net.Listen would listen on every
-// interface.
+// listenOn reports whether the listen address is valid. If the address has no host, listenOn adds 127.0.0.1, because net.Listen would
+// otherwise listen on every interface.
 func (c *config) listenOn() bool {
 	host, port, err := net.SplitHostPort(c.listen)
 	if err != nil {

@@ -27,7 +27,7 @@ func (r *records) addFlags(flags *pflag.FlagSet) {
 // recordedFields are the fields of a message that a record contains. They show where the replay of a Raft cluster diverges.
 func recordedFields() []string { return []string{"Term", "Entries"} }
 
-// read reads the record to replay. It contains the seed and the links.
+// read reads the file of --replay. That file supplies the seed and the links, so read rejects --config and a different --seed.
 func (r *records) read(c *config) error {
 	if r.replay == "" {
 		return nil

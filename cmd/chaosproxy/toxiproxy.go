@@ -27,8 +27,8 @@ func (t *toxiproxyFlags) add(flags *pflag.FlagSet, check func(name, rule string,
 	check("runtime-metrics", "true or false", nil)
 }
 
-// withTwoDashes adds a second dash to Toxiproxy's flags, which its users write as -host=0.0.0.0. Without it, the parser would read -host as
-// -h. It returns an error if another long flag has only one dash.
+// withTwoDashes adds a second dash to Toxiproxy's flags, which its users write as -host=0.0.0.0. Otherwise the parser would read -host as
+// -h. Any other long flag with only one dash is an error.
 func withTwoDashes(flags *pflag.FlagSet, args []string) ([]string, error) {
 	theirs := []string{"host", "port", "config", "seed", "proxy-metrics", "runtime-metrics", "version", "help"}
 	args = slices.Clone(args)

@@ -11,7 +11,8 @@ import (
 	"whitewater/pkg/chaos/witness"
 )
 
-// newServer returns a server, with a witness if witnessed is true. Call done after the server's Close.
+// newServer returns a proxy server. If witnessed is true, a witness checks the Raft messages that pass through the server. Call done after
+// the server's Close.
 func newServer(opts chaos.Options, witnessed bool, log *slog.Logger) (server *chaos.Server, done func()) {
 	if !witnessed {
 		return chaos.NewServer(opts), func() {}

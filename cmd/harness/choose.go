@@ -78,7 +78,7 @@ func completeSystem(cmd *cobra.Command, args []string, begun string) ([]cobra.Co
 	return completeNames(cmd, args, begun)
 }
 
-// partName returns the part of the course's lab that an argument means, or "". Since 2024 the parts are called 3A to 3D.
+// partName returns the part of MIT's Raft lab that arg names, 2A to 2D, or "". It also accepts 3A to 3D, the names used since 2024.
 func partName(arg string) string {
 	arg = strings.ToUpper(arg)
 	if len(arg) == 2 && strings.ContainsRune("23", rune(arg[0])) && strings.ContainsRune("ABCD", rune(arg[1])) {
@@ -128,7 +128,7 @@ func binaries(dir string, sys *system.System, chosen []named) (string, error) {
 		dir = filepath.Dir(self)
 	}
 	programs := []string{"chaosproxy"}
-	if sys.Mutant != nil { // only raftnode has mutants, and its programs come with the harness
+	if sys.Mutant != nil { // the system is raftnode (no other has mutants), whose programs come with the harness
 		programs = append(programs, sys.Command[0])
 		if slices.ContainsFunc(chosen, func(s named) bool { return s.Cluster.Mutant != "" }) {
 			programs = append(programs, sys.Mutant.Program)

@@ -69,15 +69,15 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 	return seen, base + "#" + string(token), nil
 }
 
-// beside returns the command that starts a program that is in the same folder as the harness.
+// beside returns the command for the named program, assuming that it is installed next to the harness.
 func beside(name string) string {
 	if filepath.Base(program()) == program() {
-		return name // it is in PATH
+		return name // the harness was found through PATH
 	}
 	return filepath.Join(filepath.Dir(program()), name)
 }
 
-// shortened returns a path relative to the working directory if it is below it.
+// shortened makes path relative to the working directory. A path outside that directory is returned unchanged.
 func shortened(path string) string {
 	here, err := os.Getwd()
 	if err != nil {

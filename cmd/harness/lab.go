@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/harness/labnode"
 )
 
-// testLab compiles a lab's Raft into a program and tests it as a system. Without scenarios, all tests of the lab run.
+// testLab compiles a lab's Raft into a program and tests it as a system. If names is empty, it runs all tests of the lab.
 func testLab(cmd *cobra.Command, f runFlags, v variant, lab string, names []string) (err error) {
 	dir, err := os.MkdirTemp("", "harness-lab-")
 	if err != nil {

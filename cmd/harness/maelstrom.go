@@ -24,7 +24,7 @@ type maelstromFlags struct {
 	nodes    int
 }
 
-// testMaelstrom runs scenarios with nodes of Maelstrom.
+// testMaelstrom runs scenarios against a program that was written for Maelstrom.
 func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, args []string) (err error) {
 	f.command = fmt.Sprintf("test --maelstrom %s --workload %s --nodes %d%s", m.program, m.workload, m.nodes, v)
 	program, err := m.validate()
@@ -48,7 +48,7 @@ func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, 
 	if err != nil {
 		return err
 	}
-	if len(args) == 0 { // leave out what Maelstrom nodes cannot run, without a message for each scenario
+	if len(args) == 0 { // silently skip the scenarios that Maelstrom nodes cannot run
 		chosen = slices.DeleteFunc(chosen, func(s named) bool { return len(s.Missing(sys)) > 0 })
 	}
 	if chosen, err = possible(cmd, sys, chosen, args); err != nil {

@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// watchPause gives people time to see what a step does. Without it, many scenarios end within three seconds.
+// watchPause gives people time to see what each step of a scenario does. Without the pause, many scenarios end within three seconds.
 const watchPause = 1500 * time.Millisecond
 
 // offer returns the scenarios that the console can run with this system. Scenarios with a planted bug need a separate program, and are left

@@ -86,7 +86,7 @@ func tellGitHub(terminal *report.Terminal, results []scenario.Result, where stri
 	return errors.Join(report.WriteMarkdown(file, results, where), file.Close())
 }
 
-// writeFile creates a file. After an error it is removed, so that no partial report is left.
+// writeFile creates a file and calls write to fill it. After an error it removes the file, so that no partial report is left.
 func writeFile(path string, write func(io.Writer) error) error {
 	file, err := os.Create(path)
 	if err != nil {

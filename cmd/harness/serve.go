@@ -20,13 +20,13 @@ import (
 )
 
 const (
-	upReady     = "up" // the last line of a successful start
+	upReady     = "up" // the last line printed after a successful start
 	upCluster   = "up" // value of the label cluster in Prometheus
 	upSpares    = 2    // further nodes that can be added to a cluster of raftnode
 	upRate      = 20   // operations per second
 	upClients   = 3
 	upMetrics   = "127.0.0.1:8470"
-	loadRenewal = 10 * time.Minute // a load keeps its history in memory, so it is replaced after this time to free that memory
+	loadRenewal = 10 * time.Minute // the load is restarted at this interval, to free the history that it keeps in memory
 )
 
 // serve runs the cluster in this process until ctx ends.

@@ -15,7 +15,7 @@ import (
 // upState is the content of state.json, which the command up writes and the command down reads.
 type upState struct {
 	Pid     int      `json:"pid"`
-	Started string   `json:"started"` // when the process started, in kernel ticks: another process may have the same pid later
+	Started string   `json:"started"` // start time of the process in kernel ticks, to detect a reused pid
 	Cluster string   `json:"cluster"`
 	Nodes   []upNode `json:"nodes"`
 	Proxy   string   `json:"proxy"`   // URL of its control API

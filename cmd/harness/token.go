@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/chaos/ctl"
 )
 
-// addTokenFile defines the flag for the token of the proxy. Its default is the variable that chaosproxy and chaosproxy ctl use, too.
+// addTokenFile defines the flag for the token of the proxy. The default comes from the environment variable that chaosproxy also reads.
 func addTokenFile(flags *pflag.FlagSet, path *string) {
 	flags.StringVar(path, ctl.TokenFlag, os.Getenv(ctl.TokenVariable), "file with a token that the proxy's API then requires; or set "+ctl.TokenVariable)
 	flags.Lookup(ctl.TokenFlag).DefValue = ""

@@ -14,7 +14,8 @@ const (
 )
 
 // untilJudged repeats a scenario until its verdict is pass or fail, or no tries are left. It retries only if another run can help: the
-// machine was too busy, or the scenario is judgeable (it is in the catalogue or plants a bug).
+// machine was too busy, or judgeable is true. judgeable means that the scenario normally reaches a verdict, because it is in the catalogue
+// or plants a bug.
 func untilJudged(most int, judgeable bool, once func(try int) (scenario.Result, error)) (scenario.Result, error) {
 	for try := 1; ; try++ {
 		result, err := once(try)

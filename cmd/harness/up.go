@@ -124,7 +124,7 @@ func detach(ctx context.Context, f upFlags, out io.Writer) (err error) {
 	if err := write.Close(); err != nil { // only the child holds the pipe now: when it ends, read sees EOF
 		return err
 	}
-	defer context.AfterFunc(ctx, func() { child.Process.Signal(syscall.SIGTERM) })() // an error means that it has ended
+	defer context.AfterFunc(ctx, func() { child.Process.Signal(syscall.SIGTERM) })() // fails only if the child has ended
 	text, ready, err := readStart(read)
 	if err != nil {
 		return err

@@ -35,8 +35,8 @@ type session struct {
 	connect func(urls ...string) *httpclient.Client
 }
 
-// clientCommand adds the flags that all client commands share, and returns an action that calls do. do returns the exit code. If it returns
-// exitOK with an error, the code becomes exitFailed.
+// clientCommand adds the flags that all client commands share, and returns an action that runs the function do and uses its exit code. If
+// do returns exitOK with an error, the code becomes exitFailed.
 func clientCommand(flags *pflag.FlagSet, do func(ctx context.Context, s *session) (int, error)) action {
 	s := &session{}
 	var addresses, authorities, tokenFile string

@@ -30,7 +30,7 @@ func (n *node) serveClients() error {
 	return nil
 }
 
-// handover is the listener of the HTTP server. Its Accept returns the connections that the wire server passes to give.
+// handover is the listener of the HTTP server. Its Accept returns the connections that the wire server passes to handover.give.
 type handover struct {
 	net.Listener // only Addr is used
 	conns        chan net.Conn

@@ -42,7 +42,7 @@ func commands() []command {
 	}
 }
 
-// runCommand runs the command that args name. ok is false if they name none: then they are the flags of a node.
+// runCommand runs the command named by args[0]. ok is false if args is empty or begins with a flag, which means "run a node".
 func runCommand(args []string, stdout, stderr io.Writer) (code int, ok bool) {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return exitOK, false

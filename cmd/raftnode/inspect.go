@@ -12,8 +12,8 @@ import (
 	"whitewater/pkg/raft/storage"
 )
 
-// inspectCommand prints the content of a data directory. Like all commands that read one, it returns 0 if the directory is sound, 1
-// if it is damaged or cannot be read, and 3 if there is none.
+// inspectCommand prints the content of a data directory. As for all commands that read one, the exit code is 0 if the directory is
+// intact, 1 if it is damaged or cannot be read, and 3 if there is no such data directory.
 func inspectCommand(flags *pflag.FlagSet) action {
 	records := flags.Bool("records", false, "print every record of the log")
 	return func(args []string, stdout, stderr io.Writer) int {

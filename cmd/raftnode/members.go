@@ -12,8 +12,8 @@ import (
 // errOtherVoters is returned if the voters in the settings differ from the first voters in the data directory.
 var errOtherVoters = errors.New("the settings do not match the data directory")
 
-// checkVoters compares the first voters of the settings with those in the data directory. Once the directory has a
-// configuration of the cluster, the settings no longer matter.
+// checkVoters checks that the initial voters (--bootstrap) match those stored in the data directory. It skips the check once the log or
+// the snapshot holds a configuration, because that replaces the initial voters.
 func (c *config) checkVoters(recovered storage.Recovered) error {
 	configured := recovered.State.Snapshot.Configuration != "" || len(recovered.State.Configurations) > 0 ||
 		slices.ContainsFunc(recovered.State.Entries, func(e protocol.Entry) bool { return e.Kind == protocol.EntryConfiguration })

@@ -130,7 +130,7 @@ func snapshotCommand(flags *pflag.FlagSet) action {
 	})
 }
 
-// backup downloads a backup and checks it. Until it is complete, the file has another name.
+// backup downloads a backup and checks it. It writes to FILE.part, and renames that to FILE only after the check.
 func (s *session) backup(ctx context.Context, file string) (err error) {
 	response, err := s.client.Do(ctx, httpclient.Request{Method: http.MethodGet, Path: "/v1/snapshot"})
 	if err != nil {

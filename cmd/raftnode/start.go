@@ -47,7 +47,7 @@ func listen(flag, address string) (net.Listener, error) {
 	return listener, nil
 }
 
-// listen opens both listeners first, because the replica needs their ports.
+// listen opens the RPC and client listeners. It runs before startReplica, which needs their ports.
 func (n *node) listen() error {
 	var err error
 	if n.rpc, err = listen("rpc-listen", n.config.rpcListen); err != nil {
@@ -152,8 +152,8 @@ func (n *node) startReplica() error {
 	return nil
 }
 
-// advertised returns the address at which others reach a listener: advertise, or else the host of listen with the
-// listener's port.
+// advertised returns the address at which others reach a listener. If advertise is empty, it combines the host in listen with the
+// listener's actual port.
 func advertised(advertise, listen string, listener net.Listener) string {
 	if advertise != "" {
 		return advertise

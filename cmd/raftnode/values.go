@@ -51,7 +51,7 @@ func number(at *int, least, most int) value[int] {
 	return within(at, least, most, "int", "a number", strconv.Atoi, strconv.Itoa)
 }
 
-// orOff lets a value be 0, which is stored as -1: in options, 0 means the default and a negative number means none.
+// orOff makes the flag value 0 mean "off". It stores 0 as -1, because in the Options structs 0 selects the default.
 func orOff(v value[int]) value[int] {
 	parse, format := v.parse, v.format
 	v.parse = func(text string) (int, bool) {

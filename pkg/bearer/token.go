@@ -22,7 +22,7 @@ const (
 // form is the token syntax of RFC 6750.
 var form = regexp.MustCompile(`^[A-Za-z0-9._~+/-]+=*$`)
 
-// ReadFile reads a token from a file. White space around it is ignored. Without a path there is no token.
+// ReadFile reads a token from a file. White space around the token is ignored. If path is "", ReadFile returns the empty Token.
 func ReadFile(path string) (Token, error) {
 	if path == "" {
 		return "", nil

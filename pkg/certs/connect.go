@@ -40,7 +40,7 @@ func Trust(authorities string) (*tls.Config, error) {
 	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: pool}, nil
 }
 
-// Dial connects to the node id. It fails if another node answers.
+// Dial connects to the node with the given id. It fails if the certificate at address belongs to a different node.
 func (i *Identity) Dial(ctx context.Context, id, address string) (net.Conn, error) {
 	plain, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if err != nil {
@@ -126,7 +126,7 @@ func (i *Identity) reason(err error) error {
 // conn is an encrypted connection between nodes.
 type conn struct{ *tls.Conn }
 
-// Read implements net.Conn. The node that has dialled learns here that the other one has refused its certificate.
+// Read implements net.Conn. In TLS 1.3, the dialling node learns only on its first read that its certificate was refused.
 func (c *conn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if alert, ok := errors.AsType[*net.OpError](err); ok && alert.Op == "remote error" {
@@ -135,8 +135,8 @@ func (c *conn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Close implements net.Conn. It skips TLS's close_notify message, because sending it could block. The receiver can detect a truncated frame
-// without it.
+// Close implements net.Conn. It skips TLS's close_notify message, because sending it could block. The peer can detect a truncated frame
+// without that message.
 func (c *conn) Close() error { return c.NetConn().Close() }
 
 // refusals are the times at which refused connections were logged, by the client's host.

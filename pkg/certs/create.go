@@ -39,8 +39,8 @@ func FilesOf(dir, id string) Files {
 	return Files{Cert: filepath.Join(dir, id+".crt"), Key: filepath.Join(dir, id+".key"), CA: filepath.Join(dir, authorityName+".crt")}
 }
 
-// Create writes a key and a certificate for each node into Dir, and replaces those that are there. The authority of Dir signs them. If
-// there is none, Create makes one. Only the user can read the files.
+// Create writes a key and a certificate for each node into Dir, and replaces those that are there. The certificate authority stored in
+// Dir signs them. If Dir has no authority, Create makes one. Only the user can read the files.
 func Create(s Set) error {
 	if slices.Contains(s.Nodes, authorityName) {
 		return fmt.Errorf("a node cannot be called %q here, because the authority's files have this name", authorityName)
@@ -125,7 +125,7 @@ func write(files Files, template *x509.Certificate, authority *tls.Certificate) 
 	return errors.Join(writePEM(files.Key, "PRIVATE KEY", private), writePEM(files.Cert, "CERTIFICATE", der))
 }
 
-// writePEM replaces a file. A node that reads it sees the old or the new one.
+// writePEM replaces a file atomically, so that a running node never reads a partly written one.
 func writePEM(path, kind string, der []byte) error {
 	next := path + ".new"
 	if err := os.WriteFile(next, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}), 0o600); err != nil {

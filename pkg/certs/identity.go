@@ -39,7 +39,7 @@ type credentials struct {
 	authorities *x509.CertPool
 }
 
-// Load reads the files of the node id. It fails if other nodes would reject the certificate now.
+// Load reads the files of the node with the given id. It fails if other nodes would reject the certificate now.
 func Load(files Files, id string, log *slog.Logger) (*Identity, error) {
 	i := &Identity{files: files, id: id, log: log}
 	return i, i.load()
@@ -89,7 +89,7 @@ func readFile(path string) (string, error) {
 	return string(text), err
 }
 
-// use makes new connections use these files. If other nodes would reject the certificate, it changes nothing.
+// use installs the files' contents for new connections. If they are not valid, it returns an error and keeps the old credentials.
 func (i *Identity) use(found contents) error {
 	c := &credentials{contents: found, authorities: x509.NewCertPool()}
 	var err error
@@ -107,7 +107,8 @@ func (i *Identity) use(found contents) error {
 	return nil
 }
 
-// checkServer checks the dates and the usage of the certificate. Only the clients know which authorities they trust.
+// checkServer checks the dates and the usage of the certificate. It does not check the issuer, because only the clients know which
+// authorities they trust.
 func (i *Identity) checkServer(c *credentials) error {
 	leaf, itself := c.certificate.Leaf, x509.NewCertPool()
 	itself.AddCert(leaf)

@@ -14,14 +14,14 @@ import (
 )
 
 // address is a port on which one or more links accept connections. Links that share it have different sources and the same target. The
-// process that opened a connection determines which link gets it. Server.mu guards port, and whether each link listens.
+// process that opened a connection determines which link gets it. Server.mu guards port and linkPort.listening.
 type address struct {
 	port   *socket.Port
 	server *Server
 
 	mu     sync.Mutex // guards the fields below
 	users  []*linkPort
-	shared bool // several links use or have used the address; stays true, so that no link gets the callers of a deleted link
+	shared bool // set when a second link joins; never cleared, or the last link would get connections meant for a deleted one
 }
 
 // linkPort is the part of an address that belongs to one link. A disabled link keeps it.
@@ -75,7 +75,8 @@ func (s *state) addressFor(l link.Spec, addr *net.TCPAddr) (*address, error) {
 	return found, nil
 }
 
-// share marks the address as shared. From now on the calling process selects the link, even if only one link remains.
+// share marks the address as shared. From now on the link for a connection depends on the process that opened it, even if only one link
+// remains.
 func (a *address) share() error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -86,7 +87,7 @@ func (a *address) share() error {
 // Addr returns the address with the real port.
 func (a *address) Addr() *net.TCPAddr { return a.port.Addr() }
 
-// current returns the links of the address, and whether the calling process selects the link.
+// current returns the links of the address, and whether the link for a connection depends on the process that opened it.
 func (a *address) current() (links []*link.Link, shared bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

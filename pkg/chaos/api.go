@@ -14,10 +14,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// toxiproxyVersion is the version of Toxiproxy whose API this is.
+// toxiproxyVersion is the version of Toxiproxy whose API the server implements.
 const toxiproxyVersion = "2.12.0"
 
-// requestIDHeader is in every response of a path that exists.
+// requestIDHeader is set on the responses of the built-in routes, as in Toxiproxy.
 const requestIDHeader = "X-Toxiproxy-Request-Id"
 
 // api is the control API of a Server over HTTP.
@@ -41,7 +41,7 @@ func newAPI(s *Server) *api {
 	return a
 }
 
-// apiResponse is a status and a body; nil: no body.
+// apiResponse is an HTTP status and a body, which can be nil.
 type apiResponse struct {
 	status int
 	body   any
@@ -190,7 +190,7 @@ func readInto(r *http.Request, v any, s strictness) error {
 	return nil
 }
 
-// badBody returns an error of decoding a body as an Error.
+// badBody converts a decoding error to ErrBadBody. It returns nil or an Error unchanged.
 func badBody(err error) error {
 	if _, ok := errors.AsType[*Error](err); ok || err == nil {
 		return err

@@ -21,7 +21,7 @@ type callers struct {
 	sources atomic.Pointer[sourceTable]
 }
 
-// sourceTable is the sources at one moment.
+// sourceTable is an immutable snapshot of the registered sources.
 type sourceTable struct {
 	process.Table
 	replaced chan struct{} // closed when there is a newer table
@@ -58,7 +58,7 @@ func (c *callers) identify(client *net.TCPConn) caller {
 	return caller{process: p, source: name}
 }
 
-// mayBecomeSource reports whether the process has started so recently that it may still be registered.
+// mayBecomeSource reports whether the process has started so recently that its registration as a source might still arrive.
 func (w caller) mayBecomeSource() bool {
 	return w.source == "" && w.err == nil && w.process.Age() < registrationTime
 }

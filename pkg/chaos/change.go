@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// Change is one change of a proxy's state, such as Heal or AddFault. Server.Apply makes changes in one step, and so
-// do a batch, a trigger and a request of the control API. kinds lists all types.
+// Change is one change of a proxy's state, such as Heal or AddFault. Changes that take effect together, atomically, form a step.
+// Server.Apply, a batch and the firing of a trigger each make one step. kinds.go lists all types of change.
 type Change interface {
 	// Validate reports what is wrong with the change itself. It needs no running proxy, and so cannot tell whether the links and
 	// nodes that it names exist.
@@ -37,7 +37,7 @@ func Do[R any](ctx context.Context, on Applier, c ChangeOf[R]) (R, error) {
 	return typed, err
 }
 
-// Changes are changes of one step. In JSON, each is an object with one field, whose name is that of the kind of change:
+// Changes are changes of one step. In JSON, each is an object with one field, named after the kind of change:
 // [{"heal": {"name": "split"}}, {"reset": {}}].
 type Changes []Change
 

@@ -17,9 +17,9 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// Client controls a Server in another process, such as chaosproxy, through the control API. Do makes one change. Apply and Populate make
-// several, and the other methods read the state. An error response is returned as an *Error. Use errors.Is to compare it with the errors of
-// this package.
+// Client controls a Server in another process, such as chaosproxy, through the control API. The function Do makes one change. Apply and
+// Populate make several, and the other methods read the state. An error response is returned as an *Error. Use errors.Is to compare it with
+// the errors of this package.
 type Client struct {
 	Token bearer.Token // the token that the server requires; "": none; set it before the first request
 
@@ -133,7 +133,7 @@ func (c *Client) Proxy(ctx context.Context, name string) (Proxy, error) {
 	return get[Proxy](ctx, c, "/proxies/"+url.PathEscape(name))
 }
 
-// Connections returns the open connections of a link, with what is active on each.
+// Connections returns the open connections of a link, with the faults that are active on each.
 func (c *Client) Connections(ctx context.Context, name string) ([]link.Connection, error) {
 	return get[[]link.Connection](ctx, c, "/proxies/"+url.PathEscape(name)+"/connections")
 }
@@ -195,7 +195,7 @@ func (c *Client) Metrics(ctx context.Context, names ...string) ([]byte, error) {
 	return c.exchange(ctx, http.MethodGet, "/metrics?"+url.Values{"name[]": names}.Encode(), nil)
 }
 
-// exchange sends a request and returns the body of the response. The last argument is sent as the JSON body; nil: no body.
+// exchange sends a request and returns the body of the response. The last argument, unless nil, is sent as the JSON body.
 func (c *Client) exchange(ctx context.Context, method, path string, in any) ([]byte, error) {
 	text, err := c.send(ctx, method, path, in)
 	if err != nil {

@@ -19,14 +19,14 @@ import (
 
 const (
 	eventSilence   = 3 * eventHeartbeat // after this time without data, the client opens another connection
-	eventRedials   = 5                  // failed attempts to reconnect, before the stream ends with an error
+	eventRedials   = 5                  // the stream ends with an error after this many failed attempts to reconnect
 	eventPause     = 100 * time.Millisecond
 	maxEventLine   = 2 * event.MaxDetailBytes
 	eventLineBytes = 16 << 10
 )
 
 // Events opens a stream of the server's events from now on; see Server.Events. When the connection breaks, the stream
-// reconnects and resumes. It ends with ctx, with its Close, and when the server does not answer for some seconds.
+// reconnects and resumes. It ends when ctx ends, when it is closed, or when the server does not answer for some seconds.
 func (c *Client) Events(ctx context.Context, f event.Filter) (*event.Stream, error) {
 	if err := invalid(f.Validate()); err != nil {
 		return nil, err

@@ -1,4 +1,4 @@
-// Package chaos is a TCP fault proxy: a Server, the changes that can be made to it, its control API, and a Client for that.
+// Package chaos is a TCP fault proxy: a Server, the changes that can be made to it, its control API, and a Client for that API.
 //
 //	server := chaos.NewServer(chaos.Options{})
 //	link, err := chaos.Do(ctx, server, chaos.Create{Name: "n1->n2", Upstream: "127.0.0.1:7102", Enabled: true})
@@ -24,11 +24,11 @@
 //
 // # Invariants
 //
-//  1. Changes of one step take effect on all links at one moment, or not at all (step.go).
+//  1. A step is a set of changes that take effect on all links at one moment, or not at all (step.go).
 //  2. No change waits for a connection. Server.mu is held only to change memory, to bind and to listen.
 //  3. Requests that Toxiproxy supports use its paths, fields, texts and status codes, so its clients work.
 //
 // Lock order: Server.mu, then the locks of package link. A trigger makes its changes without holding a lock.
 //
-// It needs Linux (splice, and sockets that are bound without listening). It does not know what messages mean; package witness does.
+// The proxy needs Linux (splice, and sockets that are bound without listening). It does not know what messages mean; package witness does.
 package chaos

@@ -23,7 +23,7 @@ func (e *Error) Is(target error) bool {
 	return ok && e.Status == t.Status && strings.HasPrefix(e.Text, t.Text)
 }
 
-// The texts are Toxiproxy's if Toxiproxy has the same error. errors.Is finds these errors in what a Server or a Client returns.
+// Errors that a Server or a Client returns. Check for them with errors.Is. Errors that also exist in Toxiproxy use its texts.
 var (
 	// ErrBadBody is returned when a request's body is not JSON or does not have the expected structure.
 	ErrBadBody = &Error{"bad request body", http.StatusBadRequest}

@@ -18,7 +18,8 @@ const (
 	eventBatchBytes   = 64 << 10
 )
 
-// events is GET /events: server-sent events. ?kinds=a,b and ?link=n select some; both can be repeated. Last-Event-ID resumes.
+// events serves GET /events as server-sent events. The parameters ?kinds=a,b and ?link=n filter the events and can be repeated. The header
+// Last-Event-ID resumes an earlier stream.
 func (a *api) events() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet {

@@ -68,8 +68,8 @@ func (a AddFault) apply(st *step) (AddedFault, error) {
 
 type generationKey struct{ link, fault string }
 
-// nextGeneration increments and returns the number of faults that the link has had under this name. It returns 0 unless the proxy records
-// or replays.
+// nextGeneration increments and returns the number of times that a fault of this name was added to the link. It returns 0 unless the proxy
+// records or replays.
 func (s *state) nextGeneration(link, fault string) uint64 {
 	if s.generations == nil {
 		return 0

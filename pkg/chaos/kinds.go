@@ -13,7 +13,7 @@ import (
 // kinds lists every kind of change: its name in a batch, a trigger, an event and a record; its request in the control API; and
 // the status of the response. The client, the routes of the API and the JSON of Changes follow from this list.
 //
-// In a request, {field} is a field of the change. The first argument of define holds the defaults for absent fields.
+// In a path, {x} stands for the JSON field x of the change. The first argument of define holds the defaults for absent fields.
 func kinds() []kind {
 	const ok, created, noContent = http.StatusOK, http.StatusCreated, http.StatusNoContent
 	return []kind{
@@ -107,7 +107,7 @@ func kindNamed(name string) (kind, error) {
 	return kind{}, fmt.Errorf("unknown change %q: use one of %s", name, strings.Join(names, ", "))
 }
 
-// pathFields returns the names in the path of the kind's request.
+// pathFields returns the names of the {placeholders} in k.path.
 func (k kind) pathFields() []string {
 	var names []string
 	for segment := range strings.SplitSeq(k.path, "/") {
@@ -149,7 +149,7 @@ func (k kind) fromRequest(r *http.Request, body []byte, s strictness) (Change, e
 	return k.read(text, s)
 }
 
-// request returns the path and the body of c's own request. ok is false if the request cannot express c.
+// request returns the path and the body for sending c to the route of k. ok is false if there is no route, or it cannot express c.
 func (k kind) request(c Change) (path string, body any, ok bool) {
 	var fields map[string]json.RawMessage
 	text, err := encode(c)

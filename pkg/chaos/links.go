@@ -156,7 +156,7 @@ func (u Update) apply(st *step) (Proxy, error) {
 	return l.shown(), nil
 }
 
-// SetUpstreams changes the upstreams of links, by their names. Links that have that upstream already keep their connections.
+// SetUpstreams maps link names to their new upstreams. A link whose upstream does not change keeps its connections.
 type SetUpstreams map[string]string
 
 // Validate implements Change.

@@ -118,7 +118,7 @@ func (c *stateCollector) appendLink(metrics []prometheus.Metric, l *managedLink)
 	return metrics
 }
 
-// faultsOf counts what is active on l by type.
+// faultsOf counts the toxics, message faults and partitions that affect l, by type.
 func (s *state) faultsOf(l *managedLink) map[string]int {
 	active := make(map[string]int)
 	for _, t := range l.toxics {

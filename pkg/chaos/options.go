@@ -30,10 +30,10 @@ type Options struct {
 	Collectors []prometheus.Collector  // more series on /metrics
 }
 
-// Recorder records what happens in a proxy. In a replay it supplies the decisions of message faults. Package record has one.
+// Recorder records what happens in a proxy. In a replay it supplies the decisions of message faults. Package record implements it.
 type Recorder interface {
 	link.Recorder
-	// Step is called with each step, in the order in which they take effect. It must not call the Server.
+	// Step is called for each atomic set of changes, in the order in which the sets take effect. It must not call the Server.
 	Step(Applied)
 }
 
@@ -44,7 +44,7 @@ type Limits struct {
 	MaxBufferedTotal int // the same over all connections; at this limit, directions that hold 1 MiB or more stop reading; 0: 512 MiB
 	MaxFrameBytes    int // on msgpack-rpc links; 0: 16 MiB
 	MaxPending       int // requests without a response, per connection of a msgpack-rpc link; 0: 65,536
-	MaxMethods       int // method names with series of their own, per link; the others count as "other"; 0: 64
+	MaxMethods       int // RPC methods per link that get their own metric label; the rest are labelled "other"; 0: 64
 	MaxBodyBytes     int // size of a request body in the control API; 0: 1 MiB
 
 	MaxEventStreams int // event streams that are open at the same time; 0: 64

@@ -32,7 +32,7 @@ const (
 // OneWayPackets loses what the first group sends: its requests, and its replies to requests of the second group.
 //
 // A ShapeBridge has three groups. The second one reaches both others, which do not reach each other. In a ShapeRing, each node
-// reaches itself and the same number of neighbours on either side, the fewest that make a majority. So every node sees a majority,
+// reaches equally many neighbours on both sides, just enough to form a majority with them. So every node sees a majority,
 // and no two nodes see the same one.
 type Partition struct {
 	Name      string     `json:"name"`
@@ -122,7 +122,7 @@ func (p Partition) validateOneWay() error {
 	return nil
 }
 
-// Cut returns what p does to the link that carries the calls of source to target. Groups in p must be lists of nodes.
+// Cut returns what p does to the link that carries the calls of source to target. p.Groups must not contain names of groups.
 func (p Partition) Cut(source, target string) link.Cut {
 	p = p.withDefaults()
 	if !p.separates(source, target) {
@@ -154,7 +154,7 @@ func (p Partition) separates(a, b string) bool {
 // smallestRing is the smallest ring in which some nodes are not neighbours.
 const smallestRing = 4
 
-// isFarOnRing reports whether b is outside the majority around a.
+// isFarOnRing reports whether nodes a and b are too far apart on the ring to reach each other.
 func (p Partition) isFarOnRing(a, b string) bool {
 	i, j := slices.Index(p.Nodes, a), slices.Index(p.Nodes, b)
 	if i < 0 || j < 0 {

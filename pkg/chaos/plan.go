@@ -12,8 +12,8 @@ import (
 // plan holds the changes of a trigger. Their strings can contain placeholders such as $source, which are replaced at each firing.
 type plan struct {
 	do           Changes
-	tree         any             // the field do as decoded JSON; nil if it contains no placeholder
-	placeholders map[string]bool // the placeholders that it contains, without $
+	tree         any             // the changes as decoded JSON; nil if they contain no placeholder
+	placeholders map[string]bool // the placeholders in the changes, without $
 }
 
 // placeholderValues maps each placeholder to its value; "" if it has none.
@@ -29,7 +29,8 @@ const (
 
 var placeholder = regexp.MustCompile(`\$[a-z]+`)
 
-// newPlan finds the placeholders in do. If there are none, it validates the changes; otherwise check does that for each link.
+// newPlan finds the placeholders in do. If there are none, it validates the changes; otherwise plan.check validates them later, for each
+// link.
 func newPlan(do Changes) (plan, error) {
 	p := plan{do: do, placeholders: make(map[string]bool)}
 	text, err := json.Marshal(do)

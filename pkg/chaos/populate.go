@@ -66,7 +66,7 @@ func (s *Server) createAll(proxies []Proxy) ([]Proxy, bool) {
 	return done, true
 }
 
-// populateOne creates one link. A link with the same name is deleted first, once it is sure that the new one can be created.
+// populateOne creates one link. It replaces a different link of the same name, but first checks that the new address is available.
 func (s *Server) populateOne(p Proxy) (Proxy, error) {
 	addr, err := s.resolveListen(p.Listen)
 	if err != nil {

@@ -23,7 +23,7 @@ func (u Update) listenAddress() (string, bool) {
 	return *u.Listen, true
 }
 
-// resolveListen resolves an address to listen on. One without a host is on Options.ListenHost.
+// resolveListen resolves an address to listen on. The default host is Options.ListenHost.
 func (s *Server) resolveListen(listen string) (*net.TCPAddr, error) {
 	if listen == "" {
 		listen = ":0"

@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 )
 
-// routes returns the handlers of the control API by path: those of all kinds of changes, and the rest.
+// routes returns the handlers of the control API by path, including those generated from kinds.
 func (a *api) routes() map[string]methods {
 	all := map[string]methods{
 		"/version":                      {http.MethodGet: a.version},
@@ -45,7 +45,7 @@ func (a *api) routes() map[string]methods {
 	return all
 }
 
-// reads returns what GET answers, by path.
+// reads returns the GET handlers by path.
 func (a *api) reads() map[string]func(r *http.Request) (any, error) {
 	s := a.server
 	always := func(read func() any) func(*http.Request) (any, error) {
@@ -190,7 +190,7 @@ type batchRequest struct {
 // batchResponse is the response to POST /batch.
 type batchResponse[Result any] struct {
 	At      time.Time `json:"at"`
-	Results []Result  `json:"results"` // for each change, the response to its own request; null if that has no body
+	Results []Result  `json:"results"` // the result of each change; null if it has none
 }
 
 func (a *api) batch(r *http.Request) (apiResponse, error) {

@@ -16,7 +16,7 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// Server is a fault proxy: its links, and what is active on them. Apply changes it. The other methods read its state.
+// Server is a fault proxy: a set of links and their active faults. Apply changes its state.
 type Server struct {
 	opts     Options
 	log      *slog.Logger
@@ -145,13 +145,13 @@ func (s *Server) applyOne(_ context.Context, c Change) (any, error) {
 	return a.Results[0], nil
 }
 
-// Events opens a stream of the events that f selects, from now on. With f.After, it starts after that event, as far as the server still
-// keeps the events. The stream ends when ctx ends, when it is closed, or when the server is closed.
+// Events opens a stream of the events that f selects, from now on. With f.After, it starts after that event, provided that the server still
+// has the later events. The stream ends when ctx ends, when it is closed, or when the server is closed.
 func (s *Server) Events(ctx context.Context, f event.Filter) (*event.Stream, error) {
 	stream, err := s.events.Stream(ctx, f)
 	return stream, eventError(err)
 }
 
-// Publish adds an event from outside the server, such as an observer's event.Violation. The server sets its number and time. detail is
-// encoded as JSON; nil: none. Publish never waits for a reader.
+// Publish adds an event from outside the server, such as an observer's event.Violation. The server sets the event's number and time. detail
+// is encoded as JSON, unless it is nil. Publish never waits for a reader.
 func (s *Server) Publish(e event.Event, detail any) { s.events.Publish(e, detail) }

@@ -13,7 +13,7 @@ import (
 )
 
 // state is everything that a Change can modify. Server.mu guards it. A failed step restores a shallow copy (see clone). So a change must
-// replace the slices and the map sources, and never modify them in place.
+// replace the slices and the sources map, and never modify them in place.
 type state struct {
 	links       map[string]*managedLink
 	partitions  map[string]*activePartition
@@ -24,7 +24,7 @@ type state struct {
 	generations map[generationKey]uint64 // how many faults a link has had under each name; nil unless the proxy records or replays
 }
 
-// managedLink is a link, and what can be changed about it.
+// managedLink is a link with its changeable settings.
 type managedLink struct {
 	*link.Link
 	settings
@@ -49,7 +49,7 @@ func newState() state {
 	return state{links: make(map[string]*managedLink), partitions: make(map[string]*activePartition), groups: make(map[string]Group), sources: process.Table{}}
 }
 
-// clone returns a shallow copy for undoing a step. The copy shares the slices, the map sources and each managedLink with s.
+// clone returns a shallow copy for undoing a step. The copy shares the slices, the sources map and each managedLink with s.
 func (s *state) clone() state {
 	c := *s
 	c.links, c.partitions, c.groups, c.generations = maps.Clone(s.links), maps.Clone(s.partitions), maps.Clone(s.groups), maps.Clone(s.generations)
@@ -111,7 +111,7 @@ func (s *state) policy(l *managedLink) *link.Policy {
 	return p
 }
 
-// placeholderValues returns the values of the placeholders in a trigger's changes when a message on a link fires it.
+// placeholderValues returns the values of $source, $target and the other placeholders for one firing of a trigger.
 func (s *state) placeholderValues(f trigger.Firing) placeholderValues {
 	values := placeholderValues{placeholderSource: f.Source, placeholderTarget: f.Target, placeholderLink: f.Link, placeholderReverse: "", placeholderNumber: strconv.FormatUint(f.N, 10)}
 	for _, l := range s.links {

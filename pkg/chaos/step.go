@@ -12,7 +12,7 @@ import (
 )
 
 // step is a set of changes that take effect at one moment, or not at all. A change modifies the state. Effects outside the state
-// go to one of three lists.
+// are registered in undo, finish or after.
 type step struct {
 	*state
 	server *Server
@@ -26,7 +26,7 @@ type step struct {
 	undo   []func()       // run in reverse order if the step fails
 	finish []func() error // run if the step succeeds: for effects that cannot be undone
 	after  []func()       // run after the policies are published, without the lock
-	also   Changes        // further changes of the step, for its event and the record
+	also   Changes        // changes that the step generated itself, on expiry; they are published and recorded too
 }
 
 func (s *Server) newStepLocked() *step {

@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// Targets selects links in one of three ways: by their names, all, or by the nodes at their ends. The links are looked up once,
-// when the change takes effect.
+// Targets selects links in one of three ways: by name (Links), all of them (All), or by their nodes (From, To). The links are looked up
+// once, when the change takes effect.
 type Targets struct {
 	Links []string `json:"links,omitempty"`
 	All   bool     `json:"all,omitempty"`
@@ -22,7 +22,7 @@ func AllLinks() Targets { return Targets{All: true} }
 // OnLinks selects links by name.
 func OnLinks(names ...string) Targets { return Targets{Links: names} }
 
-// Between selects the links that lead from some nodes or groups to others; nil: any.
+// Between selects the links that lead from some nodes or groups to others. A nil list means any node.
 func Between(from, to []string) Targets { return Targets{From: from, To: to} }
 
 // Validate returns an error unless exactly one way of selecting links is used.

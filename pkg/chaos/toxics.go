@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/chaos/toxic"
 )
 
-// Toxic is a fault of a link's bytes, as the control API shows it. Package toxic has the types and their attributes.
+// Toxic is a fault that acts on a link's byte stream, as the control API shows it. Package toxic has the types and their attributes.
 type Toxic struct {
 	Attributes json.RawMessage `json:"attributes"` // an object; absent attributes are 0
 	Name       string          `json:"name"`       // "": <type>_<stream>
@@ -215,7 +215,7 @@ func (r RemoveToxic) apply(st *step) (any, error) {
 	return nil, nil
 }
 
-// dropToxics removes the toxics that gone selects. Removing a timeout toxic closes the open connections.
+// dropToxics removes each toxic t for which gone(t) is true. Removing a timeout toxic closes the open connections.
 func (st *step) dropToxics(l *managedLink, gone func(*activeToxic) bool) {
 	if slices.ContainsFunc(l.toxics, func(t *activeToxic) bool { return gone(t) && t.Type == toxic.Timeout }) {
 		st.newEpoch(l)

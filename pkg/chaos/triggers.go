@@ -42,8 +42,8 @@ type When struct {
 	Kind    string `json:"kind"`            // match.Request (default) or match.Response
 	Method  string `json:"method"`          // "": any; the method of a response is that of its request
 	Match   string `json:"match,omitempty"` // an expression over the fields of the body, see package match
-	// Request selects responses by an expression over the body of their request. A request that arrived before the trigger was added never
-	// matches.
+	// Request selects responses by an expression over the body of their request. A response never matches if its request arrived before the
+	// trigger was added.
 	Request string `json:"request,omitempty"`
 	Nth     uint64 `json:"nth,omitempty"` // fire from the n-th match on; 0: 1
 	// Per names a field of the body. The trigger counts matches separately for each value of that field, and fires once per value.

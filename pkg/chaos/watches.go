@@ -7,7 +7,7 @@ import (
 	"whitewater/pkg/chaos/match"
 )
 
-// Watch counts some of the frames that msgpack-rpc links receive, before any fault. The counts are in the metrics.
+// Watch counts the matching frames that msgpack-rpc links receive, before faults act on them. The counts are in the metrics.
 type Watch struct {
 	Name   string `json:"name"`
 	Kind   string `json:"kind"`            // match.Request (default) or match.Response
@@ -45,7 +45,7 @@ func (w AddWatch) apply(st *step) (Watch, error) {
 	return Watch(w), nil
 }
 
-// RemoveWatch stops counting and removes the series.
+// RemoveWatch stops counting and removes the watch's metrics.
 type RemoveWatch struct {
 	Name string `json:"name"`
 }

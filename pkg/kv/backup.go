@@ -14,7 +14,7 @@ import (
 // stalledAfter is how long a client may take to receive the next part of a backup.
 const stalledAfter = time.Minute
 
-// backup sends the whole state as a file. It holds every write that was acknowledged before the request, unless the query
+// backup sends the whole state as a file. The file holds every write that was acknowledged before the request, unless the query
 // has consistency=stale.
 func (s *Service) backup(w http.ResponseWriter, r *http.Request) error {
 	values, err := query(r, "consistency")
@@ -40,12 +40,12 @@ func (s *Service) backup(w http.ResponseWriter, r *http.Request) error {
 	if r.Method == http.MethodHead {
 		return nil
 	}
-	// An error means that the client has gone. It notices an incomplete file by its length and its checksums.
+	// This fails only if the connection breaks. The client detects an incomplete file by the length and the checksums.
 	_, _ = file.WriteTo(patientWriter{w, http.NewResponseController(w)})
 	return nil
 }
 
-// patientWriter extends the connection's deadline with each write, so that a large file may take any time.
+// patientWriter extends the connection's deadline with each write, so that a long download does not time out.
 type patientWriter struct {
 	http.ResponseWriter
 	connection *http.ResponseController

@@ -62,7 +62,7 @@ func (c *Calls) Delete(args *api.Args, reply *api.Reply) error {
 	return c.write("delete", args, reply, Command{Op: OpDelete}.ifRevision(args.Revision))
 }
 
-// ifRevision adds the condition that the key has a revision. With revision 0 it changes nothing.
+// ifRevision adds the condition that the key has the given revision. With revision 0 it changes nothing.
 func (c Command) ifRevision(revision uint64) Command {
 	if revision > 0 {
 		c.Condition, c.Revision = IfRevision, revision
@@ -115,7 +115,7 @@ func (c *Calls) write(op string, args *api.Args, reply *api.Reply, command Comma
 	})
 }
 
-// answer runs do, unless the service is stopping. A rejection becomes a part of the reply.
+// answer runs do, unless the service is stopping. If the request is rejected, answer puts the rejection in reply and returns nil.
 func (c *Calls) answer(op string, reply *api.Reply, do func(context.Context) error) error {
 	growStack()
 	began := time.Now()

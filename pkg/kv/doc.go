@@ -8,8 +8,8 @@
 // [Service] is the http.Handler. For a write it proposes a command to the [Replica] and waits until the entry is applied.
 // For a read it gets a read index from the replica and waits until the machine has applied that index.
 //
-// For GET /v1/nodes and the page for browsers, it asks the other members for their state (Options.Ask). Package overview judges the
-// answers.
+// For GET /v1/nodes and the page for browsers, it asks the other members for their state (Options.Ask). Package overview derives the
+// cluster's health from the answers.
 //
 // [Calls] has the methods of the client protocol. They read and write in the same way as the HTTP API.
 //
@@ -30,8 +30,8 @@
 // # Locks and goroutines
 //
 // The package starts no goroutines. Machine.mu guards the state. proposals.mu is held during Replica.Propose, so that an
-// entry cannot be applied before its request waits for it. The two are never held together. Machine.Apply must not be
-// called with a lock that Replica.Propose needs.
+// entry cannot be applied before its request waits for it. The two locks are never held together. Do not call Machine.Apply while holding
+// a lock that Replica.Propose needs.
 //
 // # What it does not do
 //

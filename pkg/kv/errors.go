@@ -14,6 +14,6 @@ var (
 	errInFlight = errors.New("an earlier write of this session is still in flight")
 	// errLost: this node can no longer find out whether the entry is committed.
 	errLost = errors.New("this node lost leadership before the write was committed: it may or may not take effect")
-	// errCovered: a snapshot from the leader replaced the entry. It may or may not contain the write.
+	// errCovered: a snapshot from the leader replaced the entry. The snapshot may or may not contain the write.
 	errCovered = errors.New("a snapshot from another leader arrived before the write was committed: it may or may not take effect")
 )

@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// readJSON decodes a request's body of at most limit bytes, one JSON object, into v. An empty body leaves v as it is.
-// form is an example of the body for the error text.
+// readJSON decodes a request's body into v. The body must be one JSON object of at most limit bytes. An empty body leaves v as it is.
+// form is an example of the body to show in error messages.
 func readJSON(w http.ResponseWriter, r *http.Request, limit int64, form string, v any) error {
 	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {

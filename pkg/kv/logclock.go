@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// logClock gives commands their time. The log's time follows the leader's wall clock, but it runs at most a tenth faster or slower than
-// real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
+// logClock chooses the timestamps of commands. This "log time" follows the leader's wall clock, but it runs at most a tenth faster or
+// slower than real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
 type logClock struct{ last atomic.Pointer[logTime] }
 
 // logTime is the time of the last command that was applied.

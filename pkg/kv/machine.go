@@ -64,7 +64,7 @@ func (m *Machine) Applied() protocol.Position {
 	return m.state.applied
 }
 
-// WaitApplied returns when the state contains the entry at index, or with the context's cause.
+// WaitApplied waits until the state contains the entry at index. If ctx ends first, it returns the context's cause.
 func (m *Machine) WaitApplied(ctx context.Context, index protocol.Index) error {
 	for {
 		advanced := m.advanced.next()

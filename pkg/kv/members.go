@@ -131,7 +131,7 @@ func (s *Service) change(w http.ResponseWriter, r *http.Request, change protocol
 	return nil
 }
 
-// changeInProgress explains how the current change ends.
+// changeInProgress tells the user when the current membership change will finish, or how to cancel it.
 func changeInProgress(c protocol.Configuration) string {
 	if c.Joint {
 		return "it ends when majorities of the old and of the new members have it: " + c.String()

@@ -64,7 +64,7 @@ func (s *Service) state(st raft.Status) *overview.State {
 	return state
 }
 
-// overview asks all other members for their state, and judges the answers.
+// overview asks all other members for their state, and derives the cluster's health from the answers.
 func (s *Service) overview(ctx context.Context) overview.Cluster {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()

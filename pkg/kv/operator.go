@@ -73,7 +73,7 @@ func (s *Service) notTransferred(r *http.Request, before raft.Status, to protoco
 	return unknown(http.StatusGatewayTimeout, "timeout", "%v", err)
 }
 
-// awaitLeader returns when the leader of a term after term is known.
+// awaitLeader waits until this node knows a leader whose term is greater than the given one.
 func (s *Service) awaitLeader(ctx context.Context, term protocol.Term) (raft.Status, error) {
 	for {
 		changed := s.leadership.next()

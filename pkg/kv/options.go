@@ -20,7 +20,7 @@ type Options struct {
 	URL         string // where clients reach this node, for /v1/nodes
 
 	DiskFree func() int64 // how many bytes the disk of the data directory has left; the default returns 0
-	// Ask returns what Service.Describe returns on another member. The default fails.
+	// Ask returns what Service.Describe returns on another member. The default always returns an error.
 	Ask func(ctx context.Context, peer protocol.NodeID) (string, error)
 
 	Token bearer.Token // every request must have this token; "": none is needed

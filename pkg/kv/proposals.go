@@ -16,8 +16,7 @@ type proposal struct {
 	err     error // errLost or errCovered
 }
 
-// proposals connects the entries being applied to the requests that wait for them. The replica's MaxPending limits their
-// number.
+// proposals connects the entries being applied to the requests that wait for them. The replica's MaxPending limits the number of proposals.
 type proposals struct {
 	mu       sync.Mutex // guards waiting and inFlight; held during Replica.Propose
 	waiting  map[protocol.Index]*proposal
@@ -45,7 +44,7 @@ func (p *proposals) propose(ctx context.Context, replica Replica, session uint64
 }
 
 // try proposes a command, unless an earlier write of the session is in flight: then it returns that one. It holds the lock
-// during Propose, so that the entry cannot be applied before the proposal is in waiting.
+// during Propose, so that the entry cannot be applied before the proposal is added to p.waiting.
 func (p *proposals) try(replica Replica, session uint64, command []byte) (pending, earlier *proposal, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -13,11 +13,11 @@ type Replica interface {
 	// keeps the slice. Errors: raft.ErrNotLeader, ErrTransferring, ErrOverloaded, ErrDiskFull, ErrTooLarge,
 	// ErrStopped.
 	Propose(command []byte) (protocol.Position, error)
-	// ReadIndex returns an index. A read is linearizable once the state machine has applied it (§8).
+	// ReadIndex returns the index that the state machine must reach before a read is linearizable (§8).
 	ReadIndex(ctx context.Context) (protocol.Index, error)
 	// Leader returns the current term and its leader. It is much cheaper than Status.
 	Leader() raft.Leadership
-	// Status returns a consistent snapshot of the replica.
+	// Status returns a consistent copy of the replica's status.
 	Status() raft.Status
 	// Entries returns at most count durable entries, beginning at from or at the first entry that the log still holds.
 	// The caller must not change them.

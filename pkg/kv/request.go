@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// query returns the query parameters. It rejects parameters that are not allowed, and repeated ones except exclude.
+// query returns the query parameters. It rejects parameters that are not in allowed. Only the parameter "exclude" may be repeated.
 func query(r *http.Request, allowed ...string) (url.Values, error) {
 	if r.URL.RawQuery == "" {
 		return nil, nil
@@ -55,7 +55,7 @@ func (s *Service) key(r *http.Request) (string, error) {
 	return key, s.checkKey(len(key))
 }
 
-// checkKey rejects a key by its length.
+// checkKey rejects a key that is empty or too long.
 func (s *Service) checkKey(length int) error {
 	if length == 0 {
 		return badRequest("the key is empty: it must have at least one byte")

@@ -72,7 +72,7 @@ func (t *sessionTable) put(s session) {
 }
 
 // admit extends the deadline of the command's session. fresh is true if c is a new write, which the caller must execute.
-// Otherwise result is the result of the command.
+// Otherwise result is a rejection, or the stored result of the write that c repeats.
 func (t *sessionTable) admit(c Command, now uint64) (s session, result Result, fresh bool) {
 	s, ok := t.byID.Get(c.Session)
 	if !ok {

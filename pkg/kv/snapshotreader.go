@@ -16,7 +16,7 @@ const (
 	snapshotVersion = 2
 )
 
-// readBytes is how much memory is allocated at once for a value that has not arrived yet.
+// readBytes is the size of the read buffer, and of the chunks in which a long value is allocated and read.
 const readBytes = 64 << 10
 
 // SnapshotError is returned for a snapshot that cannot be read or has another format.

@@ -117,7 +117,7 @@ func (s *state) write(c Command) Result {
 
 // set stores prefix + suffix as a key's value. It copies suffix, so that the entry's memory can be freed.
 func (s *state) set(key string, prefix, suffix []byte) Result {
-	value := append(prefix, suffix...) // may use spare capacity, which readers of prefix do not see
+	value := append(prefix, suffix...) // appending in place is safe: readers of the old value stop at len(prefix)
 	old, present := s.keys.Set(key, record{value: value, revision: s.applied.Index})
 	if !present {
 		s.bytes += int64(len(key))

@@ -33,7 +33,7 @@ type call struct {
 	to       *peer
 	message  protocol.Message
 	event    uint64          // position of the event that must be stored before the request is sent
-	previous <-chan struct{} // closed when the request before was sent; nil: this one need not wait
+	previous <-chan struct{} // closed when the previous request to this peer was sent; nil if this one need not wait
 	sent     chan struct{}   // closed when this request was sent, or never will be
 	once     sync.Once       // closes sent
 }
@@ -45,7 +45,7 @@ func (c *call) run() {
 	defer cancel()
 	defer c.markSent()
 	reply, err := c.make(ctx)
-	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // ErrStopped: nobody needs the result
+	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only after a stop, when nobody needs the reply
 		if r.peers[m.To] == c.to { // otherwise the peer and its metrics were removed
 			r.stats.replied(m, reply, err)
 		}
@@ -79,8 +79,8 @@ func (c *call) make(ctx context.Context) (protocol.Body, error) {
 	return c.r.opts.Transport.Call(ctx, c.message.To, body, c.written)
 }
 
-// written notes that the whole request was written to the connection. The next one may follow, and the interval to the next
-// heartbeat starts now.
+// written notes that the whole request was written to the connection. The next request can now be sent. If this one is a
+// heartbeat, the interval to the next heartbeat starts now.
 func (c *call) written() {
 	if protocol.IsHeartbeat(c.message.Body) {
 		c.r.mu.Lock()

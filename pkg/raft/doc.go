@@ -4,7 +4,7 @@
 // # In and out
 //
 // [Replica.Propose] appends commands, and [Options.StateMachine] gets them once they are committed. [Replica.Receive]
-// takes the requests of peers, and [Options.Transport] carries this member's own.
+// takes the requests of peers, and [Options.Transport] sends this member's requests.
 //
 // # Goroutines
 //
@@ -15,17 +15,17 @@
 //	election timer        timer, an earlier deadline            starts elections; on a leader, checks the quorum
 //	replicator, per peer  timer, work                           sends what the protocol wants to send this peer
 //	worker, five          work                                  runs the engine's jobs: see package engine
-//	reader                reads, the end of the last batch      begins one read of the protocol for all waiting reads
+//	reader                reads, the end of the last batch      gets one read index for all waiting reads
 //	call, per request     the request before it, the reply      sends one request and reports its reply
 //
-// Signals have capacity one: a burst of them wakes their reader once.
+// Goroutines are woken through channels of capacity one, so a burst of signals wakes a goroutine once.
 //
 // # Invariants
 //
-//   - Nothing is sent before the event sink holds the events that it depends on.
+//   - A message is sent only after [Options.Events] has stored the events that led to the message.
 //   - Requests to one peer are sent in the order in which the protocol made them. Snapshot chunks have a connection of their
 //     own and delay nothing else.
-//   - A failed job or event ends the replica. It is never retried.
+//   - If a job fails or an event cannot be stored, the replica stops. Neither is retried.
 //
 // The replica knows no addresses, no file formats and no commands.
 package raft

@@ -48,7 +48,7 @@ func OpenEventLog(path string, node protocol.NodeID, incarnation string) (*Event
 func monotonic() int64 {
 	var now unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_MONOTONIC, &now); err != nil {
-		return time.Now().UnixNano() // every Linux has this clock
+		return time.Now().UnixNano() // not expected: Linux always has CLOCK_MONOTONIC
 	}
 	return now.Nano()
 }

@@ -90,7 +90,7 @@ func eventOf(e protocol.Event) (Event, bool) {
 		return Event{Name: "configuration", Term: e.Term, Last: e.Index, Durable: e.Committed, Configuration: &e.Configuration}, true
 	case protocol.EntriesCommitted:
 		if len(e.Entries) == 0 {
-			return Event{}, false // the apply event will have them
+			return Event{}, false // the entries are not in memory; the apply event will list them
 		}
 		event := entriesEvent("commit", e.Term, e.Entries)
 		event.Role = e.Role.String()

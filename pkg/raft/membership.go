@@ -34,7 +34,7 @@ func (r *Replica) ChangeMembers(ctx context.Context, change protocol.Change) err
 	return cmp.Or(err, ended.Err)
 }
 
-// endChange gives the result of a change to the call that waits for it; nil: there is no result.
+// endChange gives the result of a change to the waiting ChangeMembers call. It does nothing if result is nil.
 func (r *Replica) endChange(result *protocol.ChangeResult) {
 	if result != nil && r.change != nil {
 		r.change <- *result

@@ -44,8 +44,8 @@ type Options struct {
 	Log          Log            // nil: the whole log stays in memory
 	Snapshots    Snapshots      // nil: no snapshots are taken or received, and the log is never compacted
 	StateMachine StateMachine   // required
-	// Applied is called after entries were applied, with the last one, so that storage can return it in State.Applied after a
-	// restart. It must not block. nil: after a restart, a node without a leader shows only its snapshot.
+	// Applied is called with the position of the last applied entry, so that storage can return it in State.Applied after a restart.
+	// It must not block. If it is nil, a restarted node applies nothing beyond its snapshot until there is a leader.
 	Applied   func(protocol.Position)
 	Transport Transport // required, except for a cluster of one
 

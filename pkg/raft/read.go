@@ -12,7 +12,7 @@ import (
 // readBatch groups the ReadIndex calls that share one call of protocol.Node.Read. Replica.mu guards it until done is closed.
 type readBatch struct {
 	id      uint64      // id of the protocol's read; 0: it has not begun
-	callers []time.Time // when each call that still waits began
+	callers []time.Time // start times of the calls that are still waiting
 	result  protocol.ReadResult
 	done    chan struct{} // closed when result is set
 }
@@ -38,8 +38,8 @@ func (r reads) waiting() int {
 	return count
 }
 
-// ReadIndex begins a linearizable read (§8, thesis §6.4) on any member. Serve the read once the state machine has applied the index that
-// it returns. Errors: ErrNoLeader, ErrNotLeader if leadership was lost meanwhile, ErrStopped, the context's error.
+// ReadIndex begins a linearizable read (§8, thesis §6.4) on any member. Serve the read once the state machine has applied the returned
+// index. Errors: ErrNoLeader, ErrNotLeader if leadership was lost meanwhile, ErrStopped, the context's error.
 func (r *Replica) ReadIndex(ctx context.Context) (protocol.Index, error) {
 	began := time.Now()
 	batch, err := r.joinReads(began)
@@ -74,7 +74,7 @@ func (r *Replica) leaveReads(batch *readBatch, began time.Time, cause error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if batch != r.reads.inflight && batch != r.reads.next {
-		return // it has just ended
+		return // the batch has just ended
 	}
 	i := slices.IndexFunc(batch.callers, began.Equal)
 	batch.callers = slices.Delete(batch.callers, i, i+1)

@@ -14,7 +14,7 @@ type Pending struct {
 	reply     chan reply
 }
 
-// reply is a reply and the position of the event that it depends on.
+// reply is a reply and the position of the event that must be stored before the reply is sent.
 type reply struct {
 	body  protocol.Body
 	event uint64
@@ -24,7 +24,7 @@ type reply struct {
 // peer in the order in which they were sent.
 func (r *Replica) Receive(from protocol.NodeID, request protocol.Body) *Pending {
 	p := &Pending{r: r, reply: make(chan reply, 1)}
-	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // ErrStopped: Wait returns it
+	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only with ErrStopped, which Wait detects itself
 		r.lastRequestID++
 		p.requestID = r.lastRequestID
 		r.received[p.requestID] = p

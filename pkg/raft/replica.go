@@ -32,11 +32,11 @@ type Replica struct {
 	stats         stats
 	err           error
 
-	leader atomic.Pointer[Leadership] // the result of Leader
+	leader atomic.Pointer[Leadership] // the value that the method Leader returns
 
 	readsReady signal                     // a batch of reads can begin
 	timerMoved signal                     // the election deadline is earlier than before
-	work       [engine.WorkerCount]signal // the worker may have a job
+	work       [engine.WorkerCount]signal // one per worker: a job might be ready
 	changes    chan Leadership
 	snapshots  chan struct{} // holds a token while Snapshot runs
 
@@ -172,7 +172,7 @@ func (r *Replica) Err() error {
 	return r.err
 }
 
-// fail ends the replica because of err. Only the first one counts.
+// fail ends the replica because of err. Only the first error is kept.
 func (r *Replica) fail(err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -16,8 +16,8 @@ type peer struct {
 	chunks *engine.ChunkReader // reads the snapshot that is being sent
 }
 
-// peerLocked returns the peer with this id and starts its replicator if it is new. A member that does not know the
-// configuration yet may call peers too.
+// peerLocked returns the peer with this id and starts its replicator if it is new. The peer need not be in the
+// configuration: a new member can send requests before it has received one.
 func (r *Replica) peerLocked(id protocol.NodeID) *peer {
 	p := r.peers[id]
 	if p == nil {

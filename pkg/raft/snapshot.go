@@ -37,7 +37,7 @@ func (r *Replica) Snapshot(index protocol.Index, state []byte) error {
 	return r.runJob(engine.SnapshotWriter, job)
 }
 
-// beginSnapshot returns the job that stores state. Kill waits for it until wg.Done is called.
+// beginSnapshot returns the job that stores state. The caller must call wg.Done after the job, because Kill waits for it.
 func (r *Replica) beginSnapshot(index protocol.Index, state []byte) (engine.Job, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -253,7 +253,7 @@ func (s *stats) sending(m protocol.Message) {
 	s.batchBytes.Observe(float64(size))
 }
 
-// heartbeatSent counts a heartbeat that has left, and updates the maximum within one second.
+// heartbeatSent counts a sent heartbeat, and updates the highest number of heartbeats sent within one second.
 func (s *stats) heartbeatSent(to protocol.NodeID, now time.Time) {
 	p := s.peer(to)
 	p.heartbeats++

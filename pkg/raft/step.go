@@ -95,7 +95,7 @@ func (r *Replica) observe(now time.Time, e protocol.Event) {
 	}
 }
 
-// storeLeader updates the result of Leader.
+// storeLeader updates the value that Replica.Leader returns.
 func (r *Replica) storeLeader() {
 	now := Leadership{Term: r.node.Term(), Leader: r.node.Leader(), Self: r.node.Role() == protocol.Leader}
 	if old := r.leader.Load(); old == nil || *old != now {
@@ -103,7 +103,7 @@ func (r *Replica) storeLeader() {
 	}
 }
 
-// publish replaces an unread change by a newer one.
+// publish sends change on the Leadership channel. It first drops an unread older change.
 func (r *Replica) publish(change Leadership) {
 	select {
 	case <-r.changes:

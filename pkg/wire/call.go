@@ -21,7 +21,7 @@ type Call struct {
 	sent    func()
 	started time.Time
 	conn    *clientConn    // nil if the call failed before it was queued
-	done    chan *rpc.Call // receives once: what net/rpc returned, or nil if err says how the call failed
+	done    chan *rpc.Call // receives one value: net/rpc's result, or nil if the call failed earlier (see err)
 	err     error
 	// badReply is the error from decoding the reply. net/rpc would keep only its text. It is set before done receives.
 	badReply error
@@ -33,7 +33,7 @@ type Call struct {
 	abandoned bool
 }
 
-// encode encodes args, so that the caller may change them.
+// encode encodes args now, so that the application may change them once Client.Go returns.
 func (c *Call) encode(args any) error {
 	if err := c.ctx.Err(); err != nil {
 		return err

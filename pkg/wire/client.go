@@ -26,7 +26,7 @@ type ClientOptions struct {
 	// row is random, at most BackoffMin * 2^(n-1) and at most BackoffMax. A connection that ends before its first
 	// response counts as a failure. 0: 20 ms and 500 ms.
 	BackoffMin, BackoffMax time.Duration
-	// WriteTimeout limits the writing of one request. If it passes, the connection is closed. 0: 10 s.
+	// WriteTimeout limits the time to write one request. If it expires, the connection is closed. 0: 10 s.
 	WriteTimeout time.Duration
 	// FrameTimeout limits the time from a response's first byte to its last; 0: 30 s.
 	FrameTimeout time.Duration
@@ -114,7 +114,7 @@ func (c *Client) Call(ctx context.Context, method string, args, reply any, sent 
 }
 
 // Go starts a call and never blocks. When it returns, args are encoded and may be changed. Requests are sent
-// in the order of the calls of Go. The caller must call Wait. The parameters are those of Call.
+// in the order in which Go was called. The caller must call Wait. The parameters are those of Call.
 func (c *Client) Go(ctx context.Context, method string, args, reply any, sent func()) *Call {
 	call := &Call{client: c, ctx: ctx, method: method, reply: reply, sent: sent, started: time.Now(), done: make(chan *rpc.Call, 1)}
 	err := call.encode(args)
@@ -168,7 +168,7 @@ func (c *Client) dequeue(call *Call) bool {
 	return call.conn != nil && call.conn.removeLocked(call)
 }
 
-// finish counts the end of a call.
+// finish records an ended call in the metrics, and stops counting it as pending.
 func (c *Client) finish(call *Call, err error) {
 	c.options.Metrics.Called(call.method, resultOf(err), time.Since(call.started))
 	c.mu.Lock()

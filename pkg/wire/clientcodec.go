@@ -65,7 +65,7 @@ func (c *clientCodec) WriteRequest(r *rpc.Request, body any) error {
 	return nil
 }
 
-// flush sends the requests that have been written. If it fails, the connection ends, and with it their calls.
+// flush sends the buffered requests. On an error it closes the connection, which fails all calls in flight.
 func (c *clientCodec) flush() {
 	if err := c.out.Flush(); err != nil {
 		_ = c.writeFailed(err)

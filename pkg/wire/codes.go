@@ -16,8 +16,8 @@ const (
 	maxErrorText = 1 << 10 // bytes; longer texts are truncated
 )
 
-// Error is an error in a response, sent in the form "code: text". At the client it unwraps to the error that the
-// client's Codes list for its code.
+// Error is an error in a response, sent in the form "code: text". At the client it unwraps to the error that has this code in
+// ClientOptions.Codes.
 type Error struct {
 	Code string // lower-case letters, digits and underscores
 	Text string
@@ -26,7 +26,7 @@ type Error struct {
 
 func (e *Error) Error() string { return e.Code + ": " + e.Text }
 
-// Unwrap returns the error that the Codes list for e.Code, or nil if the code is not listed.
+// Unwrap returns the error for e.Code in the Codes table, or nil if the code is not listed.
 func (e *Error) Unwrap() error { return e.err }
 
 // Code is one row of Codes.

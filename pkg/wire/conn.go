@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// Conn is one connection of a Server, as its methods see it.
+// Conn is one connection of a Server, as the registered RPC methods see it.
 type Conn struct {
 	socket net.Conn // as accepted
 	conn   net.Conn // as ServerOptions.Authenticate returned it
@@ -18,7 +18,7 @@ type Conn struct {
 	waiting map[uint64]chan struct{}
 }
 
-// Arriver is implemented by pointers to arguments that must know the order in which they arrived.
+// Arriver is implemented by the argument (a pointer) of an RPC method that needs to know the order in which requests arrived.
 //
 // The server calls Arrived for one request at a time, before the request's method starts. seq counts from 1 on each connection, and counts
 // only requests whose arguments implement Arriver. Arrived must not block.

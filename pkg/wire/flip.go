@@ -29,7 +29,7 @@ type bit struct {
 	mask   byte
 }
 
-// findFlippable counts the flippable bits of the value in b and returns the one with the number wanted.
+// findFlippable counts the flippable bits of the value in b and returns the position of the bit whose index is wanted (from 0).
 func findFlippable(b []byte, wanted int) (n int, found bit) {
 	// add counts the bits of mask in each of length bytes.
 	add := func(offset int, mask byte, length int) {

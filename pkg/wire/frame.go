@@ -150,8 +150,8 @@ func AppendErrorResponse(dst []byte, id uint32, text string) []byte {
 	return append(dst, 0xc0)
 }
 
-// AppendRequest appends a whole request frame to dst. argument is one MessagePack value. It is for programs that know the methods only at
-// run time. Others use a Client.
+// AppendRequest appends a whole request frame to dst. argument is one MessagePack value. Use a Client instead, unless the methods are
+// known only at run time.
 func AppendRequest(dst []byte, id uint32, method string, argument []byte) []byte {
 	return append(appendRequestHead(dst, id, method), argument...)
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// errInterrupted is returned by a read that interrupt has ended. No byte is lost.
+// errInterrupted is returned by a read after a call to frameReader.interrupt. No byte is lost.
 var errInterrupted = errors.New("read interrupted")
 
 // frameReader reads frames from a connection. The connection may be idle for any time, but a frame that has

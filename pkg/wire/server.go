@@ -26,14 +26,14 @@ type ServerOptions struct {
 	// FrameTimeout limits the time from a request's first byte to its last; 0: 30 s. Between requests a connection may
 	// be idle for any time.
 	FrameTimeout time.Duration
-	// WriteTimeout limits the writing of one response. If it passes, the connection is closed. 0: 10 s.
+	// WriteTimeout limits the time to write one response. If it expires, the connection is closed. 0: 10 s.
 	WriteTimeout time.Duration
 	// Authenticate, unless nil, is called for each connection before its first request is read. It returns the connection to
 	// use, for example after a TLS handshake, and the client's name for Conn.Client. If it fails, the connection is closed, and
 	// nothing is logged. It must return soon after ctx has ended.
 	Authenticate func(ctx context.Context, conn net.Conn) (secured net.Conn, client string, err error)
-	// Other, unless nil, gets the connections whose first byte does not begin a request, for example those of HTTP clients. The
-	// Server forgets them. Connections whose first byte does not arrive within 5 s are closed.
+	// Other, unless nil, gets the connections whose first byte does not begin a request, for example those of HTTP clients. Other then
+	// owns them. Connections whose first byte does not arrive within 5 s are closed.
 	Other func(net.Conn)
 	// OnClose, unless nil, is called once for each connection when no more requests can arrive over it. Methods may still
 	// be running, but no call of Arrived follows. It must not block.

@@ -165,7 +165,7 @@ func (c *serverCodec) request(seq uint64) runningRequest {
 	return c.requests[seq]
 }
 
-// take removes a request. others says whether more requests run.
+// take removes a request. others is true if other requests are still running.
 func (c *serverCodec) take(seq uint64) (request runningRequest, others bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

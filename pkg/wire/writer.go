@@ -72,7 +72,7 @@ func (w *responseWriter) writeBuffered() {
 	}
 }
 
-// take exchanges the buffer for an empty one. It returns false if nothing waits.
+// take exchanges the buffer for an empty one. It returns false if no responses were buffered.
 func (w *responseWriter) take(frames *[]byte, answers *[]answer) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -17,7 +17,7 @@ type Link struct {
 	t testing.TB
 }
 
-// NewLink puts a link for bytes in front of upstream, host:port, on a free port and with a proxy of its own.
+// NewLink starts a proxy with one link, which listens on a free port and forwards bytes to upstream (host:port).
 func NewLink(t testing.TB, upstream string) *Link {
 	t.Helper()
 	return AddLink(t, NewServer(t, chaos.Options{}), chaos.Proxy{Name: "link", Upstream: upstream})
@@ -43,7 +43,7 @@ func do[R any](t testing.TB, server *chaos.Server, c chaos.ChangeOf[R]) R {
 	return result
 }
 
-// AddToxic adds a toxic to the link and returns it with its name.
+// AddToxic adds a toxic to the link and returns the toxic with its name filled in.
 func (l *Link) AddToxic(t chaos.Toxic) chaos.Toxic {
 	l.t.Helper()
 	return do(l.t, l.Server, chaos.AddToxic{Link: l.Name, Toxic: t})
@@ -55,7 +55,7 @@ func (l *Link) RemoveToxic(name string) {
 	do(l.t, l.Server, chaos.RemoveToxic{Link: l.Name, Name: name})
 }
 
-// AddFault adds a message fault to the link, which must carry messages, and returns it with its name.
+// AddFault adds a message fault and returns it with its name filled in. The link's protocol must be msgpack-rpc.
 func (l *Link) AddFault(f fault.Fault) fault.Fault {
 	l.t.Helper()
 	return do(l.t, l.Server, chaos.AddFault{Targets: chaos.OnLinks(l.Name), Fault: f}).Fault
@@ -67,7 +67,7 @@ func (l *Link) RemoveFault(name string) {
 	do(l.t, l.Server, chaos.RemoveFault{Link: l.Name, Name: name})
 }
 
-// SetEnabled makes the link listen, or close its connections and refuse new ones.
+// SetEnabled enables or disables the link. Disabling closes the open connections and refuses new ones.
 func (l *Link) SetEnabled(enabled bool) {
 	l.t.Helper()
 	do(l.t, l.Server, chaos.Update{Link: l.Name, Enabled: &enabled})
@@ -79,8 +79,8 @@ func (l *Link) ResetConnections() {
 	do(l.t, l.Server, chaos.ResetConnections(chaos.OnLinks(l.Name)))
 }
 
-// Events opens a stream of the link's events of these kinds, from now on; no kinds means every kind but event.Message. It ends with the
-// test.
+// Events opens a stream of the link's events of these kinds, from now on. The default is every kind but event.Message. The stream ends with
+// the test.
 func (l *Link) Events(kinds ...string) *event.Stream {
 	l.t.Helper()
 	events, err := l.Server.Events(l.t.Context(), event.Filter{Kinds: kinds, Links: []string{l.Name}})

@@ -37,7 +37,7 @@ func (c command) name() string {
 	return strings.Join(words, " ")
 }
 
-// match returns how many of args are the words of c; 0 if args name another command.
+// match returns the number of words in c's name if args begins with that name, and 0 otherwise.
 func (c command) match(args []string) int {
 	words := strings.Fields(c.words)
 	if len(args) < len(words) {

@@ -27,8 +27,8 @@ const (
 	exitUsage  = 3
 )
 
-// URLVariable is the environment variable with the URL of the server. TokenFlag and TokenVariable name the file with the token that it
-// requires. CAVariable names the file with the authority that signed its certificate.
+// URLVariable is the environment variable with the URL of the server. TokenFlag and TokenVariable name the file with the server's token.
+// CAVariable names the file with the CA that signed the server's certificate.
 const (
 	URLVariable   = "CHAOSPROXY_URL"
 	TokenVariable = "CHAOSPROXY_TOKEN_FILE"

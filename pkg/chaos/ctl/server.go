@@ -88,7 +88,7 @@ func (s *session) event(e event.Event) error {
 	return err
 }
 
-// detail returns the detail of an event as text. For a step, these are its changes by name.
+// detail returns the detail of an event as text. For an event.Change, it shows the cause and each change.
 func detail(e event.Event) string {
 	var step struct {
 		Cause   string

@@ -14,7 +14,7 @@ import (
 	"whitewater/pkg/chaos"
 )
 
-// session is the run of one command.
+// session holds the client, the input and the output that a command uses.
 type session struct {
 	client *chaos.Client
 	url    string
@@ -23,7 +23,7 @@ type session struct {
 	out    io.Writer
 }
 
-// answer prints a sentence, or v with --json.
+// answer prints the formatted message. With --json it prints v instead.
 func (s *session) answer(v any, format string, args ...any) error {
 	if s.json {
 		return s.encode(v)
@@ -40,7 +40,7 @@ func (s *session) done(format string, args ...any) error {
 	return s.answer(nil, format, args...)
 }
 
-// list prints a table, whose first row is the header, or v with --json.
+// list prints rows as a table; the first row is the header. With --json it prints v instead.
 func (s *session) list(v any, rows [][]string) error {
 	if s.json {
 		return s.encode(v)

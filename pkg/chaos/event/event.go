@@ -12,7 +12,7 @@ const (
 	ConnectionOpened  = "connection_opened"  // a link accepted a connection; ConnectionDetail
 	ConnectionClosed  = "connection_closed"  // a connection ended; ConnectionDetail
 	ConnectionRefused = "connection_refused" // the proxy refused a new connection; ConnectionDetail
-	Change            = "change"             // a step of changes took effect; ChangeDetail of package chaos
+	Change            = "change"             // a set of changes took effect; ChangeDetail of package chaos
 	Trigger           = "trigger"            // a trigger fired; TriggerDetail
 	Fault             = "fault"              // a message fault was applied to a frame; FaultDetail
 	Message           = "message"            // a frame was received; MessageDetail
@@ -20,7 +20,7 @@ const (
 	Lost              = "lost"               // this reader missed events; LostDetail
 )
 
-// Kinds returns the kinds that a Filter can name. Lost is not one of them: it concerns every reader.
+// Kinds returns the kinds that a Filter can name. Lost is not one of them: it cannot be filtered out.
 func Kinds() []string {
 	return []string{ConnectionOpened, ConnectionClosed, ConnectionRefused, Change, Trigger, Fault, Message, Violation}
 }
@@ -83,11 +83,11 @@ type TriggerDetail struct {
 	Error   string `json:"error,omitempty"` // why the changes could not be made
 }
 
-// LostDetail says how many events a reader missed. The count is exact for a reader that was too slow. For one that comes back
-// after the hub has forgotten events, it is an upper bound.
+// LostDetail says how many events a reader missed. The count is exact for a reader that was too slow. It is an upper bound for a reader
+// that reconnects after the hub has discarded old events.
 type LostDetail struct {
 	Count     uint64 `json:"count"`
-	Restarted bool   `json:"restarted,omitempty"` // the events came from another run of the proxy, so the count is unknown
+	Restarted bool   `json:"restarted,omitempty"` // the proxy has restarted since the reader's last event, so the count is unknown
 }
 
 // Filter selects events. The zero value selects every kind but Message.

@@ -39,7 +39,7 @@ type Hub struct {
 	subs     map[*Subscription]struct{}
 }
 
-// MaxDetailBytes bounds the details of all events in one ring, and in the queue of one reader.
+// MaxDetailBytes limits the total size of Event.Detail in each of the hub's two history buffers, and in each reader's queue.
 const MaxDetailBytes = 4 << 20
 
 // NewHub returns a hub without events. Its series are registered with r.
@@ -54,7 +54,7 @@ func NewHub(limits Limits, r prometheus.Registerer) *Hub {
 	return h
 }
 
-// bitOf returns the bit of a frequent kind, and 0 for every other one.
+// bitOf returns the bit in Hub.wanted for a frequent kind (Message or Fault), and 0 for other kinds.
 func bitOf(kind string) uint32 {
 	switch kind {
 	case Message:
@@ -65,14 +65,14 @@ func bitOf(kind string) uint32 {
 	return 0
 }
 
-// Wants reports whether Publish does anything with this kind. It costs one atomic load.
+// Wants reports whether events of this kind are published now. Message and Fault events need a subscriber. It costs one atomic load.
 func (h *Hub) Wants(kind string) bool {
 	bit := bitOf(kind)
 	return bit == 0 || h.wanted.Load()&bit != 0
 }
 
-// Publish gives e a number and a time, sets its detail (as JSON; nil: none), and passes it on. It never waits for a reader, and may be
-// called while any lock is held.
+// Publish gives e a number and a time and passes it to the subscriptions. detail is encoded as JSON, unless it is nil. Publish never waits
+// for a reader, and may be called while any lock is held.
 func (h *Hub) Publish(e Event, detail any) {
 	if !h.Wants(e.Kind) {
 		return
@@ -99,7 +99,8 @@ func (h *Hub) Publish(e Event, detail any) {
 	}
 }
 
-// encodeDetail returns detail as JSON with "->" left readable, or a string that says why there is none.
+// encodeDetail returns detail as JSON with "->" unescaped. If detail is too large or cannot be encoded, the result is a JSON string that
+// says so.
 func encodeDetail(detail any) json.RawMessage {
 	var text strings.Builder
 	e := json.NewEncoder(&text)
@@ -149,7 +150,7 @@ var (
 )
 
 // Subscribe returns a subscription to the events that f selects, from now on. If f.After is set, the subscription starts after that event
-// instead, as far as the hub still keeps the events.
+// instead, provided that the hub still has the later events.
 func (h *Hub) Subscribe(f Filter) (*Subscription, error) {
 	if err := f.Validate(); err != nil {
 		return nil, err
@@ -175,7 +176,7 @@ func (h *Hub) Subscribe(f Filter) (*Subscription, error) {
 	return sub, nil
 }
 
-// Stream is Subscribe for a reader in this process. The stream ends with ctx, with its Close, and with the hub.
+// Stream is Subscribe for a reader in this process. The stream ends when ctx ends, or when the stream or the hub is closed.
 func (h *Hub) Stream(ctx context.Context, f Filter) (*Stream, error) {
 	sub, err := h.Subscribe(f)
 	if err != nil {

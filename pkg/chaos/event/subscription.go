@@ -102,7 +102,7 @@ func lostEvent(last Event, detail LostDetail) Event {
 	return Event{Seq: last.Seq, Time: last.Time, Mono: last.Mono, Kind: Lost, Detail: text}
 }
 
-// resumeLocked queues the events after the one with this id, as far as the hub still keeps them.
+// resumeLocked queues the events that follow the one with this id. If the hub has discarded some, a Lost event goes first.
 func (s *Subscription) resumeLocked(id string) error {
 	after, ours, err := s.hub.parseID(id)
 	if err != nil {

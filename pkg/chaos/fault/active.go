@@ -26,7 +26,7 @@ type Active struct {
 	nthPassed bool // the n-th message has come
 }
 
-// Site identifies an active fault, for its random decisions and for records of them.
+// Site identifies an active fault, to derive its random decisions and to look them up in a replay.
 type Site struct {
 	Seed       uint64
 	Link       string
@@ -78,8 +78,8 @@ func AssignOrdinals(faults []*Active, method string, body []byte, request, respo
 	return request, response
 }
 
-// OrdinalOf returns the ordinal of a message for f, and whether f selects the message. ordinals is a result of AssignOrdinals: the first
-// one for a request, the second one for its response.
+// OrdinalOf returns the ordinal of a message for f, and whether f selects the message. ordinals comes from AssignOrdinals: pass its first
+// result for a request, and its second result for the response.
 func (f *Active) OrdinalOf(kind wire.Kind, method string, body []byte, ordinals []Ordinal) (Ordinal, bool) {
 	if f.filter.Kind != kind || !f.filter.HasMethod(method) {
 		return Ordinal{}, false

@@ -7,13 +7,13 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// canCorrupt reports whether the body has the field, and something in it to change.
+// canCorrupt reports whether body contains f.Field, and either f has a replacement value or the field has a bit to flip.
 func (f *Active) canCorrupt(body []byte) bool {
 	value, ok := wire.Field(body, f.Field)
 	return ok && (f.value != nil || wire.FlippableBits(value) > 0)
 }
 
-// Corrupted returns a copy of frame in which a Corrupt fault has changed its field. ok is false if nothing was changed.
+// Corrupted returns a copy of frame in which the field d.Fault.Field is corrupted. ok is false if nothing was changed.
 func (d *Decision) Corrupted(frame wire.Frame) (_ wire.Frame, ok bool) {
 	if d.Fault.Type != Corrupt {
 		return frame, false

@@ -21,7 +21,7 @@ type Outcome struct {
 	Applied bool            `json:"hit"`
 	Delay   time.Duration   `json:"delay,omitempty"` // how long a Delay fault delays the message
 	Lags    []time.Duration `json:"lags,omitempty"`  // how long after the request a Duplicate fault sends each copy
-	Draw    float64         `json:"draw,omitempty"`  // random, in [0, 1): the sort key of a Reorder fault, or selects the bit for Corrupt
+	Draw    float64         `json:"draw,omitempty"`  // random, in [0, 1): Reorder sorts by it, and Corrupt picks a bit with it
 }
 
 // Decide decides whether and how f affects a message. The random numbers come from random.Draw and depend on o.N.

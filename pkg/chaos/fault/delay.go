@@ -2,7 +2,7 @@ package fault
 
 import "time"
 
-// delay makes the message wait for the time that the decision has drawn.
+// delay makes the message wait for d.Delay.
 func (e *Effect) delay(d *Decision) {
 	e.Waits = append(e.Waits, Wait{Fault: d.Fault, Delay: d.Delay})
 }

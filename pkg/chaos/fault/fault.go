@@ -23,7 +23,7 @@ func Types() []string { return []string{Drop, Delay, Error, Duplicate, Reorder, 
 
 // Fault is a fault of whole messages on msgpack-rpc links, as the control API describes it.
 //
-// Kind, Method and Match select messages. Of these, Nth picks one, Probability a share, and Count limits how many are affected.
+// Kind, Method and Match select messages. Nth, Probability and Count limit which of the selected messages are affected.
 // The faults of a link act in the order in which they were added: delays add up. After a Drop or Error, later faults do not act.
 type Fault struct {
 	Name        string   `json:"name"`            // "": <type>_<kind>

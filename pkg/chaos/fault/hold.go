@@ -18,7 +18,7 @@ type held struct {
 
 	mu       sync.Mutex // guards the fields below
 	tickets  []uint64   // ascending
-	promised uint64     // a step has released, or is about to release, the messages up to this ticket
+	promised uint64     // the messages up to this ticket are released or about to be; see Promise
 }
 
 // Add registers a held message and returns its ticket. It gets the ticket by incrementing last, the shared counter.
@@ -39,7 +39,7 @@ func (h *held) Abandon(ticket uint64) {
 	}
 }
 
-// Promise notes that a step will release the tickets up to last. It returns the previous value, so that the step can be undone.
+// Promise reserves the tickets up to last for a coming Release, so that Tickets omits them. To undo it, call Promise with the result.
 func (h *held) Promise(last uint64) (before uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -58,7 +58,7 @@ func (h *held) Release(last uint64) {
 // IsReleased reports whether the message with this ticket may go.
 func (h *held) IsReleased(ticket uint64) bool { return ticket <= h.released.Load() }
 
-// Tickets returns the tickets of the held messages, except those that a step is about to release (see Promise).
+// Tickets returns the tickets of the held messages, except those that Promise has reserved.
 func (h *held) Tickets() []uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()

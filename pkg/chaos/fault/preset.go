@@ -21,8 +21,8 @@ const (
 // delay. Only FlakyWiFi uses Drop, for messages that are sent while a device is out of range.
 func Presets() map[string][]Fault {
 	all := map[string][]Fault{
-		// The unreliable network of MIT's Raft lab. It loses 10 % of requests and 10 % of responses, so 81 % of calls succeed. The caller
-		// of a lost message gets an error at once.
+		// The unreliable network of MIT's Raft lab. It loses 10 % of requests and 10 % of responses, so 81 % of calls succeed. When a
+		// message is lost, the RPC client gets an error at once.
 		LabUnreliable: {
 			{Name: "request-delay", Type: Delay, DelayMS: 13, JitterMS: 13},
 			{Name: "request-loss", Type: Error, Probability: new(0.1)},

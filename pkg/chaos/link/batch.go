@@ -57,8 +57,8 @@ func (b *batch) begins(i int) int {
 	return b.frames[i-1].end
 }
 
-// sendBatch writes the batch. After an interrupt it completes the current frame. Then it checks again whether a partition drops the
-// remaining frames.
+// sendBatch writes the batch. If pump.interrupt stops the write, sendBatch completes the current frame. Then it checks again whether a
+// partition drops the remaining frames.
 func (f *frameFlow) sendBatch() error {
 	b := &f.batch
 	if len(b.frames) == 0 {

@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/chaos/toxic"
 )
 
-// byteFlow is the flow of a link with protocol Bytes. Without toxics, the kernel copies. With toxics, chunks of bytes pass through
-// them. While the direction is cut, it neither reads nor writes.
+// byteFlow forwards one direction of a connection as raw bytes. Without toxics, the kernel copies them. Otherwise they pass through a chain
+// of toxics. While a partition cuts the direction, byteFlow neither reads nor writes.
 type byteFlow struct {
 	*pump
 	splicer socket.Splicer
@@ -59,7 +59,7 @@ func (f *byteFlow) run() error {
 	return nil
 }
 
-// isHeld reports whether nothing may pass: the direction is cut, or the upstream is not dialled and any direction is cut.
+// isHeld reports whether a partition blocks this direction. Until the upstream is dialled, a cut in either direction blocks it.
 func (f *byteFlow) isHeld(p *Policy) bool {
 	held := p.Cut.Lost[f.dir] || f.dst == nil && p.Cut.Any()
 	if held && !f.held {
@@ -113,7 +113,7 @@ func (f *byteFlow) sync(policy *Policy) error {
 	return err
 }
 
-// flush writes the chunks that have passed the toxics. It returns when the next chunk is due; zero: not before new data arrives.
+// flush writes the chunks that have passed the toxics. It returns the time at which the next chunk is due, or zero if there is none.
 func (f *byteFlow) flush() (due time.Time, err error) {
 	for !f.done {
 		if f.cutNow() {

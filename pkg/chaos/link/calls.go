@@ -12,7 +12,7 @@ import (
 var errTooManyCalls = errors.New("too many requests without a response")
 
 // calls translates the ids of the requests of one connection. The upstream gets new ids, so that a copy of a request can have an id
-// of its own. An entry is removed with the response.
+// of its own. An entry is removed when its response arrives.
 type calls struct {
 	limit int
 
@@ -21,7 +21,7 @@ type calls struct {
 	open map[uint32]call
 }
 
-// call is what the proxy knows of a request, for the request itself and for its response.
+// call is what the proxy remembers about a request until the response arrives.
 type call struct {
 	clientID       uint32 // the id that the client gave it
 	method         string

@@ -14,7 +14,7 @@ import (
 	"whitewater/pkg/chaos/toxic"
 )
 
-// conn is an accepted connection and, once it is dialled, the connection to the upstream.
+// conn is an accepted connection together with the connection that the proxy dials to the upstream for it.
 type conn struct {
 	link          *Link
 	number        uint64 // counts the connections of the link, from 1
@@ -35,7 +35,7 @@ type conn struct {
 	pumps      [2]*pump
 	ended      [2]bool
 	eof        [2]bool // by direction: its receiver has got, or is about to get, the end of the stream
-	broken     error   // why a direction has ended; nil if its sender ended it
+	broken     error   // the error that ended a direction; nil after a normal close
 	closed     bool
 	cancelDial context.CancelFunc // cancels the dial to the upstream
 }
@@ -55,7 +55,7 @@ func newConn(l *Link, client *net.TCPConn, caller *event.Caller, number uint64, 
 	return c
 }
 
-// log returns a logger for this connection. It creates one for each call, to save memory when thousands of connections are idle.
+// log returns a logger for this connection. The logger is not cached, to save memory when thousands of connections are idle.
 func (c *conn) log() *slog.Logger {
 	return c.link.net.Logger.With("link", c.link.Name, "connection", c.number)
 }
@@ -268,7 +268,7 @@ func (c *conn) close(byReset bool, reason string) bool {
 	return true
 }
 
-// closeGently closes both sides so that they still get what has been written, and then the end of the stream.
+// closeGently closes both sides without a reset. Each still receives the data already written, followed by EOF.
 func (c *conn) closeGently(reason string) {
 	c.mu.Lock()
 	server := c.server

@@ -66,7 +66,7 @@ func (c *conn) shown(p *Policy) Connection {
 	return shown
 }
 
-// traffic describes a direction. p is nil until the upstream is dialled.
+// traffic describes a direction. p is nil if the direction's pump has not started yet.
 func (c *conn) traffic(p *pump, toxics []*toxic.Toxic) Traffic {
 	t := Traffic{Toxics: c.affectedBy(toxics)}
 	if p != nil {

@@ -10,10 +10,10 @@
 //
 // # Invariants
 //
-//  1. Each decision is based on the policies of one Publish. They change for all links at one moment.
+//  1. Publish replaces the policies of all links atomically. No decision mixes old and new policies.
 //  2. A frame is forwarded completely or not at all, unless its receiver goes away. Whether it passes is decided when its first
 //     byte is written.
-//  3. A byte that no fault loses arrives, in order. When one direction ends, the other one stays open.
+//  3. Bytes arrive in order, unless a fault drops them. When one direction ends, the other one stays open.
 //  4. Enforce, ResetConnections and Publish wait for no connection.
 //
 // # Goroutines
@@ -22,7 +22,7 @@
 //	accept loop, one per listener    a connection                            the listener's end
 //	pump, two per connection         its source, a due time, an interrupt    the end of both streams, a fault, the connection's end
 //
-// An interrupt makes a pump look at the current policy. It sets the read deadline into the past and fills the channel notified.
+// An interrupt makes a pump look at the current policy. It sets the read deadline into the past and signals pump.notified.
 // Only the pump writes to its destination. The upstream pump dials the upstream, within Options.DialTimeout.
 //
 // Lock order: Link.mu, conn.mu, then the locks of events, faults and triggers.

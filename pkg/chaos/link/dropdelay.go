@@ -66,7 +66,7 @@ func (f *frameFlow) settle(d *fault.Decision) {
 	recorder.Record(*d)
 }
 
-// proceed begins the next wait of m, or forwards m after the last one. since is when the previous wait ended or m was received.
+// proceed queues m for the next of m.Waits, or forwards m if none is left. since is when the previous wait ended or m was received.
 func (f *frameFlow) proceed(m message, since time.Time) error {
 	for len(m.Waits) > 0 {
 		next := m.Waits[0]

@@ -87,7 +87,7 @@ func (c *conn) discardRest(p *pump) {
 }
 
 // isPointless reports whether the messages that faults hold in direction d can be discarded. This is true if one side is dead, or if
-// they are requests and both directions have ended. end is why d has ended; nil if it has not.
+// they are requests and both directions have ended. The argument end is the error that ended d, or nil if d is still open.
 func (c *conn) isPointless(d direction, end error) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

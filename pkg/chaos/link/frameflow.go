@@ -11,9 +11,9 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// frameFlow is the flow of a link with protocol MsgpackRPC: requests upstream, responses downstream.
+// frameFlow forwards one direction of a MsgpackRPC connection, frame by frame: requests upstream, responses downstream.
 //
-// While the direction is cut, it reads frames and drops them, and does not pass on the end of the stream.
+// While a partition cuts the direction, frameFlow reads frames and drops them, and does not pass on the end of the stream.
 type frameFlow struct {
 	*pump
 	metrics   *linkMetrics
@@ -78,7 +78,7 @@ func (f *frameFlow) run() error {
 	}
 }
 
-// readFrames reads a frame and those that came with it, and forwards them.
+// readFrames reads one frame and any others that are already buffered, and forwards them.
 func (f *frameFlow) readFrames() error {
 	f.observed.reading()
 	frame, err := f.scanner.Next()
@@ -112,7 +112,7 @@ func (f *frameFlow) readFrames() error {
 	return err
 }
 
-// work applies a new policy, forwards what is due, and returns when more is due (zero: never).
+// work applies a new policy, forwards what is due, and returns the time at which more is due (zero: never).
 func (f *frameFlow) work() (wake time.Time, err error) {
 	if f.policy, err = f.currentPolicy(); err != nil {
 		return time.Time{}, err
@@ -152,7 +152,7 @@ func (f *frameFlow) work() (wake time.Time, err error) {
 	return earlier(f.nextDue(), due), err
 }
 
-// nextDue returns when the first delay or window ends; zero: never.
+// nextDue returns the earliest time at which a delay or a Reorder window ends; zero: never.
 func (f *frameFlow) nextDue() (due time.Time) {
 	if f.delayed.len() > 0 {
 		due = f.delayed.next()
@@ -184,7 +184,7 @@ func (f *frameFlow) mustWait() bool {
 	return f.isFull(held, chunks)
 }
 
-// queueEnd puts the end of the stream into the chain once no fault delays a message before it.
+// queueEnd puts the end of the stream into the chain once all delayed and held messages are gone.
 func (f *frameFlow) queueEnd() error {
 	if len(f.held) > 0 && f.conn.isPointless(f.dir, f.end.err) {
 		f.discardHeld()
@@ -251,7 +251,7 @@ func (f *frameFlow) emitRaw(frame []byte, received time.Time) error {
 	return f.emit(outgoing{received: received, since: received}, func(dst []byte) []byte { return append(dst, frame...) })
 }
 
-// flush writes the chunks that have passed the toxics. It returns when the next chunk is due; zero: not before a new frame arrives.
+// flush writes the chunks that have passed the toxics. It returns the time at which the next chunk is due, or zero if there is none.
 func (f *frameFlow) flush() (due time.Time, err error) {
 	for !f.end.passed {
 		c, ok, due := f.chain.Pop(time.Now())

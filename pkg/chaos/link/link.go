@@ -74,8 +74,8 @@ func (l *Link) Accept(client *net.TCPConn, caller *event.Caller) {
 	c.applyPolicy(l.policy()) // the policy may have changed since it was read
 }
 
-// refuse resets a new connection. If only the upstream is missing, the client of a byte link gets the end of the stream instead, as
-// after a failed dial. number is 0 if the connection has none.
+// refuse resets a new connection. On a Bytes link whose upstream is not known yet, the client gets EOF instead, as after a failed dial.
+// number is 0 if the connection has not been numbered.
 func (l *Link) refuse(client *net.TCPConn, caller *event.Caller, number uint64, reason string) {
 	byReset := reason != reasonUpstream || l.Protocol != Bytes
 	l.metrics.refused.Inc()
@@ -95,7 +95,7 @@ func (l *Link) nextNumber() uint64 {
 	return l.accepted
 }
 
-// site returns where the toxics of one direction of a connection act.
+// site identifies one direction of a connection, for the random decisions of toxics.
 func (l *Link) site(d direction, number uint64) toxic.Site {
 	return toxic.Site{Seed: l.net.Seed, Link: l.Name, Dir: d, Number: number, Framed: l.Protocol == MsgpackRPC}
 }
@@ -130,8 +130,8 @@ func (l *Link) open() []*conn {
 
 // Enforce makes every connection look at the current policy. It does not wait for them.
 func (l *Link) Enforce() {
-	// List the connections before reading the policy, so that no connection gets a policy older than itself. Accept applies the policy to
-	// connections that are added later.
+	// List the connections before reading the policy, so that no connection gets a policy from before it was accepted. Accept applies the
+	// policy to connections that are added later.
 	conns := l.open()
 	p := l.policy()
 	for _, c := range conns {

@@ -37,7 +37,7 @@ func isShortage(err error) bool {
 	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) || errors.Is(err, syscall.ENOBUFS) || errors.Is(err, syscall.ENOMEM)
 }
 
-// Go runs f in a goroutine for which Close waits. f must return soon after ctx ends. Only an accept function of Serve may call Go.
+// Go runs f in a goroutine for which Close waits. f must return soon after ctx ends. Call Go only from Serve's accept callback.
 func (n *Network) Go(f func(ctx context.Context)) { n.wg.Go(func() { f(n.ctx) }) }
 
 // Refuse resets a connection for which there is no link, and publishes the reason.
@@ -47,7 +47,8 @@ func (n *Network) Refuse(client *net.TCPConn, caller *event.Caller, reason strin
 	socket.Reset(client)
 }
 
-// ResetMoved resets the open connections whose callers belong to another link now. It does not wait for them.
+// ResetMoved resets the open connections for which moved reports that the client process now belongs to another link. It does not wait for
+// them.
 func (l *Link) ResetMoved(moved func(event.Caller) bool) {
 	for _, c := range l.open() {
 		if c.caller != nil && moved(*c.caller) && c.close(true, reasonSource) {

@@ -24,7 +24,7 @@ const messageOverhead = 256
 // cost returns how many bytes m counts towards the buffer limits while it waits.
 func (m *message) cost() int { return len(m.frame.Raw) + messageOverhead }
 
-// own copies the frame out of the scanner's buffer, so that m can wait.
+// own copies the frame out of the scanner's buffer, so that m stays valid after the next read.
 func (m *message) own() {
 	if !m.owned {
 		m.frame.Raw, m.owned = append([]byte(nil), m.frame.Raw...), true

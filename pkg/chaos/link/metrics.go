@@ -182,10 +182,10 @@ func (l *Link) ExpectMethod(method string) {
 	}
 }
 
-// Received returns how many bytes the senders of one direction have sent.
+// Received returns how many bytes the link has read in direction d, over all connections.
 func (l *Link) Received(d direction) uint64 { return l.metrics.received[d].Load() }
 
-// Sent returns how many bytes the receivers of one direction have got.
+// Sent returns how many bytes the link has written in direction d, over all connections.
 func (l *Link) Sent(d direction) uint64 { return l.metrics.sent[d].Load() }
 
 // Watch counts some of a link's frames as they are received, before any fault. Watches can be compared with ==.

@@ -33,7 +33,7 @@ type Limits struct {
 	MaxBufferedTotal int // the same for all connections together; at this limit, directions that hold 1 MiB or more stop reading
 	MaxFrameBytes    int
 	MaxPending       int // requests without a response, per connection
-	MaxMethods       int // method names with series of their own, per link; the others count as "other"
+	MaxMethods       int // RPC methods per link that get their own metric label; the rest are labelled "other"
 }
 
 // Recorder records the decisions of message faults, or supplies them in a replay. It must not wait.
@@ -44,7 +44,7 @@ type Recorder interface {
 	Record(fault.Decision)
 }
 
-// Network is the links of one proxy: what they share, and their current policies.
+// Network holds the shared resources and the current policies of all links of one proxy.
 type Network struct {
 	Options
 	metrics  *vectors
@@ -67,8 +67,8 @@ func NewNetwork(o Options) *Network {
 	return n
 }
 
-// Publish replaces the policies of all links at one moment, and returns the links whose policy has changed. A link without a policy
-// is deleted. The network owns next from then on. Call Enforce for each link returned.
+// Publish replaces the policies of all links at one moment, and returns the links whose policy has changed. A link that is missing from
+// next counts as deleted. The network owns next from then on. Call Enforce for each link returned.
 func (n *Network) Publish(next map[*Link]*Policy) (changed []*Link) {
 	before := *n.policies.Load()
 	for l, p := range next {

@@ -21,7 +21,7 @@ type ObservedConnection struct {
 }
 
 // ConnectionObserver observes one connection. Its methods are called by the two goroutines that move the data, so two calls can run
-// at the same time, and the data waits for them.
+// at the same time. A slow method delays the data.
 type ConnectionObserver interface {
 	// Received is called with each frame, which is valid during the call only. The note that it returns for a request is given to
 	// Forwarding, and to Received with the response.
@@ -34,7 +34,7 @@ type ConnectionObserver interface {
 	// Stalled is called when the proxy reads a direction again, after a pause of over 50 ms or one caused by a buffer limit.
 	Stalled(Stall)
 
-	// Closed is called once. Another call can still be running.
+	// Closed is called once. Other methods can still be running at that time.
 	Closed()
 }
 

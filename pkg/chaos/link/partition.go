@@ -6,8 +6,8 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// How a partition cuts a connection of protocol MsgpackRPC: frames of a cut direction are read and dropped. Neither side
-// sees that the other one has ended until the partition heals. For protocol Bytes, see byteFlow.isHeld.
+// How a partition cuts a connection of protocol MsgpackRPC: frames of a cut direction are read and dropped. If one side closes, the other
+// side sees that only after the partition heals. For protocol Bytes, see byteFlow.isHeld.
 
 // errPeerGone ends a connection when a partition heals, if one side went away during the partition.
 var errPeerGone = errors.New("one end went away during a partition")

@@ -38,7 +38,7 @@ type Cut struct {
 	Refused bool    // connections are reset
 }
 
-// Any reports whether a direction is cut, so that no new connection reaches the upstream.
+// Any reports whether either direction is cut. In that case no new connection reaches the upstream.
 func (c Cut) Any() bool { return c.Lost[upstream] || c.Lost[downstream] }
 
 // Or returns the effect of both cuts.

@@ -56,8 +56,8 @@ func (p *pump) markChanged() {
 	}
 }
 
-// currentPolicy returns the current policy, or an error if that does not allow the connection. prepareRead and pause notice an
-// interrupt that comes later.
+// currentPolicy returns the current policy, or errConnClosed if the connection must end. It clears p.changed. An interrupt after this call
+// is not lost: prepareRead and pause detect it.
 func (p *pump) currentPolicy() (*Policy, error) {
 	p.changed.Store(false)
 	policy := p.conn.link.policy()
@@ -93,7 +93,7 @@ func (p *pump) interrupted(err error) bool {
 	return false
 }
 
-// crowdedPause is how often a crowded pump checks whether it can read again. The other connections do not wake it.
+// crowdedPause is the polling interval of a pump that MaxBufferedTotal has stopped. Connections that free memory do not wake it.
 const crowdedPause = 50 * time.Millisecond
 
 // pause waits for an interrupt, the end of the connection, or wake (zero: never). It does not read.
@@ -130,7 +130,7 @@ func (p *pump) isFull(bytes, chunks int) bool {
 	return p.crowded || cost >= limits.MaxBufferedBytes
 }
 
-// site returns where the toxics of this direction act.
+// site describes this direction of the connection to its toxics.
 func (p *pump) site() toxic.Site {
 	at := p.conn.link.site(p.dir, p.conn.number)
 	at.Born = p.conn.acceptedUnder.stream[p.dir]
@@ -194,7 +194,7 @@ func (p *pump) read(b []byte) (int, error) {
 	return n, err
 }
 
-// earlier returns the earlier of two times; zero: never.
+// earlier returns the earlier of two times. The zero time means never.
 func earlier(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b

@@ -28,7 +28,7 @@ func (f *frameFlow) receive(frame wire.Frame) error {
 	f.count(&m)
 	m.note = f.observed.received(&m)
 	if m.isCopy {
-		f.metrics.affected[affectedKey{wire.Response, fault.Duplicate}].Inc() // dropped: the caller gets the original's response
+		f.metrics.affected[affectedKey{wire.Response, fault.Duplicate}].Inc() // dropped: the client gets the original's response
 		f.publishMessage(&m, frame, fateDiscarded)
 		return nil
 	}

@@ -9,7 +9,7 @@ import (
 // tlsHandshake is the first byte of a TLS connection, in both directions. No frame begins with it.
 const tlsHandshake = 0x16
 
-// tlsBegun ends a frameFlow whose sender uses TLS. A byteFlow continues.
+// tlsBegun ends a frameFlow whose sender uses TLS. A byteFlow takes over, starting with the bytes already received.
 type tlsBegun struct{ received []byte }
 
 func (*tlsBegun) Error() string { return "the connection carries TLS" }

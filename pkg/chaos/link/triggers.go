@@ -13,7 +13,7 @@ type sighting struct {
 	firing  trigger.Firing
 }
 
-// count lets the trigger count the match, and fire.
+// count reports the match to the trigger, which can then fire.
 func (s sighting) count() { s.trigger.Count(s.value, s.firing) }
 
 // trigger counts m, as it was received, for each trigger that it matches.

@@ -6,7 +6,7 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// decode returns the first value of b as expressions use it. Binaries are strings, and numbers are int where they fit.
+// decode converts the first MessagePack value in b for use in expressions. Binaries become strings, and integers become int if they fit.
 func decode(b []byte) (value any, rest []byte, ok bool) {
 	if n, rest, ok := wire.ArrayHead(b); ok {
 		list := []any{}

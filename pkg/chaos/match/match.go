@@ -45,7 +45,7 @@ func (p *Program) Eval(body []byte) bool {
 	return err == nil && result == true
 }
 
-// calls checks the function calls in an expression. It also rewrites len and functions such as any to treat nil as an empty list.
+// calls checks the function calls in an expression. It also rewrites len(…), any(…) and similar calls to treat nil as an empty list.
 type calls struct{ err error }
 
 // Visit implements ast.Visitor.

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The messages of the kernel's socket diagnosis, in the byte order of the machine except for ports and addresses:
+// The messages of the kernel's sock_diag interface, in native byte order except for ports and addresses:
 //
 //	request   16 nlmsghdr: length, type, flags, sequence, pid | 8 family, protocol, extensions, 0, states | 48 socket id
 //	response  16 nlmsghdr                                     | 4 family, state, timer, retransmits | 48 socket id | 5 × 4: …, uid, inode
@@ -93,7 +93,7 @@ func parseDiag(response, request []byte) (uint32, error) {
 	case len(response) < responseBytes:
 		return 0, fmt.Errorf("socket diagnosis: a response of %d bytes, want %d", len(response), responseBytes)
 	}
-	// Without such a connection, the kernel returns a socket that listens on the client's port.
+	// If the connection no longer exists, the kernel can return a listener on the client's port instead. So compare both ports.
 	ports := response[responseID : responseID+4]
 	inode := native.Uint32(response[inodeAt:])
 	if string(ports) != string(request[requestID:requestID+4]) || inode == 0 {

@@ -35,11 +35,11 @@ func (p Process) Age() time.Duration {
 	return time.Duration(now.Nano()) - ticks(p.Start)
 }
 
-// Finder finds the processes that open connections. The zero value is ready for use, by several goroutines.
+// Finder finds the processes that open connections. It is safe for concurrent use. The zero value is usable.
 type Finder struct {
 	mu     sync.Mutex       // guards the fields below
 	owners map[uint32]owner // the owner of each socket that the last search saw, by inode
-	recent []owner          // the last callers, the latest first: most connections come from few processes
+	recent []owner          // the processes found last, newest first; most connections come from few processes
 }
 
 // owner is a process that has a socket.
@@ -79,8 +79,8 @@ func (f *Finder) Caller(client, server netip.AddrPort) (Process, error) {
 	return o.Process, nil
 }
 
-// probeLocked looks where the recent callers probably have a new socket. A process gets the lowest free descriptor. So it reuses the
-// descriptor of its last connection if that is closed, or gets one of the next few.
+// probeLocked looks for inode at the most likely descriptors of the processes in f.recent. A process gets the lowest free descriptor. So it
+// reuses the descriptor of its last connection if that is closed, or gets one of the next few.
 func (f *Finder) probeLocked(inode uint32) (owner, bool) {
 	for _, r := range f.recent {
 		files := filesOf(r.PID)
@@ -95,7 +95,7 @@ func (f *Finder) probeLocked(inode uint32) (owner, bool) {
 	return owner{}, false
 }
 
-// searchLocked looks at all files of all processes, the recent callers first. It remembers the sockets that it sees on the way, so
+// searchLocked looks at all files of all processes, starting with f.recent. It remembers the sockets that it sees on the way, so
 // that one search serves all connections that were opened before it.
 func (f *Finder) searchLocked(inode uint32) (owner, bool) {
 	f.owners = make(map[uint32]owner)

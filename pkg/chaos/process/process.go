@@ -11,7 +11,7 @@ import (
 var (
 	// ErrUnsupported is returned on systems other than Linux.
 	ErrUnsupported = errors.New("finding the process behind a connection needs Linux")
-	// ErrNotFound is returned when no process with this id runs, or when no process that the user may inspect has the socket.
+	// ErrNotFound is returned when no process with this id runs, or when the socket's owner is gone or hidden from this user.
 	ErrNotFound = errors.New("process not found")
 )
 

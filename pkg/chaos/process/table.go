@@ -1,6 +1,6 @@
 package process
 
-// Table has named processes. It must not be changed while it is in use.
+// Table maps names to processes. It must not be changed while it is in use.
 type Table map[string]Process
 
 // NameOf returns the name of p in the table. If p is not in the table, it inherits the name of its closest ancestor there, or of the leader

@@ -7,6 +7,6 @@
 //  1. The number depends only on the seed and the key. So the order in which messages arrive does not change a decision, and anybody
 //     who knows seed and key can compute it again.
 //  2. The numbers of different keys are independent.
-//  3. Tests fix the function by example values. It has a name, Hash. A new function needs a new name, because recorded seeds have
-//     another meaning then.
+//  3. Tests pin the hash function, and the constant Hash names it. A new function needs a new name, because recorded seeds would
+//     lead to different decisions.
 package random

@@ -31,7 +31,7 @@ func (s *Session) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// Fetch returns the report of the session behind a control API.
+// Fetch returns the replay report of the proxy that c controls.
 func Fetch(ctx context.Context, c *chaos.Client) (Report, error) {
 	var r Report
 	err := c.Get(ctx, Path, &r)

@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/chaos/random"
 )
 
-// Record is a record that can be replayed.
+// Record is a recorded run of a proxy, loaded for replay.
 type Record struct {
 	head      head
 	steps     []line

@@ -16,7 +16,7 @@ import (
 type Report struct {
 	Recorded   int         `json:"recorded"`   // decisions in the record
 	Matched    int         `json:"matched"`    // recorded decisions that the replay has used
-	Share      float64     `json:"share"`      // Matched/Recorded; if Recorded is 0: 1 if Unrecorded is 0 too, else 0
+	Share      float64     `json:"share"`      // Matched/Recorded; for a record without decisions, 1 until the replay makes one, then 0
 	Unrecorded int         `json:"unrecorded"` // decisions that the record does not have
 	Torn       bool        `json:"torn"`       // the record ends in an incomplete line
 	Divergence *Divergence `json:"divergence"` // the first message that differs from the recorded one
@@ -66,7 +66,7 @@ func isTrigger(cause string) bool { return strings.HasPrefix(cause, chaos.CauseT
 
 func isControl(cause string) bool { return cause == chaos.CauseControl || cause == chaos.CauseReplay }
 
-// run makes the recorded steps of the control API, each at its time since start.
+// run reapplies the recorded changes that came from the control API, each at its recorded offset from start.
 func (r *replay) run(ctx context.Context, server *chaos.Server, start time.Time, log *slog.Logger) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()

@@ -50,7 +50,7 @@ func New(o Options) *Session {
 	return s
 }
 
-// Start begins to make the changes of the replay, if there is one.
+// Start replays the recorded changes on server in the background. It does nothing if Options.Replay is nil.
 func (s *Session) Start(server *chaos.Server) {
 	if s.replay != nil {
 		s.wg.Go(func() { s.replay.run(s.ctx, server, s.start, s.log) })

@@ -52,7 +52,7 @@ func Dead(c *net.TCPConn) bool {
 	return dead
 }
 
-// Unsent returns how many bytes written to c its peer has not received yet; 0 if it never will.
+// Unsent returns the number of bytes that were written to c and are not acknowledged yet. It returns 0 if c is dead.
 func Unsent(c *net.TCPConn) int {
 	_, unsent := state(c)
 	return unsent
@@ -74,8 +74,8 @@ func state(c *net.TCPConn) (dead bool, unsent int) {
 	return dead || err != nil, unsent
 }
 
-// End sends the end of the stream to c's peer, so that c can be closed next. It drops what has been received and not read, because
-// the kernel would otherwise turn the close into a reset, which overtakes the data that is on its way.
+// End sends the end of the stream to c's peer, so that c can be closed next. It also discards unread input. Otherwise the kernel would turn
+// the close into a reset, and the peer could lose data in flight.
 func End(c *net.TCPConn) error { return errors.Join(c.CloseWrite(), discard(c)) }
 
 func discard(c *net.TCPConn) error {

@@ -11,8 +11,8 @@ import (
 // Port is a TCP port that stays bound until Close, so that no other process can take it. It accepts dials only between Listen and
 // Unlisten.
 //
-// SO_REUSEADDR is on while it binds and listens, so that connections in TIME_WAIT do not block the port. It is off otherwise, because
-// it would let another process listen there.
+// SO_REUSEADDR is on while it binds and listens, so that connections in TIME_WAIT do not block the port. The option is off otherwise,
+// because it would let another process listen there.
 type Port struct {
 	fd   int
 	addr *net.TCPAddr
@@ -28,7 +28,7 @@ func Bind(addr *net.TCPAddr) (*Port, error) {
 	if addr.Port != 0 {
 		return newPort(fd, addr)
 	}
-	// The kernel frees a port that it has chosen itself when the socket stops listening. So bind the chosen port again by its number,
+	// If the kernel chose the port, it frees the port as soon as the socket stops listening. So bind the chosen port again by its number,
 	// while the first socket still blocks it for others.
 	chosen, err := boundAddr(fd)
 	if err != nil {
@@ -41,8 +41,8 @@ func Bind(addr *net.TCPAddr) (*Port, error) {
 	return newPort(second, chosen)
 }
 
-// Reserve binds a free loopback port for another program, which may listen there and restart until Close. The kernel does not
-// choose the port for any other socket. The program must set SO_REUSEADDR, as all Go servers do.
+// Reserve binds a free loopback port for another program, which can listen there, also across restarts, until Close is called. The kernel
+// does not choose the port for any other socket. The program must set SO_REUSEADDR, as all Go servers do.
 func Reserve() (*Port, error) {
 	addr := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}
 	fd, err := openBound(addr)

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ReadBytes is the most that is read at once. Waking the receiver costs more than copying, so a stream in pieces of 1 MiB is twice as
-// fast as in pieces of 64 KiB.
+// ReadBytes is the most that is read at once. Waking the receiving process costs more than copying, so forwarding is twice as fast with 1
+// MiB reads as with 64 KiB reads.
 const ReadBytes = 1 << 20
 
 // Buffer holds bytes that have been read.
@@ -44,7 +44,7 @@ type Reader struct {
 	err    error
 }
 
-// Read waits for data and returns it. The parameter most limits its length. The second result is the buffer that holds the data: pass it to
+// Read waits for data and returns up to min(most, ReadBytes) bytes. The second result is the buffer that holds the data: pass it to
 // Recycle. Small data is copied, and then the buffer is nil. Every call must be for the same socket.
 func (r *Reader) Read(src *net.TCPConn, most int) (data []byte, in *Buffer, err error) {
 	if r.in == nil {
@@ -90,7 +90,7 @@ func (r *Reader) readFrom(fd uintptr) bool {
 	}
 }
 
-// Recycle returns b to the pool if done ends with the last byte of b. done is a slice of b that the caller no longer needs. Pass the
+// Recycle declares that the slice done of b is no longer needed. After the last slice, b returns to the pool. Pass the
 // slices of a buffer in order. b can be nil. If the last slice is never passed, the garbage collector frees b.
 func (r *Reader) Recycle(b *Buffer, done []byte) {
 	if b != nil && len(done) > 0 && &done[len(done)-1] == &b.bytes[b.used-1] {

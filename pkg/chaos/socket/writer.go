@@ -20,7 +20,7 @@ type Writer struct {
 	err  error
 }
 
-// Write waits until some of b can be written, and returns how many bytes were. Every call must be for the same socket.
+// Write waits until some of b can be written, and returns the number of bytes written. Every call must be for the same socket.
 func (w *Writer) Write(dst *net.TCPConn, b []byte) (n int, err error) {
 	if w.out == nil {
 		if w.out, err = dst.SyscallConn(); err != nil {

@@ -2,7 +2,7 @@ package toxic
 
 import "time"
 
-// Toxics that act when a connection is accepted, and not on its bytes. Their stream has no meaning.
+// Toxics that act when a connection is accepted, and not on its bytes. They act on the whole connection, whatever their direction.
 
 // acceptDelay makes the proxy wait for Delay ms after it has accepted a connection. Only then does it dial the upstream and read.
 type acceptDelay struct {
@@ -22,7 +22,7 @@ type atAccept struct{}
 
 func (atAccept) stage(time.Time, *Toxic, Site) stage { return nil }
 
-// AtAccept reports whether t acts when a connection is accepted. Such toxics are for Refusing and DelayAtAccept, and not for a Chain.
+// AtAccept reports whether t acts when a connection is accepted. Pass such toxics to Refusing and DelayAtAccept, not to a Chain.
 func (t *Toxic) AtAccept() bool {
 	switch t.Attributes.(type) {
 	case *acceptDelay, *acceptRefuse:

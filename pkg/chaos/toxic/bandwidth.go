@@ -2,8 +2,8 @@ package toxic
 
 import "time"
 
-// bandwidth limits the rate to Rate KB/s (1 KB = 1000 bytes). Each slice holds the data of at most 100 ms. Rate 0 blocks all data, and also
-// an end of stream that waits behind data.
+// bandwidth limits the rate to Rate KB/s (1 KB = 1000 bytes). It cuts the data into slices that take at most 100 ms each. Rate 0 blocks all
+// data, and also an end of stream that waits behind data.
 type bandwidth struct {
 	Rate int64 `json:"rate"`
 }
@@ -36,7 +36,7 @@ func (s *bandwidthStage) push(now time.Time, c Chunk) {
 	s.put(c)
 }
 
-// pop returns a slice once there was time to transmit it.
+// pop returns a slice once its transmission time at s.rate has passed.
 func (s *bandwidthStage) pop(now time.Time) (Chunk, bool, time.Time) {
 	switch {
 	case len(s.chunks) == 0:

@@ -35,7 +35,7 @@ func (c *Chain) TakeLost() []uint32 {
 	return all
 }
 
-// slot is the place of a toxic. The stage is nil if the toxic does not affect the connection.
+// slot pairs a toxic with its stage in a Chain. The stage is nil if the toxic does not affect the connection.
 type slot struct {
 	toxic *Toxic
 	stage stage
@@ -71,8 +71,8 @@ func (c *Chain) Count() int {
 	return n
 }
 
-// Sync makes the chain apply toxics. Stages of toxics that stay keep their chunks. The chunks of removed ones go on at once. It returns
-// the toxics that are new and affect the connection.
+// Sync replaces the chain's list of toxics. A toxic that is still in the list keeps its chunks. A removed toxic passes its chunks on at
+// once. Sync returns the toxics that are new and affect the connection.
 func (c *Chain) Sync(now time.Time, toxics []*Toxic, at Site) (started []*Toxic) {
 	for i := len(c.slots) - 1; i >= 0; i-- { // from the end, so that the order of chunks is kept
 		old := c.slots[i]
@@ -105,7 +105,7 @@ func (c *Chain) Sync(now time.Time, toxics []*Toxic, at Site) (started []*Toxic)
 	return started
 }
 
-// pass pushes chunks to the first stage from index i on, or to out.
+// pass pushes chunks to the first stage at index i or later. If there is none, it appends them to c.out.
 func (c *Chain) pass(now time.Time, i int, chunks []Chunk) {
 	if i := slices.IndexFunc(chunks, func(x Chunk) bool { return x.End == EndClose || x.End == EndReset }); i >= 0 {
 		c.verdict = chunks[i].End
@@ -162,7 +162,7 @@ func (c *Chain) Pop(now time.Time) (x Chunk, ok bool, due time.Time) {
 // Verdict returns EndClose or EndReset if a toxic ends the connection, and EndNone otherwise.
 func (c *Chain) Verdict() End { return c.verdict }
 
-// earlier returns the earlier of two times; zero: never.
+// earlier returns the earlier of two times. The zero time means never.
 func earlier(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b

@@ -7,7 +7,7 @@ type Chunk struct {
 	Data     []byte
 	Received time.Time
 	End      End
-	With     any // any value of the caller; if the chunk is split, only the last slice keeps it
+	With     any // an opaque value that travels with the chunk; if the chunk is split, only the last slice keeps it
 
 	// Only if chunks are frames or slices of frames (Site.Framed).
 	Frame  uint64 // the number of the frame
@@ -53,7 +53,7 @@ func (q *queue) take() (c Chunk) {
 	return c
 }
 
-// cut removes and returns the first chunk. If the chunk is longer than the limit most, it takes only that many bytes.
+// cut removes and returns the first chunk. If len(Data) > most, it takes only Data[:most] and leaves the rest queued.
 func (q *queue) cut(most int) Chunk {
 	head := &q.chunks[0]
 	if most >= len(head.Data) {

@@ -15,7 +15,7 @@ import (
 type Attributes interface {
 	// Validate reports the first attribute whose value is not allowed.
 	Validate() error
-	// stage creates the toxic's stage for one direction of one connection; nil if it acts when the connection is accepted.
+	// stage creates the toxic's stage for one direction of one connection; nil if the toxic acts only at accept time.
 	stage(now time.Time, t *Toxic, at Site) stage
 }
 

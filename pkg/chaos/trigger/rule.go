@@ -22,7 +22,8 @@ type Rule struct {
 	Times  int           // maximum number of firings; -1: no limit
 	Delay  time.Duration // time from the match to the firing; 0: the message's goroutine fires the trigger at once
 	Filter match.Filter
-	// Request selects responses by the body of their request; nil: any. A request that arrived before the trigger was added never matches.
+	// Request selects responses by the body of their request; nil: any. A response never matches if its request arrived before the trigger
+	// was added.
 	Request *match.Program
 	Nth     uint64 // fire from the n-th match on; 0: 1
 	Per     string // a field of the body: count matches for each of its values, and fire once for each; "": count all together

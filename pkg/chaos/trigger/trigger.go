@@ -60,7 +60,7 @@ const (
 	maxWaiting   = 1024    // delayed firings of one trigger that have not begun
 )
 
-// New puts r into effect. fire makes the changes; it may be called by the goroutine of a connection, and must not wait for a
+// New returns a Trigger that calls fire according to r. fire can run in the goroutine of a connection, so it must not wait for a
 // connection. timers counts the delayed firings that have not ended. Call Expose before the first message.
 func New(r Rule, timers *sync.WaitGroup, fire func(Firing)) *Trigger {
 	return &Trigger{Rule: r, fire: fire, timers: timers, per: make(map[string]perValue), waiting: make(map[uint64]*time.Timer)}
@@ -166,7 +166,7 @@ func (t *Trigger) noteLocked(failure string) {
 	}
 }
 
-// fireLater fires after Delay, unless the trigger ends before.
+// fireLater fires after Delay, unless End is called first.
 func (t *Trigger) fireLater(f Firing) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -97,7 +97,7 @@ func (c *cluster) reply(conn *connection, f *link.ObservedFrame, a *pending, m *
 	}
 }
 
-// sender returns the node that has sent a message; nil if there are too many.
+// sender finds or creates the node with this name and data directory. It returns nil if that would exceed Limits.Nodes.
 func (c *cluster) sender(name, directory []byte) *node {
 	m := c.member(name)
 	switch {
@@ -119,7 +119,7 @@ func (c *cluster) sender(name, directory []byte) *node {
 	return m.current
 }
 
-// member returns the member with this name; nil if there are too many.
+// member finds or creates the member with this name. It returns nil if that would exceed Limits.Nodes.
 func (c *cluster) member(name []byte) *member {
 	m := c.nodes[string(name)]
 	if m == nil && len(c.nodes) < c.w.limits.Nodes {

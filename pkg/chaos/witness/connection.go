@@ -35,7 +35,7 @@ type pending struct {
 	term      uint64
 	preVote   bool
 	forwarded bool
-	of        *node // the receiver, as it was known when the request was forwarded
+	of        *node // the called node, as it was known when the request was forwarded
 	floor     uint64
 	floorBy   *sighting
 }
@@ -91,7 +91,7 @@ func (c *connection) request(f *link.ObservedFrame, method method) *pending {
 	return cl.request(c, f, method, &m)
 }
 
-// forget removes the entries of the request, which point into the frame.
+// forget clears c.sums after a request, because they point into the frame, whose memory is reused.
 func (c *connection) forget() {
 	if cap(c.sums) > keptSums {
 		c.sums = nil

@@ -55,7 +55,7 @@ type counts struct {
 	links map[string]*linkCounts
 }
 
-// linkCounts counts the messages and windows of one link. A window is the second that ends with a heartbeat.
+// linkCounts counts the messages and windows of one link. A window is the one-second interval that ends at a heartbeat.
 type linkCounts struct {
 	frames                       [2][methods]atomic.Uint64 // by kind
 	forwarded                    [methods]atomic.Uint64    // requests, and their copies

@@ -120,7 +120,7 @@ func (s *sighting) part(f *link.ObservedFrame, name string, value []byte) {
 	s.fieldBytes = append(s.fieldBytes[:0], value[:min(len(value), maxFieldBytes)]...)
 }
 
-// offsetOf returns where a value begins in the frame. name is that of the field, or of the array that contains the value.
+// offsetOf returns where a value begins in the frame. name is the field that holds the value, directly or in an array.
 func offsetOf(raw []byte, name string, value []byte) int {
 	at := bytes.Index(raw, []byte(name))
 	if at < 0 {

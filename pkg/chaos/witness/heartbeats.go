@@ -36,7 +36,7 @@ func (p *pace) stalled(until time.Time) {
 
 // checkPace checks that no connection carries more than ten heartbeats in any second. It leaves out seconds in which the proxy was
 // suspended for more than 50 ms or did not read, because heartbeats that were delayed arrive close together. Shorter delays are not
-// noticed, so eleven heartbeats must come within 950 ms to prove a violation.
+// noticed, so it reports a violation only if eleven heartbeats come within 950 ms.
 func (c *connection) checkPace(f *link.ObservedFrame, cl *cluster) {
 	p := &c.pace
 	c.link.heartbeats.Add(1)

@@ -21,7 +21,7 @@ type leaders struct {
 	forgotten uint64 // the highest term that has been removed
 }
 
-// checkLeader checks that a term has one leader (§5.2). AppendEntries, InstallSnapshot, ConfirmLeader and TimeoutNow contain its name.
+// checkLeader checks that a term has one leader (§5.2). AppendEntries, InstallSnapshot, ConfirmLeader and TimeoutNow name the leader.
 func (c *cluster) checkLeader(conn *connection, f *link.ObservedFrame, term uint64, leader []byte) {
 	l := &c.leaders
 	i, found := slices.BinarySearchFunc(l.byTerm, term, func(r termLeader, term uint64) int { return cmp.Compare(r.term, term) })

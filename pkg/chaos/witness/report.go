@@ -24,7 +24,7 @@ type Report struct {
 	Clusters    []ClusterReport       `json:"clusters"`
 }
 
-// LinkReport counts the messages of one link. A window is the second that ends with a heartbeat.
+// LinkReport counts the messages of one link. A window is the one-second interval that ends at a heartbeat.
 type LinkReport struct {
 	Requests   map[string]uint64 `json:"requests"` // by method
 	Replies    map[string]uint64 `json:"replies"`

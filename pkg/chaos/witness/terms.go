@@ -6,15 +6,15 @@ import (
 	"whitewater/pkg/chaos/link"
 )
 
-// noteTerm notes the term in a message of n. It is the node's current term, which is on its disk before the message is sent.
+// noteTerm records the highest term that n has sent. A node persists its term before sending it, so a restart cannot lower it.
 func (n *node) noteTerm(conn *connection, f *link.ObservedFrame, term uint64) {
 	if term > n.term || n.by == nil {
 		n.term, n.by = term, conn.see(f).field(f, "Term")
 	}
 }
 
-// forwarding records the highest term that the receiver has sent before it gets the request. Its reply must not have a lower term. If the
-// request is duplicated, only the first copy sets this term, because the reply may answer that copy.
+// forwarding runs just before a request is forwarded. It records the highest term that the called node has sent so far. The reply must not
+// have a lower term. If the request is duplicated, only the first copy sets this term, because the reply may answer that copy.
 func (c *cluster) forwarding(a *pending) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -57,7 +57,7 @@ func New(opts Options) *Witness {
 	return w
 }
 
-// newWitness is New without the pulse. It never notices that the process was suspended.
+// newWitness is like New, but does not start the goroutine that detects that the process was suspended.
 func newWitness(opts Options) *Witness {
 	limits := opts.Limits.withDefaults()
 	return &Witness{
@@ -88,7 +88,7 @@ func (w *Witness) Open(c link.ObservedConnection) link.ConnectionObserver {
 	return &connection{w: w, info: c, cleared: w.cleared.Load(), link: w.counts.link(c.Link)}
 }
 
-// cluster returns the cluster with this id; nil if there are too many.
+// cluster finds or creates the cluster with this id. It returns nil if that would exceed Limits.Clusters.
 func (w *Witness) cluster(id []byte) *cluster {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -24,7 +24,7 @@ type Finding struct {
 	Summary  string   `json:"summary"`            // one line
 	When     int64    `json:"when,omitempty"`     // CLOCK_MONOTONIC nanoseconds of the earliest failure; 0: it has no single moment
 	Later    []int64  `json:"later,omitempty"`    // node-exit: when the node exited again
-	Node     string   `json:"node,omitempty"`     // the node that failed, if it is a single one
+	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
 	Evidence []string `json:"evidence,omitempty"` // one line each
 	// Operations has the ids of the operations that show the failure, at most 1000. For linearizability, the first one is the response
 	// that no order explains, and the others contradict it.

@@ -82,7 +82,7 @@ func (r *Run) commitAdvances() []advance {
 	})
 }
 
-// interval is a span of time. index is the commit index, if it did not change in that time.
+// interval is a span of time. Only stalls sets index, to the commit index during the stall.
 type interval struct {
 	from, to int64
 	index    uint64

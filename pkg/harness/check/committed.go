@@ -31,8 +31,8 @@ func (r *Run) committedEntries() map[uint64]commitReport {
 	return first
 }
 
-// appliedIndexes holds, for each node, the values of its applied index and when it first had each of them. A snapshot can
-// end only at one of these.
+// appliedIndexes maps a node and a value of its applied index to the time when the node first reported that value. A snapshot can end only
+// at one of these values.
 type appliedIndexes map[string]map[uint64]int64
 
 func (r *Run) appliedIndexes() appliedIndexes {

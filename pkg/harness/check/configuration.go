@@ -61,8 +61,8 @@ func (r *Run) allVoters() configuration {
 	return c
 }
 
-// currentBetween returns the configurations that may have been current on some node between two moments: the newest one that
-// was committed at the beginning, and every newer one that was reported.
+// currentBetween returns the configurations that some node may have used in an interval: the newest one committed by the interval's start,
+// and every newer one reported before its end.
 func (r *Run) currentBetween(reports []configurationReport, from, to int64) []configuration {
 	var current []configuration
 	base, known := newestCommitted(reports, from)
@@ -148,7 +148,8 @@ func (c configuration) completed() configuration { return c.resolve(observe.Join
 // rolledBack returns the configuration that results if the current change is rolled back.
 func (c configuration) rolledBack() configuration { return c.resolve(observe.Leaving, observe.Joining) }
 
-// resolve returns a copy of c in which members with the suffrage keep are voters. Members with the suffrage remove are left out.
+// resolve returns a copy of c with two changes. Members whose suffrage equals keep become voters. Members whose suffrage equals remove are
+// left out.
 func (c configuration) resolve(keep, remove string) configuration {
 	var next configuration
 	for _, m := range c.members {

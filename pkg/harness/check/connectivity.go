@@ -67,7 +67,7 @@ func (r *Run) period(from, to int64) period {
 	return p
 }
 
-// reaches reports whether calls from one node to another are answered. With lossy, calls that may be lost count too.
+// reaches reports whether calls from one node to another are answered. If lossy is true, calls that may be lost count as answered.
 func (p period) reaches(from, to string, lossy bool) bool {
 	call := [2]string{from, to}
 	return !p.down[from] && !p.down[to] && !p.cut[call] && (lossy || !p.lossy[call])

@@ -2,7 +2,7 @@ package check
 
 import "slices"
 
-// finalLog is the log that a node had at the end, and the same log as rebuilt from the node's events.
+// finalLog holds two views of a node's log at the end of the run: one fetched from the node, one rebuilt from its events.
 type finalLog struct {
 	final     Log
 	reported  nodeLog

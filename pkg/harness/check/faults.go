@@ -20,7 +20,7 @@ const (
 const (
 	DirectionBoth    = "both"    // requests and replies are lost; "" means the same
 	DirectionCall    = "call"    // like DirectionBoth, but calls in the opposite direction still work
-	DirectionPackets = "packets" // what the caller sends is lost: its requests, and its replies to the callee
+	DirectionPackets = "packets" // on a link {a, b}, everything that a sends to b is lost, both requests and replies
 )
 
 // Fault is one fault and the time in which it was active.

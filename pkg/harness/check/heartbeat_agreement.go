@@ -13,7 +13,7 @@ import (
 // heartbeatAgreement: three independent counts of heartbeats agree. They come from the sending node, from the proxy's watch (a counter of
 // matching frames), and from the proxy's witness (docs/witness.md).
 //
-// A node counts a heartbeat when it has written it completely, the proxy when it has received it completely. So the proxy may be ahead
+// A node counts a heartbeat after writing its last byte. The proxy counts it after receiving that byte. So the proxy may be ahead
 // by one for each process of the node, plus the heartbeats sent after that process's last scrape. The node may be ahead by three, plus
 // two for each connection that ended with heartbeats in flight.
 func heartbeatAgreement(_ context.Context, r *result) string {
@@ -47,7 +47,7 @@ func (r *result) compareHeartbeats(node, peer string, proxy observe.Sample) {
 	}
 }
 
-// compareCounts compares the node's count with another one, which was read at mono.
+// compareCounts compares the node's count with received, the count of the proxy or its witness at time mono.
 func (r *result) compareCounts(node, peer, counter string, received float64, proxy observe.Sample, mono int64) {
 	sent, known := r.run.countSent(node, peer, mono, max(mono, proxy.End()))
 	if !known && received > 0 {
@@ -130,8 +130,8 @@ func (r *Run) heartbeatsIn(ns int64) float64 {
 // killTime is how long after the beginning of a kill fault the process may still run, in nanoseconds.
 const killTime = int64(time.Second)
 
-// processEnd returns an upper bound for the end of the process that was running at the time since. It is the earliest of three times:
-// killTime after the next kill, the node's next start, and limit.
+// processEnd returns the latest possible end of a process. since is a time at which that process was running. The result is the earliest of
+// three times: killTime after the next kill, the node's next start, and limit.
 func (r *Run) processEnd(node string, since, limit int64) int64 {
 	for _, e := range r.Events[node] {
 		if e.Event == observe.EventStart && e.Mono > since {

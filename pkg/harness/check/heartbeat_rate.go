@@ -13,7 +13,7 @@ import (
 // heartbeatLimit is the most heartbeats that a node may send to one peer in any second.
 const heartbeatLimit = 10
 
-// heartbeatsSent is the metric that counts them, with the label peer.
+// heartbeatsSent is the metric that counts a node's heartbeats, with the label peer.
 const heartbeatsSent = "raft_heartbeats_sent_total"
 
 // heartbeatRate: no node sends a peer more than ten heartbeats in any second. AppendEntries with entries are not heartbeats.

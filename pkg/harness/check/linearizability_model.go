@@ -35,7 +35,7 @@ func (s register) at(r uint64) (register, bool) {
 	return s, true
 }
 
-// write returns the state after a write that returned revision r, or none (0).
+// write returns the state after a write, and whether its revision r is possible. r = 0 means that the write returned no revision.
 func (s register) write(value string, r uint64) (register, bool) {
 	next := register{present: true, value: value, revision: s.revision}
 	if r == 0 {
@@ -117,8 +117,8 @@ func (s register) compareAndSet(op load.Operation, answered bool) (register, boo
 	return s.at(op.Revision)
 }
 
-// model returns the register for porcupine. Once stopped returns true, it rejects every step, which ends the search soon;
-// the result must then be ignored.
+// model returns the register for porcupine. Once stopped returns true, the model rejects every operation, so the search ends soon. The
+// result of that search must be ignored.
 func model(stopped func() bool) porcupine.Model {
 	seed := maphash.MakeSeed()
 	return porcupine.Model{

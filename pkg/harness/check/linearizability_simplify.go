@@ -88,7 +88,7 @@ func see(seen map[string]sighting, value string, by int64, revision uint64) {
 }
 
 // tokensRead returns the tokens that reads of an append-only key returned. It also changes ops; see narrow. Tokens appear in a value in
-// the order of their appends. So a token was stored before any later token in the value was acknowledged.
+// the order of their appends. So when an append was acknowledged, all tokens to the left of its token were already stored.
 func tokensRead(ops []load.Operation) map[string]sighting {
 	seen, acknowledged := map[string]sighting{}, map[string]int64{}
 	for _, op := range ops {

@@ -15,11 +15,12 @@ import (
 // Limits on the work to explain a contradiction.
 const (
 	explainTime   = 2 * time.Second
-	maxCandidates = 20 // values tried as another response
+	maxCandidates = 20 // how many values to try in place of the unexplained response
 )
 
-// smallestPart leaves out operations as long as the rest is still not linearizable. It returns the rest, ordered by call time. The
-// function without never makes a linearizable history non-linearizable. So a contradiction in the rest proves one in the whole history.
+// smallestPart leaves out operations as long as the rest is still not linearizable. It returns the rest, ordered by call time. Removing
+// operations with [without] never makes a linearizable history non-linearizable. So a contradiction in the rest proves one in the whole
+// history.
 func (s *search) smallestPart(ops []load.Operation) []load.Operation {
 	deadline := time.Now().Add(explainTime)
 	for size := len(ops) / 2; size > 0; size /= 2 {

@@ -14,7 +14,7 @@ import (
 //
 //   - Every node that reports a committed configuration reports the same one for its index.
 //   - Each committed configuration is a valid next step of the one before it.
-//   - A leader begins a step only after the one before is committed. Rolling a change back is not a step.
+//   - A leader appends a new configuration only after the previous one is committed, except to roll a change back.
 //   - Elections are won, and entries committed, by a majority of the current configuration (membership_majorities.go).
 //
 // One entry may change several members, and a member may change its address.

@@ -11,8 +11,8 @@ import (
 // the leader at that moment.
 //
 // A node writes the event of a vote, or of a durable append, before it replies. So every vote and every copy that a leader
-// can have counted is known. A node whose disk was wiped counts only after it was removed and added again. The exception is a
-// node whose data directory the members did not know before the wipe: they identify it by name only, so it still counts.
+// can have counted is known. A node whose disk was wiped counts only after it was removed and added again. Exception: if the members did
+// not know the node's data directory before the wipe, they identify the node by name only, so it still counts.
 type majorities struct {
 	*result
 	committed          []configurationReport

@@ -103,8 +103,8 @@ func (l *nodeLog) apply(e observe.Event) {
 	}
 }
 
-// recover sets the log to what a start event says. A kill can lose entries. It can also lose the last events of the killed process, though
-// their effect is on disk: appended or replaced entries, a compaction, an installed snapshot.
+// recover sets the log to what a start event says. A kill can lose entries. It can also leave changes on disk that no event reported:
+// appended or replaced entries, a compaction, an installed snapshot.
 func (l *nodeLog) recover(e observe.Event) {
 	compacted := max(e.First, 1) - 1
 	if compacted > l.compacted || !l.continues(e) {

@@ -37,7 +37,7 @@ func (r *result) fail(when int64, node, format string, args ...any) {
 	r.addFailure(when, node, text)
 }
 
-// name adds operations to those that show the failure which is reported next.
+// name records operations that show a failure. Their ids appear in Finding.Operations.
 func (r *result) name(ops ...load.Operation) {
 	for _, op := range ops {
 		if len(r.named) < maxOperations && !slices.Contains(r.named, op.ID) {
@@ -67,7 +67,7 @@ func source(e *observe.Event) string {
 	return fmt.Sprintf("%s event %d of incarnation %s", e.Event, e.Seq, e.Inc)
 }
 
-// unknown gives a reason why the check cannot pass. It can still fail.
+// unknown gives a reason why the check cannot pass. If the check also finds a failure, the verdict is still Fail.
 func (r *result) unknown(format string, args ...any) {
 	r.unknowns = append(r.unknowns, fmt.Sprintf(format, args...))
 }

@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// staleLeader: a leader steps down when it learns of a higher term. It learns of it from replies. So a leader breaks the
+// staleLeader: a leader steps down when it learns of a higher term. Replies to its calls carry that term. So a leader breaks the
 // rule if it remains leader for more than five election timeouts after another node won a later term, while its calls to
 // that node, or to a majority, were answered.
 //

@@ -11,7 +11,7 @@ import (
 //
 // A node that is killed may forget a term that it had only in memory, as nothing depended on it yet. So across a restart, the check
 // compares only terms that must have been on disk. Within a process it compares all samples, and the events that show the current term.
-// Events of votes and appends do not show it: they are written after the sync, when the term may be higher.
+// Vote and append events are left out: they are written after the sync, when the node may already be in a higher term.
 func termMonotonic(_ context.Context, r *result) string {
 	for _, node := range r.run.Nodes {
 		durable := uint64(0)

@@ -9,8 +9,8 @@ import (
 
 // witnessAgreement: the nodes' events contain every vote and every leader that the proxy's witness saw on the wire.
 //
-// A node writes an event before it sends a message that depends on it, so a missing event is an error of the node. An event without a
-// message is allowed: a message may never have reached the proxy, and the witness forgets the oldest terms.
+// A node writes the event of a vote or election before it sends the resulting messages, so a missing event is an error of the node. An
+// event without a message is allowed: a message may never have reached the proxy, and the witness forgets the oldest terms.
 func witnessAgreement(_ context.Context, r *result) string {
 	r.needEvents()
 	if !r.needWitness() {

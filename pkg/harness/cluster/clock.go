@@ -21,7 +21,7 @@ const clockFile = "clock"
 const clockLibraries = "/usr/lib/*/faketime/libfaketime.so.1"
 
 // ClockError returns why the wall clock of a system's nodes cannot be moved; nil if it can. libfaketime replaces the clock of programs
-// that use the C library, which Go programs do not. A build with planted bugs reads the file itself.
+// that use the C library, which Go programs do not. A build with planted bugs reads clockFile itself.
 func ClockError(s *system.System) error {
 	if s.Mutant != nil {
 		return nil
@@ -86,7 +86,7 @@ func (c *Cluster) MoveClocks(ids []string, by time.Duration) error {
 	return nil
 }
 
-// setClock replaces the clock file, so that the node never reads half of it.
+// setClock replaces the clock file atomically, so that the node never reads half of it.
 func (n *Node) setClock() error {
 	name := filepath.Join(n.Dir, clockFile)
 	if err := os.WriteFile(name+".new", fmt.Appendf(nil, "%+.3f", n.clock.Seconds()), 0o644); err != nil {

@@ -31,7 +31,7 @@ type Options struct {
 	System    *system.System
 	Dir       string // folder for all files of the run
 	Bin       string // folder with chaosproxy, and with programs that are not in PATH
-	TokenFile string // absolute path of the token for the proxy's control API; "": it requires none
+	TokenFile string // absolute path of the token for the proxy's control API; "": the API requires no token
 	Nodes     int    // initial members: n1, n2, …
 	Spares    int    // further nodes, which Join can start
 	ClusterID string
@@ -40,7 +40,7 @@ type Options struct {
 	Snapshots int               // entries between two snapshots; 0: the system's default
 	Seed      uint64            // seed for the proxy's random choices
 	Ports     Ports
-	Clocks    bool // MoveClocks can be called; see ClockError
+	Clocks    bool // enables MoveClocks; ClockError says whether the system supports it
 	Disks     bool // disks can fail and lose power, which makes writes slower
 	NoEvents  bool // nodes write no event logs, which grow without limit; Snapshot and Await then only show which nodes run
 
@@ -201,7 +201,7 @@ func (c *Cluster) Nodes() []string {
 // ProxyURL returns the base URL of the proxy's control API.
 func (c *Cluster) ProxyURL() string { return c.proxyURL }
 
-// EventLog returns the path of a node's event log, "" if the system has none. For some systems it has only what the node applied.
+// EventLog returns the path of a node's event log, "" if the system has none. Some systems log only what the node applied.
 func (c *Cluster) EventLog(id string) string {
 	for _, n := range c.nodes {
 		if n.ID == id {
@@ -256,7 +256,7 @@ func (c *Cluster) Snapshot() Snapshot {
 	return s
 }
 
-// Await returns once condition holds. what describes it in the error.
+// Await returns once condition holds. The parameter what describes the condition in error messages.
 func (c *Cluster) Await(ctx context.Context, what string, condition func(Snapshot) bool) error {
 	return c.watcher.await(ctx, what, condition)
 }

@@ -11,7 +11,7 @@ import (
 // errLauncherClosed is returned by Launcher.start after Close.
 var errLauncherClosed = errors.New("launcher is closed")
 
-// Launcher starts child processes that the kernel kills when the harness ends, however it ends.
+// Launcher starts child processes that the kernel kills when the harness ends, even if the harness crashes.
 //
 // It uses the parent-death signal. The kernel sends that signal when the thread that started the child ends, even if the parent process
 // still runs. So one goroutine starts all children and stays locked to its thread.
@@ -26,7 +26,7 @@ type launch struct {
 	result chan error
 }
 
-// NewLauncher starts the goroutine.
+// NewLauncher returns a Launcher whose goroutine runs until Close.
 func NewLauncher() *Launcher {
 	l := &Launcher{requests: make(chan launch), quit: make(chan struct{}), done: make(chan struct{})}
 	go l.run()

@@ -59,7 +59,7 @@ func (c *Cluster) link(from, to, port string) Link {
 	return Link{from, to, port}
 }
 
-// redirects returns the proxy's port for each peer port of the other nodes.
+// redirects maps each peer port of the other nodes to the proxy port that the given node must call instead.
 func (c *Cluster) redirects(from *Node) (map[uint16]uint16, error) {
 	ports := map[uint16]uint16{}
 	for _, to := range c.nodes {

@@ -24,7 +24,7 @@ const (
 	Paused  State = "paused" // stopped with SIGSTOP
 	Down    State = "down"
 	// Absent nodes do not run and are not restarted at the end of a scenario: spare nodes that were never started, nodes
-	// whose data directory was wiped, and nodes whose exit was awaited.
+	// whose data directory was wiped, and nodes whose exit AwaitExit has returned.
 	Absent State = "absent"
 )
 

@@ -19,7 +19,7 @@ const (
 	portTries = 1000
 )
 
-// reservation keeps a port of the loopback address for a node that does not run, so that no other run takes it.
+// reservation holds a node's loopback port while the node is down, so that no other cluster on this machine takes the port.
 type reservation struct {
 	port   int
 	socket int // bound, but not listening; -1 while the node may use the port

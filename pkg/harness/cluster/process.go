@@ -20,7 +20,7 @@ import (
 const (
 	readyPrefix  = "ready "
 	maxReadyLine = 4 << 10
-	outputGrace  = 2 * time.Second // for reading the output of a child that has ended
+	outputGrace  = 2 * time.Second // time limit for reading the remaining output after a child has ended
 )
 
 // Command is a program to start.
@@ -172,7 +172,7 @@ func lastLine(file string) string {
 	return strings.TrimSpace(lines[len(lines)-1])
 }
 
-// lineWatcher copies output and sends the first line for which match returns true.
+// lineWatcher copies a process's output to out. It also sends the first matching line on the channel found.
 type lineWatcher struct {
 	out   io.Writer
 	match func(line string) bool

@@ -19,10 +19,10 @@ func readyLine(r system.Ready) func(string) bool {
 	if r.Output == "" {
 		return nil
 	}
-	return regexp.MustCompile(r.Output).MatchString // package system has compiled it before
+	return regexp.MustCompile(r.Output).MatchString // cannot panic: package system has validated the pattern
 }
 
-// awaitService waits until the node's process can serve, as the system file says.
+// awaitService waits until the node's process can serve. The system file defines how to test this.
 func (n *Node) awaitService(ctx context.Context) error {
 	if n.spec.Ready.Output != "" {
 		_, err := n.process.AwaitReady(ctx)

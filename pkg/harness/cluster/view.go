@@ -38,7 +38,7 @@ func (v View) reset() View {
 	}
 }
 
-// apply changes the view as an event says. It returns false for events that do not concern it.
+// apply changes the view as an event says. It returns false for events that do not affect a view.
 func (v *View) apply(e observe.Event) bool {
 	switch e.Event {
 	case observe.EventWipe:

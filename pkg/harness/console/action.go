@@ -70,7 +70,7 @@ func refuse(status int, format string, args ...any) error {
 	return &refusal{status, fmt.Sprintf(format, args...)}
 }
 
-// step is an action that has been checked.
+// step is an action that has been validated and is ready to run.
 type step struct {
 	Result
 	run     func(context.Context) error
@@ -199,7 +199,7 @@ func (c *Console) connected(a Action) error {
 	return c.names(a.To)
 }
 
-// planNode returns the step for a node's process.
+// planNode returns the step that kills, restarts, pauses or resumes a node's process.
 func (c *Console) planNode(a Action) (step, error) {
 	on, nodes, state := c.cluster, []string{a.Node}, c.cluster.State(a.Node)
 	s := step{Result: Result{Shown: c.options.Shell.node(a)}}

@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/bearer"
 )
 
-// Do asks the console at a base URL for an action.
+// Do asks the console at baseURL to carry out an action.
 func Do(ctx context.Context, baseURL string, token bearer.Token, a Action) (r Result, err error) {
 	body, err := json.Marshal(a)
 	if err != nil {

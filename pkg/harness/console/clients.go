@@ -42,7 +42,7 @@ const (
 	loadStopped = "stopped"
 )
 
-// state is State.Load.
+// state returns the value for State.Load: loadRuns, loadStopped, or "" if there is no load.
 func (c *clients) state() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -27,14 +27,14 @@
 //	judge.go     what is wrong, in sentences
 //	served.go    the same, from the clients' results, for systems other than raftnode
 //	observe.go   asks the nodes and the proxy, four times a second
-//	system.go    what a system shows, and what can be done to it
+//	system.go    which status fields and actions a system supports
 //	history.go   roles, events and operations of the last minute
 //	action.go    Action
 //	network.go   actions on links
 //	service.go   actions that a node carries out itself
 //	clients.go   the load
-//	scenarios.go runs scenarios, each on a cluster of its own, and shows it
-//	shell.go     the commands and requests that do the same
+//	scenarios.go runs each scenario on a separate cluster, and shows that cluster
+//	shell.go     the shell command and HTTP request equivalent to each action
 //	access.go    who may use the API
 //	client.go    a client of the API
 //	assets/      the page

@@ -41,7 +41,7 @@ func (f faults) cutting(l cluster.Link) []string {
 	return names
 }
 
-// others describes the faults of a link that do not cut it.
+// others describes a link's message faults and toxics. It leaves out partitions.
 func (f faults) others(l cluster.Link) []string {
 	var texts []string
 	for _, m := range f.messages[l.Name()] {

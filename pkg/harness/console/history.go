@@ -66,7 +66,7 @@ func (h *history) wroteLocked(now time.Time) {
 	h.written = now
 }
 
-// expectWrites notes that the load begins now.
+// expectWrites resets the time of the last write to now, so that time without a load does not count as an outage.
 func (h *history) expectWrites() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -90,7 +90,7 @@ func (h *history) title(node string) string {
 	return node
 }
 
-// complete adds the history to a new observation, and then stores that observation.
+// complete fills in the past roles, events and operations of the new observation s. It also stores s's nodes for the next call.
 func (h *history) complete(s *State) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -129,7 +129,7 @@ func (s *State) nodeProblems() []Problem {
 	return all
 }
 
-// strays has one sentence for each working node that does not follow the leader.
+// strays returns one Problem for each working node that does not follow the leader.
 func (s *State) strays(leader string) []Problem {
 	var all []Problem
 	for _, n := range s.Nodes {
@@ -150,7 +150,7 @@ func oldLeader(n Node) Problem {
 	return Problem{Text: fmt.Sprintf("%s still leads in the old term %d. It cannot commit anything.", n.ID, n.Term)}
 }
 
-// linkProblems has one sentence for each node that is isolated, and reports the cut links between other nodes.
+// linkProblems returns one Problem for each isolated node, each cut link between other nodes, and each link with other faults.
 func (s *State) linkProblems() []Problem {
 	var all []Problem
 	isolated := map[string]bool{}

@@ -31,7 +31,7 @@ type observer struct {
 	readers map[string]*observe.StatusReader // by node
 	history history
 	clients clients
-	exited  int64 // when the last unexpected exit in history happened; only look uses it
+	exited  int64 // time of the last unexpected node exit that was added to history; only look uses it
 
 	stop    context.CancelFunc
 	stopped sync.WaitGroup // the goroutine of observe
@@ -92,7 +92,7 @@ type status struct {
 	Members []string `json:"members"`
 }
 
-// look asks every node and the proxy, all at the same time.
+// look returns the cluster's current state. It queries all nodes and the proxy concurrently.
 func (o *observer) look(ctx context.Context) *State {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
@@ -182,7 +182,7 @@ func roleOf(name string) Role {
 	return Candidate // or a pre-candidate
 }
 
-// hasRun reports whether a process of the node has been ready.
+// hasRun reports whether the node has started and become ready at least once.
 func (o *observer) hasRun(node string) bool {
 	return slices.ContainsFunc(o.cluster.Endpoints(), func(e cluster.Endpoint) bool { return e.ID == node && e.Started })
 }

@@ -20,7 +20,7 @@ import (
 // Scenarios are what the page can run. Each runs on a cluster of its own.
 type Scenarios struct {
 	All     []*scenario.Scenario // if empty, the page offers no scenarios
-	Command string               // runs the scenario whose name follows it, such as "bin/harness run"
+	Command string               // shell command that runs a scenario, without the scenario's name, such as "bin/harness run"
 
 	// Run runs a scenario. It must pass watch as scenario.Options.Watch.
 	Run func(ctx context.Context, s *scenario.Scenario, watch func(scenario.Live) (scenario.Observer, error)) (scenario.Result, error)

@@ -15,7 +15,7 @@ import (
 	"whitewater/pkg/harness/cluster"
 )
 
-// runningURL returns where clients reach a node that runs.
+// runningURL returns a node's client URL, or an error if the node is not running.
 func (c *Console) runningURL(node, action string) (string, error) {
 	for _, e := range c.cluster.Endpoints() {
 		if e.ID == node && e.State == cluster.Running {
@@ -79,7 +79,7 @@ func inOrder(text string, first, second step) step {
 	}
 }
 
-// planSnapshot returns the step after which a node has a new snapshot.
+// planSnapshot returns the step that asks a node to take a snapshot and waits for that snapshot.
 func (c *Console) planSnapshot(node string) (step, error) {
 	url, err := c.runningURL(node, "take a snapshot")
 	if err != nil {
@@ -108,7 +108,7 @@ const (
 	snapshotPoll = 50 * time.Millisecond
 )
 
-// awaitSnapshot waits until the node's snapshot index differs from before, and returns it. After snapshotTime it returns before.
+// awaitSnapshot waits up to snapshotTime for the node's snapshot index to change. It returns the latest index, changed or not.
 func (c *Console) awaitSnapshot(ctx context.Context, url string, before uint64) (uint64, error) {
 	deadline := time.Now().Add(snapshotTime)
 	ticker := time.NewTicker(snapshotPoll)

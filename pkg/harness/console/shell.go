@@ -27,7 +27,7 @@ func (s Shown) and(next Shown) Shown {
 	return Shown{slices.Concat(s.Commands, next.Commands), slices.Concat(s.Calls, next.Calls)}
 }
 
-// action shows the request for an action, and commands that do the same.
+// action returns the curl call for an action, together with the given equivalent commands.
 func (s Shell) action(a Action, commands ...string) Shown {
 	return Shown{commands, []string{curl(s.TokenFile, s.URL+"/api/actions", "-d "+quoted(a))}}
 }

@@ -105,7 +105,7 @@ type Event struct {
 	*Shown
 }
 
-// Shown is how to do an action without the page.
+// Shown holds the shell commands that are equivalent to an action, for the page to display.
 type Shown struct {
 	Commands []string `json:"commands"` // in a shell
 	Calls    []string `json:"calls"`    // the same with curl
@@ -143,7 +143,7 @@ func (s *State) node(id string) *Node {
 	return &s.Nodes[i]
 }
 
-// cut reports whether nothing that from sends reaches to.
+// cut reports whether all messages from the first node to the second are dropped.
 func (s *State) cut(from, to string) bool {
 	return slices.ContainsFunc(s.Links, func(l Link) bool { return l.Cut && l.From == from && l.To == to })
 }

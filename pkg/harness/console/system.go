@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// abilities says what the page can show of a system, and what it can do to it.
+// abilities lists the status fields and the actions that a system supports.
 type abilities struct {
 	raftnode bool     // the nodes have raftnode's API
 	facts    []string // State.Facts

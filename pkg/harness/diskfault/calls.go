@@ -99,7 +99,7 @@ func (s *session) vectorLength(n *notification) (total int64) {
 	return total
 }
 
-// write handles a write of the bytes from start to end. If it is synchronous, it is durable when it returns.
+// write handles a write of the bytes from start to end. A synchronous write also counts as a sync of the file.
 func (s *session) write(n *notification, f openFile, start, end int64, synchronous bool) answer {
 	d := s.disk
 	d.mu.Lock()
@@ -205,7 +205,7 @@ func openat2(s *session, n *notification) answer {
 	return s.open(n, 0, 1, binary.NativeEndian.Uint64(flags[:]))
 }
 
-// open records what an open is about to create or to truncate.
+// open handles the system calls that open a file. It records the change if the call will create or truncate the file.
 func (s *session) open(n *notification, dir, arg int, flags uint64) answer {
 	path, ok := s.path(n, dir, arg)
 	if !ok || !s.disk.contains(path) {

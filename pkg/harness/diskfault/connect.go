@@ -18,7 +18,8 @@ func (d *Disk) Redirect(ports map[uint16]uint16) {
 	d.redirect = ports
 }
 
-// connect changes the port in the program's memory. The family and the port are at the same place for IPv4 and IPv6.
+// connect redirects a connect call by overwriting the port in the program's sockaddr. Family and port have the same offsets for IPv4 and
+// IPv6.
 func connect(s *session, n *notification) answer {
 	s.disk.mu.Lock()
 	redirect := s.disk.redirect

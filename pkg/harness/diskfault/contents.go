@@ -103,7 +103,7 @@ func (d *Disk) syncAll() {
 	d.syncNames()
 }
 
-// restore gives a file its durable contents. It returns false if they have not changed.
+// restore resets the file at path to its durable contents. It returns false if there was nothing to undo.
 func (f *file) restore(path string) (changed bool, err error) {
 	to, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
@@ -126,7 +126,7 @@ func (f *file) restore(path string) (changed bool, err error) {
 	return len(f.blocks) > 0 || st.Size() != f.size, to.Truncate(f.size)
 }
 
-// room takes space for the bytes from start to end. It returns false if the disk is too full.
+// room reports whether the disk has space for the bytes from start to end. With Fault.Full, it deducts that space from Fault.Space.
 func (d *Disk) room(f *openFile, start, end int64) bool {
 	if !d.fault.Full {
 		return true

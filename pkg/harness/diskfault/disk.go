@@ -22,7 +22,7 @@ type Disk struct {
 	changed    chan struct{} // closed and replaced when the fault changes
 	hits       int64
 	files      map[identity]*file // files whose contents are not durable
-	saved      int                // bytes of old contents in files
+	saved      int                // total bytes of old contents held in the map files
 	names      []nameChange       // name changes that are not durable, in order
 	links      int                // number of hard links created in kept so far
 	unobserved string             // why some operations were not observed; "": all were
@@ -61,7 +61,7 @@ func (d *Disk) Set(f Fault) {
 	d.changed = make(chan struct{})
 }
 
-// Hits returns how many operations faults have delayed, lost or answered with an error.
+// Hits returns the number of operations that were delayed, lost or rejected because of a fault.
 func (d *Disk) Hits() int64 {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -4,7 +4,7 @@
 // answers them with an error. It also records what the program has not synced yet, so that [Disk.Lose] can undo it.
 //
 //	func main() {
-//		diskfault.Main() // first: a program is started through this executable
+//		diskfault.Main() // must come first: Start runs this executable again as a launcher
 //		…
 //	}
 //
@@ -30,8 +30,8 @@
 //
 // # Connections
 //
-// [Disk.Redirect] redirects the program's connections to other ports. It is in this package because Linux allows a process only one filter
-// with a listener.
+// [Disk.Redirect] redirects the program's connections to other ports. It is in this package because Linux allows a process only one seccomp
+// filter with a listener.
 //
 // # Limits
 //

@@ -19,7 +19,7 @@ import (
 // filter, sends its listener through a socket, and replaces itself with the program.
 const launcherName = "diskfault-launcher"
 
-// mainCalled is true once Main has run. Start needs it, because it runs this executable again and relies on Main there.
+// mainCalled is true once Main has run. Start checks this, because the launcher process works only if this executable calls Main.
 var mainCalled atomic.Bool
 
 // Main must be called first in the main function of every program that uses Start, and in TestMain. In a process that Start has
@@ -94,7 +94,7 @@ func (d *Disk) Start(cmd *exec.Cmd) error {
 	}
 	listener, err := receiveListener(pair[0])
 	if err != nil {
-		_ = cmd.Wait() // it has ended because of the same error
+		_ = cmd.Wait() // the launcher exits with the same error
 		return fmt.Errorf("start %s: %w", path, err)
 	}
 	d.supervise(listener)

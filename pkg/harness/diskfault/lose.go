@@ -43,7 +43,7 @@ func (d *Disk) Lose(ctx context.Context) (Loss, error) {
 	return loss, d.forget()
 }
 
-// awaitEnd waits until no process runs.
+// awaitEnd waits until all programs started on this Disk, and their children, have ended.
 func (d *Disk) awaitEnd(ctx context.Context) error {
 	d.mu.Lock()
 	sessions := slices.Clone(d.sessions)

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// nameChange records a name that the program is about to create, replace or remove. The result of the call is not known, so undo checks
-// which names exist.
+// nameChange records a name that the program is about to create, replace or remove. The system call can still fail afterwards, so undo
+// checks which names exist.
 type nameChange struct {
 	path string
 	from string // a rename: the former name

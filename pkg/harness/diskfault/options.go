@@ -25,7 +25,7 @@ type Fault struct {
 // Forever is a SyncDelay without an end. The program can still be killed.
 const Forever = time.Duration(math.MaxInt64)
 
-// Fails reports whether operations return errors, after which a program may stop.
+// Fails reports whether the fault makes operations return errors. A program is allowed to exit after such an error.
 func (f Fault) Fails() bool { return f.SyncError || f.WriteError || f.Full }
 
 // Loss is what a power loss undid. All paths are absolute.
@@ -33,5 +33,5 @@ type Loss struct {
 	Bytes       int64    // bytes that were written but not synced
 	Files       []string // files whose older contents were restored
 	Names       []string // paths that were created, replaced or removed after the last sync
-	NotObserved []string // files that kept all changes, with the reason
+	NotObserved []string // files whose changes could not be tracked and were not undone, each with the reason
 }

@@ -41,8 +41,8 @@ func (s *session) file(n *notification, arg int) (f openFile, ok bool) {
 	return f, err == nil && s.disk.contains(path)
 }
 
-// missed handles an error of looking up a file of the program. Without permission, no operation can be observed. Other errors come from
-// mistakes of the program, such as a closed descriptor, and do not matter.
+// missed handles an error from inspecting the program through /proc. A permission error means that operations cannot be tracked. Other
+// errors come from mistakes of the program, such as a closed descriptor, and do not matter.
 func (s *session) missed(err error) {
 	if errors.Is(err, unix.EACCES) || errors.Is(err, unix.EPERM) {
 		s.disk.mu.Lock()
@@ -75,7 +75,7 @@ func (s *session) read(n *notification, address uint64, to []byte) int {
 	return got
 }
 
-// noDirectory stands for a call without an argument for the directory.
+// noDirectory replaces the index of the dirfd argument for system calls that have no such argument.
 const noDirectory = -1
 
 // path returns the path in an argument. Symbolic links in it are resolved, except for the last name.

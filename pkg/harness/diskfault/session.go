@@ -120,7 +120,7 @@ func (s *session) send(id uint64, a answer) bool {
 }
 
 // sync answers a call that makes changes durable, after Fault.SyncDelay. Normally it lets the kernel run the call, and then calls durable.
-// With Fault.SyncError the call fails. With Fault.SyncLost, the function lost gives the answer.
+// With Fault.SyncError the call fails. With Fault.SyncLost, the answer is the result of lost().
 func (s *session) sync(n *notification, durable func(), lost func() answer) answer {
 	d, id := s.disk, n.id
 	go func() {

@@ -112,7 +112,7 @@ func (c *etcdConn) swap(ctx context.Context, node load.Node, key string, expect 
 	})
 }
 
-// wrote copies the result of a write that changed its key.
+// wrote copies the revision and the term into op, after a write that changed the key.
 func wrote(op *load.Operation, reply load.Reply, r etcdResponse) {
 	if reply.Outcome == load.OK {
 		op.Revision, op.Index, op.Term = r.Header.Revision, r.Header.Revision, r.Header.Term

@@ -75,8 +75,8 @@ type execAnswer struct {
 	Error   string          `json:"error"`
 }
 
-// Do implements load.Conn. After a missing or wrong answer the process is killed, because its next line could be the answer to this
-// operation. The next operation starts another one.
+// Do implements load.Conn. After a missing or wrong answer the process is killed, so that a late answer cannot be mistaken for the next
+// one. The next operation starts a new process.
 func (c *execConn) Do(ctx context.Context, node load.Node, op *load.Operation) load.Reply {
 	if c.program == nil || c.program.hasEnded() {
 		c.Close()

@@ -127,7 +127,7 @@ func (r compiledRequest) read(response response, op *load.Operation) (load.Outco
 	return load.OK, nil
 }
 
-// evaluate returns the value of an expression, or the zero value if there is none.
+// evaluate returns the value of an expression, or the zero value if program is nil.
 func evaluate[T any](program *vm.Program, response response) (value T, err error) {
 	if program == nil {
 		return value, nil

@@ -64,7 +64,7 @@ type compiledRequest struct {
 	ok, refused, value, revision, changed *vm.Program // nil: none
 }
 
-// compile returns the request with its defaults. wrong is called with each mistake.
+// compile compiles the request's expressions, using defaults for missing ones. It calls wrong for each invalid expression.
 func (r Request) compile(name string, wrong func(key string, err error)) compiledRequest {
 	ok, value := "status >= 200 && status < 300", ""
 	if name == string(load.Get) {
@@ -141,7 +141,7 @@ func (r Request) validate(v yamlfile.Value, name string) {
 	}
 }
 
-// uses reports whether the request has a placeholder.
+// uses reports whether the request contains the named placeholder.
 func (r Request) uses(name string) bool {
 	used := false
 	for _, text := range append(slices.Collect(maps.Values(r.Headers)), r.Send, r.Body) {

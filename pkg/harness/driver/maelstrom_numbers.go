@@ -30,7 +30,7 @@ func (n *numbers) of(text string) int {
 	return number
 }
 
-// text returns the text of a number in JSON. Anything that is not such a number stays as it is.
+// text maps a JSON number back to the key or value that it stands for. Any other JSON is returned unchanged.
 func (n *numbers) text(value json.RawMessage) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -173,8 +173,8 @@ func (s *natsSession) publish(ctx context.Context, subject, text string) (uint64
 	return ack.Sequence, nil
 }
 
-// read reads the messages of a key. A server that does not know that it is behind would leave out the newest ones. So the client first
-// publishes an empty message, and reads until it finds it.
+// read reads the messages of a key. A lagging server could silently omit the newest ones. So the client first publishes an empty message as
+// a marker, and reads up to that marker.
 func (s *natsSession) read(ctx context.Context, op *load.Operation) error {
 	end, err := s.publish(ctx, subject(op.Key), "")
 	if err != nil {

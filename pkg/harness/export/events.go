@@ -49,13 +49,13 @@ type slice struct {
 	end      string // phaseFlowBegin or phaseFlowEnd: which end of the arrow this slice is
 }
 
-// events collects the events of a trace. A process of the format is a group of tracks here, and a thread is a track.
+// events collects the events of a trace. Each track is written as a "thread", and each group of tracks as a "process".
 type events struct {
 	all               []traceEvent
 	processes, tracks int
 }
 
-// group begins a group of tracks. Groups are shown in this order.
+// group begins a group of tracks. Groups are shown in the order in which they were added.
 func (e *events) group(name string) int {
 	e.processes++
 	e.metadata("process_name", e.processes, 0, map[string]any{"name": name})
@@ -63,7 +63,7 @@ func (e *events) group(name string) int {
 	return e.processes
 }
 
-// track adds a track to a group. Its number is unique in the trace, because Perfetto requires it of threads.
+// track adds a track to a group. The track's number is unique in the whole trace, because Perfetto requires unique thread ids.
 func (e *events) track(group int, name string) int {
 	e.tracks++
 	number := 1000 + e.tracks // must differ from all group numbers, or viewers treat the track as a main thread

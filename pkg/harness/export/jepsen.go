@@ -162,7 +162,7 @@ func (c *converter) compareAndSet(op load.Operation) conversion {
 	return converted
 }
 
-// value returns the number of the operation that wrote a value. If no operation wrote it, value returns it unchanged, and the
+// value returns the number of the operation that wrote a value. A value that no operation wrote is returned as a quoted string, so that the
 // checker reports it.
 func (c *converter) value(key, value string) string {
 	if value == "" {

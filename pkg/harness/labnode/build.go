@@ -78,7 +78,7 @@ func (l *lab) write(dir string) error {
 // msgpack is the module that package wire imports.
 const msgpack = "github.com/hashicorp/go-msgpack/v2"
 
-// moduleFile returns the go.mod of the program: this module with only what the program needs.
+// moduleFile returns the go.mod of the program: a copy of whitewater's go.mod that requires only msgpack and the lab.
 func (l *lab) moduleFile() (string, error) {
 	text, err := whitewater.Sources.ReadFile("go.mod")
 	if err != nil {

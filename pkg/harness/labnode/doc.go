@@ -1,4 +1,4 @@
-// Package labnode makes a system for the harness from the Raft of a course's lab (MIT's 6.824 and 6.5840, 2021 to 2026).
+// Package labnode lets the harness test a Raft implementation written for a course's lab (MIT's 6.824 and 6.5840, 2021 to 2026).
 //
 // [System] compiles a program from the lab's package raft and from package node, without a change to any file of the lab:
 //

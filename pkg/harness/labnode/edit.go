@@ -28,7 +28,7 @@ func (f folder) edit(file *ast.File) *edits {
 	return &edits{file: name, in: f, parts: []insertion{{0, "/*line " + name + ":1:1*/"}}} // compiler errors name the original file
 }
 
-// inside adds text directly after a brace.
+// inside inserts text directly after the opening brace of a block or a struct.
 func (e *edits) inside(node ast.Node, text string) {
 	brace := node.Pos()
 	if fields, ok := node.(*ast.FieldList); ok {
@@ -49,7 +49,7 @@ func (e *edits) apply() ([]byte, error) {
 	return append(bytes.TrimRight(text, "\n"), "\n\n"+e.end...), nil
 }
 
-// remoteCalls makes ClientEnd.Call call another process.
+// remoteCalls returns the edits that make ClientEnd.Call send its RPC to another process.
 func (l *lab) remoteCalls() (*edits, error) {
 	f := l.labrpc
 	file, call := f.function("Call", "ClientEnd")
@@ -67,7 +67,7 @@ func RemoteEnd(call func(method string, args, reply interface{}) bool) *ClientEn
 	return e, nil
 }
 
-// durableSaves changes the methods of Persister that save. They return only when the newest state is on the disk.
+// durableSaves returns the edits that make Persister's Save methods wait until the newest state is on the disk.
 func (l *lab) durableSaves() (*edits, error) {
 	f := l.saves
 	file, fields := f.structType("Persister")

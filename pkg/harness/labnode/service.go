@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// serviceFile returns a file for package raft that serves its remote methods.
+// serviceFile returns the source of an extra file for the lab's package raft, with a wrapper for each RPC handler.
 func (l *lab) serviceFile() (string, error) {
 	imports := map[string]bool{}
 	var methods strings.Builder
@@ -88,7 +88,7 @@ func isRemote(fn *ast.FuncDecl) bool {
 	return pointer
 }
 
-// usualNames reports whether AppendEntries has the names that scenarios look for.
+// usualNames reports whether the lab has an AppendEntries RPC with the fields Entries and Success. Scenarios rely on these names.
 func (l *lab) usualNames() bool {
 	_, fn := l.raft.function("AppendEntries", "Raft")
 	if fn == nil || !isRemote(fn) {

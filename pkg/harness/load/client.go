@@ -137,8 +137,8 @@ func (c *client) remember(op Operation) {
 	c.known[op.Key] = v
 }
 
-// startAnew begins the next incarnation of the client. After an operation of unknown outcome it must not use the connection or its
-// session again, because the operation may still take effect.
+// startAnew gives the client a new name and connection after an operation of unknown outcome. The old connection and its session must not
+// be used again, because the operation may still take effect.
 func (c *client) startAnew() {
 	c.incarnation++
 	c.values = 0

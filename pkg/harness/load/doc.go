@@ -17,7 +17,7 @@
 //   - Without a session, a write is retried only if it was refused, because a retry would be a new write.
 //   - Every value and every appended token is unique.
 //   - Operation.Call is taken before the first byte is sent, Operation.Return after the last byte was received.
-//   - The operations of a client depend only on the seed and its number. Only the revision or value that a compare-and-set expects comes
+//   - The operations of a client depend only on the seed and its number. Exception: a compare-and-set takes its expected revision or value
 //     from the cluster's answers.
 //
 // Clients call the nodes directly, not through the fault proxy.

@@ -13,8 +13,9 @@ import (
 // setPoll is the time between two reads of a set that is not complete.
 const setPoll = 50 * time.Millisecond
 
-// readSets reads the set at every node until it contains each acknowledged element or the context ends. It records one Final read for
-// each node, the one that readSet returns. A set that stays incomplete is not an error here, because package check judges it.
+// readSets polls each node until the node's copy of the shared set contains every acknowledged element, or the context ends. It records one
+// Final read for each node, the one that readSet returns. A set that stays incomplete is not an error here, because package check judges
+// it.
 func (l *Load) readSets(ctx context.Context) error {
 	added := l.journal.added()
 	nodes := l.endpoints()

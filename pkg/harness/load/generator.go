@@ -14,7 +14,7 @@ type step struct {
 	key  string // "": the kind has no key
 }
 
-// generator chooses the steps of one client at random. The same options and number give the same steps, whatever other
+// generator chooses the steps of one client at random. The same options and client number give the same steps, whatever other
 // clients do.
 //
 // There are two types of keys. Registers (r…) get puts, compare-and-sets and deletes. Append-only keys (a…) get appends

@@ -87,8 +87,8 @@ func (l *Load) drive(ctx context.Context, c *client, g *generator, begin int64) 
 	}
 }
 
-// due returns when the client's n-th operation begins. With Options.Rate it follows a fixed schedule. Otherwise it begins after a random
-// pause whose mean is Options.Think. Times are CLOCK_MONOTONIC nanoseconds.
+// due returns when the client's n-th operation begins. With Options.Rate, operations follow a fixed schedule. Otherwise each begins after a
+// random pause whose mean is Options.Think. Times are CLOCK_MONOTONIC nanoseconds.
 func (l *Load) due(c *client, n int, begin int64) int64 {
 	if l.options.Rate > 0 {
 		place := float64(n*l.options.Clients+c.number-1) / l.options.Rate

@@ -24,7 +24,7 @@ type Options struct {
 	Driver Driver
 
 	Clients int // default 8
-	Keys    int // registers, and append-only keys, in use at the same time; default 16 of each
+	Keys    int // number of keys of each type (register, append-only) in use at a time; default 16
 	// Mix contains the weights of the kinds of operations. Kinds that the driver does not support are ignored. Default: get 40, put 25,
 	// append 20, cas 10, delete 5, and 1 for kinds without keys.
 	Mix map[Kind]int

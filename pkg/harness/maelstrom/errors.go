@@ -43,7 +43,7 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("error %d (%s): %s", e.Code, name, e.Text)
 }
 
-// Definite reports whether the operation has no effect, now or later. After any other error it may have one.
+// Definite reports whether this error guarantees that the operation has no effect, now or later.
 func (e *Error) Definite() bool { return codes[e.Code].definite }
 
 // body returns the error as the body of a message.

@@ -128,7 +128,7 @@ func (m *member) write(ctx context.Context, conn net.Conn) {
 	}
 }
 
-// join adds a member to a cluster. It replaces one with the same name, which is a node's earlier process.
+// join adds a member to a cluster. A restarted node replaces its earlier process, which has the same name.
 func (h *Hub) join(name string, m *member) *cluster {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -159,7 +159,7 @@ func (h *Hub) carry(c *cluster, m Message) {
 	}
 	request, from := m.header(), c.members[m.Src]
 	if request.MsgID == nil || request.InReplyTo != nil || from == nil {
-		return // nobody to answer, as for a response to a client that has disconnected
+		return // no reply is expected, or the sender has disconnected
 	}
 	body := (&Error{CodeNodeNotFound, m.Dest + " is not connected"}).body()
 	if s, ok := c.services[m.Dest]; ok {

@@ -26,7 +26,7 @@ type header struct {
 	InReplyTo *int64 `json:"in_reply_to"`
 }
 
-// header returns the reserved fields. It returns a zero header if one has an unexpected type, as messages between nodes may.
+// header returns the reserved fields. It returns a zero header if a field has an unexpected type, which is allowed between nodes.
 func (m Message) header() header {
 	var h header
 	if json.Unmarshal(m.Body, &h) != nil {

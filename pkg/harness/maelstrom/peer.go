@@ -242,7 +242,7 @@ func (r *relay) serve(ctx context.Context, conn net.Conn) {
 		if err != nil || frame.Kind != wire.Request {
 			return
 		}
-		if hello := frame.Method == methodHello && len(frame.Body) == 1; !hello { // a program's own "hello" has fieldSrc
+		if hello := frame.Method == methodHello && len(frame.Body) == 1; !hello { // a program's "hello" is longer: it has fieldSrc
 			m, err := decode(r.options.ID, frame.Body)
 			if err != nil {
 				fmt.Fprintf(r.options.Stderr, "harness: lost a message of type %s: %v\n", frame.Method, err)

@@ -112,7 +112,7 @@ func (p *program) feed(ctx context.Context) error {
 	}
 }
 
-// end stops the program and waits for its end. A program that is ending by itself is stopped only if that takes longer than stopTime.
+// end stops the program and waits for it to exit. If byItself is true, the program first gets stopTime to exit on its own.
 func (p *program) end(byItself bool) {
 	if byItself {
 		defer time.AfterFunc(stopTime, p.stop).Stop()

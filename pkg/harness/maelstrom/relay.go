@@ -97,7 +97,7 @@ func (call callback) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// run carries messages until one of its parts fails or ctx ends.
+// run carries messages until one of its goroutines fails or ctx ends.
 func (r *relay) run(ctx context.Context, cancel context.CancelCauseFunc, listener net.Listener) error {
 	var wg sync.WaitGroup
 	part := func(work func(context.Context) error) {
@@ -158,7 +158,7 @@ func (r *relay) start(ctx context.Context) error {
 // clientName matches the name of any client, whether or not it is still connected.
 var clientName = regexp.MustCompile(`^c[0-9]+$`)
 
-// fromProgram carries what the program writes.
+// fromProgram reads messages from the program's standard output and forwards each to its destination.
 func (r *relay) fromProgram(ctx context.Context) error {
 	for {
 		m, err := r.program.out.next()

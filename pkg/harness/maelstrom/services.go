@@ -80,8 +80,8 @@ func (r request) execute(key register) map[string]any {
 	return map[string]any{"type": "cas_ok"}
 }
 
-// store is a key-value service. It is linearizable if staleness is 0, and sequentially consistent otherwise. Then a read may return an old
-// state, but never one older than the node has already seen. Writes always act on the newest state.
+// store is a key-value service. It is linearizable if staleness is 0, and sequentially consistent otherwise. With staleness above 0, a read
+// can return an old state, but never one older than the node has already seen. Writes always act on the newest state.
 type store struct {
 	staleness int // a read can miss at most this many of the newest writes
 	writes    int
@@ -111,7 +111,7 @@ func (s *store) handle(src string, text json.RawMessage) map[string]any {
 	return response
 }
 
-// stored is a key of a store in the state after a number of writes.
+// stored is one key of a store, as of an earlier state: a read ignores writes whose number is greater than the field at.
 type stored struct {
 	store *store
 	key   string

@@ -42,7 +42,7 @@ func (e Entry) String() string {
 	return fmt.Sprintf("term %d, checksum %08x", e[0], e[1])
 }
 
-// Event is one line of a node's event log. The comments name the events that have the field.
+// Event is one line of a node's event log. A comment such as "role, stop" lists the events that set the field.
 type Event struct {
 	Seq   uint64 `json:"seq"`  // 1, 2, 3 … within the incarnation
 	Inc   string `json:"inc"`  // incarnation: one process of the node

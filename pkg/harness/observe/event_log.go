@@ -59,10 +59,10 @@ type decoder struct {
 	incarnation string
 	seq         uint64          // Seq of the last event
 	ended       map[string]bool // earlier incarnations
-	damaged     int             // number of the line before this one if it is damaged, else 0
+	damaged     int             // line number of the previous line if that line was damaged, else 0
 }
 
-// next decodes a line. For a damaged line ok is false; only the start of another incarnation may follow it.
+// next decodes a line. For a damaged line ok is false; the next line must then start a new incarnation (a new process of the node).
 func (d *decoder) next(line []byte) (e Event, ok bool, err error) {
 	d.lines++
 	e, err = decodeEvent(line)

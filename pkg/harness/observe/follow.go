@@ -16,7 +16,7 @@ import (
 // followInterval is how often Follow looks for new events.
 const followInterval = 5 * time.Millisecond
 
-// Follow calls handle with every event that is or will be in the logs, until the context ends. logs holds the path of each
+// Follow calls handle with every existing event in the logs and then with each new one, until the context ends. logs holds the path of each
 // node's event log; the files need not exist yet. The events of one node come in order. Follow returns the context's error,
 // or the first error in a log.
 func Follow(ctx context.Context, logs map[string]string, handle func(Event)) error {

@@ -57,7 +57,7 @@ func Label(key, label string) (string, bool) {
 	}
 }
 
-// parsePage reads a page in Prometheus's text format. It returns the metrics for which keep returns true, a histogram as its
+// parsePage reads a page in Prometheus's text format. It returns the metrics for which keep returns true. A histogram becomes its
 // _bucket, _sum and _count series. Values that are not finite are left out. A page with the same series twice is an error.
 func parsePage(page io.Reader, keep func(metric string) bool) (map[string]float64, error) {
 	parser := expfmt.NewTextParser(model.UTF8Validation)

@@ -49,7 +49,7 @@ type Scraper struct {
 // maxPageBytes bounds what is read of one page.
 const maxPageBytes = 64 << 20
 
-// scrapedMetrics returns the metrics that checks use, of the nodes and of the proxy. A scraper asks for no others.
+// scrapedMetrics returns the names of the node and proxy metrics that the checks use. A scraper asks for no others.
 func scrapedMetrics() []string {
 	return []string{
 		"process_start_time_seconds",
@@ -132,7 +132,7 @@ func (s *Scraper) run(ctx context.Context) {
 	}
 }
 
-// begin reports whether the node's last regular scrape has returned, and marks the next one as begun.
+// begin marks a periodic scrape of the node as in flight. It returns false if the previous one is still in flight.
 func (s *Scraper) begin(node string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

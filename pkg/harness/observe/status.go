@@ -94,7 +94,7 @@ func (r *StatusReader) fetch(ctx context.Context, page StatusPage) (map[string]a
 	return namesOn(string(text))
 }
 
-// namesOn returns the fields of a JSON object, or the sum of each metric.
+// namesOn parses a status page into variables for expressions: the fields of a JSON object, or each metric summed over its labels.
 func namesOn(text string) (map[string]any, error) {
 	names := map[string]any{}
 	if strings.HasPrefix(strings.TrimSpace(text), "{") {
@@ -109,7 +109,7 @@ func namesOn(text string) (map[string]any, error) {
 	return names, err
 }
 
-// evaluate stores the value of an expression, if there is one.
+// evaluate runs the expression in text and stores the result in *into. It does nothing if text is empty.
 func evaluate[T bool | uint64](r *StatusReader, text string, names map[string]any, into **T) error {
 	if text == "" {
 		return nil

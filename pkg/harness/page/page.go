@@ -70,7 +70,7 @@ func pack(run *view.Run) (string, error) {
 	return b.String(), nil
 }
 
-// hash returns a source for the Content-Security-Policy.
+// hash returns the Content-Security-Policy entry that allows text as an inline script or style.
 func hash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"

@@ -65,7 +65,7 @@ func summarize(run *view.Run) summary {
 	return s
 }
 
-// countOperations returns "950 acknowledged, 12 without an answer", without the reads that the harness makes at the end.
+// countOperations returns a text such as "950 acknowledged, 12 without an answer". The harness's final reads are not counted.
 func countOperations(run *view.Run) string {
 	counts := map[load.Outcome]int{}
 	for _, op := range run.Operations {
@@ -87,7 +87,7 @@ func countOperations(run *view.Run) string {
 	return strings.Join(parts, ", ")
 }
 
-// shownLost is how many lost writes of a group are shown at once.
+// shownLost is how many lost writes of a group are visible before the reader expands the list.
 const shownLost = 5
 
 var functions = template.FuncMap{

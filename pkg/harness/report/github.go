@@ -26,7 +26,7 @@ func (t *Terminal) Annotate(results []scenario.Result) {
 	}
 }
 
-// escapeCommand escapes the text of a workflow command, which ends with the line.
+// escapeCommand escapes the text of a workflow command. An unescaped newline would end the command.
 func escapeCommand(s string) string {
 	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace(s)
 }
@@ -36,7 +36,8 @@ func escapeProperty(s string) string {
 	return strings.NewReplacer(":", "%3A", ",", "%2C").Replace(escapeCommand(s))
 }
 
-// WriteMarkdown writes the results for the summary of a step on GitHub. Scenarios that passed are folded. where is the report of the run.
+// WriteMarkdown writes the results for the summary of a step on GitHub. Scenarios that passed are folded. The argument where is the path of
+// the run's report.
 func WriteMarkdown(w io.Writer, results []scenario.Result, where string) error {
 	var text strings.Builder
 	rows := map[check.Verdict]*strings.Builder{check.Fail: {}, check.Unknown: {}, check.Pass: {}}

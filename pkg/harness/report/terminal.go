@@ -130,12 +130,12 @@ func (t *Terminal) verdictLine(r scenario.Result) string {
 	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, oneLine(r.Summary))
 }
 
-// oneLine replaces spaces, line ends and control characters, which may come from a process, by single spaces.
+// oneLine collapses whitespace and control characters into single spaces. The text can contain raw output of a process.
 func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }), " ")
 }
 
-// visible replaces characters that cannot be printed by spaces.
+// visible replaces each unprintable character with a space.
 func visible(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsPrint(r) {
@@ -164,8 +164,8 @@ func (t *Terminal) Warn(text string) {
 	}
 }
 
-// Summary prints a table of all scenarios, unless there was only one, and how many have each verdict. With Style.Brief, the caller
-// prints a table of its own. where is the folder of the run, or its report.
+// Summary prints a table of all scenarios, then the count of each verdict. It omits the table for a single scenario and with Style.Brief.
+// The argument where is the path of the run's folder or report.
 func (t *Terminal) Summary(results []scenario.Result, where string, took time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

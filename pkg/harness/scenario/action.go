@@ -18,14 +18,14 @@ type action interface {
 // stepAction is an action that a step can do.
 type stepAction interface {
 	action
-	// do carries the action out. It returns the nodes that get the name in the step's `as` key.
+	// do carries the action out. It returns the nodes that it picked, so that the step's `as` key can name them.
 	do(ctx context.Context, r *run, st *Step) ([]string, error)
 }
 
 // triggerAction is an action that a trigger can do.
 type triggerAction interface {
 	action
-	// changes returns the changes at the proxy. If they add a fault, name is its name and lasts is its duration (0: unlimited).
+	// changes returns the changes to make at the proxy. Any fault that they add gets the given name and the duration lasts (0: unlimited).
 	changes(ctx context.Context, r *run, st *Step, name string, lasts Duration) (chaos.Changes, error)
 }
 

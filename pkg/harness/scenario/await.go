@@ -54,7 +54,7 @@ type exited struct {
 	Saying string   `yaml:"saying"` // text that the exit status or the last line of standard error must contain
 }
 
-// mark is the state just before the last step that changed something.
+// mark is the baseline from which an await counts operations, terms and so on. A step sets it just before changing the cluster.
 type mark struct {
 	ok       int // operations acknowledged
 	snapshot cluster.Snapshot
@@ -164,8 +164,8 @@ func lastBy(conditions []condition, now cluster.Snapshot) []string {
 	return nil
 }
 
-// lastLogIndex returns the highest index in the log of a running node. A killed node can have more entries on disk than its event log
-// shows, but not more than the running nodes have.
+// lastLogIndex returns the highest index in the log of a running node. This is an upper bound for the log of a killed node, which can have
+// more entries on disk than its event log shows.
 func (r *run) lastLogIndex(ctx context.Context) (uint64, error) {
 	last := 0.0
 	for _, n := range r.nodes(isRunning) {

@@ -13,8 +13,8 @@ import (
 // conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. The parameter since is the
 // state from which counts start. last is the highest log index when the wait begins. p resolves selectors.
 //
-// Only running nodes count, because the last report of any other node is out of date. behind and compacted.past are exceptions: a log
-// does not change while its node is not running.
+// Only running nodes count, because the last report of any other node is out of date. The conditions `behind` and `compacted.past` are
+// exceptions: a log does not change while its node is not running.
 func (a *await) conditions(since cluster.Snapshot, last uint64, p pool) ([]condition, error) {
 	c := conditionList{since: since, pool: p}
 	c.add(a.Terms > 0, mayHappen, fmt.Sprintf("%d new terms", a.Terms), func(now cluster.Snapshot) bool {
@@ -72,10 +72,10 @@ type condition struct {
 	what       string // as in "timed out after 5s waiting for …"
 	mustHappen bool   // a correct cluster always meets the condition, so a timeout fails the run
 	holds      func(now cluster.Snapshot) bool
-	by         func(now cluster.Snapshot) string // returns the node that meets it, "" if none does; nil unless one node is enough
+	by         func(now cluster.Snapshot) string // set only if one node is enough to meet the condition; returns that node, or ""
 }
 
-// conditionList collects the conditions that the file contains.
+// conditionList collects the conditions that one await step sets.
 type conditionList struct {
 	since cluster.Snapshot
 	pool  pool
@@ -113,7 +113,7 @@ func (c *conditionList) one(s Selector, must bool, what string, meets func(now c
 	c.all = append(c.all, condition{s.String() + " " + what, must, func(now cluster.Snapshot) bool { return by(now) != "" }, by})
 }
 
-// every adds a condition that all nodes must meet, while they run.
+// every adds a condition that holds when all selected nodes are running and meet it.
 func (c *conditionList) every(s Selector, must bool, what string, meets func(now, before cluster.View) bool) {
 	nodes := c.nodes(s)
 	c.add(s.given(), must, s.String()+" "+what, func(now cluster.Snapshot) bool {

@@ -81,7 +81,8 @@ func (d *disk) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 	return nodes, r.cluster.SetDisk(nodes, d.fault())
 }
 
-// end makes the disks healthy. It restarts nodes whose disk may have returned an error, because a program may stop serving after one.
+// end makes the disks healthy. It restarts nodes whose disk may have returned an error, because a program may stop serving after a disk
+// error.
 func (d *disk) end(ctx context.Context, r *run, e *entry) error {
 	hits, err := r.cluster.DiskHits(e.Nodes)
 	if err != nil {

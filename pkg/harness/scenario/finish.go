@@ -53,8 +53,8 @@ func (r *run) recover(ctx context.Context) error {
 			return err
 		}
 	}
-	// For systems other than raftnode, the load still runs during this wait. Their leaders may append no no-op entry, and then commit old
-	// entries only together with a new write.
+	// For systems other than raftnode, the load still runs during this wait. A new leader that does not append a no-op entry needs a
+	// client's write to commit the entries of earlier terms.
 	if r.o.System.ShowsCommit() {
 		err := r.cluster.Await(ctx, "all members", r.caughtUp())
 		if err != nil {
@@ -64,7 +64,7 @@ func (r *run) recover(ctx context.Context) error {
 	return r.drain(ctx)
 }
 
-// caughtUp returns a condition: every member has committed what is committed now.
+// caughtUp returns a condition: every member has reached the highest commit index known at the time of this call.
 func (r *run) caughtUp() func(cluster.Snapshot) bool {
 	now, members := r.cluster.Snapshot(), r.nodes(isRunning)
 	if r.o.System.IsRaftnode() {

@@ -40,7 +40,7 @@ type entry struct {
 	term   uint64   // the highest term at the beginning
 }
 
-// beginOnNodes enters a fault of processes in the ledger, just before it begins. It returns the nodes that the selector means.
+// beginOnNodes picks nodes and records a process fault for them in the ledger. Call it just before injecting the fault.
 func (r *run) beginOnNodes(ctx context.Context, st *Step, s Selector, from candidates) ([]string, *entry, error) {
 	nodes, err := r.pick(ctx, st, s, from)
 	if err != nil {
@@ -50,7 +50,7 @@ func (r *run) beginOnNodes(ctx context.Context, st *Step, s Selector, from candi
 	return nodes, e, err
 }
 
-// begin enters the fault of a step in the ledger, just before it begins. target describes what it acts on.
+// begin records a step's fault in the ledger. Call it just before injecting the fault. target describes what the fault acts on.
 func (r *run) begin(ctx context.Context, st *Step, target string, nodes []string, f proxyFault) (*entry, error) {
 	var counts hits
 	if len(f.links) > 0 {
@@ -158,8 +158,8 @@ func (l *ledger) endedBy(by ending) []*entry {
 	return slices.DeleteFunc(l.open(), func(e *entry) bool { return e.action.endedBy() != by })
 }
 
-// back notes that nodes run again. It returns the faults that are over because of that. A restart also ends the pause of a node,
-// because the new process is not paused.
+// back records that nodes are running again. It returns the faults whose nodes have now all come back. A restart also ends the pause of a
+// node, because the new process is not paused.
 func (l *ledger) back(by ending, nodes []string) []*entry {
 	var over []*entry
 	if by == byRestart {

@@ -138,7 +138,7 @@ func forMessageOn(l cluster.Link, changes chaos.Changes) (chaos.Changes, error) 
 	return made, err
 }
 
-// In the changes of a trigger, these are the link that carries the message, and the link back.
+// In the changes of a trigger, these placeholders stand for the link of the matching message and for the opposite link.
 const (
 	wordLink    = "$link"
 	wordReverse = "$reverse"

@@ -65,7 +65,7 @@ func (m *members) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 // memberChange is a change of members that a step asks for.
 type memberChange struct {
 	add, remove []string
-	since       uint64 // index of the configuration before it
+	since       uint64 // index of the configuration before the change
 }
 
 func (c memberChange) body() []byte {
@@ -125,7 +125,7 @@ func (r *run) leaderURL(attempt int) string {
 	return r.anyURL(attempt)
 }
 
-// request repeats the request for a change until a node answers that it is complete, or that it is not valid.
+// request repeats the request for a change until a node answers that the change is complete or invalid.
 func (r *run) request(ctx context.Context, c memberChange, url func(attempt int) string) error {
 	client := newClient()
 	defer client.CloseIdleConnections()

@@ -14,10 +14,10 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// shownMessages is the number of messages before a failure that the result shows.
+// shownMessages limits Result.Messages, the last messages sent before the first failure.
 const shownMessages = 12
 
-// message is a call between two nodes, as the calling node has written it to its file.
+// message is a call between two nodes, as logged by the calling node (see cluster.Endpoint.Messages).
 type message struct {
 	Mono int64  `json:"mono"` // when it was sent
 	From string `json:"from"`
@@ -25,7 +25,7 @@ type message struct {
 	Text string `json:"text"`
 }
 
-// messagesBefore returns the last messages that were sent before the first failure, if the nodes write their messages.
+// messagesBefore returns the last messages that were sent before the first failure, if the nodes log their messages.
 func (r *run) messagesBefore(findings []check.Finding) ([]string, error) {
 	failure := int64(0)
 	for _, f := range findings {

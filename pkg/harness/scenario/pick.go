@@ -68,7 +68,7 @@ func (r *run) pool(from candidates) pool {
 	return pool{nodes: r.cluster.Nodes(), voters: r.voters(now), eligible: r.nodes(from), leader: now.Leader(), bound: r.bound}
 }
 
-// voters returns the nodes whose majority decides: the voters of the newest committed configuration or, before there is one, the first
+// voters returns the nodes whose majority decides: the voters of the newest committed configuration or, if there is none yet, the initial
 // members.
 func (r *run) voters(s cluster.Snapshot) []string {
 	if c := s.Configuration(); len(c.Members) > 0 {

@@ -57,8 +57,8 @@ func (r *run) firstCatch(findings []check.Finding) *Caught {
 }
 
 // obstacle returns the finding that explains why a run could not show its planted bug: the cluster did not start, a step failed, the load
-// or a fault was too weak, the named checks had nothing to judge, or a node noticed its bug itself and ended before it could do harm. nil:
-// the run could show the bug.
+// or a fault was too weak, the named checks had nothing to judge, or a node noticed its bug itself and ended before it could do harm. It
+// returns nil if there is no such finding.
 func obstacle(findings []check.Finding, named []string) *check.Finding {
 	for i, f := range findings {
 		switch {

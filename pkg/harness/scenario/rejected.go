@@ -3,7 +3,8 @@ package scenario
 import "strings"
 
 // rejected reports err, a validation error of package chaos, as a mistake in v. Such an error begins with the name of a field. The
-// mistake is shown at the key of that field. The key is searched in v, and then under each key listed in within.
+// mistake is shown at the key of that field. rejected looks for that key in v first, and then in the nested mappings that the parameter
+// within names.
 func (v value) rejected(err error, within ...string) {
 	if err == nil {
 		return

@@ -110,7 +110,7 @@ type run struct {
 	witness  *witness.Report // nil: not known
 
 	proxyExited bool
-	starvedFor  time.Duration // longest total wait of a process for a processor within one election timeout
+	starvedFor  time.Duration // most time that a process spent waiting for a CPU within one election timeout
 
 	mu       sync.Mutex // guards progress, observer
 	progress Progress
@@ -298,7 +298,7 @@ func (r *run) unwatch() {
 
 const progressInterval = 200 * time.Millisecond
 
-// reportProgress tells the caller and the observer how far the run is, until stop is called.
+// reportProgress passes the run's progress to Options.Progress and the observer, until stop is called.
 func (r *run) reportProgress() (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var done sync.WaitGroup
@@ -329,7 +329,7 @@ func (r *run) reportProgress() (stop func()) {
 	}
 }
 
-// addFinding adds a finding of the runner itself.
+// addFinding adds a finding that comes from this package, not from package check.
 func (r *run) addFinding(name string, v check.Verdict, err error) {
 	r.log.Warn("finding", "check", name, "verdict", v, "err", err)
 	if isLate(err) {

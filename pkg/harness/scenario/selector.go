@@ -25,7 +25,7 @@ const (
 	targetMajority  = "majority"  // the smallest number of voters that is a majority
 )
 
-// In a trigger, these are the source and the target of the link that carries the message.
+// In a trigger, these placeholders stand for the calling node and the called node on the link of the matching message.
 const (
 	targetSource = "$source"
 	targetTarget = "$target"

@@ -87,7 +87,7 @@ func slowestScrape(samples map[string][]observe.Sample) time.Duration {
 	return slowest
 }
 
-// leastStarvation is the shortest time without a processor that counts. Pauses of the Go runtime are shorter.
+// leastStarvation is the shortest wait for a processor that counts as starvation. It is longer than the Go runtime's own pauses.
 const leastStarvation = 50 * time.Millisecond
 
 func (r *run) electionTimeout() time.Duration {

@@ -87,7 +87,8 @@ func (st *Step) validateAs(v value) {
 	v.file.bound = append(v.file.bound, st.As)
 }
 
-// namesStep checks that an earlier step has this name and satisfies possible. action describes such steps in the error message.
+// namesStep checks that an earlier step has this name, and that possible returns true for that step. The parameter action describes such
+// steps in the error message.
 func (v value) namesStep(name, action string, possible func(*Step) bool) {
 	if !slices.ContainsFunc(v.file.steps, func(st *Step) bool { return st.Name == name && possible(st) }) {
 		v.Unresolved("no earlier step with %s has the name %q", action, name)
@@ -115,7 +116,7 @@ func (r *run) timeline(ctx context.Context) error {
 }
 
 // pauseBefore returns the pause before step i, for people who watch the run. It pauses only between an await and another action, and not
-// after an await for a trigger. Elsewhere a later step could miss the event that it waits for.
+// after an await for a trigger. A pause anywhere else could make a later step miss the event that it waits for.
 func (r *run) pauseBefore(i int) time.Duration {
 	if i == 0 || r.s.Timeline[i].key == "await" {
 		return 0

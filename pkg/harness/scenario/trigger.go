@@ -80,7 +80,7 @@ func (t *trigger) change(name string, on chaos.Targets, do chaos.Changes) chaos.
 	}
 }
 
-// do adds the trigger. In the ledger, its fault lasts from now on, on all links that it can affect.
+// do adds the trigger. The ledger counts it as an active fault at once, before it fires, on every link that it can affect.
 func (t *trigger) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 	on, err := t.When.targets(ctx, r, st)
 	if err != nil {

@@ -19,7 +19,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Findings of the runner itself. All but start can catch a planted bug.
+// Names of findings that come from this package, not from package check. expect_fail may list any of them except "start".
 const (
 	findStart    = "start"
 	findTimeline = "timeline"

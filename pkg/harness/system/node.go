@@ -7,7 +7,7 @@ import (
 
 // Node is what the harness needs to run one node. All placeholders are replaced.
 type Node struct {
-	Program  string // a name without a slash is looked up
+	Program  string // a path, or a bare name that the harness must look up
 	Args     []string
 	Env      []string          // NAME=value
 	Files    map[string]string // text by name, relative to the node's folder

@@ -132,8 +132,8 @@ func (s *System) FirstPeer() string {
 	return s.Peer[0]
 }
 
-// SharesAddress reports whether all nodes use the same address to reach a given node. The caller of a connection can then be identified
-// only by its process.
+// SharesAddress reports whether all nodes use the same address to reach a given node. The address then does not show which node opened a
+// connection; only the connecting process does.
 func (s *System) SharesAddress() bool {
 	for _, l := range s.Lists {
 		if strings.Contains(l.Each, "${"+valueLink+".") {
@@ -143,7 +143,7 @@ func (s *System) SharesAddress() bool {
 	return len(s.Peer) > 0 && !s.Redirect
 }
 
-// ShowsLeader reports whether the state of a node says if it leads.
+// ShowsLeader reports whether the harness can tell from a node's status or events that the node is the leader.
 func (s *System) ShowsLeader() bool { return s.shows(func(st Status) string { return st.Leader }) }
 
 // ShowsTerm reports whether the state of a node contains its term.

@@ -24,11 +24,11 @@ type Cluster struct {
 	First int     // number of first members
 	// Address returns the address under which other nodes reach a peer port of a node.
 	Address func(to, port string) string
-	// Link returns the address at which the node from reaches a peer port of the node to. No other node uses this address.
+	// Link returns the address that one node (from) dials to reach a peer port of another (to). No other node uses this address.
 	Link func(from, to, port string) string
 }
 
-// DataDir returns the folder of a node in which it must keep its data. Faults of disks act on it.
+// DataDir returns the folder in which the node must keep its data. Disk faults apply to this folder.
 func (p Place) DataDir() string { return p.Dir + "/data" }
 
 // The placeholders, without those of ports.

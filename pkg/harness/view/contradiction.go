@@ -60,7 +60,8 @@ func (r *reader) sources(c Contradiction) []Operation {
 	return writes
 }
 
-// onlyTokens keeps the appended tokens that are in telling, and replaces each run of other tokens by "…".
+// onlyTokens shortens a value that was built by appends. It keeps each token for which telling[token] is true, and replaces each run of
+// other tokens by "…".
 func onlyTokens(value string, telling map[string]bool) string {
 	text := ""
 	for token := range strings.SplitAfterSeq(value, ";") {

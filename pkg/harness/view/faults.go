@@ -76,7 +76,7 @@ func plural(text string, nodes []string) string {
 	return strings.Replace(text, list(nodes)+" was ", list(nodes)+" were ", 1)
 }
 
-// touched returns the nodes to which a fault happened.
+// touched returns the nodes that a fault affected. For a partition into two groups, it returns the smaller group.
 func (r *reader) touched(f *Fault) []string {
 	if alone, _ := r.cutOff(f); f.Kind == check.FaultPartition && len(alone) > 0 {
 		return alone

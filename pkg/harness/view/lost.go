@@ -64,8 +64,8 @@ func (r *reader) lastSeen(op Operation) string {
 	return seen
 }
 
-// held says until when a node had an entry; "" if it never had it. last reports whether the entry was still in the node's log when its
-// last process ended.
+// held describes how long an entry stayed in a node's log, as in "until the end". The text is "" if the node never had the entry. last is
+// true if the entry was still there when the node's final process ended.
 func (r *reader) held(node string, index, term uint64) (text string, last bool) {
 	holds := false
 	events := r.events[node]

@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// maxMoments bounds the course of a run. If there are more moments, those around the failure are kept.
+// maxMoments limits the length of Run.Course. If there are more moments, those around the failure are kept.
 const maxMoments = 40
 
 // Moment is one step in the course of a run, for a reader who does not know the project.
@@ -84,7 +84,7 @@ func (r *reader) shortLogs(f *Fault, failed *Check) string {
 	return fmt.Sprintf(". Their logs ended at entry %s, but writes up to entry %d had been acknowledged", list(ends), acknowledged)
 }
 
-// around leaves out the moments that are far from the failure, or from the beginning if there is none.
+// around returns at most maxMoments moments: those around the failure, or the first ones if nothing failed at a known time.
 func (r *reader) around(all []Moment, failed *Check) []Moment {
 	if len(all) <= maxMoments {
 		return all

@@ -127,8 +127,8 @@ func (b *laneBuilder) down(last, next int64) {
 	b.node.Applied = append(b.node.Applied, Point{at, -1})
 }
 
-// exit returns when a process ended. last is the time of its last event, and next is the time of the next start, or 0. If no fault killed
-// it and no exit was seen, the result is last, or the end of the run for a process that was still running.
+// exit returns the time at which a node's process ended. last is the time of its last event, and next is the time of the next start, or 0.
+// If no kill or exit was recorded, the result is the time of the last event, or the end of the run if the process was still running.
 func (r *reader) exit(node string, last, next int64) int64 {
 	ended := last
 	if events := r.events[node]; next == 0 && events[len(events)-1].Event != observe.EventStop {
@@ -147,7 +147,7 @@ func (r *reader) exit(node string, last, next int64) int64 {
 	return ended
 }
 
-// exits returns when a node exited by itself.
+// exits returns the times at which a node exited by itself.
 func (r *reader) exits(node string) []int64 {
 	for _, f := range r.result.Findings {
 		if f.Check == "node-exit" && f.Node == node {

@@ -36,7 +36,7 @@ type Run struct {
 	Acknowledged  map[string]int `json:"acknowledged"` // operations by kind
 	Elections     []Election     `json:"elections"`
 	Operations    []Operation    `json:"operations"`              // by the time of their call
-	Sampled       int            `json:"sampled"`                 // Operations has 1 in Sampled acknowledged operations, and all others
+	Sampled       int            `json:"sampled"`                 // n: Operations keeps only every n-th of the acknowledged ones
 	Lost          []LostWrite    `json:"lost,omitempty"`          // by time
 	Contradiction *Contradiction `json:"contradiction,omitempty"` // nil: the clients' operations can be explained, or were not judged
 	Messages      []Message      `json:"messages"`                // between the nodes, by time

@@ -133,7 +133,7 @@ func (r *reader) forgot(node string, at time.Duration) int {
 }
 
 // causeOfLoss returns the fault that best explains the loss of writes acknowledged between first and last. It ignores faults that ended
-// before first, and chooses the most destructive of the rest.
+// before that period, and chooses the most destructive of the rest.
 func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
 	destructive := []string{check.FaultPower, "wipe", check.FaultKill, check.FaultRestart, check.FaultDisk, check.FaultPartition, check.FaultPause}
 	var best *Fault
@@ -188,7 +188,7 @@ func (r *reader) newestBefore(read Operation) *Operation {
 	return newest
 }
 
-// unexplained picks from ops the operation whose response is wrong. A failed linearizability check lists it first.
+// unexplained picks from ops the operation whose response is wrong. A failed linearizability check lists that operation first.
 func unexplained(failed Check, ops []Operation) Operation {
 	i := slices.IndexFunc(ops, func(op Operation) bool { return op.ID == failed.Operations[0] })
 	return ops[max(i, 0)]

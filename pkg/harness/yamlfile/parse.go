@@ -49,7 +49,7 @@ func (v Value) Load(into any) {
 // checkKeys reports unknown and repeated keys in n, which will be read into type t. If t is nil, every key is allowed.
 func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 	if t != nil {
-		n = resolve(n) // an alias can contain itself, and only a known type ends the recursion
+		n = resolve(n) // only with a known type: otherwise an alias that contains itself would recurse forever
 	}
 	for t != nil && t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -97,7 +97,7 @@ type key struct {
 	holds reflect.Type // type of the value; nil for a key from Extended.MoreKeys
 }
 
-// keysOf returns the keys of a mapping that is read into t; none if it can have every key.
+// keysOf returns the keys allowed in a mapping that is read into t, or nil if any key is allowed.
 func keysOf(t reflect.Type) []key {
 	if t == nil || t.Kind() != reflect.Struct {
 		return nil

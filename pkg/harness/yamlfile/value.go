@@ -148,7 +148,7 @@ func (v Value) Between(n, least, most int) {
 	}
 }
 
-// OneOf checks that word is in known. what describes the words in the error.
+// OneOf reports a mistake unless known contains word. The argument what is the noun for the message, such as "driver".
 func OneOf[T ~string](v Value, what string, word T, known []T) {
 	if !slices.Contains(known, word) {
 		v.Wrong("unknown %s %q: choose from %s", what, word, Join(known))

@@ -86,7 +86,7 @@ func (c *Client) broken(address string, err error, again bool) error {
 	switch {
 	case answered, errors.Is(err, wire.ErrFrameTooLarge), errors.Is(err, wire.ErrUnencodable):
 		return err
-	case errors.Is(err, wire.ErrClientClosed): // the next try fails at once, and call reports whether the outcome is unknown
+	case errors.Is(err, wire.ErrClientClosed): // the retry fails at once; Client.call then adds ErrOutcomeUnknown if needed
 		return &temporary{err, !unsent}
 	}
 	c.moveOn(address, "") // so that the next call does not wait for the same frozen node

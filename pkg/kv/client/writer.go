@@ -44,7 +44,7 @@ func (w Writer) revision(ctx context.Context, method string, args *api.Args) (ui
 }
 
 // Session makes writes that take effect exactly once, however often they must be sent. It makes one write at a time. The
-// cluster forgets a session that is not used for long (raftnode --session-ttl).
+// cluster forgets a session that has been idle for too long (raftnode --session-ttl).
 type Session struct {
 	Writer
 	client *Client

@@ -78,7 +78,7 @@ func (c *Client) Do(ctx context.Context, r Request) (*http.Response, error) {
 	}
 }
 
-// repeatable is an error of a request that had no effect and may succeed soon.
+// repeatable wraps an error after which a retry is safe and may succeed: the request had no effect.
 type repeatable struct{ error }
 
 // toAny tries the nodes in order. It goes on after an answer such as "no leader", because that node may be cut off from the others.
@@ -99,7 +99,7 @@ func (c *Client) toAny(ctx context.Context, r Request) (*http.Response, error) {
 	return nil, cmp.Or(refused, unreachable)
 }
 
-// follow sends a request to a node, and then to the leader if the node names it.
+// follow sends a request to a node, and then follows redirects to the leader.
 func (c *Client) follow(ctx context.Context, base string, r Request) (*http.Response, error) {
 	at := strings.TrimSuffix(base, "/") + r.Path
 	for redirects := 0; ; redirects++ {

@@ -4,6 +4,6 @@
 //	response, err := c.Do(ctx, httpclient.Request{Method: "PUT", Path: httpclient.KeyPath("greeting"), Body: []byte("hello")})
 //
 // A [Client] uses the first node that can be reached, follows redirects to the leader, and takes the token along. It repeats a
-// request only if the node says that it had no effect, or if nothing was sent. After any other error the outcome is unknown, and the
-// error says so.
+// request only if the node says that the request had no effect, or if nothing was sent. After any other error the outcome is unknown, and
+// the error says so.
 package httpclient

@@ -14,7 +14,8 @@ type State struct {
 	CommitIndex  protocol.Index  `json:"commit_index"`
 	AppliedIndex protocol.Index  `json:"applied_index"`
 	Lag          protocol.Index  `json:"lag"` // entries that are committed in the cluster and not applied here; Judge sets it
-	// ContactMS is the time since the leader's last request, or on a leader since a majority last replied. Nil: none yet.
+	// ContactMS is the time since the leader's last request. On a leader, it is the time since a majority last replied. It is nil before
+	// the first contact.
 	ContactMS     *int64 `json:"contact_ms"`
 	DiskFreeBytes int64  `json:"disk_free_bytes"`
 	DiskFull      bool   `json:"disk_full"`     // it refuses writes, because the disk has too little space

@@ -4,5 +4,5 @@
 // and connections only to the node.
 //
 // The script asks for the page again every second, and changes what is different. So nothing flickers, and selected text stays selected.
-// If the node does not answer, the page says since when. Without scripts, the browser reloads the page.
+// If the node does not answer, the page shows the age of its data. With scripts disabled, the browser reloads the whole page.
 package page

@@ -47,7 +47,7 @@ func Wanted(r *http.Request) bool { return strings.Contains(r.Header.Get("Accept
 type view struct {
 	Title  string
 	State  string // "good", "warning" or "bad": the colour
-	Reason string // why there is nothing else to show
+	Reason string // why the request was refused; shown instead of the cluster
 
 	overview.Cluster
 	Self *overview.Node

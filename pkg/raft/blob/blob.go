@@ -19,7 +19,7 @@ import (
 // ErrForeign means that the saved state was not written by a Disk, or that state and snapshot were not saved together.
 var ErrForeign = errors.New("the saved bytes are not a replica's state")
 
-// Persister stores the last saved state and snapshot. Neither it nor the Disk changes a slice after it was passed.
+// Persister stores the last saved state and snapshot. The Persister and the Disk share the slices, so neither may modify them.
 type Persister interface {
 	// Save replaces both atomically: after a crash both are the new ones, or both are the old ones.
 	Save(state, snapshot []byte)

@@ -10,7 +10,7 @@ import (
 )
 
 // ChunkReader fills the InstallSnapshot requests to one peer with data. It keeps the snapshot open between two chunks, so
-// that it can be sent to the end after a newer one has replaced it. Its methods may be called from any goroutine.
+// that the transfer can finish even if a newer snapshot replaces this one. Its methods may be called from any goroutine.
 type ChunkReader struct {
 	snapshots  Snapshots
 	chunkBytes int

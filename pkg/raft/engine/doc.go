@@ -11,7 +11,7 @@
 //	worker            its jobs
 //	DiskWriter        append batches to the log; many proposals share one sync
 //	Applier           apply committed entries, restore a snapshot, capture a snapshot in memory
-//	SnapshotWriter    write it to disk while entries are applied
+//	SnapshotWriter    write the captured snapshot to disk while entries are applied
 //	SnapshotReceiver  store the chunks of a leader's snapshot
 //	LogReader         read entries that have left memory, for slow followers and after a restart
 //

@@ -15,8 +15,8 @@ type Parts struct {
 	Log          Log       // nil: the whole log stays in memory
 	Snapshots    Snapshots // nil: the member neither takes nor receives snapshots, and never compacts its log
 	StateMachine StateMachine
-	// Applied is called after entries were applied, with the last one. Storage may remember it for the next start; see
-	// protocol.Node.Recommit. It must not block. nil: nothing remembers it.
+	// Applied is called with the position of the last applied entry. Storage can save the position for the next start; see
+	// protocol.Node.Recommit. Applied must not block. It can be nil.
 	Applied func(protocol.Position)
 }
 
@@ -173,8 +173,8 @@ type Snapshots interface {
 	// SaveSnapshot stores the data that write produces. Once the snapshot is durable, it returns the metadata with size and checksum
 	// filled in. An error is fatal for the member, unless it wraps syscall.ENOSPC: then nothing was stored.
 	SaveSnapshot(at protocol.SnapshotMeta, write func(io.Writer) error) (protocol.SnapshotMeta, error)
-	// ReceiveSnapshot stores a chunk of a leader's snapshot if it directly follows the part already stored. The next chunk must begin at
-	// next. complete reports that the whole snapshot is durable and matches its checksum. An error is fatal for the member.
+	// ReceiveSnapshot stores a chunk of a leader's snapshot if it directly follows the part already stored. It returns the offset of the
+	// next chunk, and whether the whole snapshot is durable and matches its checksum. An error is fatal for the member.
 	ReceiveSnapshot(meta protocol.SnapshotMeta, offset int64, data []byte) (next int64, complete bool, err error)
 	// OpenSnapshot opens a stored snapshot, which stays readable until it is closed. The error wraps fs.ErrNotExist if a
 	// newer snapshot has replaced it.

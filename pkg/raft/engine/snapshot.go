@@ -28,9 +28,9 @@ func (e *Engine) snapshotDue() bool {
 	return ok
 }
 
-// snapshotRatio limits how often snapshots are taken: the log must first grow by this many times the size of the last snapshot. So
-// snapshots of a state with a steady size are less than a tenth of all bytes written. In return the log takes up to ten times the space of
-// the state.
+// snapshotRatio limits how often snapshots are taken: the log must first grow by this many times the size of the last snapshot. So if the
+// state's size is steady, snapshots make up less than a tenth of all bytes written. The cost is that the log takes up to ten times the
+// space of the state.
 const snapshotRatio = 10
 
 // logIsLong reports whether the log has grown enough for a new snapshot. applied counts the entries applied since the last snapshot.

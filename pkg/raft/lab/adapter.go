@@ -20,8 +20,8 @@ type Raft struct {
 	kill    func()
 }
 
-// Make starts server me from the state in persister. peers has one Caller per server. change adjusts the options, for a suite that
-// expects other timers. Make panics if the saved state is invalid, because the suite's signature has no error.
+// Make starts server me from the state in persister. peers has one Caller per server. The functions in change adjust the options, for a
+// suite that expects other timers. Make panics if the saved state is invalid, because the suite's signature has no error.
 func Make[C Caller](peers []C, me int, persister Persister, applyCh chan ApplyMsg, change ...func(*raft.Options)) *Raft {
 	register(
 		protocol.AppendEntriesRequest{}, protocol.AppendEntriesReply{}, protocol.RequestVoteRequest{}, protocol.RequestVoteReply{},
@@ -95,7 +95,7 @@ type host struct {
 	applyCh chan<- ApplyMsg
 }
 
-// Call implements raft.Transport. A call that the network still holds when ctx ends goes on; its reply is ignored.
+// Call implements raft.Transport. If ctx ends first, the suite's RPC continues in the background and its reply is ignored.
 func (h *host) Call(ctx context.Context, to protocol.NodeID, body protocol.Body, written func()) (protocol.Body, error) {
 	written()
 	var reply Message

@@ -21,8 +21,8 @@
 //     commands are small. Entries that the snapshot covers are not saved.
 //   - A snapshot on the apply channel never takes a running service back to an older state.
 //   - Snapshot returns when the snapshot is saved. It ignores a snapshot that is not newer than the last one.
-//   - When Kill returns, nothing is saved, sent or applied any more, and the apply channel is closed. Calls that the network
-//     still holds go on, and their results are ignored.
+//   - When Kill returns, nothing is saved, sent or applied any more, and the apply channel is closed. RPCs in flight
+//     continue, and their results are ignored.
 //
 // # What it does not do
 //

@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// This file has the suite's types and codec. For another suite, replace them by its own.
+// This file has the suite's types and codec. To use another test suite, replace them with that suite's definitions.
 
 // Caller calls the methods of one server. Call reports whether it has filled reply. It may take seconds to fail.
 type Caller interface {

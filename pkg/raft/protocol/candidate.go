@@ -52,7 +52,7 @@ func (n *Node) openCampaign(preVote bool, reason string) {
 		asked: make(map[uint64]NodeID), votes: make(map[NodeID]bool), known: make(map[NodeID]Identity),
 	}
 	if n.suspect {
-		// The leader's connection ended, so it is most likely dead and the network works. After a split vote the next try
+		// The leader's connection ended, so most likely the leader is dead and the network works. After a split vote the next try
 		// need not wait for a whole timeout.
 		n.setElectionTimer(n.opts.ElectionTimeout/4, n.opts.ElectionTimeout/2)
 	} else {

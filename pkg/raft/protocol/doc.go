@@ -5,8 +5,8 @@
 //
 // Each input is a method of [Node]: the time, a request, a reply, a proposal, "saved up to here". Most return an [Output]:
 //
-//   - Persist must be saved, in the order of its numbers; report it with [Node.Persisted].
-//   - Send may be sent now. The node holds back every message that depends on unsaved state, so no caller can break this rule.
+//   - Persist is a numbered batch to save. Save the batches in order, and report them with [Node.Persisted].
+//   - Send has the messages to send now. The node itself holds back every message that depends on unsaved state.
 //   - Chunks are parts of a leader's snapshot to store; report each with [Node.ChunkStored].
 //   - Reads, Transfer and Change are results of calls that have ended.
 //   - Events say what happened, in order, for logs and checks.

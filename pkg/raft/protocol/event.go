@@ -38,7 +38,7 @@ type VoteDecided struct {
 	Decision  VoteDecision
 }
 
-// VoteCast is emitted when a vote is durable, before its reply may leave.
+// VoteCast is emitted when a vote is durable, before the reply that grants it is sent.
 type VoteCast struct {
 	Term      Term
 	Candidate NodeID
@@ -76,7 +76,7 @@ type EntriesCommitted struct {
 // DiskFull is emitted when this node starts or stops refusing proposals because its disk is nearly full.
 type DiskFull struct {
 	Full          bool
-	Free, Reserve int64 // bytes: it refuses proposals while Free is less than Reserve
+	Free, Reserve int64 // in bytes; the node refuses proposals while Free is less than Reserve
 }
 
 // HeartbeatMerged is emitted when a new commit index must wait for the next heartbeat, because of the limit on heartbeats.

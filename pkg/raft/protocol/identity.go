@@ -49,7 +49,7 @@ func (n *Node) directoryOf(id NodeID) string {
 }
 
 // misdirected rejects a request that is meant for a different data directory. If this node is one of the cluster's first voters and its
-// configuration names no directory for it, it has lost its directory and must stop. A node that joins waits until it is added.
+// configuration names no directory for it, it has lost its directory and must stop. A joining node keeps running until it is added.
 func (n *Node) misdirected(m Message) bool {
 	who, to := n.opts.Identity, addressee(m.Body)
 	if to == "" || to == who.Directory {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// Checkpoint is a node's state before an input. Check compares the state after it.
+// Checkpoint is a node's state before an input. Check compares it with the state after the input.
 type Checkpoint struct {
 	hard        HardState
 	role        Role
@@ -19,8 +19,8 @@ func (n *Node) Checkpoint() Checkpoint {
 	return Checkpoint{n.hard, n.role, n.commitIndex, n.lastApplied, n.log}
 }
 
-// Check returns an error if the node breaks a property of Figure 3. before is the state before the last input. It looks only at what
-// that input changed, so call it after every input.
+// Check returns an error if the node breaks a property of Figure 3. Pass the Checkpoint taken before the last input. Check looks only
+// at what that input changed, so call it after every input.
 func (n *Node) Check(before Checkpoint) error {
 	if err := n.checkState(); err != nil {
 		return err

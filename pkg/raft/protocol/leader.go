@@ -70,7 +70,7 @@ func (n *Node) checkQuorum() {
 	n.stepDown(QuorumLost)
 }
 
-// checkDisk makes a leader hand over when its disk hangs: it can acknowledge no write.
+// checkDisk makes a leader give up its leadership when its disk hangs, because the leader then cannot acknowledge writes.
 func (n *Node) checkDisk() {
 	if n.role != Leader || n.opts.DiskTimeout <= 0 || len(n.disk.pending) == 0 {
 		return

@@ -10,7 +10,7 @@ func (n *Node) advanceCommit() {
 		}
 		return n.progress[id].match
 	}, cmp.Compare[Index])
-	// §5.4.2, Figure 8: only entries of the current term commit by counting. Those before them commit with them.
+	// §5.4.2, Figure 8: only entries of the current term commit by counting replicas. Earlier entries commit with them.
 	if term, ok := n.log.term(index); !ok || term != n.hard.Term {
 		return
 	}

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Change starts a change of members. A later Output.Change reports the result. Only one change runs at a time. It need not wait until an
-// entry of this term is committed: with joint consensus, each step needs a majority of the previous configuration, whichever leader
-// starts it. Errors: ErrNotLeader, ErrTransferring, ErrChanging, ErrChange.
+// Change starts a change of members. A later Output.Change reports the result. Only one change runs at a time. A new leader can start
+// one before it has committed an entry of its term: with joint consensus, each new configuration needs a majority of the previous one,
+// whichever leader appends it. Errors: ErrNotLeader, ErrTransferring, ErrChanging, ErrChange.
 func (n *Node) Change(now time.Time, change Change) (Output, error) {
 	n.now = now
 	c := n.config()
@@ -95,7 +95,7 @@ func (n *Node) trackPeers() {
 	for _, id := range n.peers {
 		m, _ := n.config().Member(id)
 		p := n.progress[id]
-		// A peer that was removed and added again starts anew: its data directory may be another one.
+		// A peer that was removed and added again starts anew: it might have a different data directory.
 		if p == nil || !p.removeAt.IsZero() || p.directory != "" && p.directory != m.Directory {
 			p = &progress{state: StateProbe, next: last + 1, limit: n.opts.MaxBatch, contact: n.now}
 			n.progress[id] = p

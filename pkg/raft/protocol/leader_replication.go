@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// maxHeartbeats is how many heartbeats to one peer may be in flight. At most maxChecks of them ask for a consistency check whose reply
-// might have to wait for the peer's sync. So a peer with a slow disk can still reply to one heartbeat.
+// maxHeartbeats is how many heartbeats to one peer may be in flight. At most maxChecks of them check an entry that the peer might still
+// be syncing, which delays the reply. This leaves room for one heartbeat that a peer with a slow disk can answer at once.
 const (
 	maxHeartbeats = 3
 	maxChecks     = 2
@@ -36,7 +36,7 @@ func (n *Node) Replicate(now time.Time, peer NodeID) Output {
 	return n.take()
 }
 
-// ReplicateDeadline returns when Replicate has something to send to a peer if no input comes before; zero: never.
+// ReplicateDeadline returns when Replicate next has something to send to a peer, or zero if that needs another input first.
 func (n *Node) ReplicateDeadline(peer NodeID) time.Time {
 	p := n.progress[peer]
 	switch {
@@ -78,7 +78,7 @@ func (n *Node) sendEntries(peer NodeID, p *progress) {
 		}
 		entries := prefix(n.nextFor(p), limit, min(room, n.opts.MaxBatchBytes))
 		if len(entries) == 0 {
-			return // NextLoad asks for them
+			return // the entries are not in memory; NextLoad will ask for them
 		}
 		size := DataBytes(entries)
 		if p.isNear() && p.count(sentEntries) > 0 && size < smallBatch {
@@ -92,8 +92,8 @@ func (n *Node) sendEntries(peer NodeID, p *progress) {
 	}
 }
 
-// mayHeartbeat reports whether another heartbeat may be sent: the last one has left, and fewer than maxHeartbeats are in
-// flight.
+// mayHeartbeat reports whether another heartbeat may be sent: the last one was written to the connection, and fewer than
+// maxHeartbeats are in flight.
 func (p *progress) mayHeartbeat() bool {
 	for _, f := range p.inflight {
 		if f.kind == sentHeartbeat && !f.written {
@@ -103,7 +103,7 @@ func (p *progress) mayHeartbeat() bool {
 	return p.count(sentHeartbeat) < maxHeartbeats
 }
 
-// heartbeatDue returns when the next heartbeat may leave. It is needed if the peer does not know the commit index, or if
+// heartbeatDue returns when the next heartbeat is due. A heartbeat is needed if the peer does not know the commit index, or if
 // nothing was sent for an interval.
 func (n *Node) heartbeatDue(peer NodeID, p *progress) time.Time {
 	due := n.lastHeartbeat[peer].Add(n.opts.HeartbeatInterval)

@@ -9,7 +9,8 @@ type snapshotTransfer struct {
 	offset int64
 }
 
-// sendSnapshot sends the next chunk to a peer whose next entry is not in the log any more. The caller adds the data.
+// sendSnapshot sends the next chunk to a peer whose next entry is not in the log any more. The request has no data yet:
+// the caller of Replicate adds it.
 func (n *Node) sendSnapshot(peer NodeID, p *progress) {
 	if p.state != StateSnapshot {
 		if p.next >= n.log.first() || n.snapshot.IsZero() || n.snapshotSenders() >= n.opts.MaxSnapshotSenders || n.mustWait(p) {
@@ -61,8 +62,8 @@ func (n *Node) SendsSnapshot(peer NodeID) bool {
 	return p != nil && p.state == StateSnapshot
 }
 
-// chunkFailed handles a chunk that got no reply or was not stored. It is sent again later, unless there is a newer snapshot, or
-// another peer needs one. The follower keeps the chunks that it has.
+// chunkFailed handles a chunk that got no reply or was not stored. The chunk is sent again later, unless there is a newer snapshot or
+// another peer is waiting for a snapshot. The follower keeps the chunks that it has.
 func (n *Node) chunkFailed(p *progress) {
 	if p.state != StateSnapshot {
 		return

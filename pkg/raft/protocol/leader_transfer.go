@@ -10,8 +10,8 @@ type transfer struct {
 	told     bool // TimeoutNow was sent
 }
 
-// Transfer starts to transfer leadership to a voter; empty: to the one with the longest log. A later Output.Transfer reports the result.
-// Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget.
+// Transfer starts to transfer leadership to a voter. If to is empty, it chooses the voter with the longest log. A later Output.Transfer
+// reports the result. Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget.
 func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 	n.now = now
 	switch {
@@ -38,7 +38,7 @@ func (n *Node) scheduleTransferCheck() {
 	}
 }
 
-// mostCaughtUp returns the other voter with the longest log, except those that are being removed; empty: there is none.
+// mostCaughtUp returns the voting peer with the longest log, or "" if there is none. It skips voters that are being removed.
 func (n *Node) mostCaughtUp() NodeID {
 	var best NodeID
 	for _, peer := range n.peers {

@@ -20,7 +20,7 @@ func (n *Node) NextLoad() (load Load, ok bool) {
 		if p.state == StateSnapshot || p.replaced || !n.log.leftMemory(p.next) || after(p.loaded, p.next) != nil {
 			continue
 		}
-		// The one that has waited longest comes first, so that a fast follower does not keep the disk busy for itself alone.
+		// The follower that has waited longest comes first, so that a fast follower cannot take all disk reads.
 		if chosen == nil || p.lastLoad < chosen.lastLoad || p.lastLoad == chosen.lastLoad && peer < load.Peer {
 			chosen, load = p, Load{Peer: peer, First: p.next, Bytes: n.opts.MaxBatchBytes}
 		}

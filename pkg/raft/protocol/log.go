@@ -7,7 +7,7 @@ import (
 	"sort"
 )
 
-// raftLog holds the entries after a position that a snapshot covers, or from index 1. Only the last ones are in memory. For older
+// raftLog holds the entries that have not been compacted into a snapshot. Only the last ones are in memory. For older
 // entries it keeps only where each term ends; storage has the entries themselves. Slices that it has returned stay valid: no entry is
 // ever overwritten in place.
 type raftLog struct {
@@ -192,7 +192,7 @@ func (l *raftLog) release(upTo Index, limit int) {
 // dropFromMemory removes the first entries in memory. It copies the others, so that the memory is freed.
 func (l *raftLog) dropFromMemory(count int) {
 	l.bytes -= LogBytes(l.entries[:count])
-	l.entries = append(make([]Entry, 0, (len(l.entries)-count)*9/4), l.entries[count:]...) // with room until the next release
+	l.entries = append(make([]Entry, 0, (len(l.entries)-count)*9/4), l.entries[count:]...) // room to grow until release runs again
 }
 
 // firstOfTerm returns the first index in the log with the term of the entry at i.

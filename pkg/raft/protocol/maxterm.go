@@ -4,8 +4,8 @@ package protocol
 // higher one. A node that adopted it would have no higher term left for an election.
 const MaxTerm Term = 1 << 62
 
-// emptyBody returns an empty message of the same type, which grants nothing and changes no term. A ReadIndexRequest stays as
-// it is: a leader rejects one with a higher term.
+// emptyBody returns an empty message of the same type, which grants nothing and changes no term. A ReadIndexRequest is returned
+// unchanged: its term is never adopted, and a leader rejects the request if the term is higher than its own.
 func emptyBody(body Body) Body {
 	switch body.(type) {
 	case AppendEntriesRequest:

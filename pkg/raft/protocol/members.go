@@ -54,7 +54,7 @@ func (n *Node) recoverConfigurations(state State) error {
 	return nil
 }
 
-// useConfigurations activates the configurations in new entries. They were checked before.
+// useConfigurations activates the configurations in new entries. The caller must have validated them.
 func (n *Node) useConfigurations(entries []Entry) {
 	changed := false
 	for _, e := range entries {
@@ -89,8 +89,8 @@ func (n *Node) compactConfigurations(snapshot Index) {
 	}
 }
 
-// configurationAt returns the encoded configuration at an index that is committed and not below the snapshot;
-// empty: the one with which the cluster started.
+// configurationAt returns the encoded configuration at an index that is committed and not below the snapshot.
+// It returns "" for the cluster's initial configuration.
 func (n *Node) configurationAt(index Index) string {
 	at := n.configurations[0]
 	for _, c := range n.configurations[1:] {
@@ -116,11 +116,11 @@ func (n *Node) reconfigured() {
 }
 
 // canCampaign reports whether this node may start an election: it is a voter, and the configuration does not name another data
-// directory for it. While the current configuration may be uncommitted, the one before it counts too: one of its voters may be the only
-// node that can be elected (thesis §4.2.2).
+// directory for it. Until the current configuration is known to be committed, voters of the previous one can campaign too: one of
+// them might be the only node that can be elected (thesis §4.2.2).
 func (n *Node) canCampaign() bool {
 	if n.diskHangs() {
-		return false // it could not save its vote
+		return false // this node would be unable to save its own vote
 	}
 	for _, c := range slices.Backward(n.configurations) {
 		m, _ := c.Member(n.opts.ID)

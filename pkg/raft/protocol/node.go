@@ -13,7 +13,7 @@ type Node struct {
 
 	isNewCluster bool // the node started in term 0, as one of the first voters
 
-	// Persistent state (Figure 2), as it will be once the issued batches are durable.
+	// Persistent state (Figure 2), including changes that storage has not saved yet.
 	hard           HardState
 	log            raftLog
 	snapshot       SnapshotMeta           // the newest; zero: none
@@ -186,7 +186,7 @@ func (n *Node) ConnectionLost(now time.Time, from NodeID) Output {
 	return n.take()
 }
 
-// Committed returns what to apply next: a snapshot to restore, or, if that is zero, at most count entries that are
+// Committed returns what to apply next: either a snapshot to restore, or at most count entries that are
 // committed, durable here, and after the last applied one. It returns no entries if the next one must first be read from storage; see
 // NextLoad.
 func (n *Node) Committed(count int) (SnapshotMeta, []Entry) {

@@ -24,8 +24,8 @@ type Options struct {
 	HeartbeatInterval time.Duration // minimum time between heartbeats to one peer (under 100 ms allows over ten a second); 120 ms
 	ElectionTimeout   time.Duration // T: timeouts are drawn from T to 2T; 600 ms
 
-	// DiskTimeout is how long a leader waits for storage to finish a batch before it hands over. The default is three ElectionTimeouts;
-	// negative: no limit.
+	// DiskTimeout is how long a leader waits for storage to finish a batch before it gives up leadership. The default is three
+	// ElectionTimeouts; negative: no limit.
 	DiskTimeout time.Duration
 
 	MaxBatch      int // entries in one AppendEntries; 1024
@@ -47,7 +47,7 @@ type Options struct {
 	// A snapshot is taken when the log has grown by SnapshotBytes or by ten times the last snapshot's size, whichever is larger.
 	SnapshotBytes      int // 64 MiB; negative: never because of the size
 	SnapshotEntries    int // applied entries after which a snapshot is taken in any case; 0 or negative: no limit
-	SnapshotKeep       int // entries in memory that stay in the log below a snapshot, for slow followers; 1000; negative: none
+	SnapshotKeep       int // in-memory entries that compaction keeps for slow followers; 1000; negative: none
 	SnapshotChunkBytes int // data in one InstallSnapshot; 256 KiB
 	MaxSnapshotSenders int // followers that are sent a snapshot at the same time; 2
 

@@ -4,7 +4,7 @@ package protocol
 // them. Record Events before sending, because the messages may depend on them.
 type Output struct {
 	Persist  *Persist  // nil: nothing to save
-	Send     []Message // may leave now: everything that they acknowledge is durable
+	Send     []Message // can be sent now: everything that they acknowledge is durable
 	Reads    []ReadResult
 	Chunks   []Chunk // parts of a leader's snapshot to store; report each to Node.ChunkStored
 	Transfer *TransferResult
@@ -30,7 +30,7 @@ type TransferResult struct {
 
 // ChangeResult ends a change of members. If Err is nil, the final configuration of the change is committed.
 type ChangeResult struct {
-	Err error // ErrCanceled, or ErrNotLeader: the next leader continues with what is in its log
+	Err error // ErrCanceled or ErrNotLeader. After ErrNotLeader, the next leader continues the change if its log has it
 }
 
 // Chunk is a part of a leader's snapshot on its way to storage.
@@ -57,8 +57,8 @@ func (n *Node) send(to NodeID, requestID uint64, body Body) {
 	n.out.Send = append(n.out.Send, Message{From: n.opts.ID, To: to, RequestID: requestID, Body: body})
 }
 
-// sendWithTerm sends a message that depends only on the present term and vote, once these are durable. A slow disk does not delay it
-// while it writes entries.
+// sendWithTerm sends a message that depends only on the present term and vote, once these are durable. The message does not wait
+// for entries that are still being written.
 func (n *Node) sendWithTerm(to NodeID, requestID uint64, body Body) {
 	n.sendWhenTermDurable = append(n.sendWhenTermDurable, Message{From: n.opts.ID, To: to, RequestID: requestID, Body: body})
 }

@@ -41,7 +41,7 @@ type heldMessage struct {
 	Message
 }
 
-// issue makes a batch of the changes since the last one; nil: there are none.
+// issue collects the changes since the last batch into a new batch. It returns nil if nothing has changed.
 func (n *Node) issue() *Persist {
 	d := &n.disk
 	if d.changedFrom == 0 && !d.hardChanged && d.install.IsZero() && d.compact == (Position{}) {
@@ -117,7 +117,7 @@ func (n *Node) release(number uint64) {
 	})
 }
 
-// batchSaved counts what one batch made durable: its vote, and those of its entries that were not truncated since.
+// batchSaved records what one batch made durable: its vote, and those of its entries that were not truncated since.
 func (n *Node) batchSaved(b batch) {
 	n.disk.durable = max(n.disk.durable, b.last)
 	if b.vote != "" {

@@ -59,13 +59,13 @@ type progress struct {
 	roundTrip      time.Duration    // about the lowest recent round trip of heartbeats, which do not wait for the disk; 0: not known
 	commitSent     Index            // highest commit index sent
 	deferredCommit Index            // commit index that waits for the next heartbeat
-	roundSent      uint64           // latest round of reads that a request will confirm
+	roundSent      uint64           // latest round of reads that was covered by a request sent to the peer
 	roundAcked     uint64           // latest round of reads that the peer has confirmed
 	leaseFrom      time.Time        // send time of the latest request that the peer accepted
 	sending        snapshotTransfer // the snapshot being sent in StateSnapshot
 	loaded         []Entry          // entries read from storage, because the entry at next has left memory
 	lastLoad       uint64           // number of the load that read them
-	directory      string           // the peer's data directory in the configuration; another one needs a new progress
+	directory      string           // the peer's data directory in the configuration; if it changes, this progress is replaced
 	replaced       bool             // the peer replied with a different data directory, so it gets no entries
 	removeAt       time.Time        // the leader sends to a removed peer until then; zero: it is a member
 
@@ -104,7 +104,7 @@ func (p *progress) isCurrentRejection(f inflight) bool {
 }
 
 // wasOvertaken reports whether a peer rejected entries only because they arrived out of order, before earlier entries that it has now
-// accepted. They must be sent again: heartbeats check nothing after match.
+// accepted. The rejected entries must be sent again. No heartbeat would detect the gap, because heartbeats check nothing after match.
 func (p *progress) wasOvertaken(f inflight) bool {
 	return f.kind == sentEntries && f.epoch == p.epoch && p.state == StateReplicate && f.prev <= p.match && p.match < f.last
 }
@@ -129,7 +129,7 @@ func (p *progress) refused(f inflight, again time.Time) {
 	}
 }
 
-// accepted notes that the peer has replied to a request that it accepted from its leader.
+// accepted records a reply in which the peer accepted this node as its leader, even if the consistency check failed.
 func (p *progress) accepted(now time.Time, f inflight) {
 	p.contact = now
 	p.leaseFrom = maxTime(p.leaseFrom, f.sent)
@@ -183,7 +183,7 @@ type inflight struct {
 	last      Index  // up to here the logs match if it succeeds
 	round     uint64 // latest round of reads that the reply confirms
 	epoch     uint64
-	written   bool // the whole request has left
+	written   bool // the whole request was written to the connection
 	bytes     int  // size of the entries' data
 	sent      time.Time
 }

@@ -2,8 +2,8 @@ package protocol
 
 import "time"
 
-// Recommit reports how far this node had applied its log before it restarted. Those entries were committed, and stay so. A node
-// without a leader can then still show their effects. Call it once, before any other input.
+// Recommit raises the commit index to the last entry that this node applied before it restarted. The node can then apply those
+// entries again without waiting for a leader. Call Recommit once, before any other input.
 func (n *Node) Recommit(now time.Time, applied Position) Output {
 	n.now = now
 	if term, ok := n.log.term(applied.Index); ok && term == applied.Term {

@@ -80,7 +80,7 @@ func (n *Node) become(trigger Trigger) {
 	n.campaign = campaign{}
 	n.progress = nil
 	if from == Leader {
-		n.leaderContact = n.now // a leader does not update this field, so it still has a time before the election
+		n.leaderContact = n.now // a leader does not update this field, so the old value is from before its election
 		n.dropReads()
 		n.endTransfer(nil)
 		n.endChange(ErrNotLeader)

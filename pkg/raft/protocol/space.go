@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// diskSpace tracks the free space of this node's disk. A full disk would stop the node, so the node refuses writes earlier. It reserves
-// space for its term, its vote and a snapshot, which lets it compact the log.
+// diskSpace tracks the free space of this node's disk. A full disk would stop the node, so the node refuses writes while some space is
+// left. It reserves space for its term, its vote and a snapshot. The snapshot lets it compact the log.
 type diskSpace struct {
 	free     int64     // bytes that will be free once the whole log is saved
-	reported bool      // the last DiskFull event said that it is full
+	reported bool      // the last DiskFull event said that the disk is full
 	unknown  bool      // free must be measured again before the next decision that depends on it
-	transfer time.Time // when a leader without space tries again to hand over
+	transfer time.Time // when a leader without space can next try to transfer its leadership
 }
 
 // reserve is how much space this node keeps free.
@@ -58,7 +58,7 @@ func (n *Node) refuseForSpace() (Output, error) {
 	n.space.unknown = true
 	if !n.now.Before(n.space.transfer) {
 		n.space.transfer = n.now.Add(10 * n.opts.ElectionTimeout)
-		out, _ := n.Transfer(n.now, "") // without another voter, this node goes on
+		out, _ := n.Transfer(n.now, "") // fails if there is no other voter; this node then stays leader
 		return out, ErrDiskFull
 	}
 	return n.take(), ErrDiskFull

@@ -86,7 +86,7 @@ type HardState struct {
 // SnapshotMeta describes a snapshot: the state after the entry at Position (§7).
 type SnapshotMeta struct {
 	Position
-	// Configuration is the one at that position, encoded; empty: the one with which the cluster started.
+	// Configuration is the encoded configuration at Position. It is empty for the cluster's initial configuration.
 	Configuration string
 	Size          int64  // bytes of the state machine's data
 	Checksum      uint32 // CRC-32C over these bytes
@@ -102,11 +102,11 @@ type State struct {
 	// Compacted is the position before the first entry. It is at or below the snapshot, because a part of the log is kept for
 	// slow followers.
 	Compacted Position
-	Applied   Position // an entry that the state machine had executed before; zero: not known. See Node.Recommit
+	Applied   Position // an entry that the state machine executed before the restart; zero: not known. See Node.Recommit
 	// Older describes the first entries of the log, which storage has not loaded. It holds the last position of each of their terms.
 	Older          []Position
-	Configurations []Entry // the configurations among them
-	Entries        []Entry // all entries after those, without a gap
+	Configurations []Entry // the configuration entries in the part that Older describes
+	Entries        []Entry // all entries after that part, without a gap
 }
 
 // Last returns the position of the last entry, or Compacted if the log has none.
@@ -126,8 +126,8 @@ type Persist struct {
 	Number    uint64
 	HardState HardState // after this batch
 
-	// Install, unless zero, replaces the whole log by a leader's snapshot that storage has received. Both change together or
-	// not at all.
+	// Install, unless zero, replaces the whole log by a leader's snapshot that storage has received. The snapshot and the log
+	// must change atomically.
 	Install SnapshotMeta
 	// Compact, unless zero, allows storage to drop the entries up to this position, now or later: a snapshot covers them.
 	Compact Position

@@ -29,7 +29,7 @@ func newClient(r *run, index int) *client {
 
 func (c *client) name() string { return fmt.Sprintf("c%d", c.index) }
 
-// ask adds an operation.
+// ask queues a request. It begins when the client's earlier operations have ended.
 func (c *client) ask(request Request) {
 	c.queue = append(c.queue, request)
 	c.next()

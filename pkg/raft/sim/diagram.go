@@ -12,7 +12,7 @@ import (
 const (
 	pageLines = 60 // at most
 	pageWidth = 110
-	fewLines  = 35 // a diagram with no more than this also shows less important steps
+	fewLines  = 35 // less important steps are shown only if the diagram then fits in this many lines
 )
 
 // Diagram draws a run as a space-time diagram in text: a column for each node and one for the clients, time downwards,
@@ -42,7 +42,7 @@ func Diagram(steps []Step, nodes []protocol.NodeID) string {
 
 func page(lines []string) string { return strings.Join(lines, "\n") + "\n" }
 
-// upToFailure puts the failure last: what else happened at the same instant led to it.
+// upToFailure drops the steps that are later than the failure. Steps at the same instant led to the failure, so they are put before it.
 func upToFailure(steps []Step) []Step {
 	i := slices.IndexFunc(steps, isFailure)
 	if i < 0 {

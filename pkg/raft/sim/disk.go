@@ -18,7 +18,7 @@ type disk struct {
 	fs   *vfs.Mem
 	rand *rand.Rand
 
-	crash   FaultKind // Kill or Power, at the crashIn-th change from now; empty: none
+	crash   FaultKind // Kill or Power; happens when crashIn, decremented by each disk change, reaches 0
 	crashIn int
 	dead    bool // the crash has happened: every change fails
 
@@ -30,7 +30,7 @@ type disk struct {
 	bitFlipped bool // flipBit has damaged the log
 
 	fills int   // FillDisk faults that have not ended
-	free  int64 // bytes that the disk reports during them
+	free  int64 // free bytes that the disk reports while fills > 0
 }
 
 // fillableFS is a disk's file system with the free space that FillDisk sets.

@@ -4,7 +4,7 @@
 //
 // # In and out
 //
-// [Draw] makes the [Plan] of a seed: nodes, options, requests and faults with their times. [Run] carries it out and returns
+// [Draw] generates a random [Plan] from a seed: nodes, options, requests and faults with their times. [Run] carries it out and returns
 // a [Report]. A [Campaign] runs many seeds on all processors. [Shrink] reduces a failing plan to the smallest one that still
 // fails, [Diagram] draws what led to the failure, and [Replay] shows both. The state machine is a [Service]; the tests of
 // pkg/kv use the real one.
@@ -23,7 +23,7 @@
 //
 // # Invariants
 //
-//   - The result of a run depends only on options and plan. Its digest proves that. Only the search for linearizability uses
+//   - The result of a run depends only on options and plan. Compare Report.Digest to check that. Only the search for linearizability uses
 //     goroutines and a clock.
 //   - The random draws of one link, disk, node or client do not depend on another.
 //   - The checks use what nodes send, store and apply, not their internal state.

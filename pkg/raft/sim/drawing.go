@@ -18,7 +18,7 @@ const (
 const (
 	margin       = 9  // columns for the time
 	widest       = 30 // characters of a node's column
-	manyBeats    = 8  // heartbeats in a row that get a line
+	manyBeats    = 8  // this many successive heartbeats, or more, get a summary line
 	failureLines = 5
 )
 
@@ -121,7 +121,7 @@ func (m *moment) label() string {
 	return label
 }
 
-// turn changes the sign of a node's column.
+// turn updates the character that draws a node's column when the node starts, stops or changes its role.
 func (d *drawing) turn(m *moment) {
 	for _, effect := range m.effects {
 		switch what := effect.(type) {
@@ -240,7 +240,7 @@ func (d *drawing) failure(m *moment, f *Failure) {
 	}
 }
 
-// time writes when a moment was, unless the row above says so.
+// time writes m's timestamp, unless it equals the last one written.
 func (d *drawing) time(line row, m *moment) {
 	if stamp := fmt.Sprintf("%8.3f", m.at.Seconds()); stamp != d.stamp {
 		line.put(0, fit(stamp, margin))
@@ -319,7 +319,7 @@ func plain(text string) string {
 	}, text)
 }
 
-// wrap breaks a text into at most most lines of at most width characters.
+// wrap breaks a text into lines of up to width characters. The parameter most limits the number of lines.
 func wrap(text string, width, most int) []string {
 	var lines []string
 	line := ""

@@ -124,8 +124,8 @@ func (f *faults) crash(s *server, fault Fault) {
 	})
 }
 
-// fill makes a disk report at most twice MinFreeBytes as free. With less and less space, a node takes snapshots early, refuses
-// proposals, refuses a leader's entries, and cannot save snapshots.
+// fill makes a disk report at most twice MinFreeBytes as free. As free space shrinks, a node first takes snapshots early, then refuses
+// proposals, then refuses a leader's entries, and finally cannot save snapshots.
 func (f *faults) fill(s *server, fault Fault) {
 	d := s.disk
 	d.free = int64(fault.Pick % uint64(2*max(0, f.r.plan.Tuning.MinFreeBytes)+1))
@@ -133,7 +133,7 @@ func (f *faults) fill(s *server, fault Fault) {
 	f.lasting(fault.For, text, func() { d.fills++ }, func() { d.fills-- })
 }
 
-// pause stops a process for d. It then handles what arrived meanwhile in a random order.
+// pause suspends a process for d. When the process resumes, it handles the waiting events in random order.
 func (f *faults) pause(s *server, d time.Duration) {
 	if !s.up || s.paused {
 		return

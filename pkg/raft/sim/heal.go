@@ -22,7 +22,7 @@ const (
 )
 
 // heal ends the faults for one majority, which must then commit something in time. The other nodes stay broken, and some of
-// them still disturb it.
+// them can still disturb the majority.
 func (r *run) heal() {
 	if r.failure != nil {
 		return
@@ -84,8 +84,8 @@ func (r *run) backlog(nodes []*server) time.Duration {
 	return time.Duration(int(last-applied)/t.ApplyBatch) * t.ApplyLatency
 }
 
-// drawCore draws the core, the nodes that are healed first. It is a minimal set that forms a majority of every configuration that some
-// node uses.
+// drawCore randomly chooses the nodes that are healed first, called the core. The core is a minimal set that forms a majority of every
+// configuration that some node uses.
 func (r *run) drawCore() []*server {
 	var configs []protocol.Configuration
 	for _, s := range r.servers {
@@ -123,7 +123,7 @@ func (r *run) drawCore() []*server {
 
 // repair ends all faults of a node and starts it.
 func (r *run) repair(s *server) {
-	if s.up && s.disk.dead { // it has crashed at a change of its disk, and would end at the next one
+	if s.up && s.disk.dead { // an injected crash has hit the disk, but the process has not stopped yet
 		s.crashNow(s.disk.crash)
 	}
 	s.disk.failSync, s.disk.crashIn, s.disk.stalledTo = false, 0, 0

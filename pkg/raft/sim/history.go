@@ -41,7 +41,7 @@ func (r *run) checkLinearizable() {
 	}
 }
 
-// judgeLimit is wall-clock time. A search that takes longer counts as undecided.
+// judgeLimit limits the linearizability search, in wall-clock time. A search that takes longer counts as undecided.
 const judgeLimit = time.Minute
 
 // unexplained names the keys that are not linearizable.

@@ -19,7 +19,7 @@ type liveness struct {
 	open  bool
 
 	campaigns  map[protocol.NodeID]int
-	ledBefore  map[protocol.NodeID]bool // at the start
+	ledBefore  map[protocol.NodeID]bool // whether the node was a leader when recording began
 	led        map[protocol.NodeID]int
 	deposed    map[pair]int // a leader stepped down because a candidate had a higher term
 	quorumLost map[protocol.NodeID]int

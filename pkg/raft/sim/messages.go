@@ -10,7 +10,7 @@ func termOf(b protocol.Body) protocol.Term {
 	return protocol.TermOf(b)
 }
 
-// promise is what a positive reply to a request means.
+// promise is what a node guarantees by accepting a request: its vote, or that its log is durable up to an index.
 type promise struct {
 	vote      bool
 	heartbeat bool

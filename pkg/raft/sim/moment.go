@@ -18,7 +18,7 @@ type moment struct {
 	rank    rank
 }
 
-// moments puts steps together: a message with the changes that it brought.
+// moments groups the steps of a trace into rows. A message shares a row with the changes that it caused.
 func moments(steps []Step) []*moment {
 	var all []*moment
 	beats := 0
@@ -57,7 +57,7 @@ func isFailure(s Step) bool { _, ok := s.What.(*Failure); return ok }
 // isHeartbeat reports whether a message is a heartbeat or a reply to one.
 func isHeartbeat(d Delivery) bool { return protocol.IsHeartbeat(d.Body) || d.promise.heartbeat }
 
-// changesSomething reports whether the node of a step changed at once.
+// changesSomething reports whether step is directly followed by a change worth drawing, at the same node and instant.
 func changesSomething(following []Step, step Step) bool {
 	for _, next := range following {
 		if next.At != step.At || next.Node != step.Node {
@@ -126,7 +126,8 @@ func asksFor(d Delivery, e protocol.Event) bool {
 	return false
 }
 
-// lastOf returns the moment of an equal message that changed nothing, unless something changed at either node since.
+// lastOf finds an earlier, equal message that had no effect, so that both can share a row. It returns nil if there is none, or if the
+// sender or the recipient has changed state since.
 func lastOf(all []*moment, step Step) *moment {
 	d := step.What.(Delivery)
 	for _, m := range slices.Backward(all) {

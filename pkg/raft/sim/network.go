@@ -18,7 +18,7 @@ type network struct {
 	core    map[protocol.NodeID]bool // the healed majority: its links lose nothing unless they are cut
 }
 
-// callTimeout is when a request without a reply counts as failed.
+// callTimeout is how long a node waits for a reply before the request counts as failed.
 const callTimeout = 500 * time.Millisecond
 
 // mostSlow is the longest delay to and from a slow node.
@@ -134,7 +134,7 @@ func (n *network) arrive(from, to *server, life int, sent time.Duration, m proto
 	})
 }
 
-// connectionLost tells other that a process has ended.
+// connectionLost tells the node other that the process of s has ended, unless the link from s is cut.
 func (n *network) connectionLost(s, other *server) {
 	life := other.life
 	n.r.after(upTo(n.random(s, other), 2*time.Millisecond), func() {

@@ -10,7 +10,7 @@ import (
 // operatorPeriod is how often the operator checks for a member that lost its disk.
 const operatorPeriod = 500 * time.Millisecond
 
-// operate replaces a member that lost its disk, until the run ends.
+// operate checks every operatorPeriod whether a member has lost its disk, and replaces that member.
 func (f *faults) operate() {
 	f.r.after(operatorPeriod, func() {
 		if f.wiped != nil {

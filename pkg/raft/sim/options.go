@@ -29,7 +29,7 @@ type Failure struct {
 	At      time.Duration
 	Message string
 
-	// What the message names.
+	// The nodes, log indexes and operation ids that Message mentions.
 	Nodes      []protocol.NodeID
 	Indexes    []protocol.Index
 	Operations []uint64

@@ -15,13 +15,13 @@ type oracle struct {
 	leaders     map[protocol.Term]protocol.NodeID
 	candidates  map[protocol.Term]protocol.NodeID // a node that started an election in this term
 	entries     map[protocol.Position]entryRecord
-	committed   []protocol.Entry // entry i+1 at i
+	committed   []protocol.Entry // committed[i] is the entry with index i+1
 	commitTerms []protocol.Term  // term of the node that committed it first
 	directory   map[string]*promised
 	acks        map[ackKey]protocol.Index // highest index acknowledged to the leader of a term
 
 	effects map[effectKey]Effect    // operations that took effect
-	at      []effectAt              // effect of entry i+1 at i
+	at      []effectAt              // at[i] is the effect of the entry with index i+1
 	digests map[protocol.Index]seen // digest of the state after an index
 
 	beats map[[2]protocol.NodeID]*beats
@@ -199,7 +199,7 @@ func (o *oracle) votes(s *server, term protocol.Term, candidate protocol.NodeID)
 	w.voted = max(w.voted, term)
 }
 
-// acknowledges records that a node has the entries of a term's leader up to an index on disk.
+// acknowledges records that s has stored the log of the given term's leader up to index.
 func (o *oracle) acknowledges(s *server, term protocol.Term, index protocol.Index) {
 	key := ackKey{s.directory, term}
 	o.acks[key] = max(o.acks[key], index)
@@ -303,7 +303,7 @@ type beats struct {
 	count int
 }
 
-// maxBeats is how many heartbeats a second are allowed.
+// maxBeats is the maximum number of heartbeats per second on one link.
 const maxBeats = 10
 
 func (o *oracle) heartbeat(from, to protocol.NodeID) {

@@ -19,7 +19,7 @@ type Plan struct {
 	Requests []Request `yaml:",omitempty"` // ascending by At
 	Faults   []Fault   `yaml:",omitempty"` // ascending by At
 	Core     uint64    // seed for choosing the majority that is healed first
-	Broken   bool      // the other nodes then keep some links to that majority; else they are down
+	Broken   bool      // true: nodes outside that majority can keep running with some links cut; false: they are down
 }
 
 // Tuning is how the nodes are configured. Zero fields mean Raft's defaults.

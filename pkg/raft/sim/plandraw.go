@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Draw returns the plan of a seed. Each seed disables some faults and configures nodes, network and disks differently (swarm
+// Draw generates a random plan from a seed. Each seed disables some faults and configures nodes, network and disks differently (swarm
 // testing). If every run had all kinds of faults, each kind would be too rare to find bugs.
 func Draw(seed uint64) Plan {
 	r := stream(seed, "plan", 0)
@@ -153,7 +153,7 @@ var sequences = [][]Fault{
 		{Kind: Kill, Target: leading, At: 500 * time.Millisecond, For: 500 * time.Millisecond},
 		{Kind: Power, Target: Target{Node: 0}, At: 1490 * time.Millisecond, For: 500 * time.Millisecond, Step: drawn},
 	},
-	// A leader's disk hangs and the process is paused. Replies to its old requests must not confirm it now.
+	// A leader's disk hangs and the process is paused. Replies to its old requests must not confirm its leadership after it resumes.
 	{
 		{Kind: StallDisk, Target: leading, For: 1900 * time.Millisecond},
 		{Kind: Pause, Target: leading, At: 100 * time.Millisecond, For: 1500 * time.Millisecond},
@@ -223,7 +223,7 @@ func (p *Plan) drawFaults(r *rand.Rand) {
 		}
 		p.Faults = append(p.Faults, p.drawFault(r, at, one(r, kinds...)))
 	}
-	if r.IntN(3) == 0 { // its effects are still there when the cluster is healed
+	if r.IntN(3) == 0 { // add a late sequence, whose effects last until healing begins
 		p.drawSequence(r, p.Duration-time.Second)
 	}
 }
@@ -243,7 +243,7 @@ func (p *Plan) drawFullDisks(r *rand.Rand) {
 	}
 }
 
-// drawSequence adds a sequence, a little faster or slower and with other nodes.
+// drawSequence adds one of the predefined fault sequences, and randomly varies its speed and its target nodes.
 func (p *Plan) drawSequence(r *rand.Rand, at time.Duration) (end time.Duration) {
 	end = at
 	shift, pace := r.IntN(p.Nodes), 0.7+0.6*r.Float64()

@@ -22,7 +22,7 @@ func ParsePlan(text []byte) (Plan, error) {
 	return p, p.Validate()
 }
 
-// Validate reports the first name or number of a node, client or kind that does not exist.
+// Validate returns an error if the cluster size is invalid, or if a request or fault names an unknown node, client or kind.
 func (p Plan) Validate() error {
 	nodes := p.Nodes + p.Spares
 	if p.Nodes < 1 || p.Spares < 0 || nodes > maxNodes {

@@ -115,7 +115,8 @@ func operationRank(failure *Failure, id uint64, changed bool) rank {
 	return noise
 }
 
-// contributesTo reports whether a reply that changed nothing itself was counted for the receiver's next change.
+// contributesTo reports whether a reply that changed nothing itself counted towards next: an election win or a commit at the node that got
+// the reply.
 func (d Delivery) contributesTo(next Happening) bool {
 	c, ok := next.(Changed)
 	if !ok || !accepted(d.Body) {

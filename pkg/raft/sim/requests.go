@@ -9,7 +9,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// reply is a node's reply to a client. If elsewhere is true, the client should ask leader, if that is known.
+// reply is a node's reply to a client. If elsewhere is true, the client should retry at another node: at leader, if set.
 type reply struct {
 	answer    Answer
 	value     Value // the result of a Get

@@ -222,7 +222,7 @@ func (s *server) step(change func(now time.Time) protocol.Output) {
 	s.deliver(out)
 }
 
-// deliver gives each part of an output to its receiver.
+// deliver gives each part of an output to the oracle, the network or the waiting reads.
 func (s *server) deliver(out protocol.Output) {
 	for _, e := range out.Events {
 		s.observe(e)
@@ -259,7 +259,7 @@ func (s *server) settle() {
 	s.startJobs()
 }
 
-// look gives the node a tick. It does nothing if settle has scheduled a different time since.
+// look calls the node's Tick. It does nothing if settle has scheduled a different time since.
 func (s *server) look(planned time.Duration) {
 	if s.wake != planned {
 		return

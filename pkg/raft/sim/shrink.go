@@ -70,7 +70,7 @@ var passes = []struct {
 	{"seeds", (*shrinker).reseed},
 }
 
-// otherSeeds are tried when a smaller plan does not fail: what was left out has changed the random draws of the rest.
+// otherSeeds are tried when a smaller plan does not fail. Removing events changes the later random numbers, which can hide the bug.
 var otherSeeds = []uint64{1, 2, 3}
 
 // manySeeds are tried when nodes are removed. That changes all random draws, and a smaller cluster is worth the extra runs.

@@ -43,7 +43,7 @@ func (s *shrinker) dropRequests() {
 	})
 }
 
-// coarse is the number of pieces into which drop cuts a long list while other passes may still remove larger parts.
+// coarse limits drop to cutting a list into about this many pieces, until shrinker.fine is set.
 const coarse = 12
 
 // drop is delta debugging: it leaves out smaller and smaller pieces, the last first, until no element can be removed.
@@ -128,7 +128,7 @@ func withClients(p Plan, clients int) Plan {
 	return p
 }
 
-// calm removes one deviation from an ideal network, disk and configuration after another.
+// calm tries to simplify the settings one at a time, towards an ideal network, an ideal disk and the default options.
 func (s *shrinker) calm() {
 	for _, calmer := range []func(*Plan){
 		func(p *Plan) { p.Network, p.Disk, p.Tuning = Network{Delay: p.Network.Delay}, Disk{}, Tuning{} },

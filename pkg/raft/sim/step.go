@@ -56,7 +56,7 @@ type Faulted struct {
 	Ended bool
 }
 
-// Phase is a part of the run that begins.
+// Phase marks the start of a new phase of the run.
 type Phase string
 
 func (s Started) String() string {

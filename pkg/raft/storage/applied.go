@@ -7,7 +7,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// appliedBytes is the size of the record that follows the mark in its file: index, term, CRC.
+// appliedBytes is the size of the applied record: index, term, CRC. It is stored in DIR/mark, after the mark.
 const appliedBytes = 20
 
 // appliedRecord remembers which entry the state machine has executed last. Like the mark, it is never synced: it may be old
@@ -17,8 +17,8 @@ type appliedRecord struct {
 	file *handle    // nil: closed
 }
 
-// SetApplied stores the position of the last applied entry. The next Open returns it in State.Applied, or an older one. An
-// error does no harm: if the disk has failed, the next Persist reports it.
+// SetApplied stores the position of the last applied entry. The next Open returns this position or an older one in State.Applied. A write
+// error is ignored: if the disk has failed, the next Persist reports it.
 func (l *Log) SetApplied(at protocol.Position) {
 	l.applied.mu.Lock()
 	defer l.applied.mu.Unlock()

@@ -48,7 +48,7 @@ func entrySize(e protocol.Entry) int64 {
 	return recordHeadBytes + entryHeadBytes + int64(len(e.Data))
 }
 
-// appendBatch appends the encoded batch for a place.
+// appendBatch appends the encoding of b to dst. The checksums are valid only if the batch is stored at the given place.
 func appendBatch(dst []byte, at place, b batch) []byte {
 	start := len(dst)
 	dst = slices.Grow(dst, int(batchSize(b)))
@@ -145,8 +145,8 @@ type records interface {
 	addEntry(protocol.Entry) error // data aliases the batch
 }
 
-// decodeBatch passes the records of a verified batch to a receiver. Its errors never wrap errDamaged: the checksum is correct, so the
-// batch cannot be a torn write.
+// decodeBatch calls the matching add method for each record of a verified batch. Its errors never wrap errDamaged: the checksum is correct,
+// so the batch cannot be a torn write.
 func decodeBatch(b []byte, to records) error {
 	rest := b[batchHeadBytes : len(b)-batchTailBytes]
 	for n := binary.BigEndian.Uint32(b[8:]); n > 0; n-- {

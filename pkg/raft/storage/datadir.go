@@ -61,7 +61,7 @@ func (v *dataDir) syncAbove() error {
 	err := v.fs.SyncDir(above)
 	for above != filepath.Dir(above) && err == nil {
 		above = filepath.Dir(above)
-		_ = v.fs.SyncDir(above) // most existed before, and some may not be readable
+		_ = v.fs.SyncDir(above) // best effort: most of these directories are not new, and some may be unreadable
 	}
 	return err
 }
@@ -153,7 +153,7 @@ func (v *dataDir) rename(from, to string) error {
 	return v.fs.Rename(v.path(from), v.path(to))
 }
 
-// remove removes files of one directory and makes that durable. A power loss before the end may restore any of them, so
+// remove removes files of one directory and makes that durable. A power loss during the call can restore any of them, so
 // recovery must work with and without them.
 func (v *dataDir) remove(names ...string) error {
 	var errs []error

@@ -11,7 +11,7 @@ import (
 // returns, and the places of 10 GB of log take about 1 MB of memory.
 const placeDistance = 256 << 10
 
-// entryPlaces knows where to begin when entries are read again.
+// entryPlaces is a sparse index from log index to segment and offset. It tells ReadEntries where to start scanning.
 type entryPlaces struct {
 	mu     sync.Mutex   // guards what follows; never held during I/O
 	places []entryPlace // ascending by index and by place
@@ -45,7 +45,7 @@ func (p *entryPlaces) synced(log *termIndex, segment uint64, offset int64) {
 	p.log, p.end = log.clone(), entryPlace{segment: segment, offset: offset}
 }
 
-// dropped forgets the places before a segment, because the earlier segments are about to be removed.
+// dropped forgets the places in all segments numbered below first. Those segments are about to be removed.
 func (p *entryPlaces) dropped(first uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

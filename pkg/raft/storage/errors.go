@@ -33,11 +33,11 @@ var (
 // errOldSnapshot means that a snapshot is not newer than the newest usable one.
 var errOldSnapshot = errors.New("snapshot is not newer than this node's own")
 
-// errDamaged means that bytes do not match their checksum or format. They are a torn write or damage, depending on
-// their place.
+// errDamaged means that bytes do not match their checksum or format. Recovery decides from their position whether this is a torn write or
+// real damage.
 var errDamaged = errors.New("does not verify")
 
-// CorruptError means that the data directory is damaged, and not only by a torn write. Open has changed nothing.
+// CorruptError means that the data directory has damage that a torn write cannot explain. Open has changed nothing.
 type CorruptError struct {
 	File   string // path of the damaged or missing file
 	Offset int64  // offset of the first damaged batch, in bytes; 0 for the whole file

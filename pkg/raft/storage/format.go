@@ -49,7 +49,7 @@ type directoryID [16]byte
 
 func (d directoryID) String() string { return hex.EncodeToString(d[:]) }
 
-// place is the position of a batch. Its checksums include the place, so a batch copied to another place does not
+// place is the location of a batch on disk. The batch's checksums include the place, so a batch copied to another place does not
 // verify.
 type place struct {
 	directory directoryID

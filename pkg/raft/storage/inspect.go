@@ -32,7 +32,7 @@ type Report struct {
 	State protocol.State
 	Terms []TermReport
 	// Configurations are the configuration entries of the recovered log, ascending. The last one is current. If there
-	// is none, it is the snapshot's.
+	// is none, the snapshot's configuration is current.
 	Configurations []ConfigurationReport
 	TornFile       string // the segment with a torn write that Open would remove; empty: none
 	TornAt         int64
@@ -69,7 +69,7 @@ type SnapshotReport struct {
 	File  string // relative to the data directory
 	Bytes int64
 	Meta  protocol.SnapshotMeta // zero if the head of the file is damaged
-	// Configuration is that of Meta; nil if Meta has none or is zero.
+	// Configuration is the parsed Meta.Configuration, or nil if that is empty.
 	Configuration *ConfigurationReport
 	Use           string // newest, older, unused (Open would remove it), draft (incomplete, Open would remove it), damaged
 }

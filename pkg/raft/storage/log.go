@@ -87,7 +87,7 @@ func (l *Log) Persist(batches ...protocol.Persist) error {
 // write makes a group durable, in several batches if it is large.
 func (l *Log) write(g group) error {
 	if g.install != nil {
-		// With a new segment, all older ones can be removed.
+		// The snapshot replaces the whole log. Start a new segment, so that all older ones can be removed.
 		if err := l.roll(); err != nil {
 			return err
 		}
@@ -214,15 +214,15 @@ func (l *Log) roll() error {
 	return nil
 }
 
-// fail records the error that ends the log. The files stay unchanged: another write or sync could hide a loss of data.
+// fail records the error that all later calls of Persist return. The files stay unchanged: another write or sync could hide a loss of data.
 func (l *Log) fail(cause error) error {
 	l.err = fmt.Errorf("%w: %w; correct the cause and restart this process", ErrFailed, cause)
 	l.options.Logger.Error("storage failed", "err", cause)
 	return l.err
 }
 
-// Close waits for a running Persist and closes the data directory. Later calls of Persist return ErrClosed. If the log
-// has failed before, Close and Persist return that error. A second Close does nothing.
+// Close waits for a running Persist and closes the data directory. Later calls of Persist return ErrClosed. If the log had already failed,
+// Close and Persist return the error of that failure instead. A second Close does nothing.
 func (l *Log) Close() error {
 	l.disk.Lock()
 	defer l.disk.Unlock()

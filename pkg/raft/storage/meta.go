@@ -51,7 +51,7 @@ func (m meta) checkOwner(o Options) error {
 		ErrForeign, o.Dir, m.Node, m.Cluster, o.NodeID, o.ClusterID)
 }
 
-// readMeta returns fs.ErrNotExist if the file is missing, ErrVersion, a CorruptError, or an error of the file system.
+// readMeta reads DIR/meta. The error is fs.ErrNotExist (the file is missing), ErrVersion, a CorruptError, or an error of the file system.
 func readMeta(v *dataDir) (m meta, err error) {
 	h, err := v.open(metaName)
 	if err != nil {

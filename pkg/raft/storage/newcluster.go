@@ -9,8 +9,8 @@ import (
 )
 
 // Restore creates the data directory options.Dir for the only member of a new cluster, which begins with a backup. The
-// directory must not exist, or be empty. An error or a crash can leave the directory of an empty node. So use a temporary name, and
-// rename the directory after Restore has succeeded.
+// directory must not exist, or be empty. An error or a crash can leave a valid data directory without the backup's data. So use a temporary
+// name, and rename the directory after Restore has succeeded.
 func Restore(options Options, backup *BackupFile) (err error) {
 	options.Bootstrap = []protocol.NodeID{options.NodeID}
 	log, found, err := Open(options)

@@ -171,7 +171,7 @@ func (l *Log) initialise() (meta, error) {
 	return m, writeMeta(v, m)
 }
 
-// checkUnused returns a CorruptError if the directory has a log or a snapshot. Then meta is lost, and the directory
+// checkUnused returns a CorruptError if the directory has a log or a snapshot. Such a directory is not new: it has lost its meta file, and
 // must not be initialised.
 func (l *Log) checkUnused(firstBytes int64) error {
 	v := l.dir

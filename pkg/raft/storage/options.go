@@ -36,8 +36,8 @@ type Options struct {
 	// an existing one. It is empty for a node that joins a cluster.
 	Bootstrap    []protocol.NodeID
 	SegmentBytes int64 // maximum size of a segment, unless one batch is larger; 0: 8 MiB
-	// LogMemoryBytes limits the entries that Open returns. The others are described by protocol.State.Older, and ReadEntries
-	// reads them. 0: 8 MiB; negative: no limit.
+	// LogMemoryBytes limits the total size of the entries that Open returns. Older entries are described by protocol.State.Older, and
+	// ReadEntries reads them. 0: 8 MiB; negative: no limit.
 	LogMemoryBytes int
 	MinFreeBytes   int64        // SaveSnapshot gives up, with syscall.ENOSPC, when fewer bytes are free
 	FS             FS           // nil: the real file system

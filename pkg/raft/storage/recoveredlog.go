@@ -30,7 +30,7 @@ func (l *recoveredLog) reset(p protocol.Position) {
 	l.configurations, l.entries, l.bytes = nil, nil, 0
 }
 
-// put replaces the entry at e's index, which is at most the next one, and removes all after it.
+// put adds e, replacing any entries from e.Index on. e.Index must not exceed l.next().
 func (l *recoveredLog) put(e protocol.Entry) {
 	if e.Index <= l.floor() {
 		l.reset(protocol.Position{Index: e.Index - 1}) // nothing needs the term of an entry below the floor
@@ -58,7 +58,7 @@ func (l *recoveredLog) compact(p protocol.Position) {
 	l.terms.compact(p)
 }
 
-// release removes the oldest entries from memory if all take more than limit bytes, until they take half of that.
+// release does nothing until the entries in memory exceed limit bytes. Then it drops the oldest, down to half of the limit.
 func (l *recoveredLog) release() {
 	if l.limit < 0 || l.bytes <= l.limit {
 		return

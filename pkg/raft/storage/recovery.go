@@ -33,7 +33,7 @@ type tail struct {
 	number         uint64
 	first          protocol.Index // for the header, if the segment must be written again
 	previousLength int64          // length of the previous segment; 0 for the first
-	last           int64          // offset of the last whole batch; 0 if it is the first, so that it includes the header
+	last           int64          // offset of the last whole batch; 0 for the first batch, which is rewritten with the header
 	end            int64          // where the last whole batch ends; 0 if there is none
 	size           int64          // size of the file; the bytes from end to size are torn
 }
@@ -214,7 +214,7 @@ type replay struct {
 	first    protocol.Index // index of the batch's first entry; 0: it has none
 }
 
-// take applies a verified batch, which begins at offset.
+// take applies a verified batch to the recovered state. offset is where the batch begins in its segment.
 func (r *recovery) take(batch []byte, offset int64) error {
 	p := replay{recovery: r}
 	if err := decodeBatch(batch, &p); err != nil {
@@ -257,7 +257,7 @@ func (p *replay) addEntry(e protocol.Entry) error {
 		return fmt.Errorf("entry %v is out of sequence: index %d comes next", e.Position(), next)
 	}
 	p.closed.cut(e.Index)
-	p.log.put(e) // if it replaces entries below the floor, the log does not need their segments
+	p.log.put(e) // e may replace entries of removed segments; the recovered log then begins at e
 	if p.first == 0 {
 		p.first = e.Index
 	}

@@ -10,7 +10,7 @@ import (
 // tornInfix is in the name of the copy of a torn write, between the segment's name and the offset.
 const tornInfix = ".torn-"
 
-// isTornCopy reports whether a file in log/ is such a copy.
+// isTornCopy reports whether a file in log/ is the copy of a torn write.
 func isTornCopy(name string) bool { return strings.Contains(name, tornInfix) }
 
 // repair makes the recovered log durable. It copies a torn write to a file and removes it from the segment. It writes
@@ -53,8 +53,8 @@ func (r *recovery) truncateAgain() error {
 }
 
 // rewrite writes the last batch again, unless the mark says that it was synced. The previous process may have ended
-// because of a failed sync. Then the kernel considers pages clean that the disk does not have, and another sync does
-// not write them. If the segment has no whole batch, rewrite writes its header and a first batch.
+// because of a failed sync. Then the kernel may have marked unwritten pages as clean, so another sync alone would not write them. If the
+// segment has no whole batch, rewrite writes its header and a first batch.
 func (r *recovery) rewrite() error {
 	t := &r.tail
 	if t.end == 0 {

@@ -9,7 +9,7 @@ const maxDropped = 32
 type closedSegment struct {
 	number uint64
 	bytes  int64
-	// live is the highest index whose newest entry is in this segment or an earlier one.
+	// live is the highest index in this segment or an earlier one, not counting entries that were replaced later.
 	live protocol.Index
 }
 
@@ -34,7 +34,7 @@ func (c closedSegments) bytes() int64 {
 	return sum
 }
 
-// drop removes the oldest segments, at most limit, whose entries are all compacted. The base record that says so, and
+// drop removes up to limit of the oldest segments, if all their entries are compacted. The base record of the compaction, and
 // the snapshot that it names, must be durable.
 func (l *Log) drop(limit int) error {
 	begins, names := l.terms.compacted.Index, []string(nil)

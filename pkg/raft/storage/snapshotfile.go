@@ -15,7 +15,7 @@ import (
 const (
 	snapHeaderBytes = 64
 	snapHeadBytes   = snapHeaderBytes + 8 // everything before the data, without the configuration
-	snapBlockBytes  = 64 << 10            // data with one checksum
+	snapBlockBytes  = 64 << 10            // each block of data has its own checksum
 	maxSnapBytes    = 1 << 40             // data
 	snapSyncBytes   = 8 << 20             // written between two syncs, so that each sync is short
 )
@@ -33,7 +33,7 @@ func snapshotName(m protocol.SnapshotMeta) string {
 	return fmt.Sprintf("%s/%016d-%d-%08x%s", snapDir, m.Index, m.Term, crc, snapExt)
 }
 
-// isSnapshotName reports whether snapshotName can return name, which has no directory.
+// isSnapshotName reports whether name, given without its directory, has the form that snapshotName produces.
 func isSnapshotName(name string) bool {
 	parts := strings.Split(strings.TrimSuffix(name, snapExt), "-")
 	if len(parts) != 3 {

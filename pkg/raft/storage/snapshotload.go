@@ -45,7 +45,7 @@ func (s *snapshots) load(r *recovery) (unused []string, err error) {
 	return unused, s.choose(r)
 }
 
-// check opens a snapshot file and compares it with its name.
+// check opens a snapshot file and verifies that the file's name matches its header.
 func (s *snapshots) check(file string) (protocol.SnapshotMeta, error) {
 	content, err := s.open(file)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *snapshots) verify(meta protocol.SnapshotMeta) error {
 	return errors.Join(err, content.Close())
 }
 
-// removeUnused removes files that load returned. First it makes the other names durable, because the previous process
+// removeUnused removes files that load returned. First it syncs the snapshot directory, because the previous process
 // may have ended between a rename and its sync.
 func (s *snapshots) removeUnused(files []string) error {
 	if err := s.dir.syncDir(snapDir); err != nil {

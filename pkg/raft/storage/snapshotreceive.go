@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// ReceiveSnapshot stores a chunk of the snapshot that a leader sends (Figure 13): data, at offset, of the snapshot that
-// meta describes. It returns the offset of the next chunk that it needs.
+// ReceiveSnapshot stores a chunk of the snapshot that a leader sends (Figure 13). meta describes the whole snapshot, and offset is where
+// data begins in it. ReceiveSnapshot returns the offset of the next chunk that it needs.
 //
 // complete is true once the whole snapshot is durable and its checksum matches. Then Persist may install it. If the
 // checksum does not match, the next offset is 0.

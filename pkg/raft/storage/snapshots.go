@@ -80,7 +80,7 @@ func (s *snapshots) has(meta protocol.SnapshotMeta) bool {
 	return s.findLocked(meta) != nil
 }
 
-// newestIn returns the newest snapshot that is usable or would be with the given log.
+// newestIn returns the newest snapshot that is usable now, or will be once the given log is durable.
 func (s *snapshots) newestIn(log *termIndex) protocol.SnapshotMeta {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -194,8 +194,8 @@ func (s *snapshots) takeUnneeded() []protocol.SnapshotMeta {
 // configuration. SaveSnapshot returns them with the size and checksum. write writes the data, in any number of pieces.
 //
 // When SaveSnapshot returns, the snapshot is durable, and Persist may compact the log up to it. It does not block
-// Persist. A second call waits for the first. If this node has a snapshot of that index or a later one, SaveSnapshot
-// returns that one.
+// Persist. A second call waits for the first. If this node already has a snapshot at the same or a higher index, SaveSnapshot returns the
+// existing snapshot.
 //
 // The error is ErrClosed, write's error, or one of the file system. Then the attempt leaves no file, and the log still
 // works.

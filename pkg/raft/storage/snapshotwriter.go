@@ -45,7 +45,7 @@ func (d *snapshotWriter) append(p []byte) error {
 	return d.dir.sync(d.file, dataAt(d.meta)+d.meta.Size)
 }
 
-// finish writes the header and the checksums, and makes the file durable. It keeps its temporary name.
+// finish writes the header and the checksums, and makes the file durable. The file keeps its temporary name.
 func (d *snapshotWriter) finish(directory directoryID) error {
 	head := appendSnapHead(nil, directory, d.meta)
 	if err := d.dir.write(d.file, head, 0); err != nil {

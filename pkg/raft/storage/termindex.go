@@ -26,7 +26,7 @@ func (o *termIndex) clone() termIndex {
 	return c
 }
 
-// put replaces the entry at p's index and removes all after it. The index is at most one after the last.
+// put adds an entry at p, replacing any entries from p.Index on. p.Index must not exceed o.last+1.
 func (o *termIndex) put(p protocol.Position) {
 	for len(o.runs) > 0 && o.runs[len(o.runs)-1].first >= p.Index {
 		o.runs = o.runs[:len(o.runs)-1]

@@ -91,7 +91,7 @@ func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err 
 }
 
 // announced records the sender's address from a request, so that leaders and followers find a member that has moved. If the sender has
-// a member's id but another data directory, its address is ignored. If this continues, the sender is logged as a duplicate.
+// a member's id but another data directory, its address is ignored. If it keeps sending, it is logged as a duplicate.
 func (t *Transport) announced(h *Header) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

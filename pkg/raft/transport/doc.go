@@ -1,4 +1,4 @@
-// Package transport sends a replica's requests to its peers over package wire, and gives it the requests of its peers.
+// Package transport sends a replica's requests to its peers over package wire, and gives the replica the requests of its peers.
 //
 // Every request names the cluster, the sender, the receiver and the sender's data directory; see docs/raft-messages.md. A node
 // rejects requests for another cluster or receiver with wrong_cluster or wrong_receiver.
@@ -7,13 +7,13 @@
 // connection concurrently. So each request waits (wire.Conn.Enter) until the replica has accepted the previous one.
 // Replies may be sent in any order.
 //
-// Each peer has two connections: one for snapshot chunks, and one for all other requests. When the last connection of the
-// second kind from a peer closes, the transport tells the replica. So followers notice the death of a leader within
+// Each peer has two connections: one for snapshot chunks, and one for all other requests. When a peer's last incoming
+// connection for those other requests closes, the transport tells the replica. So followers notice the death of a leader within
 // milliseconds.
 //
 // The transport finds a peer whose address has changed. It first dials the peer at the address in the peer's own requests, then at the one
-// in the members' configuration, then at the one in Options.Peers. With Options.FixedPeers only the last one counts, so that a proxy can be
-// put between any two nodes.
+// in the members' configuration, then at the one in Options.Peers. With Options.FixedPeers it dials only Options.Peers, so that a proxy
+// can be put between any two nodes.
 //
 // With Options.Security, a node rejects requests whose sender is not the node that the connection's certificate names. Without it,
 // everybody who can connect can vote.

@@ -23,7 +23,7 @@ type peer struct {
 	removal   *time.Timer // removes the peer after Options.Linger; nil for a member. Transport.mu guards it
 
 	mu      sync.Mutex // guards removed
-	removed bool       // the connection metric may now belong to a new peer with the same id
+	removed bool       // stops updates of the connection metric, which a new peer with the same id might now use
 }
 
 // newPeer returns a peer that is dialled at one of its addresses.
@@ -53,8 +53,8 @@ func (p *peer) close() error {
 	return err
 }
 
-// SetMembers replaces the members' configuration. A member with an empty address is dialled at the one that it names in its
-// requests, or at that in Options.Peers.
+// SetMembers replaces the members' configuration. If a member's Address is empty, the transport dials the address from the
+// member's requests or from Options.Peers.
 //
 // If an address changes, the calls to the old one end with wire.ErrClientClosed. A removed member can be called for
 // another Options.Linger, so that it learns of its removal. SetMembers never blocks, because the replica calls

@@ -85,7 +85,7 @@ func (s *Service) admit(h *Header, request protocol.Body) (*raft.Pending, error)
 	return s.receiver.Receive(h.From, request), nil
 }
 
-// check rejects requests that are not for this node, or whose sender has the certificate of another one.
+// check rejects requests that are not for this node, or whose sender has the certificate of another node.
 func (s *Service) check(h *Header) error {
 	switch {
 	case s.t.opts.Security != nil && h.conn.Client() != string(h.From):
@@ -106,7 +106,7 @@ type callers struct {
 	conns map[*wire.Conn]protocol.NodeID
 }
 
-// add records that a request of from arrived over conn.
+// add records that a peer has sent a request over conn.
 func (c *callers) add(conn *wire.Conn, from protocol.NodeID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

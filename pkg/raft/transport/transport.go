@@ -21,7 +21,7 @@ type Options struct {
 	Address     string                     // host:port at which peers reach this node; they learn it from its requests
 	Peers       map[protocol.NodeID]string // host:port for each peer; used if the members' own addresses are not known or fail
 	HTTPAddress string                     // this node's API address; sent to HTTP clients that dial the peer port by mistake
-	// FixedPeers makes Peers take precedence: the peers in it are dialled there and nowhere else, as behind a proxy.
+	// FixedPeers makes Peers take precedence: a peer listed there is dialled only at that address, which can be a proxy's.
 	FixedPeers bool
 
 	Security Security // nil: connections are plain TCP, and everybody who can connect can vote

@@ -12,8 +12,8 @@ import (
 	"syscall"
 )
 
-// disk keeps what Raft saves in two files. Each save overwrites the older one and syncs it, so that the newer one survives a crash in the
-// middle.
+// disk stores Raft's state and snapshot, alternating between two files. Each save overwrites and syncs the older file, so a crash during
+// the save leaves the other file intact.
 //
 //	+-----------------+----------------+---------------+----------------+-------+----------+
 //	| CRC-32C of rest | number of save | snapshot size | state size     | state | snapshot |

@@ -2,8 +2,8 @@ package node
 
 import "reflect"
 
-// checkSendable ends the process if a message has a value that would arrive with another type. MessagePack loses the Go type of a value in
-// an interface, so only simple types are allowed there. This package's commands are strings, but a Raft may add its own entries.
+// checkSendable ends the process if a message contains a value whose type would change in transit. MessagePack loses the Go type of a value
+// in an interface, so only simple types are allowed there. This package's commands are strings, but a Raft may add its own entries.
 func checkSendable(method string, args any) {
 	eachInterface(reflect.ValueOf(args), func(field reflect.Value) {
 		switch value := field.Interface().(type) {
@@ -23,7 +23,7 @@ func restoreTypes(message any) {
 	})
 }
 
-// eachInterface calls visit with every interface in exported fields that is not nil.
+// eachInterface calls visit for each non-nil interface value that is reachable through exported fields.
 func eachInterface(v reflect.Value, visit func(reflect.Value)) {
 	switch v.Kind() {
 	case reflect.Pointer:

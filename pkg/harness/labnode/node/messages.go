@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// messages writes the calls that this node makes to a file. After a failure, the harness shows the calls that came just before it.
+// messages logs this node's outgoing RPCs in a file. After a failure, the harness shows the calls that came just before it.
 type messages struct {
 	from string
 	file *os.File // opened for appending, so that concurrent lines do not mix

@@ -18,7 +18,7 @@ type service struct {
 	requests  atomic.Uint64
 	committed atomic.Int64 // index of the last entry that was applied
 
-	store       *store         // belongs to the goroutine that applies
+	store       *store         // only the goroutine that reads applyCh uses it
 	snapshotted int            // index of the last entry in the newest snapshot
 	sums        map[int]uint32 // checksum of each entry applied since that snapshot, by index
 
@@ -52,7 +52,7 @@ func readMessage(applyMsg any) (m message) {
 	return m
 }
 
-// receive carries out one message of Raft.
+// receive applies one ApplyMsg: a snapshot or a committed command.
 func (s *service) receive(m message) {
 	switch {
 	case m.SnapshotValid:

@@ -52,7 +52,7 @@ func (d *memDir) crash(how Loss, rng *rand.Rand, keep func(*memFile) *memFile) *
 		left.names[name] = keep(d.synced[name])
 	}
 	left.synced = maps.Clone(left.names)
-	journal := 0 // how many changes of names the journal has
+	journal := 0 // how many of the unsynced name changes survive, oldest first
 	if how == LoseSectors {
 		journal = rng.IntN(len(d.changes) + 1)
 	}

@@ -64,7 +64,7 @@ func (disk) Free(dir string) (int64, error) {
 	return int64(min(stat.Bavail, math.MaxInt64/uint64(stat.Bsize))) * stat.Bsize, nil
 }
 
-// Lock implements FS. It writes the process id to the file, for the error that another process gets.
+// Lock implements FS. It writes the process id to the file, so that ErrLocked in another process can name the holder.
 func (disk) Lock(name string) (io.Closer, error) {
 	f, err := flock(name, os.O_RDWR, unix.LOCK_EX)
 	if err != nil {

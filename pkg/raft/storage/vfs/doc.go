@@ -9,7 +9,7 @@
 //   - [KeepAll]: the process was killed. The page cache remains.
 //   - [LoseAll]: a power loss. Everything that was not synced is lost.
 //   - [LoseSectors]: a power loss while the kernel was writing. Each 512-byte sector that was not synced may be new, old,
-//     partly new, or zero. Of the new names, a random number of the oldest are kept, as with a journal.
+//     partly new, or zero. Unsynced name changes are kept in order up to a random point, as with a journal.
 //   - [LoseNames]: a power loss that keeps all bytes and a random subset of the new names.
 //
 // Equal calls with equal random numbers give equal results.
@@ -22,5 +22,5 @@
 // # Limits
 //
 // There are no links or permissions. Files cannot move between directories, and directories cannot be removed. A Mem does not
-// sync by itself. Of many writes at the same place it remembers only the last few.
+// sync by itself. If the same bytes are overwritten many times without a sync, it remembers only the last few writes.
 package vfs

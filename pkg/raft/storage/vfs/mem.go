@@ -42,7 +42,7 @@ type Mem struct {
 	// ReadFault, unless nil, is called before each ReadAt, possibly concurrently. It may call what Fault may call.
 	ReadFault func(name string, offset int64) error
 
-	// Capacity is the size of the disk in bytes; 0: it is never full. It limits Free, not what can be written: see Fault.
+	// Capacity is the size of the disk in bytes; 0: it is never full. It affects only Free. Use Fault to make writes fail.
 	Capacity int64
 
 	changing sync.Mutex // held during a change, including its call of Fault
@@ -62,7 +62,7 @@ func newMemDir(durable bool) *memDir {
 	return &memDir{durable: durable, names: map[string]*memFile{}, synced: map[string]*memFile{}}
 }
 
-// naming is a change of names. It adds a name for file and removes another one. Either may be empty.
+// naming is one change of a directory: file gets the name in add, and the name in remove is deleted. Either name may be empty.
 type naming struct {
 	file        *memFile
 	add, remove string
@@ -287,8 +287,8 @@ func (l memLock) Close() error {
 	return nil
 }
 
-// Put damages a file, or creates one, unnoticed by the program that uses the Mem. The new content and all names in
-// the directory, which must exist, are durable. Put does not call Fault.
+// Put overwrites or creates a file directly, for example to simulate damage. The directory must exist. The new content and all names in the
+// directory become durable. Put does not call Fault.
 func (m *Mem) Put(path string, data []byte) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -1,45 +1,65 @@
 package kv
 
 import (
-	"sync/atomic"
+	"sync"
 	"time"
 )
 
 // logClock chooses the timestamps of commands. This "log time" follows the leader's wall clock, but it runs at most a tenth faster or
 // slower than real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
-type logClock struct{ last atomic.Pointer[logTime] }
-
-// logTime is the time of the last command that was applied.
-type logTime struct {
-	ms    uint64    // milliseconds since 1970
-	known time.Time // when this node applied it
+type logClock struct {
+	mu      sync.Mutex
+	last    uint64    // timestamp of the last applied command, in milliseconds since 1970; 0 before the first
+	reading time.Time // what the clock showed at setAt; since then it runs at the speed of real time
+	setAt   time.Time
 }
 
-const maxDrift = 10 // the log's clock runs at most 1/maxDrift faster or slower than real time
+const (
+	maxDrift = 10          // the clock runs at most 1/maxDrift faster or slower than real time
+	maxLead  = time.Second // how far the clock may be ahead of a command when that command is applied
+)
 
-// applied notes the log's time after entries were applied.
+// applied corrects the clock by the timestamp of the last applied command. That timestamp is already as old as the commit took, so
+// the clock may stay a little ahead of it. Otherwise the clock would lose that much time with every write.
 func (c *logClock) applied(ms uint64) {
-	if last := c.last.Load(); ms > 0 && (last == nil || last.ms != ms) {
-		c.last.Store(&logTime{ms: ms, known: time.Now()})
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if ms == 0 || ms == c.last {
+		return
+	}
+	now, timestamp := time.Now(), time.UnixMilli(int64(ms))
+	if c.last == 0 {
+		c.reading, c.setAt = timestamp, now
+	}
+	c.last = ms
+	age := now.Sub(c.setAt)
+	lead := c.reading.Add(age).Sub(timestamp)
+	if lead < 0 || lead > maxLead || age > maxLead { // with an old setAt, next could make a large correction at once
+		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}
 }
 
-// next returns the time for a command that is proposed now. wall is the time of this node's wall clock.
+// next moves the clock towards wall, the time of this node's wall clock. It returns the timestamp for a command that is proposed now.
 func (c *logClock) next(wall time.Time) uint64 {
-	now := uint64(max(0, wall.UnixMilli()))
-	last := c.last.Load()
-	if last == nil {
-		return now
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.last == 0 {
+		return timestampOf(wall)
 	}
-	elapsed := uint64(time.Since(last.known).Milliseconds())
-	return min(max(now, last.ms+elapsed-elapsed/maxDrift), last.ms+elapsed+elapsed/maxDrift)
+	elapsed := time.Since(c.setAt)
+	advance := min(max(wall.Sub(c.reading), elapsed-elapsed/maxDrift), elapsed+elapsed/maxDrift)
+	c.reading, c.setAt = c.reading.Add(advance), c.setAt.Add(elapsed)
+	return timestampOf(c.reading)
 }
 
 // difference returns how far this node's wall clock is ahead of the log's clock.
 func (c *logClock) difference(wall time.Time) time.Duration {
-	last := c.last.Load()
-	if last == nil {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.last == 0 {
 		return 0
 	}
-	return wall.Sub(time.UnixMilli(int64(last.ms))) - time.Since(last.known)
+	return wall.Sub(c.reading.Add(time.Since(c.setAt)))
 }
+
+func timestampOf(t time.Time) uint64 { return uint64(max(0, t.UnixMilli())) }

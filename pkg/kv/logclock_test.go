@@ -2,35 +2,60 @@ package kv
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
-// TestLogClock: a wall clock that is wrong moves the log's time only slowly.
+// TestLogClock: log time follows the leader's wall clock by at most a tenth of real time, whether the cluster is idle or busy.
 func TestLogClock(t *testing.T) {
-	wall := time.UnixMilli(5_000_000)
-	var c logClock
-	if got := c.next(wall); got != 5_000_000 {
-		t.Errorf("the first command has the time %d, want the wall clock's", got)
-	}
-	c.last.Store(&logTime{ms: 5_000_000, known: time.Now().Add(-10 * time.Second)})
+	const run = 100 * time.Second
 	for _, test := range []struct {
-		what string
-		by   time.Duration // from the right time, ten seconds later
-		want uint64
+		name                          string
+		wrongBy, pause, latency, want time.Duration
 	}{
-		{"right", 0, 5_010_000},
-		{"two hours ahead", 2 * time.Hour, 5_011_000},
-		{"two hours behind", -2 * time.Hour, 5_009_000},
+		{"idle", 0, run, 0, run},
+		{"idle and ahead", 2 * time.Hour, run, 0, run * 11 / 10},
+		{"idle and behind", -2 * time.Hour, run, 0, run * 9 / 10},
+		{"busy", 0, 0, 5 * time.Millisecond, run},
+		{"busy and ahead", 2 * time.Hour, 0, 5 * time.Millisecond, run * 11 / 10},
+		{"busy and behind", -2 * time.Hour, 0, 5 * time.Millisecond, run * 9 / 10},
 	} {
-		got := c.next(wall.Add(10*time.Second + test.by))
-		if got < test.want || got > test.want+900 { // the test itself takes time
-			t.Errorf("%s: the next command has the time %d, want %d", test.what, got, test.want)
+		synctest.Test(t, func(t *testing.T) {
+			var leader, follower logClock
+			write := func(wrongBy time.Duration) time.Time {
+				ms := leader.next(time.Now().Add(wrongBy))
+				time.Sleep(test.latency)
+				leader.applied(ms)
+				follower.applied(ms)
+				return time.UnixMilli(int64(ms))
+			}
+			first := write(0)
+			last := first
+			for time.Since(first) < run {
+				time.Sleep(test.pause)
+				last = write(test.wrongBy)
+			}
+			if got := last.Sub(first); (got - test.want).Abs() > 20*time.Millisecond {
+				t.Errorf("%s: log time advanced by %v in %v, want %v", test.name, got, run, test.want)
+			}
+			next := time.UnixMilli(int64(follower.next(time.Now().Add(2 * time.Hour))))
+			if jump := next.Sub(last); jump > 2*time.Second {
+				t.Errorf("%s: log time jumps by %v with a new leader whose clock is wrong", test.name, jump)
+			}
+		})
+	}
+}
+
+func TestLogClock_Difference(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var c logClock
+		if got := c.difference(time.Now()); got != 0 {
+			t.Errorf("before the first command the clocks differ by %v", got)
 		}
-	}
-	if got := c.difference(wall.Add(10*time.Second + time.Hour)); got > time.Hour || got < time.Hour-time.Minute {
-		t.Errorf("the clocks differ by %v, want an hour", got)
-	}
-	if got := new(logClock).difference(wall); got != 0 {
-		t.Errorf("before the first command the clocks differ by %v", got)
-	}
+		c.applied(c.next(time.Now()))
+		time.Sleep(time.Minute)
+		if got := c.difference(time.Now().Add(time.Hour)); got != time.Hour {
+			t.Errorf("the clocks differ by %v, want an hour", got)
+		}
+	})
 }

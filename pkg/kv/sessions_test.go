@@ -74,8 +74,10 @@ func TestSession_Ends(t *testing.T) {
 	id := n.openSession(t)
 	want(t, n.do("POST", "/v1/sessions", ""), 503, "all 1 sessions are in use")
 	now = now.Add(2 * time.Second)
-	last := n.machine.clock.last.Load()
-	n.machine.clock.last.Store(&logTime{ms: last.ms, known: last.known.Add(-2 * time.Second)}) // as if two seconds had passed
+	clock := &n.machine.clock
+	clock.mu.Lock()
+	clock.setAt = clock.setAt.Add(-2 * time.Second) // as if two seconds had passed
+	clock.mu.Unlock()
 	want(t, n.appendIn(id, 1, "x"), 410, "session_expired")
 	id = n.openSession(t)
 	want(t, n.do("DELETE", "/v1/sessions/"+id, ""), 200, "")

@@ -66,7 +66,10 @@ func (c *Cluster) AwaitExit(ctx context.Context, id string) (Exit, error) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.unexpected, func(e Exit) bool { return e.Node == id })
+	i := len(c.unexpected) - 1 // the latest exit counts: earlier processes of the node may have exited too
+	for i >= 0 && c.unexpected[i].Node != id {
+		i--
+	}
 	if i < 0 {
 		return Exit{}, fmt.Errorf("cannot wait for the exit of %s: an earlier call has returned it", id)
 	}

@@ -48,7 +48,7 @@ func (r *reader) nodeIDs() []string {
 	}
 	var ids []string
 	for _, f := range folders {
-		if f.IsDir() && f.Name() != "proxy" {
+		if f.IsDir() && f.Name() != "proxy" && f.Name() != "jepsen" { // harness export adds the folder jepsen
 			ids = append(ids, f.Name())
 		}
 	}

@@ -78,6 +78,8 @@ func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 			inner = keys[known].holds
 		} else if len(keys) > 0 {
 			f.shape = append(f.shape, problem(n.Content[i], "unknown key %q: choose from %s", name, Join(Keys(t))))
+		} else if t != nil && t.Kind() == reflect.Map {
+			inner = t.Elem()
 		}
 		if seen[name] {
 			f.shape = append(f.shape, problem(n.Content[i], "the key %q appears twice", name))

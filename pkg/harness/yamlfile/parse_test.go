@@ -42,6 +42,7 @@ func TestParse_PlacesMistakes(t *testing.T) {
 		"items: [{id: \"${name} ${\"}]":            "f:1:10: items 1 id: a placeholder is not closed: write ${name}",
 		"price: {tea: {cents: 1}, milk: {}}":       "f:1:26: price milk: has no cents",
 		"name: [a, b]\nname: c":                    "f:1:7: found a list where a word or text is needed\nf:2:1: the key \"name\" appears twice",
+		"price: {tea: {cents: 1, cnets: 2}}":       `f:1:25: unknown key "cnets": choose from cents`,
 		"a: b: c":                                  "f:1:5: mapping values are not allowed in this context",
 		"- a":                                      "f:1:1: found a list where a mapping (lines with key: value) is needed",
 		"name: " + strings.Repeat("x", maxBytes):   "f:1:1: the file has 262150 bytes, more than 262144",

@@ -7,6 +7,9 @@ import (
 
 // logClock chooses the timestamps of commands. This "log time" follows the leader's wall clock, but it runs at most a tenth faster or
 // slower than real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
+//
+// There are two limits. Log time can jump if a new leader proposes a command before it has applied the earlier ones. And it falls behind
+// while commits take longer than maxLead.
 type logClock struct {
 	mu      sync.Mutex
 	last    uint64    // timestamp of the last applied command, in milliseconds since 1970; 0 before the first
@@ -19,8 +22,8 @@ const (
 	maxLead  = time.Second // how far the clock may be ahead of a command when that command is applied
 )
 
-// applied corrects the clock by the timestamp of the last applied command. That timestamp is already as old as the commit took, so
-// the clock may stay a little ahead of it. Otherwise the clock would lose that much time with every write.
+// applied corrects the clock by the timestamp of the last applied command. A command gets its timestamp before it is
+// committed, so a clock that is set to it would lose the commit latency. The clock may therefore stay up to maxLead ahead.
 func (c *logClock) applied(ms uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -34,7 +37,9 @@ func (c *logClock) applied(ms uint64) {
 	c.last = ms
 	age := now.Sub(c.setAt)
 	lead := c.reading.Add(age).Sub(timestamp)
-	if lead < 0 || lead > maxLead || age > maxLead { // with an old setAt, next could make a large correction at once
+	// Keep setAt recent on followers too. next corrects the clock by up to a tenth of the time since setAt, so an old setAt would
+	// allow a jump when this node becomes the leader.
+	if lead < 0 || lead > maxLead || age > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}
 }

@@ -19,7 +19,7 @@ func (n *Node) handleRequestVote(m Message, req RequestVoteRequest) {
 	decision := n.decideVote(m.From, req)
 	n.emit(VoteDecided{PreVote: req.PreVote, Candidate: m.From, Decision: decision})
 	if decision == Granted && !req.PreVote {
-		if n.hard.VotedFor != m.From { // else the vote was sent before, and is durable or about to be
+		if n.hard.VotedFor != m.From { // a repeated request needs no second save
 			n.saveHardState(HardState{Term: n.hard.Term, VotedFor: m.From})
 		}
 		n.become(GrantVote) // only a follower or pre-candidate gets here: other roles have voted for themselves in this term

@@ -22,8 +22,8 @@ const (
 	maxLead  = time.Second // how far the clock may be ahead of a command when that command is applied
 )
 
-// applied corrects the clock by the timestamp of the last applied command. A command gets its timestamp before it is
-// committed, so a clock that is set to it would lose the commit latency. The clock may therefore stay up to maxLead ahead.
+// applied takes ms, the timestamp of the last applied command, and moves the clock into the range from ms to ms plus maxLead.
+// Setting the clock to exactly ms would turn it back by the time the commit took, because a command is stamped when it is proposed.
 func (c *logClock) applied(ms uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

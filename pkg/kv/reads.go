@@ -47,7 +47,7 @@ func errNoKey() *rejection { return reject(http.StatusNotFound, "not_found", "th
 type listBody struct {
 	Index protocol.Index `json:"index"` // the applied index of the state that was read
 	Keys  []listedKey    `json:"keys"`
-	Next  string         `json:"next,omitempty"` // if there are more keys: the value of after for the next page
+	Next  string         `json:"next,omitempty"` // set if there are more keys; pass it as the "after" parameter to get the next page
 }
 
 type listedKey struct {

@@ -69,7 +69,7 @@ func (r *Replica) joinReads(began time.Time) (*readBatch, error) {
 	return batch, nil
 }
 
-// leaveReads removes a call that stopped waiting. Nothing more is sent for a batch without calls.
+// leaveReads removes a call that stopped waiting. If no call is left, it discards the batch and cancels its read if that has begun.
 func (r *Replica) leaveReads(batch *readBatch, began time.Time, cause error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

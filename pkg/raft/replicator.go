@@ -17,7 +17,7 @@ type peer struct {
 }
 
 // peerLocked returns the peer with this id and starts its replicator if it is new. The peer need not be in the
-// configuration: a new member can send requests before it has received one.
+// configuration: if this node has just joined, it may send requests before it has received any configuration.
 func (r *Replica) peerLocked(id protocol.NodeID) *peer {
 	p := r.peers[id]
 	if p == nil {
@@ -67,7 +67,7 @@ func (r *Replica) runReplicator(p *peer) {
 	}
 }
 
-// replicate sends what is due. It returns when to call it again (zero: only when there is work), whether a snapshot is
+// replicate sends what is due. It returns the time for the next call (zero: wait until there is work), whether a snapshot is
 // being sent, and whether the protocol still tracks the peer.
 func (r *Replica) replicate(p *peer) (due time.Time, installing, member bool) {
 	r.mu.Lock()

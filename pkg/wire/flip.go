@@ -29,7 +29,8 @@ type bit struct {
 	mask   byte
 }
 
-// findFlippable counts the flippable bits of the value in b and returns the position of the bit whose index is wanted (from 0).
+// findFlippable counts the flippable bits of the value in b. The argument wanted is an index into those bits, starting at 0, and found
+// is that bit's position in b. Pass -1 to get only the count.
 func findFlippable(b []byte, wanted int) (n int, found bit) {
 	// add counts the bits of mask in each of length bytes.
 	add := func(offset int, mask byte, length int) {

@@ -24,7 +24,7 @@ func (f *frameFlow) applyFaults(m *message) error {
 
 // decide applies each fault that selects m.
 func (f *frameFlow) decide(m *message) {
-	body, ordinals := m.frame.Body, f.ordinals // faults select by this body, even if another fault corrupts it
+	body, ordinals := m.frame.Body, f.ordinals // match each fault against the original body, even if an earlier fault corrupts m
 	if m.frame.Kind == wire.Response {
 		ordinals = m.ordinals
 	}
@@ -66,7 +66,8 @@ func (f *frameFlow) settle(d *fault.Decision) {
 	recorder.Record(*d)
 }
 
-// proceed queues m for the next of m.Waits, or forwards m if none is left. since is when the previous wait ended or m was received.
+// proceed starts the next wait in m.Waits, or forwards m if no wait is left. Delays count from `since`, which is when m's
+// previous wait ended. For the first wait, it is when m was received.
 func (f *frameFlow) proceed(m message, since time.Time) error {
 	for len(m.Waits) > 0 {
 		next := m.Waits[0]
@@ -111,7 +112,8 @@ func (f *frameFlow) sendCopies(m message, since time.Time) error {
 	return nil
 }
 
-// forward sends m, or the error response in its place. since is when its last wait ended or it was received.
+// forward sends m. If a Drop fault hit m, it sends nothing; if an Error fault did, it sends the client an error response instead.
+// The argument since is the time when m's last wait ended or, if m did not wait, when m was received.
 func (f *frameFlow) forward(m message, since time.Time) error {
 	var entry uint32
 	put := func(dst []byte) []byte { return wire.AppendWithID(dst, m.frame, m.clientID) }

@@ -2,8 +2,10 @@ package toxic
 
 import "time"
 
-// timeout drops all data, but not the end of the stream. It closes the connection when nothing has arrived for Timeout ms; 0: never. If an
-// update lowers the toxicity, the toxic can stop affecting a connection. That connection is closed if it has lost data.
+// timeout drops all data, but passes on the end of the stream. It closes the connection when nothing has arrived for Timeout ms; 0: never.
+//
+// A connection that has lost data is also closed when the toxic stops affecting it. This can happen when an update lowers the toxicity
+// (the share of connections that the toxic affects).
 type timeout struct {
 	Timeout int64 `json:"timeout"`
 }

@@ -23,8 +23,8 @@ type votes struct {
 	forgotten uint64 // the highest term that has been removed
 }
 
-// checkVote checks that a node votes for at most one candidate in a term (§5.2), also after a restart. A RequestVote is its sender's vote
-// for itself, which is on its disk before the request is sent.
+// checkVote checks that a node votes for at most one candidate in a term (§5.2), also after a restart. A RequestVote counts as the
+// candidate's vote for itself, because a candidate saves that vote to disk before it sends the request.
 func (c *cluster) checkVote(conn *connection, f *link.ObservedFrame, voter *node, b vote) {
 	v := &voter.votes
 	i, found := slices.BinarySearchFunc(v.byTerm, b.term, func(b vote, term uint64) int { return cmp.Compare(b.term, term) })

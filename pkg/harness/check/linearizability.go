@@ -85,7 +85,7 @@ func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 type contradiction struct {
 	unexplained load.Operation
 	ops         []load.Operation // the key's history as it was known at the time of that response
-	inexact     bool             // the search reached a limit, so an earlier response may be the unexplained one
+	inexact     bool             // the search ran out of time or memory, so the first wrong response may be an earlier one
 }
 
 // reportContradictions reports each contradiction as a failure, starting with the earliest unexplained response. The first failure also
@@ -132,8 +132,8 @@ func lastNode(op load.Operation) string {
 }
 
 // contradiction finds the shortest prefix of the history that is not linearizable. Every prefix of a linearizable history is
-// linearizable, so a binary search finds it. If the search reaches a limit, the result is the shortest prefix that is known not to be
-// linearizable.
+// linearizable, so it can use a binary search. If time or memory runs out, the result is marked inexact: the returned prefix is not
+// linearizable, but it may not be the shortest such prefix.
 func (s *search) contradiction(ops []load.Operation) contradiction {
 	ops = slices.Clone(ops)
 	slices.SortStableFunc(ops, func(a, b load.Operation) int { return cmp.Compare(a.Return, b.Return) })

@@ -13,8 +13,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Lose simulates a power loss: it undoes every change that is not durable. What is left is durable. Kill the program first; Lose
-// waits until all its processes have ended. If some file operations were not tracked, Lose undoes nothing and returns ErrUnsupported.
+// Lose simulates a power loss: it undoes every change that is not durable. Whatever remains counts as durable from then on.
+// Kill the program first; Lose waits until all the program's processes have ended. If some file operations were not tracked, Lose undoes
+// nothing and returns ErrUnsupported.
 func (d *Disk) Lose(ctx context.Context) (Loss, error) {
 	if err := d.awaitEnd(ctx); err != nil {
 		return Loss{}, err

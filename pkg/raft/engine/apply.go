@@ -70,7 +70,7 @@ type Restore struct {
 func (j *Restore) Run(ctx context.Context) error {
 	reader, err := j.parts.Snapshots.OpenSnapshot(j.Snapshot)
 	if errors.Is(err, fs.ErrNotExist) {
-		j.gone = err // finish finds out whether a newer one has replaced it
+		j.gone = err // not an error if a newer snapshot has replaced this one; j.finish checks that
 		return nil
 	}
 	if err != nil {

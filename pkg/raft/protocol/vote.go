@@ -5,7 +5,7 @@ type VoteDecision string
 
 // The decisions, in the order in which they are checked.
 const (
-	NotMember    VoteDecision = "not_member" // this node was not added yet, or has lost its data since (see misdirected)
+	NotMember    VoteDecision = "not_member" // this node is not in the cluster yet, or lost its data after it joined (see misdirected)
 	StaleTerm    VoteDecision = "stale_term"
 	LeaderAlive  VoteDecision = "leader_alive"
 	AlreadyVoted VoteDecision = "already_voted"

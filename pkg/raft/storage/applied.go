@@ -7,7 +7,8 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// appliedBytes is the size of the applied record: index, term, CRC. It is stored in DIR/mark, after the mark.
+// appliedBytes is the size of the applied record: index, term, CRC. The record is in the data directory's file "mark". It follows
+// the mark record, which says how far the log is synced (see mark.go).
 const appliedBytes = 20
 
 // appliedRecord remembers which entry the state machine has executed last. Like the mark, it is never synced: it may be old

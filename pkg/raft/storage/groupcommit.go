@@ -21,10 +21,10 @@ func (g *group) isEmpty(hard protocol.HardState) bool {
 
 // gather checks the batches and combines them.
 //
-// The group keeps only the last hard state, which is written ahead of the entries. So after a crash the disk can hold a new term or vote
-// and lack entries of earlier batches. It never holds an entry whose term is above the stored term. A batch that installs a snapshot drops
-// the entries of the group's earlier batches. The reordering and the dropping are safe, because Persist reports no batch as saved until the
-// whole group is durable.
+// Persist reports no batch as saved until the whole group is durable. That makes two shortcuts safe:
+//   - Only the last batch's hard state is written, ahead of all entries. After a crash, the disk may hold that term and vote without the
+//     entries of earlier batches, but it never holds an entry whose term is above the stored term.
+//   - If a batch installs a snapshot, the entries of the group's earlier batches are not written.
 func (l *Log) gather(batches []protocol.Persist) (group, error) {
 	g := group{hard: l.hard, terms: l.terms.clone()}
 	for _, b := range batches {

@@ -8,8 +8,9 @@ import (
 
 // recoveredLog is the log as far as recovery has read it. Only the last entries are in memory.
 type recoveredLog struct {
-	// terms covers all entries. It begins after the floor, the index before the first recovered entry. If segments were removed, the
-	// floor can be above the compacted index read so far. A later base record must then compact the log at least up to the floor.
+	// terms holds the term of every recovered entry. The index just before the first of these entries is called the floor.
+	// If old segments were deleted, the entries up to the floor are missing. That is valid only if they were compacted, so recovery
+	// fails unless the last base record (which stores how far the log is compacted) has a compacted index at or above the floor.
 	terms          termIndex
 	configurations []protocol.Entry // all configuration entries in the log
 	entries        []protocol.Entry // the newest entries, which are kept in memory
@@ -33,7 +34,7 @@ func (l *recoveredLog) reset(p protocol.Position) {
 // put adds e, replacing any entries from e.Index on. e.Index must not exceed l.next().
 func (l *recoveredLog) put(e protocol.Entry) {
 	if e.Index <= l.floor() {
-		l.reset(protocol.Position{Index: e.Index - 1}) // nothing needs the term of an entry below the floor
+		l.reset(protocol.Position{Index: e.Index - 1}) // the log now begins at e; recovery.read sets the term of the floor at the end
 	}
 	if first := l.inMemory(); e.Index < l.next() {
 		kept := max(first, e.Index) - first

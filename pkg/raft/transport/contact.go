@@ -22,8 +22,8 @@ var misconfigurations = []error{ErrNoAddress, ErrWrongCluster, ErrWrongReceiver}
 // errNoAnswer represents, in contact.logged, every error that is not a misconfiguration.
 var errNoAnswer = errors.New("no answer")
 
-// called notes how a call to a peer has ended. It logs when the peer stops answering and when it answers again. If the
-// peer cannot be reached at its address and another one is known, the next calls try that.
+// called is run after a call to a peer, with its result. It logs when the peer stops answering and when it answers again. If the
+// peer cannot be reached at its address and has another known address, later calls try the other address.
 func (t *Transport) called(to protocol.NodeID, err error) {
 	if errors.Is(err, wire.ErrClientClosed) || errors.Is(err, context.Canceled) {
 		return // this node has ended the call

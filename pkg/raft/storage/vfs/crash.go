@@ -23,8 +23,8 @@ func (l Loss) String() string {
 	return [...]string{"keep all", "lose all", "lose sectors", "lose names"}[l]
 }
 
-// Crash returns the file system that the next process finds after a crash. It has no faults and no locks. The Mem itself
-// does not change. rng may be nil for KeepAll and LoseAll.
+// Crash returns the file system that the next process finds after a crash. Injected faults and file locks do not carry over to it.
+// Crash does not change m. rng may be nil for KeepAll and LoseAll.
 func (m *Mem) Crash(how Loss, rng *rand.Rand) *Mem {
 	m.mu.Lock()
 	defer m.mu.Unlock()

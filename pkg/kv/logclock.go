@@ -8,8 +8,8 @@ import (
 // logClock chooses the timestamps of commands. This "log time" follows the leader's wall clock, but it runs at most a tenth faster or
 // slower than real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
 //
-// There are two limits. Log time can jump if a new leader proposes a command before it has applied the earlier ones. And it falls behind
-// while commits take longer than maxLead.
+// There are two exceptions. Log time can jump if a new leader proposes a command before it has applied the earlier ones. Log time also
+// falls behind real time when commits take longer than maxLead, because applying such a late command turns the clock back.
 type logClock struct {
 	mu      sync.Mutex
 	last    uint64    // timestamp of the last applied command, in milliseconds since 1970; 0 before the first
@@ -19,7 +19,7 @@ type logClock struct {
 
 const (
 	maxDrift = 10          // the clock runs at most 1/maxDrift faster or slower than real time
-	maxLead  = time.Second // how far the clock may be ahead of a command when that command is applied
+	maxLead  = time.Second // when a command is applied, the clock may be at most this far ahead of the command's timestamp
 )
 
 // applied takes ms, the timestamp of the last applied command, and moves the clock into the range from ms to ms plus maxLead.

@@ -9,7 +9,7 @@ import (
 // session stores a client's last write and its result, so that a repeated write has no second effect (§8, thesis §6.3).
 type session struct {
 	id       uint64 // index of the entry that created it
-	ttl      uint64 // milliseconds of log time
+	ttl      uint64 // how long it may stay unused, in milliseconds of log time (the timestamps of commands; see logClock)
 	deadline uint64 // log time at which it expires
 	last     uint64 // sequence number of the last write; 0: none yet
 	digest   [sha256.Size]byte

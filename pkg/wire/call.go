@@ -23,7 +23,8 @@ type Call struct {
 	conn    *clientConn    // nil if the call failed before it was queued
 	done    chan *rpc.Call // receives one value: net/rpc's result, or nil if the call failed earlier (see err)
 	err     error
-	// badReply is the error from decoding the reply. net/rpc would keep only its text. It is set before done receives.
+	// badReply is the error from decoding the reply, stored here because net/rpc keeps only the text of an error.
+	// The codec sets badReply before the result is sent on done.
 	badReply error
 
 	mu        sync.Mutex // guards the fields below
@@ -45,8 +46,8 @@ func (c *Call) encode(args any) error {
 	return c.encoder.encode(args)
 }
 
-// Wait returns when the call or its context has ended. Afterwards nothing is written to the reply. An abandoned
-// call does not close the connection.
+// Wait blocks until the call ends. If the context ends first, Wait abandons the call but leaves the connection open.
+// Nothing is written to the reply after Wait returns.
 func (c *Call) Wait() error {
 	var ended *rpc.Call
 	select {

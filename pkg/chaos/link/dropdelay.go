@@ -82,8 +82,8 @@ func (f *frameFlow) proceed(m message, since time.Time) error {
 			return nil
 		}
 	}
-	// Check the newest policy, because f.policy can be out of date. A partition may have started at the moment when m was
-	// released from a Hold. That partition must drop m.
+	// A partition must drop m even if it started just as a Hold fault released m. f.policy may not show that partition yet, so
+	// cutNow checks the link's newest policy.
 	if f.cutNow() {
 		f.countLost()
 		return nil

@@ -18,8 +18,8 @@ import (
 // linearizability: each key behaves like a single copy that executes one operation at a time, at some moment between the
 // operation's call and its return. Porcupine searches for such an order.
 //
-// An operation of unknown outcome takes effect at most once, at any time after its call. A failed one must have no effect. The revisions of a
-// key must increase. If the search runs out of time or memory, the verdict is unknown.
+// An operation of unknown outcome takes effect at most once, at any time after its call. An operation that is known to have failed must
+// have no effect. The revisions of a key must increase. If the search runs out of time or memory, the verdict is unknown.
 func linearizability(ctx context.Context, r *result) string {
 	s := startSearch(ctx, r.run.Limits)
 	defer s.close()

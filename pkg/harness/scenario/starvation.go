@@ -12,9 +12,9 @@ import (
 // starvationTick is the time between two measurements.
 const starvationTick = 10 * time.Millisecond
 
-// measureStarvation starts measuring how long this process waits for a processor. Calling stop ends the measurement and returns the
-// highest total wait in any time window as long as period. The nodes share this machine, so if that total is high, they probably had to
-// wait too, and a late node does not prove a bug.
+// measureStarvation starts measuring how long this process waits for a processor. It sums the waits over a sliding window whose length is
+// period. Calling stop ends the measurement and returns the highest sum. The nodes share this machine, so if that sum is high, they
+// probably had to wait too, and a late node does not prove a bug.
 func measureStarvation(period time.Duration) (stop func() time.Duration) {
 	quit, result := make(chan struct{}), make(chan time.Duration)
 	go func() {

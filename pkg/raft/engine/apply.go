@@ -84,8 +84,8 @@ func (j *Restore) Run(ctx context.Context) error {
 	return nil
 }
 
-// Restored reports whether the state machine now holds the snapshot. It does not if a newer snapshot replaced this one
-// meanwhile; the next job restores that one.
+// Restored reports whether the state machine now holds the snapshot. It returns false if a newer snapshot replaced j.Snapshot
+// before Run could open it. The next job then restores the newer snapshot.
 func (j *Restore) Restored() bool { return j.gone == nil }
 
 func (j *Restore) finish(e *Engine, _ time.Time) protocol.Output {

@@ -90,8 +90,9 @@ func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err 
 	t.peers[to] = t.newPeer(to, p.addresses, next)
 }
 
-// announced records the sender's address from a request, so that leaders and followers find a member that has moved. If the sender has
-// a member's id but another data directory, its address is ignored. If it keeps sending, it is logged as a duplicate.
+// announced records the sender's address from a request, so that leaders and followers find a member that has moved. A sender that has
+// a member's id but not that member's data directory is a duplicate. announced ignores a duplicate's address, and logs a warning if
+// the duplicate keeps sending.
 func (t *Transport) announced(h *Header) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -184,16 +184,18 @@ func TestTrigger_GrantedVoteCutsTheVoterOff(t *testing.T) {
 	vote(4, false, false)
 	f.fired("granted", 0, 0)
 
+	start := time.Now() // the event of the cut is too late for this: its 300 ms have begun by then
 	vote(4, false, true)
 	var cut, healed ChangeDetail
 	events.expect(event.Change, nil) // the trigger itself
-	from := events.expect(event.Change, &cut)
+	events.expect(event.Change, &cut)
 	events.expect(event.Trigger, nil)
 	f.call("M", 0)
 	f.awaitMetric(1, "chaosproxy_frames_affected_total", "action=black_hole", "kind=request", "link=n1->n2")
-	to := events.expect(event.Change, &healed)
-	if fmt.Sprintf("%T %T", cut.Changes[0], healed.Changes[0]) != "chaos.Partition chaos.Heal" || to.Mono-from.Mono < int64(290*time.Millisecond) {
-		t.Errorf("%+v, and after %v %+v", cut, time.Duration(to.Mono-from.Mono), healed)
+	events.expect(event.Change, &healed)
+	took := time.Since(start)
+	if fmt.Sprintf("%T %T", cut.Changes[0], healed.Changes[0]) != "chaos.Partition chaos.Heal" || took < 300*time.Millisecond {
+		t.Errorf("%+v, and after %v %+v", cut, took, healed)
 	}
 	vote(4, false, true) // once per term
 	f.fired("granted", 2, 1)

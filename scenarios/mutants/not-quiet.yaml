@@ -20,4 +20,5 @@ expect:
   ok: {get: 20}
 expect_fail:
   checks: [timeline]
+  saying: no election was expected
   within: 60s

@@ -17,4 +17,5 @@ expect:
   ok: {get: 20}
 expect_fail:
   checks: [write-outage]
+  saying: more than the 250ms allowed
   within: 60s

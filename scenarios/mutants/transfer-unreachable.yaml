@@ -17,4 +17,5 @@ expect:
   ok: {get: 20}
 expect_fail:
   checks: [timeline]
+  saying: did not transfer the leadership
   within: 60s

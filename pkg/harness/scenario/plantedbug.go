@@ -23,6 +23,9 @@ func (r *run) concludePlantedBug(result *Result) {
 	case result.Caught == nil:
 		result.Verdict = check.Fail
 		result.Summary = fmt.Sprintf("not caught: none of %s failed", strings.Join(x.Checks, ", "))
+		if x.Saying != "" {
+			result.Summary += fmt.Sprintf(" saying %q", x.Saying)
+		}
 		if r.starved() { // an election at the wrong moment can keep the bug from showing
 			result.Verdict, result.Summary = check.Unknown, r.excused(result.Summary)
 		}
@@ -38,11 +41,16 @@ func (r *run) concludePlantedBug(result *Result) {
 	}
 }
 
+// matches reports whether f is a failure that the scenario expects.
+func (x *ExpectFail) matches(f check.Finding) bool {
+	return f.Verdict == check.Fail && slices.Contains(x.Checks, f.Check) && strings.Contains(f.Summary, x.Saying)
+}
+
 // firstCatch returns the earliest failure of a named check; nil if none failed.
 func (r *run) firstCatch(findings []check.Finding) *Caught {
 	var first *Caught
 	for _, f := range findings {
-		if f.Verdict != check.Fail || !slices.Contains(r.s.ExpectFail.Checks, f.Check) {
+		if !r.s.ExpectFail.matches(f) {
 			continue
 		}
 		when := f.When

@@ -79,6 +79,7 @@ type Bounds struct {
 // ExpectFail inverts the verdict: the run passes if one of the checks fails.
 type ExpectFail struct {
 	Checks  []string `yaml:"checks"`
+	Saying  string   `yaml:"saying"`  // text that the summary of the failure must contain; "": any failure counts
 	Witness string   `yaml:"witness"` // a rule of the proxy's witness that must be violated, too
 	Within  Duration `yaml:"within"`  // time limit from the start of the load to the failure; 0: any time
 }

@@ -107,6 +107,9 @@ func (r *run) excuse(findings []check.Finding) {
 	}
 	for i := range findings {
 		f := &findings[i]
+		if x := r.s.ExpectFail; x != nil && x.Saying != "" && x.matches(*f) {
+			continue // the scenario causes this failure on purpose, however fast the machine is
+		}
 		if f.Verdict == check.Fail && (f.Check == "commit-progress" || f.Check == "elections" || r.late[f.Check]) {
 			f.Verdict, f.Summary = check.Unknown, r.excused(f.Summary)
 		}

@@ -98,8 +98,10 @@ func (s *server) awaitCalm() {
 // awaitSnapshotBeyond waits until the running nodes have removed entries that a killed node lacks. So the node needs a snapshot.
 func (s *server) awaitSnapshotBeyond(killed string) {
 	s.t.Helper()
+	// The killed node may have appended entries after its last scrape. The log of its successor has all of them that still count.
+	last := highest(s.now(`raft_last_log_index`))
 	s.await("snapshots of entries that "+killed+" lacks", func() bool {
-		return len(s.now(`min(raft_first_log_index{node!="`+killed+`"}) > max(last_over_time(raft_last_log_index{node="`+killed+`"}[5m]))`)) == 1
+		return len(s.now(fmt.Sprintf(`min(raft_first_log_index{node!=%q}) > %v`, killed, last+1))) == 1
 	})
 }
 

@@ -3,6 +3,7 @@ package chaos
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -99,7 +100,9 @@ func checkState(t *testing.T, s *Server) {
 		}
 		var names []string
 		for _, shown := range p.Toxics {
-			if _, err := s.Toxic(name, shown.Name); err != nil || slices.Contains(names, shown.Name) || !(*shown.Toxicity >= 0 && *shown.Toxicity <= 1) || !json.Valid(shown.Attributes) {
+			_, err := s.Toxic(name, shown.Name)
+			expired := shown.ExpiresMS > 0 && errors.Is(err, ErrToxicNotFound) // between the two requests
+			if err != nil && !expired || slices.Contains(names, shown.Name) || !(*shown.Toxicity >= 0 && *shown.Toxicity <= 1) || !json.Valid(shown.Attributes) {
 				t.Fatalf("toxic %+v of %q: %v", shown, name, err)
 			}
 			names = append(names, shown.Name)

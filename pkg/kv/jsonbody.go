@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// readJSON decodes a request's body into v. The body must be one JSON object of at most limit bytes. An empty body leaves v as it is.
+// readJSON decodes a request's body into v. The body must be one JSON object of at most limit bytes. An empty body does not change v.
 // form is an example of the body to show in error messages.
 func readJSON(w http.ResponseWriter, r *http.Request, limit int64, form string, v any) error {
 	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))

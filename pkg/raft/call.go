@@ -45,7 +45,7 @@ func (c *call) run() {
 	defer cancel()
 	defer c.markSent()
 	reply, err := c.make(ctx)
-	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only after a stop, when nobody needs the reply
+	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only if the replica has stopped
 		if r.peers[m.To] == c.to { // otherwise the peer and its metrics were removed
 			r.stats.replied(m, reply, err)
 		}

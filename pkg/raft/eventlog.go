@@ -135,7 +135,7 @@ func (l *EventLog) fail(err error) {
 	l.changed.Broadcast()
 }
 
-// line is an event as it is written to the file.
+// line is the format of one event in the file.
 type line struct {
 	Seq         uint64          `json:"seq"`
 	Incarnation string          `json:"inc"`

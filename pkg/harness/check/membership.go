@@ -93,7 +93,7 @@ type change struct {
 	since uint64
 }
 
-// oneChangeAtATime judges the changes that a node made as leader. A follower can receive several configurations at once and report only
+// oneChangeAtATime checks the membership changes of leaders. A follower may get several configurations at once and report only
 // the last. So for a configuration received as follower, change.since is the first index after the previous known configuration.
 func (r *result) oneChangeAtATime(events []observe.Event) {
 	var changes []change

@@ -3,7 +3,7 @@
 //
 // [Start] returns once the proxy and the initial members are ready and every link leads to its node. The methods of [Cluster] then act on
 // nodes by name: Kill, Stop, Restart, Pause, Resume, Power, Wipe, Join. [Cluster.Snapshot] and [Cluster.Await] show what the nodes report
-// in their event logs, for example who leads.
+// in their event logs, such as the current leader.
 //
 //   - Everything is in the folder Options.Dir: data, event logs, and the standard output and error of each process.
 //   - No child outlives the harness, even after a crash: the kernel kills it (launcher.go).

@@ -36,7 +36,7 @@ func (r *run) nodes(are candidates) []string {
 	return nodes
 }
 
-// pick returns the nodes that a selector selects. Roles other than leader skip the nodes in taken. If the selector depends on who leads,
+// pick returns the nodes that a selector selects. Roles other than leader skip the nodes in taken. If the selector depends on the leader,
 // pick waits for a leader first. Random choices depend only on the seed and the position of the step.
 func (r *run) pick(ctx context.Context, st *Step, s Selector, from candidates, taken ...string) ([]string, error) {
 	if s.needsLeader() {

@@ -179,7 +179,7 @@ func (v value) optionalNodes(s Selector) {
 	}
 }
 
-// namedNodes checks a selector of a condition. It must not depend on who leads, because the leader may change during the wait. It must
+// namedNodes checks a selector of a condition. The selector must not depend on the leader, which may change during the wait. It must
 // not pick nodes at random either.
 func (v value) namedNodes(s Selector) {
 	v.nodes(s)

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// A node uses a configuration as soon as it is in its log, committed or not (§6). A truncation can remove uncommitted configurations,
+// A node uses the latest configuration in its log, committed or not (§6). A truncation can remove uncommitted configurations,
 // so the node also keeps the earlier ones, back to the one at its snapshot.
 
 // indexedConfiguration is a configuration and the index of its entry, or of the snapshot that holds it; 0 for the one with

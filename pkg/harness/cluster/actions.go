@@ -64,6 +64,9 @@ func (c *Cluster) setStateLocked(n *Node, s State) {
 	c.watcher.setRunning(n.ID, s == Running)
 }
 
+// ErrUncleanStop means that a node of a system with CleanStop did not exit with code 0.
+var ErrUncleanStop = errors.New("must exit with code 0 after SIGTERM")
+
 // Stop ends nodes with SIGTERM and waits for their exit. It is an error if a node does not exit within StopTimeout or, if the system
 // promises a clean stop, exits with a code other than 0. Paused nodes are continued, so that they can exit.
 func (c *Cluster) Stop(ctx context.Context, ids []string) error {
@@ -84,7 +87,7 @@ func (c *Cluster) Stop(ctx context.Context, ids []string) error {
 		select {
 		case <-n.process.Exited():
 			if c.opts.System.CleanStop && !n.process.clean() {
-				errs = append(errs, fmt.Errorf("%s must exit with code 0 after SIGTERM, but ended with %s", n.ID, n.process.ExitText()))
+				errs = append(errs, fmt.Errorf("%s %w, but ended with %s", n.ID, ErrUncleanStop, n.process.ExitText()))
 			}
 		case <-ctx.Done():
 			errs = append(errs, fmt.Errorf("%s did not exit after SIGTERM: %w", n.ID, ctx.Err()), n.process.Kill())

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -189,7 +190,7 @@ func verdictOf(err error) check.Verdict {
 	if l, ok := errors.AsType[*late](err); ok && l.mustHappen {
 		return check.Fail
 	}
-	if _, ok := errors.AsType[*violation](err); ok {
+	if _, ok := errors.AsType[*violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
 		return check.Fail
 	}
 	return check.Unknown

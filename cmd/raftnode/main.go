@@ -62,6 +62,7 @@ func run(args, environ []string, stdout, stderr io.Writer) int {
 
 	ctx, release := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGHUP, os.Interrupt)
 	defer release()
+	go tuneCollector(ctx)
 	n, err := start(c, logger, stdout)
 	if err != nil {
 		return fail(stderr, err)

@@ -90,7 +90,7 @@ type Item struct {
 func (m *Machine) Get(key string) (Item, bool, protocol.Position) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	r, ok := m.state.keys.Get(key)
+	r, ok := m.state.keys.get(key)
 	return Item{Key: key, Value: r.value, Revision: r.revision}, ok, m.state.applied
 }
 
@@ -99,7 +99,8 @@ func (m *Machine) Get(key string) (Item, bool, protocol.Position) {
 func (m *Machine) List(prefix, after string, limit int) (items []Item, more bool, at protocol.Position) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	m.state.keys.Ascend(max(prefix, after), func(key string, r record) bool {
+	m.state.keys.ascend(max(prefix, after), func(stored []byte, r record) bool {
+		key := string(stored)
 		if key == after && after != "" {
 			return true
 		}
@@ -110,7 +111,7 @@ func (m *Machine) List(prefix, after string, limit int) (items []Item, more bool
 			more = true
 			return false
 		}
-		items = append(items, Item{Key: key, Value: r.value, Revision: r.revision})
+		items = append(items, Item{Key: key, Value: r.detached().value, Revision: r.revision})
 		return true
 	})
 	return items, more, m.state.applied
@@ -127,9 +128,9 @@ func (m *Machine) stats() machineStats {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	return machineStats{
-		keys:            m.state.keys.Len(),
+		keys:            m.state.keys.count,
 		sessions:        m.state.sessions.byID.Len(),
-		bytes:           m.state.bytes,
+		bytes:           m.state.keys.bytes,
 		sessionsExpired: m.state.sessions.expired,
 	}
 }

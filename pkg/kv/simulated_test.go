@@ -194,8 +194,8 @@ func (m *simulatedMachine) Digest() uint64 {
 			b = binary.AppendUvarint(b, n)
 		}
 	}
-	number(uint64(s.applied.Term), uint64(s.applied.Index), s.now, uint64(s.keys.Len()), uint64(s.sessions.byID.Len()))
-	s.keys.Scan(func(key string, r record) bool {
+	number(uint64(s.applied.Term), uint64(s.applied.Index), s.now, uint64(s.keys.count), uint64(s.sessions.byID.Len()))
+	s.keys.ascend("", func(key []byte, r record) bool {
 		number(uint64(r.revision), uint64(len(key)), uint64(len(r.value)))
 		b = append(append(b, key...), r.value...)
 		return true

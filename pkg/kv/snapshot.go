@@ -17,7 +17,7 @@ import (
 type view struct {
 	applied  protocol.Position
 	now      uint64
-	keys     *btree.Map[string, record]
+	keys     *keyTable
 	sessions *btree.Map[uint64, session]
 }
 
@@ -32,7 +32,7 @@ func (m *Machine) view() view {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	s := &m.state
-	v := view{applied: s.applied, now: s.now, keys: s.keys.Copy(), sessions: s.sessions.byID.Copy()}
+	v := view{applied: s.applied, now: s.now, keys: s.keys.freeze(), sessions: s.sessions.byID.Copy()}
 	return v
 }
 
@@ -40,10 +40,10 @@ func (v view) write(w io.Writer) error {
 	s := snapshotWriter{bufio.NewWriter(w)}
 	s.WriteString(snapshotMagic)
 	s.Write(binary.BigEndian.AppendUint32(nil, snapshotVersion))
-	s.numbers(uint64(v.applied.Term), uint64(v.applied.Index), v.now, uint64(v.keys.Len()), uint64(v.sessions.Len()))
-	v.keys.Scan(func(key string, r record) bool {
+	s.numbers(uint64(v.applied.Term), uint64(v.applied.Index), v.now, uint64(v.keys.count), uint64(v.sessions.Len()))
+	v.keys.ascend("", func(key []byte, r record) bool {
 		s.numbers(uint64(len(key)))
-		s.WriteString(key)
+		s.Write(key)
 		s.numbers(uint64(r.revision), uint64(len(r.value)))
 		_, err := s.Write(r.value)
 		return err == nil
@@ -128,8 +128,7 @@ func (s *state) readKey(b *snapshotReader, before string) string {
 		b.fail(start, "key %q follows key %q: keys must be in ascending order", key, before)
 	}
 	if b.err == nil {
-		s.keys.Load(key, record{value: value, revision: revision})
-		s.bytes += int64(len(key) + len(value))
+		s.keys.set(key, record{value: value, revision: revision})
 	}
 	return key
 }

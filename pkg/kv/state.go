@@ -3,8 +3,6 @@ package kv
 import (
 	"fmt"
 
-	"github.com/tidwall/btree"
-
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -36,18 +34,11 @@ type Result struct {
 	Replayed bool              // the command repeats a write, and this is the result of the first one
 }
 
-// record is the value of one key. Readers share the value: its bytes must not change.
-type record struct {
-	value    []byte
-	revision protocol.Index
-}
-
 // state depends on the applied entries alone, so that all nodes agree.
 type state struct {
 	applied  protocol.Position
 	now      uint64 // log time, in milliseconds since 1970
-	keys     btree.Map[string, record]
-	bytes    int64 // total size of all keys and values
+	keys     keyTable
 	sessions sessionTable
 }
 
@@ -98,15 +89,15 @@ func (s *state) execute(c Command) Result {
 // write changes one key.
 func (s *state) write(c Command) Result {
 	key := string(c.Key)
-	if c.Op == OpPut && c.Condition == Always { // one search of the tree is enough
+	if c.Op == OpPut && c.Condition == Always { // one search of the table is enough
 		return s.set(key, nil, c.Value)
 	}
-	old, present := s.keys.Get(key)
+	old, present := s.keys.get(key)
 	switch {
 	case !c.allows(old, present):
 		return Result{Verdict: ConditionFailed, Revision: old.revision}
 	case c.Op == OpDelete:
-		return s.remove(key, old, present)
+		return s.remove(key, present)
 	case c.Op == OpPut:
 		return s.set(key, nil, c.Value)
 	case uint64(len(old.value)+len(c.Value)) > c.Limit:
@@ -118,11 +109,7 @@ func (s *state) write(c Command) Result {
 // set stores prefix + suffix as a key's value. It copies suffix, so that the entry's memory can be freed.
 func (s *state) set(key string, prefix, suffix []byte) Result {
 	value := append(prefix, suffix...) // appending in place is safe: readers of the old value stop at len(prefix)
-	old, present := s.keys.Set(key, record{value: value, revision: s.applied.Index})
-	if !present {
-		s.bytes += int64(len(key))
-	}
-	s.bytes += int64(len(value) - len(old.value))
+	s.keys.set(key, record{value: value, revision: s.applied.Index})
 	return Result{Revision: s.applied.Index}
 }
 
@@ -137,11 +124,10 @@ func (c Command) allows(old record, present bool) bool {
 	return true
 }
 
-func (s *state) remove(key string, old record, present bool) Result {
+func (s *state) remove(key string, present bool) Result {
 	if !present {
 		return Result{}
 	}
-	s.keys.Delete(key)
-	s.bytes -= int64(len(key) + len(old.value))
+	s.keys.delete(key)
 	return Result{Revision: s.applied.Index}
 }

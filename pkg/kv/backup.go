@@ -21,7 +21,7 @@ func (s *Service) backup(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.awaitRead(r, values); err != nil {
+	if err := s.awaitRead(values); err != nil {
 		return err
 	}
 	state := s.machine.view()

@@ -73,7 +73,7 @@ func (c Command) ifRevision(revision uint64) Command {
 // CreateSession creates a session.
 func (c *Calls) CreateSession(_ *api.Args, reply *api.Reply) error {
 	return c.answer("session_create", reply, func(ctx context.Context) error {
-		result, err := c.service.commit(ctx, c.service.newSession())
+		result, err := c.service.commit(ctx, nil, c.service.newSession())
 		if err == nil {
 			reply.Session = uint64(result.Position.Index)
 		}
@@ -87,7 +87,7 @@ func (c *Calls) DeleteSession(args *api.Args, reply *api.Reply) error {
 		if args.Session == 0 {
 			return badRequest("Session is missing")
 		}
-		_, err := c.service.commit(ctx, Command{Op: OpDeleteSession, Session: args.Session})
+		_, err := c.service.commit(ctx, nil, Command{Op: OpDeleteSession, Session: args.Session})
 		return err
 	})
 }
@@ -108,7 +108,7 @@ func (c *Calls) write(op string, args *api.Args, reply *api.Reply, command Comma
 		if command.Op != OpDelete {
 			command.Value = args.Value
 		}
-		result, err := c.service.commit(ctx, command)
+		result, err := c.service.commit(ctx, nil, command)
 		reply.Index, reply.Term = uint64(result.Position.Index), uint64(result.Position.Term)
 		reply.Revision, reply.Replayed = uint64(result.Revision), result.Replayed
 		return err

@@ -48,6 +48,7 @@ func newFakeReplica(t *testing.T, machine *Machine) *fakeReplica {
 			ConfigurationCommitted: true,
 		},
 	}
+	machine.state.applied.Term = f.state.Term // as if the leader had applied its no-op entry
 	go f.run()
 	t.Cleanup(func() {
 		f.change(func() { f.held = false })

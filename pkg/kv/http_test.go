@@ -218,7 +218,7 @@ func TestService_OutcomeUnknown(t *testing.T) {
 		n.replica.change(func() { n.replica.held = true })
 		want(t, n.do("GET", "/v1/kv/k", ""), 503, "no leader confirmed")
 		n.replica.change(func() { n.replica.held, n.replica.state.CommitIndex = false, 9 })
-		want(t, n.do("GET", "/v1/kv/k", ""), 503, "has applied entry 0, and the read needs entry 9")
+		want(t, n.do("GET", "/v1/kv/k", ""), 503, "has applied entry 0, and the request needs entry 9")
 	})
 }
 

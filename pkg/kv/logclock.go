@@ -8,8 +8,7 @@ import (
 // logClock chooses the timestamps of commands. This "log time" follows the leader's wall clock, but it runs at most a tenth faster or
 // slower than real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
 //
-// There are two exceptions. Log time can jump if a new leader proposes a command before it has applied the earlier ones. Log time also
-// falls behind real time when commits take longer than maxLead, because applying such a late command turns the clock back.
+// There is one exception: log time falls behind while commits take longer than maxLead. Sessions then last longer.
 type logClock struct {
 	mu      sync.Mutex
 	last    uint64    // timestamp of the last applied command, in milliseconds since 1970; 0 before the first
@@ -42,6 +41,13 @@ func (c *logClock) applied(ms uint64) {
 	if lead < 0 || lead > maxLead || age > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}
+}
+
+// started reports whether a command has been applied. Until then, next returns the time of the wall clock.
+func (c *logClock) started() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.last != 0
 }
 
 // next moves the clock towards wall, the time of this node's wall clock. It returns the timestamp for a command that is proposed now.

@@ -28,8 +28,8 @@ func newProposals() proposals {
 }
 
 // propose proposes a command. If another write of the session is in flight, it first waits for that one. It returns
-// errInFlight if ctx ends meanwhile.
-func (p *proposals) propose(ctx context.Context, replica Replica, session uint64, command []byte) (*proposal, error) {
+// errInFlight if ctx ends or the client disconnects meanwhile.
+func (p *proposals) propose(ctx context.Context, disconnected <-chan struct{}, replica Replica, session uint64, command []byte) (*proposal, error) {
 	for {
 		pending, earlier, err := p.try(replica, session, command)
 		if earlier == nil {
@@ -37,6 +37,8 @@ func (p *proposals) propose(ctx context.Context, replica Replica, session uint64
 		}
 		select {
 		case <-earlier.done:
+		case <-disconnected:
+			return nil, errInFlight
 		case <-ctx.Done():
 			return nil, errInFlight
 		}

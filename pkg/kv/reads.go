@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
@@ -26,7 +27,7 @@ func (s *Service) get(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.awaitRead(r, values); err != nil {
+	if err := s.awaitRead(values); err != nil {
 		return err
 	}
 	item, present, at := s.machine.Get(key)
@@ -65,7 +66,7 @@ func (s *Service) list(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.awaitRead(r, values); err != nil {
+	if err := s.awaitRead(values); err != nil {
 		return err
 	}
 	items, more, at := s.machine.List(values.Get("prefix"), values.Get("after"), int(limit))
@@ -85,7 +86,7 @@ func (s *Service) list(w http.ResponseWriter, r *http.Request) error {
 func escape(key string) string { return strings.ReplaceAll(url.QueryEscape(key), "+", "%20") }
 
 // awaitRead returns when the state machine can be read with the consistency that the query asks for.
-func (s *Service) awaitRead(r *http.Request, values url.Values) error {
+func (s *Service) awaitRead(values url.Values) error {
 	consistency := values.Get("consistency")
 	switch {
 	case consistency == "stale":
@@ -93,9 +94,7 @@ func (s *Service) awaitRead(r *http.Request, values url.Values) error {
 	case values.Has("consistency") && consistency != "linearizable":
 		return badRequest("consistency=%q must be linearizable (the default) or stale", consistency)
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), s.options.RequestTimeout)
-	defer cancel()
-	return s.linearize(ctx)
+	return s.linearize(s.deadlines.after(time.Now()))
 }
 
 // linearize returns when a read of the state machine is linearizable (§8).
@@ -108,14 +107,14 @@ func (s *Service) linearize(ctx context.Context) error {
 	case errors.Is(err, raft.ErrOverloaded):
 		return unavailable("overloaded", "%v", err)
 	case ctx.Err() != nil:
-		return unavailable("no_leader", "no leader confirmed the read before the timeout")
+		return unavailable("no_leader", "no leader confirmed the request before the timeout")
 	case errors.Is(err, raft.ErrNoLeader):
 		return unavailable("no_leader", "%s", noLeader(s.replica.Status()))
 	default:
 		return unavailable("no_leader", "%v", err)
 	}
 	if err := s.machine.WaitApplied(ctx, index); err != nil {
-		return unavailable("overloaded", "this node has applied entry %d, and the read needs entry %d", s.machine.Applied().Index, index)
+		return unavailable("overloaded", "this node has applied entry %d, and the request needs entry %d", s.machine.Applied().Index, index)
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ type Service struct {
 	metrics    *metrics
 	routes     map[string]route // by path
 	subtrees   map[string]route // by path prefix, which ends in a slash
-	deadlines  deadlines        // timeouts for calls of the client protocol
+	deadlines  deadlines        // timeouts for reads and writes
 	stopping   atomic.Bool
 	clockWrong atomic.Bool // the warning about the clock is already logged
 	leadership *broadcast  // sends when the leader changes

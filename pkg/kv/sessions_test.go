@@ -1,9 +1,11 @@
 package kv
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"strconv"
 	"strings"
 	"sync"
@@ -143,4 +145,43 @@ func TestSession_ExactlyOnceUnderConcurrency(t *testing.T) {
 			t.Errorf("client %d: %d tokens, want %d", client, got, writes)
 		}
 	}
+}
+
+// A new leader has not applied any command yet, and its wall clock is two hours ahead. Its first write must not expire a session.
+func TestSession_SurvivesLeaderThatHasAppliedNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNode(t, Options{SessionTTL: time.Hour, Now: func() time.Time { return time.Now().Add(2 * time.Hour) }})
+		create := n.newSession()
+		create.Time = timestampOf(time.Now())
+		n.replica.change(func() { n.replica.held = true })
+		if _, err := n.replica.Propose(create.Encode()); err != nil {
+			t.Fatal(err)
+		}
+		n.replica.change(func() { n.replica.state.Term++ })
+		early := n.do("PUT", "/v1/kv/other", "x")
+		n.replica.change(func() { n.replica.held = false })
+		synctest.Wait()
+		want(t, n.appendIn("1", 1, "x"), 200, "")
+		want(t, early, 503, `"outcome":"none"`)
+	})
+}
+
+// Neither a write nor its repeat keeps waiting after the client has disconnected.
+func TestSession_ClientDisconnects(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newNode(t, Options{})
+		id := n.openSession(t)
+		n.replica.change(func() { n.replica.held = true })
+		for _, attempt := range []string{"write", "repeat"} {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			r := httptest.NewRequestWithContext(ctx, "PUT", "/v1/kv/k", strings.NewReader("x"))
+			r.Header = http.Header{"Session-Id": {id}, "Session-Seq": {"1"}}
+			began := time.Now()
+			n.ServeHTTP(httptest.NewRecorder(), r)
+			if waited := time.Since(began); waited != time.Second {
+				t.Errorf("the %s waited for %v, want 1s", attempt, waited)
+			}
+		}
+	})
 }

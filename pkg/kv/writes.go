@@ -113,9 +113,7 @@ func (s *Service) deleteSession(w http.ResponseWriter, r *http.Request) error {
 
 // commitFor commits the command of an HTTP request, and sets the headers of the response.
 func (s *Service) commitFor(w http.ResponseWriter, r *http.Request, c Command) (Result, error) {
-	ctx, cancel := context.WithTimeout(r.Context(), s.options.RequestTimeout)
-	defer cancel()
-	result, err := s.commit(ctx, c)
+	result, err := s.commit(s.deadlines.after(time.Now()), r.Context().Done(), c)
 	if result.Position.Index > 0 {
 		setPosition(w, result.Position)
 	}
@@ -126,9 +124,13 @@ func (s *Service) commitFor(w http.ResponseWriter, r *http.Request, c Command) (
 }
 
 // commit proposes a command and waits until it is applied. It returns a rejection if that fails, or if the verdict is not Done.
-func (s *Service) commit(ctx context.Context, c Command) (Result, error) {
+// It stops waiting when ctx ends, or when the channel disconnected is closed. That channel may be nil.
+func (s *Service) commit(ctx context.Context, disconnected <-chan struct{}, c Command) (Result, error) {
+	if err := s.awaitLogTime(ctx); err != nil {
+		return Result{}, err
+	}
 	c.Time = s.time()
-	p, err := s.machine.proposals.propose(ctx, s.replica, c.Session, c.Encode())
+	p, err := s.machine.proposals.propose(ctx, disconnected, s.replica, c.Session, c.Encode())
 	if err != nil {
 		return Result{}, s.notProposed(err)
 	}
@@ -136,6 +138,8 @@ func (s *Service) commit(ctx context.Context, c Command) (Result, error) {
 	case <-p.done:
 	case <-ctx.Done():
 		return Result{}, unknown(http.StatusGatewayTimeout, "timeout", "entry %s was not committed before the timeout", p.at)
+	case <-disconnected:
+		return Result{}, unknown(http.StatusGatewayTimeout, "timeout", "the client disconnected before entry %s was committed", p.at)
 	case <-s.replica.Done():
 		return Result{}, unknown(http.StatusGatewayTimeout, "stopping", "this node stopped before entry %s was committed", p.at)
 	}
@@ -148,16 +152,32 @@ func (s *Service) commit(ctx context.Context, c Command) (Result, error) {
 	return p.result, rejected(p.result, c)
 }
 
+// awaitLogTime waits until this node knows the log's time, or knows that the log has no command yet. A node can become the leader
+// before it has applied any command. Without this wait it would use its wall clock, and a wrong clock would expire all sessions.
+func (s *Service) awaitLogTime(ctx context.Context) error {
+	if s.machine.clock.started() {
+		return nil
+	}
+	switch leader := s.replica.Leader(); {
+	case !leader.Self:
+		return notLeader(s.replica.Status())
+	case s.machine.Applied().Term == leader.Term: // all entries of earlier leaders are applied
+		return nil
+	}
+	return s.linearize(ctx)
+}
+
 const maxClockDifference = time.Minute // a larger difference logs a warning
 
 // time returns the time for a command. It logs a warning when this node's clock moves more than maxClockDifference away from the log's.
 func (s *Service) time() uint64 {
 	wall := s.options.Now()
-	difference := s.machine.clock.difference(wall)
+	timestamp := s.machine.clock.next(wall)
+	difference := wall.Sub(time.UnixMilli(int64(timestamp)))
 	if wrong := difference.Abs() > maxClockDifference; s.clockWrong.Swap(wrong) != wrong && wrong {
 		s.options.Logger.Warn("this node's clock differs from the log's time: a clock is wrong, or the cluster was down for long", "ahead_by", difference.Round(time.Second))
 	}
-	return s.machine.clock.next(wall)
+	return timestamp
 }
 
 // notProposed returns the response for a command that the replica did not accept.

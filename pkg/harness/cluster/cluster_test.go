@@ -95,7 +95,7 @@ func TestStop_OfAPausedNode(t *testing.T) {
 
 func TestStop_DemandsExitCodeZero(t *testing.T) {
 	c, _ := startFake(t, func(o *Options) { o.Flags = map[string]string{"fail": "stop"} })
-	if err := c.Stop(t.Context(), []string{"n1"}); err == nil || !strings.Contains(err.Error(), "must exit with code 0") {
+	if err := c.Stop(t.Context(), []string{"n1"}); !errors.Is(err, ErrUncleanStop) {
 		t.Errorf("exit code 1 after SIGTERM gave %v", err)
 	}
 }

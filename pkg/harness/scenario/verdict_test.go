@@ -159,6 +159,7 @@ func TestFindings_WhatAStarvedMachineExcuses(t *testing.T) {
 		&late{"timed out", mustHappen}: check.Fail,
 		&late{"timed out", mayHappen}:  check.Unknown,
 		errors.New("x"):                check.Unknown,
+		cluster.ErrUncleanStop:         check.Fail,
 	} {
 		if got := verdictOf(err); got != want || isLate(err) != strings.Contains(err.Error(), "timed out") {
 			t.Errorf("%v: verdict %s, late %v", err, got, isLate(err))

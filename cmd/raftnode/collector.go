@@ -36,8 +36,8 @@ func tuneCollector(ctx context.Context) {
 	}
 }
 
-// gcPercent chooses the value of GOGC. By default, Go lets the heap double between two collections. A large state has few pointers,
-// so collecting it more often costs little time and saves much memory.
+// gcPercent chooses the value of GOGC. By default, Go lets the heap double between two collections. The key-value store has few
+// pointers to scan even when it holds much data, so running the collector more often costs little time and saves much memory.
 func gcPercent(liveBytes, scannedBytes uint64) int {
 	garbage := max(minGarbageBytes, garbagePerScan*scannedBytes)
 	if garbage >= liveBytes {

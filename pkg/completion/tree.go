@@ -17,7 +17,8 @@ type Command struct {
 	Commands []Command
 }
 
-// Run handles the command completion of a program, and the requests of its scripts. ok is false if args are something else.
+// Run handles the "completion" subcommand, which prints a shell script, and the hidden subcommands that this script calls to get
+// suggestions. For any other args, it does nothing and ok is false.
 func Run(args []string, program func() Command, stdout, stderr io.Writer) (ok bool, err error) {
 	if len(args) == 0 || args[0] != Name && args[0] != cobra.ShellCompRequestCmd && args[0] != cobra.ShellCompNoDescRequestCmd {
 		return false, nil
@@ -27,7 +28,7 @@ func Run(args []string, program func() Command, stdout, stderr io.Writer) (ok bo
 	root.AddCommand(NewCommand(tree.Name))
 	root.CompletionOptions.DisableDefaultCmd = true
 	root.SilenceErrors, root.SilenceUsage = true, true
-	root.SetHelpCommand(&cobra.Command{Hidden: true}) // these programs have only the flag
+	root.SetHelpCommand(&cobra.Command{Hidden: true}) // these programs have --help, but no "help" subcommand
 	AddValues(root)
 	describe(root)
 	root.SetArgs(args)
@@ -44,7 +45,7 @@ func describe(cmd *cobra.Command) {
 	}
 }
 
-// cobra returns the command as cobra's scripts need it. It does nothing.
+// cobra converts c and its subcommands to cobra commands. They are only used for completion: running one does nothing.
 func (c Command) cobra() *cobra.Command {
 	cmd := &cobra.Command{Use: c.Name, Short: c.About, Run: func(*cobra.Command, []string) {}}
 	if !strings.Contains(c.Args, "FILE") && !strings.Contains(c.Args, "DIR") && !strings.Contains(c.Args, "BACKUP") {

@@ -58,7 +58,8 @@ func (t *keyTable) ascend(from string, visit func(key []byte, r record) bool) {
 	})
 }
 
-// set adds or replaces a key. It keeps r.value if that is longer than maxInlineBytes, and copies it otherwise.
+// set adds or replaces a key. A value of up to maxInlineBytes is copied into the page. A longer value is stored without copying, so the
+// caller must not change its bytes afterwards.
 func (t *keyTable) set(key string, r record) {
 	_, p := t.writablePageFor(key)
 	old, found := p.find(key)

@@ -124,7 +124,7 @@ func (s *Service) commitFor(w http.ResponseWriter, r *http.Request, c Command) (
 }
 
 // commit proposes a command and waits until it is applied. It returns a rejection if that fails, or if the verdict is not Done.
-// It stops waiting when ctx ends, or when the channel disconnected is closed. That channel may be nil.
+// It stops waiting when ctx ends or the client disconnects. The caller signals a disconnect by closing `disconnected`, which may be nil.
 func (s *Service) commit(ctx context.Context, disconnected <-chan struct{}, c Command) (Result, error) {
 	if err := s.awaitLogTime(ctx); err != nil {
 		return Result{}, err

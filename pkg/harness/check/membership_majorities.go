@@ -10,9 +10,11 @@ import (
 // majorities judges elections and commits in order of time: each needs a majority of the configuration that was current on
 // the leader at that moment.
 //
-// A node writes the event of a vote, or of a durable append, before it replies. So every vote and every copy that a leader
-// can have counted is known. A node whose disk was wiped counts only after it was removed and added again. Exception: if the members did
-// not know the node's data directory before the wipe, they identify the node by name only, so it still counts.
+// A node records a vote or a durable append in its event log before it replies. So the events show every vote and every stored entry
+// that a leader could have counted.
+//
+// After its disk is wiped, a node does not count towards a majority until it is removed from the cluster and added again. Exception: if
+// the members did not know the id of its old data directory, they cannot notice the wipe, so the node still counts.
 type majorities struct {
 	*result
 	committed          []configurationReport

@@ -77,7 +77,7 @@ type Event struct {
 	Committed bool     `json:"committed,omitempty"` // configuration
 	Joint     bool     `json:"joint,omitempty"`     // configuration
 	Members   []Member `json:"members,omitempty"`   // configuration
-	Directory string   `json:"directory,omitempty"` // wipe: the id of the data directory as the members knew it; "" if they did not
+	Directory string   `json:"directory,omitempty"` // wipe: the id of the deleted data directory; "" if no running node knew the id
 }
 
 // Member is one member of a configuration.

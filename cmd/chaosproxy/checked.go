@@ -11,7 +11,7 @@ import (
 type checked struct {
 	pflag.Value
 	source   string      // the flag or the environment variable that gave the value
-	rule     string      // what the value must be
+	rule     string      // describes the valid values, for the error message
 	fallback string      // the flag's default value, for the error message
 	valid    func() bool // checks the new value; nil: accepts every value that can be parsed
 	problems *[]error

@@ -70,7 +70,7 @@ func sourceOf(f *pflag.Flag) string { return f.Value.(*checked).source }
 // errLogLevel reports an invalid LOG_LEVEL. The variable may be set for another program, so the text also suggests --log-level.
 var errLogLevel = errors.New("must be trace, debug, info, warn, error, fatal or panic; unset it for the default, info, or give --log-level")
 
-// logLevel sets the level from LOG_LEVEL, with the values of Toxiproxy, if --log-level is not given.
+// logLevel sets the level from LOG_LEVEL if --log-level is not given. It accepts Toxiproxy's level names.
 func logLevel(flags *pflag.FlagSet, environ []string) error {
 	level := flags.Lookup("log-level")
 	if level.Changed {

@@ -11,8 +11,8 @@ import (
 	"whitewater/pkg/chaos/witness"
 )
 
-// newServer returns a proxy server. If witnessed is true, a witness checks the Raft messages that pass through the server. Call done after
-// the server's Close.
+// newServer returns a proxy server. If witnessed is true, a witness checks the Raft messages that pass through the server. Call the
+// returned function after closing the server.
 func newServer(opts chaos.Options, witnessed bool, log *slog.Logger) (server *chaos.Server, done func()) {
 	if !witnessed {
 		return chaos.NewServer(opts), func() {}
@@ -28,6 +28,6 @@ func newServer(opts chaos.Options, witnessed bool, log *slog.Logger) (server *ch
 	}
 	opts.Handlers[witness.Path] = w
 	opts.Collectors = []prometheus.Collector{w.Collector()}
-	server = chaos.NewServer(opts) // Found uses server, but cannot run before this line: a finding needs a link
+	server = chaos.NewServer(opts) // Found uses server, but cannot run before this line: the server has no links yet
 	return server, w.Close
 }

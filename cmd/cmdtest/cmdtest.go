@@ -12,8 +12,8 @@ import (
 	"testing"
 )
 
-// Bin returns the folder bin/ with the programs, which are up to date. The tests of all packages use it, so that each program is linked
-// only once.
+// Bin builds the programs if needed, and returns their folder, bin/. The tests of all packages share this folder, so that each program is
+// linked only once.
 func Bin(t testing.TB) string {
 	t.Helper()
 	bin, err := build()
@@ -41,7 +41,7 @@ var build = sync.OnceValues(func() (string, error) {
 	return filepath.Join(root, "bin"), nil
 })
 
-// UseBin puts the folder of Bin first in PATH.
+// UseBin adds the folder that Bin returns to the front of PATH.
 func UseBin(t testing.TB) {
 	t.Helper()
 	prependPath(t, Bin(t))

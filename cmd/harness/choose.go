@@ -57,7 +57,7 @@ func choose(args []string) ([]named, error) {
 	return chosen, nil
 }
 
-// completeNames lists the scenarios of the catalogue for shells, which also complete files.
+// completeNames returns the catalogue's scenario names for shell completion. The shell can also complete file names.
 func completeNames(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	all, err := scenario.Catalogue(scenarios.Files)
 	if err != nil {
@@ -128,7 +128,7 @@ func binaries(dir string, sys *system.System, chosen []named) (string, error) {
 		dir = filepath.Dir(self)
 	}
 	programs := []string{"chaosproxy"}
-	if sys.Mutant != nil { // the system is raftnode (no other has mutants), whose programs come with the harness
+	if sys.Mutant != nil { // only raftnode has mutants, and its programs come with the harness
 		programs = append(programs, sys.Command[0])
 		if slices.ContainsFunc(chosen, func(s named) bool { return s.Cluster.Mutant != "" }) {
 			programs = append(programs, sys.Mutant.Program)

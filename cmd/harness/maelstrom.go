@@ -17,7 +17,7 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// maelstromFlags are the flags of harness test about programs that were written for Maelstrom.
+// maelstromFlags are the flags of "harness test" for programs that were written for Maelstrom.
 type maelstromFlags struct {
 	program  string
 	workload string
@@ -60,7 +60,7 @@ func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, 
 	return runScenarios(cmd, f, sys, chosen)
 }
 
-// validate returns the absolute path of the program.
+// validate checks the flags and returns the absolute path of the program.
 func (m maelstromFlags) validate() (program string, err error) {
 	if !slices.Contains(driver.Workloads(), m.workload) {
 		return "", usage("--workload %s: choose from %s", m.workload, strings.Join(driver.Workloads(), ", "))

@@ -17,7 +17,7 @@ import (
 	"whitewater/pkg/harness/scenario"
 )
 
-// metrics are the Prometheus metrics of the command up. docs/harness.md lists them.
+// metrics are the Prometheus metrics of "harness up". docs/harness.md lists them.
 type metrics struct {
 	registry   *prometheus.Registry
 	mux        *http.ServeMux // serves the metrics and the console
@@ -65,7 +65,7 @@ func newMetrics() *metrics {
 	return m
 }
 
-// outcomeLabel is the value of the label outcome.
+// outcomeLabel is the value of the label "outcome".
 func outcomeLabel(o load.Outcome) string {
 	if o == load.Failed {
 		return "fail"

@@ -37,7 +37,7 @@ func newOpenCommand() *cobra.Command {
 	return cmd
 }
 
-// findReport returns the path of a run's report. If run is "", it uses the newest run in the folder out.
+// findReport returns the path of a run's report. If run is "", it uses the newest run in the folder given by --out.
 func findReport(out, run string) (string, error) {
 	if run != "" {
 		found, err := reportIn(run)

@@ -23,7 +23,7 @@ func writeJUnit(folder string, results []scenario.Result) error {
 	return errors.Join(report.WriteJUnit(file, results), file.Close())
 }
 
-// exitOf returns the exit code as an error: fail if any scenario failed, else unknown if any is unknown, else nil.
+// exitOf returns the exit code as an error: exitFail if any scenario failed, else exitUnknown if any verdict is unknown, else nil.
 func exitOf(results []scenario.Result) error {
 	code := exitPass
 	for _, r := range results {
@@ -41,8 +41,8 @@ func exitOf(results []scenario.Result) error {
 	return &exit{code: code}
 }
 
-// notRun returns the result of a scenario that the harness could not run, and the error that ends the command. In a sweep, settings that
-// the nodes refuse are not an error: not every combination of values has to make sense.
+// notRun returns the result of a scenario that the harness could not run, and the error that ends the command. In a sweep, the error is nil
+// if the nodes refused their settings, because some combinations of values may be invalid.
 func (f runFlags) notRun(sys *system.System, s named, err error) (scenario.Result, error) {
 	result := scenario.Result{Verdict: check.Unknown, Summary: "the harness failed: " + err.Error()}
 	if _, ok := errors.AsType[*cluster.SettingsError](err); !ok {

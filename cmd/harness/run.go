@@ -25,7 +25,7 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// runFlags are the flags of harness run and harness test.
+// runFlags are the flags of "harness run" and "harness test".
 type runFlags struct {
 	command  string // subcommand and flags that run a scenario again, such as "run"
 	seed     uint64

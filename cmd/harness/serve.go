@@ -21,7 +21,7 @@ import (
 
 const (
 	upReady     = "up" // the last line printed after a successful start
-	upCluster   = "up" // value of the label cluster in Prometheus
+	upCluster   = "up" // value of the label "cluster" in Prometheus
 	upSpares    = 2    // further nodes that can be added to a cluster of raftnode
 	upRate      = 20   // operations per second
 	upClients   = 3

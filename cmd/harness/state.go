@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/harness/cluster"
 )
 
-// upState is the content of state.json, which the command up writes and the command down reads.
+// upState is the content of state.json, which "harness up" writes and "harness down" reads.
 type upState struct {
 	Pid     int      `json:"pid"`
 	Started string   `json:"started"` // start time of the process in kernel ticks, to detect a reused pid

@@ -126,8 +126,8 @@ func (v variant) String() string {
 	return text.String()
 }
 
-// possible returns the scenarios that a system supports, and prints why the others do not run. An unsupported scenario that the user
-// named is an error.
+// possible returns the scenarios that a system supports, and prints why the others do not run. It returns an error if the user named an
+// unsupported scenario.
 func possible(cmd *cobra.Command, sys *system.System, all []named, names []string) ([]named, error) {
 	var chosen []named
 	left := map[string][]string{} // names of unsupported scenarios, by what the system lacks
@@ -166,7 +166,7 @@ func (s named) lacks(sys *system.System) []string {
 	return missing
 }
 
-// some lists the first names, and says how many more there are.
+// some lists the first few names, and says how many more there are.
 func some(names []string) string {
 	const most = 3
 	if len(names) <= most+1 {

@@ -18,7 +18,7 @@ import (
 	"whitewater/pkg/harness/cluster"
 )
 
-// upFlags are the flags of the command up.
+// upFlags are the flags of "harness up".
 type upFlags struct {
 	dir        string
 	bin        string
@@ -121,7 +121,7 @@ func detach(ctx context.Context, f upFlags, out io.Writer) (err error) {
 	if err := child.Start(); err != nil {
 		return errors.Join(err, write.Close())
 	}
-	if err := write.Close(); err != nil { // only the child holds the pipe now: when it ends, read sees EOF
+	if err := write.Close(); err != nil { // only the child holds the pipe now: when the child exits, readStart gets EOF
 		return err
 	}
 	defer context.AfterFunc(ctx, func() { child.Process.Signal(syscall.SIGTERM) })() // fails only if the child has ended
@@ -155,7 +155,7 @@ func readStart(from io.Reader) (text string, ready bool, err error) {
 	return b.String(), false, scanner.Err()
 }
 
-// portTaken adds advice to an error about a port in use. Child processes report it as text, so the text is compared.
+// portTaken adds advice to an error about a port in use. It compares the error's text, because child processes report errors only as text.
 func portTaken(err error) error {
 	if !strings.Contains(err.Error(), syscall.EADDRINUSE.Error()) {
 		return err

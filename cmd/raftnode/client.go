@@ -35,8 +35,8 @@ type session struct {
 	connect func(urls ...string) *httpclient.Client
 }
 
-// clientCommand adds the flags that all client commands share, and returns an action that runs the function do and uses its exit code. If
-// do returns exitOK with an error, the code becomes exitFailed.
+// clientCommand adds the flags that all client commands share, and returns an action that runs the callback and uses its exit code. If the
+// callback returns exitOK with an error, the code becomes exitFailed.
 func clientCommand(flags *pflag.FlagSet, do func(ctx context.Context, s *session) (int, error)) action {
 	s := &session{}
 	var addresses, authorities, tokenFile string
@@ -117,7 +117,7 @@ func (s *session) do(ctx context.Context, r httpclient.Request) ([]byte, http.He
 	return body, response.Header, errors.Join(err, response.Body.Close())
 }
 
-// answer prints the response's body if --json is set. Otherwise it decodes the body into v and prints the result of text.
+// answer prints the response's body if --json is set. Otherwise it decodes the body into v and prints what text() returns.
 func (s *session) answer(body []byte, v any, text func() string) error {
 	if s.json {
 		_, err := s.stdout.Write(body)

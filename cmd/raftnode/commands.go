@@ -16,7 +16,7 @@ import (
 // command is one command of the command line, such as "raftnode inspect". Without a command, raftnode runs a node.
 type command struct {
 	name, args, about string
-	least, most       int // number of arguments; most -1: no limit
+	least, most       int // minimum and maximum number of arguments; -1: no maximum
 	// setup defines the flags, and returns what to do when they have been parsed.
 	setup func(flags *pflag.FlagSet) action
 }
@@ -115,7 +115,7 @@ func completionTree() completion.Command {
 	return root
 }
 
-// verdict returns a function that turns the result of a check into an exit code, and prints an error.
+// verdict returns a function that turns the result of a check into an exit code. That function also prints the error, if any.
 func verdict(stderr io.Writer) func(sound bool, err error) int {
 	return func(sound bool, err error) int {
 		switch {

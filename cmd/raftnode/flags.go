@@ -84,8 +84,8 @@ func envName(flag string) string {
 	return envPrefix + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
 }
 
-// parse reads the settings from the command line and the environment. A flag takes precedence over its variable. problems joins
-// the errors of all wrong values. err is pflag.ErrHelp, or says why the command line cannot be parsed.
+// parse reads the settings from the command line and the environment. A flag takes precedence over its variable. The first result joins the
+// errors of all invalid values. The second is pflag.ErrHelp, or says why the command line cannot be parsed.
 func (c *config) parse(f *pflag.FlagSet, args, environ []string) (problems, err error) {
 	err = f.ParseAll(args, func(flag *pflag.Flag, text string) error {
 		c.sources[flag.Name] = "flag"

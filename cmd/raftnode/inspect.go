@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/raft/storage"
 )
 
-// inspectCommand prints the content of a data directory. As for all commands that read one, the exit code is 0 if the directory is
+// inspectCommand prints the content of a data directory. All commands that read a data directory exit with 0 if the directory is
 // intact, 1 if it is damaged or cannot be read, and 3 if there is no such data directory.
 func inspectCommand(flags *pflag.FlagSet) action {
 	records := flags.Bool("records", false, "print every record of the log")

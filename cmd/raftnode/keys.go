@@ -49,7 +49,7 @@ func getCommand(flags *pflag.FlagSet) action {
 	})
 }
 
-// jsonValue is the output of get --json. A value that is not valid UTF-8 is in value_base64 instead of value.
+// jsonValue is the output of "get --json". A value that is not valid UTF-8 goes in the field "value_base64" instead of "value".
 func jsonValue(key string, value []byte, header http.Header) any {
 	revision, _ := strconv.ParseUint(strings.Trim(header.Get("ETag"), `"`), 10, 64) // 0 if it is missing
 	output := struct {

@@ -13,7 +13,7 @@ import (
 var errOtherVoters = errors.New("the settings do not match the data directory")
 
 // checkVoters checks that the initial voters (--bootstrap) match those stored in the data directory. It skips the check once the log or
-// the snapshot holds a configuration, because that replaces the initial voters.
+// the snapshot holds a configuration, because that configuration replaces the initial voters.
 func (c *config) checkVoters(recovered storage.Recovered) error {
 	configured := recovered.State.Snapshot.Configuration != "" || len(recovered.State.Configurations) > 0 ||
 		slices.ContainsFunc(recovered.State.Entries, func(e protocol.Entry) bool { return e.Kind == protocol.EntryConfiguration })

@@ -103,7 +103,7 @@ func (n *node) stop(reason string) error {
 	return errors.Join(append(errs, n.close())...)
 }
 
-// handOver transfers the leadership if this node leads. Otherwise the other nodes would wait for an election timeout.
+// handOver transfers the leadership if this node leads. Without a transfer, the other nodes would wait for an election timeout.
 func (n *node) handOver() {
 	ctx, cancel := context.WithTimeout(context.Background(), n.config.raft.ElectionTimeout)
 	defer cancel()

@@ -122,8 +122,8 @@ func (r *recovery) record(node protocol.NodeID, e protocol.Entry) error {
 	return events.Close()
 }
 
-// keepFiles copies the data directory dir to kept. It uses hard links for snapshots and for all segments except the last, because these
-// files never change.
+// keepFiles copies the data directory to the directory "kept". It uses hard links for snapshots and for all segments except the last,
+// because these files never change.
 func keepFiles(dir, kept string) error {
 	for _, folder := range []string{"log", "snap"} {
 		if err := os.MkdirAll(filepath.Join(kept, folder), 0o755); err != nil {

@@ -152,8 +152,8 @@ func (n *node) startReplica() error {
 	return nil
 }
 
-// advertised returns the address at which others reach a listener. If advertise is empty, it combines the host in listen with the
-// listener's actual port.
+// advertised returns the address at which others reach a listener. If no advertised address is set, it combines the host of the listen
+// address with the listener's actual port.
 func advertised(advertise, listen string, listener net.Listener) string {
 	if advertise != "" {
 		return advertise

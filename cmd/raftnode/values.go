@@ -15,7 +15,7 @@ import (
 type value[T any] struct {
 	at     *T
 	kind   string // Type for pflag
-	rule   string // what the text must be
+	rule   string // describes the valid values, for the error message
 	parse  func(text string) (v T, ok bool)
 	format func(v T) string
 }
@@ -115,7 +115,7 @@ func formatSize(n int) string {
 	return strconv.Itoa(n)
 }
 
-// boolean is a true/false flag. If on is false, it stores the opposite value, as --pre-vote does in DisablePreVote.
+// boolean is a true/false flag. If "on" is false, the flag stores the opposite value, as --pre-vote does in DisablePreVote.
 func boolean(at *bool, on bool) value[bool] {
 	return value[bool]{
 		at: at, kind: "bool", rule: "true or false",

@@ -16,7 +16,7 @@ import (
 const (
 	handshakeTimeout = 5 * time.Second
 	logInterval      = time.Minute
-	maxLogged        = 1000 // maximum number of hosts in refusals
+	maxLogged        = 1000 // maximum number of hosts in refusals.logged
 )
 
 // ForClients returns the TLS configuration of the port that serves clients. Clients need no certificate.
@@ -139,7 +139,7 @@ func (c *conn) Read(b []byte) (int, error) {
 // without that message.
 func (c *conn) Close() error { return c.NetConn().Close() }
 
-// refusals are the times at which refused connections were logged, by the client's host.
+// refusals records, for each client host, when a refused connection was last logged.
 type refusals struct {
 	mu     sync.Mutex // guards logged
 	logged map[string]time.Time

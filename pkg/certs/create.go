@@ -40,7 +40,7 @@ func FilesOf(dir, id string) Files {
 }
 
 // Create writes a key and a certificate for each node into Dir, and replaces those that are there. The certificate authority stored in
-// Dir signs them. If Dir has no authority, Create makes one. Only the user can read the files.
+// Dir signs them. If Dir has no authority, Create makes one. Only the files' owner can read them.
 func Create(s Set) error {
 	if slices.Contains(s.Nodes, authorityName) {
 		return fmt.Errorf("a node cannot be called %q here, because the authority's files have this name", authorityName)

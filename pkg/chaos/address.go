@@ -21,10 +21,10 @@ type address struct {
 
 	mu     sync.Mutex // guards the fields below
 	users  []*linkPort
-	shared bool // set when a second link joins; never cleared, or the last link would get connections meant for a deleted one
+	shared bool // set when a second link joins; it stays set, so that the last link does not get a deleted link's connections
 }
 
-// linkPort is the part of an address that belongs to one link. A disabled link keeps it.
+// linkPort is the part of an address that belongs to one link. A link keeps its linkPort while it is disabled.
 type linkPort struct {
 	*address
 	link      *link.Link
@@ -123,7 +123,7 @@ func (p *linkPort) Unlisten() error {
 	return p.port.Unlisten()
 }
 
-// yield frees the port for another socket that overlaps it. Call it only if no other link uses the address.
+// yield frees the port so that another socket can bind an overlapping address. Call yield only if no other link uses the address.
 func (p *linkPort) yield() error {
 	p.listening = false
 	return p.port.Yield()

@@ -155,7 +155,7 @@ func (w *statusWriter) WriteHeader(status int) {
 // Unwrap gives an http.ResponseController access to the connection.
 func (w *statusWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// readBody returns the first JSON value of the body, and nil for an empty body. With strict, nothing may follow the value.
+// readBody returns the first JSON value of the body, and nil for an empty body. In strict mode, nothing may follow the value.
 func readBody(r *http.Request, s strictness) (json.RawMessage, error) {
 	d := json.NewDecoder(r.Body)
 	var text json.RawMessage
@@ -190,7 +190,7 @@ func readInto(r *http.Request, v any, s strictness) error {
 	return nil
 }
 
-// badBody converts a decoding error to ErrBadBody. It returns nil or an Error unchanged.
+// badBody converts a decoding error to ErrBadBody. If err is nil or already an *Error, it is returned unchanged.
 func badBody(err error) error {
 	if _, ok := errors.AsType[*Error](err); ok || err == nil {
 		return err

@@ -11,8 +11,8 @@ import (
 	"whitewater/pkg/chaos/process"
 )
 
-// registrationTime is how long the proxy waits for a new process to be registered as a source, counted from the start of the process. Its
-// connections wait meanwhile. This is needed because a harness learns the PID of a node only after starting it.
+// registrationTime is how long the proxy waits for a new process to be registered as a source, counted from the start of the process. The
+// process's connections wait during this time. This is needed because a harness learns the PID of a node only after starting it.
 const registrationTime = time.Second
 
 // callers finds out which source has opened a connection.
@@ -81,7 +81,7 @@ func (c *callers) awaitSource(who caller, then func(caller)) func(context.Contex
 	}
 }
 
-// shown returns the process as events and the list of connections show it.
+// shown returns the process in the form used by events and by the list of connections.
 func (w caller) shown() *event.Caller {
 	if w.err != nil {
 		return nil

@@ -71,7 +71,7 @@ func (c Changes) MarshalJSON() ([]byte, error) {
 }
 
 // maxNesting limits the JSON depth of changes, which grows when triggers add triggers.
-// Each level is parsed again for every level around it.
+// Deep nesting is slow, because each level is parsed again for every level around it.
 const maxNesting = 64
 
 var errOneField = errors.New("a change must have exactly one field, such as heal_all or add_toxic")

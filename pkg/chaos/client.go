@@ -37,8 +37,8 @@ const (
 // NewClient returns a client for the control API at baseURL, such as http://127.0.0.1:8474.
 func NewClient(baseURL string) *Client { return NewTLSClient(baseURL, nil) }
 
-// NewTLSClient returns a client that uses trust for an https URL. certs.Trust reads such a configuration from a PEM file. If trust is
-// nil, the client accepts the certificate authorities of the operating system.
+// NewTLSClient returns a client that uses the given TLS configuration for an https URL. certs.Trust builds one from a PEM file. If the
+// configuration is nil, the client accepts the certificate authorities of the operating system.
 func NewTLSClient(baseURL string, trust *tls.Config) *Client {
 	transport := &http.Transport{TLSClientConfig: trust, MaxIdleConnsPerHost: maxIdleToServer, IdleConnTimeout: clientIdle}
 	return &Client{base: strings.TrimRight(baseURL, "/"), http: &http.Client{Transport: transport, Timeout: clientTimeout}}
@@ -190,7 +190,7 @@ func (c *Client) Version(ctx context.Context) (toxiproxy, chaosproxy string, err
 	return v.Version, v.Chaosproxy, err
 }
 
-// Metrics returns the server's metrics as Prometheus text; with names, only those families.
+// Metrics returns the server's metrics as Prometheus text. If names are given, it returns only those metric families.
 func (c *Client) Metrics(ctx context.Context, names ...string) ([]byte, error) {
 	return c.exchange(ctx, http.MethodGet, "/metrics?"+url.Values{"name[]": names}.Encode(), nil)
 }

@@ -12,7 +12,7 @@ type Group struct {
 	Nodes []string `json:"nodes"`
 }
 
-// PutGroup creates a group, or gives it other nodes.
+// PutGroup creates a group, or replaces the nodes of an existing one.
 type PutGroup Group
 
 // Validate implements Change.

@@ -53,7 +53,7 @@ func kinds() []kind {
 const (
 	none     = ""
 	all      = "*" // the fields that are not in the path
-	optional = "?" // like all, but the body may be empty
+	optional = "?" // like `all`, but the body may be empty
 )
 
 // kind is one type of change.
@@ -149,7 +149,7 @@ func (k kind) fromRequest(r *http.Request, body []byte, s strictness) (Change, e
 	return k.read(text, s)
 }
 
-// request returns the path and the body for sending c to the route of k. ok is false if there is no route, or it cannot express c.
+// request returns the path and the body for sending c to the route of k. ok is false if there is no route, or the route cannot express c.
 func (k kind) request(c Change) (path string, body any, ok bool) {
 	var fields map[string]json.RawMessage
 	text, err := encode(c)

@@ -122,7 +122,7 @@ func (p Partition) validateOneWay() error {
 	return nil
 }
 
-// Cut returns what p does to the link that carries the calls of source to target. p.Groups must not contain names of groups.
+// Cut returns what p does to the link that carries calls from source to target. p.Groups must not contain names of groups.
 func (p Partition) Cut(source, target string) link.Cut {
 	p = p.withDefaults()
 	if !p.separates(source, target) {

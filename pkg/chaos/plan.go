@@ -29,8 +29,8 @@ const (
 
 var placeholder = regexp.MustCompile(`\$[a-z]+`)
 
-// newPlan finds the placeholders in do. If there are none, it validates the changes; otherwise plan.check validates them later, for each
-// link.
+// newPlan finds the placeholders in the changes. If there are none, it validates the changes; otherwise plan.check validates them later,
+// for each link.
 func newPlan(do Changes) (plan, error) {
 	p := plan{do: do, placeholders: make(map[string]bool)}
 	text, err := json.Marshal(do)

@@ -105,7 +105,7 @@ func (s *Server) populateOne(p Proxy) (Proxy, error) {
 	return made.Results[0].(Proxy), nil
 }
 
-// canBind returns an error if addr cannot be bound. It ignores a conflict with old, the address that the link is about to free.
+// canBind returns an error if addr cannot be bound. It ignores a conflict with `old`, the address that the link is about to free.
 func canBind(addr *net.TCPAddr, old string) error {
 	port, err := socket.Bind(addr)
 	if err == nil {

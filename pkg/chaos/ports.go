@@ -67,7 +67,7 @@ func (st *step) setEnabled(l *managedLink, enabled bool) error {
 // enable makes l listen.
 func (st *step) enable(l *managedLink) error {
 	port := l.port
-	if !port.Listening() { // it still listens if the same step has disabled it
+	if !port.Listening() { // the port still listens if l was disabled earlier in this step
 		if err := port.Listen(); err != nil {
 			return err
 		}
@@ -103,7 +103,8 @@ func (st *step) move(l *managedLink, addr *net.TCPAddr) error {
 	return nil
 }
 
-// bindBeside binds addr. If l's current port blocks addr and no other link uses that port, bindBeside yields the port and tries again.
+// bindBeside binds addr. If l's current port blocks addr and no other link uses that port, bindBeside stops listening there (see
+// socket.Port.Yield) and tries again.
 func (st *step) bindBeside(l *managedLink, addr *net.TCPAddr) (*linkPort, error) {
 	port, err := st.bind(l, addr)
 	if !errors.Is(err, syscall.EADDRINUSE) || addr.Port != l.port.Addr().Port || len(l.port.users) > 1 {

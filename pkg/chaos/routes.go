@@ -145,7 +145,7 @@ func (a *api) first(r *http.Request, c Change, err error) error {
 	return err
 }
 
-// version answers as Toxiproxy does, with the same space and newline, and the version of chaosproxy as a second field.
+// version answers as Toxiproxy does, with the same whitespace. It adds the version of chaosproxy as a second field.
 func (a *api) version(*http.Request) (apiResponse, error) {
 	text := fmt.Sprintf("{\"version\": %q, \"chaosproxy\": %q}\n", toxiproxyVersion, a.server.opts.Version)
 	return apiResponse{http.StatusOK, verbatim{"application/json;charset=utf-8", text}}, nil

@@ -32,7 +32,7 @@ type Server struct {
 	state  state      // what a Change modifies
 	closed bool
 	epoch  uint64      // the last epoch given to a link; see settings.epoch
-	expiry *time.Timer // runs expire when the first duration ends; nil if nothing has a duration
+	expiry *time.Timer // calls Server.expire when the earliest duration ends; nil if nothing has a duration
 }
 
 // NewServer returns a server without links.
@@ -107,7 +107,7 @@ func (s *Server) ApplyFor(cause string, changes ...Change) (Applied, error) {
 	return s.applyIf(func(*step) error { return nil }, cause, changes...)
 }
 
-// applyIf is like ApplyFor, but first calls condition inside the step. If that returns an error, no change is made.
+// applyIf is like ApplyFor, but first calls `condition` inside the step. If the call returns an error, no change is made.
 func (s *Server) applyIf(condition func(*step) error, cause string, changes ...Change) (Applied, error) {
 	listen := make(map[string]*net.TCPAddr)
 	edits := make([]func(*step) (any, error), 0, len(changes))
@@ -146,7 +146,7 @@ func (s *Server) applyOne(_ context.Context, c Change) (any, error) {
 }
 
 // Events opens a stream of the events that f selects, from now on. With f.After, it starts after that event, provided that the server still
-// has the later events. The stream ends when ctx ends, when it is closed, or when the server is closed.
+// has the later events. The stream ends when ctx ends, or when the stream or the server is closed.
 func (s *Server) Events(ctx context.Context, f event.Filter) (*event.Stream, error) {
 	stream, err := s.events.Stream(ctx, f)
 	return stream, eventError(err)

@@ -12,8 +12,8 @@ import (
 // Source maps the name of a node to its process. Links with different sources can share a listen address. The proxy finds the process that
 // opened a connection, and gives the connection to the link with that source.
 //
-// The descendants of the process and the members of the process group that it leads count as the same source, even after the process has
-// ended. This does not apply to those that are registered as sources themselves.
+// A source also includes the descendants of the process, and the members of the process group that it leads. This holds even after the
+// process has ended. Processes that are registered as sources themselves are not included.
 type Source struct {
 	Name    string `json:"name"` // the node, as in Proxy.Source
 	PID     int    `json:"pid"`

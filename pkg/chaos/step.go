@@ -12,7 +12,7 @@ import (
 )
 
 // step is a set of changes that take effect at one moment, or not at all. A change modifies the state. Effects outside the state
-// are registered in undo, finish or after.
+// are registered in the field `undo`, `finish` or `after`.
 type step struct {
 	*state
 	server *Server
@@ -64,7 +64,7 @@ func (st *step) ignore(err error) {
 	}
 }
 
-// run makes one step by calling edits. Then it makes the connections apply their new policies.
+// run makes one step by calling each function in `edits`. Then it makes the connections apply their new policies.
 func (s *Server) run(a Applied, listen map[string]*net.TCPAddr, edits []func(*step) (any, error)) (Applied, error) {
 	st, changed, err := s.runLocked(&a, listen, edits)
 	for _, l := range changed {

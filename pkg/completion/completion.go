@@ -15,8 +15,8 @@ const Name = "completion"
 
 var shells = []string{"bash", "zsh", "fish"}
 
-// withoutPackage is the beginning of the script for bash. Debian's package provides functions that the rest needs, and does not load
-// them in every shell.
+// withoutPackage is the beginning of the script for bash. The rest of the script needs functions from the package bash-completion. Debian
+// does not load them in every shell, so these lines load them, or print an error.
 const withoutPackage = `if ! declare -F _get_comp_words_by_ref >/dev/null && ! . /usr/share/bash-completion/bash_completion 2>/dev/null; then
     echo "completion needs the package bash-completion: install it, and start a new shell" >&2
     return 1
@@ -24,17 +24,17 @@ fi
 
 `
 
-// choices is the annotation with the values of a flag.
+// choices is the key of the annotation that lists a flag's possible values.
 const choices = "completion_choices"
 
-// Choices says which values a flag has. It panics if there is no such flag.
+// Choices sets the values that the shell suggests for a flag. It panics if there is no such flag.
 func Choices(flags *pflag.FlagSet, name string, values ...string) {
 	if err := flags.SetAnnotation(name, choices, values); err != nil {
 		panic(err)
 	}
 }
 
-// NewCommand returns the command completion of a program that is called name.
+// NewCommand returns the "completion" subcommand for the program with the given name.
 func NewCommand(name string) *cobra.Command {
 	return &cobra.Command{
 		Use:   Name + " " + strings.Join(shells, "|"),
@@ -55,7 +55,7 @@ func NewCommand(name string) *cobra.Command {
 }
 
 func write(w io.Writer, program, shell string) error {
-	named := &cobra.Command{Use: program} // the scripts depend on nothing else
+	named := &cobra.Command{Use: program} // the scripts depend only on the program's name
 	switch shell {
 	case "bash":
 		if _, err := io.WriteString(w, withoutPackage); err != nil {
@@ -68,7 +68,7 @@ func write(w io.Writer, program, shell string) error {
 	return named.GenFishCompletion(w, true)
 }
 
-// AddValues says what can follow the flags of a command, and of those below it.
+// AddValues registers the completion of flag values for cmd and all its subcommands.
 func AddValues(cmd *cobra.Command) {
 	for _, below := range cmd.Commands() {
 		AddValues(below)
@@ -82,7 +82,7 @@ func AddValues(cmd *cobra.Command) {
 	})
 }
 
-// valuesOf returns nil if files can follow a flag, as shells complete them by default.
+// valuesOf returns the function that completes a flag's value. It returns nil for file names, which shells complete by default.
 func valuesOf(f *pflag.Flag) cobra.CompletionFunc {
 	if values := f.Annotations[choices]; values != nil {
 		return cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp)

@@ -11,7 +11,7 @@ import (
 // Command is a program, or one of its commands, for programs that do not use cobra.
 type Command struct {
 	Name     string
-	Args     string // as the usage shows them; if they have FILE, DIR or BACKUP, files are completed
+	Args     string // as in the usage text; if Args contains FILE, DIR or BACKUP, the shell completes file names
 	About    string
 	Flags    *pflag.FlagSet // nil: none
 	Commands []Command

@@ -57,7 +57,7 @@ func (c *Calls) Append(args *api.Args, reply *api.Reply) error {
 	return c.write("append", args, reply, Command{Op: OpAppend, Limit: uint64(c.service.options.MaxValueBytes)})
 }
 
-// Delete deletes a key, if args.Revision is 0 or the key's revision.
+// Delete deletes a key. Unless args.Revision is 0, the key must have that revision.
 func (c *Calls) Delete(args *api.Args, reply *api.Reply) error {
 	return c.write("delete", args, reply, Command{Op: OpDelete}.ifRevision(args.Revision))
 }
@@ -115,7 +115,8 @@ func (c *Calls) write(op string, args *api.Args, reply *api.Reply, command Comma
 	})
 }
 
-// answer runs do, unless the service is stopping. If the request is rejected, answer puts the rejection in reply and returns nil.
+// answer calls the function "do", unless the service is stopping. If the request is rejected, answer puts the rejection in reply and
+// returns nil.
 func (c *Calls) answer(op string, reply *api.Reply, do func(context.Context) error) error {
 	growStack()
 	began := time.Now()

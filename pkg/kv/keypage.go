@@ -79,8 +79,8 @@ func (p *keyPage) find(key string) (c cell, found bool) {
 	return cell{start: start, end: start}, false
 }
 
-// replace replaces the bytes of old by encoded. If the page's size changes to more than cap(p.data), or to less than half of that
-// capacity, it reallocates p.data.
+// replace replaces the cell "old" by the bytes in "encoded". If the page's size changes to more than cap(p.data), or to less than half of
+// that capacity, it reallocates p.data.
 func (p *keyPage) replace(old cell, encoded []byte) {
 	switch size := len(p.data) - (old.end - old.start) + len(encoded); {
 	case size == len(p.data):

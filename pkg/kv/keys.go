@@ -44,7 +44,7 @@ func (t *keyTable) get(key string) (record, bool) {
 	return t.record(c).detached(), true
 }
 
-// ascend calls visit in ascending order for each key that is at least from, until visit returns false.
+// ascend calls visit in ascending order for each key that is at least "from", until visit returns false.
 // The arguments of visit point into a page. To keep them, copy the key and call record.detached.
 func (t *keyTable) ascend(from string, visit func(key []byte, r record) bool) {
 	lowest, _ := t.pageFor(from)

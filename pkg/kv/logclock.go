@@ -36,14 +36,14 @@ func (c *logClock) applied(ms uint64) {
 	c.last = ms
 	age := now.Sub(c.setAt)
 	lead := c.reading.Add(age).Sub(timestamp)
-	// Keep setAt recent on followers too. next corrects the clock by up to a tenth of the time since setAt, so an old setAt would
+	// Keep setAt recent on followers too. c.next corrects the clock by up to a tenth of the time since setAt, so an old setAt would
 	// allow a jump when this node becomes the leader.
 	if lead < 0 || lead > maxLead || age > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}
 }
 
-// started reports whether a command has been applied. Until then, next returns the time of the wall clock.
+// started reports whether a command has been applied. Until then, c.next returns the time of the wall clock.
 func (c *logClock) started() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -94,7 +94,7 @@ func (m *Machine) Get(key string) (Item, bool, protocol.Position) {
 	return Item{Key: key, Value: r.value, Revision: r.revision}, ok, m.state.applied
 }
 
-// List returns up to limit keys that begin with prefix and are greater than after, in byte order. It also returns whether
+// List returns up to limit keys that begin with prefix and are greater than "after", in byte order. It also returns whether
 // there are more, and the applied position of the state that was read.
 func (m *Machine) List(prefix, after string, limit int) (items []Item, more bool, at protocol.Position) {
 	m.mu.RLock()

@@ -39,7 +39,7 @@ type Options struct {
 
 	Now     func() time.Time     // default: time.Now
 	Logger  *slog.Logger         // default: nothing is logged
-	Metrics *prometheus.Registry // /metrics shows it, and the service adds its own metrics; default: a new registry
+	Metrics *prometheus.Registry // served at /metrics; the service adds its own metrics to it; default: a new registry
 
 	// OnPanic is called with the value and the stack of a handler's panic. The default ends the process, because the
 	// state may be inconsistent.

@@ -19,7 +19,7 @@ type Replica interface {
 	Leader() raft.Leadership
 	// Status returns a consistent copy of the replica's status.
 	Status() raft.Status
-	// Entries returns at most count durable entries, beginning at from or at the first entry that the log still holds.
+	// Entries returns at most count durable entries, beginning at the index "from" or at the first entry that the log still holds.
 	// The caller must not change them.
 	Entries(from protocol.Index, count int) []protocol.Entry
 	// TakeSnapshot starts a snapshot of the applied state and returns before it is stored. Errors: raft.ErrSnapshot if

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// query returns the query parameters. It rejects parameters that are not in allowed. Only the parameter "exclude" may be repeated.
+// query returns the query parameters. It rejects parameters that "allowed" does not list. Only the parameter "exclude" may be repeated.
 func query(r *http.Request, allowed ...string) (url.Values, error) {
 	if r.URL.RawQuery == "" {
 		return nil, nil

@@ -80,7 +80,7 @@ func NewService(machine *Machine, replica Replica, options Options) (*Service, e
 func (s *Service) Stop() { s.stopping.Store(true) }
 
 // LeadershipChanged must be called after each change of leader or term, with the new term and whether this node leads.
-// Writes that can no longer be committed by this node then get their response. A late call is harmless.
+// It fails the waiting writes that this node can no longer commit. A late call is harmless.
 func (s *Service) LeadershipChanged(term protocol.Term, leading bool) {
 	s.leadership.send()
 	s.machine.proposals.lost(term, leading, s.replica.Status().CommitIndex)

@@ -71,7 +71,7 @@ func (t *sessionTable) put(s session) {
 	t.byDeadline.Set(expiry{s.deadline, s.id})
 }
 
-// admit extends the deadline of the command's session. fresh is true if c is a new write, which the caller must execute.
+// admit extends the deadline of the command's session. "fresh" is true if c is a new write, which the caller must execute.
 // Otherwise result is a rejection, or the stored result of the write that c repeats.
 func (t *sessionTable) admit(c Command, now uint64) (s session, result Result, fresh bool) {
 	s, ok := t.byID.Get(c.Session)

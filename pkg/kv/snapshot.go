@@ -77,7 +77,7 @@ func (s snapshotWriter) session(one session) {
 	s.numbers(uint64(r.Verdict), uint64(r.Position.Term), uint64(r.Position.Index), uint64(r.Revision))
 }
 
-// Restore replaces the state by a snapshot that was taken at position at. It reads the whole snapshot first, so the state
+// Restore replaces the state by a snapshot that was taken at the given position. It reads the whole snapshot first, so the state
 // does not change if there is an error. Errors: ErrGap if the state is newer than the snapshot, or a *SnapshotError, which
 // wraps the context's cause if ctx has ended.
 func (m *Machine) Restore(ctx context.Context, at protocol.Position, data io.Reader) error {

@@ -50,7 +50,7 @@ type logEntry struct {
 	Checksum uint32         `json:"checksum"`
 }
 
-// log handles GET /v1/log: the durable entries of this node, beginning at from. If a snapshot has replaced that part of
+// log handles GET /v1/log: the durable entries of this node, beginning at the index "from". If a snapshot has replaced that part of
 // the log, they begin at the first entry that is left.
 func (s *Service) log(w http.ResponseWriter, r *http.Request) error {
 	values, err := query(r, "from", "limit")

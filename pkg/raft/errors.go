@@ -27,7 +27,7 @@ var (
 	// ErrCanceled: see protocol.ErrCanceled.
 	ErrCanceled = protocol.ErrCanceled
 	// ErrLeadershipLost is returned by ChangeMembers when this node stopped leading before the change ended. The next leader
-	// continues the change if it is in its log.
+	// continues the change if its log contains the change.
 	ErrLeadershipLost = errors.New("leadership was lost before the change of members ended")
 	// ErrTransferTarget: see protocol.ErrTransferTarget.
 	ErrTransferTarget = protocol.ErrTransferTarget

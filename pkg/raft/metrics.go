@@ -209,7 +209,7 @@ func (s *scrape) state(name string, set bool, labels ...string) {
 	s.gauge(name, value, labels...)
 }
 
-// age returns the seconds since at; 0 if at is zero.
+// age returns the seconds since the given time, or 0 for the zero time.
 func (s *scrape) age(at time.Time) float64 {
 	if at.IsZero() {
 		return 0

@@ -30,7 +30,7 @@ type (
 
 // Transport carries requests to peers.
 type Transport interface {
-	// Call sends a request to a peer and returns its reply. It calls written once the whole request has left this process,
+	// Call sends a request to a peer and returns its reply. It calls written() when the whole request has left this process,
 	// and never otherwise. It must return when ctx ends. Calls run concurrently. The caller owns the reply.
 	Call(ctx context.Context, to protocol.NodeID, request protocol.Body, written func()) (protocol.Body, error)
 }
@@ -52,8 +52,8 @@ type Options struct {
 	RPCTimeout      time.Duration // timeout of a call, plus 1 s for each 256 KiB of data; 500 ms
 	MaxCommandBytes int           // maximum size of one command; 2 MiB
 
-	// Configured is called when a configuration takes effect, and again when it is committed. The first call is before New returns. It
-	// is called in order while the replica is locked: it must neither block nor call the replica.
+	// Configured is called when a configuration takes effect, and again when it is committed. The first call is before New returns. The
+	// calls are made in order and with the replica locked, so the function must neither block nor call the replica.
 	Configured func(protocol.Configuration)
 	Events     EventSink             // nil: events are not kept
 	Logger     *slog.Logger          // nil: nothing is logged

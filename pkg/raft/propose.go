@@ -39,7 +39,7 @@ func (r *Replica) Propose(command []byte) (protocol.Position, error) {
 	return position, cmp.Or(err, refusal)
 }
 
-// TransferLeadership transfers leadership to another voter. If to is empty, it chooses the voter with the longest log. It returns when
+// TransferLeadership transfers leadership to another voter. If "to" is empty, it chooses the voter with the longest log. It returns when
 // this member is no longer the leader. Meanwhile the member accepts no proposals.
 //
 // ErrTransferFailed means that the target did not take over within an election timeout, and this member still leads. After the context's

@@ -122,8 +122,8 @@ func (r *Replica) Status() Status {
 	return r.node.Status()
 }
 
-// Entries returns up to count durable entries, starting at index from. If that entry is compacted, it starts at the first entry of the
-// log. It may return fewer if it must read them from disk. The entries are shared: do not change them.
+// Entries returns up to count durable entries, starting at the index "from". If that entry is compacted, it starts at the first entry of
+// the log. It may return fewer if it must read them from disk. The entries are shared: do not change them.
 func (r *Replica) Entries(from protocol.Index, count int) []protocol.Entry {
 	for {
 		r.mu.Lock()

@@ -119,7 +119,7 @@ func (r *Replica) count(change func(*stats)) {
 	change(&r.stats)
 }
 
-// awaitEvent returns once the sink holds the event at position and all before it.
+// awaitEvent returns once Options.Events holds all events up to and including the given position.
 func (r *Replica) awaitEvent(position uint64) error {
 	if err := r.opts.Events.Await(r.ctx, position); err != nil {
 		r.fail(err)

@@ -66,7 +66,7 @@ func (r *Replica) runJob(w engine.Worker, job engine.Job) error {
 	})
 }
 
-// awaitAllEvents returns once the sink holds every event recorded so far.
+// awaitAllEvents returns once Options.Events holds every event recorded so far.
 func (r *Replica) awaitAllEvents() error {
 	r.mu.Lock()
 	position := r.eventPos

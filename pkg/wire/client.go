@@ -104,9 +104,9 @@ func NewClient(options ClientOptions) *Client {
 
 // Call calls method and decodes the result into reply, a pointer. It returns when the reply has arrived or ctx has ended.
 //
-// sent, unless nil, is called once the whole request has been written to a connection. It runs on another goroutine, possibly after Call
-// has returned, and must not block. Requests are written in batches, so after a failed write the peer may have received the request even
-// though the callback never runs.
+// The callback "sent", unless nil, is called once the whole request has been written to a connection. It runs on another goroutine,
+// possibly after Call has returned, and must not block. Requests are written in batches, so after a failed write the peer may have received
+// the request even though the callback never runs.
 //
 // The error is an *Error from the peer, ctx.Err(), or one of this package's errors.
 func (c *Client) Call(ctx context.Context, method string, args, reply any, sent func()) error {

@@ -100,7 +100,7 @@ func (cc *clientConn) serve(conn net.Conn) {
 	}
 }
 
-// end fails the calls that are still queued. worked says whether the connection has received a response.
+// end fails the calls that are still queued. "worked" says whether the connection has received a response.
 func (cc *clientConn) end(cause error, worked bool) {
 	c := cc.client
 	c.options.Logger.Debug("disconnected", "peer", c.options.Address, "err", cause)

@@ -8,7 +8,7 @@ func FlippableBits(value []byte) int {
 	return n
 }
 
-// AppendFlipped appends value to dst with one bit flipped. u, at least 0 and below 1, chooses the bit. The result
+// AppendFlipped appends value to dst with one bit flipped. The number u, in [0, 1), chooses the bit. The result
 // is a valid value with the same types and lengths, and ASCII texts stay ASCII. A value without flippable bits is
 // appended unchanged.
 func AppendFlipped(dst, value []byte, u float64) []byte {
@@ -29,8 +29,8 @@ type bit struct {
 	mask   byte
 }
 
-// findFlippable counts the flippable bits of the value in b. The argument wanted is an index into those bits, starting at 0, and found
-// is that bit's position in b. Pass -1 to get only the count.
+// findFlippable counts the flippable bits of the value in b. "wanted" is an index into those bits, starting at 0, and "found" is that bit's
+// position in b. Pass -1 to get only the count.
 func findFlippable(b []byte, wanted int) (n int, found bit) {
 	// add counts the bits of mask in each of length bytes.
 	add := func(offset int, mask byte, length int) {

@@ -11,7 +11,7 @@ const (
 	firstByteTimeout = 5 * time.Second
 )
 
-// Unread returns a connection that reads the bytes in first, and then continues with conn.
+// Unread returns a connection that reads the bytes in "first", and then continues with conn.
 func Unread(conn net.Conn, first []byte) net.Conn { return &startedConn{conn, first} }
 
 type startedConn struct {

@@ -187,7 +187,7 @@ func MapHead(b []byte) (pairs int, rest []byte, ok bool) {
 	return int(children / 2), b[head:], head > 0
 }
 
-// Field returns the undecoded value of the field name in body, a map. The value aliases body. If a name occurs
+// Field returns the undecoded value of the named field in body, which must be a map. The value aliases body. If a name occurs
 // twice, the first one counts. Field does not search nested maps.
 func Field(body []byte, name string) (value []byte, ok bool) {
 	value, _, ok = cutField(body, name)

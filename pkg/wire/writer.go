@@ -41,7 +41,7 @@ type responseWriter struct {
 	writing bool       // writeBuffered runs
 }
 
-// send writes a frame. others means that more responses are expected soon.
+// send writes a frame. "others" means that more responses are expected soon.
 // In that case send buffers the frame and returns at once.
 // It does not keep the frame, and must not be called concurrently.
 func (w *responseWriter) send(frame []byte, a answer, others bool) {

@@ -79,8 +79,8 @@ func (l *Link) ResetConnections() {
 	do(l.t, l.Server, chaos.ResetConnections(chaos.OnLinks(l.Name)))
 }
 
-// Events opens a stream of the link's events of these kinds, from now on. The default is every kind but event.Message. The stream ends with
-// the test.
+// Events opens a stream of the link's future events of the given kinds. The default is every kind except event.Message. The stream ends
+// with the test.
 func (l *Link) Events(kinds ...string) *event.Stream {
 	l.t.Helper()
 	events, err := l.Server.Events(l.t.Context(), event.Filter{Kinds: kinds, Links: []string{l.Name}})

@@ -32,7 +32,7 @@ func (s *session) answer(v any, format string, args ...any) error {
 	return err
 }
 
-// done is like answer, for requests whose response has no body.
+// done prints the formatted message for a request whose response has no body. With --json it prints nothing.
 func (s *session) done(format string, args ...any) error {
 	if s.json {
 		return nil
@@ -101,7 +101,7 @@ func milliseconds(d time.Duration) int64 {
 	return d.Milliseconds()
 }
 
-// untilRemoved formats the remaining time ms. It returns "" for 0, which means no time limit.
+// untilRemoved formats a remaining time given in milliseconds. It returns "" for 0, which means no time limit.
 func untilRemoved(ms int64) string {
 	if ms == 0 {
 		return ""

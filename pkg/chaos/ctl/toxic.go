@@ -24,7 +24,7 @@ func toxicCommands() []command {
 	}
 }
 
-// toxicFlags are the flags that add and update share.
+// toxicFlags are the flags that "toxic add" and "toxic update" share.
 type toxicFlags struct {
 	flags      *pflag.FlagSet
 	name       string

@@ -65,7 +65,7 @@ func bitOf(kind string) uint32 {
 	return 0
 }
 
-// Wants reports whether events of this kind are published now. Message and Fault events need a subscriber. It costs one atomic load.
+// Wants reports whether events of this kind are published now. Message and Fault events need a subscriber. A call costs one atomic load.
 func (h *Hub) Wants(kind string) bool {
 	bit := bitOf(kind)
 	return bit == 0 || h.wanted.Load()&bit != 0

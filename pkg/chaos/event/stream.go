@@ -10,8 +10,8 @@ type Stream struct {
 	lastID string
 }
 
-// NewStream returns a stream that calls next to get each event and its id. stop must make next return an error. LastID initially returns
-// the last argument.
+// NewStream returns a stream that calls next() to get each event and its id. Calling stop() must make next() return an error. LastID
+// initially returns the last argument.
 func NewStream(next func() (Event, string, error), stop func(), after string) *Stream {
 	return &Stream{next: next, stop: stop, lastID: after}
 }

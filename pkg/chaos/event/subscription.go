@@ -13,7 +13,7 @@ type Subscription struct {
 
 	hub    *Hub
 	filter Filter
-	wake   chan struct{} // capacity 1; full if there may be an event
+	wake   chan struct{} // capacity 1; signals that an event may be queued
 	done   chan struct{} // closed with the hub
 
 	// Guarded by hub.mu.
@@ -64,7 +64,7 @@ func (s *Subscription) Close() {
 	}
 }
 
-// putLocked queues e. If events were lost before it, an event that says so goes first.
+// putLocked queues e. If events were lost before it, a Lost event is queued first.
 func (s *Subscription) putLocked(e Event) {
 	if s.lost > 0 && s.hasRoomLocked() {
 		s.queue.push(s.lossLocked())
@@ -93,7 +93,7 @@ func (s *Subscription) lossLocked() Event {
 	return e
 }
 
-// lostEvent returns a Lost event with the number and time of last, the last event that was lost.
+// lostEvent returns a Lost event with the number and time of the last event that was lost.
 func lostEvent(last Event, detail LostDetail) Event {
 	text, err := json.Marshal(detail)
 	if err != nil {

@@ -63,8 +63,8 @@ type Ordinal struct {
 	N, Order uint64
 }
 
-// AssignOrdinals numbers a request for each fault that selects it or may select its response. Ordinals for faults on requests are appended
-// to request. Ordinals for faults on responses are appended to response.
+// AssignOrdinals numbers a request for each fault that selects it or may select its response. It appends each Ordinal to the slice
+// "request" or "response", depending on which kind of message the fault acts on.
 func AssignOrdinals(faults []*Active, method string, body []byte, request, response []Ordinal) (_, _ []Ordinal) {
 	for _, f := range faults {
 		switch {

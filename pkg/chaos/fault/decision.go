@@ -60,8 +60,8 @@ func (d *Decision) draw(purpose string) float64 {
 	return random.Draw(f.Seed, random.Key{Purpose: purpose, Fault: f.Name, Link: f.Link, Dir: dir, Method: d.Method, N: d.N})
 }
 
-// Settle adds the decision to the fault's counters. It sets Applied to false if the fault has already affected Count messages. imposed
-// means that the outcome comes from a replay, and then Count is ignored.
+// Settle adds the decision to the fault's counters. It sets Applied to false if the fault has already affected Count messages. If "imposed"
+// is true, the outcome comes from a replay, and Count is ignored.
 func (d *Decision) Settle(imposed bool) {
 	f := d.Fault
 	f.mu.Lock()

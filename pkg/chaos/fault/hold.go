@@ -21,7 +21,7 @@ type held struct {
 	promised uint64     // the messages up to this ticket are released or about to be; see Promise
 }
 
-// Add registers a held message and returns its ticket. It gets the ticket by incrementing last, the shared counter.
+// Add registers a held message and returns its ticket. It gets the ticket by incrementing the shared counter "last".
 func (h *held) Add(last *atomic.Uint64) uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -39,7 +39,7 @@ func (h *held) Abandon(ticket uint64) {
 	}
 }
 
-// Promise reserves the tickets up to last for a coming Release, so that Tickets omits them. To undo it, call Promise with the result.
+// Promise reserves the tickets up to "last" for a coming Release, so that Tickets omits them. To undo it, call Promise with the result.
 func (h *held) Promise(last uint64) (before uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -47,7 +47,7 @@ func (h *held) Promise(last uint64) (before uint64) {
 	return before
 }
 
-// Release releases the messages whose tickets are at most last.
+// Release releases the messages whose tickets are less than or equal to "last".
 func (h *held) Release(last uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

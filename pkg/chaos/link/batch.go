@@ -88,8 +88,8 @@ func (f *frameFlow) sendBatch() error {
 	return nil
 }
 
-// writeFrames writes the frames of the batch from index first on, until an interrupt. It returns the index of the first frame that it
-// has not begun.
+// writeFrames writes the frames of the batch from index `first` on, until it is interrupted. It returns the index of the first frame that
+// it has not begun.
 func (f *frameFlow) writeFrames(first int) (next int, err error) {
 	b := &f.batch
 	at := b.begins(first)

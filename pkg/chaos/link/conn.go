@@ -26,7 +26,7 @@ type conn struct {
 	calls          *calls             // for MsgpackRPC
 	encrypted      atomic.Bool        // carries TLS, although the link's protocol is MsgpackRPC
 	observer       ConnectionObserver // nil: none
-	errorResponses errorResponses     // from the upstream direction, for the downstream one to send
+	errorResponses errorResponses     // queued by the upstream pump, sent by the downstream pump
 
 	done chan struct{} // closed with the connection
 

@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/chaos/fault"
 )
 
-// delayQueue holds delayed messages, sorted by the end of their delay, and by arrival if that is equal.
+// delayQueue holds delayed messages, sorted by due time, then by order of arrival.
 type delayQueue struct {
 	items []*delayedMessage
 	bytes int
@@ -29,7 +29,7 @@ func (q *delayQueue) put(m message, fault *fault.Active, due time.Time) {
 	heap.Push((*delayHeap)(q), &delayedMessage{m, fault, due, q.count})
 }
 
-// endDelays ends the delay of messages whose fault is not in faults.
+// endDelays ends the delay of messages whose fault has been removed. The argument lists the faults that are still active.
 func (q *delayQueue) endDelays(now time.Time, faults []*fault.Active) {
 	for _, m := range q.items {
 		if m.due.After(now) && !slices.Contains(faults, m.fault) {

@@ -73,7 +73,7 @@ func (f *frameFlow) proceed(m message, since time.Time) error {
 		next := m.Waits[0]
 		m.Waits = m.Waits[1:]
 		switch {
-		case !slices.Contains(f.policy.Faults, next.Fault): // it has been removed
+		case !slices.Contains(f.policy.Faults, next.Fault): // the fault has been removed
 		case next.Fault.Type != fault.Delay:
 			return f.hold(m, next)
 		case next.Delay > 0:
@@ -82,7 +82,7 @@ func (f *frameFlow) proceed(m message, since time.Time) error {
 			return nil
 		}
 	}
-	// A partition must drop m even if it started just as a Hold fault released m. f.policy may not show that partition yet, so
+	// If a partition starts just as a Hold fault releases m, m must be dropped. f.policy may not show that partition yet, so
 	// cutNow checks the link's newest policy.
 	if f.cutNow() {
 		f.countLost()
@@ -113,7 +113,7 @@ func (f *frameFlow) sendCopies(m message, since time.Time) error {
 }
 
 // forward sends m. If a Drop fault hit m, it sends nothing; if an Error fault did, it sends the client an error response instead.
-// The argument since is the time when m's last wait ended or, if m did not wait, when m was received.
+// `since` is the time when m's last wait ended or, if m did not wait, when m was received.
 func (f *frameFlow) forward(m message, since time.Time) error {
 	var entry uint32
 	put := func(dst []byte) []byte { return wire.AppendWithID(dst, m.frame, m.clientID) }
@@ -127,7 +127,7 @@ func (f *frameFlow) forward(m message, since time.Time) error {
 	case m.frame.Kind == wire.Request:
 		id, err := f.conn.calls.add(m.call)
 		if err != nil && m.isCopy {
-			return nil // too many open calls: drop the copy, because the client did not send it and must keep its connection
+			return nil // too many open calls: drop the copy, so that an injected request does not end the client's connection
 		}
 		if err != nil {
 			return err

@@ -26,8 +26,8 @@ func (c *conn) endOf(p *pump, err error) error {
 		return err
 	}
 	c.mu.Lock()
-	// A socket is also dead after both sides have closed it normally. Read eof after the call of socket.Dead, so that a concurrent passEnd
-	// is not mistaken for a reset.
+	// A socket is also dead after both sides have closed it normally. Read c.eof after the call of socket.Dead, so that a concurrent
+	// passEnd is not mistaken for a reset.
 	closed := c.eof[p.dir.Opposite()]
 	c.mu.Unlock()
 	if closed {
@@ -65,7 +65,7 @@ func (c *conn) finish(d direction, err error) {
 }
 
 // discardRest reads and drops what the sender still sends to a receiver that is gone. So the sender does not block, and the proxy
-// notices when it ends.
+// notices when the sender's stream ends.
 func (c *conn) discardRest(p *pump) {
 	b := make([]byte, 16<<10)
 	for {
@@ -87,7 +87,7 @@ func (c *conn) discardRest(p *pump) {
 }
 
 // isPointless reports whether the messages that faults hold in direction d can be discarded. This is true if one side is dead, or if
-// they are requests and both directions have ended. The argument end is the error that ended d, or nil if d is still open.
+// they are requests and both directions have ended. `end` is the error that ended d, or nil if d is still open.
 func (c *conn) isPointless(d direction, end error) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -37,7 +37,7 @@ func (c *conn) publishClosed(byReset bool, reason string) {
 // fateDiscarded appears in event.MessageDetail.Fate when the proxy discards the response to a copy of a request.
 const fateDiscarded = "discarded"
 
-// publishMessage publishes a Message event for m, if a subscriber wants one. frame is m's frame before any corruption. last says what
+// publishMessage publishes a Message event for m, if a subscriber wants one. frame is m's frame before any corruption. `last` says what
 // dropped m, or is "" if m is forwarded.
 func (f *frameFlow) publishMessage(m *message, frame wire.Frame, last string) {
 	events := f.conn.link.net.Events

@@ -23,7 +23,7 @@ type frameFlow struct {
 	ordinals  []fault.Ordinal // the current request's ordinals, for faults on requests
 	delayed   delayQueue      // messages in Delay and Duplicate faults
 	held      []*heldQueue    // messages in Reorder and Hold faults
-	heldBytes int             // total cost of the messages in held; see message.cost
+	heldBytes int             // total cost of the messages in the held queues; see message.cost
 	chain     toxic.Chain
 	synced    *Policy // the policy that the chain follows
 	batch     batch
@@ -38,12 +38,13 @@ type frameFlow struct {
 	peerGone bool // the destination is gone, and the sender must not see that until the partition heals
 }
 
-// streamEnd is the state of the end of the stream: received, in the chain, or passed on. The zero value is a stream that has not ended.
+// streamEnd tracks how far the end of the stream has travelled: received, in the chain, or passed on. The zero value is a stream that has
+// not ended.
 type streamEnd struct {
 	err    error // why reading has ended
-	hidden bool  // it ended while the direction was cut, so the destination must not see it
-	queued bool  // it is in the chain
-	passed bool  // the destination has got it
+	hidden bool  // the stream ended while the direction was cut, so the destination must not see the end
+	queued bool  // the end is in the chain
+	passed bool  // the end has been sent to the destination
 }
 
 func newFrameFlow(p *pump) *frameFlow {
@@ -226,7 +227,7 @@ func isProtocolError(err error) bool {
 	return false
 }
 
-// emit sends one frame. The function put appends the frame's bytes to a buffer. The frame goes through the toxics if there are any, and
+// emit sends one frame. `put` appends the frame's bytes to a buffer. The frame goes through the toxics if there are any, and
 // otherwise into the batch.
 func (f *frameFlow) emit(o outgoing, put func(dst []byte) []byte) error {
 	if !f.chain.Active() {

@@ -63,7 +63,7 @@ func (f *frameFlow) sendHeld() error {
 	return nil
 }
 
-// free returns how many messages at the front of q can be released. ended means that no more messages will arrive.
+// free returns how many messages at the front of q can be released. `ended` means that no more messages will arrive.
 func (q *heldQueue) free(now time.Time, p *Policy, ended bool) int {
 	switch {
 	case len(q.messages) == 0:

@@ -47,8 +47,8 @@ func (n *Network) Refuse(client *net.TCPConn, caller *event.Caller, reason strin
 	socket.Reset(client)
 }
 
-// ResetMoved resets the open connections for which moved reports that the client process now belongs to another link. It does not wait for
-// them.
+// ResetMoved resets the open connections whose client process now belongs to another link, as reported by `moved`. It does not wait for the
+// connections.
 func (l *Link) ResetMoved(moved func(event.Caller) bool) {
 	for _, c := range l.open() {
 		if c.caller != nil && moved(*c.caller) && c.close(true, reasonSource) {

@@ -68,7 +68,7 @@ func NewNetwork(o Options) *Network {
 }
 
 // Publish replaces the policies of all links at one moment, and returns the links whose policy has changed. A link that is missing from
-// next counts as deleted. The network owns next from then on. Call Enforce for each link returned.
+// `next` counts as deleted. The network takes ownership of the map. Call Enforce for each link returned.
 func (n *Network) Publish(next map[*Link]*Policy) (changed []*Link) {
 	before := *n.policies.Load()
 	for l, p := range next {

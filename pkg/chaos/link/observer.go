@@ -31,7 +31,7 @@ type ConnectionObserver interface {
 	// request that a fault loses.
 	Forwarding(note any)
 
-	// Stalled is called when the proxy reads a direction again, after a pause of over 50 ms or one caused by a buffer limit.
+	// Stalled is called when the proxy reads a direction again, if the pause lasted over 50 ms or a buffer limit caused it.
 	Stalled(Stall)
 
 	// Closed is called once. Other methods can still be running at that time.
@@ -104,7 +104,7 @@ func (o *observed) forwarding(calls *calls, entry uint32) {
 	}
 }
 
-// pausing notes that the direction is not read; full says that too many bytes wait.
+// pausing notes that the proxy stops reading this direction. `full` means that a buffer limit is the cause.
 func (o *observed) pausing(full bool) {
 	if o != nil && full {
 		o.pushBack = true

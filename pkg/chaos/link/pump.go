@@ -96,7 +96,7 @@ func (p *pump) interrupted(err error) bool {
 // crowdedPause is the polling interval of a pump that MaxBufferedTotal has stopped. Connections that free memory do not wake it.
 const crowdedPause = 50 * time.Millisecond
 
-// pause waits for an interrupt, the end of the connection, or wake (zero: never). It does not read.
+// pause waits for an interrupt, the end of the connection, or the time `wake` (zero: never). It does not read.
 func (p *pump) pause(wake time.Time) {
 	if p.crowded {
 		wake = earlier(wake, time.Now().Add(crowdedPause))
@@ -139,7 +139,7 @@ func (p *pump) site() toxic.Site {
 }
 
 // write sends b, however long the receiver takes. It calls reconsider after an interrupt. If reconsider returns an error, the write ends.
-// Otherwise the write continues, and calls reconsider again at the returned time, when a toxic is due.
+// Otherwise the write continues. reconsider also returns the time at which a toxic is due, and is called again then.
 func (p *pump) write(b []byte, reconsider func() (time.Time, error)) error {
 	again := false
 	for {

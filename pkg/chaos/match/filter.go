@@ -19,7 +19,7 @@ type Filter struct {
 	Body   *Program // nil: any
 }
 
-// NewFilter returns the filter for the fields kind, method and match of a fault, a watch or a trigger. kind is Request or
+// NewFilter returns the filter for the fields "kind", "method" and "match" of a fault, a watch or a trigger. kind is Request or
 // Response; an empty expression selects any body.
 func NewFilter(kind, method, expression string) (Filter, error) {
 	f := Filter{Method: method}

@@ -79,8 +79,8 @@ func (f *Finder) Caller(client, server netip.AddrPort) (Process, error) {
 	return o.Process, nil
 }
 
-// probeLocked looks for inode at the most likely descriptors of the processes in f.recent. A process gets the lowest free descriptor. So it
-// reuses the descriptor of its last connection if that is closed, or gets one of the next few.
+// probeLocked looks for inode at the most likely descriptors of the processes in f.recent. A process gets the lowest free descriptor. So a
+// new connection usually has the same descriptor as the previous one, or one of the next few.
 func (f *Finder) probeLocked(inode uint32) (owner, bool) {
 	for _, r := range f.recent {
 		files := filesOf(r.PID)

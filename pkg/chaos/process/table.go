@@ -22,7 +22,7 @@ func (t Table) NameOf(p Process) (name string, ok bool) {
 // maxAncestors bounds the walk to the root of all processes.
 const maxAncestors = 64
 
-// ancestor returns the first of p, its parent, its parent's parent and so on that is in the table.
+// ancestor returns p if p is in the table, and otherwise p's closest ancestor in the table.
 func (t Table) ancestor(p Process) (string, Process, bool) {
 	for range maxAncestors {
 		for name, named := range t {

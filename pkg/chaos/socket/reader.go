@@ -90,7 +90,7 @@ func (r *Reader) readFrom(fd uintptr) bool {
 	}
 }
 
-// Recycle declares that the slice done of b is no longer needed. After the last slice, b returns to the pool. Pass the
+// Recycle declares that `done`, a slice of b, is no longer needed. After the last slice, b returns to the pool. Pass the
 // slices of a buffer in order. b can be nil. If the last slice is never passed, the garbage collector frees b.
 func (r *Reader) Recycle(b *Buffer, done []byte) {
 	if b != nil && len(done) > 0 && &done[len(done)-1] == &b.bytes[b.used-1] {

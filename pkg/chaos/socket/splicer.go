@@ -39,9 +39,9 @@ const PipeBytes = 1 << 20
 // Counter counts bytes as they move.
 type Counter interface{ Add(bytes int) }
 
-// Copy copies until src ends (io.EOF), one side fails, a deadline passes, or stop returns true. It adds the bytes to received and sent
-// as they move. At most one of the errors is set. Bytes that have been received and not sent stay in the pipe. Every call must be for
-// the same sockets.
+// Copy copies until src ends (io.EOF), one side fails, a deadline passes, or stop returns true. It adds the bytes to the two counters as
+// they move. At most one of the errors is set. Bytes that have been received and not sent stay in the pipe. Every call must be for the same
+// sockets.
 func (s *Splicer) Copy(dst, src *net.TCPConn, received, sent Counter, stop func() bool) (srcErr, dstErr error) {
 	if err := s.bind(dst, src); err != nil {
 		return err, nil

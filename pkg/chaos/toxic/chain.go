@@ -7,7 +7,7 @@ import (
 
 // stage applies one toxic to one direction of one connection.
 type stage interface {
-	// set changes the attributes, also for chunks that it holds.
+	// set changes the attributes, also for chunks that the stage already holds.
 	set(now time.Time, a Attributes)
 	// push adds the next chunk, and owns its data from then on.
 	push(now time.Time, c Chunk)
@@ -15,7 +15,7 @@ type stage interface {
 	pop(now time.Time) (c Chunk, ok bool, due time.Time)
 	// drain removes and returns all chunks when the toxic is removed.
 	drain() []Chunk
-	// held returns the number of bytes, and count the number of chunks.
+	// held returns the number of bytes, and count returns the number of chunks.
 	held() int
 	count() int
 }

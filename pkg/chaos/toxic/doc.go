@@ -11,7 +11,7 @@
 //
 //  1. A stage never waits and reads no clock. The caller passes the time, and gets the time at which the next chunk is due.
 //  2. Chunks keep their order while toxics are added, changed and removed. The chunks of a removed toxic go on at once. If a removed
-//     timeout has lost data, the connection ends instead.
+//     timeout toxic has dropped data, the connection ends instead.
 //  3. A frame is never lost in part, unless the connection ends. Chain.TakeLost reports lost frames.
 //  4. Random decisions depend on the seed, the toxic, the link and the connection (package random).
 //

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// packetLoss drops chunks with probability LossRate, plus Correlation if the chunk before was dropped. A chunk is the bytes of one read,
+// packetLoss drops chunks with probability LossRate, plus Correlation if the previous chunk was dropped. A chunk is the bytes of one read,
 // or a frame on msgpack-rpc links. With LossRate 0 it drops nothing.
 type packetLoss struct {
 	LossRate    float64 `json:"loss_rate"`

@@ -60,8 +60,8 @@ const (
 	maxWaiting   = 1024    // delayed firings of one trigger that have not begun
 )
 
-// New returns a Trigger that calls fire according to r. fire can run in the goroutine of a connection, so it must not wait for a
-// connection. timers counts the delayed firings that have not ended. Call Expose before the first message.
+// New returns a Trigger that calls `fire` according to r. That function can run in the goroutine of a connection, so it must not wait for a
+// connection. `timers` counts the delayed firings that have not ended. Call Expose before the first message.
 func New(r Rule, timers *sync.WaitGroup, fire func(Firing)) *Trigger {
 	return &Trigger{Rule: r, fire: fire, timers: timers, per: make(map[string]perValue), waiting: make(map[uint64]*time.Timer)}
 }
@@ -76,7 +76,7 @@ func (t *Trigger) NeedsRequest(frame wire.Frame, method string) bool {
 	return t.Request != nil && frame.Kind == wire.Request && t.Filter.HasMethod(method) && t.Request.Eval(frame.Body)
 }
 
-// Matches reports whether the trigger selects this message. For a response, needed is the result of NeedsRequest for its request.
+// Matches reports whether the trigger selects this message. For a response, `needed` is the result of NeedsRequest for its request.
 func (t *Trigger) Matches(frame wire.Frame, method string, needed bool) bool {
 	return t.Filter.Kind == frame.Kind && t.Filter.HasMethod(method) && (t.Request == nil || needed) && t.Filter.HasBody(frame.Body)
 }

@@ -13,7 +13,7 @@ type cluster struct {
 	id string
 	w  *Witness
 
-	mu      sync.Mutex // guards the fields below, and the fields of node and pending
+	mu      sync.Mutex // guards the fields below, and the fields of the types `node` and `pending`
 	closed  bool       // Clear was called: messages are ignored
 	nodes   map[string]*member
 	known   int // number of nodes
@@ -40,7 +40,7 @@ func newCluster(id string, w *Witness) *cluster {
 	return &cluster{id: id, w: w, nodes: make(map[string]*member), entries: newEntries(w.limits.Entries)}
 }
 
-// close makes c ignore messages of connections that still use it after Clear.
+// close makes c ignore further messages. Connections can still refer to c after Witness.Clear.
 func (c *cluster) close() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

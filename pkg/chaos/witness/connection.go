@@ -16,7 +16,7 @@ type connection struct {
 	w       *Witness
 	info    link.ObservedConnection
 	link    *linkCounts
-	cleared uint64 // Witness.cleared when the following fields were last reset
+	cleared uint64 // the value of Witness.cleared when the following fields were last reset
 
 	last   *cluster // the cluster of the last request
 	pace   pace
@@ -91,7 +91,7 @@ func (c *connection) request(f *link.ObservedFrame, method method) *pending {
 	return cl.request(c, f, method, &m)
 }
 
-// forget clears c.sums after a request, because they point into the frame, whose memory is reused.
+// forget clears c.sums after a request, because its elements point into the frame, whose memory is reused.
 func (c *connection) forget() {
 	if cap(c.sums) > keptSums {
 		c.sums = nil

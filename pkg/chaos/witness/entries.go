@@ -134,7 +134,7 @@ func (es *entries) put(conn *connection, f *link.ObservedFrame, e *entrySum) {
 	es.next = (es.next + 1) % es.limit
 }
 
-// shown describes the message in which the entry was first seen. It has the first bytes of the entry, but not those of the frame.
+// shown describes the message in which the entry was first seen. The result has the first bytes of the entry, but not those of the frame.
 func (r *remembered) shown() *Sighting {
 	name := methodNames()[appendEntries]
 	return &Sighting{

@@ -34,9 +34,9 @@ func (p *pace) stalled(until time.Time) {
 	}
 }
 
-// checkPace checks that no connection carries more than ten heartbeats in any second. It leaves out seconds in which the proxy was
-// suspended for more than 50 ms or did not read, because heartbeats that were delayed arrive close together. Shorter delays are not
-// noticed, so it reports a violation only if eleven heartbeats come within 950 ms.
+// checkPace checks that no connection carries more than ten heartbeats in any second. Delayed heartbeats arrive close together, so it skips
+// seconds in which the proxy did not read or was suspended for more than 50 ms. The proxy does not detect shorter delays, so checkPace
+// reports a violation only if eleven heartbeats come within 950 ms.
 func (c *connection) checkPace(f *link.ObservedFrame, cl *cluster) {
 	p := &c.pace
 	c.link.heartbeats.Add(1)
@@ -64,7 +64,7 @@ func (c *connection) checkPace(f *link.ObservedFrame, cl *cluster) {
 	})
 }
 
-// within counts the heartbeats after begin.
+// within counts the heartbeats received after `begin`.
 func (p *pace) within(begin time.Time) int {
 	n := 0
 	for i := range p.count {

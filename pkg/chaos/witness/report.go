@@ -86,7 +86,7 @@ func (w *Witness) Report() Report {
 	return r
 }
 
-// counted returns the part of a report that is also in the metrics, and the findings.
+// counted returns a partial report: the counters, which the metrics also show, and the findings.
 func (w *Witness) counted() Report {
 	r := Report{Ignored: map[string]uint64{}, NotCompared: map[string]uint64{}, Compared: w.counts.compared.Load(), Links: w.counts.report()}
 	for why, name := range ignoredNames() {

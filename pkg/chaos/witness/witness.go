@@ -11,7 +11,7 @@ import (
 
 // Options configure a Witness. The zero value is usable.
 type Options struct {
-	Found  func(Finding) // called with each finding that is kept; must not wait or call the Witness
+	Found  func(Finding) // called with each finding that is kept; must not block or call the Witness
 	Limits Limits
 }
 
@@ -57,7 +57,7 @@ func New(opts Options) *Witness {
 	return w
 }
 
-// newWitness is like New, but does not start the goroutine that detects that the process was suspended.
+// newWitness is like New, but does not start the goroutine of the pulse, so it does not detect a suspended process.
 func newWitness(opts Options) *Witness {
 	limits := opts.Limits.withDefaults()
 	return &Witness{

@@ -25,7 +25,7 @@ func appliedBehindCommit(_ context.Context, r *result) string {
 	return fmt.Sprintf("applied ≤ committed ≤ last index in %d observations", r.judged)
 }
 
-// atMost reports a failure if the metric low is greater than the metric high in one sample.
+// atMost reports a failure if the metric named by "low" is greater than the one named by "high" in one sample.
 func (r *result) atMost(node string, s observe.Sample, low, high string) {
 	a, hasA := s.Series[low]
 	b, hasB := s.Series[high]

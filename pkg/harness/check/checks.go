@@ -23,7 +23,7 @@ type Finding struct {
 	Verdict  Verdict  `json:"verdict"`
 	Summary  string   `json:"summary"`            // one line
 	When     int64    `json:"when,omitempty"`     // CLOCK_MONOTONIC nanoseconds of the earliest failure; 0: it has no single moment
-	Later    []int64  `json:"later,omitempty"`    // node-exit: when the node exited again
+	Later    []int64  `json:"later,omitempty"`    // only for "node-exit": times of the node's later exits
 	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
 	Evidence []string `json:"evidence,omitempty"` // one line each
 	// Operations has the ids of the operations that show the failure, at most 1000. For linearizability, the first one is the response
@@ -61,7 +61,7 @@ const (
 // shownBy maps each kind of evidence to the key in a system file that provides it.
 var shownBy = map[Evidence]string{Raftnode: "events", Leaders: "applied", Applied: "applied", Heartbeats: "heartbeat"}
 
-// All returns the checks for systems with keys, in the order of the report. [Keyless] returns the others.
+// All returns the checks for systems with keys (key-value stores), in the order of the report. [Keyless] returns the others.
 func All() []Check {
 	return []Check{
 		{"heartbeat-rate", "no node sends a peer more than ten heartbeats in any second", "heartbeat counters", heartbeatRate, Heartbeats},
@@ -89,8 +89,8 @@ func All() []Check {
 	}
 }
 
-// Judge runs every check that applies to the run, which depends on whether the system has keys. Checks that have not started when the
-// context ends return Unknown.
+// Judge runs every check that applies to the run. Systems with and without keys have different checks. Checks that have not started when
+// the context ends return Unknown.
 func Judge(ctx context.Context, run *Run) []Finding {
 	var findings []Finding
 	for _, c := range run.checks() {

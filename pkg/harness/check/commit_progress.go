@@ -82,7 +82,7 @@ func (r *Run) commitAdvances() []advance {
 	})
 }
 
-// interval is a span of time. Only stalls sets index, to the commit index during the stall.
+// interval is a span of time. In the result of [stalls], index is the commit index during the stall. Elsewhere it is 0.
 type interval struct {
 	from, to int64
 	index    uint64

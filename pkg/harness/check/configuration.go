@@ -119,7 +119,7 @@ func (c configuration) votes(node string) bool {
 	return slices.ContainsFunc(c.voterSets(), func(voters []string) bool { return slices.Contains(voters, node) })
 }
 
-// majority reports whether the nodes for which agrees returns true are a majority of each voter set.
+// majority reports whether the nodes for which agrees(node) is true are a majority of each voter set.
 func (c configuration) majority(agrees func(node string) bool) bool {
 	for _, voters := range c.voterSets() {
 		count := 0
@@ -148,8 +148,8 @@ func (c configuration) completed() configuration { return c.resolve(observe.Join
 // rolledBack returns the configuration that results if the current change is rolled back.
 func (c configuration) rolledBack() configuration { return c.resolve(observe.Leaving, observe.Joining) }
 
-// resolve returns a copy of c with two changes. Members whose suffrage equals keep become voters. Members whose suffrage equals remove are
-// left out.
+// resolve returns a copy of c with two changes. Members whose suffrage equals "keep" become voters. Members whose suffrage equals "remove"
+// are left out.
 func (c configuration) resolve(keep, remove string) configuration {
 	var next configuration
 	for _, m := range c.members {

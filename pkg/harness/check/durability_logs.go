@@ -20,7 +20,7 @@ func (l *finalLog) holds(index, term uint64, committed map[uint64]commitReport) 
 	return l.explained && committed[index].entry.Term() == term && (!reported.known || reported.entry.Term() == term)
 }
 
-// finalLogs checks that a majority of the final members have the entry of each acknowledged write in their final logs.
+// finalLogs checks that a majority of the members have the entry of each acknowledged write at the end of the run.
 func (r *result) finalLogs() {
 	if len(r.run.Logs) == 0 {
 		r.notObserved("the final log of any node")

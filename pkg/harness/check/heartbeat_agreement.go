@@ -47,7 +47,7 @@ func (r *result) compareHeartbeats(node, peer string, proxy observe.Sample) {
 	}
 }
 
-// compareCounts compares the node's count with received, the count of the proxy or its witness at time mono.
+// compareCounts compares the node's count with "received", which the proxy or its witness had counted at time mono.
 func (r *result) compareCounts(node, peer, counter string, received float64, proxy observe.Sample, mono int64) {
 	sent, known := r.run.countSent(node, peer, mono, max(mono, proxy.End()))
 	if !known && received > 0 {
@@ -73,7 +73,7 @@ type sentHeartbeats struct {
 	later     float64 // upper bound of those that were counted after the proxy was scraped
 }
 
-// countSent adds up the counts of a node's processes. asked and answered are the times when the scrape of the proxy began and ended.
+// countSent adds up the counts of a node's processes. The scrape of the proxy began at time "asked" and ended at time "answered".
 func (r *Run) countSent(node, peer string, asked, answered int64) (sent sentHeartbeats, known bool) {
 	key := observe.Key(heartbeatsSent, "peer", peer)
 	processes := samplesByProcess(r.Samples[node])
@@ -130,7 +130,7 @@ func (r *Run) heartbeatsIn(ns int64) float64 {
 // killTime is how long after the beginning of a kill fault the process may still run, in nanoseconds.
 const killTime = int64(time.Second)
 
-// processEnd returns the latest possible end of a process. since is a time at which that process was running. The result is the earliest of
+// processEnd returns the latest possible end of the process that was running at time "since". The result is the earliest of
 // three times: killTime after the next kill, the node's next start, and limit.
 func (r *Run) processEnd(node string, since, limit int64) int64 {
 	for _, e := range r.Events[node] {

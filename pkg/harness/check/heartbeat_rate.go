@@ -18,8 +18,8 @@ const heartbeatsSent = "raft_heartbeats_sent_total"
 
 // heartbeatRate: no node sends a peer more than ten heartbeats in any second. AppendEntries with entries are not heartbeats.
 //
-// Between two samples of one process that are d seconds apart, the counter may grow by at most 10 × ceil(d). So a failure is a proof,
-// however often the node was scraped. A process starts with 0 heartbeats at 0 s.
+// Between two samples of one process that are d seconds apart, the counter may grow by at most 10 × ceil(d). A correct node never exceeds
+// this bound, at any scrape interval. A process starts with 0 heartbeats at 0 s.
 //
 // For a system without this metric, the proxy counts (heartbeatsOnWire).
 func heartbeatRate(_ context.Context, r *result) string {
@@ -73,13 +73,13 @@ func heartbeatCounters(samples []observe.Sample) []string {
 	return sortedKeys(seen)
 }
 
-// reading is a value of a counter, read between seconds and seconds + slack of the process's clock.
+// reading is one value of a counter. It was read in the interval [seconds, seconds+slack] on the process's clock.
 type reading struct {
 	value, seconds, slack float64
 	mono                  int64
 }
 
-// aboveLimit finds the first two readings between which the counter grew by more than the limit. The parameter late is the longest delay,
+// aboveLimit finds the first two readings between which the counter grew by more than the limit. The parameter "late" is the longest delay,
 // in seconds, between sending a heartbeat and counting it.
 func aboveLimit(samples []observe.Sample, key string, late float64) (a, b reading, found bool) {
 	readings := readingsOf(samples, key)
@@ -125,7 +125,7 @@ func readingsOf(samples []observe.Sample, key string) []reading {
 	return readings
 }
 
-// watchedFrames is the proxy's count of the frames that match a watch. The watch for heartbeats has the name heartbeat.
+// watchedFrames is the proxy's count of the frames that match a watch. The watch for heartbeats is named "heartbeat".
 const watchedFrames = "chaosproxy_watch_frames_total"
 
 // bunching is how many seconds late the proxy may count a heartbeat. On a busy machine, the proxy may not read a connection for a while,

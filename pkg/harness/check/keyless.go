@@ -18,8 +18,8 @@ func Keyless() []Check {
 	}
 }
 
-// checks returns the checks that apply to the run. For a system with keys, these are All. Otherwise there are three: "responses", "load",
-// and the check from Keyless that matches the clients' operations.
+// checks returns the checks that apply to the run. For a system with keys, it returns All(). Otherwise there are three: "responses",
+// "load", and the check from Keyless that matches the clients' operations.
 func (r *Run) checks() []Check {
 	checkOf := map[load.Kind]string{load.Echo: "echo", load.Generate: "unique-ids", load.Add: "set", load.Read: "set"}
 	for _, op := range r.History {

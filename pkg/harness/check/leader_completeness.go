@@ -13,9 +13,9 @@ import (
 // (Figure 3, Leader Completeness).
 //
 // If a node in term t reports an entry as committed, the entry was committed in term t or earlier. So every leader of a later term must
-// have it, and the check needs no clock. An append event with Durable can appear after the election, although its entries were already on
-// disk when the node won. These entries count as part of the log at the election. The check skips entries of unknown content. It also skips
-// entries that the leader's snapshot covers, because state-machine-safety judges snapshots.
+// have it, and the check needs no clock. An append event with Durable set can appear after the election, although its entries were already
+// on disk when the node won. These entries count as part of the log at the election. The check skips entries of unknown content. It also
+// skips entries that the leader's snapshot covers, because state-machine-safety judges snapshots.
 func leaderCompleteness(_ context.Context, r *result) string {
 	r.needEvents()
 	committed, leaders := r.run.commitTerms(), r.run.leaderships()

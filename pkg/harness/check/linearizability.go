@@ -132,7 +132,7 @@ func lastNode(op load.Operation) string {
 }
 
 // contradiction finds the shortest prefix of the history that is not linearizable. Every prefix of a linearizable history is
-// linearizable, so it can use a binary search. If time or memory runs out, the result is marked inexact: the returned prefix is not
+// linearizable, so a binary search works. If time or memory runs out, the result is marked inexact: the returned prefix is not
 // linearizable, but it may not be the shortest such prefix.
 func (s *search) contradiction(ops []load.Operation) contradiction {
 	ops = slices.Clone(ops)

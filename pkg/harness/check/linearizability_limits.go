@@ -17,7 +17,7 @@ type search struct {
 	over     atomic.Bool
 	cancel   context.CancelFunc
 	wg       sync.WaitGroup
-	reason   string // why it was stopped; written before over is set
+	reason   string // why the search was stopped; written before the field "over" is set
 }
 
 const (

@@ -117,7 +117,7 @@ func (s register) compareAndSet(op load.Operation, answered bool) (register, boo
 	return s.at(op.Revision)
 }
 
-// model returns the register for porcupine. Once stopped returns true, the model rejects every operation, so the search ends soon. The
+// model returns the register for porcupine. Once stopped() is true, the model rejects every operation, so the search ends soon. The
 // result of that search must be ignored.
 func model(stopped func() bool) porcupine.Model {
 	seed := maphash.MakeSeed()

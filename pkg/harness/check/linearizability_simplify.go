@@ -71,11 +71,11 @@ func updatesOf(ops []load.Operation) updates {
 
 // sighting says that a value was in the store by a certain time.
 type sighting struct {
-	by       int64  // when the first read that returned it ended
+	by       int64  // end of the first read that returned the value
 	revision uint64 // revision of the write that stored the value; 0: not known
 }
 
-// see records that a read returned the value. The parameter by is when the read ended. revision is that of the value's write; 0: not known.
+// see records that a read returned the value. The read ended at time "by". The value was written at the given revision; 0: not known.
 func see(seen map[string]sighting, value string, by int64, revision uint64) {
 	s, known := seen[value]
 	if !known || by < s.by {
@@ -87,7 +87,7 @@ func see(seen map[string]sighting, value string, by int64, revision uint64) {
 	seen[value] = s
 }
 
-// tokensRead returns the tokens that reads of an append-only key returned. It also changes ops; see narrow. Tokens appear in a value in
+// tokensRead returns the tokens that clients read from an append-only key. It also changes ops; see narrow. Tokens appear in a value in
 // the order of their appends. So when an append was acknowledged, all tokens to the left of its token were already stored.
 func tokensRead(ops []load.Operation) map[string]sighting {
 	seen, acknowledged := map[string]sighting{}, map[string]int64{}
@@ -116,7 +116,7 @@ func tokensRead(ops []load.Operation) map[string]sighting {
 	return seen
 }
 
-// valuesRead returns the values that reads of a key without appends returned. It also changes ops; see narrow.
+// valuesRead returns the values that clients read from a key without appends. It also changes ops; see narrow.
 func valuesRead(ops []load.Operation) map[string]sighting {
 	seen := map[string]sighting{}
 	for _, op := range ops {
@@ -129,7 +129,7 @@ func valuesRead(ops []load.Operation) map[string]sighting {
 }
 
 // narrow marks each write of unknown outcome as successful if a read returned its value. The write gets its return time and revision from
-// seen.
+// the map "seen".
 func narrow(ops []load.Operation, seen map[string]sighting) {
 	for i := range ops {
 		op := &ops[i]
@@ -137,7 +137,7 @@ func narrow(ops []load.Operation, seen map[string]sighting) {
 		if op.Outcome != load.Unknown || op.Input == "" || !read {
 			continue
 		}
-		// A value that was read before its write began stays unknown, and the search finds the contradiction.
+		// If the value was read before the write began, the outcome stays unknown, and the search finds the contradiction.
 		if s.by >= op.Call {
 			op.Return, op.Revision = s.by, s.revision
 			op.Outcome, op.Swapped = load.OK, op.Kind == load.CAS
@@ -146,7 +146,7 @@ func narrow(ops []load.Operation, seen map[string]sighting) {
 }
 
 // unnoticed reports whether unknown writes that were never read are also invisible to all other operations. This needs two things: no
-// delete found the key, and each compare-and-set compared with a revision or value from a known write. Without revisions, an unknown
+// delete found the key, and each compare-and-set saw a revision or value from a known write. Without revisions, an unknown
 // write may be the reason why a compare-and-set was refused.
 func unnoticed(ops []load.Operation) bool {
 	made, values := map[uint64]bool{}, map[string]bool{}

@@ -40,7 +40,7 @@ func (s *search) smallestPart(ops []load.Operation) []load.Operation {
 	return ops
 }
 
-// without returns a history without some operations, and without those that depend on them. If the history was linearizable, so is
+// without removes the operations in ids from a history, and also those that depend on them. If the history was linearizable, so is
 // the rest:
 //
 //   - a read can always be left out;
@@ -57,7 +57,7 @@ func without(ops []load.Operation, ids map[int]bool) []load.Operation {
 	return slices.DeleteFunc(slices.Clone(ops), func(op load.Operation) bool { return op.Kind == load.Get && ids[op.ID] })
 }
 
-// unclear reports whether the write that op depends on is unknown. This is true for a delete, and for a compare-and-set without
+// unclear reports whether it is impossible to tell which write op depends on. This is true for a delete, and for a compare-and-set without
 // revisions or without a response.
 func unclear(op load.Operation) bool {
 	return op.Kind == load.Delete || op.Kind == load.CAS && (op.Outcome != load.OK || op.Revision == 0 || op.ExpectValue != "")

@@ -93,7 +93,7 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 	}
 }
 
-// finalLog compares the log that a node had at the end. reported is the same log, rebuilt from the node's events.
+// finalLog calls compare for each entry of a node's final log. "reported" is the same log, rebuilt from the node's events.
 func (m *logMatcher) finalLog(node string, reported *nodeLog) {
 	final := m.run.Logs[node]
 	var log nodeLog

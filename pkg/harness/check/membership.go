@@ -35,8 +35,9 @@ func membership(_ context.Context, r *result) string {
 	return fmt.Sprintf("%d configurations committed in valid steps; %d elections and %d commits by their majorities", len(committed), elections, commits)
 }
 
-// committedConfigurations returns the committed configurations by index. If two are committed at once, a node reports only the second as
-// committed. To find the first, this function also includes each configuration that a leader appended and whose entry was committed.
+// committedConfigurations returns the committed configurations, ordered by index. If two are committed at once, a node reports only the
+// second as committed. To find the first, this function also includes each configuration that a leader appended and whose entry was
+// committed.
 func (r *result) committedConfigurations() []configurationReport {
 	first := map[uint64]configurationReport{}
 	for _, c := range slices.Concat(r.run.configurations(), r.run.configurationsOfCommittedEntries()) {

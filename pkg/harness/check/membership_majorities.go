@@ -105,7 +105,7 @@ func (m *majorities) commit(current configuration, e observe.Event) {
 	}
 }
 
-// count returns the members that agree. Those whose agreement does not count, because their disk was wiped, are in excluded.
+// count returns the members that agree. A member whose disk was wiped is returned in "excluded" instead of "counted".
 func (m *majorities) count(c configuration, agrees func(id string) bool) (counted, excluded nodeList) {
 	for _, member := range c.members {
 		switch {

@@ -32,8 +32,8 @@ func (r *Run) processes(node string) []process {
 		if len(all) > 0 && !wiped {
 			before := all[len(all)-1]
 			stopped := before.events[len(before.events)-1].Event == observe.EventStop
-			// A kill can lose events. What they would have shown stays unknown until a later process commits, because its first commit
-			// shows what it recovered. So a clean stop of the previous process is not always enough.
+			// A kill can lose events. The state on disk is then unknown until a later process commits: its first commit shows what it
+			// recovered. So a clean stop of the previous process is not always enough.
 			p.restarted, p.complete = true, stopped && (before.complete || !before.restarted || before.committed())
 		}
 		all = append(all, p)

@@ -28,7 +28,7 @@ type result struct {
 	idle     bool // the load has no operations for this check
 }
 
-// fail reports that the property was broken. when is 0 if there is no single moment, node "" if there is no single node.
+// fail reports that the property was broken. Pass when = 0 if the failure has no single moment, and node = "" if it has no single node.
 func (r *result) fail(when int64, node, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	if when != 0 {

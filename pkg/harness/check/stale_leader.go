@@ -63,7 +63,7 @@ func (r *Run) lastSeenLeading(l leadership) int64 {
 func (r *Run) stepDownTime() int64 { return 5 * int64(r.ElectionTimeout) }
 
 // reachableLeader looks for an interval in which the old leader still led although its calls were answered. The interval must follow the
-// later leader's election and be longer than stepDownTime. from is its beginning.
+// later leader's election and be longer than stepDownTime. It begins at the returned time.
 func (r *Run) reachableLeader(periods []period, old, later leadership, end int64) (from int64, found bool) {
 	from = later.mono
 	for _, p := range periods {

@@ -9,7 +9,7 @@ import (
 )
 
 // trafficAgreement: no node received more heartbeats, AppendEntries or vote requests than the proxy forwarded to it. So no
-// message bypasses the proxy, and the nodes' counters, on which other checks rest, are not too high.
+// message bypasses the proxy, and the nodes' counters, which other checks use, are not too high.
 //
 // The proxy counts a message, and each copy of it, before it sends the first byte. The harness reads the proxy's counts after those of
 // the nodes, so a node's count may be lower. Nodes that received corrupted messages are not judged.
@@ -56,8 +56,7 @@ func (r *Run) forwarded(node string) (heartbeats uint64, requests map[string]uin
 	return heartbeats, requests
 }
 
-// received adds up a counter over its labels and the node's processes, as of their last samples before the witness was
-// asked.
+// received adds up a counter over its labels and the node's processes. It ignores samples that ended after the witness's report.
 func (r *Run) received(node, metric string) float64 {
 	total := 0.0
 	for _, samples := range samplesByProcess(r.Samples[node]) {

@@ -140,7 +140,7 @@ func (c *Cluster) Resume(ids []string) error {
 	return err
 }
 
-// signal sends a signal that changes the state of nodes. action names the change in errors.
+// signal sends a signal that changes the state of nodes. "action" is the verb for error messages, such as "pause".
 func (c *Cluster) signal(action string, ids []string, from State, sig syscall.Signal, to State) ([]*Node, error) {
 	nodes, err := c.find(ids)
 	if err != nil {

@@ -71,7 +71,8 @@ func (n *Node) clockVariables() ([]string, error) {
 	return variables, n.setClock()
 }
 
-// MoveClocks moves the wall clocks of nodes forward, or back if by is negative. The cluster must have been started with Options.Clocks.
+// MoveClocks moves the wall clocks of nodes forward, or back if the duration is negative. The cluster must have been started with
+// Options.Clocks.
 func (c *Cluster) MoveClocks(ids []string, by time.Duration) error {
 	nodes, err := c.find(ids)
 	if err != nil {

@@ -41,8 +41,8 @@ type Options struct {
 	Seed      uint64            // seed for the proxy's random choices
 	Ports     Ports
 	Clocks    bool // enables MoveClocks; ClockError says whether the system supports it
-	Disks     bool // disks can fail and lose power, which makes writes slower
-	NoEvents  bool // nodes write no event logs, which grow without limit; Snapshot and Await then only show which nodes run
+	Disks     bool // enables disk faults and power loss; this option makes writes slower
+	NoEvents  bool // disables event logs, which would grow without limit; Snapshot and Await then only show which nodes run
 
 	Connect      func(baseURL string) Proxy // returns a client of the proxy at this URL
 	BeforeKill   func(nodes []string)       // called with the running nodes that are about to be ended; nil: nothing
@@ -256,7 +256,7 @@ func (c *Cluster) Snapshot() Snapshot {
 	return s
 }
 
-// Await returns once condition holds. The parameter what describes the condition in error messages.
+// Await returns once condition holds. The parameter "what" describes the condition in error messages.
 func (c *Cluster) Await(ctx context.Context, what string, condition func(Snapshot) bool) error {
 	return c.watcher.await(ctx, what, condition)
 }

@@ -32,7 +32,7 @@ func (c *Cluster) SyncDisks(ids []string) error {
 	return err
 }
 
-// DiskHits returns how many file operations of the nodes a disk fault has delayed, lost or answered with an error.
+// DiskHits returns how many of the nodes' file operations were delayed, lost or rejected by a disk fault.
 func (c *Cluster) DiskHits(ids []string) (hits int64, err error) {
 	nodes, err := c.withDisks(ids)
 	for _, n := range nodes {

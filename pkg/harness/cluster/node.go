@@ -254,8 +254,8 @@ func Installed(s *system.System, bin string) error {
 	return err
 }
 
-// lookUp returns the path of a program. A name without a slash is looked up in the folder bin, then in PATH. install is the command that
-// installs the program; "": not known.
+// lookUp returns the path of a program. A name without a slash is looked up in the folder given by "bin", then in PATH. "install" is the
+// command that installs the program; "": not known.
 func lookUp(name, bin, install string) (string, error) {
 	if !strings.ContainsRune(name, '/') {
 		own := filepath.Join(bin, name)
@@ -275,7 +275,7 @@ func lookUp(name, bin, install string) (string, error) {
 	return "", fmt.Errorf("%s is not installed: install it, or write its path in the system file", name)
 }
 
-// awaitReady waits until a node's new process can serve. starts is the number of start events from the node's earlier processes.
+// awaitReady waits until a node's new process can serve. "starts" is the number of start events from the node's earlier processes.
 func (c *Cluster) awaitReady(ctx context.Context, n *Node, starts int) error {
 	if err := n.awaitService(ctx); err != nil {
 		if c.rejectsSettings(n) {

@@ -40,7 +40,7 @@ func reservePort() (*reservation, error) {
 	return nil, fmt.Errorf("no free port from %d to %d in %d tries", firstPort, lastPort, portTries)
 }
 
-// hold binds a socket to the port. If again is true, it sets SO_REUSEADDR, because old connections of the node may still use the port.
+// hold binds a socket to the port. If "again" is true, hold sets SO_REUSEADDR, because old connections of the node may still use the port.
 func (r *reservation) hold(again bool) error {
 	if r.socket >= 0 {
 		return nil

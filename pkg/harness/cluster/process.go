@@ -172,7 +172,7 @@ func lastLine(file string) string {
 	return strings.TrimSpace(lines[len(lines)-1])
 }
 
-// lineWatcher copies a process's output to out. It also sends the first matching line on the channel found.
+// lineWatcher copies a process's output to the writer "out". It also sends the first matching line on the channel "found".
 type lineWatcher struct {
 	out   io.Writer
 	match func(line string) bool

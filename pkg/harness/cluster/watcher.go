@@ -91,7 +91,7 @@ func (w *watcher) snapshot() (Snapshot, <-chan struct{}, error) {
 	return Snapshot{Views: maps.Clone(w.views), Elections: w.elections[:len(w.elections):len(w.elections)], Committed: w.committed}, w.changed, w.err
 }
 
-// await returns once condition holds. The parameter what describes the condition in error messages.
+// await returns once condition holds. The parameter "what" describes the condition in error messages.
 func (w *watcher) await(ctx context.Context, what string, condition func(Snapshot) bool) error {
 	for {
 		s, changed, err := w.snapshot()

@@ -10,8 +10,8 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Wipe deletes the data directories of nodes that are down, and writes a wipe event into their event logs. directories maps a
-// node to the id of its data directory, as the members know it.
+// Wipe deletes the data directories of nodes that are down, and writes a wipe event into their event logs. For each node, "directories" has
+// the data directory id that the members have recorded.
 func (c *Cluster) Wipe(ids []string, directories map[string]string) error {
 	nodes, err := c.find(ids)
 	if err != nil {

@@ -30,10 +30,10 @@ const (
 	Cut      = "cut"      // drops everything that From sends to To
 	Delay    = "delay"    // delays the requests that From sends to To
 	Drop     = "drop"     // drops half of the requests that From sends to To
-	Remove   = "remove"   // takes a node out of the members, and ends its process
+	Remove   = "remove"   // removes a node from the cluster, and ends its process
 	Add      = "add"      // makes a node a member, and starts it if it is not running
 	Snapshot = "snapshot" // makes a node take a snapshot
-	Heal     = "heal"     // ends all faults from From to To, or on all links of Node, or everywhere
+	Heal     = "heal"     // ends all faults on the link From->To, or on all links of Node, or everywhere
 
 	StartLoad = "start-load" // lets the clients write and read
 	StopLoad  = "stop-load"
@@ -49,7 +49,7 @@ type Action struct {
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
 
-	Scenario string `json:"scenario,omitempty"` // its name
+	Scenario string `json:"scenario,omitempty"` // name of the scenario to start
 }
 
 // Result is the response to an Action.

@@ -19,7 +19,7 @@ import (
 //go:embed assets
 var assets embed.FS
 
-// Options configure a Console. All but Scenarios and OnNodes are required.
+// Options configure a Console. Scenarios and OnNodes are optional; the other fields are required.
 type Options struct {
 	System    *system.System
 	Cluster   *cluster.Cluster

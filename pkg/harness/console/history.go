@@ -90,7 +90,7 @@ func (h *history) title(node string) string {
 	return node
 }
 
-// complete fills in the past roles, events and operations of the new observation s. It also stores s's nodes for the next call.
+// complete fills in the past roles, events and operations of the new observation s. It also stores the nodes of s for the next call.
 func (h *history) complete(s *State) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

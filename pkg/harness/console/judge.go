@@ -66,7 +66,7 @@ func (s *State) voters() []string {
 	return all
 }
 
-// leader returns the node that a majority follows in its term and can reach, "" if there is none.
+// leader returns the working leader, or "". A majority must follow that node in its term and be connected to it in both directions.
 func (s *State) leader(voters []string, need int) string {
 	for _, l := range s.Nodes {
 		followers := 0

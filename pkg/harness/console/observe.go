@@ -31,7 +31,7 @@ type observer struct {
 	readers map[string]*observe.StatusReader // by node
 	history history
 	clients clients
-	exited  int64 // time of the last unexpected node exit that was added to history; only look uses it
+	exited  int64 // time of the last unexpected node exit that was added to history; used only by look()
 
 	stop    context.CancelFunc
 	stopped sync.WaitGroup // the goroutine of observe
@@ -48,10 +48,10 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 	}, nil
 }
 
-// Done records an operation of a client, for [load.Options].
+// Done records an operation of a client. Use it as OnDone in [load.Options].
 func (o *observer) Done(op load.Operation) { o.history.count(op) }
 
-// observe calls show with a new state four times a second, until Close.
+// observe calls show() with a new state four times a second, until Close.
 func (o *observer) observe(show func(*State)) {
 	var ctx context.Context
 	ctx, o.stop = context.WithCancel(context.Background())

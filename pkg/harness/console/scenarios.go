@@ -40,7 +40,7 @@ type runner struct {
 	offers    []Offer // what the page shows of each scenario
 	system    *system.System
 	feed      *feed       // sends states to the page that shows the run
-	tell      func(Event) // adds an event to the page of the console's own cluster
+	tell      func(Event) // adds an event to the console's main page
 
 	mu      sync.Mutex         // guards the fields below
 	run     *Run               // nil: none yet

@@ -10,7 +10,7 @@ import (
 const writeGap = time.Second
 
 // judgeByClients replaces judge for systems other than raftnode, whose nodes do not report which leader they follow. It uses the clients'
-// results instead. written is the time of the last successful write.
+// results instead. "written" is the time of the last successful write.
 func (s *State) judgeByClients(written time.Time) {
 	for i := range s.Nodes {
 		s.Nodes[i].Member = true

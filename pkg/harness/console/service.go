@@ -151,7 +151,7 @@ func (o *observer) get(ctx context.Context, url string, out any) error {
 	return json.Unmarshal(body, out)
 }
 
-// read returns a page of a node.
+// read sends a GET request to a node and returns the body of the response.
 func (o *observer) read(ctx context.Context, url string) ([]byte, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {

@@ -22,7 +22,7 @@ type Shell struct {
 	ProxyURL, ProxyTokenFile string // the same for the proxy's API; ProxyTokenFile is "" if it needs no token
 }
 
-// and combines the commands and requests of two actions.
+// and returns the commands and requests of s, followed by those of next.
 func (s Shown) and(next Shown) Shown {
 	return Shown{slices.Concat(s.Commands, next.Commands), slices.Concat(s.Calls, next.Calls)}
 }

@@ -14,7 +14,7 @@ type State struct {
 	Nodes    []Node    `json:"nodes"`
 	Links    []Link    `json:"links"`
 	Clients  []Second  `json:"clients"` // operations of the last minute
-	Load     string    `json:"load"`    // running or stopped; "": there is none
+	Load     string    `json:"load"`    // state of the clients: "running" or "stopped"; "": there are no clients
 	Events   []Event   `json:"events"`  // the newest first
 
 	Facts   []string `json:"facts"`   // what nodes say about themselves: leader, term, committed, applied

@@ -25,7 +25,8 @@ var (
 	waitsForDisk       = []condition{{arg: 2, bits: unix.MS_SYNC}}
 )
 
-// intercepts lists the intercepted calls, the most frequent first. If a call is refused, programs fall back to other calls.
+// intercepts lists the intercepted calls, the most frequent first. Some calls are refused, so that the program falls back to calls that
+// this package can track.
 var intercepts = slices.Concat([]call{
 	{nr: unix.SYS_WRITE, handle: write},
 	{nr: unix.SYS_PWRITE64, handle: write},
@@ -121,7 +122,7 @@ func (s *session) write(n *notification, f openFile, start, end int64, synchrono
 	return notDurable()
 }
 
-// refuseFile returns a handler that fails a copy into a file of the data directory, so that the program falls back to write.
+// refuseFile returns a handler that fails a copy into a file of the data directory, so that the program falls back to write(2).
 func refuseFile(arg int, errno unix.Errno) func(*session, *notification) answer {
 	return func(s *session, n *notification) answer {
 		if _, ok := s.file(n, arg); ok {

@@ -10,8 +10,8 @@ import (
 	"sync"
 )
 
-// Disk simulates the disk with a program's data directory. Use one Disk for as long as the directory exists. Several goroutines may call
-// its methods.
+// Disk simulates the disk that holds a program's data directory. Use one Disk for as long as the directory exists. Several goroutines may
+// call its methods.
 type Disk struct {
 	dir  string // without symbolic links
 	kept string // a folder for removed files, on the same filesystem
@@ -22,9 +22,9 @@ type Disk struct {
 	changed    chan struct{} // closed and replaced when the fault changes
 	hits       int64
 	files      map[identity]*file // files whose contents are not durable
-	saved      int                // total bytes of old contents held in the map files
+	saved      int                // total bytes of old contents held in Disk.files
 	names      []nameChange       // name changes that are not durable, in order
-	links      int                // number of hard links created in kept so far
+	links      int                // number of hard links created in Disk.kept so far
 	unobserved string             // why some operations were not observed; "": all were
 	redirect   map[uint16]uint16  // new destination port, by original port
 }

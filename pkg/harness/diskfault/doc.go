@@ -26,7 +26,7 @@
 //   - Every other change is undone. If an operation ran at the same time as a sync, its effect may stay.
 //   - Data that a killed process did not sync can still be lost after the program has been restarted.
 //
-// The kernel also writes data by itself, usually within 30 seconds. Lose does not count on that.
+// The kernel also writes data by itself, usually within 30 seconds. Lose assumes that this has not happened.
 //
 // # Connections
 //

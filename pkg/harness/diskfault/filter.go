@@ -22,7 +22,7 @@ type condition struct {
 	none bool // all bits must be 0; otherwise one of them must be 1
 }
 
-// filter returns the program that the kernel runs before each system call. Whatever no rule matches is allowed.
+// filter returns the program that the kernel runs before each system call. A call that matches no rule is allowed.
 func filter(rules []call) []unix.SockFilter {
 	load := func(offset uint32) unix.SockFilter {
 		return unix.SockFilter{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: offset}

@@ -93,7 +93,7 @@ func (c nameChange) undo() (changed bool, err error) {
 	return true, err
 }
 
-// syncNames makes all names durable. This also makes truncated files durable, because their sizes are in the same journal.
+// syncNames makes all names durable. Truncations become durable too, because the filesystem's journal holds both names and sizes.
 func (d *Disk) syncNames() {
 	for _, c := range d.names {
 		var st unix.Stat_t

@@ -18,7 +18,7 @@ type Fault struct {
 	SyncError  bool          // syncs fail with EIO
 	SyncLost   bool          // syncs report success, but make nothing durable
 	WriteError bool          // writes fail with EIO
-	Full       bool          // writes fail with ENOSPC once files have taken Space more bytes
+	Full       bool          // writes fail with ENOSPC once the files have grown by Fault.Space bytes
 	Space      int64
 }
 

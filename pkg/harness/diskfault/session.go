@@ -37,7 +37,7 @@ type response struct {
 	flags uint32
 }
 
-// answer says how a system call ends. Unless run or later is set, the call is not executed and returns errno; 0 means success.
+// answer says how a system call ends. Unless "run" or "later" is set, the call is not executed and returns errno; 0 means success.
 type answer struct {
 	errno unix.Errno
 	run   bool // the kernel executes the call
@@ -64,7 +64,7 @@ func (s *session) run() {
 		s.disk.mu.Unlock()
 	}
 	close(s.ended)
-	s.disk.mu.Lock() // the goroutines of sync use the listener while they hold this lock
+	s.disk.mu.Lock() // the goroutines that session.sync starts use the listener while they hold this lock
 	defer s.disk.mu.Unlock()
 	closeFD(s.listener)
 	s.listener = -1
@@ -119,8 +119,8 @@ func (s *session) send(id uint64, a answer) bool {
 	return control(s.listener, unix.SECCOMP_IOCTL_NOTIF_SEND, unsafe.Pointer(&r)) == 0
 }
 
-// sync answers a call that makes changes durable, after Fault.SyncDelay. Normally it lets the kernel run the call, and then calls durable.
-// With Fault.SyncError the call fails. With Fault.SyncLost, the answer is the result of lost().
+// sync answers a call that makes changes durable, after Fault.SyncDelay. Normally it lets the kernel run the call, and then calls
+// durable(). With Fault.SyncError the call fails. With Fault.SyncLost, the answer is the result of lost().
 func (s *session) sync(n *notification, durable func(), lost func() answer) answer {
 	d, id := s.disk, n.id
 	go func() {

@@ -102,7 +102,7 @@ func (c *etcdConn) append(ctx context.Context, node load.Node, op *load.Operatio
 	}
 }
 
-// swap writes a key only if its revision equals expect. An expect of 0 means that the key must not exist.
+// swap writes a key only if its revision equals "expect". If "expect" is 0, the key must not exist.
 func (c *etcdConn) swap(ctx context.Context, node load.Node, key string, expect uint64, value string) (load.Reply, etcdResponse) {
 	k := []byte(key)
 	return c.call(ctx, node, "txn", fields{

@@ -18,7 +18,7 @@ import (
 )
 
 // HTTP is the driver of stores with an HTTP interface. Templates define the request for each kind of operation, and expressions interpret
-// the response. If neither the ok nor the refused expression is true, the outcome is unknown.
+// the response. If neither Request.OK nor Request.Refused is true, the outcome is unknown.
 type HTTP struct {
 	requests map[string]compiledRequest // the key is a load.Kind or nameCreate
 }

@@ -14,8 +14,8 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// Request says how the driver http sends one kind of operation. Send, Body and Headers have placeholders. The other fields are expressions
-// over the response.
+// Request says how the "http" driver sends one kind of operation. Send, Body and Headers have placeholders. The other fields are
+// expressions over the response.
 type Request struct {
 	Send    string            `yaml:"send"` // method and path, such as PUT /kv/${key}
 	Body    string            `yaml:"body"`
@@ -64,7 +64,7 @@ type compiledRequest struct {
 	ok, refused, value, revision, changed *vm.Program // nil: none
 }
 
-// compile compiles the request's expressions, using defaults for missing ones. It calls wrong for each invalid expression.
+// compile compiles the request's expressions, using defaults for missing ones. It calls wrong() for each invalid expression.
 func (r Request) compile(name string, wrong func(key string, err error)) compiledRequest {
 	ok, value := "status >= 200 && status < 300", ""
 	if name == string(load.Get) {

@@ -72,7 +72,7 @@ func send(ctx context.Context, client *http.Client, base string, r request) (loa
 	return reply, a
 }
 
-// exchange returns the response, and whether the request may have reached the node. That is false only if no connection was made.
+// exchange returns the response, and whether the request may have reached the node. The bool is false only if no connection was made.
 func exchange(ctx context.Context, client *http.Client, url string, r request) (answer, bool, error) {
 	var connected atomic.Bool // written by the transport's goroutine
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}

@@ -51,8 +51,8 @@ func (m *Maelstrom) Kinds() []load.Kind { return workloads[m.workload] }
 // Connect implements load.Driver.
 func (m *Maelstrom) Connect() load.Conn { return &maelstromConn{driver: m} }
 
-// maelstromConn is the connection of one client. It connects when needed. Each connection gets a new client name, so that it receives no
-// responses to earlier requests.
+// maelstromConn is the connection of one client. It connects when needed, each time under a new client name. So responses to requests of an
+// earlier connection cannot reach it.
 type maelstromConn struct {
 	driver *Maelstrom
 	client *maelstrom.Client // nil: not connected

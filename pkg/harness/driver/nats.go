@@ -138,8 +138,8 @@ func (d NATS) createStream(ctx context.Context, js jetstream.JetStream) (err err
 	return err
 }
 
-// lookForStream asks whether the stream still exists. Servers that have just started do not find it until they read their logs. If they
-// still do not find it after streamLost, they have lost it, and the next operation creates it again.
+// lookForStream asks whether the stream still exists. Servers that have just started report the stream as missing until they have read
+// their logs. If the stream stays missing for longer than streamLost, it counts as lost, and the next operation creates it again.
 func (d NATS) lookForStream(ctx context.Context, js jetstream.JetStream) {
 	_, err := js.Stream(ctx, natsStream)
 	state := <-d.stream

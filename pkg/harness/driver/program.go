@@ -31,7 +31,7 @@ type program struct {
 	kill    func()        // kills its process group and waits for the end
 	ready   bool          // it has written readyLine
 	ended   chan struct{} // closed when the process has ended
-	how     string        // exit status or signal; valid once ended is closed
+	how     string        // exit status or signal; valid once the channel "ended" is closed
 }
 
 // startProgram starts a client program. The kernel kills it if the harness ends.

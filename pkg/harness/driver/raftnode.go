@@ -104,7 +104,7 @@ func readResponse(op *load.Operation, a answer) {
 	}
 }
 
-// openSession opens the session that the next attempts use. If the response is lost, that session stays unused.
+// openSession opens the session that the next attempts use. If the response is lost, the next attempt opens another session.
 func (c *raftConn) openSession(ctx context.Context, node load.Node) load.Reply {
 	reply, answer := send(ctx, c.http, node.URL, request{method: http.MethodPost, path: "/v1/sessions"})
 	reply.Prepared = true

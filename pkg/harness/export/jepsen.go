@@ -31,7 +31,7 @@ type Op struct {
 // Histories converts the operations of a run. start is the time at which the clients began.
 //
 // Append-only keys become transactions of list-append. Each register becomes a history of its own, because cas-register is a model of
-// one register. An operation of unknown outcome ends with info, and its client goes on as another process, as Jepsen requires it.
+// one register. An operation of unknown outcome ends with the type "info". Its client then gets a new process number, as Jepsen requires.
 func Histories(operations []load.Operation, start int64) []History {
 	c := converter{start: start, written: map[string]int{}, versions: map[version]string{}, histories: map[[2]string]*History{}, processes: map[string]int{}}
 	operations = slices.Clone(operations)

@@ -95,7 +95,7 @@ func (l *lab) moduleFile() (string, error) {
 	return fmt.Sprintf("%srequire %q v0.0.0\nreplace %q => %q\n", strings.Join(kept, ""), l.Module, l.Module, l.Root), nil
 }
 
-// sums returns the checksums of this module and of the lab's.
+// sums returns the go.sum of the program: whitewater's go.sum, followed by the lab's.
 func (l *lab) sums() (string, error) {
 	ours, err := whitewater.Sources.ReadFile("go.sum")
 	if err != nil {

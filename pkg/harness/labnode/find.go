@@ -114,8 +114,8 @@ func (l *lab) read(dir string) (folder, error) {
 	return f, err
 }
 
-// packageOf returns the package that defines the type want, which a parameter of Make uses. It resolves a qualified name through the
-// imports of file.
+// packageOf returns the package that defines the type of a parameter of Make. "want" is the name that the type must have. A qualified name
+// is resolved through the file's imports.
 func (l *lab) packageOf(file *ast.File, param ast.Expr, want string) (folder, error) {
 	if slice, ok := param.(*ast.ArrayType); ok {
 		param = slice.Elt

@@ -11,7 +11,8 @@ import (
 //go:embed lab.yaml
 var systemFile []byte
 
-// System compiles the lab whose package raft is in a folder, and describes it as a system. The program is written to the folder out.
+// System compiles a lab and describes it as a system. "raft" is the folder of the lab's Raft package. The program is written to the folder
+// "out".
 //
 // If AppendEntries and its fields do not have the names from Figure 2 of the Raft paper, the system supports neither message faults nor
 // heartbeat counts.

@@ -87,8 +87,8 @@ func (c *client) setInput(op *Operation) {
 	}
 }
 
-// try makes one attempt. done is true if the operation must not be tried again. Otherwise next is the URL of the node to try next, or ""
-// if the reply names none.
+// try makes one attempt. "done" is true if the operation must not be tried again. Otherwise "next" is the URL of the node to try next, or
+// "" if the reply names none.
 func (c *client) try(ctx context.Context, op *Operation, node Node) (next string, done bool) {
 	ctx, cancel := context.WithTimeout(ctx, c.options.RequestTimeout)
 	defer cancel()

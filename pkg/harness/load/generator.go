@@ -17,9 +17,8 @@ type step struct {
 // generator chooses the steps of one client at random. The same options and client number give the same steps, whatever other
 // clients do.
 //
-// There are two types of keys. Registers (r…) get puts, compare-and-sets and deletes. Append-only keys (a…) get appends
-// only, so that a check can count each token. After a number of steps the client replaces every key with a new one: r7.2 is
-// the third register in slot 7.
+// There are two types of keys. Registers (r…) are changed by Put, CAS and Delete. Append-only keys (a…) are changed only by Append, so that
+// a check can count each token. After a number of steps the client replaces every key with a new one: r7.2 is the third register in slot 7.
 type generator struct {
 	rand  *rand.Rand
 	kinds []Kind

@@ -28,7 +28,7 @@ type Load struct {
 	pinned  pin
 }
 
-// pin makes the first clients call only one node.
+// pin restricts the clients numbered 1 to pin.clients to one node.
 type pin struct {
 	node      string
 	clients   int

@@ -35,10 +35,10 @@ const (
 	Read     Kind = "read"     // returns the set as the node knows it: numbers, with spaces between them
 )
 
-// Kinds returns the operations on keys in the order of reports.
+// Kinds returns the operations on keys, in the order in which reports list them.
 func Kinds() []Kind { return []Kind{Get, Put, Append, CAS, Delete} }
 
-// KeylessKinds returns the other operations in the order of reports.
+// KeylessKinds returns the operations without a key, in the order in which reports list them.
 func KeylessKinds() []Kind { return []Kind{Echo, Generate, Add, Read} }
 
 // Write reports whether k changes what later operations return.
@@ -99,7 +99,7 @@ func (o Operation) Ended() int64 {
 	return o.Attempts[len(o.Attempts)-1].Return
 }
 
-// OnlyLocal reports whether there were attempts, but no node was called, because no client was ready.
+// OnlyLocal reports whether the history has attempts and all of them are Local: no client was ready, so no node was called.
 func OnlyLocal(history []Operation) bool {
 	attempts := 0
 	for _, op := range history {

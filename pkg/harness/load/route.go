@@ -13,7 +13,7 @@ const (
 	maxRedirects = 3 // limit of consecutive redirects, because two nodes may each redirect to the other
 )
 
-// ask calls attempt with one node after another until attempt reports done or the context ends. It begins with firstNode. If an attempt
+// ask calls attempt() with one node after another, until "done" is true or the context ends. It begins with firstNode. If an attempt
 // names the next node, ask goes there at once. Otherwise it pauses and tries the next node in the list. A pinned client never changes its
 // node.
 func (c *client) ask(ctx context.Context, kind Kind, attempt func(Node) (next string, done bool)) {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// ErrNotSent means that a request did not leave the client. It has no effect.
+// ErrNotSent means that a request did not leave the client. Such a request has no effect.
 var ErrNotSent = errors.New("the request was not sent")
 
 // Client calls the nodes of a cluster. It must not be used by several goroutines at a time.
@@ -54,7 +54,7 @@ func (c *Client) Call(ctx context.Context, node string, request map[string]any) 
 		}
 		h := m.header()
 		if h.InReplyTo == nil || *h.InReplyTo != c.last {
-			continue // a response to an earlier request, or a second one
+			continue // a response to an earlier request, or a duplicate response
 		}
 		if h.Type != typeError {
 			return m.Body, nil

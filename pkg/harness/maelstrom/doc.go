@@ -7,7 +7,7 @@
 //	                                         │       │
 //	                                      Clients  services
 //
-// A relay ([RunRelay]) is a process beside each program. It starts the program, sends it init, and carries its messages to the other
+// A relay ([RunRelay]) is a process beside each program. It starts the program, sends it "init", and carries its messages to the other
 // nodes. On the wire, a message is a request of MessagePack-RPC: the method is the type of the message, and the argument is its body. So
 // the fault proxy can select messages by type and field. The response is empty and only says that the relay has the message. The relay
 // never retries. If the proxy drops a message, it is lost, as in Maelstrom.

@@ -87,7 +87,7 @@ func (h *Hub) accept() {
 // serve handles one connection until it ends.
 func (h *Hub) serve(conn net.Conn) {
 	ctx, cancel := context.WithCancel(h.ctx)
-	defer context.AfterFunc(ctx, func() { _ = conn.Close() })() // unblocks the reader; what is not written then is lost
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })() // unblocks the reader; messages that are still queued are lost
 	defer cancel()
 	in := newReader(conn)
 	hello, err := in.next()

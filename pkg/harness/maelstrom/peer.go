@@ -22,7 +22,7 @@ const (
 	redial       = 20 * time.Millisecond
 )
 
-// limits are those of the fault proxy, which closes a connection with a larger frame.
+// limits are the fault proxy's limits for a frame. The proxy closes the connection if a frame exceeds them.
 var limits = wire.Limits{}.WithDefaults()
 
 // encode returns a message as the frame of a request. All requests have the id 0, because responses need not be matched to requests.
@@ -115,7 +115,7 @@ func (p *peer) send(ctx context.Context) error {
 	}
 }
 
-// dialAgain is dial after a pause, because the other relay may be starting.
+// dialAgain pauses and then dials, because the other relay may still be starting.
 func (p *peer) dialAgain(ctx context.Context) *peerConn {
 	select {
 	case <-ctx.Done():

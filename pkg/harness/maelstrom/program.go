@@ -119,10 +119,10 @@ func (p *program) end(byItself bool) {
 	} else {
 		p.stop()
 	}
-	_ = p.cmd.Wait() // explain reads the exit status
+	_ = p.cmd.Wait() // program.explain reads the exit status
 }
 
-// explain says in one line why the program cannot go on. It must be called after end.
+// explain says in one line why the program cannot go on. It must be called after p.end.
 func (p *program) explain(cause error) error {
 	how := ""
 	if errors.Is(cause, errEnded) && p.cmd.ProcessState != nil {

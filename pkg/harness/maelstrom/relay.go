@@ -22,7 +22,7 @@ const waiting = 1 << 14
 // AnswerTime is how long a program may take to start and answer its first messages. On a busy machine that takes seconds.
 const AnswerTime = 30 * time.Second
 
-// Ready is the line that a relay prints once its program has answered init.
+// Ready is the line that a relay prints once its program has answered the "init" message.
 const Ready = "ready"
 
 // relayClient is the name under which a relay itself calls its program.
@@ -253,7 +253,7 @@ func joinHub(ctx context.Context, address, cluster, name string) (*hubLink, erro
 		return nil, fmt.Errorf("connect to the harness: %w", err)
 	}
 	link := &hubLink{conn, newReader(conn)}
-	defer context.AfterFunc(ctx, func() { _ = conn.Close() })() // unblocks next
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })() // unblocks link.next
 	err = link.send(newMessage(name, cluster, map[string]any{"type": typeJoin}))
 	if err == nil {
 		_, err = link.next() // from now on, messages to this name arrive

@@ -111,7 +111,7 @@ func (s *store) handle(src string, text json.RawMessage) map[string]any {
 	return response
 }
 
-// stored is one key of a store, as of an earlier state: a read ignores writes whose number is greater than the field at.
+// stored is one key of a store, as of an earlier state: a read ignores writes whose number is greater than the field "at".
 type stored struct {
 	store *store
 	key   string

@@ -71,8 +71,8 @@ type Event struct {
 	Durable bool    `json:"durable,omitempty"` // append
 	From    uint64  `json:"-"`                 // truncate: the first index that was removed; "from" in the file
 
-	// Index is the index of the log entry with the configuration, or of the last entry in the snapshot that contains it. The first
-	// configuration has index 0.
+	// Index is the index of the configuration's log entry. If the configuration comes from a snapshot, Index is that snapshot's last index.
+	// The first configuration has index 0.
 	Index     uint64   `json:"index,omitempty"`     // configuration
 	Committed bool     `json:"committed,omitempty"` // configuration
 	Joint     bool     `json:"joint,omitempty"`     // configuration

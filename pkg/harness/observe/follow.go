@@ -16,9 +16,9 @@ import (
 // followInterval is how often Follow looks for new events.
 const followInterval = 5 * time.Millisecond
 
-// Follow calls handle with every existing event in the logs and then with each new one, until the context ends. logs holds the path of each
-// node's event log; the files need not exist yet. The events of one node come in order. Follow returns the context's error,
-// or the first error in a log.
+// Follow calls handle() with every existing event in the logs and then with each new one, until the context ends. "logs" holds the path of
+// each node's event log; the files need not exist yet. The events of one node come in order. Follow returns the context's error, or the
+// first error in a log.
 func Follow(ctx context.Context, logs map[string]string, handle func(Event)) error {
 	var growing []*growingLog
 	for _, path := range logs {

@@ -30,7 +30,7 @@ func duration(v float64) string { return sweep.Round(time.Duration(v)) }
 // colours is the number of colours for lines in style.css.
 const colours = 9
 
-// Places in a chart, in the units of the viewBox in sweep.html. On a phone, a unit is about a pixel.
+// Coordinates in a chart, in the units of the viewBox in sweep.html. On a phone, a unit is about a pixel.
 const (
 	plotLeft, plotRight = 56, 325
 	plotTop, plotBottom = 12, 160
@@ -38,7 +38,7 @@ const (
 	gapToNumbers        = 8
 )
 
-// chart is a line chart as SVG needs it.
+// chart holds the coordinates and texts of a line chart, for drawing it as SVG.
 type chart struct {
 	Title  string
 	Grid   []mark // lines with a number at the left

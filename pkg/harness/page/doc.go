@@ -12,7 +12,7 @@
 //	index.go       WriteIndex: the list of several reports
 //	sweep.go       WriteSweep: a comparison of settings
 //	chart.go       its charts, as SVG
-//	summary.go     what the template shows beside the run itself
+//	summary.go     values computed from the run for the template
 //	page.html      the template
 //	style.css      colours, also those of the charts
 //	assets/        the scripts, and uPlot, which draws the axes

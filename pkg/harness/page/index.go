@@ -43,7 +43,7 @@ type group struct {
 	Entries     []Entry
 }
 
-// WriteIndex writes the list of the reports of a run. What did not pass comes first.
+// WriteIndex writes the list of the reports of a run. Scenarios that did not pass come first.
 func WriteIndex(w io.Writer, index Index) error {
 	groups := []group{{Word: "failed", Class: "fail"}, {Word: "unknown", Class: "unknown"}, {Word: "passed", Class: "pass"}}
 	for _, e := range index.Entries {

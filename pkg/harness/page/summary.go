@@ -12,7 +12,7 @@ import (
 	"whitewater/pkg/harness/view"
 )
 
-// summary is what the template shows beside the run itself.
+// summary holds the values that are computed from a run for the template.
 type summary struct {
 	Failed, Open, Passed, NotObserved []view.Check
 	Word                              string // the verdict for a reader

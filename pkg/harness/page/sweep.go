@@ -30,7 +30,7 @@ type Sweep struct {
 	Points   []sweep.Point
 }
 
-// compared is a scenario in the page of a sweep.
+// compared holds the charts and results of one scenario on the page of a sweep.
 type compared struct {
 	Scenario string
 	Charts   []chart

@@ -12,7 +12,7 @@ import (
 
 const maxEvidence = 8 // lines of evidence shown for one finding; result.json has all
 
-// details lists the findings that are a failure or unknown, with evidence, and how to run the scenario again.
+// details lists the findings with the verdict "fail" or "unknown", with evidence, and how to run the scenario again.
 func details(r scenario.Result) []string {
 	var lines []string
 	if r.Story != "" {
@@ -53,7 +53,7 @@ func details(r scenario.Result) []string {
 	return append(lines, "again:  "+r.Again)
 }
 
-// notObserved returns the names of the checks that were not observed in any result, grouped by the reason.
+// notObserved returns the names of the checks whose verdict is always "not observed" in these results, grouped by the reason.
 func notObserved(results []scenario.Result) map[string][]string {
 	judged := map[string]bool{}
 	var open []check.Finding

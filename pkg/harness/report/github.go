@@ -36,8 +36,8 @@ func escapeProperty(s string) string {
 	return strings.NewReplacer(":", "%3A", ",", "%2C").Replace(escapeCommand(s))
 }
 
-// WriteMarkdown writes the results for the summary of a step on GitHub. Scenarios that passed are folded. The argument where is the path of
-// the run's report.
+// WriteMarkdown writes the results for the summary of a step on GitHub. Scenarios that passed are folded. The argument "where" is the path
+// of the run's report.
 func WriteMarkdown(w io.Writer, results []scenario.Result, where string) error {
 	var text strings.Builder
 	rows := map[check.Verdict]*strings.Builder{check.Fail: {}, check.Unknown: {}, check.Pass: {}}

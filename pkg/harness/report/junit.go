@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/harness/scenario"
 )
 
-// These types are the part of JUnit's XML format that build servers read. The verdict unknown becomes an error, not a failure.
+// These types are the part of JUnit's XML format that build servers read. The verdict "unknown" becomes an error, not a failure.
 type (
 	xmlSuites struct {
 		XMLName xml.Name   `xml:"testsuites"`

@@ -165,7 +165,7 @@ func (t *Terminal) Warn(text string) {
 }
 
 // Summary prints a table of all scenarios, then the count of each verdict. It omits the table for a single scenario and with Style.Brief.
-// The argument where is the path of the run's folder or report.
+// The argument "where" is the path of the run's folder or report.
 func (t *Terminal) Summary(results []scenario.Result, where string, took time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

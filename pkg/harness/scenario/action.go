@@ -25,7 +25,8 @@ type stepAction interface {
 // triggerAction is an action that a trigger can do.
 type triggerAction interface {
 	action
-	// changes returns the changes to make at the proxy. Any fault that they add gets the given name and the duration lasts (0: unlimited).
+	// changes returns the changes to make at the proxy. Any fault that they add gets the given name. "lasts" is its duration (0:
+	// unlimited).
 	changes(ctx context.Context, r *run, st *Step, name string, lasts Duration) (chaos.Changes, error)
 }
 
@@ -33,7 +34,7 @@ type triggerAction interface {
 type faultAction interface {
 	stepAction
 	endedBy() ending
-	// effects returns the names of the effects that are measured, besides leaders, terms and lost_terms. Unless the step sets minimum
+	// effects returns the names of the effects that are measured, besides `leaders`, `terms` and `lost_terms`. Unless the step sets minimum
 	// effects, the run is unknown if the first effect in this list is 0.
 	effects() []string
 }

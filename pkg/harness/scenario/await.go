@@ -67,7 +67,7 @@ func (r *run) setMark() {
 	}
 }
 
-// binds reports whether the await has a condition that needs only one node. The step's `as` can then name that node.
+// binds reports whether the await has a condition that a single node can meet. The step's `as` can then name that node.
 func (a *await) binds() bool { return a.Elected.given() || a.Leader.given() || a.Campaigning.given() }
 
 func (a *await) validate(v value, st *Step) {
@@ -150,7 +150,7 @@ func (a *await) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 	return lastBy(conditions, r.cluster.Snapshot()), nil
 }
 
-// lastBy finds the last condition that needs only one node, and returns the node that meets it. It returns nil if there is none.
+// lastBy finds the last condition that a single node can meet, and returns that node. It returns nil if there is none.
 func lastBy(conditions []condition, now cluster.Snapshot) []string {
 	for _, c := range slices.Backward(conditions) {
 		if c.by == nil {

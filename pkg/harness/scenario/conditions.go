@@ -10,8 +10,8 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. The parameter since is the
-// state from which counts start. last is the highest log index when the wait begins. p resolves selectors.
+// conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. The parameter "since" is
+// the state from which counts start. "last" is the highest log index when the wait begins. p resolves selectors.
 //
 // Only running nodes count, because the last report of any other node is out of date. The conditions `behind` and `compacted.past` are
 // exceptions: a log does not change while its node is not running.
@@ -54,7 +54,7 @@ func (a *await) conditions(since cluster.Snapshot, last uint64, p pool) ([]condi
 		return allRun(of, now, func(n string) bool { return now.Views[n].Begins > max(last, lastIndex(past, now)) })
 	})
 	c.every(a.Snapshot, mayHappen, "to take a snapshot", func(now, before cluster.View) bool { return now.Snapshots > before.Snapshots })
-	// This must happen: a scenario first waits for compacted, so only a snapshot can bring these nodes up to date.
+	// This must happen: a scenario first waits for `compacted`, so only a snapshot can bring these nodes up to date.
 	c.every(a.Installed, mustHappen, "to install a snapshot", func(now, before cluster.View) bool { return now.Installs > before.Installs })
 
 	voters := c.nodes(a.Voters)

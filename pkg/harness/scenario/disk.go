@@ -16,7 +16,7 @@ type disk struct {
 	Of        Selector `yaml:"of"`
 	Slow      Duration `yaml:"slow"`       // each sync takes this much longer
 	Hang      bool     `yaml:"hang"`       // syncs do not return
-	Error     string   `yaml:"error"`      // sync, write or both fail with EIO
+	Error     string   `yaml:"error"`      // the operations that fail with EIO: "sync", "write" or "both"
 	Space     *int64   `yaml:"space"`      // free bytes; once they are used up, writes fail with ENOSPC
 	LostSyncs bool     `yaml:"lost_syncs"` // syncs report success but save nothing, so a later power loss removes the data
 }

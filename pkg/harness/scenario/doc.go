@@ -7,7 +7,7 @@
 // # Actions
 //
 // The timeline of a scenario is a list of steps, and each step has one action, such as kill or await. Each action has a type. The type
-// contains the action's keys, checks them, and carries the action out. The function actions in action.go lists all types. To add an
+// contains the action's keys, checks them, and carries the action out. The function "actions" in action.go lists all types. To add an
 // action, write its type and add a line to that list. The parser, the error messages and the table in docs/scenario-steps.md are derived
 // from the list.
 //
@@ -23,7 +23,7 @@
 //	timeline   carry out the steps in order, under load
 //	recover    end all faults, wait until every node has caught up, end the load
 //	final      read every key, fetch the nodes' logs, stop the nodes
-//	judge      run the checks of package check, draw the verdict
+//	judge      run the checks of package check, set the verdict
 //
 // # Rules
 //

@@ -153,7 +153,7 @@ func (l *ledger) open() []*entry {
 	return slices.DeleteFunc(slices.Clone(l.entries), func(e *entry) bool { return e.To != 0 })
 }
 
-// endedBy returns the active faults that a kind of action ends.
+// endedBy returns the active faults that can be ended by the given kind of action.
 func (l *ledger) endedBy(by ending) []*entry {
 	return slices.DeleteFunc(l.open(), func(e *entry) bool { return e.action.endedBy() != by })
 }

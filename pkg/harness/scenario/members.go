@@ -18,7 +18,7 @@ import (
 type members struct {
 	Add    Selector `yaml:"add"`
 	Remove Selector `yaml:"remove"`
-	Begin  bool     `yaml:"begin"` // the step ends when a node has the change in its log
+	Begin  bool     `yaml:"begin"` // end the step early, as soon as a node has the change in its log
 }
 
 func (m *members) validate(v value, _ *Step) {

@@ -76,7 +76,7 @@ func asJSON(n yaml.Node) (json.RawMessage, error) {
 	return json.Marshal(value)
 }
 
-// release sends the messages that a hold fault has kept. Its value is the name of the hold step. The hold stays active.
+// release sends the messages that a hold fault has kept. Its value is the name of the `hold` step. The fault stays active.
 type release string
 
 func (c *release) validate(v value, _ *Step) {

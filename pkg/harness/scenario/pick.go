@@ -36,8 +36,8 @@ func (r *run) nodes(are candidates) []string {
 	return nodes
 }
 
-// pick returns the nodes that a selector selects. Roles other than leader skip the nodes in taken. If the selector depends on the leader,
-// pick waits for a leader first. Random choices depend only on the seed and the position of the step.
+// pick returns the nodes that a selector selects. Roles other than `leader` skip the nodes in "taken". If the selector depends on the
+// leader, pick waits for a leader first. Random choices depend only on the seed and the position of the step.
 func (r *run) pick(ctx context.Context, st *Step, s Selector, from candidates, taken ...string) ([]string, error) {
 	if s.needsLeader() {
 		ctx, cancel := context.WithTimeout(ctx, st.within())
@@ -159,7 +159,7 @@ func (p pool) named(name string) ([]string, error) {
 	return nil, fmt.Errorf("%q is not a node of this cluster", name)
 }
 
-// draw returns count randomly chosen nodes. If count is 0, it returns all of them.
+// draw returns "count" nodes, chosen at random. If count is 0, it returns all of them.
 func (p pool) draw(from []string, count int) ([]string, error) {
 	if count == 0 {
 		return from, nil

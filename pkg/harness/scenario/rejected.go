@@ -3,8 +3,8 @@ package scenario
 import "strings"
 
 // rejected reports err, a validation error of package chaos, as a mistake in v. Such an error begins with the name of a field. The
-// mistake is shown at the key of that field. rejected looks for that key in v first, and then in the nested mappings that the parameter
-// within names.
+// mistake is shown at the key of that field. rejected looks for that key in v first, and then in the nested mappings whose keys are listed
+// in "within".
 func (v value) rejected(err error, within ...string) {
 	if err == nil {
 		return

@@ -38,7 +38,7 @@ func send(ctx context.Context, client *http.Client, method, url string, body []b
 	return resp.StatusCode, answer, errors.Join(err, resp.Body.Close())
 }
 
-// sendUntil repeats a request until the response has the status wanted. If time runs out, the error contains the last response.
+// sendUntil repeats a request until the status of the response equals "want". If time runs out, the error contains the last response.
 func sendUntil(ctx context.Context, client *http.Client, method, url string, body []byte, want int) error {
 	var last error
 	for {

@@ -102,7 +102,7 @@ type run struct {
 	transfers []requestedTransfer
 
 	findings []check.Finding // findings that this package makes, in addition to those of package check
-	late     map[string]bool // names of the findings that say that something took too long
+	late     map[string]bool // names of the findings about exceeded time limits
 	began    int64           // when the load began
 	ended    int64           // when it ended; 0: not yet
 	clocks   []ClockMove
@@ -118,7 +118,7 @@ type run struct {
 	phased   chan struct{} // signals to reportProgress that the phase has changed
 }
 
-// Run runs a scenario and judges it. What the cluster does wrong is in the result. An error means that the harness failed, for instance
+// Run runs a scenario and judges it. The result reports failures of the cluster. An error means that the harness failed, for instance
 // because it cannot write to the folder, or that the nodes reject the flags of the scenario (a [*cluster.SettingsError]). All processes
 // have ended when Run returns.
 func Run(ctx context.Context, s *Scenario, o Options) (Result, error) {
@@ -195,7 +195,7 @@ func (r *run) closeFiles() error {
 	return errors.Join(errs...)
 }
 
-// carryOut runs all phases up to the judging. What goes wrong with the cluster becomes a finding, not an error.
+// carryOut runs all phases up to the judging. A failure of the cluster becomes a finding, not an error.
 func (r *run) carryOut(ctx context.Context) error {
 	r.phase("start", 0)
 	if err := r.startCluster(ctx); err != nil {
@@ -242,7 +242,7 @@ func (r *run) carryOut(ctx context.Context) error {
 	return nil
 }
 
-// phase records that a phase or a step begins. line is that of the step in the file, or 0.
+// phase records that a phase or a step begins. "line" is the step's line number in the scenario file, or 0 for a phase.
 func (r *run) phase(name string, line int) {
 	r.log.Info("phase", "phase", name)
 	faults := r.ledger.faults()
@@ -433,7 +433,7 @@ func (r *run) loadOptions(d load.Driver, history io.Writer) load.Options {
 	}
 }
 
-// endpoints returns the nodes that clients can use: every one that has been started, also if it is down now.
+// endpoints returns the nodes that clients can use: every one that has been started, even if it is down now.
 func (r *run) endpoints() []load.Node {
 	var nodes []load.Node
 	for _, e := range r.cluster.Endpoints() {

@@ -19,7 +19,7 @@ const (
 	targetAny       = "any"       // the same, for conditions that one node can meet
 	targetRest      = "rest"      // every node that is in no earlier group of the partition
 	targetLeader    = "leader"    // the running leader with the highest term
-	targetFollower  = "follower"  // a voter that does not lead; several with a number in front
+	targetFollower  = "follower"  // one voter that does not lead; a number in front selects that many
 	targetFollowers = "followers" // all voters that do not lead
 	targetMinority  = "minority"  // the largest number of voters that is not a majority
 	targetMajority  = "majority"  // the smallest number of voters that is a majority

@@ -13,7 +13,7 @@ import (
 const starvationTick = 10 * time.Millisecond
 
 // measureStarvation starts measuring how long this process waits for a processor. It sums the waits over a sliding window whose length is
-// period. Calling stop ends the measurement and returns the highest sum. The nodes share this machine, so if that sum is high, they
+// "period". Calling stop ends the measurement and returns the highest sum. The nodes share this machine, so if that sum is high, they
 // probably had to wait too, and a late node does not prove a bug.
 func measureStarvation(period time.Duration) (stop func() time.Duration) {
 	quit, result := make(chan struct{}), make(chan time.Duration)
@@ -116,7 +116,7 @@ func (r *run) excuse(findings []check.Finding) {
 	}
 }
 
-// excused appends to a summary that the machine was too busy for a verdict.
+// excused returns the summary with a note that the machine was too busy for a verdict.
 func (r *run) excused(summary string) string {
 	return fmt.Sprintf("%s; but a process waited %v for a processor: this machine is too busy to judge that", summary, r.starvedFor.Round(time.Millisecond))
 }

@@ -88,7 +88,7 @@ func (st *Step) validateAs(v value) {
 	v.file.bound = append(v.file.bound, st.As)
 }
 
-// namesStep checks that an earlier step has this name, and that possible returns true for that step. The parameter action describes such
+// namesStep checks that an earlier step has this name, and that possible(step) is true. The parameter "action" describes such
 // steps in the error message.
 func (v value) namesStep(name, action string, possible func(*Step) bool) {
 	if !slices.ContainsFunc(v.file.steps, func(st *Step) bool { return st.Name == name && possible(st) }) {
@@ -171,13 +171,13 @@ func tooLate(format string, args ...any) error {
 
 func violated(format string, args ...any) error { return &violation{fmt.Sprintf(format, args...)} }
 
-// Whether a correct cluster does what a step waits for.
+// These values say whether a correct cluster always does what a step waits for. If it does, a timeout fails the run.
 const (
 	mustHappen = true
 	mayHappen  = false
 )
 
-// timedOut turns the end of a deadline into an error that says what was waited for. It returns other errors unchanged.
+// timedOut turns context.DeadlineExceeded into an error that says what was waited for. It returns other errors unchanged.
 func timedOut(err error, what string, within time.Duration, must bool) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return &late{fmt.Sprintf("timed out after %v waiting for %s", within, what), must}

@@ -17,7 +17,7 @@ import (
 type toxic struct {
 	linkFault
 	ends       `yaml:",inline"`
-	Of         Selector         `yaml:"of"` // instead of from and to: every link from or to these nodes
+	Of         Selector         `yaml:"of"` // instead of `from` and `to`: every link from or to these nodes
 	Type       string           `yaml:"type"`
 	Attributes map[string]int64 `yaml:"attributes"`
 	Stream     string           `yaml:"stream"` // upstream (requests) or downstream (replies); default both

@@ -31,7 +31,7 @@ type when struct {
 
 // reaction is one thing that a trigger does.
 type reaction struct {
-	For    Duration `yaml:"for"` // the fault ends after this time; default: with the trigger
+	For    Duration `yaml:"for"` // the fault ends after this time; default: when the trigger ends
 	action triggerAction
 }
 
@@ -51,7 +51,7 @@ func (t *trigger) validate(v value, st *Step) {
 	for i := range t.Do {
 		t.Do[i].validate(v.at("do", i), st)
 	}
-	// The actions in do have been validated already.
+	// The actions in `do` have been validated already, so HealAll is only a placeholder for them.
 	v.rejected(t.change("x", chaos.AllLinks(), chaos.Changes{chaos.HealAll{}}).Validate(), "when")
 }
 
@@ -119,7 +119,7 @@ func nameOfFiring(trigger string, i int) string {
 	return fmt.Sprintf("%s%d.$n", firingsOf(trigger), i+1)
 }
 
-// firingsOf returns the prefix that the names of all faults of a trigger have.
+// firingsOf returns the common name prefix of a trigger's faults.
 func firingsOf(trigger string) string { return trigger + "." }
 
 // end removes the trigger and the faults that it added.

@@ -69,7 +69,7 @@ type Result struct {
 	End         int64           `json:"end"`
 }
 
-// Name returns the arguments for harness run: the scenario's name in the catalogue, or its file, and the settings.
+// Name returns the arguments for "harness run": the scenario's name in the catalogue, or its file, and the settings.
 func (r Result) Name() string {
 	return cmp.Or(r.File, r.Scenario) + r.Settings
 }
@@ -223,7 +223,7 @@ func (r *run) evidence() *check.Run {
 // noteHeartbeats is the number of the lab's note on the rate of heartbeats.
 const noteHeartbeats = 5
 
-// missingEvidence returns what the system does not show.
+// missingEvidence returns the kinds of evidence that this run cannot give to the checks.
 func (r *run) missingEvidence() check.Evidence {
 	missing := check.Evidence(0)
 	if r.s.Load.Off {

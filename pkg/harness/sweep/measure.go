@@ -14,7 +14,7 @@ type Point struct {
 	Scenario string
 	Values   []string // in the order of the settings
 	Verdict  check.Verdict
-	Summary  string    // why the verdict is not pass
+	Summary  string    // why the verdict is not "pass"
 	Measured *Measured // nil: the run did not take place
 	Link     string    // link to its report; "": there is none
 }

@@ -41,7 +41,7 @@ type System struct {
 	// Heartbeat describes the messages that only show that the leader is alive. The proxy counts them.
 	Heartbeat Heartbeat `yaml:"heartbeat"`
 
-	// Recovery is the time after a fault in which the system must serve clients again. Default 10s.
+	// Recovery is how soon after a fault the system must serve clients again. Default 10s.
 	Recovery yamlfile.Duration `yaml:"recovery"`
 
 	// These keys are for raftnode and similar systems.
@@ -75,12 +75,12 @@ const (
 type Ready struct {
 	HTTP   string `yaml:"http"`   // this URL responds with a 2xx status
 	Output string `yaml:"output"` // a line of the output matches this regular expression
-	// Within is how long that may take. Default 20s, because a busy machine takes seconds to start a few processes.
+	// Within is how long a node may take to become ready. Default 20s, because a busy machine takes seconds to start a few processes.
 	Within yamlfile.Duration `yaml:"within"`
 }
 
 // Status says how to read a node's state from an HTTP page in JSON or in Prometheus's text format. Leader, Term and Commit are expressions
-// over the names on the page. Each is optional. A check that needs a missing one is reported as not observed.
+// over the names on the page. Each is optional. If a check needs an expression that is not set, the check is reported as not observed.
 type Status struct {
 	URL    string `yaml:"url"`
 	Body   string `yaml:"body"`   // if set, the request is a POST with this body

@@ -31,7 +31,7 @@ type Cluster struct {
 // DataDir returns the folder in which the node must keep its data. Disk faults apply to this folder.
 func (p Place) DataDir() string { return p.Dir + "/data" }
 
-// The placeholders, without those of ports.
+// These placeholders do not refer to a port.
 const (
 	valueName    = "name"    // n1, n2, …
 	valueNumber  = "number"  // 1, 2, …
@@ -41,7 +41,7 @@ const (
 	valueHere    = "here"    // the folder of the system file
 	valueCluster = "cluster" // random, different in each run
 	valueMutant  = "mutant"
-	valueEntries = "entries" // only in snapshots
+	valueEntries = "entries" // only under the key `snapshots`
 )
 
 // These placeholders are followed by a dot and the name of a port, as in ${listen.client}.

@@ -15,7 +15,7 @@ type Contradiction struct {
 	Unexplained int         `json:"unexplained"`       // id of the operation whose response is wrong
 	Operations  []Operation `json:"operations"`        // by time
 	Allowed     []string    `json:"allowed,omitempty"` // values that would have been right
-	Sources     []Operation `json:"sources,omitempty"` // the writes of Allowed that are not in Operations
+	Sources     []Operation `json:"sources,omitempty"` // writes that wrote a value in Allowed and are not in Operations
 }
 
 // ByEntry reports whether the unexplained operation is a write with a revision. A write returns no value, so the contradiction is then in

@@ -46,7 +46,7 @@ func (r *reader) logs() {
 	slices.SortStableFunc(r.run.Logs, func(a, b Line) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.From, b.From)) })
 }
 
-// log reads the first and the last lines of a log. left is how many lines between them are left out.
+// log reads the first and the last lines of a log. "left" is the number of omitted lines between them.
 func (r *reader) log(from, path string) (lines []Line, left int, err error) {
 	file, err := os.Open(path)
 	if err != nil {

@@ -34,7 +34,7 @@ func (r *reader) lostWrites() []LostWrite {
 // lastSeen says which nodes had the entry of an operation in their log, and what became of it.
 func (r *reader) lastSeen(op Operation) string {
 	var fates []string
-	nodes := map[string][]string{} // the key is the text that held returns
+	nodes := map[string][]string{} // the key is the text returned by r.held
 	kept := 0
 	for _, n := range r.run.Nodes {
 		fate, last := r.held(n.ID, op.Index, op.Term)
@@ -64,7 +64,7 @@ func (r *reader) lastSeen(op Operation) string {
 	return seen
 }
 
-// held describes how long an entry stayed in a node's log, as in "until the end". The text is "" if the node never had the entry. last is
+// held describes how long an entry stayed in a node's log, as in "until the end". The text is "" if the node never had the entry. "last" is
 // true if the entry was still there when the node's final process ended.
 func (r *reader) held(node string, index, term uint64) (text string, last bool) {
 	holds := false

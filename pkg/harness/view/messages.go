@@ -67,7 +67,7 @@ func (r *reader) center() time.Duration {
 	return 0
 }
 
-// nearest returns the maxMessages messages that are closest in time to center. all must be sorted by time.
+// nearest returns the maxMessages messages that are closest in time to center. "all" must be sorted by time.
 func nearest(all []Message, center time.Duration) []Message {
 	from, to := 0, len(all)
 	for to-from > maxMessages {

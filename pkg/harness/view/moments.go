@@ -53,7 +53,7 @@ func (r *reader) moments(failed *Check) []Moment {
 	return r.around(all, failed)
 }
 
-// shortLogs describes nodes that restarted after a fault without some acknowledged writes:
+// shortLogs describes nodes whose logs lacked acknowledged writes when they restarted after a fault:
 // ". Its log ended at entry 2, but writes up to entry 3 had been acknowledged".
 func (r *reader) shortLogs(f *Fault, failed *Check) string {
 	if failed == nil || failed.Name != "durability" {

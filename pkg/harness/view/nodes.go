@@ -48,7 +48,7 @@ func (r *reader) nodeIDs() []string {
 	}
 	var ids []string
 	for _, f := range folders {
-		if f.IsDir() && f.Name() != "proxy" && f.Name() != "jepsen" { // harness export adds the folder jepsen
+		if f.IsDir() && f.Name() != "proxy" && f.Name() != "jepsen" { // the command "harness export" adds the folder "jepsen"
 			ids = append(ids, f.Name())
 		}
 	}
@@ -115,7 +115,7 @@ func (b *laneBuilder) event(e observe.Event) {
 	}
 }
 
-// down notes that the node has no process between its last event and the next start; next is 0 after the last process.
+// down notes that the node has no process between its last event and the next start. "next" is 0 if the node never started again.
 func (b *laneBuilder) down(last, next int64) {
 	at := b.since(b.exit(b.node.ID, last, next))
 	spans := b.node.Spans
@@ -127,8 +127,8 @@ func (b *laneBuilder) down(last, next int64) {
 	b.node.Applied = append(b.node.Applied, Point{at, -1})
 }
 
-// exit returns the time at which a node's process ended. last is the time of its last event, and next is the time of the next start, or 0.
-// If no kill or exit was recorded, the result is the time of the last event, or the end of the run if the process was still running.
+// exit returns the time at which a node's process ended. "last" is the time of its last event, and "next" is the time of the next start, or
+// 0. If no kill or exit was recorded, the result is the time of the last event, or the end of the run if the process was still running.
 func (r *reader) exit(node string, last, next int64) int64 {
 	ended := last
 	if events := r.events[node]; next == 0 && events[len(events)-1].Event != observe.EventStop {

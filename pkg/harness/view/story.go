@@ -16,7 +16,7 @@ import (
 // Raft.
 var tellingChecks = []string{"durability", "linearizability", "exactly-once", "set", "unique-ids", "echo", "election-safety", "vote-once", "state-machine-safety"}
 
-// story describes the run in one sentence, for a reader who does not know the project. failed is the check to describe, or nil.
+// story describes the run in one sentence, for a reader who does not know the project. "failed" is the check to describe, or nil.
 func (r *reader) story(failed *Check) string {
 	switch {
 	case failed == nil && r.run.Verdict == check.Pass:
@@ -132,8 +132,8 @@ func (r *reader) forgot(node string, at time.Duration) int {
 	return 0
 }
 
-// causeOfLoss returns the fault that best explains the loss of writes acknowledged between first and last. It ignores faults that ended
-// before that period, and chooses the most destructive of the rest.
+// causeOfLoss returns the fault that best explains the loss of writes acknowledged between the times "first" and "last". It ignores faults
+// that ended before that period, and chooses the most destructive of the rest.
 func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
 	destructive := []string{check.FaultPower, "wipe", check.FaultKill, check.FaultRestart, check.FaultDisk, check.FaultPartition, check.FaultPause}
 	var best *Fault
@@ -216,7 +216,7 @@ func (r *reader) moment(at *time.Duration) string {
 	return " at " + seconds(*at)
 }
 
-// withoutTime removes the time at the beginning of a summary, and line ends.
+// withoutTime joins the lines of a summary and removes the time at its beginning.
 func withoutTime(summary string) string {
 	summary = strings.Join(strings.Fields(summary), " ")
 	if first, rest, found := strings.Cut(summary, " "); found && strings.HasPrefix(first, "+") && strings.HasSuffix(first, "s") {

@@ -38,7 +38,7 @@ func Parse(name string, text []byte, into any, validate func(Value)) error {
 // Extended is a struct whose mapping can have more keys than its fields. The caller reads their values with [Value.Load].
 type Extended interface{ MoreKeys() []string }
 
-// Load reads v into the value that into points to, and reports unknown keys, repeated keys and wrong types.
+// Load decodes v and stores the result through the pointer "into". It reports unknown keys, repeated keys and wrong types.
 func (v Value) Load(into any) {
 	v.file.checkKeys(v.node, reflect.TypeOf(into))
 	if err := v.node.Load(into, yaml.WithUniqueKeys(false)); err != nil {

@@ -66,7 +66,7 @@ type Value struct {
 	node *yaml.Node // nil: the file does not have this value
 }
 
-// At returns the value at keys and list positions within v.
+// At returns a value nested in v. Each element of path is a mapping key or a list position (from 0).
 func (v Value) At(path ...any) Value {
 	for _, part := range path {
 		switch part := part.(type) {
@@ -83,7 +83,7 @@ func (v Value) At(path ...any) Value {
 	return v
 }
 
-// child returns the value at a key or a list position, and the node where it is reported. Both are nil if there is none.
+// child returns the value at a key or a list position, and the node at which its mistakes are reported. Both are nil if there is none.
 func child(n *yaml.Node, part any) (key, node *yaml.Node) {
 	n = resolve(n)
 	switch i, isIndex := part.(int); {
@@ -148,7 +148,7 @@ func (v Value) Between(n, least, most int) {
 	}
 }
 
-// OneOf reports a mistake unless known contains word. The argument what is the noun for the message, such as "driver".
+// OneOf reports a mistake unless "known" contains the word. The argument "what" is the noun for the message, such as "driver".
 func OneOf[T ~string](v Value, what string, word T, known []T) {
 	if !slices.Contains(known, word) {
 		v.Wrong("unknown %s %q: choose from %s", what, word, Join(known))

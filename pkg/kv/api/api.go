@@ -1,6 +1,6 @@
 package api
 
-// Service is the name of the service. Its methods are Service + "." + the name of a method.
+// Service is the name of the RPC service. It is the prefix of each method's name, as in "KV.Get".
 const Service = "KV"
 
 // Args are the arguments of every method. The comment of a field says which methods use it.

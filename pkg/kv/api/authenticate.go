@@ -81,7 +81,7 @@ func Introduce(conn net.Conn, token bearer.Token) error {
 	})
 }
 
-// within calls do with the handshake's deadline set on conn, and clears the deadline if the call succeeds.
+// within calls do() with the handshake's deadline set on conn, and clears the deadline if the call succeeds.
 func within(conn net.Conn, do func() error) error {
 	if err := conn.SetDeadline(time.Now().Add(handshake.time)); err != nil {
 		return err

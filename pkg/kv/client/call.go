@@ -47,7 +47,7 @@ func repeatable(method string, args *api.Args) bool {
 	return args.Sequence > 0 || method == "Get" || method == "CreateSession" || method == "DeleteSession"
 }
 
-// temporary is an error after which the same call may succeed, without a second effect.
+// temporary is an error after which a retry may succeed. The retry cannot make the call take effect twice.
 type temporary struct {
 	error
 	uncertain bool // the call may have had its effect
@@ -75,7 +75,7 @@ func (c *Client) try(ctx context.Context, method string, args *api.Args) (*api.R
 	return reply, nil
 }
 
-// broken converts the error of a failed RPC. It returns a *temporary if the call can be retried. again means that the call is repeatable.
+// broken converts the error of a failed RPC. It returns a *temporary if the call can be retried. "again" means that the call is repeatable.
 func (c *Client) broken(address string, err error, again bool) error {
 	unreachable, unsent := errors.AsType[*wire.UnreachableError](err)
 	if unsent && errors.Is(unreachable.Cause, api.ErrUnauthorized) {
@@ -96,7 +96,7 @@ func (c *Client) broken(address string, err error, again bool) error {
 	return &temporary{err, !unsent}
 }
 
-// refused converts an error reply. It returns a *temporary if the call can be retried. again means that the call is repeatable.
+// refused converts an error reply. It returns a *temporary if the call can be retried. "again" means that the call is repeatable.
 func (c *Client) refused(address string, reply *api.Reply, again bool) error {
 	err := refusal(reply)
 	switch reply.Error {

@@ -32,7 +32,8 @@ type Client struct {
 	http  *http.Client
 }
 
-// New returns a client for the nodes at these URLs, which must have no path. trust configures https; nil uses the system's authorities.
+// New returns a client for the nodes at these URLs, which must have no path. "trust" is the TLS configuration for https. If it is nil, the
+// client uses the system's certificate authorities.
 func New(urls []string, token bearer.Token, trust *tls.Config) *Client {
 	return &Client{
 		Patience: 5 * time.Second, urls: urls, token: token,

@@ -146,8 +146,8 @@ type Storage interface {
 
 // Log reads the log that Storage has stored. Its methods run concurrently with Storage.Persist.
 type Log interface {
-	// ReadEntries returns durable entries starting at index first. It reads at least one, and continues until it has size bytes of data
-	// or more. It returns none if the log ends before that index. The error wraps fs.ErrNotExist if a snapshot has replaced the first
+	// ReadEntries returns durable entries starting at the index "first". It reads at least one, and continues until it has size bytes of
+	// data or more. It returns none if the log ends before that index. The error wraps fs.ErrNotExist if a snapshot has replaced the first
 	// one. Any other error is fatal for the member.
 	ReadEntries(first protocol.Index, size int) ([]protocol.Entry, error)
 	// FreeSpace removes what the log does not need any more, and returns how many bytes the disk has left. It is not called
@@ -160,8 +160,8 @@ type StateMachine interface {
 	// Apply executes committed entries of every kind, in order, without a gap or a repetition within one process. It must
 	// return when ctx ends. An error is fatal for the member.
 	Apply(ctx context.Context, entries []protocol.Entry) error
-	// Snapshot returns at once a view of the state after the last Apply. write is called later, in another goroutine,
-	// while Apply goes on. An error of either is fatal for the member.
+	// Snapshot captures the state after the last Apply and returns at once. The returned function is called later, in another goroutine,
+	// while Apply goes on. An error from Snapshot or from that function is fatal for the member.
 	Snapshot() (write func(io.Writer) error, err error)
 	// Restore replaces the whole state by a snapshot that some member took after it applied the entry at that position. An
 	// error is fatal for the member.
@@ -170,7 +170,7 @@ type StateMachine interface {
 
 // Snapshots stores snapshots. Its methods run concurrently with each other and with Storage.Persist.
 type Snapshots interface {
-	// SaveSnapshot stores the data that write produces. Once the snapshot is durable, it returns the metadata with size and checksum
+	// SaveSnapshot stores the data that "write" produces. Once the snapshot is durable, it returns the metadata with size and checksum
 	// filled in. An error is fatal for the member, unless it wraps syscall.ENOSPC: then nothing was stored.
 	SaveSnapshot(at protocol.SnapshotMeta, write func(io.Writer) error) (protocol.SnapshotMeta, error)
 	// ReceiveSnapshot stores a chunk of a leader's snapshot if it directly follows the part already stored. It returns the offset of the

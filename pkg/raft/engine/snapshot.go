@@ -33,7 +33,7 @@ func (e *Engine) snapshotDue() bool {
 // space of the state.
 const snapshotRatio = 10
 
-// logIsLong reports whether the log has grown enough for a new snapshot. applied counts the entries applied since the last snapshot.
+// logIsLong reports whether the log has grown enough for a new snapshot. "applied" counts the entries applied since the last snapshot.
 func (e *Engine) logIsLong(applied protocol.Index) bool {
 	o, last := e.options, int(e.node.Snapshot().Size)
 	if e.node.DiskLow() && e.sinceSnapshot >= max(o.MinFreeBytes/4, last) {

@@ -20,8 +20,8 @@ type Raft struct {
 	kill    func()
 }
 
-// Make starts server me from the state in persister. peers has one Caller per server. The functions in change adjust the options, for a
-// suite that expects other timers. Make panics if the saved state is invalid, because the suite's signature has no error.
+// Make starts the server with index "me" from the state in persister. peers has one Caller per server. The functions in "change" adjust the
+// options, for a suite that expects other timers. Make panics if the saved state is invalid, because the suite's signature has no error.
 func Make[C Caller](peers []C, me int, persister Persister, applyCh chan ApplyMsg, change ...func(*raft.Options)) *Raft {
 	register(
 		protocol.AppendEntriesRequest{}, protocol.AppendEntriesReply{}, protocol.RequestVoteRequest{}, protocol.RequestVoteReply{},

@@ -132,7 +132,7 @@ func (n *Node) campaignEnded(was Role, trigger Trigger) {
 	n.emit(ElectionFinished{PreVote: n.campaign.preVote, Outcome: outcome, Took: n.now.Sub(n.campaign.began)})
 }
 
-// resetElectionTimer restarts the election timer with a random timeout from T to 2T.
+// resetElectionTimer restarts the election timer with a random timeout of one to two times ElectionTimeout.
 func (n *Node) resetElectionTimer() {
 	n.setElectionTimer(n.opts.ElectionTimeout, 2*n.opts.ElectionTimeout)
 }

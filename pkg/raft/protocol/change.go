@@ -12,8 +12,8 @@ type Change struct {
 	Remove []NodeID
 }
 
-// begin returns the first configuration of a change. If voters are added, it is not joint yet, because they must catch up first.
-// Otherwise it is joint if voters are removed, and final if only learners change.
+// begin returns the first configuration of a change. If voters are added, this configuration is not joint yet, because the new voters must
+// catch up first. Otherwise it is joint if voters are removed, and final if only learners change.
 func (c Configuration) begin(change Change) (Configuration, error) {
 	if len(change.Add)+len(change.Remove) == 0 {
 		return c, fmt.Errorf("%w: it adds and removes no member", ErrChange)
@@ -99,7 +99,7 @@ func (c Configuration) settled(stays, goes Suffrage) Configuration {
 	return next
 }
 
-// cancels reports whether change cancels the running change. It does if it only removes joining members and c is not joint yet.
+// cancels reports whether a new change cancels the running one: the new one only removes joining members, and c is not joint yet.
 func (c Configuration) cancels(change Change) bool {
 	if c.Joint || len(change.Add) > 0 || len(change.Remove) == 0 {
 		return false

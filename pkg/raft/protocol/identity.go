@@ -9,7 +9,7 @@ import (
 // and the entries that it acknowledged. So the leader writes a member's directory into the configuration before it counts the member's
 // replies. From then on another directory under this name is rejected.
 
-// isReplaced reports whether a member's data directory was replaced: the directory in who differs from the one in the configuration. A
+// isReplaced reports whether a member's data directory was replaced: the directory in "who" differs from the one in the configuration. A
 // member whose directory is not known yet is accepted by its name, else a cluster might never elect a leader.
 func (n *Node) isReplaced(id NodeID, who Identity) bool {
 	m, ok := n.config().Member(id)

@@ -36,7 +36,7 @@ func (n *Node) Replicate(now time.Time, peer NodeID) Output {
 	return n.take()
 }
 
-// ReplicateDeadline returns when Replicate next has something to send to a peer, or zero if that needs another input first.
+// ReplicateDeadline returns when Replicate next has something to send to a peer, or zero if nothing is due until the next input.
 func (n *Node) ReplicateDeadline(peer NodeID) time.Time {
 	p := n.progress[peer]
 	switch {

@@ -10,7 +10,7 @@ type transfer struct {
 	told     bool // TimeoutNow was sent
 }
 
-// Transfer starts to transfer leadership to a voter. If to is empty, it chooses the voter with the longest log. A later Output.Transfer
+// Transfer starts to transfer leadership to a voter. If "to" is empty, it chooses the voter with the longest log. A later Output.Transfer
 // reports the result. Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget.
 func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 	n.now = now
@@ -53,7 +53,7 @@ func (n *Node) mostCaughtUp() NodeID {
 }
 
 // betterTarget reports whether peer a is a better target than peer b. The higher match index wins. In an idle cluster a dead node has the
-// same match index as the others. So in a tie, a wins if its last reply is more than a heartbeat interval newer than b's.
+// same match index as the others. So in a tie, peer a wins if its last reply is more than a heartbeat interval newer than b's.
 func (n *Node) betterTarget(a, b *progress) bool {
 	if a.match != b.match {
 		return a.match > b.match

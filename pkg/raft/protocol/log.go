@@ -13,7 +13,7 @@ import (
 type raftLog struct {
 	compacted Position   // position of the entry before the first one
 	older     []Position // for entries that have left memory: the last position of each term; never changed in place
-	entries   []Entry    // the entries in memory; they follow older
+	entries   []Entry    // the entries in memory; they follow those that "older" describes
 	bytes     int        // LogBytes of entries
 }
 
@@ -45,7 +45,7 @@ func (l *raftLog) before() Position {
 	return l.compacted
 }
 
-// last returns the position of the last entry, or compacted if the log has none.
+// last returns the position of the last entry, or l.compacted if the log has none.
 func (l *raftLog) last() Position {
 	if len(l.entries) == 0 {
 		return l.before()
@@ -62,7 +62,7 @@ func (l *raftLog) olderAt(i Index) int {
 	return at
 }
 
-// term returns the term of the entry at i, and 0 for index 0. ok is false after the end and below compacted.
+// term returns the term of the entry at i, and 0 for index 0. ok is false after the end and below l.compacted.
 func (l *raftLog) term(i Index) (term Term, ok bool) {
 	switch {
 	case i == 0:
@@ -125,8 +125,8 @@ func prefix(entries []Entry, count, size int) []Entry {
 	return entries[:end:end]
 }
 
-// extends reports quickly whether l begins with all entries of earlier. It checks that both share the same memory, which is never
-// overwritten. False can also mean that this is not known.
+// extends reports quickly whether l begins with all entries of the earlier log. It checks that both share the same memory, which is never
+// overwritten. So it returns false for equal entries that were copied.
 func (l *raftLog) extends(earlier raftLog) bool {
 	return l.compacted == earlier.compacted && len(earlier.entries) > 0 && len(l.entries) >= len(earlier.entries) && &l.entries[0] == &earlier.entries[0]
 }
@@ -139,7 +139,7 @@ func (l *raftLog) append(entries ...Entry) {
 	l.bytes += LogBytes(entries)
 }
 
-// truncate removes the entry at from and all after it. It also limits the capacity, so that the next append copies the
+// truncate removes the entry at the index "from" and all after it. It also limits the capacity, so that the next append copies the
 // entries and does not overwrite those that others still read.
 func (l *raftLog) truncate(from Index) {
 	if l.leftMemory(from) {
@@ -203,7 +203,7 @@ func (l *raftLog) firstOfTerm(i Index, term Term) Index {
 	return l.lastUpToTerm(i, term-1) + 1
 }
 
-// lastUpToTerm returns the last index at or below i whose term is at most term; compacted if there is none.
+// lastUpToTerm returns the last index at or below i whose term is at most "term", or l.compacted.Index if there is none.
 func (l *raftLog) lastUpToTerm(i Index, term Term) Index {
 	i = max(l.compacted.Index, min(i, l.last().Index))
 	if held := l.slice(l.first(), i); len(held) > 0 && held[0].Term <= term {

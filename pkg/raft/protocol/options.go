@@ -36,7 +36,8 @@ type Options struct {
 	MaxInflightBytes int // bytes of data in flight per peer; one request is always allowed; 8 MiB
 	MaxPendingBytes  int // bytes of uncommitted data; one proposal is always allowed; 64 MiB
 
-	// LogMemoryBytes limits the entries in memory. Committed ones beyond it are read from storage when they are needed again.
+	// LogMemoryBytes limits the entries in memory. Above it, the oldest committed entries leave memory. They are read from storage when
+	// they are needed again.
 	LogMemoryBytes int // 8 MiB; negative: no limit
 
 	// MinFreeBytes is how much space the disk must have left, in addition to the space for a snapshot. Below it a leader refuses proposals.

@@ -35,7 +35,7 @@ type batch struct {
 	install SnapshotMeta
 }
 
-// heldMessage depends on state that is not durable yet. The field after is the number of the batch that it waits for.
+// heldMessage depends on state that is not durable yet. The field "after" is the number of the batch that it waits for.
 type heldMessage struct {
 	after uint64
 	Message
@@ -70,8 +70,8 @@ func (n *Node) issue() *Persist {
 	return persist
 }
 
-// sendOrHold sends messages now if their batch is durable, and otherwise holds them until Persisted reports that batch. The parameter after
-// is the batch's number.
+// sendOrHold sends messages now if their batch is durable, and otherwise holds them until Persisted reports that batch. "after" is the
+// batch's number.
 func (n *Node) sendOrHold(after uint64, messages []Message) {
 	if len(n.disk.pending) == 0 || n.disk.pending[0].number > after {
 		n.out.Send = append(n.out.Send, messages...)
@@ -158,7 +158,7 @@ func (n *Node) appendEntries(entries ...Entry) {
 	n.useConfigurations(entries)
 }
 
-// truncate removes the entry at from and all after it.
+// truncate removes the entry at the index "from" and all after it.
 func (n *Node) truncate(from Index) {
 	n.log.truncate(from)
 	n.truncateConfigurations(from)

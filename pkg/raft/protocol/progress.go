@@ -97,19 +97,19 @@ func (p *progress) probe(trigger peerTrigger, next Index) {
 	p.next = max(p.match+1, next)
 }
 
-// isCurrentRejection reports whether a rejection is still relevant: it is of this epoch, above match and, in StateProbe, for the
-// current probe.
+// isCurrentRejection reports whether a rejection is still relevant: the request was sent in this epoch and checked an index above p.match.
+// In StateProbe, the request must also be the current probe.
 func (p *progress) isCurrentRejection(f inflight) bool {
 	return f.epoch == p.epoch && f.prev > p.match && (p.state == StateReplicate || p.state == StateProbe && f.prev == p.next-1)
 }
 
 // wasOvertaken reports whether a peer rejected entries only because they arrived out of order, before earlier entries that it has now
-// accepted. The rejected entries must be sent again. No heartbeat would detect the gap, because heartbeats check nothing after match.
+// accepted. The rejected entries must be sent again. No heartbeat would detect the gap, because heartbeats check nothing after p.match.
 func (p *progress) wasOvertaken(f inflight) bool {
 	return f.kind == sentEntries && f.epoch == p.epoch && p.state == StateReplicate && f.prev <= p.match && p.match < f.last
 }
 
-// succeeded moves match forward, never back.
+// succeeded handles a successful reply to AppendEntries. It moves p.match forward, never back.
 func (p *progress) succeeded(f inflight, maxBatch int) {
 	p.match = max(p.match, f.last)
 	if f.epoch == p.epoch && f.prev == p.next-1 && p.state != StateSnapshot {

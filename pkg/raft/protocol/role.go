@@ -122,7 +122,7 @@ func (n *Node) adoptTerm(term Term) {
 	n.become(HigherTerm)
 }
 
-// seesHigherTerm enters a higher term, as every role must (§5.1), and reports whether it did.
+// seesHigherTerm reports whether the given term is higher than this node's. If so, the node enters that term (§5.1).
 func (n *Node) seesHigherTerm(term Term) bool {
 	if term <= n.hard.Term {
 		return false

@@ -10,7 +10,7 @@ import (
 type diskSpace struct {
 	free     int64     // bytes that will be free once the whole log is saved
 	reported bool      // the last DiskFull event said that the disk is full
-	unknown  bool      // free must be measured again before the next decision that depends on it
+	unknown  bool      // the free space must be measured again before the next decision that depends on it
 	transfer time.Time // when a leader without space can next try to transfer its leadership
 }
 

@@ -29,8 +29,8 @@ func (n *Node) Configuration() Configuration { return n.config() }
 // TermAt returns the term of the entry at an index. ok is false if the log does not hold it.
 func (n *Node) TermAt(i Index) (term Term, ok bool) { return n.log.term(i) }
 
-// Entries returns up to count durable entries, starting at index from, or at the log's first entry if that is later. If the starting
-// entry is no longer in memory, Entries returns only its index, as stored. The caller must then read the entries from storage.
+// Entries returns up to count durable entries, starting at the index "from", or at the log's first entry if that is later. If the starting
+// entry is no longer in memory, Entries returns only its index, in the result "stored". The caller must then read the entries from storage.
 func (n *Node) Entries(from Index, count int) (entries []Entry, stored Index) {
 	from = max(from, n.log.first())
 	if n.log.leftMemory(from) {

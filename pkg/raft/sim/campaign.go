@@ -13,8 +13,9 @@ type Campaign struct {
 	First   uint64  // the first seed
 	Seeds   uint64
 	Twice   bool              // each seed runs twice, and its digests must agree
-	Draw    func(uint64) Plan // nil: Draw
-	// Each gets every report, one at a time. If it returns false, no more seeds start, and the running ones finish. nil: all seeds run.
+	Draw    func(uint64) Plan // returns a seed's plan; nil: the package's function Draw
+	// Each is called with every report, one at a time. If it returns false, no more seeds start, and the running ones finish. nil: all
+	// seeds run.
 	Each func(Report) bool
 }
 

@@ -124,7 +124,7 @@ func (c *client) retryDelay(set Network) time.Duration {
 	return between(c.rand, 10*time.Millisecond, 100*time.Millisecond+set.Delay)
 }
 
-// after calls do unless the attempt has ended by then.
+// after calls the function "do" when d has passed, unless the attempt has ended by then.
 func (c *client) after(d time.Duration, attempt int, do func()) {
 	c.r.after(d, func() {
 		if c.op != nil && c.attempt == attempt {

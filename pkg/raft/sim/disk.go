@@ -18,7 +18,7 @@ type disk struct {
 	fs   *vfs.Mem
 	rand *rand.Rand
 
-	crash   FaultKind // Kill or Power; happens when crashIn, decremented by each disk change, reaches 0
+	crash   FaultKind // Kill or Power. Each disk change decrements crashIn; the crash happens at 0
 	crashIn int
 	dead    bool // the crash has happened: every change fails
 

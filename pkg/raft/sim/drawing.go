@@ -33,7 +33,7 @@ type drawing struct {
 	out     []string
 }
 
-// draw draws the moments in kept. It uses the full list, all, to track when a node leads or is down.
+// draw draws the moments in kept. It uses the full list, "all", to track when a node leads or is down.
 func draw(all, kept []*moment, nodes []protocol.NodeID) []string {
 	d := &drawing{x: map[protocol.NodeID]int{}, sign: map[protocol.NodeID]rune{}}
 	d.layOut(kept, nodes)
@@ -93,7 +93,7 @@ func (m *moment) isClients() bool {
 	return false
 }
 
-// ends returns the columns from and to which a moment's arrow goes. They are the same if there is none.
+// ends returns the columns where a moment's arrow starts and ends. They are the same if the moment has no arrow.
 func (m *moment) ends() (from, to protocol.NodeID) {
 	switch cause := m.cause.(type) {
 	case Delivery:
@@ -288,7 +288,7 @@ func (r row) fill(from, to int, c rune) {
 // shortNames replaces the names of messages where room is short.
 var shortNames = strings.NewReplacer("AppendEntries", "AE", "RequestVote", "RV", "InstallSnapshot", "IS", "ConfirmLeader", "CL")
 
-// fit shortens a text to at most room characters: first it drops parts after a comma, the last ones first.
+// fit shortens a text to at most "room" characters. It begins by dropping comma-separated parts from the end.
 func fit(text string, room int) string {
 	for length(text) > room {
 		i := strings.LastIndexByte(text, ',')
@@ -319,7 +319,7 @@ func plain(text string) string {
 	}, text)
 }
 
-// wrap breaks a text into lines of up to width characters. The parameter most limits the number of lines.
+// wrap breaks a text into lines of up to width characters. The parameter "most" limits the number of lines.
 func wrap(text string, width, most int) []string {
 	var lines []string
 	line := ""

@@ -18,7 +18,7 @@ func (s *server) startJobs() {
 	}
 }
 
-// applyLatency is the most that the state machine takes for a batch, unless the plan says otherwise.
+// applyLatency is the longest time that the state machine takes to apply a batch, unless the plan says otherwise.
 const applyLatency = 500 * time.Microsecond
 
 func (s *server) duration(job engine.Job) time.Duration {

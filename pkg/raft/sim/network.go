@@ -134,7 +134,7 @@ func (n *network) arrive(from, to *server, life int, sent time.Duration, m proto
 	})
 }
 
-// connectionLost tells the node other that the process of s has ended, unless the link from s is cut.
+// connectionLost tells the node "other" that the process of s has ended, unless the link from s is cut.
 func (n *network) connectionLost(s, other *server) {
 	life := other.life
 	n.r.after(upTo(n.random(s, other), 2*time.Millisecond), func() {
@@ -146,7 +146,7 @@ func (n *network) connectionLost(s, other *server) {
 	})
 }
 
-// block cuts a link in one direction (by 1), or restores it (by -1).
+// block cuts a link in one direction if "by" is 1, or restores it if "by" is -1.
 func (n *network) block(from, to protocol.NodeID, by int) { n.cut[[2]protocol.NodeID{from, to}] += by }
 
 func (n *network) trace(d Delivery) {

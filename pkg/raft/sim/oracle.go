@@ -16,7 +16,7 @@ type oracle struct {
 	candidates  map[protocol.Term]protocol.NodeID // a node that started an election in this term
 	entries     map[protocol.Position]entryRecord
 	committed   []protocol.Entry // committed[i] is the entry with index i+1
-	commitTerms []protocol.Term  // term of the node that committed it first
+	commitTerms []protocol.Term  // commitTerms[i] is the term of the first node to commit committed[i]
 	directory   map[string]*promised
 	acks        map[ackKey]protocol.Index // highest index acknowledged to the leader of a term
 
@@ -199,7 +199,7 @@ func (o *oracle) votes(s *server, term protocol.Term, candidate protocol.NodeID)
 	w.voted = max(w.voted, term)
 }
 
-// acknowledges records that s has stored the log of the given term's leader up to index.
+// acknowledges notes that the log of s is durable up to index, and matches the log of this term's leader that far.
 func (o *oracle) acknowledges(s *server, term protocol.Term, index protocol.Index) {
 	key := ackKey{s.directory, term}
 	o.acks[key] = max(o.acks[key], index)

@@ -97,7 +97,7 @@ type Fault struct {
 	Kind   FaultKind
 	Target Target
 	Other  Target
-	Step   int    // Kill, Power: crash at the Step-th next disk change, at the latest after min(For, 300 ms); 0: at once
+	Step   int    // Kill, Power: number of disk changes until the crash, which waits at most min(For, 300 ms); 0: at once
 	Pick   uint64 // seed for the fault's other random choices
 }
 

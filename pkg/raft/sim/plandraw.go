@@ -108,8 +108,8 @@ var weights = []struct {
 
 // sequences are faults that find bugs together, one after another. Times count from the first one.
 var sequences = [][]Fault{
-	// An old leader with uncommitted entries returns just when the new leader, which has committed other entries, is isolated. The old
-	// leader must not win the election, even if its log is longer.
+	// An isolated leader has uncommitted entries, and a new leader commits others. The old one returns just as the new one is isolated. The
+	// old leader must not win the election, even if its log is longer.
 	{
 		{Kind: Isolate, Target: leading, For: 1800 * time.Millisecond},
 		{Kind: Isolate, Target: leading, At: 1790 * time.Millisecond, For: 2 * time.Second},

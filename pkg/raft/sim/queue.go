@@ -38,10 +38,10 @@ func (e *events) Pop() any {
 	return x
 }
 
-// after calls do when d has passed.
+// after calls the function "do" when d has passed.
 func (q *queue) after(d time.Duration, do func()) { q.at(q.now+max(0, d), do) }
 
-// at calls do at a time, or now if that has passed.
+// at schedules the function "do" for the time "due", or for now if that time has passed.
 func (q *queue) at(due time.Duration, do func()) {
 	q.count++
 	heap.Push(&q.events, &event{max(due, q.now), q.count, do})

@@ -13,7 +13,7 @@ func stream(seed uint64, purpose string, number uint64) *rand.Rand {
 	return rand.New(rand.NewPCG(seed, h.Sum64()^number*0x9e3779b97f4a7c15))
 }
 
-// upTo draws a duration up to most.
+// upTo draws a duration in [0, most].
 func upTo(r *rand.Rand, most time.Duration) time.Duration {
 	if most <= 0 {
 		return 0
@@ -21,7 +21,7 @@ func upTo(r *rand.Rand, most time.Duration) time.Duration {
 	return time.Duration(r.Int64N(int64(most) + 1))
 }
 
-// between draws a duration from least to most.
+// between draws a duration in [least, most].
 func between(r *rand.Rand, least, most time.Duration) time.Duration {
 	return least + upTo(r, most-least)
 }

@@ -115,8 +115,8 @@ func operationRank(failure *Failure, id uint64, changed bool) rank {
 	return noise
 }
 
-// contributesTo reports whether a reply that changed nothing itself counted towards next: an election win or a commit at the node that got
-// the reply.
+// contributesTo reports whether a reply with no immediate effect helped its receiver to win an election or to commit. "next" is the
+// receiver's next change.
 func (d Delivery) contributesTo(next Happening) bool {
 	c, ok := next.(Changed)
 	if !ok || !accepted(d.Body) {
@@ -148,7 +148,7 @@ func isDecisive(what Happening) bool {
 	return true
 }
 
-// entriesNamedBy reports whether a moment appended or committed an entry that the failure names. others is true if the failure names
+// entriesNamedBy reports whether a moment appended or committed an entry that the failure names. "others" is true if the failure names
 // entries and the moment concerns only different ones.
 func (m *moment) entriesNamedBy(failure *Failure) (named, others bool) {
 	others = len(failure.Indexes) > 0 && len(m.effects) > 0

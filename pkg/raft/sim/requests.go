@@ -9,7 +9,8 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// reply is a node's reply to a client. If elsewhere is true, the client should retry at another node: at leader, if set.
+// reply is a node's reply to a client. If "elsewhere" is true, the client should retry at the node in "leader", or at any node if that
+// field is empty.
 type reply struct {
 	answer    Answer
 	value     Value // the result of a Get

@@ -103,7 +103,7 @@ func (r *run) begin() {
 	r.faults.operate()
 }
 
-// advance runs events until done, until a check fails, or for d. It reports whether done became true.
+// advance runs events until done() is true, a check fails, or d has passed. It reports whether done() became true.
 func (r *run) advance(d time.Duration, done func() bool) bool {
 	for end := r.now + d; r.failure == nil && !done(); {
 		if !r.next(end) {

@@ -13,7 +13,7 @@ import (
 	"whitewater/pkg/raft/storage"
 )
 
-// server is one node: an engine over its storage and state machine, driven by events instead of goroutines. The method later schedules an
+// server is one node: an engine over its storage and state machine, driven by events instead of goroutines. The method "later" schedules an
 // event of the running process. The event is dropped if the process ends first.
 type server struct {
 	r     *run

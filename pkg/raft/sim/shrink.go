@@ -7,7 +7,7 @@ import (
 )
 
 // Shrink looks for the smallest plan that fails the same check: with the fewest faults, then requests, then nodes and
-// settings. The parameter runs limits the number of attempts. The result depends only on its arguments. progress gets a line for each pass
+// settings. "runs" limits the number of attempts. The result depends only on the arguments. "progress" gets a line for each pass
 // that helped; it may be nil. A plan that does not fail is returned unchanged.
 func Shrink(o Options, plan Plan, runs int, progress func(string)) (Plan, Report) {
 	o.Trace = nil

@@ -43,7 +43,7 @@ func (s *shrinker) dropRequests() {
 	})
 }
 
-// coarse limits drop to cutting a list into about this many pieces, until shrinker.fine is set.
+// coarse is roughly the maximum number of pieces into which shrinker.drop cuts a list while shrinker.fine is false.
 const coarse = 12
 
 // drop is delta debugging: it leaves out smaller and smaller pieces, the last first, until no element can be removed.
@@ -87,7 +87,7 @@ func (s *shrinker) dropNodes() {
 	}
 }
 
-// resized returns a plan for fewer nodes. Faults of missing nodes hit others.
+// resized returns a plan for fewer nodes. Faults that targeted a removed node move to a remaining node.
 func resized(p Plan, nodes, spares int) Plan {
 	before := p.Nodes
 	p.Nodes, p.Spares = nodes, spares

@@ -36,7 +36,7 @@ type Started struct{ protocol.State }
 // Stopped is the end of a node's process.
 type Stopped struct{ Reason string }
 
-// Asked is a client's request for an operation. Again: it repeats an earlier one.
+// Asked is a client's request for an operation. The field Again is true for a retry.
 type Asked struct {
 	Client int
 	Operation

@@ -17,7 +17,7 @@ type Backup struct {
 	sums  blockSums
 }
 
-// NewBackup returns a backup of the data that write produces. The parameter at gives its position and configuration. write is called once
+// NewBackup returns a backup of the data that "write" produces. "at" gives the backup's position and configuration. "write" is called once
 // now, to measure the data, and again by WriteTo. It must produce the same bytes each time.
 func NewBackup(at protocol.SnapshotMeta, write func(io.Writer) error) (*Backup, error) {
 	b := &Backup{meta: at, write: write}

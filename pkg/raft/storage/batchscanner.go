@@ -64,8 +64,8 @@ func readError(name string, offset int64, err error) error {
 	return fmt.Errorf("read %s at offset %d: %w", name, offset, err)
 }
 
-// findBatch searches for a whole batch that begins in [from.offset, size). If there is one after bytes that do not
-// verify, these bytes are damage and not a torn write.
+// findBatch searches for a whole batch that begins in [from.offset, size). Only the last batch can be torn. So if a whole batch follows
+// invalid bytes, those bytes are damage and not a torn write.
 func findBatch(h *handle, from place, size int64) (offset int64, found bool, err error) {
 	window := make([]byte, min(scanBuffer, max(size-from.offset, 0)))
 	for at := from; at.offset+batchHeadBytes+batchTailBytes <= size; {

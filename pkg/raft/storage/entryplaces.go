@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// placeDistance is the minimum distance in bytes between two remembered places in one segment. So a read scans little more than it
-// returns, and the places of 10 GB of log take about 1 MB of memory.
+// placeDistance is the minimum distance in bytes between two remembered places in one segment. With this value, a read skips few bytes to
+// reach its first entry, and the places of 10 GB of log take about 1 MB of memory.
 const placeDistance = 256 << 10
 
 // entryPlaces is a sparse index from log index to segment and offset. It tells ReadEntries where to start scanning.
@@ -26,7 +26,7 @@ type entryPlace struct {
 	offset  int64
 }
 
-// wrote notes a batch with entries. They replace all entries with index first or higher.
+// wrote adds the place of a batch whose entries begin at index "first". They replace any existing entries from that index on.
 func (p *entryPlaces) wrote(first protocol.Index, segment uint64, offset int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -45,7 +45,7 @@ func (p *entryPlaces) synced(log *termIndex, segment uint64, offset int64) {
 	p.log, p.end = log.clone(), entryPlace{segment: segment, offset: offset}
 }
 
-// dropped forgets the places in all segments numbered below first. Those segments are about to be removed.
+// dropped forgets the places in all segments numbered below "first". Those segments are about to be removed.
 func (p *entryPlaces) dropped(first uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

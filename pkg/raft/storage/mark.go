@@ -50,7 +50,7 @@ func parseMark(b []byte, d directoryID) (mark, bool) {
 }
 
 // readMark reads the mark file, which holds the mark and then the position of an applied entry. Each of the two is zero if it is missing
-// or invalid. The result found reports whether there was a valid mark.
+// or invalid. The result "found" reports whether there was a valid mark.
 func readMark(v *dataDir, d directoryID) (m mark, applied protocol.Position, found bool, err error) {
 	h, err := v.open(markName)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -29,9 +29,9 @@ func Restore(options Options, backup *BackupFile) (err error) {
 	return log.Persist(protocol.Persist{Number: 1, HardState: protocol.HardState{Term: at.Term}, Install: meta})
 }
 
-// BeginCluster makes this node the only member of a new cluster with the id cluster. It keeps the whole log, and appends the new
-// configuration in a new term; it returns that entry. The old cluster's nodes are rejected from then on. found is what Open
-// returned. Close the log afterwards: a node must read the directory anew.
+// BeginCluster makes this node the only member of a new cluster whose id is the argument "cluster". It keeps the whole log, and appends the
+// new configuration in a new term; it returns that entry. The old cluster's nodes are rejected from then on. "found" is what Open returned.
+// Close the log afterwards: a node must read the directory anew.
 //
 // The new id is durable before the new configuration. In the other order, a crash could leave a node that elects itself under the old
 // id. After a crash, call BeginCluster again.

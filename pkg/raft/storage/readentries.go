@@ -9,9 +9,9 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// ReadEntries returns durable entries starting at index first. It reads whole batches until it has size bytes of data, so the result can
-// exceed size by one batch. It returns no entries if the log ends before that index, and ErrCompacted if the log begins after it. It does
-// not wait for Persist.
+// ReadEntries returns durable entries starting at index "first". It reads whole batches until it has "size" bytes of data, so the result
+// can exceed that size by one batch. It returns no entries if the log ends before that index, and ErrCompacted if the log begins after it.
+// It does not wait for Persist.
 func (l *Log) ReadEntries(first protocol.Index, size int) ([]protocol.Entry, error) {
 	var tried entryPlace
 	for {
@@ -75,7 +75,7 @@ func (l *Log) scanSegment(r *entryReader, at place, end entryPlace) (err error) 
 	return nil
 }
 
-// entryReader collects the entries from next on that are in the log. The segments also have entries that were replaced later.
+// entryReader collects the log's entries, starting at index "next". It skips replaced entries, which the segments still contain.
 type entryReader struct {
 	log   termIndex
 	next  protocol.Index

@@ -16,7 +16,7 @@ type recovery struct {
 	directory directoryID
 	mark      mark
 
-	state  protocol.State // without the log until read returns
+	state  protocol.State // its log is filled in when recovery.read returns
 	log    recoveredLog
 	places *entryPlaces
 	base   base   // the newest base record
@@ -63,8 +63,8 @@ func (r *recovery) read() error {
 	return nil
 }
 
-// segments returns the numbers of the segments after the last gap. It fails if the mark names a segment after the last one. read uses
-// the base records to decide whether the earlier segments are needed.
+// segments returns the numbers of the segments after the last gap. It fails if the mark names a segment after the last one. recovery.read
+// uses the base records to decide whether the earlier segments are needed.
 func (r *recovery) segments() ([]uint64, error) {
 	names, err := r.dir.fs.ReadDir(r.dir.path(logDir))
 	if err != nil {

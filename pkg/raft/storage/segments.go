@@ -16,7 +16,7 @@ type closedSegment struct {
 // closedSegments are in order, without gaps in their numbers.
 type closedSegments []closedSegment
 
-// cut records that the entries from index on were replaced.
+// cut lowers closedSegment.live after the entries at or above index were replaced.
 func (c closedSegments) cut(index protocol.Index) {
 	for i := len(c) - 1; i >= 0 && c[i].live >= index; i-- {
 		c[i].live = index - 1

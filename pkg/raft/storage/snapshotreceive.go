@@ -13,8 +13,8 @@ import (
 // complete is true once the whole snapshot is durable and its checksum matches. Then Persist may install it. If the
 // checksum does not match, the next offset is 0.
 //
-// A chunk at offset 0 of another snapshot replaces the data received so far. Chunks that leave a gap, do not fit the snapshot's size, or
-// belong to a snapshot that is not newer than this node's are ignored.
+// A chunk at offset 0 of another snapshot replaces the data received so far. A chunk is ignored if it leaves a gap, does not fit the
+// snapshot's size, or belongs to a snapshot that is not newer than this node's.
 //
 // The error is ErrClosed, or one of the file system. After an error the snapshot must be sent again from 0, and the log
 // still works. ReceiveSnapshot does not block Persist.
@@ -52,7 +52,7 @@ func (l *Log) ReceiveSnapshot(meta protocol.SnapshotMeta, offset int64, data []b
 	return s.held(meta), false, err
 }
 
-// held returns the number of received bytes of a snapshot. The caller holds receive.
+// held returns the number of received bytes of a snapshot. The caller holds the lock s.receive.
 func (s *snapshots) held(meta protocol.SnapshotMeta) int64 {
 	if s.incoming == nil || s.wanted != meta {
 		return 0
@@ -103,7 +103,7 @@ func (s *snapshots) take(data []byte) (complete bool, err error) {
 	return true, nil
 }
 
-// dropIncoming removes a partly received snapshot. The caller holds receive.
+// dropIncoming removes a partly received snapshot. The caller holds the lock s.receive.
 func (s *snapshots) dropIncoming() {
 	if s.incoming != nil {
 		s.incoming.discard()
@@ -111,7 +111,7 @@ func (s *snapshots) dropIncoming() {
 	}
 }
 
-// checkInstall returns an error unless the snapshot was received completely. ignore is true if it is not newer than the
+// checkInstall returns an error unless the snapshot was received completely. "ignore" is true if the snapshot is not newer than the
 // newest usable one.
 func (s *snapshots) checkInstall(meta protocol.SnapshotMeta) (ignore bool, err error) {
 	switch err := s.checkNewer(meta.Index); {

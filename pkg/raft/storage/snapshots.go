@@ -158,7 +158,7 @@ func (s *snapshots) prune() {
 	}
 }
 
-// takeUnneeded removes the snapshots that are not needed from stored, and returns them. It keeps the two newest
+// takeUnneeded removes unneeded snapshots from s.stored, and returns them. It keeps the two newest
 // usable ones, the four newest that are not usable yet, and all that are being read.
 func (s *snapshots) takeUnneeded() []protocol.SnapshotMeta {
 	s.mu.Lock()
@@ -190,8 +190,8 @@ func (s *snapshots) takeUnneeded() []protocol.SnapshotMeta {
 	return unneeded
 }
 
-// SaveSnapshot stores a snapshot of this node's state (§7). The parameter at gives the position of the last applied entry and the
-// configuration. SaveSnapshot returns them with the size and checksum. write writes the data, in any number of pieces.
+// SaveSnapshot stores a snapshot of this node's state (§7). The parameter "at" gives the position of the last applied entry and the
+// configuration. SaveSnapshot returns them with the size and checksum. The function "write" produces the data, in any number of pieces.
 //
 // When SaveSnapshot returns, the snapshot is durable, and Persist may compact the log up to it. It does not block
 // Persist. A second call waits for the first. If this node already has a snapshot at the same or a higher index, SaveSnapshot returns the

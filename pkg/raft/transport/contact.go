@@ -22,7 +22,7 @@ var misconfigurations = []error{ErrNoAddress, ErrWrongCluster, ErrWrongReceiver}
 // errNoAnswer represents, in contact.logged, every error that is not a misconfiguration.
 var errNoAnswer = errors.New("no answer")
 
-// called is run after a call to a peer, with its result. It logs when the peer stops answering and when it answers again. If the
+// called handles the result of a call to a peer. It logs when the peer stops answering and when it answers again. If the
 // peer cannot be reached at its address and has another known address, later calls try the other address.
 func (t *Transport) called(to protocol.NodeID, err error) {
 	if errors.Is(err, wire.ErrClientClosed) || errors.Is(err, context.Canceled) {
@@ -91,7 +91,7 @@ func (t *Transport) tryNextAddressLocked(to protocol.NodeID, now time.Time, err 
 }
 
 // announced records the sender's address from a request, so that leaders and followers find a member that has moved. A sender that has
-// a member's id but not that member's data directory is a duplicate. announced ignores a duplicate's address, and logs a warning if
+// a member's id but not that member's data directory is a duplicate. This method ignores a duplicate's address, and logs a warning if
 // the duplicate keeps sending.
 func (t *Transport) announced(h *Header) {
 	t.mu.Lock()

@@ -111,7 +111,7 @@ func (c *callers) add(conn *wire.Conn, from protocol.NodeID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	select {
-	case <-conn.Done(): // remove has been called, or will be soon
+	case <-conn.Done(): // callers.remove has been called, or will be soon
 	default:
 		c.conns[conn] = from
 	}

@@ -59,7 +59,7 @@ func syncFolder(dir string) error {
 	return errors.Join(folder.Sync(), folder.Close())
 }
 
-// save writes the state that read returns, and syncs it. It calls read under the lock, so an older state never replaces a newer one.
+// save writes and syncs the state returned by read(). It calls read() under the lock, so an older state never replaces a newer one.
 func (d *disk) save(read func() (state, snapshot []byte)) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -4,8 +4,8 @@
 // Calls go to other processes over MessagePack-RPC, and what Raft saves is on the disk before the persister returns. Clients use a
 // key-value store through the part of raftnode's HTTP API (docs/http-api.md) that the harness needs.
 //
-// The process exits with an error if Raft breaks a rule of the lab. Raft must deliver commands in order and without gaps. An entry that it
-// delivers again must have the same command. A snapshot must end at its SnapshotIndex.
+// The process exits with an error if Raft breaks a rule of the lab. Raft must deliver commands in order and without gaps. If Raft delivers
+// an entry twice, the command must be the same. A snapshot must end at its SnapshotIndex.
 //
 // The package is compiled on the machine of the user, with the standard library, pkg/wire and nothing else.
 package node

@@ -3,7 +3,7 @@ package node
 import "reflect"
 
 // checkSendable ends the process if a message contains a value whose type would change in transit. MessagePack loses the Go type of a value
-// in an interface, so only simple types are allowed there. This package's commands are strings, but a Raft may add its own entries.
+// in an interface, so only simple types are allowed there. This package's commands are strings, but the lab's Raft may add its own entries.
 func checkSendable(method string, args any) {
 	eachInterface(reflect.ValueOf(args), func(field reflect.Value) {
 		switch value := field.Interface().(type) {

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 )
 
-// service applies what Raft delivers, and answers the requests that wait for it.
+// service applies the commands and snapshots that Raft delivers. It answers each request once the request's command is applied.
 type service struct {
 	raft      Raft
 	log       *events
@@ -22,7 +22,7 @@ type service struct {
 	snapshotted int            // index of the last entry in the newest snapshot
 	sums        map[int]uint32 // checksum of each entry applied since that snapshot, by index
 
-	mu      sync.Mutex // guards waiting, and is never held during a call of Raft
+	mu      sync.Mutex // guards the map below; never held during a call into Raft
 	waiting map[string]chan result
 }
 
@@ -125,7 +125,8 @@ func (s *service) answer(id string, r result) {
 	}
 }
 
-// propose gives a command to Raft and returns its result once it is applied. leads is false if Raft does not accept it.
+// propose gives a command to Raft and returns its result once it is applied. "leads" is false if Raft rejects the command because this node
+// is not the leader.
 func (s *service) propose(ctx context.Context, c command) (r result, term int, leads bool, err error) {
 	c.ID = fmt.Sprintf("%s-%s-%d", s.name, s.log.inc, s.requests.Add(1))
 	applied := make(chan result, 1)

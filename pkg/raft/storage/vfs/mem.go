@@ -36,8 +36,8 @@ type Step struct {
 // Mem is a file system in memory that can simulate faults and crashes. A new Mem has only the directory "/".
 type Mem struct {
 	// Fault, unless nil, is called before each change that would succeed. Calls are never concurrent. If it returns an error, the
-	// change fails. A failed write still writes its first keep bytes. io.ErrShortWrite makes a write short without an error. Fault may
-	// call Crash and methods that read. The only changes that it may make are Put and Drop.
+	// change fails. A failed write still writes its first "keep" bytes. If Fault returns io.ErrShortWrite, the write is short but reports
+	// no error. Fault may call Crash and methods that read. The only changes that it may make are Put and Drop.
 	Fault func(Step) (keep int, err error)
 	// ReadFault, unless nil, is called before each ReadAt, possibly concurrently. It may call what Fault may call.
 	ReadFault func(name string, offset int64) error
@@ -62,7 +62,7 @@ func newMemDir(durable bool) *memDir {
 	return &memDir{durable: durable, names: map[string]*memFile{}, synced: map[string]*memFile{}}
 }
 
-// naming is one change of a directory: file gets the name in add, and the name in remove is deleted. Either name may be empty.
+// naming is one change of a directory: file gets the name in "add", and the name in "remove" is deleted. Either name may be empty.
 type naming struct {
 	file        *memFile
 	add, remove string
@@ -89,7 +89,7 @@ func NewMem() *Mem {
 	return &Mem{dirs: map[string]*memDir{"/": newMemDir(true)}, locked: map[string]bool{}}
 }
 
-// fault calls Fault. The caller holds changing, and not mu.
+// fault calls Fault. The caller holds the lock m.changing, but not m.mu.
 func (m *Mem) fault(s Step) (keep int, err error) {
 	if m.Fault == nil {
 		return 0, nil

@@ -44,6 +44,7 @@ func scanAll(r io.Reader) (frames []Frame, err error) {
 			return nil, errors.New("ParseFrame and the scanner differ: " + diff)
 		}
 		frames = append(frames, g)
+		s.Ready() // must not change what Next returns
 	}
 }
 

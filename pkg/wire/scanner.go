@@ -69,6 +69,7 @@ func (s *Scanner) Ready() bool {
 		return false
 	}
 	done, err := s.walker.walk(held, s.limits)
+	s.err = err // Next must return this error, and the walker reports it only once
 	return done && err == nil
 }
 

@@ -289,3 +289,17 @@ func TestUint_EveryForm(t *testing.T) {
 		}
 	}
 }
+
+func TestScanner_ReadyKeepsTheLimit(t *testing.T) {
+	tooLarge := "940000a178 91 c4c8" + strings.Repeat("00", 200) // the last value of this frame exceeds the limit
+	s := NewScanner(bytes.NewReader(unhex(t, "940000a178 91 00"+tooLarge)), Limits{MaxFrameBytes: 128})
+	if _, err := s.Next(); err != nil {
+		t.Fatal(err)
+	}
+	if s.Ready() {
+		t.Error("a frame that is too large is ready")
+	}
+	if _, err := s.Next(); !errors.Is(err, ErrFrameTooLarge) {
+		t.Errorf("got %v, want ErrFrameTooLarge", err)
+	}
+}

@@ -110,7 +110,7 @@ func (s Selector) pick(p pool) ([]string, error) {
 }
 
 func (it item) pick(p pool) ([]string, error) {
-	excluded := slices.Clone(p.taken)
+	var excluded []string
 	for _, name := range it.not {
 		found, err := p.named(name)
 		if err != nil {
@@ -118,7 +118,8 @@ func (it item) pick(p pool) ([]string, error) {
 		}
 		excluded = append(excluded, found...)
 	}
-	possible := slices.DeleteFunc(slices.Clone(p.eligible), func(n string) bool { return slices.Contains(excluded, n) })
+	isExcluded := func(n string) bool { return slices.Contains(excluded, n) }
+	possible := slices.DeleteFunc(slices.Clone(p.eligible), func(n string) bool { return isExcluded(n) || slices.Contains(p.taken, n) })
 	if it.target == targetAll || it.target == targetAny || it.target == targetRest {
 		return p.draw(possible, it.count)
 	}
@@ -139,7 +140,8 @@ func (it item) pick(p pool) ([]string, error) {
 	case targetMajority:
 		return p.draw(possible, len(p.voters)/2+1)
 	}
-	return p.named(it.target)
+	named, err := p.named(it.target)
+	return slices.DeleteFunc(slices.Clone(named), isExcluded), err
 }
 
 // named returns the nodes that a name stands for: leader, a node, or a name from an earlier step.

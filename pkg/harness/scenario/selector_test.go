@@ -37,6 +37,7 @@ func TestSelector_Fixed(t *testing.T) {
 		"any not leader not n1": "n3 n4 n5",
 		"followers":             "n1 n3 n4 n5",
 		"[L1, Pair, n4]":        "n2 n4 n5",
+		"Pair not n4":           "n5",
 		"followers not Pair":    "n1 n3",
 		"rest":                  "n1 n2 n3 n4 n5",
 	} {

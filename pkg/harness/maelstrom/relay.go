@@ -112,6 +112,8 @@ func (r *relay) run(ctx context.Context, cancel context.CancelCauseFunc, listene
 		r.peers[node] = p
 		part(p.send)
 	}
+	// Queue "init" before anything else can be queued, because a program expects it as its first message.
+	r.program.put(ctx, r.request(map[string]any{"type": "init", "msg_id": 1, "node_id": r.options.ID, "node_ids": r.nodes}))
 	part(func(ctx context.Context) error { return r.accept(ctx, listener, &wg) })
 	part(r.fromHub)
 	part(r.program.feed)
@@ -131,28 +133,39 @@ func (r *relay) run(ctx context.Context, cancel context.CancelCauseFunc, listene
 	return err
 }
 
-// start sends the program its first messages and then prints that the node is ready.
+// request returns a message from the relay to its program.
+func (r *relay) request(body map[string]any) Message {
+	return newMessage(relayClient, r.options.ID, body)
+}
+
+// start waits for the answer to "init", sends the topology if the program needs it, and then prints that the node is ready.
 func (r *relay) start(ctx context.Context) error {
-	first := []map[string]any{{"type": "init", "node_id": r.options.ID, "node_ids": r.nodes}}
-	if r.options.Topology {
-		first = append(first, map[string]any{"type": "topology", "topology": Grid(r.nodes)})
+	if err := r.awaitAnswer(ctx, "init"); err != nil {
+		return err
 	}
-	for i, body := range first {
-		body["msg_id"] = i + 1
-		r.program.put(ctx, newMessage(relayClient, r.options.ID, body))
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(AnswerTime):
-			return fmt.Errorf("it did not answer %s within %v", body["type"], AnswerTime)
-		case answer := <-r.answers:
-			if want := body["type"].(string) + "_ok"; answer.header().Type != want {
-				return fmt.Errorf("it answered %s with %s: the answer must have the type %s", body["type"], answer.Body, want)
-			}
+	if r.options.Topology {
+		r.program.put(ctx, r.request(map[string]any{"type": "topology", "msg_id": 2, "topology": Grid(r.nodes)}))
+		if err := r.awaitAnswer(ctx, "topology"); err != nil {
+			return err
 		}
 	}
 	_, err := fmt.Fprintln(r.options.Stdout, Ready)
 	return err
+}
+
+// awaitAnswer waits until the program has answered a request of the relay.
+func (r *relay) awaitAnswer(ctx context.Context, requestType string) error {
+	select {
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	case <-time.After(AnswerTime):
+		return fmt.Errorf("it did not answer %s within %v", requestType, AnswerTime)
+	case answer := <-r.answers:
+		if want := requestType + "_ok"; answer.header().Type != want {
+			return fmt.Errorf("it answered %s with %s: the answer must have the type %s", requestType, answer.Body, want)
+		}
+		return nil
+	}
 }
 
 // clientName matches the name of any client, whether or not it is still connected.

@@ -28,7 +28,7 @@ func (s *State) judge() {
 	case leader != "":
 		s.Tone, s.Headline = Degraded, fmt.Sprintf("%s, but %s leads and clients can write.", firstClause(s.Problems[0].Text), leader)
 	case len(working) < need:
-		s.Tone, s.Headline = Bad, fmt.Sprintf("Clients cannot write: %d of %d nodes must work, and only %s.", need, len(voters), only(working))
+		s.Tone, s.Headline = Bad, fmt.Sprintf("Clients cannot write: %d of %d nodes must work, and %s.", need, len(voters), only(working))
 	case !s.canElect(working, need):
 		s.Tone, s.Headline = Bad, "Clients cannot write: no node reaches a majority, so none can lead."
 	case s.claimant() != "":
@@ -43,9 +43,9 @@ func only(working []string) string {
 	case 0:
 		return "none does"
 	case 1:
-		return working[0] + " does"
+		return "only " + working[0] + " does"
 	}
-	return list(working) + " do"
+	return "only " + list(working) + " do"
 }
 
 // voters returns the members according to the node with the highest commit index, or all nodes if none has reported members.

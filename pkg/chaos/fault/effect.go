@@ -21,7 +21,7 @@ type Wait struct {
 func (e *Effect) Add(d *Decision) (lost bool) {
 	switch d.Fault.Type {
 	case Drop, Error:
-		e.drop(d)
+		e.Lost, e.By = d.Fault.Type, d.Fault.Name
 		return true
 	case Delay:
 		e.delay(d)

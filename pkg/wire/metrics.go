@@ -49,8 +49,8 @@ type ServerMetrics struct {
 	// code is ok, error, too_large (the reply) or malformed (the arguments).
 	Begun    func(method string)
 	Answered func(method, code string, took time.Duration)
-	// Rejected is called when a connection is closed because it received something other than a request within the
-	// limits. code is too_large or malformed.
+	// Rejected is called when the server closes a connection because of a bad frame. code is too_large if the frame exceeds a limit,
+	// or malformed if it is not a valid request. Malformed arguments are reported to Answered instead.
 	Rejected func(code string)
 }
 

@@ -11,7 +11,7 @@ type Stream struct {
 }
 
 // NewStream returns a stream that calls next() to get each event and its id. Calling stop() must make next() return an error. LastID
-// initially returns the last argument.
+// returns `after` until Next has returned an event.
 func NewStream(next func() (Event, string, error), stop func(), after string) *Stream {
 	return &Stream{next: next, stop: stop, lastID: after}
 }

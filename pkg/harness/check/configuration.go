@@ -179,8 +179,8 @@ func (c configuration) leadsTo(next configuration) bool {
 	return c.begins(next)
 }
 
-// begins reports whether next begins a change of c, which must have no change under way. A voter stays or starts to leave. Any
-// other node becomes a learner, starts to join, or is removed.
+// begins reports whether next is a valid first step of a membership change from c. No change may be under way in c. Each voter of c must
+// be a voter or leaving in next. Every other node must be a learner, joining or absent in next.
 func (c configuration) begins(next configuration) bool {
 	for _, m := range c.members {
 		if now := next.suffrage(m.ID); m.Suffrage == observe.Voter && now != observe.Voter && now != observe.Leaving {

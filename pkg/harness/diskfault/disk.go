@@ -26,7 +26,7 @@ type Disk struct {
 	names      []nameChange       // name changes that are not durable, in order
 	links      int                // number of hard links created in Disk.kept so far
 	unobserved string             // why some operations were not observed; "": all were
-	redirect   map[uint16]uint16  // new destination port, by original port
+	redirect   map[uint16]uint16  // for the program's TCP connections: maps a destination port to its replacement (see Redirect)
 }
 
 // New returns a healthy disk for a data directory, which need not exist yet. What is in it counts as durable.

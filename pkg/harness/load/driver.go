@@ -32,7 +32,7 @@ type Reply struct {
 	Final bool
 	// Prepared means that the attempt has only prepared the operation, for example by opening a session.
 	Prepared bool
-	// Local means that the client was not ready, so that the attempt says nothing about the system.
+	// Local means that the attempt failed in the client, before any node was called: the client's program did not start or was not ready.
 	Local bool
 	// Invalid means that a response breaks the rules of the system's own protocol. Err says how.
 	Invalid bool

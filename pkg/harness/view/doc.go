@@ -11,7 +11,7 @@
 //
 //	run.go         the types
 //	read.go        reads a folder
-//	clock.go       converts times
+//	clock.go       converts the wall times in logs to times of the run
 //	nodes.go       roles, indexes and milestones of each node
 //	operations.go  what the clients did
 //	messages.go    messages between the nodes

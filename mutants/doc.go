@@ -3,7 +3,7 @@
 // Each text file in this folder is one bug, named after the file. It says what goes wrong and which real systems had the
 // bug. The changes that plant it follow, in the form of a diff:
 //
-//	--- pkg/raft/protocol/election.go
+//	--- pkg/raft/protocol/vote.go
 //	- n.hard.VotedFor != from {
 //	+ n.hard.VotedFor != from && !mutants.Is("vote-twice") {
 //

@@ -15,8 +15,8 @@ func (w *Witness) Collector() prometheus.Collector {
 		ignored:    desc("ignored_total", "Messages of the service Raft that were not judged.", "reason"),
 		violations: desc("violations_total", "Messages that broke a rule.", "rule"),
 		heartbeats: desc("heartbeats_total", "Heartbeats (AppendEntries without entries) received from their sender.", "link"),
-		windows:    desc("heartbeat_windows_total", "Seconds, each ending with a heartbeat: judged, or excluded because the proxy was suspended or did not read.", "link", "result"),
-		most:       desc("heartbeats_per_second_max", "Most heartbeats in any second that was judged; counts to 11.", "link"),
+		windows:    desc("heartbeat_windows_total", "One-second windows that end with a heartbeat. A window is excluded if the proxy was suspended or did not read.", "link", "result"),
+		most:       desc("heartbeats_per_second_max", "Most heartbeats in any judged one-second window, capped at 11.", "link"),
 		compared:   desc("entries_compared_total", "Log entries compared with an earlier message that had the same index and term."),
 		skipped:    desc("not_compared_total", "Messages or entries that could not be compared, because the witness no longer knew the earlier ones.", "what"),
 	}

@@ -262,7 +262,7 @@ func (r *runner) serveReport(w http.ResponseWriter, request *http.Request) {
 	path := r.reports[request.PathValue("secret")]
 	r.mu.Unlock()
 	if path == "" {
-		fail(w, refuse(http.StatusNotFound, "this link is unknown, or older than the cluster's last start: use harness open to see the report"))
+		fail(w, refuse(http.StatusNotFound, "this link is unknown, or older than the cluster's last start: open report.html in the folder of the run"))
 		return
 	}
 	w.Header().Set("Content-Security-Policy", reportPolicy)

@@ -43,7 +43,7 @@ const steps = [
     text: "An entry of an old term can be on a majority of the nodes and still be replaced. Figure 8 of the Raft paper shows how. So a new leader first writes an empty entry of its own term. Once that one is committed, everything before it is safe. To see it, we stop the clients and change the leader.",
     who: follower,
     act: (id) => [`Stop the clients and make ${id} the leader`, [{ do: "stop-load" }, { do: "transfer", node: id }]],
-    look: () => "The number after “committed” has grown by one, although no client writes: this is the empty entry. The command “harness run figure-8” shows the danger itself, on another cluster.",
+    look: () => "The number after “committed” has grown by one, although no client writes: this is the empty entry. The scenario “figure-8” shows the danger itself, on another cluster.",
     undo: () => ["Start the clients", [{ do: "start-load" }], "The clients write again."],
   },
   {

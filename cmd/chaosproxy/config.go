@@ -85,7 +85,7 @@ func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 		flags.IntVar(to, name, value, usage)
 		check(name, "a whole number of at least 1", func() bool { return *to >= 1 })
 	}
-	flags.StringVar(&c.listen, "listen", "127.0.0.1:8474", "address of the control API and /metrics; port 0 takes a free port, without a host it is loopback")
+	flags.StringVar(&c.listen, "listen", "127.0.0.1:8474", "address of the control API and /metrics; port 0 takes a free port; an empty host means loopback")
 	check("listen", "host:port; 0.0.0.0 is every interface", c.listenOn)
 	c.toxiproxy.add(flags, check)
 	c.access.addFlags(flags, check)
@@ -103,7 +103,7 @@ func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 	positive(&c.limits.MaxFrameBytes, "max-frame-bytes", 16<<20, "maximum bytes of a frame on a msgpack-rpc link")
 	positive(&c.limits.MaxConnections, "max-connections", 4096, "maximum number of open connections per link; further ones are reset")
 	positive(&c.limits.MaxBufferedBytes, "max-buffered-bytes", 64<<20, "maximum bytes that faults hold back, per connection and direction; at this limit the proxy stops reading")
-	positive(&c.limits.MaxBufferedTotal, "max-buffered-total", 512<<20, "maximum bytes that faults hold back, of all connections; at this limit the proxy stops reading from connections with more than 1 MiB")
+	positive(&c.limits.MaxBufferedTotal, "max-buffered-total", 512<<20, "maximum bytes that faults hold back across all connections; at this limit the proxy stops reading from connections with more than 1 MiB")
 	c.records.addFlags(flags)
 	completion.Choices(flags, "log-level", "debug", "info", "warn", "error")
 	completion.Choices(flags, "log-format", "text", "json")

@@ -74,7 +74,8 @@ func ask(cmd *cobra.Command, dir string, a console.Action) error {
 	return err
 }
 
-// withDir returns a command that acts on the cluster in dir, an absolute path.
+// withDir returns the command line that a user types to run "command" on the cluster in dir. It adds --dir unless dir is the default
+// folder. dir must be an absolute path.
 func withDir(command, dir string) string {
 	if standard, err := filepath.Abs(defaultUpDir); err == nil && dir == standard {
 		return program() + " " + command

@@ -103,7 +103,7 @@ func parseSize(text string) (int, error) {
 			return n * u.bytes, err
 		}
 	}
-	panic("the last unit fits every text")
+	panic("unreachable: the empty suffix of the last unit always matches")
 }
 
 func formatSize(n int) string {

@@ -23,7 +23,7 @@ func newServerMetrics(r prometheus.Registerer) serverMetrics {
 		apiRequests:    counter("chaosproxy_api_requests_total", "Requests to the control API by class of status code.", "code"),
 		triggerMatches: counter("chaosproxy_trigger_matches_total", "Messages that matched a trigger: received ones or, with phase after, delivered ones.", "trigger"),
 		triggerFired:   counter("chaosproxy_trigger_fired_total", "Firings of a trigger, also those whose changes were rejected.", "trigger"),
-		unknownCallers: counter("chaosproxy_unknown_callers_total", "Connections to an address with several links whose process has none of its own there.", "result"),
+		unknownCallers: counter("chaosproxy_unknown_callers_total", "Connections to a shared address from a process that is not the source of any link there.", "result"),
 	}
 	for _, class := range []string{"2xx", "4xx", "5xx"} {
 		m.apiRequests.WithLabelValues(class)

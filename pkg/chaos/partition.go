@@ -88,7 +88,7 @@ func (p Partition) validateShape() error {
 		}
 	case ShapeRing:
 		if len(p.Groups) > 0 {
-			return errors.New(`groups: a ring has "nodes", in their order on the ring`)
+			return errors.New(`groups: a ring takes "nodes" instead; list them in ring order`)
 		}
 		return nil
 	default:
@@ -111,7 +111,7 @@ func (p Partition) validateOneWay() error {
 	case p.Shape != ShapeGroups:
 		return fmt.Errorf("direction %q: a %s cuts both ways", DirectionOneWay, p.Shape)
 	case len(p.Groups) != 2:
-		return fmt.Errorf("groups: direction %q is between exactly two, the first cannot reach the second", DirectionOneWay)
+		return fmt.Errorf("groups: direction %q needs exactly two groups; the first cannot reach the second", DirectionOneWay)
 	case p.OneWay == "":
 		return ErrMissingField.more(": one_way (%q: no call gets through; %q: no packet does, replies included)", OneWayCall, OneWayPackets)
 	case p.OneWay != OneWayCall && p.OneWay != OneWayPackets:

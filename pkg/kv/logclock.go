@@ -21,7 +21,8 @@ const (
 	maxLead  = time.Second // when a command is applied, the clock may be at most this far ahead of the command's timestamp
 )
 
-// applied takes ms, the timestamp of the last applied command, and moves the clock into the range from ms to ms plus maxLead.
+// applied records ms as the timestamp of the last applied command. If the clock is behind ms, it moves forward to ms. If it is more than
+// maxLead ahead of ms, it moves back until it is maxLead ahead.
 // Setting the clock to exactly ms would turn it back by the time the commit took, because a command is stamped when it is proposed.
 func (c *logClock) applied(ms uint64) {
 	c.mu.Lock()
@@ -36,8 +37,8 @@ func (c *logClock) applied(ms uint64) {
 	c.last = ms
 	age := now.Sub(c.setAt)
 	lead := c.reading.Add(age).Sub(timestamp)
-	// Keep setAt recent on followers too. c.next corrects the clock by up to a tenth of the time since setAt, so an old setAt would
-	// allow a jump when this node becomes the leader.
+	// The case age > maxLead only refreshes setAt, which would otherwise grow old on a follower. If that follower became the leader, its
+	// clock could jump, because c.next corrects the clock by up to a tenth of the time since setAt.
 	if lead < 0 || lead > maxLead || age > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}

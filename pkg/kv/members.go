@@ -134,7 +134,7 @@ func (s *Service) change(w http.ResponseWriter, r *http.Request, change protocol
 // changeInProgress tells the user when the current membership change will finish, or how to cancel it.
 func changeInProgress(c protocol.Configuration) string {
 	if c.Joint {
-		return "it ends when majorities of the old and of the new members have it: " + c.String()
+		return "wait until majorities of both the old and the new voters have stored the change: " + c.String()
 	}
 	return "to cancel it, DELETE /v1/members/ID of a member that is joining: " + c.String()
 }

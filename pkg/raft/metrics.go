@@ -62,7 +62,7 @@ func (s *stats) initHistograms() {
 	s.batchEntries = counts("raft_append_batch_entries", "Entries per AppendEntries, without heartbeats.", 1, 4, 7)
 	s.batchBytes = counts("raft_append_batch_bytes", "Bytes of data per AppendEntries, without heartbeats.", 64, 8, 8)
 	s.lateness = prometheus.NewHistogramVec(prometheus.HistogramOpts{
-		Name: "raft_timer_lateness_seconds", Help: "Delay between the time of a timer and its handling.", Buckets: LatencyBuckets(),
+		Name: "raft_timer_lateness_seconds", Help: "How late the node handled an expired timer.", Buckets: LatencyBuckets(),
 	}, []string{"timer"})
 	for _, timer := range timers {
 		s.lateness.WithLabelValues(timer)
@@ -123,11 +123,11 @@ var collected = []struct {
 	{"raft_quorum_contact_age_seconds", "On the leader, time since a majority last replied; 0 on other nodes.", nil},
 	{"raft_heartbeats_sent_total", "Heartbeats (AppendEntries without entries) sent.", []string{"peer"}},
 	{"raft_heartbeats_per_second_max", "Most heartbeats to the peer within one second since the start.", []string{"peer"}},
-	{"raft_heartbeats_suppressed_total", "Heartbeats that waited for the next one because of the limit.", []string{"peer"}},
+	{"raft_heartbeats_suppressed_total", "Commit index updates to the peer delayed by the limits on heartbeats.", []string{"peer"}},
 	{"raft_heartbeats_received_total", "Heartbeats received.", nil},
 	{"raft_append_entries_sent_total", "AppendEntries with entries sent.", []string{"peer"}},
 	{"raft_append_entries_replies_total", "Results of AppendEntries, including heartbeats.", []string{"peer", "result"}},
-	{"raft_append_entries_received_total", "AppendEntries received, including heartbeats, by the reply.", []string{"result"}},
+	{"raft_append_entries_received_total", "AppendEntries received, including heartbeats, by result.", []string{"result"}},
 	{"raft_entries_sent_total", "Entries sent, including repeated ones.", []string{"peer"}},
 	{"raft_entry_bytes_sent_total", "Bytes of entries' data sent, including repeated ones.", []string{"peer"}},
 	{"raft_peer_match_index", "On the leader, the highest index at which the peer's log is known to match.", []string{"peer"}},
@@ -140,7 +140,7 @@ var collected = []struct {
 	{"raft_applied_entries_total", "Entries applied.", []string{"type"}},
 	{"raft_reads_total", "Linearizable reads.", []string{"mode", "result"}},
 	{"raft_queue_length", "Items in the queue.", []string{"queue"}},
-	{"raft_queue_capacity", "Limit of the queue; 0: none of its own.", []string{"queue"}},
+	{"raft_queue_capacity", "Maximum queue length; 0 if the queue has no limit of its own.", []string{"queue"}},
 	{"raft_busy_seconds_total", "Time that a goroutine worked, or that callers waited for the lock.", []string{"loop"}},
 	{"raft_node_info", "The node's name.", []string{"node_id"}},
 }

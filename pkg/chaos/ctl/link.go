@@ -102,7 +102,7 @@ func inspect(ctx context.Context, s *session, args []string) error {
 
 func setupCreate(flags *pflag.FlagSet) action {
 	var p chaos.Proxy
-	flags.StringVarP(&p.Listen, "listen", "l", "127.0.0.1:0", "address to listen on; port 0 takes a free port, without a host it is loopback")
+	flags.StringVarP(&p.Listen, "listen", "l", "127.0.0.1:0", "address to listen on; port 0 takes a free port; an empty host means loopback")
 	flags.StringVarP(&p.Upstream, "upstream", "u", "", "address to connect to; port 0 means that it is not known yet")
 	flags.StringVar(&p.Protocol, "protocol", "", "empty for bytes, or "+chaos.ProtocolMsgpackRPC)
 	flags.StringVar(&p.Source, "source", "", "the node that calls through the link")

@@ -47,7 +47,7 @@ func NewHub(limits Limits, r prometheus.Registerer) *Hub {
 	h := &Hub{
 		run: rand.Text()[:8], limits: limits, subs: make(map[*Subscription]struct{}),
 		streams: prometheus.NewGauge(prometheus.GaugeOpts{Name: "chaosproxy_event_streams", Help: "Readers of the event stream."}),
-		losses:  prometheus.NewCounter(prometheus.CounterOpts{Name: "chaosproxy_events_lost_total", Help: "Events that a reader of the event stream was too slow for."}),
+		losses:  prometheus.NewCounter(prometheus.CounterOpts{Name: "chaosproxy_events_lost_total", Help: "Events lost because a reader of the event stream was too slow."}),
 	}
 	h.rare.most, h.frequent.most = limits.MaxKept, limits.MaxKept
 	r.MustRegister(h.streams, h.losses)

@@ -38,7 +38,7 @@ func (s *Stream) All() iter.Seq2[Event, error] {
 	}
 }
 
-// LastID returns the id of the last event that Next returned, for Filter.After.
+// LastID returns the id of the last event that Next returned. To resume after that event in a new stream, set Filter.After to this id.
 func (s *Stream) LastID() string { return s.lastID }
 
 // Close ends the stream, even while Next waits. It may be called more than once.

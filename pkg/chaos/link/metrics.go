@@ -58,10 +58,10 @@ func newVectors(r prometheus.Registerer) *vectors {
 		frames:         counter("chaosproxy_frames_total", "Frames fully received from their sender, before any fault.", "link", "kind", "method"),
 		watched:        counter("chaosproxy_watch_frames_total", "Frames fully received from their sender, before any fault, that match a watch.", "link", "watch"),
 		affected:       counter("chaosproxy_frames_affected_total", "Frames that a message fault or a partition changed, delayed or lost.", "link", "kind", "action"),
-		matched:        counter("chaosproxy_faults_matched_total", "Times that a fault of this type took effect: frames, or connections for toxics and refusals, or for a black hole on a byte link.", "link", "fault"),
+		matched:        counter("chaosproxy_faults_matched_total", "Times that a fault of this type took effect. Counts connections for toxics, refusals and black holes on byte links, and frames otherwise.", "link", "fault"),
 		protocolErrors: counter("chaosproxy_protocol_errors_total", "Connections of a msgpack-rpc link closed because of a bad frame.", "link"),
-		delay:          histogram("chaosproxy_injected_delay_seconds", "From a frame's receipt to its forwarding, of frames delayed by a message fault."),
-		forward:        histogram("chaosproxy_forward_duration_seconds", "From a frame's receipt to the end of its writing, of frames without a fault."),
+		delay:          histogram("chaosproxy_injected_delay_seconds", "Time from receiving a frame to forwarding it, for frames delayed by a message fault."),
+		forward:        histogram("chaosproxy_forward_duration_seconds", "Time from receiving a frame until it is fully written, for frames without a fault."),
 	}
 }
 

@@ -59,7 +59,7 @@ func (c *calls) Visit(node *ast.Node) {
 	}
 	condition, ok := call.Arguments[len(call.Arguments)-1].(*ast.PredicateNode)
 	if ok && ast.Find(condition.Node, isCondition) != nil {
-		c.err = fmt.Errorf("%s(…) has a function with a condition inside its own condition: use only one", call.Name)
+		c.err = fmt.Errorf("%s(…) contains another function that takes a condition: use only one", call.Name)
 	}
 	if ok || call.Name == "len" {
 		call.Arguments[0] = &ast.BinaryNode{Operator: "??", Left: call.Arguments[0], Right: &ast.ArrayNode{}}

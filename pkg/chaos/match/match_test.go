@@ -118,7 +118,7 @@ func TestCompile_Refuses(t *testing.T) {
 		`3 > "a"`:                      "character 3: invalid operation: > (mismatched types int and string)",
 		"lne(Entries) > 0":             "there is no function lne",
 		"Map.frob() == 1":              "there is no function Map.frob",
-		"any(Nested, any(#, # == 3))":  "any(…) has a function with a condition inside its own condition",
+		"any(Nested, any(#, # == 3))":  "any(…) contains another function that takes a condition",
 		strings.Repeat(" ", maxText+1): "it has 1025 bytes, at most 1024",
 	} {
 		p, err := Compile(text)

@@ -34,7 +34,7 @@ func Read(from io.Reader) (*Record, error) {
 		text, err := readLine(lines)
 		switch {
 		case errors.Is(err, io.EOF) && number == 1:
-			return nil, errors.New("line 1: it is missing: --record did not write this file")
+			return nil, errors.New("line 1 is missing: --record did not write this file")
 		case errors.Is(err, io.EOF):
 			r.torn = len(text) > 0
 			return r, nil

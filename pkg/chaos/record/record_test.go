@@ -175,7 +175,7 @@ func TestRead_Refusals(t *testing.T) {
 	text, _ := newRecord(t, 3)
 	lines := strings.SplitAfter(text, "\n")
 	for _, c := range []struct{ text, want string }{
-		{"", "line 1: it is missing"},
+		{"", "line 1 is missing"},
 		{"{}\n", "line 1: --record did not write this file"},
 		{"hello\n", "line 1: --record did not write this file"},
 		{strings.Replace(text, `"record":1`, `"record":2`, 1), "version 2"},

@@ -51,7 +51,7 @@ func (n *recovery) firstEntry(p process, e observe.Event) {
 	installed := compacted > n.log.committed && n.applied.elsewhere(e.Node, compacted, e.Mono)
 	switch {
 	case compacted < n.compacted:
-		n.failEvent(e, "%s restarted with a log that begins with entry %d, but on its disk the log had already begun with entry %d",
+		n.failEvent(e, "%s restarted with a log that begins with entry %d, but it had already removed the entries before %d from its disk",
 			e.Node, compacted+1, n.compacted+1)
 	case compacted > n.log.compacted && !own && !installed:
 		n.failEvent(e, "%s restarted with a log that begins with entry %d; before, it began with entry %d, and no snapshot explains why the entries between are gone",

@@ -86,7 +86,7 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 		m.fail(a.mono, a.node, "entry %d of term %d has checksum %08x on %s (%s), but %08x on %s (%s)",
 			index, p.term, a.entry.Checksum(), a.node, a.source, first.entry.Checksum(), first.node, first.source)
 	case !first.before.matches(a.before):
-		m.fail(a.mono, a.node, "before entry %d of term %d there is an entry of %v on %s (%s), but one of %v on %s (%s)",
+		m.fail(a.mono, a.node, "the entry before entry %d of term %d has %v on %s (%s), but %v on %s (%s)",
 			index, p.term, a.before, a.node, a.source, first.before, first.node, first.source)
 	case a.before.moreSpecific(first.before):
 		m.first[p] = a

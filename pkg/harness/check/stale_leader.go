@@ -34,7 +34,7 @@ func staleLeader(_ context.Context, r *result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d leaders, of which %d were replaced while they led and stepped down in time", len(leaders), replaced)
+	return fmt.Sprintf("%d leaders; %d still led when a later leader was elected, and stepped down in time", len(leaders), replaced)
 }
 
 // lastSeenLeading returns the end of a leadership.

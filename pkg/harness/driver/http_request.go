@@ -109,7 +109,7 @@ func validateRequests(v yamlfile.Value, requests map[string]Request) {
 		r.validate(v.At(name), name)
 	}
 	if _, create := requests[nameCreate]; create && cas.Send == "" {
-		v.At(nameCreate).Wrong("is for a cas on a key that does not exist: add cas")
+		v.At(nameCreate).Wrong("is used only for a cas on a key that does not exist: add the request cas, or remove create")
 	}
 	switch {
 	case cas.uses(valueRevision) && get.Revision == "":

@@ -111,7 +111,7 @@ func (p *program) endedEarly() error {
 func (p *program) ask(ctx context.Context, question []byte) ([]byte, error) {
 	select {
 	case line := <-p.answers.lines:
-		return nil, fmt.Errorf("the client program wrote %s before it had an operation: write one line for each, and everything else to standard error", excerpt(line))
+		return nil, fmt.Errorf("the client program wrote %s before it received an operation: write one line for each operation, and everything else to standard error", excerpt(line))
 	default:
 	}
 	stop := context.AfterFunc(ctx, p.kill)

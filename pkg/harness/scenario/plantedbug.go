@@ -31,7 +31,7 @@ func (r *run) concludePlantedBug(result *Result) {
 		}
 	case x.Within != 0 && result.Caught.After > time.Duration(x.Within).Seconds():
 		result.Verdict = check.Fail
-		result.Summary = fmt.Sprintf("caught by %s only after %.1fs, within %v expected", result.Caught.By, result.Caught.After, time.Duration(x.Within))
+		result.Summary = fmt.Sprintf("caught by %s only after %.1fs, but the limit is %v", result.Caught.By, result.Caught.After, time.Duration(x.Within))
 	default:
 		result.Verdict = check.Pass
 		result.Summary = fmt.Sprintf("caught by %s after %.1fs", result.Caught.By, result.Caught.After)

@@ -195,7 +195,7 @@ func FailingChecks() []string {
 func (x ExpectFail) validate(v value) {
 	known := FailingChecks()
 	if len(x.Checks) == 0 {
-		v.Wrong("checks is missing: name the checks of which one must fail: %s", strings.Join(known, ", "))
+		v.Wrong("checks is missing: list checks; at least one of them must fail. Choose from %s", strings.Join(known, ", "))
 	}
 	for i, name := range x.Checks {
 		yamlfile.OneOf(v.at("checks", i).Value, "check", name, known)

@@ -134,7 +134,7 @@ func (r *run) step(ctx context.Context, st *Step) error {
 		return err
 	}
 	if len(nodes) == 0 {
-		return fmt.Errorf("no node can be named %s: the condition held, but no longer holds", st.As)
+		return fmt.Errorf("`as: %s` selects no node: the condition held, but no longer holds", st.As)
 	}
 	r.bound[st.As] = nodes
 	r.log.Info("nodes named", "name", st.As, "nodes", nodes)

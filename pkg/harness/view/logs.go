@@ -29,7 +29,7 @@ func (r *reader) logs() {
 		files[n.ID] = filepath.Join(n.ID, "stderr.log")
 	}
 	if r.result.Clock == 0 {
-		r.missing("The logs have no times that fit the rest: the run was made by an older version of the harness.")
+		r.missing("The logs cannot be placed on the timeline: an older version of the harness made this run.")
 		return
 	}
 	for from, file := range files {

@@ -76,7 +76,7 @@ func ParseConfiguration(data []byte) (Configuration, error) {
 		return Configuration{}, fmt.Errorf("configuration: %w", err)
 	}
 	if string(c.Encode()) != string(data) {
-		return Configuration{}, errors.New("configuration: this version would encode it differently")
+		return Configuration{}, errors.New("configuration: the JSON is not in the exact form that this version writes")
 	}
 	return c, c.validate()
 }
@@ -88,11 +88,11 @@ func (c Configuration) validate() error {
 	for i, m := range c.Members {
 		switch {
 		case m.ID == "" || !isText(string(m.ID)) || !isText(m.Address) || !isText(m.Directory):
-			return fmt.Errorf("configuration: member %.40q has an empty id, or text that is not UTF-8 or of more than %d bytes", m.ID, maxMemberText)
+			return fmt.Errorf("configuration: member %.40q has an empty id, or its id, address or directory is invalid UTF-8 or longer than %d bytes", m.ID, maxMemberText)
 		case i > 0 && m.ID <= c.Members[i-1].ID:
-			return fmt.Errorf("configuration: member %q follows %q", m.ID, c.Members[i-1].ID)
+			return fmt.Errorf("configuration: member %q follows %q: ids must be unique and in ascending order", m.ID, c.Members[i-1].ID)
 		case !slices.Contains([]Suffrage{Voter, Learner, Joining, Leaving}, m.Suffrage):
-			return fmt.Errorf("configuration: member %q is a %q", m.ID, m.Suffrage)
+			return fmt.Errorf("configuration: member %q has unknown suffrage %q", m.ID, m.Suffrage)
 		}
 	}
 	if size := len(c.Encode()); size > MaxConfigurationBytes {

@@ -30,7 +30,7 @@ var (
 	ErrChange = errors.New("invalid change of members")
 	// ErrOtherDirectory is an Output's Err if the cluster knows this node by another data directory. The node has lost its
 	// votes and the entries that it acknowledged, so it must not continue under its old name.
-	ErrOtherDirectory = errors.New("the cluster knows this node by another data directory")
+	ErrOtherDirectory = errors.New("the cluster has recorded a different data directory for this node")
 	// ErrDiverged is an Output's Err if a leader contradicts an entry that is committed here. A safety property of Raft is broken
 	// already, so the node must stop.
 	ErrDiverged = errors.New("the leader's log contradicts a committed entry")

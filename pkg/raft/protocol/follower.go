@@ -28,7 +28,7 @@ func (n *Node) handleAppendEntries(m Message, req AppendEntriesRequest) {
 func (n *Node) acceptsLeader(m Message, term Term, leader NodeID) bool {
 	switch {
 	case m.From != leader:
-		n.emit(ProtocolViolated{Peer: m.From, What: fmt.Sprintf("names %s as the leader of term %d, but is another node", leader, term)})
+		n.emit(ProtocolViolated{Peer: m.From, What: fmt.Sprintf("the request names %s as the leader of term %d, but a different node sent it", leader, term)})
 		return false
 	case term == 0 || term < n.hard.Term:
 		return false

@@ -62,7 +62,8 @@ func (l *raftLog) olderAt(i Index) int {
 	return at
 }
 
-// term returns the term of the entry at i, and 0 for index 0. ok is false after the end and below l.compacted.
+// term returns the term of the entry at i, and 0 for index 0. ok is false if i is past the last entry, or if
+// 0 < i < l.compacted.Index.
 func (l *raftLog) term(i Index) (term Term, ok bool) {
 	switch {
 	case i == 0:
@@ -113,7 +114,8 @@ func DataBytes(entries []Entry) int {
 // LogBytes returns about how many bytes entries take in memory or on disk.
 func LogBytes(entries []Entry) int { return DataBytes(entries) + entryOverhead*len(entries) }
 
-// prefix returns the first entries: at most count, with at most size bytes of data, but at least one if there is one.
+// prefix returns the longest prefix that has at most "count" entries and at most "size" bytes of data. The first entry is included even
+// if it alone exceeds "size".
 func prefix(entries []Entry, count, size int) []Entry {
 	end, bytes := 0, 0
 	for ; end < min(count, len(entries)); end++ {
@@ -133,7 +135,7 @@ func (l *raftLog) extends(earlier raftLog) bool {
 
 func (l *raftLog) append(entries ...Entry) {
 	if len(l.entries)+len(entries) > cap(l.entries) {
-		l.entries = slices.Grow(l.entries, len(l.entries)) // append alone grows by a quarter, and so copies each entry five times
+		l.entries = slices.Grow(l.entries, len(l.entries)) // double the capacity: append alone adds only 25%, so it copies more often
 	}
 	l.entries = append(l.entries, entries...)
 	l.bytes += LogBytes(entries)

@@ -26,7 +26,7 @@ var (
 	// ErrWrongReceiver means that the node at the peer's address has another id.
 	ErrWrongReceiver = errors.New("the node at the peer's address is another member")
 	// ErrWrongSender means that a request names another sender than the certificate of its connection.
-	ErrWrongSender = errors.New("the request is from another node than its certificate says")
+	ErrWrongSender = errors.New("the sender's id does not match its certificate")
 	// ErrStopping means that the peer is shutting down.
 	ErrStopping = errors.New("peer is stopping")
 )

@@ -95,7 +95,7 @@ func (s *Service) check(h *Header) error {
 	case h.To != s.t.opts.ID:
 		return fmt.Errorf("%w: it is %s, the request is for %.40s", ErrWrongReceiver, s.t.opts.ID, h.To)
 	case len(h.From) > maxNameBytes:
-		return fmt.Errorf("%w: the sender's id has %d bytes; allowed are at most %d", wire.ErrMalformed, len(h.From), maxNameBytes)
+		return fmt.Errorf("%w: the sender's id has %d bytes: at most %d are allowed", wire.ErrMalformed, len(h.From), maxNameBytes)
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ timeline:
   - toxic: {to: n2} # want 20:5: timeline 14 toxic type: unknown toxic "": choose from accept_delay, accept_refuse, bandwidth, corrupt, latency, limit_data,
   - toxic: {to: n2, type: latency, stream: sideways} # want 21:36: timeline 15 toxic stream: was invalid, can be either upstream or downstream
   - partition: {shape: bridge, groups: [n1, n2]} # want 22:32: timeline 16 partition groups: a bridge has exactly three, the second of which reaches both others
-  - partition: {shape: ring, nodes: all, groups: [n1, n2]} # want 23:42: timeline 17 partition groups: a ring has "nodes", in their order on the ring
+  - partition: {shape: ring, nodes: all, groups: [n1, n2]} # want 23:42: timeline 17 partition groups: a ring takes "nodes" instead; list them in ring order
   - partition: {shape: star, groups: [n1, n2]} # want 24:17: timeline 18 partition shape: "star": must be "bridge", "ring", or empty for groups cut off from each other
   - partition: {nodes: all, groups: [n1, n2]} # want 25:17: timeline 19 partition nodes: only with shape "ring"
   - partition: {shape: bridge, groups: [n1, n2, n3], one_way: call} # want 26:54: timeline 20 partition one_way: a bridge cuts both ways

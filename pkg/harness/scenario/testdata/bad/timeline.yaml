@@ -14,7 +14,7 @@ timeline:
   - partition: {groups: [n1]} # want 14:17: timeline 9 partition groups: there must be at least two, each a list of node names
   - partition: {groups: [n1, n2], mode: wall} # want 15:35: timeline 10 partition mode: "wall": must be "black_hole" or "refuse"
   - partition: {groups: [n1, n2], one_way: left} # want 16:35: timeline 11 partition one_way: "left": must be "call" or "packets"
-  - partition: {groups: [n1, n2, n3], one_way: call} # want 17:17: timeline 12 partition groups: one_way is between exactly two, the first cannot reach the second
+  - partition: {groups: [n1, n2, n3], one_way: call} # want 17:17: timeline 12 partition groups: one_way needs exactly two groups; the first cannot reach the second
   - partition: {groups: [n1, n2], one_way: packets, mode: refuse} # want 18:35: timeline 13 partition one_way: "packets": mode "refuse" allows only "call", because a reset goes both ways
   - drop: {kind: both} # want 19:12: timeline 14 drop kind: "both": must be "request" or "response"
   - drop: {probability: 2} # want 20:12: timeline 15 drop probability: 2: must be from 0 to 1

@@ -8,7 +8,8 @@ import (
 // logClock chooses the timestamps of commands. This "log time" follows the leader's wall clock, but it runs at most a tenth faster or
 // slower than real time. So it does not jump when a clock is wrong or is corrected, and sessions do not all expire at once.
 //
-// There is one exception: log time falls behind while commits take longer than maxLead. Sessions then last longer.
+// There is one exception: if a command takes longer than maxLead to commit, applying it sets the clock back (see applied). Log time
+// then falls behind real time, so sessions expire later.
 type logClock struct {
 	mu      sync.Mutex
 	last    uint64    // timestamp of the last applied command, in milliseconds since 1970; 0 before the first
@@ -23,7 +24,7 @@ const (
 
 // applied records ms as the timestamp of the last applied command. If the clock is behind ms, it moves forward to ms. If it is more than
 // maxLead ahead of ms, it moves back until it is maxLead ahead.
-// Setting the clock to exactly ms would turn it back by the time the commit took, because a command is stamped when it is proposed.
+// Some lead is normal: a command gets its timestamp when it is proposed, and the clock keeps running while it is being committed.
 func (c *logClock) applied(ms uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -37,8 +38,8 @@ func (c *logClock) applied(ms uint64) {
 	c.last = ms
 	age := now.Sub(c.setAt)
 	lead := c.reading.Add(age).Sub(timestamp)
-	// The case age > maxLead only refreshes setAt, which would otherwise grow old on a follower. If that follower became the leader, its
-	// clock could jump, because c.next corrects the clock by up to a tenth of the time since setAt.
+	// Refresh an old setAt even if the clock needs no correction. c.next may adjust the clock by a tenth of the time since setAt, so
+	// without the refresh, a follower's clock could jump when that follower becomes the leader.
 	if lead < 0 || lead > maxLead || age > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}

@@ -41,9 +41,8 @@ type responseWriter struct {
 	writing bool       // writeBuffered runs
 }
 
-// send writes a frame. "others" means that more responses are expected soon.
-// In that case send buffers the frame and returns at once.
-// It does not keep the frame, and must not be called concurrently.
+// send writes a frame. If more responses are expected soon (others is true) or writeBuffered is running, it copies the frame to the
+// buffer and returns at once. The caller may reuse frame afterwards. send must not be called concurrently.
 func (w *responseWriter) send(frame []byte, a answer, others bool) {
 	w.mu.Lock()
 	if !others && !w.writing {

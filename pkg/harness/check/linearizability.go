@@ -58,7 +58,7 @@ func (s *search) linearizable(ops []load.Operation) porcupine.CheckResult {
 	}
 	found := porcupine.CheckOperationsTimeout(model(s.stopped), porcupineOperations(ops), s.timeLeft())
 	if s.stopped() {
-		return porcupine.Unknown // a stopped search rejects every step, so its result proves nothing
+		return porcupine.Unknown // once the search is stopped, the model rejects every operation, so Illegal would prove nothing
 	}
 	return found
 }

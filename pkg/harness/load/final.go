@@ -13,10 +13,9 @@ const finalReaders = 4
 // finalRead is a key to read and the node to ask first.
 type finalRead struct{ key, node string }
 
-// FinalReads reads every key of the history once for each node, and records these operations as Final. Each read begins at the node that it
-// is meant for, but moves to another node after a redirect or an error. It is retried until it succeeds, the driver reports a permanent
-// error, or ctx ends. If any read fails, FinalReads returns an error, which wraps ctx.Err() if ctx has ended. Call it after Stop, when all
-// faults have ended.
+// FinalReads sends each node a read of every key in the history, and records these operations as Final. After a redirect or an error, a
+// read moves to another node. It is retried until it succeeds, the driver reports a permanent error, or ctx ends. If any read fails,
+// FinalReads returns an error, which wraps ctx.Err() if ctx has ended. Call it after Stop, when all faults have ended.
 //
 // Some systems store one shared set of numbers instead of keys (operations Add and Read). For them, FinalReads reads that set at every
 // node; see readSets.

@@ -39,8 +39,8 @@ func measureStarvation(period time.Duration) (stop func() time.Duration) {
 	}
 }
 
-// waits adds up waits for a processor. Many short ones delay a node as much as a long one, because a request needs a processor many
-// times.
+// waits sums the time spent waiting for a CPU over a sliding window. The sum matters, not the longest wait: a node is scheduled many
+// times while it handles one request, so many short waits delay it as much as one long wait.
 type waits struct {
 	period time.Duration
 	recent []wait // waits that ended within the last period

@@ -40,7 +40,7 @@ func (r *reader) operations() {
 	path := filepath.Join(r.dir, "history.jsonl")
 	all, err := readLines[load.Operation](path)
 	if err != nil {
-		r.missing("The history of client operations is missing: %v.", err)
+		r.missing("The history of the clients is missing: %v.", err)
 	}
 	slices.SortStableFunc(all, func(a, b load.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	named := map[int]bool{}

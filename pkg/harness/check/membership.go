@@ -94,8 +94,9 @@ type change struct {
 	since uint64
 }
 
-// oneChangeAtATime checks the membership changes of leaders. A follower may get several configurations at once and report only
-// the last. So for a configuration received as follower, change.since is the first index after the previous known configuration.
+// oneChangeAtATime checks that a leader makes only one membership change at a time.
+// A follower may receive several configurations at once and report only the last one. So for a configuration that the node received
+// as a follower, change.since is the first index after the previous known configuration.
 func (r *result) oneChangeAtATime(events []observe.Event) {
 	var changes []change
 	committed, leads := uint64(0), false

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"regexp"
 	"strings"
@@ -353,3 +354,15 @@ func (r *recorder) Header() http.Header         { return r.header }
 func (r *recorder) WriteHeader(status int)      { r.status = status }
 func (r *recorder) Write(b []byte) (int, error) { return r.body.Write(b) }
 func (r *recorder) String() string              { return fmt.Sprint(r.status, r.body.String()) }
+
+func TestClient_WrongNumberOfResults(t *testing.T) {
+	for _, body := range []string{`{}`, `{"results":[null,null]}`} {
+		other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, body) }))
+		defer other.Close()
+		client := NewClient(other.URL)
+		defer client.Close()
+		if _, err := client.Apply(t.Context(), Reset{}); err == nil || !strings.Contains(err.Error(), "results for 1 changes") {
+			t.Errorf("response %s: got %v", body, err)
+		}
+	}
+}

@@ -97,6 +97,12 @@ func (c *Changes) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
+// ParseChange reads a change from the name of its kind, such as "heal", and a JSON object with its fields. An unknown kind or field is
+// an error. It does not call Validate.
+func ParseChange(name string, fields []byte) (Change, error) {
+	return readChange(map[string]json.RawMessage{name: fields})
+}
+
 // readChange reads an object with one field.
 func readChange(fields map[string]json.RawMessage) (Change, error) {
 	for name, text := range fields {

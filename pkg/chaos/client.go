@@ -79,6 +79,9 @@ func (c *Client) Apply(ctx context.Context, changes ...Change) (Applied, error) 
 	if err := json.Unmarshal(text, &a); err != nil {
 		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: response: %w", err)
 	}
+	if len(a.Results) != len(changes) {
+		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: got %d results for %d changes: check that the server is a chaosproxy", len(a.Results), len(changes))
+	}
 	done.At = a.At
 	for i, result := range a.Results {
 		k, err := kindOf(changes[i])

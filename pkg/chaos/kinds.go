@@ -11,7 +11,7 @@ import (
 )
 
 // kinds lists every kind of change: its name in a batch, a trigger, an event and a record; its request in the control API; and
-// the status of the response. The client, the routes of the API and the JSON of Changes follow from this list.
+// the status of the response. The client, the routes of the API, the JSON of Changes and "ctl change" follow from this list.
 //
 // In a path, {x} stands for the JSON field x of the change. The first argument of define holds the defaults for absent fields.
 func kinds() []kind {

@@ -31,7 +31,8 @@ func (e *Engine) nextApply() Job {
 // applied notes that the state machine holds everything up to index.
 func (e *Engine) applied(index protocol.Index) {
 	e.node.Applied(index)
-	e.snapshotRequested = e.snapshotRequested && e.snapshotDue() // drop the request if the last snapshot covers everything
+	// Forget a request for a snapshot if none can be taken now, for example because the last snapshot covers all applied entries.
+	e.snapshotRequested = e.snapshotRequested && e.snapshotDue()
 }
 
 // Apply gives committed entries to the state machine.

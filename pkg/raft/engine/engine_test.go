@@ -94,6 +94,27 @@ func TestSnapshots_FollowBytes(t *testing.T) {
 	}
 }
 
+// TestSnapshots_BeforeTheDiskIsFull: the disk has room for a log of only half the state's size. No proposal is refused.
+func TestSnapshots_BeforeTheDiskIsFull(t *testing.T) {
+	const minFree, state, room = 4, 40, 20 // in entries
+	entry := protocol.LogBytes([]protocol.Entry{{Data: []byte("x")}})
+	m := newLeader(t, func(o *protocol.Options) { o.MinFreeBytes = minFree * entry })
+	m.view = strings.Repeat("v", state*entry)
+	if err := m.RequestSnapshot(); err != nil {
+		t.Fatal(err)
+	}
+	m.runAll(DiskWriter, Applier, SnapshotWriter)
+	for range 100 {
+		m.propose(1)
+		log := int(m.Node().LastIndex() - m.Node().Snapshot().Index)
+		m.free = int64((minFree + state + room - log) * entry)
+		m.runAll(DiskWriter, Applier, SnapshotWriter)
+	}
+	if got := strings.Count(strings.Join(m.machine, " "), "snapshot"); got != 11 {
+		t.Errorf("%d snapshots, want the first and then one for every %d entries", got, room/2)
+	}
+}
+
 func TestRequestSnapshot(t *testing.T) {
 	m := newLeader(t, nil)
 	m.propose(1)

@@ -27,6 +27,7 @@ type member struct {
 	snapshots map[protocol.Index][]byte
 	view      string // the data of a snapshot
 	full      bool   // no snapshot can be stored
+	free      int64  // bytes left on the disk
 	opened    int    // snapshots that are open
 	err       error  // returned by every call to storage and to the state machine
 }
@@ -42,7 +43,11 @@ func newMember(t *testing.T, size int, state protocol.State, change func(*protoc
 	if change != nil {
 		change(&options)
 	}
-	e, err := New(options, Parts{State: state, Storage: m, Snapshots: m, StateMachine: m}, m.now)
+	parts := Parts{State: state, Storage: m, Snapshots: m, StateMachine: m}
+	if options.MinFreeBytes > 0 {
+		parts.Log, m.free = m, 1<<40
+	}
+	e, err := New(options, parts, m.now)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -134,6 +139,14 @@ func (m *member) Persist(batches ...protocol.Persist) error {
 	m.syncs = append(m.syncs, len(batches))
 	return nil
 }
+
+// ReadEntries implements Log. The logs of these tests fit in memory.
+func (m *member) ReadEntries(first protocol.Index, _ int) ([]protocol.Entry, error) {
+	return nil, fmt.Errorf("entry %d was read from the disk", first)
+}
+
+// FreeSpace implements Log.
+func (m *member) FreeSpace() (int64, error) { return m.free, m.err }
 
 // Apply implements StateMachine.
 func (m *member) Apply(_ context.Context, entries []protocol.Entry) error {

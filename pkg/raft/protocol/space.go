@@ -21,6 +21,9 @@ func (n *Node) reserve() int64 { return int64(n.opts.MinFreeBytes) + n.snapshot.
 // snapshot covers.
 func (n *Node) DiskLow() bool { return n.opts.MinFreeBytes > 0 && n.space.free < 2*n.reserve() }
 
+// SpareBytes returns the free space beyond the reserve. When it is negative, a leader refuses proposals.
+func (n *Node) SpareBytes() int64 { return n.space.free - n.reserve() }
+
 // diskFull reports whether a leader must refuse proposals.
 func (n *Node) diskFull() bool { return n.opts.MinFreeBytes > 0 && n.space.free < n.reserve() }
 

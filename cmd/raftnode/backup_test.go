@@ -71,8 +71,10 @@ func TestBackup_UnderLoad(t *testing.T) {
 	if output, more := offline("restore", file, "--id", "n7", "--data-dir", dir); code != exitOK || more != exitOK {
 		t.Fatalf("verify ended with %d, restore with %d: %s", code, more, output)
 	}
-	if output, code := offline("restore", file, "--id", "n7", "--data-dir", dir); code != exitSettings || !strings.Contains(output, "it is not empty") {
-		t.Errorf("the second restore ended with %d: %s", code, output)
+	for _, existing := range []string{dir, t.TempDir()} {
+		if output, code := offline("restore", file, "--data-dir", existing); code != exitSettings || !strings.Contains(output, "it exists") {
+			t.Errorf("restore to an existing directory ended with %d: %s", code, output)
+		}
 	}
 	restored.run("n7", "--peers", "n7=127.0.0.1:0")
 	for i := range 50 {
@@ -123,6 +125,9 @@ func TestRecover_OneDiskIsLeft(t *testing.T) {
 	}
 	c.kill(survivor)
 
+	if output, code := offline("recover", "--data-dir", dir, "--cluster-id", old, "--yes"); code != exitSettings || !strings.Contains(output, "choose another id") {
+		t.Fatalf("recover with the old cluster id ended with %d: %s", code, output)
+	}
 	output, code := offline("recover", "--data-dir", dir)
 	if code != exitSettings {
 		t.Errorf("recover without --yes ended with %d", code)
@@ -158,4 +163,14 @@ func TestRecover_OneDiskIsLeft(t *testing.T) {
 		t.Errorf("%s returns %q", lost, text)
 	}
 	c.stopAll()
+}
+
+// No node could join a cluster whose id raftnode rejects.
+func TestNewCluster_InvalidID(t *testing.T) {
+	for _, command := range [][]string{{"restore", "file"}, {"recover"}} {
+		output, code := offline(append(command, "--data-dir", t.TempDir(), "--cluster-id", "prod 2")...)
+		if code != exitSettings || !strings.Contains(output, `--cluster-id "prod 2" must be`) {
+			t.Errorf("%s ended with %d: %s", command[0], code, output)
+		}
+	}
 }

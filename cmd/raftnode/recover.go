@@ -36,6 +36,10 @@ func recoverCommand(flags *pflag.FlagSet) action {
 			fmt.Fprintln(stderr, "raftnode: recover: --data-dir is missing: name the directory of the node that has survived")
 			return exitSettings
 		}
+		if err := validateClusterID(r.cluster); err != nil {
+			fmt.Fprintln(stderr, "raftnode: recover:", err)
+			return exitSettings
+		}
 		r.cluster = cmp.Or(r.cluster, newClusterID())
 		report, err := r.inspect()
 		if err != nil {
@@ -60,6 +64,8 @@ func (r *recovery) inspect() (*storage.Report, error) {
 		return nil, fmt.Errorf("recover %s: %w: stop the node first", r.dir, storage.ErrLocked)
 	case !report.Sound():
 		return nil, fmt.Errorf("%s is damaged: recover another node; raftnode verify %s says what is wrong", r.dir, r.dir)
+	case r.cluster == report.Cluster:
+		return nil, fmt.Errorf("--cluster-id %s %w, because the old cluster has this id and could get two leaders: choose another id", r.cluster, errUnusable)
 	case currentConfiguration(report) == nil && len(report.Bootstrap) == 0:
 		return nil, fmt.Errorf("%s %w, because this node was never a member and has no data: recover another node", r.dir, errUnusable)
 	}

@@ -62,6 +62,10 @@ func restoreCommand(flags *pflag.FlagSet) action {
 			fmt.Fprintf(stderr, "raftnode: restore: --id %q must be 1 to 32 letters, digits, dots, dashes or underscores\n", *id)
 			return exitSettings
 		}
+		if err := validateClusterID(*cluster); err != nil {
+			fmt.Fprintln(stderr, "raftnode: restore:", err)
+			return exitSettings
+		}
 		options := storage.Options{
 			Dir: cmp.Or(*dir, "./"+*id+".raft"), NodeID: protocol.NodeID(*id), ClusterID: cmp.Or(*cluster, newClusterID()),
 		}
@@ -72,8 +76,8 @@ func restoreCommand(flags *pflag.FlagSet) action {
 // restore creates the directory under another name first, so that an interrupted restore cannot be mistaken for an empty node.
 func restore(file string, options storage.Options, stdout io.Writer) error {
 	dir := filepath.Clean(options.Dir)
-	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
-		return fmt.Errorf("--data-dir %s %w, because it is not empty: choose a new directory", dir, errUnusable)
+	if _, err := os.Lstat(dir); err == nil {
+		return fmt.Errorf("--data-dir %s %w, because it exists: name a new directory, and restore will create it", dir, errUnusable)
 	}
 	backup, err := openBackup(file)
 	if err != nil {

@@ -32,9 +32,7 @@ func (c *config) validate() error {
 		"--max-frame-bytes %s must be at least %s, to hold --max-batch-bytes, or --max-key-bytes and --max-value-bytes, or %s of a snapshot",
 		formatSize(c.transport.Limits.MaxFrameBytes), formatSize(frame), formatSize(c.raft.SnapshotChunkBytes))
 	problem(c.raft.LeaseReads && c.raft.DisableCheckQuorum, "--read-mode lease needs --check-quorum: turn it on, or use --read-mode read-index")
-	id := c.storage.ClusterID
-	problem(len(id) > 128 || strings.ContainsFunc(id, func(r rune) bool { return r <= ' ' || r > '~' }),
-		"--cluster-id %q must be at most 128 visible ASCII characters", id)
+	problems = append(problems, validateClusterID(c.storage.ClusterID))
 	_, port, err := splitAddress(c.rpcListen)
 	problem(err == nil && port != 0 && c.rpcListen == c.httpListen, "--rpc-listen and --http-listen are both %s: use two ports", c.rpcListen)
 	problem(inside(c.storage.Dir, c.eventLog), "--event-log %s is inside --data-dir %s: use a file outside", c.eventLog, c.storage.Dir)
@@ -81,4 +79,11 @@ func (c *config) warning() string {
 	}
 	return fmt.Sprintf("--heartbeat-interval %v is below %v: a peer may get more than ten heartbeats in a second",
 		c.raft.HeartbeatInterval, minHeartbeatInterval)
+}
+
+func validateClusterID(id string) error {
+	if len(id) > 128 || strings.ContainsFunc(id, func(r rune) bool { return r <= ' ' || r > '~' }) {
+		return fmt.Errorf("--cluster-id %q must be at most 128 visible ASCII characters", id)
+	}
+	return nil
 }

@@ -288,6 +288,31 @@ func TestWatch_UsesNewFiles(t *testing.T) {
 	})
 }
 
+// A certificate from a machine whose clock is ahead is used as soon as it becomes valid.
+func TestWatch_WaitsUntilValid(t *testing.T) {
+	dir, old := t.TempDir(), t.TempDir()
+	synctest.Test(t, func(t *testing.T) {
+		create(t, dir, 24*time.Hour, "n1")
+		if err := os.CopyFS(old, os.DirFS(dir)); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(2 * time.Hour)
+		create(t, dir, 24*time.Hour, "n1")
+	})
+	synctest.Test(t, func(t *testing.T) { // the clock starts again at the same time
+		n1, log := open(t, old, "n1")
+		replace(t, FilesOf(dir, "n1").Cert, n1.files.Cert)
+		replace(t, FilesOf(dir, "n1").Key, n1.files.Key)
+		renewed := pair(t, dir, "n1").Leaf
+		time.Sleep(time.Until(renewed.NotBefore) - 10*time.Second)
+		go n1.Watch(t.Context().Done())
+		time.Sleep(15 * time.Second)
+		if got := log.String(); strings.Count(got, "keeps the old ones") != 1 || !n1.Expires().Equal(renewed.NotAfter) {
+			t.Errorf("its certificate expires at %v, want %v and one warning:\n%s", n1.Expires(), renewed.NotAfter, got)
+		}
+	})
+}
+
 func replace(t *testing.T, from, to string) {
 	t.Helper()
 	b, err := os.ReadFile(from)

@@ -3,11 +3,12 @@ package certs
 import "time"
 
 // Watch reloads the files soon after they change, until done is closed. It logs each reload, and warns before the certificate expires.
+// It tries rejected files again every second, because a certificate may not be valid yet.
 func (i *Identity) Watch(done <-chan struct{}) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	used, warned := i.current.Load().contents, ""
-	last := used
+	last, tried := used, used
 	for {
 		if warning := i.expiry(time.Now()); warning != warned {
 			warned = warning
@@ -23,17 +24,24 @@ func (i *Identity) Watch(done <-chan struct{}) {
 		found, err := i.read()
 		complete := found == last // the files are replaced one by one, so wait until two reads agree
 		last = found
-		if found == used || !complete {
+		if !complete {
 			continue
 		}
-		used = found
+		again := found == tried
+		tried = found
+		if found == used {
+			continue
+		}
 		if err == nil {
 			err = i.use(found)
 		}
 		if err != nil {
-			i.log.Warn("the new TLS files cannot be used, so this process keeps the old ones", "err", err)
+			if !again {
+				i.log.Warn("the new TLS files cannot be used, so this process keeps the old ones", "err", err)
+			}
 			continue
 		}
+		used = found
 		i.log.Info("this process uses new TLS files", "cert", i.files.Cert, "expires", i.Expires().UTC())
 	}
 }

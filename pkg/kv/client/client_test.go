@@ -22,7 +22,8 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // Node answers calls with the replies that a test has prepared.
 type Node struct {
 	address string
-	mu      sync.Mutex // guards the fields below
+	called  chan struct{} // gets a value after a call, if it has room
+	mu      sync.Mutex    // guards the fields below
 	replies []api.Reply
 	calls   []api.Args
 }
@@ -31,6 +32,10 @@ func (n *Node) answer(args *api.Args, reply *api.Reply) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.calls = append(n.calls, *args)
+	select {
+	case n.called <- struct{}{}:
+	default:
+	}
 	if len(n.replies) == 0 {
 		return nil
 	}
@@ -50,7 +55,7 @@ func startNode(t *testing.T, token bearer.Token, replies ...api.Reply) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := &Node{address: listener.Addr().String(), replies: replies}
+	n := &Node{address: listener.Addr().String(), called: make(chan struct{}, 1), replies: replies}
 	server := wire.NewServer(wire.ServerOptions{Authenticate: api.Admit(token)})
 	if err := server.Register(api.Service, n); err != nil {
 		t.Fatal(err)
@@ -214,5 +219,28 @@ func TestClient_CloseDuringWrite(t *testing.T) {
 	}
 	if err := <-result; !errors.Is(err, ErrOutcomeUnknown) {
 		t.Errorf("got %v, want ErrOutcomeUnknown", err)
+	}
+}
+
+// A write that waits for the session's previous write ends with its own context, and is not sent.
+func TestSession_WaitEndsWithContext(t *testing.T) {
+	t.Parallel()
+	replies := append([]api.Reply{{Session: 3}}, slices.Repeat([]api.Reply{{Error: "no_leader"}}, 5000)...)
+	node := startNode(t, "", replies...)
+	c, ctx := startClient(t, Options{RetryAfter: time.Minute}, node)
+	s, err := c.NewSession(ctx)
+	if err != nil {
+		t.Fatal(err)
+	}
+	<-node.called
+	var first sync.WaitGroup
+	first.Go(func() { _, _ = s.Put(t.Context(), "first", nil) }) // it retries until the test ends
+	t.Cleanup(first.Wait)
+	<-node.called
+
+	short, cancel := context.WithTimeout(ctx, time.Millisecond)
+	defer cancel()
+	if _, err := s.Put(short, "second", nil); !errors.Is(err, context.DeadlineExceeded) || errors.Is(err, ErrOutcomeUnknown) || ctx.Err() != nil {
+		t.Errorf("got %v, want DeadlineExceeded at once (the test's context: %v)", err, ctx.Err())
 	}
 }

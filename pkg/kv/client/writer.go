@@ -2,7 +2,7 @@ package client
 
 import (
 	"context"
-	"sync"
+	"fmt"
 
 	"whitewater/pkg/kv/api"
 )
@@ -50,8 +50,8 @@ type Session struct {
 	client *Client
 	id     uint64
 
-	mu   sync.Mutex // held during a write
-	last uint64     // sequence number of the last write
+	writing chan struct{} // holds a value during a write
+	last    uint64        // sequence number of the last write
 }
 
 // NewSession creates a session.
@@ -60,14 +60,18 @@ func (c *Client) NewSession(ctx context.Context) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Session{client: c, id: reply.Session}
+	s := &Session{client: c, id: reply.Session, writing: make(chan struct{}, 1)}
 	s.Writer = Writer{s.write}
 	return s, nil
 }
 
 func (s *Session) write(ctx context.Context, method string, args *api.Args) (*api.Reply, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	select {
+	case s.writing <- struct{}{}:
+		defer func() { <-s.writing }()
+	case <-ctx.Done():
+		return nil, fmt.Errorf("%s was not sent: %w", method, ctx.Err())
+	}
 	s.last++
 	args.Session, args.Sequence = s.id, s.last
 	return s.client.call(ctx, method, args)

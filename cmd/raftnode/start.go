@@ -149,6 +149,7 @@ func (n *node) startReplica() error {
 	}
 	n.loops.Go(n.watchLeadership)
 	n.loops.Go(n.watchMembers)
+	n.loops.Go(func() { n.service.WatchClock(n.replica.Done()) })
 	return nil
 }
 

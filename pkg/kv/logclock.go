@@ -38,21 +38,21 @@ func (c *logClock) applied(ms uint64) {
 	c.last = ms
 	age := now.Sub(c.setAt)
 	lead := c.reading.Add(age).Sub(timestamp)
-	// Refresh an old setAt even if the clock needs no correction. c.next may adjust the clock by a tenth of the time since setAt, so
-	// without the refresh, a follower's clock could jump when that follower becomes the leader.
+	// Checking age keeps setAt recent on followers. An old setAt would let c.next make a large correction.
 	if lead < 0 || lead > maxLead || age > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}
 }
 
-// started reports whether a command has been applied. Until then, c.next returns the time of the wall clock.
-func (c *logClock) started() bool {
+// lastTimestamp returns the timestamp of the last applied command, or 0 if there is none.
+func (c *logClock) lastTimestamp() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.last != 0
+	return c.last
 }
 
 // next moves the clock towards wall, the time of this node's wall clock. It returns the timestamp for a command that is proposed now.
+// The correction is at most a tenth of the time since setAt.
 func (c *logClock) next(wall time.Time) uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -76,3 +76,34 @@ func (c *logClock) difference(wall time.Time) time.Duration {
 }
 
 func timestampOf(t time.Time) uint64 { return uint64(max(0, t.UnixMilli())) }
+
+const (
+	clockCheckInterval = 5 * time.Second
+	maxClockDifference = time.Minute
+)
+
+// WatchClock compares this node's wall clock with log time until done is closed. It logs a warning each time the difference grows beyond
+// a minute.
+func (s *Service) WatchClock(done <-chan struct{}) {
+	check, warned := time.Tick(clockCheckInterval), false
+	var first uint64
+	for {
+		select {
+		case <-done:
+			return
+		case <-check:
+		}
+		// After a restart, the last command in the log may be hours old. Wait for a new one before comparing the clocks.
+		if last := s.machine.clock.lastTimestamp(); first == 0 || last == first {
+			first = last
+			continue
+		}
+		difference := s.machine.clock.difference(s.options.Now())
+		wrong := difference.Abs() > maxClockDifference
+		if wrong && !warned {
+			s.options.Logger.Warn("this node's clock differs from the log's time: a clock is wrong, or a node restarted long after the last write",
+				"ahead_by", difference.Round(time.Second))
+		}
+		warned = wrong
+	}
+}

@@ -24,8 +24,7 @@ type Service struct {
 	subtrees   map[string]route // by path prefix, which ends in a slash
 	deadlines  deadlines        // timeouts for reads and writes
 	stopping   atomic.Bool
-	clockWrong atomic.Bool // the warning about the clock is already logged
-	leadership *broadcast  // sends when the leader changes
+	leadership *broadcast // sends when the leader changes
 }
 
 // route has the handler for each method of a path.

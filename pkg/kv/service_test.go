@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -76,25 +77,33 @@ func TestService_LivezReportsHungDisk(t *testing.T) {
 	})
 }
 
-// The metric always shows the difference between the clocks. The log gets one warning each time that it becomes large.
+// The metric always shows the difference between the clocks. The log gets one warning each time that it becomes large, even
+// if the node proposes nothing.
 func TestService_ReportsClockDifference(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var log strings.Builder
-		var ahead time.Duration
+		var ahead atomic.Int64
 		n := newNode(t, Options{
 			Metrics: prometheus.NewRegistry(), Logger: slog.New(slog.NewTextHandler(&log, nil)),
-			Now: func() time.Time { return time.Now().Add(ahead) },
+			Now: func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) },
 		})
+		want(t, n.do("PUT", "/v1/kv/k", "v"), 200, "")
+		go n.WatchClock(t.Context().Done())
+		ahead.Store(int64(time.Hour)) // as after a restart, an hour after the last write: no warning
+		time.Sleep(3 * clockCheckInterval)
+		synctest.Wait()
+		ahead.Store(0)
+		want(t, n.do("PUT", "/v1/kv/k", "v"), 200, "")
 		for _, step := range []struct {
 			ahead    time.Duration
 			warnings int // so far
 		}{{0, 0}, {time.Minute, 0}, {2 * time.Hour, 1}, {2 * time.Hour, 1}, {0, 1}, {-time.Hour, 2}} {
-			ahead = step.ahead
-			want(t, n.do("PUT", "/v1/kv/k", "v"), 200, "")
+			ahead.Store(int64(step.ahead))
+			time.Sleep(clockCheckInterval)
 			synctest.Wait()
-			want(t, n.do("GET", "/metrics", ""), 200, fmt.Sprintf("\nkv_clock_difference_seconds %v\n", ahead.Seconds()))
+			want(t, n.do("GET", "/metrics", ""), 200, fmt.Sprintf("\nkv_clock_difference_seconds %v\n", step.ahead.Seconds()))
 			if got := strings.Count(log.String(), `WARN msg="this node's clock differs`); got != step.warnings {
-				t.Fatalf("ahead by %v: %d warnings, want %d:\n%s", ahead, got, step.warnings, &log)
+				t.Fatalf("ahead by %v: %d warnings, want %d:\n%s", step.ahead, got, step.warnings, &log)
 			}
 		}
 		if !strings.Contains(log.String(), "ahead_by=2h0m0s") {

@@ -129,7 +129,7 @@ func (s *Service) commit(ctx context.Context, disconnected <-chan struct{}, c Co
 	if err := s.awaitLogTime(ctx); err != nil {
 		return Result{}, err
 	}
-	c.Time = s.time()
+	c.Time = s.machine.clock.next(s.options.Now())
 	p, err := s.machine.proposals.propose(ctx, disconnected, s.replica, c.Session, c.Encode())
 	if err != nil {
 		return Result{}, s.notProposed(err)
@@ -155,7 +155,7 @@ func (s *Service) commit(ctx context.Context, disconnected <-chan struct{}, c Co
 // awaitLogTime waits until this node knows the log's time, or knows that the log has no command yet. A node can become the leader
 // before it has applied any command. Without this wait it would use its wall clock, and a wrong clock would expire all sessions.
 func (s *Service) awaitLogTime(ctx context.Context) error {
-	if s.machine.clock.started() {
+	if s.machine.clock.lastTimestamp() != 0 {
 		return nil
 	}
 	switch leader := s.replica.Leader(); {
@@ -165,19 +165,6 @@ func (s *Service) awaitLogTime(ctx context.Context) error {
 		return nil
 	}
 	return s.linearize(ctx)
-}
-
-const maxClockDifference = time.Minute // a larger difference logs a warning
-
-// time returns the time for a command. It logs a warning when this node's clock moves more than maxClockDifference away from the log's.
-func (s *Service) time() uint64 {
-	wall := s.options.Now()
-	timestamp := s.machine.clock.next(wall)
-	difference := wall.Sub(time.UnixMilli(int64(timestamp)))
-	if wrong := difference.Abs() > maxClockDifference; s.clockWrong.Swap(wrong) != wrong && wrong {
-		s.options.Logger.Warn("this node's clock differs from the log's time: a clock is wrong, or the cluster was down for long", "ahead_by", difference.Round(time.Second))
-	}
-	return timestamp
 }
 
 // notProposed returns the response for a command that the replica did not accept.

@@ -22,3 +22,19 @@ func TestMutant_Names(t *testing.T) {
 		t.Errorf("without a mutant: %v", err)
 	}
 }
+
+// TestMutant_Stop: only with the planted bug does a stopping node still lead while it waits for its clients.
+func TestMutant_Stop(t *testing.T) {
+	for mutant, want := range map[string]bool{"": false, "stop-drains-first": true} {
+		t.Run(mutant, func(t *testing.T) {
+			mutants.Use(t, mutant)
+			nodes, leader := startInProcess(t)
+			leads := make(chan bool, 1)
+			leader.server.RegisterOnShutdown(func() { leads <- leader.replica.Leader().Self })
+			stopDuringUpload(t, nodes, leader)
+			if got := <-leads; got != want {
+				t.Errorf("the node leads while it waits: %t, want %t", got, want)
+			}
+		})
+	}
+}

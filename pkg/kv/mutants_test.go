@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"context"
 	"net/http"
 	"strings"
 	"testing"
@@ -86,9 +87,15 @@ func TestMutants(t *testing.T) {
 	}
 }
 
-// TestMutants_Sessions: clients see the planted bugs in the expiry of sessions. No session expires in the simulator.
-func TestMutants_Sessions(t *testing.T) {
+// TestMutants_Service: clients see the planted bugs in backups and in the expiry of sessions. The simulator has neither.
+func TestMutants_Service(t *testing.T) {
 	for name, broken := range map[string]func(*testing.T) bool{
+		"backup-unconfirmed": func(t *testing.T) bool {
+			n := newNode(t, Options{})
+			want(t, n.do("PUT", "/v1/kv/k", "v"), 200, "")
+			n.replica.change(func() { n.replica.readErr = context.DeadlineExceeded }) // no quorum answers
+			return n.do("GET", "/v1/snapshot", "").StatusCode == http.StatusOK
+		},
 		"log-clock-jumps": func(t *testing.T) bool {
 			now := time.UnixMilli(1000)
 			n := newNode(t, Options{SessionTTL: time.Hour, Now: func() time.Time { return now }})

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"whitewater/mutants"
@@ -101,4 +102,12 @@ func TestMutant_RollsOver(t *testing.T) {
 		t.Error(diff)
 	}
 	mustClose(t, log)
+}
+
+// TestMutants_BeginCluster: the crashes of TestBeginCluster_Crash find the planted bug.
+func TestMutants_BeginCluster(t *testing.T) {
+	mutants.Use(t, "recover-old-id")
+	if broken := crashBeginCluster(t); len(broken) == 0 || !strings.Contains(broken[0], "only member of the old cluster") {
+		t.Errorf("the crashes found %q", broken)
+	}
 }

@@ -33,6 +33,13 @@ func crashAtEachStep(t *testing.T, before *vfs.Mem, change func(*vfs.Mem) error,
 
 // A node that is the only member under the old cluster id would elect itself, and the old cluster could have two leaders.
 func TestBeginCluster_Crash(t *testing.T) {
+	for _, broken := range crashBeginCluster(t) {
+		t.Error(broken)
+	}
+}
+
+// crashBeginCluster crashes BeginCluster at each step. It describes each crash that left a wrong state.
+func crashBeginCluster(t *testing.T) (broken []string) {
 	before := vfs.NewMem()
 	log, _ := mustOpen(t, testOptions(before))
 	mustPersist(t, log, protocol.Persist{Number: 1, HardState: protocol.HardState{Term: 1}, Entries: []protocol.Entry{{Index: 1, Term: 1, Data: []byte("x")}}})
@@ -52,11 +59,11 @@ func TestBeginCluster_Crash(t *testing.T) {
 		last := found.State.Last().Index
 		switch onlyMember := last > 1; {
 		case last == 0:
-			t.Fatalf("%s: the old entry is lost", where)
+			broken = append(broken, fmt.Sprintf("%s: the old entry is lost", where))
 		case onlyMember && found.ClusterID != "new":
-			t.Fatalf("%s: the node is the only member of the old cluster %q", where, found.ClusterID)
+			broken = append(broken, fmt.Sprintf("%s: the node is the only member of the old cluster %q", where, found.ClusterID))
 		case succeeded && !onlyMember:
-			t.Fatalf("%s: the new configuration is lost", where)
+			broken = append(broken, fmt.Sprintf("%s: the new configuration is lost", where))
 		}
 	}
 	crashAtEachStep(t, before, begin, func(where string, files *vfs.Mem, succeeded bool) {
@@ -64,6 +71,7 @@ func TestBeginCluster_Crash(t *testing.T) {
 		must(t, begin(files))
 		check(where+", then a second attempt", files.Crash(vfs.LoseAll, nil), true)
 	})
+	return broken
 }
 
 // The caller renames the directory as soon as Restore succeeds, so everything must be durable by then.

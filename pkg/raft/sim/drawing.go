@@ -112,8 +112,8 @@ func (m *moment) label() string {
 		return ""
 	}
 	label := plain(m.cause.String())
-	if _, ok := m.cause.(Delivery); ok {
-		label, _, _ = strings.Cut(label, ",")
+	if d, ok := m.cause.(Delivery); ok {
+		label = plain(d.summary())
 	}
 	if m.times > 1 {
 		label += fmt.Sprintf(" ×%d", m.times)

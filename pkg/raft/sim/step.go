@@ -128,17 +128,27 @@ func (c Changed) String() string {
 func (d Delivery) String() string {
 	switch b := d.Body.(type) {
 	case protocol.RequestVoteRequest:
+		return fmt.Sprintf("%s, last %s", d.summary(), at(b.LastLogTerm, b.LastLogIndex))
+	case protocol.AppendEntriesRequest:
+		return fmt.Sprintf("%s, prev %s, commit %d", d.summary(), at(b.PrevLogTerm, b.PrevLogIndex), b.LeaderCommit)
+	}
+	return d.summary()
+}
+
+// summary describes the message briefly enough for an arrow in a diagram.
+func (d Delivery) summary() string {
+	switch b := d.Body.(type) {
+	case protocol.RequestVoteRequest:
 		name := "RequestVote"
 		if b.PreVote {
 			name = "PreVote"
 		}
-		return fmt.Sprintf("%s t%d, last %s", name, b.Term, at(b.LastLogTerm, b.LastLogIndex))
+		return fmt.Sprintf("%s t%d", name, b.Term)
 	case protocol.AppendEntriesRequest:
-		detail := fmt.Sprintf("prev %s, commit %d", at(b.PrevLogTerm, b.PrevLogIndex), b.LeaderCommit)
 		if len(b.Entries) == 0 {
-			return fmt.Sprintf("heartbeat t%d, %s", b.Term, detail)
+			return fmt.Sprintf("heartbeat t%d", b.Term)
 		}
-		return fmt.Sprintf("AppendEntries t%d %s, %s", b.Term, span(b.Entries), detail)
+		return fmt.Sprintf("AppendEntries t%d %s", b.Term, span(b.Entries))
 	case protocol.InstallSnapshotRequest:
 		return fmt.Sprintf("InstallSnapshot t%d %s", b.Term, at(b.LastIncludedTerm, b.LastIncludedIndex))
 	case protocol.TimeoutNowRequest:

@@ -37,6 +37,32 @@ func TestMetrics_SeriesAreThereFromTheStart(t *testing.T) {
 	})
 }
 
+func TestMetrics_ShowHungDisk(t *testing.T) {
+	registry := prometheus.NewRegistry()
+	hangs := func() bool {
+		families, err := registry.Gather()
+		if err != nil {
+			t.Error(err)
+		}
+		for _, family := range families {
+			if family.GetName() == "raft_disk_hangs" {
+				return family.GetMetric()[0].GetGauge().GetValue() == 1
+			}
+		}
+		return false
+	}
+	run(t, 1, func(o *Options) { o.Metrics = registry }, func(c *cluster) {
+		blocked := make(chan struct{})
+		c.disks[c.leader()].set(func(d *disk) { d.blocked = blocked })
+		if _, err := c.replicas["n1"].Propose([]byte("x")); err != nil {
+			t.Error(err)
+		}
+		c.await("raft_disk_hangs to be 1", time.Minute, hangs)
+		close(blocked)
+		c.await("raft_disk_hangs to be 0", time.Second, func() bool { return !hangs() })
+	})
+}
+
 var leaderOnly = map[string]bool{
 	"raft_peer_match_index": true, "raft_peer_inflight_requests": true, "raft_peer_contact_age_seconds": true, "raft_peer_state": true,
 }

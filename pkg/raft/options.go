@@ -95,7 +95,7 @@ func (o Options) Validate() error {
 	}
 	fault(o.Storage == nil, "Storage is nil: set it to where the log is stored")
 	fault(o.StateMachine == nil, "StateMachine is nil: set it to what executes the commands")
-	fault(o.Transport == nil && len(o.Members) > 1, "Transport is nil: a cluster of %d members needs one", len(o.Members))
+	fault(o.Transport == nil && len(o.Members) != 1, "Transport is nil: set it, or make this node the only one in Members")
 	fault(o.RPCTimeout < 0, "RPCTimeout %v is negative: it must be above 0", o.RPCTimeout)
 	fault(o.MaxCommandBytes < 0, "MaxCommandBytes %d is negative: it must be above 0", o.MaxCommandBytes)
 	return errors.Join(faults...)

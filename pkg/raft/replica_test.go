@@ -376,6 +376,12 @@ func TestSignal_Coalesces(t *testing.T) {
 	})
 }
 
+func TestOptions_JoiningNeedsTransport(t *testing.T) {
+	if err := (Options{Options: protocol.Options{ID: "n1"}}).Validate(); err == nil || !strings.Contains(err.Error(), "Transport is nil") {
+		t.Errorf("got %v, want an error about Transport", err)
+	}
+}
+
 func TestOptions_ReportEveryFault(t *testing.T) {
 	err := Options{Options: protocol.Options{ID: "n1", Members: []protocol.NodeID{"n2", "n2"}, HeartbeatInterval: time.Second}}.Validate()
 	for _, want := range []string{"lack ID", "twice", "ElectionTimeout 600ms", "Storage", "StateMachine", "Transport"} {

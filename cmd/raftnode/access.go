@@ -74,7 +74,8 @@ func (n *node) secure() error {
 	if !n.config.access.encrypted() {
 		return nil
 	}
-	if n.identity, err = certs.Load(n.config.access.tls, string(n.config.raft.ID), n.logger); err != nil {
+	logger := n.logger.With("http", n.http.Addr().String()) // names the right port when a client connects to the RPC port
+	if n.identity, err = certs.Load(n.config.access.tls, string(n.config.raft.ID), logger); err != nil {
 		return fmt.Errorf("the files of --tls-cert, --tls-key and --tls-ca %w: %w", errUnusable, err)
 	}
 	n.config.transport.Security = n.identity

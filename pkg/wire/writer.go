@@ -61,7 +61,7 @@ func (w *responseWriter) send(frame []byte, a answer, others bool) {
 
 // writeBuffered writes the buffer until it is empty.
 func (w *responseWriter) writeBuffered() {
-	runtime.Gosched() // lets runnable methods add their responses to the same write
+	runtime.Gosched() // lets other RPC handlers finish first, so that their responses go into the same write
 	var frames []byte
 	var answers []answer
 	for w.take(&frames, &answers) {

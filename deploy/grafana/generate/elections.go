@@ -168,7 +168,7 @@ func heartbeatDetails() []panel {
 		},
 		{
 			title: "Heartbeats suppressed by pacing", unit: countsPerSecond, width: 8, drawing: lines,
-			description: "Heartbeats that a leader merged into the next one, to stay within the limit.",
+			description: "Updates of the commit index that a leader delayed, to stay within the limit on heartbeats.",
 			queries: []query{{
 				`rate(` + of("raft_heartbeats_suppressed_total") + `[$__rate_interval])`, "{{node}} to {{peer}}",
 			}},

@@ -16,7 +16,7 @@ func (c *Console) guard(pages, api http.Handler) http.Handler {
 	mux.HandleFunc("/api/", func(w http.ResponseWriter, r *http.Request) {
 		if !c.options.Token.Allows(r) {
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			fail(w, &refusal{http.StatusUnauthorized, "the token is missing or wrong: open the address that harness up printed, or send the header Authorization: Bearer TOKEN"})
+			fail(w, &refusal{http.StatusUnauthorized, "the token is missing or wrong: open the address that was printed when the cluster started, or send the header Authorization: Bearer TOKEN"})
 			return
 		}
 		api.ServeHTTP(w, r)

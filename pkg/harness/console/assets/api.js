@@ -41,7 +41,7 @@ async function stream(address, onState) {
   wait();
   try {
     const response = await fetch(address, { headers: headers(), signal: stop.signal });
-    if (response.status === 401) return "This address has no valid token. Open the address that “harness up” has printed.";
+    if (response.status === 401) return "This address has no valid token. Open the address that was printed when the cluster started.";
     if (!response.ok) return "";
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     for (let text = ""; ;) {

@@ -36,10 +36,8 @@ func (c *logClock) applied(ms uint64) {
 		c.reading, c.setAt = timestamp, now
 	}
 	c.last = ms
-	age := now.Sub(c.setAt)
-	lead := c.reading.Add(age).Sub(timestamp)
-	// Checking age keeps setAt recent on followers. An old setAt would let c.next make a large correction.
-	if lead < 0 || lead > maxLead || age > maxLead {
+	lead := c.reading.Add(now.Sub(c.setAt)).Sub(timestamp)
+	if c.reading.Before(timestamp) || lead > maxLead {
 		c.reading, c.setAt = timestamp.Add(min(max(lead, 0), maxLead)), now
 	}
 }

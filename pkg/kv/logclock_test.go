@@ -59,3 +59,17 @@ func TestLogClock_Difference(t *testing.T) {
 		}
 	})
 }
+
+// A follower whose wall clock is wrong becomes the leader after an hour. Its first timestamp continues the old leader's.
+func TestLogClock_NewLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var c logClock
+		for range 3600 {
+			time.Sleep(time.Second)
+			c.applied(timestampOf(time.Now()))
+		}
+		if got, want := c.next(time.Now().Add(2*time.Hour)), timestampOf(time.Now()); got != want {
+			t.Errorf("the first timestamp is %d, want %d", got, want)
+		}
+	})
+}

@@ -94,7 +94,7 @@ func (f *frameFlow) proceed(m message, since time.Time) error {
 	return f.sendCopies(m, since)
 }
 
-// sendCopies sends the copies of a request, or delays them.
+// sendCopies sends the extra copies of request m that Duplicate faults asked for. A copy with a delay is queued and sent later.
 func (f *frameFlow) sendCopies(m message, since time.Time) error {
 	lags := m.Copies
 	if len(lags) == 0 {

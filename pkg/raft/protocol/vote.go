@@ -31,7 +31,7 @@ func (n *Node) handleRequestVote(m Message, req RequestVoteRequest) {
 // decideVote decides a request (§5.2, §5.4.1). It may enter the request's term; see handleRequestVote.
 func (n *Node) decideVote(from NodeID, req RequestVoteRequest) VoteDecision {
 	if len(n.config().Members) == 0 {
-		// This node must not vote until it is added to the cluster: it may replace a node with the same id that has voted in this term.
+		// This node must not vote until it is added to the cluster. An earlier node with the same id might have voted in this term already.
 		return NotMember
 	}
 	if req.Term == 0 || req.Term < n.hard.Term || req.PreVote && req.Term == n.hard.Term {

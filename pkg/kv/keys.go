@@ -16,7 +16,8 @@ type record struct {
 
 // keyTable is a sorted map from keys to records. The zero value is an empty table.
 //
-// It packs many keys into each page. With one allocation for each key, the garbage collector would have to follow millions of pointers.
+// It stores the keys in pages: byte slices that each hold many keys and their records. If every key had its own allocation, the garbage
+// collector would have to follow millions of pointers.
 type keyTable struct {
 	pages      btree.Map[string, *keyPage] // by the lowest key that the page may hold
 	large      btree.Map[string, []byte]   // values of more than maxInlineBytes, by key

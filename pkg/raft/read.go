@@ -17,8 +17,8 @@ type readBatch struct {
 	done    chan struct{} // closed when result is set
 }
 
-// reads holds the waiting ReadIndex calls. A call never joins the batch in flight: that batch's index may be older than a
-// write that ended before the call began.
+// reads holds the waiting ReadIndex calls. A new call always joins the next batch, never the one in flight. A write may have completed
+// since the batch in flight got its read index, and the new call must see that write.
 type reads struct {
 	inflight *readBatch // nil: none
 	next     *readBatch // begins when no batch is in flight; nil: none

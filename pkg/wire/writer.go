@@ -41,8 +41,9 @@ type responseWriter struct {
 	writing bool       // writeBuffered runs
 }
 
-// send writes a frame. If more responses are expected soon (others is true) or writeBuffered is running, it copies the frame to the
-// buffer and returns at once. The caller may reuse frame afterwards. send must not be called concurrently.
+// send writes or queues a response frame. The argument "others" says whether other requests are still running. If they are, or if
+// writeBuffered is running, send queues a copy of the frame and returns at once, so that several responses can share one write.
+// The caller may reuse frame afterwards. send must not be called concurrently.
 func (w *responseWriter) send(frame []byte, a answer, others bool) {
 	w.mu.Lock()
 	if !others && !w.writing {

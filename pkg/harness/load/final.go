@@ -13,7 +13,7 @@ const finalReaders = 4
 // finalRead is a key to read and the node to ask first.
 type finalRead struct{ key, node string }
 
-// FinalReads sends each node a read of every key in the history, and records these operations as Final. After a redirect or an error, a
+// FinalReads reads every key in the history once at each node, and records these operations as Final. After a redirect or an error, a
 // read moves to another node. It is retried until it succeeds, the driver reports a permanent error, or ctx ends. If any read fails,
 // FinalReads returns an error, which wraps ctx.Err() if ctx has ended. Call it after Stop, when all faults have ended.
 //

@@ -5,7 +5,7 @@ type VoteDecision string
 
 // The decisions, in the order in which they are checked.
 const (
-	NotMember    VoteDecision = "not_member" // this node is not in the cluster yet, or lost its data after it joined (see misdirected)
+	NotMember    VoteDecision = "not_member" // this node is not in the cluster yet, or the request is for a data directory it does not have
 	StaleTerm    VoteDecision = "stale_term"
 	LeaderAlive  VoteDecision = "leader_alive"
 	AlreadyVoted VoteDecision = "already_voted"

@@ -13,7 +13,7 @@ import (
 type logClock struct {
 	mu      sync.Mutex
 	last    uint64    // timestamp of the last applied command, in milliseconds since 1970; 0 before the first
-	reading time.Time // what the clock showed at setAt; since then it runs at the speed of real time
+	reading time.Time // log time at setAt; the current log time is reading + time.Since(setAt)
 	setAt   time.Time
 }
 

@@ -127,7 +127,7 @@ func (f *frameFlow) forward(m message, since time.Time) error {
 	case m.frame.Kind == wire.Request:
 		id, err := f.conn.calls.add(m.call)
 		if err != nil && m.isCopy {
-			return nil // too many open calls: drop the copy, so that an injected request does not end the client's connection
+			return nil // too many open calls: drop this injected copy; returning the error would close the client's connection
 		}
 		if err != nil {
 			return err

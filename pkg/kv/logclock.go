@@ -49,8 +49,8 @@ func (c *logClock) lastTimestamp() uint64 {
 	return c.last
 }
 
-// next moves the clock towards wall, the time of this node's wall clock. It returns the timestamp for a command that is proposed now.
-// The correction is at most a tenth of the time since setAt.
+// next returns the timestamp for a command that is proposed now. It first advances log time by the time elapsed since setAt, and adds
+// or subtracts up to a tenth of that amount to get closer to wall, the time on this node's wall clock.
 func (c *logClock) next(wall time.Time) uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()

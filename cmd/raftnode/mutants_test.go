@@ -23,7 +23,7 @@ func TestMutant_Names(t *testing.T) {
 	}
 }
 
-// TestMutant_Stop: only with the planted bug does a stopping node still lead while it waits for its clients.
+// TestMutant_Stop: with the planted bug, a stopping node still leads while it waits for its clients. Without the bug, it does not.
 func TestMutant_Stop(t *testing.T) {
 	for mutant, want := range map[string]bool{"": false, "stop-drains-first": true} {
 		t.Run(mutant, func(t *testing.T) {

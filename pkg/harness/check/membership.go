@@ -95,8 +95,9 @@ type change struct {
 }
 
 // oneChangeAtATime checks that a leader makes only one membership change at a time.
-// A follower may receive several configurations at once and report only the last one. So for a configuration that the node received
-// as a follower, change.since is the first index after the previous known configuration.
+//
+// A follower that receives several configurations at once reports only the last one. Its events do not show where the change began,
+// so the check assumes the earliest possible index.
 func (r *result) oneChangeAtATime(events []observe.Event) {
 	var changes []change
 	committed, leads := uint64(0), false

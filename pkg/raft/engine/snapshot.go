@@ -36,7 +36,7 @@ const snapshotRatio = 10
 // logIsLong reports whether the log has grown enough for a new snapshot. "applied" counts the entries applied since the last snapshot.
 func (e *Engine) logIsLong(applied protocol.Index) bool {
 	o, last := e.options, int(e.node.Snapshot().Size)
-	// With little space, compact before the disk is full. Afterwards the log cannot grow, so it would never reach a fixed limit.
+	// Take the snapshot before the disk is full. A full disk stops the log from growing, so no later snapshot would become due.
 	if e.node.DiskLow() && e.sinceSnapshot >= max(o.MinFreeBytes/4, min(last, int(e.node.SpareBytes()))) {
 		return true
 	}

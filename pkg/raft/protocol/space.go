@@ -25,7 +25,7 @@ func (n *Node) DiskLow() bool { return n.opts.MinFreeBytes > 0 && n.space.free <
 func (n *Node) SpareBytes() int64 { return n.space.free - n.reserve() }
 
 // diskFull reports whether a leader must refuse proposals.
-func (n *Node) diskFull() bool { return n.opts.MinFreeBytes > 0 && n.space.free < n.reserve() }
+func (n *Node) diskFull() bool { return n.opts.MinFreeBytes > 0 && n.SpareBytes() < 0 }
 
 // refusesBytes reports whether a follower must refuse a leader's data. A follower is allowed to use half of the reserve, so that a cluster
 // whose disks are all nearly full can still elect leaders and change its members.

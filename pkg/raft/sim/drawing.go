@@ -108,12 +108,14 @@ func (m *moment) ends() (from, to protocol.NodeID) {
 
 // label returns the text on the arrow: the cause without its details.
 func (m *moment) label() string {
-	if m.cause == nil {
+	var label string
+	switch cause := m.cause.(type) {
+	case nil:
 		return ""
-	}
-	label := plain(m.cause.String())
-	if d, ok := m.cause.(Delivery); ok {
-		label = plain(d.summary())
+	case Delivery:
+		label = plain(cause.summary())
+	default:
+		label = plain(cause.String())
 	}
 	if m.times > 1 {
 		label += fmt.Sprintf(" ×%d", m.times)

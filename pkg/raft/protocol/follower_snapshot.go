@@ -31,7 +31,7 @@ func (n *Node) handleInstallSnapshot(m Message, req InstallSnapshotRequest) {
 
 // faultOfSnapshot returns why a request is invalid, or "" if a correct leader could have sent it.
 func faultOfSnapshot(req InstallSnapshotRequest) string {
-	if at := req.Meta().Position; at.Index == 0 || at.Term == 0 || at.Term > req.Term {
+	if at := req.Meta().Position; at.Index == 0 || at.Index > maxSnapshotIndex || at.Term == 0 || at.Term > req.Term {
 		return fmt.Sprintf("a snapshot at %v in term %d", at, req.Term)
 	}
 	if req.Configuration == "" {

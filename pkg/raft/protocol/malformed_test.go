@@ -22,6 +22,7 @@ func TestReceive_Malformed(t *testing.T) {
 		InstallSnapshotRequest{Term: 7, LeaderID: "n1", LastIncludedIndex: 3, LastIncludedTerm: 9, Size: 1},
 		InstallSnapshotRequest{Term: 7, LeaderID: "n1", LastIncludedTerm: 7, Size: 1},
 		InstallSnapshotRequest{Term: 7, LeaderID: "n1", Configuration: `{"members":[]}`, LastIncludedIndex: 3, LastIncludedTerm: 7, Size: 1},
+		InstallSnapshotRequest{Term: 7, LeaderID: "n1", LastIncludedIndex: highest, LastIncludedTerm: 7, Size: 1},
 		RequestVoteRequest{Term: 9, LastLogIndex: highest, LastLogTerm: MaxTerm + 1},
 	} {
 		n := newTestNode(t, "n2", 3, nil)
@@ -31,6 +32,18 @@ func TestReceive_Malformed(t *testing.T) {
 		}
 		if replies := sent(n, out); len(replies) != 1 {
 			t.Errorf("%+v got %d replies", body, len(replies))
+		}
+	}
+}
+
+// TestReceive_InvalidSender: a vote request with no sender, or with the receiver's own id, gets no vote and does not depose a leader.
+func TestReceive_InvalidSender(t *testing.T) {
+	for from, term := range map[NodeID]Term{"": 2, "n1": 1} {
+		n := leaderOf(t, 0)
+		request := RequestVoteRequest{Term: term, CandidateID: from, Transfer: true}
+		out := n.Receive(n.now, Message{From: from, To: "n1", RequestID: 1, Body: request})
+		if replies := sent(n, out); len(replies) != 1 || replies[0].Body.(RequestVoteReply).VoteGranted || n.role != Leader {
+			t.Errorf("from %q: the node is a %v and sent %+v", from, n.role, replies)
 		}
 	}
 }

@@ -127,8 +127,8 @@ func (n *Node) Tick(now time.Time) Output {
 // Receive handles a request or a reply. The reply to a request has the same requestID.
 func (n *Node) Receive(now time.Time, m Message) Output {
 	n.now = now
-	if TermOf(m.Body) > MaxTerm {
-		n.emit(ProtocolViolated{Peer: m.From, What: fmt.Sprintf("%T has a term above %d", m.Body, MaxTerm)})
+	if fault := n.faultOfHeader(m); fault != "" {
+		n.emit(ProtocolViolated{Peer: m.From, What: fmt.Sprintf("%T %s", m.Body, fault)})
 		m.Body = emptyBody(m.Body)
 	}
 	if n.misdirected(m) {

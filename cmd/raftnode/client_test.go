@@ -42,6 +42,7 @@ func TestCommands(t *testing.T) {
 		{[]string{"get", "a/b"}, 0, "first"},
 		{[]string{"get", "a/b", "--json"}, 0, `"value":"first"`},
 		{[]string{"put", "a/b", "second", "--if-absent"}, 1, "raftnode: put: nothing was written: the key's revision is "},
+		{[]string{"put", "a/b", "second", "--if-revision", "0"}, 3, "use --if-absent"},
 		{[]string{"put", "a/b", "\xff", "--json"}, 0, `"revision":`},
 		{[]string{"get", "a/b", "--json"}, 0, `"value_base64":"/w=="`},
 		{[]string{"get", "a/b", "--json", "--stale"}, 0, `{"key":"a/b","revision":`},

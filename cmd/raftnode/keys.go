@@ -72,6 +72,8 @@ func putCommand(flags *pflag.FlagSet) action {
 	return clientCommand(flags, func(ctx context.Context, s *session) (int, error) {
 		r := httpclient.Request{Method: http.MethodPut, Path: httpclient.KeyPath(s.args[0]), Header: http.Header{}}
 		switch {
+		case flags.Changed("if-revision") && *revision == 0:
+			return exitSettings, errors.New("--if-revision 0: revisions begin at 1; for a key that must not exist, use --if-absent")
 		case *absent && *revision > 0:
 			return exitSettings, errors.New("--if-absent and --if-revision exclude each other: use one of them")
 		case *absent:

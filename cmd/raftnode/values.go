@@ -97,7 +97,7 @@ func parseSize(text string) (int, error) {
 	for _, u := range units {
 		if count, ok := strings.CutSuffix(text, u.suffix); ok {
 			n, err := strconv.Atoi(count)
-			if err == nil && n > math.MaxInt/u.bytes {
+			if err == nil && (n < 0 || n > math.MaxInt/u.bytes) {
 				err = strconv.ErrRange
 			}
 			return n * u.bytes, err

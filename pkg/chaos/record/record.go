@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/random"
 )
 
@@ -87,6 +88,10 @@ func (r *Record) addLine(text []byte) error {
 		return errors.New("it is neither a step nor a decision")
 	case l.Step != nil:
 		r.steps = append(r.steps, l)
+	case l.Decision.Draw < 0 || l.Decision.Draw >= 1:
+		return fmt.Errorf("draw %v: must be at least 0 and less than 1", l.Decision.Draw)
+	case len(l.Decision.Lags) > fault.MaxCopies:
+		return fmt.Errorf("%d lags: at most %d are allowed", len(l.Decision.Lags), fault.MaxCopies)
 	case len(r.decisions) >= maxDecisions:
 		return fmt.Errorf("the record has more than %d decisions", maxDecisions)
 	default:

@@ -258,9 +258,22 @@ func (fullDisk) Write([]byte) (int, error) { return 0, os.ErrInvalid }
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `","seed":7}` + "\n" + `{"offset":5,"step":{"cause":"control","changes":[{"heal_all":{}}]}}` + "\n"))
 	f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `"}` + "\n" + `{"decision":{"fault":"f","life":1,"n":3,"hit":true,"lags":[5]}}` + "\n"))
+	for _, outcome := range []string{`"draw":0.5`, `"draw":-1`, `"draw":1`, `"lags":[` + strings.Repeat("0,", fault.MaxCopies) + `0]`} {
+		f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `"}` + "\n" + `{"decision":{` + outcome + "}}\n"))
+	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		if r, err := Read(bytes.NewReader(text)); err == nil {
-			newReplay(r).shown()
+		r, err := Read(bytes.NewReader(text))
+		if err != nil {
+			if !strings.HasPrefix(err.Error(), "line ") {
+				t.Errorf("an error without a line: %v", err)
+			}
+			return
+		}
+		newReplay(r).shown()
+		for _, d := range r.decisions {
+			if d.Draw < 0 || d.Draw >= 1 || len(d.Lags) > fault.MaxCopies {
+				t.Errorf("accepted a decision that no fault makes: draw %v, %d copies", d.Draw, len(d.Lags))
+			}
 		}
 	})
 }

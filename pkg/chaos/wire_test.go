@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -148,7 +149,41 @@ func TestWire_PartitionIsOneStep(t *testing.T) {
 	}
 }
 
-// The upstream gets only whole frames, whatever the client sends; of TLS, which begins with 0x16, it gets every byte.
+// requestsIn returns the method and body of each request in stream, and the number of other frames.
+// whole is false if stream contains anything but whole frames.
+func requestsIn(stream []byte) (requests []string, others int, whole bool) {
+	scanner := wire.NewScanner(bytes.NewReader(stream), wire.Limits{MaxFrameBytes: 1 << 16})
+	for {
+		frame, err := scanner.Next()
+		switch {
+		case err != nil:
+			return requests, others, errors.Is(err, io.EOF)
+		case frame.Kind == wire.Request:
+			requests = append(requests, fmt.Sprintf("%q %x", frame.Method, frame.Body))
+		default:
+			others++
+		}
+	}
+}
+
+// checkForwarded compares what a client sent with what the upstream received.
+func checkForwarded(t *testing.T, sent, received []byte) {
+	t.Helper()
+	want, others, valid := requestsIn(sent)
+	got, _, whole := requestsIn(received)
+	switch {
+	case bytes.HasPrefix(sent, []byte{0x16}): // TLS
+		if !bytes.Equal(received, sent) {
+			t.Errorf("of TLS, the upstream got %x, want %x", received, sent)
+		}
+	case !whole:
+		t.Errorf("the upstream got half a frame in %x", received)
+	case valid && others == 0 && !slices.Equal(got, want):
+		t.Errorf("the upstream got the requests %v, want %v", got, want)
+	}
+}
+
+// The upstream gets only whole frames, whatever the client sends. Valid requests and TLS arrive complete.
 func FuzzFrames(f *testing.F) {
 	f.Add(request(1, "M", 3))
 	f.Add(append(request(1, "M", 3), request(2, "N", 0)[:6]...))
@@ -175,21 +210,7 @@ func FuzzFrames(f *testing.F) {
 		if errors.Is(err, os.ErrDeadlineExceeded) {
 			t.Fatal("the connection hangs")
 		}
-		if bytes.HasPrefix(sent, []byte{0x16}) {
-			if !bytes.Equal(received, sent) {
-				t.Errorf("of TLS, the upstream got %x, want %x", received, sent)
-			}
-			received = nil
-		}
-		scanner := wire.NewScanner(bytes.NewReader(received), wire.Limits{})
-		for {
-			if _, err := scanner.Next(); err != nil {
-				if !errors.Is(err, io.EOF) {
-					t.Errorf("the upstream got half a frame: %v in %x", err, received)
-				}
-				break
-			}
-		}
+		checkForwarded(t, sent, received)
 		for _, c := range []net.Conn{server, client} {
 			_ = c.(*net.TCPConn).SetLinger(0) // a reset frees the port at once; else thousands of inputs would use them up
 			must(t, c.Close())

@@ -260,7 +260,19 @@ func FuzzService(f *testing.F) {
 	f.Add("GET", "/v1/kv?limit=3&prefix=%ff", "", "", "", "", "")
 	f.Add("GET", "/v1/log?from=18446744073709551615&limit=65536", "", "", "", "", "")
 	f.Add("DELETE", "/v1/sessions/18446744073709551615", "", "", "", "", "")
-	allowed := map[int]bool{200: true, 201: true, 400: true, 404: true, 405: true, 409: true, 410: true, 412: true, 413: true, 422: true}
+	f.Add("POST", "/v1/kv/k?op=append", "body", "1", "1", "", "")
+	for _, target := range []string{"kv/k?consistency=stale", "status", "nodes", "members", "snapshot"} {
+		f.Add("GET", "/v1/"+target, "", "", "", "", "")
+	}
+	for target, body := range map[string]string{
+		"sessions": "", "snapshot": "", "leader/transfer": `{"to":"n2"}`, "members": `{"add":[{"id":"n4","address":"127.0.0.1:1"}]}`,
+	} {
+		f.Add("POST", "/v1/"+target, body, "", "", "", "")
+	}
+	f.Add("DELETE", "/v1/members/n2", "", "", "", "", "")
+	f.Add("GET", "/livez?verbose", "", "", "", "", "")
+	f.Add("GET", "/readyz?verbose", "", "", "", "", "")
+	allowed := map[int]bool{200: true, 201: true, 202: true, 307: true, 400: true, 404: true, 405: true, 409: true, 410: true, 412: true, 413: true, 422: true}
 	f.Fuzz(func(t *testing.T, method, target, body, id, sequence, match, noneMatch string) {
 		if strings.Contains(target, "pprof") || strings.Contains(target, "metrics") {
 			return
@@ -269,18 +281,28 @@ func FuzzService(f *testing.F) {
 		if err != nil {
 			return
 		}
-		r.Body = io.NopCloser(strings.NewReader(body))
 		for name, value := range map[string]string{"Session-Id": id, "Session-Seq": sequence, "If-Match": match, "If-None-Match": noneMatch} {
 			if value != "" {
 				r.Header.Set(name, value)
 			}
 		}
 		n := newNode(t, Options{OnPanic: func(v any, stack []byte) { t.Errorf("panic: %v\n%s", v, stack) }})
+		n.replica.transfer = func(protocol.NodeID) error {
+			n.replica.change(func() {
+				n.replica.state.Role, n.replica.state.Leader, n.replica.state.Term = protocol.Follower, "n2", 4
+			})
+			return nil
+		}
+		n.replica.members = func(context.Context, protocol.Change) error { return nil }
+		n.do("POST", "/v1/sessions", "") // creates session 1
 		n.do("PUT", "/v1/kv/k", "v")
-		w := httptest.NewRecorder()
-		n.ServeHTTP(w, r)
-		if !allowed[w.Code] {
-			t.Fatalf("code %d: %s", w.Code, w.Body)
+		for range 2 { // in a session, the second request is a retry
+			r.Body, r.ContentLength = io.NopCloser(strings.NewReader(body)), int64(len(body))
+			w := httptest.NewRecorder()
+			n.ServeHTTP(w, r)
+			if !allowed[w.Code] {
+				t.Fatalf("code %d: %s", w.Code, w.Body)
+			}
 		}
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"reflect"
 	"sync"
 	"testing"
 	"testing/iotest"
@@ -26,9 +27,17 @@ func addSeeds(f *testing.F) {
 	} {
 		f.Add(unhex(f, s))
 	}
+	item := Item{A: 1, B: 1 << 40, Kind: 2, Data: []byte("data")}
+	var body []byte
+	codec.NewEncoderBytes(&body, newHandle(fuzzLimits)).MustEncode(Everything{
+		Items: []Item{item}, Pointers: []*Item{&item, nil}, Texts: []string{"a"}, Blobs: [][]byte{{1}}, Numbers: []uint64{300},
+		Map: map[string]string{"k": "v"}, ByNumber: map[uint64]Item{7: item}, Text: "t", Data: []byte{2}, When: time.Unix(1, 2),
+	})
+	f.Add(AppendRequest(nil, 0, "Test.Echo", body))
+	f.Add(response(0, body...))
 }
 
-// scanAll returns copies of all frames, and the error that ended the stream.
+// scanAll returns copies of all frames, and the error that ended the stream. It panics if ParseFrame disagrees with the scanner.
 func scanAll(r io.Reader) (frames []Frame, err error) {
 	s := NewScanner(r, fuzzLimits)
 	for {
@@ -38,10 +47,10 @@ func scanAll(r io.Reader) (frames []Frame, err error) {
 		}
 		g, err := ParseFrame(bytes.Clone(f.Raw))
 		if err != nil {
-			return nil, errors.New("ParseFrame refuses what the scanner returned: " + err.Error())
+			panic("ParseFrame refuses what the scanner returned: " + err.Error())
 		}
-		if diff := cmp.Diff(f, g); diff != "" {
-			return nil, errors.New("ParseFrame and the scanner differ: " + diff)
+		if !reflect.DeepEqual(f, g) {
+			panic("ParseFrame and the scanner differ: " + cmp.Diff(f, g))
 		}
 		frames = append(frames, g)
 		s.Ready() // must not change what Next returns
@@ -53,8 +62,8 @@ func FuzzScanner(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		frames, end := scanAll(bytes.NewReader(data))
 		slow, slowEnd := scanAll(iotest.OneByteReader(bytes.NewReader(data)))
-		if diff := cmp.Diff(frames, slow); diff != "" || end.Error() != slowEnd.Error() {
-			t.Fatalf("whole: %v, byte by byte: %v\n%s", end, slowEnd, diff)
+		if !reflect.DeepEqual(frames, slow) || end.Error() != slowEnd.Error() {
+			t.Fatalf("whole: %v, byte by byte: %v\n%s", end, slowEnd, cmp.Diff(frames, slow))
 		}
 		consumed := 0
 		for _, frame := range frames {

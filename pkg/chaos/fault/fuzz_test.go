@@ -13,10 +13,11 @@ func FuzzFault(f *testing.F) {
 		`{"type":"drop"}`, `{"type":"delay","delay_ms":1e300}`, `{"type":"duplicate","copies":3,"jitter_ms":5,"distribution":"pareto"}`,
 		`{"type":"reorder","window":2}`, `{"type":"corrupt","field":"Term","value":{"a":[1,-1,1e400]}}`, `{"type":"hold","kind":"response","nth":2}`,
 		`{"type":"error","match":"Term > 1 && len(Entries) > 0","count":1}`, `{"type":"corrupt","field":"x","value":null}`,
+		`{"type":"corrupt","field":"Term"}`, `{"type":"corrupt","field":"Entries","value":[{"a":-1.5}]}`,
 	} {
 		f.Add([]byte(seed))
 	}
-	frame, err := wire.ParseFrame([]byte("\x94\x00\x01\xa1M\x91\x81\xa7Entries\x92\xc0\xc0"))
+	frame, err := wire.ParseFrame([]byte("\x94\x00\x01\xa1M\x91\x82\xa4Term\x07\xa7Entries\x92\xc0\xc0"))
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -30,10 +31,8 @@ func FuzzFault(f *testing.F) {
 			t.Fatalf("%s is valid and cannot be in force: %v", text, err)
 		}
 		d := active.Decide(active.count("M"), "M", frame.Body)
-		if changed, ok := d.Corrupted(frame); ok && d.Applied {
-			if _, err := wire.ParseFrame(changed.Raw); err != nil {
-				t.Fatalf("%s makes no frame of %x: %v", text, changed.Raw, err)
-			}
+		if _, ok := d.Corrupted(frame); !ok && d.Applied && active.Type == Corrupt {
+			t.Fatalf("%s counts as applied, but produces no valid frame", text)
 		}
 		again, err := json.Marshal(active.Shown())
 		if err != nil {

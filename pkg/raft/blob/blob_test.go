@@ -234,7 +234,7 @@ func FuzzOpen(f *testing.F) {
 	f.Add(encode(protocol.State{HardState: protocol.HardState{Term: 3, VotedFor: "n1"}, Entries: entries(2, 1, 3)}))
 	f.Add(encode(protocol.State{Snapshot: metaOf(at(2, 9), ""), Compacted: at(2, 9), Entries: entries(2, 10, 11)}))
 	f.Fuzz(func(t *testing.T, state []byte) {
-		s, err := decode(state)
+		_, s, err := Open(&kept{saves: []pair{{state: state}}})
 		if err != nil {
 			return
 		}

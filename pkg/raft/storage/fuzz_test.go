@@ -216,6 +216,7 @@ func FuzzRecords(f *testing.F) {
 		b = append(b, commitMagic...)
 		b = binary.BigEndian.AppendUint32(b, checksum(at.seed(), b))
 		lengthen(files, segmentPath(1), b...)
+		report, unread := inspect(files, testDir, nil)
 		log, found, err := Open(testOptions(files))
 		if corrupt, ok := errors.AsType[*CorruptError](err); ok && strings.HasSuffix(corrupt.File, snapExt) {
 			return // the log begins after a snapshot that does not exist
@@ -226,6 +227,8 @@ func FuzzRecords(f *testing.F) {
 			}
 			return
 		}
+		must(t, unread)
+		sameState(t, "records", report, found)
 		mustClose(t, log)
 		if found.State.Compacted.Index > 0 {
 			t.Fatalf("the log begins behind %v without a snapshot", found.State.Compacted)

@@ -53,6 +53,23 @@ func plainSnapshot(b []byte) (id [16]byte, meta protocol.SnapshotMeta, data []by
 	return [16]byte(b[16:32]), meta, data, ok
 }
 
+// withChecksums returns a copy of a snapshot file with correct checksums in its head and trailer. Without them, the reader would
+// reject a mutated file before it looks at any field.
+func withChecksums(file []byte) []byte {
+	if len(file) < snapHeadBytes {
+		return file
+	}
+	b, put := slices.Clone(file), binary.BigEndian.PutUint32
+	put(b[60:], checksum(0, b[:60]))
+	data := snapHeadBytes + int64(binary.BigEndian.Uint32(b[snapHeaderBytes:]))
+	trailer := int64(len(b)) - trailerBytes(1)
+	if data <= trailer {
+		put(b[data-4:], checksum(0, b[:data-4]))
+		put(b[len(b)-4:], checksum(checksum(0, b[:data]), b[trailer:len(b)-4]))
+	}
+	return b
+}
+
 // FuzzSnapshot: for any bytes in a snapshot file, reading does not panic, allocates at most a few times the file's
 // size, and accepts exactly the files with correct checksums.
 func FuzzSnapshot(f *testing.F) {
@@ -61,15 +78,19 @@ func FuzzSnapshot(f *testing.F) {
 		id[i] = byte(i)
 	}
 	small, _ := exampleSnapshot(id)
-	f.Add(small)
-	f.Add(small[:len(small)-1])
+	f.Add(small, false)
+	f.Add(small[:len(small)-1], false)
 	empty := appendSnapHead(nil, id, metaOf(position(1, 1), nil))
-	f.Add(appendTrailer(slices.Clone(empty), empty, nil))
+	f.Add(appendTrailer(slices.Clone(empty), empty, nil), false)
 	huge := appendSnapHead(nil, id, protocol.SnapshotMeta{Position: position(1, 1), Size: maxSnapBytes})
-	f.Add(append(huge, trailerMagic...))
+	f.Add(append(huge, trailerMagic...), false)
 	long := appendSnapHead(nil, id, metaOf(position(1, 1), nil))[:snapHeaderBytes]
-	f.Add(append(binary.BigEndian.AppendUint32(long, 1<<31), small...))
-	f.Fuzz(func(t *testing.T, file []byte) {
+	f.Add(append(binary.BigEndian.AppendUint32(long, 1<<31), small...), false)
+	f.Add(small, true)
+	f.Fuzz(func(t *testing.T, file []byte, seal bool) {
+		if seal {
+			file = withChecksums(file)
+		}
 		files := vfs.NewMem()
 		must(t, files.Mkdir("/snap"))
 		files.Put("/snap/x", file)

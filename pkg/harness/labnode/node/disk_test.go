@@ -2,6 +2,8 @@ package node
 
 import (
 	"bytes"
+	"encoding/binary"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"testing"
@@ -68,9 +70,13 @@ func TestDisk_SurvivesAHalfWrittenSave(t *testing.T) {
 }
 
 func FuzzDecodeSave(f *testing.F) {
-	f.Add(encodeSave(7, []byte("state"), []byte("snapshot")))
-	f.Add([]byte{})
-	f.Fuzz(func(t *testing.T, data []byte) {
+	f.Add(encodeSave(7, []byte("state"), []byte("snapshot")), true)
+	f.Add([]byte{}, false)
+	f.Fuzz(func(t *testing.T, data []byte, seal bool) {
+		if seal && len(data) >= 4 { // a correct checksum lets mutated data through
+			sum := crc32.Checksum(data[4:], crc32.MakeTable(crc32.Castagnoli))
+			data = append(binary.BigEndian.AppendUint32(nil, sum), data[4:]...)
+		}
 		number, state, snapshot, ok := decodeSave(data)
 		if ok && !bytes.HasPrefix(data, encodeSave(number, state, snapshot)) {
 			t.Errorf("%x is read as save %d, %x, %x", data, number, state, snapshot)

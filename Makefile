@@ -98,8 +98,8 @@ fmt: ## format the code
 	$(TOOL) gofumpt -w .
 
 .PHONY: fuzz
-fuzz: ## fuzz every parser for FUZZTIME each (default 10s)
-	scripts/fuzz $(or $(FUZZTIME),10s)
+fuzz: ## fuzz every parser, or those that match FUZZ, for FUZZTIME each (default 10s), PARALLEL at once: docs/fuzzing.md
+	@scripts/fuzz $(or $(FUZZTIME),10s) $(PARALLEL) '$(FUZZ)'
 
 .PHONY: bench
 bench: build ## compare raftnode with etcd, and pkg/raft with other libraries, in ROUNDS interleaved rounds (default 5); LONG=0 leaves out what takes longest: docs/performance.md

@@ -1,6 +1,9 @@
 package kv
 
 import (
+	"bytes"
+	"maps"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -62,4 +65,50 @@ func TestCalls_AwaitLeader(t *testing.T) {
 			})
 		})
 	}
+}
+
+// FuzzCalls makes a call for every five bytes of its input. The keys then hold what the replies have promised, and so does a snapshot.
+func FuzzCalls(f *testing.F) {
+	f.Add([]byte{0, 0, 0, 0, 0, 2, 1, 0, 1, 1, 3, 1, 0, 1, 2, 3, 1, 0, 1, 2, 4, 2, 0, 0, 0, 5, 1, 3, 0, 0, 1, 0, 0, 1, 0})
+	f.Fuzz(func(t *testing.T, input []byte) {
+		n := newNode(t, Options{MaxKeyBytes: 3, MaxValueBytes: 8, MaxSessions: 2})
+		calls, want := n.Calls(), map[string]string{}
+		methods := []struct {
+			call   func(*api.Args, *api.Reply) error
+			effect func(key, value string)
+		}{
+			{calls.CreateSession, func(_, _ string) {}},
+			{calls.DeleteSession, func(_, _ string) {}},
+			{calls.Put, func(key, value string) { want[key] = value }},
+			{calls.Append, func(key, value string) { want[key] += value }},
+			{calls.CompareAndSet, func(key, value string) { want[key] = value }},
+			{calls.Delete, func(key, _ string) { delete(want, key) }},
+		}
+		for b := range slices.Chunk(input[:min(len(input)/5, 32)*5], 5) {
+			method := methods[int(b[0])%len(methods)]
+			args := api.Args{
+				Key: bytes.Repeat([]byte("k"), int(b[1]%5)), Value: bytes.Repeat(b[1:2], int(b[1]/5%10)),
+				Revision: uint64(b[2] % 16), Session: uint64(b[3] % 4), Sequence: uint64(int8(b[4]) % 4), // also the highest sequences
+			}
+			var reply api.Reply
+			if err := method.call(&args, &reply); err != nil {
+				t.Fatalf("%+v: %v", args, err)
+			}
+			if reply.Error == "" && !reply.Replayed {
+				method.effect(string(args.Key), string(args.Value))
+			}
+		}
+		items, _, at := n.machine.List("", "", 10)
+		got := map[string]string{}
+		for _, item := range items {
+			got[item.Key] = string(item.Value)
+		}
+		if !maps.Equal(got, want) {
+			t.Fatalf("the keys are %q, want %q", got, want)
+		}
+		restored := NewMachine()
+		if err := restored.Restore(t.Context(), at, bytes.NewReader(snapshot(t, n.machine))); err != nil || dump(restored) != dump(n.machine) {
+			t.Fatalf("%s\nwas restored as\n%s\n%v", dump(n.machine), dump(restored), err)
+		}
+	})
 }

@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -117,4 +118,23 @@ func TestExec_ProgramIsMissing(t *testing.T) {
 	if reply := c.try(&load.Operation{Kind: load.Put}); reply.Outcome != load.Refused || !strings.Contains(reply.Err, "/no/such/program") {
 		t.Errorf("reply %+v", reply)
 	}
+}
+
+// FuzzReadAnswer: an answer is an error or has a known outcome, and only the outcome "ok" changes the operation.
+func FuzzReadAnswer(f *testing.F) {
+	for _, seed := range []string{`{"outcome":"ok","value":"v","changed":true}`, `{"outcome":"unknown","error":"e","value":"v"}`, `{"outcome":"ok"}`, `null`} {
+		f.Add([]byte(seed))
+	}
+	f.Fuzz(func(t *testing.T, line []byte) {
+		for _, kind := range []load.Kind{load.Get, load.Put, load.CAS, load.Delete} {
+			op := load.Operation{Kind: kind}
+			reply, err := readAnswer(line, &op)
+			if err == nil && !slices.Contains([]load.Outcome{load.OK, load.Refused, load.Unknown}, reply.Outcome) {
+				t.Errorf("%s to %s has the outcome %q", line, kind, reply.Outcome)
+			}
+			if reply.Outcome != load.OK && (op.Found || op.Swapped || op.Output != "") {
+				t.Errorf("%s is not ok, but changed the operation to %+v", line, op)
+			}
+		}
+	})
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -225,4 +226,19 @@ func TestLastSeen_Minority(t *testing.T) {
 	if got, want := r.lastSeen(Operation{Index: 5, Term: 1}), "in the log of n3 until it stopped by itself at 3.00 s."+why; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
+}
+
+// FuzzParseLine: whatever a program writes to its log, the report gets valid text of a limited size.
+func FuzzParseLine(f *testing.F) {
+	for _, seed := range []string{
+		`time=2026-01-02T03:04:05.678Z level=INFO msg="a b" term=3`, "[2026/01/02 03:04:05,678] ready",
+		`{"ts":"2026-01-02T03:04:05.678+0100","level":"WARN"}`, `{"ts":[1],"time":{}}`, strings.Repeat("ü", maxLineBytes),
+	} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if line := parseLine(text); !utf8.ValidString(line.text+line.level) || utf8.RuneCountInString(line.text) > maxLineBytes {
+			t.Errorf("%q became %+v", text, line)
+		}
+	})
 }

@@ -2,6 +2,7 @@ package storage
 
 import (
 	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"hash/crc32"
 	"path/filepath"
@@ -82,6 +83,15 @@ func oneSegment(t testing.TB) (files *vfs.Mem, ends []int64) {
 	return files, ends
 }
 
+// sameDamage checks that err, an error of Open, is a CorruptError, and that Inspect has reported the same place.
+func sameDamage(t *testing.T, report *Report, err error) {
+	t.Helper()
+	want, ok := errors.AsType[*CorruptError](err)
+	if !ok || !slices.ContainsFunc(report.Faults, func(f *CorruptError) bool { return f.File == want.File && f.Offset == want.Offset }) {
+		t.Fatalf("Open returned %v, and Inspect found %v", err, report.Faults)
+	}
+}
+
 // FuzzRecover: for any bytes in a segment, Open does not panic, allocates at most a few times the file's size, and
 // returns exactly the entries with correct checksums, or an error.
 func FuzzRecover(f *testing.F) {
@@ -107,9 +117,9 @@ func FuzzRecover(f *testing.F) {
 			t.Fatalf("%d bytes allocated for a segment of %d", used, len(segment))
 		}
 		if err != nil {
-			_, corrupt := errors.AsType[*CorruptError](err)
-			if !corrupt && !errors.Is(err, ErrVersion) || corrupt && report.Sound() {
-				t.Fatalf("got %v, want a CorruptError that was inspected too", err)
+			if !errors.Is(err, ErrVersion) {
+				must(t, unread)
+				sameDamage(t, report, err)
 			}
 			return
 		}
@@ -237,6 +247,43 @@ func FuzzRecords(f *testing.F) {
 			if e.Index != protocol.Index(i+1) || !e.Kind.Valid() {
 				t.Fatalf("entry %v of %v at position %d", e.Position(), e.Kind, i+1)
 			}
+		}
+	})
+}
+
+// FuzzMetaAndMark: whatever the files meta and mark contain, Open returns the whole log or an error, and Inspect agrees.
+func FuzzMetaAndMark(f *testing.F) {
+	files, ends := oneSegment(f)
+	valid := fileIn(files, segmentPath(1))
+	want, _ := plainRead(valid)
+	metaPath, markPath := filepath.Join(testDir, metaName), filepath.Join(testDir, markName)
+	f.Add(fileIn(files, metaPath), fileIn(files, markPath), false)
+	f.Add(fileIn(files, metaPath), encodeMark(directoryID(valid[16:32]), mark{1, ends[2]}), true)
+	f.Fuzz(func(t *testing.T, metaFile, markFile []byte, seal bool) {
+		var m meta
+		if seal && len(markFile) >= markBytes && json.Unmarshal(metaFile, &m) == nil { // correct checksums let mutated fields through
+			m.CRC32C = m.checksum()
+			metaFile, _ = json.Marshal(m) // it has only strings and numbers
+			markFile = slices.Clone(markFile)
+			binary.BigEndian.PutUint32(markFile[markBytes-4:], checksum(0, markFile[:markBytes-4]))
+		}
+		files := files.Crash(vfs.KeepAll, nil)
+		files.Put(metaPath, metaFile)
+		files.Put(markPath, markFile)
+		report, unread := inspect(files, testDir, nil)
+		log, found, err := Open(testOptions(files))
+		if err == nil {
+			must(t, unread)
+			sameState(t, "meta and mark", report, found)
+			mustClose(t, log)
+			if found.State.Last() != want.Last() {
+				t.Fatalf("the log ends at %v, want %v", found.State.Last(), want.Last())
+			}
+		} else if !errors.Is(err, ErrVersion) && !errors.Is(err, ErrForeign) && unread == nil {
+			sameDamage(t, report, err)
+		}
+		if !slices.Equal(fileIn(files, segmentPath(1)), valid) {
+			t.Fatalf("the segment has changed; Open returned %v", err)
 		}
 	})
 }

@@ -56,11 +56,11 @@ func (a *access) validate(rpcListen, httpListen string) error {
 	return errors.Join(problems...)
 }
 
-// isLoopback reports whether only this machine can connect to an address. It also returns true if the address cannot be resolved, because
-// listening on it will fail anyway.
+// isLoopback reports whether only this machine can connect to an address. It also returns true if the address is missing or cannot be
+// resolved, because the node then fails with a more exact error.
 func isLoopback(address string) bool {
 	resolved, err := net.ResolveTCPAddr("tcp", address)
-	return err != nil || resolved.IP.IsLoopback()
+	return address == "" || err != nil || resolved.IP.IsLoopback()
 }
 
 // secure reads the token and the certificates. With certificates, clients and other nodes must use TLS.

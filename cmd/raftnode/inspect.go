@@ -17,6 +17,10 @@ import (
 func inspectCommand(flags *pflag.FlagSet) action {
 	records := flags.Bool("records", false, "print every record of the log")
 	return func(args []string, stdout, stderr io.Writer) int {
+		if isFile(args[0]) {
+			fmt.Fprintf(stderr, "raftnode: inspect: %s is not a data directory: for a backup, use raftnode verify\n", args[0])
+			return exitSettings
+		}
 		return verdict(stderr)(inspect(args[0], *records, stdout))
 	}
 }
@@ -24,11 +28,17 @@ func inspectCommand(flags *pflag.FlagSet) action {
 // verifyCommand checks every byte of a data directory or of a backup.
 func verifyCommand(*pflag.FlagSet) action {
 	return func(args []string, stdout, stderr io.Writer) int {
-		if info, err := os.Stat(args[0]); err == nil && !info.IsDir() {
+		if isFile(args[0]) {
 			return verdict(stderr)(verifyBackup(args[0], stdout))
 		}
 		return verdict(stderr)(verify(args[0], stdout))
 	}
+}
+
+// isFile reports whether path exists and is not a directory.
+func isFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir()
 }
 
 // verify checks every byte of a data directory. No node may be running on it.

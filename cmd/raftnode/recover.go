@@ -28,7 +28,7 @@ func recoverCommand(flags *pflag.FlagSet) action {
 	var r recovery
 	flags.StringVar(&r.dir, "data-dir", "", "`DIRECTORY` of a stopped node that has survived; required")
 	flags.StringVar(&r.cluster, "cluster-id", "", "`NAME` of the new cluster (default a random one)")
-	flags.StringVar(&r.eventLog, "event-log", "", "append a recover event to `FILE`")
+	flags.StringVar(&r.eventLog, "event-log", os.Getenv(envName("event-log")), "append a recover event to `FILE`; or set "+envName("event-log"))
 	yes := flags.Bool("yes", false, "make the changes; without this flag, only print them")
 	return func(_ []string, stdout, stderr io.Writer) int {
 		r.stdout = stdout
@@ -85,16 +85,36 @@ func (r *recovery) explain(report *storage.Report) {
 	if known := max(report.Applied.Index, state.Snapshot.Index); known < last.Index {
 		fmt.Fprintf(r.stdout, "kept: entries %d to %d too, although the old cluster may not have committed them\n", known+1, last.Index)
 	}
+	if r.eventLog == "" {
+		fmt.Fprintln(r.stdout, "no event is written: if the node has an event log, name it with --event-log")
+	}
 }
 
-// run saves a copy of the files that will change, and then begins the new cluster.
-func (r *recovery) run(report *storage.Report) (err error) {
+// run recovers the node and writes the event. It opens the event log first, so that a wrong path changes nothing.
+func (r *recovery) run(report *storage.Report) error {
+	events, err := raft.OpenEventLog(cmp.Or(r.eventLog, os.DevNull), report.Node, newClusterID())
+	if err != nil {
+		return fmt.Errorf("--event-log %w, and nothing was changed: %w", errUnusable, err)
+	}
+	if err := r.beginCluster(report.Node, events); err != nil {
+		return errors.Join(err, events.Close())
+	}
+	fmt.Fprintf(r.stdout, "recovered: %s is the only member of the new cluster %s\n", report.Node, r.cluster)
+	printJoin(r.stdout, report.Node, r.dir, r.cluster)
+	if err := events.Close(); err != nil {
+		return fmt.Errorf("the node is recovered and can be started, but the event is missing from --event-log: %w", err)
+	}
+	return nil
+}
+
+// beginCluster saves a copy of the files that will change, and then begins the new cluster.
+func (r *recovery) beginCluster(node protocol.NodeID, events *raft.EventLog) (err error) {
 	kept := filepath.Join(r.dir, "before-recover-"+time.Now().UTC().Format("20060102T150405.000Z"))
 	if err := keepFiles(r.dir, kept); err != nil {
 		return fmt.Errorf("keep a copy: %w", err)
 	}
 	fmt.Fprintf(r.stdout, "the old state is kept in %s; delete it when you no longer need it\n", kept)
-	log, found, err := storage.Open(storage.Options{Dir: r.dir, NodeID: report.Node})
+	log, found, err := storage.Open(storage.Options{Dir: r.dir, NodeID: node})
 	if err != nil {
 		return err
 	}
@@ -103,29 +123,12 @@ func (r *recovery) run(report *storage.Report) (err error) {
 	if err != nil {
 		return fmt.Errorf("recover %s: %w", r.dir, err)
 	}
-	if err := r.record(report.Node, entry); err != nil {
+	members, err := protocol.ParseConfiguration(entry.Data)
+	if err != nil {
 		return err
 	}
-	fmt.Fprintf(r.stdout, "recovered: %s is the only member of the new cluster %s\n", report.Node, r.cluster)
-	printJoin(r.stdout, report.Node, r.dir, r.cluster)
+	events.Record(raft.Event{Name: "recover", Term: entry.Term, Last: entry.Index, Reason: "new cluster " + r.cluster, Configuration: &members})
 	return nil
-}
-
-// record writes the recovery to the event log.
-func (r *recovery) record(node protocol.NodeID, e protocol.Entry) error {
-	if r.eventLog == "" {
-		return nil
-	}
-	members, err := protocol.ParseConfiguration(e.Data)
-	if err != nil {
-		return err
-	}
-	events, err := raft.OpenEventLog(r.eventLog, node, newClusterID())
-	if err != nil {
-		return fmt.Errorf("--event-log %w: %w", errUnusable, err)
-	}
-	events.Record(raft.Event{Name: "recover", Term: e.Term, Last: e.Index, Reason: "new cluster " + r.cluster, Configuration: &members})
-	return events.Close()
 }
 
 // keepFiles copies the data directory to the directory "kept". It uses hard links for snapshots and for all segments except the last,

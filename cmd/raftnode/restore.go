@@ -104,7 +104,8 @@ func restore(file string, options storage.Options, stdout io.Writer) error {
 
 // printJoin prints how to start the only member of a new cluster, and how to add more nodes.
 func printJoin(w io.Writer, id protocol.NodeID, dir, cluster string) {
-	fmt.Fprintf(w, "start it with --id %s --data-dir %s; start others with --join --cluster-id %s and empty directories, and add them with raftnode members --add\n", id, dir, cluster)
+	fmt.Fprintf(w, "start it with --id %[1]s --data-dir %[2]s --peers %[1]s=HOST:PORT\n", id, dir)
+	fmt.Fprintf(w, "start others with --join --cluster-id %s and empty directories, and add them with raftnode members --add\n", cluster)
 }
 
 // syncDirectory makes the names in a directory durable.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -74,12 +73,12 @@ func (n *node) secure() error {
 	if !n.config.access.encrypted() {
 		return nil
 	}
-	logger := n.logger.With("http", n.http.Addr().String()) // names the right port when a client connects to the RPC port
-	if n.identity, err = certs.Load(n.config.access.tls, string(n.config.raft.ID), logger); err != nil {
+	if n.identity, err = certs.Load(n.config.access.tls, string(n.config.raft.ID), n.logger); err != nil {
 		return fmt.Errorf("the files of --tls-cert, --tls-key and --tls-ca %w: %w", errUnusable, err)
 	}
 	n.config.transport.Security = n.identity
-	n.http = tls.NewListener(n.http, n.identity.ForClients())
+	n.identity.ClientAddress = advertised(n.config.httpAdvertise, n.config.httpListen, n.http)
+	n.http = n.identity.Listen(n.http)
 	ended := make(chan struct{})
 	n.loops.Go(func() { n.identity.Watch(ended) })
 	n.closers = append(n.closers, func() error { close(ended); return nil })

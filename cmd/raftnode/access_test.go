@@ -128,6 +128,7 @@ func TestSecureCluster(t *testing.T) {
 			t.Errorf("%s: write with the token in the URL: %d", id, status)
 		}
 	}
+	t.Run("plain HTTP", func(t *testing.T) { c.usePlainHTTP(t) })
 	t.Run("curl", func(t *testing.T) { c.useCurl(t) })
 
 	old := c.served("n1")
@@ -153,6 +154,25 @@ func (c *secureCluster) served(id string) string {
 	}
 	defer conn.Close()
 	return conn.ConnectionState().PeerCertificates[0].SerialNumber.String()
+}
+
+// usePlainHTTP checks that a client without TLS learns what to change, on both ports.
+func (c *secureCluster) usePlainHTTP(t *testing.T) {
+	n := c.nodes["n1"]
+	address := strings.TrimPrefix(n.http, "https://")
+	for _, to := range []string{address, n.rpc} {
+		resp, err := c.client.Get("http://" + to + "/v1/status")
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := io.ReadAll(resp.Body)
+		if err := errors.Join(err, resp.Body.Close()); err != nil || resp.StatusCode != http.StatusBadRequest || !strings.Contains(string(text), n.http) {
+			t.Errorf("%s: %s %q, %v", to, resp.Status, text, err)
+		}
+	}
+	if output, code := offline("get", "k", "--url", address); code != exitFailed || !strings.Contains(output, "--tls-ca") {
+		t.Errorf("get without --tls-ca ended with %d: %s", code, output)
+	}
 }
 
 // useCurl does what docs/security.md shows.

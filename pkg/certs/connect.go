@@ -19,27 +19,6 @@ const (
 	maxLogged        = 1000 // maximum number of hosts in refusals.logged
 )
 
-// ForClients returns the TLS configuration of the port that serves clients. Clients need no certificate.
-func (i *Identity) ForClients() *tls.Config {
-	return &tls.Config{
-		MinVersion:     tls.VersionTLS12,
-		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return &i.current.Load().certificate, nil },
-	}
-}
-
-// Trust returns a client's TLS configuration. It accepts servers whose certificate was signed by an authority in the given PEM file.
-func Trust(authorities string) (*tls.Config, error) {
-	text, err := readFile(authorities)
-	if err != nil {
-		return nil, err
-	}
-	pool := x509.NewCertPool()
-	if !pool.AppendCertsFromPEM([]byte(text)) {
-		return nil, fmt.Errorf("%s has no certificate: it must have those of the authorities, in PEM", authorities)
-	}
-	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: pool}, nil
-}
-
 // Dial connects to the node with the given id. It fails if the certificate at address belongs to a different node.
 func (i *Identity) Dial(ctx context.Context, id, address string) (net.Conn, error) {
 	plain, err := new(net.Dialer).DialContext(ctx, "tcp", address)
@@ -84,6 +63,7 @@ func (i *Identity) Accept(ctx context.Context, plain net.Conn) (net.Conn, string
 	})
 	id, err := handshake(ctx, secure)
 	if err != nil {
+		i.answerHTTP(err)
 		err = i.reason(err)
 		if host, _, splitErr := net.SplitHostPort(plain.RemoteAddr().String()); splitErr == nil && ctx.Err() == nil && !gone(err) {
 			i.logRefused(host, err)
@@ -114,7 +94,8 @@ func (i *Identity) reason(err error) error {
 	rejected, isRejected := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
 	case isNoTLS:
-		return fmt.Errorf("the other side does not use TLS, its first bytes are %q: give TLS files to every node, and use the HTTP port for clients", noTLS.RecordHeader[:])
+		return fmt.Errorf("the other side does not use TLS, its first bytes are %q: give TLS files to every node; clients connect to https://%s",
+			noTLS.RecordHeader[:], i.ClientAddress)
 	case isRejected && len(rejected.UnverifiedCertificates) > 0:
 		return i.explain(rejected.UnverifiedCertificates[0], rejected.Err)
 	case gone(err):

@@ -24,6 +24,10 @@ type Files struct {
 
 // Identity is a node's certificate, and the authorities that it trusts. Its methods may be called concurrently.
 type Identity struct {
+	// ClientAddress is the HOST:PORT where the node serves clients. A client that sends plain HTTP to one of the node's ports gets it in
+	// the response. Set it before you call Accept or Listen.
+	ClientAddress string
+
 	files      Files
 	id         string
 	serverOnly bool // it has no id and no authorities: see LoadServer

@@ -35,6 +35,9 @@ var (
 // errHTTP is a malformed frame that looks like an HTTP request.
 var errHTTP = fmt.Errorf("%w", ErrMalformed)
 
+// errTLS is a malformed frame that looks like a TLS handshake.
+var errTLS = fmt.Errorf("%w", ErrMalformed)
+
 // FrameError says why and where a frame was rejected.
 type FrameError struct {
 	Offset int64 // in bytes from the frame's first byte

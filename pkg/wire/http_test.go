@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"crypto/tls"
 	"io"
 	"net/http"
 	"strings"
@@ -28,5 +29,21 @@ func TestServer_TellsHTTPClientsTheirPort(t *testing.T) {
 	within(t, closed, "the end of the connection")
 	if !strings.Contains(log.String(), want) {
 		t.Errorf("log: %s", log.String())
+	}
+}
+
+// TestServer_WarnsOnceAboutTLS: a peer that keeps dialling with TLS causes one warning, which names TLS.
+func TestServer_WarnsOnceAboutTLS(t *testing.T) {
+	var log logBuffer
+	closed := make(chan struct{}, 1)
+	_, _, address := startServer(t, ServerOptions{Logger: log.logger(), OnClose: func(*Conn) { closed <- struct{}{} }})
+	for range 3 {
+		if _, err := tls.Dial("tcp", address, nil); err == nil {
+			t.Fatal("the handshake succeeded")
+		}
+		within(t, closed, "the end of the connection")
+	}
+	if got := log.String(); strings.Count(got, "WARN") != 1 || !strings.Contains(got, "this side does not use TLS") {
+		t.Errorf("log: %s", got)
 	}
 }

@@ -76,6 +76,7 @@ type Server struct {
 	closing   bool
 	listeners map[net.Listener]struct{}
 	conns     map[*Conn]struct{}
+	warnedTLS time.Time // when a TLS handshake was last logged as a warning
 }
 
 // NewServer returns a Server without methods or listeners.
@@ -191,6 +192,17 @@ func (s *Server) authenticate(conn *Conn) bool {
 	}
 	conn.conn, conn.client = secured, client
 	return true
+}
+
+// tlsWarningDue returns true at most once a minute. A peer that uses TLS by mistake dials again ten times a second.
+func (s *Server) tlsWarningDue() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	due := time.Since(s.warnedTLS) >= time.Minute
+	if due {
+		s.warnedTLS = time.Now()
+	}
+	return due
 }
 
 // Shutdown closes all listeners and reads no more requests. It returns when the running methods have ended and their responses

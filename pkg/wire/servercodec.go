@@ -205,7 +205,9 @@ func (c *serverCodec) readingEnded(err error) {
 		if c.bad == nil { // bad arguments are counted by Answered
 			c.server.options.Metrics.Rejected(codeMalformed)
 		}
-		level = slog.LevelWarn
+		if !errors.Is(cause, errTLS) || c.server.tlsWarningDue() {
+			level = slog.LevelWarn
+		}
 	case errors.Is(cause, os.ErrDeadlineExceeded): // the peer did not read a response in time
 		level = slog.LevelWarn
 	}

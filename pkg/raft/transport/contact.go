@@ -101,10 +101,35 @@ func (t *Transport) announced(h *Header) {
 	case !ok || t.closed:
 	case m.Directory != "" && h.Directory != m.Directory:
 		t.logDuplicateLocked(h, m)
-	case h.Address != "" && len(h.Address) <= maxNameBytes && t.addresses[h.From] != h.Address:
-		t.addresses[h.From] = h.Address
-		t.connectLocked(h.From)
+	case h.Address != "" && len(h.Address) <= maxNameBytes && t.addresses[h.From].address != h.Address:
+		t.movedLocked(h.From, h.Address)
 	}
+}
+
+// announcement is the address in a member's latest request.
+type announcement struct {
+	address, previous string
+	since             time.Time
+	returns           int // how often in a row the member has quickly returned to its previous address
+}
+
+// suspectReturns is the value of announcement.returns at which a warning is logged. Lower values can be a member that was moved by hand.
+const suspectReturns = 3
+
+// movedLocked makes later calls go to a member's new address. If the address keeps alternating, it logs a warning: two processes then run
+// on copies of one data directory, so the directory's id cannot tell them apart.
+func (t *Transport) movedLocked(id protocol.NodeID, address string) {
+	old := t.addresses[id]
+	next := announcement{address: address, previous: old.address, since: time.Now()}
+	if address == old.previous && next.since.Sub(old.since) < 10*t.opts.SilentAfter {
+		next.returns = old.returns + 1
+	}
+	if next.returns == suspectReturns {
+		t.opts.Logger.Warn("two processes use the same id and copies of one data directory: stop both, and replace the member",
+			"peer", string(id), "address", old.address, "other_address", address)
+	}
+	t.addresses[id] = next
+	t.connectLocked(id)
 }
 
 // logDuplicateLocked logs once that two processes have the same id. It first waits for Options.SilentAfter, because a node that was

@@ -121,3 +121,17 @@ func TestRequests_TellTheSendersAddress(t *testing.T) {
 		t.Errorf("after a request from the member, %s is called", got)
 	}
 }
+
+// TestRequests_FromCopiesOfOneDirectory: a member may move and move back. An address that keeps alternating is logged once.
+func TestRequests_FromCopiesOfOneDirectory(t *testing.T) {
+	log := &lines{}
+	transport := New(Options{Cluster: "c", ID: "n1", SilentAfter: time.Hour, Logger: slog.New(slog.NewTextHandler(log, nil))})
+	defer transport.Close()
+	transport.SetMembers([]protocol.Member{{ID: "n2", Directory: "d2"}})
+	for i, want := range []int{0, 0, 0, 0, 1, 1, 1} {
+		transport.announced(&Header{From: "n2", Directory: "d2", Address: []string{"127.0.0.1:1", "127.0.0.1:2"}[i%2]})
+		if got := strings.Count(log.String(), "copies of one data directory"); got != want {
+			t.Fatalf("%d warnings after %d requests, want %d:\n%s", got, i+1, want, log)
+		}
+	}
+}

@@ -69,7 +69,7 @@ func (t *Transport) SetMembers(members []protocol.Member) {
 	for _, m := range members {
 		t.members[m.ID] = m
 	}
-	maps.DeleteFunc(t.addresses, func(id protocol.NodeID, _ string) bool { return t.members[id].ID == "" })
+	maps.DeleteFunc(t.addresses, func(id protocol.NodeID, _ announcement) bool { return t.members[id].ID == "" })
 	maps.DeleteFunc(t.duplicates, func(id protocol.NodeID, d duplicate) bool { return t.members[id].Directory == d.directory })
 	for _, ids := range []iter.Seq[protocol.NodeID]{maps.Keys(t.peers), maps.Keys(t.members), maps.Keys(t.opts.Peers)} {
 		for _, id := range slices.Collect(ids) {
@@ -85,7 +85,7 @@ func (t *Transport) addressesLocked(id protocol.NodeID) []string {
 		return []string{preset}
 	}
 	var all []string
-	for _, address := range []string{t.addresses[id], t.members[id].Address, preset} {
+	for _, address := range []string{t.addresses[id].address, t.members[id].Address, preset} {
 		if address != "" && !slices.Contains(all, address) {
 			all = append(all, address)
 		}

@@ -55,7 +55,7 @@ type Transport struct {
 	mu         sync.Mutex // guards the fields down to closed
 	peers      map[protocol.NodeID]*peer
 	members    map[protocol.NodeID]protocol.Member // from the last call of SetMembers
-	addresses  map[protocol.NodeID]string          // the address that each member advertises in its requests
+	addresses  map[protocol.NodeID]announcement    // the address that each member advertises in its requests
 	contacts   map[protocol.NodeID]*contact        // failed calls, for each peer whose last call failed
 	duplicates map[protocol.NodeID]duplicate
 	closed     bool
@@ -80,7 +80,7 @@ func New(opts Options) *Transport {
 	t := &Transport{
 		opts:    opts,
 		callers: callers{conns: make(map[*wire.Conn]protocol.NodeID)},
-		peers:   make(map[protocol.NodeID]*peer), addresses: make(map[protocol.NodeID]string),
+		peers:   make(map[protocol.NodeID]*peer), addresses: make(map[protocol.NodeID]announcement),
 		contacts: make(map[protocol.NodeID]*contact), duplicates: make(map[protocol.NodeID]duplicate),
 	}
 	t.SetMembers(nil)

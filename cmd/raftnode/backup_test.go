@@ -66,6 +66,9 @@ func TestBackup_UnderLoad(t *testing.T) {
 	save(backup)
 	output, code := offline("verify", file)
 	expect(t, output, "backup up to entry "+response.Header.Get("Raft-Index"), "members n1, n2, n3", "sound")
+	if hint, code := offline("inspect", file); code != exitSettings || !strings.Contains(hint, "use raftnode verify") {
+		t.Errorf("inspect of a backup ended with %d: %s", code, hint)
+	}
 	restored := emptyCluster(t)
 	dir := filepath.Join(restored.dir, "n7.raft")
 	if output, more := offline("restore", file, "--id", "n7", "--data-dir", dir); code != exitOK || more != exitOK {

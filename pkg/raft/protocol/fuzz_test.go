@@ -66,7 +66,7 @@ func (z *fuzzedNode) step() (out Output) {
 		if len(z.requests) > 0 {
 			m := choose(z, z.requests...)
 			z.requests = slices.DeleteFunc(z.requests, func(r Message) bool { return r.RequestID == m.RequestID })
-			out = z.receive(m.To, m.RequestID, emptyReply(m.Body))
+			out = z.receive(m.To, m.RequestID, emptyReply(m.Body, Identity{}, 0))
 		}
 	case "replicate":
 		out = z.Replicate(z.now.Add(50*time.Millisecond), z.sender())
@@ -119,7 +119,7 @@ func (z *fuzzedNode) sender() NodeID {
 	return choose[NodeID](z, "n2", "n3", "n2", "n3", "n4", "n1", "")
 }
 
-// receive gives the node a message with the type of kind and with fields from the input.
+// receive builds a message of the same type as kind, fills it from the input, and delivers it.
 func (z *fuzzedNode) receive(from NodeID, requestID uint64, kind Body) Output {
 	z.last = Message{From: from, To: "n1", RequestID: requestID}
 	body := reflect.New(reflect.TypeOf(kind)).Elem()
@@ -142,13 +142,15 @@ func (z *fuzzedNode) fill(v reflect.Value) {
 		case *bool:
 			*field = choose(z, true, false)
 		case *NodeID:
-			*field = z.last.From
+			*field = choose(z, z.last.From, z.last.From, z.last.From, "n3")
+		case *string: // a directory, a URL or a configuration
+			*field = choose(z, "", "", "", "a", string(z.configuration()))
 		case *Identity:
 			*field = choose(z, Identity{}, Identity{Directory: "a", Address: "a:1"}, Identity{Directory: "\xff", Address: "\xff"})
 		case *EntryKind:
 			*field = choose(z, EntryCommand, EntryNoop, EntryConfiguration)
 		case *[]byte:
-			*field = configurationOf(choose(z, "n1", "n2 n3", "n1=learner n2", "joint: n1=leaving n2 n4=joining")).Encode()
+			*field = z.configuration()
 		case *[]Entry:
 			*field = make([]Entry, choose(z, 0, 1, 2))
 			for i := range *field {
@@ -158,19 +160,7 @@ func (z *fuzzedNode) fill(v reflect.Value) {
 	}
 }
 
-// emptyReply returns an empty reply of the type that answers request.
-func emptyReply(request Body) Body {
-	switch request.(type) {
-	case AppendEntriesRequest:
-		return AppendEntriesReply{}
-	case RequestVoteRequest:
-		return RequestVoteReply{}
-	case ConfirmLeaderRequest:
-		return ConfirmLeaderReply{}
-	case ReadIndexRequest:
-		return ReadIndexReply{}
-	case InstallSnapshotRequest:
-		return InstallSnapshotReply{}
-	}
-	return TimeoutNowReply{}
+// configuration selects an encoded configuration.
+func (z *fuzzedNode) configuration() []byte {
+	return configurationOf(choose(z, "n1", "n2 n3", "n1=learner n2", "joint: n1=leaving n2 n4=joining")).Encode()
 }

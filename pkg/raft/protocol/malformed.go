@@ -22,32 +22,21 @@ func (n *Node) faultOfHeader(m Message) string {
 	return ""
 }
 
-// emptyBody returns an empty message of the same type, which grants nothing and changes no term. A ReadIndexRequest is returned
-// unchanged: its term is never adopted, and a leader rejects the request if the term is higher than its own.
-func emptyBody(body Body) Body {
+// emptyReply returns a reply that grants nothing. Its type is that of body, or of the reply to body.
+func emptyReply(body Body, who Identity, term Term) Body {
 	switch body.(type) {
-	case AppendEntriesRequest:
-		return AppendEntriesRequest{}
-	case AppendEntriesReply:
-		return AppendEntriesReply{}
-	case RequestVoteRequest:
-		return RequestVoteRequest{}
-	case RequestVoteReply:
-		return RequestVoteReply{}
-	case ConfirmLeaderRequest:
-		return ConfirmLeaderRequest{}
-	case ConfirmLeaderReply:
-		return ConfirmLeaderReply{}
-	case ReadIndexReply:
-		return ReadIndexReply{}
-	case InstallSnapshotRequest:
-		return InstallSnapshotRequest{}
-	case InstallSnapshotReply:
-		return InstallSnapshotReply{}
-	case TimeoutNowRequest:
-		return TimeoutNowRequest{}
-	case TimeoutNowReply:
-		return TimeoutNowReply{}
+	case AppendEntriesRequest, AppendEntriesReply:
+		return AppendEntriesReply{Identity: who, Term: term}
+	case RequestVoteRequest, RequestVoteReply:
+		return RequestVoteReply{Identity: who, Term: term}
+	case ConfirmLeaderRequest, ConfirmLeaderReply:
+		return ConfirmLeaderReply{Identity: who, Term: term}
+	case ReadIndexRequest, ReadIndexReply:
+		return ReadIndexReply{Term: term}
+	case InstallSnapshotRequest, InstallSnapshotReply:
+		return InstallSnapshotReply{Identity: who, Term: term}
+	case TimeoutNowRequest, TimeoutNowReply:
+		return TimeoutNowReply{Identity: who, Term: term}
 	}
 	return body
 }

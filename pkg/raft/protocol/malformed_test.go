@@ -36,14 +36,23 @@ func TestReceive_Malformed(t *testing.T) {
 	}
 }
 
-// TestReceive_InvalidSender: a vote request with no sender, or with the receiver's own id, gets no vote and does not depose a leader.
+// TestReceive_InvalidSender: a request with no sender, or with the receiver's own id, is rejected at once and changes nothing.
 func TestReceive_InvalidSender(t *testing.T) {
-	for from, term := range map[NodeID]Term{"": 2, "n1": 1} {
-		n := leaderOf(t, 0)
-		request := RequestVoteRequest{Term: term, CandidateID: from, Transfer: true}
-		out := n.Receive(n.now, Message{From: from, To: "n1", RequestID: 1, Body: request})
-		if replies := sent(n, out); len(replies) != 1 || replies[0].Body.(RequestVoteReply).VoteGranted || n.role != Leader {
-			t.Errorf("from %q: the node is a %v and sent %+v", from, n.role, replies)
+	for _, from := range []NodeID{"", "n1"} {
+		for _, request := range []Body{
+			RequestVoteRequest{Term: 1, CandidateID: from, Transfer: true},
+			RequestVoteRequest{Term: 2, CandidateID: from, Transfer: true},
+			AppendEntriesRequest{Term: 2, LeaderID: from},
+			ReadIndexRequest{Term: 1},
+			TimeoutNowRequest{LeaderID: from},
+		} {
+			for _, n := range []*Node{leaderOf(t, 0), newTestNode(t, "n1", 3, nil)} {
+				role, hard := n.role, n.hard
+				replies := sent(n, n.Receive(n.now, Message{From: from, To: "n1", RequestID: 1, Body: request}))
+				if len(replies) != 1 || replies[0].Body != emptyReply(request, n.opts.Identity, hard.Term) || n.role != role || n.hard != hard {
+					t.Errorf("%T from %q: the %v became a %v with %+v and sent %+v", request, from, role, n.role, n.hard, replies)
+				}
+			}
 		}
 	}
 }

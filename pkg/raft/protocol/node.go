@@ -129,7 +129,11 @@ func (n *Node) Receive(now time.Time, m Message) Output {
 	n.now = now
 	if fault := n.faultOfHeader(m); fault != "" {
 		n.emit(ProtocolViolated{Peer: m.From, What: fmt.Sprintf("%T %s", m.Body, fault)})
-		m.Body = emptyBody(m.Body)
+		if !IsReply(m.Body) {
+			n.sendDurable(m.From, m.RequestID, emptyReply(m.Body, n.opts.Identity, n.hard.Term))
+			return n.take()
+		}
+		m.Body = emptyReply(m.Body, Identity{}, 0) // the request that it answers must still end
 	}
 	if n.misdirected(m) {
 		return n.take()

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"time"
 
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/random"
@@ -92,6 +94,8 @@ func (r *Record) addLine(text []byte) error {
 		return fmt.Errorf("draw %v: must be at least 0 and less than 1", l.Decision.Draw)
 	case len(l.Decision.Lags) > fault.MaxCopies:
 		return fmt.Errorf("%d lags: at most %d are allowed", len(l.Decision.Lags), fault.MaxCopies)
+	case l.Decision.Delay < 0 || slices.ContainsFunc(l.Decision.Lags, func(lag time.Duration) bool { return lag < 0 }):
+		return fmt.Errorf("delay %v, lags %v: none may be negative", l.Decision.Delay, l.Decision.Lags)
 	case len(r.decisions) >= maxDecisions:
 		return fmt.Errorf("the record has more than %d decisions", maxDecisions)
 	default:

@@ -258,7 +258,7 @@ func (fullDisk) Write([]byte) (int, error) { return 0, os.ErrInvalid }
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `","seed":7}` + "\n" + `{"offset":5,"step":{"cause":"control","changes":[{"heal_all":{}}]}}` + "\n"))
 	f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `"}` + "\n" + `{"decision":{"fault":"f","life":1,"n":3,"hit":true,"lags":[5]}}` + "\n"))
-	for _, outcome := range []string{`"draw":0.5`, `"draw":-1`, `"draw":1`, `"lags":[` + strings.Repeat("0,", fault.MaxCopies) + `0]`} {
+	for _, outcome := range []string{`"draw":0.5`, `"draw":-1`, `"draw":1`, `"delay":-1`, `"lags":[-1]`, `"lags":[` + strings.Repeat("0,", fault.MaxCopies) + `0]`} {
 		f.Add([]byte(`{"record":1,"decision_hash":"` + random.Hash + `"}` + "\n" + `{"decision":{` + outcome + "}}\n"))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
@@ -271,8 +271,8 @@ func FuzzRead(f *testing.F) {
 		}
 		newReplay(r).shown()
 		for _, d := range r.decisions {
-			if d.Draw < 0 || d.Draw >= 1 || len(d.Lags) > fault.MaxCopies {
-				t.Errorf("accepted a decision that no fault makes: draw %v, %d copies", d.Draw, len(d.Lags))
+			if d.Draw < 0 || d.Draw >= 1 || len(d.Lags) > fault.MaxCopies || slices.Min(append(d.Lags, d.Delay)) < 0 {
+				t.Errorf("accepted a decision that is out of range: %+v", d.Outcome)
 			}
 		}
 	})

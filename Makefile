@@ -98,7 +98,7 @@ fmt: ## format the code
 	$(TOOL) gofumpt -w .
 
 .PHONY: fuzz
-fuzz: ## fuzz every parser, or those that match FUZZ, for FUZZTIME each (default 10s), PARALLEL at once: docs/fuzzing.md
+fuzz: ## fuzz every parser for FUZZTIME each (default 10s): docs/fuzzing.md
 	@scripts/fuzz $(or $(FUZZTIME),10s) $(PARALLEL) '$(FUZZ)'
 
 .PHONY: bench

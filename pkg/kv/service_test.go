@@ -264,11 +264,10 @@ func FuzzService(f *testing.F) {
 	for _, target := range []string{"kv/k?consistency=stale", "status", "nodes", "members", "snapshot"} {
 		f.Add("GET", "/v1/"+target, "", "", "", "", "")
 	}
-	for target, body := range map[string]string{
-		"sessions": "", "snapshot": "", "leader/transfer": `{"to":"n2"}`, "members": `{"add":[{"id":"n4","address":"127.0.0.1:1"}]}`,
-	} {
-		f.Add("POST", "/v1/"+target, body, "", "", "", "")
-	}
+	f.Add("POST", "/v1/sessions", "", "", "", "", "")
+	f.Add("POST", "/v1/snapshot", "", "", "", "", "")
+	f.Add("POST", "/v1/leader/transfer", `{"to":"n2"}`, "", "", "", "")
+	f.Add("POST", "/v1/members", `{"add":[{"id":"n4","address":"127.0.0.1:1"}]}`, "", "", "", "")
 	f.Add("DELETE", "/v1/members/n2", "", "", "", "", "")
 	f.Add("GET", "/livez?verbose", "", "", "", "", "")
 	f.Add("GET", "/readyz?verbose", "", "", "", "", "")

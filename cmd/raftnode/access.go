@@ -56,7 +56,7 @@ func (a *access) validate(rpcListen, httpListen string) error {
 }
 
 // isLoopback reports whether only this machine can connect to an address. It also returns true if the address is missing or cannot be
-// resolved, because the node then fails with a more exact error.
+// resolved, because a later check reports that problem more clearly.
 func isLoopback(address string) bool {
 	resolved, err := net.ResolveTCPAddr("tcp", address)
 	return address == "" || err != nil || resolved.IP.IsLoopback()

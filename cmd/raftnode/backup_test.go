@@ -135,7 +135,7 @@ func TestRecover_OneDiskIsLeft(t *testing.T) {
 	if code != exitSettings {
 		t.Errorf("recover without --yes ended with %d", code)
 	}
-	expect(t, output, "only member of a new cluster", "lost: every write that "+survivor+" had not received", "no event is written", "nothing was changed: add --yes")
+	expect(t, output, "only member of a new cluster", "lost: every write that "+survivor+" had not received", "no recover event will be written", "nothing was changed: add --yes")
 	output, code = offline("recover", "--data-dir", dir, "--yes", "--event-log", filepath.Join(c.dir, "missing", "events"))
 	if after, _ := offline("inspect", dir); code != exitSettings || !strings.Contains(after, `of cluster "`+old+`"`) {
 		t.Fatalf("recover with an unusable event log ended with %d: %s\nand left\n%s", code, output, after)

@@ -29,6 +29,7 @@ func recoverCommand(flags *pflag.FlagSet) action {
 	flags.StringVar(&r.dir, "data-dir", "", "`DIRECTORY` of a stopped node that has survived; required")
 	flags.StringVar(&r.cluster, "cluster-id", "", "`NAME` of the new cluster (default a random one)")
 	flags.StringVar(&r.eventLog, "event-log", os.Getenv(envName("event-log")), "append a recover event to `FILE`; or set "+envName("event-log"))
+	flags.Lookup("event-log").DefValue = ""
 	yes := flags.Bool("yes", false, "make the changes; without this flag, only print them")
 	return func(_ []string, stdout, stderr io.Writer) int {
 		r.stdout = stdout
@@ -86,7 +87,7 @@ func (r *recovery) explain(report *storage.Report) {
 		fmt.Fprintf(r.stdout, "kept: entries %d to %d too, although the old cluster may not have committed them\n", known+1, last.Index)
 	}
 	if r.eventLog == "" {
-		fmt.Fprintln(r.stdout, "no event is written: if the node has an event log, name it with --event-log")
+		fmt.Fprintln(r.stdout, "no recover event will be written: if the node has an event log, add --event-log FILE")
 	}
 }
 
@@ -94,7 +95,7 @@ func (r *recovery) explain(report *storage.Report) {
 func (r *recovery) run(report *storage.Report) error {
 	events, err := raft.OpenEventLog(cmp.Or(r.eventLog, os.DevNull), report.Node, newClusterID())
 	if err != nil {
-		return fmt.Errorf("--event-log %w, and nothing was changed: %w", errUnusable, err)
+		return fmt.Errorf("nothing was changed, because --event-log %w: %w", errUnusable, err)
 	}
 	if err := r.beginCluster(report.Node, events); err != nil {
 		return errors.Join(err, events.Close())

@@ -16,8 +16,8 @@ func (i *Identity) ForClients() *tls.Config {
 	}
 }
 
-// Listen returns a listener that encrypts the connections of plain as ForClients says. Unlike tls.NewListener, it answers plain HTTP with
-// an error. An http.Server does that itself, but only if no other code has read from the connection.
+// Listen wraps plain in TLS, with the configuration of ForClients. A client that sends plain HTTP gets a 400 response. Use Listen instead of
+// tls.NewListener if other code reads a connection before the http.Server does. The http.Server then cannot send that response.
 func (i *Identity) Listen(plain net.Listener) net.Listener {
 	return &clientListener{Listener: plain, identity: i, config: i.ForClients()}
 }

@@ -94,8 +94,7 @@ func (i *Identity) reason(err error) error {
 	rejected, isRejected := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
 	case isNoTLS:
-		return fmt.Errorf("the other side does not use TLS, its first bytes are %q: give TLS files to every node; clients connect to https://%s",
-			noTLS.RecordHeader[:], i.ClientAddress)
+		return fmt.Errorf("the other side does not use TLS, its first bytes are %q: give TLS files to every node, and use the HTTP port for clients", noTLS.RecordHeader[:])
 	case isRejected && len(rejected.UnverifiedCertificates) > 0:
 		return i.explain(rejected.UnverifiedCertificates[0], rejected.Err)
 	case gone(err):
@@ -139,5 +138,5 @@ func (i *Identity) logRefused(host string, err error) {
 		r.logged = map[string]time.Time{}
 	}
 	r.logged[host] = now
-	i.log.Warn("TLS connection refused", "host", host, "err", err)
+	i.log.Warn("TLS connection refused", "host", host, "err", err, "clients_connect_to", i.ClientAddress)
 }

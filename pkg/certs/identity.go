@@ -24,8 +24,8 @@ type Files struct {
 
 // Identity is a node's certificate, and the authorities that it trusts. Its methods may be called concurrently.
 type Identity struct {
-	// ClientAddress is the HOST:PORT where the node serves clients. A client that sends plain HTTP to one of the node's ports gets it in
-	// the response. Set it before you call Accept or Listen.
+	// ClientAddress is the HOST:PORT where the node serves clients. The node sends this address to clients that use plain HTTP.
+	// Set it before you call Accept or Listen.
 	ClientAddress string
 
 	files      Files

@@ -183,7 +183,7 @@ func checkForwarded(t *testing.T, sent, received []byte) {
 	}
 }
 
-// The upstream gets only whole frames, whatever the client sends. Valid requests and TLS arrive complete.
+// The upstream gets only whole frames, whatever the client sends. Valid requests and TLS streams are forwarded completely.
 func FuzzFrames(f *testing.F) {
 	f.Add(request(1, "M", 3))
 	f.Add(append(request(1, "M", 3), request(2, "N", 0)[:6]...))

@@ -67,7 +67,8 @@ func TestCalls_AwaitLeader(t *testing.T) {
 	}
 }
 
-// FuzzCalls makes a call for every five bytes of its input. The keys then hold what the replies have promised, and so does a snapshot.
+// FuzzCalls makes a call for every five bytes of its input. Afterwards, the store and a restored snapshot must contain exactly the
+// acknowledged writes.
 func FuzzCalls(f *testing.F) {
 	f.Add([]byte{0, 0, 0, 0, 0, 2, 1, 0, 1, 1, 3, 1, 0, 1, 2, 3, 1, 0, 1, 2, 4, 2, 0, 0, 0, 5, 1, 3, 0, 0, 1, 0, 0, 1, 0})
 	f.Fuzz(func(t *testing.T, input []byte) {

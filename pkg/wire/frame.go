@@ -115,7 +115,7 @@ func checkStart(b []byte) error {
 	case b[0] >= 'A' && b[0] <= 'Z':
 		return &FrameError{Reason: fmt.Sprintf("received text that begins with %q, probably HTTP, instead of MessagePack-RPC: connect HTTP clients to the HTTP port", b[0]), Err: errHTTP}
 	case b[0] == 0x16:
-		return &FrameError{Reason: "received a TLS handshake, but this side does not use TLS: use TLS on both sides, or on neither", Err: errTLS}
+		return &FrameError{Reason: "received 0x16, probably a TLS handshake, instead of MessagePack-RPC: use TLS on both sides, or on neither", Err: errTLS}
 	case b[0] != 0x94 && b[0] != 0x93:
 		return malformed(0, fmt.Sprintf("a MessagePack-RPC frame cannot begin with 0x%02x", b[0]))
 	case len(b) == 1, b[0] == 0x94 && b[1] <= byte(Response), b[0] == 0x93 && b[1] == byte(Notification):

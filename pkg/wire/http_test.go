@@ -43,7 +43,7 @@ func TestServer_WarnsOnceAboutTLS(t *testing.T) {
 		}
 		within(t, closed, "the end of the connection")
 	}
-	if got := log.String(); strings.Count(got, "WARN") != 1 || !strings.Contains(got, "this side does not use TLS") {
+	if got := log.String(); strings.Count(got, "WARN") != 1 || !strings.Contains(got, "use TLS on both sides") {
 		t.Errorf("log: %s", got)
 	}
 }

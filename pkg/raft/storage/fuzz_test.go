@@ -261,7 +261,7 @@ func FuzzMetaAndMark(f *testing.F) {
 	f.Add(fileIn(files, metaPath), encodeMark(directoryID(valid[16:32]), mark{1, ends[2]}), true)
 	f.Fuzz(func(t *testing.T, metaFile, markFile []byte, seal bool) {
 		var m meta
-		if seal && len(markFile) >= markBytes && json.Unmarshal(metaFile, &m) == nil { // correct checksums let mutated fields through
+		if seal && len(markFile) >= markBytes && json.Unmarshal(metaFile, &m) == nil { // correct the checksums, so that Open reads the fields
 			m.CRC32C = m.checksum()
 			metaFile, _ = json.Marshal(m) // it has only strings and numbers
 			markFile = slices.Clone(markFile)

@@ -113,7 +113,7 @@ type announcement struct {
 	returns           int // how often in a row the member has quickly returned to its previous address
 }
 
-// suspectReturns is the value of announcement.returns at which a warning is logged. Lower values can be a member that was moved by hand.
+// suspectReturns is the number of quick returns that causes a warning. An operator who moves a member and moves it back causes fewer.
 const suspectReturns = 3
 
 // movedLocked makes later calls go to a member's new address. If the address keeps alternating, it logs a warning: two processes then run
@@ -125,7 +125,7 @@ func (t *Transport) movedLocked(id protocol.NodeID, address string) {
 		next.returns = old.returns + 1
 	}
 	if next.returns == suspectReturns {
-		t.opts.Logger.Warn("two processes use the same id and copies of one data directory: stop both, and replace the member",
+		t.opts.Logger.Warn("two processes run as one member, probably on copies of one data directory: stop both, and replace the member",
 			"peer", string(id), "address", old.address, "other_address", address)
 	}
 	t.addresses[id] = next

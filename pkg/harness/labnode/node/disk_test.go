@@ -73,7 +73,7 @@ func FuzzDecodeSave(f *testing.F) {
 	f.Add(encodeSave(7, []byte("state"), []byte("snapshot")), true)
 	f.Add([]byte{}, false)
 	f.Fuzz(func(t *testing.T, data []byte, seal bool) {
-		if seal && len(data) >= 4 { // a correct checksum lets mutated data through
+		if seal && len(data) >= 4 { // correct the checksum, so that the parser reads the mutated fields
 			sum := crc32.Checksum(data[4:], crc32.MakeTable(crc32.Castagnoli))
 			data = append(binary.BigEndian.AppendUint32(nil, sum), data[4:]...)
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// FuzzLoad sets two flags to any values. Each problem names a flag, and a node accepts the settings that it prints.
+// FuzzLoad sets two flags to any values. Each problem names a flag, and the printed value of a flag means the same as the given one.
 func FuzzLoad(f *testing.F) {
 	var names []string
 	visitSettings(defaults().flagSet(), func(name, _ string) { names = append(names, name) })
@@ -31,7 +31,7 @@ func FuzzLoad(f *testing.F) {
 		}
 		var printed []string
 		flags.VisitAll(func(flag *pflag.Flag) {
-			if c.sources[flag.Name] != "default" {
+			if c.sources[flag.Name] == "flag" {
 				printed = append(printed, "--"+flag.Name+"="+flag.Value.String())
 			}
 		})

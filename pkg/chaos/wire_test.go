@@ -202,9 +202,9 @@ func FuzzFrames(f *testing.F) {
 		must(t, err)
 		server, err := ln.Accept()
 		must(t, err)
-		_, err = client.Write(sent)
-		must(t, err)
-		must(t, client.(*net.TCPConn).CloseWrite())
+		// Both calls can fail, because the proxy resets the connection at a malformed frame. checkForwarded notices lost requests.
+		_, _ = client.Write(sent)
+		_ = client.(*net.TCPConn).CloseWrite()
 		must(t, server.SetReadDeadline(time.Now().Add(patience)))
 		received, err := io.ReadAll(server)
 		if errors.Is(err, os.ErrDeadlineExceeded) {

@@ -37,7 +37,6 @@ func TestPanelsShowWhatHappened(t *testing.T) {
 		killed := leader
 		c.kill(killed)
 		leader, term = p.awaitLeader(term)
-		p.awaitSnapshotBeyond(killed)
 		c.restart(killed)
 		p.awaitUp(3)
 	}
@@ -95,13 +94,12 @@ func (s *server) awaitCalm() {
 	s.await("a calm while", func() bool { return time.Since(start) > 12*time.Second })
 }
 
-// awaitSnapshotBeyond waits until the running nodes have removed entries that a killed node lacks. So the node needs a snapshot.
-func (s *server) awaitSnapshotBeyond(killed string) {
+// awaitSnapshotBeyond waits until the other nodes have removed entries that an isolated node lacks. So the node needs a snapshot.
+func (s *server) awaitSnapshotBeyond(isolated string) {
 	s.t.Helper()
-	// The killed node may have appended entries after its last scrape. The log of its successor has all of them that still count.
 	last := highest(s.now(`raft_last_log_index`))
-	s.await("snapshots of entries that "+killed+" lacks", func() bool {
-		return len(s.now(fmt.Sprintf(`min(raft_first_log_index{node!=%q}) > %v`, killed, last+1))) == 1
+	s.await("snapshots of entries that "+isolated+" lacks", func() bool {
+		return len(s.now(fmt.Sprintf(`min(raft_first_log_index{node!=%q}) > %v`, isolated, last+1))) == 1
 	})
 }
 
@@ -117,6 +115,8 @@ func (c *nodes) disturb(p *server) {
 	_, err = chaos.Do(ctx, proxy, chaos.Partition{Name: "cut", Groups: [][]string{{"n1"}, {"n2", "n3"}}})
 	c.do(err)
 	p.awaitAffected(link.BlackHole)
+	// The snapshot must go to a running node. A restarted one installs it before the first scrape, so Prometheus may see no increase.
+	p.awaitSnapshotBeyond("n1")
 	_, err = chaos.Do(ctx, proxy, chaos.Heal{Name: "cut"})
 	c.do(err)
 }

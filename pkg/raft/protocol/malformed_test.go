@@ -36,7 +36,7 @@ func TestReceive_Malformed(t *testing.T) {
 	}
 }
 
-// TestReceive_InvalidSender: a request with no sender, or with the receiver's own id, is rejected at once and changes nothing.
+// TestReceive_InvalidSender: a node rejects a request whose sender is empty or is the node itself. Its role, term and vote do not change.
 func TestReceive_InvalidSender(t *testing.T) {
 	for _, from := range []NodeID{"", "n1"} {
 		for _, request := range []Body{

@@ -35,8 +35,6 @@ var varying = []struct{ pattern, replacement string }{
 	{`kept: entries .*\n`, ""}, // depends on which entries the node knew to be committed when it was stopped
 	{`before-recover-\w+\.\w+`, "before-recover"},
 	{`recovered term \d+, entries 1 to \d+`, "recovered"},
-	{`(?m)^((?:raft|chaosproxy)_\w+(?:\{.*\})?) [0-9.e+-]+$`, "$1 0"}, // metrics
-	{`\d+ heartbeats in \d+ ms on n1->n[23]`, "heartbeats"},
 	// On a busy machine the first try of a scenario may end unknown.
 	{`(?s)\Arun +\w+\nunknown .*\n(run +\w+\n)`, "$1"},
 	{`, on try \d`, ""},
@@ -60,7 +58,7 @@ func TestPages(t *testing.T) {
 	}
 	python := cmdtest.UsePython(t)
 	bin := cmdtest.Bin(t)
-	for _, page := range []string{"tutorial.md", "first-scenario.md", "raftnode-commands.md", "replace-member.md", "backup.md", "security.md", "test-your-service.md", "import-packages.md", "maelstrom.md", "systems.md"} {
+	for _, page := range []string{"raftnode.md", "first-scenario.md", "operations.md", "test-your-service.md", "import-packages.md", "maelstrom.md", "systems.md"} {
 		t.Run(page, func(t *testing.T) {
 			t.Parallel()
 			if !python && (page == "systems.md" || page == "maelstrom.md") {

@@ -22,7 +22,7 @@ type storagePage struct {
 func readStoragePage(t *testing.T) storagePage {
 	t.Helper()
 	var all strings.Builder
-	for _, name := range []string{"storage.md", "log-format.md", "snapshot-format.md"} {
+	for _, name := range []string{"operations.md", "formats.md"} {
 		text, err := os.ReadFile("../../docs/" + name)
 		if err != nil {
 			t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 	"io"
 )
 
-// A snapshot begins with these two. docs/snapshot-format.md describes the rest. It has no checksums: the storage adds them,
+// A snapshot begins with these two. docs/formats.md describes the rest. It has no checksums: the storage adds them,
 // and verifies all data that it returns.
 const (
 	snapshotMagic   = "wwkv"

@@ -1,5 +1,5 @@
 // Package storage stores a replica's persistent state on disk: term, vote and log (Figure 2 of the Raft paper) in append-only
-// segments, and snapshots (§7) in separate files. docs/log-format.md and docs/snapshot-format.md describe the bytes.
+// segments, and snapshots (§7) in separate files. docs/formats.md describes the bytes.
 //
 // [Open] locks a data directory and returns what it holds. [Log.Persist] makes batches durable, all with one write and one
 // fdatasync (group commit).

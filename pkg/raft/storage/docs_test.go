@@ -37,15 +37,11 @@ func example() (id directoryID, files map[string][]byte, state protocol.State) {
 	}, state
 }
 
-// TestDocs_Example compares the bytes in docs/log-format.md and docs/snapshot-format.md with what the package writes, and reads them with Open and
+// TestDocs_Example compares the bytes in docs/formats.md with what the package writes, and reads them with Open and
 // with plainRead.
 func TestDocs_Example(t *testing.T) {
-	var page []byte
-	for _, name := range []string{"log-format.md", "snapshot-format.md"} {
-		text, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", name))
-		must(t, err)
-		page = append(page, text...)
-	}
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "formats.md"))
+	must(t, err)
 	id, written, want := example()
 	shown := map[string][]byte{}
 	for name, b := range written {

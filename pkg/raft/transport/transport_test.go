@@ -201,9 +201,9 @@ func TestTransport_UnknownPeer(t *testing.T) {
 	}
 }
 
-// TestWirePage: docs/raft-messages.md names every field of every message.
+// TestWirePage: docs/formats.md names every field of every message.
 func TestWirePage(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/raft-messages.md")
+	page, err := os.ReadFile("../../../docs/formats.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ cluster-test: build ## run every scenario and every planted bug on real clusters
 	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
 
 .PHONY: lab-test
-lab-test: build ## test a lab-style Raft as real processes, and find a classic mistake in each of three copies: docs/test-your-lab.md
+lab-test: build ## test a lab-style Raft as real processes, and find a classic mistake in each of three copies: docs/mit-lab.md
 	$(BIN)/harness test --lab pkg/harness/labnode/testdata/lab/raft --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
 	scripts/lab-mistakes $(BIN)/harness --out $(OUT) --seed $(SEED)
 

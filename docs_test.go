@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// TestDocs_LabNotes: every test that docs/lab-notes.md names exists, and all 25 notes have one.
+// TestDocs_LabNotes: every test that scenarios/lab/notes.md names exists, and all 25 notes have one.
 func TestDocs_LabNotes(t *testing.T) {
-	page, err := os.ReadFile("docs/lab-notes.md")
+	page, err := os.ReadFile("scenarios/lab/notes.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,7 +28,7 @@ func TestDocs_LabNotes(t *testing.T) {
 		named := name.FindAllStringSubmatch(line, -1)
 		for _, match := range named {
 			if !tests[match[1]] {
-				t.Errorf("docs/lab-notes.md names %s, which does not exist", match[1])
+				t.Errorf("scenarios/lab/notes.md names %s, which does not exist", match[1])
 			}
 		}
 		if regexp.MustCompile(`^\| \d+ \|`).MatchString(line) {

@@ -8,7 +8,7 @@ import "embed"
 //go:embed go.mod go.sum pkg/wire/*.go pkg/harness/labnode/node/*.go
 var Sources embed.FS
 
-// LabNotes is the page with the notes on a course's lab.
+// LabNotes has the notes on a course's lab, as a table in Markdown.
 //
-//go:embed docs/lab-notes.md
+//go:embed scenarios/lab/notes.md
 var LabNotes string

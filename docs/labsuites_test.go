@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestLabSuites compiles the adapters of lab-suites.md against the parts of the course's code that they use.
+// TestLabSuites compiles the adapters of mit-lab.md against the parts of the course's code that they use.
 func TestLabSuites(t *testing.T) {
 	root, err := filepath.Abs("..")
 	if err != nil {
@@ -24,7 +24,7 @@ func TestLabSuites(t *testing.T) {
 		raftapi = "package raftapi\ntype ApplyMsg struct {\nCommandValid bool\nCommand any\nCommandIndex int\nSnapshotValid bool\nSnapshot []byte\nSnapshotTerm, SnapshotIndex int\n}\n" +
 			"type Raft interface {\nStart(any) (int, int, bool)\nGetState() (int, bool)\nSnapshot(int, []byte)\nPersistBytes() int\nKill()\n}\n"
 	)
-	adapters := regexp.MustCompile("(?ms)^```go\n(.*?)^```$").FindAllStringSubmatch(read(t, "lab-suites.md"), -1)
+	adapters := regexp.MustCompile("(?ms)^```go\n(.*?)^```$").FindAllStringSubmatch(read(t, "mit-lab.md"), -1)
 	suites := []struct {
 		name, module string
 		files        map[string]string

@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"whitewater/pkg/harness/check"
 )
 
 // TestLinks: every link between pages leads to a file, and to a heading if it names one.
@@ -67,14 +65,4 @@ func headings(page string) map[string]bool {
 		anchors[strings.ReplaceAll(text, " ", "-")] = true
 	}
 	return anchors
-}
-
-// TestChecks: checks.md names every check of the harness.
-func TestChecks(t *testing.T) {
-	page := read(t, "checks.md")
-	for _, c := range append(check.All(), check.Keyless()...) {
-		if !strings.Contains(page, "| `"+c.Name+"` |") {
-			t.Errorf("docs/checks.md does not name the check %s", c.Name)
-		}
-	}
 }

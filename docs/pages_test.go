@@ -58,10 +58,10 @@ func TestPages(t *testing.T) {
 	}
 	python := cmdtest.UsePython(t)
 	bin := cmdtest.Bin(t)
-	for _, page := range []string{"raftnode.md", "first-scenario.md", "operations.md", "test-your-service.md", "import-packages.md", "maelstrom.md", "systems.md"} {
+	for _, page := range []string{"raftnode.md", "operations.md", "test-your-service.md", "import-packages.md", "maelstrom.md", "getting-started.md"} {
 		t.Run(page, func(t *testing.T) {
 			t.Parallel()
-			if !python && (page == "systems.md" || page == "maelstrom.md") {
+			if !python && (page == "getting-started.md" || page == "maelstrom.md") {
 				t.Skip("no python3: apt-get install python3")
 			}
 			runPage(t, page, bin)
@@ -71,10 +71,10 @@ func TestPages(t *testing.T) {
 
 // TestExamples: the files that a page shows are those of examples/.
 func TestExamples(t *testing.T) {
-	page := read(t, "systems.md")
+	page := read(t, "getting-started.md")
 	for _, file := range []string{"python/store.yaml", "python/server.py", "python/client.py", "etcd.yaml"} {
 		if !strings.Contains(page, "\n"+read(t, "../examples/"+file)+"```\n") {
-			t.Errorf("docs/systems.md does not show examples/%s as it is", file)
+			t.Errorf("docs/getting-started.md does not show examples/%s as it is", file)
 		}
 	}
 }

@@ -75,7 +75,7 @@ func (r *Replica) awaitAllEvents() error {
 }
 
 // runElectionTimer calls Tick at each deadline of the protocol: a follower starts an election then, a leader checks its
-// quorum (docs/lab-notes.md, notes 6, 10).
+// quorum (scenarios/lab/notes.md, notes 6, 10).
 func (r *Replica) runElectionTimer() {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()

@@ -10,7 +10,7 @@ import (
 )
 
 // Exec is the driver of a client program that the user writes, in any language. Each client of the load runs a process of its own. The
-// process reads one operation per line from its standard input, and writes one answer per line to its standard output: docs/systems.md
+// process reads one operation per line from its standard input, and writes one answer per line to its standard output: docs/system-files.md
 // has the format.
 type Exec struct {
 	Command    []string    // program and arguments

@@ -9,7 +9,7 @@ import (
 
 var noteRow = regexp.MustCompile(`(?m)^\| (\d+) \| ([^|]+) \|`)
 
-// Notes returns the notes of docs/lab-notes.md by number.
+// Notes returns the notes of scenarios/lab/notes.md by number.
 func Notes() map[int]string {
 	notes := map[int]string{}
 	for _, row := range noteRow.FindAllStringSubmatch(whitewater.LabNotes, -1) {

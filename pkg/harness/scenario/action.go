@@ -60,7 +60,7 @@ const (
 type definition struct {
 	key    string // the action's YAML key in a step or a trigger
 	action action // an empty action that the parser fills
-	does   string // description for docs/scenario-steps.md
+	does   string // description for docs/scenarios.md
 }
 
 // actions lists every action. Everything else about an action is in the file of its type.
@@ -84,10 +84,10 @@ func actions() []definition {
 		{"transfer", &transfer{}, "[transfers](#transfer) the leadership"},
 		{"snapshot", &snapshot{}, "makes nodes take a snapshot and compact their logs now"},
 
-		{"disk", &disk{}, "makes the [disks](disk-faults.md) of nodes slow, faulty or full"},
+		{"disk", &disk{}, "makes the [disks](faults.md#disks) of nodes slow, faulty or full"},
 		{"sync", &syncDisks{}, "writes all data of nodes to disk, as Linux does by itself within half a minute"},
-		{"partition", &partition{}, "cuts the links between groups of nodes: [partitions](#partitions)"},
-		{fault.Drop, &messageFault{faultType: fault.Drop}, "loses [messages](#message-faults)"},
+		{"partition", &partition{}, "cuts the links between groups of nodes: [partitions](faults.md#partitions)"},
+		{fault.Drop, &messageFault{faultType: fault.Drop}, "loses [messages](faults.md#message-faults)"},
 		{fault.Error, &messageFault{faultType: fault.Error}, "answers messages with an error"},
 		{fault.Delay, &messageFault{faultType: fault.Delay}, "delays messages; later ones overtake them"},
 		{fault.Duplicate, &messageFault{faultType: fault.Duplicate}, "sends copies of requests"},
@@ -96,7 +96,7 @@ func actions() []definition {
 		{fault.Corrupt, &messageFault{faultType: fault.Corrupt}, "changes a field of messages"},
 		{"toxic", &toxic{}, "adds a [toxic](chaosproxy.md#toxics), which acts on bytes"},
 		{"preset", new(preset), "adds a [preset](message-faults.md#presets) of the proxy to every link"},
-		{"trigger", &trigger{}, "acts on links when a matching message passes: [triggers](#triggers)"},
+		{"trigger", &trigger{}, "acts on links when a matching message passes: [triggers](faults.md#triggers)"},
 		{"release", new(release), "sends the messages that a `hold` has kept; the `hold` stays active"},
 		{"heal", new(heal), "ends a fault of links or disks, or a trigger and the faults that it added; `all` ends all of them"},
 		{"reset", &reset{}, "resets open connections"},

@@ -8,7 +8,7 @@
 //
 // The timeline of a scenario is a list of steps, and each step has one action, such as kill or await. Each action has a type. The type
 // contains the action's keys, checks them, and carries the action out. The function "actions" in action.go lists all types. To add an
-// action, write its type and add a line to that list. The parser, the error messages and the table in docs/scenario-steps.md are derived
+// action, write its type and add a line to that list. The parser, the error messages and the table in docs/scenarios.md are derived
 // from the list.
 //
 // Small actions share a file with others of the same subject:

@@ -17,7 +17,7 @@ type Scenario struct {
 	Name        string      `yaml:"name"` // lower-case words joined by dashes
 	Description string      `yaml:"description"`
 	Part        string      `yaml:"part"`  // for a test from the course's lab: its part, 2A to 2D
-	Notes       []int       `yaml:"notes"` // numbers of the related notes in docs/lab-notes.md
+	Notes       []int       `yaml:"notes"` // numbers of the related notes in scenarios/lab/notes.md
 	Cluster     ClusterSpec `yaml:"cluster"`
 	CheckQuorum bool        `yaml:"check_quorum"` // a leader must step down while it cannot reach a majority
 	Load        LoadSpec    `yaml:"load"`

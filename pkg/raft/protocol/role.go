@@ -68,7 +68,7 @@ var transitions = map[Role]map[Trigger]Role{
 }
 
 // become is the only place that changes the role. It resets the state that belongs to a role: votes, progress per peer,
-// pending reads (docs/lab-notes.md, note 11).
+// pending reads (scenarios/lab/notes.md, note 11).
 func (n *Node) become(trigger Trigger) {
 	to, ok := transitions[n.role][trigger]
 	if !ok {

@@ -54,7 +54,7 @@ func Read(dir string) (*Run, error) {
 	return &r.run, nil
 }
 
-// ownProperties describes the checks that the harness makes itself, outside package check (docs/harness.md).
+// ownProperties describes the checks that the harness makes itself, outside package check (docs/checks.md).
 var ownProperties = map[string]string{
 	"start":        "the cluster starts and elects a leader",
 	"timeline":     "every step of the scenario works in time",

@@ -134,9 +134,11 @@ var importRules = []importRule{
 	{"pkg/harness", []string{"pkg/bearer", "pkg/harness", "pkg/harness/maelstrom", "pkg/chaos", "scenarios"}, "it must test nodes only through their processes and APIs"},
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
-	{"cmd/raftnode", []string{"pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
-	{"cmd/chaosproxy", []string{"pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
-	{"cmd/harness", []string{"pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
+	{"internal/version", nil, ""},
+	{"cmd/raftnode", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
+	{"cmd/chaosproxy", []string{"internal/proxycmd"}, ""},
+	{"internal/proxycmd", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
+	{"cmd/harness", []string{"internal/proxycmd", "internal/version", "pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 
 func TestWalls_Imports(t *testing.T) {

@@ -4,14 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
 	"whitewater/scenarios"
 )
 
@@ -116,32 +114,4 @@ func find(all []*scenario.Scenario, arg string) ([]named, error) {
 		return nil, fmt.Errorf("no scenario is called %q: %s list shows their names; the path of a file must end in .yaml", arg, program())
 	}
 	return []named{{Scenario: all[i]}}, nil
-}
-
-// binaries returns the folder that holds the programs: dir, or the harness's own folder. A missing program is an error.
-func binaries(dir string, sys *system.System, chosen []named) (string, error) {
-	if dir == "" {
-		self, err := os.Executable()
-		if err != nil {
-			return "", err
-		}
-		dir = filepath.Dir(self)
-	}
-	programs := []string{"chaosproxy"}
-	if sys.Mutant != nil { // only raftnode has mutants, and its programs come with the harness
-		programs = append(programs, sys.Command[0])
-		if slices.ContainsFunc(chosen, func(s named) bool { return s.Cluster.Mutant != "" }) {
-			programs = append(programs, sys.Mutant.Program)
-		}
-	}
-	var missing []string
-	for _, p := range programs {
-		if _, err := os.Stat(filepath.Join(dir, p)); err != nil {
-			missing = append(missing, p)
-		}
-	}
-	if len(missing) > 0 {
-		return "", usage("%s does not contain %s: build them with make build, or name their folder with --nodes-bin", dir, strings.Join(missing, ", "))
-	}
-	return dir, nil
 }

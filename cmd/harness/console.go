@@ -37,7 +37,7 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 		return observers{}, "", err
 	}
 	base := m.url
-	seen, proxyCommand := observers{metrics: m}, beside("chaosproxy")+" ctl"
+	seen, proxyCommand := observers{metrics: m}, f.programs.typedProxy()+" ctl"
 	if f.freePorts {
 		proxyCommand += " --host " + c.ProxyURL()
 	}
@@ -53,7 +53,7 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 			}
 		},
 		Shell: console.Shell{
-			Node: withDir("node", f.dir), Load: withDir("load", f.dir), Proxy: proxyCommand, Client: beside("raftnode"),
+			Node: withDir("node", f.dir), Load: withDir("load", f.dir), Proxy: proxyCommand, Client: typed(filepath.Join(f.programs.dir, "raftnode")),
 			URL: base, TokenFile: shortened(consoleTokenPath(f.dir)), ProxyURL: c.ProxyURL(), ProxyTokenFile: f.token,
 		},
 	})
@@ -67,14 +67,6 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 		base += "/"
 	}
 	return seen, base + "#" + string(token), nil
-}
-
-// beside returns the command for the named program, assuming that it is installed next to the harness.
-func beside(name string) string {
-	if filepath.Base(program()) == program() {
-		return name // the harness was found through PATH
-	}
-	return filepath.Join(filepath.Dir(program()), name)
 }
 
 // shortened makes path relative to the working directory. A path outside that directory is returned unchanged.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/version"
 	"whitewater/pkg/completion"
 	"whitewater/pkg/harness/diskfault"
 )
@@ -88,7 +89,8 @@ func (c command) run(cmd *cobra.Command, args []string) error {
 func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	root := &cobra.Command{
 		Use:           program(),
-		Short:         "Run Raft clusters under faults and check what they did",
+		Short:         "Run a replicated system under faults and check what it did",
+		Version:       version.String(),
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Args:          cobra.NoArgs,
@@ -96,8 +98,10 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 			return usage("no command: use run, test, open, export, list, up, node, load or down; %s --help describes them", program())
 		}).run,
 	}
+	root.SetVersionTemplate("harness {{.Version}}\n")
+	root.Flags().Bool("version", false, "print the version and exit")
 	root.CompletionOptions.DisableDefaultCmd = true
-	root.AddCommand(newRunCommand(), newTestCommand(), newListCommand(), newOpenCommand(), newExportCommand(), newUpCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newRelayCommand(), completion.NewCommand("harness"))
+	root.AddCommand(newRunCommand(), newTestCommand(), newListCommand(), newOpenCommand(), newExportCommand(), newUpCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))
 	completion.AddValues(root)
 	root.SetArgs(args)
 	root.SetOut(stdout)

@@ -22,16 +22,15 @@ func offer(f upFlags, sys *system.System) (console.Scenarios, error) {
 	if err != nil {
 		return console.Scenarios{}, err
 	}
-	flags := runFlags{command: "run", out: defaultOut, parallel: 1, tries: defaultTries, pause: watchPause, bin: f.bin, token: f.token}
+	flags := runFlags{command: "run", out: defaultOut, parallel: 1, tries: defaultTries, pause: watchPause, programs: f.programs, token: f.token}
 	command := fmt.Sprintf("%s run --step-pause %v", program(), watchPause)
 	if f.system != defaultSystem {
 		flags.command = "test " + f.system
 		command = fmt.Sprintf("%s test --step-pause %v %s", program(), watchPause, f.system)
 	}
-	_, noBugs := binaries(f.bin, sys, all)
 	var offered []*scenario.Scenario
 	for _, s := range all {
-		if len(s.lacks(sys)) == 0 && (s.Cluster.Mutant == "" || noBugs == nil) {
+		if len(s.lacks(sys)) == 0 && f.programs.canRun(sys, s) {
 			offered = append(offered, s.Scenario)
 		}
 	}

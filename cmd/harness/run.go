@@ -17,7 +17,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/page"
 	"whitewater/pkg/harness/report"
 	"whitewater/pkg/harness/scenario"
@@ -33,7 +32,8 @@ type runFlags struct {
 	parallel int
 	tries    int           // maximum number of tries while a scenario's verdict is unknown
 	pause    time.Duration // scenario.Options.StepPause
-	bin      string
+	bin      string        // --nodes-bin
+	programs programs
 	token    string          // path of the file with the proxy's token
 	notes    map[int]string  // notes about the lab, by number; nil: none
 	sweep    []sweep.Setting // each combination of these values runs once; nil: no sweep
@@ -89,7 +89,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.parallel, "parallel", runtime.NumCPU(), "number of scenarios that run at the same time")
 	cmd.Flags().IntVar(&f.tries, "tries", defaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
 	cmd.Flags().DurationVar(&f.pause, "step-pause", 0, "wait this long between an await and a step that does something, such as 2s to watch the run")
-	cmd.Flags().StringVar(&f.bin, "nodes-bin", "", "folder with raftnode, raftnode-mutants and chaosproxy (default: the harness's own)")
+	cmd.Flags().StringVar(&f.bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd.Flags(), &f.token)
 }
 
@@ -104,11 +104,11 @@ func runScenarios(cmd *cobra.Command, f runFlags, sys *system.System, chosen []n
 	if f.token, err = tokenFile(f.token); err != nil {
 		return err
 	}
-	if f.bin, err = binaries(f.bin, sys, chosen); err != nil {
+	if f.programs, err = findPrograms(f.bin, sys); err != nil {
 		return err
 	}
-	if err := cluster.Installed(sys, f.bin); err != nil {
-		return usage("%w", err)
+	if chosen, err = f.programs.runnable(cmd, sys, chosen); err != nil {
+		return err
 	}
 	started := time.Now()
 	folder, err := f.createFolder(started)
@@ -188,7 +188,7 @@ func runOnce(ctx context.Context, f runFlags, sys *system.System, folder string,
 	}
 	terminal.Started(s.Name + s.settings)
 	return scenario.Run(ctx, s.Scenario, scenario.Options{
-		System: sys, Dir: dir, Bin: f.bin, TokenFile: f.token, Seed: seed, Try: try, Again: again, StepPause: f.pause,
+		System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, TokenFile: f.token, Seed: seed, Try: try, Again: again, StepPause: f.pause,
 		Progress: func(p scenario.Progress) { terminal.Progress(s.Name+s.settings, p) }, Watch: f.watch,
 	})
 }

@@ -90,7 +90,7 @@ func serve(ctx context.Context, f upFlags, sys *system.System, out io.Writer) (e
 
 func clusterOptions(f upFlags, sys *system.System, dir string, logger *slog.Logger, connect func(string) cluster.Proxy) cluster.Options {
 	o := cluster.Options{
-		System: sys, Dir: dir, Bin: f.bin, TokenFile: f.token, Nodes: sys.Nodes, ClusterID: upCluster, NoEvents: true,
+		System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, TokenFile: f.token, Nodes: sys.Nodes, ClusterID: upCluster, NoEvents: true,
 		Logger: logger, Connect: connect,
 	}
 	if !f.freePorts {

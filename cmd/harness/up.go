@@ -14,14 +14,13 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
-
-	"whitewater/pkg/harness/cluster"
 )
 
 // upFlags are the flags of "harness up".
 type upFlags struct {
 	dir        string
-	bin        string
+	bin        string // --nodes-bin
+	programs   programs
 	system     string // name of the system, or path of its system file
 	token      string // path of the file with the proxy's token
 	foreground bool
@@ -50,7 +49,7 @@ func newUpCommand() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&f.dir, "dir", defaultUpDir, "folder for state, data and logs")
 	cmd.Flags().StringVar(&f.system, "system", defaultSystem, "path of a system file, or one of "+strings.Join(systemNames(), ", "))
-	cmd.Flags().StringVar(&f.bin, "nodes-bin", "", "folder with raftnode and chaosproxy (default: the harness's own)")
+	cmd.Flags().StringVar(&f.bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd.Flags(), &f.token)
 	cmd.Flags().BoolVar(&f.foreground, "foreground", false, "stay in the foreground until Ctrl-C")
 	cmd.Flags().BoolVar(&f.freePorts, "free-ports", false, "choose free ports, so that several clusters can be up, each with its own --dir")
@@ -70,11 +69,8 @@ func up(cmd *cobra.Command, f upFlags) error {
 	if f.tour && !sys.IsRaftnode() {
 		return usage("--tour works only with raftnode: remove --tour or --system")
 	}
-	if f.bin, err = binaries(f.bin, sys, nil); err != nil {
+	if f.programs, err = findPrograms(f.bin, sys); err != nil {
 		return err
-	}
-	if err := cluster.Installed(sys, f.bin); err != nil {
-		return usage("%w", err)
 	}
 	if f.token, err = tokenFile(f.token); err != nil {
 		return err

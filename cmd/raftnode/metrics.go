@@ -3,16 +3,18 @@ package main
 import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
+
+	"whitewater/internal/version"
 )
 
 // newRegistry returns a registry with metrics of the process, the Go runtime and the build.
 func newRegistry() *prometheus.Registry {
 	registry := prometheus.NewRegistry()
-	version, revision := build()
+	build := version.Read()
 	info := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name:        "raftnode_build_info",
 		Help:        "Always 1; the labels have the version of the program and the revision of its source.",
-		ConstLabels: prometheus.Labels{"version": version, "revision": revision},
+		ConstLabels: prometheus.Labels{"version": build.Version, "revision": build.Revision},
 	})
 	info.Set(1)
 	registry.MustRegister(

@@ -3,10 +3,11 @@ package main
 import (
 	"fmt"
 	"io"
-	"runtime/debug"
 	"text/tabwriter"
 
 	"github.com/spf13/pflag"
+
+	"whitewater/internal/version"
 )
 
 // visitSettings calls visit for each flag except --print-config and --version.
@@ -39,27 +40,8 @@ func orDash(value string) string {
 	return value
 }
 
-// build returns the program's version and the revision of its source.
-func build() (version, revision string) {
-	version, revision = "unknown", "unknown"
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return version, revision
-	}
-	version = info.Main.Version
-	for _, s := range info.Settings {
-		if s.Key == "vcs.revision" {
-			revision = s.Value
-		}
-	}
-	return version, revision
-}
-
 // versionLine is the output of --version and the first line that a node prints.
-func versionLine() string {
-	version, revision := build()
-	return fmt.Sprintf("raftnode %s, revision %s", version, revision)
-}
+func versionLine() string { return "raftnode " + version.String() }
 
 // usage prints the text of --help.
 func usage(w io.Writer, f *pflag.FlagSet) {

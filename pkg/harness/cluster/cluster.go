@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync"
 	"syscall"
@@ -26,7 +27,7 @@ type Ports struct {
 	API   int            // the proxy's control API
 }
 
-// Options configure a cluster. System, Dir, Bin, Nodes, ClusterID and Connect are required.
+// Options configure a cluster. System, Dir, Nodes, ClusterID and Connect are required, and Bin or ProxyCommand.
 type Options struct {
 	System    *system.System
 	Dir       string // folder for all files of the run
@@ -44,6 +45,7 @@ type Options struct {
 	Disks     bool // enables disk faults and power loss; this option makes writes slower
 	NoEvents  bool // disables event logs, which would grow without limit; Snapshot and Await then only show which nodes run
 
+	ProxyCommand []string                   // absolute path and first arguments of a program that acts as chaosproxy; nil: chaosproxy in Bin
 	Connect      func(baseURL string) Proxy // returns a client of the proxy at this URL
 	BeforeKill   func(nodes []string)       // called with the running nodes that are about to be ended; nil: nothing
 	ReadyTimeout time.Duration              // time limit for started nodes to become ready; default 20s
@@ -163,15 +165,19 @@ func (c *Cluster) startProxy(ctx context.Context) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	program, err := filepath.Abs(filepath.Join(c.opts.Bin, proxyProgram))
-	if err != nil {
-		return err
+	command := c.opts.ProxyCommand
+	if len(command) == 0 {
+		program, err := filepath.Abs(filepath.Join(c.opts.Bin, proxyProgram))
+		if err != nil {
+			return err
+		}
+		command = []string{program}
 	}
 	p, err := StartProcess(c.launcher, Command{
-		Name: proxyProgram, Dir: dir, Program: program,
-		Args: []string{
+		Name: proxyProgram, Dir: dir, Program: command[0],
+		Args: slices.Concat(command[1:], []string{
 			"--listen=" + listenAddress(c.opts.Ports.API, 0), "--seed=" + strconv.FormatUint(c.opts.Seed, 10), "--token-file=" + c.opts.TokenFile,
-		},
+		}),
 	})
 	if err != nil {
 		return err

@@ -46,6 +46,8 @@ type Options struct {
 
 	// Watch is called as soon as clients use the cluster. It may be nil.
 	Watch func(Live) (Observer, error)
+
+	ProxyCommand []string // cluster.Options.ProxyCommand
 }
 
 // Progress is the current state of a run.
@@ -344,7 +346,7 @@ func (r *run) startCluster(ctx context.Context) error {
 		return err
 	}
 	c, err := cluster.Start(ctx, cluster.Options{
-		System: r.o.System, Dir: r.o.Dir, Bin: r.o.Bin, TokenFile: r.o.TokenFile, Nodes: r.s.Cluster.Nodes, Spares: r.s.Cluster.Spares, Flags: r.s.Cluster.Flags, Mutant: r.s.Cluster.Mutant,
+		System: r.o.System, Dir: r.o.Dir, Bin: r.o.Bin, ProxyCommand: r.o.ProxyCommand, TokenFile: r.o.TokenFile, Nodes: r.s.Cluster.Nodes, Spares: r.s.Cluster.Spares, Flags: r.s.Cluster.Flags, Mutant: r.s.Cluster.Mutant,
 		ReadyTimeout: time.Duration(r.o.System.Recovery), Snapshots: r.s.Cluster.Snapshots,
 		Seed: r.o.Seed, Disks: r.s.usesDisks(), Clocks: r.s.MovesClocks(), ClusterID: newClusterID(), Logger: r.log,
 		BeforeKill: r.scrapeNodes,

@@ -1,4 +1,4 @@
-package main
+package proxycmd
 
 import (
 	"encoding/json"
@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/version"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/ctl"
 	"whitewater/pkg/completion"
@@ -47,7 +48,7 @@ func parse(args, environ []string, stdout io.Writer) (config, error) {
 	var c config
 	var problems []error
 	flags := c.flagSet(&problems)
-	version := flags.Bool("version", false, "print the version and exit")
+	printVersion := flags.Bool("version", false, "print the version and exit")
 	help := flags.BoolP("help", "h", false, "print this and exit")
 
 	args, err := withTwoDashes(flags, args)
@@ -61,8 +62,8 @@ func parse(args, environ []string, stdout io.Writer) (config, error) {
 	case *help:
 		_, err := fmt.Fprintf(stdout, "Usage: chaosproxy [flags]\n       chaosproxy ctl COMMAND, to control a running one (see chaosproxy ctl --help)\n       chaosproxy completion bash|zsh|fish, to complete commands and flags in a shell\n\n%s\nEach flag can be given as an environment variable, --log-level as %sLOG_LEVEL.\n", flags.FlagUsages(), envPrefix)
 		return c, errors.Join(errAnswered, err)
-	case *version:
-		_, err := fmt.Fprintf(stdout, "chaosproxy %s\n", buildVersion())
+	case *printVersion:
+		_, err := fmt.Fprintf(stdout, "chaosproxy %s\n", version.String())
 		return c, errors.Join(errAnswered, err)
 	case flags.NArg() > 0:
 		problems = append(problems, fmt.Errorf("unexpected argument %q: chaosproxy takes only flags (see chaosproxy --help)", flags.Arg(0)))
@@ -192,7 +193,7 @@ func (c *config) logger(w io.Writer) *slog.Logger {
 func (c *config) options(log *slog.Logger, api net.Addr) chaos.Options {
 	log.Info("starting", "seed", c.seed, "api", api, "token", c.access.token != "", "tls", c.access.cert != "")
 	return chaos.Options{
-		Seed: c.seed, Logger: log, Limits: c.limits, Version: buildVersion(), Token: c.access.token, ListenHost: linkHost(api),
+		Seed: c.seed, Logger: log, Limits: c.limits, Version: apiVersion(), Token: c.access.token, ListenHost: linkHost(api),
 		ProxyMetrics: c.proxyMetrics, NoRuntimeMetrics: !c.toxiproxy.runtime,
 	}
 }

@@ -1,0 +1,21 @@
+package main
+
+import (
+	"github.com/spf13/cobra"
+
+	"whitewater/internal/proxycmd"
+)
+
+// proxySubcommand makes the harness act as chaosproxy.
+const proxySubcommand = "proxy"
+
+func newProxyCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:                proxySubcommand + " [ARGUMENT]…",
+		Short:              "Act as chaosproxy, with its flags, commands and exit codes",
+		DisableFlagParsing: true,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return &exit{code: proxycmd.Run(cmd.Context(), args, cmd.OutOrStdout(), cmd.ErrOrStderr())}
+		},
+	}
+}

@@ -9,6 +9,6 @@
 // ${datasource}; every panel has a unit and a description; $__rate_interval is the only range; no two panels have the same
 // query.
 //
-// This is a module of its own because Go cannot list the versions of Grafana's SDK through a module proxy, so one version
-// must be named exactly. The tests in deploy/ verify the queries against a running cluster.
+// This is a module of its own, so the programs do not depend on Grafana's SDK. The tests in deploy/ verify the queries against a
+// running cluster.
 package main

@@ -95,7 +95,7 @@ type Heartbeat struct {
 	Empty  string `yaml:"empty"` // a field that is a list, and has no elements in a heartbeat
 }
 
-// Events says how a node writes raftnode's events (docs/events.md).
+// Events says how a node writes raftnode's events (docs/metrics.md).
 type Events struct {
 	File string   `yaml:"file"`
 	Args []string `yaml:"args"` // arguments that make the node write File

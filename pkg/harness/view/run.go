@@ -109,7 +109,7 @@ type Point struct {
 // Event is something that happened on a node.
 type Event struct {
 	At   time.Duration `json:"at"`
-	Kind string        `json:"kind"` // as in docs/events.md
+	Kind string        `json:"kind"` // as in docs/metrics.md
 	Text string        `json:"text"`
 }
 

@@ -58,7 +58,7 @@ func TestPages(t *testing.T) {
 	}
 	python := cmdtest.UsePython(t)
 	bin := cmdtest.Bin(t)
-	for _, page := range []string{"raftnode.md", "operations.md", "test-your-service.md", "import-packages.md", "maelstrom.md", "getting-started.md"} {
+	for _, page := range []string{"raftnode.md", "operations.md", "go.md", "maelstrom.md", "getting-started.md"} {
 		t.Run(page, func(t *testing.T) {
 			t.Parallel()
 			if !python && (page == "getting-started.md" || page == "maelstrom.md") {

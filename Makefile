@@ -89,7 +89,7 @@ sim: ## simulate clusters under SEEDS seeds (default 1500), each twice, and judg
 	$(GO) test -count=1 -timeout 5h -v -run '^TestSimulation$$' ./pkg/kv -sim.seeds $(SEEDS) -sim.twice
 
 .PHONY: mutants
-mutants: ## plant each bug in turn and check that a test catches it: docs/mutants.md
+mutants: ## plant each bug in turn and check that a test catches it: docs/testing.md
 	$(GO) run ./mutants/overlay test -count=1 -timeout 1h -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
 	$(GO) run ./mutants/overlay test -count=1 -run Mutant ./pkg/raft/... ./cmd/raftnode
 
@@ -98,7 +98,7 @@ fmt: ## format the code
 	$(TOOL) gofumpt -w .
 
 .PHONY: fuzz
-fuzz: ## fuzz every parser for FUZZTIME each (default 10s): docs/fuzzing.md
+fuzz: ## fuzz every parser for FUZZTIME each (default 10s): docs/testing.md
 	@scripts/fuzz $(or $(FUZZTIME),10s) $(PARALLEL) '$(FUZZ)'
 
 .PHONY: bench

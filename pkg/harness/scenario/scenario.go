@@ -111,9 +111,6 @@ func (s *Scenario) validate(v value) {
 	if !scenarioName.MatchString(s.Name) {
 		v.at("name").Wrong("%q: use lower-case words joined by dashes, such as leader-kill", s.Name)
 	}
-	if strings.TrimSpace(s.Description) == "" {
-		v.at("description").Wrong("empty: say in a sentence what the scenario shows")
-	}
 	if s.Part != "" {
 		yamlfile.OneOf(v.at("part").Value, "part of the lab", s.Part, []string{"2A", "2B", "2C", "2D"})
 	}

@@ -6,5 +6,6 @@
 //
 //	v.At("nodes").Between(s.Nodes, 1, 9)
 //
-// Unknown keys, keys that appear twice, and wrong types are found without further code.
+// Unknown keys, keys that appear twice, and wrong types are found without further code. A number in quotes counts as a number. Where
+// a tab, a non-breaking space or a Markdown fence causes a mistake, the message names that character.
 package yamlfile

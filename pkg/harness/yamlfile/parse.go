@@ -23,14 +23,14 @@ func Parse(name string, text []byte, into any, validate func(Value)) error {
 	}
 	var root yaml.Node
 	if err := yaml.Load(text, &root); err != nil {
-		return &Error{name, loadProblems(err, nil)}
+		return &Error{name, explainSyntax(text, loadProblems(err, nil))}
 	}
 	f := &file{kinds: map[string]reflect.Kind{}}
 	top := Value{file: f, key: root.Content[0], node: root.Content[0]}
 	top.Load(into)
 	validate(top)
 	if problems := f.problems(); len(problems) > 0 {
-		return &Error{name, problems}
+		return &Error{name, explain(pasted(text), problems)}
 	}
 	return nil
 }
@@ -56,7 +56,9 @@ func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 	}
 	if t != nil {
 		f.kinds[t.String()] = t.Kind()
+		unquote(n, t)
 	}
+	f.checkEdges(n)
 	if n.Kind == yaml.SequenceNode {
 		var inner reflect.Type
 		if t != nil && t.Kind() == reflect.Slice {
@@ -86,6 +88,22 @@ func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 		}
 		seen[name] = true
 		f.checkKeys(n.Content[i+1], inner)
+	}
+}
+
+// unquote makes "3" the number 3, and "true" the truth value, where type t needs one.
+func unquote(n *yaml.Node, t reflect.Type) {
+	if n.Kind != yaml.ScalarNode || n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle) == 0 {
+		return
+	}
+	if zero := reflect.Zero(t); !zero.CanInt() && !zero.CanUint() && !zero.CanFloat() && t.Kind() != reflect.Bool {
+		return
+	}
+	var plain yaml.Node
+	if yaml.Load([]byte(n.Value), &plain) == nil && len(plain.Content) == 1 {
+		if value := plain.Content[0]; slices.Contains([]string{"!!int", "!!float", "!!bool"}, value.ShortTag()) {
+			n.Tag, n.Style, n.Value = value.ShortTag(), 0, value.Value
+		}
 	}
 }
 

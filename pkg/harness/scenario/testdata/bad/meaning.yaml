@@ -1,5 +1,5 @@
 name: Bad Name # want 1:1: name: "Bad Name": use lower-case words joined by dashes, such as leader-kill
-description: " " # want 2:1: description: empty: say in a sentence what the scenario shows
+description: " "
 cluster:
   nodes: 12 # want 4:3: cluster nodes: 12: must be from 1 to 9
   flags:

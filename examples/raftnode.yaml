@@ -17,6 +17,7 @@ command:
 first: ["--bootstrap=${members}"]
 join: [--join]
 snapshots: ["--snapshot-entries=${entries}", --snapshot-keep=5]
+receiving: ${data}/snap/receiving
 lists:
   peers: {each: "${name}=${link.rpc}"}
   members: {of: first, each: "${name}"}

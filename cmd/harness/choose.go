@@ -109,7 +109,7 @@ func find(all []*scenario.Scenario, arg string) ([]named, error) {
 		s, err := scenario.Parse(arg, text)
 		return []named{{Scenario: s, file: arg}}, err
 	}
-	i := slices.IndexFunc(all, func(s *scenario.Scenario) bool { return s.Name == arg })
+	i := slices.IndexFunc(all, func(s *scenario.Scenario) bool { return s.Name == scenario.CurrentName(arg) })
 	if i < 0 {
 		return nil, fmt.Errorf("no scenario is called %q: %s list shows their names; the path of a file must end in .yaml", arg, program())
 	}

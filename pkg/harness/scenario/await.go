@@ -28,6 +28,7 @@ type await struct {
 	Commits     int          `yaml:"commits"`     // entries committed
 	Compacted   compacted    `yaml:"compacted"`
 	Snapshot    Selector     `yaml:"snapshot"`  // all of these have taken a snapshot
+	Receiving   Selector     `yaml:"receiving"` // all of these have a part of a leader's snapshot, and not all of it
 	Installed   Selector     `yaml:"installed"` // all of these have installed a leader's snapshot
 	Voters      Selector     `yaml:"voters"`    // exactly these are voters, no change is under way, and those that run know it
 	CaughtUp    Selector     `yaml:"caught_up"` // all of these have committed everything that any node has committed
@@ -137,6 +138,11 @@ func (a *await) do(ctx context.Context, r *run, st *Step) ([]string, error) {
 			return nil, timedOut(err, c.what, st.within(), c.mustHappen)
 		}
 	}
+	if a.Receiving.given() {
+		if err := r.awaitReceiving(ctx, a.Receiving); err != nil {
+			return nil, timedOut(err, a.Receiving.String()+" to receive a part of a snapshot", st.within(), mayHappen)
+		}
+	}
 	if a.Exited.Of.given() {
 		if err := r.awaitExit(ctx, a.Exited, st.within()); err != nil {
 			return nil, err
@@ -185,6 +191,18 @@ func (r *run) awaitOps(ctx context.Context, n int, within time.Duration) error {
 	}
 	err := r.load.AwaitOK(ctx, n-done())
 	return timedOut(err, fmt.Sprintf("%d acknowledged operations: there were %d", n, done()), within, mayHappen)
+}
+
+// receivingPoll is the time between two looks at the files of a node that may be receiving a snapshot.
+const receivingPoll = 5 * time.Millisecond
+
+// awaitReceiving waits until the selected nodes run and have a part of a snapshot.
+func (r *run) awaitReceiving(ctx context.Context, s Selector) error {
+	nodes, err := s.pick(r.pool(isRestartable))
+	for err == nil && slices.ContainsFunc(nodes, func(n string) bool { return !r.cluster.Receives(n) }) {
+		err = sleepUntil(ctx, time.Now().Add(receivingPoll))
+	}
+	return err
 }
 
 // awaitExit waits until processes have ended by themselves, with an error in their logs.

@@ -18,6 +18,7 @@ const (
 	needFlags     need = "flags and planted bugs of raftnode"
 	needQuorum    need = "leaders that step down without a majority (check_quorum)"
 	needSnapshots need = "a setting for the time between snapshots (snapshots)"
+	needReceiving need = "a file that shows a snapshot on its way (receiving)"
 	needPeers     need = "nodes that call each other (peer)"
 	needDisk      need = "nodes that keep their data on disk (volatile: false)"
 )
@@ -30,7 +31,7 @@ func (s *Scenario) Missing(sys *system.System) []string {
 	has := map[need]bool{
 		needLeader: sys.ShowsLeader(), needTerm: sys.ShowsTerm(), needCommit: sys.ShowsCommit(), needMessages: sys.Protocol != "",
 		needEvents: sys.Events.File != "", needFlags: sys.Flags, needPeers: len(sys.Peer) > 0, needQuorum: sys.CheckQuorum, needSnapshots: len(sys.Snapshots) > 0,
-		needDisk: !sys.Volatile,
+		needDisk: !sys.Volatile, needReceiving: sys.Receiving != "",
 	}
 	var missing []string
 	for _, n := range s.needs() {
@@ -122,6 +123,7 @@ func (a *await) needs() []need {
 		need  need
 	}{
 		{a.Fired != "", needMessages},
+		{a.Receiving.given(), needReceiving},
 		{a.Terms > 0 || a.LostTerms > 0 || a.Quiet > 0, needTerm},
 		{a.Leader.given() || a.Elected.given() || a.NotLeader.given() || a.LostTerms > 0 || a.Quiet > 0, needLeader},
 		{a.Commits > 0 || a.CaughtUp.given(), needCommit},

@@ -151,6 +151,7 @@ func Run(ctx context.Context, s *Scenario, o Options) (Result, error) {
 // fit returns a copy of the scenario. If the number of nodes or a time limit is not set, the copy has the system's value.
 func (s Scenario) fit(sys *system.System) *Scenario {
 	s.Cluster.Nodes = cmp.Or(s.Cluster.Nodes, sys.Nodes)
+	s.Cluster.Mutant = CurrentName(s.Cluster.Mutant)
 	s.Expect.Recovery = cmp.Or(s.Expect.Recovery, sys.Recovery)
 	s.Timeline = slices.Clone(s.Timeline)
 	for i := range s.Timeline {

@@ -18,6 +18,8 @@ type Node struct {
 	Events   string // file; "": none
 	Applied  string // file; "": none
 	Messages string // file; "": none
+
+	Receiving string // pattern of a file; "": none
 }
 
 // Choice is what a scenario changes in the command line.
@@ -36,6 +38,7 @@ func (s *System) Node(c Cluster, i int, choice Choice) Node {
 	n := Node{
 		Ready: Ready{HTTP: v.replace(s.Ready.HTTP), Output: s.Ready.Output}, URL: v.replace(s.Client.URL),
 		Metrics: v.replace(s.Metrics), Applied: v.replace(s.Applied), Messages: v.replace(s.Messages), Files: map[string]string{},
+		Receiving: v.replace(s.Receiving),
 	}
 	words := slices.Concat(s.Command, s.First)
 	if choice.Joins {

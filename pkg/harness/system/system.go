@@ -31,6 +31,9 @@ type System struct {
 	Files     map[string]string `yaml:"files"` // written before each start; relative to the node's folder
 	Lists     map[string]List   `yaml:"lists"`
 
+	// Receiving is a file that exists only while a node has a part of a leader's snapshot. * stands for any part of a name.
+	Receiving string `yaml:"receiving"`
+
 	Volatile bool `yaml:"volatile"` // a node keeps its data in memory, and loses it when its process ends
 
 	Ready  Ready       `yaml:"ready"`

@@ -112,6 +112,7 @@ func (s *System) validateTexts(v yamlfile.Value) {
 	}
 	v.At("metrics").Placeholders(s.Metrics, known)
 	v.At("events", "file").Placeholders(s.Events.File, known)
+	v.At("receiving").Placeholders(s.Receiving, known)
 	v.At("applied").Placeholders(s.Applied, known)
 	v.At("messages").Placeholders(s.Messages, known)
 	for i, st := range s.Status {

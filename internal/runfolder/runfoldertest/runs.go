@@ -1,0 +1,50 @@
+package runfoldertest
+
+import (
+	"archive/zip"
+	"bytes"
+	"embed"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+//go:embed runs/*.zip
+var archives embed.FS
+
+// Run is a stored run and what the release said about it.
+type Run struct {
+	Name    string // the release, then the system or the planted bug
+	Verdict string
+	Failed  string // a check that failed; "": none
+}
+
+// Runs lists the stored runs.
+func Runs() []Run {
+	return []Run{
+		{"1ab35f1-raftnode", "pass", ""},
+		{"1ab35f1-vote-twice", "pass", "vote-once"},
+		{"e5366d0a-raftnode", "pass", ""},
+		{"e5366d0a-fsync-skipped", "pass", "durability"},
+		{"e5366d0a-etcd", "pass", ""},
+		{"e5366d0a-set", "pass", ""},
+	}
+}
+
+// Unpack writes the run into a temporary folder of the test, and returns that folder.
+func (r Run) Unpack(t testing.TB) string {
+	t.Helper()
+	packed, err := archives.ReadFile("runs/" + r.Name + ".zip")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := filepath.Join(t.TempDir(), r.Name)
+	if err := os.CopyFS(dir, files); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}

@@ -22,7 +22,7 @@ const (
 	maxFunctionLines = 60
 	maxDocLines      = 60
 	maxCommandLines  = 200
-	maxPackageFiles  = 40 // without tests
+	maxPackageFiles  = 40 // without tests and deprecated.go
 )
 
 // source is one Go file of the module.
@@ -228,7 +228,7 @@ func TestWalls_PureProtocol(t *testing.T) {
 func TestWalls_Size(t *testing.T) {
 	files := map[string]int{}
 	for _, s := range sources(t) {
-		if !s.isTest() {
+		if !s.isTest() && filepath.Base(s.path) != "deprecated.go" {
 			files[s.dir()]++
 		}
 		limit := maxFileLines

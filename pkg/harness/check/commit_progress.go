@@ -17,7 +17,7 @@ import (
 // stall too. The limit applies only while faults and members do not change, a majority is connected by links without losses,
 // and clients attempt writes on that majority.
 func commitProgress(_ context.Context, r *result) string {
-	limit := int64(max(10*r.run.ElectionTimeout, 5*time.Second))
+	limit := int64(max(10*r.run.electionTimeout(), 5*time.Second))
 	advances := r.run.commitAdvances()
 	if len(advances) == 0 {
 		r.notObserved("commit events and samples of raft_commit_index")

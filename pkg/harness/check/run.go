@@ -32,6 +32,13 @@ type Run struct {
 
 	// Visualization is the HTML file that shows a history which is not linearizable; "": none is written.
 	Visualization string
+
+	// Deprecated: Use ElectionTimeout.
+	T time.Duration
+	// Deprecated: No check reads it.
+	Name string
+	// Deprecated: No check reads it.
+	Seed uint64
 }
 
 // Log is the durable log of a node, as /v1/log returns it. It begins with the first entry that was not compacted.

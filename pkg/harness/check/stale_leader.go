@@ -60,7 +60,7 @@ func (r *Run) lastSeenLeading(l leadership) int64 {
 }
 
 // stepDownTime is how long a leader may take to learn of a higher term, in nanoseconds.
-func (r *Run) stepDownTime() int64 { return 5 * int64(r.ElectionTimeout) }
+func (r *Run) stepDownTime() int64 { return 5 * int64(r.electionTimeout()) }
 
 // reachableLeader looks for an interval in which the old leader still led although its calls were answered. The interval must follow the
 // later leader's election and be longer than stepDownTime. It begins at the returned time.

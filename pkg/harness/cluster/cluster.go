@@ -25,6 +25,9 @@ type Ports struct {
 	Nodes map[string]int // ports of n1, by port name; n2 uses each port + 1, and so on
 	Links int            // port of the first link; other links use the following ports
 	API   int            // the proxy's control API
+
+	// Deprecated: Use Nodes["rpc"] and Nodes["http"].
+	RPC, HTTP int
 }
 
 // Options configure a cluster. System, Dir, Nodes, ClusterID and Connect are required, and Bin or ProxyCommand.
@@ -125,7 +128,7 @@ func (c *Cluster) place() error {
 		}
 		c.nodes = append(c.nodes, n)
 		for _, name := range c.opts.System.Ports {
-			if base := c.opts.Ports.Nodes[name]; base != 0 {
+			if base := c.opts.Ports.first(name); base != 0 {
 				n.place.Listen[name] = listenAddress(base, i)
 				continue
 			}
@@ -227,6 +230,9 @@ type Endpoint struct {
 	Status   []observe.StatusPage
 	State    State
 	Started  bool // a process of this node has been ready
+
+	// Deprecated: Use URL and Peer.
+	HTTP, RPC string
 }
 
 // Endpoints returns the endpoints of all nodes, in order.
@@ -238,6 +244,7 @@ func (c *Cluster) Endpoints() []Endpoint {
 		all = append(all, Endpoint{
 			ID: n.ID, URL: n.spec.URL, Peer: n.place.Listen[c.opts.System.FirstPeer()], Metrics: n.spec.Metrics,
 			Messages: n.spec.Messages, Status: n.statusPages(), State: n.state, Started: n.served,
+			HTTP: n.spec.URL, RPC: n.place.Listen[c.opts.System.FirstPeer()],
 		})
 	}
 	return all

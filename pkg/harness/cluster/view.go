@@ -25,6 +25,8 @@ type View struct {
 	Truncations int // times that the node truncated its log
 	Snapshots   int // snapshots that the node took
 	Installs    int // snapshots installed from a leader
+
+	Incarnation string // names the latest process in the event log
 }
 
 // Leads reports whether the node runs as a leader. Another one may lead in a higher term.
@@ -46,7 +48,7 @@ func (v *View) apply(e observe.Event) bool {
 	case observe.EventStart:
 		*v = v.reset()
 		v.Starts++
-		v.Role, v.Last = "follower", e.Last
+		v.Role, v.Last, v.Incarnation = "follower", e.Last, e.Inc
 		v.Begins = max(e.First, 1) - 1
 		v.Commit = v.Begins
 	case observe.EventConfiguration:

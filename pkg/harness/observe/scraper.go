@@ -29,6 +29,7 @@ type ScraperOptions struct {
 	Targets  func() []Target // called before each round of scrapes
 	Interval time.Duration   // time between rounds; default 200ms
 	Timeout  time.Duration   // time limit of one scrape; default 1s
+	Names    []string        // metrics to keep; "*": all; default: those that the checks read
 	Record   io.Writer       // receives each sample as a line of JSON; nil: none
 	Logger   *slog.Logger    // nil discards
 }
@@ -95,6 +96,9 @@ func NewScraper(options ScraperOptions) (*Scraper, error) {
 	}
 	options.Interval = cmp.Or(options.Interval, 200*time.Millisecond)
 	options.Timeout = cmp.Or(options.Timeout, time.Second)
+	if len(options.Names) == 0 {
+		options.Names = scrapedMetrics()
+	}
 	if options.Logger == nil {
 		options.Logger = slog.New(slog.DiscardHandler)
 	}
@@ -185,7 +189,10 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 }
 
 func (s *Scraper) fetch(ctx context.Context, target Target) (map[string]float64, error) {
-	names := scrapedMetrics()
+	names := s.options.Names
+	if slices.Contains(names, "*") {
+		names = nil
+	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, target.URL+"?"+url.Values{"name[]": names}.Encode(), nil)
 	if err != nil {
 		return nil, err
@@ -198,7 +205,7 @@ func (s *Scraper) fetch(ctx context.Context, target Target) (map[string]float64,
 	if response.StatusCode != http.StatusOK {
 		return nil, errors.Join(fmt.Errorf("status %d", response.StatusCode), response.Body.Close())
 	}
-	series, err := parsePage(io.LimitReader(response.Body, maxPageBytes), func(name string) bool { return slices.Contains(names, name) })
+	series, err := parsePage(io.LimitReader(response.Body, maxPageBytes), func(name string) bool { return names == nil || slices.Contains(names, name) })
 	return series, errors.Join(err, response.Body.Close())
 }
 

@@ -56,6 +56,9 @@ type Progress struct {
 	Line   int           // line of the current step in the scenario's file; 0: before or after the steps
 	OK     int           // operations acknowledged so far
 	Faults []check.Fault // faults that have begun, oldest first, without their effects
+
+	// Deprecated: Use Faults.
+	Fault string
 }
 
 // Active returns the names of the active faults.
@@ -319,7 +322,7 @@ func (r *run) reportProgress() (stop func()) {
 			p, o := r.progress, r.observer
 			r.mu.Unlock()
 			if r.o.Progress != nil {
-				r.o.Progress(p)
+				r.o.Progress(p.withFault())
 			}
 			if o != nil {
 				o.Progress(p)

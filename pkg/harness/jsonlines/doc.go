@@ -1,0 +1,4 @@
+// Package jsonlines writes and reads one JSON object on each line.
+//
+// Deprecated: Use package record.
+package jsonlines

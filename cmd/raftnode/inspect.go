@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/pkg/kv"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/raft/storage"
 )
@@ -43,7 +44,7 @@ func isFile(path string) bool {
 
 // verify checks every byte of a data directory. No node may be running on it.
 func verify(dir string, stdout io.Writer) (bool, error) {
-	report, err := storage.Inspect(dir, nil)
+	report, err := storage.InspectFor(kv.Versions{}, dir, nil)
 	if err != nil {
 		return false, err
 	}
@@ -60,7 +61,7 @@ func inspect(dir string, records bool, stdout io.Writer) (bool, error) {
 	if records {
 		visit = func(r storage.RecordReport) { fmt.Fprintf(stdout, "%s %8d  %s\n", r.File, r.Offset, r.Text) }
 	}
-	report, err := storage.Inspect(dir, visit)
+	report, err := storage.InspectFor(kv.Versions{}, dir, visit)
 	if err != nil {
 		return false, err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/pkg/kv"
 	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/raft/storage"
@@ -57,7 +58,7 @@ func recoverCommand(flags *pflag.FlagSet) action {
 
 // inspect reads the directory and makes sure that the node can continue alone.
 func (r *recovery) inspect() (*storage.Report, error) {
-	report, err := storage.Inspect(r.dir, nil)
+	report, err := storage.InspectFor(kv.Versions{}, r.dir, nil)
 	switch {
 	case err != nil:
 		return nil, err

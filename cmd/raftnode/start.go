@@ -77,7 +77,7 @@ func (n *node) openEvents() error {
 // openStorage opens the data directory. If --cluster-id is not given, the id stored there is used.
 func (n *node) openStorage() error {
 	options := n.config.storage
-	options.Logger, options.Metrics = n.logger, storage.NewMetrics(n.registry)
+	options.Logger, options.Metrics, options.Versions = n.logger, storage.NewMetrics(n.registry), kv.Versions{}
 	log, recovered, err := storage.Open(options)
 	if errors.Is(err, storage.ErrForeign) && n.config.sources["cluster-id"] == derivedCluster {
 		options.ClusterID = ""

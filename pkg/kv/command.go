@@ -87,8 +87,8 @@ func decodeCommand(data []byte) (Command, error) {
 	if len(data) < 3 {
 		return Command{}, fmt.Errorf("%w: it has only %d bytes", ErrBadCommand, len(data))
 	}
-	if data[0] != commandVersion {
-		return Command{}, fmt.Errorf("%w: it has version %d, and this program supports only version %d", ErrBadCommand, data[0], commandVersion)
+	if err := (Versions{}).CheckCommand(data); err != nil {
+		return Command{}, fmt.Errorf("%w: %w", ErrBadCommand, err)
 	}
 	c := Command{Op: Op(data[1]), Condition: Condition(data[2])}
 	rest := data[3:]

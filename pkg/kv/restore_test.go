@@ -117,7 +117,7 @@ func TestRestore_RefusesRecords(t *testing.T) {
 	}
 	for want, head := range map[string]string{
 		"this is not a snapshot": "wwKV\x00\x00\x00\x02",
-		"it has version 1":       "wwkv\x00\x00\x00\x01",
+		"format version 200":     "wwkv\x00\x00\x00\xc8",
 		"unexpected EOF":         "wwk",
 	} {
 		if err := NewMachine().Restore(context.Background(), at, strings.NewReader(head)); err == nil || !strings.Contains(err.Error(), want) {

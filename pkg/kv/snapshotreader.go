@@ -7,13 +7,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+
+	"whitewater/pkg/raft/storage"
 )
 
 // A snapshot begins with these two. docs/formats.md describes the rest. It has no checksums: the storage adds them,
 // and verifies all data that it returns.
 const (
 	snapshotMagic   = "wwkv"
-	snapshotVersion = 2
+	snapshotVersion = 2 // the version that is written; blockVersion is read too
+
+	snapshotHeadBytes = 8
 )
 
 // readBytes is the size of the read buffer, and of the chunks in which a long value is allocated and read.
@@ -33,13 +37,14 @@ func (e *SnapshotError) Unwrap() error { return e.Err }
 // snapshotReader reads the numbers and texts of a snapshot. After an error every method returns zero values.
 type snapshotReader struct {
 	r      *bufio.Reader
-	offset int64 // position of the next byte
+	offset int64 // position of the next byte, without the heads of blocks
+	blocks bool  // r reads from a blockReader
 	err    error // a *SnapshotError
 }
 
 func newSnapshotReader(ctx context.Context, r io.Reader) *snapshotReader {
 	s := &snapshotReader{r: bufio.NewReaderSize(contextReader{ctx, r}, readBytes)}
-	head := s.bytes(uint64(len(snapshotMagic) + 4))
+	head := s.bytes(snapshotHeadBytes)
 	if s.err != nil {
 		return s
 	}
@@ -47,8 +52,11 @@ func newSnapshotReader(ctx context.Context, r io.Reader) *snapshotReader {
 	switch {
 	case magic != snapshotMagic:
 		s.fail(0, "it begins with %q instead of %q: this is not a snapshot of the key-value state", magic, snapshotMagic)
+	case version == blockVersion:
+		s.r, s.blocks = bufio.NewReaderSize(newBlockReader(s.r), readBytes), true
 	case version != snapshotVersion:
-		s.fail(int64(len(snapshotMagic)), "it has version %d, and this program supports only version %d", version, snapshotVersion)
+		s.fail(int64(len(snapshotMagic)), "%w %d of the key-value state: this program reads versions %d to %d; run the version that wrote it",
+			storage.ErrVersion, version, blockVersion, snapshotVersion)
 	}
 	return s
 }
@@ -68,6 +76,9 @@ func (c contextReader) Read(p []byte) (int, error) {
 
 // fail records an error, unless one is already recorded.
 func (s *snapshotReader) fail(offset int64, format string, args ...any) {
+	if s.blocks {
+		offset = offsetWithBlockHeads(offset)
+	}
 	if s.err == nil {
 		s.err = &SnapshotError{Offset: offset, Err: fmt.Errorf(format, args...)}
 	}
@@ -75,10 +86,14 @@ func (s *snapshotReader) fail(offset int64, format string, args ...any) {
 
 // readFailed records an error of the underlying reader. It is only called where more data is needed, so io.EOF is an error too.
 func (s *snapshotReader) readFailed(err error) {
+	s.fail(s.offset, "read: %w", unexpectedEOF(err))
+}
+
+func unexpectedEOF(err error) error {
 	if errors.Is(err, io.EOF) {
-		err = io.ErrUnexpectedEOF
+		return io.ErrUnexpectedEOF
 	}
-	s.fail(s.offset, "read: %w", err)
+	return err
 }
 
 // number reads a varint that must be in [least, most]. It rejects a varint that is not in its shortest form.

@@ -68,11 +68,13 @@ func readLine(from *bufio.Reader) ([]byte, error) {
 }
 
 func (r *Record) addHead(text []byte) error {
-	if err := json.Unmarshal(text, &r.head); err != nil || r.head.Version == 0 {
-		return errors.New("--record did not write this file")
+	// Unmarshal goes on after a field of another type, which a newer version may have. So the version comes first.
+	err := json.Unmarshal(text, &r.head)
+	if r.head.Version > version {
+		return fmt.Errorf("the record has version %d, and this program reads %d: replay it with the program that wrote it", r.head.Version, version)
 	}
-	if r.head.Version != version {
-		return fmt.Errorf("the record has version %d, and this program reads %d", r.head.Version, version)
+	if err != nil || r.head.Version != version {
+		return errors.New("--record did not write this file")
 	}
 	if r.head.Hash != random.Hash {
 		return fmt.Errorf("the decisions were made by the hash %q, and this program has %q: replay the record with the program that wrote it", r.head.Hash, random.Hash)

@@ -69,8 +69,11 @@ func OpenBackup(file string) (*BackupFile, error) {
 	}
 	content, bad, err := openBackup(h)
 	if err != nil {
-		if errors.Is(err, errDamaged) {
+		switch {
+		case errors.Is(err, errDamaged):
 			err = fmt.Errorf("%s is damaged or incomplete at offset %d: %w", file, bad, err)
+		case errors.Is(err, ErrVersion):
+			err = fmt.Errorf("%s: %w", file, err)
 		}
 		return nil, errors.Join(err, h.Close())
 	}

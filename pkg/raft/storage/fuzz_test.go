@@ -108,7 +108,7 @@ func FuzzRecover(f *testing.F) {
 		if !marked {
 			files.Drop(filepath.Join(testDir, markName))
 		}
-		report, unread := inspect(files, testDir, nil)
+		report, unread := inspect(files, anyVersions{}, testDir, nil)
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
 		log, found, err := Open(testOptions(files))
@@ -226,7 +226,7 @@ func FuzzRecords(f *testing.F) {
 		b = append(b, commitMagic...)
 		b = binary.BigEndian.AppendUint32(b, checksum(at.seed(), b))
 		lengthen(files, segmentPath(1), b...)
-		report, unread := inspect(files, testDir, nil)
+		report, unread := inspect(files, anyVersions{}, testDir, nil)
 		log, found, err := Open(testOptions(files))
 		if corrupt, ok := errors.AsType[*CorruptError](err); ok && strings.HasSuffix(corrupt.File, snapExt) {
 			return // the log begins after a snapshot that does not exist
@@ -270,7 +270,7 @@ func FuzzMetaAndMark(f *testing.F) {
 		files := files.Crash(vfs.KeepAll, nil)
 		files.Put(metaPath, metaFile)
 		files.Put(markPath, markFile)
-		report, unread := inspect(files, testDir, nil)
+		report, unread := inspect(files, anyVersions{}, testDir, nil)
 		log, found, err := Open(testOptions(files))
 		if err == nil {
 			must(t, unread)

@@ -91,16 +91,21 @@ type RecordReport struct {
 // there is no data directory, if it has another format version, or if reading fails. It holds a shared lock on the
 // directory. visit, unless nil, is called for each record of the log.
 func Inspect(dir string, visit func(RecordReport)) (*Report, error) {
-	return inspect(vfs.ReadOnlyDisk(), dir, visit)
+	return InspectFor(anyVersions{}, dir, visit)
 }
 
-func inspect(files FS, dir string, visit func(RecordReport)) (report *Report, err error) {
+// InspectFor is like Inspect, and also checks the versions of a state machine's data, as Open does with Options.Versions.
+func InspectFor(versions Versions, dir string, visit func(RecordReport)) (*Report, error) {
+	return inspect(vfs.ReadOnlyDisk(), versions, dir, visit)
+}
+
+func inspect(files FS, versions Versions, dir string, visit func(RecordReport)) (report *Report, err error) {
 	abs, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, err
 	}
 	i := &inspection{
-		dir: &dataDir{fs: files, root: abs}, visit: visit,
+		dir: &dataDir{fs: files, root: abs}, versions: versions, visit: visit,
 		report: &Report{Dir: abs},
 	}
 	lock, err := files.Lock(i.dir.path(lockName))
@@ -122,6 +127,7 @@ func inspect(files FS, dir string, visit func(RecordReport)) (report *Report, er
 type inspection struct {
 	dir        *dataDir
 	directory  directoryID
+	versions   Versions
 	reappeared []uint64           // segments that Open would remove without reading them
 	visit      func(RecordReport) // may be nil
 	report     *Report
@@ -174,7 +180,7 @@ func (i *inspection) fault(err error) error {
 // recover reads what Open would recover. It returns the snapshot files that Open would remove.
 func (i *inspection) recover(m mark) (unused []string, err error) {
 	r := &recovery{
-		dir: i.dir, logger: slog.New(slog.DiscardHandler), directory: i.directory, mark: m,
+		dir: i.dir, logger: slog.New(slog.DiscardHandler), directory: i.directory, mark: m, versions: i.versions,
 		log: recoveredLog{limit: defaultLogMemoryBytes}, places: &entryPlaces{},
 	}
 	err = r.read()
@@ -242,7 +248,7 @@ func (i *inspection) snapshot(s *SnapshotReport, unused bool) error {
 	meta, err := set.check(s.File)
 	if err == nil {
 		s.Meta = meta
-		err = set.verify(meta)
+		err = set.verify(meta, i.versions)
 	}
 	if err == nil {
 		err = i.snapshotConfiguration(s)

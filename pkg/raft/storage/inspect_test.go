@@ -14,7 +14,7 @@ import (
 func mustInspect(t testing.TB, files *vfs.Mem, visit func(RecordReport)) *Report {
 	t.Helper()
 	before := files.Contents(testDir)
-	report, err := inspect(files, testDir, visit)
+	report, err := inspect(files, anyVersions{}, testDir, visit)
 	if err != nil {
 		t.Fatalf("inspect: %v", err)
 	}
@@ -123,7 +123,7 @@ func damageAndInspect(t *testing.T, files *vfs.Mem, path string, n int) {
 		} {
 			spoiled := files.Crash(vfs.KeepAll, nil)
 			spoil(spoiled)
-			report, err := inspect(spoiled, testDir, nil)
+			report, err := inspect(spoiled, anyVersions{}, testDir, nil)
 			log, found, refusal := Open(testOptions(spoiled))
 			where := fmt.Sprintf("%s at %d", path, i)
 			switch corrupt, ok := errors.AsType[*CorruptError](refusal); {

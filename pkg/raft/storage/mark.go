@@ -3,6 +3,8 @@ package storage
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
+	"io"
 	"io/fs"
 
 	"whitewater/pkg/raft/protocol"
@@ -36,17 +38,22 @@ func encodeMark(d directoryID, m mark) []byte {
 	return binary.BigEndian.AppendUint32(b, checksum(0, b))
 }
 
-// parseMark returns false unless b is a valid mark of directory d.
-func parseMark(b []byte, d directoryID) (mark, bool) {
-	if len(b) != markBytes || string(b[:8]) != markMagic ||
-		checksum(0, b[:44]) != binary.BigEndian.Uint32(b[44:]) ||
-		binary.BigEndian.Uint32(b[40:]) != formatVersion || directoryID(b[8:24]) != d {
-		return mark{}, false
+// parseMark returns false unless b begins with a valid mark of directory d. The error is ErrVersion, for an intact mark of a newer
+// version. Magic, version and CRC stay in their places in all versions.
+func parseMark(b []byte, d directoryID) (mark, bool, error) {
+	if len(b) < markBytes || string(b[:8]) != markMagic || checksum(0, b[:44]) != binary.BigEndian.Uint32(b[44:]) {
+		return mark{}, false, nil
+	}
+	switch version := binary.BigEndian.Uint32(b[40:]); {
+	case version > formatVersion:
+		return mark{}, false, versionError(uint64(version))
+	case version < formatVersion || directoryID(b[8:24]) != d:
+		return mark{}, false, nil
 	}
 	return mark{
 		segment: binary.BigEndian.Uint64(b[24:]),
 		offset:  int64(binary.BigEndian.Uint64(b[32:])),
-	}, true
+	}, true, nil
 }
 
 // readMark reads the mark file, which holds the mark and then the position of an applied entry. Each of the two is zero if it is missing
@@ -60,14 +67,13 @@ func readMark(v *dataDir, d directoryID) (m mark, applied protocol.Position, fou
 		return mark{}, applied, false, err
 	}
 	defer func() { err = errors.Join(err, h.Close()) }()
-	b, err := readAll(h, markBytes+appliedBytes)
-	if errors.Is(err, errDamaged) {
-		return mark{}, applied, false, nil
-	}
-	if err != nil {
+	b := make([]byte, markBytes+appliedBytes) // a newer version's file may be longer
+	n, err := h.ReadAt(b, 0)
+	if err != nil && !errors.Is(err, io.EOF) {
 		return mark{}, applied, false, err
 	}
-	first := min(len(b), markBytes)
-	m, found = parseMark(b[:first], d)
-	return m, parseApplied(b[first:], d), found, nil
+	if m, found, err = parseMark(b[:n], d); err != nil {
+		return mark{}, applied, false, fmt.Errorf("%s: %w", v.path(markName), err)
+	}
+	return m, parseApplied(b[min(n, markBytes):n], d), found, nil
 }

@@ -62,15 +62,19 @@ func readMeta(v *dataDir) (m meta, err error) {
 	if err == nil {
 		m, err = parseMeta(b)
 	}
-	if errors.Is(err, errDamaged) {
+	switch {
+	case errors.Is(err, errDamaged):
 		err = v.corrupt(metaName, 0, err)
+	case errors.Is(err, ErrVersion):
+		err = fmt.Errorf("%s: %w", v.path(metaName), err)
 	}
 	return m, err
 }
 
 func parseMeta(b []byte) (meta, error) {
 	var m meta
-	if err := json.Unmarshal(b, &m); err != nil {
+	// Unmarshal goes on after a field of another type, which a newer format may have. So the version comes first.
+	if err := json.Unmarshal(b, &m); err != nil && m.Format <= formatVersion {
 		return meta{}, fmt.Errorf("meta %w: %w", errDamaged, err)
 	}
 	if m.Format != formatVersion {

@@ -83,7 +83,10 @@ func (l *Log) load() (Recovered, error) {
 	if err := m.checkOwner(l.options); err != nil {
 		return Recovered{}, err
 	}
-	r := &recovery{dir: l.dir, logger: l.options.Logger, log: recoveredLog{limit: l.options.LogMemoryBytes}, places: &l.places}
+	r := &recovery{
+		dir: l.dir, logger: l.options.Logger, versions: l.options.Versions,
+		log: recoveredLog{limit: l.options.LogMemoryBytes}, places: &l.places,
+	}
 	if r.directory, err = m.directoryID(); err != nil {
 		return Recovered{}, l.dir.corrupt(metaName, 0, err)
 	}

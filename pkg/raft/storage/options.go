@@ -44,6 +44,7 @@ type Options struct {
 	Rand           io.Reader    // source of a new directory's id; nil: crypto/rand
 	Logger         *slog.Logger // nil discards
 	Metrics        *Metrics     // may be nil
+	Versions       Versions     // checks every command in the log, and the newest snapshot; nil: no check
 }
 
 // Recovered is the content of a data directory. All of it is durable.
@@ -66,6 +67,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.FS == nil {
 		o.FS = vfs.Disk()
+	}
+	if o.Versions == nil {
+		o.Versions = anyVersions{}
 	}
 	if o.Rand == nil {
 		o.Rand = rand.Reader

@@ -15,6 +15,7 @@ type recovery struct {
 	logger    *slog.Logger
 	directory directoryID
 	mark      mark
+	versions  Versions
 
 	state  protocol.State // its log is filled in when recovery.read returns
 	log    recoveredLog
@@ -147,7 +148,10 @@ func (r *recovery) readBatches() (bad int64, damage, err error) {
 		case err != nil:
 			return 0, nil, err
 		}
-		if err := r.take(batch, s.last); err != nil {
+		switch err := r.take(batch, s.last); {
+		case errors.Is(err, ErrVersion):
+			return 0, nil, fmt.Errorf("%s: %w", r.dir.path(t.segment.name), err)
+		case err != nil:
 			return 0, nil, r.dir.corrupt(t.segment.name, s.last, err)
 		}
 		if t.last = s.last; t.end == 0 {
@@ -255,6 +259,11 @@ func (p *replay) addEntry(e protocol.Entry) error {
 	next := p.log.next()
 	if e.Index <= p.base.compacted.Index && e.Index <= p.log.floor() || e.Index == 0 || e.Index > next {
 		return fmt.Errorf("entry %v is out of sequence: index %d comes next", e.Position(), next)
+	}
+	if e.Kind == protocol.EntryCommand {
+		if err := p.versions.CheckCommand(e.Data); err != nil {
+			return fmt.Errorf("entry %d: %w", e.Index, err)
+		}
 	}
 	p.closed.cut(e.Index)
 	p.log.put(e) // e may replace entries of removed segments; the recovered log then begins at e

@@ -3,6 +3,7 @@ package storage
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 
 	"whitewater/pkg/raft/protocol"
@@ -68,11 +69,11 @@ func (s *snapshots) choose(r *recovery) error {
 		return nil
 	}
 	r.state.Snapshot = newest
-	return s.verify(newest)
+	return s.verify(newest, r.versions)
 }
 
-// verify reads and verifies a whole snapshot.
-func (s *snapshots) verify(meta protocol.SnapshotMeta) error {
+// verify reads and verifies a whole snapshot, and checks the version of its data.
+func (s *snapshots) verify(meta protocol.SnapshotMeta, versions Versions) error {
 	content, err := s.open(snapshotName(meta))
 	if err != nil {
 		return err
@@ -80,6 +81,11 @@ func (s *snapshots) verify(meta protocol.SnapshotMeta) error {
 	bad, err := content.verify()
 	if errors.Is(err, errDamaged) {
 		err = s.dir.corrupt(content.name, bad, err)
+	}
+	if err == nil {
+		if err = versions.CheckSnapshot(io.NewSectionReader(content, dataAt(meta), meta.Size)); err != nil {
+			err = fmt.Errorf("%s: %w", s.dir.path(content.name), err)
+		}
 	}
 	return errors.Join(err, content.Close())
 }

@@ -55,8 +55,11 @@ func (s *snapshots) open(name string) (snapContent, error) {
 	if err == nil {
 		return content, nil
 	}
-	if errors.Is(err, errDamaged) {
+	switch {
+	case errors.Is(err, errDamaged):
 		err = s.dir.corrupt(name, bad, err)
+	case errors.Is(err, ErrVersion):
+		err = fmt.Errorf("%s: %w", s.dir.path(name), err)
 	}
 	return snapContent{}, errors.Join(err, h.Close())
 }

@@ -6,12 +6,18 @@ OUT ?= runs
 SEED ?= 0
 PARALLEL ?= 2
 SEEDS ?= 1500
+PREFIX ?= /usr/local
+ARCHS ?= amd64 arm64
 
 # The race detector needs a C compiler; without one the tests run without it.
 RACE := $(shell command -v $${CC:-cc} >/dev/null 2>&1 && echo -race)
 # Programs under the race detector otherwise sleep for a second before they end.
 export GORACE ?= atexit_sleep_ms=10
 TOOL := $(GO) tool -modfile=tools.mod
+# The go command records no commit in a git worktree, or with -buildvcs=false.
+STAMP = -X 'whitewater/internal/version.stamp=$(shell packaging/version)'
+# Only some shells expand the ~ in PREFIX=~/.local.
+INSTALLED = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 
 .DEFAULT_GOAL := help
 
@@ -21,8 +27,17 @@ help: ## list the targets
 
 .PHONY: build
 build: ## build raftnode, chaosproxy, harness, and a raftnode with planted bugs into bin/
-	$(GO) build -o $(BIN)/ ./cmd/...
-	$(GO) run ./mutants/overlay build -o $(BIN)/raftnode-mutants ./cmd/raftnode
+	$(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/...
+	$(GO) run ./mutants/overlay build -ldflags "$(STAMP)" -o $(BIN)/raftnode-mutants ./cmd/raftnode
+
+# Under sudo, go is often not in PATH. Then this installs what make build has left.
+.PHONY: install
+install: $(if $(shell command -v $(GO)),build) ## install the programs, completions, dashboards and rules below DESTDIR and PREFIX (default /usr/local)
+	packaging/install "$(INSTALLED)" $(BIN)
+
+.PHONY: dist
+dist: build ## build a .tar.gz and a .deb for each of ARCHS (default amd64 arm64) into dist/
+	GO=$(GO) packaging/dist dist $(BIN) "$(STAMP)" $(ARCHS)
 
 .PHONY: cluster-test
 cluster-test: build ## run every scenario and every planted bug on real clusters, and judge them
@@ -138,4 +153,4 @@ screenshots: build ## make the pictures of README and docs from real runs; needs
 
 .PHONY: clean
 clean: down ## remove what was built, all run folders and what make up left
-	rm -rf $(BIN) $(OUT) .up
+	rm -rf $(BIN) $(OUT) .up dist

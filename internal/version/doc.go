@@ -1,5 +1,5 @@
 // Package version says which source a program was built from.
 //
-// The go command records this when it builds in a git checkout. A build without git, or with -buildvcs=false, has the version "(devel)"
-// and the revision "unknown".
+// The Makefile passes this to the linker. Without it, the package uses what the go command recorded, which is the same in a plain clone.
+// A build that has neither has the version "(devel)" and the revision "unknown".
 package version

@@ -3,10 +3,14 @@ package version
 import (
 	"cmp"
 	"runtime/debug"
+	"strings"
 )
 
 // Unknown stands for what the build did not record.
 const Unknown = "unknown"
+
+// stamp is "VERSION REVISION". Only the linker sets it.
+var stamp string
 
 // Build names the source of a program.
 type Build struct {
@@ -20,10 +24,13 @@ func String() string { return Read().String() }
 // Read returns the build of this program.
 func Read() Build {
 	info, _ := debug.ReadBuildInfo() // nil if there is none
-	return from(info)
+	return from(stamp, info)
 }
 
-func from(info *debug.BuildInfo) Build {
+func from(stamp string, info *debug.BuildInfo) Build {
+	if version, revision, ok := strings.Cut(stamp, " "); ok {
+		return Build{Version: version, Revision: revision}
+	}
 	b := Build{Version: Unknown, Revision: Unknown}
 	if info == nil {
 		return b

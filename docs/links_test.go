@@ -1,9 +1,11 @@
 package docs_test
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -11,7 +13,7 @@ import (
 // TestLinks: every link between pages leads to a file, and to a heading if it names one.
 func TestLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):\s#]*)(?:#([^)\s]*))?\)`)
-	for _, page := range append(pages(t), "../README.md", "../CONTRIBUTING.md") {
+	for _, page := range append(pages(t), "../README.md", "../CONTRIBUTING.md", "../CHANGELOG.md") {
 		for _, match := range link.FindAllStringSubmatch(read(t, page), -1) {
 			file, heading := match[1], match[2]
 			target := page
@@ -29,13 +31,50 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// TestIndex: README.md lists every page of this folder.
+// TestIndex: the manual is short, and the README lists every page of it.
 func TestIndex(t *testing.T) {
-	index := read(t, "README.md")
+	const limit = 30
+	if n := len(pages(t)); n > limit {
+		t.Errorf("docs/ has %d pages, want at most %d: add to the page of the topic instead", n, limit)
+	}
+	_, index, _ := strings.Cut(read(t, "../README.md"), "\n## The manual\n")
 	for _, page := range pages(t) {
-		if page != "README.md" && !strings.Contains(index, "("+page+")") {
-			t.Errorf("docs/README.md does not list %s", page)
+		if !strings.Contains(index, "(docs/"+page+")") {
+			t.Errorf("the table in README.md does not list %s", page)
 		}
+	}
+}
+
+// TestNamedPages: every page that a program, script or other file of the project names exists, and so does the heading if it names one.
+func TestNamedPages(t *testing.T) {
+	named := regexp.MustCompile(`(?:^|[^\w/.])(?:\.\./)*docs/([\w-]+\.md)(?:#([\w-]+))?`) // not in the URL of another project
+	// These folders hold what was built, recorded or fetched.
+	skipped := []string{".git", ".up", "bin", "dist", "runs", "node_modules", "testdata"}
+	count := 0
+	err := filepath.WalkDir("..", func(file string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && slices.Contains(skipped, entry.Name()):
+			return filepath.SkipDir
+		case !entry.Type().IsRegular():
+			return nil
+		}
+		for line := range strings.Lines(read(t, file)) {
+			if !strings.Contains(line, "docs/") {
+				continue
+			}
+			for _, match := range named.FindAllStringSubmatch(line, -1) {
+				count++
+				if page, err := os.ReadFile(match[1]); err != nil || match[2] != "" && !headings(string(page))[match[2]] {
+					t.Errorf("%s names a page or heading that does not exist: %s", file, match[0])
+				}
+			}
+		}
+		return nil
+	})
+	if err != nil || count == 0 {
+		t.Fatalf("found %d names of pages: %v", count, err)
 	}
 }
 

@@ -22,7 +22,7 @@ func (a *access) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&a.tls.Cert, "tls-cert", "", "PEM `FILE` with this node's certificate, whose common name is --id; turns TLS on for other nodes and for clients")
 	f.StringVar(&a.tls.Key, "tls-key", "", "PEM `FILE` with the key of --tls-cert")
 	f.StringVar(&a.tls.CA, "tls-ca", "", "PEM `FILE` with the authorities that sign the nodes' certificates")
-	f.StringVar(&a.tokenFile, "token-file", "", "`FILE` with a token: clients must send the header Authorization: Bearer TOKEN")
+	f.StringVar(&a.tokenFile, "token-file", "", "`FILE` with one token on each line: clients must send the header Authorization: Bearer TOKEN")
 	f.VarPF(boolean(&a.insecure, true), "insecure", "", "allow other machines to connect without TLS and without a token").NoOptDefVal = "true"
 }
 
@@ -62,14 +62,17 @@ func isLoopback(address string) bool {
 	return address == "" || err != nil || resolved.IP.IsLoopback()
 }
 
-// secure reads the token and the certificates. With certificates, clients and other nodes must use TLS.
+// secure reads the tokens and the certificates, and follows their files. With certificates, clients and other nodes must use TLS.
 func (n *node) secure() error {
 	n.registry.MustRegister(newExpiryMetric(n))
 	var err error
-	if n.config.kv.Token, err = bearer.ReadFile(n.config.access.tokenFile); err != nil {
-		return fmt.Errorf("--token-file %w: %w", errUnusable, err)
+	if file := n.config.access.tokenFile; file != "" {
+		if n.config.kv.Tokens, err = bearer.Load(file, n.logger); err != nil {
+			return fmt.Errorf("--token-file %w: %w", errUnusable, err)
+		}
+		n.watch(n.config.kv.Tokens.Watch)
 	}
-	n.config.kv.LocalOnly = n.config.kv.Token == "" && !n.config.access.insecure
+	n.config.kv.LocalOnly = n.config.kv.Tokens == nil && !n.config.access.insecure
 	if !n.config.access.encrypted() {
 		return nil
 	}
@@ -79,8 +82,6 @@ func (n *node) secure() error {
 	n.config.transport.Security = n.identity
 	n.identity.ClientAddress = advertised(n.config.httpAdvertise, n.config.httpListen, n.http)
 	n.http = n.identity.Listen(n.http)
-	ended := make(chan struct{})
-	n.loops.Go(func() { n.identity.Watch(ended) })
-	n.closers = append(n.closers, func() error { close(ended); return nil })
+	n.watch(n.identity.Watch)
 	return nil
 }

@@ -18,7 +18,7 @@ func (n *node) serveClients() error {
 	n.calls = wire.NewServer(wire.ServerOptions{
 		Limits:   wire.Limits{MaxFrameBytes: n.config.kv.MaxKeyBytes + n.config.kv.MaxValueBytes + 4<<10, MaxValues: 64},
 		MaxConns: maxClients, MaxInflight: 4096,
-		Authenticate: api.Admit(n.config.kv.Token), Other: web.give, Logger: n.logger,
+		Authenticate: api.AdmitAny(n.config.kv.Tokens), Other: web.give, Logger: n.logger,
 	})
 	if err := n.calls.Register(api.Service, n.service.Calls()); err != nil {
 		return err

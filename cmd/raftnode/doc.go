@@ -4,7 +4,8 @@
 // # Start and stop
 //
 // [run] reads the settings. [start] opens the listeners and the data directory, starts the replica, and prints the line
-// "ready rpc=HOST:PORT http=HOST:PORT". SIGTERM, SIGINT and SIGHUP stop the node after the requests in progress.
+// "ready rpc=HOST:PORT http=HOST:PORT". SIGTERM and SIGINT stop the node after the requests in progress. SIGHUP reloads the tokens and
+// the certificates.
 //
 // # Commands
 //

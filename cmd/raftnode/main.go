@@ -60,13 +60,17 @@ func run(args, environ []string, stdout, stderr io.Writer) int {
 	fmt.Fprintln(stdout, versionLine())
 	fmt.Fprintln(stdout, summary(flags))
 
-	ctx, release := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGHUP, os.Interrupt)
+	ctx, release := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer release()
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
 	go tuneCollector(ctx)
 	n, err := start(c, logger, stdout)
 	if err != nil {
 		return fail(stderr, err)
 	}
+	go n.reloadOn(ctx, hangups)
 	reason, err := n.wait(ctx)
 	release() // a second signal ends the process at once
 	if err := errors.Join(err, n.stop(reason)); err != nil {

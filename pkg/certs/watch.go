@@ -7,8 +7,8 @@ import "time"
 func (i *Identity) Watch(done <-chan struct{}) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
-	used, warned := i.current.Load().contents, ""
-	last, tried := used, used
+	last, warned := i.current.Load().contents, ""
+	tried := last
 	for {
 		if warning := i.expiry(time.Now()); warning != warned {
 			warned = warning
@@ -29,20 +29,28 @@ func (i *Identity) Watch(done <-chan struct{}) {
 		}
 		again := found == tried
 		tried = found
-		if found == used {
-			continue
-		}
-		if err == nil {
-			err = i.use(found)
-		}
-		if err != nil {
-			if !again {
-				i.log.Warn("the new TLS files cannot be used, so this process keeps the old ones", "err", err)
-			}
-			continue
-		}
-		used = found
+		i.replace(found, err, again)
+	}
+}
+
+// Reload reads the files now, and logs a change or a problem. If they cannot be used, the old ones stay.
+func (i *Identity) Reload() {
+	found, err := i.read()
+	i.replace(found, err, false)
+}
+
+// replace uses the result of i.read if it differs from the current files. "quiet" means that a problem has been logged before.
+func (i *Identity) replace(found contents, err error, quiet bool) {
+	if found == i.current.Load().contents {
+		return
+	}
+	if err == nil {
+		err = i.use(found)
+	}
+	if err == nil {
 		i.log.Info("this process uses new TLS files", "cert", i.files.Cert, "expires", i.Expires().UTC())
+	} else if !quiet {
+		i.log.Warn("the new TLS files cannot be used, so this process keeps the old ones", "err", err)
 	}
 }
 

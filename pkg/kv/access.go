@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/kv/page"
 )
 
-// admit rejects requests that lack Options.Token or come from a web page. It returns nil if the request is allowed.
+// admit rejects requests that lack a token or come from a web page. It returns nil if the request is allowed.
 func (s *Service) admit(w http.ResponseWriter, r *http.Request) *rejection {
 	switch {
 	case fromPage(r):
@@ -16,11 +16,19 @@ func (s *Service) admit(w http.ResponseWriter, r *http.Request) *rejection {
 	case s.options.LocalOnly && !isLocal(r.Host):
 		return reject(http.StatusForbidden, "cross_origin",
 			"the host %.100q is neither an IP address nor localhost: use one, or start the node with --token-file or --insecure", r.Host)
-	case !s.options.Token.Allows(r):
+	case !s.authorized(r):
 		w.Header().Set("WWW-Authenticate", "Bearer")
 		return reject(http.StatusUnauthorized, "unauthorized", "missing or wrong token: send the header Authorization: Bearer TOKEN")
 	}
 	return nil
+}
+
+// authorized reports whether a request has a token that the options accept.
+func (s *Service) authorized(r *http.Request) bool {
+	if s.options.Tokens != nil {
+		return s.options.Tokens.Allows(r)
+	}
+	return s.options.Token.Allows(r)
 }
 
 // refuseAccess writes why a request is not allowed. A browser that requests / gets an HTML page.

@@ -15,7 +15,7 @@ import (
 
 // Options configure a Service. A zero field gets the default at the end of its comment.
 type Options struct {
-	Cluster     string // id of the cluster, for /v1/status
+	Cluster     string // id of the cluster, for /v1/status and backups
 	Incarnation string // id of this run of the process, for /v1/status
 	URL         string // where clients reach this node, for /v1/nodes
 
@@ -24,6 +24,8 @@ type Options struct {
 	Ask func(ctx context.Context, peer protocol.NodeID) (string, error)
 
 	Token bearer.Token // every request must have this token; "": none is needed
+	// Tokens takes the place of Token if it is not nil: every request must have one of these tokens.
+	Tokens *bearer.File
 	// LocalOnly means that only this machine may use the API. The host of each request must then be an IP address or localhost. This
 	// prevents DNS rebinding: a web page whose host name resolves to this machine cannot read the API.
 	LocalOnly bool

@@ -29,15 +29,29 @@ func Admit(token bearer.Token) func(context.Context, net.Conn) (net.Conn, string
 	if token == "" {
 		return nil
 	}
+	return admit(token.Equals)
+}
+
+// AdmitAny is like Admit, and accepts each token of a file. Once a token has left the file, its connections end with their next call.
+// If tokens is nil, AdmitAny returns nil.
+func AdmitAny(tokens *bearer.File) func(context.Context, net.Conn) (net.Conn, string, error) {
+	if tokens == nil {
+		return nil
+	}
+	return admit(tokens.Accepts)
+}
+
+func admit(accepts func(token string) bool) func(context.Context, net.Conn) (net.Conn, string, error) {
 	return func(ctx context.Context, conn net.Conn) (net.Conn, string, error) {
 		defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 		scanner := wire.NewScanner(conn, handshake.limits)
-		var request wire.Frame
-		err := within(conn, func() (err error) {
-			if request, err = scanner.Next(); err != nil {
+		var token string
+		err := within(conn, func() error {
+			request, err := scanner.Next()
+			if err != nil {
 				return err
 			}
-			if !shows(request, token) {
+			if token = tokenOf(request); !accepts(token) {
 				text := fmt.Sprintf("unauthorized: %v: call %s with the field Token first", ErrUnauthorized, authenticate)
 				_, _ = conn.Write(wire.AppendErrorResponse(nil, request.ID, text)) // if this fails, the client has gone
 				return ErrUnauthorized
@@ -45,18 +59,33 @@ func Admit(token bearer.Token) func(context.Context, net.Conn) (net.Conn, string
 			_, err = conn.Write(wire.AppendEmptyResponse(nil, request.ID))
 			return err
 		})
-		return wire.Unread(conn, scanner.Partial()), "", err
+		return admitted{wire.Unread(conn, scanner.Partial()), token, accepts}, "", err
 	}
 }
 
-// shows reports whether a request authenticates with the token.
-func shows(request wire.Frame, token bearer.Token) bool {
+// tokenOf returns the token of an Authenticate request, and "" for any other frame.
+func tokenOf(request wire.Frame) string {
 	if request.Kind != wire.Request || request.Method != authenticate {
-		return false
+		return ""
 	}
 	value, _ := wire.Field(request.Body, "Token")
 	given, _ := wire.String(value)
-	return token.Equals(given)
+	return given
+}
+
+// admitted is a connection that can be read only while its token is accepted.
+type admitted struct {
+	net.Conn
+	token   string
+	accepts func(token string) bool
+}
+
+func (a admitted) Read(p []byte) (int, error) {
+	n, err := a.Conn.Read(p)
+	if n > 0 && !a.accepts(a.token) {
+		return 0, ErrUnauthorized
+	}
+	return n, err
 }
 
 // Introduce sends the token to a node as the first call of a new connection. It does nothing if token is empty. It returns ErrUnauthorized

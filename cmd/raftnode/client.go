@@ -42,7 +42,7 @@ func clientCommand(flags *pflag.FlagSet, do func(ctx context.Context, s *session
 	var addresses, authorities, tokenFile string
 	flags.StringVar(&addresses, "url", os.Getenv(urlVariable), "`ADDRESSES` where nodes listen for clients, HOST:PORT or URLs with commas between them; one is enough; or set "+urlVariable+" (default 127.0.0.1:8101 to 8109)")
 	flags.StringVar(&authorities, "tls-ca", os.Getenv(envName("tls-ca")), "PEM `FILE` with the authorities that sign the nodes' certificates; or set "+envName("tls-ca"))
-	flags.StringVar(&tokenFile, "token-file", os.Getenv(envName("token-file")), "`FILE` with the token that the nodes require; or set "+envName("token-file"))
+	flags.StringVar(&tokenFile, "token-file", os.Getenv(envName("token-file")), "`FILE` whose first line is a token that the nodes accept; or set "+envName("token-file"))
 	flags.BoolVar(&s.json, "json", false, "print JSON")
 	for _, name := range []string{"url", "tls-ca", "token-file"} {
 		flags.Lookup(name).DefValue = ""
@@ -63,10 +63,14 @@ func clientCommand(flags *pflag.FlagSet, do func(ctx context.Context, s *session
 }
 
 // prepare reads the files and the addresses.
-func (s *session) prepare(addresses, authorities, tokenFile string) error {
-	token, err := bearer.ReadFile(tokenFile)
-	if err != nil {
-		return fmt.Errorf("--token-file: %w", err)
+func (s *session) prepare(addresses, authorities, tokenFile string) (err error) {
+	var token bearer.Token
+	if tokenFile != "" {
+		tokens, err := bearer.ReadAll(tokenFile)
+		if err != nil {
+			return fmt.Errorf("--token-file: %w", err)
+		}
+		token = tokens[0]
 	}
 	scheme, trust := "http://", (*tls.Config)(nil)
 	if authorities != "" {
@@ -144,6 +148,8 @@ func (s *session) explain(err error) string {
 		return fmt.Sprintf("%v: give the file of the nodes' authorities with --tls-ca or %s", err, envName("tls-ca"))
 	case errors.Is(err, http.ErrSchemeMismatch):
 		return "the node does not use TLS: leave out --tls-ca, and write http:// in --url"
+	case errors.Is(err, httpclient.ErrSilent) && httpclient.Unreachable(err):
+		return fmt.Sprintf("%v: it may be frozen; give the addresses of other nodes with --url or %s", err, urlVariable)
 	case dial != nil && dial.Op == "dial":
 		return fmt.Sprintf("no node answers at %s (%v): start one, or give the address of another with --url or %s", s.places(), dial.Err, urlVariable)
 	}

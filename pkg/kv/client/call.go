@@ -100,7 +100,7 @@ func (c *Client) broken(address string, err error, again bool) error {
 func (c *Client) refused(address string, reply *api.Reply, again bool) error {
 	err := refusal(reply)
 	switch reply.Error {
-	case "not_leader", "no_leader", "transferring", "overloaded", "stopping", "timeout", "leadership_lost", "in_flight":
+	case "not_leader", "no_leader", "transferring", "overloaded", "disk_full", "stopping", "timeout", "leadership_lost", "in_flight":
 		if reply.Unknown && !again {
 			return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
 		}

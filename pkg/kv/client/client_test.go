@@ -83,7 +83,7 @@ func startClient(t *testing.T, o Options, nodes ...*Node) (*Client, context.Cont
 // A write is sent again only if it had no effect, and goes to the leader that a node names.
 func TestClient_Put(t *testing.T) {
 	t.Parallel()
-	leader := startNode(t, "", api.Reply{Revision: 7})
+	leader := startNode(t, "", api.Reply{Revision: 7}, api.Reply{Revision: 7})
 	for name, test := range map[string]struct {
 		replies []api.Reply
 		err     error
@@ -91,6 +91,7 @@ func TestClient_Put(t *testing.T) {
 	}{
 		"done":            {[]api.Reply{{Revision: 7}}, nil, 1},
 		"no leader yet":   {[]api.Reply{{Error: "no_leader"}, {Error: "no_leader"}, {Revision: 7}}, nil, 3},
+		"disk full":       {[]api.Reply{{Error: "disk_full"}, {Error: "not_leader", Leader: leader.address}}, nil, 2},
 		"leader":          {[]api.Reply{{Error: "not_leader", Leader: leader.address}}, nil, 1},
 		"unknown":         {[]api.Reply{{Error: "timeout", Unknown: true}}, ErrOutcomeUnknown, 1},
 		"node stopped":    {[]api.Reply{{Error: "stopping", Unknown: true}}, ErrOutcomeUnknown, 1},

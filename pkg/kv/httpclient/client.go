@@ -18,14 +18,18 @@ import (
 
 const (
 	dialTimeout  = 2 * time.Second
+	maxWait      = 2 * time.Minute // for a response from a node that answers probes; a node gives up on a request before that
 	maxRedirects = 5
 	pause        = 100 * time.Millisecond // before a request is repeated
 )
 
 // Client sends requests to one cluster. Its methods may be called concurrently.
 type Client struct {
-	// Patience is how long a request is repeated while the cluster has no leader. New sets it to 5 s.
+	// Patience is how long a request is repeated while the cluster has no leader or its disk is full. It begins after each node was tried
+	// once. New sets it to 5 s.
 	Patience time.Duration
+	// Silence is how long a node may take to answer a probe before it counts as frozen. It must be positive. New sets it to 2 s.
+	Silence time.Duration
 
 	urls  []string
 	token bearer.Token
@@ -36,11 +40,12 @@ type Client struct {
 // client uses the system's certificate authorities.
 func New(urls []string, token bearer.Token, trust *tls.Config) *Client {
 	return &Client{
-		Patience: 5 * time.Second, urls: urls, token: token,
+		Patience: 5 * time.Second, Silence: 2 * time.Second, urls: urls, token: token,
 		http: &http.Client{
 			Transport: &http.Transport{
-				DialContext:     (&net.Dialer{Timeout: dialTimeout}).DialContext,
-				TLSClientConfig: trust,
+				DialContext:           (&net.Dialer{Timeout: dialTimeout}).DialContext,
+				TLSClientConfig:       trust,
+				ResponseHeaderTimeout: maxWait,
 			},
 			// Client.follow handles redirects, because net/http would not send the token to another host.
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
@@ -62,11 +67,14 @@ func KeyPath(key string) string { return "/v1/kv/" + url.PathEscape(key) }
 // Do sends a request and returns the response of the node that carried it out. The caller must close its body. If a node refuses the
 // request, the error is an *Error. A network error wraps ErrUnknown if the request may have taken effect.
 func (c *Client) Do(ctx context.Context, r Request) (*http.Response, error) {
-	deadline := time.Now().Add(c.Patience)
+	var deadline time.Time
 	for {
 		response, err := c.toAny(ctx, r)
 		if again, ok := errors.AsType[*repeatable](err); ok {
 			err = again.error
+			if deadline.IsZero() {
+				deadline = time.Now().Add(c.Patience)
+			}
 			if time.Now().Before(deadline) {
 				select {
 				case <-time.After(pause):
@@ -91,6 +99,8 @@ func (c *Client) toAny(ctx context.Context, r Request) (*http.Response, error) {
 		switch {
 		case isAgain:
 			refused = again
+		case Unreachable(err) && errors.Is(err, ErrSilent): // it may be only slow
+			refused = cmp.Or[error](refused, &repeatable{err})
 		case Unreachable(err):
 			unreachable = cmp.Or(unreachable, err)
 		default:
@@ -125,7 +135,7 @@ func (c *Client) follow(ctx context.Context, base string, r Request) (*http.Resp
 	}
 }
 
-// send makes one attempt.
+// send makes one attempt. Only a GET can be repeated after it was sent, so any other request goes only to a node that has just answered.
 func (c *Client) send(ctx context.Context, at string, r Request) (*http.Response, error) {
 	request, err := http.NewRequestWithContext(ctx, r.Method, at, bytes.NewReader(r.Body))
 	if err != nil {
@@ -135,15 +145,25 @@ func (c *Client) send(ctx context.Context, at string, r Request) (*http.Response
 		request.Header[name] = values
 	}
 	c.token.Authorize(request)
-	response, err := c.http.Do(request)
-	if err != nil && !Unreachable(err) && r.Method != http.MethodGet {
+	if r.Method == http.MethodGet {
+		return c.watched(request)
+	}
+	if err := c.probe(ctx, request.URL); err != nil {
+		return nil, err
+	}
+	response, err := c.watched(request)
+	if err != nil && !notConnected(err) {
 		err = fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
 	return response, err
 }
 
-// Unreachable reports whether an error of Do means that no node could be reached. Then the request had no effect.
+// Unreachable reports whether an error of Do means that no node could be reached, or that none answered. Then the request had no effect.
 func Unreachable(err error) bool {
+	return notConnected(err) || errors.Is(err, ErrSilent) && !errors.Is(err, ErrUnknown)
+}
+
+func notConnected(err error) bool {
 	dial, ok := errors.AsType[*net.OpError](err)
 	return ok && dial.Op == "dial"
 }

@@ -60,7 +60,7 @@ func TestDo_FollowsToTheLeader(t *testing.T) {
 	}
 }
 
-// A request is repeated while it has no effect: when there is no leader, and when the leader has just ended.
+// A request is repeated while it has no effect: when the leader has just ended, when there is none, and when its disk is full.
 func TestDo_WaitsForALeader(t *testing.T) {
 	gone := closed(t)
 	var requests atomic.Int32
@@ -71,6 +71,9 @@ func TestDo_WaitsForALeader(t *testing.T) {
 		case 2:
 			w.WriteHeader(http.StatusServiceUnavailable)
 			_, _ = io.WriteString(w, `{"error":"no_leader","message":"no leader is known","outcome":"none"}`)
+		case 3:
+			w.WriteHeader(http.StatusInsufficientStorage)
+			_, _ = io.WriteString(w, `{"error":"disk_full","message":"the leader's disk is nearly full","outcome":"none"}`)
 		default:
 			_, _ = io.WriteString(w, "done")
 		}

@@ -43,7 +43,8 @@ func accept(response *http.Response) (*http.Response, error) {
 	if err := json.Unmarshal(text, refused); err != nil || refused.Code == "" {
 		refused.Message = fmt.Sprintf("%s answers %s: %.200s", response.Request.URL.Host, response.Status, strings.TrimSpace(string(text)))
 	}
-	if response.StatusCode == http.StatusServiceUnavailable && refused.Outcome == "none" {
+	temporary := response.StatusCode == http.StatusServiceUnavailable || refused.Code == "disk_full" // a leader with space may take over
+	if temporary && refused.Outcome == "none" {
 		return nil, &repeatable{refused}
 	}
 	return nil, refused

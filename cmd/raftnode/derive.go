@@ -34,6 +34,7 @@ func (c *config) derive(f *pflag.FlagSet) error {
 	}
 	c.storage.NodeID, c.transport.ID = c.raft.ID, c.raft.ID
 	c.storage.LogMemoryBytes, c.storage.MinFreeBytes = c.raft.LogMemoryBytes, int64(c.raft.MinFreeBytes/2)
+	c.storage.Reclaim, c.raft.FreesSpace = true, kv.FreesSpace
 	c.transport.Peers = map[protocol.NodeID]string{}
 	for _, p := range c.peers {
 		c.transport.Peers[p.id] = p.address
@@ -136,7 +137,12 @@ func (c *config) deriveRest(f *pflag.FlagSet) error {
 		problems = append(problems, fmt.Errorf("--http-listen %q %w", c.httpListen, err))
 	}
 	fill("data-dir", "./"+string(c.raft.ID)+".raft", "--id")
-	sum := sha256.Sum256([]byte(join(c.storage.Bootstrap)))
-	fill("cluster-id", hex.EncodeToString(sum[:8]), derivedCluster)
+	fill("cluster-id", defaultClusterID(c.storage.Bootstrap), derivedCluster)
 	return errors.Join(problems...)
+}
+
+// defaultClusterID returns the id of a cluster with these first voters, if --cluster-id is not given.
+func defaultClusterID(voters []protocol.NodeID) string {
+	sum := sha256.Sum256([]byte(join(voters)))
+	return hex.EncodeToString(sum[:8])
 }

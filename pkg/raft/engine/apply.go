@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 	"time"
 
 	"whitewater/pkg/raft/protocol"
@@ -56,6 +57,7 @@ func (j *Apply) last() protocol.Index { return j.Entries[len(j.Entries)-1].Index
 
 func (j *Apply) finish(e *Engine, _ time.Time) protocol.Output {
 	e.sinceSnapshot += protocol.LogBytes(j.Entries)
+	e.shrunk = e.shrunk || e.node.DiskLow() && slices.ContainsFunc(j.Entries, e.freesSpace)
 	e.applied(j.last())
 	return protocol.Output{}
 }

@@ -33,6 +33,8 @@ type Engine struct {
 	lastGiven         protocol.Index     // last entry that the state machine was given
 	sinceSnapshot     int                // protocol.LogBytes of the entries that were applied since the last snapshot
 	snapshotRequested bool
+	shrunk            bool // since the last snapshot, a command has freed space while the disk was low
+	spaceStale        bool // the free space was last measured before the last snapshot ended
 }
 
 // New starts from what storage recovered.

@@ -42,6 +42,7 @@ func (j *Persist) Run(context.Context) error {
 
 func (j *Persist) finish(e *Engine, now time.Time) protocol.Output {
 	if j.parts.Log != nil {
+		e.spaceStale = false
 		defer e.node.SetFreeSpace(j.free)
 	}
 	if len(j.Batches) == 0 {

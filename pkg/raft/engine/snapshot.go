@@ -21,7 +21,7 @@ func (e *Engine) snapshotDue() bool {
 	if applied <= last || e.parts.Snapshots == nil || e.takesSnapshot() {
 		return false
 	}
-	if !e.snapshotRequested && !e.logIsLong(applied-last) {
+	if !e.snapshotRequested && !e.logIsLong(applied-last) && !e.canReclaim() {
 		return false
 	}
 	_, ok := e.node.SnapshotAt(applied)
@@ -42,6 +42,14 @@ func (e *Engine) logIsLong(applied protocol.Index) bool {
 	}
 	return o.SnapshotEntries > 0 && applied >= protocol.Index(o.SnapshotEntries) ||
 		o.SnapshotBytes > 0 && e.sinceSnapshot >= max(o.SnapshotBytes, snapshotRatio*last)
+}
+
+// canReclaim reports whether the disk is full and the state has become smaller. Only a snapshot gives that space back to the disk.
+func (e *Engine) canReclaim() bool { return e.shrunk && !e.spaceStale && e.node.SpareBytes() < 0 }
+
+// freesSpace reports whether an entry makes the state smaller.
+func (e *Engine) freesSpace(entry protocol.Entry) bool {
+	return entry.Kind == protocol.EntryCommand && e.options.FreesSpace != nil && e.options.FreesSpace(entry.Data)
 }
 
 // takesSnapshot reports whether a snapshot of this member is being taken or stored.
@@ -94,7 +102,7 @@ func (j *TakeSnapshot) Run(context.Context) error {
 
 func (j *TakeSnapshot) finish(e *Engine, _ time.Time) protocol.Output {
 	e.nextSave = &SaveSnapshot{At: j.At, write: j.write, snapshots: e.parts.Snapshots}
-	e.sinceSnapshot = 0
+	e.sinceSnapshot, e.shrunk = 0, false
 	return protocol.Output{}
 }
 
@@ -129,6 +137,7 @@ func (j *SaveSnapshot) finish(e *Engine, _ time.Time) protocol.Output {
 	if j.noSpace != nil {
 		return protocol.Output{}
 	}
+	e.spaceStale = true // the compaction follows, and then a measurement
 	return e.node.SnapshotStored(j.stored)
 }
 

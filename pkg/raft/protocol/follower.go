@@ -94,7 +94,7 @@ func (n *Node) checkAndAppend(leader NodeID, req AppendEntriesRequest) AppendEnt
 		return !ok || term != e.Term
 	})
 	if fresh >= 0 {
-		if n.refusesBytes(int64(LogBytes(req.Entries[fresh:]))) {
+		if n.refusesBytes(int64(LogBytes(req.Entries[fresh:]))) && !n.storesToFree(req.Entries[fresh:]) {
 			return AppendEntriesReply{DiskFull: true}
 		}
 		if !n.replaceFrom(leader, req.Entries[fresh:]) {

@@ -26,7 +26,7 @@ func (n *Node) Propose(now time.Time, commands ...[]byte) (Position, Output, err
 		return Position{}, n.take(), ErrNotLeader
 	case n.transfer.to != "":
 		return Position{}, n.take(), ErrTransferring
-	case n.diskFull():
+	case n.diskFull() && !n.acceptsToFree(commands):
 		out, err := n.refuseForSpace()
 		return Position{}, out, err
 	case n.overloaded(commands):

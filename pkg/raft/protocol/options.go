@@ -42,6 +42,9 @@ type Options struct {
 
 	// MinFreeBytes is how much space the disk must have left, in addition to the space for a snapshot. Below it a leader refuses proposals.
 	MinFreeBytes int // 16 MiB; negative: not checked
+	// FreesSpace reports whether a command makes the state smaller, as a delete does. Such commands may use the space that MinFreeBytes
+	// keeps free, and a node with a full disk takes a snapshot after them. It must be fast and must not block.
+	FreesSpace func(command []byte) bool // nil: no command does
 
 	MaxApply int // entries given to the state machine at once; 256
 

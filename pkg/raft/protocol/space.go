@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"math"
+	"slices"
 	"time"
 )
 
@@ -35,6 +36,30 @@ func (n *Node) refusesBytes(size int64) bool {
 	}
 	n.space.unknown = true
 	return true
+}
+
+// lastBytes is the space that even commands that free space must leave. It is enough for the term, the vote and a few blocks of the file
+// system.
+const lastBytes = 64 << 10
+
+// acceptsToFree reports whether a leader with a full disk accepts commands, because they free space.
+func (n *Node) acceptsToFree(commands [][]byte) bool {
+	entries := make([]Entry, len(commands))
+	for i, command := range commands {
+		entries[i] = Entry{Kind: EntryCommand, Data: command}
+	}
+	return n.storesToFree(entries)
+}
+
+// storesToFree reports whether entries may use the reserve: they fit, and each command among them frees space. Entries of other kinds
+// may use it too, because no later command can be committed without them.
+func (n *Node) storesToFree(entries []Entry) bool {
+	frees := n.opts.FreesSpace
+	if frees == nil || slices.ContainsFunc(entries, func(e Entry) bool { return e.Kind == EntryCommand && !frees(e.Data) }) {
+		return false
+	}
+	unsaved := n.log.slice(n.disk.durable+1, n.log.last().Index) // some of them may be newer than the measurement
+	return n.space.free-int64(LogBytes(unsaved)+LogBytes(entries)) >= int64(min(lastBytes, n.opts.MinFreeBytes/8))
 }
 
 // AwaitsSpace reports whether the free space must be measured again: at the start, after something was refused, and regularly

@@ -132,3 +132,38 @@ func TestSpace_ReturnsWhileIdle(t *testing.T) {
 		t.Errorf("first proposal: %v", err)
 	}
 }
+
+// TestSpace_Deletes: when all disks are full, even below the half of the reserve that followers use, a new leader commits commands that
+// free space. Those do not take the last bytes.
+func TestSpace_Deletes(t *testing.T) {
+	c := newCluster(t, 1, 3, 0, func(o *Options) {
+		o.MinFreeBytes, o.FreesSpace = 10*testReserve, func(command []byte) bool { return string(command) == "delete" }
+	})
+	c.free = map[NodeID]int64{}
+	for _, id := range c.ids {
+		c.setFree(id, 4*testReserve)
+	}
+	leader := c.awaitLeader(5*time.Second, "")
+	remove := func() (at Position, err error) {
+		c.input(leader, func(n *Node) (out Output) {
+			at, out, err = n.Propose(c.now, []byte("delete"))
+			return out
+		})
+		return at, err
+	}
+	at, err := remove()
+	c.run(time.Second)
+	for _, id := range c.ids {
+		if got := c.nodes[id].CommitIndex(); err != nil || got != at.Index {
+			t.Errorf("%s has committed %d, want the delete at %v (%v)", id, got, at, err)
+		}
+	}
+	if err := c.proposeTo(leader); !errors.Is(err, ErrDiskFull) {
+		t.Errorf("another command: got %v, want ErrDiskFull", err)
+	}
+	c.run(2 * time.Second) // the leader gives up the transfer
+	c.setFree(leader, testReserve)
+	if _, err := remove(); !errors.Is(err, ErrDiskFull) {
+		t.Errorf("a delete into the last bytes: got %v, want ErrDiskFull", err)
+	}
+}

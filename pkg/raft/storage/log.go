@@ -86,8 +86,8 @@ func (l *Log) Persist(batches ...protocol.Persist) error {
 
 // write makes a group durable, in several batches if it is large.
 func (l *Log) write(g group) error {
-	if g.install != nil {
-		// The snapshot replaces the whole log. Start a new segment, so that all older ones can be removed.
+	if g.install != nil || g.compact != nil && l.snapshots.scarce() {
+		// The snapshot replaces the whole log, or the disk needs its space. Start a new segment, so that all older ones can be removed.
 		if err := l.roll(); err != nil {
 			return err
 		}

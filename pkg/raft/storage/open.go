@@ -102,7 +102,7 @@ func (l *Log) load() (Recovered, error) {
 		return Recovered{}, err
 	}
 	l.segment = r.tail.segment // from here on, release closes it
-	l.snapshots = &snapshots{dir: l.dir, directory: r.directory, logger: l.options.Logger, minFree: l.options.MinFreeBytes}
+	l.snapshots = &snapshots{dir: l.dir, directory: r.directory, logger: l.options.Logger, minFree: l.options.MinFreeBytes, reclaim: l.options.Reclaim}
 	unused, err := l.snapshots.load(r)
 	if err != nil {
 		return Recovered{}, err

@@ -45,6 +45,9 @@ type Options struct {
 	Logger         *slog.Logger // nil discards
 	Metrics        *Metrics     // may be nil
 	Versions       Versions     // checks every command in the log, and the newest snapshot; nil: no check
+	// Reclaim lets snapshots lead out of a nearly full disk. On such a disk, the log then keeps one snapshot instead of two, and a
+	// compaction also frees the last segment. A snapshot may use half of the free space, even if that leaves less than MinFreeBytes.
+	Reclaim bool
 }
 
 // Recovered is the content of a data directory. All of it is durable.

@@ -27,6 +27,7 @@ type snapshots struct {
 	directory directoryID
 	logger    *slog.Logger
 	minFree   int64
+	reclaim   bool
 
 	save     sync.Mutex      // held by SaveSnapshot
 	receive  sync.Mutex      // guards incoming
@@ -147,10 +148,14 @@ func (s *snapshots) insertLocked(one *storedSnapshot) {
 
 // prune removes the files that are not needed. A file that cannot be removed stays until the next Open.
 func (s *snapshots) prune() {
+	keep := keptSnapshots
+	if s.scarce() {
+		keep = 1
+	}
 	s.names.Lock()
 	defer s.names.Unlock()
 	var files []string
-	for _, meta := range s.takeUnneeded() {
+	for _, meta := range s.takeUnneeded(keep) {
 		files = append(files, snapshotName(meta))
 	}
 	if err := s.dir.remove(files...); err != nil {
@@ -158,9 +163,9 @@ func (s *snapshots) prune() {
 	}
 }
 
-// takeUnneeded removes unneeded snapshots from s.stored, and returns them. It keeps the two newest
+// takeUnneeded removes unneeded snapshots from s.stored, and returns them. It keeps the "keep" newest
 // usable ones, the four newest that are not usable yet, and all that are being read.
-func (s *snapshots) takeUnneeded() []protocol.SnapshotMeta {
+func (s *snapshots) takeUnneeded(keep int) []protocol.SnapshotMeta {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
@@ -174,7 +179,7 @@ func (s *snapshots) takeUnneeded() []protocol.SnapshotMeta {
 		switch {
 		case one.usable:
 			usable++
-			needed = usable <= keptSnapshots
+			needed = usable <= keep
 		case one.meta.Index > newest:
 			pending++
 			needed = pending <= maxPending
@@ -207,6 +212,9 @@ func (l *Log) SaveSnapshot(at protocol.SnapshotMeta, write func(io.Writer) error
 	s := l.snapshots
 	s.save.Lock()
 	defer s.save.Unlock()
+	if s.scarce() {
+		s.prune() // the new snapshot may need the space of the older one
+	}
 	err := s.checkNewer(at.Index)
 	var d *snapshotWriter
 	if err == nil {
@@ -227,7 +235,7 @@ func (l *Log) SaveSnapshot(at protocol.SnapshotMeta, write func(io.Writer) error
 
 // fill writes and publishes a snapshot, or discards it after an error.
 func (s *snapshots) fill(d *snapshotWriter, write func(io.Writer) error) error {
-	buffered := bufio.NewWriterSize(savingWriter{s, d}, 16<<10)
+	buffered := bufio.NewWriterSize(savingWriter{s, d, s.leastFree()}, 16<<10)
 	err := write(buffered)
 	if err == nil {
 		err = buffered.Flush()
@@ -252,6 +260,7 @@ func (s *snapshots) fill(d *snapshotWriter, write func(io.Writer) error) error {
 type savingWriter struct {
 	snapshots *snapshots
 	draft     *snapshotWriter
+	leastFree int64 // it fails when fewer bytes are free
 }
 
 func (w savingWriter) Write(p []byte) (int, error) {
@@ -265,7 +274,7 @@ func (w savingWriter) Write(p []byte) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	if free < w.snapshots.minFree {
+	if free < w.leastFree {
 		return 0, fmt.Errorf("the disk has only %d bytes left: %w", free, syscall.ENOSPC)
 	}
 	if w.draft.meta.Size+int64(len(p)) > maxSnapBytes {

@@ -74,7 +74,7 @@ func TestBackup_UnderLoad(t *testing.T) {
 	if output, more := offline("restore", file, "--id", "n7", "--data-dir", dir); code != exitOK || more != exitOK {
 		t.Fatalf("verify ended with %d, restore with %d: %s", code, more, output)
 	}
-	for _, existing := range []string{dir, t.TempDir()} {
+	for _, existing := range []string{dir, filepath.Dir(file)} {
 		if output, code := offline("restore", file, "--data-dir", existing); code != exitSettings || !strings.Contains(output, "it exists") {
 			t.Errorf("restore to an existing directory ended with %d: %s", code, output)
 		}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"strings"
 	"text/tabwriter"
 
@@ -111,10 +110,10 @@ func encode(v any) []byte {
 
 // snapshotCommand makes a node compact its log, or downloads a backup.
 func snapshotCommand(flags *pflag.FlagSet) action {
-	file := flags.String("backup", "", "write a backup of all keys to `FILE`, for raftnode restore, instead of making the node take a snapshot")
+	file := flags.String("backup", "", "write a backup of all keys to `FILE`, for raftnode restore, instead of making the node take a snapshot; an earlier backup becomes FILE.previous")
 	return clientCommand(flags, func(ctx context.Context, s *session) (int, error) {
 		if *file != "" {
-			return exitOK, s.backup(ctx, *file)
+			return s.backup(ctx, *file)
 		}
 		response, err := s.client.Do(ctx, httpclient.Request{Method: http.MethodPost, Path: "/v1/snapshot"})
 		if err != nil {
@@ -128,35 +127,4 @@ func snapshotCommand(flags *pflag.FlagSet) action {
 			return fmt.Sprintf("the node at %s takes a snapshot and shortens its log", response.Request.URL.Host)
 		})
 	})
-}
-
-// backup downloads a backup and checks it. It writes to FILE.part, and renames that to FILE only after the check.
-func (s *session) backup(ctx context.Context, file string) (err error) {
-	response, err := s.client.Do(ctx, httpclient.Request{Method: http.MethodGet, Path: "/v1/snapshot"})
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, response.Body.Close()) }()
-	part := file + ".part"
-	target, err := os.Create(part)
-	if err != nil {
-		return fmt.Errorf("--backup: %w", err)
-	}
-	bytes, err := io.Copy(target, response.Body)
-	if err = errors.Join(err, target.Sync(), target.Close()); err != nil {
-		return fmt.Errorf("download the backup: %w", errors.Join(err, os.Remove(part)))
-	}
-	downloaded, err := openBackup(part)
-	if err != nil {
-		return err
-	}
-	text := describeBackup(downloaded)
-	if err := errors.Join(downloaded.Close(), os.Rename(part, file)); err != nil {
-		return err
-	}
-	if s.json {
-		return json.NewEncoder(s.stdout).Encode(map[string]any{"file": file, "bytes": bytes})
-	}
-	_, err = fmt.Fprintf(s.stdout, "%s: %s\n", file, text)
-	return err
 }

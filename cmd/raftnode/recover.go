@@ -121,15 +121,19 @@ func (r *recovery) beginCluster(node protocol.NodeID, events *raft.EventLog) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
-	entry, err := log.BeginCluster(r.cluster, found)
+	machine, err := replay(log, found.State)
 	if err != nil {
 		return fmt.Errorf("recover %s: %w", r.dir, err)
 	}
-	members, err := protocol.ParseConfiguration(entry.Data)
+	first, err := firstState(machine, found.State.Term+1)
 	if err != nil {
 		return err
 	}
-	events.Record(raft.Event{Name: "recover", Term: entry.Term, Last: entry.Index, Reason: "new cluster " + r.cluster, Configuration: &members})
+	members, err := log.BeginClusterWith(r.cluster, found, first)
+	if err != nil {
+		return fmt.Errorf("recover %s: %w", r.dir, err)
+	}
+	events.Record(raft.Event{Name: "recover", Term: first.At.Term, Last: first.At.Index, Reason: "new cluster " + r.cluster, Configuration: &members})
 	return nil
 }
 

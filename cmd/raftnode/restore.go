@@ -2,11 +2,11 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/pflag"
@@ -19,21 +19,22 @@ import (
 // newClusterID returns a random id for a new cluster.
 func newClusterID() string { return fmt.Sprintf("%016x", rand.Uint64()) }
 
-// openBackup opens a backup, verifies all its bytes, and checks that this version can read the state in it.
-func openBackup(file string) (*storage.BackupFile, error) {
+// openBackup opens a backup, verifies all its bytes, and reads the state in it.
+func openBackup(file string) (*storage.BackupFile, *kv.Machine, error) {
 	backup, err := storage.OpenBackup(file)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	if err := kv.CheckBackup(backup); err != nil {
-		return nil, errors.Join(fmt.Errorf("%s: %w", file, err), backup.Close())
+	machine := kv.NewMachine()
+	if err := machine.Restore(context.Background(), backup.Meta().Position, backup.Data()); err != nil {
+		return nil, nil, errors.Join(fmt.Errorf("%s: %w", file, err), backup.Close())
 	}
-	return backup, nil
+	return backup, machine, nil
 }
 
 // verifyBackup checks a backup and describes it.
 func verifyBackup(file string, stdout io.Writer) (bool, error) {
-	backup, err := openBackup(file)
+	backup, _, err := openBackup(file)
 	if err != nil {
 		return false, err
 	}
@@ -54,7 +55,7 @@ func describeBackup(backup *storage.BackupFile) string {
 
 // restoreCommand creates a data directory from a backup, for the first node of a new cluster.
 func restoreCommand(flags *pflag.FlagSet) action {
-	dir := flags.String("data-dir", "", "`DIRECTORY` to create (default ./ID.raft)")
+	dir := flags.String("data-dir", "", "`DIRECTORY` to fill; it must be empty or new (default ./ID.raft)")
 	id := flags.String("id", "n1", "`NAME` of the node that will use it")
 	cluster := flags.String("cluster-id", "", "`NAME` of the new cluster (default a random one)")
 	return func(args []string, stdout, stderr io.Writer) int {
@@ -73,29 +74,30 @@ func restoreCommand(flags *pflag.FlagSet) action {
 	}
 }
 
-// restore creates the directory under another name first, so that an interrupted restore cannot be mistaken for an empty node.
+// restore fills the data directory. It changes nothing until all checks have passed.
 func restore(file string, options storage.Options, stdout io.Writer) error {
 	dir := filepath.Clean(options.Dir)
-	if _, err := os.Lstat(dir); err == nil {
-		return fmt.Errorf("--data-dir %s %w, because it exists: name a new directory, and restore will create it", dir, errUnusable)
+	if err := checkEmpty(dir); err != nil {
+		return err
 	}
-	backup, err := openBackup(file)
+	backup, machine, err := openBackup(file)
 	if err != nil {
 		return err
 	}
 	defer backup.Close()
-	options.Dir = dir + ".restoring"
-	if err := os.RemoveAll(options.Dir); err != nil { // an interrupted restore may have left it
+	if err := checkNewCluster(options.ClusterID, backup); err != nil {
 		return err
 	}
-	if err := storage.Restore(options, backup); err != nil {
-		return errors.Join(fmt.Errorf("restore %s: %w", file, err), os.RemoveAll(options.Dir))
-	}
-	if err := os.Rename(options.Dir, dir); err != nil {
-		return errors.Join(fmt.Errorf("--data-dir: %w: choose a directory that does not exist yet", err), os.RemoveAll(options.Dir))
-	}
-	if err := syncDirectory(filepath.Dir(dir)); err != nil {
+	first, err := firstState(machine, backup.Meta().Term)
+	if err != nil {
 		return err
+	}
+	err = fillDirectory(dir, func(staging string) error {
+		options.Dir = staging
+		return storage.Create(options, first)
+	})
+	if err != nil {
+		return fmt.Errorf("restore %s: %w", file, err)
 	}
 	fmt.Fprintf(stdout, "%s\nrestored to %s: %s is the only member of the new cluster %s\n", describeBackup(backup), dir, options.NodeID, options.ClusterID)
 	printJoin(stdout, options.NodeID, dir, options.ClusterID)
@@ -108,11 +110,15 @@ func printJoin(w io.Writer, id protocol.NodeID, dir, cluster string) {
 	fmt.Fprintf(w, "start others with --join --cluster-id %s and empty directories, and add them with raftnode members --add\n", cluster)
 }
 
-// syncDirectory makes the names in a directory durable.
-func syncDirectory(name string) error {
-	dir, err := os.Open(name)
-	if err != nil {
-		return err
+// checkNewCluster rejects the id of the cluster that a backup comes from. Not every backup names its cluster, so it also rejects the id
+// that the backup's members get by default.
+func checkNewCluster(cluster string, backup *storage.BackupFile) error {
+	const remedy = "and its nodes would mix their data with the new one's: choose another id, or leave the flag out"
+	if backup.ComesFrom(cluster) {
+		return fmt.Errorf("--cluster-id %s %w, because the old cluster has this id, %s", cluster, errUnusable, remedy)
 	}
-	return errors.Join(dir.Sync(), dir.Close())
+	if c, err := protocol.ParseConfiguration([]byte(backup.Meta().Configuration)); err == nil && cluster == defaultClusterID(c.IDs()) {
+		return fmt.Errorf("--cluster-id %s %w, because a cluster of %v has this id by default, %s", cluster, errUnusable, c, remedy)
+	}
+	return nil
 }

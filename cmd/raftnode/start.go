@@ -77,6 +77,9 @@ func (n *node) openEvents() error {
 // openStorage opens the data directory. If --cluster-id is not given, the id stored there is used.
 func (n *node) openStorage() error {
 	options := n.config.storage
+	if restoreInterrupted(options.Dir) {
+		return fmt.Errorf("--data-dir %s %w, because a restore into it has not finished: run raftnode restore again", options.Dir, errUnusable)
+	}
 	options.Logger, options.Metrics, options.Versions = n.logger, storage.NewMetrics(n.registry), kv.Versions{}
 	log, recovered, err := storage.Open(options)
 	if errors.Is(err, storage.ErrForeign) && n.config.sources["cluster-id"] == derivedCluster {

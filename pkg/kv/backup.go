@@ -33,6 +33,7 @@ func (s *Service) backup(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		panic(err) // writing to memory does not fail
 	}
+	file.Cluster = s.options.Cluster
 	setPosition(w, state.applied)
 	w.Header().Set("Content-Type", "application/octet-stream")
 	w.Header().Set("Content-Length", strconv.FormatInt(file.Size(), 10))

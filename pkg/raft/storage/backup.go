@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -10,8 +11,12 @@ import (
 	"whitewater/pkg/raft/storage/vfs"
 )
 
-// Backup is a snapshot that can be written as a file. The file has the format of a stored snapshot, without a directory id.
+// Backup is a snapshot that can be written as a file. The file has the format of a stored snapshot. In place of a directory id it has
+// a hash of the cluster's id, or zeros.
 type Backup struct {
+	// Cluster is the id of the cluster that the backup comes from; "": not known. Set it before WriteTo.
+	Cluster string
+
 	meta  protocol.SnapshotMeta
 	write func(io.Writer) error
 	sums  blockSums
@@ -34,7 +39,7 @@ func (b *Backup) Size() int64 { return dataAt(b.meta) + b.meta.Size + trailerByt
 // WriteTo writes the file. It implements io.WriterTo.
 func (b *Backup) WriteTo(w io.Writer) (int64, error) {
 	counted := &countingWriter{w: w}
-	head := appendSnapHead(nil, directoryID{}, b.meta)
+	head := appendSnapHead(nil, originOf(b.Cluster), b.meta)
 	if _, err := counted.Write(head); err != nil {
 		return counted.n, err
 	}
@@ -43,6 +48,15 @@ func (b *Backup) WriteTo(w io.Writer) (int64, error) {
 	}
 	_, err := counted.Write(appendTrailer(nil, head, b.sums.finished()))
 	return counted.n, err
+}
+
+// originOf returns what the backups of a cluster have in place of a directory id.
+func originOf(cluster string) directoryID {
+	if cluster == "" {
+		return directoryID{}
+	}
+	sum := sha256.Sum256([]byte(cluster))
+	return directoryID(sum[:])
 }
 
 type countingWriter struct {
@@ -57,7 +71,10 @@ func (c *countingWriter) Write(p []byte) (int, error) {
 }
 
 // BackupFile is an open backup, or a snapshot file of a data directory. Its data was verified.
-type BackupFile struct{ content snapContent }
+type BackupFile struct {
+	content snapContent
+	origin  directoryID
+}
 
 // OpenBackup opens a file that Backup.WriteTo wrote, and verifies every byte. The caller must call Close. Errors: ErrVersion, or
 // one that names the file and the offset of the damage.
@@ -67,7 +84,7 @@ func OpenBackup(file string) (*BackupFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	content, bad, err := openBackup(h)
+	backup, bad, err := openBackup(h)
 	if err != nil {
 		switch {
 		case errors.Is(err, errDamaged):
@@ -77,19 +94,25 @@ func OpenBackup(file string) (*BackupFile, error) {
 		}
 		return nil, errors.Join(err, h.Close())
 	}
-	return &BackupFile{content}, nil
+	return &backup, nil
 }
 
-func openBackup(h *handle) (snapContent, int64, error) {
+func openBackup(h *handle) (BackupFile, int64, error) {
 	var head [32]byte
 	if _, err := h.ReadAt(head[:], 0); err != nil && !errors.Is(err, io.EOF) {
-		return snapContent{}, 0, err
+		return BackupFile{}, 0, err
 	}
-	content, bad, err := readContent(h, directoryID(head[16:])) // a backup may come from any directory
+	origin := directoryID(head[16:]) // a backup may come from any directory
+	content, bad, err := readContent(h, origin)
 	if err == nil {
 		bad, err = content.verify()
 	}
-	return content, bad, err
+	return BackupFile{content, origin}, bad, err
+}
+
+// ComesFrom reports whether the file says that it is a backup of this cluster. It is false for a file that does not name its cluster.
+func (f *BackupFile) ComesFrom(cluster string) bool {
+	return cluster != "" && f.origin == originOf(cluster)
 }
 
 // Meta describes the snapshot.

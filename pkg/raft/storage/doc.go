@@ -5,7 +5,7 @@
 // fdatasync (group commit).
 //
 //	DIR/lock                        locked by the process that has the directory open
-//	DIR/meta                        node, cluster, first voters; only BeginCluster changes it
+//	DIR/meta                        node, cluster, first voters; only a new cluster changes it
 //	DIR/mark                        how far the log is known to be synced
 //	DIR/log/0000000000000001.log    segments: a header, then batches
 //	DIR/snap/INDEX-TERM-CRC.snap    snapshots: a header, the configuration, data, checksums

@@ -11,7 +11,7 @@ import (
 
 const maxMetaBytes = 512 << 10 // JSON may need six bytes for one byte of an id
 
-// meta is the content of the file meta, which says whose directory this is. Only BeginCluster changes it.
+// meta is the content of the file meta, which says whose directory this is. Only enterCluster changes it.
 type meta struct {
 	Format    uint64          `json:"format"`
 	Cluster   string          `json:"cluster"`

@@ -3,6 +3,7 @@ package storage
 import (
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -33,13 +34,28 @@ func crashAtEachStep(t *testing.T, before *vfs.Mem, change func(*vfs.Mem) error,
 
 // A node that is the only member under the old cluster id would elect itself, and the old cluster could have two leaders.
 func TestBeginCluster_Crash(t *testing.T) {
-	for _, broken := range crashBeginCluster(t) {
+	withSnapshot := func(log *Log, found Recovered) error {
+		at := position(found.State.Term+1, found.State.Last().Index+1<<50)
+		_, err := log.BeginClusterWith("new", found, FirstState{At: at, Write: func(w io.Writer) error {
+			_, err := io.WriteString(w, "state")
+			return err
+		}})
+		return err
+	}
+	for _, broken := range append(crashBeginCluster(t), crashBegin(t, withSnapshot)...) {
 		t.Error(broken)
 	}
 }
 
 // crashBeginCluster crashes BeginCluster at each step. It describes each crash that left a wrong state.
 func crashBeginCluster(t *testing.T) (broken []string) {
+	return crashBegin(t, func(log *Log, found Recovered) error {
+		_, err := log.BeginCluster("new", found)
+		return err
+	})
+}
+
+func crashBegin(t *testing.T, beginCluster func(*Log, Recovered) error) (broken []string) {
 	before := vfs.NewMem()
 	log, _ := mustOpen(t, testOptions(before))
 	mustPersist(t, log, protocol.Persist{Number: 1, HardState: protocol.HardState{Term: 1}, Entries: []protocol.Entry{{Index: 1, Term: 1, Data: []byte("x")}}})
@@ -50,8 +66,7 @@ func crashBeginCluster(t *testing.T) (broken []string) {
 		if err != nil {
 			return err
 		}
-		_, err = log.BeginCluster("new", found)
-		return errors.Join(err, log.Close())
+		return errors.Join(beginCluster(log, found), log.Close())
 	}
 	check := func(where string, files *vfs.Mem, succeeded bool) {
 		log, found := mustOpen(t, Options{Dir: testDir, NodeID: "n1", FS: files})

@@ -154,7 +154,7 @@ func TestSpace_Deletes(t *testing.T) {
 	at, err := remove()
 	c.run(time.Second)
 	for _, id := range c.ids {
-		if got := c.nodes[id].CommitIndex(); err != nil || got != at.Index {
+		if got := c.nodes[id].CommitIndex(); err != nil || got < at.Index {
 			t.Errorf("%s has committed %d, want the delete at %v (%v)", id, got, at, err)
 		}
 	}

@@ -197,7 +197,7 @@ func restored(t *testing.T, at protocol.Position, data []byte) {
 	m := NewMachine()
 	err := m.Restore(context.Background(), at, bytes.NewReader(data))
 	if err == nil {
-		if again := snapshot(t, m); !bytes.Equal(again, data) {
+		if again := snapshot(t, m); !bytes.Equal(again, data) && !bytes.Equal(inBlocks(again, blockBytes), data) {
 			t.Fatalf("restored\n%x\nand wrote\n%x", data, again)
 		}
 		return
@@ -213,6 +213,8 @@ func restored(t *testing.T, at protocol.Position, data []byte) {
 func FuzzRestore(f *testing.F) {
 	at := protocol.Position{Term: 2, Index: 9}
 	f.Add(framed(numbers(2, 9, 50, 0, 0)))
+	f.Add(inBlocks(framed(""), blockBytes))
+	f.Add(inBlocks(framed(numbers(2, 9, 50, 0, 0)), blockBytes))
 	f.Add(framed(numbers(2, 9, 50, 2, 1, 1) + "k" + numbers(9, 1) + "v" + numbers(2) + "kk" + numbers(3, 0, 3, 5, 50, 0)))
 	f.Add(framed(numbers(2, 9, 50, 0, 1, 3, 5, 55, 1) + strings.Repeat("d", 32) + numbers(1, 2, 9, 4)))
 	f.Fuzz(func(t *testing.T, data []byte) { restored(t, at, data) })

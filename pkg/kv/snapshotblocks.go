@@ -75,7 +75,8 @@ func blockChecksum(offset int64, payload []byte) uint32 {
 	return crc32.Update(crc32.Checksum(place, table), table, payload)
 }
 
-// offsetWithBlockHeads converts an offset that does not count the heads of blocks to one that does.
-func offsetWithBlockHeads(offset int64) int64 {
-	return offset + blockHeadBytes*(1+(offset-snapshotHeadBytes)/blockBytes)
+// withHeads converts an offset that does not count the heads of blocks to one that does. For a block that could not be read, it
+// returns where the block begins.
+func (b *blockReader) withHeads(offset int64) int64 {
+	return min(b.offset, offset+blockHeadBytes*(1+(offset-snapshotHeadBytes)/blockBytes))
 }

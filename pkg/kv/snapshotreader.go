@@ -37,9 +37,9 @@ func (e *SnapshotError) Unwrap() error { return e.Err }
 // snapshotReader reads the numbers and texts of a snapshot. After an error every method returns zero values.
 type snapshotReader struct {
 	r      *bufio.Reader
-	offset int64 // position of the next byte, without the heads of blocks
-	blocks bool  // r reads from a blockReader
-	err    error // a *SnapshotError
+	offset int64        // position of the next byte, without the heads of blocks
+	blocks *blockReader // what r reads from; nil unless the version is blockVersion
+	err    error        // a *SnapshotError
 }
 
 func newSnapshotReader(ctx context.Context, r io.Reader) *snapshotReader {
@@ -53,7 +53,8 @@ func newSnapshotReader(ctx context.Context, r io.Reader) *snapshotReader {
 	case magic != snapshotMagic:
 		s.fail(0, "it begins with %q instead of %q: this is not a snapshot of the key-value state", magic, snapshotMagic)
 	case version == blockVersion:
-		s.r, s.blocks = bufio.NewReaderSize(newBlockReader(s.r), readBytes), true
+		s.blocks = newBlockReader(s.r)
+		s.r = bufio.NewReaderSize(s.blocks, readBytes)
 	case version != snapshotVersion:
 		s.fail(int64(len(snapshotMagic)), "%w %d of the key-value state: this program reads versions %d to %d; run the version that wrote it",
 			storage.ErrVersion, version, blockVersion, snapshotVersion)
@@ -76,8 +77,8 @@ func (c contextReader) Read(p []byte) (int, error) {
 
 // fail records an error, unless one is already recorded.
 func (s *snapshotReader) fail(offset int64, format string, args ...any) {
-	if s.blocks {
-		offset = offsetWithBlockHeads(offset)
+	if s.blocks != nil {
+		offset = s.blocks.withHeads(offset)
 	}
 	if s.err == nil {
 		s.err = &SnapshotError{Offset: offset, Err: fmt.Errorf(format, args...)}

@@ -1,0 +1,14 @@
+// Package upgrade tests that today's programs work with what the releases stored, and beside their nodes. It has only tests.
+//
+// testdata/RELEASE holds files that a release's own programs wrote, and in said.json what they said about them. The tests that
+// read these files are part of make test. The tests that run a release build it from the history of the repository, and need the
+// flag -releases:
+//
+//	make upgrade-test
+//
+// To add a release, list it in releases_test.go, and let it write its folder:
+//
+//	go test ./internal/upgrade -run TestWrite -write RELEASE
+//
+// Never write a folder again or edit it to make a test pass: users have such files.
+package upgrade

@@ -1,0 +1,73 @@
+package upgrade
+
+import (
+	"flag"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"whitewater/cmd/cmdtest"
+)
+
+var (
+	runReleases  = flag.Bool("releases", false, "build the releases from the history of the repository, and run their nodes")
+	writeRelease = flag.String("write", "", "let this release write its folder in testdata")
+)
+
+type release struct {
+	commit string
+	// refusal is the error with which the release exits when it gets a snapshot of today. Empty: it reads the snapshot.
+	refusal string
+}
+
+func releases() []release {
+	return []release{
+		{commit: "1ab35f1", refusal: "version 2, this program knows 1"},
+		{commit: "e5366d0a"},
+	}
+}
+
+// eachRelease runs a subtest for each release, with its folder in testdata.
+func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
+	for _, r := range releases() {
+		t.Run(r.commit, func(t *testing.T) { test(t, filepath.Join("testdata", r.commit)) })
+	}
+}
+
+// raftnode returns today's program.
+func raftnode(t *testing.T) string {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("builds the programs")
+	}
+	return filepath.Join(cmdtest.Bin(t), "raftnode")
+}
+
+// build builds programs of a release. It returns the root of its source, which has them in bin/.
+func build(t *testing.T, commit string, packages ...string) string {
+	t.Helper()
+	root, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
+	if output, err := exec.Command("git", "-C", "../..", "archive", "-o", archive, commit).CombinedOutput(); err != nil {
+		t.Fatalf("git archive %s: %v: %sThis test needs a clone with the whole history: git fetch --unshallow", commit, err, output)
+	}
+	run(t, root, "tar", "-xf", archive)
+	// With -trimpath, the build cache works although the source is in a new folder each time.
+	run(t, root, "go", append([]string{"build", "-trimpath", "-buildvcs=false", "-o", "bin/"}, packages...)...)
+	return root
+}
+
+func run(t *testing.T, dir, program string, args ...string) {
+	t.Helper()
+	cmd := exec.Command(program, args...)
+	cmd.Dir = dir
+	if output, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %v\n%s", cmd, err, output)
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

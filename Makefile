@@ -43,6 +43,10 @@ dist: build ## build a .tar.gz and a .deb for each of ARCHS (default amd64 arm64
 cluster-test: build ## run every scenario and every planted bug on real clusters, and judge them
 	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
 
+.PHONY: upgrade-test
+upgrade-test: ## build each release from git, and upgrade a cluster of it node by node under writes: docs/upgrading.md
+	$(GO) test -count=1 -v -run '^TestRolling$$' ./internal/upgrade -releases
+
 .PHONY: lab-test
 lab-test: build ## test a lab-style Raft as real processes, and find a classic mistake in each of three copies: docs/mit-lab.md
 	$(BIN)/harness test --lab pkg/harness/labnode/testdata/lab/raft --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)

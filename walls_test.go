@@ -117,6 +117,7 @@ var importRules = []importRule{
 	{"pkg/chaos/match", []string{"pkg/wire"}, ""},
 	{"pkg/chaos/stream", nil, ""},
 	{"pkg/chaos/random", []string{"pkg/chaos/stream"}, ""},
+	{"pkg/chaos/decide", []string{"pkg/chaos/random", "pkg/chaos/stream"}, ""},
 	{"pkg/chaos/toxic", []string{"pkg/chaos/random", "pkg/chaos/stream"}, ""},
 	{"pkg/chaos/socket", nil, ""},
 	{"pkg/chaos/event", nil, ""},

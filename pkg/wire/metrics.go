@@ -52,6 +52,9 @@ type ServerMetrics struct {
 	// Rejected is called when the server closes a connection because of a bad frame. code is too_large if the frame exceeds a limit,
 	// or malformed if it is not a valid request. Malformed arguments are reported to Answered instead.
 	Rejected func(code string)
+
+	// Deprecated: Use Rejected.
+	Refused func(code string)
 }
 
 func (m ServerMetrics) withDefaults() ServerMetrics {
@@ -60,6 +63,9 @@ func (m ServerMetrics) withDefaults() ServerMetrics {
 	}
 	if m.Answered == nil {
 		m.Answered = func(string, string, time.Duration) {}
+	}
+	if m.Rejected == nil {
+		m.Rejected = m.Refused
 	}
 	if m.Rejected == nil {
 		m.Rejected = func(string) {}

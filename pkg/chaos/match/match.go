@@ -16,10 +16,24 @@ const maxText = 1 << 10
 // Program is a compiled expression.
 type Program struct{ program *vm.Program }
 
-// Compile compiles an expression.
+// Error says why an expression is invalid.
+type Error struct {
+	Text   string // the expression
+	Column int    // in characters, from 1; 0: the whole expression
+	Reason string
+}
+
+func (e *Error) Error() string {
+	if e.Column == 0 {
+		return fmt.Sprintf("expression %q: %s", e.Text, e.Reason)
+	}
+	return fmt.Sprintf("expression %q, character %d: %s", e.Text, e.Column, e.Reason)
+}
+
+// Compile compiles an expression. Its error is an [*Error].
 func Compile(text string) (*Program, error) {
 	if len(text) > maxText {
-		return nil, fmt.Errorf("expression %q…: it has %d bytes, at most %d: use several rules", text[:32], len(text), maxText)
+		return nil, &Error{Text: text[:32] + "…", Reason: fmt.Sprintf("it has %d bytes, at most %d: use several rules", len(text), maxText)}
 	}
 	calls := &calls{}
 	program, err := expr.Compile(text, expr.AllowUndefinedVariables(), expr.AsBool(), expr.Patch(calls))
@@ -27,10 +41,10 @@ func Compile(text string) (*Program, error) {
 		err = calls.err
 	}
 	if at, ok := errors.AsType[*file.Error](err); ok {
-		return nil, fmt.Errorf("expression %q, character %d: %s: write comparisons of fields, such as Term > 3 && len(Entries) > 0", text, at.From+1, at.Message)
+		return nil, &Error{Text: text, Column: at.From + 1, Reason: at.Message + ": write comparisons of fields, such as Term > 3 && len(Entries) > 0"}
 	}
 	if err != nil {
-		return nil, fmt.Errorf("expression %q: %w", text, err)
+		return nil, &Error{Text: text, Reason: err.Error()}
 	}
 	return &Program{program}, nil
 }

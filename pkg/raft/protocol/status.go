@@ -65,6 +65,9 @@ type Status struct {
 	LeaderContact time.Time             // when this node last accepted a leader's request, or stopped leading; zero: never
 	QuorumContact time.Time             // on a leader: when a majority had last replied
 	Peers         map[NodeID]PeerStatus // on a leader
+
+	// Deprecated: Use LeaderContact and QuorumContact.
+	Heard, QuorumHeard time.Time
 }
 
 // PeerStatus is what a leader knows of one peer.
@@ -95,5 +98,6 @@ func (n *Node) Status() Status {
 			s.Peers[peer] = PeerStatus{MatchIndex: p.match, Inflight: len(p.inflight), State: p.state, Contact: p.contact}
 		}
 	}
+	s.Heard, s.QuorumHeard = s.LeaderContact, s.QuorumContact
 	return s
 }

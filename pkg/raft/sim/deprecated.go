@@ -1,0 +1,4 @@
+package sim
+
+// Deprecated: Use [KeyExisted].
+const NotFound = KeyExisted

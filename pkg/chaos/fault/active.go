@@ -135,7 +135,7 @@ func (f *Active) Shown() Fault {
 	defer f.mu.Unlock()
 	shown := f.Fault
 	shown.State = State{
-		Matched: f.matched, Applied: f.applied, Holding: f.Held.count(),
+		Matched: f.matched, Applied: f.applied, Struck: f.applied, Holding: f.Held.count(),
 		Exhausted: f.nthPassed || f.Count > 0 && f.applied >= f.Count,
 	}
 	return shown

@@ -58,6 +58,9 @@ type State struct {
 	Applied   uint64 `json:"applied,omitempty"`   // of these, the ones that the fault changed, delayed or lost
 	Holding   int    `json:"holding,omitempty"`   // messages held now
 	Exhausted bool   `json:"exhausted,omitempty"` // Nth or Count is used up: the fault has no effect any more
+
+	// Deprecated: Use Applied.
+	Struck uint64 `json:"struck,omitempty"`
 }
 
 const (

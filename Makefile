@@ -97,10 +97,13 @@ test-rest:
 	cd pkg/harness/page/browser && $(GO) test ./...
 
 .PHONY: lint
-lint: ## check the format, run vet (with planted bugs too) and staticcheck, and look for known vulnerabilities
+lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities
 	@test -z "$$($(TOOL) gofumpt -l .)" || { $(TOOL) gofumpt -l .; echo 'run make fmt'; exit 1; }
 	$(GO) vet ./... && $(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
 	$(TOOL) staticcheck ./...
+	scripts/lint-new
+	$(GO) test -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck
+	$(GO) test -count=1 ./internal/compat/...
 	scripts/vulncheck
 
 .PHONY: sim

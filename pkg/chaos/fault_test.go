@@ -290,7 +290,6 @@ func (f *proxyFixture) fault(added fault.Fault) {
 // awaitFault waits until the state of a fault on n1->n2 is want.
 func (f *proxyFixture) awaitFault(name string, want fault.State) {
 	f.t.Helper()
-	//lint:ignore SA1019 old clients read it
 	want.Struck = want.Applied
 	var got fault.Fault
 	f.awaitOr(func() bool {

@@ -29,7 +29,8 @@ func up(t *testing.T) cluster {
 	harness, dir := filepath.Join(cmdtest.Bin(t), "harness"), filepath.Join(t.TempDir(), "up")
 	t.Setenv("CHAOSPROXY_PROXY_METRICS", "true")
 	if output, err := exec.Command(harness, "up", "--free-ports", "--dir", dir).CombinedOutput(); err != nil {
-		t.Fatalf("harness up: %v\n%s", err, output)
+		log, _ := os.ReadFile(filepath.Join(dir, "harness.log")) // it may not exist yet
+		t.Fatalf("harness up: %v\n%s%s", err, output, log)
 	}
 	t.Cleanup(func() {
 		if output, err := exec.Command(harness, "down", "--dir", dir).CombinedOutput(); err != nil {

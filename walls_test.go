@@ -132,14 +132,22 @@ var importRules = []importRule{
 	{"pkg/chaos/witness", []string{"pkg/chaos", "pkg/wire"}, "it must judge Raft by the messages alone, independently of our implementation"},
 	{"pkg/harness/maelstrom", []string{"pkg/wire", "pkg/harness/record"}, "it does not know what clients do or what must hold"},
 	{"pkg/harness/console/consoletest", []string{"cmd/cmdtest", "examples", "pkg/bearer", "pkg/harness"}, "it is a part of tests"},
-	{"pkg/harness", []string{"pkg/bearer", "pkg/harness", "pkg/harness/maelstrom", "pkg/chaos", "scenarios"}, "it must test nodes only through their processes and APIs"},
+	{"internal/selector", []string{"pkg/harness/system", "pkg/harness/yamlfile"}, ""},
+	{"internal/runfolder", []string{"pkg/harness"}, ""},
+	{"internal/stage", []string{"internal/runfolder", "internal/selector", "pkg/bearer", "pkg/chaos", "pkg/harness"}, ""},
+	{"internal/fault", []string{"internal/runfolder", "internal/selector", "internal/stage", "pkg/chaos", "pkg/harness"}, ""},
+	{"internal/step", []string{"internal/fault", "internal/runfolder", "internal/selector", "internal/stage", "pkg/harness"}, ""},
+	{"internal/plan", []string{"internal/selector", "internal/stage", "internal/step", "pkg/chaos/witness", "pkg/harness"}, ""},
+	{"internal/runner", []string{"internal/plan", "internal/runfolder", "internal/stage", "internal/step", "internal/version", "pkg/bearer", "pkg/chaos", "pkg/harness"}, "it records, and judges nothing"},
+	{"internal/judge", []string{"internal/plan", "internal/runfolder", "internal/stage", "pkg/chaos/witness", "pkg/harness"}, "it knows a run only from its folder"},
+	{"pkg/harness", []string{"internal", "pkg/bearer", "pkg/harness", "pkg/harness/maelstrom", "pkg/chaos", "scenarios"}, "it must test nodes only through their processes and APIs"},
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
 	{"internal/version", nil, ""},
 	{"cmd/raftnode", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
 	{"cmd/chaosproxy", []string{"internal/proxycmd"}, ""},
 	{"internal/proxycmd", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
-	{"cmd/harness", []string{"internal/proxycmd", "internal/version", "pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
+	{"cmd/harness", []string{"internal", "pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 
 func TestWalls_Imports(t *testing.T) {
@@ -185,8 +193,9 @@ func (r importRule) allows(target string) bool {
 
 // TestWalls_NoPlantedBugs: the source does not mention the bugs that are planted to test the checks. The harness may: it runs them.
 func TestWalls_NoPlantedBugs(t *testing.T) {
+	mayPlant := []string{"mutants", "scenarios", "cmd/harness", "pkg/harness", "internal/plan", "internal/runner"}
 	for _, s := range sources(t) {
-		if s.isTest() || within(s.dir(), "mutants") || within(s.dir(), "pkg/harness") || within(s.dir(), "cmd/harness") || within(s.dir(), "scenarios") {
+		if s.isTest() || slices.ContainsFunc(mayPlant, func(dir string) bool { return within(s.dir(), dir) }) {
 			continue
 		}
 		if bytes.Contains(bytes.ToLower(s.text), []byte("mutant")) {

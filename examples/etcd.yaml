@@ -4,6 +4,8 @@ install: apt-get install etcd-server
 ports: [client, peer]
 peer: peer
 check_quorum: true
+failover: 3s
+version: [--version]
 command:
   - etcd
   - --name=${name}

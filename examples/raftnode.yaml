@@ -4,6 +4,12 @@ ports: [rpc, http]
 peer: rpc
 protocol: msgpack-rpc
 check_quorum: true
+stable_leader: true
+failover: 1500ms
+version: [--version]
+timers:
+  election: {default: 600ms, flag: election-timeout}
+  heartbeat: {default: 120ms, flag: heartbeat-interval}
 heartbeat: {method: Raft.AppendEntries, empty: Entries}
 command:
   - raftnode

@@ -3,6 +3,7 @@ description: >
   Two pairs of nodes can reach each other only through a fifth node, the bridge. The leader keeps a majority: itself, its
   neighbour and the bridge. The far pair cannot reach the leader and campaigns without disturbing it. Then the leader is killed,
   and a node that can reach a majority is elected.
+failover: 1500ms
 cluster: {nodes: 5}
 load: {clients: 8, keys: 8, rate: 200, request_timeout: 700ms, deadline: 2s}
 timeline:

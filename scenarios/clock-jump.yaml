@@ -2,6 +2,7 @@ name: clock-jump
 description: >
   Wall clocks jump under load: one node's two hours forward, that of all nodes a day back, then one node's forward again. Nothing that
   was acknowledged may be lost or repeated.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200}
 timeline:
   - await: {ops: 100}

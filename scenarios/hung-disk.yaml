@@ -2,6 +2,7 @@ name: hung-disk
 description: >
   The leader's disk hangs: no sync returns. Writes are committed all the same, by another leader or with the disks of the others. When
   the disk works again, its node catches up.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200}
 timeline:
   - await: {ops: 50}

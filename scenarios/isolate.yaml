@@ -2,6 +2,7 @@ name: isolate
 description: >
   One node after another is cut off from the rest, first silently, then by refused connections, then in one direction only. The rest
   serves clients, and nobody reads old values from the isolated node.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200, request_timeout: 700ms, deadline: 2s}
 timeline:
   - await: {ops: 100}

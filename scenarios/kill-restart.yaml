@@ -2,6 +2,7 @@ name: kill-restart
 description: >
   Nodes are killed and restarted under load, first one after the other, then all at the same time. Every acknowledged write is there
   at the end.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200}
 timeline:
   - await: {ops: 100}

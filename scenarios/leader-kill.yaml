@@ -1,5 +1,6 @@
 name: leader-kill
 description: The leader is killed twice under load. Each time another node takes over, and the old leader comes back as a follower.
+failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 250}
 timeline:

@@ -2,6 +2,7 @@ name: leader-rejoin
 description: >
   Two leaders are cut off one after the other, and the entries that each appended alone are overwritten when it comes back.
   Between that, a third node that is alone cannot win an election.
+failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 9, keys: 8, rate: 300, request_timeout: 700ms, deadline: 1500ms}
 timeline:

@@ -2,6 +2,7 @@ name: lossy-network
 description: >
   Every link is the lab's unreliable network: requests arrive up to 26 ms late, and a tenth of the requests and a tenth of the
   replies are lost. The cluster still serves clients, and catches up when the network is good again.
+failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 150, request_timeout: 2s}
 timeline:

@@ -2,6 +2,7 @@ name: lost-messages
 description: >
   A fifth of the messages between nodes is lost, and the others arrive up to 60 ms late and overtake each other. Clients are still
   served.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 100, request_timeout: 1s, deadline: 3s}
 timeline:
   - await: {ops: 50}

@@ -3,6 +3,7 @@ description: >
   Five nodes form a ring in which each reaches only its two neighbours. Each node can therefore reach a majority, and each reaches
   another one. The leader keeps leading, and the two nodes that cannot reach it campaign without disturbing it. Then the leader is
   killed and restarted, and the ring elects a leader again.
+failover: 1500ms
 cluster: {nodes: 5}
 load: {clients: 8, keys: 8, rate: 200, request_timeout: 700ms, deadline: 2s}
 timeline:

@@ -2,6 +2,7 @@ name: one-way-partition
 description: >
   The leader is cut off in one direction. First its calls reach nobody, while others can still call it. Then all packets that it
   sends are lost, its replies too. Each time another node is elected soon.
+failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 250}
 timeline:

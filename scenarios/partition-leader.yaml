@@ -2,6 +2,7 @@ name: partition-leader
 description: >
   The leader is cut off from the other four nodes, first silently and then by refused connections. Each time the four elect
   another leader. The old one steps down, answers no stale read, and comes back as a follower.
+failover: 1500ms
 cluster: {nodes: 5}
 check_quorum: true
 load: {clients: 10, keys: 8, rate: 200, request_timeout: 700ms, deadline: 2s}

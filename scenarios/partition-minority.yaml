@@ -2,6 +2,7 @@ name: partition-minority
 description: >
   Two followers of five are cut off from the others and from each other. The majority continues. The two campaign in vain, disturb
   nobody when they come back, and catch up.
+failover: 1500ms
 cluster: {nodes: 5}
 load: {clients: 8, keys: 8, rate: 200}
 timeline:

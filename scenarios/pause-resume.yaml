@@ -2,6 +2,7 @@ name: pause-resume
 description: >
   Nodes stop for a second and continue, as after a long garbage collection or on an overloaded machine. First a single one stops,
   then all do. None may act on what it knew before.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200, request_timeout: 700ms}
 timeline:
   - await: {ops: 100}

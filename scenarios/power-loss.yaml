@@ -2,6 +2,7 @@ name: power-loss
 description: >
   One node loses power under load, then all of them at the same time. What they had not synced to disk is gone, but every
   acknowledged write is there at the end.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200}
 timeline:
   - await: {ops: 100}

@@ -2,6 +2,7 @@ name: remove-leader
 description: >
   The leader is removed from the cluster under load, twice, and each time another node leads at once. A third leader is cut off
   and then removed, and does not know it when it comes back. None of the removed nodes disturbs the others.
+failover: 1500ms
 cluster: {nodes: 5}
 load: {clients: 8, keys: 8, rate: 150, request_timeout: 700ms, deadline: 2s}
 timeline:

@@ -3,6 +3,7 @@ description: >
   A follower loses its disk and is replaced by a new node under load. The old node refuses to start with an empty disk and says
   what to do. The leader is killed during the change, and the next leader completes it. Then the old node joins again under its
   old name, and survives a power loss.
+failover: 1500ms
 cluster: {nodes: 5, spares: 1}
 load: {clients: 8, keys: 8, rate: 150}
 timeline:

@@ -3,6 +3,7 @@ description: >
   Requests arrive, but their replies are lost. First the leader gets no reply to its entries, so that all nodes have them and no
   client gets an answer. The next leader commits them. The clients repeat their writes, and no write takes effect twice. Then half
   of the replies to entries and the first replies to vote requests are lost during another election.
+failover: 1500ms
 cluster: {nodes: 3}
 check_quorum: true
 load: {clients: 10, keys: 8, rate: 250, request_timeout: 500ms, deadline: 5s, mix: {get: 20, put: 25, append: 45, cas: 10}}

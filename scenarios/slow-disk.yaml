@@ -1,5 +1,6 @@
 name: slow-disk
 description: Each sync of one node takes 100 ms longer. Clients are still served, and the node catches up when its disk is fast again.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 150, request_timeout: 2s}
 timeline:
   - await: {ops: 50}

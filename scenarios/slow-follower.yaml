@@ -2,6 +2,7 @@ name: slow-follower
 description: >
   One follower has a slow line: each message arrives 150 ms late, and the line carries 8 KB a second each way. The others commit
   without waiting for it, and nobody else is elected. When the line is fast again, the follower catches up.
+failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 300}
 timeline:

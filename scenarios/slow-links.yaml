@@ -1,6 +1,7 @@
 name: slow-links
 description: >
   All messages between nodes arrive 50 ms late, and those above a few hundred bytes in pieces. Clients are still served.
+failover: 1500ms
 load: {clients: 8, keys: 8, rate: 100, request_timeout: 2s}
 timeline:
   - await: {ops: 50}

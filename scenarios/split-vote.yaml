@@ -3,6 +3,7 @@ description: >
   Elections end without a winner. The leader is killed, and each node that grants a vote is cut off from the candidate before the
   reply arrives. Terms pass without a leader, and nobody votes twice in a term. When the replies arrive again, a leader is elected
   soon.
+failover: 1500ms
 cluster: {nodes: 5}
 load: {clients: 8, keys: 8, rate: 200, request_timeout: 700ms, deadline: 3s}
 timeline:

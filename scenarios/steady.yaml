@@ -1,6 +1,8 @@
 name: steady
 description: Nothing goes wrong. There is one leader, no later election, and no more heartbeats than allowed.
 notes: [5]
+check_heartbeats: true
+failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 300}
 timeline:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/plan"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/scenarios"
 )
@@ -109,7 +110,7 @@ func find(all []*scenario.Scenario, arg string) ([]named, error) {
 		s, err := scenario.Parse(arg, text)
 		return []named{{Scenario: s, file: arg}}, err
 	}
-	i := slices.IndexFunc(all, func(s *scenario.Scenario) bool { return s.Name == scenario.CurrentName(arg) })
+	i := slices.IndexFunc(all, func(s *scenario.Scenario) bool { return s.Name == plan.CurrentName(arg) })
 	if i < 0 {
 		return nil, fmt.Errorf("no scenario is called %q: %s list shows their names; the path of a file must end in .yaml", arg, program())
 	}

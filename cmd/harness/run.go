@@ -116,10 +116,7 @@ func runScenarios(cmd *cobra.Command, f runFlags, sys *system.System, chosen []n
 		return err
 	}
 	out := cmd.OutOrStdout()
-	style := report.Style{}
-	if file, ok := out.(*os.File); ok {
-		style = report.StyleOf(file, os.Getenv)
-	}
+	style := styleOf(out)
 	style.Brief = f.sweep != nil
 	terminal := report.NewTerminal(out, style)
 	results, err := runAll(cmd.Context(), f, sys, folder, chosen, terminal)

@@ -11,6 +11,7 @@ const (
 	FaultPartition = "partition" // Links are cut
 	FaultKill      = "kill"      // Nodes are down
 	FaultPower     = "power"     // Nodes are down and have lost unsynced data
+	FaultStop      = "stop"      // Nodes are down after a clean stop
 	FaultRestart   = "restart"   // Nodes are down
 	FaultPause     = "pause"     // Nodes are stopped with SIGSTOP
 	FaultDisk      = "disk"      // Nodes have a slow, faulty or full disk; a leader among them need not commit
@@ -64,7 +65,7 @@ func (f Fault) end() int64 {
 
 // kills reports whether the fault ends the processes of its nodes.
 func (f Fault) kills() bool {
-	return f.Kind == FaultKill || f.Kind == FaultPower || f.Kind == FaultRestart
+	return f.Kind == FaultKill || f.Kind == FaultPower || f.Kind == FaultStop || f.Kind == FaultRestart
 }
 
 // affects reports whether a node belongs to the target of a fault.

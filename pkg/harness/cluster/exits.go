@@ -2,8 +2,11 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"syscall"
 
 	"whitewater/pkg/harness/record"
 )
@@ -15,6 +18,7 @@ type Exit struct {
 	Clean bool   // the exit code was 0
 	How   string // exit status or signal, and the last line of its standard error
 
+	PortTaken  bool // another program had a port of the node, so the exit is not the node's fault
 	DiskFailed bool // a disk fault may have returned an error to the process
 }
 
@@ -27,16 +31,20 @@ func (c *Cluster) watchExit(n *Node, p *Process) {
 		return
 	}
 	c.setStateLocked(n, Down)
+	taken := false
 	for _, port := range n.ports {
 		if err := port.hold(true); err != nil && !c.closing {
+			taken = taken || errors.Is(err, syscall.EADDRINUSE)
 			c.opts.Logger.Warn("another process can take a port while its node is down", "node", n.ID, "err", err)
 		}
 	}
 	if n.expected || c.closing {
 		return
 	}
-	c.unexpected = append(c.unexpected, Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: p.ExitText(), DiskFailed: n.diskFailed})
-	c.opts.Logger.Warn("node exited unexpectedly", "node", n.ID, "how", p.ExitText())
+	how := p.ExitText()
+	taken = strings.Contains(strings.ToLower(how), syscall.EADDRINUSE.Error()) || taken && strings.Contains(strings.ToLower(how), "bind")
+	c.unexpected = append(c.unexpected, Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: how, PortTaken: taken, DiskFailed: n.diskFailed})
+	c.opts.Logger.Warn("node exited unexpectedly", "node", n.ID, "how", how)
 }
 
 // Unexpected returns the exits that no method caused.

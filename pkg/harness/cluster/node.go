@@ -254,6 +254,9 @@ func Installed(s *system.System, bin string) error {
 	return err
 }
 
+// LookUp returns the path of a program as a cluster with this Options.Bin finds it.
+func LookUp(name, bin string) (string, error) { return lookUp(name, bin, "") }
+
 // lookUp returns the path of a program. A name without a slash is looked up in the folder given by "bin", then in PATH. "install" is the
 // command that installs the program; "": not known.
 func lookUp(name, bin, install string) (string, error) {

@@ -4,6 +4,7 @@ ports: [rpc, http]
 peer: rpc
 protocol: msgpack-rpc
 heartbeat: {method: Raft.AppendEntries, empty: Entries}
+failover: 1500ms
 applied: ${dir}/applied.jsonl
 messages: ${dir}/messages.jsonl
 command:

@@ -172,7 +172,7 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	ctx, cancel := context.WithTimeout(ctx, s.options.Timeout)
 	defer cancel()
 	sample := Sample{Node: target.Node, Mono: record.Monotonic()}
-	series, err := s.fetch(ctx, target)
+	series, err := fetch(ctx, s.client, target, s.options.Names)
 	sample.ScrapeDuration = time.Duration(record.Monotonic() - sample.Mono)
 	if err != nil {
 		sample.Err = err.Error()
@@ -188,8 +188,12 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	return sample
 }
 
-func (s *Scraper) fetch(ctx context.Context, target Target) (map[string]float64, error) {
-	names := s.options.Names
+// Fetch reads the metrics of one process once. It returns the series that the checks use, by [Key].
+func Fetch(ctx context.Context, target Target) (map[string]float64, error) {
+	return fetch(ctx, &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}, target, scrapedMetrics())
+}
+
+func fetch(ctx context.Context, client *http.Client, target Target, names []string) (map[string]float64, error) {
 	if slices.Contains(names, "*") {
 		names = nil
 	}
@@ -198,7 +202,7 @@ func (s *Scraper) fetch(ctx context.Context, target Target) (map[string]float64,
 		return nil, err
 	}
 	target.Token.Authorize(request)
-	response, err := s.client.Do(request)
+	response, err := client.Do(request)
 	if err != nil {
 		return nil, err
 	}

@@ -44,8 +44,16 @@ type System struct {
 	// Heartbeat describes the messages that only show that the leader is alive. The proxy counts them.
 	Heartbeat Heartbeat `yaml:"heartbeat"`
 
-	// Recovery is how soon after a fault the system must serve clients again. Default 10s.
+	// StableLeader means that a leader stays while it reaches a majority, whatever the other nodes do.
+	StableLeader bool `yaml:"stable_leader"`
+	// Failover is the longest time from the loss of the leader until clients are served again. The waits and the faults of general
+	// scenarios are stretched to it.
+	Failover yamlfile.Duration `yaml:"failover"`
+	// Recovery is how long the system may go without progress after a fault. Default: it follows from Failover; see [System.Patience].
 	Recovery yamlfile.Duration `yaml:"recovery"`
+	Timers   Timers            `yaml:"timers"`
+	// Version are the arguments with which the program prints its version, for the manifest of a run.
+	Version []string `yaml:"version"`
 
 	// These keys are for raftnode and similar systems.
 	Metrics      string  `yaml:"metrics"`  // URL of a page with raftnode's metrics (docs/metrics.md)
@@ -116,6 +124,7 @@ func Parse(name string, text []byte) (*System, error) {
 	if err := yamlfile.Parse(name, text, s, s.validate); err != nil {
 		return nil, err
 	}
+	s.upgrade()
 	var err error
 	s.folder, err = filepath.Abs(filepath.Dir(name))
 	for i, word := range s.Client.Command {
@@ -123,9 +132,6 @@ func Parse(name string, text []byte) (*System, error) {
 	}
 	return s, err
 }
-
-// IsRaftnode reports whether the nodes write raftnode's events. Such nodes have raftnode's API and metrics, too.
-func (s *System) IsRaftnode() bool { return s.Events.File != "" }
 
 // FirstPeer returns the first port on which nodes call each other, or "".
 func (s *System) FirstPeer() string {

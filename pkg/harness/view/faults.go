@@ -4,32 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/pkg/chaos/fault"
+	"whitewater/internal/fault"
 	"whitewater/pkg/harness/check"
 )
-
-// phrases say what a kind of fault does: when it begins, while it is active, and when it is over. % stands for its nodes.
-var phrases = map[string][3]string{
-	check.FaultPower:     {"the power of % failed", "% had no power", "% was up again"},
-	check.FaultKill:      {"% was killed", "% was down", "% was up again"},
-	"stop":               {"% was stopped", "% was down", "% was up again"},
-	check.FaultRestart:   {"% was restarted", "% was restarting", "% was up again"},
-	check.FaultPause:     {"% was paused", "% was paused", "% continued"},
-	check.FaultDisk:      {"the disk of % became faulty", "the disk of % was faulty", "the disk of % worked again"},
-	check.FaultPartition: {"the network was split", "the network was split", "the network was whole again"},
-	fault.Drop:           {"messages were lost", "messages were lost", normal},
-	fault.Error:          {"messages were answered with errors", "messages were answered with errors", normal},
-	fault.Delay:          {"messages were delayed", "messages were delayed", normal},
-	fault.Duplicate:      {"messages were duplicated", "messages were duplicated", normal},
-	fault.Reorder:        {"messages were reordered", "messages were reordered", normal},
-	fault.Hold:           {"messages were held back", "messages were held back", normal},
-	fault.Corrupt:        {"messages were corrupted", "messages were corrupted", normal},
-	"toxic":              {"the network was disturbed", "the network was disturbed", normal},
-	"preset":             {"the network was disturbed", "the network was disturbed", normal},
-	"trigger":            {"the network was disturbed", "the network was disturbed", normal},
-}
-
-const normal = "the network was normal again"
 
 // Happened describes the beginning and the end of a fault, as in "The power of n1 and n2 failed."
 func Happened(f check.Fault, nodes []string) (begin, end string) {
@@ -58,7 +35,8 @@ func (r *reader) phrase(f *Fault, tense int) string {
 		}
 		return plural(list(alone)+text+list(others), alone)
 	}
-	phrase, known := phrases[f.Kind]
+	words, known := fault.WordsOf(f.Kind)
+	phrase := [3]string{words.Began, words.During, words.Ended}
 	if !known {
 		return "the fault " + f.Name + [3]string{" began", " was active", " ended"}[tense]
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/fault"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
@@ -135,13 +136,10 @@ func (r *reader) forgot(node string, at time.Duration) int {
 // causeOfLoss returns the fault that best explains the loss of writes acknowledged between the times "first" and "last". It ignores faults
 // that ended before that period, and chooses the most destructive of the rest.
 func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
-	destructive := []string{check.FaultPower, "wipe", check.FaultKill, check.FaultRestart, check.FaultDisk, check.FaultPartition, check.FaultPause}
 	var best *Fault
 	rank := func(f *Fault) int {
-		if i := slices.Index(destructive, f.Kind); i >= 0 {
-			return i
-		}
-		return len(destructive)
+		words, _ := fault.WordsOf(f.Kind) // an unknown kind does no harm
+		return -words.Harm
 	}
 	for i := range r.run.Faults {
 		f := &r.run.Faults[i]

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"cmp"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/page"
+	"whitewater/pkg/harness/report"
+	"whitewater/pkg/harness/scenario"
+)
+
+func newCheckCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "check RUN…",
+		Short: "Judge stored runs again, and rewrite their reports",
+		Long: "Judge stored runs again, and rewrite their result.json and report.html. RUN is the folder of one scenario's run, or a folder of\n" +
+			"such folders. A run that was interrupted or killed is judged as far as it got.\n\n" +
+			"Exit codes: 0 pass, 1 fail, 2 unknown, 3 usage, 4 an error of the harness itself.",
+		Args: cobra.MinimumNArgs(1),
+		RunE: command(checkRuns).run,
+	}
+}
+
+func checkRuns(cmd *cobra.Command, args []string) error {
+	var dirs []string
+	for _, arg := range args {
+		found, err := runfolder.Find(arg)
+		if err != nil {
+			return usage("%w: name the folder of a run, such as runs/20260102-150405-7/steady", err)
+		}
+		dirs = append(dirs, found...)
+	}
+	started, terminal := time.Now(), report.NewTerminal(cmd.OutOrStdout(), styleOf(cmd.OutOrStdout()))
+	var results []scenario.Result
+	for _, dir := range dirs {
+		result, err := scenario.Check(cmd.Context(), dir)
+		if cmd.Context().Err() != nil {
+			return &exit{code: exitUnknown}
+		} else if err != nil {
+			return usage("%w", err)
+		}
+		writeReport(&result, terminal)
+		terminal.Ended(result)
+		results = append(results, result)
+	}
+	where := cmp.Or(results[0].Report, dirs[0])
+	if len(results) > 1 {
+		where = strings.Join(args, " ")
+	}
+	if len(results) > 1 && len(args) == 1 {
+		where = reportOf(page.Index{Seed: results[0].Seed, Started: results[0].Started}, args[0], results, terminal)
+	}
+	terminal.Summary(results, where, time.Since(started))
+	return cmp.Or(terminal.Err(), exitOf(results))
+}
+
+// styleOf returns what an output can show.
+func styleOf(out io.Writer) report.Style {
+	if file, ok := out.(*os.File); ok {
+		return report.StyleOf(file, os.Getenv)
+	}
+	return report.Style{}
+}

@@ -1,0 +1,97 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
+)
+
+const findElections = "elections"
+
+// judgeCourse adds the findings about how the run went, beside those of the checks.
+func (r *run) judgeCourse(e *check.Run, result *runfolder.Result) error {
+	if r.folder.Manifest.Format == 0 {
+		return r.keep(result)
+	}
+	r.findings = slices.Concat(r.problems(), r.exits(), r.findings)
+	if r.course.ProxyExited {
+		r.findings = append(r.findings, check.Finding{Check: "proxy-exit", Verdict: check.Unknown, Summary: "the proxy exited during the run"})
+	}
+	if !r.course.Served || r.cutShort() {
+		return nil
+	}
+	if b := r.plan.Expect.Elections; b != nil {
+		r.findings = append(r.findings, elections(*b, result.Elections-1))
+	}
+	if len(r.course.Transfers) > 0 {
+		r.findings = append(r.findings, writeOutage(r.course.Transfers, e.History))
+	}
+	return nil
+}
+
+// keep takes over what only the result of a folder without a manifest knows.
+func (r *run) keep(result *runfolder.Result) error {
+	old, err := r.folder.Result()
+	if err != nil {
+		return err
+	}
+	result.Seconds, result.Elections = old.Seconds, old.Elections
+	if old.Caught != nil && r.plan.ExpectFail == nil { // it came from --must-fail
+		r.plan.ExpectFail = &plan.ExpectFail{Checks: []string{old.Caught.By}}
+	}
+	kept, err := r.folder.Kept()
+	r.findings = append(r.findings, kept...)
+	return err
+}
+
+// problems returns a finding for each problem that the runner has recorded.
+func (r *run) problems() (all []check.Finding) {
+	for _, p := range r.course.Problems {
+		f := check.Finding{Check: p.Where, Verdict: check.Unknown, Summary: p.Text, When: p.When}
+		switch p.Kind {
+		case runfolder.Overdue:
+			f.Verdict, r.timed[p.Where] = check.Fail, true
+		case runfolder.Violation:
+			f.Verdict = check.Fail
+		case runfolder.Unobserved:
+			f.Verdict = check.NotObserved
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// exits returns a finding for each node whose process has exited although no step ended it. It ignores exits after a disk error, because a
+// node is allowed to stop then.
+func (r *run) exits() (all []check.Finding) {
+	for _, e := range r.course.Exits {
+		i := slices.IndexFunc(all, func(f check.Finding) bool { return f.Node == e.Node })
+		switch {
+		case e.DiskFailed:
+		case i >= 0:
+			all[i].Later = append(all[i].Later, e.Mono)
+			all[i].Evidence = append(all[i].Evidence, "and again after a restart: "+e.How)
+		default:
+			all = append(all, check.Finding{
+				Check: plan.FindExit, Verdict: check.Fail, Node: e.Node, When: e.Mono,
+				Summary: fmt.Sprintf("%s exited by itself: %s", e.Node, e.How),
+			})
+		}
+	}
+	return all
+}
+
+// elections compares the number of leaders after the first with what the scenario expects.
+func elections(b plan.Bounds, later int) check.Finding {
+	f := check.Finding{Check: findElections, Verdict: check.Pass, Summary: fmt.Sprintf("%d leaders elected after the first one", later)}
+	if later < b.Min {
+		f.Verdict, f.Summary = check.Unknown, fmt.Sprintf("%s, at least %d expected", f.Summary, b.Min)
+	}
+	if b.Max != nil && later > *b.Max {
+		f.Verdict, f.Summary = check.Fail, fmt.Sprintf("%s, at most %d expected", f.Summary, *b.Max)
+	}
+	return f
+}

@@ -1,0 +1,96 @@
+package judge
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
+)
+
+// evidence reads the run as package check needs it.
+func (r *run) evidence() (*check.Run, error) {
+	c, flags := &r.course, r.plan.Cluster.Flags
+	e := &check.Run{
+		Missing: r.missingEvidence(), ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
+		Events: map[string][]observe.Event{}, Samples: map[string][]observe.Sample{}, Faults: c.Faults, Witness: r.witness,
+		Expect: check.Expectations{MinOK: map[load.Kind]int{}},
+	}
+	for _, kind := range c.Kinds {
+		if least := r.plan.Expect.OK[string(kind)]; least > 0 {
+			e.Expect.MinOK[kind] = least
+		}
+	}
+	err := errors.Join(
+		optional(runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) { e.History = append(e.History, op) })),
+		optional(runfolder.Each(r.folder, runfolder.SamplesFile, func(s observe.Sample) { e.Samples[s.Node] = append(e.Samples[s.Node], s) })),
+		optional(r.folder.ReadJSON(runfolder.LogsFile, &e.Logs)),
+	)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(e.History, func(a, b load.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	for _, samples := range e.Samples {
+		slices.SortStableFunc(samples, func(a, b observe.Sample) int { return cmp.Compare(a.Mono, b.Mono) })
+	}
+	r.measureScrapes(e.Samples)
+	e.Proxy = e.Samples[runfolder.ProxyName]
+	delete(e.Samples, runfolder.ProxyName)
+	r.readEvents(e)
+	if c.Ending == "" {
+		r.cutToComplete(e)
+	}
+	e.Start, e.End = c.Start, c.End
+	if silent(e.Proxy) {
+		e.Faults = r.withoutHits(e.Faults)
+	}
+	return e, nil
+}
+
+// optional ignores that a file is missing. A run that ended early has not written all of them.
+func optional(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+func (r *run) readEvents(e *check.Run) {
+	for _, n := range r.course.Nodes {
+		e.Nodes = append(e.Nodes, n.ID)
+		if n.Events == "" {
+			continue
+		}
+		events, err := observe.ReadEvents(r.folder.Path(n.Events))
+		if err != nil {
+			r.findings = append(r.findings, check.Finding{Check: "event-log", Verdict: check.Unknown, Summary: fmt.Sprintf("%s: %v", n.ID, err)})
+		}
+		e.Events[n.ID] = events
+	}
+}
+
+// missingEvidence returns the kinds of evidence that this run cannot give to the checks.
+func (r *run) missingEvidence() check.Evidence {
+	missing := check.Evidence(0)
+	if r.plan.Load.Off {
+		missing = check.Raftnode | check.Clients | check.Applied
+	}
+	if r.system.Has(system.EventLog) {
+		return missing
+	}
+	missing |= check.Raftnode
+	if !r.system.Has(system.Applied) {
+		missing |= check.Applied | check.Leaders
+	}
+	// Only scenarios about heartbeats check their rate. Otherwise a system that sends too many would fail every scenario.
+	if !r.system.Has(system.Heartbeats) || !r.plan.CheckHeartbeats {
+		missing |= check.Heartbeats
+	}
+	return missing
+}

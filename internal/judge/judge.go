@@ -1,0 +1,171 @@
+package judge
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/chaos/witness"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/system"
+)
+
+// run is a run folder that is being judged.
+type run struct {
+	folder *runfolder.Folder
+	plan   *plan.Plan
+	system *system.System
+	course runfolder.Course
+
+	witness  *witness.Report // nil: not known
+	waited   time.Duration   // most time that a process waited for a processor within one election timeout
+	findings []check.Finding // about the course of the run
+	timed    map[string]bool // names of the findings that a slow machine can cause
+}
+
+func open(folder *runfolder.Folder) (*run, error) {
+	r := &run{folder: folder, timed: map[string]bool{"commit-progress": true, findElections: true, plan.FindOutage: true}}
+	text, err := os.ReadFile(folder.PlanPath())
+	if err != nil {
+		return nil, err
+	}
+	if r.plan, err = plan.Parse(folder.PlanPath(), text); err != nil {
+		return nil, err
+	}
+	if r.system, err = folder.System(); err != nil {
+		return nil, err
+	}
+	if r.course, err = folder.Course(); err != nil {
+		return nil, err
+	}
+	r.waited = r.course.Machine.Waited
+	if err := folder.ReadJSON(runfolder.WitnessFile, &r.witness); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	return r, nil
+}
+
+// Folder judges a run. It writes no verdict; only a picture of a history that is not linearizable goes into the folder. Checks that have
+// not started when the context ends are unknown.
+func Folder(ctx context.Context, folder *runfolder.Folder) (runfolder.Result, error) {
+	r, err := open(folder)
+	if err != nil {
+		return runfolder.Result{}, err
+	}
+	e, err := r.evidence()
+	if err != nil {
+		return runfolder.Result{}, err
+	}
+	result := r.describe(e)
+	if r.course.Served {
+		e.Visualization = folder.Path(runfolder.PictureFile)
+		result.Findings = check.Judge(ctx, e)
+	}
+	if err := r.judgeCourse(e, &result); err != nil {
+		return result, err
+	}
+	result.Findings = append(result.Findings, r.findings...)
+	if result.Messages, err = r.messagesBefore(result.Findings); err != nil {
+		result.Messages = []string{"they cannot be read: " + err.Error()}
+	}
+	r.excuse(result.Findings)
+	r.conclude(&result)
+	return result, nil
+}
+
+// Caught reports whether a run that is still going on has already shown the failure that its plan expects.
+func Caught(ctx context.Context, folder *runfolder.Folder) bool {
+	r, err := open(folder)
+	if err != nil || r.plan.ExpectFail == nil {
+		return false
+	}
+	e, err := r.evidence()
+	if err != nil {
+		return false // a file may be half written
+	}
+	result := r.describe(e)
+	for _, c := range append(check.All(), check.Keyless()...) {
+		if slices.Contains(r.plan.ExpectFail.Checks, c.Name) {
+			result.Findings = append(result.Findings, c.Judge(ctx, e))
+		}
+	}
+	result.Findings = slices.Concat(result.Findings, r.problems(), r.exits())
+	r.excuse(result.Findings)
+	r.concludePlantedBug(&result)
+	return result.Verdict == check.Pass
+}
+
+// describe returns the parts of the result that are facts, not judgement.
+func (r *run) describe(e *check.Run) runfolder.Result {
+	m, c := r.folder.Manifest, r.course
+	result := runfolder.Result{
+		Scenario: m.Scenario, Seed: m.Seed, Again: m.Again, Try: m.Try, Folder: r.folder.Dir, Started: m.Started, Clock: m.Clock,
+		Seconds: time.Duration(max(0, c.At-m.Clock)).Seconds(), Interrupted: r.cutShort() && c.Ending != runfolder.Decided,
+		Load: map[string]int{}, Faults: c.Faults, Leaders: c.Leaders, Clocks: c.Clocks, Start: c.Start, End: c.End,
+		Still: r.waited.Seconds(), Starved: r.starved(),
+	}
+	for _, op := range e.History {
+		if op.Outcome == load.OK && !op.Final {
+			result.Load[string(op.Kind)]++
+		}
+	}
+	for _, l := range c.Leaders {
+		if l.Mono <= c.End { // stopping the nodes can cause another election
+			result.Elections++
+		}
+	}
+	return result
+}
+
+// cutShort reports whether the run ended, or has got no further than, before its last phase was over.
+func (r *run) cutShort() bool { return r.course.Ending != runfolder.Completed }
+
+// conclude draws the verdict from the findings.
+func (r *run) conclude(result *runfolder.Result) {
+	result.Verdict = check.Worst(result.Findings)
+	switch {
+	case r.plan.ExpectFail != nil:
+		r.concludePlantedBug(result)
+		if r.cutShort() && result.Verdict == check.Fail {
+			result.Verdict, result.Summary = check.Unknown, "ended early: "+result.Summary
+		}
+	case result.Interrupted && result.Verdict != check.Fail:
+		result.Verdict, result.Summary = check.Unknown, "interrupted"
+		result.Findings = slices.DeleteFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == check.Unknown })
+	case result.Verdict == check.Pass:
+		result.Summary = r.summaryOfPass(result)
+	default:
+		var words []string
+		for _, f := range result.Findings {
+			if f.Verdict == result.Verdict {
+				words = append(words, f.Check+": "+f.Summary)
+			}
+		}
+		result.Summary = strings.Join(words, "; ")
+	}
+	if result.Try > 1 {
+		result.Summary += fmt.Sprintf(", on try %d", result.Try)
+	}
+}
+
+func (r *run) summaryOfPass(result *runfolder.Result) string {
+	var words []string
+	for _, k := range slices.Concat(load.Kinds(), load.KeylessKinds()) {
+		if n := result.Load[string(k)]; n > 0 {
+			words = append(words, fmt.Sprintf("%s %d", k, n))
+		}
+	}
+	summary := strings.Join(words, ", ")
+	if r.system.Has(system.Leader) {
+		summary = strings.TrimPrefix(fmt.Sprintf("%s; %d elections", summary, result.Elections), "; ")
+	}
+	return summary
+}

@@ -1,0 +1,61 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/observe"
+)
+
+// leastStarvation is the shortest wait for a processor that counts as starvation. It is longer than the Go runtime's own pauses.
+const leastStarvation = 50 * time.Millisecond
+
+// measureScrapes counts a slow answer with metrics as a wait for a processor, unless the run itself has paused processes.
+func (r *run) measureScrapes(samples map[string][]observe.Sample) {
+	if slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.Kind == check.FaultPause }) {
+		return
+	}
+	for _, process := range samples {
+		for _, sample := range process {
+			if sample.Err == "" {
+				r.waited = max(r.waited, sample.ScrapeDuration)
+			}
+		}
+	}
+}
+
+// starved reports whether a process waited for a processor for half of an election timeout or longer.
+func (r *run) starved() bool {
+	return r.waited >= max(leastStarvation, r.system.ElectionTimeout(r.plan.Cluster.Flags)/2)
+}
+
+// excuse changes failures that the machine may have caused to unknown.
+func (r *run) excuse(findings []check.Finding) {
+	portTaken := slices.IndexFunc(r.course.Exits, func(e cluster.Exit) bool { return e.PortTaken })
+	for i := range findings {
+		f := &findings[i]
+		if x := r.plan.ExpectFail; f.Verdict != check.Fail || x != nil && x.Saying != "" && expected(x, *f) {
+			continue // with `saying`, the scenario causes this failure on purpose, however fast the machine is
+		}
+		switch short := r.course.Machine.DiskShort; {
+		case short != "":
+			f.Summary += fmt.Sprintf("; but the disk of this run had only %s free, which can cause that: free space, or choose another --out", short)
+		case portTaken >= 0 && (r.timed[f.Check] || f.Check == plan.FindExit && f.Node == r.course.Exits[portTaken].Node):
+			f.Summary += fmt.Sprintf("; but another program had taken a port of %s", r.course.Exits[portTaken].Node)
+		case r.timed[f.Check] && r.starved():
+			f.Summary = r.excused(f.Summary)
+		default:
+			continue
+		}
+		f.Verdict = check.Unknown
+	}
+}
+
+// excused returns the summary with a note that the machine was too busy for a verdict.
+func (r *run) excused(summary string) string {
+	return fmt.Sprintf("%s; but a process waited %v for a processor: this machine is too busy to judge that", summary, r.waited.Round(time.Millisecond))
+}

@@ -1,0 +1,114 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/chaos/witness"
+	"whitewater/pkg/harness/check"
+)
+
+// concludePlantedBug sets the verdict of a run with a planted bug. The run passes if one of the named checks failed in time, whatever else
+// was found. If the run could not show the bug, the verdict is unknown.
+func (r *run) concludePlantedBug(result *runfolder.Result) {
+	x := r.plan.ExpectFail
+	result.Caught = r.firstCatch(result.Findings)
+	missed := obstacle(result.Findings, x.Checks)
+	switch {
+	case result.Caught == nil && missed != nil:
+		result.Verdict = check.Unknown
+		result.Summary = fmt.Sprintf("the run could not show the planted bug: %s: %s", missed.Check, missed.Summary)
+	case result.Caught == nil:
+		result.Verdict = check.Fail
+		result.Summary = fmt.Sprintf("not caught: none of %s failed", strings.Join(x.Checks, ", "))
+		if x.Saying != "" {
+			result.Summary += fmt.Sprintf(" saying %q", x.Saying)
+		}
+		if r.starved() { // an election at the wrong moment can keep the bug from showing
+			result.Verdict, result.Summary = check.Unknown, r.excused(result.Summary)
+		}
+	case x.Within != 0 && result.Caught.After > time.Duration(x.Within).Seconds():
+		result.Verdict = check.Fail
+		result.Summary = fmt.Sprintf("caught by %s only after %.1fs, but the limit is %v", result.Caught.By, result.Caught.After, time.Duration(x.Within))
+	default:
+		result.Verdict = check.Pass
+		result.Summary = fmt.Sprintf("caught by %s after %.1fs", result.Caught.By, result.Caught.After)
+		if x.Witness != "" {
+			r.concludeWitness(result)
+		}
+	}
+}
+
+// expected reports whether f is a failure that the scenario expects.
+func expected(x *plan.ExpectFail, f check.Finding) bool {
+	return f.Verdict == check.Fail && slices.Contains(x.Checks, f.Check) && strings.Contains(f.Summary, x.Saying)
+}
+
+// firstCatch returns the earliest failure of a named check; nil if none failed.
+func (r *run) firstCatch(findings []check.Finding) *runfolder.Caught {
+	var first *runfolder.Caught
+	for _, f := range findings {
+		if !expected(r.plan.ExpectFail, f) {
+			continue
+		}
+		when := f.When
+		if when == 0 {
+			when = r.course.End
+		}
+		if after := max(0, time.Duration(when-r.course.Start).Seconds()); first == nil || after < first.After {
+			first = &runfolder.Caught{By: f.Check, After: after}
+		}
+	}
+	return first
+}
+
+// obstacle returns the finding that explains why a run could not show its planted bug: the cluster did not start, a step failed, the load
+// or a fault was too weak, the named checks had nothing to judge, or a node noticed its bug itself and ended before it could do harm. It
+// returns nil if there is no such finding.
+func obstacle(findings []check.Finding, named []string) *check.Finding {
+	for i, f := range findings {
+		switch {
+		case f.Verdict == check.Fail && (f.Check == plan.FindStart || f.Check == plan.FindTimeline || f.Check == plan.FindExit),
+			f.Verdict == check.Unknown && (f.Check == plan.FindExit || slices.Contains(named, f.Check) || slices.Contains(conditions(), f.Check)):
+			return &findings[i]
+		}
+	}
+	return nil
+}
+
+// conditions returns the checks that must pass so that the other checks have something to judge.
+func conditions() []string {
+	return []string{plan.FindStart, plan.FindTimeline, "load", "trigger", "event-log", "node-log", "proxy", "proxy-exit"}
+}
+
+// concludeWitness adjusts the verdict after a check has caught the planted bug. The run passes only if the proxy's witness caught it too.
+func (r *run) concludeWitness(result *runfolder.Result) {
+	switch rule := r.plan.ExpectFail.Witness; {
+	case r.witness == nil:
+		result.Verdict = check.Unknown
+		result.Summary += "; but there is no report of the proxy's witness"
+	case r.witness.Violations[rule] > 0:
+		result.Summary += fmt.Sprintf("; the witness saw it break %s", rule)
+	case rule == witness.RuleHeartbeats && !judgedHeartbeats(r.witness):
+		result.Verdict = check.Unknown
+		result.Summary += "; but the proxy got too little processor time to judge heartbeats"
+	default:
+		result.Verdict = check.Fail
+		result.Summary += fmt.Sprintf("; but the witness saw no violation of %s", rule)
+	}
+}
+
+// judgedHeartbeats reports whether the witness judged more than 20 heartbeats (two seconds) on some link. Fewer cannot show that the rate
+// is too high.
+func judgedHeartbeats(w *witness.Report) bool {
+	for _, l := range w.Links {
+		if l.Judged > 2*10 {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,152 @@
+package plan
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"whitewater/internal/stage"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// Missing returns what the scenario needs and the system does not have. nil: the scenario can run.
+func (s *Plan) Missing(sys *system.System) []string {
+	var missing []string
+	fitted := s.Fit(sys)
+	needs := fitted.needs(s.Cluster.Nodes)
+	if optional := s.optional(); !sys.Has(optional...) {
+		if _, err := fitted.Checked(); err != nil { // a step that is left out names something that another one uses
+			needs = append(needs, optional...)
+		}
+	}
+	for _, need := range needs {
+		if !sys.Has(need) && !slices.Contains(missing, need.Describe()) {
+			missing = append(missing, need.Describe())
+		}
+	}
+	return missing
+}
+
+// optional returns the abilities that steps name under `if`.
+func (s *Plan) optional() (all []system.Ability) {
+	Walk(s.Timeline, func(st *Step) {
+		for _, a := range st.If {
+			all = append(all, system.Ability(a))
+		}
+	})
+	return all
+}
+
+// needs returns the abilities that the plan needs. "nodes" is the number of nodes that the scenario itself asks for.
+func (s *Plan) needs(nodes int) []system.Ability {
+	var all []system.Ability
+	for _, c := range []struct {
+		given bool
+		need  system.Ability
+	}{
+		{len(s.Cluster.Flags) > 0 || s.Cluster.Mutant != "", system.Flags},
+		{nodes > 1, system.Peers},
+		{s.CheckQuorum, system.CheckQuorum},
+		{s.Cluster.Snapshots > 0, system.Snapshots},
+		{s.Cluster.Spares > 0, system.EventLog},
+		{s.Expect.Elections != nil, system.Leader},
+	} {
+		if c.given {
+			all = append(all, c.need)
+		}
+	}
+	Walk(s.Timeline, func(st *Step) {
+		if st.Action != nil {
+			all = append(all, st.Action.Needs()...)
+		}
+		for _, effect := range slices.Sorted(maps.Keys(st.Effect)) {
+			all = append(all, map[string][]system.Ability{
+				stage.EffectLeaders: {system.Leader}, stage.EffectTerms: {system.Term}, stage.EffectLost: {system.Leader, system.Term},
+			}[effect]...)
+		}
+	})
+	return all
+}
+
+// Fit returns the plan as it runs with a system: with its number of nodes, without the steps whose `if` it does not meet, and, if the
+// scenario is general, with times that suit it. Fitting the result again changes nothing.
+func (s Plan) Fit(sys *system.System) *Plan {
+	s.Cluster.Nodes, s.Cluster.Mutant = cmp.Or(s.Cluster.Nodes, sys.Nodes), CurrentName(s.Cluster.Mutant)
+	f := &fitting{sys: sys, suits: time.Duration(s.Failover)}
+	s.Timeline, s.Expect.Recovery = f.steps(s.Timeline), f.limit(s.Expect.Recovery)
+	if s.Failover != 0 {
+		s.Failover = max(s.Failover, yamlfile.Duration(sys.Failover.Or(system.UsualFailover)))
+		if b := s.Expect.Elections; b != nil && !sys.Has(system.StableLeader) {
+			s.Expect.Elections = &Bounds{Min: b.Min}
+		}
+	}
+	return &s
+}
+
+// fitting adapts steps to a system.
+type fitting struct {
+	sys     *system.System
+	suits   time.Duration // the failover time for which the steps were written; 0: their times are absolute
+	dropped bool          // a step has been left out
+}
+
+func (f *fitting) stretch(d time.Duration) time.Duration {
+	if f.suits == 0 {
+		return d
+	}
+	return f.sys.Stretch(d, f.suits).Round(time.Millisecond)
+}
+
+// limit adapts a time limit. A general scenario never demands a faster recovery than the system promises.
+func (f *fitting) limit(d yamlfile.Duration) yamlfile.Duration {
+	if d == 0 || f.suits == 0 {
+		return d
+	}
+	return max(yamlfile.Duration(f.stretch(time.Duration(d))), f.sys.Recovery)
+}
+
+func (f *fitting) steps(steps []Step) (fitted []Step) {
+	for _, st := range steps {
+		if f.dropped { // positions no longer give the names that other steps may use
+			st.ID, st.numbered = st.Seed(), ""
+		}
+		if slices.ContainsFunc(st.If, func(a string) bool { return !f.sys.Has(system.Ability(a)) }) {
+			f.dropped = true
+			continue
+		}
+		st.At, st.After, st.Within = yamlfile.Duration(f.stretch(time.Duration(st.At))), yamlfile.Duration(f.stretch(time.Duration(st.After))), f.limit(st.Within)
+		if a, ok := st.Action.(stage.Stretchable); ok {
+			st.Action = a.Stretched(f.stretch)
+		}
+		if r := st.Repeat; r != nil {
+			st.Repeat = &Repeat{Times: r.Times, For: r.For, Steps: f.steps(r.Steps)}
+		}
+		fitted = append(fitted, st)
+	}
+	return fitted
+}
+
+// Demands reports whether a time limit of the plan is a promise: the system's own, or one that the scenario sets in absolute terms. Only
+// missing such a limit is a failure. "limit" is the value in the plan; 0 if it sets none.
+func (s *Plan) Demands(sys *system.System, limit yamlfile.Duration) bool {
+	return sys.PromisesTime() || limit != 0 && s.Failover == 0
+}
+
+// Prepare sets the options that the plan's actions need of their cluster.
+func (s *Plan) Prepare(o *cluster.Options) {
+	Walk(s.Timeline, func(st *Step) {
+		if a, ok := st.Action.(stage.Preparing); ok {
+			a.Prepare(o)
+		}
+	})
+}
+
+// MovesClocks reports whether a step moves the clock of a node.
+func (s *Plan) MovesClocks() bool {
+	var o cluster.Options
+	s.Prepare(&o)
+	return o.Clocks
+}

@@ -1,0 +1,84 @@
+package plan
+
+import (
+	"strings"
+
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// Plan is one scenario: a cluster, its load, what is done to it, and what must hold.
+type Plan struct {
+	Name        string      `yaml:"name"` // lower-case words joined by dashes
+	Description string      `yaml:"description"`
+	Part        string      `yaml:"part"`  // for a test from the course's lab: its part, 2A to 2D
+	Notes       []int       `yaml:"notes"` // numbers of the related notes in scenarios/lab/notes.md
+	Cluster     ClusterSpec `yaml:"cluster"`
+	CheckQuorum bool        `yaml:"check_quorum"` // a leader must step down while it cannot reach a majority
+	// CheckHeartbeats makes more than ten heartbeats a second a failure. A system that writes Raft's events is always held to that.
+	CheckHeartbeats bool `yaml:"check_heartbeats"`
+	// Failover makes the scenario general: its times suit a system with this failover time, and are stretched for a slower one. A general
+	// scenario holds a system only to what the system's file promises. With 0, the times are the scenario's own demands.
+	Failover   yamlfile.Duration `yaml:"failover"`
+	Load       LoadSpec          `yaml:"load"`
+	Timeline   []Step            `yaml:"timeline"`
+	Expect     Expect            `yaml:"expect"`
+	ExpectFail *ExpectFail       `yaml:"expect_fail"` // set: one of these checks must fail
+
+	source []byte
+}
+
+// Source returns the text of the file; nil for a plan that was built in code.
+func (s *Plan) Source() []byte { return s.source }
+
+// Summary returns the first sentence of the description, without its full stop. If Part is set and that sentence is only the name of the
+// lab's test, Summary adds the second sentence.
+func (s *Plan) Summary() string {
+	what, rest, _ := strings.Cut(strings.Join(strings.Fields(s.Description), " "), ". ")
+	if s.Part != "" && !strings.Contains(what, " ") {
+		sentence, _, _ := strings.Cut(rest, ". ")
+		what += ": " + sentence
+	}
+	return strings.TrimSuffix(what, ".")
+}
+
+// ClusterSpec is the cluster to start.
+type ClusterSpec struct {
+	Nodes  int               `yaml:"nodes"`  // the first members: n1, n2, …; 0: as many as the system file says
+	Spares int               `yaml:"spares"` // further nodes, which do not run until a `start` step
+	Flags  map[string]string `yaml:"flags"`  // flags of raftnode, without leading dashes
+	// Snapshots is the number of entries between two snapshots of a node; 0: its default.
+	Snapshots int    `yaml:"snapshots"`
+	Mutant    string `yaml:"mutant"` // the planted bug that the nodes run with
+}
+
+// LoadSpec is the load. Zero values are the defaults of package load.
+type LoadSpec struct {
+	Off            bool              `yaml:"off"` // clients do nothing
+	Clients        int               `yaml:"clients"`
+	Keys           int               `yaml:"keys"`            // keys of each type (register, append-only) in use at a time
+	Rate           float64           `yaml:"rate"`            // operations per second of all clients together; 0: no limit
+	Mix            map[string]int    `yaml:"mix"`             // weight by kind of operation
+	RequestTimeout yamlfile.Duration `yaml:"request_timeout"` // time limit of one attempt
+	Deadline       yamlfile.Duration `yaml:"deadline"`        // an operation is not retried after this time
+}
+
+// Expect is what must hold besides the built-in checks.
+type Expect struct {
+	OK        map[string]int    `yaml:"ok"`        // minimum number of acknowledged operations by kind; with fewer the run is unknown
+	Elections *Bounds           `yaml:"elections"` // leaders elected after the first one
+	Recovery  yamlfile.Duration `yaml:"recovery"`  // time for every node to catch up after the timeline; default 10s
+}
+
+// Bounds are inclusive.
+type Bounds struct {
+	Min int  `yaml:"min"` // with fewer the run is unknown
+	Max *int `yaml:"max"` // with more it fails
+}
+
+// ExpectFail inverts the verdict: the run passes if one of the checks fails.
+type ExpectFail struct {
+	Checks  []string          `yaml:"checks"`
+	Saying  string            `yaml:"saying"`  // text that the summary of the failure must contain; "": any failure counts
+	Witness string            `yaml:"witness"` // a rule of the proxy's witness that must be violated, too
+	Within  yamlfile.Duration `yaml:"within"`  // time limit from the start of the load to the failure; 0: any time
+}

@@ -1,0 +1,192 @@
+package plan
+
+import (
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"time"
+
+	"whitewater/internal/selector"
+	"whitewater/internal/stage"
+	"whitewater/internal/step"
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// Step is one entry of the timeline: an action or a repetition, and when it begins.
+type Step struct {
+	Name   string             `yaml:"name"`   // default: the action and the step's position, such as kill-3
+	ID     string             `yaml:"id"`     // seeds its random choices; default: the name that the file gives, or else the action's text
+	As     string             `yaml:"as"`     // a name for the nodes that the action picks, for use in later steps
+	At     yamlfile.Duration  `yaml:"at"`     // earliest start, measured from the start of the timeline or of the repetition's round
+	After  yamlfile.Duration  `yaml:"after"`  // earliest start, measured from the end of the previous step
+	Within yamlfile.Duration  `yaml:"within"` // how long the step may wait without progress; default: see system.System.Patience
+	Effect map[string]float64 `yaml:"effect"` // minimum of each effect, or the run is unknown; default: see stage.Fault.Proof
+	If     yamlfile.Words     `yaml:"if"`     // the step is left out unless the system has these abilities
+
+	Action stage.Action // nil if the step repeats others
+	Repeat *Repeat      `yaml:"repeat"`
+
+	line     int    // in the file, from 1
+	numbered string // the default name
+}
+
+// Repeat runs steps again and again: Times rounds, or as many as begin within For. With both, the first limit ends it.
+type Repeat struct {
+	Times int               `yaml:"times"`
+	For   yamlfile.Duration `yaml:"for"`
+	Steps []Step            `yaml:"steps"`
+}
+
+const (
+	keyRepeat = "repeat"
+	maxRounds = 1_000_000
+)
+
+// MoreKeys implements yamlfile.Extended.
+func (Step) MoreKeys() []string { return stage.Keys(step.All()) }
+
+// Key returns the key of the step's action, such as kill, or "repeat".
+func (st *Step) Key() string {
+	if st.Action == nil {
+		return keyRepeat
+	}
+	return st.Action.Key()
+}
+
+// Line returns where the step begins in its file; 0 if it was built in code.
+func (st *Step) Line() int { return st.line }
+
+// MarshalYAML implements yaml.Marshaler.
+func (st Step) MarshalYAML() (any, error) {
+	if st.Name == st.numbered {
+		st.Name = ""
+	}
+	if st.Action == nil {
+		return yamlfile.Mapping(yamlfile.Fields(st)...)
+	}
+	return yamlfile.Mapping(append([]any{st.Key(), st.Action}, yamlfile.Fields(st)...)...)
+}
+
+// Seed returns the text that seeds the step's random choices.
+func (st *Step) Seed() string {
+	switch {
+	case st.ID != "":
+		return st.ID
+	case st.Name != st.numbered || st.Action == nil:
+		return st.Name
+	}
+	text, _ := yamlfile.Write(map[string]any{st.Key(): st.Action, "as": st.As}) // Marshal reports an action that cannot be written
+	return fmt.Sprintf("%s-%08x", st.Key(), crc32.ChecksumIEEE(text))
+}
+
+// Walk calls visit with each of the steps, and with those that they repeat.
+func Walk(steps []Step, visit func(*Step)) {
+	for i := range steps {
+		visit(&steps[i])
+		if r := steps[i].Repeat; r != nil {
+			Walk(r.Steps, visit)
+		}
+	}
+}
+
+var stepName = regexp.MustCompile(`^[A-Za-z0-9]+([_-][A-Za-z0-9]+)*$`)
+
+// timeline checks the steps of a file in order.
+type timeline struct {
+	steps int            // checked so far
+	seeds map[string]int // how many steps have each seed
+}
+
+func (t *timeline) validate(v stage.Value, steps []Step) {
+	latest := yamlfile.Duration(0)
+	for i := range steps {
+		st, at := &steps[i], v.At(i)
+		t.steps++
+		st.line, at.Step = at.Line(), stage.Step{As: st.As, Within: time.Duration(st.Within)}
+		if !st.readAction(at) {
+			continue
+		}
+		t.name(at, st)
+		if st.At != 0 && st.At < latest {
+			at.At("at").Wrong("an earlier step has a later time than %v: steps run in the order of the file", time.Duration(st.At))
+		}
+		latest = max(latest, st.At)
+		for _, ability := range st.If {
+			yamlfile.OneOf(at.At("if").Value, "ability", system.Ability(ability), system.Abilities())
+		}
+		st.validateEffect(at.At("effect"))
+		if st.As != "" {
+			st.validateAs(at.At("as"))
+		}
+		if st.Repeat != nil {
+			t.validate(at.At(keyRepeat, "steps"), st.Repeat.Steps)
+		}
+	}
+}
+
+// readAction reads the step's action from the file and checks it. It returns false if the step has none, or several.
+func (st *Step) readAction(v stage.Value) bool {
+	if r := st.Repeat; r != nil {
+		at := v.At(keyRepeat)
+		at.At("times").Between(r.Times, 0, maxRounds)
+		if r.Times == 0 && r.For == 0 || len(r.Steps) == 0 {
+			at.Wrong("needs steps, and times or for, as in {times: 10, steps: […]}")
+		}
+		for _, key := range st.MoreKeys() {
+			if v.At(key).Given() {
+				v.Wrong("2 actions (repeat, %s): give each an entry of its own", key)
+			}
+		}
+		return true
+	}
+	action, ok := stage.ReadOne(v, step.All())
+	if ok {
+		st.Action = action
+		action.Validate(v.At(action.Key()))
+	}
+	return ok
+}
+
+// name gives the step its default name, and an id if an earlier step would make the same random choices.
+func (t *timeline) name(v stage.Value, st *Step) {
+	if st.Name == "" {
+		st.numbered = fmt.Sprintf("%s-%d", st.Key(), t.steps)
+		st.Name = st.numbered
+	}
+	if !stepName.MatchString(st.Name) {
+		v.At("name").Wrong("%q: use letters and digits, joined by dashes", st.Name)
+	}
+	if _, taken := v.File.Steps[st.Name]; taken {
+		v.At("name").Wrong("an earlier step has the name %q, too", st.Name)
+	}
+	v.File.Steps[st.Name] = st.Action
+	if _, waits := st.Action.(*step.Await); waits || st.ID != "" {
+		return
+	}
+	seed := st.Seed()
+	if t.seeds[seed]++; t.seeds[seed] > 1 {
+		st.ID = fmt.Sprintf("%s-%d", seed, t.seeds[seed])
+	}
+}
+
+func (st *Step) validateEffect(v stage.Value) {
+	f, ok := st.Action.(stage.Fault)
+	if !ok && len(st.Effect) > 0 {
+		v.Wrong("%s does not support the key effect: remove it", st.Key())
+		return
+	}
+	for name := range st.Effect {
+		yamlfile.OneOf(v.At(name).Value, "effect of "+st.Key(), name, append([]string{stage.EffectLeaders, stage.EffectTerms, stage.EffectLost}, f.Proof()...))
+	}
+}
+
+func (st *Step) validateAs(v stage.Value) {
+	if b, ok := st.Action.(stage.Binding); !ok || !b.Binds() {
+		v.Wrong("%s selects no nodes: remove the key `as`", st.Key())
+	}
+	if !selector.IsBound(st.As) {
+		v.Wrong("%q: use letters and digits with a capital first, such as L1", st.As)
+	}
+	v.File.Bound = append(v.File.Bound, st.As)
+}

@@ -1,0 +1,181 @@
+package runfolder
+
+import (
+	"errors"
+	"io"
+	"sync"
+	"time"
+
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/record"
+)
+
+// Entry is one line of the journal. It has exactly one of its fields. Times are CLOCK_MONOTONIC nanoseconds.
+type Entry struct {
+	Fault    *NumberedFault `json:"fault,omitempty"` // replaces an earlier entry with the same number
+	Problem  *Problem       `json:"problem,omitempty"`
+	Transfer *Transfer      `json:"transfer,omitempty"`
+	Clock    *ClockMove     `json:"clock,omitempty"`
+	State    *State         `json:"state,omitempty"` // replaces every earlier one
+}
+
+// NumberedFault is a fault and its position among the faults of the run, from 0.
+type NumberedFault struct {
+	Number int `json:"number"`
+	check.Fault
+}
+
+// Problem is something that did not go as planned. The judge decides whose fault it is.
+type Problem struct {
+	Where string `json:"where"` // the phase or the part of the run, such as start, timeline or recovery
+	Kind  Kind   `json:"kind"`
+	Text  string `json:"text"`
+	When  int64  `json:"when"`
+}
+
+// Kind says what a Problem shows.
+type Kind string
+
+// The kinds of problems.
+const (
+	Violation  Kind = "violation"  // the system did what a sound one never does
+	Overdue    Kind = "overdue"    // the system missed a time limit that it or the scenario promises
+	Obstacle   Kind = "obstacle"   // the run could not go on as planned, which proves nothing about the system
+	Unobserved Kind = "unobserved" // a part of the run could not be seen; the rest can still be judged
+)
+
+// Transfer is a transfer of leadership that a step asked for.
+type Transfer struct {
+	Step     string        `json:"step"`
+	From     string        `json:"from"`
+	To       string        `json:"to"`
+	Term     uint64        `json:"term"` // of the old leader
+	Asked    int64         `json:"asked"`
+	Answered int64         `json:"answered"`
+	Outage   time.Duration `json:"outage,omitempty"`   // longest allowed time without an acknowledged write; 0: any
+	GivenUp  bool          `json:"given_up,omitempty"` // the transfer was expected to fail
+}
+
+// ClockMove is a change of a node's wall clock.
+type ClockMove struct {
+	Node string        `json:"node"`
+	Mono int64         `json:"mono"` // when; CLOCK_MONOTONIC nanoseconds
+	By   time.Duration `json:"by"`
+}
+
+// Leader is a node that was elected.
+type Leader struct {
+	Node string `json:"node"`
+	Term uint64 `json:"term"`
+	Mono int64  `json:"mono"` // when; CLOCK_MONOTONIC nanoseconds
+}
+
+// State is what the runner knows about the run as a whole.
+type State struct {
+	Nodes   []Node         `json:"nodes,omitempty"` // those that have been started
+	Kinds   []load.Kind    `json:"kinds,omitempty"` // the operations that the system has
+	Clients int            `json:"clients,omitempty"`
+	Start   int64          `json:"start,omitempty"`  // when the load began
+	End     int64          `json:"end,omitempty"`    // when it ended; 0: not yet
+	Served  bool           `json:"served,omitempty"` // an operation has succeeded, or the scenario has no clients
+	Leaders []Leader       `json:"leaders,omitempty"`
+	Exits   []cluster.Exit `json:"exits,omitempty"` // those that no step caused
+
+	Machine     Machine `json:"machine"`
+	ProxyExited bool    `json:"proxy_exited,omitempty"`
+
+	Ending Ending `json:"ending,omitempty"`
+	At     int64  `json:"at"` // when this state was recorded
+}
+
+// Node is a node and its files, relative to the run folder.
+type Node struct {
+	ID       string `json:"id"`
+	Events   string `json:"events,omitempty"`   // its events, or only what it applied
+	Messages string `json:"messages,omitempty"` // its calls to other nodes
+}
+
+// Machine is how well the machine served the run.
+type Machine struct {
+	Waited    time.Duration `json:"waited,omitempty"`     // most time that the harness waited for a processor within one election timeout
+	DiskShort string        `json:"disk_short,omitempty"` // how little space the run's disk had left; "": enough
+}
+
+// Ending says how a run ended. It is "" while the run goes on, and after the harness was killed.
+type Ending string
+
+// The endings of a run.
+const (
+	Completed   Ending = "completed"   // all phases ran, as far as the system allowed
+	Decided     Ending = "decided"     // the run was ended early, because its verdict was certain
+	Interrupted Ending = "interrupted" // the user ended it
+)
+
+// Journal records the course of a run. Several goroutines may use it. A nil Journal discards everything.
+type Journal struct {
+	lines *record.Writer
+	mu    sync.Mutex // guards err
+	err   error
+}
+
+// NewJournal returns a journal that writes to w.
+func NewJournal(w io.Writer) *Journal { return &Journal{lines: record.NewWriter(w)} }
+
+// Add appends an entry. Err reports if that failed.
+func (j *Journal) Add(e Entry) {
+	if j == nil {
+		return
+	}
+	err := j.lines.Write(e)
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if j.err == nil {
+		j.err = err
+	}
+}
+
+// Err returns the first error of Add.
+func (j *Journal) Err() error {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	return j.err
+}
+
+// Course is everything in a journal.
+type Course struct {
+	State
+	Faults    []check.Fault // oldest first
+	Problems  []Problem
+	Transfers []Transfer
+	Clocks    []ClockMove
+}
+
+// Course reads the journal.
+func (f *Folder) Course() (Course, error) {
+	if f.Manifest.Format == 0 {
+		return f.inferCourse()
+	}
+	var c Course
+	var gap error
+	err := Each(f, JournalFile, func(e Entry) {
+		switch {
+		case e.Fault != nil && e.Fault.Number == len(c.Faults):
+			c.Faults = append(c.Faults, e.Fault.Fault)
+		case e.Fault != nil && e.Fault.Number >= 0 && e.Fault.Number < len(c.Faults):
+			c.Faults[e.Fault.Number] = e.Fault.Fault
+		case e.Fault != nil:
+			gap = errors.New(f.Path(JournalFile) + " is damaged: it lacks a fault")
+		case e.Problem != nil:
+			c.Problems = append(c.Problems, *e.Problem)
+		case e.Transfer != nil:
+			c.Transfers = append(c.Transfers, *e.Transfer)
+		case e.Clock != nil:
+			c.Clocks = append(c.Clocks, *e.Clock)
+		case e.State != nil:
+			c.State = *e.State
+		}
+	})
+	return c, errors.Join(err, gap)
+}

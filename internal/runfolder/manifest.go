@@ -1,0 +1,27 @@
+package runfolder
+
+import "time"
+
+// Format is the version of the folders that this harness writes. It rises when an older harness would misread a folder.
+const Format = 1
+
+// Manifest says what a run was, apart from its system and its plan.
+type Manifest struct {
+	Format   int       `json:"format"` // 0: the folder has no manifest, and these values were inferred
+	Scenario string    `json:"scenario"`
+	Seed     uint64    `json:"seed"`
+	Again    string    `json:"again,omitempty"` // the command that repeats the run
+	Try      int       `json:"try,omitempty"`   // counts from 1; all earlier tries had the verdict unknown
+	Started  time.Time `json:"started"`
+	Clock    int64     `json:"clock"` // CLOCK_MONOTONIC at Started
+	Programs []Program `json:"programs,omitempty"`
+}
+
+// Program is a program that took part in a run.
+type Program struct {
+	Role     string    `json:"role"` // harness, proxy, node or client
+	Path     string    `json:"path"`
+	Version  string    `json:"version,omitempty"` // "": the program does not tell
+	Bytes    int64     `json:"bytes"`
+	Modified time.Time `json:"modified"`
+}

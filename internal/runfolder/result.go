@@ -1,0 +1,78 @@
+package runfolder
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"time"
+
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/record"
+)
+
+// Result is the result of a run. Start and End are the times when the load began and ended. They, and the times in findings and faults,
+// are CLOCK_MONOTONIC nanoseconds.
+type Result struct {
+	Scenario    string          `json:"scenario"`
+	Notes       []string        `json:"notes,omitempty"` // the lab's notes that the scenario concerns; set by the caller
+	File        string          `json:"file,omitempty"`  // set by the caller for a scenario outside the catalogue
+	Settings    string          `json:"-"`               // the flags that changed the scenario, as typed; set by the caller
+	Story       string          `json:"-"`               // the run in one sentence; set by the caller
+	Report      string          `json:"-"`               // path of report.html; set by the caller; "": there is none
+	Verdict     check.Verdict   `json:"verdict"`
+	Summary     string          `json:"summary"` // one line
+	Seed        uint64          `json:"seed"`
+	Again       string          `json:"again"`         // the command that runs the scenario again with this seed
+	Try         int             `json:"try,omitempty"` // counts from 1; all earlier tries had the verdict unknown
+	Folder      string          `json:"folder"`
+	Started     time.Time       `json:"started"`
+	Seconds     float64         `json:"seconds"`
+	Interrupted bool            `json:"interrupted,omitempty"`
+	Caught      *Caught         `json:"caught,omitempty"` // with expect_fail
+	Load        map[string]int  `json:"load"`             // acknowledged operations by kind
+	Elections   int             `json:"elections"`
+	Still       float64         `json:"still"`             // longest wait for a processor, summed over one election timeout, in seconds
+	Starved     bool            `json:"starved,omitempty"` // the wait in Still was too long to judge timing
+	Findings    []check.Finding `json:"findings"`
+	Messages    []string        `json:"messages,omitempty"` // the last messages between nodes before the first failure
+	Faults      []check.Fault   `json:"faults"`
+	Leaders     []Leader        `json:"leaders,omitempty"` // every election, oldest first
+	Clocks      []ClockMove     `json:"clocks,omitempty"`  // oldest first
+	Clock       int64           `json:"clock"`             // CLOCK_MONOTONIC at Started
+	Start       int64           `json:"start"`
+	End         int64           `json:"end"`
+}
+
+// Name returns the arguments for "harness run": the scenario's name in the catalogue, or its file, and the settings.
+func (r Result) Name() string {
+	return cmp.Or(r.File, r.Scenario) + r.Settings
+}
+
+// Caught says how a planted bug was found.
+type Caught struct {
+	By    string  `json:"by"`    // name of the check that failed first
+	After float64 `json:"after"` // seconds since the load began; the whole run if the finding has no time
+}
+
+// Result reads the verdict that was last written.
+func (f *Folder) Result() (r Result, err error) {
+	err = f.ReadJSON(ResultFile, &r)
+	return r, err
+}
+
+// WriteResult replaces the verdict, and the list of faults that is kept beside it for other tools.
+func (f *Folder) WriteResult(r Result) error {
+	if err := f.WriteJSON(ResultFile, r); err != nil {
+		return err
+	}
+	file, err := os.Create(f.Path(FaultsFile))
+	if err != nil {
+		return err
+	}
+	lines := record.NewWriter(file)
+	var errs []error
+	for _, fault := range r.Faults {
+		errs = append(errs, lines.Write(fault))
+	}
+	return errors.Join(append(errs, file.Close())...)
+}

@@ -1,0 +1,82 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
+	"whitewater/pkg/harness/driver"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/record"
+)
+
+// clientStart is how long the first operation may take at least: clients can be programs that a busy machine has to start first.
+const clientStart = 30 * time.Second
+
+// startLoad starts the clients and the scraper.
+func (r *run) startLoad(ctx context.Context) (err error) {
+	s, l := &r.stage, r.plan.Load
+	if s.Driver, err = driver.New(ctx, r.o.System.Client, s.Log); err != nil {
+		return err
+	}
+	r.scraper, err = observe.NewScraper(observe.ScraperOptions{Targets: r.scraped, Timeout: scrapeTime, Record: r.record.samples, Logger: s.Log})
+	if err != nil {
+		return err
+	}
+	o := load.Options{
+		Driver: s.Driver, Clients: cmp.Or(l.Clients, defaultClients), Keys: l.Keys, Mix: map[load.Kind]int{}, Rate: l.Rate, Paused: l.Off, Seed: r.o.Seed,
+		RequestTimeout: time.Duration(l.RequestTimeout), Deadline: time.Duration(l.Deadline),
+		Record: r.record.history, Logger: s.Log, OnDone: r.watch.done,
+	}
+	for kind, weight := range l.Mix {
+		o.Mix[load.Kind(kind)] = weight
+	}
+	r.record.update(s.Cluster, func(state *runfolder.State) {
+		state.Kinds, state.Clients, state.Start = s.Driver.Kinds(), o.Clients, record.Monotonic()
+	})
+	if s.Load, err = load.Start(ctx, o, r.endpoints); err != nil {
+		return err
+	}
+	s.SetMark()
+	return nil
+}
+
+const defaultClients = 8
+
+// awaitService waits until the system has executed an operation. A system that never does so cannot be judged. If the clients were never
+// ready, that is not the system's fault.
+func (r *run) awaitService(ctx context.Context, within time.Duration) error {
+	if !r.plan.Load.Off {
+		ctx, cancel := context.WithTimeout(ctx, within)
+		defer cancel()
+		if err := r.stage.Load.AwaitOK(ctx, 1); err != nil {
+			what, history := "the first operation to succeed", r.stage.Load.History()
+			if problem := load.FirstProblem(history, ""); problem != "" {
+				what += "; " + problem
+			}
+			return stage.TimedOut(err, what, within, stage.MustHappen && !load.OnlyLocal(history))
+		}
+	}
+	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.Served = true })
+	return nil
+}
+
+// endpoints returns the nodes that clients can use: every one that has been started, even if it is down now.
+func (r *run) endpoints() []load.Node {
+	var nodes []load.Node
+	for _, e := range r.stage.Cluster.Endpoints() {
+		if e.Started {
+			nodes = append(nodes, load.Node{ID: e.ID, URL: e.URL})
+		}
+	}
+	return nodes
+}
+
+// endLoad ends the clients. Operations that are still running get an unknown outcome.
+func (r *run) endLoad() {
+	r.stage.Load.Stop()
+	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.End = cmp.Or(s.End, record.Monotonic()) })
+}

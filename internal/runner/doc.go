@@ -1,0 +1,12 @@
+// Package runner carries out a plan on a real cluster, and records what happens in a run folder. It judges nothing: package judge makes
+// the verdict from the folder.
+//
+// A run has four phases:
+//
+//	start      start the processes, wait for the first leader and the first operation
+//	timeline   carry out the steps in order, under load
+//	recover    end all faults, wait until every node has caught up, end the load
+//	final      make the final reads, collect what the nodes show, stop them
+//
+// All processes have ended when [Run] returns.
+package runner

@@ -1,0 +1,46 @@
+package runner
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
+)
+
+const (
+	// longWait is how long a step or a phase must have lasted before Options.Decided is asked.
+	longWait = time.Second
+	// askShare limits the processor time of these questions: after each, the run is left alone for this many times as long.
+	askShare = 10
+)
+
+// askWhileWaiting calls decided as soon as Options.Decided says so, until stop is called.
+func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func()) {
+	if r.o.Decided == nil {
+		return func() {}
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	var done sync.WaitGroup
+	done.Go(func() {
+		for pause := longWait; stage.Sleep(ctx, pause) == nil; {
+			if pause = longWait - r.watch.phaseAge(); pause > 0 {
+				continue
+			}
+			began := time.Now()
+			r.fetchWitness(ctx)
+			r.record.update(r.stage.Cluster, func(*runfolder.State) {})
+			if r.o.Decided(ctx, r.record.folder) {
+				r.stage.Log.Info("the verdict is certain, so the run ends early")
+				decided()
+				return
+			}
+			pause = max(longWait, askShare*time.Since(began))
+		}
+	})
+	return func() {
+		cancel()
+		done.Wait()
+	}
+}

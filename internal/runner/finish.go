@@ -1,0 +1,121 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
+	"whitewater/internal/step"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
+)
+
+// drainTime is the time limit for the operations that are still in flight at the end.
+const drainTime = 3 * time.Second
+
+// recover ends every fault, waits until all nodes have caught up, and ends the load.
+func (r *run) recover(ctx context.Context) error {
+	s, sys := &r.stage, r.o.System
+	if err := s.Heal(ctx, slices.Concat(s.Ledger.EndedBy(stage.ByHeal), s.Ledger.EndedBy(stage.ByResume))...); err != nil {
+		return err
+	}
+	if down := s.Nodes(stage.IsDown); len(down) > 0 { // all at once, because a node may not be ready without the others
+		if err := s.Restart(ctx, down); err != nil {
+			return fmt.Errorf("restart %v: %w", down, err)
+		}
+	}
+	within := r.plan.Expect.Recovery.Or(sys.Patience())
+	if !r.plan.Load.Off {
+		s.Load.Resume() // a cluster that has recovered must serve clients again
+	}
+	if err := r.awaitLeader(ctx, "a leader after all faults ended", within); err != nil {
+		return err
+	}
+	if sys.Has(system.EventLog) {
+		r.drain(ctx) // the logs that are fetched later must be complete
+	}
+	// Otherwise the load still runs during this wait. A new leader that does not append a no-op entry needs a client's write to commit the
+	// entries of earlier terms.
+	if sys.Has(system.Commit) {
+		if err := step.AwaitCaughtUp(ctx, s.Cluster, "every member to catch up after all faults ended", r.members(), within); err != nil {
+			return err
+		}
+	}
+	r.drain(ctx)
+	return nil
+}
+
+// members returns the nodes that belong to the cluster now.
+func (r *run) members() []string {
+	if c := r.stage.Cluster.Snapshot().Configuration(); len(c.Members) > 0 {
+		return c.IDs(observe.Voter, observe.Leaving, observe.Joining, observe.Learner)
+	}
+	return r.stage.Nodes(stage.IsRunning)
+}
+
+// drain waits up to drainTime for the operations in flight, and then ends the load.
+func (r *run) drain(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, drainTime)
+	defer cancel()
+	r.stage.Load.Pause()
+	if err := r.stage.Load.Drain(ctx); err != nil {
+		r.stage.Log.Info("operations are cut short", "err", err)
+	}
+	r.endLoad()
+}
+
+// final makes the final reads, collects the logs and counts of all processes, and stops the nodes.
+func (r *run) final(ctx context.Context, recovered bool) {
+	s := &r.stage
+	r.endLoad()
+	r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
+	if ctx.Err() != nil {
+		return
+	}
+	if r.o.System.Has(system.EventLog) {
+		r.fetchLogs(ctx)
+	}
+	running := s.Nodes(stage.IsRunning)
+	r.scrapeNodes(running)
+	_, err := r.scraper.ScrapeNow(ctx, runfolder.ProxyName)
+	r.note(ctx, "proxy", err, 0)
+	r.fetchWitness(ctx)
+	r.watch.unobserve()
+	if !r.o.System.CleanStop { // after SIGTERM, some systems wait for their peers
+		r.note(ctx, "clean-stop", s.Cluster.Kill(running), 0)
+	} else if err := s.Cluster.Stop(ctx, running); err != nil {
+		r.note(ctx, "clean-stop", stage.TimedOut(err, "the nodes to stop: "+err.Error(), r.o.System.Patience(), stage.MustHappen), 0)
+	}
+}
+
+// finalReads may take as long as reads keep succeeding. A cluster that has recovered must answer them.
+func (r *run) finalReads(ctx context.Context, recovered bool) error {
+	within := max(system.UsualPatience, r.o.System.Patience())
+	ctx, cancel := stage.Patient(ctx, within, r.watch.acknowledged)
+	defer cancel()
+	if err := r.stage.Load.FinalReads(ctx); err != nil {
+		return stage.TimedOut(err, "every key to be read once more: "+err.Error(), within, recovered)
+	}
+	return nil
+}
+
+// fetchLogs stores the durable log of every running node.
+func (r *run) fetchLogs(ctx context.Context) {
+	client := &http.Client{Transport: &http.Transport{}, Timeout: r.o.System.Patience()}
+	defer client.CloseIdleConnections()
+	logs := map[string]check.Log{}
+	for _, n := range r.stage.Nodes(stage.IsRunning) {
+		log, err := fetchLog(ctx, client, r.stage.Endpoint(n).URL)
+		if err != nil {
+			r.note(ctx, "node-log", fmt.Errorf("%s: %w", n, err), 0)
+			continue
+		}
+		logs[n] = log
+	}
+	r.note(ctx, "node-log", r.record.writeJSON(runfolder.LogsFile, logs), 0)
+}

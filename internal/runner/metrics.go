@@ -1,0 +1,59 @@
+package runner
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
+	"whitewater/pkg/chaos/witness"
+	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
+)
+
+// scrapeTime is long, so that scrapes do not time out on a busy machine.
+const scrapeTime = 3 * time.Second
+
+// scraped returns the scraper's targets: the proxy and the running nodes.
+func (r *run) scraped() []observe.Target {
+	all := []observe.Target{{Node: runfolder.ProxyName, URL: r.stage.Cluster.ProxyURL() + "/metrics", Token: r.stage.Net.Token}}
+	for _, e := range r.stage.Cluster.Endpoints() {
+		if stage.IsRunning(e) && e.Metrics != "" {
+			all = append(all, observe.Target{Node: e.ID, URL: e.Metrics})
+		}
+	}
+	return all
+}
+
+// scrapeNodes takes a last sample of nodes that are about to end. If a node does not answer, the sample has an error.
+func (r *run) scrapeNodes(nodes []string) {
+	if r.scraper == nil {
+		return
+	}
+	var wait sync.WaitGroup
+	for _, n := range nodes {
+		wait.Go(func() {
+			if _, err := r.scraper.ScrapeNow(context.Background(), n); err != nil {
+				r.stage.Log.Debug("no last sample", "node", n, "err", err)
+			}
+		})
+	}
+	wait.Wait()
+}
+
+// fetchWitness stores what the proxy's witness has seen so far, for a system whose events can be compared with that.
+func (r *run) fetchWitness(ctx context.Context) {
+	if !r.o.System.Has(system.EventLog) || r.stage.Cluster == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, scrapeTime)
+	defer cancel()
+	report, err := witness.Fetch(ctx, r.stage.Net.Client)
+	if err == nil {
+		err = r.record.writeJSON(runfolder.WitnessFile, report)
+	}
+	if err != nil {
+		r.stage.Log.Warn("no report of the proxy's witness", "err", err)
+	}
+}

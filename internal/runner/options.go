@@ -1,0 +1,72 @@
+package runner
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/chaos"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/system"
+)
+
+// Options of one run. System, Dir and Bin are required.
+type Options struct {
+	System    *system.System
+	Dir       string // folder for everything that the run writes; must be empty or missing
+	Bin       string // folder with chaosproxy, and with programs that are not in PATH
+	Seed      uint64
+	TokenFile string         // file with the token of the proxy's control API; "": none
+	Try       int            // counts from 1; all earlier tries had the verdict unknown
+	StepPause time.Duration  // pause between an await and the next action, for people who watch the run
+	Again     string         // the command that repeats this run; for the result
+	Progress  func(Progress) // called five times a second; may be nil
+
+	// Decided reports whether the verdict is already certain, from what the folder holds so far. The run then ends. It is asked only while
+	// the run waits for something, so that a run which is about to end anyway stays whole. It may be nil.
+	Decided func(context.Context, *runfolder.Folder) bool
+
+	// Watch is called as soon as clients use the cluster. It may be nil.
+	Watch func(Live) (Observer, error)
+
+	ProxyCommand []string // cluster.Options.ProxyCommand
+}
+
+// Progress is the current state of a run.
+type Progress struct {
+	Phase  string        // start, the name of a step, recover, final, judge
+	Line   int           // line of the current step in the scenario's file; 0: before or after the steps
+	OK     int           // operations acknowledged so far
+	Faults []check.Fault // faults that have begun, oldest first, without their effects
+
+	// Deprecated: Use Faults.
+	Fault string
+}
+
+// Active returns the names of the active faults.
+func (p Progress) Active() string {
+	var names []string
+	for _, f := range p.Faults {
+		if f.To == 0 {
+			names = append(names, f.Name)
+		}
+	}
+	return strings.Join(names, " ")
+}
+
+// Live is the cluster of a run, for an observer.
+type Live struct {
+	Cluster *cluster.Cluster
+	Proxy   *chaos.Client
+	Load    *load.Load
+}
+
+// Observer sees what a cluster does during a run. It must not change the cluster.
+type Observer interface {
+	Done(load.Operation) // is called after each operation of a client
+	Progress(Progress)   // is called at each step, and five times a second
+	Close()              // is called before the nodes end
+}

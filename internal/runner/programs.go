@@ -1,0 +1,77 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"debug/buildinfo"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/version"
+	"whitewater/pkg/harness/cluster"
+)
+
+// versionTime is how long a program may take to print its version.
+const versionTime = 10 * time.Second
+
+// programs describes the programs of a run for its manifest. One that cannot be found is left out; starting it reports that.
+func programs(ctx context.Context, p *plan.Plan, o Options) (all []runfolder.Program) {
+	sys := o.System
+	add := func(role, name string, version func(path string) string) {
+		path, err := cluster.LookUp(sys.Here(name), o.Bin)
+		if err != nil {
+			return
+		}
+		if info, err := os.Stat(path); err == nil {
+			all = append(all, runfolder.Program{Role: role, Path: path, Version: version(path), Bytes: info.Size(), Modified: info.ModTime()})
+		}
+	}
+	if self, err := os.Executable(); err == nil {
+		add("harness", self, func(string) string { return version.String() })
+	}
+	add("proxy", append(slices.Clone(o.ProxyCommand), "chaosproxy")[0], builtFrom)
+	node := sys.Command[0]
+	if sys.Mutant != nil && (p.Cluster.Mutant != "" || p.MovesClocks()) {
+		node = sys.Mutant.Program
+	}
+	add("node", node, func(path string) string { return cmp.Or(printedVersion(ctx, path, sys.Version), builtFrom(path)) })
+	if len(sys.Client.Command) > 0 {
+		add("client", sys.Client.Command[0], builtFrom)
+	}
+	return all
+}
+
+// builtFrom returns the module and the commit of a Go program, and "" for other programs.
+func builtFrom(path string) string {
+	info, err := buildinfo.ReadFile(path)
+	if err != nil {
+		return ""
+	}
+	text := info.Main.Path + " " + info.Main.Version
+	for _, s := range info.Settings {
+		if s.Key == "vcs.revision" {
+			text += ", revision " + s.Value
+		}
+	}
+	return strings.TrimSpace(text)
+}
+
+// printedVersion returns the first line that a program prints with these arguments; "" if there are none, or if it fails.
+func printedVersion(ctx context.Context, path string, args []string) string {
+	if len(args) == 0 {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, versionTime)
+	defer cancel()
+	output, err := exec.CommandContext(ctx, path, args...).CombinedOutput()
+	if err != nil {
+		return ""
+	}
+	line, _, _ := strings.Cut(strings.TrimSpace(string(output)), "\n")
+	return line
+}

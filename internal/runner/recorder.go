@@ -1,0 +1,110 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/record"
+)
+
+// recorder writes the folder of a run. Several goroutines may use it.
+type recorder struct {
+	folder           *runfolder.Folder
+	log              *slog.Logger
+	journal          *runfolder.Journal
+	history, samples io.Writer
+	files            []*os.File
+	machine          *machine
+
+	mu    sync.Mutex // guards state, and files that are replaced
+	state runfolder.State
+}
+
+func newRecorder(ctx context.Context, p *plan.Plan, o Options) (*recorder, error) {
+	systemText, systemErr := o.System.Marshal()
+	planText, planErr := p.Marshal()
+	if err := errors.Join(systemErr, planErr); err != nil {
+		return nil, err
+	}
+	d := runfolder.Description{System: systemText, Plan: planText, Scenario: p.Source()}
+	if d.Scenario == nil {
+		d.Scenario = planText
+	}
+	folder, err := runfolder.Create(o.Dir, runfolder.Manifest{
+		Scenario: p.Name, Seed: o.Seed, Again: o.Again, Try: o.Try, Started: time.Now(), Clock: record.Monotonic(), Programs: programs(ctx, p, o),
+	}, d)
+	if err != nil {
+		return nil, err
+	}
+	r := &recorder{folder: folder}
+	for _, name := range []string{runfolder.HarnessLog, runfolder.JournalFile, runfolder.HistoryFile, runfolder.SamplesFile} {
+		f, err := os.Create(folder.Path(name))
+		if err != nil {
+			return nil, errors.Join(err, r.closeFiles())
+		}
+		r.files = append(r.files, f)
+	}
+	r.log = slog.New(slog.NewTextHandler(r.files[0], &slog.HandlerOptions{Level: slog.LevelDebug}))
+	r.journal, r.history, r.samples = runfolder.NewJournal(r.files[1]), r.files[2], r.files[3]
+	r.machine = watchMachine(o.Dir, o.System.ElectionTimeout(p.Cluster.Flags))
+	return r, nil
+}
+
+// update changes the state of the run, adds what the cluster and the machine show now, and records it. c is nil if no cluster has started.
+func (r *recorder) update(c *cluster.Cluster, change func(*runfolder.State)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := &r.state
+	change(s)
+	s.At, s.Machine = record.Monotonic(), r.machine.state()
+	if c != nil {
+		s.Nodes, s.Leaders, s.Exits, s.ProxyExited = nil, nil, c.Unexpected(), !c.ProxyAlive()
+		for _, e := range c.Endpoints() {
+			if e.Started {
+				s.Nodes = append(s.Nodes, runfolder.Node{ID: e.ID, Events: r.relative(c.EventLog(e.ID)), Messages: r.relative(e.Messages)})
+			}
+		}
+		for _, e := range c.Snapshot().Elections {
+			s.Leaders = append(s.Leaders, runfolder.Leader{Node: e.Node, Term: e.Term, Mono: e.Mono})
+		}
+	}
+	r.journal.Add(runfolder.Entry{State: s})
+}
+
+// relative returns the path of a node's file from the run folder, so that the folder can be moved.
+func (r *recorder) relative(file string) string {
+	dir, absErr := filepath.Abs(r.folder.Dir)
+	inside, err := filepath.Rel(dir, file)
+	if absErr != nil || err != nil {
+		return file
+	}
+	return inside
+}
+
+func (r *recorder) writeJSON(name string, value any) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.folder.WriteJSON(name, value)
+}
+
+func (r *recorder) close() error {
+	r.machine.stop()
+	return errors.Join(r.journal.Err(), r.closeFiles())
+}
+
+func (r *recorder) closeFiles() error {
+	var errs []error
+	for _, f := range r.files {
+		errs = append(errs, f.Close())
+	}
+	return errors.Join(errs...)
+}

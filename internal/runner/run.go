@@ -1,0 +1,204 @@
+package runner
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
+	"whitewater/pkg/bearer"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/diskfault"
+	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// run is a plan that is being carried out. Fields without a lock belong to the goroutine that called Run.
+type run struct {
+	plan    *plan.Plan
+	o       Options
+	stage   stage.Stage
+	record  *recorder
+	watch   *watcher
+	traffic *traffic
+	scraper *observe.Scraper
+}
+
+// errDecided ends a run whose verdict is certain.
+var errDecided = errors.New("the verdict is certain")
+
+// Run carries out a plan and returns the folder that describes the run. What the system did wrong is in the folder. An error means that
+// the harness failed, for instance because it cannot write to the folder, or that the nodes reject their settings (a
+// [*cluster.SettingsError]).
+func Run(parent context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error) {
+	r := &run{plan: p.Fit(o.System), o: o}
+	var err error
+	if r.record, err = newRecorder(parent, r.plan, o); err != nil {
+		return nil, err
+	}
+	r.stage = stage.Stage{
+		System: o.System, Founders: r.plan.Cluster.Nodes, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal,
+	}
+	r.watch = newWatcher(o)
+	defer r.watch.stop()
+	ctx, end := context.WithCancelCause(parent)
+	defer end(nil)
+	err = r.carryOut(ctx, func() { end(errDecided) })
+	ending := runfolder.Completed
+	if parent.Err() != nil {
+		ending, err = runfolder.Interrupted, nil
+	} else if ctx.Err() != nil {
+		ending, err = runfolder.Decided, nil
+	}
+	if endErr := r.endAll(ending); endErr != nil && err == nil {
+		err = fmt.Errorf("end the run: %w", endErr)
+	}
+	r.phase("judge", 0)
+	return r.record.folder, errors.Join(err, r.record.close())
+}
+
+// carryOut runs all phases. A failure of the cluster is recorded, not returned.
+func (r *run) carryOut(ctx context.Context, decided func()) error {
+	r.phase("start", 0)
+	if err := r.start(ctx); err != nil {
+		if rejected, ok := errors.AsType[*cluster.SettingsError](err); ok {
+			return rejected
+		}
+		r.note(ctx, plan.FindStart, err, r.o.System.Ready.Within)
+		return nil
+	}
+	defer r.askWhileWaiting(ctx, decided)()
+	if err := r.steps(ctx, r.plan.Timeline, ""); errors.Is(err, diskfault.ErrIncomplete) {
+		return err // the simulated power loss is incomplete, so the run cannot be judged
+	} else if failed, ok := errors.AsType[*stepError](err); ok {
+		r.note(ctx, plan.FindTimeline, err, failed.step.Within)
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	r.phase("recover", 0)
+	notRecovered := r.recover(ctx)
+	r.note(ctx, "recovery", notRecovered, r.plan.Expect.Recovery)
+	if ctx.Err() != nil {
+		return nil
+	}
+	r.phase("final", 0)
+	r.final(ctx, notRecovered == nil)
+	return nil
+}
+
+// phase records that a phase or a step begins. "line" is the step's line in the scenario file, or 0 for a phase.
+func (r *run) phase(name string, line int) {
+	r.stage.Log.Info("phase", "phase", name)
+	r.stage.Record(r.stage.Ledger.Open()...)
+	r.watch.enter(name, line, r.stage.Ledger.Faults())
+}
+
+// note records why a phase or a step failed. "limit" is the time limit that the plan set for it. It does nothing if err is nil, or if the
+// run was ended from outside, which the system is not to blame for.
+func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.Duration) {
+	if err == nil || ctx.Err() != nil {
+		return
+	}
+	kind := runfolder.Obstacle
+	if _, ok := errors.AsType[*stage.Violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
+		kind = runfolder.Violation
+	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen {
+		if kind = runfolder.Overdue; !r.plan.Demands(r.o.System, limit) {
+			kind, err = runfolder.Obstacle, fmt.Errorf("%w; the system file promises no time: state its `failover`, and a longer wait is a failure", err)
+		}
+	}
+	r.stage.Note(where, kind, err)
+}
+
+// start starts the cluster and the clients, and waits until the system serves them.
+func (r *run) start(ctx context.Context) error {
+	if err := r.startCluster(ctx); err != nil {
+		return err
+	}
+	sys, c := r.o.System, r.stage.Cluster
+	if sys.Has(system.Heartbeats) {
+		if err := r.stage.Net.WatchHeartbeats(ctx, sys.Heartbeat); err != nil {
+			return fmt.Errorf("make the proxy count heartbeats: %w", err)
+		}
+	}
+	within := max(sys.Patience(), time.Duration(sys.Ready.Within))
+	if err := r.awaitLeader(ctx, "the first leader", within); err != nil {
+		return err
+	}
+	if err := r.startLoad(ctx); err != nil {
+		return err
+	}
+	if err := r.watch.observe(Live{c, r.stage.Net.Client, r.stage.Load}); err != nil {
+		return err
+	}
+	return r.awaitService(ctx, max(within, clientStart))
+}
+
+func (r *run) startCluster(ctx context.Context) error {
+	token, err := bearer.ReadFile(r.o.TokenFile)
+	if err != nil {
+		return err
+	}
+	spec := r.plan.Cluster
+	o := cluster.Options{
+		System: r.o.System, Dir: r.o.Dir, Bin: r.o.Bin, ProxyCommand: r.o.ProxyCommand, TokenFile: r.o.TokenFile, Seed: r.o.Seed,
+		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
+		ClusterID:    strings.ToLower(rand.Text()[:12]), // not from the seed, so that two runs on one machine never share it
+		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
+		Connect: func(url string) cluster.Proxy {
+			r.stage.Net = stage.ConnectChaos(url, token)
+			r.traffic = recordTraffic(ctx, r.stage.Net.Client, r.o.Dir, r.stage.Log)
+			return r.stage.Net
+		},
+	}
+	r.plan.Prepare(&o)
+	r.stage.Cluster, err = cluster.Start(ctx, o)
+	if errors.Is(err, diskfault.ErrUnsupported) {
+		return fmt.Errorf("not observed: %w", err)
+	}
+	return err
+}
+
+// awaitLeader waits for a leader, if the system shows one.
+func (r *run) awaitLeader(ctx context.Context, what string, within time.Duration) error {
+	if !r.o.System.Has(system.Leader) {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	err := r.stage.Cluster.Await(ctx, what, func(s cluster.Snapshot) bool { return s.Leader() != "" })
+	return stage.TimedOut(err, what, within, stage.MustHappen)
+}
+
+// endAll ends whatever has been started, clients before the processes that they call, and records how the run ended.
+func (r *run) endAll(ending runfolder.Ending) error {
+	r.watch.unobserve()
+	var errs []error
+	if r.stage.Load != nil {
+		r.endLoad()
+		errs = append(errs, r.stage.Load.Err())
+	}
+	if r.scraper != nil {
+		r.scraper.Stop()
+	}
+	r.traffic.stop()
+	if ending != runfolder.Completed {
+		r.fetchWitness(context.Background())
+	}
+	if r.stage.Net.Client != nil {
+		r.stage.Net.Close()
+	}
+	r.stage.Record(r.stage.Ledger.Open()...)
+	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.Ending = ending })
+	if r.stage.Cluster != nil {
+		errs = append(errs, r.stage.Cluster.Close())
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,79 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/stage"
+	"whitewater/internal/step"
+)
+
+// stepError is the failure of one step.
+type stepError struct {
+	step *plan.Step
+	err  error
+	text string
+}
+
+func (e *stepError) Error() string { return e.text }
+func (e *stepError) Unwrap() error { return e.err }
+
+// steps carries out steps in order, up to the first that fails. "round" tells the rounds of repetitions apart, so that each makes its own
+// random choices.
+func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error {
+	start := time.Now()
+	for i := range steps {
+		st := &steps[i]
+		r.phase(st.Name, st.Line())
+		wait := max(time.Duration(st.After), pauseBefore(steps, i, r.o.StepPause), time.Until(start.Add(time.Duration(st.At))))
+		if err := stage.Sleep(ctx, wait); err != nil {
+			return err
+		}
+		if st.Repeat != nil {
+			if err := r.repeat(ctx, st.Repeat, round); err != nil {
+				return err
+			}
+		} else if err := r.step(ctx, st, round); err != nil {
+			return &stepError{st, err, fmt.Sprintf("step %d (%s): %v", i+1, st.Name, err)}
+		}
+	}
+	return nil
+}
+
+func (r *run) repeat(ctx context.Context, x *plan.Repeat, outer string) error {
+	start := time.Now()
+	for round := 1; len(x.Steps) > 0 && (x.Times == 0 || round <= x.Times) && (x.For == 0 || time.Since(start) < time.Duration(x.For)); round++ {
+		if err := r.steps(ctx, x.Steps, fmt.Sprintf("%s/%d", outer, round)); err != nil {
+			return fmt.Errorf("round %d: %w", round, err)
+		}
+	}
+	return nil
+}
+
+func (r *run) step(ctx context.Context, st *plan.Step, round string) error {
+	nodes, err := st.Action.Do(ctx, &r.stage, stage.Step{
+		ID: st.Seed() + round, Name: st.Name, As: st.As, Within: st.Within.Or(r.o.System.Patience()), Effect: st.Effect,
+	})
+	if err != nil || st.As == "" {
+		return err
+	}
+	if len(nodes) == 0 {
+		return fmt.Errorf("`as: %s` selects no node: the condition held, but no longer holds", st.As)
+	}
+	r.stage.Bind(st.As, nodes)
+	return nil
+}
+
+// pauseBefore returns the pause before step i, for people who watch the run. It pauses only between an await and another action, and not
+// after an await for a trigger. A pause anywhere else could make a later step miss the event that it waits for.
+func pauseBefore(steps []plan.Step, i int, pause time.Duration) time.Duration {
+	if _, waits := steps[i].Action.(*step.Await); i == 0 || waits {
+		return 0
+	}
+	if before, ok := steps[i-1].Action.(*step.Await); !ok || before.Fired != "" {
+		return 0
+	}
+	return pause
+}

@@ -1,0 +1,95 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/chaos"
+	"whitewater/pkg/chaos/event"
+	"whitewater/pkg/harness/record"
+)
+
+// maxMessagesBytes is the size at which the file with the messages becomes the older one, and a new one begins.
+const maxMessagesBytes = 32 << 20
+
+// traffic records the messages that pass the proxy. Only the last ones of a long run are kept.
+type traffic struct {
+	cancel context.CancelFunc
+	wait   sync.WaitGroup
+
+	dir     string
+	most    int // maximum size of a file in bytes
+	file    *os.File
+	written int // bytes written to the current file
+}
+
+// recordTraffic begins to record. Without the messages a run can still be judged, so errors are only logged.
+func recordTraffic(ctx context.Context, client *chaos.Client, dir string, log *slog.Logger) *traffic {
+	ctx, cancel := context.WithCancel(ctx)
+	t := &traffic{cancel: cancel, dir: dir, most: maxMessagesBytes}
+	t.wait.Go(func() {
+		if err := t.record(ctx, client); err != nil && !errors.Is(err, context.Canceled) {
+			log.Warn("not all messages are recorded", "err", err)
+		}
+	})
+	return t
+}
+
+// stop ends the recording. It does nothing if t is nil.
+func (t *traffic) stop() {
+	if t != nil {
+		t.cancel()
+		t.wait.Wait()
+	}
+}
+
+func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) {
+	if t.file, err = os.Create(filepath.Join(t.dir, runfolder.MessagesFile)); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, t.file.Close()) }()
+	events, err := client.Events(ctx, event.Filter{Kinds: []string{event.Message, event.Fault}})
+	if err != nil {
+		return err
+	}
+	defer events.Close()
+	lines := record.NewWriter(t)
+	for e, err := range events.All() {
+		if err != nil {
+			return err
+		}
+		if err := lines.Write(e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Write writes a line. It begins a new file if the current one is full.
+func (t *traffic) Write(line []byte) (int, error) {
+	if t.written+len(line) > t.most {
+		if err := t.rotate(); err != nil {
+			return 0, err
+		}
+	}
+	t.written += len(line)
+	return t.file.Write(line)
+}
+
+func (t *traffic) rotate() error {
+	if err := os.Rename(filepath.Join(t.dir, runfolder.MessagesFile), filepath.Join(t.dir, runfolder.OlderMessagesFile)); err != nil {
+		return err
+	}
+	next, err := os.Create(filepath.Join(t.dir, runfolder.MessagesFile))
+	if err != nil {
+		return err
+	}
+	full := t.file
+	t.file, t.written = next, 0
+	return full.Close()
+}

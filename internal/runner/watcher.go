@@ -1,0 +1,120 @@
+package runner
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/load"
+)
+
+const progressInterval = 200 * time.Millisecond
+
+// watcher tells Options.Progress and the observer how a run goes. Several goroutines may use it.
+type watcher struct {
+	o      Options
+	phased chan struct{} // signals that the phase has changed
+	stop   func()
+
+	mu       sync.Mutex // guards progress, entered, observer
+	progress Progress
+	entered  time.Time // when the phase began
+	observer Observer  // nil: none
+}
+
+func newWatcher(o Options) *watcher {
+	ctx, cancel := context.WithCancel(context.Background())
+	var done sync.WaitGroup
+	w := &watcher{o: o, phased: make(chan struct{}, 1), stop: func() {
+		cancel()
+		done.Wait()
+	}}
+	done.Go(func() { w.report(ctx) })
+	return w
+}
+
+func (w *watcher) report(ctx context.Context) {
+	ticker := time.NewTicker(progressInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-w.phased:
+		case <-ticker.C:
+		case <-ctx.Done():
+			return
+		}
+		w.mu.Lock()
+		p, o := w.progress, w.observer
+		w.mu.Unlock()
+		p.Fault = p.Active()
+		if w.o.Progress != nil {
+			w.o.Progress(p)
+		}
+		if o != nil {
+			o.Progress(p)
+		}
+	}
+}
+
+// enter notes that a phase or a step begins.
+func (w *watcher) enter(phase string, line int, faults []check.Fault) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.progress.Phase, w.progress.Line, w.progress.Faults, w.entered = phase, line, faults, time.Now()
+	select {
+	case w.phased <- struct{}{}:
+	default: // the last change has not been reported yet
+	}
+}
+
+func (w *watcher) phaseAge() time.Duration {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return time.Since(w.entered)
+}
+
+// done counts an operation of the load.
+func (w *watcher) done(op load.Operation) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if op.Outcome == load.OK {
+		w.progress.OK++
+	}
+	if w.observer != nil {
+		w.observer.Done(op)
+	}
+}
+
+// acknowledged returns how many operations have succeeded, final reads included.
+func (w *watcher) acknowledged() uint64 {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return uint64(w.progress.OK)
+}
+
+// observe lets the observer see the cluster until unobserve.
+func (w *watcher) observe(l Live) error {
+	if w.o.Watch == nil {
+		return nil
+	}
+	o, err := w.o.Watch(l)
+	if err != nil {
+		return err
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.observer = o
+	return nil
+}
+
+// unobserve closes the observer. Call it before the nodes end. It may be called more than once.
+func (w *watcher) unobserve() {
+	w.mu.Lock()
+	o := w.observer
+	w.observer = nil
+	w.mu.Unlock()
+	if o != nil {
+		o.Close()
+	}
+}

@@ -1,0 +1,142 @@
+package stage
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/record"
+)
+
+// The effects of faults. A step can set a minimum for each.
+const (
+	EffectHits    = "hits"       // messages, connections or file operations that the fault affected
+	EffectFired   = "fired"      // times that a trigger fired and its changes succeeded
+	EffectExits   = "exits"      // processes that ended
+	EffectStops   = "stops"      // processes that were paused
+	EffectBytes   = "bytes"      // unsynced bytes that a power loss removed
+	EffectLeaders = "leaders"    // leaders elected while the fault was active
+	EffectTerms   = "terms"      // terms begun in that time
+	EffectLost    = "lost_terms" // terms begun and ended in that time without a leader
+)
+
+// Ledger contains every fault of a run and its effect.
+type Ledger struct {
+	entries []*Entry
+}
+
+// Entry is a fault that is or was active.
+type Entry struct {
+	check.Fault
+	OnLinks
+	Action   Fault
+	Down     []string // nodes that must come back before the fault is over
+	Baseline float64  // what the fault's counter of hits showed when it began
+
+	number int
+	term   uint64 // the highest term at the beginning
+}
+
+// Target is what a fault acts on.
+type Target struct {
+	Text  string // as the scenario names it
+	Nodes []string
+	OnLinks
+}
+
+func (l *Ledger) begin(f Fault, st Step, on Target, now cluster.Snapshot, counts Hits) *Entry {
+	least := maps.Clone(st.Effect)
+	if len(least) == 0 {
+		least = map[string]float64{f.Proof()[0]: 1}
+	}
+	e := &Entry{
+		Fault: check.Fault{
+			Name: st.Name, Kind: f.Key(), Target: on.Text, Nodes: on.Nodes, Direction: on.OneWay, From: record.Monotonic(),
+			Effect: map[string]float64{}, MinEffect: least,
+		},
+		OnLinks: on.OnLinks, Action: f, Down: slices.Clone(on.Nodes), Baseline: counts.Of(on.OnLinks), number: len(l.entries), term: now.MaxTerm(),
+	}
+	for _, link := range on.Affected {
+		if pair := [2]string{link.From, link.To}; !slices.Contains(e.Links, pair) { // a pair has a link for each peer port
+			e.Links = append(e.Links, pair)
+		}
+	}
+	l.entries = append(l.entries, e)
+	return e
+}
+
+// end measures the effects that all faults have in common.
+func (e *Entry) end(now cluster.Snapshot, counts Hits) {
+	e.To = record.Monotonic()
+	if len(e.Affected) > 0 {
+		e.Effect[EffectHits] = counts.Of(e.OnLinks) - e.Baseline
+	}
+	e.Effect[EffectLeaders] = 0
+	for _, election := range now.Elections {
+		if election.Mono >= e.From && election.Mono <= e.To {
+			e.Effect[EffectLeaders]++
+		}
+	}
+	e.Effect[EffectTerms] = float64(max(now.MaxTerm(), e.term) - e.term)
+	e.Effect[EffectLost] = float64(LostTerms(e.term, now))
+}
+
+// LostTerms counts the terms that are higher than the given term and have ended without a leader.
+func LostTerms(since uint64, now cluster.Snapshot) int {
+	lost := 0
+	for term := since + 1; term < now.MaxTerm(); term++ {
+		if !slices.ContainsFunc(now.Elections, func(e cluster.Election) bool { return e.Term == term }) {
+			lost++
+		}
+	}
+	return lost
+}
+
+// Active returns the active fault that the named step began, or an error if it has ended.
+func (l *Ledger) Active(name string) (*Entry, error) {
+	for _, e := range l.Open() {
+		if e.Name == name {
+			return e, nil
+		}
+	}
+	return nil, fmt.Errorf("%s is no longer active: an earlier step has ended it", name)
+}
+
+// Open returns the active faults.
+func (l *Ledger) Open() []*Entry {
+	return slices.DeleteFunc(slices.Clone(l.entries), func(e *Entry) bool { return e.To != 0 })
+}
+
+// EndedBy returns the active faults that the given kind of step ends.
+func (l *Ledger) EndedBy(by Ending) []*Entry {
+	return slices.DeleteFunc(l.Open(), func(e *Entry) bool { return e.Action.EndedBy() != by })
+}
+
+// back records that nodes are running again. It returns the faults whose nodes have now all come back. A restart also ends the pause of a
+// node, because the new process is not paused.
+func (l *Ledger) back(by Ending, nodes []string) []*Entry {
+	var over []*Entry
+	if by == ByRestart {
+		over = l.back(ByResume, nodes)
+	}
+	for _, e := range l.EndedBy(by) {
+		e.Down = slices.DeleteFunc(e.Down, func(n string) bool { return slices.Contains(nodes, n) })
+		if len(e.Down) == 0 {
+			over = append(over, e)
+		}
+	}
+	return over
+}
+
+// Faults returns all faults, oldest first, without their effects.
+func (l *Ledger) Faults() []check.Fault {
+	var all []check.Fault
+	for _, e := range l.entries {
+		f := e.Fault
+		f.Effect, f.MinEffect = nil, nil // these maps still change
+		all = append(all, f)
+	}
+	return all
+}

@@ -1,0 +1,128 @@
+package stage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"whitewater/pkg/bearer"
+	"whitewater/pkg/chaos"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
+)
+
+// Network is the chaosproxy between the nodes. Each ordered pair of nodes has its own link for each peer port. The embedded Client
+// provides the proxy's general API.
+type Network struct{ *chaos.Client }
+
+// ConnectChaos returns the network of the chaosproxy whose control API is at baseURL. token is "" if the API needs none.
+func ConnectChaos(baseURL string, token bearer.Token) Network {
+	client := chaos.NewClient(baseURL)
+	client.Token = token
+	return Network{client}
+}
+
+// CreateLinks implements cluster.Proxy.
+func (n Network) CreateLinks(ctx context.Context, links []cluster.LinkSpec) (map[cluster.Link]string, error) {
+	listens, shared := map[cluster.Link]string{}, map[string]string{}
+	for _, l := range links {
+		if address, ok := shared[l.Upstream]; ok && l.Shared {
+			l.Listen = address
+		}
+		made, err := chaos.Do(ctx, n.Client, chaos.Create{
+			Name: l.Name(), Listen: l.Listen, Upstream: l.Upstream, Enabled: true, Protocol: l.Protocol, Source: l.From, Target: l.To,
+		})
+		if err != nil {
+			return nil, fmt.Errorf("create link %s: %w", l.Name(), err)
+		}
+		listens[l.Link], shared[l.Upstream] = made.Listen, made.Listen
+	}
+	return listens, nil
+}
+
+// SetSource implements cluster.Proxy.
+func (n Network) SetSource(ctx context.Context, node string, pid int) error {
+	return n.Change(ctx, chaos.PutSource{Name: node, PID: pid})
+}
+
+// WatchHeartbeats makes the proxy count heartbeats on each link.
+func (n Network) WatchHeartbeats(ctx context.Context, h system.Heartbeat) error {
+	return n.Change(ctx, chaos.AddWatch{Name: "heartbeat", Method: h.Method, Empty: h.Empty})
+}
+
+// Change makes all changes at one moment, or none if one of them is rejected.
+func (n Network) Change(ctx context.Context, changes ...chaos.Change) error {
+	_, err := n.Apply(ctx, changes...)
+	return err
+}
+
+// EndTrigger removes a trigger and the faults that it added. It returns the last state of the trigger.
+func (n Network) EndTrigger(ctx context.Context, name string) (chaos.Trigger, error) {
+	t, err := n.Trigger(ctx, name)
+	if err != nil {
+		return t, err
+	}
+	if err := n.Change(ctx, chaos.RemoveTrigger{Name: name}); err != nil {
+		return t, err
+	}
+	left, err := n.beginningWith(ctx, FiringsOf(name))
+	for _, c := range left {
+		if err := n.Change(ctx, c); err != nil && !IsGone(err) { // it may have ended by itself
+			return t, err
+		}
+	}
+	return t, err
+}
+
+// IsGone reports whether err means that the partition, message fault or toxic to remove does not exist.
+func IsGone(err error) bool {
+	return errors.Is(err, chaos.ErrPartitionNotFound) || errors.Is(err, chaos.ErrFaultNotFound) || errors.Is(err, chaos.ErrToxicNotFound)
+}
+
+// beginningWith returns the changes that end every fault whose name begins with prefix.
+func (n Network) beginningWith(ctx context.Context, prefix string) (chaos.Changes, error) {
+	var end chaos.Changes
+	partitions, err := n.Partitions(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range partitions {
+		if strings.HasPrefix(p.Name, prefix) {
+			end = append(end, chaos.Heal{Name: p.Name})
+		}
+	}
+	faults, err := n.Faults(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for link, all := range faults {
+		for _, f := range all {
+			if strings.HasPrefix(f.Name, prefix) {
+				end = append(end, chaos.RemoveFault{Link: link, Name: f.Name})
+			}
+		}
+	}
+	proxies, err := n.Proxies(ctx)
+	for link, p := range proxies {
+		for _, t := range p.Toxics {
+			if strings.HasPrefix(t.Name, prefix) {
+				end = append(end, chaos.RemoveToxic{Link: link, Name: t.Name})
+			}
+		}
+	}
+	return end, err
+}
+
+// ActiveFaults reports whether the proxy has an active partition (key "partition") or message fault (key "message").
+func (n Network) ActiveFaults(ctx context.Context) (map[string]bool, error) {
+	partitions, err := n.Partitions(ctx)
+	if err != nil {
+		return nil, err
+	}
+	faults, err := n.Faults(ctx)
+	return map[string]bool{"partition": len(partitions) > 0, "message": len(faults) > 0}, err
+}
+
+// FiringsOf returns the common beginning of the names of the faults that a trigger adds.
+func FiringsOf(trigger string) string { return trigger + "." }

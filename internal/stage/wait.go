@@ -1,0 +1,86 @@
+package stage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+)
+
+// Late means that something did not happen in time.
+type Late struct {
+	Text       string
+	MustHappen bool // a sound system would have done it
+}
+
+func (e *Late) Error() string { return e.Text }
+
+// Violation is something that a sound system does not do, however slow it or the machine is.
+type Violation struct{ Text string }
+
+func (e *Violation) Error() string { return e.Text }
+
+// TooLate returns a [Late] for something that a sound system does in time.
+func TooLate(format string, args ...any) error {
+	return &Late{fmt.Sprintf(format, args...), MustHappen}
+}
+
+// Violated returns a [Violation].
+func Violated(format string, args ...any) error { return &Violation{fmt.Sprintf(format, args...)} }
+
+// These values say whether a sound system always does what a step waits for.
+const (
+	MustHappen = true
+	MayHappen  = false
+)
+
+// TimedOut turns context.DeadlineExceeded into a [Late] that says what was waited for. It returns other errors unchanged.
+func TimedOut(err error, what string, within time.Duration, must bool) error {
+	if errors.Is(err, context.DeadlineExceeded) {
+		return &Late{fmt.Sprintf("timed out after %v waiting for %s", within, what), must}
+	}
+	return err
+}
+
+// Sleep returns after d, or with the context's error.
+func Sleep(ctx context.Context, d time.Duration) error {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// Patient returns a context that ends with context.DeadlineExceeded once progress has not risen for the given time. progress is called
+// from another goroutine.
+func Patient(parent context.Context, within time.Duration, progress func() uint64) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(parent)
+	done, reached := make(chan struct{}), progress()
+	go func() {
+		defer close(done)
+		for risen := time.Now(); Sleep(ctx, min(within/10, time.Until(risen.Add(within)))) == nil; {
+			if now := progress(); now > reached {
+				reached, risen = now, time.Now()
+			} else if time.Since(risen) >= within {
+				cancel(context.DeadlineExceeded)
+			}
+		}
+	}()
+	return patient{ctx}, func() {
+		cancel(nil)
+		<-done
+	}
+}
+
+// patient reports a lack of progress as a passed deadline.
+type patient struct{ context.Context }
+
+func (p patient) Err() error {
+	if errors.Is(context.Cause(p.Context), context.DeadlineExceeded) {
+		return context.DeadlineExceeded
+	}
+	return p.Context.Err()
+}

@@ -1,0 +1,18 @@
+package step
+
+import (
+	"whitewater/internal/fault"
+	"whitewater/internal/stage"
+)
+
+// All returns an empty value of every action that a step can have.
+func All() []stage.Action {
+	all := []stage.Action{&Await{}, &Bind{}}
+	for _, f := range fault.All() {
+		all = append(all, f)
+	}
+	return append(all,
+		new(fault.Heal), new(fault.Release), &Restart{}, &Resume{}, &Wipe{}, &Start{}, &Sync{}, &Clock{},
+		&Members{}, &Transfer{}, &Snapshot{}, new(Load), &Fill{}, &Pin{}, new(Unpin),
+	)
+}

@@ -1,0 +1,22 @@
+package step
+
+import (
+	"context"
+
+	"whitewater/internal/stage"
+)
+
+// Resume lets paused processes continue with SIGCONT.
+type Resume struct{ stage.Targeted }
+
+func (*Resume) Key() string  { return "resume" }
+func (*Resume) Does() string { return "continues paused processes with SIGCONT" }
+
+func (a *Resume) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
+	nodes, err := s.Pick(ctx, st, a.Selector, stage.IsPaused)
+	if err != nil {
+		return nil, err
+	}
+	s.SetMark()
+	return nodes, s.Resume(ctx, nodes)
+}

@@ -1,0 +1,83 @@
+package system
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Ability is something that a system can do, shows, or promises. A scenario runs only with a system that has the abilities that its steps
+// need.
+type Ability string
+
+// The abilities. A scenario names them under the key `if` of a step.
+const (
+	Leader       Ability = "leader"
+	Term         Ability = "term"
+	Commit       Ability = "commit"
+	Peers        Ability = "peer"
+	Messages     Ability = "protocol"
+	Disk         Ability = "disk"
+	CheckQuorum  Ability = "check_quorum"
+	StableLeader Ability = "stable_leader"
+	Snapshots    Ability = "snapshots"
+	Receiving    Ability = "receiving"
+	Heartbeats   Ability = "heartbeat"
+	Applied      Ability = "applied"
+	EventLog     Ability = "events"
+	Flags        Ability = "flags"
+)
+
+// ability says how a system file gives an Ability.
+type ability struct {
+	name Ability
+	what string // completes "SYSTEM does not have …"
+	key  string // what to write in a system file
+	has  func(*System) bool
+}
+
+func abilities() []ability {
+	return []ability{
+		{Leader, "the leader", "status: leader", (*System).ShowsLeader},
+		{Term, "terms", "status: term", (*System).ShowsTerm},
+		{Commit, "the commit index", "status: commit", (*System).ShowsCommit},
+		{Peers, "nodes that call each other", "peer", func(s *System) bool { return len(s.Peer) > 0 }},
+		{Messages, "messages between nodes that the proxy understands", "protocol: msgpack-rpc", func(s *System) bool { return s.Protocol != "" }},
+		{Disk, "nodes that keep their data on disk", "volatile: false", func(s *System) bool { return !s.Volatile }},
+		{CheckQuorum, "leaders that step down without a majority", "check_quorum", func(s *System) bool { return s.CheckQuorum }},
+		{StableLeader, "a leader that stays while it reaches a majority", "stable_leader", func(s *System) bool { return s.StableLeader }},
+		{Snapshots, "a setting for the time between snapshots", "snapshots", func(s *System) bool { return len(s.Snapshots) > 0 }},
+		{Receiving, "a file that shows a snapshot on its way", "receiving", func(s *System) bool { return s.Receiving != "" }},
+		{Heartbeats, "heartbeats that the proxy can count", "heartbeat", func(s *System) bool { return s.Heartbeat.Method != "" }},
+		{Applied, "a log of what each node applied", "applied", func(s *System) bool { return cmp.Or(s.Events.File, s.Applied) != "" }},
+		{EventLog, "a log of Raft's events", "events", func(s *System) bool { return s.Events.File != "" }},
+		{Flags, "flags and planted bugs that a scenario chooses", "flags", func(s *System) bool { return s.Flags }},
+	}
+}
+
+// Abilities returns all abilities.
+func Abilities() []Ability {
+	var all []Ability
+	for _, a := range abilities() {
+		all = append(all, a.name)
+	}
+	return all
+}
+
+func (a Ability) definition() ability {
+	all := abilities()
+	if i := slices.IndexFunc(all, func(d ability) bool { return d.name == a }); i >= 0 {
+		return all[i]
+	}
+	return ability{a, "an unknown ability", string(a), func(*System) bool { return false }}
+}
+
+// Key returns what a system file must contain to give the ability, such as "status: leader".
+func (a Ability) Key() string { return a.definition().key }
+
+// Describe returns words that complete "SYSTEM does not have …".
+func (a Ability) Describe() string { return a.definition().what + " (" + a.Key() + ")" }
+
+// Has reports whether the system has all of the abilities.
+func (s *System) Has(all ...Ability) bool {
+	return !slices.ContainsFunc(all, func(a Ability) bool { return !a.definition().has(s) })
+}

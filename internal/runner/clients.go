@@ -19,8 +19,10 @@ const clientStart = 30 * time.Second
 // startLoad starts the clients and the scraper.
 func (r *run) startLoad(ctx context.Context) (err error) {
 	s, l := &r.stage, r.plan.Load
-	if s.Driver, err = driver.New(ctx, r.o.System.Client, s.Log); err != nil {
-		return err
+	if s.Driver = r.o.Driver; s.Driver == nil {
+		if s.Driver, err = driver.New(ctx, r.o.System.Client, s.Log); err != nil {
+			return err
+		}
 	}
 	r.scraper, err = observe.NewScraper(observe.ScraperOptions{Targets: r.scraped, Timeout: scrapeTime, Record: r.record.samples, Logger: s.Log})
 	if err != nil {

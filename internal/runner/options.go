@@ -29,6 +29,9 @@ type Options struct {
 	// the run waits for something, so that a run which is about to end anyway stays whole. It may be nil.
 	Decided func(context.Context, *runfolder.Folder) bool
 
+	// Driver connects the clients to the nodes, instead of the driver that the system file names. It may be nil.
+	Driver load.Driver
+
 	// Watch is called as soon as clients use the cluster. It may be nil.
 	Watch func(Live) (Observer, error)
 

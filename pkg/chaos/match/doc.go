@@ -8,7 +8,8 @@
 // # Invariants
 //
 //  1. If an expression fails for a body, the body does not match. Comparing a number with a text fails, for example.
-//  2. The time of an evaluation is bounded: any(…) inside any(…) is rejected, and package wire limits the values in a body.
+//  2. The time of an evaluation is bounded: package wire limits the values in a body, and conditions inside others, as in
+//     any(A, any(#, # == 3)), have a budget of about two million tests. An evaluation that uses it up fails.
 //
 // Programs are immutable and can be used by many goroutines.
 package match

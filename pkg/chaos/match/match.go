@@ -13,6 +13,10 @@ import (
 // maxText is the length of the longest expression, in bytes.
 const maxText = 1 << 10
 
+// budget limits one evaluation. Expr charges it for each element of a list that the expression builds, and [meter] for each test of
+// an inner condition. It must stay above 1<<20, the number of values that release 1ab35f1 could visit.
+const budget = 1 << 21
+
 // Program is a compiled expression.
 type Program struct{ program *vm.Program }
 
@@ -35,8 +39,8 @@ func Compile(text string) (*Program, error) {
 	if len(text) > maxText {
 		return nil, &Error{Text: text[:32] + "…", Reason: fmt.Sprintf("it has %d bytes, at most %d: use several rules", len(text), maxText)}
 	}
-	calls := &calls{}
-	program, err := expr.Compile(text, expr.AllowUndefinedVariables(), expr.AsBool(), expr.Patch(calls))
+	calls := &calls{metered: meter{}}
+	program, err := compile(text, expr.AllowUndefinedVariables(), expr.AsBool(), expr.Patch(calls))
 	if err == nil {
 		err = calls.err
 	}
@@ -55,12 +59,16 @@ func (p *Program) Eval(body []byte) bool {
 	if !ok {
 		return false
 	}
-	result, err := expr.Run(p.program, fields)
+	machine := vm.VM{MemoryBudget: budget}
+	result, err := machine.Run(p.program, fields)
 	return err == nil && result == true
 }
 
 // calls checks the function calls in an expression. It also rewrites len(…), any(…) and similar calls to treat nil as an empty list.
-type calls struct{ err error }
+type calls struct {
+	metered meter
+	err     error
+}
 
 // Visit implements ast.Visitor.
 func (c *calls) Visit(node *ast.Node) {
@@ -72,15 +80,25 @@ func (c *calls) Visit(node *ast.Node) {
 		return
 	}
 	condition, ok := call.Arguments[len(call.Arguments)-1].(*ast.PredicateNode)
-	if ok && ast.Find(condition.Node, isCondition) != nil {
-		c.err = fmt.Errorf("%s(…) contains another function that takes a condition: use only one", call.Name)
+	if ok {
+		ast.Walk(&condition.Node, c.metered)
 	}
 	if ok || call.Name == "len" {
 		call.Arguments[0] = &ast.BinaryNode{Operator: "??", Left: call.Arguments[0], Right: &ast.ArrayNode{}}
 	}
 }
 
-func isCondition(node ast.Node) bool {
-	_, ok := node.(*ast.PredicateNode)
-	return ok
+// meter makes conditions use up the budget, and holds those that already do. Conditions inside others need it: their cost is the
+// product of the lengths of the lists.
+type meter map[*ast.PredicateNode]bool
+
+// Visit implements ast.Visitor. Expr has no limit on steps, so the condition becomes `[#]; condition`, which builds a list of one element.
+func (m meter) Visit(node *ast.Node) {
+	condition, ok := (*node).(*ast.PredicateNode)
+	if !ok || m[condition] {
+		return
+	}
+	m[condition] = true
+	charge := &ast.ArrayNode{Nodes: []ast.Node{&ast.PointerNode{}}}
+	condition.Node = &ast.SequenceNode{Nodes: []ast.Node{charge, condition.Node}}
 }

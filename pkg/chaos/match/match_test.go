@@ -86,6 +86,30 @@ func TestEval(t *testing.T) {
 	}
 }
 
+func TestEval_NestedConditions(t *testing.T) {
+	body := encode(t, map[string]any{"Nested": [][]int{{1}, nil, {2, 3}}, "Thousand": make([]int, 1<<10), "Long": make([]int, 60_000)})
+	for text, want := range map[string]bool{
+		"any(Nested, any(#, # == 3))":                               true,
+		"any(Nested, #index == 2 && any(#, #index == 1 && # == 3))": true,
+		"any(Nested, #index == 2 && any(#, #index == 0 && # == 3))": false,
+		"any(Nested, any(#, # == 4))":                               false,
+		"all(Nested, none(#, # > 3)) && one(Nested, one(#, # > 2))": true,
+		"count(Nested, count(#, # > 0) > 0) == 2":                   true,
+		"any(Nested, any(#, # == 9) || any(#, any(Long, # == 0)))":  true,
+		"any(Long, any(Long, any(Long, # == 0)))":                   true,  // only the tests that are made count
+		"none(Thousand, any(Thousand, # == 1))":                     true,  // as much as 1ab35f1 could do
+		"none(Long, any(Long, any(Long, any(Long, # == 1))))":       false, // true, but beyond the budget
+		"count(Long, count(Long, true) == 1) == 0":                  false, // the same
+	} {
+		p, err := Compile(text)
+		if err != nil {
+			t.Error(err)
+		} else if got := p.Eval(body); got != want {
+			t.Errorf("%s: %v", text, got)
+		}
+	}
+}
+
 func TestEval_StrangeBodies(t *testing.T) {
 	for _, tc := range []struct {
 		text, hex string
@@ -118,7 +142,6 @@ func TestCompile_Refuses(t *testing.T) {
 		`3 > "a"`:                      "character 3: invalid operation: > (mismatched types int and string)",
 		"lne(Entries) > 0":             "there is no function lne",
 		"Map.frob() == 1":              "there is no function Map.frob",
-		"any(Nested, any(#, # == 3))":  "any(…) contains another function that takes a condition",
 		strings.Repeat(" ", maxText+1): "it has 1025 bytes, at most 1024",
 	} {
 		p, err := Compile(text)

@@ -79,12 +79,12 @@ func (r *run) readEvents(e *check.Run) {
 func (r *run) missingEvidence() check.Evidence {
 	missing := check.Evidence(0)
 	if r.plan.Load.Off {
-		missing = check.Raftnode | check.Clients | check.Applied
+		missing = check.EventLog | check.Clients | check.Applied
 	}
 	if r.system.Has(system.EventLog) {
 		return missing
 	}
-	missing |= check.Raftnode
+	missing |= check.EventLog
 	if !r.system.Has(system.Applied) {
 		missing |= check.Applied | check.Leaders
 	}

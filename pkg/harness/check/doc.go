@@ -10,19 +10,4 @@
 //     instead.
 //
 // A check is a pure function of the run, so a stored run can be judged again on any machine.
-//
-// # Files
-//
-// Most checks are in a file with their name: linearizability.go, vote_once.go. Where a check needs more than one file, all of them begin
-// with its name. The other files hold what several checks use:
-//
-//	checks.go         the table of checks
-//	run.go            the recorded run
-//	faults.go         its faults
-//	result.go         how a check reports what it found
-//	node_log.go       a node's Raft log, rebuilt from its events
-//	committed.go      which entries were committed
-//	processes.go      events and samples of each process of a node
-//	configuration.go  members and majorities
-//	connectivity.go   which nodes could reach each other, and when
 package check

@@ -17,11 +17,11 @@ func TestDocs_Checks(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range append(All(), Keyless()...) {
-		needs := "`" + shownBy[c.from] + "`"
-		switch c.from {
+		needs := "`" + c.Judge(t.Context(), &Run{Missing: c.From}).Lacks + "`"
+		switch c.From {
 		case 0, Clients:
 			needs = "nothing"
-		case Raftnode:
+		case EventLog:
 			needs = "raftnode"
 		}
 		row := regexp.MustCompile("(?m)^(\\| `" + c.Name + "` \\|[^|]*\\|) (.*) \\|$")

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/pkg/harness/load"
 )
 
@@ -46,11 +47,11 @@ func TestKeyless(t *testing.T) {
 		{"refused element", append(slices.Clone(sound), answer("n1", load.Read, "", "4")), "set", Fail, "n1 has the element 4, although n1 refused it"},
 		{"node that was not read", sound[:7], "set", Unknown, "not read at n2"},
 	} {
-		findings := Judge(t.Context(), &Run{Missing: Raftnode | Applied | Heartbeats, Nodes: []string{"n1", "n2"}, History: tc.history})
+		findings := Judge(t.Context(), &Run{Missing: EventLog | Applied | Heartbeats, Nodes: []string{"n1", "n2"}, History: tc.history})
 		if len(findings) != 3 || findings[0].Check != tc.check || findings[1].Check != "responses" || findings[2].Check != "load" {
 			t.Errorf("%s: findings %v, want those of %s, responses and load", tc.name, findings, tc.check)
 		} else if f := findings[0]; f.Verdict != tc.want || !strings.Contains(f.Summary, tc.summary) {
-			t.Errorf("%s: %s; want %s: …%s", tc.name, show(f), tc.want, tc.summary)
+			t.Errorf("%s: %s; want %s: …%s", tc.name, checktest.Show(f), tc.want, tc.summary)
 		}
 	}
 }

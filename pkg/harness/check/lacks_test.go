@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -14,12 +15,12 @@ import (
 func TestNotObserved_NamesTheMissingKey(t *testing.T) {
 	keys := yamlfile.Keys(reflect.TypeFor[system.System]())
 	for _, c := range All() {
-		if c.from == Clients || c.from == 0 {
+		if c.From == Clients || c.From == 0 {
 			continue // every system has clients
 		}
-		f := c.Judge(t.Context(), &Run{Missing: c.from})
+		f := c.Judge(t.Context(), &Run{Missing: c.From})
 		if f.Verdict != NotObserved || !slices.Contains(keys, f.Lacks) || !strings.HasSuffix(f.Summary, "the system file has no key "+f.Lacks) {
-			t.Errorf("%s, lacks %q", show(f), f.Lacks)
+			t.Errorf("%s, lacks %q", checktest.Show(f), f.Lacks)
 		}
 	}
 }

@@ -1,0 +1,112 @@
+package check
+
+import (
+	"context"
+	"fmt"
+)
+
+// Verdict is the outcome of a check, or of a whole run.
+type Verdict string
+
+// The verdicts. Unknown means that the run does not show enough to decide.
+const (
+	Pass    Verdict = "pass"
+	Fail    Verdict = "fail"
+	Unknown Verdict = "unknown"
+	// NotObserved is the verdict of a check whose evidence the system does not provide. It does not change the verdict of the run.
+	NotObserved Verdict = "not observed"
+)
+
+// Finding is the result of one check.
+type Finding struct {
+	Check    string   `json:"check"`
+	Verdict  Verdict  `json:"verdict"`
+	Summary  string   `json:"summary"`            // one line
+	When     int64    `json:"when,omitempty"`     // CLOCK_MONOTONIC nanoseconds of the earliest failure; 0: it has no single moment
+	Later    []int64  `json:"later,omitempty"`    // only for "node-exit": times of the node's later exits
+	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
+	Evidence []string `json:"evidence,omitempty"` // one line each
+	// Count is the number of failures, such as lost writes. Evidence and Operations may list fewer.
+	Count int `json:"count,omitempty"`
+	// Seen is when the earliest failure came to light, if that was after When. A lost write is dated when it was acknowledged, and seen
+	// by a final read.
+	Seen int64 `json:"seen,omitempty"`
+	// Operations has the ids of the operations that show the failure, at most 1000. For linearizability, the first one is the response
+	// that no order explains, and the others contradict it.
+	Operations []int    `json:"operations,omitempty"`
+	Allowed    []string `json:"allowed,omitempty"` // linearizability: values that this response could have had
+	Lacks      string   `json:"lacks,omitempty"`   // NotObserved: the key of the system file that would make the check possible
+}
+
+// Check judges one property.
+type Check struct {
+	Name     string   // as in scenario files and reports
+	Property string   // what must hold
+	Needs    string   // names the evidence in messages that say it is missing
+	From     Evidence // evidence that the check uses; if it is in Run.Missing, the verdict is NotObserved
+	// Examine reports to the result what the run shows. It returns the summary of a pass.
+	Examine func(context.Context, *Result) (summary string)
+}
+
+// Evidence is what a run can show. Values are combined with |.
+type Evidence uint8
+
+const (
+	// EventLog is what a system with an event log shows: its events, and the logs and metrics that go with them.
+	EventLog Evidence = 1 << iota
+	// Leaders is which node led in which term.
+	Leaders
+	// Applied is which commands each node applied.
+	Applied
+	// Clients is the history of the clients' operations.
+	Clients
+	// Heartbeats is the number of heartbeats, counted by the nodes or by the proxy.
+	Heartbeats
+)
+
+// shownBy maps each kind of evidence to the key in a system file that provides it.
+var shownBy = map[Evidence]string{EventLog: "events", Leaders: "applied", Applied: "applied", Heartbeats: "heartbeat"}
+
+// Judge runs the checks, except those whose evidence is in Run.Irrelevant. Checks that have not started when the context ends return Unknown.
+func Judge(ctx context.Context, run *Run, checks []Check) []Finding {
+	var findings []Finding
+	for _, c := range checks {
+		if run.Irrelevant&c.From == 0 {
+			findings = append(findings, c.Judge(ctx, run))
+		}
+	}
+	return findings
+}
+
+// Judge runs the check.
+func (c Check) Judge(ctx context.Context, run *Run) Finding {
+	if err := ctx.Err(); err != nil {
+		return Finding{Check: c.Name, Verdict: Unknown, Summary: "not judged: " + err.Error()}
+	}
+	switch lacks := shownBy[c.From]; {
+	case run.Missing&c.From == 0:
+	case run.Missing&Clients != 0:
+		return Finding{Check: c.Name, Verdict: NotObserved, Summary: "the scenario has no clients"}
+	default:
+		return Finding{Check: c.Name, Verdict: NotObserved, Summary: fmt.Sprintf("no %s: the system file has no key %s", c.Needs, lacks), Lacks: lacks}
+	}
+	r := &Result{Run: run}
+	summary := c.Examine(ctx, r)
+	return r.finding(c, summary)
+}
+
+// Worst returns the worst verdict of the findings: fail, then unknown, then pass. It ignores NotObserved, and returns Unknown if no
+// other verdict is left.
+func Worst(findings []Finding) Verdict {
+	seen := map[Verdict]bool{}
+	for _, f := range findings {
+		seen[f.Verdict] = true
+	}
+	switch {
+	case seen[Fail]:
+		return Fail
+	case seen[Pass] && !seen[Unknown] && !seen[""]:
+		return Pass
+	}
+	return Unknown
+}

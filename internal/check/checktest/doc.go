@@ -1,0 +1,2 @@
+// Package checktest makes histories for the tests of checks.
+package checktest

@@ -1,0 +1,88 @@
+package check
+
+import (
+	"math"
+	"slices"
+	"strings"
+)
+
+// Kinds of faults that the checks distinguish. Any other kind makes calls over its Links unreliable.
+const (
+	FaultPartition = "partition" // Links are cut
+	FaultKill      = "kill"      // Nodes are down
+	FaultPower     = "power"     // Nodes are down and have lost unsynced data
+	FaultStop      = "stop"      // Nodes are down after a clean stop
+	FaultRestart   = "restart"   // Nodes are down
+	FaultPause     = "pause"     // Nodes are stopped with SIGSTOP
+	FaultDisk      = "disk"      // Nodes have a slow, faulty or full disk; a leader among them need not commit
+)
+
+// Directions of a partition.
+const (
+	DirectionBoth    = "both"    // requests and replies are lost; "" means the same
+	DirectionCall    = "call"    // like DirectionBoth, but calls in the opposite direction still work
+	DirectionPackets = "packets" // on a link {a, b}, everything that a sends to b is lost, both requests and replies
+)
+
+// Fault is one fault and the time in which it was active.
+type Fault struct {
+	Name   string   `json:"name"`
+	Kind   string   `json:"kind"`
+	Target string   `json:"target,omitempty"` // as the scenario names it: "leader", "minority", "n2"
+	Nodes  []string `json:"nodes,omitempty"`  // the nodes of the target
+
+	From      int64       `json:"from"`
+	To        int64       `json:"to,omitempty"`        // 0: until the end of the run
+	Links     [][2]string `json:"links,omitempty"`     // affected links as {caller, callee}
+	Direction string      `json:"direction,omitempty"` // partitions only: one of the Direction constants
+
+	Effect    map[string]float64 `json:"effect,omitempty"`     // measured effects by name: frames dropped, leader changes, …
+	MinEffect map[string]float64 `json:"min_effect,omitempty"` // with a smaller Effect, the run is unknown
+}
+
+// String returns the fault as in "kill crash of leader (n1)".
+func (f Fault) String() string {
+	s := f.Kind
+	if f.Name != "" && f.Name != f.Kind {
+		s += " " + f.Name
+	}
+	if f.Target != "" {
+		s += " of " + f.Target
+	}
+	if len(f.Nodes) > 0 && !slices.Equal(f.Nodes, []string{f.Target}) {
+		s += " (" + strings.Join(f.Nodes, " ") + ")"
+	}
+	return s
+}
+
+// End returns To, or the largest time if the fault never ended.
+func (f Fault) End() int64 {
+	if f.To == 0 {
+		return math.MaxInt64
+	}
+	return f.To
+}
+
+// Kills reports whether the fault ends the processes of its nodes.
+func (f Fault) Kills() bool {
+	return f.Kind == FaultKill || f.Kind == FaultPower || f.Kind == FaultStop || f.Kind == FaultRestart
+}
+
+// Affects reports whether a node belongs to the target of a fault.
+func (f Fault) Affects(node string) bool {
+	return f.Target == node && len(f.Nodes) == 0 || slices.Contains(f.Nodes, node)
+}
+
+// ActiveFaults names the faults that were active at a moment, for a finding.
+func (r *Run) ActiveFaults(mono int64) string {
+	var names []string
+	for _, f := range r.Faults {
+		if f.From <= mono && mono < f.End() {
+			names = append(names, f.String())
+		}
+	}
+	if len(names) == 0 {
+		return "no fault active"
+	}
+	return "during " + strings.Join(names, ", ")
+}

@@ -1,0 +1,62 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"whitewater/pkg/harness/load"
+)
+
+// Load returns the check "load".
+func Load() Check {
+	return Check{
+		Name: "load", Property: "enough operations succeeded, and the faults had an effect",
+		Needs: "successful operations", Examine: loadSuffices,
+	}
+}
+
+// loadSuffices: the run is worth judging. Enough operations succeeded, at least one of each kind that was tried, and each
+// fault had the effect that the scenario demands. Otherwise the run is unknown; this check never fails.
+func loadSuffices(_ context.Context, r *Result) string {
+	succeeded, tried, problem := map[load.Kind]int{}, map[load.Kind]bool{}, map[load.Kind]string{}
+	for _, op := range r.Run.History {
+		if op.Final {
+			continue
+		}
+		tried[op.Kind] = true
+		if op.Outcome == load.OK {
+			succeeded[op.Kind]++
+			r.Judged++
+		} else if n := len(op.Attempts); n > 0 {
+			problem[op.Kind] = ": " + op.Attempts[n-1].Err
+		}
+	}
+	if r.Run.Missing&Clients != 0 {
+		r.Judged++ // only the faults matter
+	}
+	if least := r.Run.Expect.MinOKTotal; r.Judged < least {
+		r.Unknown("only %d operations succeeded; the scenario needs at least %d", r.Judged, least)
+	}
+	for _, kind := range slices.Concat(load.Kinds(), load.KeylessKinds()) {
+		least := r.Run.Expect.MinOK[kind]
+		if tried[kind] {
+			least = max(least, 1)
+		}
+		if succeeded[kind] < least {
+			r.Unknown("only %d operations of kind %s succeeded; at least %d are needed%s", succeeded[kind], kind, least, problem[kind])
+		}
+	}
+	for _, f := range r.Run.Faults {
+		for _, name := range slices.Sorted(maps.Keys(f.MinEffect)) {
+			if got, least := f.Effect[name], f.MinEffect[name]; got < least {
+				r.Unknown("the fault %q at %s had too little effect: %s is %g, at least %g are needed", f, r.Run.Offset(f.From), name, got, least)
+			}
+		}
+	}
+	if r.Run.Missing&Clients != 0 {
+		return fmt.Sprintf("%d faults had an effect", len(r.Run.Faults))
+	}
+	return fmt.Sprintf("%d operations succeeded, %d faults had an effect", r.Judged, len(r.Run.Faults))
+}

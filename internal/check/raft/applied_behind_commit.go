@@ -1,0 +1,66 @@
+package raft
+
+import (
+	"context"
+	"fmt"
+
+	"whitewater/internal/check"
+	"whitewater/pkg/harness/observe"
+)
+
+// appliedBehindCommit: lastApplied ≤ commitIndex ≤ last index, in every sample and in the order of the events.
+//
+// A snapshot must end at or below the applied index, and compaction must remove only entries that the snapshot covers. In samples, the
+// snapshot index is compared with the commit index instead, because a follower installs a leader's snapshot before it applies it.
+func appliedBehindCommit(_ context.Context, r *check.Result) string {
+	for _, node := range r.Run.Nodes {
+		for _, s := range r.Run.Samples[node] {
+			atMost(r, node, s, "raft_applied_index", "raft_commit_index")
+			atMost(r, node, s, "raft_commit_index", "raft_last_log_index")
+			atMost(r, node, s, "raft_snapshot_index", "raft_commit_index")
+		}
+		for _, p := range processes(r.Run, node) {
+			appliedAfterCommit(r, p)
+		}
+	}
+	return fmt.Sprintf("applied ≤ committed ≤ last index in %d observations", r.Judged)
+}
+
+// atMost reports a failure if the metric named by "low" is greater than the one named by "high" in one sample.
+func atMost(r *check.Result, node string, s observe.Sample, low, high string) {
+	a, hasA := s.Series[low]
+	b, hasB := s.Series[high]
+	if !hasA || !hasB {
+		return
+	}
+	r.Judged++
+	if a > b {
+		r.Fail(s.Mono, node, "%s reported %s %.0f, which is above its %s %.0f", node, low, a, high, b)
+	}
+}
+
+func appliedAfterCommit(r *check.Result, p process) {
+	committed, applied := uint64(0), uint64(0)
+	for _, e := range p.events {
+		switch e.Event {
+		case observe.EventCommit:
+			committed = max(committed, e.Last)
+		case observe.EventApply:
+			r.Judged++
+			if e.Last > committed {
+				failEvent(r, e, "%s applied entry %d, but had committed only up to entry %d", e.Node, e.Last, committed)
+			}
+			applied = max(applied, e.Last)
+		case observe.EventInstall:
+			committed, applied = max(committed, e.Last), max(applied, e.Last)
+		case observe.EventSnapshot:
+			r.Judged++
+			if e.Last > applied {
+				failEvent(r, e, "%s took a snapshot up to entry %d, but had applied only up to entry %d", e.Node, e.Last, applied)
+			}
+			if e.First > e.Last {
+				failEvent(r, e, "%s removed entries up to %d from its log, but its snapshot ends at entry %d", e.Node, e.First, e.Last)
+			}
+		}
+	}
+}

@@ -1,0 +1,27 @@
+package raft
+
+import (
+	"context"
+	"fmt"
+
+	"whitewater/internal/check"
+)
+
+// withLogs adds two comparisons to the check of final reads. Each can prove that a write is lost:
+//
+//   - final logs (durability_logs.go): a majority holds the entry of each acknowledged write;
+//   - restarts (durability_restarts.go): a process recovers what the one before it had on disk.
+func withLogs(durability check.Check) check.Check {
+	finalReads := durability.Examine
+	durability.Examine = func(ctx context.Context, r *check.Result) string {
+		summary := finalReads(ctx, r)
+		if r.Run.Missing&check.EventLog != 0 {
+			return summary
+		}
+		r.Judged = 0
+		finalLogs(r)
+		restarts(r)
+		return fmt.Sprintf("%d acknowledged writes are in the final state and in the final logs", r.Judged)
+	}
+	return durability
+}

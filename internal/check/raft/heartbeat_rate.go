@@ -1,0 +1,155 @@
+package raft
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"whitewater/internal/check"
+	"whitewater/pkg/harness/observe"
+)
+
+// heartbeatLimit is the most heartbeats that a node may send to one peer in any second.
+const heartbeatLimit = 10
+
+// heartbeatsSent is the metric that counts a node's heartbeats, with the label peer.
+const heartbeatsSent = "raft_heartbeats_sent_total"
+
+// heartbeatRate: no node sends a peer more than ten heartbeats in any second. AppendEntries with entries are not heartbeats.
+//
+// Between two samples of one process that are d seconds apart, the counter may grow by at most 10 × ceil(d). A correct node never exceeds
+// this bound, at any scrape interval. A process starts with 0 heartbeats at 0 s.
+//
+// For a system without this metric, the proxy counts (heartbeatsOnWire).
+func heartbeatRate(_ context.Context, r *check.Result) string {
+	if r.Run.Missing&check.EventLog != 0 {
+		return heartbeatsOnWire(r)
+	}
+	for _, node := range r.Run.Nodes {
+		counters := 0
+		for _, samples := range samplesByProcess(r.Run.Samples[node]) {
+			for _, key := range heartbeatCounters(samples) {
+				counters++
+				if a, b, found := aboveLimit(samples, key, 0); found {
+					peer, _ := observe.Label(key, "peer")
+					r.Fail(b.mono, node, "%s sent %.0f heartbeats to %s within %.3f s, but at most ten in any second are allowed (%s rose from %.0f at %.3f s to %.0f at %.3f s of its process)",
+						node, b.value-a.value, peer, b.seconds-a.seconds, key, a.value, a.seconds, b.value, b.seconds)
+				}
+			}
+		}
+		if counters == 0 && hasPeers(r.Run, node) {
+			r.NotObserved("%s of %s", heartbeatsSent, node)
+		}
+		r.Judged += counters
+	}
+	return fmt.Sprintf("no pair of samples of %d counters shows more than ten heartbeats in a second", r.Judged)
+}
+
+// hasPeers reports whether a node had peers to send heartbeats to. A node that waits to be added reports no members.
+func hasPeers(r *check.Run, node string) bool {
+	reported := false
+	for _, e := range r.Events[node] {
+		if e.Event == observe.EventConfiguration {
+			reported = true
+			if slices.ContainsFunc(e.Members, func(m observe.Member) bool { return m.ID != node }) {
+				return true
+			}
+		}
+	}
+	return !reported
+}
+
+// heartbeatCounters returns the keys of the counters that any of the samples has.
+func heartbeatCounters(samples []observe.Sample) []string {
+	seen := map[string]bool{}
+	for _, s := range samples {
+		for key := range s.Series {
+			if strings.HasPrefix(key, heartbeatsSent+"{") {
+				seen[key] = true
+			}
+		}
+	}
+	return sortedKeys(seen)
+}
+
+// reading is one value of a counter. It was read in the interval [seconds, seconds+slack] on the process's clock.
+type reading struct {
+	value, seconds, slack float64
+	mono                  int64
+}
+
+// aboveLimit finds the first two readings between which the counter grew by more than the limit. The parameter "late" is the longest delay,
+// in seconds, between sending a heartbeat and counting it.
+func aboveLimit(samples []observe.Sample, key string, late float64) (a, b reading, found bool) {
+	readings := readingsOf(samples, key)
+	for i := range readings {
+		readings[i].slack += late
+	}
+	// Avoid comparing all pairs. A pair can exceed the limit only if value - 10 × seconds is higher at the later reading. So skip each
+	// reading at which this number is not above its minimum so far.
+	lowest := math.Inf(1)
+	for j, b := range readings {
+		if b.value-heartbeatLimit*(b.seconds+b.slack) > lowest {
+			for _, a := range readings[:j] {
+				if b.value-a.value > heartbeatLimit*math.Ceil(b.seconds+b.slack-a.seconds) {
+					return a, b, true
+				}
+			}
+		}
+		lowest = min(lowest, b.value-heartbeatLimit*b.seconds)
+	}
+	return reading{}, reading{}, false
+}
+
+// readingsOf returns the values of a counter in order. If the process reports its own clock, the first reading is 0 at 0 s.
+// Otherwise the time of the scrape is used, with its duration as slack.
+func readingsOf(samples []observe.Sample, key string) []reading {
+	var readings []reading
+	for _, s := range samples {
+		value, has := s.Series[key]
+		if !has {
+			continue
+		}
+		r := reading{value: value, mono: s.Mono}
+		if seconds, own := s.Series[monotonicSeconds]; own {
+			r.seconds = seconds
+			if len(readings) == 0 {
+				readings = append(readings, reading{})
+			}
+		} else {
+			r.seconds, r.slack = float64(s.Mono)/1e9, s.ScrapeDuration.Seconds()
+		}
+		readings = append(readings, r)
+	}
+	return readings
+}
+
+// watchedFrames is the proxy's count of the frames that match a watch. The watch for heartbeats is named "heartbeat".
+const watchedFrames = "chaosproxy_watch_frames_total"
+
+// bunching is how many seconds late the proxy may count a heartbeat. On a busy machine, the proxy may not read a connection for a while,
+// and then receives several heartbeats at once.
+const bunching = 1.0
+
+// heartbeatsOnWire judges the proxy's counts of heartbeats.
+func heartbeatsOnWire(r *check.Result) string {
+	links := map[string]bool{}
+	for _, s := range r.Run.Proxy {
+		for key := range s.Series {
+			if watch, _ := observe.Label(key, "watch"); strings.HasPrefix(key, watchedFrames+"{") && watch == "heartbeat" {
+				links[key] = true
+			}
+		}
+	}
+	for _, key := range sortedKeys(links) {
+		r.Judged++
+		if a, b, found := aboveLimit(r.Run.Proxy, key, bunching); found {
+			link, _ := observe.Label(key, "link")
+			node, peer, _ := strings.Cut(link, "->")
+			r.Fail(b.mono, node, "%s sent %.0f heartbeats to %s within %.1f s, but at most ten a second are allowed", node, b.value-a.value, peer, b.seconds-a.seconds)
+		}
+	}
+	return fmt.Sprintf("no node sent a peer more than ten heartbeats a second, on %d links", r.Judged)
+}

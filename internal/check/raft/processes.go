@@ -1,0 +1,105 @@
+package raft
+
+import (
+	"cmp"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/pkg/harness/observe"
+)
+
+// process is the events of one process of a node.
+type process struct {
+	events    []observe.Event
+	wiped     bool // the node's disk was wiped before this process started
+	restarted bool // an earlier process used the same disk
+	complete  bool // for a restarted process: no kill lost events of the earlier ones
+}
+
+// processes splits a node's events wherever a process started or the disk was wiped.
+func processes(r *check.Run, node string) []process {
+	var all []process
+	events, begin, wiped := r.Events[node], 0, false
+	for i, e := range events {
+		last := i+1 == len(events) || events[i+1].Inc != e.Inc
+		if e.Event == observe.EventWipe {
+			begin, wiped = i+1, true
+			continue
+		}
+		if !last && events[i+1].Event != observe.EventWipe {
+			continue
+		}
+		p := process{events: events[begin : i+1], wiped: wiped}
+		if len(all) > 0 && !wiped {
+			before := all[len(all)-1]
+			stopped := before.events[len(before.events)-1].Event == observe.EventStop
+			// A kill can lose events. The state on disk is then unknown until a later process commits: its first commit shows what it
+			// recovered. So a clean stop of the previous process is not always enough.
+			p.restarted, p.complete = true, stopped && (before.complete || !before.restarted || before.committed())
+		}
+		all = append(all, p)
+		begin, wiped = i+1, false
+	}
+	return all
+}
+
+func (p process) committed() bool {
+	return slices.ContainsFunc(p.events, func(e observe.Event) bool { return e.Event == observe.EventCommit })
+}
+
+// monotonicSeconds is the metric with the time since the process started, by its own clock.
+const monotonicSeconds = "raft_monotonic_seconds"
+
+// samplesByProcess groups a node's successful samples by process, each group in the order in which the node answered.
+// Counters and indexes can be compared only within a process.
+func samplesByProcess(samples []observe.Sample) [][]observe.Sample {
+	var processes [][]observe.Sample
+	position := map[float64]int{}
+	for _, s := range samples {
+		if s.Err != "" {
+			continue
+		}
+		i, known := position[s.Start]
+		if !known {
+			i = len(processes)
+			position[s.Start] = i
+			processes = append(processes, nil)
+		}
+		processes[i] = append(processes[i], s)
+	}
+	for _, p := range processes {
+		slices.SortStableFunc(p, func(a, b observe.Sample) int {
+			return cmp.Or(cmp.Compare(a.Series[monotonicSeconds], b.Series[monotonicSeconds]), cmp.Compare(a.Mono, b.Mono))
+		})
+	}
+	return processes
+}
+
+// eventsByTime merges the events of all nodes.
+func eventsByTime(r *check.Run) []observe.Event {
+	var all []observe.Event
+	for _, node := range r.Nodes {
+		all = append(all, r.Events[node]...)
+	}
+	slices.SortStableFunc(all, func(a, b observe.Event) int { return cmp.Compare(a.Mono, b.Mono) })
+	return all
+}
+
+func sortedKeys[V any](m map[string]V) []string {
+	keys := make([]string, 0, len(m))
+	for key := range m {
+		keys = append(keys, key)
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// firstKill returns when the node was first killed in the interval (since, limit). Without such a kill it returns limit.
+func firstKill(r *check.Run, node string, since, limit int64) int64 {
+	for _, f := range r.Faults {
+		if f.Kills() && f.From > since && f.Affects(node) {
+			limit = min(limit, f.From)
+		}
+	}
+	return limit
+}

@@ -1,0 +1,50 @@
+package raft
+
+import (
+	"context"
+	"fmt"
+
+	"whitewater/internal/check"
+	"whitewater/pkg/chaos/witness"
+)
+
+// wireRules: no message on the wire breaks a rule of Raft. The proxy's witness judges each message when it arrives at the
+// proxy, before any fault changes it (docs/message-faults.md), so this check does not depend on what a node reports.
+func wireRules(_ context.Context, r *check.Result) string {
+	if !needWitness(r) {
+		return ""
+	}
+	report := r.Run.Witness
+	for _, f := range report.Findings {
+		r.Fail(f.Message.Mono, f.Node, "%s: %s", f.Rule, f.Summary)
+		r.Note("  message: "+describeMessage(f.Message), "  contradicts: "+describeMessage(f.Earlier))
+	}
+	for _, rule := range witness.Rules() {
+		if n := report.Violations[rule]; n > 0 {
+			r.Note(fmt.Sprintf("%s: broken by %d messages in total", rule, n))
+		}
+	}
+	excluded := uint64(0)
+	for _, l := range report.Links {
+		excluded += l.Excluded
+		for method, n := range l.Requests {
+			r.Judged += int(n + l.Replies[method])
+		}
+	}
+	return fmt.Sprintf("%d messages break no rule, and %d entries that were sent again are equal; %d seconds of heartbeats were not judged, because the proxy got no processor time",
+		r.Judged, report.Compared, excluded)
+}
+
+func describeMessage(s *witness.Sighting) string {
+	if s == nil {
+		return "a message that was not kept"
+	}
+	text := fmt.Sprintf("%s %s %d on connection %d of %s", s.Method, s.Kind, s.ID, s.Connection, s.Link)
+	if s.Field != nil {
+		text += fmt.Sprintf(", %s = %s", s.Field.Name, s.Field.Bytes)
+	}
+	if s.Bytes != "" {
+		text += fmt.Sprintf(", in %s (%d bytes)", s.Bytes, s.Length)
+	}
+	return text
+}

@@ -1,0 +1,31 @@
+package check
+
+import (
+	"context"
+	"fmt"
+
+	"whitewater/pkg/harness/load"
+)
+
+// Responses returns the check "responses".
+func Responses() Check {
+	return Check{
+		Name: "responses", Property: "every response follows the rules of the protocol",
+		Needs: "responses", From: Clients, Examine: responses,
+	}
+}
+
+// responses: no node sends a response that breaks the rules of the protocol, for example one that lacks a field. Drivers report the
+// violations that they can prove.
+func responses(_ context.Context, r *Result) string {
+	for _, op := range r.Run.History {
+		for _, a := range op.Attempts {
+			if a.Invalid {
+				r.Fail(a.Return, a.Node, "%s: %s", a.Node, a.Err)
+			} else if a.Outcome == load.OK {
+				r.Judged++
+			}
+		}
+	}
+	return fmt.Sprintf("%d responses follow the rules of the protocol", r.Judged)
+}

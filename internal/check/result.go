@@ -1,0 +1,100 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+
+	"whitewater/pkg/harness/load"
+)
+
+// maxEvidence bounds the evidence of one finding. A broken cluster can fail a check thousands of times.
+const maxEvidence = 20
+
+// maxOperations bounds the operations that one finding names.
+const maxOperations = 1000
+
+// Result collects what one check observes. These rules give the verdict, in this order: fail after any failure; unknown if anything was
+// unknown; not observed if the load has no operations for the check; unknown if nothing was judged; else pass.
+type Result struct {
+	Run     *Run
+	Judged  int      // observations judged so far
+	Idle    bool     // the load has no operations for this check
+	Allowed []string // values that the first named operation could have returned
+
+	failures int
+	first    Finding  // the earliest failure
+	evidence []string // lines that describe the failures
+	named    []int    // ids of the operations that show a failure
+	unknowns []string
+}
+
+// Fail reports that the property was broken. Pass when = 0 if the failure has no single moment, and node = "" if it has no single node.
+func (r *Result) Fail(when int64, node, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	if when != 0 {
+		text = fmt.Sprintf("%s %s (%s)", r.Run.Offset(when), text, r.Run.ActiveFaults(when))
+	}
+	r.FailWith(when, node, text)
+}
+
+// Name records operations that show a failure. Their ids appear in Finding.Operations.
+func (r *Result) Name(ops ...load.Operation) {
+	for _, op := range ops {
+		if len(r.named) < maxOperations && !slices.Contains(r.named, op.ID) {
+			r.named = append(r.named, op.ID)
+		}
+	}
+}
+
+// FailWith is like Fail, for a text that already says when and during which faults.
+func (r *Result) FailWith(when int64, node, text string) {
+	r.failures++
+	if r.failures == 1 || when != 0 && (r.first.When == 0 || when < r.first.When) {
+		r.first = Finding{When: when, Node: node, Summary: text}
+	}
+	if r.failures <= maxEvidence {
+		r.evidence = append(r.evidence, text)
+	}
+}
+
+// Unknown gives a reason why the check cannot pass. If the check also finds a failure, the verdict is still Fail.
+func (r *Result) Unknown(format string, args ...any) {
+	r.unknowns = append(r.unknowns, fmt.Sprintf(format, args...))
+}
+
+// NotObserved is like Unknown, for missing evidence: the system does not show it, or it was not recorded.
+func (r *Result) NotObserved(format string, args ...any) {
+	r.Unknown("not observed: "+format, args...)
+}
+
+// finding concludes the check. summary is the text of a pass.
+func (r *Result) finding(c Check, summary string) Finding {
+	f := Finding{Check: c.Name, Verdict: Pass, Summary: summary}
+	switch {
+	case r.failures > 0:
+		f = r.first
+		f.Check, f.Verdict, f.Count, f.Operations, f.Allowed = c.Name, Fail, r.failures, r.named, r.Allowed
+		f.Evidence = append([]string{"broken: " + c.Property}, r.evidence...)
+		if more := r.failures - maxEvidence; more > 0 {
+			f.Evidence = append(f.Evidence, fmt.Sprintf("and %d more", more))
+		}
+	case len(r.unknowns) > 0:
+		f.Verdict, f.Summary, f.Evidence = Unknown, r.unknowns[0], r.unknowns
+	case r.Idle:
+		f.Verdict, f.Summary = NotObserved, "the load has no operations that show "+c.Needs
+	case r.Judged == 0:
+		f.Verdict, f.Summary = Unknown, "not observed: "+c.Needs
+	}
+	return f
+}
+
+// Note adds lines to the evidence of a failure.
+func (r *Result) Note(lines ...string) { r.evidence = append(r.evidence, lines...) }
+
+// LastNode returns the node that the operation's last attempt was sent to.
+func LastNode(op load.Operation) string {
+	if len(op.Attempts) == 0 {
+		return ""
+	}
+	return op.Attempts[len(op.Attempts)-1].Node
+}

@@ -1,0 +1,61 @@
+package check
+
+import "whitewater/internal/check"
+
+type (
+	// Run is everything recorded about one run of a scenario.
+	Run = check.Run
+	// Log is the durable log of a node.
+	Log = check.Log
+	// LogEntry is one entry of a Log.
+	LogEntry = check.LogEntry
+	// Expectations are the minimum numbers of successful operations.
+	Expectations = check.Expectations
+	// Limits bound the search for a linearization.
+	Limits = check.Limits
+	// Fault is one fault and the time in which it was active.
+	Fault = check.Fault
+	// Check judges one property.
+	Check = check.Check
+	// Finding is the result of one check.
+	Finding = check.Finding
+	// Verdict is the outcome of a check, or of a whole run.
+	Verdict = check.Verdict
+	// Evidence is what a run can show. Values are combined with |.
+	Evidence = check.Evidence
+)
+
+// The verdicts.
+const (
+	Pass        = check.Pass
+	Fail        = check.Fail
+	Unknown     = check.Unknown
+	NotObserved = check.NotObserved
+)
+
+// The kinds of evidence.
+const (
+	EventLog   = check.EventLog
+	Leaders    = check.Leaders
+	Applied    = check.Applied
+	Clients    = check.Clients
+	Heartbeats = check.Heartbeats
+)
+
+// Kinds of faults that the checks distinguish. Any other kind makes calls over its Links unreliable.
+const (
+	FaultPartition = check.FaultPartition
+	FaultKill      = check.FaultKill
+	FaultPower     = check.FaultPower
+	FaultStop      = check.FaultStop
+	FaultRestart   = check.FaultRestart
+	FaultPause     = check.FaultPause
+	FaultDisk      = check.FaultDisk
+)
+
+// Directions of a partition.
+const (
+	DirectionBoth    = check.DirectionBoth
+	DirectionCall    = check.DirectionCall
+	DirectionPackets = check.DirectionPackets
+)

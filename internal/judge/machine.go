@@ -35,16 +35,18 @@ func (r *run) starved() bool {
 
 // excuse changes failures that the machine may have caused to unknown.
 func (r *run) excuse(findings []check.Finding) {
-	portTaken := slices.IndexFunc(r.course.Exits, func(e cluster.Exit) bool { return e.PortTaken })
 	for i := range findings {
 		f := &findings[i]
 		if x := r.plan.ExpectFail; f.Verdict != check.Fail || x != nil && x.Saying != "" && expected(x, *f) {
 			continue // with `saying`, the scenario causes this failure on purpose, however fast the machine is
 		}
+		portTaken := slices.IndexFunc(r.course.Exits, func(e cluster.Exit) bool {
+			return e.PortTaken && (r.timed[f.Check] || f.Check == plan.FindExit && f.Node == e.Node)
+		})
 		switch short := r.course.Machine.DiskShort; {
 		case short != "":
 			f.Summary += fmt.Sprintf("; but the disk of this run had only %s free, which can cause that: free space, or choose another --out", short)
-		case portTaken >= 0 && (r.timed[f.Check] || f.Check == plan.FindExit && f.Node == r.course.Exits[portTaken].Node):
+		case portTaken >= 0:
 			f.Summary += fmt.Sprintf("; but another program had taken a port of %s", r.course.Exits[portTaken].Node)
 		case r.timed[f.Check] && r.starved():
 			f.Summary = r.excused(f.Summary)

@@ -100,7 +100,5 @@ func (s *Stage) measure(ctx context.Context, faults []*Entry) error {
 
 // Exited records that a node has exited by itself, as the scenario expected. It counts as hit by the fault f until it is started again.
 func (s *Stage) Exited(f Fault, exit cluster.Exit) {
-	e := s.Ledger.begin(f, Step{Name: "exit-" + exit.Node}, Target{Text: exit.Node, Nodes: []string{exit.Node}}, s.Cluster.Snapshot(), nil)
-	e.From, e.Effect[EffectExits] = exit.Mono, 1
-	s.Record(e)
+	s.Record(s.Ledger.exited(f, exit, s.Cluster.Snapshot()))
 }

@@ -67,6 +67,13 @@ func (l *Ledger) begin(f Fault, st Step, on Target, now cluster.Snapshot, counts
 	return e
 }
 
+// exited enters the exit of a node as a fault that began at that moment.
+func (l *Ledger) exited(f Fault, exit cluster.Exit, now cluster.Snapshot) *Entry {
+	e := l.begin(f, Step{Name: "exit-" + exit.Node}, Target{Text: exit.Node, Nodes: []string{exit.Node}}, now, nil)
+	e.From, e.Effect[EffectExits] = exit.Mono, 1
+	return e
+}
+
 // end measures the effects that all faults have in common.
 func (e *Entry) end(now cluster.Snapshot, counts Hits) {
 	e.To = record.Monotonic()

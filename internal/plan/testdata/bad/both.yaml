@@ -1,4 +1,4 @@
-nam: both # want 1:1: unknown key "nam": choose from name, description, part, notes, cluster, check_quorum, load, timeline, expect, expect_fail
+nam: both # want 1:1: unknown key "nam": choose from name, description, part, notes, cluster, check_quorum
 description: faults of shape do not hide faults of values
 cluster: {nodes: 99, nope: 1} # want 3:11: cluster nodes: 99: must be from 1 to 9
 # want 3:22: unknown key "nope": choose from nodes, spares, flags, snapshots, mutant
@@ -8,7 +8,7 @@ load:
   bogus: 1 # want 8:3: unknown key "bogus": choose from off, clients, keys, rate, mix, request_timeout, deadline
 timeline:
   - kill: L1
-    ass: L2 # want 11:5: unknown key "ass": choose from name, as, at, after, within, effect, await, bind, kill, power, stop, restart, pause, resume,
+    ass: L2 # want 11:5: unknown key "ass": choose from name, id, as, at, after, within, effect, if, repeat, await, bind, kill
   - kill: L2 # perhaps what the step before binds
   - partition: {groups: [n1]} # want 13:17: timeline 3 partition groups: there must be at least two, each a list of node names
   - kill: nobody # want 14:11: "nobody" is not a node such as n1, a role (leader, follower, followers, minority, majority, all, any, rest), or a name

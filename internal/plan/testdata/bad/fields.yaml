@@ -1,5 +1,5 @@
 name: fields
-descripton: a misspelt key # want 2:1: unknown key "descripton": choose from name, description, part, notes, cluster, check_quorum, load, timeline, expect, expect_fail
+descripton: a misspelt key # want 2:1: unknown key "descripton": choose from name, description, part, notes, cluster, check_quorum
 cluster:
   nodes: three # want 4:10: found three where a whole number is needed
 load:
@@ -8,7 +8,7 @@ load:
 timeline:
   - kill: somebody # want 9:11: "somebody" is not a node such as n1, a role (leader, follower, followers, minority, majority, all, any, rest), or a name
     within: -1s # want 10:13: duration -1s is negative
-    zzz: 1 # want 11:5: unknown key "zzz": choose from name, as, at, after, within, effect, await, bind, kill, power, stop, restart, pause, resume,
+    zzz: 1 # want 11:5: unknown key "zzz": choose from name, id, as, at, after, within, effect, if, repeat, await, bind, kill
   - partition: [n1] # want 12:16: found a list where a mapping (lines with key: value) is needed
   - kill: 0 followers # want 13:11: "0 followers": the number must be at least 1
   - kill: 2 leader # want 14:11: "2 leader": a number can only stand before followers or all

@@ -4,7 +4,7 @@ cluster:
   nodes: 12 # want 4:3: cluster nodes: 12: must be from 1 to 9
   flags:
     data-dir: /tmp # want 6:5: cluster flags data-dir: the harness sets --data-dir itself: leave it out
-    --id: n1 # want 7:5: cluster flags --id: "--id" is not a flag of raftnode: write it without dashes in front
+    --id: n1 # want 7:5: cluster flags --id: "--id" is not a flag of a node: write it without dashes in front
   mutant: vote-twice # want 8:3: cluster mutant: a planted bug needs expect_fail with the checks that must catch it
   spares: -1 # want 9:3: cluster spares: -1: must be from 0 to 0
 load:

@@ -4,7 +4,7 @@ cluster: {nodes: 3}
 timeline:
   - kill: leader # want 5:5: timeline 1: 2 actions (kill, pause): give each an entry of its own
     pause: leader
-  - name: nothing # want 7:5: timeline 2: no action: choose from await, bind, kill, power, stop, restart, pause, resume, wipe, start, clock, members, transfer,
+  - name: nothing # want 7:5: timeline 2: no action: choose from await, bind, kill, power, stop
   - kill: L1 # want 8:5: timeline 3 kill: no earlier step has `as: L1`: add it to the step that picks these nodes
   - kill: n4 # want 9:5: timeline 4 kill: n4 is not in a cluster of 3 nodes and 0 spares
   - kill: rest # want 10:5: timeline 5 kill: rest is only for the groups of a partition: use all, with exclusions
@@ -21,7 +21,7 @@ timeline:
   - drop: {delay: 1s} # want 21:12: timeline 16 drop delay: only with type delay or duplicate
   - delay: {method: x} # want 22:5: timeline 17 delay: missing required field: delay or jitter
   - preset: sea # want 23:5: timeline 18 preset: preset not found: "sea"; there are flaky-wifi, lab-long-reordering, lab-unreliable, satellite, wan
-  - heal: nobody # want 24:5: timeline 19 heal: no earlier step with a fault of links or disks has the name "nobody"
+  - heal: nobody # want 24:5: timeline 19 heal: no earlier step with a fault has the name "nobody"
   - kill: n1
     at: 5s
     name: twin

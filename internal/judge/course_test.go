@@ -1,0 +1,75 @@
+package judge
+
+import (
+	"os"
+	"slices"
+	"testing"
+
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
+)
+
+// completed returns a run of this plan that went through all its phases, and in which nothing happened.
+func completed(t *testing.T, p *plan.Plan) *run {
+	t.Helper()
+	folder, err := runfolder.Create(t.TempDir(), runfolder.Manifest{}, runfolder.Description{System: []byte("name: x"), Plan: []byte("name: x\nload: {off: true}")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(folder.Path(runfolder.JournalFile), []byte(`{"state": {"ending": "completed"}}`+"\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	r, err := open(folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.plan = p
+	return r
+}
+
+func TestElections_LeaveTheStopOut(t *testing.T) {
+	r := completed(t, &plan.Plan{})
+	r.course.End, r.course.Leaders = 30, []runfolder.Leader{{Node: "n1", Term: 1, Mono: 10}, {Node: "n2", Term: 2, Mono: 20}, {Node: "n3", Term: 3, Mono: 31}}
+	if got := r.describe(&check.Run{}).Elections; got != 2 {
+		t.Errorf("%d elections before the end, want 2", got)
+	}
+}
+
+func TestProblems_VerdictByKind(t *testing.T) {
+	for kind, want := range map[runfolder.Kind]check.Verdict{
+		runfolder.Violation: check.Fail, runfolder.Overdue: check.Fail, runfolder.Obstacle: check.Unknown, runfolder.Unobserved: check.NotObserved,
+	} {
+		r := completed(t, &plan.Plan{})
+		r.course.Problems = []runfolder.Problem{{Where: plan.FindTimeline, Kind: kind}}
+		if got := r.problems()[0].Verdict; got != want || r.timed[plan.FindTimeline] != (kind == runfolder.Overdue) {
+			t.Errorf("%s: verdict %s, late %v", kind, got, r.timed[plan.FindTimeline])
+		}
+	}
+}
+
+func TestExitFindings_OneForEachNode(t *testing.T) {
+	r := completed(t, &plan.Plan{})
+	r.course.Exits = []cluster.Exit{
+		{Node: "n1", Mono: 1, How: "signal: killed"},
+		{Node: "n2", Mono: 2, DiskFailed: true},
+		{Node: "n1", Mono: 3, How: "exit status 1"},
+		{Node: "n3", Mono: 4},
+	}
+	if found := r.exits(); len(found) != 2 || found[0].Node != "n1" || !slices.Equal(found[0].Later, []int64{3}) || found[1].Node != "n3" {
+		t.Errorf("%+v", found)
+	}
+}
+
+// The summary must not hide that earlier tries had no verdict.
+func TestConclude_NamesTheTry(t *testing.T) {
+	summary := func(try int) string {
+		result := runfolder.Result{Try: try, Findings: []check.Finding{finding("durability", check.Fail, 0)}}
+		completed(t, &plan.Plan{}).conclude(&result)
+		return result.Summary
+	}
+	if first, second := summary(1), summary(2); second != first+", on try 2" {
+		t.Errorf("the first try has the summary %q, and the second %q", first, second)
+	}
+}

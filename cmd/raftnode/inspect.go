@@ -55,13 +55,14 @@ func verify(dir string, stdout io.Writer) (bool, error) {
 	return report.Sound(), nil
 }
 
-// inspect prints the content of a data directory.
+// inspect prints the content of a data directory. It does not decode commands or states, so it also shows those of a newer version or
+// of another state machine.
 func inspect(dir string, records bool, stdout io.Writer) (bool, error) {
 	var visit func(storage.RecordReport)
 	if records {
 		visit = func(r storage.RecordReport) { fmt.Fprintf(stdout, "%s %8d  %s\n", r.File, r.Offset, r.Text) }
 	}
-	report, err := storage.InspectFor(kv.Versions{}, dir, visit)
+	report, err := storage.Inspect(dir, visit)
 	if err != nil {
 		return false, err
 	}

@@ -83,7 +83,9 @@ func TestNewer_DataDirectory(t *testing.T) {
 			peers := "n1=" + freeAddress(t) + ",n2=" + freeAddress(t) + ",n3=" + freeAddress(t)
 			refuses(t, dir, file, program, "--id", "n1", "--data-dir", dir, "--peers", peers, "--fixed-peers", "--http-listen", freeAddress(t))
 			refuses(t, dir, file, program, "verify", dir)
-			refuses(t, dir, file, program, "inspect", dir)
+			if !strings.Contains(name, "command") && !strings.Contains(name, "state") { // inspect does not decode these
+				refuses(t, dir, file, program, "inspect", dir)
+			}
 			refuses(t, dir, file, program, "recover", "--yes", "--data-dir", dir)
 		})
 	}

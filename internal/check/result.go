@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -26,6 +27,7 @@ type Result struct {
 	evidence []string // lines that describe the failures
 	named    []int    // ids of the operations that show a failure
 	unknowns []string
+	losses   map[int]loss // by the id of the write
 }
 
 // Fail reports that the property was broken. Pass when = 0 if the failure has no single moment, and node = "" if it has no single node.
@@ -69,11 +71,12 @@ func (r *Result) NotObserved(format string, args ...any) {
 
 // finding concludes the check. summary is the text of a pass.
 func (r *Result) finding(c Check, summary string) Finding {
+	r.reportLosses()
 	f := Finding{Check: c.Name, Verdict: Pass, Summary: summary}
 	switch {
-	case r.failures > 0:
+	case r.failures > 0 || len(r.losses) > 0:
 		f = r.first
-		f.Check, f.Verdict, f.Count, f.Operations, f.Allowed = c.Name, Fail, r.failures, r.named, r.Allowed
+		f.Check, f.Verdict, f.Count, f.Operations, f.Allowed = c.Name, Fail, cmp.Or(len(r.losses), r.failures), r.named, r.Allowed
 		f.Evidence = append([]string{"broken: " + c.Property}, r.evidence...)
 		if more := r.failures - maxEvidence; more > 0 {
 			f.Evidence = append(f.Evidence, fmt.Sprintf("and %d more", more))

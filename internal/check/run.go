@@ -72,7 +72,7 @@ type Expectations struct {
 
 // Limits bound the search for a linearization, for all keys together. Beyond them the verdict is unknown.
 type Limits struct {
-	Time        time.Duration // default 20s
+	Time        time.Duration // default 20s, and 1s for every 5,000 operations
 	MemoryBytes uint64        // allowed growth of the heap during the search; default 1 GiB
 }
 

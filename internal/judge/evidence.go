@@ -18,7 +18,8 @@ import (
 func (r *run) evidence() (*check.Run, error) {
 	c, flags := &r.course, r.plan.Cluster.Flags
 	e := &check.Run{
-		Missing: r.missingEvidence(), ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
+		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(),
+ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
 		Events: map[string][]observe.Event{}, Samples: map[string][]observe.Sample{}, Faults: c.Faults, Witness: r.witness,
 		Expect: check.Expectations{MinOK: map[load.Kind]int{}},
 	}
@@ -93,4 +94,15 @@ func (r *run) missingEvidence() check.Evidence {
 		missing |= check.Heartbeats
 	}
 	return missing
+}
+
+// irrelevantEvidence returns the missing evidence that no key of the system file would give to this run.
+func (r *run) irrelevantEvidence() check.Evidence {
+	switch {
+	case r.system.Has(system.EventLog):
+		return 0
+	case r.plan.CheckHeartbeats:
+		return check.EventLog
+	}
+	return check.EventLog | check.Heartbeats
 }

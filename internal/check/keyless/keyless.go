@@ -3,6 +3,8 @@ package keyless
 import (
 	"context"
 	"fmt"
+	"iter"
+	"math"
 	"slices"
 	"strings"
 
@@ -34,13 +36,19 @@ func Set() check.Check {
 	}
 }
 
-// answered returns the successful operations of a kind.
-func answered(r *check.Run, kind load.Kind) []load.Operation {
-	return slices.DeleteFunc(slices.Clone(r.History), func(op load.Operation) bool { return op.Kind != kind || op.Outcome != load.OK })
+// answered yields the successful operations of a kind.
+func answered(r *check.Run, kind load.Kind) iter.Seq[load.Operation] {
+	return func(yield func(load.Operation) bool) {
+		for _, op := range r.History {
+			if op.Kind == kind && op.Outcome == load.OK && !yield(op) {
+				return
+			}
+		}
+	}
 }
 
 func echo(_ context.Context, r *check.Result) string {
-	for _, op := range answered(r.Run, load.Echo) {
+	for op := range answered(r.Run, load.Echo) {
 		r.Judged++
 		if op.Output != op.Input {
 			r.Fail(op.Return, check.LastNode(op), "client %s sent %q to %s, and the response contains %q", op.Client, op.Input, check.LastNode(op), op.Output)
@@ -50,14 +58,18 @@ func echo(_ context.Context, r *check.Result) string {
 }
 
 func uniqueIDs(_ context.Context, r *check.Result) string {
-	first := map[string]load.Operation{}
-	for _, op := range answered(r.Run, load.Generate) {
+	type answer struct {
+		node string
+		at   int64
+	}
+	first := map[string]answer{}
+	for op := range answered(r.Run, load.Generate) {
 		r.Judged++
 		if earlier, taken := first[op.Output]; taken {
-			r.Fail(op.Return, check.LastNode(op), "%s returned the id %s, which %s had returned at %s", check.LastNode(op), op.Output, check.LastNode(earlier), r.Run.Offset(earlier.Return))
+			r.Fail(op.Return, check.LastNode(op), "%s returned the id %s, which %s had returned at %s", check.LastNode(op), op.Output, earlier.node, r.Run.Offset(earlier.at))
 			continue
 		}
-		first[op.Output] = op
+		first[op.Output] = answer{check.LastNode(op), op.Return}
 	}
 	return fmt.Sprintf("%d ids are different", r.Judged)
 }
@@ -65,44 +77,63 @@ func uniqueIDs(_ context.Context, r *check.Result) string {
 // sharedSet: the final read of each node contains every acknowledged element. An element of unknown outcome may be present or missing. A
 // read during the run may miss any element. No read may contain an element that was never added or whose addition was refused.
 func sharedSet(_ context.Context, r *check.Result) string {
-	added := map[string]load.Operation{}
-	for _, op := range r.Run.History {
+	added := map[string]*load.Operation{}
+	for i, op := range r.Run.History {
 		if op.Kind == load.Add {
-			added[op.Input] = op
+			added[op.Input] = &r.Run.History[i]
 		}
 	}
-	acknowledged := answered(r.Run, load.Add)
-	final := map[string]bool{}
-	for _, read := range answered(r.Run, load.Read) {
-		has := map[string]bool{}
+	var finals []finalSet
+	reported := map[string]bool{}
+	for read := range answered(r.Run, load.Read) {
+		node, has := check.LastNode(read), map[string]bool{}
 		for element := range strings.FieldsSeq(read.Output) {
-			has[element] = true
-			if op, known := added[element]; !known {
-				r.Fail(read.Return, check.LastNode(read), "%s has the element %s, which no client added", check.LastNode(read), element)
-			} else if op.Outcome == load.Failed {
-				r.Fail(read.Return, check.LastNode(read), "%s has the element %s, although %s refused it at %s", check.LastNode(read), element, check.LastNode(op), r.Run.Offset(op.Return))
+			if read.Final {
+				has[element] = true
 			}
+			switch op := added[element]; {
+			case op != nil && op.Outcome != load.Failed || reported[element]:
+				continue
+			case op == nil:
+				r.Fail(read.Return, node, "%s has the element %s, which no client added", node, element)
+			default:
+				r.Fail(read.Return, node, "%s has the element %s, although %s refused it at %s", node, element, check.LastNode(*op), r.Run.Offset(op.Return))
+			}
+			reported[element] = true
 		}
 		if read.Final {
-			final[check.LastNode(read)] = true
-			complete(r, read, has, acknowledged)
+			finals = append(finals, finalSet{node, read.Return, has})
 		}
 	}
 	for _, node := range r.Run.Nodes {
-		if !final[node] {
+		if !slices.ContainsFunc(finals, func(f finalSet) bool { return f.node == node }) {
 			r.Unknown("the set was not read at %s in the end", node)
 		}
 	}
-	return fmt.Sprintf("each of %d nodes has all of %d acknowledged elements", len(final), len(acknowledged))
+	complete(r, finals)
+	return fmt.Sprintf("each of %d nodes has all of %d acknowledged elements", len(finals), r.Judged)
 }
 
-// complete judges the final read of one node.
-func complete(r *check.Result, read load.Operation, has map[string]bool, acknowledged []load.Operation) {
-	missing := slices.DeleteFunc(slices.Clone(acknowledged), func(op load.Operation) bool { return has[op.Input] })
-	r.Judged += len(acknowledged)
-	if len(missing) > 0 {
-		op := missing[0]
-		r.Fail(read.Return, check.LastNode(read), "%s lacks %d of %d acknowledged elements in the end, for example %s, which %s acknowledged at %s",
-			check.LastNode(read), len(missing), len(acknowledged), op.Input, check.LastNode(op), r.Run.Offset(op.Return))
+// finalSet is the final read of one node.
+type finalSet struct {
+	node string
+	at   int64
+	has  map[string]bool
+}
+
+// complete reports each acknowledged element that a final read lacks.
+func complete(r *check.Result, finals []finalSet) {
+	for op := range answered(r.Run, load.Add) {
+		r.Judged++
+		var lacking []string
+		seen := int64(math.MaxInt64)
+		for _, f := range finals {
+			if !f.has[op.Input] {
+				lacking, seen = append(lacking, f.node), min(seen, f.at)
+			}
+		}
+		if len(lacking) > 0 {
+			r.Lose(op, seen, "%s acknowledged the element %s, but in the end it is missing at %s", check.LastNode(op), op.Input, strings.Join(lacking, ", "))
+		}
 	}
 }

@@ -1,9 +1,10 @@
 package kv
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -19,102 +20,102 @@ func Durability() check.Check {
 	}
 }
 
-// durability: no acknowledged write is lost. The final read of a key, at each node, is not older than any acknowledged write to it. The
-// check compares revisions or, if the system has none, the times of the operations (finalReadByTime).
+// durability: no acknowledged write is lost. The final read of a key, at each node, shows the write or one that may have replaced it. The
+// check compares revisions or, if the system has none, the times of the operations. On a key that clients only append to, every
+// acknowledged token must be in the value.
 //
 // A write of unknown outcome may be present or missing. The final reads also cover the content of snapshots.
 func durability(_ context.Context, r *check.Result) string {
-	r.Judged = finalReads(r)
+	unread, example := 0, ""
+	for key, ops := range ByKey(r.Run.History) {
+		var finals []load.Operation
+		writes := 0
+		for _, op := range ops {
+			if op.Final && op.Outcome == load.OK {
+				finals = append(finals, op)
+			} else if ChangedKey(op) {
+				writes++
+			}
+		}
+		switch {
+		case writes == 0:
+		case len(finals) == 0:
+			unread, example = unread+1, cmp.Or(example, key)
+		default:
+			r.Judged += writes
+			for _, final := range finals {
+				finalRead(r, final, ops)
+			}
+		}
+	}
+	if unread == 1 {
+		r.Unknown("key %s was written, but has no final read", example)
+	} else if unread > 1 {
+		r.Unknown("key %s and %d others were written, but have no final read", example, unread-1)
+	}
 	return fmt.Sprintf("%d acknowledged writes are in the final state", r.Judged)
 }
 
-// finalReads judges the final read of each key. It returns the number of acknowledged writes that it compared.
-func finalReads(r *check.Result) (compared int) {
-	keys := HistoryByKey(r.Run)
-	for _, key := range slices.Sorted(maps.Keys(keys)) {
-		var newest *load.Operation // the acknowledged write with the highest index
-		var final []load.Operation
-		writes := 0
-		for i, op := range keys[key] {
-			switch {
-			case op.Final && op.Outcome == load.OK:
-				final = append(final, op)
-			case ChangedKey(op):
-				writes++
-				if newest == nil || op.Index > newest.Index {
-					newest = &keys[key][i]
-				}
-			}
-		}
-		if newest == nil {
-			continue
-		}
-		if len(final) == 0 {
-			r.Unknown("key %s was written, but has no final read", key)
-			continue
-		}
-		compared += writes
-		for _, read := range final {
-			if newest.Index == 0 {
-				finalReadByTime(r, read, keys[key])
-			} else {
-				finalRead(r, *newest, read, keys[key])
+// finalRead reports the acknowledged writes that one final read of their key proves lost.
+func finalRead(r *check.Result, final load.Operation, ops []load.Operation) {
+	var proofs []func(write load.Operation) bool
+	updates := UpdatesOf(ops)
+	if updates == OnlyAppends {
+		proofs = append(proofs, lostToken(final))
+	}
+	if slices.ContainsFunc(ops, func(op load.Operation) bool { return ChangedKey(op) && op.Index != 0 }) {
+		proofs = append(proofs, lostByRevision(final, ops))
+	} else if updates == NoAppends { // with mixed updates, only the search for a linearization can decide
+		proofs = append(proofs, lostByTime(final, ops))
+	}
+	for _, op := range ops {
+		for _, lost := range proofs {
+			if ChangedKey(op) && lost(op) {
+				r.Lose(op, final.Return, "%s was acknowledged%s, but that write is lost: the final read%s at %s was %s",
+					CallText(op), words(" by", check.LastNode(op))+atRevision(op.Revision), words(" from", check.LastNode(final)), r.Run.Offset(final.Return), Describe(final))
 			}
 		}
 	}
-	return compared
 }
 
-// finalRead compares the final read of a key with the newest acknowledged write to that key.
-func finalRead(r *check.Result, newest, final load.Operation, ops []load.Operation) {
-	deleted := newest.Kind == load.Delete
+// lostToken: the value lacks the token of an append.
+func lostToken(final load.Operation) func(load.Operation) bool {
+	has := map[string]bool{}
+	for token := range strings.SplitAfterSeq(final.Output, ";") {
+		has[token] = true
+	}
+	return func(write load.Operation) bool {
+		if strings.HasSuffix(write.Input, ";") {
+			return !has[write.Input]
+		}
+		return !strings.Contains(final.Output, write.Input)
+	}
+}
+
+// lostByRevision: the value is older than the write, or the key is absent and no delete can have come after the write.
+func lostByRevision(final load.Operation, ops []load.Operation) func(load.Operation) bool {
+	if final.Found {
+		return func(write load.Operation) bool { return final.Revision != 0 && write.Index > final.Revision }
+	}
+	deleted := uint64(0)
 	for _, op := range ops {
-		deleted = deleted || op.Kind == load.Delete && op.Outcome == load.Unknown
+		if op.Kind == load.Delete && op.Outcome == load.Unknown {
+			deleted = math.MaxUint64
+		} else if op.Kind == load.Delete && ChangedKey(op) {
+			deleted = max(deleted, op.Index)
+		}
 	}
-	switch {
-	case !final.Found && !deleted:
-		r.Name(newest)
-		r.Fail(final.Return, check.LastNode(final), "key %s does not exist at the end, although %s was acknowledged at %s and no client deleted the key since",
-			final.Key, CallText(newest), r.Run.Offset(newest.Return))
-	case final.Found && final.Revision != 0 && final.Revision < newest.Index:
-		r.Name(newest)
-		r.Fail(final.Return, check.LastNode(final), "key %s has revision %d at the end, but %s was acknowledged as entry %d at %s: that write is lost",
-			final.Key, final.Revision, CallText(newest), newest.Index, r.Run.Offset(newest.Return))
-	}
+	return func(write load.Operation) bool { return write.Index > deleted }
 }
 
-// finalReadByTime judges the final read of a key in a system without revisions. An acknowledged write is lost if the read shows neither
-// that write nor one that may have replaced it.
-func finalReadByTime(r *check.Result, final load.Operation, ops []load.Operation) {
+// lostByTime: every write that explains the read had ended before this write began.
+func lostByTime(final load.Operation, ops []load.Operation) func(load.Operation) bool {
+	explained := int64(math.MinInt64)
 	for _, op := range ops {
-		if !ChangedKey(op) || op.Kind == load.Delete {
-			continue
-		}
-		if overwritten(op, final, ops) {
-			continue
-		}
-		r.Name(op)
-		r.Fail(final.Return, check.LastNode(final), "key %s does not show %s, which was acknowledged by %s at %s: that write is lost",
-			final.Key, CallText(op), check.LastNode(op), r.Run.Offset(op.Return))
-	}
-}
-
-// overwritten reports whether the final read is compatible with an acknowledged write: the read returned the value of that write, or of
-// another write that may have taken effect later.
-func overwritten(op, final load.Operation, ops []load.Operation) bool {
-	switch UpdatesOf(ops) {
-	case OnlyAppends:
-		return strings.Contains(final.Output, op.Input)
-	case MixedUpdates:
-		return true // only the search for a linearization can decide this
-	}
-	for _, other := range ops {
-		if !other.Kind.Write() || other.Outcome == load.Failed || other.Return < op.Call {
-			continue
-		}
-		if final.Found && other.Input == final.Output || !final.Found && other.Kind == load.Delete {
-			return true
+		explains := final.Found && op.Input == final.Output || !final.Found && op.Kind == load.Delete
+		if explains && op.Kind.Write() && op.Outcome != load.Failed {
+			explained = max(explained, op.Return)
 		}
 	}
-	return false
+	return func(write load.Operation) bool { return write.Kind != load.Delete && explained < write.Call }
 }

@@ -3,7 +3,6 @@ package kv
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -27,80 +26,105 @@ func ExactlyOnce() check.Check {
 //
 // Two acknowledged writes never have the same log entry. One write may be in the log twice, because only its effect counts.
 func exactlyOnce(_ context.Context, r *check.Result) string {
-	entries := map[uint64]load.Operation{}
-	for _, op := range r.Run.History {
+	history := r.Run.History
+	entries := map[uint64]*load.Operation{}
+	for i, op := range history {
 		if !ChangedKey(op) || op.Index == 0 {
 			continue
 		}
 		if other, taken := entries[op.Index]; taken {
-			r.Name(other, op)
-			r.Fail(op.Return, check.LastNode(op), "%s and %s were both acknowledged as entry %d", CallText(op), CallText(other), op.Index)
+			r.Name(*other, op)
+			r.Fail(op.Return, check.LastNode(op), "%s and %s were both acknowledged as entry %d", CallText(op), CallText(*other), op.Index)
 		}
-		entries[op.Index] = op
+		entries[op.Index] = &history[i]
 	}
-	r.Idle = len(r.Run.History) > 0 && !slices.ContainsFunc(r.Run.History, func(op load.Operation) bool { return op.Kind == load.Append })
-	keys := HistoryByKey(r.Run)
-	for _, key := range slices.Sorted(maps.Keys(keys)) {
-		if UpdatesOf(keys[key]) == OnlyAppends {
-			tokensOnce(r, key, keys[key])
+	r.Idle = len(history) > 0 && !slices.ContainsFunc(history, func(op load.Operation) bool { return op.Kind == load.Append })
+	var first load.Operation
+	missing := 0
+	for _, ops := range ByKey(history) {
+		if UpdatesOf(ops) != OnlyAppends {
+			continue
 		}
+		tokensOnce(r, ops)
+		for _, op := range missingTokens(r, ops) {
+			if missing++; missing == 1 || op.Return < first.Return {
+				first = op
+			}
+		}
+	}
+	if missing > 0 {
+		r.Fail(first.Return, check.LastNode(first), "acknowledged appends are missing at the end: %d; the check durability lists them", missing)
 	}
 	return fmt.Sprintf("%d acknowledged appends are in their key exactly once", r.Judged)
 }
 
-// tokensOnce judges every read of a key that clients only append to.
-func tokensOnce(r *check.Result, key string, ops []load.Operation) {
-	appends := map[string]load.Operation{} // by token
+// missingTokens returns the acknowledged appends to one key that some final read lacks.
+func missingTokens(r *check.Result, ops []load.Operation) (missing []load.Operation) {
+	var finals []func(load.Operation) bool
 	for _, op := range ops {
-		if op.Kind == load.Append {
-			appends[op.Input] = op
+		if op.Final && op.Outcome == load.OK {
+			finals = append(finals, lostToken(op))
 		}
 	}
-	judged := map[string]bool{} // acknowledged tokens
-	for _, read := range ops {
+	for _, op := range ops {
+		if len(finals) == 0 || !ChangedKey(op) {
+			continue
+		}
+		r.Judged++
+		if slices.ContainsFunc(finals, func(lost func(load.Operation) bool) bool { return lost(op) }) {
+			missing = append(missing, op)
+		}
+	}
+	return missing
+}
+
+// token is what the reads of a key have shown of one token.
+type token struct {
+	append   *load.Operation // nil: no client appended it
+	read     *load.Operation // the latest read that had it
+	reported bool
+}
+
+// tokensOnce judges every read of a key that clients only append to. A wrong token is reported at the first read that shows it.
+func tokensOnce(r *check.Result, ops []load.Operation) {
+	tokens := map[string]token{}
+	for i := range ops {
+		if ops[i].Kind == load.Append {
+			tokens[ops[i].Input] = token{append: &ops[i]}
+		}
+	}
+	for i := range ops {
+		read := &ops[i]
 		if read.Kind != load.Get || read.Outcome != load.OK {
 			continue
 		}
-		count := readTokens(r, key, read, appends)
-		if !read.Final {
-			continue
-		}
-		for _, token := range slices.Sorted(maps.Keys(appends)) {
-			op := appends[token]
-			if op.Outcome != load.OK {
+		for text := range strings.SplitAfterSeq(read.Output, ";") {
+			t := tokens[text]
+			if text == "" || t.reported {
 				continue
 			}
-			judged[token] = true
-			if count[token] == 0 {
-				r.Name(op)
-				r.Fail(read.Return, check.LastNode(read), "%q is missing in key %s at the end, although it was acknowledged at %s", token, key, r.Run.Offset(op.Return))
-			}
+			t.reported = t.report(r, text, read)
+			t.read = read
+			tokens[text] = t
 		}
 	}
-	r.Judged += len(judged)
 }
 
-// readTokens judges the tokens in one value and counts them.
-func readTokens(r *check.Result, key string, read load.Operation, appends map[string]load.Operation) map[string]int {
-	count := map[string]int{}
-	for token := range strings.SplitAfterSeq(read.Output, ";") {
-		if token == "" {
-			continue
-		}
-		count[token]++
-		op, known := appends[token]
-		switch {
-		case !known:
-			r.Name(read)
-			r.Fail(read.Return, check.LastNode(read), "client %s read %q in key %s, but no client appended it", read.Client, token, key)
-		case op.Outcome == load.Failed:
-			r.Name(op, read)
-			r.Fail(read.Return, check.LastNode(read), "client %s read %q in key %s, but its append was refused at %s", read.Client, token, key, r.Run.Offset(op.Return))
-		case count[token] == 2:
-			r.Name(op, read)
-			r.Fail(read.Return, check.LastNode(read), "client %s read %q twice in key %s: the append at %s took effect more than once (attempts: %d)",
-				read.Client, token, key, r.Run.Offset(op.Call), len(op.Attempts))
-		}
+// report judges that a read has the token, and returns whether that is wrong.
+func (t token) report(r *check.Result, text string, read *load.Operation) bool {
+	switch op := t.append; {
+	case op == nil:
+		r.Name(*read)
+		r.Fail(read.Return, check.LastNode(*read), "client %s read %q in key %s, but no client appended it", read.Client, text, read.Key)
+	case op.Outcome == load.Failed:
+		r.Name(*op, *read)
+		r.Fail(read.Return, check.LastNode(*read), "client %s read %q in key %s, but its append was refused at %s", read.Client, text, read.Key, r.Run.Offset(op.Return))
+	case t.read == read:
+		r.Name(*op, *read)
+		r.Fail(read.Return, check.LastNode(*read), "client %s read %q twice in key %s: the append at %s took effect more than once (attempts: %d)",
+			read.Client, text, read.Key, r.Run.Offset(op.Call), len(op.Attempts))
+	default:
+		return false
 	}
-	return count
+	return true
 }

@@ -1,7 +1,11 @@
 package kv
 
 import (
-	"whitewater/internal/check"
+	"cmp"
+	"iter"
+	"maps"
+	"slices"
+
 	"whitewater/pkg/harness/load"
 )
 
@@ -21,13 +25,28 @@ func ChangedKey(op load.Operation) bool {
 	return false
 }
 
-// HistoryByKey groups the history by key.
-func HistoryByKey(r *check.Run) map[string][]load.Operation {
-	keys := map[string][]load.Operation{}
-	for _, op := range r.History {
-		keys[op.Key] = append(keys[op.Key], op)
+// ByKey yields the operations of each key, the keys with the fewest first. The slice is used again for the next key, so that a long
+// history is never in memory twice.
+func ByKey(history []load.Operation) iter.Seq2[string, []load.Operation] {
+	return func(yield func(string, []load.Operation) bool) {
+		positions := map[string][]int{}
+		for i := range history {
+			positions[history[i].Key] = append(positions[history[i].Key], i)
+		}
+		keys := slices.SortedFunc(maps.Keys(positions), func(a, b string) int {
+			return cmp.Or(cmp.Compare(len(positions[a]), len(positions[b])), cmp.Compare(a, b))
+		})
+		var ops []load.Operation
+		for _, key := range keys {
+			ops = ops[:0]
+			for _, i := range positions[key] {
+				ops = append(ops, history[i])
+			}
+			if !yield(key, ops) {
+				return
+			}
+		}
 	}
-	return keys
 }
 
 // Updates says how clients change a key.

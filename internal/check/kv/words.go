@@ -15,6 +15,9 @@ func CallText(op load.Operation) string {
 		if op.ExpectValue != "" {
 			return fmt.Sprintf("cas(%s, %s if it is %q)", op.Key, op.Input, op.ExpectValue)
 		}
+		if op.Expect == 0 {
+			return fmt.Sprintf("cas(%s, %s if it is absent)", op.Key, op.Input)
+		}
 		return fmt.Sprintf("cas(%s, %s if at revision %d)", op.Key, op.Input, op.Expect)
 	}
 	return fmt.Sprintf("%s(%s)", op.Kind, op.Key)
@@ -29,9 +32,15 @@ func Describe(op load.Operation) string {
 	case op.Kind == load.Get && !op.Found:
 		return call + "absent"
 	case op.Kind == load.Get:
-		return fmt.Sprintf("%s%s at revision %d", call, Shorten(op.Output), op.Revision)
+		return call + Shorten(op.Output) + atRevision(op.Revision)
+	case op.Kind == load.Delete && !op.Found:
+		return call + "absent"
+	case op.Kind == load.CAS && !op.Swapped && op.Revision == 0:
+		return call + "refused"
 	case op.Kind == load.CAS && !op.Swapped:
 		return fmt.Sprintf("%srefused, the key is at revision %d", call, op.Revision)
+	case op.Revision == 0:
+		return call + "ok"
 	}
 	return fmt.Sprintf("%srevision %d", call, op.Revision)
 }
@@ -43,4 +52,20 @@ func Shorten(value string) string {
 		return fmt.Sprintf("%q", value)
 	}
 	return fmt.Sprintf("…%q", value[len(value)-most:])
+}
+
+// atRevision returns " at revision 7", or nothing for a system without revisions.
+func atRevision(revision uint64) string {
+	if revision == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" at revision %d", revision)
+}
+
+// words returns a preposition with its node, or nothing if the node is not known.
+func words(preposition, node string) string {
+	if node == "" {
+		return ""
+	}
+	return preposition + " " + node
 }

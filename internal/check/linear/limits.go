@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 	"runtime/metrics"
 	"sync"
 	"sync/atomic"
@@ -24,13 +25,19 @@ type search struct {
 
 const (
 	defaultSearchTime   = 20 * time.Second
+	timePerOperation    = 200 * time.Microsecond
 	defaultSearchMemory = 1 << 30
 	measureInterval     = 10 * time.Millisecond
 )
 
+// limitsFor returns the limits of a run, with their defaults. The time grows with the history. The memory need not, because the search
+// holds one key at a time.
+func limitsFor(run *check.Run) check.Limits {
+	grown := (defaultSearchTime + time.Duration(len(run.History))*timePerOperation).Round(time.Second)
+	return check.Limits{Time: cmp.Or(run.Limits.Time, grown), MemoryBytes: cmp.Or(run.Limits.MemoryBytes, defaultSearchMemory)}
+}
+
 func startSearch(ctx context.Context, l check.Limits) *search {
-	l.Time = cmp.Or(l.Time, defaultSearchTime)
-	l.MemoryBytes = cmp.Or(l.MemoryBytes, defaultSearchMemory)
 	ctx, cancel := context.WithCancel(ctx)
 	s := &search{deadline: time.Now().Add(l.Time), cancel: cancel}
 	heapLimit := heapBytes() + l.MemoryBytes
@@ -50,7 +57,7 @@ func (s *search) watch(ctx context.Context, l check.Limits, heapLimit uint64) {
 		case !time.Now().Before(s.deadline):
 			s.stop(fmt.Sprintf("the search took longer than %v", l.Time))
 			return
-		case heapBytes() > heapLimit:
+		case heapBytes() > heapLimit && liveBytes() > heapLimit:
 			s.stop(fmt.Sprintf("the search needed more than %d MiB", l.MemoryBytes>>20))
 			return
 		}
@@ -88,4 +95,10 @@ func heapBytes() uint64 {
 	sample := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	metrics.Read(sample)
 	return sample[0].Value.Uint64()
+}
+
+// liveBytes is heapBytes without the garbage that earlier keys left.
+func liveBytes() uint64 {
+	runtime.GC()
+	return heapBytes()
 }

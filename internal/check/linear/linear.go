@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"sort"
 	"strings"
@@ -31,16 +30,13 @@ func Check() check.Check {
 // An operation of unknown outcome takes effect at most once, at any time after its call. An operation that is known to have failed must
 // have no effect. The revisions of a key must increase. If the search runs out of time or memory, the verdict is unknown.
 func linearizability(ctx context.Context, r *check.Result) string {
-	s := startSearch(ctx, r.Run.Limits)
+	s := startSearch(ctx, limitsFor(r.Run))
 	defer s.close()
-	keys := kv.HistoryByKey(r.Run)
-	fewestFirst := slices.SortedFunc(maps.Keys(keys), func(a, b string) int {
-		return cmp.Or(cmp.Compare(len(keys[a]), len(keys[b])), cmp.Compare(a, b))
-	})
-	undecided := 0
+	keys, undecided := 0, 0
 	var found []contradiction
-	for _, key := range fewestFirst {
-		ops := simplify(keys[key])
+	for _, history := range kv.ByKey(r.Run.History) {
+		keys++
+		ops := simplify(history)
 		switch s.linearizable(ops) {
 		case porcupine.Ok:
 			for _, op := range ops {
@@ -49,16 +45,16 @@ func linearizability(ctx context.Context, r *check.Result) string {
 				}
 			}
 		case porcupine.Illegal:
-			found = append(found, s.contradiction(ops))
+			found = keepEarliest(found, s.contradiction(ops))
 		default:
 			undecided++
 		}
 	}
 	reportContradictions(r, s, found)
 	if undecided > 0 {
-		r.Unknown("%d of %d keys were not decided: %s", undecided, len(keys), s.whyStopped())
+		r.Unknown("%d of %d keys were not decided: %s", undecided, keys, s.whyStopped())
 	}
-	return fmt.Sprintf("%d operations on %d keys are linearizable", r.Judged, len(keys))
+	return fmt.Sprintf("%d operations on %d keys are linearizable", r.Judged, keys)
 }
 
 // linearizable searches for an order that explains the operations of one key.
@@ -76,7 +72,7 @@ func (s *search) linearizable(ops []load.Operation) porcupine.CheckResult {
 func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 	clients := map[string]int{}
 	all := make([]porcupine.Operation, 0, len(ops))
-	for _, op := range ops {
+	for i, op := range ops {
 		id, known := clients[op.Client]
 		if !known {
 			id = len(clients)
@@ -86,7 +82,7 @@ func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 		if op.Outcome == load.Unknown {
 			end = load.Forever
 		}
-		all = append(all, porcupine.Operation{ClientId: id, Input: op, Call: op.Call, Return: end})
+		all = append(all, porcupine.Operation{ClientId: id, Input: &ops[i], Call: op.Call, Return: end})
 	}
 	return all
 }
@@ -95,42 +91,82 @@ func porcupineOperations(ops []load.Operation) []porcupine.Operation {
 type contradiction struct {
 	unexplained load.Operation
 	ops         []load.Operation // the key's history as it was known at the time of that response
+	when        int64            // of that response; if inexact, of the last response in ops
 	inexact     bool             // the search ran out of time or memory, so the first wrong response may be an earlier one
 }
 
-// reportContradictions reports each contradiction as a failure, starting with the earliest unexplained response. The first failure also
-// gets a picture, the values that the response could have had, and the smallest part of the history that shows the contradiction. If a
-// contradiction is inexact, its failure names only the key.
+// keepEarliest adds a contradiction. The one with the earliest unexplained response comes first, and only it keeps its history.
+func keepEarliest(found []contradiction, c contradiction) []contradiction {
+	found = append(found, c)
+	if last := len(found) - 1; last > 0 {
+		if c.unexplained.Ended() < found[0].unexplained.Ended() {
+			found[0], found[last] = found[last], found[0]
+		}
+		found[last].ops = nil
+	}
+	return found
+}
+
+// reportContradictions reports each contradiction as a failure, starting with the earliest unexplained response, which is also explained.
+// If a contradiction is inexact, its failure names only the key.
 func reportContradictions(r *check.Result, s *search, found []contradiction) {
-	slices.SortFunc(found, func(a, b contradiction) int { return cmp.Compare(a.unexplained.Ended(), b.unexplained.Ended()) })
-	for i, c := range found {
-		op := c.unexplained
+	slices.SortStableFunc(found, func(a, b contradiction) int { return cmp.Compare(a.unexplained.Ended(), b.unexplained.Ended()) })
+	var unexplained []load.Operation
+	for _, c := range found {
+		unexplained = append(unexplained, c.unexplained)
+	}
+	for i, op := range asRecorded(r.Run.History, unexplained) {
+		c := found[i]
 		if c.inexact {
-			last := slices.MaxFunc(c.ops, func(a, b load.Operation) int { return cmp.Compare(a.Ended(), b.Ended()) })
-			r.Fail(last.Ended(), "", "key %s is not linearizable; the first wrong response was not found and may be earlier: %s", op.Key, s.whyStopped())
+			r.Fail(c.when, "", "key %s is not linearizable; the first wrong response was not found and may be earlier: %s", op.Key, s.whyStopped())
 			continue
 		}
-		r.Fail(op.Ended(), check.LastNode(op), "key %s is not linearizable: no order of its operations explains %s, called by client %s at %s",
+		r.Fail(c.when, check.LastNode(op), "key %s is not linearizable: no order of its operations explains %s, called by client %s at %s",
 			op.Key, kv.Describe(op), op.Client, r.Run.Offset(op.Call))
-		if i > 0 {
-			continue
-		}
-		r.Name(op)
-		for _, other := range s.smallestPart(c.ops) {
-			r.Name(other)
-			end := "without a response"
-			if other.Return != load.Forever {
-				end = "to " + r.Run.Offset(other.Return)
-			}
-			r.Note(fmt.Sprintf("  %s %s: %s %s at %s", r.Run.Offset(other.Call), end, other.Client, kv.Describe(other), check.LastNode(other)))
-		}
-		if r.Allowed = s.allowed(c); len(r.Allowed) > 0 {
-			r.Note("  possible values: " + strings.Join(r.Allowed, ", "))
-		}
-		if r.Run.Visualization != "" {
-			r.Note(draw(c.ops, r.Run.Visualization))
+		if i == 0 {
+			explain(r, s, c)
 		}
 	}
+}
+
+// explain adds to the evidence the smallest part of the history that shows the contradiction, the values that the response could have
+// had, and a picture.
+func explain(r *check.Result, s *search, c contradiction) {
+	r.Name(c.unexplained)
+	part, shortened := s.smallestPart(c.ops), false
+	for i, op := range asRecorded(r.Run.History, part) {
+		r.Name(op)
+		end := "without a response"
+		if op.Return != load.Forever {
+			end = "to " + r.Run.Offset(op.Return)
+		}
+		r.Note(fmt.Sprintf("  %s %s: %s %s at %s", r.Run.Offset(op.Call), end, op.Client, kv.Describe(op), check.LastNode(op)))
+		shortened = shortened || op.Output != part[i].Output
+	}
+	if shortened {
+		r.Note("  the values also have tokens of appends that do not matter here")
+	}
+	if r.Allowed = s.allowed(c); len(r.Allowed) > 0 {
+		r.Note("  possible values: " + strings.Join(r.Allowed, ", "))
+	}
+	if r.Run.Visualization != "" {
+		r.Note(draw(c.ops, r.Run.Visualization))
+	}
+}
+
+// asRecorded returns the operations as the history has them. The search works on copies, in which it removes tokens from values and
+// changes outcomes.
+func asRecorded(history, copies []load.Operation) []load.Operation {
+	recorded, position := slices.Clone(copies), map[int]int{}
+	for i, op := range copies {
+		position[op.ID] = i
+	}
+	for h := range history {
+		if i, wanted := position[history[h].ID]; wanted && history[h].Call == copies[i].Call {
+			recorded[i] = history[h]
+		}
+	}
+	return recorded
 }
 
 // contradiction finds the shortest prefix of the history that is not linearizable. Every prefix of a linearizable history is
@@ -146,7 +182,11 @@ func (s *search) contradiction(ops []load.Operation) contradiction {
 		return found == porcupine.Illegal
 	})
 	n = min(n, len(ops)-1)
-	return contradiction{ops[n], prefix(ops, n+1), inexact}
+	c := contradiction{unexplained: ops[n], ops: prefix(ops, n+1), when: ops[n].Ended(), inexact: inexact}
+	if inexact {
+		c.when = slices.MaxFunc(c.ops, func(a, b load.Operation) int { return cmp.Compare(a.Ended(), b.Ended()) }).Ended()
+	}
+	return c
 }
 
 // prefix returns the history as it was known at the n-th response. Writes that had begun but not returned have an unknown

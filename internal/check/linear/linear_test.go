@@ -190,7 +190,7 @@ func TestWithout(t *testing.T) {
 			for _, op := range ops {
 				ids[op.ID] = rapid.Bool().Draw(t, "left out")
 			}
-			s := startSearch(t.Context(), check.Limits{})
+			s := startSearch(t.Context(), limitsFor(&check.Run{}))
 			defer s.close()
 			if rest := without(ops, ids); s.linearizable(rest) != porcupine.Ok {
 				t.Errorf("without %v, this is not linearizable:\n%v", ids, rest)
@@ -244,5 +244,19 @@ func TestLinearizability_SaysWhatItRanOutOf(t *testing.T) {
 		if f := Check().Judge(t.Context(), run); f.Verdict != check.Unknown || !strings.Contains(f.Summary, "the search took longer than 20ms") {
 			t.Fatalf("finding: %s", checktest.Show(f))
 		}
+	}
+}
+
+// The smallest part is found on copies without the tokens that do not matter. The evidence has the values that were really read.
+func TestLinearizability_EvidenceShowsWhatWasReturned(t *testing.T) {
+	read := checktest.OK(3, "c2", load.Get, "k", 5, 6)
+	read.Found, read.Output = true, "a;"
+	f := Check().Judge(t.Context(), &check.Run{History: []load.Operation{
+		checktest.Wrote(checktest.OK(1, "c1", load.Append, "k", 1, 2), "a;", 0, 0),
+		checktest.Wrote(checktest.OK(2, "c1", load.Append, "k", 3, 4), "b;", 0, 0), read,
+	}})
+	text := checktest.Show(f)
+	if f.Verdict != check.Fail || !strings.Contains(text, `c2 get(k) -> "a;" at n2`) || strings.Contains(text, "absent") || strings.Contains(text, "revision") {
+		t.Errorf("finding: %s", text)
 	}
 }

@@ -128,13 +128,13 @@ func model(stopped func() bool) porcupine.Model {
 			if stopped() {
 				return false, state
 			}
-			next, ok := state.(register).step(input.(load.Operation))
+			next, ok := state.(register).step(*input.(*load.Operation))
 			return ok, next
 		},
 		Equal: func(a, b any) bool { return a.(register) == b.(register) },
 		Hash:  func(state any) uint64 { return maphash.Comparable(seed, state.(register)) },
 
-		DescribeOperation: func(input, _ any) string { return kv.Describe(input.(load.Operation)) },
+		DescribeOperation: func(input, _ any) string { return kv.Describe(*input.(*load.Operation)) },
 		DescribeState:     func(state any) string { return state.(register).String() },
 	}
 }
@@ -143,6 +143,8 @@ func (s register) String() string {
 	switch {
 	case !s.present:
 		return "absent"
+	case s.revision == 0:
+		return kv.Shorten(s.value)
 	case !s.exact:
 		return fmt.Sprintf("%s, after revision %d", kv.Shorten(s.value), s.revision)
 	}

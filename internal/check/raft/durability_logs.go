@@ -32,13 +32,14 @@ func finalLogs(r *check.Result) {
 		return
 	}
 	logs, members, committed := collectFinalLogs(r), finalConfiguration(r.Run), committedEntries(r.Run)
+	nodes := sortedKeys(logs)
 	for _, op := range r.Run.History {
 		if !kv.ChangedKey(op) || op.Index == 0 {
 			continue
 		}
 		r.Judged++
 		var holders nodeList
-		for _, node := range sortedKeys(logs) {
+		for _, node := range nodes {
 			if logs[node].holds(op.Index, op.Term, committed) {
 				holders = append(holders, node)
 			}
@@ -59,8 +60,7 @@ func finalLogs(r *check.Result) {
 			if len(holders) > 0 {
 				who = "only " + who
 			}
-			r.Name(op)
-			r.Fail(op.Return, check.LastNode(op), "%s was acknowledged as entry %d of term %d, but at the end %s had that entry; a majority of the members must have it (%v)",
+			r.Lose(op, 0, "%s was acknowledged as entry %d of term %d, but at the end %s had that entry; a majority of the members must have it (%v)",
 				kv.CallText(op), op.Index, op.Term, who, members)
 		}
 	}

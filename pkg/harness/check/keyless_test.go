@@ -42,7 +42,7 @@ func TestKeyless(t *testing.T) {
 		{"ids", []load.Operation{answer("n1", load.Generate, "", "1"), answer("n1", load.Generate, "", `"1"`), with(answer("n1", load.Generate, "", ""), load.Unknown), with(answer("n2", load.Generate, "", ""), load.Unknown)}, "unique-ids", Pass, "2 ids"},
 		{"the same id", []load.Operation{answer("n1", load.Generate, "", "7"), answer("n2", load.Generate, "", "7")}, "unique-ids", Fail, "n2 returned the id 7, which n1 had returned"},
 		{"set", sound, "set", Pass, "each of 2 nodes has all of 2"},
-		{"lost element", append(slices.Clone(sound[:7]), final("n2", "1")), "set", Fail, "n2 lacks 1 of 2 acknowledged elements in the end, for example 2, which n2 acknowledged"},
+		{"lost element", append(slices.Clone(sound[:7]), final("n2", "1")), "set", Fail, "n2 acknowledged the element 2, but in the end it is missing at n2"},
 		{"invented element", append(slices.Clone(sound), answer("n1", load.Read, "", "9")), "set", Fail, "n1 has the element 9, which no client added"},
 		{"refused element", append(slices.Clone(sound), answer("n1", load.Read, "", "4")), "set", Fail, "n1 has the element 4, although n1 refused it"},
 		{"node that was not read", sound[:7], "set", Unknown, "not read at n2"},

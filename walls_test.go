@@ -145,6 +145,8 @@ var importRules = []importRule{
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
 	{"internal/version", nil, ""},
+	{"internal/cause", nil, ""},
+	{"internal/shell", nil, ""},
 	{"cmd/raftnode", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
 	{"cmd/chaosproxy", []string{"internal/proxycmd"}, ""},
 	{"internal/proxycmd", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/console"
@@ -53,7 +54,7 @@ func startConsole(f upFlags, sys *system.System, c *cluster.Cluster, proxy scena
 			}
 		},
 		Shell: console.Shell{
-			Node: withDir("node", f.dir), Load: withDir("load", f.dir), Proxy: proxyCommand, Client: typed(filepath.Join(f.programs.dir, "raftnode")),
+			Node: withDir("node", f.dir), Load: withDir("load", f.dir), Proxy: proxyCommand, Client: shell.Quote(typed(filepath.Join(f.programs.dir, "raftnode"))),
 			URL: base, TokenFile: shortened(consoleTokenPath(f.dir)), ProxyURL: c.ProxyURL(), ProxyTokenFile: f.token,
 		},
 	})

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"syscall"
 	"time"
 
@@ -47,12 +46,7 @@ func down(cmd *cobra.Command, dir string) error {
 }
 
 // downCommand returns the command that stops the cluster in dir, an absolute path.
-func downCommand(dir string) string {
-	if standard, err := filepath.Abs(defaultUpDir); err == nil && dir == standard {
-		return program() + " down"
-	}
-	return program() + " down --dir " + dir
-}
+func downCommand(dir string) string { return withDir("down", dir) }
 
 // terminate ends a process with SIGTERM, or with SIGKILL after downTime, and waits for it. Its children end with it.
 func terminate(pid int) error {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/labnode"
 )
 
@@ -21,7 +22,7 @@ func testLab(cmd *cobra.Command, f runFlags, v variant, lab string, names []stri
 	if err != nil {
 		return usage("--lab %s: %w", lab, err)
 	}
-	f.command, f.notes = "test --lab "+lab+v.String(), labnode.Notes()
+	f.command, f.notes = "test --lab "+shell.Quote(lab)+v.String(), labnode.Notes()
 	if len(names) == 0 {
 		names = []string{"2A", "2B", "2C", "2D"}
 	}

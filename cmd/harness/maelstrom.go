@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/maelstrom"
 	"whitewater/pkg/harness/system"
@@ -26,7 +27,7 @@ type maelstromFlags struct {
 
 // testMaelstrom runs scenarios against a program that was written for Maelstrom.
 func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, args []string) (err error) {
-	f.command = fmt.Sprintf("test --maelstrom %s --workload %s --nodes %d%s", m.program, m.workload, m.nodes, v)
+	f.command = fmt.Sprintf("test --maelstrom %s --workload %s --nodes %d%s", shell.Quote(m.program), m.workload, m.nodes, v)
 	program, err := m.validate()
 	if err != nil {
 		return err
@@ -72,7 +73,7 @@ func (m maelstromFlags) validate() (program string, err error) {
 		return "", err
 	}
 	if _, err := exec.LookPath(program); errors.Is(err, os.ErrPermission) {
-		return "", usage("--maelstrom %s: it is not executable: run chmod +x %s", m.program, m.program)
+		return "", usage("--maelstrom %s: it is not executable: run chmod +x %s", m.program, shell.Quote(m.program))
 	} else if err != nil {
 		return "", usage("--maelstrom %s: %w: write the path of an executable file", m.program, errors.Unwrap(err))
 	}

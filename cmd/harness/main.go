@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/shell"
 	"whitewater/internal/version"
 	"whitewater/pkg/completion"
 	"whitewater/pkg/harness/diskfault"
@@ -27,7 +28,7 @@ const (
 )
 
 // program is the name by which the user called the harness. Messages that suggest a command use it.
-func program() string { return os.Args[0] }
+func program() string { return shell.Quote(os.Args[0]) }
 
 func main() {
 	diskfault.Main()
@@ -88,7 +89,7 @@ func (c command) run(cmd *cobra.Command, args []string) error {
 
 func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	root := &cobra.Command{
-		Use:           program(),
+		Use:           os.Args[0],
 		Short:         "Run a replicated system under faults and check what it did",
 		Version:       version.String(),
 		SilenceUsage:  true,

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/harness/console"
 )
@@ -60,7 +61,7 @@ func ask(cmd *cobra.Command, dir string, a console.Action) error {
 		return err
 	}
 	if !running {
-		return usage("no cluster is up: start one with %s up", program())
+		return usage("no cluster is up: start one with %s", withDir("up", dir))
 	}
 	token, err := bearer.ReadFile(consoleTokenPath(dir))
 	if err != nil {
@@ -75,10 +76,10 @@ func ask(cmd *cobra.Command, dir string, a console.Action) error {
 }
 
 // withDir returns the command line that a user types to run "command" on the cluster in dir. It adds --dir unless dir is the default
-// folder. dir must be an absolute path.
+// folder.
 func withDir(command, dir string) string {
-	if standard, err := filepath.Abs(defaultUpDir); err == nil && dir == standard {
+	if standard, err := filepath.Abs(defaultUpDir); dir == defaultUpDir || err == nil && dir == standard {
 		return program() + " " + command
 	}
-	return program() + " " + command + " --dir " + dir
+	return program() + " " + command + " --dir " + shell.Quote(dir)
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"time"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/console"
 	"whitewater/pkg/harness/report"
 	"whitewater/pkg/harness/scenario"
@@ -25,8 +26,8 @@ func offer(f upFlags, sys *system.System) (console.Scenarios, error) {
 	flags := runFlags{command: "run", out: defaultOut, parallel: 1, tries: defaultTries, pause: watchPause, programs: f.programs, token: f.token}
 	command := fmt.Sprintf("%s run --step-pause %v", program(), watchPause)
 	if f.system != defaultSystem {
-		flags.command = "test " + f.system
-		command = fmt.Sprintf("%s test --step-pause %v %s", program(), watchPause, f.system)
+		flags.command = "test " + shell.Quote(f.system)
+		command = fmt.Sprintf("%s test --step-pause %v %s", program(), watchPause, shell.Quote(f.system))
 	}
 	var offered []*scenario.Scenario
 	for _, s := range all {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
 )
@@ -133,7 +134,7 @@ func (p programs) typedProxy() string {
 	if len(p.proxy) > 1 {
 		return program() + " " + proxySubcommand
 	}
-	return typed(p.proxy[0])
+	return shell.Quote(typed(p.proxy[0]))
 }
 
 // typed returns what a user types to call the program at path: its name if PATH leads to it, or else a path.

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/page"
 	"whitewater/pkg/harness/report"
@@ -163,7 +164,7 @@ func runOnce(ctx context.Context, f runFlags, sys *system.System, folder string,
 	if try > 1 {
 		dir += fmt.Sprintf("-try-%d", try)
 	}
-	again := fmt.Sprintf("%s %s %s%s --seed %d", program(), f.command, cmp.Or(s.file, s.Name), s.settings, seed)
+	again := fmt.Sprintf("%s %s %s%s --seed %d", program(), f.command, shell.Quote(cmp.Or(s.file, s.Name)), s.settings, seed)
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("%s: panic: %v\n%s", s.Name, p, debug.Stack())

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/page"
 	"whitewater/pkg/harness/report"
@@ -26,7 +27,7 @@ func vary(chosen []named, settings []sweep.Setting) ([]named, error) {
 			flags, typed := map[string]string{}, ""
 			for j, value := range values {
 				flags[settings[j].Flag] = value
-				typed += fmt.Sprintf(" --set %s=%s", settings[j].Flag, value)
+				typed += " --set " + shell.Quote(settings[j].Flag+"="+value)
 			}
 			changed, err := s.With(flags)
 			if err != nil {
@@ -94,12 +95,12 @@ func (f runFlags) sweepCommand(chosen []named) string {
 	last := ""
 	for _, s := range chosen {
 		if name := cmp.Or(s.file, s.Name); name != last {
-			words = append(words, name)
+			words = append(words, shell.Quote(name))
 			last = name
 		}
 	}
 	for _, s := range f.sweep {
-		words = append(words, "--set "+s.Flag+"="+strings.Join(s.Values, ","))
+		words = append(words, "--set", shell.Quote(s.Flag+"="+strings.Join(s.Values, ",")))
 	}
 	return strings.Join(words, " ")
 }

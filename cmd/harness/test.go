@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/scenario"
@@ -54,7 +55,7 @@ func newTestCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		f.command = "test " + args[0] + v.String()
+		f.command = "test " + shell.Quote(args[0]) + v.String()
 		return testSystem(cmd, f, v, sys, args[1:])
 	}).run
 	return cmd
@@ -115,10 +116,10 @@ func (v variant) apply(sys *system.System, chosen []named) error {
 func (v variant) String() string {
 	var text strings.Builder
 	if v.program != "" {
-		text.WriteString(" --program " + v.program)
+		text.WriteString(" --program " + shell.Quote(v.program))
 	}
 	for _, arg := range v.args {
-		fmt.Fprintf(&text, " --arg %q", arg)
+		text.WriteString(" --arg " + shell.Quote(arg))
 	}
 	if len(v.mustFail) > 0 {
 		text.WriteString(" --must-fail " + strings.Join(v.mustFail, ","))

@@ -110,7 +110,7 @@ func detach(ctx context.Context, f upFlags, out io.Writer) (err error) {
 	}
 	defer func() { err = errors.Join(err, read.Close()) }()
 	child := exec.Command(self, "up", "--foreground", "--ready-fd=3", "--system="+f.system, "--dir="+f.dir, "--nodes-bin="+f.bin, "--token-file="+f.token, fmt.Sprintf("--tour=%v", f.tour), fmt.Sprintf("--free-ports=%v", f.freePorts))
-	child.Args[0] = program() // the child uses this name when it suggests commands
+	child.Args[0] = os.Args[0] // the child uses this name when it suggests commands
 	child.Stdout, child.Stderr = log, log
 	child.ExtraFiles = []*os.File{write} // descriptor 3 in the child
 	child.SysProcAttr = &syscall.SysProcAttr{Setsid: true}

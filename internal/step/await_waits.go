@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"whitewater/internal/fault"
@@ -96,7 +95,7 @@ func awaitExit(ctx context.Context, s *stage.Stage, x Exited, within time.Durati
 		}
 		s.Log.Info("node exited as expected", "node", n, "how", exit.How)
 		s.Exited(&fault.Kill{}, exit)
-		if exit.Clean || !strings.Contains(exit.How, x.Saying) {
+		if exit.Clean || !exit.Says(x.Saying) {
 			return stage.Violated("%s exited with %q, but the scenario expects an error that contains %q", n, exit.How, x.Saying)
 		}
 	}

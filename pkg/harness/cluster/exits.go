@@ -16,11 +16,15 @@ type Exit struct {
 	Node  string
 	Mono  int64  // CLOCK_MONOTONIC nanoseconds
 	Clean bool   // the exit code was 0
-	How   string // exit status or signal, and the last line of its standard error
+	How   string // exit status or signal, and its cause: see Process.ExitText
+	Last  string // the last lines of both outputs
 
 	PortTaken  bool // another program had a port of the node, so the exit is not the node's fault
 	DiskFailed bool // a disk fault may have returned an error to the process
 }
+
+// Says reports whether the cause of the exit or the last lines of the process contain a text.
+func (e Exit) Says(text string) bool { return strings.Contains(e.How+"\n"+e.Last, text) }
 
 // watchExit waits for the end of a process and records it if it was not expected.
 func (c *Cluster) watchExit(n *Node, p *Process) {
@@ -41,10 +45,12 @@ func (c *Cluster) watchExit(n *Node, p *Process) {
 	if n.expected || c.closing {
 		return
 	}
-	how := p.ExitText()
-	taken = strings.Contains(strings.ToLower(how), syscall.EADDRINUSE.Error()) || taken && strings.Contains(strings.ToLower(how), "bind")
-	c.unexpected = append(c.unexpected, Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: how, PortTaken: taken, DiskFailed: n.diskFailed})
-	c.opts.Logger.Warn("node exited unexpectedly", "node", n.ID, "how", how)
+	exit := Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: p.ExitText(), Last: p.lastLines(), DiskFailed: n.diskFailed}
+	// A port in use is no proof by itself, because a child of the node may still have it.
+	said := strings.ToLower(exit.How + "\n" + exit.Last)
+	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || taken && strings.Contains(said, "bind")
+	c.unexpected = append(c.unexpected, exit)
+	c.opts.Logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
 }
 
 // Unexpected returns the exits that no method caused.

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"whitewater/internal/cause"
 	"whitewater/pkg/harness/diskfault"
 )
 
@@ -42,7 +43,25 @@ type Process struct {
 	ready  chan string   // receives the ready line
 	exited chan struct{} // closed once the process has ended
 	err    error         // result of cmd.Wait; read it only after exited is closed
-	log    string        // file with its standard error
+
+	stdout, stderr output
+}
+
+// output is the part of a log file that one process has written.
+type output struct {
+	path string
+	from int64 // earlier processes of the node wrote the bytes before this one
+}
+
+func outputAtEnd(file *os.File) output {
+	size, _ := file.Seek(0, io.SeekEnd) // fails only for a pipe or a device, which has no earlier output
+	return output{file.Name(), size}
+}
+
+// tail returns the last lines, or none if the file cannot be read.
+func (o output) tail() []string {
+	lines, _ := cause.Tail(o.path, o.from)
+	return lines
 }
 
 // StartProcess starts a program.
@@ -55,7 +74,7 @@ func StartProcess(l *Launcher, c Command) (*Process, error) {
 	if err != nil {
 		return nil, errors.Join(err, stdout.Close())
 	}
-	p := &Process{Name: c.Name, ready: make(chan string, 1), exited: make(chan struct{}), log: stderr.Name()}
+	p := &Process{Name: c.Name, ready: make(chan string, 1), exited: make(chan struct{}), stdout: outputAtEnd(stdout), stderr: outputAtEnd(stderr)}
 	p.cmd = exec.Command(c.Program, c.Args...)
 	p.cmd.Dir, p.cmd.Env = c.Dir, append(os.Environ(), c.Env...)
 	p.cmd.Stdout, p.cmd.Stderr = &lineWatcher{out: stdout, match: isReadyLine, found: p.ready}, stderr
@@ -139,13 +158,33 @@ func (p *Process) hasExited() bool {
 // Exited returns a channel that is closed once the process has ended and its output is in the files.
 func (p *Process) Exited() <-chan struct{} { return p.exited }
 
-// ExitText returns the exit status or signal, and the last line of standard error. Wait for <-p.Exited() before calling it.
+// ExitText returns the exit status or signal, and its cause in the output of this process, such as a panic. Without a known cause, it has
+// the last line of each output. Wait for <-p.Exited() before calling it.
 func (p *Process) ExitText() string {
 	how := fmt.Sprint(p.err)
 	if p.cmd.ProcessState != nil {
 		how = p.cmd.ProcessState.String()
 	}
-	return how + ": " + lastLine(p.log)
+	stderr, stdout := p.stderr.tail(), p.stdout.tail()
+	if c, found := cause.OfExit(stderr, stdout); found {
+		return how + ": " + c.String()
+	}
+	switch lastErr, lastOut := last(stderr, 1), last(stdout, 1); {
+	case lastErr == "" && lastOut == "":
+		return how + ", without any output"
+	case lastErr == "":
+		return how + ": " + lastOut
+	case lastOut == "" || isReadyLine(lastOut):
+		return how + ": " + lastErr
+	default:
+		return how + ": " + lastErr + "; on standard output: " + lastOut
+	}
+}
+
+// lastLines returns the last few lines of each output.
+func (p *Process) lastLines() string {
+	const each = 5
+	return strings.TrimSpace(last(p.stderr.tail(), each) + "\n" + last(p.stdout.tail(), each))
 }
 
 // clean reports whether the exit code was 0. Wait for <-p.Exited() before calling it.
@@ -162,14 +201,9 @@ func (p *Process) exitCode() int {
 // Pid returns the process id.
 func (p *Process) Pid() int { return p.cmd.Process.Pid }
 
-// lastLine returns the last line of a log file.
-func lastLine(file string) string {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return ""
-	}
-	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
-	return strings.TrimSpace(lines[len(lines)-1])
+// last joins the last n lines.
+func last(lines []string, n int) string {
+	return strings.TrimSpace(strings.Join(lines[max(0, len(lines)-n):], "\n"))
 }
 
 // lineWatcher copies a process's output to the writer "out". It also sends the first matching line on the channel "found".

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/shell"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/fault"
 )
@@ -45,7 +46,7 @@ func (s Shell) load(a Action, word string) Shown {
 func (s Shell) member(nodeURL, body string, a Action) Shown {
 	return Shown{
 		[]string{fmt.Sprintf("%s members --%s %s --url %s", s.Client, a.Do, a.Node, strings.TrimPrefix(nodeURL, "http://"))},
-		[]string{curl("", nodeURL+"/v1/members", "-L", "-d '"+body+"'")},
+		[]string{curl("", nodeURL+"/v1/members", "-L", "-d "+shell.Quote(body))},
 	}
 }
 
@@ -95,7 +96,7 @@ func (s Shell) fault(f fault.Fault, a Action) Shown {
 // latency returns the command and the request that add a latency toxic to a link's upstream direction.
 func (s Shell) latency(link string, t chaos.Toxic) Shown {
 	body := map[string]any{"name": t.Name, "type": t.Type, "stream": t.Stream, "attributes": t.Attributes}
-	return s.proxy(fmt.Sprintf("toxic add %s -u -n %s -t %s -a latency=%d", quote(link), t.Name, t.Type, delayMS), "/proxies/"+url.PathEscape(link)+"/toxics", "-d "+quoted(body))
+	return s.proxy(fmt.Sprintf("toxic add %s -u -n %s -t %s -a latency=%d", shell.Quote(link), t.Name, t.Type, delayMS), "/proxies/"+url.PathEscape(link)+"/toxics", "-d "+quoted(body))
 }
 
 func (s Shell) reset() Shown { return s.proxy("reset", "/reset", "-X POST") }
@@ -107,11 +108,11 @@ func (s Shell) heal(changes chaos.Changes) Shown {
 		var one Shown
 		switch c := change.(type) {
 		case chaos.Heal:
-			one = s.proxy("heal "+quote(c.Name), "/partitions/"+url.PathEscape(c.Name), "-X DELETE")
+			one = s.proxy("heal "+shell.Quote(c.Name), "/partitions/"+url.PathEscape(c.Name), "-X DELETE")
 		case chaos.RemoveFault:
-			one = s.proxy("fault remove "+quote(c.Name), "/faults/"+url.PathEscape(c.Name), "-X DELETE")
+			one = s.proxy("fault remove "+shell.Quote(c.Name), "/faults/"+url.PathEscape(c.Name), "-X DELETE")
 		case chaos.RemoveToxic:
-			one = s.proxy("toxic remove -n "+quote(c.Name)+" "+quote(c.Link), "/proxies/"+url.PathEscape(c.Link)+"/toxics/"+url.PathEscape(c.Name), "-X DELETE")
+			one = s.proxy("toxic remove -n "+shell.Quote(c.Name)+" "+shell.Quote(c.Link), "/proxies/"+url.PathEscape(c.Link)+"/toxics/"+url.PathEscape(c.Name), "-X DELETE")
 		}
 		all = all.and(one)
 	}
@@ -122,7 +123,7 @@ func (s Shell) heal(changes chaos.Changes) Shown {
 func (s Shell) proxy(arguments, path string, options ...string) Shown {
 	command := s.Proxy
 	if s.ProxyTokenFile != "" {
-		command += " --token-file " + quote(s.ProxyTokenFile)
+		command += " --token-file " + shell.Quote(s.ProxyTokenFile)
 	}
 	return Shown{[]string{command + " " + arguments}, []string{curl(s.ProxyTokenFile, s.ProxyURL+path, options...)}}
 }
@@ -130,9 +131,9 @@ func (s Shell) proxy(arguments, path string, options ...string) Shown {
 func curl(tokenFile, address string, options ...string) string {
 	words := []string{"curl"}
 	if tokenFile != "" {
-		words = append(words, fmt.Sprintf(`-H "Authorization: Bearer $(cat %s)"`, quote(tokenFile)))
+		words = append(words, fmt.Sprintf(`-H "Authorization: Bearer $(cat %s)"`, shell.Quote(tokenFile)))
 	}
-	return strings.Join(append(append(words, options...), address), " ")
+	return strings.Join(append(append(words, options...), shell.Quote(address)), " ")
 }
 
 // quoted returns a value as JSON, in quotes for a shell.
@@ -141,15 +142,5 @@ func quoted(v any) string {
 	if err != nil {
 		panic(fmt.Sprintf("encode %T: %v", v, err)) // only strings and numbers
 	}
-	return "'" + strings.ReplaceAll(string(text), "'", `'\''`) + "'"
-}
-
-// quote puts a word into quotes if a shell needs them.
-func quote(word string) string {
-	if word != "" && !strings.ContainsFunc(word, func(r rune) bool {
-		return !strings.ContainsRune("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:,=", r)
-	}) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return shell.Quote(string(text))
 }

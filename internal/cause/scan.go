@@ -1,0 +1,180 @@
+package cause
+
+import (
+	"iter"
+	"regexp"
+	"strings"
+)
+
+// Kind says how surely a cause ends a process. Higher is surer.
+type Kind int
+
+// The kinds of causes.
+const (
+	Fatal     Kind = iota + 1 // a log line that says so
+	Exception                 // a stack trace; the program may have caught the exception and logged it
+	Crash                     // a panic, a failed assertion, a signal or a sanitizer's report
+)
+
+// Cause is one failure in a program's output.
+type Cause struct {
+	Kind        Kind
+	Text        string // its headline
+	Frame       string // the innermost frame outside the language's own library; "": none
+	First, Last int    // its lines, from 1
+}
+
+// String returns the headline and the frame.
+func (c Cause) String() string {
+	if c.Frame == "" {
+		return c.Text
+	}
+	return c.Text + ", in " + c.Frame
+}
+
+var (
+	goPanic   = regexp.MustCompile(`^(panic: |fatal error: |SIG[A-Z]+: )`)
+	goFile    = regexp.MustCompile(`^\t(?:.*/)?([^/]+\.go:\d+)`)
+	goLibrary = regexp.MustCompile(`^(panic\(|(runtime|internal|sync|log|reflect|testing)[./]|go\.uber\.org/zap|github\.com/(sirupsen/logrus|rs/zerolog)|k8s\.io/klog)`)
+	rustPanic = regexp.MustCompile(`^thread '.*'( \(\d+\))? panicked at `)
+	sanitizer = regexp.MustCompile(`(?:ERROR|WARNING): \w+Sanitizer: .*|^WARNING: DATA RACE|^\S+:\d+:\d+: runtime error: .*`)
+	cFrame    = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)
+	cLibrary  = regexp.MustCompile(`^__|^operator (new|delete)|sanitizer|[amt]san_`)
+	crashed   = regexp.MustCompile(`Assertion .* failed|^terminate called |crashed by signal|==> \S+:\d+ .* is not true|^Fatal Python error: |^#  SIG[A-Z]+ \(`)
+	pyFrame   = regexp.MustCompile(`^\s+File "(?:.*/)?([^/"]+)", line (\d+), in (\S+)`)
+	thrown    = regexp.MustCompile(`^(Exception in thread ".*" |Caused by: )?[\w.$]*(Exception|Error|Throwable)\b`)
+	atFrame   = regexp.MustCompile(`^\s+at (.+)`)
+	atLibrary = regexp.MustCompile(`^(java|javax|jdk|sun|scala|kotlin|clojure)\.|\bnode:`)
+	fatalLine = regexp.MustCompile(`\b(FATAL|PANIC)\b|\[FTL\]|(?i:level"?[=:] ?"?(fatal|panic)|^fatal\b)|"s":"F"|^F\d{4,8} \d\d:`)
+)
+
+// Scan returns the causes in the lines of one output, in order.
+func Scan(lines iter.Seq[string]) iter.Seq[Cause] {
+	return func(yield func(Cause) bool) {
+		var open trace
+		number := 0
+		for line := range lines {
+			number++
+			line = strings.TrimRight(line, "\r\n")
+			if open.next != nil && open.next(&open, line) {
+				open.Last, open.previous = number, line
+				continue
+			}
+			if open.Kind != 0 && !yield(open.Cause) {
+				return
+			}
+			open = begin(line)
+			open.First, open.Last = number, number
+		}
+		if open.Kind != 0 {
+			yield(open.Cause)
+		}
+	}
+}
+
+// trace is a cause whose lines are being read.
+type trace struct {
+	Cause
+	previous string
+	next     func(t *trace, line string) bool // takes the next line if it belongs to the cause; nil: the cause is complete
+}
+
+// begin returns the trace that begins with a line. Its Kind is 0 if the line is no cause, or not yet.
+func begin(line string) trace {
+	t := trace{Cause: Cause{Kind: Crash, Text: strings.TrimSpace(line)}}
+	switch {
+	case goPanic.MatchString(line):
+		t.next = (*trace).inGo
+	case rustPanic.MatchString(line):
+		if strings.HasSuffix(line, ":") { // since Rust 1.73, the message has a line of its own
+			t.next = (*trace).inRust
+		}
+	case sanitizer.MatchString(line):
+		t.Text, _, _ = strings.Cut(sanitizer.FindString(line), " at pc ")
+		t.next = (*trace).inSanitizer
+	case crashed.MatchString(line):
+		t.next = (*trace).inTerminate
+	case strings.HasPrefix(line, "Traceback (most recent call last):"):
+		t.Kind, t.next = Exception, (*trace).inPython
+	case thrown.MatchString(line):
+		t.Kind, t.next = 0, (*trace).inException
+		if strings.HasPrefix(line, "Exception in thread") {
+			t.Kind = Exception
+		}
+	case fatalLine.MatchString(line):
+		t.Kind = Fatal
+	default:
+		t.Kind = 0
+	}
+	return t
+}
+
+// maxPreamble is how many lines may come before the first frame in the program's code.
+const maxPreamble = 60
+
+func (t *trace) inGo(line string) bool {
+	if goPanic.MatchString(line) || t.Last-t.First > maxPreamble {
+		return false
+	}
+	if file := goFile.FindStringSubmatch(line); file != nil && !goLibrary.MatchString(t.previous) {
+		function := t.previous
+		if i := strings.LastIndex(function, "("); i > 0 {
+			function = function[:i]
+		}
+		t.Frame, t.next = function[strings.LastIndex(function, "/")+1:]+" ("+file[1]+")", nil
+	}
+	return true
+}
+
+func (t *trace) inRust(line string) bool {
+	t.Text, t.next = t.Text+" "+strings.TrimSpace(line), nil
+	return true
+}
+
+func (t *trace) inSanitizer(line string) bool {
+	if sanitizer.MatchString(line) || t.Last-t.First > maxPreamble {
+		return false
+	}
+	if frame := cFrame.FindStringSubmatch(line); frame != nil && !cLibrary.MatchString(frame[1]+" "+frame[2]) {
+		t.Frame, t.next = frame[1]+" ("+frame[2]+")", nil
+	}
+	return true
+}
+
+// inTerminate takes the message of a C++ exception.
+func (t *trace) inTerminate(line string) bool {
+	what, found := strings.CutPrefix(strings.TrimSpace(line), "what():")
+	if found {
+		t.Text += ": " + strings.TrimSpace(what)
+	}
+	return found
+}
+
+// inPython reads a traceback. It has the innermost frame last, and then the exception without indentation.
+func (t *trace) inPython(line string) bool {
+	frame := pyFrame.FindStringSubmatch(line)
+	switch {
+	case frame != nil && (!strings.Contains(line, "/lib/python") || strings.Contains(line, "-packages/")):
+		t.Frame = frame[3] + " (" + frame[1] + ":" + frame[2] + ")"
+	case line != "" && line[0] != ' ':
+		t.Text, t.next = line, nil
+	}
+	return true
+}
+
+// inException reads a stack trace of Java or JavaScript. The last "Caused by" is the origin.
+func (t *trace) inException(line string) bool {
+	if origin, found := strings.CutPrefix(line, "Caused by: "); found && t.Kind != 0 {
+		t.Text, t.Frame = origin, ""
+		return true
+	}
+	frame := atFrame.FindStringSubmatch(line)
+	if frame == nil {
+		return t.Kind != 0 && strings.HasPrefix(line, "\t")
+	}
+	t.Kind = Exception
+	if t.Frame == "" && !atLibrary.MatchString(frame[1]) {
+		t.Frame = frame[1]
+	}
+	return true
+}

@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/runfolder"
+	"whitewater/internal/shell"
 	"whitewater/pkg/completion"
 	"whitewater/pkg/harness/export"
 	"whitewater/pkg/harness/view"
@@ -53,25 +55,23 @@ func newExportCommand() *cobra.Command {
 
 // scenarioFolder returns dir if it holds a scenario's run, or else the only subfolder of dir that holds one.
 func scenarioFolder(dir string) (string, error) {
-	if _, err := os.Stat(filepath.Join(dir, "result.json")); err == nil {
-		return dir, nil
-	}
-	inside, err := filepath.Glob(filepath.Join(dir, "*", "result.json"))
-	if err != nil {
+	inside, err := runfolder.Find(dir)
+	switch {
+	case errors.Is(err, fs.ErrPermission):
 		return "", err
-	}
-	switch len(inside) {
-	case 0:
+	case err != nil:
 		return "", usage("%s: no run there: name the folder of a scenario's run, such as runs/20260102-150405-7/steady", dir)
-	case 1:
-		return filepath.Dir(inside[0]), nil
+	case len(inside) > 1:
+		return "", usage("%s: a run of %d scenarios: name one of them, such as %s", dir, len(inside), inside[0])
 	}
-	return "", usage("%s: a run of %d scenarios: name one of them, such as %s", dir, len(inside), filepath.Dir(inside[0]))
+	return inside[0], nil
 }
 
 func exportTrace(dir string) ([]string, error) {
 	run, err := view.Read(dir)
-	if err != nil {
+	if errors.Is(err, view.ErrNoRun) {
+		return nil, usage("%w: judge it first with %s check %s", err, program(), shell.Quote(dir))
+	} else if err != nil {
 		return nil, err
 	}
 	path := filepath.Join(dir, "trace.json")
@@ -79,14 +79,14 @@ func exportTrace(dir string) ([]string, error) {
 }
 
 func exportHistories(dir string) ([]string, error) {
-	operations, start, err := view.History(dir)
+	histories, err := export.ReadHistories(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, usage("%s has no history: its clients did nothing", dir)
 	} else if err != nil {
 		return nil, err
 	}
 	var paths []string
-	for _, h := range export.Histories(operations, start) {
+	for _, h := range histories {
 		path := filepath.Join(dir, "jepsen", h.Model+".edn")
 		if h.Key != "" {
 			path = filepath.Join(dir, "jepsen", h.Model, h.Key+".edn")

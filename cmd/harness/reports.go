@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/page"
 	"whitewater/pkg/harness/report"
 	"whitewater/pkg/harness/scenario"
@@ -15,7 +16,7 @@ import (
 
 // Each scenario's folder has a reportFile. A run of several scenarios also has an indexFile, which lists the reports.
 const (
-	reportFile = "report.html"
+	reportFile = runfolder.ReportFile
 	indexFile  = "index.html"
 )
 

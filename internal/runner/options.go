@@ -2,12 +2,11 @@ package runner
 
 import (
 	"context"
-	"strings"
 	"time"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/system"
@@ -39,26 +38,7 @@ type Options struct {
 }
 
 // Progress is the current state of a run.
-type Progress struct {
-	Phase  string        // start, the name of a step, recover, final, judge
-	Line   int           // line of the current step in the scenario's file; 0: before or after the steps
-	OK     int           // operations acknowledged so far
-	Faults []check.Fault // faults that have begun, oldest first, without their effects
-
-	// Deprecated: Use Faults.
-	Fault string
-}
-
-// Active returns the names of the active faults.
-func (p Progress) Active() string {
-	var names []string
-	for _, f := range p.Faults {
-		if f.To == 0 {
-			names = append(names, f.Name)
-		}
-	}
-	return strings.Join(names, " ")
-}
+type Progress = stage.Progress
 
 // Live is the cluster of a run, for an observer.
 type Live struct {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
 )
 
@@ -33,20 +34,55 @@ type Op struct {
 // Append-only keys become transactions of list-append. Each register becomes a history of its own, because cas-register is a model of
 // one register. An operation of unknown outcome ends with the type "info". Its client then gets a new process number, as Jepsen requires.
 func Histories(operations []load.Operation, start int64) []History {
-	c := converter{start: start, written: map[string]int{}, versions: map[version]string{}, histories: map[[2]string]*History{}, processes: map[string]int{}}
 	operations = slices.Clone(operations)
 	slices.SortStableFunc(operations, func(a, b load.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	c := newConverter(start)
 	for _, op := range operations {
-		if op.Input != "" {
-			c.written[op.Key+" "+strings.TrimSuffix(op.Input, ";")] = op.ID
-		}
-		if value := cmp.Or(op.Output, op.Input); op.Revision != 0 && (op.Kind != load.CAS || op.Swapped) {
-			c.versions[version{op.Key, op.Revision}] = value
-		}
+		c.learn(op)
 	}
 	for _, op := range operations {
 		c.add(op)
 	}
+	return c.sorted()
+}
+
+// ReadHistories is like [Histories] for the folder of a run. It reads the history twice instead of loading it.
+func ReadHistories(dir string) ([]History, error) {
+	folder, err := runfolder.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	course, err := folder.Course()
+	if err != nil {
+		return nil, err
+	}
+	c := newConverter(course.Start)
+	for _, pass := range []func(load.Operation){c.learn, c.add} {
+		if err := runfolder.Each(folder, runfolder.HistoryFile, pass); err != nil {
+			return nil, err
+		}
+	}
+	return c.sorted(), nil
+}
+
+func newConverter(start int64) *converter {
+	return &converter{start: start, written: map[string]int{}, versions: map[version]string{}, histories: map[[2]string]*History{}, processes: map[string]int{}}
+}
+
+// learn notes which value an operation wrote or saw. All operations must be learned before the first is added.
+func (c *converter) learn(op load.Operation) {
+	if op.Input != "" {
+		c.written[op.Key+" "+strings.TrimSuffix(op.Input, ";")] = op.ID
+	}
+	if op.Revision != 0 && (op.Kind != load.CAS || op.Swapped) && !isList(op.Key) {
+		c.versions[version{op.Key, op.Revision}] = cmp.Or(op.Output, op.Input)
+	}
+}
+
+func isList(key string) bool { return strings.HasPrefix(key, "a") }
+
+// sorted returns the histories, each by time.
+func (c *converter) sorted() []History {
 	var all []History
 	for _, h := range c.histories {
 		slices.SortStableFunc(h.Ops, func(a, b Op) int { return cmp.Compare(a.Time, b.Time) })
@@ -121,12 +157,11 @@ func (c *converter) add(op load.Operation) {
 
 // convert returns false for an operation that no model of Jepsen has.
 func (c *converter) convert(op load.Operation) (conversion, bool) {
-	list := strings.HasPrefix(op.Key, "a")
 	switch {
 	case op.Kind == load.Append:
 		value := fmt.Sprintf("[[:append %s %d]]", quote(op.Key), op.ID)
 		return conversion{model: "list-append", f: "txn", invoked: value, done: value}, true
-	case op.Kind == load.Get && list:
+	case op.Kind == load.Get && isList(op.Key):
 		read := "[[:r " + quote(op.Key) + " %s]]"
 		return conversion{model: "list-append", f: "txn", invoked: fmt.Sprintf(read, "nil"), done: fmt.Sprintf(read, c.list(op))}, true
 	case op.Kind == load.Get:
@@ -185,7 +220,7 @@ func (c *converter) list(op load.Operation) string {
 	return "[" + strings.Join(elements, " ") + "]"
 }
 
+var ednEscapes = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\r", `\r`, "\t", `\t`)
+
 // quote returns a string as EDN, which knows fewer escapes than Go.
-func quote(s string) string {
-	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\r", `\r`, "\t", `\t`).Replace(strings.ToValidUTF8(s, "\uFFFD")) + `"`
-}
+func quote(s string) string { return `"` + ednEscapes.Replace(strings.ToValidUTF8(s, "\uFFFD")) + `"` }

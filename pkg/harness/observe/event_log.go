@@ -20,35 +20,50 @@ var (
 
 // ReadEvents returns all events of a node, over all its incarnations.
 func ReadEvents(path string) ([]Event, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, fmt.Errorf("open event log: %w", err)
-	}
-	events, err := decodeEvents(file)
-	if err = errors.Join(err, file.Close()); err != nil {
-		return nil, fmt.Errorf("event log %s: %w", path, err)
+	var events []Event
+	if err := EachEvent(path, func(e Event) { events = append(events, e) }); err != nil {
+		return nil, err
 	}
 	return events, nil
 }
 
+// EachEvent calls visit with each event of a node, in order. It keeps none of them.
+func EachEvent(path string, visit func(Event)) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return fmt.Errorf("open event log: %w", err)
+	}
+	if err = errors.Join(visitEvents(file, visit), file.Close()); err != nil {
+		return fmt.Errorf("event log %s: %w", path, err)
+	}
+	return nil
+}
+
 func decodeEvents(r io.Reader) ([]Event, error) {
 	var events []Event
+	if err := visitEvents(r, func(e Event) { events = append(events, e) }); err != nil {
+		return nil, err
+	}
+	return events, nil
+}
+
+func visitEvents(r io.Reader, visit func(Event)) error {
 	var d decoder
 	reader := record.NewReader(r)
 	for {
 		line, err := reader.Next()
 		if errors.Is(err, io.EOF) {
-			return events, nil
+			return nil
 		}
 		if err != nil {
-			return nil, fmt.Errorf("line %d: %w", d.lines+1, err)
+			return fmt.Errorf("line %d: %w", d.lines+1, err)
 		}
 		event, ok, err := d.next(line)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if ok {
-			events = append(events, event)
+			visit(event)
 		}
 	}
 }

@@ -78,10 +78,10 @@ func countOperations(run *view.Run) string {
 		acknowledged += n
 	}
 	parts := []string{fmt.Sprintf("%d acknowledged", acknowledged)}
-	if n := counts[load.Failed]; n > 0 {
+	if n := max(run.Refused, counts[load.Failed]); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d refused", n))
 	}
-	if n := counts[load.Unknown]; n > 0 {
+	if n := max(run.Unanswered, counts[load.Unknown]); n > 0 {
 		parts = append(parts, fmt.Sprintf("%d without an answer", n))
 	}
 	return strings.Join(parts, ", ")

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runfolder"
 )
 
 // Again returns the command that repeats a run.
 //
-// Deprecated: Use the field Again of [scenario.Result].
-func Again(r scenario.Result) string {
+// Deprecated: Use the field Again of the result.
+func Again(r runfolder.Result) string {
 	return cmp.Or(r.Again, fmt.Sprintf("harness run %s --seed %d", r.Name(), r.Seed))
 }

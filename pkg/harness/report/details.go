@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/scenario"
 )
 
 const maxEvidence = 8 // lines of evidence shown for one finding; result.json has all
 
-// details lists the findings with the verdict "fail" or "unknown", with evidence, and how to run the scenario again.
-func details(r scenario.Result) []string {
+// details lists, for junit.xml, the findings with the verdict "fail" or "unknown", with evidence, and how to run the scenario again.
+func details(r runfolder.Result) []string {
 	var lines []string
 	if r.Story != "" {
 		lines = append(lines, r.Story)
@@ -44,17 +44,11 @@ func details(r scenario.Result) []string {
 			lines = append(lines, "    "+m)
 		}
 	}
-	switch {
-	case r.Report != "":
-		lines = append(lines, "report: "+r.Report)
-	case r.Folder != "": // a run that was interrupted before it began has none
-		lines = append(lines, "folder: "+r.Folder)
-	}
-	return append(lines, "again:  "+r.Again)
+	return append(lines, whereTo(r)...)
 }
 
 // notObserved returns the names of the checks whose verdict is always "not observed" in these results, grouped by the reason.
-func notObserved(results []scenario.Result) map[string][]string {
+func notObserved(results []runfolder.Result) map[string][]string {
 	judged := map[string]bool{}
 	var open []check.Finding
 	for _, r := range results {

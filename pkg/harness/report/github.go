@@ -6,12 +6,12 @@ import (
 	"io"
 	"strings"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/scenario"
 )
 
 // Annotate prints a workflow command of GitHub Actions for each scenario that did not pass. GitHub shows them at the top of the job.
-func (t *Terminal) Annotate(results []scenario.Result) {
+func (t *Terminal) Annotate(results []runfolder.Result) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, r := range results {
@@ -38,7 +38,7 @@ func escapeProperty(s string) string {
 
 // WriteMarkdown writes the results for the summary of a step on GitHub. Scenarios that passed are folded. The argument "where" is the path
 // of the run's report.
-func WriteMarkdown(w io.Writer, results []scenario.Result, where string) error {
+func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error {
 	var text strings.Builder
 	rows := map[check.Verdict]*strings.Builder{check.Fail: {}, check.Unknown: {}, check.Pass: {}}
 	counts := map[check.Verdict]int{}

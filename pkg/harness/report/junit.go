@@ -6,8 +6,8 @@ import (
 	"io"
 	"strings"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/scenario"
 )
 
 // These types are the part of JUnit's XML format that build servers read. The verdict "unknown" becomes an error, not a failure.
@@ -41,7 +41,7 @@ type (
 )
 
 // WriteJUnit writes the results of a run as one test suite.
-func WriteJUnit(w io.Writer, results []scenario.Result) error {
+func WriteJUnit(w io.Writer, results []runfolder.Result) error {
 	suite := xmlSuite{Name: "whitewater", Tests: len(results)}
 	seconds := 0.0
 	for _, r := range results {

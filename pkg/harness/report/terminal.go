@@ -13,8 +13,9 @@ import (
 
 	"golang.org/x/term"
 
+	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/scenario"
 )
 
 const (
@@ -57,7 +58,7 @@ type Terminal struct {
 type line struct {
 	name     string
 	since    time.Time
-	progress scenario.Progress
+	progress stage.Progress
 }
 
 // NewTerminal returns a Terminal that writes to out.
@@ -76,7 +77,7 @@ func (t *Terminal) Started(name string) {
 }
 
 // Progress updates the line of a running scenario. Without Style.Live it prints nothing.
-func (t *Terminal) Progress(name string, p scenario.Progress) {
+func (t *Terminal) Progress(name string, p stage.Progress) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i := range t.running {
@@ -90,7 +91,7 @@ func (t *Terminal) Progress(name string, p scenario.Progress) {
 }
 
 // Ended prints a scenario's result, with details unless it passed.
-func (t *Terminal) Ended(r scenario.Result) {
+func (t *Terminal) Ended(r runfolder.Result) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i := range t.running {
@@ -105,7 +106,7 @@ func (t *Terminal) Ended(r scenario.Result) {
 		t.print("      lab notes: " + strings.Join(r.Notes, "; ") + "\n")
 	}
 	if r.Verdict != check.Pass && !t.style.Brief {
-		for _, d := range details(r) {
+		for _, d := range brief(r) {
 			t.print("      " + strings.TrimRight(visible(d), " ") + "\n")
 		}
 	}
@@ -115,7 +116,7 @@ func (t *Terminal) Ended(r scenario.Result) {
 }
 
 // verdictLine returns one row of the table.
-func (t *Terminal) verdictLine(r scenario.Result) string {
+func (t *Terminal) verdictLine(r runfolder.Result) string {
 	word := fmt.Sprintf("%-7s", r.Verdict)
 	if t.style.Color {
 		color := map[check.Verdict]string{check.Pass: "32", check.Fail: "31"}[r.Verdict]
@@ -127,7 +128,7 @@ func (t *Terminal) verdictLine(r scenario.Result) string {
 	if t.style.Brief {
 		return fmt.Sprintf("%s %-26s %6.1fs", word, r.Name(), r.Seconds)
 	}
-	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, oneLine(r.Summary))
+	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, oneLine(headline(r)))
 }
 
 // oneLine collapses whitespace and control characters into single spaces. The text can contain raw output of a process.
@@ -166,7 +167,7 @@ func (t *Terminal) Warn(text string) {
 
 // Summary prints a table of all scenarios, then the count of each verdict. It omits the table for a single scenario and with Style.Brief.
 // The argument "where" is the path of the run's folder or report.
-func (t *Terminal) Summary(results []scenario.Result, where string, took time.Duration) {
+func (t *Terminal) Summary(results []runfolder.Result, where string, took time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.erase()

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
 
@@ -27,13 +26,11 @@ func (c Contradiction) ByEntry() bool {
 
 // contradiction returns what the linearizability check has found; nil: nothing.
 func (r *reader) contradiction() *Contradiction {
-	i := slices.IndexFunc(r.run.Checks, func(c Check) bool {
-		return c.Name == "linearizability" && c.Verdict == check.Fail && len(c.Operations) > 0
-	})
-	if i < 0 {
+	failed := r.failed("linearizability")
+	if failed == nil || len(failed.Operations) == 0 {
 		return nil
 	}
-	c := r.run.Checks[i]
+	c := *failed
 	found := Contradiction{Unexplained: c.Operations[0], Operations: r.operationsOf(c), Allowed: c.Allowed}
 	appended := map[string]bool{}
 	for _, op := range found.Operations {
@@ -92,6 +89,9 @@ func (o Operation) Text() string {
 		text = fmt.Sprintf("appended %q to %s", o.Input, o.Key)
 	case load.CAS:
 		text = fmt.Sprintf("wrote %s = %q if the key had not changed", o.Key, o.Input)
+		if o.NoSwap {
+			text = fmt.Sprintf("did not write %s = %q, because the key had changed", o.Key, o.Input)
+		}
 	case load.Delete:
 		text = fmt.Sprintf("deleted %s", o.Key)
 	default:

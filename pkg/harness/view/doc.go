@@ -13,6 +13,8 @@
 //	read.go        reads a folder
 //	clock.go       converts the wall times in logs to times of the run
 //	nodes.go       roles, indexes and milestones of each node
+//	digest.go      the events that explain a loss
+//	leading.go     which failure a reader should see first
 //	operations.go  what the clients did
 //	messages.go    messages between the nodes
 //	lost.go        writes that were lost, and where they were last seen

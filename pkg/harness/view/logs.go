@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"whitewater/internal/runfolder"
 )
 
 // Limits on how much of each log a Run keeps.
@@ -24,16 +27,17 @@ const (
 // logs reads the logs of all processes.
 func (r *reader) logs() {
 	r.run.Logs = []Line{}
-	files := map[string]string{"harness": "harness.log", "proxy": filepath.Join("proxy", "stderr.log")}
+	files := [][2]string{{"harness", runfolder.HarnessLog}, {runfolder.ProxyName, filepath.Join(runfolder.ProxyName, "stderr.log")}}
 	for _, n := range r.run.Nodes {
-		files[n.ID] = filepath.Join(n.ID, "stderr.log")
+		files = append(files, [2]string{n.ID, filepath.Join(n.ID, "stdout.log")}, [2]string{n.ID, filepath.Join(n.ID, "stderr.log")})
 	}
 	if r.result.Clock == 0 {
 		r.missing("The logs cannot be placed on the timeline: an older version of the harness made this run.")
 		return
 	}
-	for from, file := range files {
-		lines, left, err := r.log(from, filepath.Join(r.dir, file))
+	for _, source := range files {
+		from, file := source[0], source[1]
+		lines, left, err := r.log(from, r.folder.Path(file))
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // the process has never started
 		case err != nil:
@@ -53,31 +57,45 @@ func (r *reader) log(from, path string) (lines []Line, left int, err error) {
 		return nil, 0, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
+	texts, left, err := ends(file)
 	clock := r.wallClock(from)
 	at := clock.zero
-	var last []Line
-	scanner := bufio.NewScanner(file)
-	scanner.Buffer(nil, 1<<20)
-	for scanner.Scan() {
-		line := parseLine(scanner.Text())
+	for _, text := range texts {
+		line := parseLine(string(text))
 		if !line.time.IsZero() {
 			at = clock.read(line.time.Sub(r.result.Started))
 		}
-		next := Line{At: at, From: from, Level: line.level, Text: line.text}
-		if len(lines) < maxFirstLines {
-			lines = append(lines, next)
-			continue
+		lines = append(lines, Line{At: at, From: from, Level: line.level, Text: line.text})
+	}
+	return lines, left, err
+}
+
+// ends returns the first and the last lines of a stream, each cut to a limited length, and the number of lines between them.
+func ends(from io.Reader) (lines [][]byte, left int, err error) {
+	in := bufio.NewReaderSize(from, 1<<16)
+	for {
+		text, more, err := in.ReadLine()
+		if err != nil {
+			if left > 0 { // the last lines are a ring
+				oldest := maxFirstLines + left%maxLastLines
+				lines = slices.Concat(lines[:maxFirstLines], lines[oldest:], lines[maxFirstLines:oldest])
+			}
+			if errors.Is(err, io.EOF) {
+				err = nil
+			}
+			return lines, left, err
 		}
-		last = append(last, next)
-		if len(last) == 2*maxLastLines {
-			last = append(last[:0], last[maxLastLines:]...)
-			left += maxLastLines
+		text = text[:min(len(text), maxLineBytes)]
+		if len(lines) < maxFirstLines+maxLastLines {
+			lines = append(lines, slices.Clone(text))
+		} else {
+			i := maxFirstLines + left%maxLastLines
+			lines[i], left = append(lines[i][:0], text...), left+1
+		}
+		for more {
+			_, more, _ = in.ReadLine() // the next line gets the error again
 		}
 	}
-	if surplus := len(last) - maxLastLines; surplus > 0 {
-		last, left = last[surplus:], left+surplus
-	}
-	return append(lines, last...), left, scanner.Err()
 }
 
 // parsedLine is a log line in one of the common formats. A line without a time gets the time of the line before it.
@@ -88,7 +106,8 @@ type parsedLine struct {
 
 var (
 	slogLine  = regexp.MustCompile(`^time=(\S+) level=(\w+) msg=(.*)$`)
-	plainLine = regexp.MustCompile(`^\[?(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[.,]?\d*(?:Z|[+-]\d\d:?\d\d)?)\]?\s+(.*)$`)
+	redisLine = regexp.MustCompile(`^\d+:[A-Z] (\d\d \w{3} \d{4} [\d:.]+) (.*)$`)
+	plainLine = regexp.MustCompile(`^(?:\[\d+\] )?\[?(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[.,]?\d*(?:Z|[+-]\d\d:?\d\d)?)\]?\s+(.*)$`)
 )
 
 func parseLine(text string) parsedLine {
@@ -96,8 +115,10 @@ func parseLine(text string) parsedLine {
 	if found := slogLine.FindStringSubmatch(text); found != nil {
 		return parsedLine{parseTime(found[1]), strings.ToLower(found[2]), unquoteMessage(found[3])}
 	}
-	if found := plainLine.FindStringSubmatch(text); found != nil {
-		return parsedLine{parseTime(found[1]), "", found[2]}
+	for _, format := range []*regexp.Regexp{plainLine, redisLine} {
+		if found := format.FindStringSubmatch(text); found != nil {
+			return parsedLine{parseTime(found[1]), "", found[2]}
+		}
 	}
 	var fields map[string]any
 	if strings.HasPrefix(text, "{") && json.Unmarshal([]byte(text), &fields) == nil {
@@ -119,8 +140,8 @@ func unquoteMessage(text string) string {
 
 func parseTime(text string) time.Time {
 	text = strings.ReplaceAll(text, "/", "-")
-	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05.999Z0700", "2006-01-02 15:04:05.999"} {
-		if t, err := time.Parse(layout, text); err == nil {
+	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05.999Z0700", "2006-01-02 15:04:05.999", "02 Jan 2006 15:04:05.999"} {
+		if t, err := time.ParseInLocation(layout, text, time.Local); err == nil {
 			return t
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 )
 
@@ -19,16 +18,46 @@ type LostWrite struct {
 
 // lostWrites returns the writes that the durability check names.
 func (r *reader) lostWrites() []LostWrite {
-	i := slices.IndexFunc(r.run.Checks, func(c Check) bool { return c.Name == "durability" && c.Verdict == check.Fail })
-	if i < 0 {
+	c := r.failed("durability")
+	if c == nil {
 		return nil
 	}
 	var lost []LostWrite
-	for _, op := range r.operationsOf(r.run.Checks[i]) {
+	for _, op := range r.operationsOf(*c) {
 		lost = append(lost, LostWrite{Operation: op, Seen: r.lastSeen(op)})
 	}
 	slices.SortStableFunc(lost, func(a, b LostWrite) int { return cmp.Compare(a.Operation.Return, b.Operation.Return) })
+	if len(lost) > 0 {
+		r.run.LostCount = max(c.Count, len(lost))
+	}
 	return lost
+}
+
+// lostIndexes returns the log indexes of the lost writes, sorted.
+func (r *reader) lostIndexes() (indexes []uint64) {
+	if c := r.failed("durability"); c != nil {
+		for _, op := range r.operationsOf(*c) {
+			indexes = append(indexes, op.Index)
+		}
+	}
+	slices.Sort(indexes)
+	return indexes
+}
+
+// firstAcknowledged returns the operation that returned first.
+func firstAcknowledged(ops []Operation) Operation {
+	return slices.MinFunc(ops, func(a, b Operation) int { return cmp.Compare(a.Return, b.Return) })
+}
+
+// dateLoss dates a failure of durability by the first lost write. Releases dated it by the final read that showed the loss.
+func (r *reader) dateLoss() {
+	c := r.failed("durability")
+	if c == nil || c.At == nil || c.Seen != nil {
+		return
+	}
+	if ops := r.operationsOf(*c); len(ops) > 0 && firstAcknowledged(ops).Return < *c.At {
+		c.At, c.Seen = new(firstAcknowledged(ops).Return), c.At
+	}
 }
 
 // lastSeen says which nodes had the entry of an operation in their log, and what became of it.

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/chaos/event"
 )
 
@@ -34,30 +34,29 @@ type Message struct {
 // messages reads what passed the proxy.
 func (r *reader) messages() {
 	r.run.Messages = []Message{}
-	older, err := readLines[event.Event](filepath.Join(r.dir, "messages-older.jsonl"))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	w := window{reader: r, around: r.center(), delays: map[string]time.Duration{}}
+	if err := runfolder.Each(r.folder, runfolder.OlderMessagesFile, w.add); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		r.missing("The older messages between the nodes are missing: %v.", err)
 	}
-	events, err := readLines[event.Event](filepath.Join(r.dir, "messages.jsonl"))
+	err := runfolder.Each(r.folder, runfolder.MessagesFile, w.add)
 	if errors.Is(err, fs.ErrNotExist) {
 		r.missing("The messages between the nodes were not recorded.")
 	} else if err != nil {
 		r.missing("The messages between the nodes are incomplete: %v.", err)
 	}
-	all, lost := r.fromEvents(append(older, events...))
-	if lost > 0 {
-		r.missing("%s between the nodes are missing, because the harness was too busy to record them.", count(lost, "message"))
+	if w.lost > 0 {
+		r.missing("%s between the nodes are missing, because the harness was too busy to record them.", count(w.lost, "message"))
 	}
-	if len(all) == 0 && err == nil {
+	if len(w.kept) == 0 && err == nil {
 		r.missing("The proxy cannot read the messages of this system, so they are not shown.")
 	}
-	slices.SortStableFunc(all, func(a, b Message) int { return cmp.Compare(a.At, b.At) })
-	r.run.Messages = append(r.run.Messages, nearest(all, r.center())...)
+	w.trim()
+	r.run.Messages = append(r.run.Messages, w.kept...)
 }
 
 // center returns the time around which messages are most interesting: that of the failure, or of the first fault.
 func (r *reader) center() time.Duration {
-	for _, kind := range []string{"failure", "fault"} {
+	for _, kind := range []string{"failure", "exit", "fault"} {
 		for _, m := range r.run.Course {
 			if m.Kind == kind {
 				return m.At
@@ -80,34 +79,44 @@ func nearest(all []Message, center time.Duration) []Message {
 	return all[from:to]
 }
 
-// fromEvents returns the messages among events of the proxy, and how many events are missing. The event of a fault comes directly before
-// the event of the affected message.
-func (r *reader) fromEvents(events []event.Event) (all []Message, lost int) {
-	delays := map[string]time.Duration{}
-	for _, e := range events {
-		switch e.Kind {
-		case event.Lost:
-			var detail event.LostDetail
-			if json.Unmarshal(e.Detail, &detail) == nil {
-				lost += int(detail.Count)
-			}
-		case event.Fault:
-			var detail event.FaultDetail
-			if json.Unmarshal(e.Detail, &detail) == nil {
-				delays[callOf(e, detail.ID)+detail.Kind] += time.Duration(detail.DelayMS * float64(time.Millisecond))
-			}
-		case event.Message:
-			var detail event.MessageDetail
-			if json.Unmarshal(e.Detail, &detail) != nil {
-				continue
-			}
-			m := r.message(e, detail)
-			m.Delay = delays[m.Call+detail.Kind]
-			delete(delays, m.Call+detail.Kind)
-			all = append(all, m)
+// window keeps the messages around one time, out of any number of the proxy's events.
+type window struct {
+	*reader
+	around time.Duration
+	kept   []Message
+	delays map[string]time.Duration // the event of a fault comes directly before the event of the affected message
+	lost   int                      // events that were not recorded
+}
+
+func (w *window) add(e event.Event) {
+	switch e.Kind {
+	case event.Lost:
+		var detail event.LostDetail
+		if json.Unmarshal(e.Detail, &detail) == nil {
+			w.lost += int(detail.Count)
+		}
+	case event.Fault:
+		var detail event.FaultDetail
+		if json.Unmarshal(e.Detail, &detail) == nil {
+			w.delays[callOf(e, detail.ID)+detail.Kind] += time.Duration(detail.DelayMS * float64(time.Millisecond))
+		}
+	case event.Message:
+		var detail event.MessageDetail
+		if json.Unmarshal(e.Detail, &detail) != nil {
+			return
+		}
+		m := w.message(e, detail)
+		m.Delay = w.delays[m.Call+detail.Kind]
+		delete(w.delays, m.Call+detail.Kind)
+		if w.kept = append(w.kept, m); len(w.kept) == 2*maxMessages {
+			w.trim()
 		}
 	}
-	return all, lost
+}
+
+func (w *window) trim() {
+	slices.SortStableFunc(w.kept, func(a, b Message) int { return cmp.Compare(a.At, b.At) })
+	w.kept = slices.Clone(nearest(w.kept, w.around))
 }
 
 func (r *reader) message(e event.Event, d event.MessageDetail) Message {

@@ -46,6 +46,14 @@ func (r *reader) moments(failed *Check) []Moment {
 			}
 		}
 	}
+	for _, e := range r.course.Exits {
+		if e.DiskFailed {
+			add(r.since(e.Mono), "exit", e.Node+" exited after an error of its disk, which is allowed: "+e.How)
+		}
+	}
+	if failed != nil && failed.Seen != nil {
+		add(*failed.Seen, "failure", "the failure came to light")
+	}
 	if failed != nil && failed.At != nil && failed.Name != "node-exit" {
 		add(*failed.At, "failure", r.failure(*failed))
 	}
@@ -114,7 +122,7 @@ func (r *reader) failure(failed Check) string {
 	ops := r.operationsOf(failed)
 	switch {
 	case failed.Name == "durability" && len(ops) > 0:
-		return ops[0].Node + " acknowledged the first write that was lost later"
+		return firstAcknowledged(ops).Node + " acknowledged the first write that was lost later"
 	case failed.Name == "durability" && failed.Node != "":
 		return failed.Node + " came back without entries that had been on its disk"
 	case failed.Name == "linearizability" && len(ops) > 0:

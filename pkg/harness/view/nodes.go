@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
 )
 
 // Limits on how much a Run keeps for one node.
@@ -27,52 +26,64 @@ func (r *reader) nodes() {
 	for _, l := range r.result.Leaders {
 		r.run.Elections = append(r.run.Elections, Election{At: r.since(l.Mono), Node: l.Node, Term: l.Term})
 	}
-	for _, id := range r.nodeIDs() {
-		events, err := observe.ReadEvents(filepath.Join(r.dir, id, "events.jsonl"))
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			r.missing("The events of %s are missing: %v.", id, err)
-		}
-		r.events[id] = events
-		r.run.Nodes = append(r.run.Nodes, r.node(id))
+	lost, written := r.lostIndexes(), false
+	for _, n := range r.started() {
+		r.run.Nodes = append(r.run.Nodes, r.node(n, lost))
+		written = written || len(r.events[n.ID]) > 0
 	}
-	if len(slices.Concat(slices.Collect(maps.Values(r.events))...)) == 0 {
+	if !written {
 		r.missing("The nodes write no events, so their votes, indexes and snapshots are not shown.")
 	}
 }
 
-// nodeIDs returns the nodes that have a folder, in order.
-func (r *reader) nodeIDs() []string {
-	folders, err := os.ReadDir(r.dir)
+// started returns the nodes in order. Events is set only for a complete event log, not for a list of what a node applied.
+func (r *reader) started() []runfolder.Node {
+	nodes := slices.Clone(r.course.Nodes)
+	s, err := r.folder.System()
 	if err != nil {
-		r.missing("The nodes' folders cannot be read: %v.", err)
+		r.missing("The system file cannot be read: %v.", err)
 	}
-	var ids []string
-	for _, f := range folders {
-		if f.IsDir() && f.Name() != "proxy" && f.Name() != "jepsen" { // the command "harness export" adds the folder "jepsen"
-			ids = append(ids, f.Name())
+	if err != nil || !s.Has(system.EventLog) {
+		for i := range nodes {
+			nodes[i].Events = ""
 		}
 	}
-	slices.SortFunc(ids, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
-	return ids
+	return nodes
 }
 
-// node builds the timeline of a node from its events.
-func (r *reader) node(id string) Node {
-	events := r.events[id]
-	b := laneBuilder{reader: r, node: Node{ID: id, Commit: []Point{}, Applied: []Point{}, Events: []Event{}}}
-	for i, e := range events {
-		if e.Event == observe.EventStart && i > 0 {
-			b.down(events[i-1].Mono, e.Mono)
+// node builds the timeline of a node from its events. "lost" has the indexes of lost writes, sorted.
+func (r *reader) node(n runfolder.Node, lost []uint64) Node {
+	b := laneBuilder{reader: r, node: Node{ID: n.ID, Commit: []Point{}, Applied: []Point{}, Events: []Event{}}}
+	d := digest{lost: lost}
+	if n.Events != "" {
+		err := observe.EachEvent(r.folder.Path(n.Events), func(e observe.Event) {
+			if e.Event == observe.EventStart && d.last.Seq != 0 {
+				b.down(d.last.Mono, e.Mono)
+			}
+			b.event(e)
+			d.add(e)
+		})
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			r.missing("The events of %s are incomplete: %v.", n.ID, err)
 		}
-		b.event(e)
 	}
-	if len(events) > 0 {
-		b.down(events[len(events)-1].Mono, 0)
+	d.flush()
+	if r.events[n.ID] = d.kept; len(d.kept) > 0 {
+		b.down(d.last.Mono, 0)
 	} else {
-		b.node.Spans = r.spansWithoutEvents(id)
+		b.node.Spans = r.spansWithoutEvents(n.ID)
 	}
 	b.node.Commit, b.node.Applied = thin(b.node.Commit), thin(b.node.Applied)
 	return b.node
+}
+
+// point adds a point to a line. Points that follow each other very closely replace each other, so that a line has a bounded length and
+// still has the point before each gap.
+func (b *laneBuilder) point(line []Point, p Point) []Point {
+	if n := len(line); n > maxPoints && line[n-1].Value >= 0 && p.At-line[n-2].At < b.run.Took/maxPoints {
+		line = line[:n-1]
+	}
+	return append(line, p)
 }
 
 // laneBuilder builds a Node from its events, in order.
@@ -103,9 +114,9 @@ func (b *laneBuilder) event(e observe.Event) {
 	case observe.EventRole:
 		role = e.Role
 	case observe.EventCommit:
-		b.node.Commit = append(b.node.Commit, Point{at, int64(e.Last)})
+		b.node.Commit = b.point(b.node.Commit, Point{at, int64(e.Last)})
 	case observe.EventApply:
-		b.node.Applied = append(b.node.Applied, Point{at, int64(e.Last)})
+		b.node.Applied = b.point(b.node.Applied, Point{at, int64(e.Last)})
 	}
 	if e.Event != observe.EventWipe {
 		b.become(at, role, e.Term)
@@ -118,8 +129,11 @@ func (b *laneBuilder) event(e observe.Event) {
 // down notes that the node has no process between its last event and the next start. "next" is 0 if the node never started again.
 func (b *laneBuilder) down(last, next int64) {
 	at := b.since(b.exit(b.node.ID, last, next))
-	spans := b.node.Spans
-	b.become(at, Down, spans[len(spans)-1].Term)
+	term := uint64(0)
+	if n := len(b.node.Spans); n > 0 {
+		term = b.node.Spans[n-1].Term
+	}
+	b.become(at, Down, term)
 	if next == 0 {
 		b.node.Spans[len(b.node.Spans)-1].To = max(at, b.run.End)
 	}
@@ -178,6 +192,9 @@ func (r *reader) spansWithoutEvents(id string) []Span {
 				changes = append(changes, Span{From: r.since(f.To), Role: restarted})
 			}
 		}
+	}
+	for _, exit := range r.exits(id) {
+		changes = append(changes, Span{From: r.since(exit), Role: Down})
 	}
 	slices.SortStableFunc(changes, func(a, b Span) int { return cmp.Compare(a.From, b.From) })
 	b, down, term := laneBuilder{reader: r}, false, uint64(0)

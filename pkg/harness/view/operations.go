@@ -1,18 +1,12 @@
 package view
 
 import (
-	"bufio"
 	"cmp"
-	"encoding/json"
-	"errors"
-	"io"
-	"os"
-	"path/filepath"
 	"slices"
+	"strconv"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/scenario"
 )
 
 // Limits on how much of the clients' history a Run keeps.
@@ -23,45 +17,105 @@ const (
 
 // History reads all operations of a run's clients, and the time at which the clients began. All times are CLOCK_MONOTONIC nanoseconds.
 func History(dir string) (operations []load.Operation, start int64, err error) {
-	text, err := os.ReadFile(filepath.Join(dir, "result.json"))
+	folder, result, err := open(dir)
 	if err != nil {
 		return nil, 0, err
 	}
-	var result scenario.Result
-	if err := json.Unmarshal(text, &result); err != nil {
-		return nil, 0, err
-	}
-	operations, err = readLines[load.Operation](filepath.Join(dir, "history.jsonl"))
+	err = runfolder.Each(folder, runfolder.HistoryFile, func(op load.Operation) { operations = append(operations, op) })
 	return operations, result.Start, err
 }
 
-// operations reads the history of the clients.
-func (r *reader) operations() {
-	path := filepath.Join(r.dir, "history.jsonl")
-	all, err := readLines[load.Operation](path)
-	if err != nil {
-		r.missing("The history of the clients is missing: %v.", err)
+// sample keeps every n-th operation of a stream of any length, and at most maxOperations.
+type sample struct {
+	kept        []Operation
+	seen, every int
+}
+
+func (s *sample) add(op Operation) {
+	if s.seen++; (s.seen-1)%s.every != 0 {
+		return
 	}
-	slices.SortStableFunc(all, func(a, b load.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	if len(s.kept) == maxOperations {
+		for i := range maxOperations / 2 {
+			s.kept[i] = s.kept[2*i]
+		}
+		s.kept, s.every = s.kept[:maxOperations/2], 2*s.every
+	}
+	s.kept = append(s.kept, op)
+}
+
+// operations reads the history of the clients. It keeps each operation that a check names, and a sample of the others.
+func (r *reader) operations() {
 	named := map[int]bool{}
 	for _, c := range r.run.Checks {
 		for _, id := range c.Operations {
 			named[id] = true
 		}
 	}
-	r.run.Sampled = 1 + len(all)/maxOperations
 	r.run.Operations = []Operation{}
-	for i, op := range all {
-		if i%r.run.Sampled == 0 || op.Outcome != load.OK || named[op.ID] {
-			r.run.Operations = append(r.run.Operations, r.operation(op, named[op.ID]))
+	answered, others := sample{every: 1}, sample{every: 1}
+	err := runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) {
+		switch {
+		case op.Final:
+		case op.Outcome == load.Failed:
+			r.run.Refused++
+		case op.Outcome == load.Unknown:
+			r.run.Unanswered++
 		}
+		switch o := r.operation(op, named[op.ID]); {
+		case named[op.ID]:
+			r.run.Operations = append(r.run.Operations, o)
+		case op.Outcome == load.OK:
+			answered.add(o)
+		default:
+			others.add(o)
+		}
+	})
+	if err != nil {
+		r.missing("The history of the clients is missing: %v.", err)
+	}
+	if others.every > 1 {
+		r.missing("The charts show only 1 in %d of the operations that were not acknowledged.", others.every)
+	}
+	r.run.Sampled = answered.every
+	r.run.Operations = slices.Concat(r.run.Operations, answered.kept, others.kept)
+	if answered.every > 1 || others.every > 1 {
+		r.addContext()
+	}
+	slices.SortFunc(r.run.Operations, func(a, b Operation) int { return cmp.Or(cmp.Compare(a.Call, b.Call), cmp.Compare(a.ID, b.ID)) })
+	r.run.Operations = slices.CompactFunc(r.run.Operations, func(a, b Operation) bool { return a.ID == b.ID })
+}
+
+// addContext adds the writes that explain a contradiction, because a sample may lack them.
+func (r *reader) addContext() {
+	c := r.failed("linearizability")
+	if c == nil || len(r.operationsOf(*c)) == 0 {
+		return
+	}
+	wrong := unexplained(*c, r.operationsOf(*c))
+	var newest *Operation
+	err := runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) {
+		if op.Key != wrong.Key || !op.Kind.Write() {
+			return
+		}
+		o := r.operation(op, false)
+		if slices.Contains(c.Allowed, strconv.Quote(o.Input)) {
+			r.run.Operations = append(r.run.Operations, o)
+		}
+		if precedes(o, wrong) && (newest == nil || o.Index > newest.Index) {
+			newest = &o
+		}
+	})
+	if err == nil && newest != nil { // the first pass has reported an error
+		r.run.Operations = append(r.run.Operations, *newest)
 	}
 }
 
 func (r *reader) operation(op load.Operation, named bool) Operation {
 	o := Operation{
 		ID: op.ID, Client: op.Client, Kind: op.Kind, Key: op.Key, Input: shorten(op.Input), Call: r.since(op.Call), Return: r.since(op.Ended()),
-		Found: op.Found, Outcome: op.Outcome, Index: op.Index, Revision: op.Revision, Term: op.Term, Final: op.Final,
+		Found: op.Found || op.Kind == load.Get && op.Output != "", NoSwap: op.Kind == load.CAS && op.Outcome == load.OK && !op.Swapped,
+		Outcome: op.Outcome, Index: op.Index, Revision: op.Revision, Term: op.Term, Final: op.Final,
 	}
 	if named {
 		o.Output = shorten(op.Output)
@@ -81,27 +135,4 @@ func shorten(value string) string {
 		return value
 	}
 	return "…" + value[len(value)-maxValueBytes:]
-}
-
-// readLines reads a file with one JSON value in each line. On an error, it also returns the values read so far.
-func readLines[T any](path string) (values []T, err error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, file.Close()) }()
-	for lines := record.NewReader(bufio.NewReader(file)); ; {
-		line, err := lines.Next()
-		if errors.Is(err, io.EOF) {
-			return values, nil
-		}
-		if err != nil {
-			return values, err
-		}
-		var value T
-		if err := json.Unmarshal(line, &value); err != nil {
-			return values, err
-		}
-		values = append(values, value)
-	}
 }

@@ -2,7 +2,6 @@ package view
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,9 +11,10 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
-	"whitewater/pkg/harness/scenario"
 )
 
 // ErrNoRun is returned for a folder that is not the folder of a finished run.
@@ -22,19 +22,18 @@ var ErrNoRun = errors.New("not the folder of a run that has ended: it has no res
 
 // Read reads the folder of one scenario's run.
 func Read(dir string) (*Run, error) {
-	text, err := os.ReadFile(filepath.Join(dir, "result.json"))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s: %w", dir, ErrNoRun)
-	} else if err != nil {
+	folder, result, err := open(dir)
+	if err != nil {
 		return nil, err
 	}
-	r := reader{dir: dir}
-	if err := json.Unmarshal(text, &r.result); err != nil {
-		return nil, fmt.Errorf("%s: %w", filepath.Join(dir, "result.json"), err)
-	}
+	r := reader{folder: folder, result: result}
 	r.run = r.fromResult()
+	if r.course, err = folder.Course(); err != nil {
+		r.missing("The journal of the run is incomplete: %v.", err)
+	}
 	r.scenario()
 	r.operations()
+	r.dateLoss()
 	r.nodes()
 	for i := range r.run.Faults {
 		f := &r.run.Faults[i]
@@ -48,10 +47,23 @@ func Read(dir string) (*Run, error) {
 	r.messages()
 	if failed != nil {
 		first := *failed
-		i := slices.IndexFunc(r.run.Checks, func(c Check) bool { return c.Name == first.Name && c.Verdict == first.Verdict })
+		i := slices.IndexFunc(r.run.Checks, func(c Check) bool { return c.Name == first.Name && c.Summary == first.Summary })
 		r.run.Checks = slices.Insert(slices.Delete(r.run.Checks, i, i+1), 0, first)
 	}
 	return &r.run, nil
+}
+
+// open opens the folder of a run that has been judged.
+func open(dir string) (*runfolder.Folder, runfolder.Result, error) {
+	folder, err := runfolder.Open(dir)
+	var result runfolder.Result
+	if err == nil {
+		result, err = folder.Result()
+	}
+	if errors.Is(err, runfolder.ErrNoRun) || errors.Is(err, fs.ErrNotExist) {
+		err = fmt.Errorf("%s: %w", dir, ErrNoRun)
+	}
+	return folder, result, err
 }
 
 // ownProperties describes the checks that the harness makes itself, outside package check (docs/checks.md).
@@ -74,10 +86,11 @@ var ownProperties = map[string]string{
 
 // reader reads one folder.
 type reader struct {
-	dir    string
-	result scenario.Result
+	folder *runfolder.Folder
+	result runfolder.Result
+	course runfolder.Course
 	run    Run
-	events map[string][]observe.Event // by node
+	events map[string][]observe.Event // by node; only those that a digest keeps
 }
 
 func (r *reader) missing(format string, args ...any) {
@@ -94,6 +107,9 @@ func (r *reader) fromResult() Run {
 		Started: x.Started, Took: time.Duration(x.Seconds * float64(time.Second)), Clock: x.Start, End: r.since(max(x.Start, x.End)),
 		Verdict: x.Verdict, Summary: x.Summary, Acknowledged: x.Load, Missing: []string{},
 	}
+	for _, p := range r.folder.Manifest.Programs {
+		run.Programs = append(run.Programs, Program{Role: p.Role, Path: p.Path, Version: p.Version, Bytes: p.Bytes, Modified: p.Modified})
+	}
 	if x.Caught != nil {
 		run.CaughtBy = x.Caught.By
 	}
@@ -104,10 +120,13 @@ func (r *reader) fromResult() Run {
 	for _, f := range x.Findings {
 		c := Check{
 			Name: f.Check, Property: properties[f.Check], Verdict: f.Verdict, Summary: f.Summary, Node: f.Node,
-			Evidence: f.Evidence, Operations: f.Operations, Allowed: f.Allowed,
+			Evidence: f.Evidence, Operations: f.Operations, Allowed: f.Allowed, Count: f.Count,
 		}
 		if f.When != 0 && x.Start != 0 {
 			c.At = new(r.since(f.When))
+		}
+		if f.Seen != 0 && x.Start != 0 {
+			c.Seen = new(r.since(f.Seen))
 		}
 		run.Checks = append(run.Checks, c)
 	}
@@ -120,18 +139,22 @@ func (r *reader) fromResult() Run {
 	return run
 }
 
-// scenario reads the scenario file.
+// scenario reads the scenario as it was written, and as it ran.
 func (r *reader) scenario() {
-	text, err := os.ReadFile(filepath.Join(r.dir, "scenario.yaml"))
+	written, _ := os.ReadFile(r.folder.Path(runfolder.ScenarioFile)) // a plan that was built in code has no other text
+	ran, err := os.ReadFile(r.folder.PlanPath())
 	if err != nil {
 		r.missing("The scenario file is missing: %v.", err)
 		return
 	}
-	r.run.Source = string(text)
-	s, err := scenario.Parse("scenario.yaml", text)
+	r.run.Source = cmp.Or(string(written), string(ran))
+	if string(ran) != r.run.Source {
+		r.run.Plan = string(ran)
+	}
+	p, err := plan.Parse(filepath.Base(r.folder.PlanPath()), ran)
 	if err != nil {
 		r.missing("The scenario file is of another version of the harness: %v.", err)
 		return
 	}
-	r.run.Description, r.run.PlantedBug = s.Description, s.Cluster.Mutant
+	r.run.Description, r.run.PlantedBug = p.Description, p.Cluster.Mutant
 }

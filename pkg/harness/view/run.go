@@ -17,6 +17,9 @@ type Run struct {
 	Again       string `json:"again"`          // the command that runs the scenario again with this seed
 	Folder      string `json:"folder"`
 
+	Plan     string    `json:"plan,omitempty"` // the scenario as it ran, with settings and time limits; "": the same as Source
+	Programs []Program `json:"programs,omitempty"`
+
 	Started time.Time     `json:"started"`
 	Took    time.Duration `json:"took"`
 	Clock   int64         `json:"clock,string"` // CLOCK_MONOTONIC in nanoseconds at time 0
@@ -33,15 +36,27 @@ type Run struct {
 	Checks        []Check        `json:"checks"` // the one that Story is about comes first
 	Faults        []Fault        `json:"faults"`
 	Nodes         []Node         `json:"nodes"`
-	Acknowledged  map[string]int `json:"acknowledged"` // operations by kind
+	Acknowledged  map[string]int `json:"acknowledged"`         // operations by kind
+	Refused       int            `json:"refused,omitempty"`    // operations that had no effect
+	Unanswered    int            `json:"unanswered,omitempty"` // operations of unknown outcome
 	Elections     []Election     `json:"elections"`
 	Operations    []Operation    `json:"operations"`              // by the time of their call
 	Sampled       int            `json:"sampled"`                 // n: Operations keeps only every n-th of the acknowledged ones
 	Lost          []LostWrite    `json:"lost,omitempty"`          // by time
+	LostCount     int            `json:"lost_count,omitempty"`    // all lost writes; Lost may list fewer
 	Contradiction *Contradiction `json:"contradiction,omitempty"` // nil: the clients' operations can be explained, or were not judged
 	Messages      []Message      `json:"messages"`                // between the nodes, by time
 	Logs          []Line         `json:"logs"`                    // by time
 	Missing       []string       `json:"missing"`                 // what the run does not show, one sentence each
+}
+
+// Program is a program that took part in a run.
+type Program struct {
+	Role     string    `json:"role"` // harness, proxy, node or client
+	Path     string    `json:"path"`
+	Version  string    `json:"version,omitempty"` // "": the program does not tell
+	Bytes    int64     `json:"bytes"`
+	Modified time.Time `json:"modified"`
 }
 
 // Range is a part of the run.
@@ -56,7 +71,9 @@ type Check struct {
 	Property   string         `json:"property,omitempty"` // what must hold
 	Verdict    check.Verdict  `json:"verdict"`
 	Summary    string         `json:"summary"`
-	At         *time.Duration `json:"at,omitempty"` // the earliest failure; nil: it has no single moment
+	At         *time.Duration `json:"at,omitempty"`    // the earliest failure; nil: it has no single moment
+	Seen       *time.Duration `json:"seen,omitempty"`  // when that failure came to light, if that was later
+	Count      int            `json:"count,omitempty"` // number of failures; 0: not recorded
 	Node       string         `json:"node,omitempty"`
 	Evidence   []string       `json:"evidence,omitempty"`
 	Operations []int          `json:"operations,omitempty"` // ids of the operations that show the failure
@@ -127,9 +144,10 @@ type Operation struct {
 	Kind     load.Kind     `json:"kind"`
 	Key      string        `json:"key,omitempty"`
 	Input    string        `json:"input,omitempty"`
-	Output   string        `json:"output,omitempty"` // set only if a failed check names the operation, to keep the Run small
-	Found    bool          `json:"found,omitempty"`  // get, delete: the key existed
-	Node     string        `json:"node,omitempty"`   // the node that received the last attempt
+	Output   string        `json:"output,omitempty"`  // set only if a failed check names the operation, to keep the Run small
+	Found    bool          `json:"found,omitempty"`   // get, delete: the key existed
+	NoSwap   bool          `json:"no_swap,omitempty"` // cas: it was answered, and changed nothing
+	Node     string        `json:"node,omitempty"`    // the node that received the last attempt
 	Call     time.Duration `json:"call"`
 	Return   time.Duration `json:"return"` // when the response arrived or the client gave up
 	Outcome  load.Outcome  `json:"outcome"`

@@ -13,10 +13,6 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// tellingChecks orders the checks by how useful their failure is to a reader. Failures that clients notice come before broken rules of
-// Raft.
-var tellingChecks = []string{"durability", "linearizability", "exactly-once", "set", "unique-ids", "echo", "election-safety", "vote-once", "state-machine-safety"}
-
 // story describes the run in one sentence, for a reader who does not know the project. "failed" is the check to describe, or nil.
 func (r *reader) story(failed *Check) string {
 	switch {
@@ -25,11 +21,11 @@ func (r *reader) story(failed *Check) string {
 	case failed == nil && r.run.PlantedBug != "" && r.run.Verdict == check.Fail:
 		return fmt.Sprintf("The nodes ran with the planted bug %s, and no check found it.", r.run.PlantedBug)
 	case failed == nil, r.run.Verdict == check.Unknown:
-		return "This run proves nothing: " + r.run.Summary + "."
+		return "This run proves nothing: " + r.obstacle() + "."
 	}
 	switch ops := r.operationsOf(*failed); {
 	case failed.Name == "durability" && len(ops) > 0:
-		return r.storyOfLoss(ops)
+		return r.storyOfLoss(ops, failed.Count)
 	case failed.Name == "durability" && failed.Node != "" && failed.At != nil && r.forgot(failed.Node, *failed.At) > 0:
 		return r.storyOfRestart(failed.Node, *failed.At)
 	case failed.Name == "linearizability" && len(ops) > 0:
@@ -47,28 +43,18 @@ func (r *reader) story(failed *Check) string {
 	return fmt.Sprintf("%s broke a rule%s: %s.", where, r.moment(failed.At), failed.Property)
 }
 
-// telling returns the failed check that the story is about; nil: none failed. For a planted bug, this is the check that caught it.
-func (r *reader) telling() *Check {
-	var best *Check
-	rank := func(c *Check) int {
-		i := slices.Index(tellingChecks, c.Name)
-		switch {
-		case c.Name == r.run.CaughtBy:
-			return -1
-		case i < 0 && ownProperties[c.Name] != "":
-			return len(tellingChecks) + 1
-		case i < 0:
-			return len(tellingChecks)
-		}
-		return i
+// obstacle says why the verdict is unknown. Of several reasons, it returns the exit of a node, or else one about the course of the run,
+// because the checks then lack evidence as a consequence.
+func (r *reader) obstacle() string {
+	open := slices.DeleteFunc(slices.Clone(r.run.Checks), func(c Check) bool { return c.Verdict != check.Unknown })
+	if len(open) < 2 || !strings.HasPrefix(r.run.Summary, open[0].Name+": ") {
+		return r.run.Summary
 	}
-	for i := range r.run.Checks {
-		c := &r.run.Checks[i]
-		if c.Verdict == check.Fail && (best == nil || rank(c) < rank(best)) {
-			best = c
-		}
+	i := slices.IndexFunc(open, func(c Check) bool { return c.Name == "node-exit" })
+	if i < 0 {
+		i = max(0, slices.IndexFunc(open, func(c Check) bool { return ownProperties[c.Name] != "" }))
 	}
-	return best
+	return open[i].Name + ": " + open[i].Summary
 }
 
 func (r *reader) storyOfPass() string {
@@ -90,21 +76,33 @@ func (r *reader) storyOfPass() string {
 }
 
 // storyOfLoss describes lost writes: "n1 acknowledged 14 writes that were gone after the power of n1 and n2 failed at 3.2 s."
-func (r *reader) storyOfLoss(lost []Operation) string {
+// "total" counts them all, also those that are not listed; it is 0 in the folders of releases.
+func (r *reader) storyOfLoss(lost []Operation, total int) string {
+	const mostListed = 1000
 	var by []string
-	last := lost[0].Return
+	first, last := firstAcknowledged(lost).Return, lost[0].Return
 	for _, op := range lost {
-		if !slices.Contains(by, op.Node) {
-			by = append(by, op.Node)
-		}
-		last = max(last, op.Return)
+		by, last = append(by, op.Node), max(last, op.Return)
 	}
 	slices.Sort(by)
-	text := fmt.Sprintf("%s acknowledged %s that %s gone", list(by), count(len(lost), "write"), map[bool]string{true: "was", false: "were"}[len(lost) == 1])
-	if f := r.causeOfLoss(lost[0].Return, last); f != nil {
-		return fmt.Sprintf("%s after %s at %s.", text, r.happened(f), seconds(f.From))
+	who, writes := list(slices.Compact(by)), count(max(total, len(lost)), "write")
+	switch {
+	case total == 0 && len(lost) == mostListed:
+		who, writes = "The cluster", "at least "+writes
+	case total > len(lost) || by[0] == "":
+		who = "The cluster"
 	}
-	return text + " at the end."
+	text := fmt.Sprintf("%s acknowledged %s that %s gone", who, writes, map[bool]string{true: "was", false: "were"}[max(total, len(lost)) == 1])
+	f := r.causeOfLoss(first, last)
+	switch {
+	case f == nil:
+		return text + " at the end."
+	case f.From <= first:
+		return fmt.Sprintf("%s at the end, the first at %s, while %s.", text, seconds(first), r.isHappening(*f))
+	case last > f.To:
+		return fmt.Sprintf("%s at the end, the first at %s, before %s at %s.", text, seconds(first), r.happened(f), seconds(f.From))
+	}
+	return fmt.Sprintf("%s after %s at %s.", text, r.happened(f), seconds(f.From))
 }
 
 // storyOfRestart describes entries lost in a restart: "n1 came back at 2.3 s without 32 log entries that it had reported to be on its disk,
@@ -176,14 +174,19 @@ func (r *reader) newestBefore(read Operation) *Operation {
 	var newest *Operation
 	for i := range r.run.Operations {
 		op := &r.run.Operations[i]
-		if op.Key == read.Key && op.Kind.Write() && op.Outcome == load.OK && op.Return < read.Call && (newest == nil || op.Index > newest.Index) {
+		if precedes(*op, read) && (newest == nil || op.Index > newest.Index) {
 			newest = op
 		}
 	}
-	if newest == nil || newest.Index == 0 || newest.Input == read.Output {
+	if newest == nil || newest.Index == 0 || newest.Input == read.Output || read.Revision >= newest.Index {
 		return nil
 	}
 	return newest
+}
+
+// precedes reports whether an operation had changed the key of a read before that read began.
+func precedes(write, read Operation) bool {
+	return write.Key == read.Key && write.Kind.Write() && !write.NoSwap && write.Outcome == load.OK && write.Return < read.Call
 }
 
 // unexplained picks from ops the operation whose response is wrong. A failed linearizability check lists that operation first.
@@ -195,8 +198,9 @@ func unexplained(failed Check, ops []Operation) Operation {
 // operationsOf returns the operations that a check names, by time.
 func (r *reader) operationsOf(c Check) []Operation {
 	var ops []Operation
+	named := slices.Sorted(slices.Values(c.Operations))
 	for _, op := range r.run.Operations {
-		if slices.Contains(c.Operations, op.ID) {
+		if _, found := slices.BinarySearch(named, op.ID); found {
 			ops = append(ops, op)
 		}
 	}

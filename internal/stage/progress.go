@@ -1,0 +1,29 @@
+package stage
+
+import (
+	"strings"
+
+	"whitewater/pkg/harness/check"
+)
+
+// Progress is the current state of a run.
+type Progress struct {
+	Phase  string        // start, the name of a step, recover, final, judge
+	Line   int           // line of the current step in the scenario's file; 0: before or after the steps
+	OK     int           // operations acknowledged so far
+	Faults []check.Fault // faults that have begun, oldest first, without their effects
+
+	// Deprecated: Use Faults.
+	Fault string
+}
+
+// Active returns the names of the active faults.
+func (p Progress) Active() string {
+	var names []string
+	for _, f := range p.Faults {
+		if f.To == 0 {
+			names = append(names, f.Name)
+		}
+	}
+	return strings.Join(names, " ")
+}

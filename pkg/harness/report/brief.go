@@ -1,0 +1,107 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/view"
+)
+
+// causes returns the findings that have the verdict of a run that did not pass.
+func causes(r runfolder.Result) []check.Finding {
+	return slices.DeleteFunc(slices.Clone(r.Findings), func(f check.Finding) bool { return r.Verdict == check.Pass || f.Verdict != r.Verdict })
+}
+
+// onlyFindings reports whether the summary of a run only strings its findings together.
+func onlyFindings(r runfolder.Result) bool {
+	return slices.ContainsFunc(causes(r), func(f check.Finding) bool { return strings.HasPrefix(r.Summary, f.Check+": ") })
+}
+
+// headline returns the end of a run's row: the names of the checks that decided, or else the summary.
+func headline(r runfolder.Result) string {
+	if !onlyFindings(r) {
+		return r.Summary
+	}
+	all := causes(r)
+	names := []string{all[leading(r, all)].Check}
+	for _, f := range all {
+		if !slices.Contains(names, f.Check) {
+			names = append(names, f.Check)
+		}
+	}
+	text := strings.Join(names, ", ")
+	if r.Try > 1 {
+		text += fmt.Sprintf(", on try %d", r.Try)
+	}
+	return text
+}
+
+// leading returns the index of the finding that the story is about.
+func leading(r runfolder.Result, causes []check.Finding) int {
+	if i := view.Leading(causes); i >= 0 {
+		return i
+	}
+	return max(0, slices.IndexFunc(causes, func(f check.Finding) bool { return strings.Contains(r.Story, f.Summary) }))
+}
+
+// brief returns what the terminal says about a run that did not pass: one sentence, the smallest evidence for it, why nodes exited, and
+// where the rest is.
+func brief(r runfolder.Result) []string {
+	var lines []string
+	all := causes(r)
+	if r.Story != "" && (onlyFindings(r) || !strings.Contains(r.Story, r.Summary)) {
+		lines = append(lines, r.Story)
+	}
+	add := func(indent, text string) {
+		said := strings.ToLower(oneLine(strings.Join(append(lines, headline(r)), " ")))
+		if !strings.Contains(said, strings.ToLower(oneLine(text))) {
+			lines = append(lines, indent+text)
+		}
+	}
+	if len(all) > 0 {
+		f := all[leading(r, all)]
+		if len(lines) == 0 {
+			add("", f.Summary)
+		}
+		for _, e := range smallest(f) {
+			add("  ", e)
+		}
+	}
+	for _, f := range r.Findings {
+		if f.Check == "node-exit" {
+			add("  ", f.Summary)
+		}
+	}
+	return append(lines, whereTo(r)...)
+}
+
+// smallest returns the evidence for one failure. Evidence lists further failures of the same kind, which the report has; only the lines of
+// a contradiction belong together.
+func smallest(f check.Finding) []string {
+	lines := []string{f.Summary}
+	if f.Verdict == check.Fail && f.Check == "linearizability" {
+		for _, e := range f.Evidence[slices.Index(f.Evidence, f.Summary)+1:] {
+			if !strings.HasPrefix(e, "broken: ") && len(lines) <= maxEvidence {
+				lines = append(lines, e)
+			}
+		}
+		if len(lines) > maxEvidence {
+			lines[maxEvidence] = "… more in the report"
+		}
+	}
+	return lines
+}
+
+// whereTo says where the report of a run is, and how to run it again.
+func whereTo(r runfolder.Result) (lines []string) {
+	switch {
+	case r.Report != "":
+		lines = append(lines, "report: "+r.Report)
+	case r.Folder != "": // a run that was interrupted before it began has none
+		lines = append(lines, "folder: "+r.Folder)
+	}
+	return append(lines, "again:  "+r.Again)
+}

@@ -23,6 +23,7 @@ func TestOfExit(t *testing.T) {
 			"    #1 0x2 in append /src/log.c:12\n==1==ABORTING", "", "ERROR: AddressSanitizer: heap-use-after-free on address 0x6, in append (log.c:12)"},
 		{"c++", "terminate called after throwing an instance of 'E'\n  what():  bad", "", "terminate called after throwing an instance of 'E': bad"},
 		{"fatal", "", "[1] [FTL] cannot open the store\n[1] [INF] exiting", "[1] [FTL] cannot open the store"},
+		{"heading", "*** FATAL CONFIG FILE ERROR ***\n>>> 'save'\nBad directive", "", "*** FATAL CONFIG FILE ERROR *** >>> 'save' Bad directive"},
 		{"survived", logged + strings.Repeat("serving\n", 30), "", ""},
 		{"only words", "Error: none\nthe panic is over\nnot fatal", "", ""},
 	} {

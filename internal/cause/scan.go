@@ -103,6 +103,9 @@ func begin(line string) trace {
 		}
 	case fatalLine.MatchString(line):
 		t.Kind = Fatal
+		if strings.HasPrefix(line, "***") || strings.HasSuffix(line, ":") { // only a heading
+			t.next = (*trace).inDetails
+		}
 	default:
 		t.Kind = 0
 	}
@@ -138,6 +141,16 @@ func (t *trace) inSanitizer(line string) bool {
 	if frame := cFrame.FindStringSubmatch(line); frame != nil && !cLibrary.MatchString(frame[1]+" "+frame[2]) {
 		t.Frame, t.next = frame[1]+" ("+frame[2]+")", nil
 	}
+	return true
+}
+
+// inDetails takes the first lines below a heading.
+func (t *trace) inDetails(line string) bool {
+	const most = 3
+	if t.Last-t.First == most || line == "" || begin(line).Kind != 0 {
+		return false
+	}
+	t.Text += " " + strings.TrimSpace(line)
 	return true
 }
 

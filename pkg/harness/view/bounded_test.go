@@ -12,11 +12,12 @@ import (
 )
 
 func TestEnds(t *testing.T) {
-	text := strings.Repeat("x", 3<<20) + "\n"
+	var text strings.Builder
+	text.WriteString(strings.Repeat("x", 3<<20) + "\n")
 	for i := 1; i < 7000; i++ {
-		text += fmt.Sprintln(i)
+		fmt.Fprintln(&text, i)
 	}
-	lines, left, err := ends(strings.NewReader(text))
+	lines, left, err := ends(strings.NewReader(text.String()))
 	if err != nil || left != 4000 || len(lines[0]) != maxLineBytes {
 		t.Fatalf("%d lines are left out: %v", left, err)
 	}
@@ -40,7 +41,7 @@ func TestSample_IsEven(t *testing.T) {
 }
 
 func TestRead_StandardOutput(t *testing.T) {
-	dir := runfoldertest.Runs()[0].Unpack(t)
+	dir := runfoldertest.Runs()[2].Unpack(t)
 	if err := os.WriteFile(filepath.Join(dir, "n2", "stdout.log"), []byte("7:M 01 Dec 2026 10:00:00.125 # cannot sync\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -27,6 +27,8 @@ receiving: ${data}/snap/receiving
 lists:
   peers: {each: "${name}=${link.rpc}"}
   members: {of: first, each: "${name}"}
+  added_members: {of: added, each: '{"id":"${name}"}'}
+  removed_members: {of: removed, each: '"${name}"'}
 ready: {output: "^ready "}
 client: {driver: raftnode, url: "http://${listen.http}"}
 metrics: http://${listen.http}/metrics
@@ -35,3 +37,23 @@ clean_stop: true
 settings_exit: 3
 flags: true
 mutant: {program: raftnode-mutants, flag: "--mutant=${mutant}"}
+actions:
+  transfer:
+    - on: leader
+      send: POST /v1/leader/transfer
+      body: '{"to":"${name}"}'
+      refused: &stays status in [307, 400, 504]
+      save: &successor {leader: json.leader, term: json.term}
+  resign:
+    - {on: leader, send: POST /v1/leader/transfer, refused: *stays, save: *successor}
+  members: &change
+    - on: leader
+      send: POST /v1/members
+      body: '{"add":[${added_members}],"remove":[${removed_members}]}'
+      ok: status == 200 # 202: the change is not complete yet
+      refused: status == 400
+  add: *change
+  remove: *change
+  snapshot:
+    - {send: POST /v1/snapshot}
+up: {spares: 2, ports: {rpc: 7101, http: 8101}, ready: "http://${listen.http}/readyz"}

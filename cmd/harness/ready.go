@@ -22,21 +22,19 @@ func present(c *cluster.Cluster) []cluster.Endpoint {
 	return slices.DeleteFunc(c.Endpoints(), func(e cluster.Endpoint) bool { return !e.Started })
 }
 
-// awaitReady makes the proxy count heartbeats, and waits until every raftnode can serve clients. It does nothing for other systems: they
-// are ready when cluster.Start returns.
+// awaitReady makes the proxy count heartbeats, and waits until every node serves clients, as far as the system file describes these.
 func awaitReady(ctx context.Context, sys *system.System, c *cluster.Cluster, proxy scenario.Network) error {
-	if !sys.IsRaftnode() {
-		return nil
-	}
-	if err := proxy.WatchHeartbeats(ctx, sys.Heartbeat); err != nil {
-		return err
+	if sys.Has(system.Heartbeats) {
+		if err := proxy.WatchHeartbeats(ctx, sys.Heartbeat); err != nil {
+			return err
+		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, readyWait)
 	defer cancel()
 	ticker := time.NewTicker(readyPoll)
 	defer ticker.Stop()
 	for _, e := range present(c) {
-		for !ready(ctx, e.URL+"/readyz") {
+		for e.Up != "" && !ready(ctx, e.Up) {
 			select {
 			case <-ticker.C:
 			case <-ctx.Done():
@@ -56,5 +54,5 @@ func ready(ctx context.Context, url string) bool {
 	if err != nil {
 		return false
 	}
-	return resp.Body.Close() == nil && resp.StatusCode == http.StatusOK
+	return resp.Body.Close() == nil && resp.StatusCode/100 == 2
 }

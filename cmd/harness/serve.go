@@ -22,7 +22,6 @@ import (
 const (
 	upReady     = "up" // the last line printed after a successful start
 	upCluster   = "up" // value of the label "cluster" in Prometheus
-	upSpares    = 2    // further nodes that can be added to a cluster of raftnode
 	upRate      = 20   // operations per second
 	upClients   = 3
 	upMetrics   = "127.0.0.1:8470"
@@ -91,16 +90,10 @@ func serve(ctx context.Context, f upFlags, sys *system.System, out io.Writer) (e
 func clusterOptions(f upFlags, sys *system.System, dir string, logger *slog.Logger, connect func(string) cluster.Proxy) cluster.Options {
 	o := cluster.Options{
 		System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, TokenFile: f.token, Nodes: sys.Nodes, ClusterID: upCluster, NoEvents: true,
-		Logger: logger, Connect: connect,
+		Spares: sys.Up.Spares, Logger: logger, Connect: connect,
 	}
 	if !f.freePorts {
-		o.Ports = cluster.Ports{Links: 7201, API: 8474}
-	}
-	if sys.IsRaftnode() {
-		o.Spares = upSpares
-		if !f.freePorts {
-			o.Ports.Nodes = map[string]int{"rpc": 7101, "http": 8101}
-		}
+		o.Ports = cluster.Ports{Nodes: sys.Up.Ports, Links: 7201, API: 8474}
 	}
 	return o
 }

@@ -14,6 +14,8 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"whitewater/pkg/harness/system"
 )
 
 // upFlags are the flags of "harness up".
@@ -66,8 +68,8 @@ func up(cmd *cobra.Command, f upFlags) error {
 	if err != nil {
 		return err
 	}
-	if f.tour && !sys.IsRaftnode() {
-		return usage("--tour works only with raftnode: remove --tour or --system")
+	if f.tour && !sys.Has(system.EventLog) {
+		return usage("--tour works only with %s: remove --tour or --system", defaultSystem)
 	}
 	if f.programs, err = findPrograms(f.bin, sys); err != nil {
 		return err

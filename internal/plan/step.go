@@ -113,7 +113,9 @@ func (t *timeline) validate(v stage.Value, steps []Step) {
 		}
 		latest = max(latest, st.At)
 		for _, ability := range st.If {
-			yamlfile.OneOf(at.At("if").Value, "ability", system.Ability(ability), system.Abilities())
+			if a := system.Ability(ability); !a.IsAction() {
+				yamlfile.OneOf(at.At("if").Value, "ability", a, system.Abilities())
+			}
 		}
 		st.validateEffect(at.At("effect"))
 		if st.As != "" {

@@ -7,6 +7,8 @@
 //	action.go   the interfaces
 //	value.go    checks of an action's values in a file
 //	stage.go    Stage, and how it picks nodes
+//	act.go      the actions in the system's file
+//	call.go     one request or command of such an action
 //	ledger.go   the faults of a run and their effects
 //	faults.go   how faults begin and end on a Stage
 //	network.go  the proxy between the nodes

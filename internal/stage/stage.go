@@ -144,12 +144,12 @@ func (s *Stage) Pool(from Candidates) selector.Pool {
 	return selector.Pool{Nodes: s.Cluster.Nodes(), Voters: s.Voters(now), Eligible: s.Nodes(from), Leader: now.Leader(), Bound: s.bound}
 }
 
-// Voters returns the nodes whose majority decides: the voters of the newest committed configuration or, if there is none, the first members.
+// Voters returns the nodes whose majority decides: the voters of the newest committed configuration or, if there is none, the members that the harness knows.
 func (s *Stage) Voters(now cluster.Snapshot) []string {
 	if c := now.Configuration(); len(c.Members) > 0 {
 		return c.IDs(observe.Voter, observe.Leaving)
 	}
-	return s.Cluster.Nodes()[:s.Founders]
+	return s.Cluster.Members()
 }
 
 // Bind gives nodes a name for later steps.

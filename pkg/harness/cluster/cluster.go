@@ -57,6 +57,7 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
+	o.System = o.System.OrDefault()
 	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, 20*time.Second) // a busy machine takes seconds to start a few processes
 	o.StopTimeout = cmp.Or(o.StopTimeout, 10*time.Second)
 	if o.BeforeKill == nil {
@@ -121,7 +122,7 @@ func (c *Cluster) place() error {
 	}
 	for i := range c.opts.Nodes + c.opts.Spares {
 		id := "n" + strconv.Itoa(i+1)
-		n := &Node{ID: id, Dir: filepath.Join(dir, id), state: Down}
+		n := &Node{ID: id, Dir: filepath.Join(dir, id), state: Down, member: i < c.opts.Nodes}
 		n.place = system.Place{Name: id, Dir: n.Dir, Listen: map[string]string{}}
 		if i >= c.opts.Nodes {
 			n.state = Absent
@@ -227,6 +228,7 @@ type Endpoint struct {
 	Peer     string // host:port of the first peer port; "": none
 	Metrics  string // URL of raftnode's metrics; "": none
 	Messages string // file in which the node logs its calls to other nodes; "": none
+	Up       string // URL that shows that the node serves clients, for `harness up`; "": none
 	Status   []observe.StatusPage
 	State    State
 	Started  bool // a process of this node has been ready
@@ -243,7 +245,7 @@ func (c *Cluster) Endpoints() []Endpoint {
 	for _, n := range c.nodes {
 		all = append(all, Endpoint{
 			ID: n.ID, URL: n.spec.URL, Peer: n.place.Listen[c.opts.System.FirstPeer()], Metrics: n.spec.Metrics,
-			Messages: n.spec.Messages, Status: n.statusPages(), State: n.state, Started: n.served,
+			Messages: n.spec.Messages, Up: n.spec.Up, Status: n.statusPages(), State: n.state, Started: n.served,
 			HTTP: n.spec.URL, RPC: n.place.Listen[c.opts.System.FirstPeer()],
 		})
 	}

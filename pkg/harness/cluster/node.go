@@ -40,6 +40,7 @@ type Node struct {
 	process    *Process
 	expected   bool            // the exit of the process is expected
 	joins      bool            // the node was started by Join
+	member     bool            // see Cluster.Members
 	clock      time.Duration   // offset of the node's wall clock from the machine's
 	served     bool            // a process of this node has been ready
 	ended      chan struct{}   // closed once the exit of the process has been recorded
@@ -212,7 +213,7 @@ func (c *Cluster) spec(n *Node) system.Node {
 // described returns the cluster in the form that the placeholders of a system file need.
 func (c *Cluster) described() system.Cluster {
 	d := system.Cluster{
-		ID: c.opts.ClusterID, First: c.opts.Nodes,
+		ID: c.opts.ClusterID, First: c.opts.Nodes, Members: c.Members(),
 		Address: func(to, port string) string { return c.dial[c.link("", to, port)] },
 		Link:    func(from, to, port string) string { return c.dial[c.link(from, to, port)] },
 	}

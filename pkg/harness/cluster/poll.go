@@ -93,3 +93,10 @@ func (w *watcher) update(node string, s observe.Status) {
 	w.views[node] = v
 	w.wake()
 }
+
+// forget empties the view of a node that writes no events and has lost its data.
+func (w *watcher) forget(node string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.views[node] = w.views[node].reset()
+}

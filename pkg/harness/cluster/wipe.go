@@ -30,6 +30,9 @@ func (c *Cluster) Wipe(ids []string, directories map[string]string) error {
 			return fmt.Errorf("wipe %s: %w", n.ID, err)
 		}
 		c.setState(n, Absent)
+		if n.EventLog() == "" {
+			c.watcher.forget(n.ID)
+		}
 	}
 	return nil
 }

@@ -33,6 +33,7 @@ func ConnectChaos(baseURL string, token bearer.Token) Network {
 // An error means that the harness failed, for instance because it cannot write to the folder, or that the nodes reject the flags of the
 // scenario (a [*cluster.SettingsError]). All processes have ended when Run returns.
 func Run(ctx context.Context, s *Scenario, o Options) (Result, error) {
+	o.System = o.System.OrDefault()
 	if o.Decided == nil && s.ExpectFail != nil && o.StepPause == 0 {
 		o.Decided = judge.Caught
 	}

@@ -3,6 +3,7 @@ package system
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // Ability is something that a system can do, shows, or promises. A scenario runs only with a system that has the abilities that its steps
@@ -25,7 +26,19 @@ const (
 	Applied      Ability = "applied"
 	EventLog     Ability = "events"
 	Flags        Ability = "flags"
+	Upkeep       Ability = "actions"
 )
+
+const actionPrefix = "actions."
+
+// Can returns the ability to carry out the action of this name, such as actions.transfer.
+func Can(action string) Ability { return Ability(actionPrefix + action) }
+
+// IsAction reports whether [Can] returns the ability for a valid name.
+func (a Ability) IsAction() bool {
+	name, ok := strings.CutPrefix(string(a), actionPrefix)
+	return ok && partName.MatchString(name)
+}
 
 // ability says how a system file gives an Ability.
 type ability struct {
@@ -51,10 +64,11 @@ func abilities() []ability {
 		{Applied, "a log of what each node applied", "applied", func(s *System) bool { return cmp.Or(s.Events.File, s.Applied) != "" }},
 		{EventLog, "a log of Raft's events", "events", func(s *System) bool { return s.Events.File != "" }},
 		{Flags, "flags and planted bugs that a scenario chooses", "flags", func(s *System) bool { return s.Flags }},
+		{Upkeep, "actions such as snapshot or compact", "actions", func(s *System) bool { return len(s.Upkeep()) > 0 }},
 	}
 }
 
-// Abilities returns all abilities.
+// Abilities returns all abilities but those of [Can].
 func Abilities() []Ability {
 	var all []Ability
 	for _, a := range abilities() {
@@ -64,6 +78,9 @@ func Abilities() []Ability {
 }
 
 func (a Ability) definition() ability {
+	if name, ok := strings.CutPrefix(string(a), actionPrefix); ok {
+		return ability{a, "the action " + name, "actions: " + name, func(s *System) bool { return len(s.Actions[name]) > 0 }}
+	}
 	all := abilities()
 	if i := slices.IndexFunc(all, func(d ability) bool { return d.name == a }); i >= 0 {
 		return all[i]

@@ -19,6 +19,7 @@ type Node struct {
 	Applied  string // file; "": none
 	Messages string // file; "": none
 
+	Up        string // URL: see Up.Ready
 	Receiving string // pattern of a file; "": none
 }
 
@@ -38,7 +39,7 @@ func (s *System) Node(c Cluster, i int, choice Choice) Node {
 	n := Node{
 		Ready: Ready{HTTP: v.replace(s.Ready.HTTP), Output: s.Ready.Output}, URL: v.replace(s.Client.URL),
 		Metrics: v.replace(s.Metrics), Applied: v.replace(s.Applied), Messages: v.replace(s.Messages), Files: map[string]string{},
-		Receiving: v.replace(s.Receiving),
+		Receiving: v.replace(s.Receiving), Up: v.replace(s.Up.Ready),
 	}
 	words := slices.Concat(s.Command, s.First)
 	if choice.Joins {

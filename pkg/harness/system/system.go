@@ -55,6 +55,9 @@ type System struct {
 	// Version are the arguments with which the program prints its version, for the manifest of a run.
 	Version []string `yaml:"version"`
 
+	Actions map[string]Action `yaml:"actions"`
+	Up      Up                `yaml:"up"`
+
 	// These keys are for raftnode and similar systems.
 	Metrics      string  `yaml:"metrics"`  // URL of a page with raftnode's metrics (docs/metrics.md)
 	Applied      string  `yaml:"applied"`  // file with only the events start, role, apply and install
@@ -70,7 +73,7 @@ type System struct {
 
 // List is a text with a part for each node, such as the addresses of all members.
 type List struct {
-	Of   string `yaml:"of"`   // all (default), first or others
+	Of   string `yaml:"of"`   // all (default), first, members, others, added or removed
 	Each string `yaml:"each"` // text for each node; placeholders refer to that node
 	Join string `yaml:"join"` // stands between two parts; default ","
 }
@@ -80,7 +83,18 @@ const (
 	ofAll    = "all"
 	ofFirst  = "first"  // the first members
 	ofOthers = "others" // all but the node itself
+
+	ofMembers = "members" // the present members
+	ofAdded   = "added"   // in an action: the nodes that it adds
+	ofRemoved = "removed"
 )
+
+// Up describes the cluster of the command `harness up`.
+type Up struct {
+	Spares int            `yaml:"spares"` // further nodes, which can be added as members
+	Ports  map[string]int `yaml:"ports"`  // fixed ports of n1, by name; n2 has each port + 1, and so on
+	Ready  string         `yaml:"ready"`  // the cluster is up when this URL responds with a 2xx status on every node
+}
 
 // Ready says how to detect that a started node can serve. Without HTTP and Output, a node is ready when it listens on all its ports.
 type Ready struct {

@@ -34,6 +34,12 @@ func (s *System) validate(v yamlfile.Value) {
 	if _, err := regexp.Compile(s.Ready.Output); err != nil {
 		v.At("ready", "output").Wrong("%v", err)
 	}
+	s.validateActions(v.At("actions"))
+	v.At("up", "spares").Between(s.Up.Spares, 0, max(0, maxNodes-s.Nodes))
+	for name, port := range s.Up.Ports {
+		yamlfile.OneOf(v.At("up", "ports", name), "port", name, s.Ports)
+		v.At("up", "ports", name).Between(port, 1, 1<<16-maxNodes)
+	}
 	s.Client.Validate(v.At("client"))
 	for i, st := range s.Status {
 		st.validate(v.At("status", i))
@@ -101,11 +107,12 @@ func (s *System) validateTexts(v yamlfile.Value) {
 			at.Wrong("%q: use another name, in lower case", name)
 		}
 		if list.Of != "" {
-			yamlfile.OneOf(at.At("of"), "set of nodes", list.Of, []string{ofAll, ofFirst, ofOthers})
+			yamlfile.OneOf(at.At("of"), "set of nodes", list.Of, []string{ofAll, ofFirst, ofMembers, ofOthers, ofAdded, ofRemoved})
 		}
 		at.At("each").Placeholders(list.Each, s.placeholders(true))
 	}
 	v.At("ready", "http").Placeholders(s.Ready.HTTP, known)
+	v.At("up", "ready").Placeholders(s.Up.Ready, known)
 	v.At("client", "url").Placeholders(s.Client.URL, known)
 	for i, word := range s.Client.Command {
 		v.At("client", "command", i).Placeholders(word, []string{valueHere})

@@ -22,6 +22,8 @@ type Cluster struct {
 	ID    string  // different in each run
 	Nodes []Place // all nodes
 	First int     // number of first members
+	// Members are the names of the present members.
+	Members []string
 	// Address returns the address under which other nodes reach a peer port of a node.
 	Address func(to, port string) string
 	// Link returns the address that one node (from) dials to reach a peer port of another (to). No other node uses this address.
@@ -70,6 +72,8 @@ type values struct {
 	reader  int // in a list: position of the node that receives the list; otherwise equal to node
 	mutant  string
 	entries int
+
+	added, removed []string // by the action
 }
 
 func (v values) replace(text string) string { return yamlfile.Expand(text, v.value) }
@@ -119,7 +123,7 @@ func (v values) value(name string) string {
 func (v values) list(l List) string {
 	var parts []string
 	for i := range v.cluster.Nodes {
-		if l.Of == ofFirst && i >= v.cluster.First || l.Of == ofOthers && i == v.node {
+		if !v.lists(l, i) {
 			continue
 		}
 		inner := v
@@ -130,6 +134,24 @@ func (v values) list(l List) string {
 		l.Join = ","
 	}
 	return strings.Join(parts, l.Join)
+}
+
+// lists reports whether the i-th node has a part in a list.
+func (v values) lists(l List, i int) bool {
+	name := v.cluster.Nodes[i].Name
+	switch l.Of {
+	case ofFirst:
+		return i < v.cluster.First
+	case ofOthers:
+		return i != v.node
+	case ofMembers:
+		return slices.Contains(v.cluster.Members, name)
+	case ofAdded:
+		return slices.Contains(v.added, name)
+	case ofRemoved:
+		return slices.Contains(v.removed, name)
+	}
+	return true
 }
 
 // placeholders returns the names of the placeholders that a text may contain.

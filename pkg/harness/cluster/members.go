@@ -1,0 +1,73 @@
+package cluster
+
+import (
+	"slices"
+
+	"whitewater/pkg/harness/system"
+)
+
+// Members returns the first members with the changes that ChangeMembers has noted, in order. If the nodes write events,
+// [Snapshot.Configuration] has their own view.
+func (c *Cluster) Members() []string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var ids []string
+	for _, n := range c.nodes {
+		if n.member {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
+}
+
+// ChangeMembers notes that the system has added and removed members.
+func (c *Cluster) ChangeMembers(added, removed []string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, n := range c.nodes {
+		n.member = slices.Contains(added, n.ID) || n.member && !slices.Contains(removed, n.ID)
+	}
+}
+
+// AllowExit lets the current process of a node exit by itself, as some do when they are removed from the members.
+func (c *Cluster) AllowExit(id string) error {
+	nodes, err := c.find([]string{id})
+	if err != nil {
+		return err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	nodes[0].expected = true
+	return nil
+}
+
+// Retire kills the process of a node if it has one, and makes the node absent.
+func (c *Cluster) Retire(id string) error {
+	nodes, err := c.find([]string{id})
+	if err != nil {
+		return err
+	}
+	if err := c.endPrevious(nodes[0]); err != nil {
+		return err
+	}
+	c.setState(nodes[0], Absent)
+	return nil
+}
+
+// Resolve returns a call of an action with its placeholders replaced.
+func (c *Cluster) Resolve(call system.Call, a system.Arguments) (system.Call, error) {
+	named := slices.Concat([]string{a.On}, a.Added, a.Removed)
+	if a.Target != "" {
+		named = append(named, a.Target)
+	}
+	if _, err := c.find(named); err != nil {
+		return call, err
+	}
+	call = c.opts.System.Call(c.described(), call, a)
+	if len(call.Run) == 0 {
+		return call, nil
+	}
+	var err error
+	call.Run[0], err = lookUp(call.Run[0], c.opts.Bin, c.opts.System.Install)
+	return call, err
+}

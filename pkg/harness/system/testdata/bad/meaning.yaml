@@ -23,7 +23,7 @@ status:
 # want 7:9: files ../x: "../x": must be a path within the node's folder
 # want 7:9: files ../x: unknown placeholder ${nothing}
 # want 9:3: lists name: "name": use another name
-# want 9:10: lists name of: unknown set of nodes "some": choose from all, first, others
+# want 9:10: lists name of: unknown set of nodes "some": choose from all, first, members, others, added, removed
 # want 9:20: lists name each: unknown placeholder ${members}
 # want 10:1: ready: has http and output: choose one of them
 # want 10:42: ready output: error parsing regexp

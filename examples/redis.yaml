@@ -8,7 +8,7 @@ files:
   redis.conf: |
     bind ${host}
     port ${port.client}
-    dir ${data}
+    dir "${data}"
     save ""
     appendonly yes
     appendfsync always

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -93,5 +94,18 @@ func TestHints_NameTheProgramAsCalled(t *testing.T) {
 		if got := downCommand(dir); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAgain_ThroughAShell(t *testing.T) {
+	const odd = "it's a  $HOME `x`\n"
+	original := os.Args[0]
+	os.Args[0] = "/my tools/h"
+	defer func() { os.Args[0] = original }()
+
+	line := withDir("down", "/"+odd) + variant{program: odd, args: []string{odd}}.String()
+	out, err := exec.Command("sh", "-c", `printf '%s|' `+line).Output()
+	if want := "/my tools/h|down|--dir|/" + odd + "|--program|" + odd + "|--arg|" + odd + "|"; err != nil || string(out) != want {
+		t.Errorf("sh read %s as %q: %v", line, out, err)
 	}
 }

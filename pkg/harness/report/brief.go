@@ -75,6 +75,12 @@ func brief(r runfolder.Result) []string {
 			add("  ", f.Summary)
 		}
 	}
+	if len(r.Notes) > 0 && len(r.Messages) > 0 { // the nodes of a lab write no events, so their messages are the evidence
+		lines = append(lines, "messages before the first failure:")
+		for _, m := range r.Messages {
+			lines = append(lines, "    "+m)
+		}
+	}
 	return append(lines, whereTo(r)...)
 }
 

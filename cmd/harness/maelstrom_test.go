@@ -64,7 +64,7 @@ func TestMaelstrom(t *testing.T) {
 		{proxy, "lin-kv", lossy, `pass +\S*fault.yaml`, nil},
 		{proxy, "lin-kv", lossy, `fail .* linearizability`, []string{"--arg", "seq-kv"}},
 		{broken + "stale_reads.py", "lin-kv", late, `fail .* linearizability`, nil},
-		{broken + "broadcast_once.py", "broadcast", "drop: {from: n1, method: broadcast, match: message > 0, count: 1}", `fail .* set\b(?s:.*)n\d lacks `, nil},
+		{broken + "broadcast_once.py", "broadcast", "drop: {from: n1, method: broadcast, match: message > 0, count: 1}", `fail .* set\b(?s:.*)missing at n\d`, nil},
 		{broken + "colliding_ids.py", "unique-ids", lossy, `fail .* unique-ids\b(?s:.*) returned the id \d+, which n\d had returned`, nil},
 	}
 	t.Run("group", func(t *testing.T) { // returns when all have ended

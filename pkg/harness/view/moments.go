@@ -131,7 +131,7 @@ func (r *reader) failure(failed Check) string {
 			return op.Node + " answered a read with an old value"
 		}
 		return op.Node + " gave an answer that contradicts earlier ones"
-	case ownProperties[failed.Name] != "":
+	case ownProperties[failed.Name] != "", failed.Name == "set":
 		return withoutTime(failed.Summary)
 	case failed.Node != "":
 		return "a rule was broken on " + failed.Node + ": " + failed.Property

@@ -30,7 +30,7 @@ func (r *reader) story(failed *Check) string {
 		return r.storyOfRestart(failed.Node, *failed.At)
 	case failed.Name == "linearizability" && len(ops) > 0:
 		return r.storyOfRead(unexplained(*failed, ops))
-	case ownProperties[failed.Name] != "":
+	case ownProperties[failed.Name] != "", failed.Name == "set":
 		return upperFirst(withoutTime(failed.Summary)) + "."
 	case failed.Name == "witness" && failed.Node != "":
 		_, what, _ := strings.Cut(withoutTime(failed.Summary), ": ")

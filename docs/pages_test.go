@@ -73,7 +73,8 @@ func TestPages(t *testing.T) {
 func TestExamples(t *testing.T) {
 	page := read(t, "getting-started.md")
 	for _, file := range []string{"python/store.yaml", "python/server.py", "python/client.py", "etcd.yaml"} {
-		if !strings.Contains(page, "\n"+read(t, "../examples/"+file)+"```\n") {
+		shown, _, _ := strings.Cut(read(t, "../examples/"+file), "actions:\n") // the page leaves them out
+		if !strings.Contains(page, "\n"+shown+"```\n") {
 			t.Errorf("docs/getting-started.md does not show examples/%s as it is", file)
 		}
 	}

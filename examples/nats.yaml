@@ -20,4 +20,5 @@ lists:
   routes: {of: others, each: "nats://${addr.peer}"}
 ready: {http: "http://${listen.monitor}/healthz"}
 client: {driver: nats, url: "nats://${listen.client}", replicas: 3}
+failover: 10s
 recovery: 30s

@@ -3,6 +3,7 @@ description: One Redis server that syncs its file before each response
 install: apt-get install redis-server
 nodes: 1
 ports: [client]
+failover: 1500ms
 command: [redis-server, "${dir}/redis.conf"]
 files:
   redis.conf: |

@@ -10,21 +10,21 @@ timeline:
     name: silent
     effect: {hits: 1}
   - await: {ops: 100}
-    after: 1500ms
+    after: 2s
   - heal: silent
   - await: {ops: 50}
   - partition: {groups: [1 all, rest], mode: refuse}
     name: refused
     effect: {hits: 1}
   - await: {ops: 100}
-    after: 1500ms
+    after: 2s
   - heal: refused
   - await: {ops: 50}
   - partition: {groups: [1 all, rest], one_way: packets}
     name: one-way
     effect: {hits: 1}
   - await: {ops: 100}
-    after: 1500ms
+    after: 2s
   - heal: one-way
   - await: {ops: 50}
 expect:

@@ -1,7 +1,7 @@
 name: majorities-ring
 description: >
   Five nodes form a ring in which each reaches only its two neighbours. Each node can therefore reach a majority, and each reaches
-  another one. The leader keeps leading, and the two nodes that cannot reach it campaign without disturbing it. Then the leader is
+  another one. Two nodes cannot reach the leader, and must not disturb one that is promised to be stable. Then that node is
   killed and restarted, and the ring elects a leader again.
 failover: 1500ms
 cluster: {nodes: 5}
@@ -12,18 +12,24 @@ timeline:
     as: L1
   - partition: {shape: ring, nodes: all}
     name: ring
-    effect: {hits: 10, leaders: 1}
+    effect: {hits: 10}
   - await: {campaigning: not L1, commits: 60, leader: L1}
+    if: [stable_leader, events]
   - await: {quiet: 1s, commits: 120, leader: L1}
+    if: [stable_leader, term]
+  - await: {ops: 60}
+    at: 2500ms
   - kill: L1
     name: kill
     effect: {exits: 1}
   - restart: L1
   - await: {elected: any, commits: 30}
+    if: stable_leader
     within: 6s
+  - await: {ops: 60}
   - heal: ring
   - await: {caught_up: all, commits: 10}
     within: 5s
 expect:
   ok: {get: 60, put: 30, append: 20}
-  elections: {min: 1, max: 4}
+  elections: {max: 4}

@@ -2,7 +2,8 @@ name: restart-all
 description: >
   All nodes are killed at the same time and restarted, and then all lose power at the same time and are restarted. They take
   snapshots and compact their logs meanwhile. Terms, votes and every acknowledged write survive.
-cluster: {nodes: 3, flags: {snapshot-entries: "50", snapshot-keep: "10"}}
+failover: 1500ms
+cluster: {nodes: 3, snapshots: 50}
 load: {clients: 8, keys: 8, rate: 250}
 timeline:
   - await: {ops: 150}

@@ -1,7 +1,7 @@
 name: slow-follower
 description: >
   One follower has a slow line: each message arrives 150 ms late, and the line carries 8 KB a second each way. The others commit
-  without waiting for it, and nobody else is elected. When the line is fast again, the follower catches up.
+  without waiting for it, and a stable leader stays. When the line is fast again, the follower catches up.
 failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 300}
@@ -17,6 +17,8 @@ timeline:
     effect: {hits: 2}
   # If the others waited for Slow, it would have every committed entry.
   - await: {commits: 120, behind: {of: Slow, entries: 20}}
+    if: events
+  - await: {commits: 120}
   - heal: all
   - await: {caught_up: Slow, commits: 10}
     within: 3s

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/plan"
+	"whitewater/pkg/harness/labnode"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/scenarios"
 )
@@ -77,15 +78,6 @@ func completeSystem(cmd *cobra.Command, args []string, begun string) ([]cobra.Co
 	return completeNames(cmd, args, begun)
 }
 
-// partName returns the part of MIT's Raft lab that arg names, 2A to 2D, or "". It also accepts 3A to 3D, the names used since 2024.
-func partName(arg string) string {
-	arg = strings.ToUpper(arg)
-	if len(arg) == 2 && strings.ContainsRune("23", rune(arg[0])) && strings.ContainsRune("ABCD", rune(arg[1])) {
-		return "2" + arg[1:]
-	}
-	return ""
-}
-
 // partOf returns the scenarios of a part of the course's lab. If part is "", it returns the scenarios that are not in the lab.
 func partOf(all []*scenario.Scenario, part string) []named {
 	var chosen []named
@@ -99,7 +91,7 @@ func partOf(all []*scenario.Scenario, part string) []named {
 
 // find returns the scenario that arg names. If arg names a part of the lab, it returns all scenarios of that part.
 func find(all []*scenario.Scenario, arg string) ([]named, error) {
-	if part := partName(arg); part != "" {
+	if part := labnode.Part(arg); part != "" {
 		return partOf(all, part), nil
 	}
 	if strings.ContainsRune(arg, '/') || strings.HasSuffix(arg, ".yaml") {

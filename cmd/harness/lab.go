@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -24,18 +23,7 @@ func testLab(cmd *cobra.Command, f runFlags, v variant, lab string, names []stri
 	}
 	f.command, f.notes = "test --lab "+shell.Quote(lab)+v.String(), labnode.Notes()
 	if len(names) == 0 {
-		names = []string{"2A", "2B", "2C", "2D"}
+		names = labnode.Parts()
 	}
 	return testSystem(cmd, f, v, sys, names)
-}
-
-// notesOf returns the lab's notes about a scenario.
-func (f runFlags) notesOf(s named) []string {
-	var notes []string
-	for _, note := range s.Notes {
-		if text := f.notes[note]; text != "" {
-			notes = append(notes, fmt.Sprintf("%d %s", note, text))
-		}
-	}
-	return notes
 }

@@ -91,10 +91,11 @@ func (m maelstromFlags) system(program, hub string) (*system.System, error) {
 	literally := func(text string) string { return strings.ReplaceAll(text, "${", "$${") }
 	s := &system.System{
 		Name: filepath.Base(m.program), Nodes: m.nodes, Ports: []string{"peer"}, Peer: yamlfile.Words{"peer"}, Protocol: "msgpack-rpc", Volatile: true,
-		Command: []string{literally(self), relayCommand, "--id=${name}", "--listen=${listen.peer}", "--cluster=${cluster}", "--hub=" + hub, "--messages=${dir}/messages.jsonl"},
-		Lists:   map[string]system.List{"peers": {Of: "others", Each: "${name}=${link.peer}"}},
-		Ready:   system.Ready{Output: "^" + maelstrom.Ready + "$", Within: yamlfile.Duration(2 * maelstrom.AnswerTime)},
-		Client:  driver.Spec{Driver: driver.NameMaelstrom, URL: hub + "/${cluster}", Workload: m.workload},
+		Failover: yamlfile.Duration(system.UsualFailover),
+		Command:  []string{literally(self), relayCommand, "--id=${name}", "--listen=${listen.peer}", "--cluster=${cluster}", "--hub=" + hub, "--messages=${dir}/messages.jsonl"},
+		Lists:    map[string]system.List{"peers": {Of: "others", Each: "${name}=${link.peer}"}},
+		Ready:    system.Ready{Output: "^" + maelstrom.Ready + "$", Within: yamlfile.Duration(2 * maelstrom.AnswerTime)},
+		Client:   driver.Spec{Driver: driver.NameMaelstrom, URL: hub + "/${cluster}", Workload: m.workload},
 	}
 	if m.nodes > 1 {
 		s.Command = append(s.Command, "--peers=${peers}")

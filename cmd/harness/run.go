@@ -18,6 +18,7 @@ import (
 
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/labnode"
 	"whitewater/pkg/harness/page"
 	"whitewater/pkg/harness/report"
 	"whitewater/pkg/harness/scenario"
@@ -175,7 +176,7 @@ func runOnce(ctx context.Context, f runFlags, sys *system.System, folder string,
 			result.Folder = dir
 		}
 		result.Scenario, result.File, result.Settings, result.Seed, result.Again = s.Name, s.file, s.settings, seed, again
-		result.Notes = f.notesOf(s)
+		result.Notes = labnode.Cite(f.notes, s.Notes)
 		if ran && result.Folder != "" {
 			writeReport(&result, terminal)
 		}

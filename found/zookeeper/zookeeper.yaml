@@ -30,6 +30,7 @@ files:
 lists:
   members: {each: "server.${number}=${host}:${port.quorum}:${port.election}", join: "\n"}
 ready: {output: "Peer state changed: (leading|following) - broadcast", within: 60s}
+failover: 5s
 recovery: 30s
 client:
   driver: exec

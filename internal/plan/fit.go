@@ -51,7 +51,7 @@ func (s *Plan) needs(nodes int) []system.Ability {
 		{nodes > 1, system.Peers},
 		{s.CheckQuorum, system.CheckQuorum},
 		{s.Cluster.Snapshots > 0, system.Snapshots},
-		{s.Cluster.Spares > 0, system.EventLog},
+		{s.Cluster.Spares > 0, system.Can(system.ActionAdd)},
 		{s.Expect.Elections != nil, system.Leader},
 	} {
 		if c.given {

@@ -3,7 +3,6 @@ package runner
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"whitewater/internal/stage"
 	"whitewater/internal/step"
 	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/system"
 )
@@ -55,7 +55,8 @@ func (r *run) members() []string {
 	if c := r.stage.Cluster.Snapshot().Configuration(); len(c.Members) > 0 {
 		return c.IDs(observe.Voter, observe.Leaving, observe.Joining, observe.Learner)
 	}
-	return r.stage.Nodes(stage.IsRunning)
+	members := r.stage.Cluster.Members()
+	return slices.DeleteFunc(r.stage.Nodes(stage.IsRunning), func(n string) bool { return !slices.Contains(members, n) })
 }
 
 // drain waits up to drainTime for the operations in flight, and then ends the load.
@@ -77,8 +78,8 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	if ctx.Err() != nil {
 		return
 	}
-	if r.o.System.Has(system.EventLog) {
-		r.fetchLogs(ctx)
+	if reader, ok := s.Driver.(logReader); ok && r.o.System.Has(system.EventLog) {
+		r.fetchLogs(ctx, reader)
 	}
 	running := s.Nodes(stage.IsRunning)
 	r.scrapeNodes(running)
@@ -104,13 +105,21 @@ func (r *run) finalReads(ctx context.Context, recovered bool) error {
 	return nil
 }
 
+// logPatience is the time limit for a whole log, which can have many pages, as a multiple of the usual limit.
+const logPatience = 6
+
+// logReader is a driver that can read the durable log of a node.
+type logReader interface {
+	Log(ctx context.Context, node load.Node) (check.Log, error)
+}
+
 // fetchLogs stores the durable log of every running node.
-func (r *run) fetchLogs(ctx context.Context) {
-	client := &http.Client{Transport: &http.Transport{}, Timeout: r.o.System.Patience()}
-	defer client.CloseIdleConnections()
+func (r *run) fetchLogs(ctx context.Context, reader logReader) {
 	logs := map[string]check.Log{}
 	for _, n := range r.stage.Nodes(stage.IsRunning) {
-		log, err := fetchLog(ctx, client, r.stage.Endpoint(n).URL)
+		fetch, cancel := context.WithTimeout(ctx, logPatience*r.o.System.Patience())
+		log, err := reader.Log(fetch, load.Node{ID: n, URL: r.stage.Endpoint(n).URL})
+		cancel()
 		if err != nil {
 			r.note(ctx, "node-log", fmt.Errorf("%s: %w", n, err), 0)
 			continue

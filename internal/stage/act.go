@@ -34,8 +34,9 @@ type Refusal struct{ Text string }
 
 func (e *Refusal) Error() string { return e.Text }
 
-// Act carries out an action. Each call is repeated until it succeeds, the system refuses it (a [*Refusal]), or the context ends. If no
-// leader is known, the running members get the calls for the leader in turn. Use [Stage.ChangeMembers] for changes of the members.
+// Act carries out an action. Each call is repeated until it succeeds, the system refuses it, or the context ends. The error is a
+// [*Refusal] only if no earlier attempt can have taken effect. If no leader is known,
+// the running members get the calls for the leader in turn. Use [Stage.ChangeMembers] for changes of the members.
 func (s *Stage) Act(ctx context.Context, r Request) (Acted, error) {
 	done := Acted{Saved: map[string]string{}}
 	if can := system.Can(r.Action); !s.System.Has(can) {
@@ -81,7 +82,7 @@ func (s *Stage) repeat(ctx context.Context, r Request, call system.Call, done *A
 				maps.Copy(done.Saved, saved)
 				return nil
 			case refused && uncertain:
-				return fmt.Errorf("%w (an earlier attempt may have taken effect: %v)", refusal, last)
+				return fmt.Errorf("%v; an earlier attempt may have taken effect: %w", refusal, last)
 			case refused:
 				return refusal
 			case attempt == 0 || ctx.Err() == nil: // otherwise err only says that time has run out

@@ -2,10 +2,8 @@ package step
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -16,16 +14,31 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// Members changes the members, all at once. The step ends when the change is complete.
+// Members changes the members, all at once if the system can. The step ends when the change is complete.
 type Members struct {
 	Add    selector.Selector `yaml:"add"`
 	Remove selector.Selector `yaml:"remove"`
 	Begin  bool              `yaml:"begin"` // end the step early, as soon as a node has the change in its log
 }
 
-func (*Members) Key() string             { return "members" }
-func (*Members) Does() string            { return "changes the [members](#members), all at once" }
-func (*Members) Needs() []system.Ability { return []system.Ability{system.EventLog} }
+func (*Members) Key() string { return "members" }
+func (*Members) Does() string {
+	return "changes the [members](#members), all at once if the system can"
+}
+
+func (m *Members) Needs() []system.Ability {
+	all := slices.Concat(m.Add.Needs(), m.Remove.Needs())
+	if m.Add.Given() {
+		all = append(all, system.Can(system.ActionAdd))
+	}
+	if m.Remove.Given() {
+		all = append(all, system.Can(system.ActionRemove))
+	}
+	if m.Begin {
+		all = append(all, system.EventLog)
+	}
+	return all
+}
 
 func (m *Members) Validate(v stage.Value) {
 	v.At("add").OptionalNodes(m.Add)
@@ -51,45 +64,40 @@ func (m *Members) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]stri
 	ctx, cancel := context.WithTimeout(ctx, st.Within)
 	defer cancel()
 	s.SetMark()
-	requests, stop := context.WithCancelCause(ctx)
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		if err := request(requests, s, c, func(attempt int) string { return leaderURL(s, attempt) }); err != nil {
-			stop(err) // the change will not happen
-		}
-	}()
-	err = s.Cluster.Await(requests, c.String(), func(s cluster.Snapshot) bool { return c.isComplete(s) || m.Begin && c.hasBegun(s) })
-	if rejected, ok := errors.AsType[*stage.Violation](context.Cause(requests)); ok {
-		err = rejected
+	if s.System.Has(system.EventLog) {
+		err = m.watch(ctx, s, c)
+	} else if _, err = s.ChangeMembers(ctx, c.add, c.remove); err != nil {
+		return nil, fmt.Errorf("%s: %w", c, err)
 	}
-	stop(nil)
-	<-done
 	return nil, stage.TimedOut(err, c.String(), st.Within, stage.MustHappen)
+}
+
+// watch asks for a change until the events of the nodes show it.
+func (m *Members) watch(ctx context.Context, s *stage.Stage, c memberChange) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	asked := make(chan error, 1)
+	go func() {
+		_, err := s.ChangeMembers(ctx, c.add, c.remove)
+		if _, refused := errors.AsType[*stage.Refusal](err); refused {
+			stop() // the change will not happen
+		}
+		asked <- err
+	}()
+	err := s.Cluster.Await(ctx, c.String(), func(s cluster.Snapshot) bool { return c.isComplete(s) || m.Begin && c.hasBegun(s) })
+	if m.Begin || !s.AddsBeforeStart() && !s.System.Actions[system.ActionRemove].Has(system.ProcessStop) {
+		stop() // otherwise the action has a process left to start or to stop
+	}
+	if failed := <-asked; err != nil && failed != nil && !errors.Is(failed, ctx.Err()) {
+		return fmt.Errorf("%s: %w", c, failed)
+	}
+	return err
 }
 
 // memberChange is a change of members that a step asks for.
 type memberChange struct {
 	add, remove []string
 	since       uint64 // index of the configuration before the change
-}
-
-func (c memberChange) body() []byte {
-	type member struct {
-		ID string `json:"id"`
-	}
-	body := struct {
-		Add    []member `json:"add,omitempty"`
-		Remove []string `json:"remove,omitempty"`
-	}{Remove: c.remove}
-	for _, n := range c.add {
-		body.Add = append(body.Add, member{n})
-	}
-	text, err := json.Marshal(body)
-	if err != nil {
-		panic(fmt.Sprintf("encode a change of members: %v", err)) // cannot happen: body contains only strings
-	}
-	return text
 }
 
 func (c memberChange) String() string {
@@ -121,37 +129,4 @@ func (c memberChange) hasBegun(s cluster.Snapshot) bool {
 		}
 	}
 	return false
-}
-
-// leaderURL returns the base URL of the leader or, if there is none, of some running node.
-func leaderURL(s *stage.Stage, attempt int) string {
-	if node := s.Cluster.Snapshot().Leader(); node != "" {
-		return s.Endpoint(node).URL
-	}
-	return anyURL(s, attempt)
-}
-
-// request repeats the request for a change until a node answers that the change is complete or invalid.
-func request(ctx context.Context, s *stage.Stage, c memberChange, url func(attempt int) string) error {
-	client := newClient()
-	defer client.CloseIdleConnections()
-	accepted := false // an earlier request may have made the change; then a later one is rejected
-	for attempt := 0; ; attempt++ {
-		at := url(attempt)
-		status, answer, err := send(ctx, client, http.MethodPost, at+"/v1/members", c.body())
-		s.Log.Info("change of members", "change", c.String(), "url", at, "status", status, "answer", string(answer), "err", err)
-		switch {
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case err != nil, status == http.StatusAccepted, status == http.StatusGatewayTimeout:
-			accepted = true
-		case status == http.StatusOK:
-			return nil
-		case status == http.StatusBadRequest && !accepted:
-			return stage.Violated("%s rejected %s: %s", at, c, answer)
-		}
-		if err := stage.Sleep(ctx, requestRetry); err != nil {
-			return err
-		}
-	}
 }

@@ -1,10 +1,11 @@
 package step
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
-	"net/http"
+	"strconv"
 	"time"
 
 	"whitewater/internal/runfolder"
@@ -23,9 +24,23 @@ type Transfer struct {
 	GivenUp bool              `yaml:"given_up"` // the target cannot take over: the leader must give up after an election timeout, and stay leader
 }
 
-func (*Transfer) Key() string             { return "transfer" }
-func (*Transfer) Does() string            { return "[transfers](#transfer) the leadership" }
-func (*Transfer) Needs() []system.Ability { return []system.Ability{system.EventLog} }
+func (*Transfer) Key() string  { return "transfer" }
+func (*Transfer) Does() string { return "[transfers](#transfer) the leadership" }
+
+// Stretched implements [stage.Stretchable].
+func (t *Transfer) Stretched(stretch func(time.Duration) time.Duration) stage.Action {
+	longer := *t
+	longer.Outage = yamlfile.Duration(stretch(time.Duration(t.Outage)))
+	return &longer
+}
+
+func (t *Transfer) Needs() []system.Ability {
+	all := []system.Ability{system.Can(system.ActionTransfer), system.Leader}
+	if t.GivenUp || t.Outage > 0 { // only events show which term a write belongs to, and why a leader stayed
+		all = append(all, system.EventLog)
+	}
+	return all
+}
 
 func (*Transfer) Binds() bool { return true }
 
@@ -56,8 +71,12 @@ func (t *Transfer) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]str
 	if h.from, err = s.PickOne(ctx, st, selector.Of(selector.Leader), stage.IsRunning); err != nil {
 		return nil, err
 	}
-	if t.To.Given() {
-		if h.to, err = s.PickOne(ctx, st, t.To, stage.IsRunning); err != nil {
+	to := t.To
+	if !to.Given() && !s.System.Has(system.Can(system.ActionResign)) {
+		to = selector.Of(selector.Follower)
+	}
+	if to.Given() {
+		if h.to, err = s.PickOne(ctx, st, to, stage.IsRunning); err != nil {
 			return nil, err
 		}
 		if h.to == h.from {
@@ -66,16 +85,24 @@ func (t *Transfer) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]str
 	}
 	s.SetMark()
 	h.term = s.Mark.Snapshot.Views[h.from].Term
-	status, answer, err := requestTransfer(ctx, s, &h)
-	if err != nil {
-		return nil, stage.TimedOut(err, "a response to the transfer", st.Within, stage.MustHappen)
+	if !s.System.Has(system.EventLog) {
+		return h.loosely(ctx, s, st)
 	}
-	s.Log.Info("transfer answered", "from", h.from, "to", h.to, "status", status, "took", time.Duration(h.answered-h.asked), "answer", string(answer))
+	h.asked = record.Monotonic()
+	done, err := s.Act(ctx, h.request(h.from))
+	h.answered = record.Monotonic()
+	refusal, refused := errors.AsType[*stage.Refusal](err)
+	if err != nil && !refused {
+		return nil, err
+	}
 	leader := &h.from
-	if h.givenUp {
-		err = checkGivenUp(s, &h, status, answer)
-	} else {
-		leader, err = &h.to, awaitSuccessor(ctx, s, &h, status, answer)
+	switch {
+	case h.givenUp:
+		err = checkGivenUp(s, &h, refusal)
+	case refused:
+		err = stage.TooLate("%s did not transfer the leadership to %s: %v", h.from, cmp.Or(h.to, "another node"), refusal)
+	default:
+		leader, err = &h.to, awaitSuccessor(ctx, s, &h, done.Saved)
 	}
 	if err != nil {
 		return nil, stage.TimedOut(err, "a new leader after the transfer from "+h.from, st.Within, stage.MustHappen)
@@ -86,24 +113,30 @@ func (t *Transfer) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]str
 	return []string{*leader}, nil
 }
 
-// requestTransfer sends the request and waits for the response.
-func requestTransfer(ctx context.Context, s *stage.Stage, h *requestedTransfer) (status int, answer []byte, err error) {
-	var body []byte
-	if h.to != "" {
-		body = fmt.Appendf(nil, `{"to":%q}`, h.to)
+// request returns the action for the transfer. "leader" is the node that must answer; "": whichever leads.
+func (h *requestedTransfer) request(leader string) stage.Request {
+	if h.to == "" {
+		return stage.Request{Action: system.ActionResign, Leader: leader}
 	}
-	client := newClient()
-	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // the old leader must answer
-	defer client.CloseIdleConnections()
-	h.asked = record.Monotonic()
-	status, answer, err = send(ctx, client, http.MethodPost, s.Endpoint(h.from).URL+"/v1/leader/transfer", body)
-	h.answered = record.Monotonic()
-	return status, answer, err
+	return stage.Request{Action: system.ActionTransfer, Target: h.to, Leader: leader}
+}
+
+// loosely transfers the leadership of a system without events. Its file does not promise that the target wins, nor how.
+func (h *requestedTransfer) loosely(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
+	if _, err := s.Act(ctx, h.request("")); err != nil {
+		return nil, err
+	}
+	leader := ""
+	err := s.Cluster.Await(ctx, "the new leader", func(now cluster.Snapshot) bool {
+		leader = now.Leader()
+		return leader != "" && leader != h.from && (h.to == "" || leader == h.to)
+	})
+	return []string{leader}, stage.TimedOut(err, cmp.Or(h.to, "another node")+" to take over from "+h.from, st.Within, stage.MayHappen)
 }
 
 // awaitSuccessor waits for the new leader, and checks how it was elected.
-func awaitSuccessor(ctx context.Context, s *stage.Stage, h *requestedTransfer, status int, answer []byte) error {
-	if err := h.checkResponse(status, answer); err != nil {
+func awaitSuccessor(ctx context.Context, s *stage.Stage, h *requestedTransfer, saved map[string]string) error {
+	if err := h.checkResponse(saved); err != nil {
 		return err
 	}
 	since := len(s.Mark.Snapshot.Elections)
@@ -111,39 +144,25 @@ func awaitSuccessor(ctx context.Context, s *stage.Stage, h *requestedTransfer, s
 	if err != nil {
 		return err
 	}
-	if err := h.checkElections(s.Cluster.Snapshot().Elections[since:]); err != nil {
+	elections := s.Cluster.Snapshot().Elections[since:]
+	h.to = cmp.Or(h.to, elections[0].Node)
+	if err := h.checkElections(elections); err != nil {
 		return err
 	}
 	return s.Cluster.Await(ctx, "the new leader", func(s cluster.Snapshot) bool { return s.Leader() == h.to })
 }
 
-// checkResponse checks the response to a transfer that must succeed, and notes the new leader.
-func (h *requestedTransfer) checkResponse(status int, answer []byte) error {
-	target := h.to
-	if target == "" {
-		target = "another node"
+// checkResponse checks the values `leader` and `term`, if the action saves them, and notes the new leader.
+func (h *requestedTransfer) checkResponse(saved map[string]string) error {
+	if leader, ok := saved["leader"]; ok {
+		if h.to != "" && leader != h.to || leader == h.from || leader == "" {
+			return stage.TooLate("after the transfer to %s, %s answers that %q leads", cmp.Or(h.to, "another node"), h.from, leader)
+		}
+		h.to = leader
 	}
-	switch status {
-	case http.StatusOK:
-	case http.StatusGatewayTimeout, http.StatusTemporaryRedirect:
-		return stage.TooLate("%s did not transfer the leadership to %s: status %d %s", h.from, target, status, answer)
-	default:
-		return stage.Violated("%s rejected the request to transfer the leadership to %s: status %d %s", h.from, target, status, answer)
+	if term, err := strconv.ParseUint(saved["term"], 10, 64); err == nil && term <= h.term {
+		return stage.Violated("%s led term %d, and answers that its successor leads term %d", h.from, h.term, term)
 	}
-	var now struct {
-		Leader string `json:"leader"`
-		Term   uint64 `json:"term"`
-	}
-	if err := json.Unmarshal(answer, &now); err != nil {
-		return stage.Violated("%s answered a transfer with %q: %v", h.from, answer, err)
-	}
-	switch {
-	case h.to != "" && now.Leader != h.to, now.Leader == h.from, now.Leader == "":
-		return stage.TooLate("after the transfer to %s, %s answers that %q leads", target, h.from, now.Leader)
-	case now.Term <= h.term:
-		return stage.Violated("%s led term %d, and answers that its successor leads term %d", h.from, h.term, now.Term)
-	}
-	h.to = now.Leader
 	return nil
 }
 
@@ -160,13 +179,13 @@ func (h *requestedTransfer) checkElections(since []cluster.Election) error {
 }
 
 // checkGivenUp checks a transfer to a node that cannot take over.
-func checkGivenUp(s *stage.Stage, h *requestedTransfer, status int, answer []byte) error {
+func checkGivenUp(s *stage.Stage, h *requestedTransfer, refusal *stage.Refusal) error {
 	timeout, took := s.System.ElectionTimeout(s.Flags), time.Duration(h.answered-h.asked)
 	switch {
-	case status != http.StatusGatewayTimeout:
-		return stage.Violated("%s cannot take over, but %s answered the transfer with status %d %s", h.to, h.from, status, answer)
+	case refusal == nil:
+		return stage.Violated("%s cannot take over, but %s answered that the transfer succeeded", h.to, h.from)
 	case took < timeout:
-		return stage.Violated("%s gave up the transfer to %s after %v, before an election timeout (%v)", h.from, h.to, took, timeout)
+		return stage.Violated("%s gave up the transfer to %s after %v, before an election timeout (%v): %v", h.from, h.to, took, timeout, refusal)
 	case took > 2*timeout:
 		return stage.TooLate("%s gave up the transfer to %s only after %v; the election timeout is %v", h.from, h.to, took, timeout)
 	}

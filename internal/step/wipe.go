@@ -1,12 +1,12 @@
 package step
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
-	"net/http"
 
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/system"
 )
 
@@ -17,7 +17,7 @@ func (*Wipe) Key() string { return "wipe" }
 func (*Wipe) Does() string {
 	return "deletes the data directories of nodes that are down; then `restart` starts them as old members, `start` as new nodes"
 }
-func (*Wipe) Needs() []system.Ability { return []system.Ability{system.EventLog} }
+func (a *Wipe) Needs() []system.Ability { return append(a.Selector.Needs(), system.Disk) }
 
 func (a *Wipe) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
 	nodes, err := s.Pick(ctx, st, a.Selector, func(e cluster.Endpoint) bool { return stage.HasRun(e) && !stage.HasProcess(e) })
@@ -32,26 +32,22 @@ func (a *Wipe) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 	return nodes, s.Cluster.Wipe(nodes, known)
 }
 
+// directoryReader is a driver of a system whose members record the id of each other's data directory.
+type directoryReader interface {
+	Directories(ctx context.Context, node load.Node) (map[string]string, error)
+}
+
 // directories asks the running nodes for the id of each member's data directory. Ids that no node knows are missing.
 func directories(ctx context.Context, s *stage.Stage) map[string]string {
-	client := newClient()
-	defer client.CloseIdleConnections()
 	known := map[string]string{}
+	reader, ok := s.Driver.(directoryReader)
+	if !ok {
+		return known
+	}
 	for _, n := range s.Nodes(stage.IsRunning) {
-		attempt, cancel := context.WithTimeout(ctx, requestTimeout)
-		status, answer, err := send(attempt, client, http.MethodGet, s.Endpoint(n).URL+"/v1/members", nil)
-		cancel()
-		var body struct {
-			Committed bool
-			Members   []struct{ ID, Directory string }
-		}
-		if err != nil || status != http.StatusOK || json.Unmarshal(answer, &body) != nil || !body.Committed {
-			continue
-		}
-		for _, m := range body.Members {
-			if known[m.ID] == "" {
-				known[m.ID] = m.Directory
-			}
+		ids, _ := reader.Directories(ctx, load.Node{ID: n, URL: s.Endpoint(n).URL}) // another node may know them
+		for member, id := range ids {
+			known[member] = cmp.Or(known[member], id)
 		}
 	}
 	return known

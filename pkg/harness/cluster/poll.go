@@ -12,6 +12,9 @@ import (
 // statusPoll is the time between two readings of a node's state.
 const statusPoll = 30 * time.Millisecond
 
+// termLag is how much later than its role a new leader may show its term. Within this time, a higher term is not another election.
+const termLag = 300 * time.Millisecond
+
 // pollStatus starts to poll the status pages of nodes that write no events, and updates their views. stop ends the polling.
 func (c *Cluster) pollStatus() (stop func(), err error) {
 	ctx, cancel := context.WithCancel(context.Background())
@@ -86,7 +89,11 @@ func (w *watcher) update(node string, s observe.Status) {
 		if *s.Leads {
 			v.Role = observe.RoleLeader
 		}
-		if elected {
+		switch last := len(w.elections) - 1; {
+		case !elected:
+		case v.OldRole == observe.RoleLeader && w.elections[last].Node == node && record.Monotonic()-w.elections[last].Mono < int64(termLag):
+			w.elections = append(w.elections[:last:last], Election{Node: node, Term: v.Term, Mono: w.elections[last].Mono}) // snapshots share the old array
+		default:
 			w.elections = append(w.elections, Election{Node: node, Term: v.Term, Mono: record.Monotonic()})
 		}
 	}

@@ -1,6 +1,7 @@
 package labnode
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 
@@ -20,4 +21,15 @@ func Notes() map[int]string {
 		notes[number] = row[2]
 	}
 	return notes
+}
+
+// Cite returns the notes with these numbers, each after its number. "notes" comes from [Notes].
+func Cite(notes map[int]string, numbers []int) []string {
+	var cited []string
+	for _, number := range numbers {
+		if text := notes[number]; text != "" {
+			cited = append(cited, fmt.Sprintf("%d %s", number, text))
+		}
+	}
+	return cited
 }

@@ -5,6 +5,8 @@ BIN := bin
 OUT ?= runs
 SEED ?= 0
 PARALLEL ?= 2
+# Scenarios of cluster-test at a time. Most of them wait longer than they compute.
+SCENARIOS_AT_ONCE ?= $(if $(filter file,$(origin PARALLEL)),5,$(PARALLEL))
 SEEDS ?= 1500
 PREFIX ?= /usr/local
 ARCHS ?= amd64 arm64
@@ -41,7 +43,7 @@ dist: build ## build a .tar.gz and a .deb for each of ARCHS (default amd64 arm64
 
 .PHONY: cluster-test
 cluster-test: build ## run every scenario and every planted bug on real clusters, and judge them
-	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
+	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(SCENARIOS_AT_ONCE)
 
 .PHONY: upgrade-test
 upgrade-test: ## build each release from git, and upgrade a cluster of it node by node under writes: docs/upgrading.md

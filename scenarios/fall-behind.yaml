@@ -9,6 +9,7 @@ timeline:
   - await: {ops: 50}
   - kill: follower
     as: F1
+    effect: {exits: 1}
   - fill: {keys: 32, bytes: 4000}
   - await: {commits: 150}
   - await: {compacted: {of: not F1, past: F1}}
@@ -19,6 +20,7 @@ timeline:
   - await: {caught_up: F1, ops: 40}
   - kill: follower not F1
     as: F2
+    effect: {exits: 1}
   - await: {commits: 20, ops: 60}
   - restart: F2
   - await: {caught_up: all}

@@ -11,10 +11,12 @@ timeline:
       steps:
         - kill: 1 all
           as: A
+          effect: {exits: 1}
         - restart: A
         - await: {ops: 50}
         - partition: {groups: [1 all, rest]}
           name: cut
+          effect: {hits: 1}
         - heal: cut
           after: 2s
         - await: {ops: 50}

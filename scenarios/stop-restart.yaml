@@ -8,9 +8,11 @@ timeline:
   - await: {ops: 100}
   - stop: 1 all
     as: A
+    effect: {exits: 1}
   - restart: A
   - await: {ops: 80}
   - stop: all
+    effect: {exits: 1}
   - restart: all
   - await: {ops: 100}
 expect:

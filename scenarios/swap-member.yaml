@@ -9,6 +9,7 @@ timeline:
   - await: {ops: 80, caught_up: all}
   - kill: follower
     as: F1
+    effect: {exits: 1}
   - wipe: F1
   - members: {remove: F1}
   - await: {ops: 40}
@@ -17,6 +18,7 @@ timeline:
   - await: {caught_up: all, ops: 40}
   - kill: leader
     as: L1
+    effect: {exits: 1}
   - await: {elected: not L1, commits: 20, ops: 80}
   - restart: L1
   - await: {caught_up: all}

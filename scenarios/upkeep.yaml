@@ -10,6 +10,7 @@ timeline:
   - await: {ops: 80}
   - act: {on: all}
   - kill: all
+    effect: {exits: 1}
   - restart: all
   - await: {ops: 80}
 expect:

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/shell"
+	"whitewater/internal/tries"
 	"whitewater/pkg/harness/console"
 	"whitewater/pkg/harness/report"
 	"whitewater/pkg/harness/scenario"
@@ -23,7 +24,7 @@ func offer(f upFlags, sys *system.System) (console.Scenarios, error) {
 	if err != nil {
 		return console.Scenarios{}, err
 	}
-	flags := runFlags{command: "run", out: defaultOut, parallel: 1, tries: defaultTries, pause: watchPause, programs: f.programs, token: f.token}
+	flags := runFlags{command: "run", out: defaultOut, parallel: 1, tries: tries.Default, pause: watchPause, programs: f.programs, token: f.token}
 	command := fmt.Sprintf("%s run --step-pause %v", program(), watchPause)
 	if f.system != defaultSystem {
 		flags.command = "test " + shell.Quote(f.system)

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"whitewater/internal/shell"
+	"whitewater/internal/tries"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/labnode"
 	"whitewater/pkg/harness/page"
@@ -25,6 +26,8 @@ import (
 	"whitewater/pkg/harness/sweep"
 	"whitewater/pkg/harness/system"
 )
+
+const defaultOut = "runs"
 
 // runFlags are the flags of "harness run" and "harness test".
 type runFlags struct {
@@ -89,7 +92,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	cmd.Flags().Uint64Var(&f.seed, "seed", 0, "seed of all random choices; 0: choose one")
 	cmd.Flags().StringVar(&f.out, "out", defaultOut, "folder for results; each run creates a subfolder")
 	cmd.Flags().IntVar(&f.parallel, "parallel", runtime.NumCPU(), "number of scenarios that run at the same time")
-	cmd.Flags().IntVar(&f.tries, "tries", defaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
+	cmd.Flags().IntVar(&f.tries, "tries", tries.Default, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
 	cmd.Flags().DurationVar(&f.pause, "step-pause", 0, "wait this long between an await and a step that does something, such as 2s to watch the run")
 	cmd.Flags().StringVar(&f.bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd.Flags(), &f.token)
@@ -151,7 +154,7 @@ func runAll(ctx context.Context, f runFlags, sys *system.System, folder string, 
 	for i, s := range chosen {
 		group.Go(func() error {
 			var err error
-			results[i], err = untilJudged(f.tries, f.sweep == nil && (s.ExpectFail != nil || s.file == ""), func(try int) (scenario.Result, error) {
+			results[i], err = tries.UntilJudged(f.tries, f.sweep == nil && (s.ExpectFail != nil || s.file == ""), func(try int) (scenario.Result, error) {
 				return runOnce(ctx, f, sys, folder, s, try, terminal)
 			})
 			return err
@@ -161,10 +164,7 @@ func runAll(ctx context.Context, f runFlags, sys *system.System, folder string, 
 }
 
 func runOnce(ctx context.Context, f runFlags, sys *system.System, folder string, s named, try int, terminal *report.Terminal) (result scenario.Result, err error) {
-	seed, dir := seedOf(f.seed, try), filepath.Join(folder, cmp.Or(s.folder, s.Name))
-	if try > 1 {
-		dir += fmt.Sprintf("-try-%d", try)
-	}
+	seed, dir := tries.Seed(f.seed, try), tries.Folder(filepath.Join(folder, cmp.Or(s.folder, s.Name)), try)
 	again := fmt.Sprintf("%s %s %s%s --seed %d", program(), f.command, shell.Quote(cmp.Or(s.file, s.Name)), s.settings, seed)
 	defer func() {
 		if p := recover(); p != nil {

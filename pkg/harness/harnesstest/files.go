@@ -1,0 +1,56 @@
+package harnesstest
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"whitewater/examples"
+	"whitewater/internal/plan"
+	"whitewater/pkg/harness/scenario"
+	"whitewater/pkg/harness/system"
+	"whitewater/scenarios"
+)
+
+// read returns the file that an option holds or names. "known" has the files that come with the harness, and "kind" is system or scenario.
+func read(kind, option string, known fs.FS) (file string, text []byte, builtIn bool, err error) {
+	switch {
+	case strings.ContainsRune(option, '\n') || strings.HasPrefix(option, "{"):
+		return kind + ".yaml", []byte(option), false, nil
+	case strings.ContainsRune(option, '/') || strings.HasSuffix(option, ".yaml"):
+		text, err = os.ReadFile(option)
+		return option, text, false, err
+	}
+	if text, err = fs.ReadFile(known, option+".yaml"); err == nil {
+		return option + ".yaml", text, true, nil
+	}
+	files, _ := fs.Glob(known, "*.yaml") // the pattern is correct
+	names := strings.ReplaceAll(strings.Join(files, ", "), ".yaml", "")
+	return "", nil, false, fmt.Errorf("no %s is called %q: give the path of a file that ends in .yaml, its text, or one of %s", kind, option, names)
+}
+
+func (o Options) system() (*system.System, error) {
+	file, text, _, err := read("system", o.System, examples.Files)
+	if err != nil {
+		return nil, err
+	}
+	return system.Parse(file, text)
+}
+
+// scenario returns the scenario as it will run with a system, and whether it is in the catalogue.
+func (o Options) scenario(sys *system.System) (*scenario.Scenario, bool, error) {
+	file, text, builtIn, err := read("scenario", plan.CurrentName(o.Scenario), scenarios.Files)
+	if err != nil {
+		return nil, false, err
+	}
+	s, err := scenario.Parse(file, text)
+	if err != nil {
+		return nil, false, err
+	}
+	if missing := s.Missing(sys); len(missing) > 0 {
+		return nil, false, fmt.Errorf("%s cannot run, because %s does not have %s: add that to the system file, or choose another scenario",
+			s.Name, sys.Name, strings.Join(missing, "; "))
+	}
+	return s, builtIn, nil
+}

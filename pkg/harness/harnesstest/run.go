@@ -1,0 +1,182 @@
+package harnesstest
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"whitewater/internal/shell"
+	"whitewater/internal/tries"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/page"
+	"whitewater/pkg/harness/report"
+	"whitewater/pkg/harness/scenario"
+	"whitewater/pkg/harness/view"
+)
+
+const (
+	seedVariable = "HARNESSTEST_SEED"
+	outVariable  = "HARNESSTEST_OUT"
+)
+
+// Options say what to run. System and Scenario are required.
+type Options struct {
+	// System is the path of a system file, its text, or the name of a system that comes with the harness, such as etcd.
+	System string
+	// Scenario is a name from the catalogue, such as kill-restart, the path of a scenario file, or its text.
+	Scenario string
+
+	Driver load.Driver // replaces the driver that the system file names
+	Bin    string      // the nodes' program is looked up in this folder before PATH; see [Build]
+	Seed   uint64      // 0: a new one; HARNESSTEST_SEED takes precedence
+	Tries  int         // maximum number of tries while the verdict is unknown; default 5
+}
+
+// Run runs a scenario, and returns the result of its last try. The test fails unless the verdict is pass: a run that stays unknown has
+// not shown that the system works. If the scenario cannot run at all, the test ends.
+//
+// Shortly before the time limit of go test, the run is ended and judged as far as it got.
+func Run(t testing.TB, o Options) scenario.Result {
+	t.Helper()
+	ctx, cancel := untilDeadline(t)
+	defer cancel()
+	result, err := o.run(ctx, t.Name())
+	if err != nil {
+		t.Fatalf("harnesstest: %v", err)
+	}
+	if result.Verdict == check.Pass {
+		t.Logf("%s passed with seed %d: %s", result.Scenario, result.Seed, cmp.Or(result.Story, result.Summary))
+	} else {
+		t.Error(describe(result))
+	}
+	return result
+}
+
+// untilDeadline returns a context that leaves a tenth of the test's remaining time for the verdict and the report.
+func untilDeadline(t testing.TB) (context.Context, context.CancelFunc) {
+	if limited, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
+		if deadline, ok := limited.Deadline(); ok {
+			return context.WithTimeout(t.Context(), time.Until(deadline)/10*9)
+		}
+	}
+	return context.WithCancel(t.Context())
+}
+
+func (o Options) run(ctx context.Context, test string) (result scenario.Result, err error) {
+	if !mainCalled.Load() {
+		return result, errors.New("Main was not called: add func TestMain(m *testing.M) { harnesstest.Main(); m.Run() }")
+	}
+	sys, err := o.system()
+	if err != nil {
+		return result, err
+	}
+	s, builtIn, err := o.scenario(sys)
+	if err != nil {
+		return result, err
+	}
+	self, selfErr := os.Executable()
+	seed, seedErr := o.seed()
+	if err := errors.Join(selfErr, seedErr, cluster.Installed(sys, o.Bin)); err != nil {
+		return result, err
+	}
+	out := os.Getenv(outVariable)
+	folder, err := createFolder(out)
+	if err != nil {
+		return result, err
+	}
+	result, err = tries.UntilJudged(cmp.Or(o.Tries, tries.Default), builtIn || s.ExpectFail != nil, func(try int) (scenario.Result, error) {
+		seed := tries.Seed(seed, try)
+		return runOnce(ctx, s, scenario.Options{
+			System: sys, Dir: tries.Folder(filepath.Join(folder, s.Name), try), Bin: o.Bin, ProxyCommand: []string{self, proxyArgument},
+			Driver: o.Driver, Seed: seed, Try: try, Again: again(test, seed),
+		})
+	})
+	switch {
+	case err != nil:
+		return result, fmt.Errorf("%s with seed %d: %w\nlogs: %s", s.Name, seed, err, folder)
+	case result.Verdict == check.Pass && out == "":
+		result.Folder, result.Report = "", ""
+		return result, os.RemoveAll(folder)
+	}
+	return result, nil
+}
+
+func (o Options) seed() (uint64, error) {
+	text := os.Getenv(seedVariable)
+	if text == "" {
+		return cmp.Or(o.Seed, 1+rand.Uint64N(math.MaxUint32)), nil
+	}
+	seed, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		return 0, fmt.Errorf("%s=%s: write the number that a failed test has printed", seedVariable, text)
+	}
+	return seed, nil
+}
+
+// createFolder creates a folder for the tries of one scenario, in "out" or in the temporary folder. It does not end with the test.
+func createFolder(out string) (string, error) {
+	out, err := filepath.Abs(cmp.Or(out, os.TempDir()))
+	if err == nil {
+		err = os.MkdirAll(out, 0o755)
+	}
+	if err == nil {
+		out, err = os.MkdirTemp(out, "whitewater-")
+	}
+	if err != nil {
+		return "", fmt.Errorf("%w: set %s to a folder that you can write to", err, outVariable)
+	}
+	return out, nil
+}
+
+// runOnce makes one try and writes its report. A report that cannot be written does not change the verdict.
+func runOnce(ctx context.Context, s *scenario.Scenario, o scenario.Options) (scenario.Result, error) {
+	result, err := scenario.Run(ctx, s, o)
+	if err != nil {
+		return result, err
+	}
+	if result.Report, result.Story, err = writeReport(result.Folder); err != nil {
+		result.Summary += " (no report: " + err.Error() + ")"
+	}
+	return result, nil
+}
+
+func writeReport(folder string) (path, story string, err error) {
+	run, err := view.Read(folder)
+	if err != nil {
+		return "", "", err
+	}
+	file, err := os.Create(filepath.Join(folder, "report.html"))
+	if err != nil {
+		return "", "", err
+	}
+	if err := errors.Join(page.Write(file, run), file.Close()); err != nil {
+		return "", "", errors.Join(err, os.Remove(file.Name()))
+	}
+	return file.Name(), run.Story, nil
+}
+
+// again returns the shell command that repeats a test with a seed, in the folder of its package.
+func again(test string, seed uint64) string {
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^") + "$"
+	return fmt.Sprintf("%s=%d go test -run %s", seedVariable, seed, shell.Quote(pattern))
+}
+
+// describe returns what the harness's commands print of a result.
+func describe(result scenario.Result) string {
+	var text strings.Builder
+	report.NewTerminal(&text, report.Style{}).Ended(result)
+	fmt.Fprintf(&text, "report: %s", cmp.Or(result.Report, result.Folder))
+	return text.String()
+}

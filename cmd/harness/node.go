@@ -15,23 +15,26 @@ func newNodeCommand() *cobra.Command {
 	var dir string
 	group := &cobra.Command{
 		Use:   "node",
-		Short: "Kill, restart, pause or resume a node of the cluster that up started",
+		Short: "Act on a node of the cluster that up started",
 		Args:  cobra.NoArgs,
 		RunE: command(func(*cobra.Command, []string) error {
-			return usage("no action: use kill, restart, pause or resume, and the name of a node")
+			return usage("no action: use kill, restart or another that %s node --help lists, and the name of a node", program())
 		}).run,
 	}
 	group.PersistentFlags().StringVar(&dir, "dir", defaultUpDir, "folder of the cluster, as given to up --dir")
-	for _, c := range []struct{ action, short string }{
-		{console.Kill, "End a node with SIGKILL"},
-		{console.Restart, "Restart a node; a running node is killed first"},
-		{console.Pause, "Stop a node with SIGSTOP, so that it does not answer"},
-		{console.Resume, "Continue a paused node"},
-	} {
+	actions := map[string]string{
+		console.Restart: "Restart a node; a running node is killed first", console.Resume: "Continue a paused node",
+		console.Transfer: "Make a node the leader", console.Snapshot: "Make a node take a snapshot",
+		console.Add: "Make a node a member, and start it", console.Remove: "Remove a node from the members, and end it",
+	}
+	for _, f := range console.NodeFaults() {
+		actions[f.Name] = "A fault that " + f.Text
+	}
+	for action, short := range actions {
 		group.AddCommand(&cobra.Command{
-			Use: c.action + " NODE", Short: c.short, Args: cobra.ExactArgs(1),
+			Use: action + " NODE", Short: short, Args: cobra.ExactArgs(1),
 			RunE: command(func(cmd *cobra.Command, args []string) error {
-				return ask(cmd, dir, console.Action{Do: c.action, Node: args[0]})
+				return ask(cmd, dir, console.Action{Do: action, Node: args[0]})
 			}).run,
 		})
 	}

@@ -90,7 +90,7 @@ func serve(ctx context.Context, f upFlags, sys *system.System, out io.Writer) (e
 func clusterOptions(f upFlags, sys *system.System, dir string, logger *slog.Logger, connect func(string) cluster.Proxy) cluster.Options {
 	o := cluster.Options{
 		System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, TokenFile: f.token, Nodes: sys.Nodes, ClusterID: upCluster, NoEvents: true,
-		Spares: sys.Up.Spares, Logger: logger, Connect: connect,
+		Spares: sys.Up.Spares, Disks: f.disks, Logger: logger, Connect: connect,
 	}
 	if !f.freePorts {
 		o.Ports = cluster.Ports{Nodes: sys.Up.Ports, Links: 7201, API: 8474}

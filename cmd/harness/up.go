@@ -27,6 +27,7 @@ type upFlags struct {
 	token      string // path of the file with the proxy's token
 	foreground bool
 	freePorts  bool
+	disks      bool
 	tour       bool // the page explains Raft
 	readyFD    int  // descriptor on which the detached child reports the result of its start
 }
@@ -55,6 +56,7 @@ func newUpCommand() *cobra.Command {
 	addTokenFile(cmd.Flags(), &f.token)
 	cmd.Flags().BoolVar(&f.foreground, "foreground", false, "stay in the foreground until Ctrl-C")
 	cmd.Flags().BoolVar(&f.freePorts, "free-ports", false, "choose free ports, so that several clusters can be up, each with its own --dir")
+	cmd.Flags().BoolVar(&f.disks, "disks", false, "put the nodes on disks that can lose power; writes become slower")
 	cmd.Flags().BoolVar(&f.tour, "tour", false, "print the address of a tour: Raft in six steps, on this cluster")
 	cmd.Flags().IntVar(&f.readyFD, "ready-fd", 0, "")
 	if err := cmd.Flags().MarkHidden("ready-fd"); err != nil {
@@ -111,7 +113,7 @@ func detach(ctx context.Context, f upFlags, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, read.Close()) }()
-	child := exec.Command(self, "up", "--foreground", "--ready-fd=3", "--system="+f.system, "--dir="+f.dir, "--nodes-bin="+f.bin, "--token-file="+f.token, fmt.Sprintf("--tour=%v", f.tour), fmt.Sprintf("--free-ports=%v", f.freePorts))
+	child := exec.Command(self, "up", "--foreground", "--ready-fd=3", "--system="+f.system, "--dir="+f.dir, "--nodes-bin="+f.bin, "--token-file="+f.token, fmt.Sprintf("--tour=%v", f.tour), fmt.Sprintf("--disks=%v", f.disks), fmt.Sprintf("--free-ports=%v", f.freePorts))
 	child.Args[0] = os.Args[0] // the child uses this name when it suggests commands
 	child.Stdout, child.Stderr = log, log
 	child.ExtraFiles = []*os.File{write} // descriptor 3 in the child

@@ -106,8 +106,12 @@ func (t *Toxic) on(links []string, name string, lasts time.Duration) (chaos.Chan
 	var changes chaos.Changes
 	for _, link := range links {
 		for _, stream := range streams {
+			own := name
+			if len(streams) > 1 {
+				own += "_" + stream
+			}
 			changes = append(changes, chaos.AddToxic{Link: link, Toxic: chaos.Toxic{
-				Name: name + "_" + stream, Type: t.Type, Stream: stream, Attributes: attributes, DurationMS: int64(milliseconds(lasts)),
+				Name: own, Type: t.Type, Stream: stream, Attributes: attributes, DurationMS: int64(milliseconds(lasts)),
 			}})
 		}
 	}

@@ -131,6 +131,9 @@ type Targeted struct{ selector.Selector }
 // On returns the value for these selector items, for plans that are built in code.
 func On(items ...string) Targeted { return Targeted{selector.Of(items...)} }
 
+// Aim replaces the selector. The console offers every fault that has this method.
+func (t *Targeted) Aim(items ...string) { *t = On(items...) }
+
 // Validate implements [Keyed].
 func (t *Targeted) Validate(v Value) { v.Nodes(t.Selector) }
 

@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"whitewater/pkg/harness/cluster"
 )
 
 const (
@@ -19,7 +17,7 @@ const (
 	actionTime     = time.Minute // timeout of an action, including the wait until a restarted node is ready
 )
 
-// What an Action can do.
+// What an Action can do. It can also start each of [NodeFaults].
 const (
 	Kill     = "kill"     // kills a node with SIGKILL
 	Restart  = "restart"  // starts a node again; a running node is killed first
@@ -70,11 +68,19 @@ func refuse(status int, format string, args ...any) error {
 	return &refusal{status, fmt.Sprintf(format, args...)}
 }
 
-// step is an action that has been validated and is ready to run.
-type step struct {
+// task is an action that has been validated and is ready to run.
+type task struct {
 	Result
 	run     func(context.Context) error
-	outcome func() string // called after run to replace Text; nil: Text is already final
+	outcome func(*Result) // completes the result after run; nil: it is already final
+}
+
+// result returns the result of a task that has run.
+func (t task) result() Result {
+	if t.outcome != nil {
+		t.outcome(&t.Result)
+	}
+	return t.Result
 }
 
 // fail answers with an error as JSON.
@@ -124,42 +130,37 @@ func (c *Console) act(ctx context.Context, a Action) (Result, error) {
 	if c.closed {
 		return Result{}, refuse(http.StatusServiceUnavailable, "the cluster is being stopped")
 	}
-	s, err := c.plan(ctx, a)
+	t, err := c.plan(ctx, a)
 	if err != nil {
 		return Result{}, err
 	}
-	if err := s.run(ctx); err != nil {
+	if err := t.run(ctx); err != nil {
 		return Result{}, err
 	}
-	if s.outcome != nil {
-		s.Text = s.outcome()
-	}
-	c.history.add(Event{At: time.Now(), Text: s.Text, Shown: &s.Shown})
-	return s.Result, nil
+	result := t.result()
+	c.history.add(Event{At: time.Now(), Text: result.Text, Shown: &result.Shown})
+	return result, nil
 }
 
-// plan checks an action and returns the step that carries it out.
-func (c *Console) plan(ctx context.Context, a Action) (step, error) {
+// plan checks an action and returns the task that carries it out.
+func (c *Console) plan(ctx context.Context, a Action) (task, error) {
 	if err := c.allows(a.Do); err != nil {
-		return step{}, err
+		return task{}, err
 	}
 	switch a.Do {
-	case Kill, Restart, Pause, Resume, Transfer, Remove, Add, Snapshot, Isolate:
-		if err := c.names(a.Node); err != nil {
-			return step{}, err
-		}
 	case Cut, Delay, Drop:
 		if err := c.connected(a); err != nil {
-			return step{}, err
+			return task{}, err
 		}
+		return c.planLinks(ctx, a)
 	case Heal:
 		if a.Node != "" {
 			if err := c.names(a.Node); err != nil {
-				return step{}, err
+				return task{}, err
 			}
 		} else if a.From+a.To != "" {
 			if err := c.connected(a); err != nil {
-				return step{}, err
+				return task{}, err
 			}
 		}
 		return c.planHeal(ctx, a)
@@ -168,15 +169,14 @@ func (c *Console) plan(ctx context.Context, a Action) (step, error) {
 	case StartScenario, StopScenario:
 		return c.planScenario(a)
 	}
+	if err := c.names(a.Node); err != nil {
+		return task{}, err
+	}
 	switch a.Do {
-	case Transfer:
-		return c.planTransfer(a.Node)
-	case Remove, Add:
-		return c.planMember(a)
-	case Snapshot:
-		return c.planSnapshot(a.Node)
-	case Isolate, Cut, Delay, Drop:
-		return c.planFault(a)
+	case Transfer, Remove, Add, Snapshot:
+		return c.planService(a)
+	case Isolate:
+		return c.planLinks(ctx, a)
 	}
 	return c.planNode(a)
 }
@@ -197,28 +197,4 @@ func (c *Console) connected(a Action) error {
 		return err
 	}
 	return c.names(a.To)
-}
-
-// planNode returns the step that kills, restarts, pauses or resumes a node's process.
-func (c *Console) planNode(a Action) (step, error) {
-	on, nodes, state := c.cluster, []string{a.Node}, c.cluster.State(a.Node)
-	s := step{Result: Result{Shown: c.options.Shell.node(a)}}
-	switch a.Do {
-	case Kill:
-		s.Text, s.run = c.history.title(a.Node)+" was killed.", func(context.Context) error { return on.Kill(nodes) }
-	case Restart:
-		s.Text, s.run = a.Node+" was started again.", func(ctx context.Context) error { return on.Restart(ctx, nodes) }
-		if !c.hasRun(a.Node) {
-			s.Text, s.run = a.Node+" was started. It waits until it is added to the members.", func(ctx context.Context) error { return on.Join(ctx, nodes) }
-		}
-	case Pause:
-		s.Text, s.run = c.history.title(a.Node)+" was paused.", func(ctx context.Context) error { return on.Pause(ctx, nodes) }
-	case Resume:
-		s.Text, s.run = a.Node+" continues.", func(context.Context) error { return on.Resume(nodes) }
-	}
-	possible := map[string][]cluster.State{Kill: {cluster.Running, cluster.Paused}, Pause: {cluster.Running}, Resume: {cluster.Paused}}[a.Do]
-	if a.Do != Restart && !slices.Contains(possible, state) {
-		return s, refuse(http.StatusConflict, "cannot %s %s: it is %s", a.Do, a.Node, state)
-	}
-	return s, nil
 }

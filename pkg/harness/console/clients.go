@@ -55,15 +55,15 @@ func (c *clients) state() string {
 	return loadRuns
 }
 
-func (c *Console) planLoad(a Action) (step, error) {
+func (c *Console) planLoad(a Action) (task, error) {
 	if c.clients.state() == "" {
-		return step{}, refuse(http.StatusConflict, "this cluster has no load")
+		return task{}, refuse(http.StatusConflict, "this cluster has no load")
 	}
 	word, text := "start", "The clients write and read again."
 	if a.Do == StopLoad {
 		word, text = "stop", "The clients stopped."
 	}
-	return step{Result: Result{text, c.options.Shell.load(a, word)}, run: func(context.Context) error {
+	return task{Result: Result{text, c.options.Shell.load(a, word)}, run: func(context.Context) error {
 		c.clients.set(a.Do == StopLoad)
 		return nil
 	}}, nil

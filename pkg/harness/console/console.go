@@ -5,10 +5,12 @@ import (
 	"embed"
 	"errors"
 	"io/fs"
+	"log/slog"
 	"net/http"
 	"slices"
 	"sync"
 
+	"whitewater/internal/stage"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/harness/cluster"
@@ -36,6 +38,7 @@ type Options struct {
 type Console struct {
 	*observer
 	options Options
+	stage   *stage.Stage // guarded by acting
 	feed    *feed
 	runner  *runner
 	nodes   []string // argument of the last call of OnNodes; only publish uses it
@@ -62,6 +65,7 @@ func New(options Options) (*Console, error) {
 		o.can.actions = append(o.can.actions, StartScenario, StopScenario)
 	}
 	c := &Console{observer: o, options: options, feed: newFeed(), runner: newRunner(options.Scenarios, options.System, o.history.add)}
+	c.stage = &stage.Stage{System: options.System, Cluster: options.Cluster, Net: stage.Network{Client: options.Proxy}, Log: slog.New(slog.DiscardHandler)}
 	pages, api := http.NewServeMux(), http.NewServeMux()
 	pages.Handle("GET /", http.FileServerFS(files))
 	pages.HandleFunc("GET /shared.css", func(w http.ResponseWriter, _ *http.Request) {

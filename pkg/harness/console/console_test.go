@@ -62,6 +62,15 @@ func TestConsole(t *testing.T) {
 	act(*s.Problems[0].Remedy)
 	second := leader(t, c.Await(t, "a healthy cluster after the restart", healthy))
 
+	if r := act(console.Action{Do: "stop", Node: first}); !strings.HasSuffix(r.Text, " was stopped.") {
+		t.Errorf("a stop gave %q", r.Text)
+	}
+	c.Await(t, "the stopped node", func(s console.State) bool {
+		return slices.ContainsFunc(s.Nodes, func(n console.Node) bool { return n.Role == console.Down })
+	})
+	act(console.Action{Do: console.Restart, Node: first})
+	c.Await(t, "a healthy cluster after the stop", healthy)
+
 	act(console.Action{Do: console.StopLoad})
 	c.Await(t, "the end of the load", func(s console.State) bool { return s.Load == "stopped" })
 	act(console.Action{Do: console.StartLoad})
@@ -273,6 +282,7 @@ func testMistakes(t *testing.T, url string) {
 		`{"do":"kill","node":"n1"} {}`:         {http.StatusBadRequest, "nothing after it"},
 		`{"do":"` + strings.Repeat("x", 1<<13): {http.StatusBadRequest, "too large"},
 		`{"do":"explode","node":"n1"}`:         {http.StatusBadRequest, "must be kill, restart"},
+		`{"do":"power","node":"n1"}`:           {http.StatusBadRequest, "must be kill, restart"}, // the cluster has no disks
 		`{"do":"kill","node":"n9"}`:            {http.StatusNotFound, "the cluster has n1, n2, n3, n4"},
 		`{"do":"cut","from":"n1","to":"n1"}`:   {http.StatusBadRequest, "name two nodes"},
 		`{"do":"cut","from":"n1"}`:             {http.StatusNotFound, "no node is called"},

@@ -8,8 +8,8 @@
 //	GET  /api/scenario/ state and events of the cluster on which a scenario runs
 //	GET  /report/       the report of a scenario, for anyone who knows its address
 //
-// Every response to an action names the shell command and the HTTP request that do the same. Actions on nodes call the methods of the
-// cluster, and actions on links are requests to the proxy, so that every tool sees them.
+// Every response to an action names the shell command and the HTTP request that do the same. Faults are those of the scenarios, and
+// transfer, add, remove and snapshot are the actions of the system file. Faults of links are kept by the proxy, so every tool sees them.
 //
 // # Who may use it
 //
@@ -25,13 +25,14 @@
 //	feed.go      the stream of states
 //	state.go     State, which the page shows
 //	judge.go     what is wrong, in sentences
-//	served.go    the same, from the clients' results, for systems other than raftnode
+//	served.go    the same, from the clients' results, for nodes that do not say whom they follow
 //	observe.go   asks the nodes and the proxy, four times a second
 //	system.go    which status fields and actions a system supports
 //	history.go   roles, events and operations of the last minute
 //	action.go    Action
+//	nodes.go     faults of a node, and how it comes back
 //	network.go   actions on links
-//	service.go   actions that a node carries out itself
+//	service.go   actions of the system file
 //	clients.go   the load
 //	scenarios.go runs each scenario on a separate cluster, and shows that cluster
 //	shell.go     the shell command and HTTP request equivalent to each action

@@ -2,6 +2,7 @@ package console
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -88,6 +89,14 @@ func (h *history) title(node string) string {
 		return node + ", the leader,"
 	}
 	return node
+}
+
+// voters returns the members at the last observation.
+func (h *history) voters() []string {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	last := State{Nodes: slices.Collect(maps.Values(h.nodes))}
+	return slices.Clone(last.voters())
 }
 
 // complete fills in the past roles, events and operations of the new observation s. It also stores the nodes of s for the next call.

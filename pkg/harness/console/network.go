@@ -5,11 +5,17 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
+	"whitewater/internal/fault"
+	"whitewater/internal/selector"
+	"whitewater/internal/stage"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/chaos/fault"
+	message "whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/toxic"
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
 )
 
 const (
@@ -17,71 +23,63 @@ const (
 	dropShare = 0.5 // share of requests that the action Drop drops
 )
 
-// planFault returns the step that adds a fault between nodes.
-func (c *Console) planFault(a Action) (step, error) {
-	shell := c.options.Shell
-	var s step
-	var change chaos.Change
-	switch name := a.From + "-to-" + a.To; a.Do {
-	case Isolate:
-		var others []string
-		for _, id := range c.cluster.Nodes() {
-			if id != a.Node && c.hasRun(id) {
-				others = append(others, id)
+// linkFault is a fault that consists of changes at the proxy.
+type linkFault interface {
+	stage.Action
+	stage.Reaction
+}
+
+// planLinks returns the task that starts a fault between nodes.
+func (c *Console) planLinks(ctx context.Context, a Action) (task, error) {
+	f, name, text := c.linkFault(a)
+	changes, err := f.Changes(ctx, c.stage, stage.Step{}, name, 0)
+	if err != nil {
+		return task{}, refuse(http.StatusConflict, "cannot %s: %v", a.Do, err)
+	}
+	return task{Result: Result{text, c.options.Shell.changes(changes)}, run: c.do(f, name)}, nil
+}
+
+// linkFault returns the fault that an action stands for, its name at the proxy, and what it does.
+func (c *Console) linkFault(a Action) (f linkFault, name, text string) {
+	if a.Do == Isolate {
+		others := c.stage.Nodes(func(e cluster.Endpoint) bool { return e.ID != a.Node && stage.HasRun(e) })
+		groups := []selector.Selector{selector.Of(a.Node), selector.Of(others...)}
+		return &fault.Partition{Groups: groups}, a.Node + "-alone", c.history.title(a.Node) + " was isolated."
+	}
+	ends := fault.Ends{From: selector.Of(a.From), To: selector.Of(a.To)}
+	name, link := a.From+"-to-"+a.To, "from "+a.From+" to "+a.To
+	late := fmt.Sprintf("Requests %s arrive %d ms late.", link, delayMS)
+	switch {
+	case a.Do == Cut:
+		return &fault.Partition{Groups: []selector.Selector{ends.From, ends.To}, OneWay: chaos.OneWayPackets}, name, "The link " + link + " was cut."
+	case a.Do == Drop:
+		return &fault.Message{Type: message.Drop, Ends: ends, Probability: new(dropShare)}, "lossy-" + name, "Half of the requests " + link + " are lost."
+	case c.system.Has(system.Messages):
+		return &fault.Message{Type: message.Delay, Ends: ends, Delay: yamlfile.Duration(delayMS * time.Millisecond)}, "late-" + name, late
+	}
+	return &fault.Toxic{Type: toxic.Latency, Ends: ends, Stream: "upstream", Attributes: map[string]int64{"latency": delayMS}}, "late", late
+}
+
+// heal returns the function that makes changes at the proxy, and ends those of the console's own faults that "over" selects.
+func (c *Console) heal(changes chaos.Changes, over func(*stage.Entry) bool) func(context.Context) error {
+	return func(ctx context.Context) error {
+		if len(changes) > 0 {
+			if err := c.stage.Net.Change(ctx, changes...); err != nil {
+				return err
 			}
 		}
-		change = chaos.Partition{Name: a.Node + "-alone", Groups: [][]string{{a.Node}, others}}
-		s.Text, s.Shown = c.history.title(a.Node)+" was isolated.", shell.isolate(a.Node, others)
-	case Cut:
-		change = chaos.Partition{Name: name, Groups: [][]string{{a.From}, {a.To}}, Direction: chaos.DirectionOneWay, OneWay: chaos.OneWayPackets}
-		s.Text, s.Shown = fmt.Sprintf("The link from %s to %s was cut.", a.From, a.To), shell.cut(name, a)
-	case Delay:
-		if c.system.Protocol == "" {
-			return c.planLatency(a), nil
-		}
-		f := fault.Fault{Name: "late-" + name, Type: fault.Delay, DelayMS: delayMS}
-		change = chaos.AddFault{Targets: chaos.Between([]string{a.From}, []string{a.To}), Fault: f}
-		s.Text, s.Shown = fmt.Sprintf("Requests from %s to %s arrive %d ms late.", a.From, a.To, delayMS), shell.fault(f, a)
-	case Drop:
-		f := fault.Fault{Name: "lossy-" + name, Type: fault.Drop, Probability: new(dropShare)}
-		change = chaos.AddFault{Targets: chaos.Between([]string{a.From}, []string{a.To}), Fault: f}
-		s.Text, s.Shown = fmt.Sprintf("Half of the requests from %s to %s are lost.", a.From, a.To), shell.fault(f, a)
-	}
-	s.run = c.apply(change)
-	return s, nil
-}
-
-// planLatency returns the step that delays a link's bytes. It is used if the proxy cannot parse the system's messages.
-func (c *Console) planLatency(a Action) step {
-	t := chaos.Toxic{Name: "late", Type: toxic.Latency, Stream: "upstream", Attributes: fmt.Appendf(nil, `{"latency":%d}`, delayMS)}
-	s := step{Result: Result{Text: fmt.Sprintf("Requests from %s to %s arrive %d ms late.", a.From, a.To, delayMS)}}
-	var changes chaos.Changes
-	for _, l := range c.present() {
-		if l.From == a.From && l.To == a.To {
-			changes = append(changes, chaos.AddToxic{Link: l.Name(), Toxic: t})
-			s.Shown = s.and(c.options.Shell.latency(l.Name(), t))
-		}
-	}
-	s.run = c.apply(changes...)
-	return s
-}
-
-// apply returns a function that makes the changes at the proxy.
-func (c *Console) apply(changes ...chaos.Change) func(context.Context) error {
-	return func(ctx context.Context) error {
-		_, err := c.proxy.Apply(ctx, changes...)
-		return err
+		return c.stage.Heal(ctx, slices.DeleteFunc(c.stage.Ledger.EndedBy(stage.ByHeal), func(e *stage.Entry) bool { return !over(e) })...)
 	}
 }
 
-// planHeal returns the step that ends the faults of some links, whoever added them.
-func (c *Console) planHeal(ctx context.Context, a Action) (step, error) {
+// planHeal returns the task that ends the faults of some links, whoever added them.
+func (c *Console) planHeal(ctx context.Context, a Action) (task, error) {
 	if a == (Action{Do: Heal}) {
-		return step{Result: Result{"All links work again.", c.options.Shell.reset()}, run: c.apply(chaos.Reset{})}, nil
+		return task{Result: Result{"All links work again.", c.options.Shell.reset()}, run: c.heal(chaos.Changes{chaos.Reset{}}, func(*stage.Entry) bool { return true })}, nil
 	}
 	f, err := c.faults(ctx)
 	if err != nil {
-		return step{}, err
+		return task{}, err
 	}
 	var changes chaos.Changes
 	add := func(more ...chaos.Change) {
@@ -100,10 +98,13 @@ func (c *Console) planHeal(ctx context.Context, a Action) (step, error) {
 	if a.Node != "" {
 		where = "All links of " + a.Node + " work"
 	}
-	if len(changes) == 0 {
-		return step{}, refuse(http.StatusConflict, "nothing to heal: %s", where)
+	over := func(e *stage.Entry) bool {
+		return slices.Contains(e.Nodes, a.Node) || slices.ContainsFunc(e.Undo, func(u chaos.Change) bool { return slices.Contains(changes, u) })
 	}
-	return step{Result: Result{where + " again.", c.options.Shell.heal(changes)}, run: c.apply(changes...)}, nil
+	if len(changes) == 0 && !slices.ContainsFunc(c.stage.Ledger.EndedBy(stage.ByHeal), over) {
+		return task{}, refuse(http.StatusConflict, "nothing to heal: %s", where)
+	}
+	return task{Result: Result{where + " again.", c.options.Shell.changes(changes)}, run: c.heal(changes, over)}, nil
 }
 
 // ends returns the changes that end all faults of a link.

@@ -43,7 +43,7 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 		return nil, err
 	}
 	return &observer{
-		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s), client: &http.Client{Transport: &http.Transport{}}, readers: readers,
+		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{}}, readers: readers,
 		history: history{nodes: map[string]Node{}},
 	}, nil
 }
@@ -81,17 +81,6 @@ func (o *observer) Close() {
 	}
 }
 
-// status is the response of a node to GET /v1/status.
-type status struct {
-	Role    string   `json:"role"`
-	Term    uint64   `json:"term"`
-	Leader  string   `json:"leader"`
-	Last    uint64   `json:"last_index"`
-	Commit  uint64   `json:"commit_index"`
-	Applied uint64   `json:"applied_index"`
-	Members []string `json:"members"`
-}
-
 // look returns the cluster's current state. It queries all nodes and the proxy concurrently.
 func (o *observer) look(ctx context.Context) *State {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
@@ -110,7 +99,7 @@ func (o *observer) look(ctx context.Context) *State {
 			s.Nodes = append(s.Nodes, n)
 		}
 	}
-	s.Facts, s.Hidden, s.Actions = o.can.facts, o.can.hidden, o.can.actions
+	s.Facts, s.Hidden, s.Actions, s.Faults = o.can.facts, o.can.hidden, o.can.actions, o.can.faults
 	for _, e := range o.cluster.Unexpected() {
 		if e.Mono > o.exited {
 			o.history.add(Event{At: s.At, Text: fmt.Sprintf("%s ended by itself, or another program killed it: %s", o.history.title(e.Node), e.How)})
@@ -121,12 +110,17 @@ func (o *observer) look(ctx context.Context) *State {
 		o.history.expectWrites()
 	}
 	o.history.complete(s)
-	if o.can.raftnode {
+	if o.can.inspector != nil {
 		s.judge()
-		s.Spare = s.missing(endpoints)
 	} else {
+		members := o.cluster.Members()
+		s.Nodes = slices.DeleteFunc(s.Nodes, func(n Node) bool { return n.Role == Down && !slices.Contains(members, n.ID) }) // it was removed
 		s.judgeByClients(o.history.lastWrite())
+		for i, n := range s.Nodes {
+			s.Nodes[i].Member = slices.Contains(members, n.ID)
+		}
 	}
+	s.Spare = o.spare(s, endpoints)
 	if err != nil {
 		s.Problems = append(s.Problems, Problem{Text: fmt.Sprintf("The proxy does not answer, so the state of the links is not known: %v.", err)})
 	}
@@ -141,8 +135,8 @@ func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 	n := Node{ID: e.ID, URL: e.URL, Role: Silent}
 	if e.State == cluster.Running {
 		read := o.readPages
-		if o.can.raftnode {
-			read = o.readStatus
+		if o.can.inspector != nil {
+			read = o.inspect
 		}
 		_ = read(ctx, &n) // after an error, the role stays Silent
 	}
@@ -155,20 +149,21 @@ func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 	return n
 }
 
-// readStatus fills n from a raftnode's GET /v1/status.
-func (o *observer) readStatus(ctx context.Context, n *Node) error {
-	var s status
-	if err := o.get(ctx, n.URL+"/v1/status", &s); err != nil {
+// inspect fills n with what the driver finds out.
+func (o *observer) inspect(ctx context.Context, n *Node) error {
+	s, err := o.can.inspector.Inspect(ctx, o.client, n.URL)
+	if err != nil {
 		return err
 	}
 	n.Role, n.Term, n.Leader, n.Last, n.Commit, n.Applied, n.Members = roleOf(s.Role), s.Term, s.Leader, s.Last, s.Commit, s.Applied, s.Members
 	return nil
 }
 
-// missing returns the first node that is not in s, because it was removed or has never run. It returns "" if there is none.
-func (s *State) missing(all []cluster.Endpoint) string {
+// spare returns the first node that can be added and is not in s, because it was removed or has never run; "" if there is none.
+func (o *observer) spare(s *State, all []cluster.Endpoint) string {
+	add := o.system.Actions[Add]
 	for _, e := range all {
-		if s.node(e.ID) == nil {
+		if len(add) > 0 && s.node(e.ID) == nil && !(e.Started && add.Has(system.ProcessStart)) {
 			return e.ID
 		}
 	}

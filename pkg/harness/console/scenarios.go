@@ -227,7 +227,7 @@ func (r *runner) last() *Run {
 // publishLocked sends the state of the run to its pages.
 func (r *runner) publishLocked() {
 	s := r.seen
-	s.At, s.Actions, s.Spare = time.Now(), []string{}, ""
+	s.At, s.Actions, s.Faults, s.Spare = time.Now(), []string{}, nil, ""
 	if s.Nodes == nil {
 		s.Nodes = []Node{} // the page needs [] in JSON, not null
 	}
@@ -269,24 +269,24 @@ func (r *runner) serveReport(w http.ResponseWriter, request *http.Request) {
 	http.ServeFile(w, request, path)
 }
 
-// planScenario returns the step that starts or stops a scenario.
-func (c *Console) planScenario(a Action) (step, error) {
+// planScenario returns the task that starts or stops a scenario.
+func (c *Console) planScenario(a Action) (task, error) {
 	if a.Do == StopScenario {
 		name := c.runner.running()
 		if name == "" {
-			return step{}, refuse(http.StatusConflict, "no scenario runs")
+			return task{}, refuse(http.StatusConflict, "no scenario runs")
 		}
-		return step{Result: Result{name + " was stopped.", c.options.Shell.action(a)}, run: func(context.Context) error {
+		return task{Result: Result{name + " was stopped.", c.options.Shell.action(a)}, run: func(context.Context) error {
 			c.runner.halt()
 			return nil
 		}}, nil
 	}
 	s, err := c.runner.find(a.Scenario)
 	if err != nil {
-		return step{}, err
+		return task{}, err
 	}
 	how := c.options.Shell.action(a, c.runner.scenarios.Command+" "+s.Name)
-	return step{Result: Result{"The scenario " + s.Name + " runs on a cluster of its own.", how}, run: func(context.Context) error {
+	return task{Result: Result{"The scenario " + s.Name + " runs on a cluster of its own.", how}, run: func(context.Context) error {
 		c.runner.start(s, how)
 		return nil
 	}}, nil

@@ -9,7 +9,7 @@ import (
 // writeGap is how long all writes may fail before the page says that clients cannot write. The load makes about ten writes in this time.
 const writeGap = time.Second
 
-// judgeByClients replaces judge for systems other than raftnode, whose nodes do not report which leader they follow. It uses the clients'
+// judgeByClients replaces judge for systems whose nodes do not report which leader they follow. It uses the clients'
 // results instead. "written" is the time of the last successful write.
 func (s *State) judgeByClients(written time.Time) {
 	for i := range s.Nodes {

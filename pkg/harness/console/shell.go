@@ -3,6 +3,8 @@ package console
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -10,6 +12,7 @@ import (
 	"whitewater/internal/shell"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/fault"
+	"whitewater/pkg/harness/system"
 )
 
 // Shell says how the user calls the tools in a shell, so that the page can show commands that work as they are.
@@ -17,7 +20,7 @@ type Shell struct {
 	Node   string // the command that acts on a node, such as "bin/harness node"
 	Load   string // "bin/harness load"
 	Proxy  string // "bin/chaosproxy ctl"
-	Client string // "bin/raftnode"
+	Client string // the system's own program, such as "bin/raftnode"
 
 	URL, TokenFile           string // address and token file of the console's API
 	ProxyURL, ProxyTokenFile string // the same for the proxy's API; ProxyTokenFile is "" if it needs no token
@@ -33,7 +36,7 @@ func (s Shell) action(a Action, commands ...string) Shown {
 	return Shown{commands, []string{curl(s.TokenFile, s.URL+"/api/actions", "-d "+quoted(a))}}
 }
 
-// node returns the command and the request that act on a node's process.
+// node returns the command and the request that act on a node.
 func (s Shell) node(a Action) Shown {
 	return s.action(a, fmt.Sprintf("%s %s %s", s.Node, a.Do, a.Node))
 }
@@ -43,25 +46,23 @@ func (s Shell) load(a Action, word string) Shown {
 	return s.action(a, s.Load+" "+word)
 }
 
-func (s Shell) member(nodeURL, body string, a Action) Shown {
-	return Shown{
-		[]string{fmt.Sprintf("%s members --%s %s --url %s", s.Client, a.Do, a.Node, strings.TrimPrefix(nodeURL, "http://"))},
-		[]string{curl("", nodeURL+"/v1/members", "-L", "-d "+shell.Quote(body))},
-	}
-}
+// client returns a command of the system's own program.
+func (s Shell) client(arguments []string) string { return s.Client + " " + shell.Join(arguments...) }
 
-func (s Shell) snapshot(nodeURL string) Shown {
-	return Shown{
-		[]string{fmt.Sprintf("%s snapshot --url %s", s.Client, strings.TrimPrefix(nodeURL, "http://"))},
-		[]string{curl("", nodeURL+"/v1/snapshot", "-X POST")},
+// request returns the HTTP request of a system's action as a command.
+func request(call system.Call) string {
+	method, address, _ := strings.Cut(call.Send, " ")
+	options := []string{"-L"}
+	for _, name := range slices.Sorted(maps.Keys(call.Headers)) {
+		options = append(options, "-H "+shell.Quote(name+": "+call.Headers[name]))
 	}
-}
-
-func (s Shell) transfer(nodeURL, to string) Shown {
-	return Shown{
-		[]string{fmt.Sprintf("%s transfer %s --url %s", s.Client, to, strings.TrimPrefix(nodeURL, "http://"))},
-		[]string{curl("", nodeURL+"/v1/leader/transfer", "-L", "-d "+quoted(map[string]string{"to": to}))},
+	if method != http.MethodPost || call.Body == "" {
+		options = append(options, "-X "+shell.Quote(method))
 	}
+	if call.Body != "" {
+		options = append(options, "--data-raw "+shell.Quote(call.Body))
+	}
+	return curl("", address, options...)
 }
 
 // partition is the body of a request. It has only the fields that are needed.
@@ -72,25 +73,23 @@ type partition struct {
 	OneWay    string     `json:"one_way,omitempty"`
 }
 
-func (s Shell) isolate(node string, others []string) Shown {
-	p := partition{Name: node + "-alone", Groups: [][]string{{node}, others}}
-	return s.proxy(fmt.Sprintf("partition %s / %s --name %s", node, strings.Join(others, " "), p.Name), "/partitions", "-d "+quoted(p))
+func (s Shell) partition(p chaos.Partition) Shown {
+	arguments := fmt.Sprintf("partition %s / %s", strings.Join(p.Groups[0], " "), strings.Join(p.Groups[1], " "))
+	if p.OneWay != "" {
+		arguments += " --one-way " + p.OneWay
+	}
+	return s.proxy(arguments+" --name "+p.Name, "/partitions", "-d "+quoted(partition{p.Name, p.Groups, p.Direction, p.OneWay}))
 }
 
-func (s Shell) cut(name string, a Action) Shown {
-	p := partition{name, [][]string{{a.From}, {a.To}}, chaos.DirectionOneWay, chaos.OneWayPackets}
-	return s.proxy(fmt.Sprintf("partition %s / %s --one-way packets --name %s", a.From, a.To, name), "/partitions", "-d "+quoted(p))
-}
-
-func (s Shell) fault(f fault.Fault, a Action) Shown {
+func (s Shell) fault(f fault.Fault, from, to string) Shown {
 	fields, how := map[string]any{"name": f.Name, "type": f.Type}, fmt.Sprintf("--delay %.0fms", f.DelayMS)
 	if f.Type == fault.Drop {
 		fields["probability"], how = f.Probability, fmt.Sprintf("--probability %v", *f.Probability)
 	} else {
 		fields["delay_ms"] = f.DelayMS
 	}
-	body := map[string]any{"from": []string{a.From}, "to": []string{a.To}, "fault": fields}
-	return s.proxy(fmt.Sprintf("fault add --from %s --to %s --type %s %s --name %s", a.From, a.To, f.Type, how, f.Name), "/faults", "-d "+quoted(body))
+	body := map[string]any{"from": []string{from}, "to": []string{to}, "fault": fields}
+	return s.proxy(fmt.Sprintf("fault add --from %s --to %s --type %s %s --name %s", from, to, f.Type, how, f.Name), "/faults", "-d "+quoted(body))
 }
 
 // latency returns the command and the request that add a latency toxic to a link's upstream direction.
@@ -101,12 +100,18 @@ func (s Shell) latency(link string, t chaos.Toxic) Shown {
 
 func (s Shell) reset() Shown { return s.proxy("reset", "/reset", "-X POST") }
 
-// heal shows one command and one request for each change.
-func (s Shell) heal(changes chaos.Changes) Shown {
+// changes shows one command and one request for each change.
+func (s Shell) changes(changes chaos.Changes) Shown {
 	var all Shown
 	for _, change := range changes {
 		var one Shown
 		switch c := change.(type) {
+		case chaos.Partition:
+			one = s.partition(c)
+		case chaos.AddFault:
+			one = s.fault(c.Fault, c.From[0], c.To[0])
+		case chaos.AddToxic:
+			one = s.latency(c.Link, c.Toxic)
 		case chaos.Heal:
 			one = s.proxy("heal "+shell.Quote(c.Name), "/partitions/"+url.PathEscape(c.Name), "-X DELETE")
 		case chaos.RemoveFault:

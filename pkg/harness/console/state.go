@@ -22,6 +22,8 @@ type State struct {
 	Actions []string `json:"actions"` // what can be done to this system
 	Spare   string   `json:"spare"`   // a node that does not run and can be added; "": none
 
+	Faults []Offer `json:"faults"` // those of the actions that start a fault on a node
+
 	Scenarios []Offer `json:"scenarios,omitempty"`
 	Run       *Run    `json:"run,omitempty"` // the scenario that runs, or the last one
 }
@@ -111,7 +113,7 @@ type Shown struct {
 	Calls    []string `json:"calls"`    // the same with curl
 }
 
-// Offer is a scenario that can be started.
+// Offer is a scenario or a fault that can be started.
 type Offer struct {
 	Name    string `json:"name"`
 	Text    string `json:"text"`              // what it does

@@ -8,28 +8,41 @@ import (
 	"strings"
 
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/system"
 )
 
 // abilities lists the status fields and the actions that a system supports.
 type abilities struct {
-	raftnode bool     // the nodes have raftnode's API
-	facts    []string // State.Facts
-	hidden   string   // State.Hidden
-	actions  []string // State.Actions
+	inspector driver.Inspector // nil: the state of a node comes from the system file
+	faults    []Offer          // State.Faults
+	facts     []string         // State.Facts
+	hidden    string           // State.Hidden
+	actions   []string         // State.Actions
 }
 
-func abilitiesOf(s *system.System) abilities {
-	a := abilities{raftnode: s.IsRaftnode(), actions: []string{Kill, Restart, Pause, Resume, StartLoad, StopLoad}}
-	if len(s.Peer) > 0 {
+func abilitiesOf(s *system.System, c *cluster.Cluster) abilities {
+	a := abilities{faults: faultsOf(s, c)}
+	for _, f := range a.faults {
+		a.actions = append(a.actions, f.Name)
+	}
+	a.actions = append(slices.Insert(a.actions, 1, Restart), Resume, StartLoad, StopLoad)
+	if s.Has(system.Peers) {
 		a.actions = append(a.actions, Isolate, Cut, Delay, Heal)
 	}
-	if s.Protocol != "" { // the proxy knows where a message ends
+	if s.Has(system.Messages) {
 		a.actions = append(a.actions, Drop)
 	}
-	if a.raftnode {
-		a.actions = append(a.actions, Transfer, Remove, Add, Snapshot)
+	for _, action := range []string{Transfer, Remove, Add, Snapshot} {
+		if s.Has(system.Can(action)) {
+			a.actions = append(a.actions, action)
+		}
+	}
+	if s.Has(system.EventLog) { // without Raft's events, a program may have only the part of a driver's API that clients use
+		a.inspector = driver.InspectorOf(s.Client)
+	}
+	if a.inspector != nil {
 		a.facts = []string{"leader", "term", "committed", "applied"}
 		return a
 	}

@@ -35,6 +35,7 @@ const parts = [
 /** offer shows what this system says and can do. */
 function offer(state) {
   for (const part of document.querySelectorAll("[data-needs]")) part.hidden = !state.actions.includes(part.dataset.needs);
+  byID("tour").hidden ||= !state.facts?.includes("applied"); // it explains what Raft nodes show
   byID("nodes").className = ["transfer", "kill"].find((action) => state.actions.includes(action)) ?? "none"; // the space for buttons
   document.body.classList.toggle("empty", !state.nodes.length);
   byID("links").parentElement.hidden = !state.links && !state.actions.includes("cut");

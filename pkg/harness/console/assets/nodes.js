@@ -52,7 +52,12 @@ function row(parent, id, request) {
     button(bar, id, request, (r, alone, member) => ["Make leader", "transfer", r === "follower" && member]),
     button(bar, id, request, (r, alone, member) => member ? ["Remove", "remove", true] : ["Add", "add", true]),
   ];
-  const update = (node, now, alone, { facts: known, actions }) => {
+  const placed = new Set(["kill", "pause"]); // the faults that have a button
+  const update = (node, now, alone, { facts: known, actions, faults }) => {
+    for (const { name: fault } of faults ?? []) {
+      if (!placed.has(fault)) buttons.push(button(bar, id, request, (r) => [fault[0].toUpperCase() + fault.slice(1), fault, runs(r)]));
+      placed.add(fault);
+    }
     set(article, { "data-role": node.role });
     const past = node.past ?? [];
     const since = runs(node.role) && node.role !== "paused" ? "" : ` since ${new Date(past.at(-1).from).toLocaleTimeString()}`;

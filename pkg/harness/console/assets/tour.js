@@ -103,7 +103,7 @@ export function tour(place, request) {
   onClick(back, go(-1));
   onClick(next, go(1));
   return (state) => {
-    if (!state.actions.includes("transfer")) return; // no Raft to explain
+    if (!state.facts?.includes("applied")) return; // no Raft to explain
     latest = state;
     show();
   };

@@ -52,7 +52,7 @@ func ReadHistory(r io.Reader) ([]Operation, error) {
 func parseHistoryLine(line []byte) (op Operation, err error) {
 	switch err = json.Unmarshal(line, &op); {
 	case err != nil:
-	case !slices.Contains(append(Kinds(), KeylessKinds()...), op.Kind):
+	case !slices.Contains(append(Kinds(), KeylessKinds()...), op.Kind) && len(op.Micro) == 0:
 		err = fmt.Errorf("operation %d is of unknown kind %q", op.ID, op.Kind)
 	case !slices.Contains([]Outcome{OK, Failed, Unknown}, op.Outcome):
 		err = fmt.Errorf("operation %d has unknown outcome %q", op.ID, op.Outcome)

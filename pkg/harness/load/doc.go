@@ -4,6 +4,9 @@
 // [Start] takes [Options], and [Endpoints], which returns the current addresses of the nodes. [Load.History] returns one [Operation] for
 // each call of a client, with every attempt made for it.
 //
+// A [Workload] says what the clients do: its setup, a [Generator] for each client, and a [FinalReader]. An operation may be a transaction
+// over several keys; see [Micro].
+//
 // # Outcomes
 //
 // An attempt is ok, refused (it had no effect, because nothing was sent or the node said so) or unknown. An operation is ok

@@ -13,10 +13,18 @@ type Driver interface {
 // Conn is a client's access to the nodes of a system. It is used by one goroutine at a time.
 type Conn interface {
 	// Do makes one attempt to execute an operation at a node. If the outcome is OK, it has set the operation's results: Output,
-	// Found, Swapped and, if the system has them, Revision, Index and Term. It returns soon after ctx has ended.
+	// Found, Swapped and, if the system has them, Revision, Index and Term; for a transaction, what each read in Micro returned.
+	// It returns soon after ctx has ended.
 	Do(ctx context.Context, node Node, op *Operation) Reply
 	// Close closes the connections to all nodes.
 	Close()
+}
+
+// Renewer is a Conn that is costly to replace. After an operation of unknown outcome, the load calls Renew instead of Close and Connect.
+type Renewer interface {
+	Conn
+	// Renew makes sure that no later operation shares a session with the last one, or gets its response.
+	Renew()
 }
 
 // Reply is the result of an attempt.

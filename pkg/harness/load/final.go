@@ -3,67 +3,124 @@ package load
 import (
 	"context"
 	"fmt"
+	"iter"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
-// finalReaders is the number of clients that make the final reads.
+// finalReaders is the number of clients that share the reads of Readers.All.
 const finalReaders = 4
 
-// finalRead is a key to read and the node to ask first.
-type finalRead struct{ key, node string }
-
-// FinalReads reads every key in the history once at each node, and records these operations as Final. After a redirect or an error, a
-// read moves to another node. It is retried until it succeeds, the driver reports a permanent error, or ctx ends. If any read fails,
-// FinalReads returns an error, which wraps ctx.Err() if ctx has ended. Call it after Stop, when all faults have ended.
+// FinalReads makes the final reads of the workload, and records these operations as Final. If any read fails, it returns an error, which
+// wraps ctx.Err() if ctx has ended. Call it after Stop, when all faults have ended.
 //
-// Some systems store one shared set of numbers instead of keys (operations Add and Read). For them, FinalReads reads that set at every
-// node; see readSets.
+// Without Options.Workload, it reads as [KeyReads] does, or as [SetReads] if the clients read a set.
 func (l *Load) FinalReads(ctx context.Context) error {
-	if l.options.Mix[Read] > 0 {
-		return l.readSets(ctx)
+	final := l.options.Workload.Final
+	if final == nil {
+		return nil
 	}
-	var all []finalRead
-	for _, key := range l.journal.keys() {
-		for _, node := range l.endpoints() {
-			all = append(all, finalRead{key, node.ID})
-		}
+	err := final.Read(ctx, &Readers{load: l})
+	if err != nil && ctx.Err() != nil {
+		return fmt.Errorf("%w: %w", err, ctx.Err())
 	}
-	reads := make(chan finalRead, len(all))
-	for _, read := range all {
-		reads <- read
+	return err
+}
+
+// Readers are the clients of the final reads. Several goroutines may use them.
+type Readers struct {
+	load    *Load
+	started atomic.Int64
+}
+
+// Nodes returns the nodes that can be asked.
+func (r *Readers) Nodes() []Node { return r.load.endpoints() }
+
+func (r *Readers) newClient(o Options) *client {
+	return newClient(o, r.load.endpoints, o.Clients+int(r.started.Add(1)))
+}
+
+func (r *Readers) do(ctx context.Context, c *client, op Operation) Operation {
+	op.ID, op.Final = r.load.newID(), true
+	return c.do(ctx, op)
+}
+
+// All executes and records each operation, beginning at the node that comes with it. After a redirect or an error, it moves to another node.
+// It is retried until it succeeds, the driver reports a permanent error, or ctx ends.
+func (r *Readers) All(ctx context.Context, reads iter.Seq2[string, Operation]) error {
+	type read struct {
+		node string
+		op   Operation
 	}
-	close(reads)
-	o := l.options
+	var (
+		wg            sync.WaitGroup
+		queue         = make(chan read)
+		total, failed atomic.Int64
+		example       Operation
+	)
+	o := r.load.options
 	o.Deadline = 24 * time.Hour // the context sets the limit
-	var wg sync.WaitGroup
-	unread := make(chan Operation, len(all))
-	for number := range finalReaders {
-		c := newClient(o, l.endpoints, l.options.Clients+1+number)
+	for range finalReaders {
+		c := r.newClient(o)
 		wg.Go(func() {
 			defer c.close()
-			for read := range reads {
-				c.first = read.node
-				op := c.do(ctx, step{id: int(l.nextID.Add(1)), kind: Get, key: read.key})
-				op.Final = true
-				l.journal.add(op)
-				if op.Outcome != OK {
-					unread <- op
+			for next := range queue {
+				c.first = next.node
+				op := r.do(ctx, c, next.op)
+				r.load.journal.add(op)
+				if op.Outcome != OK && failed.Add(1) == 1 {
+					example = op
 				}
 			}
 		})
 	}
+	for node, op := range reads {
+		total.Add(1)
+		queue <- read{node, op}
+	}
+	close(queue)
 	wg.Wait()
-	if len(unread) == 0 {
+	if failed.Load() == 0 {
 		return nil
 	}
-	failed, op := len(unread), <-unread
-	err := fmt.Errorf("%d of %d final reads failed, for example that of %s after %d attempts", failed, len(all), op.Key, len(op.Attempts))
-	if n := len(op.Attempts); n > 0 {
-		err = fmt.Errorf("%w, the last at %s: %s", err, op.Attempts[n-1].Node, op.Attempts[n-1].Err)
-	}
-	if ctx.Err() != nil {
-		err = fmt.Errorf("%w: %w", err, ctx.Err())
+	n := len(example.Attempts)
+	err := fmt.Errorf("%d of %d final reads failed, for example that of %s after %d attempts", failed.Load(), total.Load(), example.subject(), n)
+	if n > 0 {
+		err = fmt.Errorf("%w, the last at %s: %s", err, example.Attempts[n-1].Node, example.Attempts[n-1].Err)
 	}
 	return err
+}
+
+// subject names what an operation is about.
+func (o Operation) subject() string {
+	switch {
+	case o.Key != "":
+		return o.Key
+	case len(o.Micro) > 0:
+		return o.Micro[0].Key
+	}
+	return "kind " + string(o.Kind)
+}
+
+// pollPause is the time between two reads of Readers.Poll.
+const pollPause = 50 * time.Millisecond
+
+// Poll repeats a read at one node until a successful one satisfies "complete", or ctx ends. It records and returns only the last successful
+// read, or a failed one if there is none.
+func (r *Readers) Poll(ctx context.Context, node string, read Operation, complete func(Operation) bool) Operation {
+	c := r.newClient(r.load.options)
+	defer c.close()
+	c.pinned = node
+	var last Operation
+	for {
+		op := r.do(ctx, c, read)
+		if op.Outcome == OK || last.Outcome != OK {
+			last = op
+		}
+		if op.Outcome == OK && complete(op) || !wait(ctx, pollPause) {
+			r.load.journal.add(last)
+			return last
+		}
+	}
 }

@@ -3,90 +3,149 @@ package load
 import (
 	"fmt"
 	"hash/fnv"
+	"maps"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 )
 
-// step is the next operation of a client.
-type step struct {
-	id   int // becomes Operation.ID
-	kind Kind
-	key  string // "": the kind has no key
+// Weights chooses kinds of operations at random.
+type Weights struct {
+	kinds []Kind
+	upTo  []int // for each kind, the sum of the weights up to and including its own
 }
 
-// generator chooses the steps of one client at random. The same options and client number give the same steps, whatever other
-// clients do.
+// NewWeights returns the weights that a mix gives to the kinds. One of them must be above 0.
+func NewWeights(mix map[Kind]int, kinds ...Kind) Weights {
+	var w Weights
+	for _, kind := range kinds {
+		if weight := mix[kind]; weight > 0 {
+			w.kinds, w.upTo = append(w.kinds, kind), append(w.upTo, w.sum()+weight)
+		}
+	}
+	return w
+}
+
+func (w Weights) sum() int {
+	if len(w.upTo) == 0 {
+		return 0
+	}
+	return w.upTo[len(w.upTo)-1]
+}
+
+// Draw returns a kind.
+func (w Weights) Draw(r *rand.Rand) Kind {
+	i, _ := slices.BinarySearch(w.upTo, r.IntN(w.sum())+1)
+	return w.kinds[i]
+}
+
+// Mixed returns the generator of a load without Options.Workload. It draws the operations of [Kinds] and [KeylessKinds] by Options.Mix.
 //
 // There are two types of keys. Registers (r…) are changed by Put, CAS and Delete. Append-only keys (a…) are changed only by Append, so that
 // a check can count each token. After a number of steps the client replaces every key with a new one: r7.2 is the third register in slot 7.
-type generator struct {
-	rand  *rand.Rand
-	kinds []Kind
-	upTo  []int // for each kind, the sum of the weights up to and including its own
-	keys  int   // number of slots; each has one register and one append-only key at a time
-	life  int   // number of steps before the client replaces its keys
-
-	appendShare float64 // fraction of reads that use append-only keys
-
-	steps    int
-	register string // the register used last; compare-and-set reuses it, because the client probably knows its revision
-}
-
-func newGenerator(o Options, client int) *generator {
-	g := &generator{
-		rand: clientRand(o.Seed, client, "steps"),
-		keys: o.Keys,
-		life: max(1, o.OpsPerKey*o.Keys/o.Clients),
+func Mixed(c Client) Generator {
+	o := c.Options
+	g := &mixed{
+		rand:    c.Rand,
+		weights: NewWeights(o.Mix, slices.Concat(Kinds(), KeylessKinds())...),
+		keys:    o.Keys,
+		life:    max(1, o.OpsPerKey*o.Keys/o.Clients),
+		known:   map[string]version{},
 	}
-	sum := 0
-	for _, kind := range slices.Concat(Kinds(), KeylessKinds()) {
-		if weight := o.Mix[kind]; weight > 0 {
-			sum += weight
-			g.kinds = append(g.kinds, kind)
-			g.upTo = append(g.upTo, sum)
-		}
-	}
-	if writes := sum - o.Mix[Get]; writes > 0 {
+	if writes := g.weights.sum() - o.Mix[Get]; writes > 0 {
 		g.appendShare = float64(o.Mix[Append]) / float64(writes)
 	}
 	return g
 }
 
-// next returns the next step. With readsOnly, an operation on a key becomes a Get. This does not change the steps after it.
-func (g *generator) next(readsOnly bool) step {
-	kind := g.kind()
-	if slices.Contains(KeylessKinds(), kind) {
-		return step{kind: kind}
-	}
-	slot, coin := g.rand.IntN(g.keys), g.rand.Float64()
-	generation := g.steps / g.life
-	g.steps++
-	if kind == Append || kind == Get && coin < g.appendShare {
-		return step{kind: readOr(kind, readsOnly), key: fmt.Sprintf("a%d.%d", slot, generation)}
-	}
-	key := fmt.Sprintf("r%d.%d", slot, generation)
-	if kind == CAS && g.register != "" {
-		key = g.register
-	}
-	g.register = key
-	return step{kind: readOr(kind, readsOnly), key: key}
+type mixed struct {
+	rand    *rand.Rand
+	weights Weights
+	keys    int // number of slots; each has one register and one append-only key at a time
+	life    int // number of steps before the client replaces its keys
+
+	appendShare float64 // fraction of reads that use append-only keys
+
+	steps    int
+	register string             // the register used last; compare-and-set reuses it, because the client probably knows its revision
+	known    map[string]version // by key in use: what the client saw last
+	client   string             // its name in the last turn
+	values   int                // number of values made under that name
 }
 
-func readOr(kind Kind, readsOnly bool) Kind {
-	if readsOnly {
-		return Get
-	}
-	return kind
+// version is the state of a key, as a response has shown it. Its zero value is a key that does not exist.
+type version struct {
+	revision uint64
+	value    string // "" if it is not known
 }
 
-func (g *generator) kind() Kind {
-	draw := g.rand.IntN(g.upTo[len(g.upTo)-1])
-	for i, upTo := range g.upTo {
-		if draw < upTo {
-			return g.kinds[i]
+// Next implements Generator. With ReadsOnly, an operation on a key becomes a Get. This does not change the kinds and keys after it.
+func (g *mixed) Next(t Turn) Operation {
+	op := Operation{Kind: g.weights.Draw(g.rand)}
+	switch op.Kind {
+	case Echo, Add:
+		op.Input = strconv.Itoa(t.ID)
+		return op
+	case Generate, Read:
+		return op
+	}
+	if op.Key = g.key(op.Kind); t.ReadsOnly {
+		op.Kind = Get
+	}
+	switch op.Kind {
+	case Put:
+		op.Input = g.value(t.Client)
+	case Append:
+		op.Input = g.value(t.Client) + ";"
+	case CAS:
+		op.Input, op.Expect = g.value(t.Client), g.known[op.Key].revision
+		if op.Expect == 0 {
+			op.ExpectValue = g.known[op.Key].value
 		}
 	}
-	panic("load: the draw is higher than the sum of the weights")
+	return op
+}
+
+func (g *mixed) key(kind Kind) string {
+	slot, coin := g.rand.IntN(g.keys), g.rand.Float64()
+	if g.steps%g.life == 0 {
+		maps.DeleteFunc(g.known, func(key string, _ version) bool { return key != g.register })
+	}
+	name := strconv.Itoa(slot) + "." + strconv.Itoa(g.steps/g.life)
+	g.steps++
+	if kind == Append || kind == Get && coin < g.appendShare {
+		return "a" + name
+	}
+	if kind != CAS || g.register == "" {
+		g.register = "r" + name
+	}
+	return g.register
+}
+
+// value returns a value that no other operation has.
+func (g *mixed) value(client string) string {
+	if client != g.client {
+		g.client, g.values = client, 0
+	}
+	g.values++
+	return client + "." + strconv.Itoa(g.values)
+}
+
+// Learn implements Learner. It notes the version of the register that an operation has shown.
+func (g *mixed) Learn(op Operation) {
+	if op.Outcome != OK || op.Key != g.register {
+		return
+	}
+	v := version{revision: op.Revision}
+	switch {
+	case op.Kind == Get:
+		v.value = op.Output
+	case op.Kind == Put, op.Kind == CAS && op.Swapped:
+		v.value = op.Input
+	case op.Kind == Delete:
+		v = version{}
+	}
+	g.known[op.Key] = v
 }
 
 // clientRand returns a random source that depends on the seed, the client and the purpose.

@@ -7,10 +7,20 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func draw(g *generator, n int) []step {
+type step struct {
+	kind Kind
+	key  string
+}
+
+func newGenerator(o Options, number int) Generator {
+	return Mixed(Client{Number: number, Rand: clientRand(o.Seed, number, "steps"), Options: o})
+}
+
+func draw(g Generator, n int) []step {
 	var steps []step
 	for range n {
-		steps = append(steps, g.next(false))
+		op := g.Next(Turn{})
+		steps = append(steps, step{op.Kind, op.Key})
 	}
 	return steps
 }
@@ -21,8 +31,8 @@ func TestGenerator_DependsOnSeedAndNumberAlone(t *testing.T) {
 	other, third := newGenerator(o, 2), newGenerator(o, 3)
 	var beside []step
 	for range 100 {
-		other.next(false)
-		beside = append(beside, third.next(false))
+		draw(other, 1)
+		beside = append(beside, draw(third, 1)...)
 	}
 	same := cmp.Comparer(func(a, b step) bool { return a == b })
 	if diff := cmp.Diff(alone, beside, same); diff != "" {

@@ -17,7 +17,7 @@ type Counts struct {
 	Unknown int `json:"unknown"`
 }
 
-// Stats counts the finished operations. Final reads are not included.
+// Stats counts the finished operations. The setup and the final reads are not included.
 type Stats struct {
 	Total  Counts          `json:"total"`
 	ByKind map[Kind]Counts `json:"by_kind"`
@@ -27,17 +27,20 @@ type Stats struct {
 type journal struct {
 	onDone func(Operation)
 	record *record.Writer
+	forget bool
 
 	mu      sync.Mutex // guards the fields below
 	history []Operation
+	final   FinalReader // nil: none
 	total   Counts
 	byKind  map[Kind]Counts
-	changed chan struct{} // closed and replaced with each operation
+	changed chan struct{} // closed when total.OK reaches wakeAt; nil: nobody waits
+	wakeAt  int
 	err     error
 }
 
 func newJournal(o Options) journal {
-	return journal{onDone: o.OnDone, record: record.NewWriter(o.Record), byKind: map[Kind]Counts{}, changed: make(chan struct{})}
+	return journal{onDone: o.OnDone, record: record.NewWriter(o.Record), forget: o.Forget, final: o.Workload.Final, byKind: map[Kind]Counts{}}
 }
 
 func (j *journal) add(op Operation) {
@@ -54,16 +57,23 @@ func (j *journal) note(op Operation, err error) {
 	if err != nil && j.err == nil {
 		j.err = fmt.Errorf("record operation %d: %w", op.ID, err)
 	}
-	j.history = append(j.history, op)
-	if op.Final {
+	if !j.forget {
+		j.history = append(j.history, op)
+	}
+	if j.final != nil && !op.Final {
+		j.final.Observe(op)
+	}
+	if op.Final || op.Setup {
 		return
 	}
 	j.total.count(op.Outcome)
 	counts := j.byKind[op.Kind]
 	counts.count(op.Outcome)
 	j.byKind[op.Kind] = counts
-	close(j.changed)
-	j.changed = make(chan struct{})
+	if j.changed != nil && j.total.OK >= j.wakeAt {
+		close(j.changed)
+		j.changed = nil
+	}
 }
 
 func (c *Counts) count(o Outcome) {
@@ -95,36 +105,15 @@ func (j *journal) failure() error {
 	return j.err
 }
 
-// added returns what the set must contain: the acknowledged elements.
-func (j *journal) added() []string {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	var elements []string
-	for _, op := range j.history {
-		if op.Kind == Add && op.Outcome == OK {
-			elements = append(elements, op.Input)
-		}
-	}
-	return elements
-}
-
-// keys returns the keys of all operations, sorted.
-func (j *journal) keys() []string {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	seen := map[string]bool{}
-	for _, op := range j.history {
-		seen[op.Key] = true
-	}
-	delete(seen, "") // operations without a key have the key ""
-	return slices.Sorted(maps.Keys(seen))
-}
-
 // awaitOK waits until n more operations have succeeded.
 func (j *journal) awaitOK(ctx context.Context, n int) error {
 	want := j.stats().Total.OK + n
 	for {
 		j.mu.Lock()
+		if j.changed == nil {
+			j.changed, j.wakeAt = make(chan struct{}), want
+		}
+		j.wakeAt = min(j.wakeAt, want)
 		changed := j.changed
 		missing := want - j.total.OK
 		j.mu.Unlock()
@@ -134,7 +123,7 @@ func (j *journal) awaitOK(ctx context.Context, n int) error {
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return fmt.Errorf("wait for successful operations: there were %d of %d: %w", n-missing, n, ctx.Err())
+			return fmt.Errorf("wait for successful operations: there were %d of %d: %w", n-want+j.stats().Total.OK, n, ctx.Err())
 		}
 	}
 }

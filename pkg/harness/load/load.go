@@ -35,12 +35,15 @@ type pin struct {
 	readsOnly bool
 }
 
-// Start starts the clients. They run until Stop or the end of the context.
+// Start executes the setup of the workload, and starts the clients. They run until Stop or the end of the context.
 func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, error) {
 	if err := options.Validate(); err != nil {
 		return nil, err
 	}
 	options = options.withDefaults()
+	if options.Workload == nil {
+		options.Workload = options.defaultWorkload()
+	}
 	ctx, stop := context.WithCancel(ctx)
 	l := &Load{
 		options:   options,
@@ -50,13 +53,17 @@ func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, er
 		resumed:   make(chan struct{}),
 		quiet:     make(chan struct{}),
 	}
+	if err := l.setUp(ctx); err != nil {
+		stop()
+		return nil, err
+	}
 	if !options.Paused {
 		close(l.resumed)
 	}
 	begin := record.Monotonic()
 	for number := range options.Clients {
 		c := newClient(options, endpoints, number+1)
-		g := newGenerator(options, number+1)
+		g := options.Workload.Generator(Client{Number: c.number, Rand: clientRand(options.Seed, c.number, "steps"), Options: options})
 		l.wg.Go(func() {
 			defer c.close()
 			l.drive(ctx, c, g, begin)
@@ -66,7 +73,8 @@ func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, er
 }
 
 // drive runs one client.
-func (l *Load) drive(ctx context.Context, c *client, g *generator, begin int64) {
+func (l *Load) drive(ctx context.Context, c *client, g Generator, begin int64) {
+	learner, learns := g.(Learner)
 	for n := 0; ; n++ {
 		due := l.due(c, n, begin)
 		if !wait(ctx, time.Duration(due-record.Monotonic())) || !l.enter(ctx, c) {
@@ -74,9 +82,12 @@ func (l *Load) drive(ctx context.Context, c *client, g *generator, begin int64) 
 		}
 		p := l.pinOf(c)
 		c.pinned = p.node
-		s := g.next(p.readsOnly)
-		s.id = int(l.nextID.Add(1))
-		op := c.do(ctx, s)
+		turn := Turn{ID: l.newID(), Client: c.name, ReadsOnly: p.readsOnly}
+		op := g.Next(turn)
+		op.ID = turn.ID
+		if op = c.do(ctx, op); learns {
+			learner.Learn(op)
+		}
 		if l.options.Rate > 0 {
 			op.Intended = due
 		}
@@ -86,6 +97,8 @@ func (l *Load) drive(ctx context.Context, c *client, g *generator, begin int64) 
 		l.leave()
 	}
 }
+
+func (l *Load) newID() int { return int(l.nextID.Add(1)) }
 
 // due returns when the client's n-th operation begins. With Options.Rate, operations follow a fixed schedule. Otherwise each begins after a
 // random pause whose mean is Options.Think. Times are CLOCK_MONOTONIC nanoseconds.
@@ -207,9 +220,12 @@ func (l *Load) pinOf(c *client) pin {
 	return l.pinned
 }
 
-// History returns the finished operations, ordered by Call.
+// History returns the finished operations, ordered by Call. See Options.Forget.
 func (l *Load) History() []Operation {
 	history := l.journal.all()
+	if l.options.Forget && l.options.Recall != nil {
+		history = l.options.Recall()
+	}
 	slices.SortStableFunc(history, func(a, b Operation) int { return cmp.Compare(a.Call, b.Call) })
 	return history
 }

@@ -16,7 +16,7 @@ const (
 	Unknown Outcome = "unknown" // it may have taken effect, may do so later, or never
 )
 
-// Kind is what an operation does to its key.
+// Kind is what an operation does. A workload may have kinds of its own, besides those below.
 type Kind string
 
 const (
@@ -41,8 +41,8 @@ func Kinds() []Kind { return []Kind{Get, Put, Append, CAS, Delete} }
 // KeylessKinds returns the operations without a key, in the order in which reports list them.
 func KeylessKinds() []Kind { return []Kind{Echo, Generate, Add, Read} }
 
-// Write reports whether k changes what later operations return.
-func (k Kind) Write() bool { return slices.Contains([]Kind{Put, Append, CAS, Delete, Add}, k) }
+// Write reports whether k can change what later operations return. That is assumed of a workload's own kinds; see [Operation.Writes].
+func (k Kind) Write() bool { return !slices.Contains([]Kind{"", Get, Echo, Generate, Read}, k) }
 
 // Forever is the Return of an operation of unknown outcome, which may take effect at any later time.
 const Forever = math.MaxInt64
@@ -57,6 +57,10 @@ type Operation struct {
 	Expect uint64 `json:"expect,omitempty"` // cas: the expected revision; 0: the key must not exist, or have ExpectValue
 	// ExpectValue is the value that a cas expects in a system that has no revisions.
 	ExpectValue string `json:"expect_value,omitempty"`
+
+	Micro      []Micro  `json:"micro,omitempty"`      // the parts of a transaction, in order
+	Statements []string `json:"statements,omitempty"` // what the client sent for them in its last attempt, such as SQL
+	ReadOnly   bool     `json:"read_only,omitempty"`  // it is of a workload's own kind and changes nothing, so it can be retried
 
 	Sent    string `json:"sent,omitempty"` // text of the last request, if the driver translates keys and values
 	Session string `json:"session,omitempty"`
@@ -76,6 +80,7 @@ type Operation struct {
 	Outcome  Outcome   `json:"outcome"`
 	Attempts []Attempt `json:"attempts,omitempty"`
 	Final    bool      `json:"final,omitempty"` // made by FinalReads
+	Setup    bool      `json:"setup,omitempty"` // part of Workload.Setup
 }
 
 // Attempt is one request made for an operation.

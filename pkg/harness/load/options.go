@@ -22,6 +22,9 @@ type Endpoints func() []Node
 // Options configure a load. Driver is required; for the other fields, zero values mean the defaults.
 type Options struct {
 	Driver Driver
+	// Workload is what the clients do. Default: [Mixed], with [KeyReads] or [SetReads]. With a workload, Mix may name any kind, and gets
+	// no default.
+	Workload *Workload
 
 	Clients int // default 8
 	Keys    int // number of keys of each type (register, append-only) in use at a time; default 16
@@ -43,6 +46,10 @@ type Options struct {
 
 	Seed uint64
 
+	// Forget keeps no operations in memory. Load.History then returns what Recall returns, or nothing if that is nil.
+	Forget bool
+	Recall func() []Operation
+
 	Record io.Writer       // receives each finished operation as a line of JSON; nil: none
 	OnDone func(Operation) // called with each finished operation, from several goroutines; nil: none
 	Logger *slog.Logger    // nil discards
@@ -59,20 +66,8 @@ func (o Options) withDefaults() Options {
 	if o.Keys == 0 {
 		o.Keys = 16
 	}
-	if len(o.Mix) == 0 {
-		o.Mix = defaultMix()
-	}
-	o.Mix = maps.Clone(o.Mix)
-	if o.Driver != nil {
-		for _, k := range slices.Concat(Kinds(), KeylessKinds()) {
-			_, given := o.Mix[k]
-			switch {
-			case !slices.Contains(o.Driver.Kinds(), k):
-				delete(o.Mix, k)
-			case !given && slices.Contains(KeylessKinds(), k):
-				o.Mix[k] = 1
-			}
-		}
+	if o.Workload == nil {
+		o.Mix = o.supportedMix()
 	}
 	if o.OpsPerKey == 0 {
 		o.OpsPerKey = 150
@@ -87,6 +82,35 @@ func (o Options) withDefaults() Options {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	return o
+}
+
+// supportedMix returns the mix of a load without a workload.
+func (o Options) supportedMix() map[Kind]int {
+	mix := maps.Clone(o.Mix)
+	if len(mix) == 0 {
+		mix = defaultMix()
+	}
+	if o.Driver == nil {
+		return mix
+	}
+	for _, k := range slices.Concat(Kinds(), KeylessKinds()) {
+		_, given := mix[k]
+		switch {
+		case !slices.Contains(o.Driver.Kinds(), k):
+			delete(mix, k)
+		case !given && slices.Contains(KeylessKinds(), k):
+			mix[k] = 1
+		}
+	}
+	return mix
+}
+
+// defaultWorkload returns the workload of a load that names none.
+func (o Options) defaultWorkload() *Workload {
+	if o.Mix[Read] > 0 {
+		return &Workload{Generator: Mixed, Final: SetReads()}
+	}
+	return &Workload{Generator: Mixed, Final: KeyReads()}
 }
 
 // Validate returns an error that names every invalid option.
@@ -120,16 +144,21 @@ func (o Options) Validate() error {
 	if o.RequestTimeout < 0 || o.Deadline < o.RequestTimeout {
 		bad("deadline", o.Deadline, fmt.Sprintf("at least the request timeout (%v)", o.RequestTimeout))
 	}
-	problems = append(problems, validateMix(o.Mix))
+	if o.Workload != nil && o.Workload.Generator == nil {
+		problems = append(problems, errors.New("the workload of the load has no generator"))
+	}
+	if o.Workload == nil || len(o.Mix) > 0 {
+		problems = append(problems, validateMix(o.Mix, o.Workload != nil))
+	}
 	return errors.Join(problems...)
 }
 
-func validateMix(mix map[Kind]int) error {
+func validateMix(mix map[Kind]int, anyKind bool) error {
 	var problems []error
 	known := slices.Concat(Kinds(), KeylessKinds())
 	sum := 0
 	for kind, weight := range mix {
-		if !slices.Contains(known, kind) {
+		if !anyKind && !slices.Contains(known, kind) {
 			problems = append(problems, fmt.Errorf("load mix contains %q: use get, put, append, cas or delete", kind))
 		}
 		if weight < 0 {

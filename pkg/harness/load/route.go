@@ -16,8 +16,8 @@ const (
 // ask calls attempt() with one node after another, until "done" is true or the context ends. It begins with firstNode. If an attempt
 // names the next node, ask goes there at once. Otherwise it pauses and tries the next node in the list. A pinned client never changes its
 // node.
-func (c *client) ask(ctx context.Context, kind Kind, attempt func(Node) (next string, done bool)) {
-	target, redirects := c.firstNode(kind), 0
+func (c *client) ask(ctx context.Context, writes bool, attempt func(Node) (next string, done bool)) {
+	target, redirects := c.firstNode(writes), 0
 	for tries := 0; ctx.Err() == nil; {
 		nodes := c.endpoints()
 		i := slices.IndexFunc(nodes, func(n Node) bool { return n.ID == target })
@@ -44,11 +44,11 @@ func (c *client) ask(ctx context.Context, kind Kind, attempt func(Node) (next st
 
 // firstNode returns the node for the first attempt: c.pinned, or else c.first. If neither is set, a write goes to the node that accepted
 // the last write, and a read to a random node.
-func (c *client) firstNode(kind Kind) string {
+func (c *client) firstNode(writes bool) string {
 	if chosen := cmp.Or(c.pinned, c.first); chosen != "" {
 		return chosen
 	}
-	if kind.Write() && c.leader != "" {
+	if writes && c.leader != "" {
 		return c.leader
 	}
 	nodes := c.endpoints()
@@ -66,6 +66,9 @@ func (c *client) pause(ctx context.Context, tries int) {
 
 // wait returns true after d, or false if the context ends first.
 func wait(ctx context.Context, d time.Duration) bool {
+	if d <= 0 {
+		return ctx.Err() == nil
+	}
 	timer := time.NewTimer(d)
 	defer timer.Stop()
 	select {

@@ -27,6 +27,7 @@ type maelstromFlags struct {
 
 // testMaelstrom runs scenarios against a program that was written for Maelstrom.
 func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, args []string) (err error) {
+	m.workload, v.workload = driver.MaelstromWorkload(v.workload), ""
 	f.command = fmt.Sprintf("test --maelstrom %s --workload %s --nodes %d%s", shell.Quote(m.program), m.workload, m.nodes, v)
 	program, err := m.validate()
 	if err != nil {

@@ -11,7 +11,6 @@ import (
 
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
 )
@@ -37,7 +36,7 @@ func newTestCommand() *cobra.Command {
 	cmd.Flags().StringSliceVar(&v.mustFail, "must-fail", nil, "the system has a known bug: pass if one of these checks fails")
 	cmd.Flags().StringVar(&lab, "lab", "", "folder of package raft in the code of MIT's lab, such as ~/6.5840/src/raft1")
 	cmd.Flags().StringVar(&m.program, "maelstrom", "", "test this program, which reads and writes Maelstrom's messages")
-	cmd.Flags().StringVar(&m.workload, "workload", "lin-kv", "what Maelstrom's clients do: "+strings.Join(driver.Workloads(), ", "))
+	cmd.Flags().StringVar(&v.workload, "workload", "", workloadHelp())
 	cmd.Flags().IntVar(&m.nodes, "nodes", 3, "number of Maelstrom's nodes")
 	cmd.ValidArgsFunction = completeSystem
 	cmd.MarkFlagsMutuallyExclusive("lab", "maelstrom", "program")
@@ -67,6 +66,9 @@ func testSystem(cmd *cobra.Command, f runFlags, v variant, sys *system.System, n
 	if err != nil {
 		return err
 	}
+	if err := v.chooseWorkload(sys, chosen); err != nil {
+		return err
+	}
 	if chosen, err = possible(cmd, sys, chosen, names); err != nil {
 		return err
 	}
@@ -81,6 +83,7 @@ type variant struct {
 	program  string
 	args     []string
 	mustFail []string
+	workload string
 }
 
 // apply changes the system and the scenarios.
@@ -120,6 +123,9 @@ func (v variant) String() string {
 	}
 	for _, arg := range v.args {
 		text.WriteString(" --arg " + shell.Quote(arg))
+	}
+	if v.workload != "" {
+		text.WriteString(" --workload " + shell.Quote(v.workload))
 	}
 	if len(v.mustFail) > 0 {
 		text.WriteString(" --must-fail " + strings.Join(v.mustFail, ","))

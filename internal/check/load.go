@@ -22,7 +22,7 @@ func Load() Check {
 func loadSuffices(_ context.Context, r *Result) string {
 	succeeded, tried, problem := map[load.Kind]int{}, map[load.Kind]bool{}, map[load.Kind]string{}
 	for _, op := range r.Run.History {
-		if op.Final {
+		if op.Final || op.Setup {
 			continue
 		}
 		tried[op.Kind] = true
@@ -39,7 +39,9 @@ func loadSuffices(_ context.Context, r *Result) string {
 	if least := r.Run.Expect.MinOKTotal; r.Judged < least {
 		r.Unknown("only %d operations succeeded; the scenario needs at least %d", r.Judged, least)
 	}
-	for _, kind := range slices.Concat(load.Kinds(), load.KeylessKinds()) {
+	kinds := slices.AppendSeq(slices.Collect(maps.Keys(tried)), maps.Keys(r.Run.Expect.MinOK))
+	slices.Sort(kinds)
+	for _, kind := range slices.Compact(kinds) {
 		least := r.Run.Expect.MinOK[kind]
 		if tried[kind] {
 			least = max(least, 1)

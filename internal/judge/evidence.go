@@ -19,14 +19,8 @@ func (r *run) evidence() (*check.Run, error) {
 	c, flags := &r.course, r.plan.Cluster.Flags
 	e := &check.Run{
 		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(),
-ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
+		ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
 		Events: map[string][]observe.Event{}, Samples: map[string][]observe.Sample{}, Faults: c.Faults, Witness: r.witness,
-		Expect: check.Expectations{MinOK: map[load.Kind]int{}},
-	}
-	for _, kind := range c.Kinds {
-		if least := r.plan.Expect.OK[string(kind)]; least > 0 {
-			e.Expect.MinOK[kind] = least
-		}
 	}
 	err := errors.Join(
 		optional(runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) { e.History = append(e.History, op) })),
@@ -39,6 +33,9 @@ ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Ti
 	slices.SortStableFunc(e.History, func(a, b load.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	for _, samples := range e.Samples {
 		slices.SortStableFunc(samples, func(a, b observe.Sample) int { return cmp.Compare(a.Mono, b.Mono) })
+	}
+	if err := r.findWorkload(e); err != nil {
+		return nil, err
 	}
 	r.measureScrapes(e.Samples)
 	e.Proxy = e.Samples[runfolder.ProxyName]

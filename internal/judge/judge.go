@@ -12,6 +12,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
@@ -25,10 +26,11 @@ type run struct {
 	system *system.System
 	course runfolder.Course
 
-	witness  *witness.Report // nil: not known
-	waited   time.Duration   // most time that a process waited for a processor within one election timeout
-	findings []check.Finding // about the course of the run
-	timed    map[string]bool // names of the findings that a slow machine can cause
+	workload workload.Workload // set by evidence
+	witness  *witness.Report   // nil: not known
+	waited   time.Duration     // most time that a process waited for a processor within one election timeout
+	findings []check.Finding   // about the course of the run
+	timed    map[string]bool   // names of the findings that a slow machine can cause
 }
 
 func open(folder *runfolder.Folder) (*run, error) {
@@ -67,7 +69,7 @@ func Folder(ctx context.Context, folder *runfolder.Folder) (runfolder.Result, er
 	result := r.describe(e)
 	if r.course.Served {
 		e.Visualization = folder.Path(runfolder.PictureFile)
-		result.Findings = check.Judge(ctx, e)
+		result.Findings = r.judgeWorkload(ctx, e)
 	}
 	if err := r.judgeCourse(e, &result); err != nil {
 		return result, err
@@ -92,7 +94,7 @@ func Caught(ctx context.Context, folder *runfolder.Folder) bool {
 		return false // a file may be half written
 	}
 	result := r.describe(e)
-	for _, c := range append(check.All(), check.Keyless()...) {
+	for _, c := range r.checks(e) {
 		if slices.Contains(r.plan.ExpectFail.Checks, c.Name) {
 			result.Findings = append(result.Findings, c.Judge(ctx, e))
 		}
@@ -110,10 +112,10 @@ func (r *run) describe(e *check.Run) runfolder.Result {
 		Scenario: m.Scenario, Seed: m.Seed, Again: m.Again, Try: m.Try, Folder: r.folder.Dir, Started: m.Started, Clock: m.Clock,
 		Seconds: time.Duration(max(0, c.At-m.Clock)).Seconds(), Interrupted: r.cutShort() && c.Ending != runfolder.Decided,
 		Load: map[string]int{}, Faults: c.Faults, Leaders: c.Leaders, Clocks: c.Clocks, Start: c.Start, End: c.End,
-		Still: r.waited.Seconds(), Starved: r.starved(),
+		Workload: r.workload.Name, Still: r.waited.Seconds(), Starved: r.starved(),
 	}
 	for _, op := range e.History {
-		if op.Outcome == load.OK && !op.Final {
+		if op.Outcome == load.OK && !op.Final && !op.Setup {
 			result.Load[string(op.Kind)]++
 		}
 	}
@@ -158,7 +160,7 @@ func (r *run) conclude(result *runfolder.Result) {
 
 func (r *run) summaryOfPass(result *runfolder.Result) string {
 	var words []string
-	for _, k := range slices.Concat(load.Kinds(), load.KeylessKinds()) {
+	for _, k := range r.workload.Kinds() {
 		if n := result.Load[string(k)]; n > 0 {
 			words = append(words, fmt.Sprintf("%s %d", k, n))
 		}

@@ -47,7 +47,7 @@ type ack struct {
 func acknowledged(history []load.Operation) []ack {
 	var acks []ack
 	for _, op := range history {
-		if op.Outcome == load.OK && op.Kind.Write() {
+		if op.Outcome == load.OK && op.Writes() {
 			acks = append(acks, ack{op.Return, op.Term})
 		}
 	}

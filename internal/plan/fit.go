@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/stage"
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
@@ -25,6 +26,11 @@ func (s *Plan) Missing(sys *system.System) []string {
 	for _, need := range needs {
 		if !sys.Has(need) && !slices.Contains(missing, need.Describe()) {
 			missing = append(missing, need.Describe())
+		}
+	}
+	if w, err := workload.Named(s.Load.Workload); err == nil {
+		if lacks := w.Lacks(sys.Client.Kinds()); lacks != "" {
+			missing = append(missing, lacks)
 		}
 	}
 	return missing

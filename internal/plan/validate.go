@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"whitewater/internal/stage"
+	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
@@ -68,6 +69,9 @@ func (c ClusterSpec) validate(v stage.Value) {
 }
 
 func (l LoadSpec) validate(v stage.Value) {
+	if l.Workload != "" {
+		yamlfile.OneOf(v.At("workload").Value, "workload", l.Workload, workload.Names())
+	}
 	v.At("clients").Between(l.Clients, 0, stage.MaxClients)
 	v.At("keys").Between(l.Keys, 0, maxKeys)
 	if !(l.Rate >= 0 && l.Rate <= maxRate) {
@@ -96,7 +100,7 @@ func (e Expect) validate(v stage.Value, noClients bool) {
 // validateKinds checks that each key is a kind of operation, and that each number is in [0, most].
 func validateKinds(v stage.Value, numbers map[string]int, most int) {
 	for kind, n := range numbers {
-		yamlfile.OneOf(v.At(kind).Value, "kind of operation", load.Kind(kind), slices.Concat(load.Kinds(), load.KeylessKinds()))
+		yamlfile.OneOf(v.At(kind).Value, "kind of operation", load.Kind(kind), workload.Kinds())
 		v.At(kind).Between(n, 0, most)
 	}
 }
@@ -112,8 +116,10 @@ const (
 // FailingChecks returns the names that are allowed in [ExpectFail.Checks].
 func FailingChecks() []string {
 	known := []string{FindTimeline, FindOutage, FindExit}
-	for _, c := range append(check.All(), check.Keyless()...) {
-		known = append(known, c.Name)
+	for _, c := range append(check.All(), workload.Checks()...) {
+		if !slices.Contains(known, c.Name) {
+			known = append(known, c.Name)
+		}
 	}
 	return known
 }

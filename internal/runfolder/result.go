@@ -29,7 +29,8 @@ type Result struct {
 	Seconds     float64         `json:"seconds"`
 	Interrupted bool            `json:"interrupted,omitempty"`
 	Caught      *Caught         `json:"caught,omitempty"` // with expect_fail
-	Load        map[string]int  `json:"load"`             // acknowledged operations by kind
+	Workload    string          `json:"workload,omitempty"`
+	Load        map[string]int  `json:"load"` // acknowledged operations by kind
 	Elections   int             `json:"elections"`
 	Still       float64         `json:"still"`             // longest wait for a processor, summed over one election timeout, in seconds
 	Starved     bool            `json:"starved,omitempty"` // the wait in Still was too long to judge timing

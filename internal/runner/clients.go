@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/runfolder"
 	"whitewater/internal/stage"
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
@@ -24,22 +25,28 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	r.scraper, err = observe.NewScraper(observe.ScraperOptions{Targets: r.scraped, Timeout: scrapeTime, Record: r.record.samples, Logger: s.Log})
+	w, err := workload.Choose(cmp.Or(l.Workload, r.o.System.Client.DefaultWorkload()), s.Driver.Kinds())
+	if err != nil {
+		return err
+	}
+	r.scraper, err = observe.NewScraper(observe.ScraperOptions{
+		Targets: r.scraped, Timeout: scrapeTime, MaxInterval: sparsestScrapes, Record: r.record.samples, Forget: true, Logger: s.Log,
+	})
 	if err != nil {
 		return err
 	}
 	o := load.Options{
 		Driver: s.Driver, Clients: cmp.Or(l.Clients, defaultClients), Keys: l.Keys, Mix: map[load.Kind]int{}, Rate: l.Rate, Paused: l.Off, Seed: r.o.Seed,
 		RequestTimeout: time.Duration(l.RequestTimeout), Deadline: time.Duration(l.Deadline),
-		Record: r.record.history, Logger: s.Log, OnDone: r.watch.done,
+		Record: r.record.history, Logger: s.Log, OnDone: r.watch.done, Forget: true, Recall: r.recall,
 	}
 	for kind, weight := range l.Mix {
 		o.Mix[load.Kind(kind)] = weight
 	}
 	r.record.update(s.Cluster, func(state *runfolder.State) {
-		state.Kinds, state.Clients, state.Start = s.Driver.Kinds(), o.Clients, record.Monotonic()
+		state.Workload, state.Kinds, state.Clients, state.Start = w.Name, s.Driver.Kinds(), o.Clients, record.Monotonic()
 	})
-	if s.Load, err = load.Start(ctx, o, r.endpoints); err != nil {
+	if s.Load, err = load.Start(ctx, w.Apply(o), r.endpoints); err != nil {
 		return err
 	}
 	s.SetMark()
@@ -47,6 +54,14 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 }
 
 const defaultClients = 8
+
+// recall reads the operations that have been recorded so far.
+func (r *run) recall() (history []load.Operation) {
+	if err := runfolder.Each(r.record.folder, runfolder.HistoryFile, func(op load.Operation) { history = append(history, op) }); err != nil {
+		r.stage.Log.Warn("the history cannot be read", "err", err)
+	}
+	return history
+}
 
 // awaitService waits until the system has executed an operation. A system that never does so cannot be judged. If the clients were never
 // ready, that is not the system's fault.

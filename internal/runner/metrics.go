@@ -15,6 +15,9 @@ import (
 // scrapeTime is long, so that scrapes do not time out on a busy machine.
 const scrapeTime = 3 * time.Second
 
+// sparsestScrapes is the time between two samples late in a long run. Counters lose nothing by it, and a node is also sampled before a kill.
+const sparsestScrapes = 5 * time.Second
+
 // scraped returns the scraper's targets: the proxy and the running nodes.
 func (r *run) scraped() []observe.Target {
 	all := []observe.Target{{Node: runfolder.ProxyName, URL: r.stage.Cluster.ProxyURL() + "/metrics", Token: r.stage.Net.Token}}

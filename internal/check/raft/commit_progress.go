@@ -112,7 +112,7 @@ func stalls(advances []advance, from, to int64) []interval {
 func writeAttempts(r *check.Run, nodes map[string]bool) []interval {
 	var attempts []interval
 	for _, op := range r.History {
-		if !op.Kind.Write() {
+		if !op.Writes() {
 			continue
 		}
 		if len(op.Attempts) == 0 { // the client could not even open a session

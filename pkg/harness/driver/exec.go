@@ -14,7 +14,7 @@ import (
 // has the format.
 type Exec struct {
 	Command    []string    // program and arguments
-	Operations []load.Kind // what the program can do; nil: everything
+	Operations []load.Kind // what the program can do; nil: the operations on keys
 }
 
 // Kinds implements load.Driver.
@@ -58,26 +58,29 @@ func (c *execConn) Close() {
 	}
 }
 
+// Renew implements load.Renewer. The process stays: it must leave a connection itself after an unknown outcome, and Do discards its late
+// answer.
+func (c *execConn) Renew() {}
+
 // execOperation is a line that the program reads.
 type execOperation struct {
-	Op     load.Kind `json:"op"`
-	Key    string    `json:"key"`
-	Value  string    `json:"value"`
-	Expect *string   `json:"expect"` // cas: nil means that the key must not exist
-	URL    string    `json:"url"`
+	Op     load.Kind    `json:"op"`
+	Key    string       `json:"key"`
+	Value  string       `json:"value"`
+	Expect *string      `json:"expect"` // cas: nil means that the key must not exist
+	URL    string       `json:"url"`
+	Micro  []load.Micro `json:"micro,omitempty"`
 }
 
-// execAnswer is a line that the program writes.
-type execAnswer struct {
-	Outcome load.Outcome    `json:"outcome"`
-	Value   json.RawMessage `json:"value"`   // get: a string; null: the key does not exist
-	Changed *bool           `json:"changed"` // cas, delete
-	Error   string          `json:"error"`
-}
-
-// Do implements load.Conn. After a missing or wrong answer the process is killed, so that a late answer cannot be mistaken for the next
-// one. The next operation starts a new process.
+// Do implements load.Conn. A process that is late gets no operation until it has answered, so that its answer cannot be mistaken for the
+// next one. After a wrong answer, or none at all, it is killed, and the next operation starts a new one.
 func (c *execConn) Do(ctx context.Context, node load.Node, op *load.Operation) load.Reply {
+	if c.program != nil && c.program.isLate() {
+		if err := c.program.awaitLate(ctx); err != nil {
+			return load.Reply{Outcome: load.Refused, Local: true, Err: err.Error()}
+		}
+		return load.Reply{Outcome: load.Refused, Prepared: true, Next: node.URL} // the operation gets a time limit of its own
+	}
 	if c.program == nil || c.program.hasEnded() {
 		c.Close()
 		p, err := startProgram(c.command)
@@ -89,13 +92,13 @@ func (c *execConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 	if err := c.program.awaitReady(ctx); err != nil {
 		return load.Reply{Outcome: load.Refused, Local: true, Err: err.Error()}
 	}
-	line := execOperation{Op: op.Kind, Key: op.Key, Value: op.Input, URL: node.URL}
+	line := execOperation{Op: op.Kind, Key: op.Key, Value: op.Input, URL: node.URL, Micro: op.Micro}
 	if op.Kind == load.CAS && op.ExpectValue != "" {
 		line.Expect = &op.ExpectValue
 	}
 	text, err := json.Marshal(line)
 	if err != nil {
-		panic(fmt.Sprintf("driver: encode an operation: %v", err)) // it is made of strings
+		panic(fmt.Sprintf("driver: encode an operation: %v", err)) // it is made of strings and numbers
 	}
 	answer, err := c.program.ask(ctx, text)
 	if err == nil {
@@ -104,8 +107,10 @@ func (c *execConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 			return reply
 		}
 	}
-	c.Close()
-	pause(ctx)
+	if !c.program.isLate() {
+		c.Close()
+		pause(ctx)
+	}
 	return load.Reply{Outcome: load.Unknown, Err: err.Error()}
 }
 
@@ -115,39 +120,4 @@ func pause(ctx context.Context) {
 	case <-time.After(restartPause):
 	case <-ctx.Done():
 	}
-}
-
-// readAnswer copies the program's answer into the operation.
-func readAnswer(line []byte, op *load.Operation) (load.Reply, error) {
-	var a execAnswer
-	if err := json.Unmarshal(line, &a); err != nil {
-		return load.Reply{}, fmt.Errorf("the client program wrote %s, which is not an answer (%w): write a line of JSON for each operation, and everything else to standard error",
-			excerpt(line), err)
-	}
-	wrong := func(rule string) (load.Reply, error) {
-		return load.Reply{}, fmt.Errorf("the client program answered %s to %s: %s", excerpt(line), op.Kind, rule)
-	}
-	switch a.Outcome {
-	case load.OK:
-	case load.Refused, load.Unknown:
-		return load.Reply{Outcome: a.Outcome, Err: a.Error}, nil
-	default:
-		return wrong(`outcome must be "ok", "refused" or "unknown"`)
-	}
-	switch op.Kind {
-	case load.Get:
-		var value *string
-		if err := json.Unmarshal(a.Value, &value); err != nil {
-			return wrong("value must be a string, or null if the key does not exist")
-		}
-		if op.Found = value != nil; op.Found {
-			op.Output = *value
-		}
-	case load.CAS, load.Delete:
-		if a.Changed == nil {
-			return wrong("changed must be true or false")
-		}
-		op.Swapped, op.Found = op.Kind == load.CAS && *a.Changed, op.Kind == load.Delete && *a.Changed
-	}
-	return load.Reply{Outcome: load.OK}, nil
 }

@@ -32,6 +32,14 @@ var workloads = map[string][]load.Kind{
 	workloadUniqueIDs: {load.Generate},
 }
 
+// MaelstromWorkload returns Maelstrom's name for one of the harness's workloads, and lin-kv for "". It leaves other names as they are.
+func MaelstromWorkload(name string) string {
+	if own, found := map[string]string{"": workloadLinKV, "kv": workloadLinKV, "set": workloadSet, "ids": workloadUniqueIDs}[name]; found {
+		return own
+	}
+	return name
+}
+
 // Workloads returns the names of Maelstrom's workloads that clients can carry out.
 func Workloads() []string { return slices.Sorted(maps.Keys(workloads)) }
 

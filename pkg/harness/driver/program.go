@@ -23,6 +23,12 @@ const (
 	programGrace = time.Second // how long to keep reading output after the program has ended
 )
 
+// A program may be late by lateFactor times as long as it took to start, so that restarts take a small share of a busy machine.
+const (
+	lateFactor = 10
+	leastLate  = time.Second
+)
+
 // program is a running client program.
 type program struct {
 	stdin   io.WriteCloser
@@ -32,12 +38,16 @@ type program struct {
 	ready   bool          // it has written readyLine
 	ended   chan struct{} // closed when the process has ended
 	how     string        // exit status or signal; valid once the channel "ended" is closed
+
+	started  time.Time
+	patience time.Duration // how late an answer may be
+	overdue  time.Time     // when the harness gives up on the answer that is late; zero: none is late
 }
 
 // startProgram starts a client program. The kernel kills it if the harness ends.
 func startProgram(command []string) (*program, error) {
 	ctx, cancel := context.WithCancel(context.Background())
-	p := &program{answers: &lines{done: ctx.Done(), lines: make(chan []byte)}, ended: make(chan struct{})}
+	p := &program{answers: &lines{done: ctx.Done(), lines: make(chan []byte)}, ended: make(chan struct{}), started: time.Now()}
 	p.kill = func() {
 		cancel()
 		<-p.ended
@@ -94,6 +104,7 @@ func (p *program) awaitReady(ctx context.Context) error {
 			p.kill()
 			return fmt.Errorf("the client program wrote %s: its first line must be %s", excerpt(line), readyLine)
 		}
+		p.patience = min(max(lateFactor*time.Since(p.started), leastLate), startTime)
 		return nil
 	case <-p.ended:
 		return p.endedEarly()
@@ -107,34 +118,43 @@ func (p *program) endedEarly() error {
 	return fmt.Errorf("the client program ended (%s): %s", p.how, p.stderr.lastLine())
 }
 
-// ask writes a line to the program and returns the line that it answers. If ctx ends first, it kills the program.
+// ask writes a line to the program and returns the line that it answers. If ctx ends first, the program is late.
 func (p *program) ask(ctx context.Context, question []byte) ([]byte, error) {
 	select {
 	case line := <-p.answers.lines:
 		return nil, fmt.Errorf("the client program wrote %s before it received an operation: write one line for each operation, and everything else to standard error", excerpt(line))
 	default:
 	}
-	stop := context.AfterFunc(ctx, p.kill)
-	line, err := p.exchange(question)
-	if !stop() {
-		<-p.ended
-		if err != nil {
-			err = fmt.Errorf("the client program did not answer in time: %w", ctx.Err())
-		}
-	}
-	return line, err
-}
-
-func (p *program) exchange(question []byte) ([]byte, error) {
-	if _, err := p.stdin.Write(append(question, '\n')); err == nil {
+	stop := context.AfterFunc(ctx, p.kill) // the write blocks if the program does not read
+	_, err := p.stdin.Write(append(question, '\n'))
+	if stop(); err == nil {
 		select {
 		case line := <-p.answers.lines:
 			return line, nil
+		case <-ctx.Done():
+			p.overdue = time.Now().Add(p.patience)
+			return nil, fmt.Errorf("the client program did not answer in time: %w", ctx.Err())
 		case <-p.ended:
 		}
 	}
 	p.kill() // the program may have closed its standard input and still be running
 	return nil, p.endedEarly()
+}
+
+func (p *program) isLate() bool { return !p.overdue.IsZero() }
+
+// awaitLate discards the answer that is late, or kills the program if it does not come. It returns an error if ctx ends first.
+func (p *program) awaitLate(ctx context.Context) error {
+	select {
+	case <-p.answers.lines:
+	case <-p.ended:
+	case <-time.After(max(time.Until(p.overdue), time.Millisecond)): // an answer that is already there wins
+		p.kill()
+	case <-ctx.Done():
+		return fmt.Errorf("the client program has not answered its last operation: %w", ctx.Err())
+	}
+	p.overdue = time.Time{}
+	return nil
 }
 
 // lines splits the output of a program into lines.

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -18,10 +19,10 @@ type Spec struct {
 	URL    string `yaml:"url"` // address of a node, in the form that the driver needs
 
 	Command    []string           `yaml:"command"`    // exec: the client program
-	Operations []load.Kind        `yaml:"operations"` // exec: what the program can do; none: everything
+	Operations []load.Kind        `yaml:"operations"` // exec: what the program can do; none: the operations on keys
 	Requests   map[string]Request `yaml:"requests"`   // http: by kind of operation
 	Replicas   int                `yaml:"replicas"`   // nats: number of replicas of the stream; default 1
-	Workload   string             `yaml:"workload"`   // maelstrom: what its clients do
+	Workload   string             `yaml:"workload"`   // what the clients do by default; for maelstrom, one of Maelstrom's names
 }
 
 // Names of drivers.
@@ -60,7 +61,7 @@ func (s Spec) Validate(v yamlfile.Value) {
 	if s.URL == "" {
 		v.At("url").Wrong("missing: say where clients reach a node, such as %s", cmp.Or(urls()[s.Driver], "http://${listen.client}"))
 	}
-	for key, driver := range map[string]string{"command": nameExec, "operations": nameExec, "requests": nameHTTP, "replicas": nameNATS, "workload": NameMaelstrom} {
+	for key, driver := range map[string]string{"command": nameExec, "operations": nameExec, "requests": nameHTTP, "replicas": nameNATS} {
 		if at := v.At(key); at.Given() && s.Driver != driver {
 			at.Wrong("only the driver %s uses it: remove it, or choose that driver", driver)
 		}
@@ -71,7 +72,7 @@ func (s Spec) Validate(v yamlfile.Value) {
 			v.At("command").Wrong("missing: write the client program and its arguments, such as [python3, \"${here}/client.py\"]")
 		}
 		for i, kind := range s.Operations {
-			yamlfile.OneOf(v.At("operations", i), "operation", kind, load.Kinds())
+			yamlfile.OneOf(v.At("operations", i), "operation", kind, workload.Kinds())
 		}
 	case nameHTTP:
 		validateRequests(v.At("requests"), s.Requests)
@@ -80,6 +81,31 @@ func (s Spec) Validate(v yamlfile.Value) {
 	case NameMaelstrom:
 		yamlfile.OneOf(v.At("workload"), "workload", s.Workload, Workloads())
 	}
+	if name := s.DefaultWorkload(); name != "" {
+		if _, err := workload.Choose(name, s.Kinds()); err != nil {
+			v.At("workload").Wrong("%v", err)
+		}
+	}
+}
+
+// DefaultWorkload returns the workload of scenarios that name none; "": the first that the driver supports.
+func (s Spec) DefaultWorkload() string {
+	if s.Driver == NameMaelstrom {
+		return "" // its operations fit only one
+	}
+	return s.Workload
+}
+
+// Kinds returns the operations that the driver has. It starts no program.
+func (s Spec) Kinds() []load.Kind {
+	if s.Driver == nameExec {
+		return Exec{Operations: s.Operations}.Kinds()
+	}
+	d, err := New(context.Background(), s, nil)
+	if err != nil {
+		return nil
+	}
+	return d.Kinds()
 }
 
 // New returns the driver that a spec names. For exec, it starts the client program once, and returns an error if that fails.

@@ -15,7 +15,7 @@ import (
 
 // History is a part of a run that one model of Jepsen can check.
 type History struct {
-	Model string // as elle-cli calls it: list-append, cas-register or set-full
+	Model string // as elle-cli calls it: list-append, rw-register, cas-register or set-full
 	Key   string // key of the register, for cas-register; "" for other models
 	Ops   []Op   // by time
 }
@@ -71,6 +71,7 @@ func newConverter(start int64) *converter {
 
 // learn notes which value an operation wrote or saw. All operations must be learned before the first is added.
 func (c *converter) learn(op load.Operation) {
+	c.registers = c.registers || slices.ContainsFunc(op.Micro, func(m load.Micro) bool { return m.Kind == load.MicroWrite })
 	if op.Input != "" {
 		c.written[op.Key+" "+strings.TrimSuffix(op.Input, ";")] = op.ID
 	}
@@ -114,6 +115,7 @@ type converter struct {
 	histories map[[2]string]*History // by model and key
 	processes map[string]int         // current Jepsen process number of each client
 	last      int                    // next unused process number
+	registers bool                   // transactions write registers, instead of appending to lists
 }
 
 // conversion is an operation converted for a Jepsen model.
@@ -158,6 +160,8 @@ func (c *converter) add(op load.Operation) {
 // convert returns false for an operation that no model of Jepsen has.
 func (c *converter) convert(op load.Operation) (conversion, bool) {
 	switch {
+	case len(op.Micro) > 0:
+		return c.transaction(op), true
 	case op.Kind == load.Append:
 		value := fmt.Sprintf("[[:append %s %d]]", quote(op.Key), op.ID)
 		return conversion{model: "list-append", f: "txn", invoked: value, done: value}, true
@@ -179,6 +183,24 @@ func (c *converter) convert(op load.Operation) (conversion, bool) {
 		return conversion{model: "set-full", f: "read", invoked: "nil", done: "[" + op.Output + "]"}, true
 	}
 	return conversion{}, false
+}
+
+// transaction converts the micro-operations. Its invocation does not show what the reads return.
+func (c *converter) transaction(op load.Operation) conversion {
+	var invoked, done []string
+	for _, m := range op.Micro {
+		part := fmt.Sprintf("[:%s %s ", m.Kind, quote(m.Key))
+		done = append(done, part+m.Result()+"]")
+		if m.Kind == load.MicroRead {
+			m.Value, m.List = nil, nil
+		}
+		invoked = append(invoked, part+m.Result()+"]")
+	}
+	converted := conversion{model: "list-append", f: "txn", invoked: "[" + strings.Join(invoked, " ") + "]", done: "[" + strings.Join(done, " ") + "]"}
+	if c.registers {
+		converted.model = "rw-register"
+	}
+	return converted
 }
 
 // compareAndSet converts a compare-and-set, replacing the expected revision by its value. If no client saw that value, the operation

@@ -32,9 +32,22 @@ type ScraperOptions struct {
 	Names    []string        // metrics to keep; "*": all; default: those that the checks read
 	Record   io.Writer       // receives each sample as a line of JSON; nil: none
 	Logger   *slog.Logger    // nil discards
+
+	// MaxInterval lets the time between rounds grow with the age of the scraper, from the 600th round on, up to this value; 0: it stays.
+	MaxInterval time.Duration
+	// Forget keeps no samples in memory, so Samples returns none.
+	Forget bool
 }
 
-// Scraper scrapes its targets until Stop, and keeps every sample.
+// denseRounds is the number of rounds before their interval begins to grow.
+const denseRounds = 600
+
+// intervalAt returns the time until the next round of a scraper that has run for some time.
+func (o ScraperOptions) intervalAt(age time.Duration) time.Duration {
+	return max(o.Interval, min(age/denseRounds, o.MaxInterval))
+}
+
+// Scraper scrapes its targets until Stop, and keeps every sample unless ScraperOptions.Forget is set.
 type Scraper struct {
 	options ScraperOptions
 	client  *http.Client
@@ -119,7 +132,10 @@ func NewScraper(options ScraperOptions) (*Scraper, error) {
 func (s *Scraper) run(ctx context.Context) {
 	ticker := time.NewTicker(s.options.Interval)
 	defer ticker.Stop()
-	for {
+	for began := time.Now(); ; {
+		if interval := s.options.intervalAt(time.Since(began)); interval > s.options.Interval {
+			ticker.Reset(interval)
+		}
 		for _, target := range s.options.Targets() {
 			if s.begin(target.Node) {
 				s.wg.Go(func() {
@@ -181,6 +197,9 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	}
 	if err := s.record.Write(sample); err != nil {
 		s.options.Logger.Error("cannot record a sample", "node", target.Node, "err", err)
+	}
+	if s.options.Forget {
+		return sample
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

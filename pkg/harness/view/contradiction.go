@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -95,7 +96,7 @@ func (o Operation) Text() string {
 	case load.Delete:
 		text = fmt.Sprintf("deleted %s", o.Key)
 	default:
-		text = strings.TrimSpace(fmt.Sprintf("%s %s", o.Kind, o.Input))
+		text = strings.TrimSpace(fmt.Sprintf("%s %s", o.Kind, cmp.Or(o.Transaction, o.Input)))
 	}
 	switch o.Outcome {
 	case load.Unknown:

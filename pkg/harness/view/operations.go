@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
@@ -117,7 +118,9 @@ func (r *reader) operation(op load.Operation, named bool) Operation {
 		Found: op.Found || op.Kind == load.Get && op.Output != "", NoSwap: op.Kind == load.CAS && op.Outcome == load.OK && !op.Swapped,
 		Outcome: op.Outcome, Index: op.Index, Revision: op.Revision, Term: op.Term, Final: op.Final,
 	}
+	o.Transaction = shorten(op.Transaction())
 	if named {
+		o.Statements = shorten(strings.Join(op.Statements, "\n"))
 		o.Output = shorten(op.Output)
 	}
 	if n := len(op.Attempts); n > 0 {

@@ -13,6 +13,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 )
@@ -113,8 +114,11 @@ func (r *reader) fromResult() Run {
 	if x.Caught != nil {
 		run.CaughtBy = x.Caught.By
 	}
+	if w, err := workload.Named(x.Workload); err == nil {
+		run.Workload = w.Words
+	}
 	properties := maps.Clone(ownProperties)
-	for _, c := range slices.Concat(check.All(), check.Keyless()) {
+	for _, c := range slices.Concat(check.All(), workload.Checks()) {
 		properties[c.Name] = c.Property
 	}
 	for _, f := range x.Findings {

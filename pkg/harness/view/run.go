@@ -9,6 +9,8 @@ import (
 
 // Run is one run of a scenario.
 type Run struct {
+	Workload string `json:"workload,omitempty"` // what the clients do; it completes "The clients …"
+
 	Scenario    string `json:"scenario"`
 	File        string `json:"file,omitempty"` // path of the scenario file; "": from the catalogue
 	Description string `json:"description"`    // what the scenario shows
@@ -156,6 +158,9 @@ type Operation struct {
 	Revision uint64        `json:"revision,omitempty"` // the key's revision: the index of its last write
 	Term     uint64        `json:"term,omitempty"`
 	Final    bool          `json:"final,omitempty"` // one of the reads that the harness makes at the end
+
+	Transaction string `json:"transaction,omitempty"` // its parts, such as "append x 3, r y [1 2]"
+	Statements  string `json:"statements,omitempty"`  // what the client sent for it, one in each line; set like Output
 }
 
 // Line is one line of a log.

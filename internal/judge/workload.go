@@ -1,0 +1,35 @@
+package judge
+
+import (
+	"context"
+
+	"whitewater/internal/check"
+	"whitewater/internal/check/raft"
+	"whitewater/internal/workload"
+)
+
+// findWorkload sets the workload that the journal names, and how many of its operations must succeed.
+func (r *run) findWorkload(e *check.Run) (err error) {
+	if r.course.Workload == "" {
+		r.workload = workload.Infer(e.History)
+		e.Expect.MinOK = r.workload.Expect(r.plan.Expect.OK, r.course.Kinds).MinOK // the releases knew no minimum in total
+		return nil
+	}
+	r.workload, err = workload.Named(r.course.Workload)
+	e.Expect = r.workload.Expect(r.plan.Expect.OK, r.course.Kinds)
+	return err
+}
+
+// checks returns the checks of the run, in the order of the report.
+func (r *run) checks(e *check.Run) []check.Check {
+	own := append([]check.Check{check.Responses()}, r.workload.Checks...)
+	const ofNodes = check.EventLog | check.Applied | check.Heartbeats
+	if r.workload.Ordered || e.Missing&ofNodes != ofNodes {
+		own = raft.With(own...)
+	}
+	return append(own, check.Load())
+}
+
+func (r *run) judgeWorkload(ctx context.Context, e *check.Run) []check.Finding {
+	return check.Judge(ctx, e, r.checks(e))
+}

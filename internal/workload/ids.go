@@ -1,0 +1,17 @@
+package workload
+
+import (
+	"whitewater/internal/check"
+	"whitewater/internal/check/keyless"
+	"whitewater/pkg/harness/load"
+)
+
+func ids() Workload {
+	return Workload{
+		Name:       "ids",
+		Words:      "ask for new ids",
+		Operations: []Operation{{Kind: load.Generate, Weight: 1}},
+		Clients:    func(load.Options) load.Workload { return load.Workload{Generator: load.Mixed} },
+		Checks:     []check.Check{keyless.UniqueIDs()},
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -22,6 +23,7 @@ const (
 	maxFunctionLines = 60
 	maxDocLines      = 60
 	maxCommandLines  = 200
+	maxMethods       = 32 // of a type of the harness
 	maxPackageFiles  = 40 // without tests and deprecated.go
 )
 
@@ -332,4 +334,62 @@ func sleeps(s source) []string {
 		return true
 	})
 	return found
+}
+
+// TestWalls_Methods: a type of the harness with more methods has several jobs.
+func TestWalls_Methods(t *testing.T) {
+	methods := map[string]int{}
+	for _, s := range sources(t) {
+		harness := within(s.dir(), "internal") || within(s.dir(), "pkg/harness") || within(s.dir(), "cmd/harness")
+		if !harness || s.isTest() || filepath.Base(s.path) == "deprecated.go" {
+			continue
+		}
+		for _, declaration := range s.file.Decls {
+			if function, ok := declaration.(*ast.FuncDecl); ok && function.Recv != nil {
+				methods[s.dir()+"."+strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")]++
+			}
+		}
+	}
+	exempt := []string{"pkg/harness/cluster.Cluster", "pkg/harness/view.reader"} // too large; add no other
+	for name, n := range methods {
+		if n > maxMethods && !slices.Contains(exempt, name) {
+			t.Errorf("%s has %d methods, at most %d: give one of its jobs a type of its own", name, n, maxMethods)
+		}
+	}
+}
+
+// TestWalls_ShowingRunsNothing: the packages that show a run do not reach the runner, not even through other packages.
+func TestWalls_ShowingRunsNothing(t *testing.T) {
+	imports := map[string][]string{}
+	for _, s := range sources(t) {
+		for _, spec := range s.file.Imports {
+			if target, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "whitewater/"); ours && !s.isTest() {
+				imports[s.dir()] = append(imports[s.dir()], target)
+			}
+		}
+	}
+	reached := []string{"pkg/harness/view", "pkg/harness/page", "pkg/harness/report", "pkg/harness/export"}
+	for i := 0; i < len(reached); i++ {
+		for _, target := range imports[reached[i]] {
+			if target == "internal/runner" {
+				t.Errorf("%s imports the runner, and the packages that show a run depend on it", reached[i])
+			} else if !slices.Contains(reached, target) {
+				reached = append(reached, target)
+			}
+		}
+	}
+}
+
+// TestWalls_JudgeReadsOnlyFiles: a verdict cannot depend on a process or a server.
+func TestWalls_JudgeReadsOnlyFiles(t *testing.T) {
+	for _, s := range sources(t) {
+		if !within(s.dir(), "internal/judge") || s.isTest() {
+			continue
+		}
+		for _, spec := range s.file.Imports {
+			if path := strings.Trim(spec.Path.Value, `"`); path == "os/exec" || within(path, "net") {
+				t.Errorf("%s imports %s, but the judge knows a run only from its folder", s.path, path)
+			}
+		}
+	}
 }

@@ -1,26 +1,30 @@
 package judge
 
 import (
+	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
 )
 
+// writeDelay is how long a node may take to write an event to its log.
+const writeDelay = 100 * time.Millisecond
+
 // cutToComplete reduces the evidence of a run that has not ended, because it still goes on or because the harness was killed, to the time
 // for which nothing is missing. An operation is recorded when it ends, so a read may show a write that the history does not have yet.
 func (r *run) cutToComplete(e *check.Run) {
 	c := &r.course
-	until := completeUntil(e.History, c.Clients)
-	if c.End != 0 { // the clients have ended, and only final reads can follow
-		until = math.MaxInt64
-	} else {
-		c.End = max(c.Start, until)
+	known := c.At - int64(writeDelay) // after the last state, the journal lacks exits, new nodes and trouble of the machine
+	until := known
+	if !r.plan.Load.Off && !slices.ContainsFunc(e.History, func(op load.Operation) bool { return op.Final }) { // final reads follow all others
+		until = min(known, completeUntil(e.History, c.Clients))
 	}
+	c.End = max(c.Start, min(cmp.Or(c.End, until), until))
 	e.History = slices.DeleteFunc(e.History, func(op load.Operation) bool { return op.Call > until })
 	for i, op := range e.History {
 		if op.Return > until {
@@ -31,9 +35,13 @@ func (r *run) cutToComplete(e *check.Run) {
 		}
 	}
 	for node, events := range e.Events { // the logs were read one after the other, and may have grown in between
-		e.Events[node] = slices.DeleteFunc(events, func(ev observe.Event) bool { return ev.Mono > c.At })
+		e.Events[node] = slices.DeleteFunc(events, func(ev observe.Event) bool { return ev.Mono > known })
 	}
-	e.Witness = nil // it may have seen more than the events that are left
+	for node, samples := range e.Samples {
+		e.Samples[node] = slices.DeleteFunc(samples, func(s observe.Sample) bool { return s.Mono > known })
+	}
+	e.Proxy = slices.DeleteFunc(e.Proxy, func(s observe.Sample) bool { return s.Mono > known })
+	e.Witness, e.Logs = nil, nil // they may have more than the events that are left
 }
 
 // completeUntil returns the time up to which the history has every operation that began: the earliest of the ends of the clients' last

@@ -1,6 +1,9 @@
 package plan
 
 import (
+	"bytes"
+	"slices"
+
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -20,7 +23,37 @@ func Parse(name string, text []byte) (*Plan, error) {
 }
 
 // Marshal returns the plan as a scenario file.
-func (s *Plan) Marshal() ([]byte, error) { return yamlfile.Write(s) }
+func (s *Plan) Marshal() ([]byte, error) {
+	text, err := yamlfile.Write(s)
+	if err != nil {
+		return nil, err
+	}
+	// If steps were added or removed, default names would move to other steps. So they are written out if the text mentions one.
+	position, used := 0, false
+	Walk(s.Timeline, func(st *Step) {
+		position++
+		used = used || st.numbered != "" && st.numbered != st.defaultName(position) && bytes.Contains(text, []byte(st.numbered))
+	})
+	if !used {
+		return text, nil
+	}
+	named := *s
+	named.Timeline = withFixedNames(s.Timeline)
+	return yamlfile.Write(&named)
+}
+
+// withFixedNames returns a copy of steps whose names and seeds no longer depend on their positions.
+func withFixedNames(steps []Step) []Step {
+	steps = slices.Clone(steps)
+	for i := range steps {
+		st := &steps[i]
+		st.ID, st.numbered = st.Seed(), ""
+		if r := st.Repeat; r != nil {
+			st.Repeat = &Repeat{Times: r.Times, For: r.For, Steps: withFixedNames(r.Steps)}
+		}
+	}
+	return steps
+}
 
 // Checked returns a plan that was built or changed in code as if it had been read from its file, or the mistakes in that file.
 func (s *Plan) Checked() (*Plan, error) {

@@ -129,6 +129,9 @@ func (f *fitting) steps(steps []Step) (fitted []Step) {
 		}
 		if r := st.Repeat; r != nil {
 			st.Repeat = &Repeat{Times: r.Times, For: r.For, Steps: f.steps(r.Steps)}
+			if len(st.Repeat.Steps) == 0 {
+				continue
+			}
 		}
 		fitted = append(fitted, st)
 	}

@@ -54,6 +54,8 @@ func (st *Step) Key() string {
 	return st.Action.Key()
 }
 
+func (st *Step) defaultName(position int) string { return fmt.Sprintf("%s-%d", st.Key(), position) }
+
 // Line returns where the step begins in its file; 0 if it was built in code.
 func (st *Step) Line() int { return st.line }
 
@@ -153,7 +155,7 @@ func (st *Step) readAction(v stage.Value) bool {
 // name gives the step its default name, and an id if an earlier step would make the same random choices.
 func (t *timeline) name(v stage.Value, st *Step) {
 	if st.Name == "" {
-		st.numbered = fmt.Sprintf("%s-%d", st.Key(), t.steps)
+		st.numbered = st.defaultName(t.steps)
 		st.Name = st.numbered
 	}
 	if !stepName.MatchString(st.Name) {

@@ -12,6 +12,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
@@ -78,6 +79,22 @@ func (r *recorder) update(c *cluster.Cluster, change func(*runfolder.State)) {
 		}
 	}
 	r.journal.Add(runfolder.Entry{State: s})
+}
+
+// keepCurrent records the state again and again until stop is called, because a killed run is judged only up to its last state. The pause
+// is a second, or a hundredth of the time so far, so that the journal of a long run stays small.
+func (r *recorder) keepCurrent(ctx context.Context, c *cluster.Cluster) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	var done sync.WaitGroup
+	done.Go(func() {
+		for began := time.Now(); stage.Sleep(ctx, max(time.Second, time.Since(began)/100)) == nil; {
+			r.update(c, func(*runfolder.State) {})
+		}
+	})
+	return func() {
+		cancel()
+		done.Wait()
+	}
 }
 
 // relative returns the path of a node's file from the run folder, so that the folder can be moved.

@@ -73,6 +73,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		r.note(ctx, plan.FindStart, err, r.o.System.Ready.Within)
 		return nil
 	}
+	defer r.record.keepCurrent(ctx, r.stage.Cluster)()
 	defer r.askWhileWaiting(ctx, decided)()
 	if err := r.steps(ctx, r.plan.Timeline, ""); errors.Is(err, diskfault.ErrIncomplete) {
 		return err // the simulated power loss is incomplete, so the run cannot be judged

@@ -69,14 +69,20 @@ func Patient(parent context.Context, within time.Duration, progress func() uint6
 			}
 		}
 	}()
-	return patient{ctx}, func() {
+	return patient{ctx, parent}, func() {
 		cancel(nil)
 		<-done
 	}
 }
 
 // patient reports a lack of progress as a passed deadline.
-type patient struct{ context.Context }
+type patient struct {
+	context.Context
+	parent context.Context
+}
+
+// Value hides the embedded context. Otherwise derived contexts would attach to it, and end with context.Canceled.
+func (p patient) Value(key any) any { return p.parent.Value(key) }
 
 func (p patient) Err() error {
 	if errors.Is(context.Cause(p.Context), context.DeadlineExceeded) {

@@ -48,7 +48,7 @@ func (c *Cluster) watchExit(n *Node, p *Process) {
 	exit := Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: p.ExitText(), Last: p.lastLines(), DiskFailed: n.diskFailed}
 	// A port in use is no proof by itself, because a child of the node may still have it.
 	said := strings.ToLower(exit.How + "\n" + exit.Last)
-	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || taken && strings.Contains(said, "bind")
+	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || taken && (strings.Contains(said, "bind") || strings.Contains(said, "in use"))
 	c.unexpected = append(c.unexpected, exit)
 	c.opts.Logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
 }

@@ -53,14 +53,14 @@ type ClusterSpec struct {
 
 // LoadSpec is the load. Zero values are the defaults of package load.
 type LoadSpec struct {
-	Off            bool              `yaml:"off"`      // clients do nothing
+	Off            bool              `yaml:"off"` // clients do nothing
 	Clients        int               `yaml:"clients"`
 	Keys           int               `yaml:"keys"`            // keys of each type (register, append-only) in use at a time
 	Rate           float64           `yaml:"rate"`            // operations per second of all clients together; 0: no limit
 	Mix            map[string]int    `yaml:"mix"`             // weight by kind of operation
 	RequestTimeout yamlfile.Duration `yaml:"request_timeout"` // time limit of one attempt
 	Deadline       yamlfile.Duration `yaml:"deadline"`        // an operation is not retried after this time
-	Workload       string            `yaml:"workload"` // "": the default of the system
+	Workload       string            `yaml:"workload"`        // "": the default of the system
 }
 
 // Expect is what must hold besides the built-in checks.

@@ -27,3 +27,11 @@ func TestWorst(t *testing.T) {
 		}
 	}
 }
+
+func TestJudge_LeavesOutChecksThatCannotApply(t *testing.T) {
+	checks := []Check{{Name: "votes", From: EventLog}, {Name: "applied", From: Applied}}
+	findings := Judge(t.Context(), &Run{Missing: EventLog | Applied, Irrelevant: EventLog}, checks)
+	if len(findings) != 1 || findings[0].Check != "applied" || findings[0].Verdict != NotObserved {
+		t.Errorf("findings: %+v", findings)
+	}
+}

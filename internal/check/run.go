@@ -22,6 +22,7 @@ type Run struct {
 
 	History []load.Operation
 	Events  map[string][]observe.Event  // by node, over all its incarnations, in the order of the event log
+	Packed  map[string]*Events          // by node: in place of Events, for long runs. Checks read both through EventsOf
 	Samples map[string][]observe.Sample // by node
 	Proxy   []observe.Sample
 	Witness *witness.Report // recorded after everything else; nil: not recorded

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"slices"
 
+	core "whitewater/internal/check"
+	"whitewater/internal/check/raft"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
@@ -20,16 +22,18 @@ func (r *run) evidence() (*check.Run, error) {
 	e := &check.Run{
 		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(),
 		ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
-		Events: map[string][]observe.Event{}, Samples: map[string][]observe.Sample{}, Faults: c.Faults, Witness: r.witness,
+		Packed: map[string]*core.Events{}, Faults: c.Faults, Witness: r.witness,
 	}
+	samples := raft.NewSamples()
 	err := errors.Join(
-		optional(runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) { e.History = append(e.History, op) })),
-		optional(runfolder.Each(r.folder, runfolder.SamplesFile, func(s observe.Sample) { e.Samples[s.Node] = append(e.Samples[s.Node], s) })),
-		optional(r.folder.ReadJSON(runfolder.LogsFile, &e.Logs)),
+		optional(r.folder.ReadJSON(runfolder.LogsFile, &e.Logs)), // first, because its text is in memory as a whole
+		optional(runfolder.Each(r.folder, runfolder.SamplesFile, samples.Add)),
+		optional(readHistory(r.folder, &e.History)),
 	)
 	if err != nil {
 		return nil, err
 	}
+	e.Samples = samples.ByNode
 	slices.SortStableFunc(e.History, func(a, b load.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	for _, samples := range e.Samples {
 		slices.SortStableFunc(samples, func(a, b observe.Sample) int { return cmp.Compare(a.Mono, b.Mono) })
@@ -65,11 +69,18 @@ func (r *run) readEvents(e *check.Run) {
 		if n.Events == "" {
 			continue
 		}
-		events, err := observe.ReadEvents(r.folder.Path(n.Events))
+		events := &core.Events{}
+		err := observe.EachEvent(r.folder.Path(n.Events), func(event observe.Event) {
+			// The logs of a run that has not ended are read one after the other, and may grow in between.
+			if r.course.Ending != "" || event.Mono <= r.knownUntil() {
+				events.Add(event)
+			}
+		})
 		if err != nil {
 			r.findings = append(r.findings, check.Finding{Check: "event-log", Verdict: check.Unknown, Summary: fmt.Sprintf("%s: %v", n.ID, err)})
+			continue
 		}
-		e.Events[n.ID] = events
+		e.Packed[n.ID] = events
 	}
 }
 

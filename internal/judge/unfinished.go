@@ -15,11 +15,15 @@ import (
 // writeDelay is how long a node may take to write an event to its log.
 const writeDelay = 100 * time.Millisecond
 
+// knownUntil returns up to when a run that has not ended is known. After its last state, the journal lacks exits, new nodes and trouble
+// of the machine.
+func (r *run) knownUntil() int64 { return r.course.At - int64(writeDelay) }
+
 // cutToComplete reduces the evidence of a run that has not ended, because it still goes on or because the harness was killed, to the time
 // for which nothing is missing. An operation is recorded when it ends, so a read may show a write that the history does not have yet.
 func (r *run) cutToComplete(e *check.Run) {
 	c := &r.course
-	known := c.At - int64(writeDelay) // after the last state, the journal lacks exits, new nodes and trouble of the machine
+	known := r.knownUntil()
 	until := known
 	if !r.plan.Load.Off && !slices.ContainsFunc(e.History, func(op load.Operation) bool { return op.Final }) { // final reads follow all others
 		until = min(known, completeUntil(e.History, c.Clients))
@@ -33,9 +37,6 @@ func (r *run) cutToComplete(e *check.Run) {
 				Call: op.Call, Return: load.Forever, Outcome: load.Unknown, Attempts: op.Attempts,
 			}
 		}
-	}
-	for node, events := range e.Events { // the logs were read one after the other, and may have grown in between
-		e.Events[node] = slices.DeleteFunc(events, func(ev observe.Event) bool { return ev.Mono > known })
 	}
 	for node, samples := range e.Samples {
 		e.Samples[node] = slices.DeleteFunc(samples, func(s observe.Sample) bool { return s.Mono > known })

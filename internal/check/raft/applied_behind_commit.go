@@ -41,7 +41,7 @@ func atMost(r *check.Result, node string, s observe.Sample, low, high string) {
 
 func appliedAfterCommit(r *check.Result, p process) {
 	committed, applied := uint64(0), uint64(0)
-	for _, e := range p.events {
+	for e := range p.events() {
 		switch e.Event {
 		case observe.EventCommit:
 			committed = max(committed, e.Last)

@@ -43,7 +43,7 @@ func neverDecreases(r *check.Result, node string, samples []observe.Sample, metr
 
 func commitsIncrease(r *check.Result, p process) {
 	before := uint64(0)
-	for _, e := range p.events {
+	for e := range p.events() {
 		switch {
 		case e.Event != observe.EventCommit && e.Event != observe.EventInstall:
 			continue

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"whitewater/internal/check"
@@ -25,18 +26,15 @@ func commitProgress(_ context.Context, r *check.Result) string {
 	}
 	for _, p := range periods(r.Run) {
 		if len(connected(r.Run, p, true)) > 0 {
-			for _, a := range advances {
-				if a.mono > p.from && a.mono <= p.to {
-					r.Judged++
-				}
-			}
+			r.Judged += firstAfter(advances, p.to) - firstAfter(advances, p.from)
 		}
+		long := slices.DeleteFunc(stalls(advances, p.from, p.to), func(stall interval) bool { return stall.to-stall.from <= limit })
 		connected := connected(r.Run, p, false)
-		if len(connected) == 0 {
+		if len(connected) == 0 || len(long) == 0 {
 			continue
 		}
 		attempts := writeAttempts(r.Run, connected)
-		for _, stall := range stalls(advances, p.from, p.to) {
+		for _, stall := range long {
 			for _, writing := range attempts {
 				from, to := max(stall.from, writing.from), min(stall.to, writing.to)
 				if to-from > limit {
@@ -63,7 +61,7 @@ type advance struct {
 func commitAdvances(r *check.Run) []advance {
 	var seen []advance
 	for _, node := range r.Nodes {
-		for _, e := range r.Events[node] {
+		for e := range r.EventsOf(node).All() {
 			if e.Event == observe.EventCommit || e.Event == observe.EventInstall {
 				seen = append(seen, advance{e.Mono, e.Last})
 			}
@@ -83,6 +81,11 @@ func commitAdvances(r *check.Run) []advance {
 	})
 }
 
+// firstAfter returns the position of the first advance after a moment.
+func firstAfter(advances []advance, mono int64) int {
+	return sort.Search(len(advances), func(i int) bool { return advances[i].mono > mono })
+}
+
 // interval is a span of time. In the result of [stalls], index is the commit index during the stall. Elsewhere it is 0.
 type interval struct {
 	from, to int64
@@ -92,16 +95,15 @@ type interval struct {
 // stalls returns the intervals between advances.
 func stalls(advances []advance, from, to int64) []interval {
 	current := interval{from: from}
+	first := firstAfter(advances, from)
+	if first > 0 {
+		current.index = advances[first-1].index
+	}
 	var all []interval
-	for _, a := range advances {
-		switch {
-		case a.mono <= from:
-			current.index = a.index
-		case a.mono < to:
-			current.to = a.mono
-			all = append(all, current)
-			current = interval{from: a.mono, index: a.index}
-		}
+	for _, a := range advances[first:firstAfter(advances, to-1)] {
+		current.to = a.mono
+		all = append(all, current)
+		current = interval{from: a.mono, index: a.index}
 	}
 	current.to = to
 	return append(all, current)

@@ -15,7 +15,7 @@ import (
 func commitRule(_ context.Context, r *check.Result) string {
 	needEvents(r)
 	for _, node := range r.Run.Nodes {
-		for _, e := range r.Run.Events[node] {
+		for e := range r.Run.EventsOf(node).All() {
 			if e.Event != observe.EventCommit || e.Role != observe.RoleLeader || len(e.Entries) == 0 {
 				continue
 			}

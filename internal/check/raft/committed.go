@@ -11,22 +11,25 @@ type position struct{ index, term uint64 }
 // commitReport is the first event that reported an entry as committed or applied.
 type commitReport struct {
 	entry observe.Entry
-	event *observe.Event // nil: no node reported the entry
+	event *origin // nil: no node reported the entry
 }
 
 // committedEntries returns the entries that some node reported as committed or applied, by index.
 func committedEntries(r *check.Run) map[uint64]commitReport {
 	first := map[uint64]commitReport{}
 	for _, node := range r.Nodes {
-		for i := range r.Events[node] {
-			e := &r.Events[node][i]
+		for e := range r.EventsOf(node).All() {
 			if e.Event != observe.EventCommit && e.Event != observe.EventApply {
 				continue
 			}
+			var from *origin
 			for i, entry := range e.Entries {
 				index := e.First + uint64(i)
-				if known, reported := first[index]; !reported || e.Mono < known.event.Mono {
-					first[index] = commitReport{entry, e}
+				if known, reported := first[index]; !reported || e.Mono < known.event.mono {
+					if from == nil {
+						from = originOf(&e)
+					}
+					first[index] = commitReport{entry, from}
 				}
 			}
 		}
@@ -42,7 +45,7 @@ func appliedIndexesOf(r *check.Run) appliedIndexes {
 	all := appliedIndexes{}
 	for _, node := range r.Nodes {
 		all[node] = map[uint64]int64{}
-		for _, e := range r.Events[node] {
+		for e := range r.EventsOf(node).All() {
 			switch e.Event {
 			case observe.EventApply, observe.EventSnapshot, observe.EventInstall:
 				if since, known := all[node][e.Last]; !known || e.Mono < since {
@@ -71,7 +74,7 @@ func reportedElsewhere(r *check.Run, node string, p position) bool {
 		if other == node {
 			continue
 		}
-		for _, e := range r.Events[other] {
+		for e := range r.EventsOf(other).All() {
 			switch e.Event {
 			case observe.EventAppend:
 				if e.First <= p.index && p.index <= e.Last && e.Entries[p.index-e.First].Term() == p.term {

@@ -33,7 +33,7 @@ func configurationOf(e observe.Event) configuration {
 func configurations(r *check.Run) []configurationReport {
 	var all []configurationReport
 	for _, node := range r.Nodes {
-		for _, e := range r.Events[node] {
+		for e := range r.EventsOf(node).Rare() {
 			if e.Event == observe.EventConfiguration && len(e.Members) > 0 {
 				all = append(all, configurationReport{configurationOf(e), e.Committed, node, e.Mono})
 			}

@@ -7,5 +7,6 @@
 //	processes.go      events and samples of each process of a node
 //	configuration.go  members and majorities
 //	connectivity.go   which nodes could reach each other, and when
+//	samples.go        what to keep of the samples of a long run
 //	result.go         events as evidence
 package raft

@@ -74,7 +74,7 @@ func collectFinalLogs(r *check.Result) map[string]*finalLog {
 			continue
 		}
 		l := &finalLog{final: final, explained: final.First <= 1}
-		for _, e := range r.Run.Events[node] {
+		for e := range r.Run.EventsOf(node).All() {
 			l.reported.apply(e)
 			l.explained = l.explained || l.reported.compacted+1 == final.First
 		}

@@ -23,7 +23,7 @@ func restarts(r *check.Result) {
 			if p.wiped {
 				n = recovery{Result: r, committed: committed, applied: applied}
 			}
-			for _, e := range p.events {
+			for e := range p.events() {
 				n.event(p, e)
 			}
 		}

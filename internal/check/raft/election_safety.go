@@ -1,8 +1,10 @@
 package raft
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/observe"
@@ -15,7 +17,12 @@ import (
 func electionSafety(_ context.Context, r *check.Result) string {
 	needEvents(r)
 	winners := map[uint64]winner{}
-	for _, e := range eventsByTime(r.Run) {
+	var events []observe.Event
+	for _, node := range r.Run.Nodes {
+		events = slices.AppendSeq(events, r.Run.EventsOf(node).Rare())
+	}
+	slices.SortStableFunc(events, func(a, b observe.Event) int { return cmp.Compare(a.Mono, b.Mono) })
+	for _, e := range events {
 		if e.Event == observe.EventRole && e.Role == observe.RoleLeader {
 			won(r, winners, e.Term, winner{node: e.Node, incarnation: e.Inc, mono: e.Mono, source: source(&e)})
 		}

@@ -134,7 +134,7 @@ const killTime = int64(time.Second)
 // processEnd returns the latest possible end of the process that was running at time "since". The result is the earliest of
 // three times: killTime after the next kill, the node's next start, and limit.
 func processEnd(r *check.Run, node string, since, limit int64) int64 {
-	for _, e := range r.Events[node] {
+	for e := range r.EventsOf(node).Rare() {
 		if e.Event == observe.EventStart && e.Mono > since {
 			limit = min(limit, e.Mono)
 		}
@@ -146,7 +146,7 @@ func processEnd(r *check.Run, node string, since, limit int64) int64 {
 func unscrapedProcesses(r *check.Run, node string) []int64 {
 	var lifetimes []int64
 	for _, p := range processes(r, node) {
-		from := p.events[0].Mono
+		from := p.first().Mono
 		to := processEnd(r, node, from, r.End)
 		scraped := slices.ContainsFunc(r.Samples[node], func(s observe.Sample) bool {
 			return s.Err == "" && s.End() >= from && s.Mono <= to

@@ -50,7 +50,7 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 // hasPeers reports whether a node had peers to send heartbeats to. A node that waits to be added reports no members.
 func hasPeers(r *check.Run, node string) bool {
 	reported := false
-	for _, e := range r.Events[node] {
+	for e := range r.EventsOf(node).Rare() {
 		if e.Event == observe.EventConfiguration {
 			reported = true
 			if slices.ContainsFunc(e.Members, func(m observe.Member) bool { return m.ID != node }) {

@@ -19,24 +19,26 @@ import (
 // skips entries that the leader's snapshot covers, because state-machine-safety judges snapshots.
 func leaderCompleteness(_ context.Context, r *check.Result) string {
 	needEvents(r)
-	committed, leaders := commitTerms(r.Run), leaderships(r.Run)
-	for _, l := range leaders {
-		r.Judged++
-		holdsCommitted(r, l, committed)
+	committed := commitTerms(r.Run)
+	for _, node := range r.Run.Nodes {
+		logsAtElections(r.Run.EventsOf(node), func(l leadership, log *nodeLog) {
+			r.Judged++
+			holdsCommitted(r, l, log, committed)
+		})
 	}
-	return fmt.Sprintf("%d leaders, each with all entries that were committed before its term", len(leaders))
+	return fmt.Sprintf("%d leaders, each with all entries that were committed before its term", r.Judged)
 }
 
-func holdsCommitted(r *check.Result, l leadership, committed []commitTerm) {
+func holdsCommitted(r *check.Result, l leadership, log *nodeLog, committed []commitTerm) {
 	for _, c := range committed {
 		if c.term >= l.term {
 			continue
 		}
-		held := l.log.at(c.index)
+		held := log.at(c.index)
 		switch {
-		case c.index > l.log.last():
+		case c.index > log.last():
 			r.Fail(l.mono, l.node, "%s was elected in term %d with a log that ends at entry %d, but entry %d had been committed in term %d or earlier, as %s reported",
-				l.node, l.term, l.log.last(), c.index, c.term, c.node)
+				l.node, l.term, log.last(), c.index, c.term, c.node)
 			return
 		case !held.matches(knownSlot(c.entry)):
 			r.Fail(l.mono, l.node, "%s was elected in term %d with a different entry %d than the one that had been committed in term %d or earlier: %v instead of %v, as %s reported",
@@ -62,7 +64,7 @@ func commitTerms(r *check.Run) []commitTerm {
 	}
 	earliest := map[key]commitTerm{}
 	for _, node := range r.Nodes {
-		for _, e := range r.Events[node] {
+		for e := range r.EventsOf(node).All() {
 			if e.Event != observe.EventCommit {
 				continue
 			}
@@ -82,38 +84,69 @@ func commitTerms(r *check.Run) []commitTerm {
 	return all
 }
 
-// leadership is the time in which a node was leader, with its log at the election.
+// leadership is the time in which a node was leader.
 type leadership struct {
 	node        string
 	incarnation string
 	term        uint64
 	mono        int64 // time of the election
 	until       int64 // time of the next role or stop event; 0: none was reported
-	log         nodeLog
+}
+
+func leadershipOf(e observe.Event) leadership {
+	return leadership{node: e.Node, incarnation: e.Inc, term: e.Term, mono: e.Mono}
+}
+
+// changesRole reports whether an event ends the role that the node had, and whether the node is leader after it.
+func changesRole(e observe.Event) (changes, leads bool) {
+	changes = e.Event == observe.EventRole || e.Event == observe.EventStart || e.Event == observe.EventStop
+	return changes, e.Event == observe.EventRole && e.Role == observe.RoleLeader
 }
 
 // leaderships returns the leaderships of all nodes.
 func leaderships(r *check.Run) []leadership {
 	var all []leadership
 	for _, node := range r.Nodes {
-		var log nodeLog
-		leads := false
-		for _, e := range r.Events[node] {
-			log.apply(e)
-			if leads && e.Event == observe.EventAppend && e.Durable {
-				all[len(all)-1].log.apply(e)
-			}
-			if e.Event != observe.EventRole && e.Event != observe.EventStart && e.Event != observe.EventStop {
+		led := false
+		for e := range r.EventsOf(node).Rare() {
+			changes, leads := changesRole(e)
+			if !changes {
 				continue
 			}
-			if leads && e.Event != observe.EventStart {
+			if led && e.Event != observe.EventStart {
 				all[len(all)-1].until = e.Mono
 			}
-			leads = e.Event == observe.EventRole && e.Role == observe.RoleLeader
-			if leads {
-				all = append(all, leadership{node: e.Node, incarnation: e.Inc, term: e.Term, mono: e.Mono, log: log.clone()})
+			if led = leads; leads {
+				all = append(all, leadershipOf(e))
 			}
 		}
 	}
 	return all
+}
+
+// logsAtElections calls visit with each leadership of a node and its log at the election. The log is valid only during the call.
+func logsAtElections(events *check.Events, visit func(leadership, *nodeLog)) {
+	var log, atElection nodeLog
+	var current leadership
+	led := false
+	for e := range events.All() {
+		log.apply(e)
+		if led && e.Event == observe.EventAppend && e.Durable {
+			atElection.apply(e)
+		}
+		changes, leads := changesRole(e)
+		if !changes {
+			continue
+		}
+		if led {
+			visit(current, &atElection)
+		}
+		if led = leads; leads {
+			current = leadershipOf(e)
+			atElection.copyFrom(&log)
+		}
+	}
+	if led {
+		visit(current, &atElection)
+	}
 }

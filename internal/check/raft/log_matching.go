@@ -31,17 +31,16 @@ type logMatcher struct {
 
 // appended is an entry in a node's log.
 type appended struct {
-	node, source string
-	mono         int64
-	entry        observe.Entry
-	before       slot
+	*origin
+	entry  observe.Entry
+	before slot
 }
 
 // node follows the log of one node through its events.
 func (m *logMatcher) node(node string) {
 	var log nodeLog
 	role, incarnation := "", "" // incarnation is from the latest start event; without one, the end of the log is not known
-	for _, e := range m.Run.Events[node] {
+	for e := range m.Run.EventsOf(node).All() {
 		switch e.Event {
 		case observe.EventStart:
 			role, incarnation = "", e.Inc
@@ -58,8 +57,9 @@ func (m *logMatcher) node(node string) {
 		}
 		log.apply(e)
 		if e.Event == observe.EventAppend {
+			from := originOf(&e)
 			for index := e.First; index <= e.Last; index++ {
-				m.compare(&log, index, appended{node: node, mono: e.Mono, source: source(&e)})
+				m.compare(&log, index, appended{origin: from})
 			}
 		}
 	}
@@ -76,7 +76,7 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 	m.Judged++
 	if a.before.known && a.before.entry.Term() > a.entry.Term() {
 		m.Fail(a.mono, a.node, "the log of %s has term %d at entry %d and the lower term %d after it (%s)",
-			a.node, a.before.entry.Term(), index-1, a.entry.Term(), a.source)
+			a.node, a.before.entry.Term(), index-1, a.entry.Term(), a.origin)
 	}
 	p := position{index: index, term: a.entry.Term()}
 	first, seen := m.first[p]
@@ -85,10 +85,10 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 		m.first[p] = a
 	case first.entry != a.entry:
 		m.Fail(a.mono, a.node, "entry %d of term %d has checksum %08x on %s (%s), but %08x on %s (%s)",
-			index, p.term, a.entry.Checksum(), a.node, a.source, first.entry.Checksum(), first.node, first.source)
+			index, p.term, a.entry.Checksum(), a.node, a.origin, first.entry.Checksum(), first.node, first.origin)
 	case !first.before.matches(a.before):
 		m.Fail(a.mono, a.node, "the entry before entry %d of term %d has %v on %s (%s), but %v on %s (%s)",
-			index, p.term, a.before, a.node, a.source, first.before, first.node, first.source)
+			index, p.term, a.before, a.node, a.origin, first.before, first.node, first.origin)
 	case a.before.moreSpecific(first.before):
 		m.first[p] = a
 	}
@@ -97,6 +97,7 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 // finalLog calls compare for each entry of a node's final log. "reported" is the same log, rebuilt from the node's events.
 func (m *logMatcher) finalLog(node string, reported *nodeLog) {
 	final := m.Run.Logs[node]
+	from := &origin{node: node, event: "final log", mono: m.Run.End}
 	var log nodeLog
 	if final.First > 1 {
 		log.resize(final.First - 1)
@@ -108,6 +109,6 @@ func (m *logMatcher) finalLog(node string, reported *nodeLog) {
 			return
 		}
 		log.slots = append(log.slots, knownSlot(observe.Entry{e.Term, uint64(e.Checksum)}))
-		m.compare(&log, e.Index, appended{node: node, mono: m.Run.End, source: "final log"})
+		m.compare(&log, e.Index, appended{origin: from})
 	}
 }

@@ -30,7 +30,7 @@ func membership(_ context.Context, r *check.Result) string {
 		}
 	}
 	for _, node := range r.Run.Nodes {
-		oneChangeAtATime(r, r.Run.Events[node])
+		oneChangeAtATime(r, r.Run.EventsOf(node))
 	}
 	elections, commits := judgeMajorities(r, committed)
 	return fmt.Sprintf("%d configurations committed in valid steps; %d elections and %d commits by their majorities", len(committed), elections, commits)
@@ -69,7 +69,7 @@ func configurationsOfCommittedEntries(r *check.Run) []configurationReport {
 	for _, node := range r.Nodes {
 		var log nodeLog
 		leads := false
-		for _, e := range r.Events[node] {
+		for e := range r.EventsOf(node).All() {
 			switch e.Event {
 			case observe.EventStart:
 				leads = false
@@ -99,10 +99,10 @@ type change struct {
 //
 // A follower that receives several configurations at once reports only the last one. Its events do not show where the change began,
 // so the check assumes the earliest possible index.
-func oneChangeAtATime(r *check.Result, events []observe.Event) {
+func oneChangeAtATime(r *check.Result, events *check.Events) {
 	var changes []change
 	committed, leads := uint64(0), false
-	for _, e := range events {
+	for e := range events.All() {
 		switch e.Event {
 		case observe.EventStart:
 			changes, committed, leads = nil, 0, false

@@ -39,7 +39,7 @@ type candidacy struct {
 
 func judgeMajorities(r *check.Result, committed []configurationReport) (elections, commits int) {
 	m := majorities{Result: r, committed: committed, nodes: map[string]*member{}, votes: map[candidacy][]string{}}
-	for _, e := range eventsByTime(r.Run) {
+	for e := range eventsByTime(r.Run) {
 		m.event(e)
 	}
 	return m.elections, m.commits

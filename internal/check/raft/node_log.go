@@ -2,7 +2,6 @@ package raft
 
 import (
 	"fmt"
-	"slices"
 
 	"whitewater/pkg/harness/observe"
 )
@@ -57,10 +56,11 @@ func (l *nodeLog) at(index uint64) slot {
 	return l.slots[index-1]
 }
 
-func (l *nodeLog) clone() nodeLog {
-	c := *l
-	c.slots = slices.Clone(l.slots)
-	return c
+// copyFrom makes l a copy of other, in the memory that l has.
+func (l *nodeLog) copyFrom(other *nodeLog) {
+	slots := append(l.slots[:0], other.slots...)
+	*l = *other
+	l.slots = slots
 }
 
 // maxIndex is the highest index that apply accepts. A damaged event with a huge index would otherwise allocate too much memory.

@@ -2,6 +2,7 @@ package raft
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"whitewater/internal/check"
@@ -10,7 +11,8 @@ import (
 
 // process is the events of one process of a node.
 type process struct {
-	events    []observe.Event
+	log       *check.Events
+	from, to  int  // positions in log; to is the one after the last event
 	wiped     bool // the node's disk was wiped before this process started
 	restarted bool // an earlier process used the same disk
 	complete  bool // for a restarted process: no kill lost events of the earlier ones
@@ -19,20 +21,22 @@ type process struct {
 // processes splits a node's events wherever a process started or the disk was wiped.
 func processes(r *check.Run, node string) []process {
 	var all []process
-	events, begin, wiped := r.Events[node], 0, false
-	for i, e := range events {
-		last := i+1 == len(events) || events[i+1].Inc != e.Inc
+	log, begin, wiped := r.EventsOf(node), 0, false
+	for i := range log.Len() {
+		e := log.At(i)
 		if e.Event == observe.EventWipe {
 			begin, wiped = i+1, true
 			continue
 		}
-		if !last && events[i+1].Event != observe.EventWipe {
-			continue
+		if i+1 < log.Len() {
+			if next := log.At(i + 1); next.Inc == e.Inc && next.Event != observe.EventWipe {
+				continue
+			}
 		}
-		p := process{events: events[begin : i+1], wiped: wiped}
+		p := process{log: log, from: begin, to: i + 1, wiped: wiped}
 		if len(all) > 0 && !wiped {
 			before := all[len(all)-1]
-			stopped := before.events[len(before.events)-1].Event == observe.EventStop
+			stopped := before.last().Event == observe.EventStop
 			// A kill can lose events. The state on disk is then unknown until a later process commits: its first commit shows what it
 			// recovered. So a clean stop of the previous process is not always enough.
 			p.restarted, p.complete = true, stopped && (before.complete || !before.restarted || before.committed())
@@ -43,8 +47,17 @@ func processes(r *check.Run, node string) []process {
 	return all
 }
 
+func (p process) events() iter.Seq[observe.Event] { return p.log.Between(p.from, p.to) }
+func (p process) first() observe.Event            { return p.log.At(p.from) }
+func (p process) last() observe.Event             { return p.log.At(p.to - 1) }
+
 func (p process) committed() bool {
-	return slices.ContainsFunc(p.events, func(e observe.Event) bool { return e.Event == observe.EventCommit })
+	for e := range p.events() {
+		if e.Event == observe.EventCommit {
+			return true
+		}
+	}
+	return false
 }
 
 // monotonicSeconds is the metric with the time since the process started, by its own clock.
@@ -76,13 +89,33 @@ func samplesByProcess(samples []observe.Sample) [][]observe.Sample {
 }
 
 // eventsByTime merges the events of all nodes.
-func eventsByTime(r *check.Run) []observe.Event {
-	var all []observe.Event
-	for _, node := range r.Nodes {
-		all = append(all, r.Events[node]...)
+func eventsByTime(r *check.Run) iter.Seq[observe.Event] {
+	type place struct {
+		mono           int64
+		node, position int32
 	}
-	slices.SortStableFunc(all, func(a, b observe.Event) int { return cmp.Compare(a.Mono, b.Mono) })
-	return all
+	var logs []*check.Events
+	total := 0
+	for i, node := range r.Nodes {
+		logs = append(logs, r.EventsOf(node))
+		total += logs[i].Len()
+	}
+	places := make([]place, 0, total)
+	for node, log := range logs {
+		for i := range log.Len() {
+			places = append(places, place{log.Mono(i), int32(node), int32(i)})
+		}
+	}
+	slices.SortFunc(places, func(a, b place) int {
+		return cmp.Or(cmp.Compare(a.mono, b.mono), cmp.Compare(a.node, b.node), cmp.Compare(a.position, b.position))
+	})
+	return func(yield func(observe.Event) bool) {
+		for _, p := range places {
+			if !yield(logs[p.node].At(int(p.position))) {
+				return
+			}
+		}
+	}
 }
 
 func sortedKeys[V any](m map[string]V) []string {

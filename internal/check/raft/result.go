@@ -13,16 +13,29 @@ func failEvent(r *check.Result, e observe.Event, format string, args ...any) {
 	r.FailWith(e.Mono, e.Node, fmt.Sprintf("%s %s (%s; %s)", r.Run.Offset(e.Mono), text, source(&e), r.Run.ActiveFaults(e.Mono)))
 }
 
-// source names an event, so that a reader finds it in the node's event log.
-func source(e *observe.Event) string {
-	return fmt.Sprintf("%s event %d of incarnation %s", e.Event, e.Seq, e.Inc)
+// origin names an event, so that a reader finds it in the node's event log.
+type origin struct {
+	node, event, incarnation string
+	seq                      uint64 // 0: it is no event, and the field event says what it is
+	mono                     int64
 }
+
+func originOf(e *observe.Event) *origin { return &origin{e.Node, e.Event, e.Inc, e.Seq, e.Mono} }
+
+func (o *origin) String() string {
+	if o.seq == 0 {
+		return o.event
+	}
+	return fmt.Sprintf("%s event %d of incarnation %s", o.event, o.seq, o.incarnation)
+}
+
+func source(e *observe.Event) string { return originOf(e).String() }
 
 // needEvents reports nodes without events as not observed, and returns whether there are none.
 func needEvents(r *check.Result) (all bool) {
 	all = true
 	for _, node := range r.Run.Nodes {
-		if len(r.Run.Events[node]) == 0 {
+		if r.Run.EventsOf(node).Len() == 0 {
 			r.NotObserved("events of %s", node)
 			all = false
 		}

@@ -44,7 +44,7 @@ func lastSeenLeading(r *check.Run, l leadership) int64 {
 		return l.until
 	}
 	last, next := l.mono, r.End // next: when the node's next process started
-	for _, e := range r.Events[l.node] {
+	for e := range r.EventsOf(l.node).All() {
 		if e.Inc == l.incarnation {
 			last = max(last, e.Mono)
 		} else if e.Mono > l.mono {

@@ -47,7 +47,7 @@ type progress struct {
 
 func (s *safety) process(p process) {
 	committed, applied := progress{verb: "committed"}, progress{verb: "applied"}
-	for _, e := range p.events {
+	for e := range p.events() {
 		switch e.Event {
 		case observe.EventCommit:
 			s.advance(&committed, p, e)
@@ -86,7 +86,7 @@ func (s *safety) advance(to *progress, p process, e observe.Event) {
 		index := e.First + uint64(i)
 		if first := s.committed[index]; first.entry != entry {
 			failEvent(s.Result, e, "%s %s a different entry %d than %s: %v on %s, but %v on %s (%s)",
-				e.Node, to.verb, index, first.event.Node, entry, e.Node, first.entry, first.event.Node, source(first.event))
+				e.Node, to.verb, index, first.event.node, entry, e.Node, first.entry, first.event.node, first.event)
 		}
 	}
 }
@@ -94,7 +94,7 @@ func (s *safety) advance(to *progress, p process, e observe.Event) {
 // unreportedSnapshot reports whether a process can have started from a snapshot that ends at index, although no event reported that
 // snapshot. This happens if the previous process stored or installed the snapshot and was killed before it wrote the event.
 func (s *safety) unreportedSnapshot(p process, index uint64) bool {
-	start := p.events[0]
+	start := p.first()
 	if !p.restarted || start.Event != observe.EventStart || index < s.snapshot || index+1 < start.First || index > start.Last {
 		return false
 	}
@@ -108,8 +108,8 @@ func (s *safety) unreportedSnapshot(p process, index uint64) bool {
 // metricsShowSnapshot reports whether the first sample of a process shows a snapshot that reaches index. Without a sample it
 // returns true.
 func (s *safety) metricsShowSnapshot(p process, index uint64) bool {
-	from, to := p.events[0].Mono, p.events[len(p.events)-1].Mono
-	for _, sample := range s.Run.Samples[p.events[0].Node] {
+	from, to := p.first().Mono, p.last().Mono
+	for _, sample := range s.Run.Samples[p.first().Node] {
 		value, has := sample.Series["raft_snapshot_index"]
 		if has && sample.Mono > from && sample.Mono < to {
 			return uint64(value) >= index
@@ -124,8 +124,8 @@ func (s *safety) snapshotEnd(e observe.Event) {
 	switch {
 	case first.event != nil && first.entry.Term() != e.LastTerm:
 		failEvent(s.Result, e, "%s has a snapshot that ends at entry %d of term %d, but on %s that entry has term %d (%s)",
-			e.Node, e.Last, e.LastTerm, first.event.Node, first.entry.Term(), source(first.event))
-	case s.allEvents && (first.event == nil || first.event.Mono > e.Mono):
+			e.Node, e.Last, e.LastTerm, first.event.node, first.entry.Term(), first.event)
+	case s.allEvents && (first.event == nil || first.event.mono > e.Mono):
 		failEvent(s.Result, e, "%s has a snapshot that ends at entry %d of term %d, which no node had committed", e.Node, e.Last, e.LastTerm)
 	}
 }

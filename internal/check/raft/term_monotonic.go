@@ -33,7 +33,7 @@ func termMonotonic(_ context.Context, r *check.Result) string {
 // disk when it ended.
 func termsIncrease(r *check.Result, p process, durable uint64) uint64 {
 	before := uint64(0)
-	for _, e := range p.events {
+	for e := range p.events() {
 		r.Judged++
 		if e.Event == observe.EventStart && e.Term < durable {
 			failEvent(r, e, "%s restarted in term %d, but term %d had been on its disk", e.Node, e.Term, durable)

@@ -17,7 +17,7 @@ func voteOnce(_ context.Context, r *check.Result) string {
 	needEvents(r)
 	for _, node := range r.Run.Nodes {
 		votes := map[uint64]observe.Event{} // the node's first vote in each term
-		for _, e := range r.Run.Events[node] {
+		for e := range r.Run.EventsOf(node).Rare() {
 			first, voted := votes[e.Term]
 			switch {
 			case e.Event == observe.EventWipe:

@@ -23,7 +23,7 @@ func witnessAgreement(_ context.Context, r *check.Result) string {
 	}
 	votes, leaders := map[vote]bool{}, map[candidacy]bool{}
 	for _, node := range r.Run.Nodes {
-		for _, e := range r.Run.Events[node] {
+		for e := range r.Run.EventsOf(node).Rare() {
 			switch {
 			case e.Event == observe.EventVote && e.Granted:
 				votes[vote{node, candidacy{e.Term, e.Candidate}}] = true

@@ -1,14 +1,14 @@
 package judge
 
 import (
-	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"sync"
 	"time"
 )
 
 // heapGoal is the size of the heap above which the judge collects garbage early.
-const heapGoal = 750 << 20
+const heapGoal = 760 << 20
 
 // limitGarbage collects garbage early until stop is called. By itself the runtime lets the heap grow to twice what is in use, and nearly
 // all evidence stays in use. The runtime's own limit is not set, because it belongs to the program that calls the judge.
@@ -27,7 +27,7 @@ func limitGarbage() (stop func()) {
 			}
 			metrics.Read(heap)
 			if size, live := heap[0].Value.Uint64(), heap[1].Value.Uint64(); size > max(heapGoal, live+live/8) {
-				runtime.GC()
+				debug.FreeOSMemory()
 			}
 		}
 	})

@@ -58,30 +58,32 @@ type commitTerm struct {
 
 // commitTerms returns the committed entries, ordered by index.
 func commitTerms(r *check.Run) []commitTerm {
-	type key struct {
-		index uint64
-		entry observe.Entry
-	}
-	earliest := map[key]commitTerm{}
+	var all []commitTerm
 	for _, node := range r.Nodes {
+		known := all // from the nodes before this one, ordered by index
 		for e := range r.EventsOf(node).All() {
 			if e.Event != observe.EventCommit {
 				continue
 			}
 			for i, entry := range e.Entries {
-				k := key{e.First + uint64(i), entry}
-				if c, seen := earliest[k]; !seen || e.Term < c.term {
-					earliest[k] = commitTerm{index: k.index, entry: entry, term: e.Term, node: node}
+				c := commitTerm{index: e.First + uint64(i), entry: entry, term: e.Term, node: node}
+				at, found := slices.BinarySearchFunc(known, c, compareCommitted)
+				if !found || c.term < known[at].term {
+					all = append(all, c)
 				}
 			}
 		}
+		slices.SortStableFunc(all, func(a, b commitTerm) int { return cmp.Or(compareCommitted(a, b), cmp.Compare(a.term, b.term)) })
+		all = slices.CompactFunc(all, func(a, b commitTerm) bool { return compareCommitted(a, b) == 0 })
 	}
-	all := make([]commitTerm, 0, len(earliest))
-	for _, c := range earliest {
-		all = append(all, c)
-	}
-	slices.SortFunc(all, func(a, b commitTerm) int { return cmp.Compare(a.index, b.index) })
 	return all
+}
+
+func compareCommitted(a, b commitTerm) int {
+	if a.index != b.index {
+		return cmp.Compare(a.index, b.index)
+	}
+	return slices.Compare(a.entry[:], b.entry[:])
 }
 
 // leadership is the time in which a node was leader.

@@ -98,17 +98,14 @@ func (m *logMatcher) compare(log *nodeLog, index uint64, a appended) {
 func (m *logMatcher) finalLog(node string, reported *nodeLog) {
 	final := m.Run.Logs[node]
 	from := &origin{node: node, event: "final log", mono: m.Run.End}
-	var log nodeLog
-	if final.First > 1 {
-		log.resize(final.First - 1)
-		log.slots[log.last()-1] = reported.at(log.last())
-	}
+	log := reported // its memory is used again; compare reads only the final entries and the one before them
+	log.resize(max(final.First, 1) - 1)
 	for i, e := range final.Entries {
 		if want := final.First + uint64(i); e.Index != want {
 			m.Fail(0, node, "the final log of %s has entry %d where entry %d belongs", node, e.Index, want)
 			return
 		}
 		log.slots = append(log.slots, knownSlot(observe.Entry{e.Term, uint64(e.Checksum)}))
-		m.compare(&log, e.Index, appended{origin: from})
+		m.compare(log, e.Index, appended{origin: from})
 	}
 }

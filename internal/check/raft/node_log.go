@@ -138,8 +138,10 @@ func (l *nodeLog) endWith(last, term uint64) {
 }
 
 func (l *nodeLog) resize(last uint64) {
-	for l.last() < last {
-		l.slots = append(l.slots, slot{})
+	before := l.last()
+	if last > uint64(cap(l.slots)) { // doubling leaves less garbage than append does for long slices
+		l.slots = append(make([]slot, 0, max(last, 2*before)), l.slots...)
 	}
 	l.slots = l.slots[:last]
+	clear(l.slots[min(before, last):])
 }

@@ -1,4 +1,4 @@
-package check
+package check_test
 
 import (
 	"reflect"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"whitewater/internal/check/checktest"
+	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -14,12 +15,12 @@ import (
 // A check that the system makes impossible names a key that system files have.
 func TestNotObserved_NamesTheMissingKey(t *testing.T) {
 	keys := yamlfile.Keys(reflect.TypeFor[system.System]())
-	for _, c := range All() {
-		if c.From == Clients || c.From == 0 {
+	for _, c := range check.All() {
+		if c.From == check.Clients || c.From == 0 {
 			continue // every system has clients
 		}
-		f := c.Judge(t.Context(), &Run{Missing: c.From})
-		if f.Verdict != NotObserved || !slices.Contains(keys, f.Lacks) || !strings.HasSuffix(f.Summary, "the system file has no key "+f.Lacks) {
+		f := c.Judge(t.Context(), &check.Run{Missing: c.From})
+		if f.Verdict != check.NotObserved || !slices.Contains(keys, f.Lacks) || !strings.HasSuffix(f.Summary, "the system file has no key "+f.Lacks) {
 			t.Errorf("%s, lacks %q", checktest.Show(f), f.Lacks)
 		}
 	}

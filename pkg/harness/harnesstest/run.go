@@ -173,10 +173,9 @@ func again(test string, seed uint64) string {
 	return fmt.Sprintf("%s=%d go test -run %s", seedVariable, seed, shell.Quote(pattern))
 }
 
-// describe returns what the harness's commands print of a result.
+// describe returns what the harness's commands print of a result: the evidence, the report, and how to repeat the run.
 func describe(result scenario.Result) string {
 	var text strings.Builder
 	report.NewTerminal(&text, report.Style{}).Ended(result)
-	fmt.Fprintf(&text, "report: %s", cmp.Or(result.Report, result.Folder))
-	return text.String()
+	return strings.TrimSuffix(text.String(), "\n")
 }

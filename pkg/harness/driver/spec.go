@@ -30,7 +30,7 @@ const (
 	nameRaftNode = "raftnode"
 	nameEtcd     = "etcd"
 	nameExec     = "exec"
-	nameGo       = "go" // a Go test brings the driver
+	NameGo       = "go" // a Go test brings the driver
 	nameHTTP     = "http"
 	nameNATS     = "nats"
 	nameRedis    = "redis"
@@ -45,7 +45,7 @@ func urls() map[string]string {
 		nameRaftNode: "http://${listen.client}",
 		nameEtcd:     "http://${listen.client}",
 		nameExec:     "${listen.client}",
-		nameGo:       "http://${listen.client}",
+		NameGo:       "http://${listen.client}",
 		nameHTTP:     "http://${listen.client}",
 		nameNATS:     "nats://${listen.client}",
 		nameRedis:    "redis://${listen.client}",
@@ -118,8 +118,8 @@ func New(ctx context.Context, s Spec, logger *slog.Logger) (load.Driver, error) 
 	case nameExec:
 		d := Exec{Command: s.Command, Operations: s.Operations}
 		return d, d.check(ctx)
-	case nameGo:
-		return nil, fmt.Errorf("the driver %s comes from a Go test: set harnesstest.Options.Driver, or name another driver in the system file", nameGo)
+	case NameGo:
+		return nil, fmt.Errorf("the driver %s comes from a Go test: set harnesstest.Options.Driver, or name another driver in the system file", NameGo)
 	case nameHTTP:
 		return newHTTP(s.Requests)
 	case nameNATS:

@@ -42,7 +42,8 @@ func (c *client) Do(ctx context.Context, node load.Node, op *load.Operation) loa
 func Example() {
 	_ = func(t *testing.T) { // func TestPowerLoss(t *testing.T)
 		harnesstest.Run(t, harnesstest.Options{
-			System: "testdata/store.yaml", Scenario: "power-loss", Driver: client{}, Bin: harnesstest.Build(t, "./testdata/store"),
+			System: "testdata/store.yaml", Workload: "kv", Scenario: "power-loss",
+			Driver: client{}, Bin: harnesstest.Build(t, "./testdata/store"),
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package harnesstest
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
@@ -8,6 +9,8 @@ import (
 
 	"whitewater/examples"
 	"whitewater/internal/plan"
+	"whitewater/internal/workload"
+	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
 	"whitewater/scenarios"
@@ -48,9 +51,20 @@ func (o Options) scenario(sys *system.System) (*scenario.Scenario, bool, error) 
 	if err != nil {
 		return nil, false, err
 	}
+	name, kinds := cmp.Or(o.Workload, s.Load.Workload), sys.Client.Kinds()
+	if o.Driver != nil {
+		kinds = o.Driver.Kinds()
+	} else if sys.Client.Driver == driver.NameGo {
+		return nil, false, fmt.Errorf("the system file of %s says driver: %s, so Options.Driver must be set", sys.Name, driver.NameGo)
+	}
+	if _, err := workload.Choose(name, kinds); err != nil {
+		return nil, false, err
+	}
+	s.Load.Workload = "" // Missing would check it against the system file's driver
 	if missing := s.Missing(sys); len(missing) > 0 {
 		return nil, false, fmt.Errorf("%s cannot run, because %s does not have %s: add that to the system file, or choose another scenario",
 			s.Name, sys.Name, strings.Join(missing, "; "))
 	}
+	s.Load.Workload = name
 	return s, builtIn, nil
 }

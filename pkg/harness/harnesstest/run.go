@@ -37,6 +37,8 @@ type Options struct {
 	System string
 	// Scenario is a name from the catalogue, such as kill-restart, the path of a scenario file, or its text.
 	Scenario string
+	// Workload is what the clients do, such as kv or set. Default: that of the scenario, or else the first that the driver supports.
+	Workload string
 
 	Driver load.Driver // replaces the driver that the system file names
 	Bin    string      // the nodes' program is looked up in this folder before PATH; see [Build]

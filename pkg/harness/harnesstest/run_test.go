@@ -74,7 +74,7 @@ func TestRun(t *testing.T) {
 		t.Setenv("TMPDIR", temporary)
 		t.Setenv("HARNESSTEST_OUT", "")
 		t.Setenv("HARNESSTEST_SEED", "7")
-		result, failure := run(t, harnesstest.Options{System: c.system, Scenario: fmt.Sprintf(powerLoss, c.exits), Driver: client{}, Bin: bin})
+		result, failure := run(t, harnesstest.Options{System: c.system, Scenario: fmt.Sprintf(powerLoss, c.exits), Workload: "kv", Driver: client{}, Bin: bin})
 		if strings.Contains(failure, "seccomp") {
 			t.Skip(failure)
 		}
@@ -104,8 +104,11 @@ func TestRun_Mistakes(t *testing.T) {
 		`no scenario is called "calm"`: {System: store, Scenario: "calm"},
 		"gone.yaml: no such file":      {System: store, Scenario: "gone.yaml"},
 		"scenario.yaml:1":              {System: store, Scenario: "{nmae: x}"},
-		"isolate cannot run":           {System: store, Scenario: "isolate"},
-		"store is not installed":       {System: store, Scenario: "power-loss"},
+		"isolate cannot run":           {System: store, Scenario: "isolate", Driver: client{}},
+		"store is not installed":       {System: store, Scenario: "power-loss", Driver: client{}},
+		"Options.Driver must be set":   {System: store, Scenario: "power-loss"},
+		`unknown workload "bnak"`:      {System: store, Scenario: "power-loss", Driver: client{}, Workload: "bnak"},
+		"the client does not have":     {System: store, Scenario: "power-loss", Driver: client{}, Workload: "echo"},
 	} {
 		if _, failure := run(t, o); !strings.Contains(failure, want) {
 			t.Errorf("%+v failed with %q, want %q", o, failure, want)

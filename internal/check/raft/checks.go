@@ -103,5 +103,5 @@ func ofWire() []check.Check {
 
 // electionTimeout also reads the deprecated field T.
 func electionTimeout(r *check.Run) time.Duration {
-	return cmp.Or(r.ElectionTimeout, r.T) //lint:ignore SA1019 programs that were written for a release set it
+	return cmp.Or(r.ElectionTimeout, r.T)
 }

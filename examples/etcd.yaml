@@ -22,13 +22,13 @@ lists:
   members: {of: members, each: "${name}=http://${addr.peer}"}
 ready: {http: "http://${listen.client}/health"}
 client: {driver: etcd, url: "http://${listen.client}"}
-status:
-  - url: http://${listen.client}/metrics
-    leader: etcd_server_is_leader == 1
-    commit: etcd_server_proposals_committed_total
+status: # the term first, so that an old leader is never seen with the term of its successor
   - url: http://${listen.client}/v3/maintenance/status
     body: "{}"
     term: int(raftTerm)
+  - url: http://${listen.client}/metrics
+    leader: etcd_server_is_leader == 1
+    commit: etcd_server_proposals_committed_total
 actions:
   transfer:
     - {send: POST /v3/maintenance/status, body: "{}", save: {id: json.header.member_id}}

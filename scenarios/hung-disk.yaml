@@ -12,6 +12,6 @@ timeline:
     effect: {hits: 1}
   - await: {commits: 20, ops: 50}
   - heal: hangs
-  - await: {caught_up: L1, ops: 50}
+  - await: {caught_up: L1, ops: 150}
 expect:
   ok: {get: 50, put: 25, append: 15}

@@ -53,6 +53,11 @@ func (r *run) repeat(ctx context.Context, x *plan.Repeat, outer string) error {
 }
 
 func (r *run) step(ctx context.Context, st *plan.Step, round string) error {
+	if r.record.machine.state().DiskShort != "" { // nodes may refuse writes, and the few reads in between would count as progress
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, st.Within.Or(r.o.System.Patience()))
+		defer cancel()
+	}
 	nodes, err := st.Action.Do(ctx, &r.stage, stage.Step{
 		ID: st.Seed() + round, Name: st.Name, As: st.As, Within: st.Within.Or(r.o.System.Patience()), Effect: st.Effect,
 	})

@@ -6,7 +6,7 @@ import (
 	"whitewater/pkg/harness/observe"
 )
 
-// etcd shows the term of its last applied entry, so a new leader shows its role first.
+// Term and role can be on different pages, so a new leader may be seen with its old term first.
 func TestUpdate_TermAfterRole(t *testing.T) {
 	w := newWatcher([]string{"n1"}, nil)
 	defer w.close()

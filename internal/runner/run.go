@@ -43,7 +43,7 @@ func Run(parent context.Context, p *plan.Plan, o Options) (*runfolder.Folder, er
 		return nil, err
 	}
 	r.stage = stage.Stage{
-		System: o.System, Founders: r.plan.Cluster.Nodes, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal,
+		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal,
 	}
 	r.watch = newWatcher(o)
 	defer r.watch.stop()

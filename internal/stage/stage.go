@@ -17,18 +17,17 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// Stage is a running cluster. System, Cluster, Net, Founders and Log are required.
+// Stage is a running cluster. System, Cluster, Net and Log are required.
 type Stage struct {
-	System   *system.System
-	Cluster  *cluster.Cluster
-	Net      Network
-	Founders int               // number of first members
-	Flags    map[string]string // that the scenario gave the nodes
-	Load     *load.Load        // nil: there are no clients
-	Driver   load.Driver       // of the clients
-	Seed     uint64
-	Log      *slog.Logger
-	Journal  *runfolder.Journal // nil: nothing is recorded
+	System  *system.System
+	Cluster *cluster.Cluster
+	Net     Network
+	Flags   map[string]string // that the scenario gave the nodes
+	Load    *load.Load        // nil: there are no clients
+	Driver  load.Driver       // of the clients
+	Seed    uint64
+	Log     *slog.Logger
+	Journal *runfolder.Journal // nil: nothing is recorded
 
 	Ledger Ledger
 	Mark   Mark

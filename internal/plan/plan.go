@@ -45,7 +45,7 @@ func (s *Plan) Summary() string {
 type ClusterSpec struct {
 	Nodes  int               `yaml:"nodes"`  // the first members: n1, n2, …; 0: as many as the system file says
 	Spares int               `yaml:"spares"` // further nodes, which do not run until a `start` step
-	Flags  map[string]string `yaml:"flags"`  // flags of raftnode, without leading dashes
+	Flags  map[string]string `yaml:"flags"`  // flags of the nodes, without leading dashes
 	// Snapshots is the number of entries between two snapshots of a node; 0: its default.
 	Snapshots int    `yaml:"snapshots"`
 	Mutant    string `yaml:"mutant"` // the planted bug that the nodes run with

@@ -26,7 +26,7 @@ func (c Contradiction) ByEntry() bool {
 }
 
 // contradiction returns what the linearizability check has found; nil: nothing.
-func (r *reader) contradiction() *Contradiction {
+func (r *Run) contradiction() *Contradiction {
 	failed := r.failed("linearizability")
 	if failed == nil || len(failed.Operations) == 0 {
 		return nil
@@ -47,9 +47,9 @@ func (r *reader) contradiction() *Contradiction {
 }
 
 // sources returns the writes of the allowed values, except those that are already in c.Operations.
-func (r *reader) sources(c Contradiction) []Operation {
+func (r *Run) sources(c Contradiction) []Operation {
 	var writes []Operation
-	for _, op := range r.run.Operations {
+	for _, op := range r.Operations {
 		shown := slices.ContainsFunc(c.Operations, func(o Operation) bool { return o.ID == op.ID })
 		if !shown && len(c.Operations) > 0 && op.Key == c.Operations[0].Key && op.Kind.Write() && slices.Contains(c.Allowed, strconv.Quote(op.Input)) {
 			writes = append(writes, op)

@@ -14,6 +14,7 @@
 //	clock.go       converts the wall times in logs to times of the run
 //	nodes.go       roles, indexes and milestones of each node
 //	digest.go      the events that explain a loss
+//	lives.go       when processes ended, and what their logs held until then
 //	leading.go     which failure a reader should see first
 //	operations.go  what the clients did
 //	messages.go    messages between the nodes

@@ -8,27 +8,29 @@ import (
 	"whitewater/pkg/harness/check"
 )
 
+// faultWords describes the faults of a cluster.
+type faultWords struct {
+	nodes []string // all of the cluster, in order
+}
+
 // Happened describes the beginning and the end of a fault, as in "The power of n1 and n2 failed."
 func Happened(f check.Fault, nodes []string) (begin, end string) {
-	r := reader{}
-	for _, id := range nodes {
-		r.run.Nodes = append(r.run.Nodes, Node{ID: id})
-	}
+	w := faultWords{nodes}
 	seen := Fault{Name: f.Name, Kind: f.Kind, Target: f.Target, Nodes: f.Nodes, Links: f.Links}
-	return upperFirst(r.happened(&seen)) + ".", upperFirst(r.isOver(&seen)) + "."
+	return upperFirst(w.happened(&seen)) + ".", upperFirst(w.isOver(&seen)) + "."
 }
 
 // happened returns what a fault did, as in "the power of n1 and n2 failed".
-func (r *reader) happened(f *Fault) string { return r.phrase(f, 0) }
+func (w faultWords) happened(f *Fault) string { return w.phrase(f, 0) }
 
 // isHappening describes the state while a fault was active, as in "n1 was down".
-func (r *reader) isHappening(f Fault) string { return r.phrase(&f, 1) }
+func (w faultWords) isHappening(f Fault) string { return w.phrase(&f, 1) }
 
 // isOver describes the state after a fault, as in "n1 was up again".
-func (r *reader) isOver(f *Fault) string { return r.phrase(f, 2) }
+func (w faultWords) isOver(f *Fault) string { return w.phrase(f, 2) }
 
-func (r *reader) phrase(f *Fault, tense int) string {
-	if alone, others := r.cutOff(f); f.Kind == check.FaultPartition && len(alone) > 0 {
+func (w faultWords) phrase(f *Fault, tense int) string {
+	if alone, others := w.cutOff(f); f.Kind == check.FaultPartition && len(alone) > 0 {
 		text := " was cut off from "
 		if tense == 2 {
 			text = " was connected again with "
@@ -55,8 +57,8 @@ func plural(text string, nodes []string) string {
 }
 
 // touched returns the nodes that a fault affected. For a partition into two groups, it returns the smaller group.
-func (r *reader) touched(f *Fault) []string {
-	if alone, _ := r.cutOff(f); f.Kind == check.FaultPartition && len(alone) > 0 {
+func (w faultWords) touched(f *Fault) []string {
+	if alone, _ := w.cutOff(f); f.Kind == check.FaultPartition && len(alone) > 0 {
 		return alone
 	}
 	nodes := slices.Clone(f.Nodes)
@@ -69,20 +71,20 @@ func (r *reader) touched(f *Fault) []string {
 
 // cutOff returns the nodes on the smaller side of a partition into two groups, and those on the other side. It returns nothing for a
 // partition of another form.
-func (r *reader) cutOff(f *Fault) (alone, others []string) {
+func (w faultWords) cutOff(f *Fault) (alone, others []string) {
 	cut := map[[2]string]bool{}
 	for _, link := range f.Links {
 		cut[link] = true
 	}
-	if len(r.run.Nodes) == 0 {
+	if len(w.nodes) == 0 {
 		return nil, nil
 	}
-	first := r.run.Nodes[0].ID
-	for _, n := range r.run.Nodes {
-		if cut[[2]string{first, n.ID}] && cut[[2]string{n.ID, first}] {
-			others = append(others, n.ID)
+	first := w.nodes[0]
+	for _, n := range w.nodes {
+		if cut[[2]string{first, n}] && cut[[2]string{n, first}] {
+			others = append(others, n)
 		} else {
-			alone = append(alone, n.ID)
+			alone = append(alone, n)
 		}
 	}
 	if len(cut) != 2*len(alone)*len(others) || len(others) == 0 {

@@ -40,7 +40,7 @@ func Leading(findings []check.Finding) int {
 
 // telling returns the failed check that the story is about; nil: none failed. For a planted bug, this is the check that caught it.
 func (r *reader) telling() *Check {
-	if caught := r.failed(r.run.CaughtBy); caught != nil {
+	if caught := r.run.failed(r.run.CaughtBy); caught != nil {
 		return caught
 	}
 	if i := Leading(r.result.Findings); i >= 0 {
@@ -50,9 +50,9 @@ func (r *reader) telling() *Check {
 }
 
 // failed returns the check with a name if it has failed, or else nil.
-func (r *reader) failed(name string) *Check {
-	if i := slices.IndexFunc(r.run.Checks, func(c Check) bool { return c.Name == name && c.Verdict == check.Fail }); i >= 0 {
-		return &r.run.Checks[i]
+func (r *Run) failed(name string) *Check {
+	if i := slices.IndexFunc(r.Checks, func(c Check) bool { return c.Name == name && c.Verdict == check.Fail }); i >= 0 {
+		return &r.Checks[i]
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ func (r *reader) logs() {
 		files = append(files, [2]string{n.ID, filepath.Join(n.ID, "stdout.log")}, [2]string{n.ID, filepath.Join(n.ID, "stderr.log")})
 	}
 	if r.result.Clock == 0 {
-		r.missing("The logs cannot be placed on the timeline: an older version of the harness made this run.")
+		r.run.missing("The logs cannot be placed on the timeline: an older version of the harness made this run.")
 		return
 	}
 	for _, source := range files {
@@ -41,9 +41,9 @@ func (r *reader) logs() {
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // the process has never started
 		case err != nil:
-			r.missing("The log %s is incomplete: %v.", file, err)
+			r.run.missing("The log %s is incomplete: %v.", file, err)
 		case left > 0:
-			r.missing("%d lines of %s are left out.", left, file)
+			r.run.missing("%d lines of %s are left out.", left, file)
 		}
 		r.run.Logs = append(r.run.Logs, lines...)
 	}

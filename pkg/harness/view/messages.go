@@ -34,30 +34,30 @@ type Message struct {
 // messages reads what passed the proxy.
 func (r *reader) messages() {
 	r.run.Messages = []Message{}
-	w := window{reader: r, around: r.center(), delays: map[string]time.Duration{}}
+	w := window{reader: r, around: r.run.center(), delays: map[string]time.Duration{}}
 	if err := runfolder.Each(r.folder, runfolder.OlderMessagesFile, w.add); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		r.missing("The older messages between the nodes are missing: %v.", err)
+		r.run.missing("The older messages between the nodes are missing: %v.", err)
 	}
 	err := runfolder.Each(r.folder, runfolder.MessagesFile, w.add)
 	if errors.Is(err, fs.ErrNotExist) {
-		r.missing("The messages between the nodes were not recorded.")
+		r.run.missing("The messages between the nodes were not recorded.")
 	} else if err != nil {
-		r.missing("The messages between the nodes are incomplete: %v.", err)
+		r.run.missing("The messages between the nodes are incomplete: %v.", err)
 	}
 	if w.lost > 0 {
-		r.missing("%s between the nodes are missing, because the harness was too busy to record them.", count(w.lost, "message"))
+		r.run.missing("%s between the nodes are missing, because the harness was too busy to record them.", count(w.lost, "message"))
 	}
 	if len(w.kept) == 0 && err == nil {
-		r.missing("The proxy cannot read the messages of this system, so they are not shown.")
+		r.run.missing("The proxy cannot read the messages of this system, so they are not shown.")
 	}
 	w.trim()
 	r.run.Messages = append(r.run.Messages, w.kept...)
 }
 
 // center returns the time around which messages are most interesting: that of the failure, or of the first fault.
-func (r *reader) center() time.Duration {
+func (r *Run) center() time.Duration {
 	for _, kind := range []string{"failure", "exit", "fault"} {
-		for _, m := range r.run.Course {
+		for _, m := range r.Course {
 			if m.Kind == kind {
 				return m.At
 			}

@@ -21,54 +21,54 @@ type Moment struct {
 }
 
 // moments lists the main steps of the run: the start and end of the clients, faults, elections, unexpected exits, and the failed check.
-func (r *reader) moments(failed *Check) []Moment {
+func (t narrator) moments(failed *Check) []Moment {
 	var all []Moment
 	add := func(at time.Duration, kind, text string) { all = append(all, Moment{at, kind, upperFirst(text) + "."}) }
-	add(0, "clients", "clients began to read and write"+r.leaderAt(0))
-	add(r.run.End, "clients", "the clients ended")
-	for i := range r.run.Faults {
-		f := &r.run.Faults[i]
-		add(f.From, "fault", r.happened(f))
-		if f.To < r.run.End {
-			add(f.To, "healed", r.isOver(f)+r.shortLogs(f, failed))
+	add(0, "clients", "clients began to read and write"+t.run.leaderAt(0))
+	add(t.run.End, "clients", "the clients ended")
+	for i := range t.run.Faults {
+		f := &t.run.Faults[i]
+		add(f.From, "fault", t.words.happened(f))
+		if f.To < t.run.End {
+			add(f.To, "healed", t.words.isOver(f)+t.shortLogs(f, failed))
 		}
 	}
-	for _, e := range r.run.Elections {
-		if e.At > 0 && e.At <= r.run.End {
+	for _, e := range t.run.Elections {
+		if e.At > 0 && e.At <= t.run.End {
 			add(e.At, "election", fmt.Sprintf("%s was elected leader of term %d", e.Node, e.Term))
 		}
 	}
-	for _, c := range r.run.Checks {
+	for _, c := range t.run.Checks {
 		if c.Name == "node-exit" && c.At != nil {
 			add(*c.At, "exit", c.Summary)
-			for _, again := range r.exits(c.Node)[1:] {
-				add(r.since(again), "exit", c.Node+" exited by itself again")
+			for _, again := range t.lives.exits(c.Node)[1:] {
+				add(t.lives.since(again), "exit", c.Node+" exited by itself again")
 			}
 		}
 	}
-	for _, e := range r.course.Exits {
+	for _, e := range t.exits {
 		if e.DiskFailed {
-			add(r.since(e.Mono), "exit", e.Node+" exited after an error of its disk, which is allowed: "+e.How)
+			add(t.lives.since(e.Mono), "exit", e.Node+" exited after an error of its disk, which is allowed: "+e.How)
 		}
 	}
 	if failed != nil && failed.Seen != nil {
 		add(*failed.Seen, "failure", "the failure came to light")
 	}
 	if failed != nil && failed.At != nil && failed.Name != "node-exit" {
-		add(*failed.At, "failure", r.failure(*failed))
+		add(*failed.At, "failure", t.failure(*failed))
 	}
 	slices.SortStableFunc(all, func(a, b Moment) int { return cmp.Compare(a.At, b.At) })
-	return r.around(all, failed)
+	return t.around(all, failed)
 }
 
 // shortLogs describes nodes whose logs lacked acknowledged writes when they restarted after a fault:
 // ". Its log ended at entry 2, but writes up to entry 3 had been acknowledged".
-func (r *reader) shortLogs(f *Fault, failed *Check) string {
+func (t narrator) shortLogs(f *Fault, failed *Check) string {
 	if failed == nil || failed.Name != "durability" {
 		return ""
 	}
 	acknowledged := uint64(0)
-	for _, op := range r.operationsOf(*failed) {
+	for _, op := range t.run.operationsOf(*failed) {
 		if op.Return <= f.To {
 			acknowledged = max(acknowledged, op.Index)
 		}
@@ -76,8 +76,8 @@ func (r *reader) shortLogs(f *Fault, failed *Check) string {
 	var ends []string
 	last := uint64(0)
 	for _, node := range f.Nodes {
-		for _, e := range r.events[node] {
-			if at := r.since(e.Mono); e.Event == observe.EventStart && f.From <= at && at <= f.To && e.Last < acknowledged {
+		for _, e := range t.lives.events[node] {
+			if at := t.lives.since(e.Mono); e.Event == observe.EventStart && f.From <= at && at <= f.To && e.Last < acknowledged {
 				ends, last = append(ends, fmt.Sprintf("%d (%s)", e.Last, node)), e.Last
 				break
 			}
@@ -93,7 +93,7 @@ func (r *reader) shortLogs(f *Fault, failed *Check) string {
 }
 
 // around returns at most maxMoments moments: those around the failure, or the first ones if nothing failed at a known time.
-func (r *reader) around(all []Moment, failed *Check) []Moment {
+func (t narrator) around(all []Moment, failed *Check) []Moment {
 	if len(all) <= maxMoments {
 		return all
 	}
@@ -102,14 +102,14 @@ func (r *reader) around(all []Moment, failed *Check) []Moment {
 		center = slices.IndexFunc(all, func(m Moment) bool { return m.At >= *failed.At })
 	}
 	first := min(max(0, center-maxMoments*3/4), len(all)-maxMoments)
-	r.missing("The run has %d more steps, which are left out.", len(all)-maxMoments)
+	t.run.missing("The run has %d more steps, which are left out.", len(all)-maxMoments)
 	return all[first : first+maxMoments]
 }
 
 // leaderAt returns ", with n1 as the leader", or "" if no leader is known then.
-func (r *reader) leaderAt(at time.Duration) string {
+func (r *Run) leaderAt(at time.Duration) string {
 	leader := ""
-	for _, e := range r.run.Elections {
+	for _, e := range r.Elections {
 		if e.At <= at {
 			leader = ", with " + e.Node + " as the leader"
 		}
@@ -118,8 +118,8 @@ func (r *reader) leaderAt(at time.Duration) string {
 }
 
 // failure says what a check saw at the moment of its earliest failure.
-func (r *reader) failure(failed Check) string {
-	ops := r.operationsOf(failed)
+func (t narrator) failure(failed Check) string {
+	ops := t.run.operationsOf(failed)
 	switch {
 	case failed.Name == "durability" && len(ops) > 0:
 		return firstAcknowledged(ops).Node + " acknowledged the first write that was lost later"
@@ -127,7 +127,7 @@ func (r *reader) failure(failed Check) string {
 		return failed.Node + " came back without entries that had been on its disk"
 	case failed.Name == "linearizability" && len(ops) > 0:
 		op := unexplained(failed, ops)
-		if op.Kind == load.Get && r.newestBefore(op) != nil {
+		if op.Kind == load.Get && t.run.newestBefore(op) != nil {
 			return op.Node + " answered a read with an old value"
 		}
 		return op.Node + " gave an answer that contradicts earlier ones"
@@ -140,17 +140,17 @@ func (r *reader) failure(failed Check) string {
 }
 
 // focus returns the time around a failure. For lost writes, it goes from the first acknowledgement to the fault that explains the loss.
-func (r *reader) focus(failed *Check) *Range {
+func (t narrator) focus(failed *Check) *Range {
 	if failed == nil || failed.At == nil {
 		return nil
 	}
 	const margin = 100 * time.Millisecond
 	around := Range{From: *failed.At, To: *failed.At}
-	if ops := r.operationsOf(*failed); failed.Name == "durability" {
+	if ops := t.run.operationsOf(*failed); failed.Name == "durability" {
 		for _, op := range ops {
 			around = Range{From: min(around.From, op.Return), To: max(around.To, op.Return)}
 		}
-		if f := r.causeOfLoss(around.From, around.To); f != nil {
+		if f := t.run.causeOfLoss(around.From, around.To); f != nil {
 			around = Range{From: min(around.From, f.From), To: max(around.To, f.From)}
 		}
 	}

@@ -22,18 +22,26 @@ const (
 
 // nodes reads the event logs.
 func (r *reader) nodes() {
-	r.events = map[string][]observe.Event{}
+	r.lives = lives{result: r.result, took: r.run.Took, events: map[string][]observe.Event{}}
 	for _, l := range r.result.Leaders {
 		r.run.Elections = append(r.run.Elections, Election{At: r.since(l.Mono), Node: l.Node, Term: l.Term})
 	}
-	lost, written := r.lostIndexes(), false
+	lost, written := r.run.lostIndexes(), false
 	for _, n := range r.started() {
 		r.run.Nodes = append(r.run.Nodes, r.node(n, lost))
-		written = written || len(r.events[n.ID]) > 0
+		written = written || len(r.lives.events[n.ID]) > 0
 	}
 	if !written {
-		r.missing("The nodes write no events, so their votes, indexes and snapshots are not shown.")
+		r.run.missing("The nodes write no events, so their votes, indexes and snapshots are not shown.")
 	}
+}
+
+// nodeIDs returns the names of the nodes, in order.
+func (r *Run) nodeIDs() (ids []string) {
+	for _, n := range r.Nodes {
+		ids = append(ids, n.ID)
+	}
+	return ids
 }
 
 // started returns the nodes in order. Events is set only for a complete event log, not for a list of what a node applied.
@@ -41,7 +49,7 @@ func (r *reader) started() []runfolder.Node {
 	nodes := slices.Clone(r.course.Nodes)
 	s, err := r.folder.System()
 	if err != nil {
-		r.missing("The system file cannot be read: %v.", err)
+		r.run.missing("The system file cannot be read: %v.", err)
 	}
 	if err != nil || !s.Has(system.EventLog) {
 		for i := range nodes {
@@ -64,11 +72,11 @@ func (r *reader) node(n runfolder.Node, lost []uint64) Node {
 			d.add(e)
 		})
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			r.missing("The events of %s are incomplete: %v.", n.ID, err)
+			r.run.missing("The events of %s are incomplete: %v.", n.ID, err)
 		}
 	}
 	d.flush()
-	if r.events[n.ID] = d.kept; len(d.kept) > 0 {
+	if r.lives.events[n.ID] = d.kept; len(d.kept) > 0 {
 		b.down(d.last.Mono, 0)
 	} else {
 		b.node.Spans = r.spansWithoutEvents(n.ID)
@@ -128,7 +136,7 @@ func (b *laneBuilder) event(e observe.Event) {
 
 // down notes that the node has no process between its last event and the next start. "next" is 0 if the node never started again.
 func (b *laneBuilder) down(last, next int64) {
-	at := b.since(b.exit(b.node.ID, last, next))
+	at := b.since(b.lives.exit(b.node.ID, last, next))
 	term := uint64(0)
 	if n := len(b.node.Spans); n > 0 {
 		term = b.node.Spans[n-1].Term
@@ -139,36 +147,6 @@ func (b *laneBuilder) down(last, next int64) {
 	}
 	b.node.Commit = append(b.node.Commit, Point{at, -1})
 	b.node.Applied = append(b.node.Applied, Point{at, -1})
-}
-
-// exit returns the time at which a node's process ended. "last" is the time of its last event, and "next" is the time of the next start, or
-// 0. If no kill or exit was recorded, the result is the time of the last event, or the end of the run if the process was still running.
-func (r *reader) exit(node string, last, next int64) int64 {
-	ended := last
-	if events := r.events[node]; next == 0 && events[len(events)-1].Event != observe.EventStop {
-		ended = max(last, r.result.Clock+int64(r.run.Took)) // it ran until the harness ended it
-	}
-	for _, f := range r.result.Faults {
-		if kills(f) && slices.Contains(f.Nodes, node) && f.From > last && (next == 0 || f.From < next) {
-			return f.From
-		}
-	}
-	for _, exit := range r.exits(node) {
-		if exit > last && (next == 0 || exit < next) {
-			return exit
-		}
-	}
-	return ended
-}
-
-// exits returns the times at which a node exited by itself.
-func (r *reader) exits(node string) []int64 {
-	for _, f := range r.result.Findings {
-		if f.Check == "node-exit" && f.Node == node {
-			return append([]int64{f.When}, f.Later...)
-		}
-	}
-	return nil
 }
 
 // spansWithoutEvents returns what is known of a node that writes no events: when it was killed, and when it was elected.
@@ -193,7 +171,7 @@ func (r *reader) spansWithoutEvents(id string) []Span {
 			}
 		}
 	}
-	for _, exit := range r.exits(id) {
+	for _, exit := range r.lives.exits(id) {
 		changes = append(changes, Span{From: r.since(exit), Role: Down})
 	}
 	slices.SortStableFunc(changes, func(a, b Span) int { return cmp.Compare(a.From, b.From) })

@@ -73,10 +73,10 @@ func (r *reader) operations() {
 		}
 	})
 	if err != nil {
-		r.missing("The history of the clients is missing: %v.", err)
+		r.run.missing("The history of the clients is missing: %v.", err)
 	}
 	if others.every > 1 {
-		r.missing("The charts show only 1 in %d of the operations that were not acknowledged.", others.every)
+		r.run.missing("The charts show only 1 in %d of the operations that were not acknowledged.", others.every)
 	}
 	r.run.Sampled = answered.every
 	r.run.Operations = slices.Concat(r.run.Operations, answered.kept, others.kept)
@@ -89,11 +89,11 @@ func (r *reader) operations() {
 
 // addContext adds the writes that explain a contradiction, because a sample may lack them.
 func (r *reader) addContext() {
-	c := r.failed("linearizability")
-	if c == nil || len(r.operationsOf(*c)) == 0 {
+	c := r.run.failed("linearizability")
+	if c == nil || len(r.run.operationsOf(*c)) == 0 {
 		return
 	}
-	wrong := unexplained(*c, r.operationsOf(*c))
+	wrong := unexplained(*c, r.run.operationsOf(*c))
 	var newest *Operation
 	err := runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) {
 		if op.Key != wrong.Key || !op.Kind.Write() {

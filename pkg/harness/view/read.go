@@ -15,7 +15,6 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/observe"
 )
 
 // ErrNoRun is returned for a folder that is not the folder of a finished run.
@@ -30,21 +29,23 @@ func Read(dir string) (*Run, error) {
 	r := reader{folder: folder, result: result}
 	r.run = r.fromResult()
 	if r.course, err = folder.Course(); err != nil {
-		r.missing("The journal of the run is incomplete: %v.", err)
+		r.run.missing("The journal of the run is incomplete: %v.", err)
 	}
 	r.scenario()
 	r.operations()
-	r.dateLoss()
+	r.run.dateLoss()
 	r.nodes()
+	words := faultWords{r.run.nodeIDs()}
 	for i := range r.run.Faults {
 		f := &r.run.Faults[i]
-		f.Text, f.On = r.happened(f), r.touched(f)
+		f.Text, f.On = words.happened(f), words.touched(f)
 	}
 	r.logs()
 	failed := r.telling()
-	r.run.Story, r.run.Course = r.story(failed), r.moments(failed)
-	r.run.Focus = r.focus(failed)
-	r.run.Lost, r.run.Contradiction = r.lostWrites(), r.contradiction()
+	tell := narrator{run: &r.run, words: words, lives: &r.lives, exits: r.course.Exits}
+	r.run.Story, r.run.Course = tell.story(failed), tell.moments(failed)
+	r.run.Focus = tell.focus(failed)
+	r.run.Lost, r.run.Contradiction = r.lostWrites(), r.run.contradiction()
 	r.messages()
 	if failed != nil {
 		first := *failed
@@ -91,11 +92,11 @@ type reader struct {
 	result runfolder.Result
 	course runfolder.Course
 	run    Run
-	events map[string][]observe.Event // by node; only those that a digest keeps
+	lives  lives
 }
 
-func (r *reader) missing(format string, args ...any) {
-	r.run.Missing = append(r.run.Missing, fmt.Sprintf(format, args...))
+func (r *Run) missing(format string, args ...any) {
+	r.Missing = append(r.Missing, fmt.Sprintf(format, args...))
 }
 
 // since converts CLOCK_MONOTONIC to a time of the run.
@@ -148,7 +149,7 @@ func (r *reader) scenario() {
 	written, _ := os.ReadFile(r.folder.Path(runfolder.ScenarioFile)) // a plan that was built in code has no other text
 	ran, err := os.ReadFile(r.folder.PlanPath())
 	if err != nil {
-		r.missing("The scenario file is missing: %v.", err)
+		r.run.missing("The scenario file is missing: %v.", err)
 		return
 	}
 	r.run.Source = cmp.Or(string(written), string(ran))
@@ -157,7 +158,7 @@ func (r *reader) scenario() {
 	}
 	p, err := plan.Parse(filepath.Base(r.folder.PlanPath()), ran)
 	if err != nil {
-		r.missing("The scenario file is of another version of the harness: %v.", err)
+		r.run.missing("The scenario file is of another version of the harness: %v.", err)
 		return
 	}
 	r.run.Description, r.run.PlantedBug = p.Description, p.Cluster.Mutant

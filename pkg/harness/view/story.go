@@ -9,46 +9,54 @@ import (
 
 	"whitewater/internal/fault"
 	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
+// narrator puts a run that has been read into words.
+type narrator struct {
+	run   *Run
+	words faultWords
+	lives *lives
+	exits []cluster.Exit // of nodes that ended by themselves
+}
+
 // story describes the run in one sentence, for a reader who does not know the project. "failed" is the check to describe, or nil.
-func (r *reader) story(failed *Check) string {
+func (t narrator) story(failed *Check) string {
 	switch {
-	case failed == nil && r.run.Verdict == check.Pass:
-		return r.storyOfPass()
-	case failed == nil && r.run.PlantedBug != "" && r.run.Verdict == check.Fail:
-		return fmt.Sprintf("The nodes ran with the planted bug %s, and no check found it.", r.run.PlantedBug)
-	case failed == nil, r.run.Verdict == check.Unknown:
-		return "This run proves nothing: " + r.obstacle() + "."
+	case failed == nil && t.run.Verdict == check.Pass:
+		return t.run.storyOfPass()
+	case failed == nil && t.run.PlantedBug != "" && t.run.Verdict == check.Fail:
+		return fmt.Sprintf("The nodes ran with the planted bug %s, and no check found it.", t.run.PlantedBug)
+	case failed == nil, t.run.Verdict == check.Unknown:
+		return "This run proves nothing: " + t.run.obstacle() + "."
 	}
-	switch ops := r.operationsOf(*failed); {
+	switch ops := t.run.operationsOf(*failed); {
 	case failed.Name == "durability" && len(ops) > 0:
-		return r.storyOfLoss(ops, failed.Count)
-	case failed.Name == "durability" && failed.Node != "" && failed.At != nil && r.forgot(failed.Node, *failed.At) > 0:
-		return r.storyOfRestart(failed.Node, *failed.At)
+		return t.storyOfLoss(ops, failed.Count)
+	case failed.Name == "durability" && failed.Node != "" && failed.At != nil && t.lives.forgot(failed.Node, *failed.At) > 0:
+		return t.storyOfRestart(failed.Node, *failed.At)
 	case failed.Name == "linearizability" && len(ops) > 0:
-		return r.storyOfRead(unexplained(*failed, ops))
+		return t.storyOfRead(unexplained(*failed, ops))
 	case ownProperties[failed.Name] != "", failed.Name == "set":
 		return upperFirst(withoutTime(failed.Summary)) + "."
 	case failed.Name == "witness" && failed.Node != "":
 		_, what, _ := strings.Cut(withoutTime(failed.Summary), ": ")
-		return fmt.Sprintf("%s sent a message that breaks a rule of Raft%s: %s.", failed.Node, r.moment(failed.At), what)
+		return fmt.Sprintf("%s sent a message that breaks a rule of Raft%s: %s.", failed.Node, moment(failed.At), what)
 	}
 	where := "The cluster"
 	if failed.Node != "" {
 		where = failed.Node
 	}
-	return fmt.Sprintf("%s broke a rule%s: %s.", where, r.moment(failed.At), failed.Property)
+	return fmt.Sprintf("%s broke a rule%s: %s.", where, moment(failed.At), failed.Property)
 }
 
 // obstacle says why the verdict is unknown. Of several reasons, it returns the exit of a node, or else one about the course of the run,
 // because the checks then lack evidence as a consequence.
-func (r *reader) obstacle() string {
-	open := slices.DeleteFunc(slices.Clone(r.run.Checks), func(c Check) bool { return c.Verdict != check.Unknown })
-	if len(open) < 2 || !strings.HasPrefix(r.run.Summary, open[0].Name+": ") {
-		return r.run.Summary
+func (r *Run) obstacle() string {
+	open := slices.DeleteFunc(slices.Clone(r.Checks), func(c Check) bool { return c.Verdict != check.Unknown })
+	if len(open) < 2 || !strings.HasPrefix(r.Summary, open[0].Name+": ") {
+		return r.Summary
 	}
 	i := slices.IndexFunc(open, func(c Check) bool { return c.Name == "node-exit" })
 	if i < 0 {
@@ -57,27 +65,27 @@ func (r *reader) obstacle() string {
 	return open[i].Name + ": " + open[i].Summary
 }
 
-func (r *reader) storyOfPass() string {
+func (r *Run) storyOfPass() string {
 	ok := 0
-	for _, n := range r.result.Load {
+	for _, n := range r.Acknowledged {
 		ok += n
 	}
 	judged := 0
-	for _, c := range r.run.Checks {
+	for _, c := range r.Checks {
 		if c.Verdict == check.Pass {
 			judged++
 		}
 	}
 	during := "without any fault"
-	if n := len(r.run.Faults); n > 0 {
+	if n := len(r.Faults); n > 0 {
 		during = "through " + count(n, "fault")
 	}
-	return fmt.Sprintf("%s served %s %s, and %s found nothing wrong.", count(len(r.run.Nodes), "node"), count(ok, "operation"), during, count(judged, "check"))
+	return fmt.Sprintf("%s served %s %s, and %s found nothing wrong.", count(len(r.Nodes), "node"), count(ok, "operation"), during, count(judged, "check"))
 }
 
 // storyOfLoss describes lost writes: "n1 acknowledged 14 writes that were gone after the power of n1 and n2 failed at 3.2 s."
 // "total" counts them all, also those that are not listed; it is 0 in the folders of releases.
-func (r *reader) storyOfLoss(lost []Operation, total int) string {
+func (t narrator) storyOfLoss(lost []Operation, total int) string {
 	const mostListed = 1000
 	var by []string
 	first, last := firstAcknowledged(lost).Return, lost[0].Return
@@ -93,54 +101,38 @@ func (r *reader) storyOfLoss(lost []Operation, total int) string {
 		who = "The cluster"
 	}
 	text := fmt.Sprintf("%s acknowledged %s that %s gone", who, writes, map[bool]string{true: "was", false: "were"}[max(total, len(lost)) == 1])
-	f := r.causeOfLoss(first, last)
+	f := t.run.causeOfLoss(first, last)
 	switch {
 	case f == nil:
 		return text + " at the end."
 	case f.From <= first:
-		return fmt.Sprintf("%s at the end, the first at %s, while %s.", text, seconds(first), r.isHappening(*f))
+		return fmt.Sprintf("%s at the end, the first at %s, while %s.", text, seconds(first), t.words.isHappening(*f))
 	case last > f.To:
-		return fmt.Sprintf("%s at the end, the first at %s, before %s at %s.", text, seconds(first), r.happened(f), seconds(f.From))
+		return fmt.Sprintf("%s at the end, the first at %s, before %s at %s.", text, seconds(first), t.words.happened(f), seconds(f.From))
 	}
-	return fmt.Sprintf("%s after %s at %s.", text, r.happened(f), seconds(f.From))
+	return fmt.Sprintf("%s after %s at %s.", text, t.words.happened(f), seconds(f.From))
 }
 
 // storyOfRestart describes entries lost in a restart: "n1 came back at 2.3 s without 32 log entries that it had reported to be on its disk,
 // after the power of n1 failed at 2.1 s."
-func (r *reader) storyOfRestart(node string, at time.Duration) string {
-	text := fmt.Sprintf("%s came back at %s without %s that it had reported to be on its disk", node, seconds(at), count(r.forgot(node, at), "log entry"))
-	if f := r.causeOfLoss(at, at); f != nil && f.From < at {
-		return fmt.Sprintf("%s, after %s at %s.", text, r.happened(f), seconds(f.From))
+func (t narrator) storyOfRestart(node string, at time.Duration) string {
+	text := fmt.Sprintf("%s came back at %s without %s that it had reported to be on its disk", node, seconds(at), count(t.lives.forgot(node, at), "log entry"))
+	if f := t.run.causeOfLoss(at, at); f != nil && f.From < at {
+		return fmt.Sprintf("%s, after %s at %s.", text, t.words.happened(f), seconds(f.From))
 	}
 	return text + "."
 }
 
-// forgot returns how many durable entries a node had lost when it restarted at the given time.
-func (r *reader) forgot(node string, at time.Duration) int {
-	durable := uint64(0)
-	for _, e := range r.events[node] {
-		switch {
-		case e.Event == observe.EventStart && r.since(e.Mono) >= at:
-			return int(max(durable, e.Last) - e.Last)
-		case e.Event == observe.EventDurable, e.Event == observe.EventAppend && e.Durable, e.Event == observe.EventStart:
-			durable = e.Last
-		case e.Event == observe.EventTruncate:
-			durable = min(durable, e.From-1)
-		}
-	}
-	return 0
-}
-
 // causeOfLoss returns the fault that best explains the loss of writes acknowledged between the times "first" and "last". It ignores faults
 // that ended before that period, and chooses the most destructive of the rest.
-func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
+func (r *Run) causeOfLoss(first, last time.Duration) *Fault {
 	var best *Fault
 	rank := func(f *Fault) int {
 		words, _ := fault.WordsOf(f.Kind) // an unknown kind does no harm
 		return -words.Harm
 	}
-	for i := range r.run.Faults {
-		f := &r.run.Faults[i]
+	for i := range r.Faults {
+		f := &r.Faults[i]
 		if f.To >= first && (best == nil || cmp.Or(cmp.Compare(rank(f), rank(best)), cmp.Compare(distance(f.From, last), distance(best.From, last))) < 0) {
 			best = f
 		}
@@ -151,17 +143,17 @@ func (r *reader) causeOfLoss(first, last time.Duration) *Fault {
 func distance(a, b time.Duration) time.Duration { return max(a-b, b-a) }
 
 // storyOfRead describes a wrong response: "n1 answered a read of key r1.0 with an old value. A newer value had been acknowledged […]."
-func (r *reader) storyOfRead(op Operation) string {
+func (t narrator) storyOfRead(op Operation) string {
 	during := ""
-	for _, f := range r.run.Faults {
+	for _, f := range t.run.Faults {
 		if f.From <= op.Return && op.Call <= f.To {
-			during = ", while " + r.isHappening(f)
-			if rest, own := strings.CutPrefix(r.isHappening(f), op.Node+" was "); own {
+			during = ", while " + t.words.isHappening(f)
+			if rest, own := strings.CutPrefix(t.words.isHappening(f), op.Node+" was "); own {
 				during = ", while it was " + rest
 			}
 		}
 	}
-	if newer := r.newestBefore(op); op.Kind == load.Get && newer != nil {
+	if newer := t.run.newestBefore(op); op.Kind == load.Get && newer != nil {
 		return fmt.Sprintf("At %s, %s answered a read of key %s with an old value%s. A newer value had been acknowledged %d ms before the read began.",
 			seconds(op.Return), op.Node, op.Key, during, max(1, (op.Call-newer.Return).Milliseconds()))
 	}
@@ -170,10 +162,10 @@ func (r *reader) storyOfRead(op Operation) string {
 
 // newestBefore returns the newest write to the same key that was acknowledged before the read began. It returns nil if there is none, or if
 // the read returned that write's value.
-func (r *reader) newestBefore(read Operation) *Operation {
+func (r *Run) newestBefore(read Operation) *Operation {
 	var newest *Operation
-	for i := range r.run.Operations {
-		op := &r.run.Operations[i]
+	for i := range r.Operations {
+		op := &r.Operations[i]
 		if precedes(*op, read) && (newest == nil || op.Index > newest.Index) {
 			newest = op
 		}
@@ -196,10 +188,10 @@ func unexplained(failed Check, ops []Operation) Operation {
 }
 
 // operationsOf returns the operations that a check names, by time.
-func (r *reader) operationsOf(c Check) []Operation {
+func (r *Run) operationsOf(c Check) []Operation {
 	var ops []Operation
 	named := slices.Sorted(slices.Values(c.Operations))
-	for _, op := range r.run.Operations {
+	for _, op := range r.Operations {
 		if _, found := slices.BinarySearch(named, op.ID); found {
 			ops = append(ops, op)
 		}
@@ -208,7 +200,7 @@ func (r *reader) operationsOf(c Check) []Operation {
 }
 
 // moment returns " at 3.2 s", or "" if there is no moment.
-func (r *reader) moment(at *time.Duration) string {
+func moment(at *time.Duration) string {
 	if at == nil {
 		return ""
 	}

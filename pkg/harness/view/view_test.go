@@ -83,7 +83,7 @@ func TestStory_ForgottenEntries(t *testing.T) {
 }
 
 func TestCutOff(t *testing.T) {
-	r := reader{run: Run{Nodes: []Node{{ID: "n1"}, {ID: "n2"}, {ID: "n3"}}}}
+	w := faultWords{[]string{"n1", "n2", "n3"}}
 	for _, c := range []struct{ links, want string }{
 		{"n1>n2 n2>n1 n1>n3 n3>n1", "n1 was cut off from n2 and n3"},
 		{"n1>n3 n3>n1 n2>n3 n3>n2", "n3 was cut off from n1 and n2"},
@@ -96,7 +96,7 @@ func TestCutOff(t *testing.T) {
 			from, to, _ := strings.Cut(link, ">")
 			f.Links = append(f.Links, [2]string{from, to})
 		}
-		if got := r.happened(&f); got != c.want {
+		if got := w.happened(&f); got != c.want {
 			t.Errorf("%s: %q, want %q", c.links, got, c.want)
 		}
 	}
@@ -172,14 +172,14 @@ func TestNearest(t *testing.T) {
 }
 
 func TestContradiction_ShowsOnlyWhatMatters(t *testing.T) {
-	r := reader{run: Run{
+	r := Run{
 		Checks: []Check{{Name: "linearizability", Verdict: check.Fail, Operations: []int{4, 2}, Allowed: []string{`"x"`}}},
 		Operations: []Operation{
 			{ID: 1, Kind: "append", Key: "a", Input: "t1;"},
 			{ID: 2, Kind: "append", Key: "a", Input: "t2;"},
 			{ID: 4, Kind: "get", Key: "a", Found: true, Output: "t0;t1;t2;t3;", Outcome: "ok"},
 		},
-	}}
+	}
 	got := r.contradiction()
 	if got.Unexplained != 4 || len(got.Operations) != 2 || len(got.Allowed) != 1 {
 		t.Fatalf("contradiction %+v", got)
@@ -192,7 +192,7 @@ func TestContradiction_ShowsOnlyWhatMatters(t *testing.T) {
 // TestContradiction_Sources: the page can say who wrote a value that would have been right, although that write is not needed to see the
 // contradiction.
 func TestContradiction_Sources(t *testing.T) {
-	r := reader{run: Run{
+	r := Run{
 		Checks: []Check{{Name: "linearizability", Verdict: check.Fail, Operations: []int{3, 1}, Allowed: []string{`"new"`, `"other"`}}},
 		Operations: []Operation{
 			{ID: 1, Kind: "put", Key: "a", Input: "new"},
@@ -201,7 +201,7 @@ func TestContradiction_Sources(t *testing.T) {
 			{ID: 4, Kind: "put", Key: "b", Input: "other"},
 			{ID: 5, Kind: "put", Key: "a", Input: "old"},
 		},
-	}}
+	}
 	if got := r.contradiction().Sources; len(got) != 1 || got[0].ID != 2 {
 		t.Errorf("sources %+v, want operation 2", got)
 	}
@@ -209,21 +209,18 @@ func TestContradiction_Sources(t *testing.T) {
 
 // TestLastSeen_Minority: a lost write can be in the log of one node until the end. The text says why it is lost all the same.
 func TestLastSeen_Minority(t *testing.T) {
-	r := reader{
-		run:    Run{Nodes: []Node{{ID: "n1"}, {ID: "n2"}, {ID: "n3"}}},
-		events: map[string][]observe.Event{},
-	}
+	l, nodes := lives{events: map[string][]observe.Event{}}, []string{"n1", "n2", "n3"}
 	var e observe.Event
 	if err := json.Unmarshal([]byte(`{"seq":1,"inc":"a","mono":1000000000,"node":"n3","term":1,"event":"append","first":5,"last":5,"entries":[[1,11]]}`), &e); err != nil {
 		t.Fatal(err)
 	}
-	r.events["n3"] = []observe.Event{e}
+	l.events["n3"] = []observe.Event{e}
 	const why = " That is not enough: the cluster keeps a write only if a majority of the nodes has it."
-	if got, want := r.lastSeen(Operation{Index: 5, Term: 1}), "in the log of n3 until the end."+why; got != want {
+	if got, want := l.lastSeen(Operation{Index: 5, Term: 1}, nodes), "in the log of n3 until the end."+why; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	r.result.Findings = []check.Finding{{Check: "node-exit", Node: "n3", When: 3_000_000_000}}
-	if got, want := r.lastSeen(Operation{Index: 5, Term: 1}), "in the log of n3 until it stopped by itself at 3.00 s."+why; got != want {
+	l.result.Findings = []check.Finding{{Check: "node-exit", Node: "n3", When: 3_000_000_000}}
+	if got, want := l.lastSeen(Operation{Index: 5, Term: 1}, nodes), "in the log of n3 until it stopped by itself at 3.00 s."+why; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -350,9 +350,8 @@ func TestWalls_Methods(t *testing.T) {
 			}
 		}
 	}
-	exempt := []string{"pkg/harness/cluster.Cluster"} // too large; add no other
 	for name, n := range methods {
-		if n > maxMethods && !slices.Contains(exempt, name) {
+		if n > maxMethods {
 			t.Errorf("%s has %d methods, at most %d: give one of its jobs a type of its own", name, n, maxMethods)
 		}
 	}

@@ -10,58 +10,47 @@ import (
 
 // Kill ends nodes with SIGKILL, all at once, and waits for their exit.
 func (c *Cluster) Kill(ids []string) error {
-	nodes, err := c.expectExit(ids)
+	nodes, err := c.expectExit(ids, c.opts.BeforeKill)
 	if err != nil {
 		return err
 	}
 	return c.kill(nodes)
 }
 
-// expectExit prepares nodes for their end: it calls BeforeKill, and marks their exits as expected.
-func (c *Cluster) expectExit(ids []string) ([]*Node, error) {
-	nodes, err := c.find(ids)
+// expectExit prepares nodes for their end: it calls beforeKill, and marks their exits as expected.
+func (r *roster) expectExit(ids []string, beforeKill func(nodes []string)) ([]*Node, error) {
+	nodes, err := r.find(ids)
 	if err != nil {
 		return nil, err
 	}
 	var running []string
 	for _, n := range nodes {
-		switch c.State(n.ID) {
+		switch r.State(n.ID) {
 		case Down, Absent:
 			return nil, fmt.Errorf("%s is not running", n.ID)
 		case Running:
 			running = append(running, n.ID)
 		}
 	}
-	c.opts.BeforeKill(running)
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	beforeKill(running)
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for _, n := range nodes {
 		n.expected = true
 	}
 	return nodes, nil
 }
 
-func (c *Cluster) kill(nodes []*Node) error {
+func (r *roster) kill(nodes []*Node) error {
 	var errs []error
 	for _, n := range nodes {
 		errs = append(errs, n.process.Signal(syscall.SIGKILL))
 	}
 	for _, n := range nodes {
 		errs = append(errs, n.process.Kill())
-		c.setState(n, Down)
+		r.setState(n, Down)
 	}
 	return errors.Join(errs...)
-}
-
-func (c *Cluster) setState(n *Node, s State) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.setStateLocked(n, s)
-}
-
-func (c *Cluster) setStateLocked(n *Node, s State) {
-	n.state = s
-	c.watcher.setRunning(n.ID, s == Running)
 }
 
 // ErrUncleanStop means that a node of a system with CleanStop did not exit with code 0.
@@ -70,7 +59,7 @@ var ErrUncleanStop = errors.New("must exit with code 0 after SIGTERM")
 // Stop ends nodes with SIGTERM and waits for their exit. It is an error if a node does not exit within StopTimeout or, if the system
 // promises a clean stop, exits with a code other than 0. Paused nodes are continued, so that they can exit.
 func (c *Cluster) Stop(ctx context.Context, ids []string) error {
-	nodes, err := c.expectExit(ids)
+	nodes, err := c.expectExit(ids, c.opts.BeforeKill)
 	if err != nil {
 		return err
 	}
@@ -117,7 +106,7 @@ func (c *Cluster) Restart(ctx context.Context, ids []string) error {
 			return err
 		}
 	}
-	return c.launch(ctx, nodes)
+	return c.starter.launch(ctx, nodes)
 }
 
 // Pause stops nodes with SIGSTOP and returns once the kernel has stopped them.
@@ -141,19 +130,19 @@ func (c *Cluster) Resume(ids []string) error {
 }
 
 // signal sends a signal that changes the state of nodes. "action" is the verb for error messages, such as "pause".
-func (c *Cluster) signal(action string, ids []string, from State, sig syscall.Signal, to State) ([]*Node, error) {
-	nodes, err := c.find(ids)
+func (r *roster) signal(action string, ids []string, from State, sig syscall.Signal, to State) ([]*Node, error) {
+	nodes, err := r.find(ids)
 	if err != nil {
 		return nil, err
 	}
 	for _, n := range nodes {
-		if s := c.State(n.ID); s != from {
+		if s := r.State(n.ID); s != from {
 			return nil, fmt.Errorf("cannot %s %s: it is %s, not %s", action, n.ID, s, from)
 		}
 		if err := n.process.Signal(sig); err != nil {
 			return nil, err
 		}
-		c.setState(n, to)
+		r.setState(n, to)
 	}
 	return nodes, nil
 }

@@ -38,7 +38,7 @@ func TestMoveClocks(t *testing.T) {
 	if err := ClockError(&system.System{Command: []string{"date"}}); err != nil {
 		t.Skip(err)
 	}
-	c := &Cluster{nodes: []*Node{{ID: "n1", Dir: t.TempDir()}}}
+	c := &Cluster{roster: roster{nodes: []*Node{{ID: "n1", Dir: t.TempDir()}}}}
 	variables, err := c.nodes[0].clockVariables()
 	if err != nil {
 		t.Fatal(err)

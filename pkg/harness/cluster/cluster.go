@@ -6,10 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
-	"path/filepath"
-	"slices"
-	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -17,8 +13,6 @@ import (
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/system"
 )
-
-const proxyProgram = "chaosproxy"
 
 // Ports are fixed ports, for a cluster that is used by hand. With 0 the harness chooses.
 type Ports struct {
@@ -72,38 +66,31 @@ func (o Options) withDefaults() Options {
 // Cluster is a set of nodes and the proxy between them. Methods that change nodes must be called from one goroutine at a
 // time; the others (Endpoints, State, Snapshot, Await, Unexpected) may be called from any.
 type Cluster struct {
+	roster
 	opts     Options
-	launcher *Launcher
-	proxy    Proxy
-	proxyURL string
-	proxyRun *Process
-	nodes    []*Node
-	dial     map[Link]string // listen address of each link; a key with an empty From gives the address that callers share
-	watcher  *watcher
-	watches  sync.WaitGroup // for watchExit, one per process
-	polls    sync.WaitGroup // for poll, one per node
-	endPolls func()
+	network  network
+	starter  starter
+	poller   poller
 	once     sync.Once // for Close
 	closeErr error
-
-	mu         sync.Mutex // guards the nodes' fields, unexpected, closing
-	unexpected []Exit
-	closing    bool
 }
 
 // Start starts the proxy and the nodes. After an error no process is left.
 func Start(ctx context.Context, opts Options) (*Cluster, error) {
-	c := &Cluster{opts: opts.withDefaults(), launcher: NewLauncher()}
-	err := c.place()
+	c := &Cluster{opts: opts.withDefaults()}
+	err := c.place(&c.opts)
+	c.network = network{opts: &c.opts, nodes: c.nodes}
+	c.starter = starter{opts: &c.opts, roster: &c.roster, network: &c.network, launcher: NewLauncher()}
+	c.poller = poller{roster: &c.roster, logger: c.opts.Logger}
 	paths := map[string]string{}
 	for _, n := range c.nodes {
-		if n.spec = c.spec(n); n.spec.Events != "" {
+		if n.spec = c.starter.spec(n); n.spec.Events != "" {
 			paths[n.ID] = n.spec.Events
 		}
 	}
 	c.watcher = newWatcher(c.Nodes(), paths)
-	if err == nil {
-		c.endPolls, err = c.pollStatus()
+	if err == nil && !c.opts.NoEvents {
+		err = c.poller.start()
 	}
 	if err == nil {
 		err = c.start(ctx)
@@ -114,44 +101,14 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	return c, nil
 }
 
-// place gives every node a folder and ports.
-func (c *Cluster) place() error {
-	dir, err := filepath.Abs(c.opts.Dir) // nodes have another working directory
-	if err != nil {
-		return err
-	}
-	for i := range c.opts.Nodes + c.opts.Spares {
-		id := "n" + strconv.Itoa(i+1)
-		n := &Node{ID: id, Dir: filepath.Join(dir, id), state: Down, member: i < c.opts.Nodes}
-		n.place = system.Place{Name: id, Dir: n.Dir, Listen: map[string]string{}}
-		if i >= c.opts.Nodes {
-			n.state = Absent
-		}
-		c.nodes = append(c.nodes, n)
-		for _, name := range c.opts.System.Ports {
-			if base := c.opts.Ports.first(name); base != 0 {
-				n.place.Listen[name] = listenAddress(base, i)
-				continue
-			}
-			port, err := reservePort()
-			if err != nil {
-				return err
-			}
-			n.ports = append(n.ports, port)
-			n.place.Listen[name] = port.address()
-		}
-	}
-	return nil
-}
-
 func (c *Cluster) start(ctx context.Context) error {
-	if err := c.startProxy(ctx); err != nil {
+	if err := c.network.startProxy(ctx, c.starter.launcher); err != nil {
 		return err
 	}
-	if err := c.createLinks(ctx); err != nil {
+	if err := c.network.createLinks(ctx); err != nil {
 		return err
 	}
-	return c.launch(ctx, c.nodes[:c.opts.Nodes])
+	return c.starter.launch(ctx, c.nodes[:c.opts.Nodes])
 }
 
 // listenAddress returns the i-th loopback address from a base port. With base 0 the kernel chooses the port.
@@ -162,54 +119,8 @@ func listenAddress(base, i int) string {
 	return fmt.Sprintf("127.0.0.1:%d", base+i)
 }
 
-func (c *Cluster) startProxy(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, c.opts.ReadyTimeout)
-	defer cancel()
-	dir := filepath.Join(c.opts.Dir, "proxy")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
-	}
-	command := c.opts.ProxyCommand
-	if len(command) == 0 {
-		program, err := filepath.Abs(filepath.Join(c.opts.Bin, proxyProgram))
-		if err != nil {
-			return err
-		}
-		command = []string{program}
-	}
-	p, err := StartProcess(c.launcher, Command{
-		Name: proxyProgram, Dir: dir, Program: command[0],
-		Args: slices.Concat(command[1:], []string{
-			"--listen=" + listenAddress(c.opts.Ports.API, 0), "--seed=" + strconv.FormatUint(c.opts.Seed, 10), "--token-file=" + c.opts.TokenFile,
-		}),
-	})
-	if err != nil {
-		return err
-	}
-	c.proxyRun = p
-	fields, err := p.AwaitReady(ctx)
-	if err != nil {
-		return err
-	}
-	if fields["api"] == "" {
-		return fmt.Errorf("the ready line of chaosproxy has no api=HOST:PORT")
-	}
-	c.proxyURL = "http://" + fields["api"]
-	c.proxy = c.opts.Connect(c.proxyURL)
-	return nil
-}
-
-// Nodes returns the names of all nodes, spare ones too, in order.
-func (c *Cluster) Nodes() []string {
-	var ids []string
-	for _, n := range c.nodes {
-		ids = append(ids, n.ID)
-	}
-	return ids
-}
-
 // ProxyURL returns the base URL of the proxy's control API.
-func (c *Cluster) ProxyURL() string { return c.proxyURL }
+func (c *Cluster) ProxyURL() string { return c.network.url }
 
 // EventLog returns the path of a node's event log, "" if the system has none. Some systems log only what the node applied.
 func (c *Cluster) EventLog(id string) string {
@@ -252,18 +163,8 @@ func (c *Cluster) Endpoints() []Endpoint {
 	return all
 }
 
-// State returns the state of a node.
-func (c *Cluster) State(id string) State {
-	for _, e := range c.Endpoints() {
-		if e.ID == id {
-			return e.State
-		}
-	}
-	return Down
-}
-
 // ProxyAlive reports whether the proxy still runs.
-func (c *Cluster) ProxyAlive() bool { return !c.proxyRun.hasExited() }
+func (c *Cluster) ProxyAlive() bool { return !c.network.process.hasExited() }
 
 // Snapshot returns the state of the cluster as far as the event logs show it.
 func (c *Cluster) Snapshot() Snapshot {
@@ -285,7 +186,7 @@ func (c *Cluster) Close() error {
 func (c *Cluster) close() error {
 	c.mu.Lock()
 	c.closing = true
-	processes := []*Process{c.proxyRun}
+	processes := []*Process{c.network.process}
 	for _, n := range c.nodes {
 		processes = append(processes, n.process)
 	}
@@ -296,16 +197,14 @@ func (c *Cluster) close() error {
 			errs = append(errs, p.Signal(syscall.SIGKILL))
 		}
 	}
-	c.launcher.Close()
+	c.starter.launcher.Close()
 	for _, p := range processes {
 		if p != nil {
 			<-p.Exited()
 		}
 	}
-	c.watches.Wait()
-	if c.endPolls != nil {
-		c.endPolls()
-	}
+	c.starter.watches.Wait()
+	c.poller.stop()
 	c.watcher.close()
 	for _, n := range c.nodes {
 		if n.disk != nil {

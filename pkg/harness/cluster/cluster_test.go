@@ -102,7 +102,7 @@ func TestStop_DemandsExitCodeZero(t *testing.T) {
 
 func TestUnexpectedExit_IsKept(t *testing.T) {
 	c, _ := startFake(t, func(o *Options) { o.Flags = map[string]string{"fail": "later"} })
-	c.watches.Wait() // every exit has been looked at
+	c.starter.watches.Wait() // every exit has been looked at
 	if got := c.Unexpected(); len(got) != 3 {
 		t.Errorf("%d exits kept, want 3: %v", len(got), got)
 	}

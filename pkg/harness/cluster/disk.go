@@ -59,8 +59,8 @@ func (c *Cluster) Power(ctx context.Context, ids []string) (map[string]diskfault
 	return losses, nil
 }
 
-func (c *Cluster) withDisks(ids []string) ([]*Node, error) {
-	nodes, err := c.find(ids)
+func (r *roster) withDisks(ids []string) ([]*Node, error) {
+	nodes, err := r.find(ids)
 	if err != nil {
 		return nil, err
 	}

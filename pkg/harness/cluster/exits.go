@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"syscall"
@@ -27,30 +28,30 @@ type Exit struct {
 func (e Exit) Says(text string) bool { return strings.Contains(e.How+"\n"+e.Last, text) }
 
 // watchExit waits for the end of a process and records it if it was not expected.
-func (c *Cluster) watchExit(n *Node, p *Process) {
+func (r *roster) watchExit(n *Node, p *Process, logger *slog.Logger) {
 	<-p.Exited()
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if n.process != p {
 		return
 	}
-	c.setStateLocked(n, Down)
+	r.setStateLocked(n, Down)
 	taken := false
 	for _, port := range n.ports {
-		if err := port.hold(true); err != nil && !c.closing {
+		if err := port.hold(true); err != nil && !r.closing {
 			taken = taken || errors.Is(err, syscall.EADDRINUSE)
-			c.opts.Logger.Warn("another process can take a port while its node is down", "node", n.ID, "err", err)
+			logger.Warn("another process can take a port while its node is down", "node", n.ID, "err", err)
 		}
 	}
-	if n.expected || c.closing {
+	if n.expected || r.closing {
 		return
 	}
 	exit := Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: p.ExitText(), Last: p.lastLines(), DiskFailed: n.diskFailed}
 	// A port in use is no proof by itself, because a child of the node may still have it.
 	said := strings.ToLower(exit.How + "\n" + exit.Last)
 	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || taken && (strings.Contains(said, "bind") || strings.Contains(said, "in use"))
-	c.unexpected = append(c.unexpected, exit)
-	c.opts.Logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
+	r.unexpected = append(r.unexpected, exit)
+	logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
 }
 
 // Unexpected returns the exits that no method caused.

@@ -224,7 +224,7 @@ func runFakeHarness(dir string) int {
 
 // table returns the processes and listeners of a cluster.
 func (c *Cluster) table() processTable {
-	table := processTable{Pids: []int{c.proxyRun.Pid()}, Ports: []string{strings.TrimPrefix(c.proxyURL, "http://")}}
+	table := processTable{Pids: []int{c.network.process.Pid()}, Ports: []string{strings.TrimPrefix(c.network.url, "http://")}}
 	for _, n := range c.nodes {
 		table.Pids = append(table.Pids, n.process.Pid())
 		for _, address := range n.place.Listen {

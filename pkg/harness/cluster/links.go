@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"net/netip"
+	"slices"
 	"strings"
 )
 
@@ -37,13 +38,15 @@ type Proxy interface {
 }
 
 // Links returns the links between all nodes: one for every ordered pair and every peer port.
-func (c *Cluster) Links() []Link {
+func (c *Cluster) Links() []Link { return c.network.links() }
+
+func (w *network) links() []Link {
 	var all []Link
-	for _, port := range c.opts.System.Peer {
-		for _, from := range c.Nodes() {
-			for _, to := range c.Nodes() {
+	for _, port := range w.opts.System.Peer {
+		for _, from := range w.nodes {
+			for _, to := range w.nodes {
 				if from != to {
-					all = append(all, c.link(from, to, port))
+					all = append(all, w.link(from.ID, to.ID, port))
 				}
 			}
 		}
@@ -52,23 +55,23 @@ func (c *Cluster) Links() []Link {
 }
 
 // link returns the link through which one node calls a peer port of another one.
-func (c *Cluster) link(from, to, port string) Link {
-	if port == c.opts.System.FirstPeer() {
+func (w *network) link(from, to, port string) Link {
+	if port == w.opts.System.FirstPeer() {
 		port = ""
 	}
 	return Link{from, to, port}
 }
 
 // redirects maps each peer port of the other nodes to the proxy port that the given node must call instead.
-func (c *Cluster) redirects(from *Node) (map[uint16]uint16, error) {
+func (w *network) redirects(from *Node) (map[uint16]uint16, error) {
 	ports := map[uint16]uint16{}
-	for _, to := range c.nodes {
-		for _, name := range c.opts.System.Peer {
+	for _, to := range w.nodes {
+		for _, name := range w.opts.System.Peer {
 			if to == from {
 				continue
 			}
 			listen, err := netip.ParseAddrPort(to.place.Listen[name])
-			proxy, proxyErr := netip.ParseAddrPort(c.dial[c.link(from.ID, to.ID, name)])
+			proxy, proxyErr := netip.ParseAddrPort(w.dial[w.link(from.ID, to.ID, name)])
 			if err := errors.Join(err, proxyErr); err != nil {
 				return nil, err
 			}
@@ -79,16 +82,13 @@ func (c *Cluster) redirects(from *Node) (map[uint16]uint16, error) {
 }
 
 // createLinks creates the links through which nodes call each other.
-func (c *Cluster) createLinks(ctx context.Context) error {
-	s := c.opts.System
+func (w *network) createLinks(ctx context.Context) error {
+	s := w.opts.System
 	var specs []LinkSpec
-	for i, l := range c.Links() {
-		to, err := c.find([]string{l.To})
-		if err != nil {
-			return err
-		}
+	for i, l := range w.links() {
+		to := w.nodes[slices.IndexFunc(w.nodes, func(n *Node) bool { return n.ID == l.To })]
 		specs = append(specs, LinkSpec{
-			Link: l, Listen: listenAddress(c.opts.Ports.Links, i), Upstream: to[0].place.Listen[cmp.Or(l.Port, s.FirstPeer())],
+			Link: l, Listen: listenAddress(w.opts.Ports.Links, i), Upstream: to.place.Listen[cmp.Or(l.Port, s.FirstPeer())],
 			Shared: s.SharesAddress(), Protocol: s.Protocol,
 		})
 	}
@@ -96,11 +96,11 @@ func (c *Cluster) createLinks(ctx context.Context) error {
 		return nil
 	}
 	var err error
-	if c.dial, err = c.proxy.CreateLinks(ctx, specs); err != nil {
+	if w.dial, err = w.proxy.CreateLinks(ctx, specs); err != nil {
 		return fmt.Errorf("create links: %w", err)
 	}
-	for l, address := range maps.Clone(c.dial) {
-		c.dial[Link{To: l.To, Port: l.Port}] = address
+	for l, address := range maps.Clone(w.dial) {
+		w.dial[Link{To: l.To, Port: l.Port}] = address
 	}
 	return nil
 }

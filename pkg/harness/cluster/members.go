@@ -6,20 +6,6 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// Members returns the first members with the changes that ChangeMembers has noted, in order. If the nodes write events,
-// [Snapshot.Configuration] has their own view.
-func (c *Cluster) Members() []string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	var ids []string
-	for _, n := range c.nodes {
-		if n.member {
-			ids = append(ids, n.ID)
-		}
-	}
-	return ids
-}
-
 // ChangeMembers notes that the system has added and removed members.
 func (c *Cluster) ChangeMembers(added, removed []string) {
 	c.mu.Lock()
@@ -63,7 +49,7 @@ func (c *Cluster) Resolve(call system.Call, a system.Arguments) (system.Call, er
 	if _, err := c.find(named); err != nil {
 		return call, err
 	}
-	call = c.opts.System.Call(c.described(), call, a)
+	call = c.opts.System.Call(c.starter.described(), call, a)
 	if len(call.Run) == 0 {
 		return call, nil
 	}

@@ -34,7 +34,7 @@ func TestJoin_StartsSpares(t *testing.T) {
 			}
 		}
 	}
-	founder, spare := c.spec(c.nodes[0]).Args, c.spec(c.nodes[3]).Args
+	founder, spare := c.starter.spec(c.nodes[0]).Args, c.starter.spec(c.nodes[3]).Args
 	if !slices.Contains(founder, "--bootstrap=n1,n2,n3") || slices.Contains(founder, "--join") || !hasPeer(founder, "n4") {
 		t.Errorf("a founder's command line is %q", founder)
 	}
@@ -112,7 +112,7 @@ func TestAwaitExit_CountsItAsExpected(t *testing.T) {
 	if err != nil || exit.Clean || !strings.Contains(exit.How, "exit status 1") || c.State("n2") != Absent {
 		t.Errorf("awaited %+v, %v; it is %s", exit, err, c.State("n2"))
 	}
-	c.watches.Wait()
+	c.starter.watches.Wait()
 	for _, e := range c.Unexpected() {
 		if e.Node == "n2" {
 			t.Errorf("an exit that was awaited is unexpected: %+v", e)

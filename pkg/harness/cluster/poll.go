@@ -2,7 +2,9 @@ package cluster
 
 import (
 	"context"
+	"log/slog"
 	"slices"
+	"sync"
 	"time"
 
 	"whitewater/pkg/harness/observe"
@@ -15,29 +17,42 @@ const statusPoll = 30 * time.Millisecond
 // termLag is how much later than its role a new leader may show its term. Within this time, a higher term is not another election.
 const termLag = 300 * time.Millisecond
 
-// pollStatus starts to poll the status pages of nodes that write no events, and updates their views. stop ends the polling.
-func (c *Cluster) pollStatus() (stop func(), err error) {
-	ctx, cancel := context.WithCancel(context.Background())
-	var readers []*observe.StatusReader
-	for _, n := range c.nodes {
-		if c.opts.NoEvents || n.spec.Events != "" || len(n.spec.Status) == 0 {
+// poller reads the status pages of nodes that write no events, and updates their views.
+type poller struct {
+	roster  *roster
+	logger  *slog.Logger
+	readers []*observe.StatusReader
+	polls   sync.WaitGroup // for poll, one per node
+	cancel  context.CancelFunc
+}
+
+// start begins to poll. Call stop also after an error.
+func (p *poller) start() error {
+	var ctx context.Context
+	ctx, p.cancel = context.WithCancel(context.Background())
+	for _, n := range p.roster.nodes {
+		if n.spec.Events != "" || len(n.spec.Status) == 0 {
 			continue
 		}
 		reader, err := observe.NewStatusReader(n.statusPages())
 		if err != nil {
-			cancel()
-			return func() {}, err
+			return err
 		}
-		readers = append(readers, reader)
-		c.polls.Go(func() { c.poll(ctx, n.ID, reader) })
+		p.readers = append(p.readers, reader)
+		p.polls.Go(func() { p.poll(ctx, n.ID, reader) })
 	}
-	return func() {
-		cancel()
-		c.polls.Wait()
-		for _, r := range readers {
-			r.Close()
-		}
-	}, nil
+	return nil
+}
+
+// stop ends the polling, if it has begun.
+func (p *poller) stop() {
+	if p.cancel != nil {
+		p.cancel()
+	}
+	p.polls.Wait()
+	for _, r := range p.readers {
+		r.Close()
+	}
 }
 
 // statusPages returns the pages that show the node's state.
@@ -50,7 +65,7 @@ func (n *Node) statusPages() []observe.StatusPage {
 }
 
 // poll reads the state of one node while it runs. A node that does not respond keeps its last state: it may still lead.
-func (c *Cluster) poll(ctx context.Context, node string, reader *observe.StatusReader) {
+func (p *poller) poll(ctx context.Context, node string, reader *observe.StatusReader) {
 	ticker := time.NewTicker(statusPoll)
 	defer ticker.Stop()
 	for {
@@ -59,15 +74,15 @@ func (c *Cluster) poll(ctx context.Context, node string, reader *observe.StatusR
 			return
 		case <-ticker.C:
 		}
-		if c.State(node) != Running {
+		if p.roster.State(node) != Running {
 			continue
 		}
 		status, err := reader.Read(ctx)
 		if err != nil {
-			c.opts.Logger.Debug("no state", "node", node, "err", err)
+			p.logger.Debug("no state", "node", node, "err", err)
 			continue
 		}
-		c.watcher.update(node, status)
+		p.roster.watcher.update(node, status)
 	}
 }
 

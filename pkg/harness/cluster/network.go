@@ -1,0 +1,59 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+)
+
+const proxyProgram = "chaosproxy"
+
+// network is the proxy and the links that lead through it.
+type network struct {
+	opts    *Options
+	nodes   []*Node
+	process *Process
+	url     string // of the control API
+	proxy   Proxy
+	dial    map[Link]string // listen address of each link; a key with an empty From gives the address that callers share
+}
+
+func (w *network) startProxy(ctx context.Context, launcher *Launcher) error {
+	ctx, cancel := context.WithTimeout(ctx, w.opts.ReadyTimeout)
+	defer cancel()
+	dir := filepath.Join(w.opts.Dir, "proxy")
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	command := w.opts.ProxyCommand
+	if len(command) == 0 {
+		program, err := filepath.Abs(filepath.Join(w.opts.Bin, proxyProgram))
+		if err != nil {
+			return err
+		}
+		command = []string{program}
+	}
+	p, err := StartProcess(launcher, Command{
+		Name: proxyProgram, Dir: dir, Program: command[0],
+		Args: slices.Concat(command[1:], []string{
+			"--listen=" + listenAddress(w.opts.Ports.API, 0), "--seed=" + strconv.FormatUint(w.opts.Seed, 10), "--token-file=" + w.opts.TokenFile,
+		}),
+	})
+	if err != nil {
+		return err
+	}
+	w.process = p
+	fields, err := p.AwaitReady(ctx)
+	if err != nil {
+		return err
+	}
+	if fields["api"] == "" {
+		return fmt.Errorf("the ready line of chaosproxy has no api=HOST:PORT")
+	}
+	w.url = "http://" + fields["api"]
+	w.proxy = w.opts.Connect(w.url)
+	return nil
+}

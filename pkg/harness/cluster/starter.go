@@ -1,0 +1,163 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"whitewater/pkg/harness/diskfault"
+	"whitewater/pkg/harness/system"
+)
+
+// starter starts the processes of nodes.
+type starter struct {
+	opts     *Options
+	roster   *roster
+	network  *network
+	launcher *Launcher
+	watches  sync.WaitGroup // for watchExit, one per process
+}
+
+// launch starts the processes of nodes and waits until they are ready.
+func (s *starter) launch(ctx context.Context, nodes []*Node) error {
+	ctx, cancel := context.WithTimeout(ctx, s.opts.System.Ready.Within.Or(s.opts.ReadyTimeout))
+	defer cancel()
+	before, _, _ := s.roster.watcher.snapshot() // awaitReady returns the error if a log cannot be read
+	for _, n := range nodes {
+		if err := s.startNode(ctx, n); err != nil {
+			return err
+		}
+	}
+	for _, n := range nodes {
+		if err := s.awaitReady(ctx, n, before.Views[n.ID].Starts); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *starter) startNode(ctx context.Context, n *Node) error {
+	spec := s.spec(n)
+	if err := n.writeFiles(spec.Files); err != nil {
+		return err
+	}
+	if (s.opts.Disks || s.opts.System.Redirect) && n.disk == nil {
+		disk, err := diskfault.New(n.DataDir())
+		if err != nil {
+			return err
+		}
+		n.disk = disk
+	}
+	if s.opts.System.Redirect {
+		ports, err := s.network.redirects(n)
+		if err != nil {
+			return err
+		}
+		n.disk.Redirect(ports)
+	}
+	program, err := s.program(spec.Program)
+	if err != nil {
+		return err
+	}
+	if s.opts.Clocks {
+		variables, err := n.clockVariables()
+		if err != nil {
+			return err
+		}
+		spec.Env = append(spec.Env, variables...)
+	}
+	if err := s.roster.endPrevious(n); err != nil {
+		return err
+	}
+	for _, port := range n.ports {
+		if err := port.release(); err != nil {
+			return err
+		}
+	}
+	p, err := StartProcess(s.launcher, Command{
+		Name: n.ID, Dir: n.Dir, Program: program, Args: spec.Args, Env: spec.Env, Ready: readyLine(spec.Ready),
+		Disk: n.disk,
+	})
+	if err != nil {
+		return err
+	}
+	if s.opts.System.SharesAddress() {
+		if err := s.network.proxy.SetSource(ctx, n.ID, p.Pid()); err != nil {
+			return errors.Join(fmt.Errorf("tell the proxy which process %s is: %w", n.ID, err), p.Kill())
+		}
+	}
+	ended := make(chan struct{})
+	s.roster.mu.Lock()
+	n.process, n.expected, n.diskFailed, n.ended, n.spec = p, false, n.fault.Fails(), ended, spec
+	s.roster.mu.Unlock()
+	s.watches.Go(func() {
+		defer close(ended)
+		s.roster.watchExit(n, p, s.opts.Logger)
+	})
+	return nil
+}
+
+// spec returns the command line and the addresses of a node.
+func (s *starter) spec(n *Node) system.Node {
+	return s.opts.System.Node(s.described(), slices.Index(s.roster.nodes, n), system.Choice{
+		Joins: n.joins, Events: !s.opts.NoEvents, Flags: s.opts.Flags, Mutant: s.opts.Mutant, Clock: s.opts.Clocks, Snapshots: s.opts.Snapshots,
+	})
+}
+
+// described returns the cluster in the form that the placeholders of a system file need.
+func (s *starter) described() system.Cluster {
+	d := system.Cluster{
+		ID: s.opts.ClusterID, First: s.opts.Nodes, Members: s.roster.Members(),
+		Address: func(to, port string) string { return s.network.dial[s.network.link("", to, port)] },
+		Link:    func(from, to, port string) string { return s.network.dial[s.network.link(from, to, port)] },
+	}
+	for _, n := range s.roster.nodes {
+		d.Nodes = append(d.Nodes, n.place)
+	}
+	return d
+}
+
+// program returns the path of the node's program.
+func (s *starter) program(name string) (string, error) {
+	path, err := lookUp(name, s.opts.Bin, s.opts.System.Install)
+	if err != nil {
+		return "", &SettingsError{err}
+	}
+	return path, nil
+}
+
+// awaitReady waits until a node's new process can serve. "starts" is the number of start events from the node's earlier processes.
+func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
+	if err := n.awaitService(ctx); err != nil {
+		if s.rejectsSettings(n) {
+			return &SettingsError{err}
+		}
+		return err
+	}
+	if n.EventLog() != "" {
+		// Wait for the start event. Until it has been read, the node's view still describes the previous process.
+		err := s.roster.watcher.await(ctx, "the start event of "+n.ID, func(now Snapshot) bool { return now.Views[n.ID].Starts > starts })
+		if err != nil {
+			return err
+		}
+	}
+	s.roster.mu.Lock()
+	defer s.roster.mu.Unlock()
+	n.served = true
+	if !n.process.hasExited() { // otherwise watchExit sets the state
+		s.roster.setStateLocked(n, Running)
+	}
+	return nil
+}
+
+// rejectsSettings reports whether a node has exited because of its command line. If the system defines no exit code for this case, any
+// exit of a node that was never ready counts.
+func (s *starter) rejectsSettings(n *Node) bool {
+	if !n.process.hasExited() {
+		return false
+	}
+	code := s.opts.System.SettingsExit
+	return code == 0 && !n.served || code != 0 && n.process.exitCode() == code
+}

@@ -144,20 +144,30 @@ func distance(a, b time.Duration) time.Duration { return max(a-b, b-a) }
 
 // storyOfRead describes a wrong response: "n1 answered a read of key r1.0 with an old value. A newer value had been acknowledged […]."
 func (t narrator) storyOfRead(op Operation) string {
-	during := ""
-	for _, f := range t.run.Faults {
-		if f.From <= op.Return && op.Call <= f.To {
-			during = ", while " + t.words.isHappening(f)
-			if rest, own := strings.CutPrefix(t.words.isHappening(f), op.Node+" was "); own {
-				during = ", while it was " + rest
-			}
-		}
-	}
+	during := t.circumstance(op)
 	if newer := t.run.newestBefore(op); op.Kind == load.Get && newer != nil {
 		return fmt.Sprintf("At %s, %s answered a read of key %s with an old value%s. A newer value had been acknowledged %d ms before the read began.",
 			seconds(op.Return), op.Node, op.Key, during, max(1, (op.Call-newer.Return).Milliseconds()))
 	}
 	return fmt.Sprintf("At %s, %s gave an answer about key %s that contradicts earlier answers%s.", seconds(op.Return), op.Node, op.Key, during)
+}
+
+// circumstance names the fault that was active when an operation was answered, or else one that ended while the operation waited.
+func (t narrator) circumstance(op Operation) string {
+	while, after := "", ""
+	for _, f := range t.run.Faults {
+		switch {
+		case f.From > op.Return || op.Call > f.To:
+		case op.Return < f.To:
+			while = ", while " + t.words.isHappening(f)
+			if rest, own := strings.CutPrefix(t.words.isHappening(f), op.Node+" was "); own {
+				while = ", while it was " + rest
+			}
+		default:
+			after = fmt.Sprintf(", after %s at %s", t.words.happened(&f), seconds(f.From))
+		}
+	}
+	return cmp.Or(while, after)
 }
 
 // newestBefore returns the newest write to the same key that was acknowledged before the read began. It returns nil if there is none, or if

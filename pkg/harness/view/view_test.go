@@ -82,6 +82,29 @@ func TestStory_ForgottenEntries(t *testing.T) {
 	}
 }
 
+// TestStoryOfRead_FaultAtTheAnswer: "while" is said only of a fault that was active when the answer came.
+func TestStoryOfRead_FaultAtTheAnswer(t *testing.T) {
+	tell := narrator{run: &Run{Faults: []Fault{
+		{Kind: check.FaultPause, Nodes: []string{"n2"}, From: time.Second, To: 5 * time.Second},
+		{Kind: check.FaultPower, Nodes: []string{"n1"}, From: 2 * time.Second, To: 3 * time.Second},
+		{Kind: check.FaultPower, Nodes: []string{"n1"}, From: 6 * time.Second, To: 8 * time.Second},
+	}}}
+	for _, c := range []struct {
+		call, answer time.Duration // in seconds
+		want         string
+	}{
+		{0, 1, ", while n2 was paused."},
+		{2, 4, ", while n2 was paused."},
+		{7, 9, ", after the power of n1 failed at 6.0 s."},
+		{9, 10, "."},
+	} {
+		got := tell.storyOfRead(Operation{Kind: "get", Key: "a", Node: "n1", Call: c.call * time.Second, Return: c.answer * time.Second})
+		if !strings.HasSuffix(got, "contradicts earlier answers"+c.want) {
+			t.Errorf("%q, want it to end in %q", got, c.want)
+		}
+	}
+}
+
 func TestCutOff(t *testing.T) {
 	w := faultWords{[]string{"n1", "n2", "n3"}}
 	for _, c := range []struct{ links, want string }{

@@ -66,6 +66,20 @@ func TestWrite_Data(t *testing.T) {
 	}
 }
 
+func TestWrite_WorkloadAndStatements(t *testing.T) {
+	run := &view.Run{Workload: "append to lists", Verdict: check.Fail, Operations: []view.Operation{{ID: 1}, {ID: 2}}}
+	if strings.Contains(written(t, run), "What the clients sent") {
+		t.Error("the page has a section for statements, but no operation has any")
+	}
+	run.Operations[1].Statements = "SELECT v FROM t WHERE k < 3"
+	text := written(t, run)
+	for _, want := range []string{"The clients append to lists.", "Operation 2 of", "<pre>SELECT v FROM t WHERE k &lt; 3</pre>"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the page does not say %q", want)
+		}
+	}
+}
+
 // TestWrite_Hostile: text that a process has printed cannot become a part of the page.
 func TestWrite_Hostile(t *testing.T) {
 	const attack = `</script><script>alert(1)</script><img src=x onerror=alert(1)>"'`

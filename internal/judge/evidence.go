@@ -106,11 +106,16 @@ func (r *run) missingEvidence() check.Evidence {
 
 // irrelevantEvidence returns the missing evidence that no key of the system file would give to this run.
 func (r *run) irrelevantEvidence() check.Evidence {
-	switch {
-	case r.system.Has(system.EventLog):
+	if r.system.Has(system.EventLog) {
 		return 0
-	case r.plan.CheckHeartbeats:
-		return check.EventLog
 	}
-	return check.EventLog | check.Heartbeats
+	irrelevant := check.EventLog
+	if !r.plan.CheckHeartbeats || !r.system.Has(system.Messages) {
+		irrelevant |= check.Heartbeats
+	}
+	// Only nodes that were written for the harness can log what they applied, and those speak a protocol that the proxy reads.
+	if !r.system.Has(system.Applied) && !r.system.Has(system.Messages) {
+		irrelevant |= check.Applied | check.Leaders
+	}
+	return irrelevant
 }

@@ -1,0 +1,41 @@
+package judge
+
+import (
+	"slices"
+	"testing"
+
+	"whitewater/internal/check/raft"
+	"whitewater/internal/plan"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/system"
+)
+
+func TestEvidence_AsksOnlyForKeysThatASystemCanHave(t *testing.T) {
+	for _, c := range []struct {
+		name      string
+		system    system.System
+		lacks     []string
+		elections bool // election-safety is listed
+	}{
+		{"unmodified", system.System{}, nil, false},
+		{"with protocol", system.System{Protocol: "msgpack-rpc"}, []string{"applied", "heartbeat"}, true},
+		{"with applied", system.System{Applied: "applied.jsonl"}, nil, true},
+	} {
+		r := run{system: &c.system, plan: &plan.Plan{CheckHeartbeats: true}}
+		e := &check.Run{Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence()}
+		var lacks []string
+		elections := false
+		for _, listed := range raft.With() {
+			if e.Irrelevant&listed.From == 0 {
+				elections = elections || listed.Name == "election-safety"
+				if e.Missing&listed.From != 0 {
+					lacks = append(lacks, listed.Judge(t.Context(), e).Lacks)
+				}
+			}
+		}
+		slices.Sort(lacks)
+		if lacks = slices.Compact(lacks); !slices.Equal(lacks, c.lacks) || elections != c.elections {
+			t.Errorf("%s: lacks %v, want %v; election-safety is listed: %t", c.name, lacks, c.lacks, elections)
+		}
+	}
+}

@@ -9,8 +9,6 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/internal/stage"
 	"whitewater/internal/step"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/system"
 )
@@ -103,28 +101,4 @@ func (r *run) finalReads(ctx context.Context, recovered bool) error {
 		return stage.TimedOut(err, "every key to be read once more: "+err.Error(), within, recovered)
 	}
 	return nil
-}
-
-// logPatience is the time limit for a whole log, which can have many pages, as a multiple of the usual limit.
-const logPatience = 6
-
-// logReader is a driver that can read the durable log of a node.
-type logReader interface {
-	Log(ctx context.Context, node load.Node) (check.Log, error)
-}
-
-// fetchLogs stores the durable log of every running node.
-func (r *run) fetchLogs(ctx context.Context, reader logReader) {
-	logs := map[string]check.Log{}
-	for _, n := range r.stage.Nodes(stage.IsRunning) {
-		fetch, cancel := context.WithTimeout(ctx, logPatience*r.o.System.Patience())
-		log, err := reader.Log(fetch, load.Node{ID: n, URL: r.stage.Endpoint(n).URL})
-		cancel()
-		if err != nil {
-			r.note(ctx, "node-log", fmt.Errorf("%s: %w", n, err), 0)
-			continue
-		}
-		logs[n] = log
-	}
-	r.note(ctx, "node-log", r.record.writeJSON(runfolder.LogsFile, logs), 0)
 }

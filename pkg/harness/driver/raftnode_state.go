@@ -18,28 +18,35 @@ const logPage = 1000
 
 // Log reads a node's durable log, from the first entry that it still has to the last. If the node compacts the log in the
 // meantime, Log begins again.
-func (RaftNode) Log(ctx context.Context, node load.Node) (check.Log, error) {
+func (d RaftNode) Log(ctx context.Context, node load.Node) (log check.Log, err error) {
+	err = d.LogPages(ctx, node, func(page check.Log, first bool) {
+		if first {
+			log = page
+		} else {
+			log.Entries = append(log.Entries, page.Entries...)
+		}
+	})
+	return log, err
+}
+
+// LogPages is like Log, but calls visit with each page and keeps none. A page with "first" set replaces all pages before it.
+func (RaftNode) LogPages(ctx context.Context, node load.Node, visit func(page check.Log, first bool)) error {
 	client := &http.Client{Transport: &http.Transport{}}
 	defer client.CloseIdleConnections()
-	var log check.Log
 	for next := uint64(1); ; {
 		url := fmt.Sprintf("%s/v1/log?from=%d&limit=%d", node.URL, next, logPage)
 		var page check.Log
 		if err := getJSON(ctx, client, url, &page); err != nil {
-			return log, fmt.Errorf("get %s: %w", url, err)
+			return fmt.Errorf("get %s: %w", url, err)
 		}
-		switch {
-		case page.First < next, len(page.Entries) > 0 && page.Entries[0].Index != page.First:
-			return log, fmt.Errorf("get %s: the first entry has index %d, but the response says %d", url, firstOf(page), page.First)
-		case page.First > next || next == 1:
-			log = page
-		default:
-			log.Entries = append(log.Entries, page.Entries...)
+		if page.First < next || len(page.Entries) > 0 && page.Entries[0].Index != page.First {
+			return fmt.Errorf("get %s: the first entry has index %d, but the response says %d", url, firstOf(page), page.First)
 		}
+		visit(page, page.First > next || next == 1)
 		if len(page.Entries) == 0 {
-			return log, nil
+			return nil
 		}
-		next = log.First + uint64(len(log.Entries))
+		next = page.First + uint64(len(page.Entries))
 	}
 }
 

@@ -126,9 +126,13 @@ func (d *decoder) continues(e Event) error {
 }
 
 func decodeEvent(line []byte) (Event, error) {
-	var e Event
-	if err := e.UnmarshalJSON(line); err != nil {
-		return Event{}, err
+	e, plain := decodePlainEvent(line)
+	if !plain {
+		var other Event
+		if err := other.UnmarshalJSON(line); err != nil {
+			return Event{}, err
+		}
+		e = other
 	}
 	if e.Seq == 0 || e.Event == "" {
 		return Event{}, errors.New("the event has no seq or no name")

@@ -9,12 +9,13 @@ import (
 	"io/fs"
 	"os"
 	"time"
-
-	"whitewater/pkg/harness/record"
 )
 
 // followInterval is how often Follow looks for new events.
 const followInterval = 5 * time.Millisecond
+
+// followBytes is the most that Follow reads of one log at a time, so that it needs little memory when it has fallen behind.
+const followBytes = 1 << 20
 
 // Follow calls handle() with every existing event in the logs and then with each new one, until the context ends. "logs" holds the path of
 // each node's event log; the files need not exist yet. The events of one node come in order. Follow returns the context's error, or the
@@ -57,7 +58,7 @@ func (l *growingLog) read(handle func(Event)) error {
 	if err != nil {
 		return err
 	}
-	added, err := io.ReadAll(io.NewSectionReader(file, l.offset, record.MaxLineBytes))
+	added, err := io.ReadAll(io.NewSectionReader(file, l.offset, followBytes))
 	if err = errors.Join(err, file.Close()); err != nil {
 		return err
 	}

@@ -65,6 +65,9 @@ func Create(dir string, m Manifest, d Description) (*Folder, error) {
 	return f, f.WriteJSON(ManifestFile, m)
 }
 
+// MessagesPaused is the kind of the event in MessagesFile after which the recording paused because of heavy load.
+const MessagesPaused = "paused"
+
 // Open opens the folder of a run. It changes nothing in it.
 func Open(dir string) (*Folder, error) {
 	f := &Folder{Dir: dir}

@@ -7,8 +7,10 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/stage"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/event"
 	"whitewater/pkg/harness/record"
@@ -16,6 +18,25 @@ import (
 
 // maxMessagesBytes is the size at which the file with the messages becomes the older one, and a new one begins.
 const maxMessagesBytes = 32 << 20
+
+// To describe a message costs the proxy and the harness more than to forward it, so under a lasting heavy load the recording pauses.
+const (
+	messageBurst = 20_000          // so many messages in a row are recorded at any rate
+	messageRate  = 500             // so many messages a second are recorded for any time
+	messagePause = 4 * time.Second // the length of a pause
+)
+
+// allowance is a token bucket for messages.
+type allowance struct {
+	left float64
+	at   time.Time // when left was computed
+}
+
+// take counts a message, and reports whether another one may follow.
+func (a *allowance) take(now time.Time) bool {
+	a.left, a.at = min(messageBurst, a.left+now.Sub(a.at).Seconds()*messageRate)-1, now
+	return a.left >= 1
+}
 
 // traffic records the messages that pass the proxy. Only the last ones of a long run are kept.
 type traffic struct {
@@ -53,6 +74,18 @@ func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) 
 		return err
 	}
 	defer func() { err = errors.Join(err, t.file.Close()) }()
+	for allowed := (allowance{messageBurst, time.Now()}); ; {
+		if err := t.recordWhile(ctx, client, &allowed); err != nil {
+			return err
+		}
+		if err := stage.Sleep(ctx, messagePause); err != nil {
+			return err
+		}
+	}
+}
+
+// recordWhile records until the allowance is used up, and then notes the pause. The proxy describes no messages while nobody reads them.
+func (t *traffic) recordWhile(ctx context.Context, client *chaos.Client, allowed *allowance) error {
 	events, err := client.Events(ctx, event.Filter{Kinds: []string{event.Message, event.Fault}})
 	if err != nil {
 		return err
@@ -65,6 +98,9 @@ func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) 
 		}
 		if err := lines.Write(e); err != nil {
 			return err
+		}
+		if !allowed.take(time.Now()) {
+			return lines.Write(event.Event{Seq: e.Seq, Time: e.Time, Mono: e.Mono, Kind: runfolder.MessagesPaused})
 		}
 	}
 	return nil

@@ -70,3 +70,22 @@ func TestTraffic_KeepsTheEndOfALongRun(t *testing.T) {
 		}
 	}
 }
+
+func TestAllowance_EndsOnlyUnderLastingHeavyLoad(t *testing.T) {
+	recorded := func(a *allowance, perSecond time.Duration) (n int) {
+		for n = 1; n < 10*messageBurst && a.take(a.at.Add(time.Second/perSecond)); {
+			n++
+		}
+		return n
+	}
+	a := &allowance{left: messageBurst}
+	if n := recorded(a, messageRate); n != 10*messageBurst {
+		t.Errorf("a light load is recorded only for %d messages", n)
+	}
+	if n := recorded(a, 100*messageRate); n < messageBurst || n > messageBurst*11/10 {
+		t.Errorf("a heavy load is recorded for %d messages, want about %d", n, messageBurst)
+	}
+	if !a.take(a.at.Add(messagePause)) {
+		t.Error("nothing is recorded after a pause")
+	}
+}

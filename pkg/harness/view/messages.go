@@ -47,6 +47,9 @@ func (r *reader) messages() {
 	if w.lost > 0 {
 		r.run.missing("%s between the nodes are missing, because the harness was too busy to record them.", count(w.lost, "message"))
 	}
+	if w.paused {
+		r.run.missing("Messages between the nodes are missing, because under heavy load the harness records them only part of the time. A lower rate of the load avoids this.")
+	}
 	if len(w.kept) == 0 && err == nil {
 		r.run.missing("The proxy cannot read the messages of this system, so they are not shown.")
 	}
@@ -86,10 +89,13 @@ type window struct {
 	kept   []Message
 	delays map[string]time.Duration // the event of a fault comes directly before the event of the affected message
 	lost   int                      // events that were not recorded
+	paused bool                     // the recording has gaps
 }
 
 func (w *window) add(e event.Event) {
 	switch e.Kind {
+	case runfolder.MessagesPaused:
+		w.paused = true
 	case event.Lost:
 		var detail event.LostDetail
 		if json.Unmarshal(e.Detail, &detail) == nil {

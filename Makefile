@@ -140,6 +140,10 @@ bench-proxy: ## compare chaosproxy with plain Go copies and Toxiproxy in ROUNDS 
 	$(GO) build -o $(BIN)/ ./cmd/chaosproxy
 	$(GO) run ./scripts/benchproxy --chaosproxy $(BIN)/chaosproxy --rounds $(or $(ROUNDS),15)
 
+.PHONY: bench-harness
+bench-harness: build ## measure speed and memory of the harness in runs of OPS operations (default 100000,1000000): docs/performance.md
+	cd bench && $(GO) run . --harness ../$(BIN)/harness --raftnode ../$(BIN)/raftnode $(if $(OPS),--ops $(OPS)) --duration $(or $(DURATION),3s)
+
 .PHONY: soak
 soak: ## change everything of the proxy at random under checksummed traffic for DURATION (default 1h)
 	$(GO) test -count=1 -v -timeout 0 -run '^TestSoak$$' ./pkg/chaos -soak.duration $(or $(DURATION),1h) -soak.seed $(SEED)

@@ -8,4 +8,6 @@
 // It prints a table for each group: the medians, their spread, and the ratios to the best peer. The first table has the time of a bare
 // fdatasync, which no durable write can beat. The fourth has the long measurements of raftnode and etcd: how fast a follower catches up,
 // and how fast writes are with many keys. Two more tables say which goals are met.
+//
+// With --harness it measures long runs of the harness instead.
 package main

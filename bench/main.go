@@ -14,6 +14,8 @@ import (
 
 type options struct {
 	raftnode, etcd     string
+	harness            string // path; "": compare raftnode and pkg/raft with their peers
+	ops                []int  // numbers of operations of the harness
 	chart              string // path; "": none
 	rounds, longRounds int
 	duration           time.Duration
@@ -43,6 +45,8 @@ func start() error {
 	pflag.IntVar(&o.longRounds, "long-rounds", 5, "`NUMBER` of times that raftnode and etcd run the long part: a follower's return, and writes with many keys; 0: leave it out")
 	pflag.IntVar(&o.missed, "missed-writes", 200_000, "in the long part, `NUMBER` of writes that a follower misses before it starts again")
 	pflag.IntSliceVar(&o.keys, "keys", []int{10_000, 100_000, 1_000_000}, "in the long part, `NUMBERS` of keys with which writes are measured, the lowest first")
+	pflag.StringVar(&o.harness, "harness", "", "measure only this harness `PROGRAM`, and compare it with plain HTTP clients")
+	pflag.IntSliceVar(&o.ops, "ops", []int{100_000, 1_000_000}, "with --harness, `NUMBERS` of operations, one for each run")
 	pflag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -60,6 +64,9 @@ type comparison struct {
 func run(ctx context.Context, o options) error {
 	if o.rounds < 0 || o.longRounds < 0 || o.duration <= 0 {
 		return errors.New("--rounds and --long-rounds must not be negative, and --duration must be above 0")
+	}
+	if o.harness != "" {
+		return compareHarness(ctx, o)
 	}
 	protocol, etcd := protocolOf(o.raftnode), etcdOf(o.etcd)
 	machine, network := &results{peers: []string{theMachine}}, &results{peers: []string{"etcd"}}

@@ -124,6 +124,8 @@ func (c *Cluster) ProxyURL() string { return c.network.url }
 
 // EventLog returns the path of a node's event log, "" if the system has none. Some systems log only what the node applied.
 func (c *Cluster) EventLog(id string) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	for _, n := range c.nodes {
 		if n.ID == id {
 			return cmp.Or(n.EventLog(), n.spec.Applied)

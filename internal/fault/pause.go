@@ -7,6 +7,7 @@ import (
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/record"
 )
 
 // Pause stops processes with SIGSTOP.
@@ -31,6 +32,7 @@ func (p *Pause) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 	if err := s.Cluster.Pause(ctx, e.Nodes); err != nil {
 		return nil, err
 	}
+	e.From = record.Monotonic() // until now, a process of the nodes could still answer
 	e.Effect[stage.EffectStops] = float64(len(e.Nodes))
 	return e.Nodes, nil
 }

@@ -8,6 +8,7 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/internal/selector"
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/record"
 )
 
 // PickFor returns the selected nodes. Roles choose among the nodes on which the fault is possible.
@@ -68,10 +69,15 @@ func (s *Stage) Restart(ctx context.Context, nodes []string) error {
 
 // Resume continues paused nodes, and ends the faults that paused them.
 func (s *Stage) Resume(ctx context.Context, nodes []string) error {
+	lifted := record.Monotonic() // the nodes may answer before Resume returns
 	if err := s.Cluster.Resume(nodes); err != nil {
 		return err
 	}
-	return s.Back(ctx, ByResume, nodes)
+	over := s.Ledger.back(ByResume, nodes)
+	for _, e := range over {
+		e.lifted = lifted
+	}
+	return s.measure(ctx, over)
 }
 
 // Back ends the faults whose nodes are all running again, now that these nodes are.

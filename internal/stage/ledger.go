@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -35,6 +36,7 @@ type Entry struct {
 	Down     []string // nodes that must come back before the fault is over
 	Baseline float64  // what the fault's counter of hits showed when it began
 
+	lifted int64 // when the fault ceased to act, if that was before its entry is closed
 	number int
 	term   uint64 // the highest term at the beginning
 }
@@ -76,7 +78,7 @@ func (l *Ledger) exited(f Fault, exit cluster.Exit, now cluster.Snapshot) *Entry
 
 // end measures the effects that all faults have in common.
 func (e *Entry) end(now cluster.Snapshot, counts Hits) {
-	e.To = record.Monotonic()
+	e.To = cmp.Or(e.lifted, record.Monotonic())
 	if len(e.Affected) > 0 {
 		e.Effect[EffectHits] = counts.Of(e.OnLinks) - e.Baseline
 	}

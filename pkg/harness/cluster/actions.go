@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"syscall"
-	"time"
 )
 
 // Kill ends nodes with SIGKILL, all at once, and waits for their exit.
@@ -42,9 +41,13 @@ func (r *roster) expectExit(ids []string, beforeKill func(nodes []string)) ([]*N
 }
 
 func (r *roster) kill(nodes []*Node) error {
+	members := make([][]procEntry, len(nodes))
+	for i, n := range nodes { // look first, so that no node outlives another by the time that this takes
+		members[i] = n.process.family.members()
+	}
 	var errs []error
-	for _, n := range nodes {
-		errs = append(errs, n.process.Signal(syscall.SIGKILL))
+	for i, n := range nodes {
+		errs = append(errs, n.process.signal(syscall.SIGKILL, members[i]))
 	}
 	for _, n := range nodes {
 		errs = append(errs, n.process.Kill())
@@ -109,14 +112,14 @@ func (c *Cluster) Restart(ctx context.Context, ids []string) error {
 	return c.starter.launch(ctx, nodes)
 }
 
-// Pause stops nodes with SIGSTOP and returns once the kernel has stopped them.
+// Pause stops nodes with SIGSTOP and returns once the kernel has stopped all their processes.
 func (c *Cluster) Pause(ctx context.Context, ids []string) error {
 	nodes, err := c.signal("pause", ids, Running, syscall.SIGSTOP, Paused)
 	if err != nil {
 		return err
 	}
 	for _, n := range nodes {
-		if err := awaitStopped(ctx, n.process); err != nil {
+		if err := n.process.family.stop(ctx); err != nil {
 			return fmt.Errorf("pause %s: %w", n.ID, err)
 		}
 	}
@@ -145,20 +148,4 @@ func (r *roster) signal(action string, ids []string, from State, sig syscall.Sig
 		r.setState(n, to)
 	}
 	return nodes, nil
-}
-
-// awaitStopped polls /proc, because the kernel does not report when a SIGSTOP has taken effect.
-func awaitStopped(ctx context.Context, p *Process) error {
-	ticker := time.NewTicker(time.Millisecond)
-	defer ticker.Stop()
-	for {
-		if is, err := stopped(p.Pid()); is || err != nil {
-			return err
-		}
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
 }

@@ -69,8 +69,8 @@ func TestPauseResume(t *testing.T) {
 	if err := c.Pause(t.Context(), []string{"n2"}); err != nil {
 		t.Fatal(err)
 	}
-	if is, err := stopped(c.nodes[1].process.Pid()); err != nil || !is {
-		t.Errorf("the kernel says stopped=%v (%v) after a pause", is, err)
+	if state := stateOf(c.nodes[1].process.Pid()); state != "T" {
+		t.Errorf("after a pause the process is in state %s", state)
 	}
 	if err := c.Pause(t.Context(), []string{"n2"}); err == nil {
 		t.Error("a paused node was paused again")

@@ -16,6 +16,7 @@ var errLauncherClosed = errors.New("launcher is closed")
 // It uses the parent-death signal. The kernel sends that signal when the thread that started the child ends, even if the parent process
 // still runs. So one goroutine starts all children and stays locked to its thread.
 type Launcher struct {
+	sweeper  *sweeper
 	requests chan launch
 	quit     chan struct{}
 	done     chan struct{}
@@ -28,7 +29,7 @@ type launch struct {
 
 // NewLauncher returns a Launcher whose goroutine runs until Close.
 func NewLauncher() *Launcher {
-	l := &Launcher{requests: make(chan launch), quit: make(chan struct{}), done: make(chan struct{})}
+	l := &Launcher{sweeper: startSweeper(), requests: make(chan launch), quit: make(chan struct{}), done: make(chan struct{})}
 	go l.run()
 	return l
 }
@@ -48,7 +49,7 @@ func (l *Launcher) run() {
 
 // start starts cmd in a process group of its own. If a disk is given, the process's file operations pass through it.
 func (l *Launcher) start(cmd *exec.Cmd, disk *diskfault.Disk) error {
-	if err := prepare(cmd); err != nil {
+	if err := errors.Join(l.sweeper.err, prepare(cmd)); err != nil {
 		return err
 	}
 	r := launch{start: cmd.Start, result: make(chan error, 1)}
@@ -63,8 +64,9 @@ func (l *Launcher) start(cmd *exec.Cmd, disk *diskfault.Disk) error {
 	}
 }
 
-// Close ends the thread, so that the kernel kills every child that still runs. It must be called once.
+// Close ends the thread, so that the kernel kills every child that still runs, and ends their descendants. It must be called once.
 func (l *Launcher) Close() {
 	close(l.quit)
 	<-l.done
+	l.sweeper.sweep()
 }

@@ -40,8 +40,9 @@ type Process struct {
 	Name string
 
 	cmd    *exec.Cmd
+	family *family
 	ready  chan string   // receives the ready line
-	exited chan struct{} // closed once the process has ended
+	exited chan struct{} // closed once the process and all that it started have ended
 	err    error         // result of cmd.Wait; read it only after exited is closed
 
 	stdout, stderr output
@@ -76,7 +77,8 @@ func StartProcess(l *Launcher, c Command) (*Process, error) {
 	}
 	p := &Process{Name: c.Name, ready: make(chan string, 1), exited: make(chan struct{}), stdout: outputAtEnd(stdout), stderr: outputAtEnd(stderr)}
 	p.cmd = exec.Command(c.Program, c.Args...)
-	p.cmd.Dir, p.cmd.Env = c.Dir, append(os.Environ(), c.Env...)
+	mark := l.sweeper.newMark()
+	p.cmd.Dir, p.cmd.Env = c.Dir, append(append(os.Environ(), c.Env...), mark)
 	p.cmd.Stdout, p.cmd.Stderr = &lineWatcher{out: stdout, match: isReadyLine, found: p.ready}, stderr
 	if c.Ready != nil { // some programs log to standard error only
 		p.cmd.Stdout = &lineWatcher{out: stdout, match: c.Ready, found: p.ready}
@@ -86,8 +88,9 @@ func StartProcess(l *Launcher, c Command) (*Process, error) {
 	if err := l.start(p.cmd, c.Disk); err != nil {
 		return nil, errors.Join(fmt.Errorf("start %s (%s): %w", c.Name, c.Program, err), stdout.Close(), stderr.Close())
 	}
+	p.family = newFamily(p.Pid(), mark)
 	go func() {
-		p.err = errors.Join(p.cmd.Wait(), stdout.Close(), stderr.Close())
+		p.err = errors.Join(p.cmd.Wait(), p.family.end(), stdout.Close(), stderr.Close())
 		close(p.exited)
 	}()
 	return p, nil
@@ -126,18 +129,30 @@ func readyFields(line string) map[string]string {
 	return fields
 }
 
-// Signal sends sig to the process group. It does nothing if the process has ended.
+// Signal sends sig to the process and to everything that it has started. SIGTERM goes only to its process group, because a server ends its
+// workers in its own order. Signal does nothing if the process has ended.
 func (p *Process) Signal(sig syscall.Signal) error {
+	if sig == syscall.SIGTERM || p.hasExited() {
+		return p.signal(sig, nil)
+	}
+	return p.signal(sig, p.family.members())
+}
+
+// signal sends sig to the process group and to the given members of the family.
+func (p *Process) signal(sig syscall.Signal, members []procEntry) error {
 	if p.hasExited() {
 		return nil
 	}
 	if err := signalGroup(p.cmd.Process.Pid, sig); err != nil && !errors.Is(err, syscall.ESRCH) {
 		return fmt.Errorf("%v to %s: %w", sig, p.Name, err)
 	}
+	if err := p.family.signalOutside(members, sig); err != nil {
+		return fmt.Errorf("%v to %s: %w", sig, p.Name, err)
+	}
 	return nil
 }
 
-// Kill ends the process group with SIGKILL and waits for the exit.
+// Kill ends the process and all that it has started with SIGKILL and waits for the exit.
 func (p *Process) Kill() error {
 	if err := p.Signal(syscall.SIGKILL); err != nil {
 		return err

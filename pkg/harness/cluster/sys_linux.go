@@ -1,10 +1,7 @@
 package cluster
 
 import (
-	"fmt"
-	"os"
 	"os/exec"
-	"strings"
 	"syscall"
 )
 
@@ -18,15 +15,4 @@ func prepare(cmd *exec.Cmd) error {
 // signalGroup signals every process of the group that pid leads.
 func signalGroup(pid int, sig syscall.Signal) error {
 	return syscall.Kill(-pid, sig)
-}
-
-// stopped reports whether a SIGSTOP has taken effect, which can be after kill(2) has returned.
-func stopped(pid int) (bool, error) {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		return false, err
-	}
-	// The state follows the command name, which is in brackets and may contain brackets.
-	_, rest, ok := strings.Cut(string(text[strings.LastIndexByte(string(text), ')')+1:]), " ")
-	return ok && strings.HasPrefix(rest, "T"), nil
 }

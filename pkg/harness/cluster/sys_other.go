@@ -12,4 +12,3 @@ var errLinuxOnly = errors.New("running a cluster needs Linux, which can kill the
 
 func prepare(*exec.Cmd) error               { return errLinuxOnly }
 func signalGroup(int, syscall.Signal) error { return errLinuxOnly }
-func stopped(int) (bool, error)             { return false, errLinuxOnly }

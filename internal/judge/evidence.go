@@ -50,7 +50,7 @@ func (r *run) evidence() (*check.Run, error) {
 	}
 	e.Start, e.End = c.Start, c.End
 	if silent(e.Proxy) {
-		e.Faults = r.withoutHits(e.Faults)
+		e.Faults = r.judgeSilence(e.Faults)
 	}
 	return e, nil
 }

@@ -28,6 +28,22 @@ func silent(proxy []observe.Sample) bool {
 	return false
 }
 
+// judgeSilence handles faults of links in a run whose nodes never called each other through the proxy. That is harmless only where the
+// harness itself carries all their messages. Other nodes have probably found a way past the proxy.
+func (r *run) judgeSilence(faults []check.Fault) []check.Fault {
+	if r.system.IsRelayed() || r.folder.Manifest.Format == 0 && len(r.course.Nodes) > 0 && r.course.Nodes[0].Messages != "" {
+		return r.withoutHits(faults)
+	}
+	if slices.ContainsFunc(faults, func(f check.Fault) bool { return len(f.Links) > 0 }) {
+		r.findings = append(r.findings, check.Finding{
+			Check: "link-faults", Verdict: check.Unknown,
+			Summary: "no node called another through the proxy, so the faults between them cut nothing: in the system file, " +
+				"give the nodes each other's ${addr.PORT} instead of ${listen.PORT}, or set `redirect: true`",
+		})
+	}
+	return faults
+}
+
 // withoutHits removes the required minimum of hits from link faults. It is used when the nodes never called each other. It adds a finding
 // that explains this.
 func (r *run) withoutHits(faults []check.Fault) []check.Fault {

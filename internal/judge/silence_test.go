@@ -3,9 +3,11 @@ package judge
 import (
 	"testing"
 
+	"whitewater/internal/runfolder"
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
 )
 
 func TestSilent(t *testing.T) {
@@ -37,5 +39,16 @@ func TestWithoutHits_OnlyOnLinks(t *testing.T) {
 	})
 	if len(faults[0].MinEffect) != 1 || len(faults[1].MinEffect) != 1 || len(r.findings) != 1 || r.findings[0].Verdict != check.NotObserved {
 		t.Errorf("faults %v, findings %v", faults, r.findings)
+	}
+}
+
+func TestJudgeSilence_OnlyRelayedNodesMayBeSilent(t *testing.T) {
+	for name, want := range map[string]check.Verdict{"maelstrom": check.NotObserved, "http": check.Unknown} {
+		r := &run{system: &system.System{}, folder: &runfolder.Folder{Manifest: runfolder.Manifest{Format: runfolder.Format}}}
+		r.system.Client.Driver = name
+		r.judgeSilence([]check.Fault{{Name: "cut", Links: [][2]string{{"n1", "n2"}}, MinEffect: map[string]float64{stage.EffectHits: 1}}})
+		if len(r.findings) != 1 || r.findings[0].Verdict != want {
+			t.Errorf("%s: findings %v, want one that is %s", name, r.findings, want)
+		}
 	}
 }

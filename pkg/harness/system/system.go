@@ -147,6 +147,9 @@ func Parse(name string, text []byte) (*System, error) {
 	return s, err
 }
 
+// IsRelayed reports whether the harness itself carries the messages of the nodes, so that none can bypass the proxy.
+func (s *System) IsRelayed() bool { return s.Client.Driver == driver.NameMaelstrom }
+
 // FirstPeer returns the first port on which nodes call each other, or "".
 func (s *System) FirstPeer() string {
 	if len(s.Peer) == 0 {

@@ -13,7 +13,8 @@ import (
 // register is the model of one key: what a store that executes one operation at a time would hold.
 //
 // A revision is a log index, so the revisions of a key increase. No client learns the revision of a write of unknown outcome.
-// Only a lower bound is known then, until another operation returns the revision.
+// Only a lower bound is known then, until another operation returns the revision. A delete that returns no revision leaves no bound,
+// because some systems count the versions of a key from the beginning again.
 type register struct {
 	present  bool
 	value    string
@@ -79,13 +80,13 @@ func (s register) get(op load.Operation, answered bool) (register, bool) {
 func (s register) remove(op load.Operation, answered bool) (register, bool) {
 	switch {
 	case !answered:
-		return register{revision: s.revision}, true
+		return register{}, true
 	case op.Found != s.present:
 		return s, false
 	case !s.present:
 		return s, true
 	case op.Revision == 0:
-		return register{revision: s.revision}, true
+		return register{}, true
 	}
 	return register{revision: op.Revision}, op.Revision > s.revision
 }

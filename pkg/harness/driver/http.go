@@ -92,7 +92,7 @@ func (r compiledRequest) fill(op load.Operation) request {
 	value := func(name string) string { return values[name] }
 	escaped := func(name string) string { return strings.ReplaceAll(url.QueryEscape(values[name]), "+", "%20") }
 	method, path, _ := strings.Cut(r.Send, " ")
-	filled := request{method: method, path: yamlfile.Expand(path, escaped), body: yamlfile.Expand(r.Body, value), header: map[string]string{}}
+	filled := request{method: method, path: yamlfile.Expand(path, escaped), body: yamlfile.Expand(r.Body, value), header: map[string]string{}, write: op.Kind.Write()}
 	for name, text := range r.Headers {
 		filled.header[name] = yamlfile.Expand(text, value)
 	}

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 
 	"github.com/expr-lang/expr"
+	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/vm"
 
 	"whitewater/pkg/harness/load"
@@ -58,6 +60,21 @@ func newResponse(a answer) response {
 	return r
 }
 
+// headerNames lets expressions spell the name of a header in any case, as HTTP does: header["ETag"] reads Etag.
+type headerNames struct{}
+
+// Visit implements ast.Visitor.
+func (headerNames) Visit(node *ast.Node) {
+	member, ok := (*node).(*ast.MemberNode)
+	if !ok {
+		return
+	}
+	of, isVariable := member.Node.(*ast.IdentifierNode)
+	if name, isText := member.Property.(*ast.StringNode); isVariable && isText && of.Value == "header" {
+		name.Value = http.CanonicalHeaderKey(name.Value)
+	}
+}
+
 // compiledRequest is a request whose expressions can be evaluated.
 type compiledRequest struct {
 	Request
@@ -85,7 +102,7 @@ func (r Request) compile(name string, wrong func(key string, err error)) compile
 		if e.text == "" {
 			continue
 		}
-		program, err := expr.Compile(e.text, expr.Env(response{}), e.kind)
+		program, err := expr.Compile(e.text, expr.Env(response{}), expr.Patch(headerNames{}), e.kind)
 		if err != nil {
 			wrong(e.key, err)
 		}

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -33,6 +34,7 @@ type request struct {
 	path   string // with the query
 	body   string
 	header map[string]string
+	write  bool // it changes something, whatever its method says
 }
 
 // answer is a node's HTTP response.
@@ -83,6 +85,9 @@ func exchange(ctx context.Context, client *http.Client, url string, r request) (
 	for name, value := range r.header {
 		req.Header.Set(name, value)
 	}
+	if r.write && looksRepeatable(req) {
+		req.Body, req.GetBody = io.NopCloser(strings.NewReader(r.body)), nil // net/http does not repeat a body that it cannot get again
+	}
 	resp, err := client.Do(req)
 	if err != nil {
 		return answer{}, connected.Load(), err
@@ -103,6 +108,12 @@ func exchange(ctx context.Context, client *http.Client, url string, r request) (
 		}
 	}
 	return result, true, nil
+}
+
+// looksRepeatable reports whether net/http would send a request again, without telling, if its connection closes before the response.
+func looksRepeatable(r *http.Request) bool {
+	return slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodOptions, http.MethodTrace}, r.Method) ||
+		r.Header["Idempotency-Key"] != nil || r.Header["X-Idempotency-Key"] != nil
 }
 
 // classify returns the outcome of an attempt that was answered. Status 404 and 412 count as refused here. For some operations they are

@@ -75,6 +75,9 @@ func brief(r runfolder.Result) []string {
 			add("  ", f.Summary)
 		}
 	}
+	if r.Interrupted && r.Verdict == check.Fail {
+		lines = append(lines, "The run was interrupted, and is judged only as far as it got.")
+	}
 	if len(r.Notes) > 0 && len(r.Messages) > 0 { // the nodes of a lab write no events, so their messages are the evidence
 		lines = append(lines, "messages before the first failure:")
 		for _, m := range r.Messages {

@@ -110,7 +110,16 @@ func (t narrator) storyOfLoss(lost []Operation, total int) string {
 	case last > f.To:
 		return fmt.Sprintf("%s at the end, the first at %s, before %s at %s.", text, seconds(first), t.words.happened(f), seconds(f.From))
 	}
+	alike := slices.DeleteFunc(slices.Clone(t.run.Faults), func(o Fault) bool { return o.Kind != f.Kind || o.From < first || o.From > f.From })
+	if len(alike) > 1 { // each of them may have lost some of the writes
+		return fmt.Sprintf("%s after %d faults. In the first, %s at %s.", text, len(alike), t.words.happened(&alike[0]), seconds(alike[0].From))
+	}
 	return fmt.Sprintf("%s after %s at %s.", text, t.words.happened(f), seconds(f.From))
+}
+
+// endedProcessOf reports whether the fault ended the process of a node.
+func (f Fault) endedProcessOf(node string) bool {
+	return slices.Contains(f.Nodes, node) && slices.Contains([]string{check.FaultKill, check.FaultPower, check.FaultStop, check.FaultRestart}, f.Kind)
 }
 
 // storyOfRestart describes entries lost in a restart: "n1 came back at 2.3 s without 32 log entries that it had reported to be on its disk,
@@ -158,7 +167,7 @@ func (t narrator) circumstance(op Operation) string {
 	for _, f := range t.run.Faults {
 		switch {
 		case f.From > op.Return || op.Call > f.To:
-		case op.Return < f.To:
+		case op.Return < f.To && !f.endedProcessOf(op.Node): // a node that answers is up again, although the fault lasts until it is ready
 			while = ", while " + t.words.isHappening(f)
 			if rest, own := strings.CutPrefix(t.words.isHappening(f), op.Node+" was "); own {
 				while = ", while it was " + rest

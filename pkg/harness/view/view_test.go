@@ -96,12 +96,24 @@ func TestStoryOfRead_FaultAtTheAnswer(t *testing.T) {
 		{0, 1, ", while n2 was paused."},
 		{2, 4, ", while n2 was paused."},
 		{7, 9, ", after the power of n1 failed at 6.0 s."},
+		{6, 7, ", after the power of n1 failed at 6.0 s."}, // n1 answers before the harness sees that it is ready
 		{9, 10, "."},
 	} {
 		got := tell.storyOfRead(Operation{Kind: "get", Key: "a", Node: "n1", Call: c.call * time.Second, Return: c.answer * time.Second})
 		if !strings.HasSuffix(got, "contradicts earlier answers"+c.want) {
 			t.Errorf("%q, want it to end in %q", got, c.want)
 		}
+	}
+}
+
+func TestStoryOfLoss_SeveralFaults(t *testing.T) {
+	tell := narrator{run: &Run{Faults: []Fault{
+		{Kind: check.FaultPower, Nodes: []string{"n1"}, From: 2 * time.Second, To: 3 * time.Second},
+		{Kind: check.FaultPower, Nodes: []string{"n1"}, From: 6 * time.Second, To: 8 * time.Second},
+	}}}
+	got := tell.storyOfLoss([]Operation{{Node: "n1", Return: time.Second}, {Node: "n1", Return: 5 * time.Second}}, 2)
+	if want := "n1 acknowledged 2 writes that were gone after 2 faults. In the first, the power of n1 failed at 2.0 s."; got != want {
+		t.Errorf("%q, want %q", got, want)
 	}
 }
 

@@ -63,14 +63,14 @@ lab-test: build ## test a lab-style Raft as real processes, and find a classic m
 	$(BIN)/harness test --lab pkg/harness/labnode/testdata/lab/raft --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
 	scripts/lab-mistakes $(BIN)/harness --out $(OUT) --seed $(SEED)
 
-KILLS := --arg --backend-batch-interval=1ms found/kills-under-load.yaml
+CRASHES := --arg --backend-batch-interval=1ms found/crashes-at-sync.yaml
 
 .PHONY: found-etcd
 found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current release: docs/found.md
 	cd found/etcd-3.5.2 && $(GO) build -o ../../$(BIN)/etcd-3.5.2 go.etcd.io/etcd/server/v3
 	cd found/etcd && $(GO) build -o ../../$(BIN)/etcd-current go.etcd.io/etcd/server/v3
-	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(KILLS) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
-	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(KILLS) --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(CRASHES) --out $(OUT) --seed $(SEED)
 
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority

@@ -20,7 +20,7 @@ type Disk struct {
 	Of        selector.Selector `yaml:"of"`
 	Slow      yamlfile.Duration `yaml:"slow"`       // each sync takes this much longer
 	Hang      bool              `yaml:"hang"`       // syncs do not return
-	Error     string            `yaml:"error"`      // the operations that fail with EIO: "sync", "write" or "both"
+	Error     string            `yaml:"error"`      // the operations that fail with EIO: "sync", "write", "both" or "write-back"
 	Space     *int64            `yaml:"space"`      // free bytes; once they are used up, writes fail with ENOSPC
 	LostSyncs bool              `yaml:"lost_syncs"` // syncs report success but save nothing, so a later power loss removes the data
 }
@@ -53,6 +53,8 @@ const (
 	errorSync  = "sync"
 	errorWrite = "write"
 	errorBoth  = "both"
+	// errorWriteBack fails only the syncs that have pages to write.
+	errorWriteBack = "write-back"
 )
 
 func (d *Disk) Validate(v stage.Value) {
@@ -61,7 +63,7 @@ func (d *Disk) Validate(v stage.Value) {
 		v.Wrong("slow and space must not be negative")
 	}
 	if d.Error != "" {
-		yamlfile.OneOf(v.At("error").Value, "operation that can fail", d.Error, []string{errorSync, errorWrite, errorBoth})
+		yamlfile.OneOf(v.At("error").Value, "operation that can fail", d.Error, []string{errorSync, errorWrite, errorBoth, errorWriteBack})
 	}
 	if d.Error == "" && d.fault() == (diskfault.Fault{}) {
 		v.Wrong("names no fault: add slow, hang, error, space or lost_syncs")
@@ -70,7 +72,7 @@ func (d *Disk) Validate(v stage.Value) {
 
 func (d *Disk) fault() diskfault.Fault {
 	f := diskfault.Fault{
-		SyncDelay: time.Duration(d.Slow), SyncLost: d.LostSyncs,
+		SyncDelay: time.Duration(d.Slow), SyncLost: d.LostSyncs, WriteBackError: d.Error == errorWriteBack,
 		SyncError: d.Error == errorSync || d.Error == errorBoth, WriteError: d.Error == errorWrite || d.Error == errorBoth,
 	}
 	if d.Hang {

@@ -25,8 +25,9 @@ import (
 type Power struct {
 	stage.Targeted `yaml:"of"`
 	endsProcess
-	Keep   yamlfile.Words `yaml:"keep"`    // the outcomes from which each node draws one; default: nothing survives
-	InSync bool           `yaml:"in_sync"` // the power fails while the nodes wait for a sync
+	Keep   yamlfile.Words    `yaml:"keep"`    // the outcomes from which each node draws one; default: nothing survives
+	InSync bool              `yaml:"in_sync"` // the power fails while the nodes wait for a sync
+	Hang   yamlfile.Duration `yaml:"hang"`    // with in_sync: how long that sync hangs before the power fails
 }
 
 func (*Power) Key() string { return check.FaultPower }
@@ -51,9 +52,10 @@ func (p *Power) UnmarshalYAML(n *yaml.Node) error {
 		Of     selector.Selector `yaml:"of"`
 		Keep   yamlfile.Words    `yaml:"keep"`
 		InSync bool              `yaml:"in_sync"`
+		Hang   yamlfile.Duration `yaml:"hang"`
 	}
 	err := n.Load(&keys)
-	p.Selector, p.Keep, p.InSync = keys.Of, keys.Keep, keys.InSync
+	p.Selector, p.Keep, p.InSync, p.Hang = keys.Of, keys.Keep, keys.InSync, keys.Hang
 	return err
 }
 
@@ -71,6 +73,9 @@ const keepAny = "any"
 func (p *Power) Validate(v stage.Value) {
 	v.Nodes(p.Selector)
 	validateKeep(v.At("keep"), p.Keep)
+	if p.Hang < 0 || p.Hang > 0 && !p.InSync {
+		v.At("hang").Wrong("needs `in_sync: true`, and must not be negative")
+	}
 }
 
 func validateKeep(v stage.Value, keep yamlfile.Words) {
@@ -102,11 +107,14 @@ func (p *Power) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 		return nil, err
 	}
 	if p.InSync {
-		ctx, cancel := context.WithTimeout(ctx, syncWait)
+		waiting, cancel := context.WithTimeout(ctx, syncWait)
 		defer cancel()
-		release, err := s.Cluster.HoldSyncs(ctx, nodes)
+		release, err := s.Cluster.HoldSyncs(waiting, nodes)
 		defer release()
 		if err != nil {
+			return nil, err
+		}
+		if err := stage.Sleep(ctx, time.Duration(p.Hang)); err != nil {
 			return nil, err
 		}
 	}

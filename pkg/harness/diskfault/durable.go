@@ -228,6 +228,13 @@ func (u *unsynced) store(fl *flush) {
 	})
 }
 
+// dirty reports whether a flush has pages to write.
+func (fl *flush) dirty() bool {
+	return slices.ContainsFunc(fl.parts, func(p filePart) bool {
+		return slices.ContainsFunc(inSpan(p.file.pages, p.span), func(at int64) bool { return !p.file.pages[at].failed })
+	})
+}
+
 // fail marks the pages of a flush that the disk has refused.
 func (fl *flush) fail() {
 	for _, p := range fl.parts {

@@ -20,13 +20,16 @@ type Fault struct {
 	WriteError bool          // writes fail with EIO
 	Full       bool          // writes fail with ENOSPC once the files have grown by Fault.Space bytes
 	Space      int64
+
+	// WriteBackError is SyncError only for syncs that have pages to write. Linux gives up the pages of a failed sync, so the next one succeeds.
+	WriteBackError bool
 }
 
 // Forever is a SyncDelay without an end. The program can still be killed.
 const Forever = time.Duration(math.MaxInt64)
 
 // Fails reports whether the fault makes operations return errors. A program is allowed to exit after such an error.
-func (f Fault) Fails() bool { return f.SyncError || f.WriteError || f.Full }
+func (f Fault) Fails() bool { return f.SyncError || f.WriteBackError || f.WriteError || f.Full }
 
 // Loss is what a power loss undid. All paths are absolute.
 type Loss struct {

@@ -89,6 +89,17 @@ func TestLose_AfterFailedSync(t *testing.T) {
 	}
 }
 
+func TestLose_AfterFailedWriteBack(t *testing.T) {
+	d, dir := newDisk(t)
+	succeed(t, nil, dir, "append f abc")
+	d.Set(Fault{WriteBackError: true})
+	script(t, d, dir, "overwrite f X", "sync f")
+	succeed(t, d, dir, "sync f")
+	if lose(t, d, KeepNothing, 0); d.Hits() != 1 || contents(t, dir)["f"] != "abc" {
+		t.Errorf("%d syncs failed, and the power loss left %q", d.Hits(), contents(t, dir))
+	}
+}
+
 func TestLose_WrittenBack(t *testing.T) {
 	d, dir := newDisk(t)
 	var seconds atomic.Int64

@@ -81,6 +81,7 @@ func (s *session) sync(op *operation, link string, cover func() *flush) answer {
 		defer d.close(fl)
 		s.delay()
 		fault, errno := d.fault, unix.EIO
+		fault.SyncError = fault.SyncError || fault.WriteBackError && fl.dirty()
 		if !fault.SyncError && !fails {
 			d.mu.Unlock()
 			errno = syncReal(link, op.call.nr)

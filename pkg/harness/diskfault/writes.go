@@ -104,11 +104,13 @@ func (s *session) write(n *notification, o *openFile, w writing) answer {
 	}
 	d.hold.consider(d.oldest() == nil)
 	s.background(func() {
-		if s.delay(); d.fault.SyncError || d.fault.SyncLost {
+		s.delay()
+		fails := d.fault.SyncError || d.fault.WriteBackError
+		if fails || d.fault.SyncLost {
 			d.hits++
 			w.flags &^= unix.O_SYNC
 		}
-		if d.fault.SyncError {
+		if fails {
 			op.proceed(unix.EIO)
 			return
 		}

@@ -8,7 +8,7 @@
 //	shrunk    the same with shrinking
 //	known     known bugs of released programs, for 15 minutes; then the fixed release for as long as the bug took, at least 5 minutes
 //	sound     systems that must not fail, for 30 minutes, with the first seed
-//	current   current releases, for 30 minutes, with the first seed and with shrinking
+//	current   current releases besides etcd's, for 30 minutes, with the first seed and with shrinking
 //
 // A failure of a released program need not be the known bug. A person must compare its cause and summary with the bug's report.
 //

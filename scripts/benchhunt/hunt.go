@@ -36,6 +36,9 @@ func (o options) hunt(ctx context.Context, c cell) (r result, err error) {
 	}
 	defer log.Close()
 	words := slices.Concat([]string{o.harness, "hunt"}, c.args, c.flags, []string{fmt.Sprint("--seed=", c.seed), "--for=" + c.limit.String()})
+	if o.parallel > 0 {
+		words = append(words, fmt.Sprint("--parallel=", o.parallel))
+	}
 	r.Command, r.Folder = shell.Join(words...), dir
 	cmd := exec.CommandContext(ctx, words[0], append(words[1:], "--dir="+dir)...)
 	cmd.Stdout, cmd.Stderr = log, log

@@ -20,7 +20,8 @@ type options struct {
 	seeds                               []uint
 	limit, shrinkFor                    time.Duration
 	out, harness, programs, oldPostgres string
-	table                               bool
+	parallel                            uint
+	table, skipRepaired                 bool
 }
 
 func main() {
@@ -34,6 +35,8 @@ func main() {
 	pflag.StringVar(&o.harness, "harness", "bin/harness", "the harness to measure")
 	pflag.StringVar(&o.programs, "programs", "bin", "folder with the programs of make found-programs")
 	pflag.StringVar(&o.oldPostgres, "old-postgres", "", "the bin folder of PostgreSQL 12.3")
+	pflag.UintVar(&o.parallel, "parallel", 0, "runs at the same time in each hunt (default: the hunt's)")
+	pflag.BoolVar(&o.skipRepaired, "skip-repaired", false, "do not hunt in the fixed releases of the row known")
 	pflag.BoolVar(&o.table, "table", false, "measure nothing, and print the tables of what is measured")
 	pflag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
@@ -74,6 +77,9 @@ func chooseCells(o options) (cells []cell, err error) {
 			return nil, err
 		}
 		for _, c := range all {
+			if o.skipRepaired {
+				c.repaired = nil
+			}
 			if !slices.Contains(names, c.name) {
 				names = append(names, c.name)
 			}

@@ -104,6 +104,5 @@ func soundSystems(o options) []target {
 }
 
 func currentReleases(o options) []target {
-	mongodb := target{name: "mongodb-current", args: []string{"mongodb"}, program: "mongod", get: "micromamba install -c conda-forge mongodb"}
-	return []target{built(o, "nats-current", "", natsFile), currentPostgres(), mongodb}
+	return []target{built(o, "nats-current", "", natsFile), currentPostgres()}
 }

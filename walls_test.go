@@ -143,7 +143,7 @@ var importRules = []importRule{
 	{"internal/selector", []string{"pkg/harness/system", "pkg/harness/yamlfile"}, ""},
 	{"internal/check", []string{"pkg/chaos/witness", "pkg/harness/load", "pkg/harness/observe"}, "a check is a pure function of the run"},
 	{"internal/edn", nil, ""},
-	{"internal/hunt", []string{"internal/fault", "internal/hunt/draw", "internal/hunt/huntfolder", "internal/hunt/novelty", "internal/hunt/shrink", "internal/plan", "internal/runfolder", "internal/shell", "pkg/harness/check"}, "its caller runs the plans"},
+	{"internal/hunt", []string{"internal/fault", "internal/hunt/draw", "internal/hunt/huntfolder", "internal/hunt/novelty", "internal/hunt/shrink", "internal/plan", "internal/runfolder", "internal/shell", "internal/stage", "pkg/harness/check"}, "its caller runs the plans"},
 	{"internal/hunt/draw", []string{"internal/fault", "internal/plan", "internal/runfolder", "internal/selector", "internal/stage", "internal/step", "internal/workload", "pkg/chaos", "pkg/harness"}, ""},
 	{"internal/hunt/shrink", []string{"internal/fault", "internal/plan", "internal/stage", "internal/step", "pkg/harness"}, ""},
 	{"internal/hunt/novelty", []string{"internal/runfolder", "internal/selector"}, ""},

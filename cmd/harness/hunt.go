@@ -54,7 +54,7 @@ func newHuntCommand() *cobra.Command {
 	flags.Uint64Var(&f.seed, "seed", 0, "seed of all random choices; 0: choose one")
 	flags.StringVar(&f.out, "out", defaultOut, "folder for results; each hunt creates a subfolder")
 	flags.StringVar(&f.dir, "dir", "", "the hunt's own folder; a hunt that is in it is continued")
-	flags.IntVar(&f.parallel, "parallel", 2*runtime.NumCPU(), "number of runs at the same time")
+	flags.IntVar(&f.parallel, "parallel", 2*runtime.NumCPU(), "number of runs at the same time; without this flag, up to three times as many while the machine is idle")
 	flags.StringVar(&f.shard, "shard", "1/1", "take share i of n of the runs; all shards need the same --seed")
 	flags.StringVar(&f.on, "on", "local", "where to hunt: local or slurm")
 	flags.IntVar(&f.jobs, "jobs", 0, "number of tasks with --on slurm")

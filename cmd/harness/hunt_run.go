@@ -63,6 +63,9 @@ func (f *huntFlags) hunt(cmd *cobra.Command, name string) error {
 	if f.bin != "" {
 		o.Command += " --nodes-bin " + shell.Quote(f.bin)
 	}
+	if !cmd.Flags().Changed("parallel") {
+		o.Idle = hunt.AwaitIdle
+	}
 	o.Run, o.Report = f.runner(sys), reportMoved
 	return f.follow(cmd, name, o)
 }

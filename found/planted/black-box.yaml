@@ -38,6 +38,6 @@ vary:
   shortest-timeouts: {args: [--election-timeout=90ms, --heartbeat-interval=25ms], failover: 250ms}
   no-pre-vote: {args: [--pre-vote=false]}
   no-check-quorum: {args: [--check-quorum=false]}
-  small-batches: {args: [--max-batch=2]}
+  small-batches: {args: [--max-batch=2, --max-inflight=1]}
   one-node: {nodes: 1}
   five-nodes: {nodes: 5}

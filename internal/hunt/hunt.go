@@ -37,6 +37,9 @@ type Options struct {
 	First     bool             // the hunt ends with its first failure
 	Known     []*regexp.Regexp // failures that match one are counted, and nothing else
 
+	// Idle returns when the machine has room for one more run than are under way; nil: Parallel is the limit. See [AwaitIdle].
+	Idle func(context.Context) error
+
 	// Run runs and judges a plan in a folder that does not exist yet. It is called from several goroutines.
 	Run func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error)
 	// Report writes the report of a run that has been moved to dir. "again" is the command that repeats it. It returns the run in

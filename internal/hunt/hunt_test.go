@@ -149,3 +149,25 @@ func TestHunt_EndsIfTheSystemNeverStarts(t *testing.T) {
 		t.Errorf("%v; runs %+v; failures %+v", err, runs, failures)
 	}
 }
+
+func TestRun_MoreRunsOnAnIdleMachine(t *testing.T) {
+	ctx, o := scripted(t, newFolder(t, 1, 1))
+	began, interrupt := make(chan struct{}), o.Run
+	o.Run = func(ctx context.Context, _ *plan.Plan, _ uint64, _ string) (runfolder.Result, error) {
+		began <- struct{}{}
+		<-ctx.Done()
+		return runfolder.Result{Verdict: check.Unknown, Interrupted: true}, nil
+	}
+	asked := 0
+	o.Idle = func(ctx context.Context) error {
+		if asked++; asked <= 3 {
+			<-began // a fourth run would never end
+		} else if asked == 10 {
+			_, _ = interrupt(ctx, nil, 0, "")
+		}
+		return ctx.Err()
+	}
+	if _, _, err := run(ctx, t, o); err != nil || asked != 10 {
+		t.Errorf("the hunt asked for room %d times, and ended with %v", asked, err)
+	}
+}

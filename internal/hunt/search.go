@@ -36,21 +36,35 @@ func (h *Hunt) search(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	group, ctx := errgroup.WithContext(ctx)
+	adding, stopAdding := context.WithCancel(ctx)
+	defer stopAdding()
+	goesOn := func() bool { return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 }
+	runOne := func() error {
+		err := h.runNext(ctx)
+		if err == nil && h.o.First && h.over() && h.Progress().Left > 0 { // a failure has ended the search
+			stop()
+		}
+		return err
+	}
 	for range h.o.Parallel {
-		group.Go(func() error {
-			for ctx.Err() == nil && !h.over() && h.unshrunk() < 0 {
-				if err := h.runNext(ctx); err != nil {
-					return err
-				}
+		group.Go(func() (err error) {
+			defer stopAdding()
+			for err == nil && goesOn() {
+				err = runOne()
 			}
-			if h.o.First && h.Progress().Left > 0 { // a failure has ended the search
-				stop()
-			}
-			return nil
+			return err
 		})
+	}
+	for h.o.Idle != nil && h.o.Idle(adding) == nil && goesOn() {
+		if h.Progress().UnderWay < mostTimesParallel*h.o.Parallel {
+			group.Go(runOne)
+		}
 	}
 	return group.Wait()
 }
+
+// mostTimesParallel limits the runs on an idle machine. They may all become busy at once.
+const mostTimesParallel = 3
 
 // seedOf derives the seed of a run. 32 bits are easier to copy.
 func seedOf(hunt uint64, number int) uint64 {

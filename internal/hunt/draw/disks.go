@@ -17,10 +17,14 @@ import (
 
 func power(t *timeline, e *episode) {
 	target := t.aim(e)
-	if t.chance(0.3) && !t.drawer.System.NeedsMajority { // only then can nothing be fetched from another node
+	if t.chance(0.3) && !t.drawer.System.NeedsMajority && !t.style.rotates { // only then can nothing be fetched from another node
 		target, e.target = selector.All, selector.All
 	}
-	t.start(e, &fault.Power{Targeted: stage.On(target), Keep: t.keep(), InSync: !t.unguided && t.chance(0.75)}, e.bound)
+	f := &fault.Power{Targeted: stage.On(target), Keep: t.keep(), InSync: !t.unguided && t.chance(0.8)}
+	if f.InSync && t.chance(0.6) { // the nodes get time to acknowledge what is not on their disks
+		f.Hang = yamlfile.Duration(t.between(0.08, 0.3))
+	}
+	t.start(e, f, e.bound)
 }
 
 // keep draws what survives a power loss.
@@ -37,17 +41,21 @@ func slowDisk(t *timeline, e *episode) {
 	t.pause += t.between(0.05, 0.3)
 }
 
-// brokenDisk makes calls of a minority fail.
+// brokenDisk makes writes of a minority fail.
 func brokenDisk(t *timeline, e *episode) {
-	f := &fault.Disk{Of: selector.Of(t.aim(e, "all", "majority")), Error: oneOf(t.dice, "sync", "write", "")}
-	if f.Error == "sync" && !t.drawer.System.SurvivesFailedSync() {
-		f.Error = "write"
-	}
-	if e.failsCalls = f.Error == "sync"; f.Error == "" {
+	f := &fault.Disk{Of: selector.Of(t.aim(e, "all", "majority")), Error: oneOf(t.dice, "write", "")}
+	if e.errs = true; f.Error == "" {
 		f.Space = new(int64(0))
 	}
 	t.start(e, f, e.bound)
 	t.pause += t.between(0.1, 0.5)
+}
+
+// failedSyncs makes syncs of a minority fail.
+func failedSyncs(t *timeline, e *episode) {
+	e.errs, e.failsCalls = true, true
+	t.start(e, &fault.Disk{Of: selector.Of(t.aim(e, "all", "majority")), Error: oneOf(t.dice, "sync", "write-back", "write-back")}, e.bound)
+	t.await(&step.Await{Ops: oneOf(t.dice, 20, 200)}, 3)
 }
 
 // damage harms a file of a node while it is down. The fault itself refuses to harm more than a minority.
@@ -96,10 +104,10 @@ func failAtPoint(t *timeline, e *episode) {
 		slowDisk(t, e)
 		return
 	}
-	if f.Then = oneOf(t.dice, "stall", "error"); f.Call == "sync" && !t.drawer.System.SurvivesFailedSync() {
+	if f.Then = oneOf(t.dice, "stall", "error"); f.Call == "sync" && !t.drawer.System.Has(system.SurvivesFailedSync) {
 		f.Then = "stall"
 	} else if f.Then == "error" {
-		f.After, e.failsCalls = false, true
+		f.After, e.errs, e.failsCalls = false, true, true
 	}
 	t.startAtPoint(e, f)
 }
@@ -112,7 +120,7 @@ func (t *timeline) startAtPoint(e *episode, f *fault.Failpoint) {
 	}
 }
 
-// point aims a failpoint at the less tried of two points. It returns nil if none fits.
+// point aims a failpoint at the least worn of three points. It returns nil if none fits.
 func (t *timeline) point(e *episode, fits func(Point) bool) *fault.Failpoint {
 	// A restart waits until its nodes are ready, and many are not without a majority.
 	blocks := len(t.active) > 0 && t.drawer.System.Ready.Output == ""
@@ -124,14 +132,25 @@ func (t *timeline) point(e *episode, fits func(Point) bool) *fault.Failpoint {
 		return nil
 	}
 	p := oneOf(t.dice, possible...)
-	if other := oneOf(t.dice, possible...); other.Tried < p.Tried {
-		p = other
+	for range 2 {
+		if other := oneOf(t.dice, possible...); t.worn(other) < t.worn(p) {
+			p = other
+		}
 	}
 	f := &fault.Failpoint{Of: selector.Of(t.aim(e)), Call: p.Call, File: p.File, During: p.During, After: t.chance(0.5)}
 	if p.During == "" && (p.Call == "write" || p.Call == "sync") { // other points seldom come twice
 		f.Nth = oneOf(t.dice, 0, 0, 0, 2, 3)
 	}
 	return f
+}
+
+// worn says how little news a point promises. A call that nodes make all the time tells little more during an action.
+func (t *timeline) worn(p Point) int {
+	usual := func(other Point) bool { return other.Call == p.Call && other.File == p.File && other.During == "" }
+	if p.During != "" && p.During != cluster.DuringRestart && slices.ContainsFunc(t.known.Points, usual) {
+		return p.Tried + 2
+	}
+	return p.Tried
 }
 
 // survey shows the hunt the points of a restart and of the system's actions.

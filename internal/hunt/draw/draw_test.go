@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io/fs"
 	"slices"
+	"strings"
 	"testing"
 
 	"whitewater/examples"
@@ -69,10 +70,10 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 				}
 			}
 			plan.Walk(p.Timeline, func(st *plan.Step) {
-				if disk, ok := st.Action.(*fault.Disk); ok && (disk.LostSyncs || disk.Error == "sync" && !d.System.SurvivesFailedSync()) {
+				if disk, ok := st.Action.(*fault.Disk); ok && (disk.LostSyncs || slices.Contains([]string{"sync", "write-back"}, disk.Error) && !d.System.Has(system.SurvivesFailedSync)) {
 					t.Errorf("%s, seed %d: the system does not promise to survive %+v", file, seed, disk)
 				}
-				if f, ok := st.Action.(*fault.Failpoint); ok && f.Call == "sync" && f.Then == "error" && !d.System.SurvivesFailedSync() {
+				if f, ok := st.Action.(*fault.Failpoint); ok && f.Call == "sync" && f.Then == "error" && !d.System.Has(system.SurvivesFailedSync) {
 					t.Errorf("%s, seed %d: the system does not promise to survive a failed sync", file, seed)
 				}
 			})
@@ -96,6 +97,31 @@ func TestPlan_ReachesEveryFault(t *testing.T) {
 	if len(left) > 0 {
 		t.Errorf("no plan has %v", left)
 	}
+}
+
+func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
+	d := draw.Drawer{System: example(t, "raftnode.yaml")}
+	for seed := uint64(1); seed <= 50; seed++ {
+		p, err := d.Plan(seed, seed, known())
+		if err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		open, cuts, gaps := 0, 0, 0
+		for _, st := range p.Timeline {
+			if heal, ok := st.Action.(*fault.Heal); ok && strings.HasPrefix(string(*heal), "partition-") {
+				open--
+			} else if st.Key() == "partition" {
+				if open++; open == 1 {
+					gaps++
+				}
+				cuts++
+			}
+		}
+		if cuts >= 5 && gaps == 1 && slices.Contains(faultsOf(p), "power") {
+			return
+		}
+	}
+	t.Error("no plan moves a cut from node to node, with power losses in between")
 }
 
 func TestPlan_DependsOnlyOnItsSeeds(t *testing.T) {

@@ -16,6 +16,7 @@ type move struct {
 	onClock    bool // it needs clocks that can be moved
 
 	halts      bool // its nodes do not run while it lasts
+	forgets    bool // its nodes start again from their files
 	cuts       bool // they cannot take part while it lasts
 	breaksDisk bool // calls on files may hang or fail while it lasts
 	graceful   bool // it demands a clean exit, which a broken disk prevents
@@ -30,15 +31,16 @@ func moves() []move {
 	disk, peers := []system.Ability{system.Disk}, []system.Ability{system.Peers}
 	messages := []system.Ability{system.Messages}
 	return []move{
-		{fault: "kill", weight: 5, begin: kill, needs: disk, halts: true},
+		{fault: "kill", weight: 5, begin: kill, needs: disk, halts: true, forgets: true},
 		{fault: "stop", weight: 1, begin: stop, needs: disk, halts: true, graceful: true},
 		{fault: "pause", weight: 4, begin: pause, halts: true},
-		{fault: "power", weight: 6, begin: power, needs: disk, onDisk: true, halts: true},
-		{fault: "failpoint", weight: 6, begin: crashAtPoint, needs: disk, onDisk: true, halts: true},
+		{fault: "power", weight: 6, begin: power, needs: disk, onDisk: true, halts: true, forgets: true},
+		{fault: "failpoint", weight: 6, begin: crashAtPoint, needs: disk, onDisk: true, halts: true, forgets: true},
 		{fault: "failpoint", weight: 3, begin: failAtPoint, needs: disk, onDisk: true, breaksDisk: true},
 		{fault: "disk", weight: 3, begin: slowDisk, needs: disk, onDisk: true, breaksDisk: true},
 		{fault: "disk", weight: 1, begin: brokenDisk, needs: disk, onDisk: true, breaksDisk: true},
-		{fault: "damage", weight: 3, begin: damage, needs: []system.Ability{system.Disk, system.Peers, system.SurvivesDamage}, leastNodes: 3, halts: true},
+		{fault: "disk", weight: 3, begin: failedSyncs, needs: []system.Ability{system.Disk, system.SurvivesFailedSync}, onDisk: true, breaksDisk: true},
+		{fault: "damage", weight: 3, begin: damage, needs: []system.Ability{system.Disk, system.Peers, system.SurvivesDamage}, leastNodes: 3, halts: true, forgets: true},
 		{fault: "clock", weight: 1, begin: clock, onClock: true},
 		cutting(),
 		{fault: "partition", weight: 3, begin: cutSome, needs: peers, leastNodes: 3},

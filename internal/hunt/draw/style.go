@@ -27,6 +27,7 @@ type style struct {
 	episodes int
 	nesting  float64 // how often the newest episode ends first
 	pairs    bool    // each move happens while another node is cut off: see pair.go
+	rotates  bool    // some minority is always cut off: see rotate.go
 }
 
 func (d Drawer) style(r dice) style {
@@ -42,7 +43,8 @@ func (d Drawer) style(r dice) style {
 	if d.System.NeedsMajority {
 		s.overlap = 1
 	} else if s.nodes >= 3 && d.System.Has(system.Peers, system.Leader) {
-		s.pairs = r.chance(0.45)
+		s.rotates = r.chance(0.3)
+		s.pairs = !s.rotates && r.chance(0.4)
 	}
 	// Some bugs need no fault, but many operations. One server alone has few other kinds.
 	if len(possible) == 0 || r.chance(0.05) || d.System.Nodes == 1 && r.chance(0.25) {
@@ -51,6 +53,10 @@ func (d Drawer) style(r dice) style {
 	}
 	for range oneOf(r, 1, 2, 2, 3, 3, 4, 6) {
 		s.moves = append(s.moves, oneOf(r, possible...))
+	}
+	if s.rotates {
+		s.moves = rotating(r, possible)
+		s.load.Rate = oneOf(r, s.load.Rate, 50)
 	}
 	// Most points belong to snapshots.
 	if d.System.Has(system.Snapshots) && (r.chance(0.6) || slices.ContainsFunc(s.moves, func(m move) bool { return m.fault == "failpoint" })) {
@@ -86,8 +92,10 @@ func (d Drawer) drawCluster(r dice, s *style) {
 		setting, chance := sys.Vary[name], 0.5
 		if setting.Nodes != 0 && s.nodes != sys.Nodes {
 			continue
+		} else if setting.Nodes != 0 && setting.Nodes < sys.Nodes {
+			chance = 0.2
 		} else if setting.Nodes != 0 {
-			chance = 0.12
+			chance = 0.1
 		} else if setting.Failover != 0 && setting.Failover.Or(0) < s.failover && s.failover == sys.Failover.Or(system.UsualFailover) {
 			chance = 0.9
 		}

@@ -22,6 +22,7 @@ type episode struct {
 	target string // the selector
 	bound  string // the name of its nodes; "": none
 
+	errs       bool // its nodes may exit, and a fault that ends them would then meet nothing
 	failsCalls bool // a power loss of its nodes follows it
 }
 
@@ -55,6 +56,16 @@ func (t *timeline) fill() {
 		t.survey()
 	}
 	background := t.background()
+	if t.style.rotates {
+		t.rotate()
+	} else {
+		t.mix()
+	}
+	t.close(background)
+}
+
+// mix begins and ends the episodes of a plan in any order that they allow.
+func (t *timeline) mix() {
 	for left := t.style.episodes; left > 0 || len(t.active) > 0; {
 		m := oneOf(t.dice, t.style.moves...)
 		if left > 0 && t.style.pairs && !m.alone && len(t.active) == 0 {
@@ -67,7 +78,6 @@ func (t *timeline) fill() {
 			t.end()
 		}
 	}
-	t.close(background)
 }
 
 // background sometimes makes links or disks a little slow throughout the plan. On one machine they are far faster than between real ones,
@@ -80,7 +90,7 @@ func (t *timeline) background() *episode {
 		t.start(e, &fault.Toxic{Type: "latency", Attributes: map[string]float64{"latency": latency, "jitter": latency}}, "")
 	}
 	cutsPower := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.onDisk && m.halts })
-	if cutsPower && t.chance(0.5) {
+	if cutsPower && t.chance(0.4) {
 		t.count++
 		t.start(e, &fault.Disk{Of: selector.Of(oneOf(t.dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.between(0.01, 0.08))}, "")
 	}
@@ -90,7 +100,7 @@ func (t *timeline) background() *episode {
 // admits reports whether a move can begin beside the active episodes.
 func (t *timeline) admits(m move) bool {
 	return len(t.active) < t.style.overlap && !t.stalled() && !slices.ContainsFunc(t.active, func(e *episode) bool {
-		return m.alone || m.graceful && e.breaksDisk || m.breaksDisk && e.breaksDisk && m.fault == e.fault
+		return m.alone || m.halts && e.errs || m.graceful && e.breaksDisk || m.breaksDisk && e.breaksDisk && m.fault == e.fault
 	})
 }
 

@@ -34,6 +34,9 @@ const (
 	Processes    Ability = "processes"
 
 	SurvivesDamage Ability = "survives.damage"
+	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
+	// also after a restart.
+	SurvivesFailedSync Ability = "survives.failed_sync"
 )
 
 // The values of System.Survives.
@@ -41,10 +44,6 @@ const (
 	survivesDamage     = "damage"
 	survivesFailedSync = "failed_sync"
 )
-
-// SurvivesFailedSync reports whether the system promises to lose nothing if a sync fails. Linux then drops the pages, although the program
-// can still read them, also after a restart.
-func (s *System) SurvivesFailedSync() bool { return slices.Contains(s.Survives, survivesFailedSync) }
 
 const (
 	actionPrefix  = "actions."
@@ -105,6 +104,7 @@ func abilities() []ability {
 		{EventLog, "a log of Raft's events", "events", func(s *System) bool { return s.Events.File != "" }},
 		{Flags, "flags and planted bugs that a scenario chooses", "flags", func(s *System) bool { return s.Flags }},
 		{SurvivesDamage, "a promise to survive damaged files", "survives: [damage]", func(s *System) bool { return slices.Contains(s.Survives, survivesDamage) }},
+		{SurvivesFailedSync, "a promise to survive failed syncs", "survives: [failed_sync]", func(s *System) bool { return slices.Contains(s.Survives, survivesFailedSync) }},
 		{Upkeep, "actions such as snapshot or compact", "actions", func(s *System) bool { return len(s.Upkeep()) > 0 }},
 		{Elections, "a leader that another node can replace", "no fixed_leader", func(s *System) bool { return s.FixedLeader == "" }},
 		{FixedLeader, "a leader that is never replaced", "fixed_leader", func(s *System) bool { return s.FixedLeader != "" }},

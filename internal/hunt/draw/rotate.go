@@ -1,0 +1,74 @@
+package draw
+
+import (
+	"slices"
+
+	"whitewater/internal/selector"
+	"whitewater/internal/step"
+	"whitewater/pkg/harness/system"
+)
+
+// rotating returns the moves of a plan that rotates: cuts alone, or also one of the moves that can make a node forget.
+func rotating(r dice, possible []move) []move {
+	forgetting := slices.DeleteFunc(slices.Clone(possible), func(m move) bool { return !m.forgets })
+	forgetting = slices.CompactFunc(forgetting, func(a, b move) bool { return a.fault == b.fault })
+	if len(forgetting) == 0 || r.chance(0.3) {
+		return []move{cutting()}
+	}
+	return []move{oneOf(r, forgetting...)}
+}
+
+// rotate moves a cut from one minority to the next, and never lets all nodes meet. Two majorities in a row then have as few nodes in common
+// as possible, and every promise rests on what these nodes remember. The move of the style hits one of them.
+func (t *timeline) rotate() {
+	away := t.cutAway(oneOf(t.dice, selector.Leader, selector.Follower), "")
+	hasty := t.chance(0.5)
+	for range t.style.episodes/2 + 2 {
+		t.letServe(away, hasty)
+		var shared, next *episode
+		if m := t.style.moves[0]; m.forgets && t.chance(0.75) {
+			t.forced, t.spared = oneOf(t.dice, selector.Leader, selector.Leader, selector.Follower), away.bound
+			shared = t.open(m)
+		}
+		if shared != nil && shared.bound != "" {
+			next = t.cutAway("all not "+shared.bound, away.bound)
+		} else {
+			next = t.cutAway(oneOf(t.dice, selector.Leader, selector.Leader, selector.Follower), away.bound)
+		}
+		t.close(away)
+		if away = next; shared != nil && len(shared.end) > 0 {
+			t.close(shared)
+		}
+	}
+	t.letServe(away, false)
+	t.close(away)
+	t.unpin()
+}
+
+// cutAway cuts off nodes other than the spared ones. In a larger cluster, one node would leave the majorities too much in common.
+func (t *timeline) cutAway(target, spared string) *episode {
+	if t.style.nodes >= 5 && (target == selector.Leader || target == selector.Follower) {
+		target = "minority"
+	}
+	t.forced, t.spared = target, spared
+	e := t.open(cutting())
+	t.forced, t.spared = "", ""
+	return e
+}
+
+// letServe waits until the nodes that are not away have served clients. In haste, that may be only until they have a leader.
+func (t *timeline) letServe(away *episode, hasty bool) {
+	if away.target == selector.Leader && t.drawer.System.Has(system.Elections) {
+		t.await(&step.Await{Elected: selector.Of("not " + away.bound)}, 3)
+		if hasty && t.chance(0.6) {
+			return
+		}
+	} else {
+		t.pause += t.style.times(0.15) // the cut must meet a message
+	}
+	if hasty {
+		t.await(&step.Await{Ops: oneOf(t.dice, 1, 2, 4)}, 3)
+	} else {
+		t.await(&step.Await{Ops: oneOf(t.dice, 5, 20, 40)}, 3)
+	}
+}

@@ -63,8 +63,6 @@ func (t *timeline) letServe(away *episode, hasty bool) {
 		if hasty && t.chance(0.6) {
 			return
 		}
-	} else {
-		t.pause += t.style.times(0.15) // the cut must meet a message
 	}
 	if hasty {
 		t.await(&step.Await{Ops: oneOf(t.dice, 1, 2, 4)}, 3)

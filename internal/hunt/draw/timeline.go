@@ -19,8 +19,9 @@ import (
 type episode struct {
 	move
 	end    []plan.Step
-	target string // the selector
-	bound  string // the name of its nodes; "": none
+	target string        // the selector
+	began  time.Duration // see timeline.paused
+	bound  string        // the name of its nodes; "": none
 
 	errs       bool // its nodes may exit, and a fault that ends them would then meet nothing
 	failsCalls bool // a power loss of its nodes follows it
@@ -35,6 +36,7 @@ type timeline struct {
 
 	steps  []plan.Step
 	pause  time.Duration // before the next step
+	paused time.Duration // before all steps so far
 	count  int           // of episodes so far
 	active []*episode    // oldest first
 	last   *episode      // the last that has named its nodes
@@ -173,8 +175,12 @@ func (t *timeline) open(m move) *episode {
 
 func (t *timeline) close(e *episode) {
 	t.active = slices.DeleteFunc(t.active, func(other *episode) bool { return other == e })
+	// A wait for operations can end at once, but an election takes its time.
+	awaited := e.cuts && e.target == selector.Leader && t.style.rotates
 	if !e.halts && t.pause == 0 && t.steps[len(t.steps)-1].Key() != "await" && e == t.last { // otherwise the fault would meet nothing
 		t.pause = t.between(0.1, 0.5)
+	} else if left := t.style.times(0.15) - (t.paused + t.pause - e.began); !e.halts && !awaited && len(e.end) > 0 && left > 0 {
+		t.pause += left
 	}
 	for _, st := range e.end {
 		if len(t.active) > 0 { // a node may not become ready now
@@ -202,7 +208,7 @@ func (t *timeline) unpin() {
 }
 
 func (t *timeline) add(st plan.Step) {
-	st.After, t.pause = yamlfile.Duration(t.pause), 0
+	st.After, t.paused, t.pause = yamlfile.Duration(t.pause), t.paused+t.pause, 0
 	t.steps = append(t.steps, st)
 }
 
@@ -210,7 +216,7 @@ func (t *timeline) add(st plan.Step) {
 func (t *timeline) start(e *episode, f stage.Fault, as string) {
 	name := fmt.Sprintf("%s-%d", f.Key(), t.count)
 	t.add(plan.Step{Name: name, Action: f, As: as, Within: yamlfile.Duration(t.style.times(2) + time.Second)})
-	e.end = append(e.end, plan.Step{Action: new(fault.Heal(name))})
+	e.began, e.end = t.paused, append(e.end, plan.Step{Action: new(fault.Heal(name))})
 }
 
 // aim draws the target of an episode, and a name for its nodes. Often these are the nodes of the last episode, because many bugs need two

@@ -116,7 +116,9 @@ func dialNATS(ctx context.Context, url string) (*natsSession, error) {
 	if !ok {
 		deadline = time.Now().Add(nats.DefaultTimeout)
 	}
-	conn, err := nats.Connect(url, nats.NoReconnect(), nats.Timeout(time.Until(deadline)), nats.SetCustomDialer(contextDialer{ctx}))
+	// A server names its peers in its greeting. If it ends just then, the library would connect to one of these in its place.
+	conn, err := nats.Connect(url, nats.NoReconnect(), nats.IgnoreDiscoveredServers(),
+		nats.Timeout(time.Until(deadline)), nats.SetCustomDialer(contextDialer{ctx}))
 	if err != nil {
 		return nil, err
 	}

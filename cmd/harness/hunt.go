@@ -58,7 +58,7 @@ func newHuntCommand() *cobra.Command {
 	flags.StringVar(&f.shard, "shard", "1/1", "take share i of n of the runs; all shards need the same --seed")
 	flags.StringVar(&f.on, "on", "local", "where to hunt: local or slurm")
 	flags.IntVar(&f.jobs, "jobs", 0, "number of tasks with --on slurm")
-	flags.StringVar(&f.strategy, "strategy", string(hunt.Plain), "how plans are drawn: plain, guided, or fixed (at fixed intervals, for comparison)")
+	flags.StringVar(&f.strategy, "strategy", string(hunt.Plain), "how plans are drawn: plain, or fixed (at fixed intervals, for comparison)")
 	flags.StringVar(&f.bin, "nodes-bin", "", binUsage)
 	f.machines.add(cmd)
 	f.variant.add(cmd)
@@ -82,8 +82,8 @@ func (f *huntFlags) options() (hunt.Options, error) {
 		return o, usage("--for must be above 0, such as 10m, and --shrink-for not below 0")
 	case f.parallel < 1:
 		return o, usage("--parallel %d: must be at least 1", f.parallel)
-	case !slices.Contains([]hunt.Strategy{hunt.Plain, hunt.Guided, hunt.Fixed}, o.Strategy):
-		return o, usage("--strategy %s: choose from plain, guided, fixed", f.strategy)
+	case !slices.Contains([]hunt.Strategy{hunt.Plain, hunt.Fixed}, o.Strategy):
+		return o, usage("--strategy %s: choose from plain, fixed", f.strategy)
 	case f.on != "local" && f.on != "slurm":
 		return o, usage("--on %s: choose from local, slurm; other engines run --shard i/n", f.on)
 	case f.on == "local" && f.jobs != 0:

@@ -20,9 +20,8 @@ type Strategy string
 
 // The strategies.
 const (
-	Plain  Strategy = "plain"  // each plan has a style of its own
-	Guided Strategy = "guided" // half of the plans have the style of one that has reached something new
-	Fixed  Strategy = "fixed"  // see draw.Drawer.Fixed
+	Plain Strategy = "plain" // each plan has a style of its own
+	Fixed Strategy = "fixed" // see draw.Drawer.Fixed
 )
 
 // Options of a hunt.

@@ -3,7 +3,6 @@ package hunt
 import (
 	"errors"
 	"maps"
-	"math/rand/v2"
 	"slices"
 
 	"whitewater/internal/fault"
@@ -18,7 +17,6 @@ const (
 	maxSeen = 20_000 // states, kinds of lines and points together
 	// Only a line that a run prints a few times marks an event. These limit how often, and how many such lines plans can wait for.
 	maxPrinted, maxLines = 30, 500
-	maxStyles            = 50
 )
 
 // knowledge is what the runs of a hunt have reached.
@@ -26,12 +24,10 @@ type knowledge struct {
 	seen   map[string]bool
 	points []draw.Point
 	lines  []string
-	styles []uint64          // the last that reached something new
-	drawn  map[uint64]uint64 // the style of each run that is under way, by its seed
 }
 
 func newKnowledge() *knowledge {
-	return &knowledge{seen: map[string]bool{}, drawn: map[uint64]uint64{}}
+	return &knowledge{seen: map[string]bool{}}
 }
 
 // reached is what one run has shown.
@@ -57,8 +53,8 @@ func reachedIn(dir string) (r reached, err error) {
 	return r, errors.Join(pointsErr, err, linesErr)
 }
 
-// learn adds what the run with this seed has reached, and returns the part that is new.
-func (k *knowledge) learn(seed uint64, r reached) huntfolder.Reached {
+// learn adds what a run has reached, and returns the part that is new.
+func (k *knowledge) learn(r reached) huntfolder.Reached {
 	fresh := huntfolder.Reached{States: k.unseen("state", r.States), Lines: k.unseen("line", r.Lines), Points: k.unseen("point", r.Points)}
 	for _, text := range fresh.Points {
 		if p, err := runfolder.ParsePoint(text); err == nil { // a record that was edited may have others
@@ -70,10 +66,6 @@ func (k *knowledge) learn(seed uint64, r reached) huntfolder.Reached {
 			k.lines = append(k.lines, novelty.Pattern(kind))
 		}
 	}
-	if style, ok := k.drawn[seed]; ok && len(fresh.States)+len(fresh.Lines)+len(fresh.Points) > 0 {
-		k.styles = append(k.styles[max(0, len(k.styles)-maxStyles+1):], style)
-	}
-	delete(k.drawn, seed)
 	return fresh
 }
 
@@ -88,7 +80,7 @@ func (k *knowledge) unseen(sort string, all []string) (fresh []string) {
 
 // recall learns from the record of an earlier run.
 func (k *knowledge) recall(run huntfolder.Run) {
-	k.learn(run.Seed, reached{Reached: run.New})
+	k.learn(reached{Reached: run.New})
 	for _, point := range run.Hit {
 		k.tried(point)
 	}
@@ -110,12 +102,3 @@ func (k *knowledge) tried(point string) {
 }
 
 func (k *knowledge) known() draw.Known { return draw.Known{Points: k.points, Lines: k.lines} }
-
-// styleFor returns the seed of the style for the run with this seed.
-func (k *knowledge) styleFor(seed uint64, guided bool) uint64 {
-	k.drawn[seed] = seed
-	if r := rand.New(rand.NewPCG(seed, 0)); guided && len(k.styles) > 0 && r.IntN(2) == 0 {
-		k.drawn[seed] = k.styles[r.IntN(len(k.styles))]
-	}
-	return k.drawn[seed]
-}

@@ -83,7 +83,7 @@ func (h *Hunt) drawNext() (huntfolder.Run, *plan.Plan, error) {
 		p, err := h.o.Drawer.Fixed(run.Seed)
 		return run, p, err
 	}
-	p, err := h.o.Drawer.Plan(h.knowledge.styleFor(run.Seed, h.o.Strategy == Guided), run.Seed, h.knowledge.known())
+	p, err := h.o.Drawer.Plan(run.Seed, h.knowledge.known())
 	if err == nil {
 		h.knowledge.aimed(p)
 	}
@@ -116,7 +116,7 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	run.At, run.New = h.elapsed().Seconds(), h.knowledge.learn(run.Seed, reached)
+	run.At, run.New = h.elapsed().Seconds(), h.knowledge.learn(reached)
 	if run.Verdict == check.Fail {
 		if err := h.noteFailure(&run, p, result, dir); err != nil {
 			return err

@@ -4,7 +4,6 @@
 //
 //	planted   each bug of found/planted/bugs.txt, for 3 minutes
 //	fixed     the same with --strategy fixed, beside planted
-//	guided    the same with --strategy guided, beside planted
 //	shrunk    the same with shrinking
 //	known     known bugs of released programs, for 15 minutes; then the fixed release for as long as the bug took, at least 5 minutes
 //	sound     systems that must not fail, for 30 minutes, with the first seed

@@ -10,7 +10,6 @@ import (
 const (
 	rowPlanted = "planted"
 	rowFixed   = "fixed"
-	rowGuided  = "guided"
 	rowShrunk  = "shrunk"
 	rowKnown   = "known"
 	rowSound   = "sound"
@@ -20,7 +19,7 @@ const (
 )
 
 func rows() []string {
-	return []string{rowPlanted, rowFixed, rowGuided, rowShrunk, rowKnown, rowSound, rowCurrent}
+	return []string{rowPlanted, rowFixed, rowShrunk, rowKnown, rowSound, rowCurrent}
 }
 
 const (
@@ -51,7 +50,7 @@ func cellsOf(row string, o options) (cells []cell, err error) {
 	switch row {
 	case rowPlanted:
 		targets, err = plantedBugs()
-	case rowFixed, rowGuided:
+	case rowFixed:
 		targets, err = plantedBugs()
 		c.flags = append(c.flags, "--strategy="+row)
 	case rowShrunk:

@@ -17,7 +17,7 @@ func tables(all []result) string {
 		}
 		fmt.Fprintf(&b, "## %s\n\n", row)
 		switch row {
-		case rowPlanted, rowFixed, rowGuided:
+		case rowPlanted, rowFixed:
 			bySeed(&b, of, result.timeText)
 			fmt.Fprintf(&b, "%s%s\n\n", foundText(of), comparedText(of, all))
 		case rowShrunk:

@@ -49,6 +49,12 @@ func (t target) repairedBy(repaired target) target {
 	return t
 }
 
+// pastFirstStart lets the hunt go on past a bug of etcd that is not among those of the row known: docs/found.md.
+func (t target) pastFirstStart() target {
+	t.args = slices.Concat(t.args, []string{"--known=after a crash in the first start"})
+	return t
+}
+
 // built returns a target whose program is one of make found-programs.
 func built(o options, name, version, system string) target {
 	program := filepath.Join(o.programs, name)
@@ -70,7 +76,7 @@ func currentPostgres() target {
 }
 
 func knownBugs(o options) []target {
-	etcd := currentEtcd(o)
+	etcd := currentEtcd(o).pastFirstStart()
 	debianEtcd := target{name: "etcd-3.4.23", args: []string{"etcd"}, program: "etcd", version: "3.4.23", get: "apt-get install etcd-server, on Debian 12"}
 	postgres := target{
 		name: "postgres-12.3", args: append(currentPostgres().args, "--nodes-bin="+o.oldPostgres),
@@ -86,10 +92,10 @@ func knownBugs(o options) []target {
 	strict.name, strict.args = "mariadb-snapshot-isolation", slices.Concat(mariadb.args, []string{"--arg=--innodb-snapshot-isolation=ON"})
 	galera.name, galera.args = "galera-10.11", []string{"found/galera/galera.yaml"}
 	return []target{
-		built(o, "etcd-3.5.2", "3.5.2", "etcd").repairedBy(etcd),
-		built(o, "etcd-3.5.4", "3.5.4", "etcd").repairedBy(etcd),
-		built(o, "etcd-3.5.5", "3.5.5", "etcd").repairedBy(etcd),
-		debianEtcd.repairedBy(etcd),
+		built(o, "etcd-3.5.2", "3.5.2", "etcd").pastFirstStart().repairedBy(etcd),
+		built(o, "etcd-3.5.4", "3.5.4", "etcd").pastFirstStart().repairedBy(etcd),
+		built(o, "etcd-3.5.5", "3.5.5", "etcd").pastFirstStart().repairedBy(etcd),
+		debianEtcd.pastFirstStart().repairedBy(etcd),
 		built(o, "nats-2.10.22", "2.10.22", natsFile).repairedBy(built(o, "nats-2.10.23", "2.10.23", natsFile)),
 		built(o, "nats-2.12.1", "2.12.1", "found/nats/five.yaml"),
 		built(o, "hashicorp-raft", "1.7.3", "found/hashicorp-raft/store.yaml"),

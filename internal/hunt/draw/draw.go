@@ -32,9 +32,9 @@ type Point struct {
 	Tried int
 }
 
-// Plan draws a plan. Plans with the same "styleSeed" have the same kinds of faults, settings and load.
-func (d Drawer) Plan(styleSeed, seed uint64, known Known) (*plan.Plan, error) {
-	s := d.style(source(styleSeed, 1))
+// Plan draws a plan.
+func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
+	s := d.style(source(seed, 1))
 	t := &timeline{dice: source(seed, 2), drawer: d, style: s, known: known}
 	t.fill()
 	s.cluster.Spares = t.spares

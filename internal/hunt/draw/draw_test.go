@@ -54,7 +54,7 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 		d := draw.Drawer{System: example(t, file)}
 		kinds, _ := d.Faults()
 		for seed := uint64(100 * i); seed < uint64(100*i+10); seed++ {
-			p, err := d.Plan(seed, seed, []draw.Known{{}, known()}[min(seed%5, 1)])
+			p, err := d.Plan(seed, []draw.Known{{}, known()}[min(seed%5, 1)])
 			if seed%10 == 9 {
 				p, err = d.Fixed(seed)
 			}
@@ -88,7 +88,7 @@ func TestPlan_ReachesEveryFault(t *testing.T) {
 		t.Fatalf("raftnode has the faults %v, and lacks %v", left, unavailable)
 	}
 	for seed := uint64(1); seed <= 500 && len(left) > 0; seed++ {
-		p, err := d.Plan(seed, seed, known())
+		p, err := d.Plan(seed, known())
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
@@ -102,7 +102,7 @@ func TestPlan_ReachesEveryFault(t *testing.T) {
 func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
 	d := draw.Drawer{System: example(t, "raftnode.yaml")}
 	for seed := uint64(1); seed <= 50; seed++ {
-		p, err := d.Plan(seed, seed, known())
+		p, err := d.Plan(seed, known())
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
@@ -124,10 +124,10 @@ func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
 	t.Error("no plan moves a cut from node to node, with power losses in between")
 }
 
-func TestPlan_DependsOnlyOnItsSeeds(t *testing.T) {
+func TestPlan_DependsOnlyOnItsSeed(t *testing.T) {
 	d := draw.Drawer{System: example(t, "etcd.yaml")}
 	text := func(seed uint64) []byte {
-		p, err := d.Plan(7, seed, known())
+		p, err := d.Plan(seed, known())
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

@@ -33,7 +33,7 @@ func symptoms(result runfolder.Result) []symptom {
 		}
 		s := symptom{check: f.Check, cause: f.Check, summary: cut(f.Summary, maxSummary)}
 		message := crashMessage.FindStringSubmatch(f.Summary)
-		if message == nil || !slices.Contains([]string{plan.FindExit, plan.FindRestart, plan.FindOutput}, f.Check) {
+		if message == nil || !slices.Contains([]string{plan.FindStart, plan.FindExit, plan.FindRestart, plan.FindOutput}, f.Check) {
 			others = append(others, s)
 			continue
 		}

@@ -49,9 +49,9 @@ func (t target) repairedBy(repaired target) target {
 	return t
 }
 
-// pastFirstStart lets the hunt go on past a bug of etcd that is not among those of the row known: docs/found.md.
-func (t target) pastFirstStart() target {
-	t.args = slices.Concat(t.args, []string{"--known=after a crash in the first start"})
+// pastOtherBugs lets the hunt go on past bugs of etcd that are not among those of the row known: docs/found.md.
+func (t target) pastOtherBugs() target {
+	t.args = slices.Concat(t.args, []string{"--known=after a crash in the first start", "--known=nil pointer dereference|unexpected error during txn|failed to find local ID"})
 	return t
 }
 
@@ -76,7 +76,7 @@ func currentPostgres() target {
 }
 
 func knownBugs(o options) []target {
-	etcd := currentEtcd(o).pastFirstStart()
+	etcd := currentEtcd(o).pastOtherBugs()
 	debianEtcd := target{name: "etcd-3.4.23", args: []string{"etcd"}, program: "etcd", version: "3.4.23", get: "apt-get install etcd-server, on Debian 12"}
 	postgres := target{
 		name: "postgres-12.3", args: append(currentPostgres().args, "--nodes-bin="+o.oldPostgres),
@@ -92,10 +92,10 @@ func knownBugs(o options) []target {
 	strict.name, strict.args = "mariadb-snapshot-isolation", slices.Concat(mariadb.args, []string{"--arg=--innodb-snapshot-isolation=ON"})
 	galera.name, galera.args = "galera-10.11", []string{"found/galera/galera.yaml"}
 	return []target{
-		built(o, "etcd-3.5.2", "3.5.2", "etcd").pastFirstStart().repairedBy(etcd),
-		built(o, "etcd-3.5.4", "3.5.4", "etcd").pastFirstStart().repairedBy(etcd),
-		built(o, "etcd-3.5.5", "3.5.5", "etcd").pastFirstStart().repairedBy(etcd),
-		debianEtcd.pastFirstStart().repairedBy(etcd),
+		built(o, "etcd-3.5.2", "3.5.2", "etcd").pastOtherBugs().repairedBy(etcd),
+		built(o, "etcd-3.5.4", "3.5.4", "etcd").pastOtherBugs().repairedBy(etcd),
+		built(o, "etcd-3.5.5", "3.5.5", "etcd").pastOtherBugs().repairedBy(etcd),
+		debianEtcd.pastOtherBugs().repairedBy(etcd),
 		built(o, "nats-2.10.22", "2.10.22", natsFile).repairedBy(built(o, "nats-2.10.23", "2.10.23", natsFile)),
 		built(o, "nats-2.12.1", "2.12.1", "found/nats/five.yaml"),
 		built(o, "hashicorp-raft", "1.7.3", "found/hashicorp-raft/store.yaml"),

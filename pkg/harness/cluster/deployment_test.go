@@ -104,6 +104,13 @@ func TestStart_SaysWhatWentWrongInADeployment(t *testing.T) {
 	}
 }
 
+func TestStart_ACrashIsNoRefusal(t *testing.T) {
+	_, err := startDeployed(t, `processes: {side: {command: [sh, -c, 'kill -SEGV $$'], ready: {output: up}}}`, nil)
+	if _, settings := errors.AsType[*SettingsError](err); settings || err == nil || !strings.Contains(err.Error(), "segmentation fault") {
+		t.Errorf("got %v, want a crash that is not blamed on the settings", err)
+	}
+}
+
 func TestInstalled_NamesThePackage(t *testing.T) {
 	for _, more := range []string{
 		"init: [{run: [absent-program]}]", "processes: {side: {command: [absent-program]}}", "status: [{run: [/absent/absent-program]}]",

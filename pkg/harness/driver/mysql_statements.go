@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 	"strings"
 
 	"whitewater/pkg/harness/load"
@@ -24,15 +25,26 @@ func mysqlDialect(isolation string) dialect {
 func (s *mysqlSession) prepare(ctx context.Context) error {
 	const columns = " (k varbinary(255) PRIMARY KEY, v longblob NOT NULL)"
 	name := "`" + strings.ReplaceAll(s.database, "`", "``") + "`"
-	for _, statement := range []string{
-		"CREATE DATABASE IF NOT EXISTS " + name, "USE " + name, "SET autocommit = 1",
-		"CREATE TABLE IF NOT EXISTS whitewater_kv" + columns, "CREATE TABLE IF NOT EXISTS whitewater_txn" + columns,
-	} {
+	statements := []string{"USE " + name, "SET autocommit = 1"}
+	if !s.writableTables(ctx) {
+		statements = slices.Concat([]string{"CREATE DATABASE IF NOT EXISTS " + name}, statements,
+			[]string{"CREATE TABLE IF NOT EXISTS whitewater_kv" + columns, "CREATE TABLE IF NOT EXISTS whitewater_txn" + columns})
+	}
+	for _, statement := range statements {
 		if _, err := s.query(ctx, statement); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// writableTables reports whether the server is known to have both tables and to take writes. Galera stops all its members for each CREATE,
+// also if that changes nothing. Clients that sent one with each connection would time each other out, connect again, and never be served.
+func (s *mysqlSession) writableTables(ctx context.Context) bool {
+	const count = "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = ? AND table_name IN ('whitewater_kv', 'whitewater_txn')" +
+		" AND NOT @@global.read_only AND NOT @@global.innodb_read_only"
+	var tables int
+	return s.conn.QueryRowContext(ctx, count, s.database).Scan(&tables) == nil && tables == 2
 }
 
 // keyValue executes an operation on a key as one statement, in a transaction of its own.

@@ -34,4 +34,13 @@ func TestMySQL_RealServer(t *testing.T) {
 	if got := ask("SELECT 7 AS n, NULL AS nothing"); got["n"] != 7 || got["nothing"] != nil || len(got["rows"].([]any)) != 1 {
 		t.Errorf("the answer is %v", got)
 	}
+
+	const creates = "SHOW GLOBAL STATUS LIKE 'Com_create_table'"
+	before := ask(creates)["Value"]
+	newClient(t, d, url).do(load.Put, "again", "v")
+	if after := ask(creates)["Value"]; after != before {
+		t.Errorf("a new connection raised the number of CREATE TABLE statements from %v to %v", before, after)
+	}
+	ask("DROP TABLE whitewater.whitewater_kv")
+	newClient(t, d, url).get("again", false, "")
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestPower_DrawsOutcomes(t *testing.T) {
-	for text, want := range map[string]int{"power: all": 1, "power: {of: all, keep: [torn, zeros]}": 2, "power: {of: all, keep: any, in_sync: true}": 5} {
+	for text, want := range map[string]int{"power: all": 1, "power: {of: all, keep: [torn, zeros]}": 2, "power: {of: all, keep: any, in_sync: true, hang: 1s}": 5} {
 		written, err := yamlfile.Write(map[string]any{"power": parsed[*Power](t, text)})
 		if err != nil {
 			t.Fatal(err)
@@ -21,7 +21,7 @@ func TestPower_DrawsOutcomes(t *testing.T) {
 			outcome, _ := draw()
 			drawn[outcome] = true
 		}
-		if len(drawn) != want || p.Selector.String() != "all" || p.InSync != strings.Contains(text, "in_sync") {
+		if len(drawn) != want || p.Selector.String() != "all" || p.InSync != strings.Contains(text, "in_sync") || p.InSync != (p.Hang > 0) {
 			t.Errorf("%s was written as %s, and draws %v", text, written, drawn)
 		}
 	}

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"github.com/prometheus/procfs"
-
-	"whitewater/internal/stage"
 )
 
 // AwaitIdle returns when half of the processors have been idle for some seconds, and half of the memory is free. Where that cannot be
@@ -16,8 +14,10 @@ func AwaitIdle(ctx context.Context) error {
 	const period = 3 * time.Second
 	before, _ := usage()
 	for {
-		if err := stage.Sleep(ctx, period); err != nil {
-			return err
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(period):
 		}
 		// The work of the whole machine counts against our share of it, which is less in a container or a batch job.
 		busy, roomy := usage()

@@ -52,7 +52,7 @@ func cellsOf(row string, o options) (cells []cell, err error) {
 		targets, err = plantedBugs()
 	case rowFixed:
 		targets, err = plantedBugs()
-		c.flags = append(c.flags, "--strategy="+row)
+		c.flags = append(c.flags, "--strategy=fixed")
 	case rowShrunk:
 		targets, err = plantedBugs()
 		c.flags = []string{"--first", shrink}

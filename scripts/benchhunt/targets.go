@@ -77,6 +77,7 @@ func currentPostgres() target {
 
 func knownBugs(o options) []target {
 	etcd := currentEtcd(o).pastOtherBugs()
+	oldEtcd := func(t target) target { return t.pastOtherBugs().repairedBy(etcd) }
 	debianEtcd := target{name: "etcd-3.4.23", args: []string{"etcd"}, program: "etcd", version: "3.4.23", get: "apt-get install etcd-server, on Debian 12"}
 	postgres := target{
 		name: "postgres-12.3", args: append(currentPostgres().args, "--nodes-bin="+o.oldPostgres),
@@ -92,10 +93,10 @@ func knownBugs(o options) []target {
 	strict.name, strict.args = "mariadb-snapshot-isolation", slices.Concat(mariadb.args, []string{"--arg=--innodb-snapshot-isolation=ON"})
 	galera.name, galera.args = "galera-10.11", []string{"found/galera/galera.yaml"}
 	return []target{
-		built(o, "etcd-3.5.2", "3.5.2", "etcd").pastOtherBugs().repairedBy(etcd),
-		built(o, "etcd-3.5.4", "3.5.4", "etcd").pastOtherBugs().repairedBy(etcd),
-		built(o, "etcd-3.5.5", "3.5.5", "etcd").pastOtherBugs().repairedBy(etcd),
-		debianEtcd.pastOtherBugs().repairedBy(etcd),
+		oldEtcd(built(o, "etcd-3.5.2", "3.5.2", "etcd")),
+		oldEtcd(built(o, "etcd-3.5.4", "3.5.4", "etcd")),
+		oldEtcd(built(o, "etcd-3.5.5", "3.5.5", "etcd")),
+		oldEtcd(debianEtcd),
 		built(o, "nats-2.10.22", "2.10.22", natsFile).repairedBy(built(o, "nats-2.10.23", "2.10.23", natsFile)),
 		built(o, "nats-2.12.1", "2.12.1", "found/nats/five.yaml"),
 		built(o, "hashicorp-raft", "1.7.3", "found/hashicorp-raft/store.yaml"),

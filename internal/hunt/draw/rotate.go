@@ -48,7 +48,7 @@ func (t *timeline) rotate() {
 // cutAway cuts off nodes other than the spared ones. In a larger cluster, one node would leave the majorities too much in common.
 func (t *timeline) cutAway(target, spared string) *episode {
 	if t.style.nodes >= 5 && (target == selector.Leader || target == selector.Follower) {
-		target = "minority"
+		target = selector.Minority
 	}
 	t.forced, t.spared = target, spared
 	e := t.open(cutting())

@@ -209,6 +209,17 @@ func (p *Process) ExitText() string {
 	}
 }
 
+// crashedByAccident reports whether the process has ended as no program does on purpose. Wait for <-p.Exited() before calling it.
+func (p *Process) crashedByAccident() bool {
+	if state := p.cmd.ProcessState; state != nil {
+		if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGSEGV {
+			return true
+		}
+	}
+	c, found := cause.OfExit(p.stderr.tail(), p.stdout.tail())
+	return found && strings.Contains(c.String(), "panic: runtime error")
+}
+
 // lastLines returns the last few lines of each output.
 func (p *Process) lastLines() string {
 	const each = 5

@@ -23,3 +23,22 @@ func TestExitText(t *testing.T) {
 		}
 	}
 }
+
+func TestCrashedByAccident(t *testing.T) {
+	dir, launcher := t.TempDir(), NewLauncher()
+	defer launcher.Close()
+	for script, want := range map[string]bool{
+		`echo 'panic: runtime error: index out of range' >&2; exit 2`: true,
+		`ulimit -c 0; kill -SEGV $$`:                                  true,
+		`echo 'panic: no such flag' >&2; exit 2`:                      false,
+		`echo 'usage: x'; exit 1`:                                     false,
+	} {
+		p, err := StartProcess(launcher, Command{Name: "n1", Dir: dir, Program: "sh", Args: []string{"-c", script}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if <-p.Exited(); p.crashedByAccident() != want {
+			t.Errorf("%s: an accident is %v", script, !want)
+		}
+	}
+}

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -248,8 +247,6 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 	return nil
 }
 
-var accident = regexp.MustCompile(`panic: runtime error|signal: segmentation fault`)
-
 // rejectsSettings reports whether a node has exited because of its command line. If the system defines no exit code for this case, any
 // exit of a node that was never ready counts, unless it was made to crash, or has crashed as no program does on purpose.
 func (s *starter) rejectsSettings(n *Node) bool {
@@ -257,5 +254,5 @@ func (s *starter) rejectsSettings(n *Node) bool {
 		return false
 	}
 	code := s.opts.System.SettingsExit
-	return code == 0 && !n.served && !accident.MatchString(n.process.ExitText()) || code != 0 && n.process.exitCode() == code
+	return code == 0 && !n.served && !n.process.crashedByAccident() || code != 0 && n.process.exitCode() == code
 }

@@ -88,3 +88,20 @@ func TestFailpoint_FirstStartLeavesAnEmptyFile(t *testing.T) {
 	wantFinding(t, r, "node-restart", check.Fail, "after a crash in the first start, at boot of n2")
 	wantVerdict(t, r, check.Fail)
 }
+
+// A plan of a hunt must not go on to the next node while the last one is still starting.
+func TestBestEffort_KeepsTheMajority(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts real processes")
+	}
+	t.Parallel()
+	self := must(os.Executable())
+	slow := fmt.Sprintf(`sh, -c, '[ ! -e booted ] || sleep 0.5; touch booted; exec "$0" "$@"', %q`, self)
+	sys := must(system.Parse("store.yaml", []byte(strings.ReplaceAll(storeFile, "SELF", slow)+"needs_majority: true\n")))
+	s := must(parseSteps("{kill: n1, name: first}, {heal: first, within: 50ms}, {kill: n2}"))
+	s.BestEffort = true
+	result, err := scenario.Run(t.Context(), s, scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	if f := result.Faults; err != nil || len(f) != 2 || f[0].End() > f[1].From {
+		t.Errorf("seed 1: %+v, %v", f, err)
+	}
+}

@@ -28,13 +28,17 @@ type bestEffort struct {
 // step returns an error only if the step must not be skipped.
 func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) error {
 	r, limited := b.run, ctx
-	if _, begins := st.Action.(stage.Fault); !begins { // a fault limits its own waits, and must not be left half done
+	heal, heals := st.Action.(*fault.Heal)
+	mustHeal := heals && r.o.System.NeedsMajority                   // otherwise the next fault could take its majority
+	if _, begins := st.Action.(stage.Fault); !begins && !mustHeal { // a fault limits its own waits, and must not be left half done
 		var cancel context.CancelFunc
 		limited, cancel = context.WithTimeout(ctx, st.Within.Or(r.o.System.Patience()))
 		defer cancel()
 	}
 	err := r.step(limited, st, round)
-	heal, heals := st.Action.(*fault.Heal)
+	if _, down := errors.AsType[*stage.NotRestarted](err); down && mustHeal {
+		return err
+	}
 	if err == nil && heals && len(b.overdue) > 0 {
 		err = b.healOverdue(ctx)
 	} else if err != nil && heals {

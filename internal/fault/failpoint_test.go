@@ -89,15 +89,16 @@ func TestFailpoint_FirstStartLeavesAnEmptyFile(t *testing.T) {
 	wantVerdict(t, r, check.Fail)
 }
 
-// A plan of a hunt must not go on to the next node while the last one is still starting.
+// A plan of a hunt must not go on to the next node while the last one is still starting, and must let that one catch up with the clients.
 func TestBestEffort_KeepsTheMajority(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts real processes")
 	}
 	t.Parallel()
 	self := must(os.Executable())
-	slow := fmt.Sprintf(`sh, -c, '[ ! -e booted ] || sleep 0.5; touch booted; exec "$0" "$@"', %q`, self)
-	sys := must(system.Parse("store.yaml", []byte(strings.ReplaceAll(storeFile, "SELF", slow)+"needs_majority: true\n")))
+	const catchUp = `[ ${name} = n1 ] && until [ "$old" = "$(wc -c <../history.jsonl)" ]; do old=$(wc -c <../history.jsonl); sleep 0.5; done`
+	slow := fmt.Sprintf(`sh, -c, '[ -e booted ] && %s; touch booted; exec "$0" "$@"', %q`, catchUp, self)
+	sys := must(system.Parse("store.yaml", []byte(strings.NewReplacer("SELF", slow, `"^ready"`, `"^ready", within: 1m`).Replace(storeFile)+"needs_majority: true\nrecovery: 5s\n")))
 	s := must(parseSteps("{kill: n1, name: first}, {heal: first, within: 50ms}, {kill: n2}"))
 	s.BestEffort = true
 	result, err := scenario.Run(t.Context(), s, scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})

@@ -35,6 +35,9 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		limited, cancel = context.WithTimeout(ctx, st.Within.Or(r.o.System.Patience()))
 		defer cancel()
 	}
+	if mustHeal {
+		defer b.relieve()()
+	}
 	err := r.step(limited, st, round)
 	if _, down := errors.AsType[*stage.NotRestarted](err); down && mustHeal {
 		return err
@@ -54,6 +57,25 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 	}
 	r.stage.Log.Info("step skipped", "step", st.Name, "why", err)
 	return stage.Sleep(ctx, skipPause)
+}
+
+// relieve pauses the clients if stop is not called within the system's patience. A node that is ready only when it has caught up could
+// otherwise run after their writes for ever, at a rate that the hunt has drawn and the system has never promised.
+func (b *bestEffort) relieve() (stop func()) {
+	clients, paused := b.run.stage.Load, make(chan struct{})
+	if !b.run.plan.BestEffort || clients.Paused() {
+		return func() {}
+	}
+	timer := time.AfterFunc(b.run.o.System.Patience(), func() {
+		clients.Pause()
+		close(paused)
+	})
+	return func() {
+		if !timer.Stop() {
+			<-paused
+			clients.Resume()
+		}
+	}
 }
 
 // healOverdue starts the nodes whose restart was skipped, once no other node is down, paused or cut off. Many nodes are not ready without a

@@ -49,6 +49,7 @@ func (r *run) recover(ctx context.Context) error {
 // endFaults heals the links and the disks, and brings every process back.
 func (r *run) endFaults(ctx context.Context) error {
 	s := &r.stage
+	defer r.bestEffort.relieve()()
 	if err := s.Heal(ctx, slices.Concat(s.Ledger.EndedBy(stage.ByHeal), s.Ledger.EndedBy(stage.ByResume))...); err != nil {
 		return err
 	}

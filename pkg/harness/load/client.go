@@ -35,11 +35,12 @@ func (c *client) rename() {
 	c.name = fmt.Sprintf("c%d.%d", c.number, c.incarnation)
 }
 
-// stay pins the client to a node, which its number chooses.
-func (c *client) stay() {
+// home returns the node that the client's number chooses for it.
+func (c *client) home() string {
 	if nodes := c.endpoints(); len(nodes) > 0 {
-		c.pinned = nodes[(c.number-1)%len(nodes)].ID
+		return nodes[(c.number-1)%len(nodes)].ID
 	}
+	return ""
 }
 
 func (c *client) close() { c.conn.Close() }
@@ -51,7 +52,8 @@ func (c *client) do(ctx context.Context, op Operation) Operation {
 	deadline, cancel := context.WithTimeout(ctx, c.options.Deadline)
 	defer cancel()
 	c.ask(deadline, op.Writes(), func(node Node) (next string, done bool) {
-		return c.try(ctx, &op, node) // use ctx, not deadline: cancelling an attempt would make its outcome unknown
+		next, done = c.try(ctx, &op, node) // use ctx, not deadline: cancelling an attempt would make its outcome unknown
+		return next, done || c.options.LikeJepsen && len(op.Attempts) > 0
 	})
 	op.Return = record.Monotonic()
 	if op.Outcome == Unknown {

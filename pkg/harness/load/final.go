@@ -60,7 +60,7 @@ func (r *Readers) All(ctx context.Context, reads iter.Seq2[string, Operation]) e
 		example       Operation
 	)
 	o := r.load.options
-	o.Deadline = 24 * time.Hour                                     // the context sets the limit
+	o.Deadline, o.LikeJepsen = 24*time.Hour, false                  // the context sets the limit
 	o.RequestTimeout = max(o.RequestTimeout, defaultRequestTimeout) // that of the load may be too short on purpose
 	for range finalReaders {
 		c := r.newClient(o)
@@ -133,9 +133,33 @@ func (r *Readers) poll(ctx context.Context, c *client, read Operation, complete 
 		if op.Outcome == OK || last.Outcome != OK {
 			last = op
 		}
-		if op.Outcome == OK && complete(op) || !wait(ctx, pollPause) {
+		if op.Outcome == OK && (r.load.options.LikeJepsen || complete(op)) || !wait(ctx, pollPause) {
 			r.load.journal.add(last)
 			return last
 		}
 	}
 }
+
+// Reader is one client of the final reads. It calls only one node, and must be closed.
+type Reader struct {
+	readers *Readers
+	client  *client
+}
+
+// At returns a new client for a node.
+func (r *Readers) At(node string) *Reader {
+	c := r.newClient(r.load.options)
+	c.pinned = node
+	return &Reader{r, c}
+}
+
+// Do executes a read. It does not record it.
+func (r *Reader) Do(ctx context.Context, read Operation) Operation {
+	return r.readers.do(ctx, r.client, read)
+}
+
+// Record adds a read that Do has returned to the history.
+func (r *Reader) Record(read Operation) { r.readers.load.journal.add(read) }
+
+// Close closes the client's connections.
+func (r *Reader) Close() { r.client.close() }

@@ -63,9 +63,6 @@ func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, er
 	begin := record.Monotonic()
 	for number := range options.Clients {
 		c := newClient(options, endpoints, number+1)
-		if options.Workload.Sessions {
-			c.stay()
-		}
 		g := options.Workload.Generator(Client{Number: c.number, Rand: clientRand(options.Seed, c.number, "steps"), Options: options})
 		l.wg.Go(func() {
 			defer c.close()
@@ -78,13 +75,17 @@ func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, er
 // drive runs one client.
 func (l *Load) drive(ctx context.Context, c *client, g Generator, begin int64) {
 	learner, learns := g.(Learner)
+	home := ""
+	if l.options.Workload.Sessions || l.options.LikeJepsen {
+		home = c.home()
+	}
 	for n := 0; ; n++ {
 		due := l.due(c, n, begin)
 		if !wait(ctx, time.Duration(due-record.Monotonic())) || !l.enter(ctx, c) {
 			return
 		}
 		p := l.pinOf(c)
-		c.pinned = p.node
+		c.pinned = cmp.Or(p.node, home)
 		turn := Turn{ID: l.newID(), Client: c.name, ReadsOnly: p.readsOnly}
 		op := g.Next(turn)
 		op.ID = turn.ID
@@ -108,6 +109,9 @@ func (l *Load) newID() int { return int(l.nextID.Add(1)) }
 func (l *Load) due(c *client, n int, begin int64) int64 {
 	if l.options.Rate > 0 {
 		place := float64(n*l.options.Clients+c.number-1) / l.options.Rate
+		if l.options.LikeJepsen {
+			place = (float64(n) + c.rand.Float64()) * float64(l.options.Clients) / l.options.Rate
+		}
 		return begin + int64(place*float64(time.Second))
 	}
 	if l.options.Think == 0 {

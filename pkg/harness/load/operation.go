@@ -104,6 +104,11 @@ func (o Operation) Ended() int64 {
 	return o.Attempts[len(o.Attempts)-1].Return
 }
 
+// Requested reports whether a client has tried to call a node for the operation.
+func (o Operation) Requested() bool {
+	return slices.ContainsFunc(o.Attempts, func(a Attempt) bool { return !a.Local })
+}
+
 // OnlyLocal reports whether the history has attempts and all of them are Local: no client was ready, so no node was called.
 func OnlyLocal(history []Operation) bool {
 	attempts := 0

@@ -36,6 +36,13 @@ type Options struct {
 	// the check of linearizability takes longer. Default 150.
 	OpsPerKey int
 
+	// MaxTxnLength and MaxWritesPerKey are limits for the workloads that come from Maelstrom. Default 4 and 16.
+	MaxTxnLength, MaxWritesPerKey int
+
+	// LikeJepsen makes each client stay with one node and make one attempt for each operation, at a random moment of its turn in Rate. A final
+	// read is not repeated because of what it has returned.
+	LikeJepsen bool
+
 	Rate  float64       // total operations per second, on a fixed schedule; 0: no schedule
 	Think time.Duration // without a rate: mean pause between the operations of a client; default none
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"time"
 )
 
 // answering is a driver whose reads in transactions return the list [1 2].
@@ -51,5 +52,39 @@ func TestKeySet(t *testing.T) {
 	}
 	if got := slices.Sorted(s.All()); !slices.Equal(got, slices.Sorted(slices.Values(keys))) {
 		t.Errorf("got %v", got)
+	}
+}
+
+// refusing is a driver whose nodes refuse everything.
+type refusing struct{ answering }
+
+func (refusing) Connect() Conn                              { return refusing{} }
+func (refusing) Do(context.Context, Node, *Operation) Reply { return Reply{Outcome: Refused} }
+
+func TestClients_StayWithTheirNodes(t *testing.T) {
+	reads := func(Client) Generator { return GeneratorFunc(func(Turn) Operation { return Operation{Kind: Get} }) }
+	for name, o := range map[string]Options{
+		"sessions":    {Workload: &Workload{Generator: reads, Sessions: true}},
+		"like Jepsen": {Workload: &Workload{Generator: reads}, LikeJepsen: true, Rate: 1000},
+	} {
+		done := make(chan Operation, 20)
+		o.Driver, o.Clients, o.RequestTimeout, o.Deadline = refusing{}, 2, 20*time.Millisecond, 20*time.Millisecond
+		o.OnDone = func(op Operation) {
+			select {
+			case done <- op:
+			default:
+			}
+		}
+		l, err := Start(t.Context(), o, func() []Node { return []Node{{ID: "1", URL: "a"}, {ID: "2", URL: "b"}} })
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range cap(done) {
+			op := <-done
+			if slices.ContainsFunc(op.Attempts, func(a Attempt) bool { return a.Node != op.Client[1:2] }) || o.LikeJepsen && len(op.Attempts) > 1 {
+				t.Errorf("%s: %s made %+v", name, op.Client, op.Attempts)
+			}
+		}
+		l.Stop()
 	}
 }

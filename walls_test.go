@@ -163,6 +163,7 @@ var importRules = []importRule{
 	{"pkg/harness", []string{"internal", "pkg/bearer", "pkg/harness", "pkg/harness/maelstrom", "pkg/chaos", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
+	{"internal/maelstromcmd", []string{"internal/check", "internal/fault", "internal/plan", "internal/runfolder", "internal/selector", "internal/shell", "internal/stage", "internal/step", "internal/workload", "pkg/chaos", "pkg/harness"}, "its caller runs the plans"},
 	{"internal/version", nil, ""},
 	{"internal/cause", nil, ""},
 	{"internal/damage", nil, ""},

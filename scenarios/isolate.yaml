@@ -42,5 +42,11 @@ timeline:
     if: fixed_leader
     after: 2s
   - await: {ops: 50}
+  - partition: {groups: [1 all, rest]} # the clients end during this one, so no later write can repair what it has lost
+    name: last
+    effect: {hits: 1}
+    if: maelstrom
+  - await: {ops: 50}
+    if: maelstrom
 expect:
   ok: {get: 60, put: 30, append: 20}

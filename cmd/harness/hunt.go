@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"whitewater/internal/hunt"
+	"whitewater/internal/maelstromcmd"
 	"whitewater/internal/shell"
 )
 
@@ -19,6 +20,7 @@ import (
 type huntFlags struct {
 	runFlags
 	variant
+	nodes             maelstromcmd.Nodes
 	length, shrinkFor time.Duration
 	dir, shard        string
 	known             []string
@@ -32,15 +34,15 @@ const maxJobs = 10_000
 func newHuntCommand() *cobra.Command {
 	var f huntFlags
 	cmd := &cobra.Command{
-		Use:   "hunt SYSTEM",
+		Use:   "hunt SYSTEM|--maelstrom PROGRAM",
 		Short: "Search for bugs of a system with random plans, and reduce each to a small scenario",
 		Long: "Run a system under faults that are drawn at random, judge each run, and shrink each failure to a small scenario file.\n" +
 			"SYSTEM is the path of a system file, or one that comes with the harness: " + strings.Join(systemNames(), ", ") + ".\n" +
 			"Ctrl-C keeps the results, and --dir continues the hunt.\n\n" +
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) != 1 {
-				return usage("name one system, as in: %s hunt etcd --for 10m", program())
+			if len(args)+min(1, len(f.nodes.Program)) != 1 {
+				return usage("name one system, or give --maelstrom, as in: %s hunt etcd --for 10m", program())
 			}
 			return nil
 		},
@@ -62,8 +64,10 @@ func newHuntCommand() *cobra.Command {
 	flags.StringVar(&f.bin, "nodes-bin", "", binUsage)
 	f.machines.add(cmd)
 	f.variant.add(cmd)
+	f.nodes.AddFlags(flags)
+	cmd.MarkFlagsMutuallyExclusive("maelstrom", "program")
 	cmd.MarkFlagsMutuallyExclusive("dir", "out")
-	cmd.RunE = command(func(cmd *cobra.Command, args []string) error { return f.hunt(cmd, args[0]) }).run
+	cmd.RunE = command(func(cmd *cobra.Command, args []string) error { return f.choose(cmd, args) }).run
 	return cmd
 }
 
@@ -104,8 +108,8 @@ func (f *huntFlags) share() (shard, shards int, err error) {
 }
 
 // words returns the arguments with which the hunt was called, with its seed and without some flags.
-func (f *huntFlags) words(cmd *cobra.Command, system string, without ...string) []string {
-	words := []string{"hunt", system, fmt.Sprint("--seed=", f.seed)}
+func (f *huntFlags) words(cmd *cobra.Command, without ...string) []string {
+	words := slices.Concat([]string{"hunt"}, cmd.Flags().Args(), []string{fmt.Sprint("--seed=", f.seed)})
 	cmd.Flags().Visit(func(flag *pflag.Flag) {
 		values := []string{flag.Value.String()}
 		if list, ok := flag.Value.(pflag.SliceValue); ok {

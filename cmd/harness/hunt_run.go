@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -23,20 +25,32 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-func (f *huntFlags) hunt(cmd *cobra.Command, name string) error {
+// choose hunts in the system that the command line names.
+func (f *huntFlags) choose(cmd *cobra.Command, args []string) error {
 	o, err := f.options()
 	if err != nil {
 		return err
 	}
-	sys, err := findSystem(name)
+	if f.nodes.Program != "" {
+		return f.nodes.WithProxy(cmd.Context(), f.workload, f.args, func(sys *system.System, flags string) error {
+			f.workload = ""
+			return f.hunt(cmd, o, sys, flags)
+		})
+	}
+	sys, err := findSystem(args[0])
 	if err != nil {
 		return err
 	}
+	return f.hunt(cmd, o, sys, shell.Quote(args[0]))
+}
+
+// hunt takes the system, and in "name" the words that stand for it in a command.
+func (f *huntFlags) hunt(cmd *cobra.Command, o hunt.Options, sys *system.System, name string) (err error) {
 	if err := cmp.Or(f.chooseWorkload(sys, nil), f.variant.apply(sys, nil)); err != nil {
 		return err
 	}
 	if f.on == "slurm" {
-		return f.submit(cmd, name)
+		return f.submit(cmd)
 	}
 	if err := f.machines.apply(cmd.OutOrStdout(), sys); err != nil {
 		return err
@@ -48,7 +62,7 @@ func (f *huntFlags) hunt(cmd *cobra.Command, name string) error {
 	if sys.Mutant != nil && !f.programs.has(sys.Mutant.Program) || f.program != "" && sys.Mutant != nil {
 		o.Drawer.NoClocks = fmt.Errorf("only %s can move its clock", sys.Mutant.Program)
 	}
-	if o.Folder, err = f.openFolder(cmd, name, o.Drawer); err != nil {
+	if o.Folder, err = f.openFolder(cmd, o.Drawer); err != nil {
 		return err
 	}
 	unlock, err := o.Folder.Lock()
@@ -59,7 +73,7 @@ func (f *huntFlags) hunt(cmd *cobra.Command, name string) error {
 	if err := o.Folder.SetKnown(f.known); err != nil {
 		return err
 	}
-	o.Command = program() + " test " + shell.Quote(name) + f.variant.String() + f.machines.String()
+	o.Command = program() + " test " + name + f.variant.String() + f.machines.String()
 	if f.bin != "" {
 		o.Command += " --nodes-bin " + shell.Quote(f.bin)
 	}
@@ -84,18 +98,21 @@ func (f *huntFlags) follow(cmd *cobra.Command, name string, o hunt.Options) erro
 	err = h.Run(cmd.Context())
 	stop()
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, hunt.ErrNoService) {
-		return usage("%w: correct the system file; %s validate %s tries it without its settings", err, program(), shell.Quote(name))
+		if o.Drawer.System.IsRelayed() {
+			return usage("%w: correct the program, or choose another --workload", err)
+		}
+		return usage("%w: correct the system file; %s validate %s tries it without its settings", err, program(), name)
 	}
 	verdict := concludeHunt(out, o.Folder)
 	if err != nil || cmd.Context().Err() != nil {
-		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again(cmd, name))
+		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again(cmd))
 		verdict = cmp.Or(verdict, error(&exit{code: exitUnknown}))
 	}
 	return cmp.Or(err, verdict)
 }
 
-func (f *huntFlags) again(cmd *cobra.Command, name string) string {
-	return program() + " " + shell.Join(append(f.words(cmd, name, "out", "dir"), "--dir="+f.dir)...)
+func (f *huntFlags) again(cmd *cobra.Command) string {
+	return program() + " " + shell.Join(append(f.words(cmd, "out", "dir"), "--dir="+f.dir)...)
 }
 
 func (f *huntFlags) runner(sys *system.System) func(context.Context, *scenario.Scenario, uint64, string) (scenario.Result, error) {
@@ -113,12 +130,15 @@ func (f *huntFlags) place() {
 }
 
 // openFolder creates the folder of a hunt, or opens it if the same hunt is in it.
-func (f *huntFlags) openFolder(cmd *cobra.Command, name string, d draw.Drawer) (*huntfolder.Folder, error) {
+func (f *huntFlags) openFolder(cmd *cobra.Command, d draw.Drawer) (*huntfolder.Folder, error) {
 	described := *d.System
 	described.Machines = false // shards may run where namespaces are forbidden
 	text, err := described.Marshal()
 	if err != nil {
 		return nil, err
+	}
+	if hub, _, _ := strings.Cut(d.System.Client.URL, "/"); d.System.IsRelayed() { // its port differs each time
+		text = bytes.ReplaceAll(text, []byte(hub), nil)
 	}
 	m := huntfolder.Manifest{System: d.System.Name, Digest: fmt.Sprintf("%x", sha256.Sum256(append(text, f.workload...))), Started: time.Now()}
 	if m.Shard, m.Shards, err = f.share(); err != nil {
@@ -142,7 +162,7 @@ func (f *huntFlags) openFolder(cmd *cobra.Command, name string, d draw.Drawer) (
 		f.dir += fmt.Sprint("-shard-", m.Shard)
 	}
 	f.place()
-	m.Seed, m.Again = f.seed, f.again(cmd, name)
+	m.Seed, m.Again = f.seed, f.again(cmd)
 	m.Faults, m.Unavailable = d.Faults()
 	folder, err := huntfolder.Create(f.dir, m)
 	if err != nil {
@@ -152,7 +172,7 @@ func (f *huntFlags) openFolder(cmd *cobra.Command, name string, d draw.Drawer) (
 }
 
 // submit lets Slurm run the shards.
-func (f *huntFlags) submit(cmd *cobra.Command, name string) error {
+func (f *huntFlags) submit(cmd *cobra.Command) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -163,7 +183,7 @@ func (f *huntFlags) submit(cmd *cobra.Command, name string) error {
 		}
 	}
 	f.place()
-	words := append([]string{self}, f.words(cmd, name, "on", "jobs", "out", "dir", "shard")...)
+	words := append([]string{self}, f.words(cmd, "on", "jobs", "out", "dir", "shard")...)
 	const shrinks, margin = 3, 10 * time.Minute
 	return huntOnSlurm(cmd, f.dir, f.jobs, f.length+shrinks*f.shrinkFor+margin, words)
 }

@@ -1,139 +1,152 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
+	"strconv"
 
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/driver"
+	"whitewater/internal/maelstromcmd"
+	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/maelstrom"
+	"whitewater/pkg/harness/report"
+	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
-// maelstromFlags are the flags of "harness test" for programs that were written for Maelstrom.
-type maelstromFlags struct {
-	program  string
-	workload string
-	nodes    int
-}
-
 // testMaelstrom runs scenarios against a program that was written for Maelstrom.
-func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, m maelstromFlags, args []string) (err error) {
-	m.workload, v.workload = driver.MaelstromWorkload(v.workload), ""
-	f.command = fmt.Sprintf("test --maelstrom %s --workload %s --nodes %d%s", shell.Quote(m.program), m.workload, m.nodes, v)
-	program, err := m.validate()
-	if err != nil {
-		return err
-	}
+func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, nodes maelstromcmd.Nodes, args []string) error {
 	chosen, err := choose(args)
 	if err != nil {
 		return err
 	}
-	hub, err := maelstrom.NewHub()
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, hub.Close()) }()
-	// Try the program once first. If it is broken, the user gets one error instead of one for each node and scenario.
-	if err := maelstrom.Try(cmd.Context(), maelstrom.RelayOptions{Hub: hub.Address(), Cluster: "try", Topology: m.sendsTopology(), Program: program, Args: v.args}); err != nil {
-		return usage("--maelstrom: %w", err)
-	}
-	sys, err := m.system(program, hub.Address())
-	if err != nil {
-		return err
-	}
-	if len(args) == 0 { // silently skip the scenarios that Maelstrom nodes cannot run
-		chosen = slices.DeleteFunc(chosen, func(s named) bool { return len(s.Missing(sys)) > 0 })
-	}
-	if chosen, err = possible(cmd, sys, chosen, args); err != nil {
-		return err
-	}
-	if err := v.apply(sys, chosen); err != nil {
-		return err
-	}
-	return runScenarios(cmd, f, sys, chosen)
+	return nodes.WithProxy(cmd.Context(), v.workload, v.args, func(sys *system.System, flags string) error {
+		v.workload = ""
+		f.command = "test " + flags + v.String()
+		if len(args) == 0 { // silently skip the scenarios that Maelstrom nodes cannot run
+			chosen = slices.DeleteFunc(chosen, func(s named) bool { return len(s.Missing(sys)) > 0 })
+		}
+		if chosen, err = possible(cmd, sys, chosen, args); err != nil {
+			return err
+		}
+		if err := errors.Join(v.chooseWorkload(sys, chosen), v.apply(sys, chosen)); err != nil {
+			return err
+		}
+		return runScenarios(cmd, f, sys, chosen)
+	})
 }
 
-// validate checks the flags and returns the absolute path of the program.
-func (m maelstromFlags) validate() (program string, err error) {
-	if !slices.Contains(driver.Workloads(), m.workload) {
-		return "", usage("--workload %s: choose from %s", m.workload, strings.Join(driver.Workloads(), ", "))
+func newMaelstromCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "maelstrom",
+		Short: "Take the place of Maelstrom, with its commands and flags",
+		Long:  "Run the commands of Maelstrom's tutorial and of the Gossip Glomers. A link to the harness that is named maelstrom does the same.",
+		Args:  cobra.NoArgs,
+		RunE: func(*cobra.Command, []string) error {
+			return usage("no command: use test or serve; --help after each describes it")
+		},
 	}
-	if m.nodes < 1 || m.nodes > 9 {
-		return "", usage("--nodes %d: must be from 1 to 9", m.nodes)
+	cmd.AddCommand(newMaelstromTestCommand(), newMaelstromServeCommand())
+	return cmd
+}
+
+func newMaelstromTestCommand() *cobra.Command {
+	var test maelstromcmd.Test
+	cmd := &cobra.Command{
+		Use:   "test -w WORKLOAD --bin PROGRAM [-- ARGUMENT…]",
+		Short: "Test a node with one of Maelstrom's workloads, and print its figures",
+		Long: "Start processes of PROGRAM as nodes, let clients call them, and judge what they saw.\n\n" +
+			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 	}
-	if program, err = filepath.Abs(m.program); err != nil {
-		return "", err
+	test.AddFlags(cmd.Flags())
+	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
+		h := maelstromcmd.Harness{Out: cmd.OutOrStdout(), Command: program() + " maelstrom"}
+		if filepath.Base(os.Args[0]) == "maelstrom" {
+			h.Command = program()
+		}
+		h.Run = func(ctx context.Context, s *scenario.Scenario, o scenario.Options) (scenario.Result, error) {
+			style := styleOf(h.Out)
+			style.Live = style.Live && !test.PrintsLive()
+			return runAlone(ctx, s, o, report.NewTerminal(h.Out, style))
+		}
+		verdict, err := test.Run(cmd.Context(), h, args)
+		if err != nil {
+			return err
+		}
+		return exitOf([]scenario.Result{{Verdict: verdict}})
+	}).run
+	return cmd
+}
+
+// runAlone runs one scenario, writes its report, and prints its verdict.
+func runAlone(ctx context.Context, s *scenario.Scenario, o scenario.Options, terminal *report.Terminal) (scenario.Result, error) {
+	programs, err := findPrograms("", o.System)
+	if err != nil {
+		return scenario.Result{}, err
 	}
-	if _, err := exec.LookPath(program); errors.Is(err, os.ErrPermission) {
-		return "", usage("--maelstrom %s: it is not executable: run chmod +x %s", m.program, shell.Quote(m.program))
+	o.Bin, o.ProxyCommand, o.Progress = programs.dir, programs.proxy, func(p scenario.Progress) { terminal.Progress(s.Name, p) }
+	terminal.Started(s.Name)
+	result, err := scenario.Run(ctx, s, o)
+	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
+		return result, usage("--bin: %w; the nodes' output is in %s", err, o.Dir)
 	} else if err != nil {
-		return "", usage("--maelstrom %s: %w: write the path of an executable file", m.program, errors.Unwrap(err))
+		return result, err
 	}
-	return program, nil
+	writeReport(&result, terminal)
+	terminal.Ended(result)
+	return result, terminal.Err()
 }
 
-func (m maelstromFlags) sendsTopology() bool { return m.workload == "broadcast" }
-
-// system describes the nodes as a system file would. Each node is a relay process that starts the program as its child.
-func (m maelstromFlags) system(program, hub string) (*system.System, error) {
-	self, err := os.Executable()
-	if err != nil {
-		return nil, err
+func newMaelstromServeCommand() *cobra.Command {
+	var host, store string
+	var port uint16
+	cmd := &cobra.Command{
+		Use:   "serve",
+		Short: "Show the reports of all tests in a browser",
+		Args:  cobra.NoArgs,
+		RunE: command(func(cmd *cobra.Command, _ []string) error {
+			return maelstromcmd.Serve(cmd.Context(), cmd.OutOrStdout(), store, net.JoinHostPort(host, strconv.Itoa(int(port))))
+		}).run,
 	}
-	literally := func(text string) string { return strings.ReplaceAll(text, "${", "$${") }
-	s := &system.System{
-		Name: filepath.Base(m.program), Nodes: m.nodes, Ports: []string{"peer"}, Peer: yamlfile.Words{"peer"}, Protocol: "msgpack-rpc", Volatile: true,
-		Failover: yamlfile.Duration(system.UsualFailover),
-		Command:  []string{literally(self), relayCommand, "--id=${name}", "--listen=${listen.peer}", "--cluster=${cluster}", "--hub=" + hub, "--messages=${dir}/messages.jsonl"},
-		Lists:    map[string]system.List{"peers": {Of: "others", Each: "${name}=${link.peer}"}},
-		Ready:    system.Ready{Output: "^" + maelstrom.Ready + "$", Within: yamlfile.Duration(2 * maelstrom.AnswerTime)},
-		Client:   driver.Spec{Driver: driver.NameMaelstrom, URL: hub + "/${cluster}", Workload: m.workload},
-	}
-	if m.nodes > 1 {
-		s.Command = append(s.Command, "--peers=${peers}")
-	}
-	if m.sendsTopology() {
-		s.Command = append(s.Command, "--topology")
-	}
-	s.Command = append(s.Command, "--", literally(program))
-	return s, nil
+	cmd.Flags().StringVarP(&host, "host", "b", "127.0.0.1", "listen on this address")
+	cmd.Flags().Uint16VarP(&port, "port", "p", 8080, "listen on this port")
+	cmd.Flags().StringVar(&store, "store", maelstromcmd.DefaultStore, "folder of the results")
+	return cmd
 }
-
-// relayCommand is the hidden subcommand that the harness starts for each Maelstrom node.
-const relayCommand = "maelstrom-relay"
 
 func newRelayCommand() *cobra.Command {
 	o := maelstrom.RelayOptions{Stdout: os.Stdout, Stderr: os.Stderr}
 	var messages string
 	cmd := &cobra.Command{
-		Use:    relayCommand + " PROGRAM [ARGUMENT]…",
+		Use:    maelstromcmd.RelayCommand + " PROGRAM [ARGUMENT]…",
 		Short:  "Carry the messages of a program that was written for Maelstrom",
 		Hidden: true,
 		Args:   cobra.MinimumNArgs(1),
 		RunE: command(func(cmd *cobra.Command, args []string) error {
 			file, err := os.OpenFile(messages, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 			if err != nil {
-				return err
+				return fmt.Errorf("--messages: %w", err)
 			}
 			o.Program, o.Args, o.Messages = args[0], args[1:], file
 			return errors.Join(maelstrom.RunRelay(cmd.Context(), o), file.Close())
 		}).run,
 	}
 	cmd.Flags().StringVar(&o.ID, "id", "", "name of the node")
+	cmd.Flags().StringSliceVar(&o.Nodes, "nodes", nil, "names of all nodes")
 	cmd.Flags().StringVar(&o.Listen, "listen", "", "host:port for other relays")
 	cmd.Flags().StringToStringVar(&o.Peers, "peers", nil, "address of each other node, as in n2=127.0.0.1:7202")
 	cmd.Flags().StringVar(&o.Hub, "hub", "", "host:port of the harness")
 	cmd.Flags().StringVar(&o.Cluster, "cluster", "", "name of the cluster at the harness")
+	cmd.Flags().StringVar(&o.Socket, "socket", "", "Unix socket of the harness, which then carries all messages")
 	cmd.Flags().StringVar(&messages, "messages", "", "file that gets all messages of the program")
+	cmd.Flags().StringVar(&o.StderrFile, "stderr", "", "file to which the program itself writes its standard error")
 	cmd.Flags().BoolVar(&o.Topology, "topology", false, "send the program a topology")
+	cmd.Flags().StringVar(&o.Shape, "shape", "", "the name of that topology")
 	return cmd
 }

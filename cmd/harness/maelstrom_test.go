@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"whitewater/cmd/cmdtest"
@@ -86,4 +87,42 @@ func TestMaelstrom(t *testing.T) {
 	if left := children(t); len(left) > 0 {
 		t.Errorf("still running: %q", left)
 	}
+}
+
+// TestMaelstromCommand: the workloads and faults of "harness maelstrom test" pass with a sound node, and fail with an unsound one.
+// scripts/gossip-glomers has the commands of the challenges in their full length.
+func TestMaelstromCommand(t *testing.T) {
+	bin, dir := binaryFolder(t), t.TempDir()
+	sound, unsound := filepath.Join(dir, "glomers"), "testdata/maelstrom/unsound.py"
+	if out, err := exec.Command("go", "build", "-o", sound, "../../examples/maelstrom/glomers").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	if !cmdtest.UsePython(t) {
+		t.Skip("no python3: apt-get install python3")
+	}
+	if err := os.Symlink(filepath.Join(bin, "harness"), filepath.Join(dir, "maelstrom")); err != nil {
+		t.Fatal(err)
+	}
+	var all sync.WaitGroup // most of their time is the wait before the final reads
+	for _, c := range []struct{ program, flags, says string }{
+		{sound, "-w broadcast --node-count 11 --latency 20 --nemesis partition,one-way,pause", `^pass (?s:.*):msgs-per-op \d(?s:.*):stable-latencies \{0 \d+, 0.5 [1-9]`},
+		{sound, "-w pn-counter --node-count 2 --nemesis kill", `^pass `},
+		{sound, "-w kafka --node-count 2 --nemesis kill", `^pass `},
+		{sound, "-w txn-list-append --nodes n1 --log-net-send", `send c0 -> n1 .*"node_ids":\["n1"\](?s:.*)^pass `},
+		{sound, "-w txn-rw-register --node-count 2 --consistency-models read-committed --nemesis partition", `^pass `},
+		{sound, "-w txn-list-append --node-count 2", `^fail .* isolation`},
+		{sound, "-w broadcast --node-count 1 --nemesis kill", `^fail .* set`},
+		{"testdata/maelstrom/broadcast_once.py", "-w broadcast --node-count 2 --nemesis one-way", `^fail .* set`},
+		{unsound, "-w g-counter --node-count 2", `^fail .* counter`},
+		{unsound, "-w kafka --node-count 2", `^fail .* logs`},
+	} {
+		all.Go(func() {
+			args := append([]string{"test", "--bin", c.program, "--store", dir, "--time-limit=3", "--rate=40", "--seed=1"}, strings.Fields(c.flags)...)
+			out, err := exec.Command(filepath.Join(dir, "maelstrom"), args...).CombinedOutput()
+			if !regexp.MustCompile("(?m)"+c.says).Match(out) || (err == nil) != strings.Contains(c.says, "^pass") {
+				t.Errorf("seed 1: %s: %v, want %s:\n%s", c.flags, err, c.says, out)
+			}
+		})
+	}
+	all.Wait()
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/maelstromcmd"
 	"whitewater/internal/shell"
 	"whitewater/internal/version"
 	"whitewater/pkg/completion"
@@ -53,7 +54,7 @@ func realMain() (code int) {
 		signal.Ignore(syscall.SIGHUP) // a terminal that closes may send several
 		stop()                        // a second Ctrl-C ends the harness at once, and its children with it
 	})
-	return execute(ctx, os.Args[1:], os.Stdout, os.Stderr)
+	return execute(ctx, maelstromcmd.Words(os.Args[0], os.Args[1:]), os.Stdout, os.Stderr)
 }
 
 // exit is an error with an exit code. If err is nil, there is nothing left to print.
@@ -84,6 +85,9 @@ func (c command) run(cmd *cobra.Command, args []string) error {
 	if coded, ok := errors.AsType[*exit](err); ok {
 		return coded
 	}
+	if _, ok := errors.AsType[maelstromcmd.UsageError](err); ok {
+		return &exit{exitUsage, err}
+	}
 	return &exit{exitInternal, err}
 }
 
@@ -102,7 +106,7 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	root.SetVersionTemplate("harness {{.Version}}\n")
 	root.Flags().Bool("version", false, "print the version and exit")
 	root.CompletionOptions.DisableDefaultCmd = true
-	root.AddCommand(newRunCommand(), newTestCommand(), newHuntCommand(), newValidateCommand(), newSchemaCommand(), newListCommand(), newCheckCommand(), newMergeCommand(), newOpenCommand(), newExportCommand(), newUpCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newDoctorCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))
+	root.AddCommand(newRunCommand(), newTestCommand(), newHuntCommand(), newValidateCommand(), newSchemaCommand(), newListCommand(), newCheckCommand(), newMergeCommand(), newOpenCommand(), newExportCommand(), newUpCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newDoctorCommand(), newProxyCommand(), newMaelstromCommand(), newRelayCommand(), completion.NewCommand("harness"))
 	completion.AddValues(root)
 	root.SetArgs(args)
 	root.SetOut(stdout)

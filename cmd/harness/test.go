@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/maelstromcmd"
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
@@ -16,7 +17,7 @@ import (
 func newTestCommand() *cobra.Command {
 	var f runFlags
 	var v variant
-	var m maelstromFlags
+	var m maelstromcmd.Nodes
 	var lab string
 	cmd := &cobra.Command{
 		Use:   "test SYSTEM|--lab DIR|--maelstrom PROGRAM [SCENARIO]…",
@@ -33,15 +34,14 @@ func newTestCommand() *cobra.Command {
 	v.add(cmd)
 	cmd.Flags().StringSliceVar(&v.mustFail, "must-fail", nil, "the system has a known bug: pass if one of these checks fails")
 	cmd.Flags().StringVar(&lab, "lab", "", "folder of package raft in the code of MIT's lab, such as ~/6.5840/src/raft1")
-	cmd.Flags().StringVar(&m.program, "maelstrom", "", "test this program, which reads and writes Maelstrom's messages")
-	cmd.Flags().IntVar(&m.nodes, "nodes", 3, "number of Maelstrom's nodes")
+	m.AddFlags(cmd.Flags())
 	cmd.ValidArgsFunction = completeSystem
 	cmd.MarkFlagsMutuallyExclusive("lab", "maelstrom", "program")
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
 		if lab != "" {
 			return testLab(cmd, f, v, lab, args)
 		}
-		if m.program != "" {
+		if m.Program != "" {
 			return testMaelstrom(cmd, f, v, m, args)
 		}
 		if len(args) == 0 {

@@ -115,6 +115,9 @@ func makeChanges(ctx context.Context, s *stage.Stage, st stage.Step, f stage.Fau
 
 // change makes changes at the proxy or, for nodes on machines, does the same to their packets.
 func change(ctx context.Context, s *stage.Stage, changes chaos.Changes) error {
+	if s.Switch != nil {
+		return atSwitch(s.Switch, changes, s.Cluster.Links())
+	}
 	l := s.Cluster.LAN()
 	if l == nil {
 		return s.Net.Change(ctx, changes...)

@@ -51,7 +51,7 @@ func (r *run) evidence() (*check.Run, error) {
 	e.Start, e.End = c.Start, c.End
 	r.judgeOutages(e)
 	r.judgeBypasses(e.Faults)
-	if silent(e.Proxy) {
+	if c.Silent || !r.system.IsSwitched() && silent(e.Proxy) {
 		e.Faults = r.judgeSilence(e.Faults)
 	}
 	return e, nil

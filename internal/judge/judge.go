@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	core "whitewater/internal/check"
 	"whitewater/internal/check/session"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -38,6 +39,7 @@ type run struct {
 
 func open(folder *runfolder.Folder) (*run, error) {
 	r := &run{folder: folder, timed: map[string]bool{"commit-progress": true, session.NameConvergence: true, findElections: true, plan.FindOutage: true}}
+	r.timed[core.NameAvailability] = true
 	text, err := os.ReadFile(folder.PlanPath())
 	if err != nil {
 		return nil, err

@@ -31,6 +31,9 @@ func (r *run) checks(e *check.Run) []check.Check {
 	if r.system.Client.Driver == driver.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
 		own = slices.Insert(own, 0, check.Responses())
 	}
+	if least := r.plan.Expect.Availability; least > 0 {
+		own = append(own, check.Availability(least))
+	}
 	const ofNodes = check.EventLog | check.Applied | check.Heartbeats
 	if r.workload.Ordered || e.Missing&ofNodes != ofNodes {
 		own = raft.With(own...)

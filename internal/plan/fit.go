@@ -39,12 +39,23 @@ func (s *Plan) missing(sys *system.System) []string {
 		}
 	}
 	for _, need := range needs {
-		if !sys.Has(need) && !slices.Contains(missing, need.Describe()) {
-			missing = append(missing, need.Describe())
+		text := need.Describe()
+		if need == system.Disk && sys.IsRelayed() {
+			text = "nodes that keep their data on disk or in a service (--durable)"
 		}
+		if !sys.Has(need) && !slices.Contains(missing, text) {
+			missing = append(missing, text)
+		}
+	}
+	var options cluster.Options
+	if fitted.Prepare(&options); options.Disks && sys.IsRelayed() {
+		missing = append(missing, "disks that can fail, which only a system file gives")
 	}
 	if least := sys.LeastNodes(); fitted.Cluster.Nodes < least {
 		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (its roles and placeholders need %d)", fitted.Cluster.Nodes, least))
+	}
+	if most := system.MaxNodes(sys); fitted.Cluster.Nodes > most {
+		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (the limit is %d)", fitted.Cluster.Nodes, most))
 	}
 	if w, err := workload.Named(s.Load.Workload); err == nil {
 		if lacks := w.Lacks(sys.Client.Kinds()); lacks != "" {

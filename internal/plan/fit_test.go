@@ -51,3 +51,14 @@ func TestFit_LeavesOutStepsWhoseIfIsNotMet(t *testing.T) {
 		t.Errorf("a scenario that uses the name of a step that is left out needs %v, want the disk", missing)
 	}
 }
+
+func TestMissing_TooManyNodes(t *testing.T) {
+	s := withSteps(t, "cluster: {nodes: 10}", "await: {ops: 1}")
+	sys := &system.System{Peer: yamlfile.Words{"peer"}}
+	if got := s.Missing(sys); len(got) != 1 || got[0] != "a way to run with 10 nodes (the limit is 9)" {
+		t.Errorf("%q", got)
+	}
+	if sys.Client.Driver = "maelstrom"; len(s.Missing(sys)) > 0 {
+		t.Errorf("with Maelstrom's nodes: %q", s.Missing(sys))
+	}
+}

@@ -66,6 +66,12 @@ type LoadSpec struct {
 	RequestTimeout yamlfile.Duration `yaml:"request_timeout"` // time limit of one attempt
 	Deadline       yamlfile.Duration `yaml:"deadline"`        // an operation is not retried after this time
 	Workload       string            `yaml:"workload"`        // "": the default of the system
+
+	// LikeJepsen makes each client stay with one node and make one attempt for each operation, at random moments.
+	LikeJepsen      bool              `yaml:"like_jepsen"`
+	MaxTxnLength    int               `yaml:"max_txn_length"`     // the most parts of a transaction, in Maelstrom's workloads
+	MaxWritesPerKey int               `yaml:"max_writes_per_key"` // the writes after which these replace a key
+	Settle          yamlfile.Duration `yaml:"settle"`             // the time without clients and faults before the final reads
 }
 
 // Expect is what must hold besides the built-in checks.
@@ -73,6 +79,8 @@ type Expect struct {
 	OK        map[string]int    `yaml:"ok"`        // minimum number of acknowledged operations by kind; with fewer the run is unknown
 	Elections *Bounds           `yaml:"elections"` // leaders elected after the first one
 	Recovery  yamlfile.Duration `yaml:"recovery"`  // time for every node to catch up after the timeline; default 10s
+	// Availability is the share of all requests that must succeed, from 0 to 1.
+	Availability float64 `yaml:"availability"`
 }
 
 // Bounds are inclusive.

@@ -10,6 +10,7 @@ import (
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -19,6 +20,8 @@ const (
 	maxKeys      = 10_000
 	maxRate      = 100_000
 	maxWeight    = 1000
+	maxTxnLength = 1000
+	maxWrites    = 1_000_000
 	maxNote      = 25
 	maxSnapshots = 1_000_000
 )
@@ -59,7 +62,7 @@ func (s *Plan) validate(v stage.Value) {
 
 func (c ClusterSpec) validate(v stage.Value) {
 	if at := v.At("nodes"); at.Given() {
-		at.Between(c.Nodes, 1, maxNodes)
+		at.Between(c.Nodes, 1, system.MaxSwitchedNodes) // Missing knows the limit of each system
 	}
 	v.At("snapshots").Between(c.Snapshots, 0, maxSnapshots)
 	v.At("spares").Between(c.Spares, 0, maxNodes-min(max(c.Nodes, 1), maxNodes))
@@ -78,6 +81,8 @@ func (l LoadSpec) validate(v stage.Value) {
 	}
 	v.At("clients").Between(l.Clients, 0, stage.MaxClients)
 	v.At("keys").Between(l.Keys, 0, maxKeys)
+	v.At("max_txn_length").Between(l.MaxTxnLength, 0, maxTxnLength)
+	v.At("max_writes_per_key").Between(l.MaxWritesPerKey, 0, maxWrites)
 	if !(l.Rate >= 0 && l.Rate <= maxRate) {
 		v.At("rate").Wrong("%v: must be from 0 (no limit) to %v operations per second", l.Rate, maxRate)
 	}
@@ -96,6 +101,9 @@ func (e Expect) validate(v stage.Value, noClients bool) {
 		v.Wrong("ok is missing: set a minimum number of operations, such as ok: {get: 50}")
 	}
 	validateKinds(v.At("ok"), e.OK, 1<<30)
+	if !(e.Availability >= 0 && e.Availability <= 1) {
+		v.At("availability").Wrong("%v: must be from 0 to 1", e.Availability)
+	}
 	if b := e.Elections; b != nil && (b.Min < 0 || b.Max != nil && *b.Max < b.Min) {
 		v.At("elections").Wrong("must be 0 ≤ min ≤ max")
 	}

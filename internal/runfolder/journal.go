@@ -104,6 +104,7 @@ type State struct {
 
 	Machine     Machine `json:"machine"`
 	ProxyExited bool    `json:"proxy_exited,omitempty"`
+	Silent      bool    `json:"silent,omitempty"` // the nodes of a switch have never called each other
 	// DroppedPackets counts the packets that the switch between machines lost because it could not keep up.
 	DroppedPackets uint64 `json:"dropped_packets,omitempty"`
 

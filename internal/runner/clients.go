@@ -38,6 +38,7 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 	o := load.Options{
 		Driver: s.Driver, Clients: cmp.Or(l.Clients, defaultClients), Keys: l.Keys, Mix: map[load.Kind]int{}, Rate: l.Rate, Paused: l.Off, Seed: r.o.Seed,
 		RequestTimeout: time.Duration(l.RequestTimeout), Deadline: time.Duration(l.Deadline),
+		LikeJepsen: l.LikeJepsen, MaxTxnLength: l.MaxTxnLength, MaxWritesPerKey: l.MaxWritesPerKey,
 		Record: r.record.history, Logger: s.Log, OnDone: r.watch.done, Forget: true, Recall: r.recall,
 		Replicas: r.replicas, Patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()),
 	}

@@ -22,6 +22,9 @@ const findRecovery = "recovery"
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
 func (r *run) recover(ctx context.Context) error {
 	s, sys := &r.stage, r.o.System
+	if sys.IsRelayed() { // later writes could repair what a fault has lost, and nothing here needs them
+		r.drain(ctx)
+	}
 	if err := r.endFaults(ctx); err != nil {
 		return err
 	}
@@ -43,7 +46,7 @@ func (r *run) recover(ctx context.Context) error {
 		}
 	}
 	r.drain(ctx)
-	return nil
+	return stage.Sleep(ctx, time.Duration(r.plan.Load.Settle))
 }
 
 // endFaults heals the links and the disks, and brings every process back.

@@ -32,6 +32,9 @@ type Options struct {
 	// Driver connects the clients to the nodes, instead of the driver that the system file names. It may be nil.
 	Driver load.Driver
 
+	// Switch carries the messages of a system for which [system.System.IsSwitched] holds. It is nil for all others.
+	Switch stage.Switch
+
 	// Watch is called as soon as clients use the cluster. It may be nil.
 	Watch func(Live) (Observer, error)
 

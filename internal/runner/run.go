@@ -64,7 +64,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		return err
 	}
 	r.stage = stage.Stage{
-		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal, Folder: folder,
+		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal, Folder: folder, Switch: o.Switch,
 	}
 	r.watch = newWatcher(o)
 	defer r.watch.stop()
@@ -152,7 +152,9 @@ func (r *run) start(ctx context.Context) error {
 		return err
 	}
 	sys, c := r.o.System, r.stage.Cluster
-	r.stage.Lookout = stage.NewLookout(func(since time.Time) ([]cluster.Bypass, error) { return cluster.Bypasses(c, since) }, r.record.journal)
+	if r.stage.Talk.At = time.Now(); !sys.IsSwitched() {
+		r.stage.Lookout = stage.NewLookout(func(since time.Time) ([]cluster.Bypass, error) { return cluster.Bypasses(c, since) }, r.record.journal)
+	}
 	r.record.update(c, func(s *runfolder.State) { s.Ready = record.Monotonic() })
 	within := max(sys.Patience(), time.Duration(sys.Ready.Within))
 	if err := r.awaitLeader(ctx, "the first leader", within); err != nil {
@@ -242,7 +244,9 @@ func (r *run) endAll(ending runfolder.Ending) error {
 		r.stage.Net.Close()
 	}
 	r.stage.Record(r.stage.Ledger.Open()...)
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.Ending = ending })
+	r.record.update(r.stage.Cluster, func(s *runfolder.State) {
+		s.Ending, s.Silent = ending, r.o.Switch != nil && r.o.Switch.Calls() == 0
+	})
 	if r.stage.Cluster != nil {
 		errs = append(errs, r.stage.Cluster.Close())
 	}

@@ -93,6 +93,10 @@ func (p Pool) named(name string) ([]string, error) {
 	if slices.Contains(p.Nodes, name) || IsOfMessage(name) {
 		return []string{name}, nil
 	}
+	// Maelstrom's nodes count from n0. A scenario that counts from n1 still finds them all.
+	if len(p.Nodes) > 0 && p.Nodes[0] == "n0" && Number(name) == len(p.Nodes) {
+		return p.Nodes[:1], nil
+	}
 	return nil, fmt.Errorf("%q is not a node of this cluster", name)
 }
 

@@ -32,10 +32,7 @@ const (
 	Target = "$target"
 )
 
-var (
-	nodeName  = regexp.MustCompile(`^n[1-9]$`)
-	boundName = regexp.MustCompile(`^[A-Z][A-Za-z0-9]*$`)
-)
+var boundName = regexp.MustCompile(`^[A-Z][A-Za-z0-9]*$`)
 
 // Selector selects nodes: "n1", a name that an earlier step gave, or a role. A role can have a number in front and exclusions behind it:
 // "2 followers not F1". A list selects the nodes of all its items.
@@ -153,7 +150,7 @@ func parseItem(text string) (item, error) {
 		if rest[0] != "not" || len(rest) < 2 {
 			return it, fmt.Errorf("%q: after %s, only \"not NAME\" can follow", text, it.target)
 		}
-		if rest[1] != Leader && !boundName.MatchString(rest[1]) && !nodeName.MatchString(rest[1]) {
+		if rest[1] != Leader && !boundName.MatchString(rest[1]) && !system.IsNodeName(rest[1]) {
 			return it, fmt.Errorf("%q: after \"not\", write leader, a node, or a name from an earlier step", text)
 		}
 		it.not = append(it.not, rest[1])
@@ -169,7 +166,7 @@ func roles() []string {
 }
 
 func isTarget(s string) bool {
-	return slices.Contains(roles(), s) || nodeName.MatchString(s) || boundName.MatchString(s) || IsOfMessage(s)
+	return slices.Contains(roles(), s) || system.IsNodeName(s) || boundName.MatchString(s) || IsOfMessage(s)
 }
 
 // IsOfMessage reports whether a name stands for a node of the message that a trigger matched.
@@ -220,11 +217,14 @@ func (s Selector) Needs() []system.Ability {
 // IsBound reports whether a name has the form of those that steps give with `as`.
 func IsBound(name string) bool { return boundName.MatchString(name) }
 
+// IsNode reports whether a name has the form of a node's.
+func IsNode(name string) bool { return system.IsNodeName(name) }
+
 // Number returns 3 for n3, and 0 for a name that is not a node's.
 func Number(name string) int {
-	if !nodeName.MatchString(name) {
+	if !system.IsNodeName(name) {
 		return 0
 	}
-	n, _ := strconv.Atoi(name[1:]) // the pattern allows only digits
+	n, _ := strconv.Atoi(name[1:]) // it is a number
 	return n
 }

@@ -54,6 +54,9 @@ func (s *Stage) Record(faults ...*Entry) {
 
 // Heal ends faults.
 func (s *Stage) Heal(ctx context.Context, faults ...*Entry) error {
+	if err := linger(ctx, s, faults); err != nil {
+		return err
+	}
 	s.SetMark()
 	for _, e := range faults {
 		if err := e.Action.End(ctx, s, e); err != nil {

@@ -22,35 +22,48 @@ type OnLinks struct {
 	Undo     chaos.Changes  // changes that end the fault
 }
 
-// Hits are the proxy's counts of the effects of faults, by link and by kind of fault. The LAN's counts are under onLAN, by name.
+// Hits are the proxy's counts of the effects of faults, by link and by kind of fault. The counts of the LAN or a switch are under onLAN, by
+// name. Under allTraffic, twice, is a number that rises while nodes call each other.
 type Hits map[string]map[string]float64
 
 const (
-	onLAN     = "lan"
-	hitSeries = "chaosproxy_faults_matched_total"
-	hitsTime  = 10 * time.Second // long, so that a busy machine can answer
+	onLAN         = "lan"
+	allTraffic    = "traffic"
+	hitSeries     = "chaosproxy_faults_matched_total"
+	trafficSeries = "chaosproxy_frames_total"
+	hitsTime      = 10 * time.Second // long, so that a busy machine can answer
 )
 
 func (s *Stage) hits(ctx context.Context) (Hits, error) {
 	if l := s.Cluster.LAN(); l != nil {
-		counts := map[string]float64{}
-		for name, n := range l.Hits() {
-			counts[name] = float64(n)
-		}
-		return Hits{onLAN: counts}, nil
+		return hitsByName(l.Hits(), 0), nil
+	}
+	if s.Switch != nil {
+		return hitsByName(s.Switch.Hits(), s.Switch.Calls()), nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, hitsTime)
 	defer cancel()
-	series, err := observe.Fetch(ctx, observe.Target{URL: s.Cluster.ProxyURL() + "/metrics", Token: s.Net.Token})
+	series, err := observe.FetchNamed(ctx, observe.Target{URL: s.Cluster.ProxyURL() + "/metrics", Token: s.Net.Token}, hitSeries, trafficSeries)
 	if err != nil {
 		return nil, fmt.Errorf("read the proxy's metrics: %w", err)
 	}
 	return hitsByLink(series), nil
 }
 
+func hitsByName(hits map[string]uint64, traffic uint64) Hits {
+	counts := Hits{onLAN: {}, allTraffic: {allTraffic: float64(traffic)}}
+	for name, n := range hits {
+		counts[onLAN][name] = float64(n)
+	}
+	return counts
+}
+
 func hitsByLink(series map[string]float64) Hits {
 	counts := Hits{}
 	for key, value := range series {
+		if strings.HasPrefix(key, trafficSeries+"{") {
+			counts[allTraffic] = map[string]float64{allTraffic: counts[allTraffic][allTraffic] + value}
+		}
 		if !strings.HasPrefix(key, hitSeries+"{") {
 			continue
 		}

@@ -80,7 +80,7 @@ func TestHitsByLink(t *testing.T) {
 		`chaosproxy_faults_matched_total{fault="drop",link="n2->n1"}`:       7,
 		`chaosproxy_frames_total{link="n1->n2"}`:                            1000,
 	})
-	if got["n1->n2"]["drop"] != 2 || got["n1->n2"]["black_hole"] != 3 || got["n2->n1"]["drop"] != 7 || len(got) != 2 {
+	if got["n1->n2"]["drop"] != 2 || got["n1->n2"]["black_hole"] != 3 || got["n2->n1"]["drop"] != 7 || got[allTraffic][allTraffic] != 1000 || len(got) != 3 {
 		t.Errorf("hits %v", got)
 	}
 }

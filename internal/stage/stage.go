@@ -23,6 +23,7 @@ type Stage struct {
 	System  *system.System
 	Cluster *cluster.Cluster
 	Net     Network
+	Switch  Switch            // in place of Net, for a system that is switched
 	Flags   map[string]string // that the scenario gave the nodes
 	Load    *load.Load        // nil: there are no clients
 	Driver  load.Driver       // of the clients
@@ -34,7 +35,19 @@ type Stage struct {
 
 	Ledger Ledger
 	Mark   Mark
+	Talk   Talk
 	bound  map[string][]string // nodes by the name that a step gave them
+}
+
+// Switch carries the messages of nodes that do not call each other through the proxy.
+type Switch interface {
+	// Cut makes links lose all messages until Heal is called with the name. A link is a sender and a receiver.
+	Cut(name string, links [][2]string)
+	Heal(name string)
+	// Hits returns how many messages the cuts of each name have lost.
+	Hits() map[string]uint64
+	// Calls returns how many messages the nodes have sent each other.
+	Calls() uint64
 }
 
 // Mark is the baseline from which an await counts operations, terms and so on.

@@ -23,6 +23,11 @@ func All() []Workload {
 		listAppend(),
 		rwRegister(),
 		bankTransfers(),
+		gCounter(),
+		pnCounter(),
+		kafka(),
+		txnListAppend(),
+		txnRWRegister(),
 	}
 }
 
@@ -36,6 +41,8 @@ type Workload struct {
 	Checks  []check.Check // besides "responses" and "load", which every workload has
 	// Ordered means that its systems usually keep a replicated log. The checks of such logs are then listed even if they are not observed.
 	Ordered bool
+	// OnlyByName means that it is a variant of another workload, so a hunt does not choose it by itself.
+	OnlyByName bool
 	// Promises are the words under `promises` in a system file that its checks know.
 	Promises []string
 	// Adapt returns the workload for some of its Promises; nil: the clients and the list of checks are the same for all.

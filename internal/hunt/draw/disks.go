@@ -156,7 +156,7 @@ func (t *timeline) worn(p Point) int {
 // survey shows the hunt the points of a restart and of the system's actions.
 func (t *timeline) survey() {
 	sys := t.drawer.System
-	if !sys.Has(system.Disk) || t.drawer.NoDisks != nil {
+	if !sys.Has(system.Disk) || t.drawer.NoDisks != nil || sys.IsRelayed() {
 		return
 	}
 	if sys.Has(system.Upkeep) {

@@ -136,7 +136,7 @@ func (d Drawer) workloads() []workload.Workload {
 	var others []workload.Workload
 	for _, w := range workload.All() {
 		promised := len(sys.Promises) == 0 || len(w.Concerning(sys.Promises)) > 0
-		if d.Workload == "" && w.Name != usual.Name && w.Lacks(kinds) == "" && promised {
+		if d.Workload == "" && !w.OnlyByName && !sys.IsRelayed() && w.Name != usual.Name && w.Lacks(kinds) == "" && promised {
 			others = append(others, w)
 		}
 	}

@@ -64,6 +64,10 @@ func (t *timeline) fill() {
 		t.mix()
 	}
 	t.close(background)
+	if t.drawer.System.IsRelayed() && t.style.nodes > 1 && t.chance(0.5) { // the clients end during this cut
+		t.open(cutting())
+		t.await(&step.Await{Ops: 20}, 2)
+	}
 }
 
 // mix begins and ends the episodes of a plan in any order that they allow.

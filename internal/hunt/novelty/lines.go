@@ -24,7 +24,7 @@ func Lines(folder *runfolder.Folder) (map[string]int, error) {
 	}
 	counts := map[string]int{}
 	for _, e := range entries {
-		if !e.IsDir() || selector.Number(e.Name()) == 0 {
+		if !e.IsDir() || !selector.IsNode(e.Name()) {
 			continue
 		}
 		paths, err := folder.Outputs(e.Name())

@@ -104,7 +104,11 @@ func (c *Cluster) Links() []Link { return c.network.links() }
 
 func (w *network) links() []Link {
 	var all []Link
-	for _, port := range w.opts.System.Peer {
+	ports := w.opts.System.Peer
+	if w.opts.System.IsSwitched() {
+		ports = []string{""}
+	}
+	for _, port := range ports {
 		for _, from := range w.nodes {
 			for _, to := range w.nodes {
 				if from != to {
@@ -154,7 +158,7 @@ func (w *network) createLinks(ctx context.Context) error {
 			Shared: s.SharesAddress(), Protocol: s.Protocol,
 		})
 	}
-	if len(specs) == 0 {
+	if len(specs) == 0 || s.IsSwitched() {
 		return nil
 	}
 	var err error

@@ -2,21 +2,14 @@ package cluster
 
 import (
 	"net/netip"
-	"strconv"
 
 	"whitewater/internal/lan"
 	"whitewater/internal/machine"
 	"whitewater/pkg/harness/system"
 )
 
-// Names returns the names of the nodes of a cluster of this size.
-func Names(nodes int) []string {
-	names := make([]string, nodes)
-	for i := range names {
-		names[i] = "n" + strconv.Itoa(i+1)
-	}
-	return names
-}
+// Names returns the names of the nodes of a cluster of this size, unless they are Maelstrom's.
+func Names(nodes int) []string { return system.NodeNames(&system.System{}, nodes) }
 
 // placeOnMachine gives the i-th node its own address and the system's usual ports.
 func (n *Node) placeOnMachine(i int, s *system.System) {

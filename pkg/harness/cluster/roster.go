@@ -26,7 +26,7 @@ func (r *roster) place(opts *Options) error {
 	if err != nil {
 		return err
 	}
-	for i, id := range Names(opts.Nodes + opts.Spares) {
+	for i, id := range system.NodeNames(opts.System, opts.Nodes+opts.Spares) {
 		n := &Node{ID: id, Dir: filepath.Join(dir, id), state: Down, member: i < opts.Nodes}
 		n.place = system.Place{Name: id, Dir: n.Dir, Listen: map[string]string{}}
 		if i >= opts.Nodes {

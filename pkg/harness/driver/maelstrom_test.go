@@ -70,6 +70,9 @@ func maelstromNode(t *testing.T, name string, respond func(request string) map[s
 
 func TestMaelstrom_RequestsAndResponses(t *testing.T) {
 	failure := func(code int) string { return fmt.Sprintf(`{"type":"error","code":%d}`, code) }
+	readOf := func(key string) load.Operation {
+		return load.Operation{Kind: load.Txn, Micro: []load.Micro{{Kind: load.MicroRead, Key: key}}}
+	}
 	for _, tc := range []struct {
 		workload string
 		op       load.Operation
@@ -99,6 +102,16 @@ func TestMaelstrom_RequestsAndResponses(t *testing.T) {
 		{"broadcast", load.Operation{Kind: load.Read}, `{"type":"read"}`, `{"type":"read_ok","value":[3]}`, `unknown invalid`},
 		{"g-set", load.Operation{Kind: load.Add, Input: "3"}, `{"element":3,"type":"add"}`, `{"type":"add_ok"}`, "ok"},
 		{"g-set", load.Operation{Kind: load.Read}, `{"type":"read"}`, `{"type":"read_ok","value":[]}`, `ok`},
+		{"pn-counter", load.Operation{Kind: load.Increment, Input: "-3"}, `{"delta":-3,"type":"add"}`, `{"type":"add_ok"}`, "ok"},
+		{"g-counter", load.Operation{Kind: load.Count}, `{"type":"read"}`, `{"type":"read_ok","value":7}`, "ok 7"},
+		{"g-counter", load.Operation{Kind: load.Count}, `{"type":"read"}`, `{"type":"read_ok","value":null}`, "unknown invalid"},
+		{"kafka", load.Operation{Kind: load.Send, Key: "2", Input: "3"}, `{"key":"2","msg":3,"type":"send"}`, `{"type":"send_ok","offset":1000}`, "ok 1000"},
+		{"kafka", load.Operation{Kind: load.Assign, Input: `{"2":0}`}, `{"keys":["2"],"type":"list_committed_offsets"}`, `{"type":"list_committed_offsets_ok","offsets":{"2":4}}`, `ok {"2":4}`},
+		{"kafka", load.Operation{Kind: load.Poll, Input: `{"2":0}`, Final: true}, `{"offsets":{"2":0},"type":"poll"}`, `{"type":"poll_ok","msgs":{"2":[[0,3]],"4":null}}`, `ok {"2":[[0,3]]}`},
+		{"kafka", load.Operation{Kind: load.Poll, Input: `{"2":0}`}, `{"offsets":{"2":0},"type":"poll"}`, `{"type":"poll_ok","msgs":{"2":[3]}}`, "unknown invalid"},
+		{"txn-rw-register", readOf("r.5"), `{"txn":[["r",5,null]],"type":"txn"}`, `{"type":"txn_ok","txn":[["r",5,8]]}`, "ok"},
+		{"txn-rw-register", readOf("r.5"), `{"txn":[["r",5,null]],"type":"txn"}`, `{"type":"txn_ok","txn":[["r",6,8]]}`, "unknown invalid"},
+		{"txn-list-append", readOf("l.5"), `{"txn":[["r",5,null]],"type":"txn"}`, `{"type":"txn_ok","txn":[["r",5,8]]}`, "unknown invalid"},
 	} {
 		url := maelstromNode(t, "n1", func(request string) map[string]any {
 			if request != tc.request {

@@ -120,7 +120,7 @@ func (s Spec) validateOwners(v yamlfile.Value) {
 // DefaultWorkload returns the workload of scenarios that name none; "": the first that the driver supports.
 func (s Spec) DefaultWorkload() string {
 	if s.Driver == NameMaelstrom {
-		return "" // its operations fit only one
+		return ownWorkloads()[s.Workload]
 	}
 	return s.Workload
 }

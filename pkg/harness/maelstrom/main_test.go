@@ -51,6 +51,8 @@ func actAsProgram(how string) (exitCode int) {
 			os.Stdout.Write(newMessage(m.Dest, to.Src, body).line())
 		}
 		switch {
+		case h.Type == "init" && how == "lonely" && len(body["node_ids"].([]any)) < 3:
+			return 9
 		case h.Type == "init" && how == "mute":
 			reply(m, map[string]any{"type": "error", "code": 12})
 		case h.InReplyTo != nil:

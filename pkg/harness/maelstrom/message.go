@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
 )
 
 // maxLine is the length of the longest message, in bytes.
@@ -46,12 +47,23 @@ func newMessage(src, dest string, body any) Message {
 }
 
 // line returns the message as it is written.
-func (m Message) line() []byte {
-	text, err := json.Marshal(m)
-	if err != nil {
-		panic(fmt.Sprintf("maelstrom: encode a message: %v", err)) // parse has checked the body
-	}
-	return append(text, '\n')
+func (m Message) line() []byte { return m.appendFields([]byte{'{'}) }
+
+// appendLine appends the message as a program gets it: with an id, as in Maelstrom.
+func (m Message) appendLine(text []byte, id int64) []byte {
+	return m.appendFields(append(strconv.AppendInt(append(text, `{"id":`...), id, 10), ','))
+}
+
+// appendFields appends the end of a line with a JSON object. The body stays as its sender wrote it, byte for byte.
+func (m Message) appendFields(text []byte) []byte {
+	text = appendName(append(text, `"src":`...), m.Src)
+	text = appendName(append(text, `,"dest":`...), m.Dest)
+	return append(append(append(text, `,"body":`...), m.Body...), "}\n"...)
+}
+
+func appendName(text []byte, name string) []byte {
+	quoted, _ := json.Marshal(name) // every string has a form in JSON
+	return append(text, quoted...)
 }
 
 var (

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
-	"reflect"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"whitewater/pkg/wire"
 )
@@ -34,10 +34,9 @@ oh
 }
 
 func TestEncode_Rejects(t *testing.T) {
-	list := "[" + strings.Repeat("1,", limits.MaxValues) + "1]"
 	for body, want := range map[string]string{
-		`{"type":"gossip","messages":` + list + `}`:   "the limits are",
-		`{"type":"` + strings.Repeat("t", 300) + `"}`: "300 bytes",
+		`{"text":"` + strings.Repeat("t", limits.MaxFrameBytes) + `"}`: "the limit is",
+		`{"type":"` + strings.Repeat("t", 300) + `"}`:                  "300 bytes",
 	} {
 		if _, err := encode(Message{Src: "n1", Dest: "n2", Body: json.RawMessage(body)}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.30s: %v, want %s", body, err, want)
@@ -49,17 +48,19 @@ func TestEncode_Rejects(t *testing.T) {
 func FuzzMessage(f *testing.F) {
 	for _, seed := range []string{
 		`{"src":"n1","dest":"n2","body":{"type":"read","msg_id":3,"key":[1.5,{"a":null}]}}`, `{"dest":"n2","body":{"type":7}}`, `{"dest":"n2","body":{"$src":1}}`, `{`, `[]`,
+		`{"dest":"n2","body":{"z":1.0, "a":[1e400,-0,123456789012345678901234567890,"\ud800<"],"$text":2}}`,
+		`{"dest":"n2","body":{"many":[` + strings.Repeat("1,", limits.MaxValues) + `1]}}`,
 	} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		m, err := newReader(bytes.NewReader(text)).next()
-		if err != nil {
+		if err != nil || !utf8.Valid(text) || len(m.header().Type) > 100 {
 			return
 		}
 		frame, err := encode(m)
 		if err != nil {
-			return
+			t.Fatal(err)
 		}
 		parsed, err := wire.ParseFrame(frame)
 		if err != nil {
@@ -69,13 +70,22 @@ func FuzzMessage(f *testing.F) {
 		if err != nil {
 			t.Fatalf("%s became %x: %v", m.Body, frame, err)
 		}
-		var want, have map[string]any
-		if json.Unmarshal(m.Body, &want) != nil || json.Unmarshal(got.Body, &have) != nil {
-			t.Fatalf("%s became %s", m.Body, got.Body)
-		}
-		delete(want, fieldSrc)
-		if got.Src != m.Src || !reflect.DeepEqual(want, have) {
+		if got.Src != m.Src || !bytes.Equal(got.Body, m.Body) {
 			t.Fatalf("%s of %q became %s of %q", m.Body, m.Src, got.Body, got.Src)
 		}
 	})
+}
+
+func TestDecode_KeepsTheChangeOfAFault(t *testing.T) {
+	frame, err := encode(Message{Src: "n1", Dest: "n2", Body: json.RawMessage(`{"type":"vote","term":3}`)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	parsed, err := wire.ParseFrame(bytes.Replace(frame, []byte("\xa4term\x03"), []byte("\xa4term\x04"), 1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := decode("n2", parsed.Body); err != nil || got.Src != "n1" || string(got.Body) != `{"term":4,"type":"vote"}` {
+		t.Errorf("%s of %q, %v", got.Body, got.Src, err)
+	}
 }

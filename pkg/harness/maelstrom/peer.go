@@ -2,84 +2,28 @@ package maelstrom
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"net"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"whitewater/pkg/wire"
 )
 
 const (
-	methodHello   = "hello"   // asks whether the other relay can be reached
-	methodUntyped = "message" // method for messages whose body has no type
-	fieldSrc      = "$src"    // extra field for the message's src, which may differ from the node that sends it
-	emptyMap      = 0x80      // in MessagePack
+	methodHello = "hello" // asks whether the other relay can be reached
+	emptyMap    = 0x80    // in MessagePack
 
 	helloTimeout = time.Second
+	writeTimeout = 10 * time.Second
 	redial       = 20 * time.Millisecond
 )
-
-// limits are the fault proxy's limits for a frame. The proxy closes the connection if a frame exceeds them.
-var limits = wire.Limits{}.WithDefaults()
-
-// encode returns a message as the frame of a request. All requests have the id 0, because responses need not be matched to requests.
-func encode(m Message) ([]byte, error) {
-	var body map[string]json.RawMessage
-	if err := json.Unmarshal(m.Body, &body); err != nil {
-		return nil, err
-	}
-	src, err := json.Marshal(m.Src)
-	if err != nil {
-		return nil, err
-	}
-	body[fieldSrc] = src
-	text, err := json.Marshal(body)
-	if err != nil {
-		return nil, err
-	}
-	argument, err := wire.AppendJSON(nil, text)
-	if err != nil {
-		return nil, err
-	}
-	method := m.header().Type
-	if method == "" {
-		method = methodUntyped
-	}
-	frame := wire.AppendRequest(nil, 0, method, argument)
-	if _, err := wire.ParseFrame(frame); err != nil {
-		return nil, fmt.Errorf("type %q: %w", method, err)
-	}
-	if _, values, _ := wire.Skip(frame); values > limits.MaxValues || len(frame) > limits.MaxFrameBytes {
-		return nil, fmt.Errorf("it has %d bytes and %d values, but the limits are %d and %d: send less at a time", len(frame), values, limits.MaxFrameBytes, limits.MaxValues)
-	}
-	return frame, nil
-}
-
-// decode converts the argument of a request back to a message, addressed to dest.
-func decode(dest string, argument []byte) (Message, error) {
-	text, err := wire.ToJSON(argument)
-	if err != nil {
-		return Message{}, err
-	}
-	var body map[string]json.RawMessage
-	if err := json.Unmarshal(text, &body); err != nil {
-		return Message{}, err
-	}
-	var src string
-	if err := json.Unmarshal(body[fieldSrc], &src); err != nil {
-		return Message{}, fmt.Errorf("%s: %w", fieldSrc, err)
-	}
-	delete(body, fieldSrc)
-	return newMessage(src, dest, body), nil
-}
 
 // peer sends messages to another relay.
 type peer struct {
 	address string
 	queue   chan []byte
+	allUp   *atomic.Bool // a client has called, so all nodes have started
 }
 
 // put queues a frame. If the queue is full, the frame is lost.
@@ -90,8 +34,8 @@ func (p *peer) put(frame []byte) {
 	}
 }
 
-// send sends what is queued until ctx ends. Until the other relay has been reached for the first time, messages wait. Later, a message
-// is lost if there is no connection.
+// send sends what is queued until ctx ends. While the other relay may not have started yet, messages wait. Later, a message is
+// lost if there is no connection.
 func (p *peer) send(ctx context.Context) error {
 	var c *peerConn
 	defer func() { c.close() }()
@@ -104,7 +48,7 @@ func (p *peer) send(ctx context.Context) error {
 				c.close()
 				c = p.dial(ctx)
 			}
-			for !reached && ctx.Err() == nil {
+			for !reached && !p.allUp.Load() && ctx.Err() == nil {
 				if reached = c.hello(ctx); !reached {
 					c.close()
 					c = p.dialAgain(ctx)
@@ -208,34 +152,8 @@ func (c *peerConn) close() {
 	}
 }
 
-// accept serves other relays until the listener is closed.
-func (r *relay) accept(ctx context.Context, listener net.Listener, wg *sync.WaitGroup) error {
-	for {
-		conn, err := listener.Accept()
-		switch {
-		case err == nil:
-			wg.Go(func() { r.serve(ctx, conn) })
-		case ctx.Err() != nil:
-			return nil
-		case errors.Is(err, net.ErrClosed):
-			return err
-		default: // for example no file descriptors are left
-			select {
-			case <-ctx.Done():
-			case <-time.After(redial):
-			}
-		}
-	}
-}
-
 // serve receives messages from another relay until the connection ends.
 func (r *relay) serve(ctx context.Context, conn net.Conn) {
-	stop := context.AfterFunc(ctx, func() { _ = conn.Close() }) // unblocks the scanner
-	defer func() {
-		if stop() {
-			_ = conn.Close() // the other relay sees it
-		}
-	}()
 	in := wire.NewScanner(conn, limits)
 	for {
 		frame, err := in.Next()
@@ -248,7 +166,7 @@ func (r *relay) serve(ctx context.Context, conn net.Conn) {
 				fmt.Fprintf(r.options.Stderr, "harness: lost a message of type %s: %v\n", frame.Method, err)
 				return
 			}
-			r.program.put(ctx, m)
+			r.put(ctx, m)
 		}
 		if _, err := conn.Write(wire.AppendEmptyResponse(nil, frame.ID)); err != nil {
 			return

@@ -1,19 +1,17 @@
 package maelstrom
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
-
-	"whitewater/pkg/harness/record"
 )
 
 // stopTime is how long a program may take to end after SIGTERM.
@@ -23,57 +21,54 @@ var errEnded = errors.New("it ended")
 
 // program is the user's program.
 type program struct {
-	name   string
-	cmd    *exec.Cmd
-	stop   context.CancelFunc // ends it with SIGTERM
-	stdin  io.WriteCloser
-	out    reader
-	in     chan Message // messages that wait to be written to stdin
-	stderr *lastLine
-	notes  *record.Writer
+	name          string
+	cmd           *exec.Cmd
+	stop          context.CancelFunc // ends it with SIGTERM
+	exited        chan struct{}
+	stdin, stdout *os.File      // the relay's ends of the pipes
+	lastError     func() string // the last line of its standard error
 }
 
-// The events of a program.
-const (
-	sent     = "sent"
-	received = "received"
-)
-
-// note records a message of the program.
-func (p *program) note(event string, m Message) error {
-	err := p.notes.Write(struct {
-		Mono  int64  `json:"mono"` // CLOCK_MONOTONIC nanoseconds
-		Event string `json:"event"`
-		Message
-	}{record.Monotonic(), event, m})
-	if err != nil {
-		return fmt.Errorf("record its messages: %w", err)
-	}
-	return nil
-}
-
-func startProgram(o RelayOptions) (*program, error) {
+func startProgram(o RelayOptions) (_ *program, err error) {
 	ctx, stop := context.WithCancel(context.Background())
-	p := &program{name: filepath.Base(o.Program), stop: stop, in: make(chan Message, waiting), stderr: &lastLine{out: o.Stderr}, notes: record.NewWriter(o.Messages)}
-	p.cmd = exec.CommandContext(ctx, o.Program, o.Args...)
-	p.cmd.Stderr = p.stderr
+	p := &program{name: filepath.Base(o.Program), stop: stop, exited: make(chan struct{}), cmd: exec.CommandContext(ctx, o.Program, o.Args...)}
 	p.cmd.Cancel = func() error { return p.cmd.Process.Signal(syscall.SIGTERM) }
-	p.cmd.WaitDelay = stopTime
+	p.cmd.Dir, p.cmd.WaitDelay = o.Dir, stopTime
 	endWithParent(p.cmd)
-	var err error
-	if p.stdin, err = p.cmd.StdinPipe(); err != nil {
-		return nil, err
+	theirs, err := p.connect(o)
+	if err == nil {
+		err = p.cmd.Start()
 	}
-	stdout, err := p.cmd.StdoutPipe()
 	if err != nil {
-		return nil, err
+		theirs = append(theirs, p.stdin, p.stdout)
 	}
-	p.out = newReader(stdout)
-	if err := p.cmd.Start(); err != nil {
+	for _, file := range theirs {
+		_ = file.Close() // nothing was written here, and a nil file is no harm
+	}
+	if err != nil {
 		stop()
 		return nil, fmt.Errorf("start the program: %w%s", err, adviceOn(err))
 	}
+	go func() {
+		_ = p.cmd.Wait() // program.end reads the exit status
+		close(p.exited)
+	}()
 	return p, nil
+}
+
+// connect gives the program its standard files, and returns those that only the program needs.
+func (p *program) connect(o RelayOptions) (theirs []*os.File, err error) {
+	in, stdin, inErr := os.Pipe()
+	stdout, out, outErr := os.Pipe()
+	p.stdin, p.stdout, p.cmd.Stdin, p.cmd.Stdout = stdin, stdout, in, out
+	if o.StderrFile == "" {
+		copied := &lastLine{out: o.Stderr}
+		p.cmd.Stderr, p.lastError = copied, copied.last
+		return []*os.File{in, out}, errors.Join(inErr, outErr)
+	}
+	file, err := os.OpenFile(o.StderrFile, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
+	p.cmd.Stderr, p.lastError = file, func() string { return lastLineOf(o.StderrFile) }
+	return []*os.File{in, out, file}, errors.Join(inErr, outErr, err)
 }
 
 // adviceOn returns advice for a script that does not start. If the interpreter is missing, the kernel only says "no such file".
@@ -87,78 +82,50 @@ func adviceOn(err error) string {
 	return ""
 }
 
-// put gives the program a message.
-func (p *program) put(ctx context.Context, m Message) {
-	select {
-	case p.in <- m:
-	case <-ctx.Done():
-	}
-}
-
-// feed writes the waiting messages to the program.
-func (p *program) feed(ctx context.Context) error {
+// forEachMessage reads what the program of a node writes, and calls carry with each message that has a receiver. It returns errEnded at the
+// end of the output, or says how the program has broken the protocol.
+func forEachMessage(node string, nodes []string, from reader, log *messageLog, carry func(Message) error) error {
+	services := Services()
 	for {
-		select {
-		case <-ctx.Done():
-			return p.stdin.Close()
-		case m := <-p.in:
-			if err := p.note(received, m); err != nil {
-				return err
-			}
-			if _, err := p.stdin.Write(m.line()); err != nil {
-				return nil // the program has ended or is ending; fromProgram reports that
-			}
+		m, err := from.next()
+		switch {
+		case errors.Is(err, io.EOF), errors.Is(err, os.ErrClosed):
+			return errEnded
+		case err != nil:
+			return fmt.Errorf("its standard output has a line that is not a message: %w: write logs to standard error", err)
+		case m.Src == "":
+			m.Src = node
+		}
+		if err := log.note(sent, m); err != nil {
+			return err
+		}
+		if !isClient(m.Dest) && !slices.Contains(nodes, m.Dest) && !slices.Contains(services, m.Dest) {
+			return fmt.Errorf("it sent a message to %q, which does not exist: the cluster has the nodes %s, clients, and the services %s",
+				m.Dest, strings.Join(nodes, ", "), strings.Join(services, ", "))
+		}
+		if err := carry(m); err != nil {
+			return err
 		}
 	}
 }
 
-// end stops the program and waits for it to exit. If byItself is true, the program first gets stopTime to exit on its own.
-func (p *program) end(byItself bool) {
-	if byItself {
-		defer time.AfterFunc(stopTime, p.stop).Stop()
-	} else {
-		p.stop()
-	}
-	_ = p.cmd.Wait() // program.explain reads the exit status
-}
-
-// explain says in one line why the program cannot go on. It must be called after p.end.
-func (p *program) explain(cause error) error {
+// end stops the program, and says in one line why it could not go on; nil if it was only cancelled. A program that has closed its output
+// first gets stopTime to exit on its own.
+func (p *program) end(cause error) error {
 	how := ""
-	if errors.Is(cause, errEnded) && p.cmd.ProcessState != nil {
+	if errors.Is(cause, errEnded) {
+		defer time.AfterFunc(stopTime, p.stop).Stop()
+		<-p.exited
 		how = " with " + p.cmd.ProcessState.String()
 	}
+	p.stop()
+	<-p.exited
+	if errors.Is(cause, context.Canceled) {
+		return nil
+	}
 	text := "; it wrote nothing to standard error"
-	if last := p.stderr.last(); last != "" {
+	if last := p.lastError(); last != "" {
 		text = "; the last line of its standard error is: " + last
 	}
 	return fmt.Errorf("%s: %w%s%s", p.name, cause, how, text)
-}
-
-// lastLine copies output and remembers its last line.
-type lastLine struct {
-	out io.Writer
-
-	mu   sync.Mutex // guards tail
-	tail []byte
-}
-
-// maxTail is how much of the output is remembered.
-const maxTail = 4 << 10
-
-func (l *lastLine) Write(b []byte) (int, error) {
-	l.mu.Lock()
-	l.tail = append(l.tail, b...)
-	if more := len(l.tail) - maxTail; more > 0 {
-		l.tail = append(l.tail[:0], l.tail[more:]...)
-	}
-	l.mu.Unlock()
-	return l.out.Write(b)
-}
-
-func (l *lastLine) last() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	text := bytes.TrimSpace(l.tail)
-	return strings.TrimSpace(string(text[bytes.LastIndexByte(text, '\n')+1:]))
 }

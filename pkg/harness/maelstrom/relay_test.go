@@ -154,6 +154,53 @@ func TestRelay_UnusablePrograms(t *testing.T) {
 	}
 }
 
+func TestTry_StartsAllNodes(t *testing.T) {
+	t.Setenv(programVariable, "lonely")
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := RelayOptions{Hub: startHub(t).Address(), Cluster: "c", Program: self, Topology: true}
+	if err := Try(t.Context(), o); err == nil || !strings.Contains(err.Error(), "exit status 9") {
+		t.Errorf("alone: %v", err)
+	}
+	o.Nodes = []string{"n0", "n1", "n2"}
+	if err := Try(t.Context(), o); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestHub_ServicesTakeAnyRequest(t *testing.T) {
+	node := connect(t, startHub(t), "n0").hub
+	for _, c := range []struct{ request, want string }{
+		{`{"type":"write","key":1,"value":2}`, `{"in_reply_to":null,"type":"write_ok"}`},
+		{`{"type":"read","key":1,"msg_id":"a"}`, `{"in_reply_to":"a","type":"read_ok","value":2}`},
+		{`{"type":"read","key":1,"msg_id":3,"in_reply_to":0}`, `{"in_reply_to":3,"type":"read_ok","value":2}`},
+	} {
+		if err := node.send(Message{Src: "n0", Dest: "lin-kv", Body: json.RawMessage(c.request)}); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := node.next(); err != nil || string(got.Body) != c.want {
+			t.Errorf("%s: %s (%v), want %s", c.request, got.Body, err, c.want)
+		}
+	}
+}
+
+func TestTopology(t *testing.T) {
+	for name, want := range map[string]string{
+		"grid":  "map[a:[d b] b:[e c a] c:[b] d:[a e] e:[b d]]",
+		"line":  "map[a:[b] b:[a c] c:[b d] d:[c e] e:[d]]",
+		"total": "map[a:[b c d e] b:[a c d e] c:[a b d e] d:[a b c e] e:[a b c d]]",
+		"tree":  "map[a:[b c] b:[a d e] c:[a] d:[b] e:[b]]",
+		"tree3": "map[a:[b c d] b:[a e] c:[a] d:[a] e:[b]]",
+		"tree4": "map[a:[b c d e] b:[a] c:[a] d:[a] e:[a]]",
+	} {
+		if got, err := Topology(name, strings.Fields("a b c d e")); err != nil || fmt.Sprint(got) != want {
+			t.Errorf("%s: %v (%v), want %s", name, got, err, want)
+		}
+	}
+}
+
 func TestClient_Errors(t *testing.T) {
 	hub := startHub(t)
 	c := connect(t, hub, "c1")

@@ -20,7 +20,7 @@ func newServices() map[string]service {
 	return map[string]service{
 		"lin-kv":  &store{staleness: 0, positions: map[string]int{}, keys: map[string][]version{}},
 		"seq-kv":  &store{staleness: 32, positions: map[string]int{}, keys: map[string][]version{}},
-		"lww-kv":  newReplicas(5),
+		"lww-kv":  newReplicas(2),
 		"lin-tso": &oracle{},
 	}
 }
@@ -28,30 +28,31 @@ func newServices() map[string]service {
 // Services returns the names of the services.
 func Services() []string { return slices.Sorted(maps.Keys(newServices())) }
 
-// request is a request to a key-value service. Keys and values can be any JSON. They are normalized, so == compares them.
+// request is a request to a service. Keys and values can be any JSON, and a missing one is null.
 type request struct {
-	Type   string `json:"type"`
-	Key    value  `json:"key"`
-	Value  value  `json:"value"`
-	From   value  `json:"from"`
-	To     value  `json:"to"`
-	Create bool   `json:"create_if_not_exists"`
+	Type                 string
+	Key, Value, From, To value
+	Create               bool
 }
 
-// value is a JSON value with sorted keys and without spaces.
+// value is a JSON value with sorted keys and without spaces, so == compares values.
 type value string
 
-// UnmarshalJSON implements json.Unmarshaler.
-func (v *value) UnmarshalJSON(text []byte) error {
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.UseNumber() // 64 bits stay exact
-	var decoded any
-	if err := d.Decode(&decoded); err != nil {
-		return err
+// parseRequest reads the fields by their exact names, which a struct would not do, and ignores all others.
+func parseRequest(body json.RawMessage) (request, error) {
+	d := json.NewDecoder(bytes.NewReader(body))
+	d.UseNumber() // large numbers stay exact
+	var fields map[string]any
+	if err := d.Decode(&fields); err != nil {
+		return request{}, err
 	}
-	canonical, err := json.Marshal(decoded)
-	*v = value(canonical)
-	return err
+	field := func(name string) value {
+		text, _ := json.Marshal(fields[name]) // it came from JSON
+		return value(text)
+	}
+	kind, _ := fields["type"].(string)
+	create := field("create_if_not_exists")
+	return request{kind, field("key"), field("value"), field("from"), field("to"), create != "null" && create != "false"}, nil
 }
 
 // register is one key as a request sees it.
@@ -80,8 +81,9 @@ func (r request) execute(key register) map[string]any {
 	return map[string]any{"type": "cas_ok"}
 }
 
-// store is a key-value service. It is linearizable if staleness is 0, and sequentially consistent otherwise. With staleness above 0, a read
-// can return an old state, but never one older than the node has already seen. Writes always act on the newest state.
+// store is a key-value service. It is linearizable if staleness is 0, and sequentially consistent otherwise. Then a request first meets a
+// random old state, but never one older than its node has already seen. Only if it would change that state, it meets the newest one. So as
+// in Maelstrom, a cas can fail on an old value, and to write the same value again does not make later reads fresh.
 type store struct {
 	staleness int // a read can miss at most this many of the newest writes
 	writes    int
@@ -95,20 +97,31 @@ type version struct {
 }
 
 func (s *store) handle(src string, text json.RawMessage) map[string]any {
-	var r request
-	if err := json.Unmarshal(text, &r); err != nil {
+	r, err := parseRequest(text)
+	if err != nil {
 		return (&Error{CodeMalformed, err.Error()}).body()
 	}
-	at := s.writes
-	if oldest := max(s.positions[src], s.writes-s.staleness); r.Type == "read" {
-		at = oldest + rand.IntN(s.writes-oldest+1)
+	oldest := max(s.positions[src], s.writes-s.staleness)
+	at := oldest + rand.IntN(s.writes-oldest+1)
+	old := &tried{register: &stored{s, string(r.Key), at}}
+	response := r.execute(old)
+	if old.changed {
+		response = r.execute(&stored{s, string(r.Key), s.writes})
+		at = s.writes
 	}
-	response := r.execute(&stored{s, string(r.Key), at})
 	s.positions[src] = at
-	if r.Type != "read" {
-		s.positions[src] = s.writes
-	}
 	return response
+}
+
+// tried is a register that only notes whether a write would change it.
+type tried struct {
+	register
+	changed bool
+}
+
+func (t *tried) write(v value) {
+	current, exists := t.read()
+	t.changed = !exists || current != v
 }
 
 // stored is one key of a store, as of an earlier state: a read ignores writes whose number is greater than the field "at".
@@ -155,8 +168,8 @@ func newReplicas(n int) replicas {
 }
 
 func (all replicas) handle(_ string, text json.RawMessage) map[string]any {
-	var r request
-	if err := json.Unmarshal(text, &r); err != nil {
+	r, err := parseRequest(text)
+	if err != nil {
 		return (&Error{CodeMalformed, err.Error()}).body()
 	}
 	all[rand.IntN(len(all))].merge(all[rand.IntN(len(all))])
@@ -192,7 +205,10 @@ func (k *replicated) write(v value) {
 // oracle returns increasing numbers.
 type oracle struct{ next int }
 
-func (o *oracle) handle(string, json.RawMessage) map[string]any {
+func (o *oracle) handle(_ string, text json.RawMessage) map[string]any {
+	if r, _ := parseRequest(text); r.Type != "ts" { // an error leaves the type empty
+		return (&Error{CodeNotSupported, fmt.Sprintf("%q: this service has only ts", r.Type)}).body()
+	}
 	o.next++
 	return map[string]any{"type": "ts_ok", "ts": o.next - 1}
 }

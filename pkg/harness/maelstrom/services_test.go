@@ -34,6 +34,9 @@ func TestServices_LinKV(t *testing.T) {
 		{`{"type":"read","key":1}`, "read_ok 1"},
 		{`{"type":"cas","key":"1","from":{"a":12345678901234567890, "b":1},"to":null}`, "cas_ok"},
 		{`{"type":"read","key":"1"}`, "read_ok null"},
+		{`{"type":"write","Value":1}`, "write_ok"},
+		{`{"type":"read","key":null}`, "read_ok null"},
+		{`{"type":"cas","key":2,"to":1,"create_if_not_exists":1}`, "cas_ok"},
 		{`{"type":"delete","key":"1"}`, "error 10"},
 		{`[]`, "error 12"},
 	} {
@@ -52,7 +55,7 @@ func TestServices_SeqKV(t *testing.T) {
 		for range rapid.IntRange(1, 200).Draw(t, "requests") {
 			node := rapid.SampledFrom([]string{"n1", "n2", "n3"}).Draw(t, "node")
 			if rapid.Bool().Draw(t, "write") {
-				if got := ask(s, node, fmt.Sprintf(`{"type":"cas","key":1,"from":%d,"to":%d}`, last, last+1)); got != "cas_ok" {
+				if got := ask(s, node, fmt.Sprintf(`{"type":"write","key":1,"value":%d}`, last+1)); got != "write_ok" {
 					t.Fatalf("a write after %d: %s", last, got)
 				}
 				last++
@@ -75,6 +78,25 @@ func TestServices_SeqKV(t *testing.T) {
 	})
 	if !stale {
 		t.Error("no read was old: programs that rely on new ones would pass")
+	}
+}
+
+// Programs that try to refresh their view in these ways fail in Maelstrom.
+func TestServices_SeqKVStaysStaleWithoutAChange(t *testing.T) {
+	for _, request := range []string{`{"type":"write","key":"other","value":0}`, `{"type":"cas","key":1,"from":-1,"to":-1}`} {
+		stale := false
+		for range 200 {
+			s := newServices()["seq-kv"]
+			ask(s, "n1", `{"type":"write","key":"other","value":0}`)
+			for i := range 10 {
+				ask(s, "n2", fmt.Sprintf(`{"type":"write","key":1,"value":%d}`, i))
+			}
+			ask(s, "n1", request)
+			stale = stale || ask(s, "n1", `{"type":"read","key":1}`) != "read_ok 9"
+		}
+		if !stale {
+			t.Errorf("every read after %s was fresh", request)
+		}
 	}
 }
 

@@ -209,7 +209,12 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 
 // Fetch reads the metrics of one process once. It returns the series that the checks use, by [Key].
 func Fetch(ctx context.Context, target Target) (map[string]float64, error) {
-	return fetch(ctx, &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}, target, scrapedMetrics())
+	return FetchNamed(ctx, target, scrapedMetrics()...)
+}
+
+// FetchNamed is like [Fetch], for the metrics with these names.
+func FetchNamed(ctx context.Context, target Target, names ...string) (map[string]float64, error) {
+	return fetch(ctx, &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}, target, names)
 }
 
 func fetch(ctx context.Context, client *http.Client, target Target, names []string) (map[string]float64, error) {

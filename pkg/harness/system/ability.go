@@ -32,6 +32,7 @@ const (
 	Elections    Ability = "elections"
 	FixedLeader  Ability = "fixed_leader"
 	Processes    Ability = "processes"
+	Maelstrom    Ability = "maelstrom"
 
 	SurvivesDamage Ability = "survives.damage"
 	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
@@ -90,7 +91,7 @@ func abilities() []ability {
 		{Leader, "the leader", "status: leader", (*System).ShowsLeader},
 		{Term, "terms", "status: term", (*System).ShowsTerm},
 		{Commit, "the commit index", "status: commit", (*System).ShowsCommit},
-		{Peers, "nodes that call each other", "peer", func(s *System) bool { return len(s.Peer) > 0 }},
+		{Peers, "nodes that call each other", "peer", func(s *System) bool { return len(s.Peer) > 0 || s.IsSwitched() }},
 		{Messages, "messages between nodes that the proxy understands", "protocol: msgpack-rpc", func(s *System) bool { return s.Protocol != "" }},
 		{Loss, "a network that can lose single messages or packets", "protocol: msgpack-rpc, or machines: true", func(s *System) bool { return s.Protocol != "" || s.Machines }},
 		{Proxy, "the proxy, for a toxic that does not run on machines", "machines: false", func(s *System) bool { return !s.Machines }},
@@ -109,6 +110,7 @@ func abilities() []ability {
 		{Elections, "a leader that another node can replace", "no fixed_leader", func(s *System) bool { return s.FixedLeader == "" }},
 		{FixedLeader, "a leader that is never replaced", "fixed_leader", func(s *System) bool { return s.FixedLeader != "" }},
 		{Processes, "several processes per node", "processes", func(s *System) bool { return len(s.Processes) > 0 }},
+		{Maelstrom, "nodes that were written for Maelstrom", "client: {driver: maelstrom}", (*System).IsRelayed},
 	}
 }
 

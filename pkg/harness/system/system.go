@@ -14,6 +14,8 @@ type System struct {
 	Description string `yaml:"description"`
 	Install     string `yaml:"install"` // the command that installs the program, for an error message
 	Nodes       int    `yaml:"nodes"`   // default 3
+	// Names are the names of Maelstrom's nodes, such as n1. Default: they count from n0.
+	Names []string `yaml:"names"`
 
 	// Ports are the names of the ports that a node listens on. The harness chooses their numbers.
 	Ports []string `yaml:"ports"`
@@ -181,9 +183,6 @@ func Parse(name string, text []byte) (*System, error) {
 	}
 	return s, err
 }
-
-// IsRelayed reports whether the harness itself carries the messages of the nodes, so that none can bypass the proxy.
-func (s *System) IsRelayed() bool { return s.Client.Driver == driver.NameMaelstrom }
 
 // FirstPeer returns the first port on which nodes call each other, or "".
 func (s *System) FirstPeer() string {

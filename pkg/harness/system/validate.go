@@ -12,8 +12,6 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-const maxNodes = 9
-
 var (
 	systemName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 	partName   = regexp.MustCompile(`^[a-z][a-z0-9_]*$`)
@@ -23,7 +21,8 @@ func (s *System) validate(v yamlfile.Value) {
 	if !systemName.MatchString(s.Name) {
 		v.At("name").Wrong("%q: use lower-case words joined by dashes, such as my-store", s.Name)
 	}
-	v.At("nodes").Between(s.Nodes, 1, maxNodes)
+	v.At("nodes").Between(s.Nodes, 1, MaxNodes(s))
+	validateNames(s, v.At("names"))
 	if len(s.Command) == 0 {
 		v.At("command").Wrong("missing: write the program and its arguments, such as [my-store, --port, \"${port.client}\"]")
 	}

@@ -1,6 +1,6 @@
 nam: both # want 1:1: unknown key "nam": choose from name, description, part, notes, cluster, needs, check_quorum
 description: faults of shape do not hide faults of values
-cluster: {nodes: 99, nope: 1} # want 3:11: cluster nodes: 99: must be from 1 to 9
+cluster: {nodes: -1, nope: 1} # want 3:11: cluster nodes: -1: must be from 1 to 100
 # want 3:22: unknown key "nope": choose from nodes, spares, flags, snapshots, mutant
 load:
   clients: -1 # want 6:3: load clients: -1: must be from 0 to 256

@@ -1,7 +1,7 @@
 name: Bad Name # want 1:1: name: "Bad Name": use lower-case words joined by dashes, such as leader-kill
 description: " "
 cluster:
-  nodes: 12 # want 4:3: cluster nodes: 12: must be from 1 to 9
+  nodes: 101 # want 4:3: cluster nodes: 101: must be from 1 to 100
   flags:
     data-dir: /tmp # want 6:5: cluster flags data-dir: the harness sets --data-dir itself: leave it out
     --id: n1 # want 7:5: cluster flags --id: "--id" is not a flag of a node: write it without dashes in front

@@ -1,0 +1,69 @@
+package system
+
+import (
+	"slices"
+	"strconv"
+
+	"whitewater/pkg/harness/driver"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// The most nodes that a system can have. The proxy needs a link for each pair.
+const (
+	maxNodes        = 9
+	maxRelayedNodes = 25
+	// MaxSwitchedNodes is the limit for a system for which [System.IsSwitched] holds.
+	MaxSwitchedNodes = 100
+)
+
+// IsRelayed reports whether the harness itself carries the messages of the nodes, so that none can bypass the proxy.
+func (s *System) IsRelayed() bool { return s.Client.Driver == driver.NameMaelstrom }
+
+// IsSwitched reports whether the harness carries them without the proxy. It can then only cut links.
+func (s *System) IsSwitched() bool { return s.IsRelayed() && len(s.Peer) == 0 }
+
+// MaxNodes returns the size of the largest cluster that a system can have.
+func MaxNodes(s *System) int {
+	switch {
+	case s.IsSwitched():
+		return MaxSwitchedNodes
+	case s.IsRelayed():
+		return maxRelayedNodes
+	}
+	return maxNodes
+}
+
+// NodeNames returns the names in a cluster of a size. They count from n1, and for Maelstrom's nodes from n0.
+func NodeNames(s *System, nodes int) []string {
+	if len(s.Names) == nodes {
+		return slices.Clone(s.Names)
+	}
+	names, first := make([]string, nodes), 1
+	if s.IsRelayed() {
+		first = 0
+	}
+	for i := range names {
+		names[i] = "n" + strconv.Itoa(first+i)
+	}
+	return names
+}
+
+// IsNodeName reports whether a node can have a name: n0 to n99.
+func IsNodeName(name string) bool {
+	if len(name) < 2 {
+		return false
+	}
+	number, err := strconv.Atoi(name[1:])
+	return err == nil && number >= 0 && number < MaxSwitchedNodes && name == "n"+strconv.Itoa(number)
+}
+
+func validateNames(s *System, v yamlfile.Value) {
+	if len(s.Names) > 0 && (!s.IsRelayed() || len(s.Names) != s.Nodes) {
+		v.Wrong("only Maelstrom's nodes can be given names, one for each node: remove this key")
+	}
+	for i, name := range s.Names {
+		if !IsNodeName(name) || slices.Contains(s.Names[:i], name) {
+			v.At(i).Wrong("%q: write different names from n0 to n99", name)
+		}
+	}
+}

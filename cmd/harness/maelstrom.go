@@ -30,7 +30,7 @@ func testMaelstrom(cmd *cobra.Command, f runFlags, v variant, nodes maelstromcmd
 		v.workload = ""
 		f.command = "test " + flags + v.String()
 		if len(args) == 0 { // silently skip the scenarios that Maelstrom nodes cannot run
-			chosen = slices.DeleteFunc(chosen, func(s named) bool { return len(s.Missing(sys)) > 0 })
+			chosen = slices.DeleteFunc(chosen, func(s named) bool { return len(s.Missing(sys)) > 0 || s.MovesClocks() })
 		}
 		if chosen, err = possible(cmd, sys, chosen, args); err != nil {
 			return err

@@ -2,6 +2,7 @@ package selector
 
 import (
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -106,6 +107,15 @@ func TestSelector_MinorityNeedsThreeVoters(t *testing.T) {
 		p.Voters = p.Voters[:voters]
 		if got, err := selector(t, "minority").Pick(p); len(got) != want || (err != nil) != (want == 0) {
 			t.Errorf("the minority of %d voters is %v (%v), want %d nodes", voters, got, err, want)
+		}
+	}
+}
+
+func TestPick_CountsFromEitherEnd(t *testing.T) {
+	nodes := []string{"n0", "n1", "n2"}
+	for text, want := range map[string]string{"n0": "[n0]", "n1": "[n1]", "n3": "[n0]", "all not n3": "[n1 n2]", "n4": "[]"} {
+		if got, err := Of(text).Pick(Pool{Nodes: nodes, Eligible: nodes}); fmt.Sprint(got) != want {
+			t.Errorf("%s: %v (%v), want %s", text, got, err, want)
 		}
 	}
 }

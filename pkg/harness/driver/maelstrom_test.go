@@ -94,7 +94,7 @@ func TestMaelstrom_RequestsAndResponses(t *testing.T) {
 		{"lin-kv", load.Operation{Kind: load.CAS, Key: "r0.0", ExpectValue: "a", Input: "b"}, `{"from":1,"key":1,"to":2,"type":"cas"}`, failure(22), "ok"},
 		{"lin-kv", load.Operation{Kind: load.CAS, Key: "r0.0", Input: "b"}, "", "", "refused final"},
 		{"echo", load.Operation{Kind: load.Echo, Input: "3"}, `{"echo":"3","type":"echo"}`, `{"type":"echo_ok","echo":"3"}`, "ok 3"},
-		{"echo", load.Operation{Kind: load.Echo, Input: "3"}, `{"echo":"3","type":"echo"}`, `{"type":"echo_ok"}`, "ok <nil>"},
+		{"echo", load.Operation{Kind: load.Echo, Input: "3"}, `{"echo":"3","type":"echo"}`, `{"type":"echo_ok","echo":3}`, "ok no text 3"},
 		{"unique-ids", load.Operation{Kind: load.Generate}, `{"type":"generate"}`, `{"type":"generate_ok","id":["n1",2]}`, `ok ["n1",2]`},
 		{"unique-ids", load.Operation{Kind: load.Generate}, `{"type":"generate"}`, `{"type":"generate_ok"}`, `unknown invalid`},
 		{"broadcast", load.Operation{Kind: load.Add, Input: "3"}, `{"message":3,"type":"broadcast"}`, `{"type":"broadcast_ok"}`, "ok"},

@@ -105,9 +105,9 @@ func (m *Maelstrom) accept(op *load.Operation, fields map[string]json.RawMessage
 	case load.CAS:
 		op.Swapped = true
 	case load.Echo:
-		var echo any
-		_ = json.Unmarshal(fields["echo"], &echo) // the check reports a missing one
-		op.Output = fmt.Sprint(echo)
+		if json.Unmarshal(fields["echo"], &op.Output) != nil {
+			op.Output = "no text " + string(fields["echo"]) // so the check reports it, also for the number 7 in place of "7"
+		}
 	case load.Generate:
 		op.Output = string(fields["id"])
 		ok, lacks = op.Output != "", "an id"

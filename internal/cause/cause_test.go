@@ -14,6 +14,8 @@ func TestOfExit(t *testing.T) {
 		{"go", `{"level":"panic","msg":"x"}` + "\npanic: tocommit(9) is out of range\n\ngoroutine 7 [running]:\ngo.uber.org/zap.(*Logger).Panic(0x1)\n\t/z/logger.go:2 +0x1\n" +
 			"panic({0x1, 0x2})\n\t/go/src/runtime/panic.go:7 +0x1\nexample.org/raft.(*log).commitTo(0xc0, {0x9})\n\t/src/log.go:237 +0x1\nmain.main()\n\t/src/main.go:1\n" +
 			strings.Repeat("more stacks\n", 500), "", "panic: tocommit(9) is out of range, in raft.(*log).commitTo (log.go:237)"},
+		{"go's library", "panic: invalid argument to Intn\n\ngoroutine 7 [running]:\nmath/rand.(*Rand).Intn(0x1, 0x0)\n\t/go/src/math/rand/rand.go:180 +0x1\n" +
+			"6.824/raft.timeout()\n\t/src/raft.go:9 +0x1", "", "panic: invalid argument to Intn, in raft.timeout (raft.go:9)"},
 		{"rust", "thread 'main' panicked at src/main.rs:2:5:\nno leader\nnote: run with", "", "thread 'main' panicked at src/main.rs:2:5: no leader"},
 		{"python", "Traceback (most recent call last):\r\n  File \"/a/node.py\", line 3, in load\r\n    f()\r\n  File \"/usr/lib/python3.11/json/x.py\", line 9, in f\r\nKeyError: 'term'\r\nbye", "", "KeyError: 'term', in load (node.py:3)"},
 		{"java", "a warning", "Exception in thread \"main\" java.lang.RuntimeException: x\n\tat a.Main.main(Main.java:3)\nCaused by: java.io.EOFException\n" +

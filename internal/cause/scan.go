@@ -35,7 +35,8 @@ func (c Cause) String() string {
 var (
 	goPanic   = regexp.MustCompile(`^(panic: |fatal error: |SIG[A-Z]+: )`)
 	goFile    = regexp.MustCompile(`^\t(?:.*/)?([^/]+\.go:\d+)`)
-	goLibrary = regexp.MustCompile(`^(panic\(|(runtime|internal|sync|log|reflect|testing)[./]|go\.uber\.org/zap|github\.com/(sirupsen/logrus|rs/zerolog)|k8s\.io/klog)`)
+	goLibrary = regexp.MustCompile(`^(panic\(|(runtime|internal|sync|log|reflect|testing|bytes|container|encoding|fmt|maps|math|slices|sort|strconv|strings|time)[./]|` +
+		`go\.uber\.org/zap|github\.com/(sirupsen/logrus|rs/zerolog)|k8s\.io/klog)`)
 	rustPanic = regexp.MustCompile(`^thread '.*'( \(\d+\))? panicked at `)
 	sanitizer = regexp.MustCompile(`(?:ERROR|WARNING): \w+Sanitizer: .*|^WARNING: DATA RACE|^\S+:\d+:\d+: runtime error: .*`)
 	cFrame    = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)

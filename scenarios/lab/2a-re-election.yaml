@@ -2,8 +2,8 @@ name: 2a-re-election
 part: 2A
 notes: [6, 11, 13]
 description: >
-  ReElection. The leader is cut off and another one is elected. The old one comes back as a follower. When two of
-  three nodes are down, the third one is never elected.
+  ReElection. The leader is cut off and another one is elected. The old one comes back and steps down. When two of
+  three nodes are cut off, the third one is never elected.
 cluster: {nodes: 3}
 load: {off: true}
 timeline:
@@ -15,16 +15,17 @@ timeline:
   - await: {leader: not L1}
     within: 5s
   - heal: first
-  - await: {not_leader: L1}
-  - kill: [leader, follower]
-    as: Two
-    name: two-of-three
-    effect: {exits: 2}
+  - bind: leader
+    as: L2
     after: 2s # an election that the old leader has caused is over
-  - await: {not_leader: all}
+  - partition: {groups: [L2, 1 all not L2, rest]}
+    name: two-of-three
+    effect: {hits: 1}
+  - await: {not_leader: all not L2}
     after: 2s
-  - restart: Two
+  - heal: two-of-three
   - await: {leader: any}
+    after: 1s
     within: 5s
 expect:
   elections: {min: 1}

@@ -5,7 +5,7 @@ description: >
   Backup. The leader and one follower get many entries that the other three of five nodes do not have. Those commit other entries
   meanwhile. Afterwards the logs become equal again soon.
 cluster: {nodes: 5}
-load: {clients: 32, keys: 8, rate: 400, request_timeout: 100ms, deadline: 3s}
+load: {clients: 32, keys: 8, rate: 400, request_timeout: 500ms, deadline: 3s}
 timeline:
   - await: {ops: 30}
   - bind: leader

@@ -2,7 +2,7 @@ name: 2b-stale-requests
 part: 2B
 notes: [6, 11]
 description: >
-  One follower lacks entries, and the leader is killed. Only the other follower can be elected, but requests of the first one for
+  One follower lacks entries, and the leader is cut off. Only the other follower can be elected, but requests of the first one for
   votes arrive again and again. They must not reset its election timer, because it grants no vote.
 cluster: {nodes: 3}
 load: {clients: 6, keys: 6, rate: 150, request_timeout: 700ms, deadline: 3s}
@@ -21,16 +21,16 @@ timeline:
   - duplicate: {from: F1, method: Raft.RequestVote, copies: 8, delay: 1s, jitter: 1s}
     name: old-requests
     effect: {hits: 0} # with pre-vote, F1 may send none
-  - kill: L1
+  - partition: {groups: [L1, rest]}
     after: 2s # F1 campaigns meanwhile
-    name: kill
-    effect: {exits: 1, leaders: 1}
+    name: without-leader
+    effect: {leaders: 1}
   - heal: behind
   - await: {elected: F2}
     within: 8s
   - await: {ops: 20}
   - heal: old-requests
-  - restart: L1
+  - heal: without-leader
   - await: {caught_up: all}
 expect:
   ok: {get: 10, put: 10, append: 5}

@@ -4,7 +4,7 @@ notes: [15]
 description: >
   Figure8. The case of Figure 8 in the Raft paper, with three nodes. A has an entry that nobody else has, then B one of a later
   term. A is elected again and copies its old entry to C, so that a majority has it. It must not be committed, because B can still
-  be elected, and overwrites it.
+  be elected, and overwrites it. If A also copies an entry of its new term, such as an empty one, C is elected and both entries stay.
 cluster: {nodes: 3}
 load: {clients: 6, keys: 6, rate: 150, request_timeout: 700ms, deadline: 3s}
 timeline:
@@ -34,21 +34,24 @@ timeline:
   - load: drain
   # A is elected by C, copies its entries to C, and learns that C has them.
   - trigger:
-      when: {from: A, to: C, kind: response, method: Raft.AppendEntries, match: Success, request: 'len(Entries) > 0 && all(Entries, .Term < Term)'}
+      when: {from: A, to: C, kind: response, method: Raft.AppendEntries, match: Success, request: 'len(Entries) > 0 && any(Entries, .Term < Term)'}
       phase: after
       do:
         - partition: {groups: [A, rest]}
     name: copied
     effect: {fired: 1, leaders: 1}
   - heal: old-entry
+  - await: {elected: not B}
+    within: 8s
+  - load: resume # some leaders send old entries only together with a new one
+    after: 2s
   - await: {fired: copied}
     within: 8s
-  # B is elected by C and overwrites them.
+  # B is elected by C and overwrites them, unless C has an entry of A's new term.
   - heal: newer-entry
   - heal: without-b
-  - await: {elected: B}
+  - await: {elected: not A}
     within: 8s
-  - load: resume
   - await: {ops: 30}
   - heal: copied
   - await: {caught_up: all, ops: 20}

@@ -2,8 +2,8 @@ name: 2c-save-before-reply
 part: 2C
 notes: [1, 4]
 description: >
-  The followers' disks are slow. Both followers lose power under load, and then the leader. The followers alone come back. They have
-  acknowledged the last entries, so one of them must have these on its disk.
+  Both followers lose power while they wait for their disks, and then the leader. The followers alone come back. If they have
+  acknowledged the last entries, one of them must have these on its disk.
 cluster: {nodes: 3}
 load: {clients: 16, keys: 8, rate: 200, request_timeout: 1s, deadline: 3s}
 timeline:
@@ -12,17 +12,12 @@ timeline:
     as: L
   - bind: followers
     as: F
-  - disk: {of: F, slow: 50ms}
-    name: slow
-    effect: {hits: 1}
-  - await: {ops: 30}
-  - power: F
+  - power: {of: F, in_sync: true, hang: 400ms}
     name: followers
     effect: {exits: 2}
   - power: L
     name: leader
     effect: {exits: 1}
-  - heal: slow
   - restart: F
   - await: {elected: F}
     within: 8s

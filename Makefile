@@ -59,7 +59,7 @@ recipes-test: build ## check the recipes for ssh, GitHub Actions and Kubernetes 
 	$(GO) test -count=1 -v -timeout 20m -run '^TestRecipe' ./deploy/hunt -engines
 
 .PHONY: lab-test
-lab-test: build ## test a lab-style Raft as real processes, and find a classic mistake in each of three copies: docs/mit-lab.md
+lab-test: build ## test a lab-style Raft as real processes, and copies of it with classic mistakes and sound changes: docs/mit-lab.md
 	$(BIN)/harness test --lab pkg/harness/labnode/testdata/lab/raft --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
 	scripts/lab-mistakes $(BIN)/harness --out $(OUT) --seed $(SEED)
 

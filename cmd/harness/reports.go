@@ -48,6 +48,7 @@ func summarize(f runFlags, run page.Index, folder string, chosen []named, result
 	} else {
 		where, err = compare(f, run, folder, chosen, results, terminal)
 	}
+	terminal.Skipped(f.skipped)
 	terminal.Summary(results, where, run.Took)
 	return errors.Join(err, writeJUnit(folder, results), tellGitHub(terminal, results, where, os.Getenv))
 }

@@ -42,6 +42,7 @@ type runFlags struct {
 	machines machinesFlag
 	token    string          // path of the file with the proxy's token
 	notes    map[int]string  // notes about the lab, by number; nil: none
+	skipped  int             // tests of the lab that cannot run
 	sweep    []sweep.Setting // each combination of these values runs once; nil: no sweep
 
 	watch func(scenario.Live) (scenario.Observer, error) // scenario.Options.Watch

@@ -1,31 +1,43 @@
 package labnode
 
 import (
-	"bytes"
+	"cmp"
 	"fmt"
 	"go/ast"
+	"go/token"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 )
 
+// changes are the edits of the lab's files.
+type changes struct {
+	fset   *token.FileSet
+	byFile map[*ast.File]*edits
+}
+
 // edits change a file of the lab.
 type edits struct {
-	file  string // path
-	in    folder
-	parts []insertion
+	file  *token.File
+	in    *folder
+	parts []replacement
 	end   string // is added to the end of the file
 }
 
-// insertion adds text at an offset, within a line.
-type insertion struct {
-	at   int
-	text string
+// replacement replaces a part of a line, which can be empty.
+type replacement struct {
+	from, to token.Pos
+	text     string
 }
 
-func (f folder) edit(file *ast.File) *edits {
-	name := f.fset.Position(file.Package).Filename
-	return &edits{file: name, in: f, parts: []insertion{{0, "/*line " + name + ":1:1*/"}}} // compiler errors name the original file
+// of returns the edits of a file.
+func (c changes) of(in *folder, file *ast.File) *edits {
+	if c.byFile[file] == nil {
+		original := fmt.Sprintf("/*line %s*/", c.fset.Position(file.Package)) // for compiler errors and stack traces
+		c.byFile[file] = &edits{file: c.fset.File(file.Package), in: in, parts: []replacement{{file.Package, file.Package, original}}}
+	}
+	return c.byFile[file]
 }
 
 // inside inserts text directly after the opening brace of a block or a struct.
@@ -34,47 +46,70 @@ func (e *edits) inside(node ast.Node, text string) {
 	if fields, ok := node.(*ast.FieldList); ok {
 		brace = fields.Opening
 	}
-	e.parts = append(e.parts, insertion{e.in.fset.Position(brace).Offset + 1, " " + text + ";"})
+	e.parts = append(e.parts, replacement{brace + 1, brace + 1, " " + text + ";"})
 }
 
-func (e *edits) apply() ([]byte, error) {
-	text, err := os.ReadFile(e.file)
+func (e *edits) apply() (string, error) {
+	text, err := os.ReadFile(e.file.Name())
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	slices.SortFunc(e.parts, func(a, b insertion) int { return b.at - a.at })
+	slices.SortFunc(e.parts, func(a, b replacement) int { return int(b.from - a.from) })
 	for _, p := range e.parts {
-		text = slices.Insert(text, p.at, []byte(p.text)...)
+		text = slices.Replace(text, e.file.Offset(p.from), e.file.Offset(p.to), []byte(p.text)...)
 	}
-	return append(bytes.TrimRight(text, "\n"), "\n\n"+e.end...), nil
+	return strings.TrimRight(string(text), "\n") + "\n\n" + e.end, nil
 }
 
-// remoteCalls returns the edits that make ClientEnd.Call send its RPC to another process.
-func (l *lab) remoteCalls() (*edits, error) {
+// changes returns the edits of all files that the program does not use as they are.
+func (l *lab) changes() (changes, error) {
+	c := changes{l.fset, map[*ast.File]*edits{}}
+	if l.module == "" {
+		l.moveImports(c)
+	}
+	return c, cmp.Or(l.remoteCalls(c), l.durableSaves(c))
+}
+
+// moveImports makes every file import the copies of the lab's packages.
+func (l *lab) moveImports(c changes) {
+	for _, f := range l.packages {
+		for _, file := range f.files {
+			e := c.of(f, file)
+			for _, spec := range file.Imports {
+				if to := l.imported(importPath(spec), f.dir); to != nil {
+					e.parts = append(e.parts, replacement{spec.Path.Pos(), spec.Path.End(), strconv.Quote(to.path)})
+				}
+			}
+		}
+	}
+}
+
+// remoteCalls makes ClientEnd.Call send its RPC to another process.
+func (l *lab) remoteCalls(c changes) error {
 	f := l.labrpc
 	file, call := f.function("Call", "ClientEnd")
 	owner, fields := f.structType("ClientEnd")
 	if call == nil || fields == nil || file != owner || len(parameters(call)) != 3 {
-		return nil, fmt.Errorf("%s: type ClientEnd and its method Call(svcMeth, args, reply) must be in one file, as in the lab", f.dir)
+		return fmt.Errorf("%s: type ClientEnd and its method Call(svcMeth, args, reply) must be in one file, as in the lab", f.dir)
 	}
 	names := namesOf(call.Type.Params)
-	e := f.edit(file)
+	e := c.of(f, file)
 	e.inside(fields, "remote func(string, interface{}, interface{}) bool")
 	e.inside(call.Body, fmt.Sprintf("if %[1]s.remote != nil { return %[1]s.remote(%[2]s) }", namesOf(call.Recv)[0], strings.Join(names, ", ")))
 	e.end = `// RemoteEnd returns an end whose calls are made by a function.
 func RemoteEnd(call func(method string, args, reply interface{}) bool) *ClientEnd { return &ClientEnd{remote: call} }
 `
-	return e, nil
+	return nil
 }
 
-// durableSaves returns the edits that make Persister's Save methods wait until the newest state is on the disk.
-func (l *lab) durableSaves() (*edits, error) {
+// durableSaves makes Persister's Save methods wait until the newest state is on the disk.
+func (l *lab) durableSaves(c changes) error {
 	f := l.saves
 	file, fields := f.structType("Persister")
 	if fields == nil {
-		return nil, fmt.Errorf("%s has no type Persister", f.dir)
+		return fmt.Errorf("%s has no type Persister", f.dir)
 	}
-	e := f.edit(file)
+	e := c.of(f, file)
 	e.inside(fields, "disk func(func() ([]byte, []byte))")
 	var saveAll, copies string
 	for _, d := range file.Decls {
@@ -94,7 +129,7 @@ func (l *lab) durableSaves() (*edits, error) {
 		}
 	}
 	if saveAll == "" || copies == "" {
-		return nil, fmt.Errorf("%s: type Persister must have a method that saves state and snapshot, and one that copies the persister, as in the lab", e.file)
+		return fmt.Errorf("%s: type Persister must have a method that saves state and snapshot, and one that copies the persister, as in the lab", e.file.Name())
 	}
 	e.end = fmt.Sprintf(`func (ps *Persister) toDisk() {
 	if ps.disk != nil {
@@ -112,11 +147,11 @@ func DurablePersister(state, snapshot []byte, disk func(func() ([]byte, []byte))
 	return ps
 }
 `, copies, saveAll)
-	return e, nil
+	return nil
 }
 
 // structType returns the fields of a struct, and its file.
-func (f folder) structType(name string) (*ast.File, *ast.FieldList) {
+func (f *folder) structType(name string) (*ast.File, *ast.FieldList) {
 	for _, file := range f.sorted() {
 		for _, d := range file.Decls {
 			group, ok := d.(*ast.GenDecl)

@@ -27,3 +27,4 @@ status:
     term: int(raft_term)
     commit: int(raft_commit_index)
 clean_stop: true
+settings_exit: 3

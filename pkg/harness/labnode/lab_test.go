@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"whitewater/pkg/harness/system"
 )
 
 // copyLab copies the lab in testdata and changes the texts of its files: old and new in turn.
@@ -95,12 +97,26 @@ type ApplyMsg struct {
 	return dir
 }
 
+// withoutModule returns a lab as it was before 2021: without go.mod and snapshots. Its imports begin with the prefix.
+func withoutModule(t *testing.T, prefix string) string {
+	dir := copyLab(t, map[string][]string{
+		"raft/raft.go":     {`"6.5840/`, `"` + prefix, "Start(command interface{})", "Start(command Command)", "type Entry struct", "type Command interface{}\n\ntype Entry struct"},
+		"raft/snapshot.go": {") Snapshot(", ") compact("},
+	})
+	if err := os.Remove(filepath.Join(dir, "go.mod")); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
 // TestBuild_EveryYear: the packages of every year become a program, and no file of the lab changes.
 func TestBuild_EveryYear(t *testing.T) {
 	if testing.Short() {
-		t.Skip("compiles three programs")
+		t.Skip("compiles five programs")
 	}
-	for name, dir := range map[string]string{"2021": until2022(t), "2023": copyLab(t, nil), "2025": since2025(t)} {
+	for name, dir := range map[string]string{
+		"2018": withoutModule(t, ""), "2020": withoutModule(t, "../"), "2021": until2022(t), "2023": copyLab(t, nil), "2025": since2025(t),
+	} {
 		t.Run(name, func(t *testing.T) {
 			before := contents(t, dir)
 			out := t.TempDir()
@@ -108,8 +124,8 @@ func TestBuild_EveryYear(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if s.Name != "lab" {
-				t.Errorf("the system is called %s", s.Name)
+			if s.Name != "lab" || s.Has(system.Snapshots) != (name > "2020") {
+				t.Errorf("the system is called %s, and its flags for snapshots are %q", s.Name, s.Snapshots)
 			}
 			if after := contents(t, dir); after != before {
 				t.Errorf("the lab's files were changed from\n%s\nto\n%s", before, after)
@@ -122,16 +138,17 @@ func TestBuild_EveryYear(t *testing.T) {
 	}
 }
 
-// TestSystem_OtherNames: without the usual names, requests with entries would be counted as heartbeats.
-func TestSystem_OtherNames(t *testing.T) {
-	for name, usual := range map[string]bool{"Entries": true, "Logs": false} {
-		dir := copyLab(t, map[string][]string{"raft/append.go": {"Entries      []Entry", name + " []Entry"}})
-		l, err := find(t.Context(), dir+"/raft")
-		if err != nil {
-			t.Fatal(err)
-		}
-		if l.usualNames() != usual {
-			t.Errorf("with a field %s, usualNames is %v", name, !usual)
+// TestFind_EveryPath: the repository, src, the folder and a file all lead to the same packages, whatever the repository is called.
+func TestFind_EveryPath(t *testing.T) {
+	root := t.TempDir()
+	write(t, root+"/go.mod", "module unrelated\n")
+	if err := os.Rename(withoutModule(t, "example.org/me/6.824/src/"), root+"/src"); err != nil {
+		t.Fatal(err)
+	}
+	for _, below := range []string{"", "/src", "/src/raft", "/src/raft/raft.go"} {
+		l, err := find(t.Context(), root+below)
+		if err != nil || l.raft.dir != root+"/src/raft" || l.labrpc.dir != root+"/src/labrpc" {
+			t.Errorf("%q: found %+v, %v", below, l, err)
 		}
 	}
 }
@@ -157,11 +174,16 @@ func contents(t *testing.T, dir string) string {
 // TestSystem_Errors: each mistake gets one error that names the user's file or folder, and what to do.
 func TestSystem_Errors(t *testing.T) {
 	alone, broken := t.TempDir(), copyLab(t, map[string][]string{"raft/persister.go": {"= raftstate,", "= state,"}})
+	two, old := copyLab(t, nil), withoutModule(t, "../")
+	write(t, two+"/raft1/raft.go", "package raft\n\nfunc Make(peers []*labrpc.ClientEnd) {}\n")
+	write(t, old+"/raft/old.go", "package raft\n\nvar _ = nothing\n")
 	for _, test := range []struct{ dir, want string }{
 		{filepath.Join(alone, "missing"), "missing: no such file"},
-		{alone, "no go.mod in " + alone + " or above it: create one"},
-		{copyLab(t, nil), "contains no Go files: name the folder with the lab's raft.go"},
-		{copyLab(t, nil) + "/labgob", "labgob has no function Make: name the folder"},
+		{alone, "no Go file in or below " + alone + " has the lab's function Make"},
+		{copyLab(t, nil) + "/labgob", "labgob has the lab's function Make"},
+		{two, "2 folders have a Raft: name one of " + two + "/raft, " + two + "/raft1"},
+		{withoutModule(t, "../../"), `package "../../labgob" was not found: put the course's folder labgob into`},
+		{old, "\n" + old + "/raft/old.go:3:9: undefined: nothing"},
 		{copyLab(t, map[string][]string{"raft/raft.go": {"me int, ", "me, more int, "}}) + "/raft", "raft/raft.go:74:1: Make must have the lab's parameters"},
 		{copyLab(t, map[string][]string{"labrpc/labrpc.go": {") Call(", ") Send("}}) + "/raft", "type ClientEnd and its method Call"},
 		{copyLab(t, map[string][]string{"raft/persister.go": {"Copy()", "copied()", "*Persister {", "Persister {"}}) + "/raft", "type Persister must have"},

@@ -154,3 +154,13 @@ the table
 		t.Error(diff)
 	}
 }
+
+func TestTerminal_CountsSkipped(t *testing.T) {
+	var b bytes.Buffer
+	terminal := NewTerminal(&b, Style{})
+	terminal.Skipped(7)
+	terminal.Summary(results()[:1], "runs/x", time.Second)
+	if want := "\n1 passed, 0 failed, 0 unknown, 7 skipped in 1.0s; runs/x\n"; !bytes.HasSuffix(b.Bytes(), []byte(want)) {
+		t.Errorf("got %q, want the end %q", &b, want)
+	}
+}

@@ -52,6 +52,7 @@ type Terminal struct {
 	running []line    // running scenarios, in the order in which they started
 	drawn   int       // lines on the screen that the next redraw replaces
 	last    time.Time // time of the last redraw
+	skipped int       // scenarios that were asked for and cannot run
 	err     error     // first error of out
 }
 
@@ -168,6 +169,13 @@ func (t *Terminal) Warn(text string) {
 	}
 }
 
+// Skipped notes that n scenarios cannot run. The last line of the summary counts them.
+func (t *Terminal) Skipped(n int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.skipped += n
+}
+
 // Summary prints a table of all scenarios, then the count of each verdict. It omits the table for a single scenario and with Style.Brief.
 // The argument "where" is the path of the run's folder or report.
 func (t *Terminal) Summary(results []runfolder.Result, where string, took time.Duration) {
@@ -191,8 +199,12 @@ func (t *Terminal) Summary(results []runfolder.Result, where string, took time.D
 	for _, reason := range slices.Sorted(maps.Keys(missing)) {
 		t.print("not observed, because " + reason + ": " + strings.Join(missing[reason], ", ") + "\n")
 	}
-	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown in %.1fs; %s\n",
-		counts[check.Pass], counts[check.Fail], counts[check.Unknown], took.Seconds(), where))
+	skipped := ""
+	if t.skipped > 0 {
+		skipped = fmt.Sprintf(", %d skipped", t.skipped)
+	}
+	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown%s in %.1fs; %s\n",
+		counts[check.Pass], counts[check.Fail], counts[check.Unknown], skipped, took.Seconds(), where))
 }
 
 // Err returns the first error of the output.

@@ -67,13 +67,14 @@ func monotonic() int64 {
 // statePoll is the time between two calls that ask Raft whether it leads. The lab has no event for this.
 const statePoll = 10 * time.Millisecond
 
-// watchLeadership writes an event whenever this node becomes leader of a term or stops leading.
-func (l *events) watchLeadership(raft Raft) {
+// watchLeadership writes an event whenever this node becomes leader of a term or stops leading. It calls elected after each election.
+func (l *events) watchLeadership(raft Raft, elected func()) {
 	lastTerm, led := 0, false
 	for range time.Tick(statePoll) {
 		term, leads := raft.GetState()
 		if leads && (!led || term != lastTerm) {
 			l.write(event{Event: "role", Term: term, Role: "leader"})
+			elected()
 		} else if led && !leads {
 			l.write(event{Event: "role", Term: term, Role: "follower"})
 		}

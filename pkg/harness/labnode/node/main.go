@@ -11,40 +11,31 @@ import (
 	"syscall"
 )
 
-// Raft has the methods that are the same in every year's version of the lab.
-type Raft interface {
-	Start(command any) (index, term int, isLeader bool)
-	GetState() (term int, isLeader bool)
-	Snapshot(index int, snapshot []byte)
+// Lab is what package labnode has found out about a lab.
+type Lab struct {
+	Folder    string             // of package raft
+	Snapshots bool               // Raft has the method Snapshot, and ApplyMsg can carry a snapshot
+	Calls     map[string]Call    // by the name of the handler; other handlers keep their own names on the wire
+	Service   func(Handlers) any // returns a value with a method for each name on the wire
 }
 
-// Main runs one node until a signal ends it. Its parameters are functions of the lab's packages: newEnd, newPersister and methodsOf are
-// added to them by package labnode.
-func Main[End, Persister, ApplyMsg any, R Raft](
+// Run runs one node until a signal ends it. Its parameters are functions of the lab's packages: newEnd and newPersister are added to them
+// by package labnode.
+func Run[End, Persister, ApplyMsg, Command any, R Core[Command]](
+	lab Lab,
 	makeRaft func(peers []*End, me int, persister *Persister, applyCh chan ApplyMsg) R,
 	newEnd func(call func(method string, args, reply any) bool) *End,
 	newPersister func(state, snapshot []byte, save func(read func() (state, snapshot []byte))) *Persister,
-	methodsOf func(raft any) any,
 ) {
 	o := readOptions()
 	rpc, clients := listen(o.rpc), listen(o.http)
+	dog := newWatchdog()
+	go dog.watch(lab.Folder)
 	disk, state, snap, err := openDisk(o.dir)
 	if err != nil {
 		fail("open the disk: %v", err)
 	}
-	log, err := openEvents(o.events, o.name)
-	if err != nil {
-		fail("open the event log: %v", err)
-	}
-	log.write(event{Event: "start"})
-	sent, err := openMessages(o.messages, o.name)
-	if err != nil {
-		fail("open the log of messages: %v", err)
-	}
-	s := newService(log, o.name, o.snapshot)
-	if len(snap) > 0 {
-		s.restore(snap)
-	}
+	s, sent := o.openService(dog, state, snap)
 	var ends []*End
 	me := 0
 	for i, peer := range o.peers {
@@ -52,27 +43,53 @@ func Main[End, Persister, ApplyMsg any, R Raft](
 		if name == o.name {
 			me = i
 		}
-		ends = append(ends, newEnd(caller(name, address, sent)))
+		ends = append(ends, newEnd(caller(name, address, lab.Calls, sent)))
 	}
 	persister := newPersister(state, snap, func(read func() (state, snapshot []byte)) {
+		defer dog.excuse()()
 		if err := disk.save(read); err != nil {
 			fail("save Raft's state: %v", err)
 		}
 	})
-	applyCh := make(chan ApplyMsg)
-	s.raft = makeRaft(ends, me, persister, applyCh)
-	go log.watchLeadership(s.raft)
-	go func() {
-		for m := range applyCh {
-			s.receive(readMessage(m))
-		}
-	}()
-	go func() { fail("serve the other nodes: %v", serve(rpc, methodsOf(s.raft))) }()
+	applyCh, made := make(chan ApplyMsg), make(chan struct{})
+	go deliver(applyCh, made, lab.Snapshots, s.receive)
+	returned := dog.enter("Make")
+	raft := makeRaft(ends, me, persister, applyCh)
+	returned()
+	s.raft = watched[Command]{raft, lab.Snapshots, dog}
+	close(made)
+	go s.log.watchLeadership(s.raft, s.past.noteService)
+	go func() { fail("serve the other nodes: %v", serve(rpc, lab.Service(Handlers{raft, lab.Calls, dog}))) }()
 	go func() { fail("serve clients: %v", http.Serve(clients, s.handler())) }()
-	fmt.Println("ready rpc=" + o.rpc + " http=" + o.http)
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, os.Interrupt, syscall.SIGTERM)
+	fmt.Println("\nready rpc=" + o.rpc + " http=" + o.http) // the lab may have printed a part of a line
 	<-stop
+}
+
+// deliver passes on the messages of the apply channel. Those that Raft sends before Make returns wait until "made" is closed. A lab without
+// snapshots may use the fields of a snapshot for its own purposes, so only its commands are passed on.
+func deliver[ApplyMsg any](applyCh <-chan ApplyMsg, made <-chan struct{}, snapshots bool, receive func(message)) {
+	pass := func(applyMsg ApplyMsg) {
+		m := readMessage(applyMsg)
+		m.SnapshotValid = m.SnapshotValid && snapshots
+		receive(m)
+	}
+	var early []ApplyMsg
+	for making := true; making; {
+		select {
+		case m := <-applyCh:
+			early = append(early, m)
+		case <-made:
+			making = false
+		}
+	}
+	for _, m := range early {
+		pass(m)
+	}
+	for m := range applyCh {
+		pass(m)
+	}
 }
 
 // options are the flags of a node.
@@ -82,8 +99,12 @@ type options struct {
 	peers                                  []string // as NAME=HOST:PORT
 }
 
+// exitSettings is the exit code for wrong flags: settings_exit in lab.yaml.
+const exitSettings = 3
+
 func readOptions() (o options) {
-	flags := flag.NewFlagSet("node", flag.ExitOnError) // the lab's packages may use the global one
+	flags := flag.NewFlagSet("node", flag.ContinueOnError) // the lab's packages may use the global one
+	flags.Usage = func() {}                                // the harness shows the last line of the output
 	peers := flags.String("peers", "", "all nodes as NAME=HOST:PORT, separated by commas")
 	flags.StringVar(&o.name, "name", "", "name of this node among the peers")
 	flags.StringVar(&o.rpc, "rpc", "", "host:port for other nodes")
@@ -92,11 +113,29 @@ func readOptions() (o options) {
 	flags.StringVar(&o.events, "events", "", "file for the events")
 	flags.StringVar(&o.messages, "messages", "", "file for the calls of other nodes")
 	flags.IntVar(&o.snapshot, "snapshot-entries", 5000, "entries between two snapshots")
-	if err := flags.Parse(os.Args[1:]); err != nil {
-		panic(err) // unreachable: with ExitOnError, Parse exits
+	if flags.Parse(os.Args[1:]) != nil { // it has printed the error
+		os.Exit(exitSettings)
 	}
 	o.peers = strings.Split(*peers, ",")
 	return o
+}
+
+// openService opens the node's logs, and returns the service as it is after a start with this content of the persister.
+func (o options) openService(dog *watchdog, state, snap []byte) (*service, messages) {
+	log, err := openEvents(o.events, o.name)
+	if err != nil {
+		fail("open the event log: %v", err)
+	}
+	log.write(event{Event: "start"})
+	sent, err := openMessages(o.messages, o.name)
+	if err != nil {
+		fail("open the log of messages: %v", err)
+	}
+	s := newService(log, &past{dir: o.dir, dog: dog}, o.name, o.snapshot)
+	if err := s.resume(state, snap); err != nil {
+		fail("%v", err)
+	}
+	return s, sent
 }
 
 func listen(address string) net.Listener {
@@ -107,8 +146,8 @@ func listen(address string) net.Listener {
 	return l
 }
 
-// fail ends the process. The harness shows the message.
+// fail ends the process. The word "fatal" lets the harness tell the message from what the lab prints.
 func fail(format string, args ...any) {
-	fmt.Fprintf(os.Stderr, format+"\n", args...)
+	fmt.Fprintf(os.Stderr, "\nfatal: "+format+"\n", args...)
 	os.Exit(1)
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"reflect"
@@ -13,6 +14,7 @@ import (
 type service struct {
 	raft      Raft
 	log       *events
+	past      *past
 	name      string
 	every     int // entries between two snapshots
 	requests  atomic.Uint64
@@ -21,13 +23,14 @@ type service struct {
 	store       *store         // only the goroutine that reads applyCh uses it
 	snapshotted int            // index of the last entry in the newest snapshot
 	sums        map[int]uint32 // checksum of each entry applied since that snapshot, by index
+	unknown     bool           // the persister has a snapshot in a form of Raft's own, and nothing has been applied since the start
 
 	mu      sync.Mutex // guards the map below; never held during a call into Raft
 	waiting map[string]chan result
 }
 
-func newService(log *events, name string, snapshots int) *service {
-	return &service{log: log, name: name, every: snapshots, store: newStore(), sums: map[int]uint32{}, waiting: map[string]chan result{}}
+func newService(log *events, past *past, name string, snapshots int) *service {
+	return &service{log: log, past: past, name: name, every: snapshots, store: newStore(), sums: map[int]uint32{}, waiting: map[string]chan result{}}
 }
 
 // message is a lab's ApplyMsg.
@@ -56,11 +59,8 @@ func readMessage(applyMsg any) (m message) {
 func (s *service) receive(m message) {
 	switch {
 	case m.SnapshotValid:
-		// In the labs up to 2022, the service must ask Raft with CondInstallSnapshot whether to install the snapshot.
-		old, ok := s.raft.(interface {
-			CondInstallSnapshot(term, index int, snapshot []byte) bool
-		})
-		if !ok || old.CondInstallSnapshot(m.SnapshotTerm, m.SnapshotIndex, m.Snapshot) {
+		s.past.keep(m.Snapshot)
+		if old, ok := s.raft.(installer); !ok || old.CondInstallSnapshot(m.SnapshotTerm, m.SnapshotIndex, m.Snapshot) {
 			s.restore(m.Snapshot)
 			if got := s.applied(); got != m.SnapshotIndex {
 				fail("Raft delivered a snapshot with SnapshotIndex %d, but it ends at entry %d", m.SnapshotIndex, got)
@@ -73,6 +73,21 @@ func (s *service) receive(m message) {
 
 func (s *service) applied() int { return int(s.committed.Load()) }
 
+// resume restores the snapshot that Raft has saved before a restart. The lab's tests of 2021 do not read the persister, so Raft may keep
+// the snapshot inside other data, in either part of it.
+func (s *service) resume(state, snap []byte) error {
+	if len(state)+len(snap) == 0 && s.past.served() {
+		return errors.New("nothing was saved: this node has led or applied commands, but the persister is empty after the restart. " +
+			"persist() must save the term, the vote and the log whenever they change")
+	}
+	if data := newestSnapshotIn(snap, state); data != nil {
+		s.restore(data)
+	} else {
+		s.unknown = len(snap) > 0
+	}
+	return nil
+}
+
 // restore replaces the state by a snapshot.
 func (s *service) restore(data []byte) {
 	snap, err := decodeSnapshot(data)
@@ -80,17 +95,27 @@ func (s *service) restore(data []byte) {
 		fail("Raft delivered a snapshot that this node did not make: %v", err)
 	}
 	s.log.write(event{Event: "install", Last: snap.Index})
-	s.store, s.snapshotted, s.sums = snap.Store, snap.Index, map[int]uint32{}
+	s.store, s.snapshotted, s.sums, s.unknown = snap.Store, snap.Index, map[int]uint32{}, false
 	s.committed.Store(int64(snap.Index))
 }
 
 func (s *service) apply(index int, entry any) {
 	sum := crc32.Checksum(fmt.Appendf(nil, "%d %T %v", index, entry, entry), crc32.MakeTable(crc32.Castagnoli))
+	if s.unknown { // the first command shows where Raft's snapshot ends
+		if data := s.past.snapshotAt(index - 1); data != nil {
+			s.restore(data)
+		}
+		s.unknown = false
+	}
+	s.past.noteService()
 	if index <= s.applied() { // the lab allows Raft to deliver an entry again
 		if before, known := s.sums[index]; known && before != sum {
 			fail("Raft applied entry %d twice, with different commands", index)
 		}
 		return
+	}
+	if s.applied() == 0 && index > 1 && s.past.snapshotAt(index-1) != nil {
+		fail("Raft continued with entry %d after a restart, but the persister does not have the snapshot of the entries before it: every save must keep the snapshot", index)
 	}
 	if index != s.applied()+1 {
 		fail("Raft applied entry %d directly after entry %d: it must apply all entries in order", index, s.applied())
@@ -112,6 +137,7 @@ func (s *service) apply(index int, entry any) {
 		if err != nil {
 			fail("encode a snapshot: %v", err)
 		}
+		s.past.keep(data)
 		s.raft.Snapshot(index, data)
 	}
 }

@@ -1,9 +1,13 @@
 package node
 
 import (
+	"bytes"
+	"encoding/gob"
+	"encoding/hex"
 	"log/slog"
 	"net/http/httptest"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
@@ -44,7 +48,7 @@ func start(t *testing.T, a *alone, snapshots int) (*service, string) {
 		t.Fatal(err)
 	}
 	a.delivered = make(chan message, 1)
-	s := newService(log, "n1", snapshots)
+	s := newService(log, &past{dir: t.TempDir(), dog: newWatchdog()}, "n1", snapshots)
 	s.raft = a
 	var applying sync.WaitGroup
 	applying.Go(func() {
@@ -132,5 +136,65 @@ func TestService_Snapshot(t *testing.T) {
 	r, _, _, err = second.propose(t.Context(), command{Op: opGet, Key: "k"})
 	if err != nil || string(r.Value) != "x" {
 		t.Errorf("read %q, %v, want x", r.Value, err)
+	}
+}
+
+// TestService_Resume: a node continues after a restart however Raft has saved the snapshot.
+func TestService_Resume(t *testing.T) {
+	a := &alone{}
+	first, _ := start(t, a, 2)
+	for _, c := range []command{{Op: opSession}, {Op: opPut, Key: "k", Value: []byte("x"), Session: 1, Seq: 1}, {Op: opGet}} {
+		if _, _, _, err := first.propose(t.Context(), c); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var wrapped bytes.Buffer
+	if err := gob.NewEncoder(&wrapped).Encode(struct {
+		Index int
+		Data  []byte
+	}{2, a.snapshot}); err != nil {
+		t.Fatal(err)
+	}
+	state := []byte("term, vote and log")
+	for name, saved := range map[string][2][]byte{
+		"as it is":          {state, a.snapshot},
+		"with a header":     {state, wrapped.Bytes()},
+		"in the state":      {wrapped.Bytes(), nil},
+		"in another coding": {state, []byte(hex.EncodeToString(a.snapshot))},
+	} {
+		second, _ := start(t, &alone{last: 2}, 1000)
+		second.past = first.past
+		if err := second.resume(saved[0], saved[1]); err != nil {
+			t.Fatal(name, err)
+		}
+		if r, _, _, err := second.propose(t.Context(), command{Op: opGet, Key: "k"}); err != nil || string(r.Value) != "x" {
+			t.Errorf("%s: read %q, %v, want x", name, r.Value, err)
+		}
+	}
+}
+
+func TestService_NothingSaved(t *testing.T) {
+	s, _ := start(t, &alone{}, 1000)
+	if err := s.resume(nil, nil); err != nil {
+		t.Errorf("the first start: %v", err)
+	}
+	if _, _, _, err := s.propose(t.Context(), command{Op: opGet}); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.resume(nil, nil); err == nil || !strings.Contains(err.Error(), "nothing was saved") {
+		t.Errorf("a start with an empty persister after a command: %v", err)
+	}
+}
+
+// TestDeliver_DuringMake: Raft may send on the apply channel before Make returns.
+func TestDeliver_DuringMake(t *testing.T) {
+	applyCh, made, got := make(chan message), make(chan struct{}), make(chan int, 2)
+	go deliver(applyCh, made, true, func(m message) { got <- m.CommandIndex })
+	applyCh <- message{CommandIndex: 1}
+	close(made)
+	applyCh <- message{CommandIndex: 2}
+	close(applyCh)
+	if first, second := <-got, <-got; first != 1 || second != 2 {
+		t.Errorf("delivered %d and %d", first, second)
 	}
 }

@@ -1,6 +1,9 @@
 package node
 
-import "encoding/json"
+import (
+	"bytes"
+	"encoding/json"
+)
 
 // store is the replicated state. Every node executes the same commands in the same order, and so has the same state.
 type store struct {
@@ -101,4 +104,25 @@ func decodeSnapshot(data []byte) (snapshot, error) {
 	s := snapshot{Store: newStore()}
 	err := json.Unmarshal(data, &s)
 	return s, err
+}
+
+// snapshotStart is how each encoded snapshot begins. No command contains it.
+const snapshotStart = `{"index":`
+
+// newestSnapshotIn returns the newest encoded snapshot that is a part of the data, or nil.
+func newestSnapshotIn(all ...[]byte) (newest []byte) {
+	last := 0
+	for _, data := range all {
+		for at := bytes.Index(data, []byte(snapshotStart)); at >= 0; at = bytes.Index(data, []byte(snapshotStart)) {
+			var s snapshot
+			decoder, length := json.NewDecoder(bytes.NewReader(data[at:])), 1
+			if decoder.Decode(&s) == nil && s.Store != nil {
+				if length = int(decoder.InputOffset()); s.Index > last {
+					last, newest = s.Index, data[at:at+length]
+				}
+			}
+			data = data[at+length:]
+		}
+	}
+	return newest
 }

@@ -134,7 +134,12 @@ func newRelayCommand() *cobra.Command {
 				return fmt.Errorf("--messages: %w", err)
 			}
 			o.Program, o.Args, o.Messages = args[0], args[1:], file
-			return errors.Join(maelstrom.RunRelay(cmd.Context(), o), file.Close())
+			err = errors.Join(maelstrom.RunRelay(cmd.Context(), o), file.Close())
+			if ended, ok := errors.AsType[*maelstrom.ProgramError](err); ok { // the run reports this as the exit of the node
+				fmt.Fprintln(o.Stderr, err)
+				return &exit{code: ended.Code}
+			}
+			return err
 		}).run,
 	}
 	cmd.Flags().StringVar(&o.ID, "id", "", "name of the node")

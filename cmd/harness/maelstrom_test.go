@@ -9,6 +9,8 @@ import (
 	"sync"
 	"testing"
 
+	"golang.org/x/sync/errgroup"
+
 	"whitewater/cmd/cmdtest"
 )
 
@@ -68,22 +70,23 @@ func TestMaelstrom(t *testing.T) {
 		{broken + "broadcast_once.py", "broadcast", "drop: {from: n1, method: broadcast, match: message > 0, count: 1}", `fail .* set\b(?s:.*)missing at n\d`, nil},
 		{broken + "colliding_ids.py", "unique-ids", lossy, `fail .* unique-ids\b(?s:.*) returned the id \d+, which n\d had returned`, nil},
 	}
-	t.Run("group", func(t *testing.T) { // returns when all have ended
-		for _, tc := range tests {
-			t.Run(filepath.Base(tc.program), func(t *testing.T) {
-				t.Parallel()
-				args := []string{"test", "--maelstrom", tc.program, "--workload", tc.workload, "--out", t.TempDir(), writeScenario(t, tc.fault)}
-				out, err := exec.Command(filepath.Join(bin, "harness"), append(args, tc.args...)...).CombinedOutput()
-				want := exitPass
-				if strings.HasPrefix(tc.verdict, "fail") {
-					want = exitFail
-				}
-				if got := code(t, err); got != want || !regexp.MustCompile(tc.verdict).Match(out) {
-					t.Errorf("exit code %d, want %d and %s:\n%s", got, want, tc.verdict, out)
-				}
-			})
-		}
-	})
+	var group errgroup.Group
+	group.SetLimit(5) // most of them wait for a message that never comes
+	for _, tc := range tests {
+		args := []string{"test", "--maelstrom", tc.program, "--workload", tc.workload, "--out", t.TempDir(), writeScenario(t, tc.fault)}
+		group.Go(func() error {
+			out, err := exec.Command(filepath.Join(bin, "harness"), append(args, tc.args...)...).CombinedOutput()
+			want := exitPass
+			if strings.HasPrefix(tc.verdict, "fail") {
+				want = exitFail
+			}
+			if got := code(t, err); got != want || !regexp.MustCompile(tc.verdict).Match(out) {
+				t.Errorf("%s: exit code %d, want %d and %s:\n%s", tc.program, got, want, tc.verdict, out)
+			}
+			return nil
+		})
+	}
+	_ = group.Wait() // they report their own errors
 	if left := children(t); len(left) > 0 {
 		t.Errorf("still running: %q", left)
 	}
@@ -117,7 +120,7 @@ func TestMaelstromCommand(t *testing.T) {
 		{unsound, "-w kafka --node-count 2", `^fail .* logs`},
 	} {
 		all.Go(func() {
-			args := append([]string{"test", "--bin", c.program, "--store", dir, "--time-limit=3", "--rate=40", "--seed=1"}, strings.Fields(c.flags)...)
+			args := append([]string{"test", "--bin", c.program, "--store", dir, "--time-limit=6", "--rate=40", "--seed=1"}, strings.Fields(c.flags)...)
 			out, err := exec.Command(filepath.Join(dir, "maelstrom"), args...).CombinedOutput()
 			if !regexp.MustCompile("(?m)"+c.says).Match(out) || (err == nil) != strings.Contains(c.says, "^pass") {
 				t.Errorf("seed 1: %s: %v, want %s:\n%s", c.flags, err, c.says, out)

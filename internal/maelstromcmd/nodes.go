@@ -1,6 +1,8 @@
 package maelstromcmd
 
 import (
+	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -47,7 +49,20 @@ func (n Nodes) find(flag string) (path string, err error) {
 	} else if err != nil {
 		return "", usage("%s %s: %w: write the path of an executable file", flag, n.Program, errors.Unwrap(err))
 	}
+	if hasWindowsShebang(path) {
+		return "", usage("%s %s: its lines end as in Windows, so no interpreter has the name in its first line: save it with LF", flag, n.Program)
+	}
 	return path, nil
+}
+
+func hasWindowsShebang(path string) bool {
+	file, err := os.Open(path)
+	if err != nil {
+		return false // a program need not be readable
+	}
+	defer func() { _ = file.Close() }() // it was only read
+	line, _ := bufio.NewReader(file).ReadSlice('\n')
+	return bytes.HasPrefix(line, []byte("#!")) && bytes.HasSuffix(line, []byte("\r\n"))
 }
 
 // sendsTopology reports whether the nodes are told their neighbours.

@@ -71,7 +71,7 @@ func (t *Test) plan(seed uint64) (*plan.Plan, error) {
 	timeout := requestTimeout
 	if t.nodes.Workload == linKV {
 		timeout = max(time.Second, 10*time.Duration(t.latency)*time.Millisecond)
-		p.Load.Keys, p.Load.Mix = cmp.Or(t.keys, max(1, t.clients/(2*t.nodes.Count))), map[string]int{"get": 3, "put": 1, "cas": 2}
+		p.Load.Keys = cmp.Or(t.keys, max(1, t.clients/(2*t.nodes.Count)))
 	} else if w.Clients(load.Options{}).Final != nil && !p.Load.Off {
 		p.Load.Settle = yamlfile.Duration(settle)
 	}

@@ -79,7 +79,7 @@ func results(workload string, result scenario.Result, history []load.Operation, 
 		fraction = ratio(uint64(ok), len(history))
 	}
 	return ednMap{
-		{":stats", append(outcomes(history), ednPair{":by-f", outcomesByRequest(workload, history)})},
+		{":stats", append(outcomes(workload, history), ednPair{":by-f", outcomesByRequest(workload, history)})},
 		{":availability", ednMap{{":valid?", valid(available)}, {":ok-fraction", fraction}}},
 		{":net", ednMap{{":all", messages(all, len(history))}, {":clients", messages(traffic.Clients, 0)}, {":servers", messages(traffic.Servers, len(history))}}},
 		{":workload", judged},
@@ -115,14 +115,14 @@ func messages(c maelstrom.Counts, operations int) ednMap {
 	return m
 }
 
-// outcomes counts operations. As in Maelstrom, a read without an answer has failed, since it has no effect.
-func outcomes(history []load.Operation) ednMap {
+// outcomes counts operations. As in Maelstrom, some reads without an answer have failed, since they have no effect.
+func outcomes(workload string, history []load.Operation) ednMap {
 	var ok, failed, unknown int
 	for _, op := range history {
 		switch {
 		case op.Outcome == load.OK:
 			ok++
-		case op.Outcome == load.Failed || !op.Writes():
+		case op.Outcome == load.Failed, op.Kind == load.Get, op.Kind == load.Assign, op.Kind == load.Read && workload == "broadcast":
 			failed++
 		default:
 			unknown++
@@ -142,7 +142,7 @@ func outcomesByRequest(workload string, history []load.Operation) (m ednMap) {
 		byName[name] = append(byName[name], op)
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		m = append(m, ednPair{":" + name, strings.Join(strings.Fields(outcomes(byName[name]).String()), " ")})
+		m = append(m, ednPair{":" + name, strings.Join(strings.Fields(outcomes(workload, byName[name]).String()), " ")})
 	}
 	return m
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 	"unicode"
 
+	"whitewater/internal/runfolder"
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/driver"
@@ -75,13 +76,19 @@ func (t *Test) runOnce(ctx context.Context, h Harness, args []string, seed uint6
 	if err == nil {
 		stop := live.follow(t.logStderr, dir, names)
 		again := h.Command + " " + shell.Join(t.again(args, seed)...)
-		result, err = h.Run(ctx, p, scenario.Options{System: sys, Dir: dir, Seed: seed, Again: again, Switch: network})
+		result, err = h.Run(ctx, p, scenario.Options{System: sys, Dir: dir, Seed: seed, Again: again, Switch: network, Decided: nodeExited})
 		stop()
 	}
 	if err = errors.Join(err, network.Close(), hub.Close(), linkLogs(dir, names)); err != nil {
 		return "", err
 	}
 	return t.conclude(h.Out, result, network.Traffic())
+}
+
+// nodeExited ends a run whose node has crashed, so that nobody waits for its time limit.
+func nodeExited(_ context.Context, folder *runfolder.Folder) bool {
+	course, err := folder.Course()
+	return err == nil && len(course.Exits) > 0
 }
 
 // linKVRecovery is how long the final reads of lin-kv wait for an election. Maelstrom makes none, and its tutorial has long timeouts.
@@ -101,7 +108,7 @@ func (t *Test) system(hub, socket string, args []string) (*system.System, error)
 	return s, nil
 }
 
-const stderrFile = "stderr.log"
+const stderrFile, logsFolder = "stderr.log", "node-logs"
 
 // createFolder creates the folder of a run, and points the links "latest" at it, as Jepsen does.
 func (t *Test) createFolder() (string, error) {
@@ -128,7 +135,7 @@ func (t *Test) createFolder() (string, error) {
 
 // linkLogs makes the nodes' output appear where Maelstrom has it.
 func linkLogs(dir string, nodes []string) error {
-	logs := filepath.Join(dir, "node-logs")
+	logs := filepath.Join(dir, logsFolder)
 	if err := os.Mkdir(logs, 0o755); err != nil {
 		return err
 	}
@@ -144,10 +151,6 @@ func (t *Test) conclude(out io.Writer, result scenario.Result, traffic maelstrom
 	if err != nil {
 		return "", err
 	}
-	if t.rate == 0 && result.Verdict == check.Pass {
-		result.Verdict = check.Unknown
-		fmt.Fprintln(out, "with --rate 0 no client has made a request, so nothing was judged")
-	}
 	text := results(t.nodes.Workload, result, history, traffic).String() + "\n"
 	if err := os.WriteFile(filepath.Join(result.Folder, resultsFile), []byte(text), 0o644); err != nil {
 		return "", err
@@ -156,7 +159,9 @@ func (t *Test) conclude(out io.Writer, result scenario.Result, traffic maelstrom
 	if late := meanOverdue(traffic); late > max(2*time.Millisecond, time.Duration(t.latency)*time.Millisecond/20) {
 		fmt.Fprintf(out, "this machine was too busy: messages took %v longer than their latency on average, so the times above are too high\n", late)
 	}
-	fmt.Fprint(out, reason(result))
+	if fmt.Fprint(out, reason(result)); t.rate == 0 {
+		fmt.Fprintf(out, "--rate 0 sends no requests; what the nodes have logged is in %s\n", filepath.Join(result.Folder, logsFolder))
+	}
 	last := map[check.Verdict]string{check.Pass: "Everything looks good!", check.Fail: "Analysis invalid!"}[result.Verdict]
 	_, err = fmt.Fprintf(out, "report: %s\n%s\n", cmp.Or(result.Report, result.Folder), cmp.Or(last, "The run does not show enough for a verdict."))
 	return result.Verdict, err

@@ -3,6 +3,7 @@ package runner
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"whitewater/internal/runfolder"
@@ -74,7 +75,14 @@ func (r *run) awaitService(ctx context.Context, within time.Duration) error {
 	if !r.plan.Load.Off {
 		ctx, cancel := context.WithTimeout(ctx, within)
 		defer cancel()
+		if r.o.System.IsRelayed() {
+			ctx, cancel = untilBroken(ctx, &r.stage)
+			defer cancel()
+		}
 		if err := r.stage.Load.AwaitOK(ctx, 1); err != nil {
+			if broken, is := errors.AsType[*stage.Violation](context.Cause(ctx)); is {
+				return broken
+			}
 			what, history := "the first operation to succeed", r.stage.Load.History()
 			if problem := load.FirstProblem(history, ""); problem != "" {
 				what += "; " + problem

@@ -168,7 +168,10 @@ func (r *run) start(ctx context.Context) error {
 	if err := r.watch.observe(Live{c, r.stage.Net.Client, r.stage.Load}); err != nil {
 		return err
 	}
-	err := r.awaitService(ctx, max(within, clientStart))
+	if within = max(within, clientStart); sys.IsRelayed() && r.plan.Load.Rate >= 1 {
+		within = max(firstAnswer, 2*time.Duration(r.plan.Load.RequestTimeout))
+	}
+	err := r.awaitService(ctx, within)
 	if r.unserved = err != nil; r.unserved && !r.goesOn(ctx, plan.FindStart, err, sys.Ready.Within) {
 		return err
 	}

@@ -23,6 +23,7 @@ func All() []Workload {
 		listAppend(),
 		rwRegister(),
 		bankTransfers(),
+		linKV(),
 		gCounter(),
 		pnCounter(),
 		kafka(),

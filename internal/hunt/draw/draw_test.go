@@ -146,3 +146,28 @@ func TestFaults_OnlyWhatIsPromisedAndPossible(t *testing.T) {
 		t.Errorf("got %v, want %v; left out: %v", kinds, want, why)
 	}
 }
+
+// Maelstrom's nodes get no fault that they need not survive, and some plans end during a cut.
+func TestPlan_SuitsMaelstromsNodes(t *testing.T) {
+	sys, err := system.Parse("node.yaml", []byte(
+		"{name: node, ports: [peer], peer: peer, protocol: msgpack-rpc, command: [x], client: {driver: maelstrom, url: x, workload: g-counter}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	endsInACut := false
+	for seed := range uint64(40) {
+		p, err := draw.Drawer{System: sys}.Plan(seed, known())
+		if err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		forbidden := slices.ContainsFunc(faultsOf(p), func(kind string) bool { return kind == "duplicate" || kind == "clock" })
+		if forbidden || len(p.Missing(sys)) > 0 || p.Load.Workload != "g-counter" {
+			t.Errorf("seed %d:\n%s", seed, p.Source())
+		}
+		n := len(p.Timeline)
+		endsInACut = endsInACut || n > 2 && p.Timeline[n-2].Key() == "partition"
+	}
+	if !endsInACut {
+		t.Error("no plan ends during a cut")
+	}
+}

@@ -202,7 +202,7 @@ func (p *Process) ExitText() string {
 		return how + ", without any output"
 	case lastErr == "":
 		return how + ": " + lastOut
-	case lastOut == "" || isReadyLine(lastOut):
+	case lastOut == "" || isReadyLine(lastOut+" "):
 		return how + ": " + lastErr
 	default:
 		return how + ": " + lastErr + "; on standard output: " + lastOut

@@ -25,9 +25,6 @@ func NewMaelstrom(workload string) *Maelstrom { return &Maelstrom{workload: work
 
 // Kinds implements load.Driver.
 func (m *Maelstrom) Kinds() []load.Kind {
-	if m.workload == workloadLinKV {
-		return []load.Kind{load.Get, load.Put, load.CAS}
-	}
 	w, _ := workload.Named(ownWorkloads()[m.workload]) // an unknown one has no operations
 	return w.Kinds()
 }

@@ -14,8 +14,11 @@ type numbers struct {
 	texts  []string // the text of number n is at n-1
 }
 
-// of returns the number of a text.
+// of returns the number of a text. A workload whose texts are numbers keeps them.
 func (n *numbers) of(text string) int {
+	if number, err := strconv.Atoi(text); err == nil {
+		return number
+	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	number, ok := n.byText[text]
@@ -30,13 +33,13 @@ func (n *numbers) of(text string) int {
 	return number
 }
 
-// text maps a JSON number back to the key or value that it stands for. Any other JSON is returned unchanged.
-func (n *numbers) text(value json.RawMessage) string {
+// text maps a number back to the key or value that it stands for. Any other number is returned unchanged.
+func (n *numbers) text(value string) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	number, err := strconv.Atoi(wholeNumber(value))
+	number, err := strconv.Atoi(value)
 	if err != nil || number < 1 || number > len(n.texts) {
-		return string(value)
+		return value
 	}
 	return n.texts[number-1]
 }

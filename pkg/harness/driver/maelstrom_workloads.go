@@ -18,7 +18,7 @@ const (
 // ownWorkloads maps each workload of Maelstrom to that of the harness.
 func ownWorkloads() map[string]string {
 	return map[string]string{
-		workloadBroadcast: "set", "echo": "echo", "g-set": "set", workloadLinKV: "kv", "unique-ids": "ids",
+		workloadBroadcast: "set", "echo": "echo", "g-set": "set", workloadLinKV: workloadLinKV, "unique-ids": "ids",
 		"g-counter": "g-counter", "pn-counter": "pn-counter", "kafka": "kafka", "txn-list-append": "txn-list-append", "txn-rw-register": "txn-rw-register",
 	}
 }
@@ -97,22 +97,20 @@ func (m *Maelstrom) accept(op *load.Operation, fields map[string]json.RawMessage
 	var ok bool
 	switch op.Kind {
 	case load.Get:
-		if op.Found = fields["value"] != nil && string(fields["value"]) != "null"; op.Found {
-			op.Output = m.values.text(fields["value"])
+		if op.Found = acceptNumber(op, fields["value"]); op.Found {
+			op.Output = m.values.text(op.Output)
 		}
-		ok, lacks = fields["value"] != nil, "a value"
+		ok, lacks = op.Found || string(fields["value"]) == "null", "a value, which is the number that was written"
 	case load.CAS:
 		op.Swapped = true
 	case load.Echo:
-		if json.Unmarshal(fields["echo"], &op.Output) != nil {
-			op.Output = "no text " + string(fields["echo"]) // so the check reports it, also for the number 7 in place of "7"
-		}
+		ok, lacks = json.Unmarshal(fields["echo"], &op.Output) == nil, "echo, with the text of the request"
 	case load.Generate:
 		op.Output = string(fields["id"])
 		ok, lacks = op.Output != "", "an id"
 	case load.Read:
 		field := map[bool]string{true: "messages", false: "value"}[m.workload == workloadBroadcast]
-		ok, lacks = acceptSet(op, fields[field]), "a list "+field
+		ok, lacks = acceptSet(op, fields[field]), "a list "+field+", with the numbers that were added"
 	case load.Count:
 		ok, lacks = acceptNumber(op, fields["value"]), "a whole number as its value"
 	case load.Send:
@@ -135,7 +133,10 @@ type whole int64
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (w *whole) UnmarshalJSON(text []byte) error {
-	n, err := strconv.ParseInt(wholeNumber(text), 10, 64)
+	n, err := strconv.ParseInt(string(text), 10, 64)
+	if err != nil {
+		n, err = strconv.ParseInt(wholeNumber(text), 10, 64)
+	}
 	*w = whole(n)
 	return err
 }
@@ -150,13 +151,13 @@ func acceptNumber(op *load.Operation, text json.RawMessage) bool {
 }
 
 func acceptSet(op *load.Operation, text json.RawMessage) bool {
-	var set []json.RawMessage
+	var set []whole
 	if json.Unmarshal(text, &set) != nil {
 		return false
 	}
 	texts := make([]string, len(set))
 	for i, element := range set {
-		texts[i] = wholeNumber(element)
+		texts[i] = strconv.FormatInt(int64(element), 10)
 	}
 	op.Output = strings.Join(texts, " ")
 	return true

@@ -44,15 +44,18 @@ func (c *Client) Call(ctx context.Context, node string, request map[string]any) 
 	if err := c.hub.send(newMessage(c.name, node, request)); err != nil {
 		return nil, err
 	}
-	for {
+	for stray := ""; ; {
 		m, err := c.hub.next()
 		if ctx.Err() != nil {
-			return nil, fmt.Errorf("%s did not respond: %w", node, ctx.Err())
+			return nil, fmt.Errorf("%s did not respond%s: %w", node, stray, ctx.Err())
 		}
 		if err != nil {
 			return nil, err
 		}
 		h := m.header()
+		if h.InReplyTo == nil || *h.InReplyTo > c.last || *h.InReplyTo < 1 {
+			stray = fmt.Sprintf(" (it sent %.200s, but a response must have the number %d as its in_reply_to)", m.Body, c.last)
+		}
 		if h.InReplyTo == nil || *h.InReplyTo != c.last {
 			continue // a response to an earlier request, or a duplicate response
 		}

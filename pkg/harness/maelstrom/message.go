@@ -27,12 +27,12 @@ type header struct {
 	InReplyTo *int64 `json:"in_reply_to"`
 }
 
-// header returns the reserved fields. It returns a zero header if a field has an unexpected type. That is not an error, because messages
+// header returns the reserved fields. It returns only the type if an id is no whole number. That is not an error, because messages
 // between nodes may use any types.
 func (m Message) header() header {
 	var h header
 	if json.Unmarshal(m.Body, &h) != nil {
-		return header{}
+		return header{Type: h.Type}
 	}
 	return h
 }

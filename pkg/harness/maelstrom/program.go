@@ -86,18 +86,21 @@ func adviceOn(err error) string {
 // end of the output, or says how the program has broken the protocol.
 func forEachMessage(node string, nodes []string, from reader, log *messageLog, carry func(Message) error) error {
 	services := Services()
-	for {
+	for greeted := false; ; {
 		m, err := from.next()
 		switch {
 		case errors.Is(err, io.EOF), errors.Is(err, os.ErrClosed):
 			return errEnded
 		case err != nil:
-			return fmt.Errorf("its standard output has a line that is not a message: %w: write logs to standard error", err)
+			return fmt.Errorf("its standard output has a line that is not a message: %w: write logs to standard error, and each message on one line", err)
 		case m.Src == "":
 			m.Src = node
 		}
 		if err := log.note(sent, m); err != nil {
 			return err
+		}
+		if greeted = greeted || m.Dest == relayClient; !greeted && m.header().Type == "init_ok" {
+			return fmt.Errorf("it sent init_ok to %q: the dest of a response must be the src of its request", m.Dest)
 		}
 		if !isClient(m.Dest) && !slices.Contains(nodes, m.Dest) && !slices.Contains(services, m.Dest) {
 			return fmt.Errorf("it sent a message to %q, which does not exist: the cluster has the nodes %s, clients, and the services %s",
@@ -127,5 +130,13 @@ func (p *program) end(cause error) error {
 	if last := p.lastError(); last != "" {
 		text = "; the last line of its standard error is: " + last
 	}
-	return fmt.Errorf("%s: %w%s%s", p.name, cause, how, text)
+	return &ProgramError{fmt.Errorf("%s: %w%s%s", p.name, cause, how, text), max(1, p.cmd.ProcessState.ExitCode())}
 }
+
+// ProgramError says why a relay's program could not go on.
+type ProgramError struct {
+	error
+	Code int // its exit code, or 1 if that was 0 or it had none
+}
+
+func (e *ProgramError) Unwrap() error { return e.error }

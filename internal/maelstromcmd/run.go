@@ -182,6 +182,9 @@ func reason(result scenario.Result) (text string) {
 	for _, line := range lines[:min(most, len(lines))] {
 		text += strings.Map(printable, line) + "\n"
 	}
+	if strings.Contains(text, " read 0 in key ") { // no client writes 0
+		text += "a key that does not exist must be read as null, not as 0\n"
+	}
 	return text
 }
 

@@ -21,11 +21,16 @@ timeline:
   - duplicate: {from: F1, method: Raft.RequestVote, copies: 8, delay: 1s, jitter: 1s}
     name: old-requests
     effect: {hits: 0} # with pre-vote, F1 may send none
+  - drop: {from: F2, method: Raft.RequestVote} # F2 must not win before the requests of F1 arrive
+    name: not-yet
+    effect: {hits: 0}
   - partition: {groups: [L1, rest]}
-    after: 2s # F1 campaigns meanwhile
+    after: 1s # F1 campaigns meanwhile
     name: without-leader
     effect: {leaders: 1}
   - heal: behind
+  - heal: not-yet
+    after: 2s
   - await: {elected: F2}
     within: 8s
   - await: {ops: 20}

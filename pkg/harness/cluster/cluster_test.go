@@ -141,6 +141,17 @@ func TestStart_TellsRefusedSettingsFromOtherEnds(t *testing.T) {
 	}
 }
 
+func TestStart_ATakenPortIsASettingOnlyIfTheUserChoseIt(t *testing.T) {
+	for taken, want := range map[string]bool{"": false, "127.0.0.1:80": true} {
+		opts := fakeOptions(t.TempDir(), fakeBin(t), newFakeLinks())
+		opts.Flags = map[string]string{"fail": "port", "taken": taken}
+		_, err := Start(t.Context(), opts)
+		if _, refused := errors.AsType[*SettingsError](err); refused != want || err == nil || !strings.Contains(err.Error(), "is in use") {
+			t.Errorf("with the taken address %q: refused settings %t, %v", taken, refused, err)
+		}
+	}
+}
+
 // A killed or paused node is not a leader. The view of a restarted node never shows its earlier process.
 func TestSnapshot_LeaderRuns(t *testing.T) {
 	c, _ := startFake(t, nil)

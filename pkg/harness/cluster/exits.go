@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"slices"
 	"strings"
 	"syscall"
+	"unicode"
 
 	"whitewater/pkg/harness/record"
 )
@@ -56,9 +58,27 @@ func (r *roster) watchExit(n *Node, p *Process, logger *slog.Logger) {
 	}
 	// A port in use is no proof by itself, because a child of the node may still have it.
 	said := strings.ToLower(exit.How + "\n" + exit.Last)
-	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || taken && (strings.Contains(said, "bind") || strings.Contains(said, "in use"))
+	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || n.lostPort(p) ||
+		taken && (strings.Contains(said, "bind") || strings.Contains(said, "in use"))
 	r.unexpected = append(r.unexpected, exit)
 	logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
+}
+
+// lostPort reports whether a process that has exited says that a port is in use which the harness has chosen for it. Any program on the
+// machine can take a port between its release and the node's start.
+func (n *Node) lostPort(p *Process) bool {
+	for line := range strings.Lines(p.ExitText() + "\n" + p.lastLines()) {
+		if !strings.Contains(strings.ToLower(line), "in use") {
+			continue
+		}
+		numbers := strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsDigit(r) })
+		for _, address := range n.place.Listen {
+			if _, port, _ := net.SplitHostPort(address); len(n.ports) > 0 && slices.Contains(numbers, port) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Unexpected returns the exits that no method caused.

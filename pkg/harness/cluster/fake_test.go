@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -51,6 +52,10 @@ func fakeNode(args []string) int {
 	}
 	if flags["fail"] == "start" {
 		fmt.Fprintln(os.Stderr, "fake: told to fail")
+		return 3
+	}
+	if flags["fail"] == "port" {
+		fmt.Fprintf(os.Stderr, "fake: %s is in use\n", cmp.Or(flags["taken"], flags["rpc-listen"]))
 		return 3
 	}
 	if flags["fail"] == "mute" {

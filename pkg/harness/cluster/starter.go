@@ -248,9 +248,9 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 }
 
 // rejectsSettings reports whether a node has exited because of its command line. If the system defines no exit code for this case, any
-// exit of a node that was never ready counts, unless it was made to crash, or has crashed as no program does on purpose.
+// exit of a node that was never ready counts, unless it was made to crash, has lost a port, or has crashed as no program does on purpose.
 func (s *starter) rejectsSettings(n *Node) bool {
-	if !n.process.hasExited() || s.crashed != nil && slices.Contains(s.crashed.Nodes, n.ID) {
+	if !n.process.hasExited() || n.lostPort(n.process) || s.crashed != nil && slices.Contains(s.crashed.Nodes, n.ID) {
 		return false
 	}
 	code := s.opts.System.SettingsExit

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 	"time"
 
@@ -14,9 +15,10 @@ import (
 
 type options struct {
 	raftnode, etcd     string
-	harness            string // path; "": compare raftnode and pkg/raft with their peers
-	ops                []int  // numbers of operations of the harness
-	chart              string // path; "": none
+	harness            string   // path; "": compare raftnode and pkg/raft with their peers
+	ops                []int    // numbers of operations of the harness
+	chart              string   // path; "": none
+	only               []string // names of systems; none: all
 	rounds, longRounds int
 	duration           time.Duration
 	widths             []int // numbers of clients
@@ -39,6 +41,7 @@ func start() error {
 	pflag.StringVar(&o.raftnode, "raftnode", "bin/raftnode", "`PROGRAM` to measure")
 	pflag.StringVar(&o.etcd, "etcd", "bin/etcd-current", "`PROGRAM` to compare it with")
 	pflag.StringVar(&o.chart, "chart", "", "SVG `FILE` to write, with the ratios to the peers")
+	pflag.StringArrayVar(&o.only, "only", nil, "measure only the system with this `NAME`, as in the tables; can be given several times")
 	pflag.IntVar(&o.rounds, "rounds", 5, "`NUMBER` of times that each system runs; 0: only the long part")
 	pflag.DurationVar(&o.duration, "duration", 2*time.Second, "`TIME` of each measurement")
 	pflag.IntSliceVar(&o.widths, "clients", []int{1, 16, 64, 256, 1000}, "`NUMBERS` of clients that work at the same time")
@@ -91,7 +94,8 @@ func run(ctx context.Context, o options) error {
 
 // run prints the results of all rounds.
 func (c comparison) run(ctx context.Context, o options) error {
-	if c.rounds == 0 {
+	c.systems = slices.DeleteFunc(c.systems, func(s system) bool { return len(o.only) > 0 && !slices.Contains(o.only, s.name) })
+	if c.rounds == 0 || len(c.systems) == 0 {
 		return nil
 	}
 	for round := range c.rounds {

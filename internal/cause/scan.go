@@ -120,6 +120,9 @@ func (t *trace) inGo(line string) bool {
 	if goPanic.MatchString(line) || t.Last-t.First > maxPreamble {
 		return false
 	}
+	if t.Last == t.First && strings.HasPrefix(line, "runtime error: ") { // another goroutine has logged between the two parts of the headline
+		t.Text = "panic: " + line
+	}
 	if file := goFile.FindStringSubmatch(line); file != nil && !goLibrary.MatchString(t.previous) {
 		function := t.previous
 		if i := strings.LastIndex(function, "("); i > 0 {

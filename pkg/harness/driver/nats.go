@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -53,6 +52,16 @@ func (d NATS) Connect() load.Conn {
 type natsConn struct {
 	driver NATS
 	open   map[string]*natsSession // by URL
+	read   natsRead                // the last one, if it has not reached its end
+}
+
+// natsRead is how far a get has come. Each message takes a round trip, so a get of a long key can need the time of several attempts.
+type natsRead struct {
+	key      string
+	call     int64  // with the key, it tells operations apart
+	at, end  uint64 // the positions of the last message that was read, and of the marker
+	value    []byte
+	revision uint64
 }
 
 // natsSession is a connection to one server.
@@ -91,7 +100,7 @@ func (c *natsConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 	var err error
 	switch op.Kind {
 	case load.Get:
-		err = s.read(ctx, op)
+		err = s.read(ctx, op, &c.read)
 	case load.Dequeue:
 		return c.driver.dequeue(ctx, s, op)
 	case load.Enqueue:
@@ -185,27 +194,32 @@ func (s *natsSession) publish(ctx context.Context, subject, text string) (uint64
 }
 
 // read reads the messages of a key. A lagging server could silently omit the newest ones. So the client first publishes an empty message as
-// a marker, and reads up to that marker.
-func (s *natsSession) read(ctx context.Context, op *load.Operation) error {
-	end, err := s.publish(ctx, subject(op.Key), "")
-	if err != nil {
-		return err
+// a marker, and reads up to that marker. A further attempt of the same operation goes on where r has stopped.
+func (s *natsSession) read(ctx context.Context, op *load.Operation, r *natsRead) error {
+	if r.key != op.Key || r.call != op.Call || r.end == 0 {
+		end, err := s.publish(ctx, subject(op.Key), "")
+		if err != nil {
+			return err
+		}
+		*r = natsRead{key: op.Key, call: op.Call, end: end}
 	}
 	stream, err := s.js.Stream(ctx, natsStream)
 	if err != nil {
 		return err
 	}
-	var value strings.Builder
-	for at := uint64(0); at < end; {
-		m, err := stream.GetMsg(ctx, at+1, jetstream.WithGetMsgSubject(subject(op.Key)))
+	for r.at < r.end {
+		m, err := stream.GetMsg(ctx, r.at+1, jetstream.WithGetMsgSubject(subject(op.Key)))
+		if errors.Is(err, jetstream.ErrMsgNotFound) { // the marker is gone, so the next attempt needs a new one
+			*r = natsRead{}
+		}
 		if err != nil {
 			return err
 		}
-		if at = m.Sequence; len(m.Data) > 0 {
-			value.Write(m.Data)
-			op.Revision = at
+		if r.at = m.Sequence; len(m.Data) > 0 {
+			r.value, r.revision = append(r.value, m.Data...), r.at
 		}
 	}
-	op.Output, op.Found = value.String(), value.Len() > 0
+	op.Output, op.Found, op.Revision = string(r.value), len(r.value) > 0, r.revision
+	*r = natsRead{}
 	return nil
 }

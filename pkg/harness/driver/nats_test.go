@@ -58,6 +58,21 @@ func TestNATS_RealServer(t *testing.T) {
 	}
 }
 
+func TestNATS_LongReadGoesOnInTheNextAttempt(t *testing.T) {
+	url, _ := startNATS(t, "-js", "-sd", t.TempDir())
+	c := newClient(t, newNATS(1), url)
+	first := c.do(load.Append, "a0.1", "v1;")
+	last := c.do(load.Append, "a0.1", "v2;")
+	conn := c.conn.(*natsConn)
+	for call, want := range map[int64]string{7: "read before;v2;", 8: "v1;v2;"} {
+		conn.read = natsRead{key: "a0.1", call: 7, at: first.Index, end: last.Index, value: []byte("read before;")}
+		op := load.Operation{Kind: load.Get, Key: "a0.1", Call: call}
+		if reply := conn.Do(t.Context(), c.node, &op); reply.Outcome != load.OK || op.Output != want || op.Revision != last.Index {
+			t.Errorf("call %d: %+v, %q at %d, want %q", call, reply, op.Output, op.Revision, want)
+		}
+	}
+}
+
 func TestNATS_WithoutJetStream(t *testing.T) {
 	url, _ := startNATS(t)
 	c := newClient(t, newNATS(1), url)

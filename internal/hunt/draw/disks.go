@@ -58,17 +58,33 @@ func failedSyncs(t *timeline, e *episode) {
 	t.await(&step.Await{Ops: oneOf(t.dice, 20, 200)}, 3)
 }
 
-// damage harms a file of a node while it is down. The fault itself refuses to harm more than a minority.
+// damage harms a file of nodes while they are down. The fault itself refuses to harm more than a minority. After a kill, a node often
+// rebuilds its files from its log; after a clean stop, it trusts them.
 func damage(t *timeline, e *episode) {
 	target := stage.On(t.aim(e, "all", "majority"))
-	t.start(e, &fault.Kill{Targeted: target}, e.bound)
+	if t.chance(0.5) && !slices.ContainsFunc(t.active, func(e *episode) bool { return e.breaksDisk }) {
+		t.start(e, &fault.Stop{Targeted: target}, e.bound)
+	} else {
+		t.start(e, &fault.Kill{Targeted: target}, e.bound)
+	}
+	e.damages = true
 	f := &fault.Damage{Of: selector.Of(e.bound), Bits: oneOf(t.dice, 0, 1, 1, 8)}
 	f.Shorten = f.Bits == 0
 	written := slices.DeleteFunc(slices.Clone(t.known.Points), func(p Point) bool { return p.Call != "write" || p.During != "" })
-	if len(written) > 0 && t.chance(0.7) { // such files hold the data
+	if len(written) > 0 && t.chance(0.5) { // without a pattern, small files are seldom hit
 		f.Files = oneOf(t.dice, written...).File
 	}
 	t.add(plan.Step{Name: fmt.Sprintf("damage-%d", t.count), Action: f})
+}
+
+// relyOn takes away other nodes for a while, so that a majority needs the nodes of an episode, and one of them may become the leader.
+func (t *timeline) relyOn(e *episode) {
+	t.await(&step.Await{Ops: 20}, 2)
+	t.count++
+	others := &episode{move: move{halts: true}}
+	t.start(others, &fault.Kill{Targeted: stage.On("minority not " + e.bound)}, "")
+	t.await(&step.Await{Ops: 20}, 2)
+	t.close(others)
 }
 
 // crashAtPoint kills nodes or cuts their power at a call.

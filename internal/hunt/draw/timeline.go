@@ -25,6 +25,7 @@ type episode struct {
 
 	errs       bool // its nodes may exit, and a fault that ends them would then meet nothing
 	failsCalls bool // a power loss of its nodes follows it
+	damages    bool // its nodes have a damaged file, which matters only if they are used
 }
 
 // timeline collects the steps of a plan.
@@ -200,6 +201,9 @@ func (t *timeline) close(e *episode) {
 		after := &episode{}
 		t.start(after, &fault.Power{Targeted: stage.On(e.bound)}, "")
 		t.close(after)
+	}
+	if e.damages && len(t.active) == 0 && !t.unguided && !t.style.rotates && t.chance(0.7) {
+		t.relyOn(e)
 	}
 }
 

@@ -81,8 +81,8 @@ func appendUint(dst []byte, n uint32) []byte {
 	return binary.BigEndian.AppendUint32(append(dst, 0xce), n)
 }
 
-// appendString appends s in its shortest form.
-func appendString(dst []byte, s string) []byte {
+// AppendString appends s in its shortest form.
+func AppendString(dst []byte, s string) []byte {
 	switch n := len(s); {
 	case n <= 31:
 		dst = append(dst, 0xa0|byte(n))

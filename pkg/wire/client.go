@@ -161,6 +161,13 @@ func (c *Client) enqueue(call *Call) error {
 
 func unreachable(cause error) error { return &UnreachableError{cause} }
 
+// isBusy reports whether several calls are in flight.
+func (c *Client) isBusy() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.pending > 1
+}
+
 // dequeue removes call from its connection's queue. It returns false if net/rpc has the call already.
 func (c *Client) dequeue(call *Call) bool {
 	c.mu.Lock()

@@ -86,13 +86,17 @@ func (cc *clientConn) serve(conn net.Conn) {
 	defer stop()
 	client := rpc.NewClientWithCodec(codec)
 	for {
+		calls := 0
 		for call := cc.take(); call != nil; call = cc.take() {
 			client.Go(call.method, call, call, call.done)
+			calls++
 		}
 		codec.flush()
 		select {
 		case <-cc.wake:
-			runtime.Gosched() // lets runnable goroutines add their requests to the same write
+			if calls > 1 || cc.client.isBusy() {
+				runtime.Gosched() // lets runnable goroutines add their requests to the same write
+			}
 		case <-codec.done:
 			cc.end(codec.ended())
 			return

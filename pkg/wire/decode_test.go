@@ -38,7 +38,7 @@ func allocated(bound uint64, f func()) uint64 {
 }
 
 func field(name string, value ...byte) []byte {
-	return append(appendString([]byte{0x81}, name), value...)
+	return append(AppendString([]byte{0x81}, name), value...)
 }
 
 // many returns head, n times value, and tail.

@@ -37,6 +37,17 @@ func newEncoder(h *codec.MsgpackHandle, limits Limits) *encoder {
 // encode encodes v and checks the result against the limits. Errors wrap ErrUnencodable or ErrFrameTooLarge.
 func (e *encoder) encode(v any) error {
 	e.buf = e.buf[:headRoom]
+	if a, ok := v.(Appender); ok {
+		e.buf = a.AppendMsgpack(e.buf)
+	} else if err := e.appendReflected(v); err != nil {
+		return err
+	}
+	w := newValueWalker()
+	_, err := w.walk(e.buf[headRoom:], Limits{MaxFrameBytes: e.limits.MaxFrameBytes - headRoom, MaxValues: e.limits.MaxValues - frameValues})
+	return err
+}
+
+func (e *encoder) appendReflected(v any) error {
 	body := e.buf[headRoom:]
 	e.enc.ResetBytes(&body)
 	if err := e.enc.Encode(v); err != nil {
@@ -48,9 +59,7 @@ func (e *encoder) encode(v any) error {
 		e.buf = make([]byte, n, headRoom+cap(body))
 	}
 	copy(e.buf[headRoom:], body)
-	w := newValueWalker()
-	_, err := w.walk(body, Limits{MaxFrameBytes: e.limits.MaxFrameBytes - headRoom, MaxValues: e.limits.MaxValues - frameValues})
-	return err
+	return nil
 }
 
 // frame writes head before the encoded body and returns the whole frame, which is valid until the next encode.
@@ -72,6 +81,12 @@ func newDecoder(h *codec.MsgpackHandle) decoder {
 func (d decoder) decode(body []byte, v any) error {
 	if p := reflect.ValueOf(v); p.Kind() == reflect.Pointer && !p.IsNil() {
 		p.Elem().SetZero()
+		if parser, ok := v.(Parser); ok {
+			if parser.ParseMsgpack(body) {
+				return nil
+			}
+			p.Elem().SetZero()
+		}
 	}
 	d.dec.ResetBytes(body)
 	if err := d.dec.Decode(v); err != nil {

@@ -148,7 +148,7 @@ func AppendWithField(dst []byte, f Frame, name string, edit func(dst, value []by
 // expect the form "code: text"; see Error.
 func AppendErrorResponse(dst []byte, id uint32, text string) []byte {
 	dst = appendResponseHead(dst, id)
-	dst = appendString(dst, text)
+	dst = AppendString(dst, text)
 	return append(dst, 0xc0)
 }
 
@@ -171,5 +171,5 @@ func appendResponseHead(dst []byte, id uint32) []byte {
 // appendRequestHead appends a request up to its argument.
 func appendRequestHead(dst []byte, id uint32, method string) []byte {
 	dst = appendUint(append(dst, 0x94, byte(Request)), id)
-	return append(appendString(dst, method), 0x91)
+	return append(AppendString(dst, method), 0x91)
 }

@@ -5,6 +5,7 @@ ports: {client: 8000, raft: 7000}
 peer: raft
 machines: true
 check_quorum: true
+timers: {election: {default: 300ms}}
 failover: 3s
 recovery: 30s # a leader waits up to 10 s before it calls a failed follower again
 version: [--version]
@@ -38,7 +39,7 @@ actions:
   snapshot:
     - {send: POST /snapshot}
 vary:
-  short-timeouts: {args: [--timeout=100ms], failover: 1500ms}
+  short-timeouts: {args: [--timeout=100ms], failover: 500ms}
   small-batches: {args: [--max-append-entries=4]}
   queued-commands: {args: [--batch-apply]}
   few-catch-up-entries: {args: [--trailing-entries=5]}

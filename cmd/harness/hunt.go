@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"whitewater/internal/hunt"
 	"whitewater/internal/maelstromcmd"
@@ -109,17 +108,6 @@ func (f *huntFlags) share() (shard, shards int, err error) {
 
 // words returns the arguments with which the hunt was called, with its seed and without some flags.
 func (f *huntFlags) words(cmd *cobra.Command, without ...string) []string {
-	words := slices.Concat([]string{"hunt"}, cmd.Flags().Args(), []string{fmt.Sprint("--seed=", f.seed)})
-	cmd.Flags().Visit(func(flag *pflag.Flag) {
-		values := []string{flag.Value.String()}
-		if list, ok := flag.Value.(pflag.SliceValue); ok {
-			values = list.GetSlice()
-		}
-		for _, value := range values {
-			if flag.Name != "seed" && !slices.Contains(without, flag.Name) {
-				words = append(words, "--"+flag.Name+"="+value)
-			}
-		}
-	})
-	return words
+	given := shell.Flags(cmd.Flags(), append([]string{"seed"}, without...)...)
+	return slices.Concat([]string{"hunt"}, cmd.Flags().Args(), []string{fmt.Sprint("--seed=", f.seed)}, given)
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/prometheus/procfs"
+
+	"whitewater/internal/stage"
 )
 
 // AwaitIdle returns when half of the processors have been idle for some seconds, and half of the memory is free. Where that cannot be
@@ -14,10 +16,8 @@ func AwaitIdle(ctx context.Context) error {
 	const period = 3 * time.Second
 	before, _ := usage()
 	for {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(period):
+		if err := stage.Sleep(ctx, period); err != nil {
+			return err
 		}
 		// The work of the whole machine counts against our share of it, which is less in a container or a batch job.
 		busy, roomy := usage()

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"whitewater/internal/check/txn"
+	"whitewater/internal/shell"
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/maelstrom"
@@ -171,18 +172,7 @@ func (t *Test) checkWords() error {
 
 // again returns the arguments that repeat a test.
 func (t *Test) again(args []string, seed uint64) []string {
-	words := []string{"test"}
-	t.flags.Visit(func(flag *pflag.Flag) {
-		values := []string{flag.Value.String()}
-		if list, ok := flag.Value.(pflag.SliceValue); ok {
-			values = list.GetSlice()
-		}
-		for _, value := range values {
-			if flag.Name != "seed" && flag.Name != "test-count" {
-				words = append(words, "--"+flag.Name+"="+value)
-			}
-		}
-	})
+	words := append([]string{"test"}, shell.Flags(t.flags, "seed", "test-count")...)
 	if words = append(words, fmt.Sprint("--seed=", seed)); len(args) > 0 {
 		words = append(append(words, "--"), args...)
 	}

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"whitewater/internal/runfolder"
 	"whitewater/internal/shell"
@@ -180,20 +179,12 @@ func reason(result scenario.Result) (text string) {
 		lines = []string{f.Summary}
 	}
 	for _, line := range lines[:min(most, len(lines))] {
-		text += strings.Map(printable, line) + "\n"
+		text += shell.Visible(line) + "\n"
 	}
 	if strings.Contains(text, " read 0 in key ") { // no client writes 0
 		text += "a key that does not exist must be read as null, not as 0\n"
 	}
 	return text
-}
-
-// printable keeps what a node has answered from controlling the terminal.
-func printable(c rune) rune {
-	if unicode.IsControl(c) {
-		return ' '
-	}
-	return c
 }
 
 func meanOverdue(t maelstrom.Traffic) time.Duration {

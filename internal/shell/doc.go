@@ -1,2 +1,2 @@
-// Package shell writes words so that a printed command can be pasted into a POSIX shell.
+// Package shell writes text for a terminal: commands that can be pasted into a POSIX shell, and foreign text that controls nothing.
 package shell

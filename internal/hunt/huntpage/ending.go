@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"unicode"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/shell"
 	"whitewater/pkg/harness/check"
 )
 
@@ -45,17 +45,10 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	}
 	lines = append(lines, fmt.Sprintf("%s; %s\n", h.totals(), h.PagePath()))
 	for i := range lines[:len(lines)-1] {
-		lines[i] = strings.TrimRight(strings.Map(printable, lines[i]), " ")
+		lines[i] = strings.TrimRight(shell.Visible(lines[i]), " ")
 	}
 	_, err := io.WriteString(w, strings.Join(lines, "\n"))
 	return err
-}
-
-func printable(r rune) rune {
-	if unicode.IsPrint(r) {
-		return r
-	}
-	return ' '
 }
 
 func (e *example) lines() []string {

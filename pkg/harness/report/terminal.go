@@ -14,6 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/shell"
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/check"
 )
@@ -108,7 +109,7 @@ func (t *Terminal) Ended(r runfolder.Result) {
 	}
 	if r.Verdict != check.Pass && !t.style.Brief {
 		for _, d := range brief(r) {
-			t.print("      " + strings.TrimRight(visible(d), " ") + "\n")
+			t.print("      " + strings.TrimRight(shell.Visible(d), " ") + "\n")
 		}
 	}
 	if t.style.Live {
@@ -130,7 +131,7 @@ func (t *Terminal) verdictLine(r runfolder.Result) string {
 		return fmt.Sprintf("%s %-26s %6.1fs", word, r.Name(), r.Seconds)
 	}
 	if r.Model != "" {
-		return fmt.Sprintf("%s %-26s %6.1fs  %s", word, visible(r.Name()), r.Seconds, oneLine(headline(r)))
+		return fmt.Sprintf("%s %-26s %6.1fs  %s", word, shell.Visible(r.Name()), r.Seconds, oneLine(headline(r)))
 	}
 	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, oneLine(headline(r)))
 }
@@ -138,16 +139,6 @@ func (t *Terminal) verdictLine(r runfolder.Result) string {
 // oneLine collapses whitespace and control characters into single spaces. The text can contain raw output of a process.
 func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }), " ")
-}
-
-// visible replaces each unprintable character with a space.
-func visible(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return ' '
-	}, s)
 }
 
 // Table prints a table after an empty line.

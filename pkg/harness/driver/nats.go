@@ -37,6 +37,7 @@ func newNATS(replicas int) NATS {
 const (
 	natsStream = "whitewater"
 	streamLost = 10 * time.Second
+	lagPause   = 50 * time.Millisecond // between two reads at a replica that lacks the next message
 	// maxReplicas is JetStream's limit.
 	maxReplicas = 5
 )
@@ -151,6 +152,7 @@ func (d NATS) createStream(ctx context.Context, js jetstream.JetStream) (err err
 	if !state.exists {
 		_, err = js.CreateStream(ctx, jetstream.StreamConfig{
 			Name: natsStream, Subjects: []string{subject(">")}, Replicas: d.replicas, Storage: jetstream.FileStorage,
+			AllowDirect: true, // every replica answers reads, so they are fast and show what each has
 		})
 		state = streamState{exists: err == nil}
 	}
@@ -209,8 +211,13 @@ func (s *natsSession) read(ctx context.Context, op *load.Operation, r *natsRead)
 	}
 	for r.at < r.end {
 		m, err := stream.GetMsg(ctx, r.at+1, jetstream.WithGetMsgSubject(subject(op.Key)))
-		if errors.Is(err, jetstream.ErrMsgNotFound) { // the marker is gone, so the next attempt needs a new one
-			*r = natsRead{}
+		if errors.Is(err, jetstream.ErrMsgNotFound) { // this replica lags, or the marker is gone
+			select {
+			case <-time.After(lagPause):
+				continue
+			case <-ctx.Done():
+				*r = natsRead{}
+			}
 		}
 		if err != nil {
 			return err

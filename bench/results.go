@@ -86,9 +86,13 @@ func (r *results) ratios(subject string, values []float64) []float64 {
 	for round, value := range values {
 		var peers []float64
 		for _, peer := range r.peers {
-			peers = append(peers, r.of(subject, peer)[round])
+			if measured := r.of(subject, peer); round < len(measured) { // --only can leave a peer out
+				peers = append(peers, measured[round])
+			}
 		}
-		all = append(all, value/best(peers))
+		if len(peers) > 0 {
+			all = append(all, value/best(peers))
+		}
 	}
 	return all
 }

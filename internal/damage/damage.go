@@ -31,6 +31,15 @@ type Done struct {
 // ErrNoData means that the folder has nothing to damage.
 var ErrNoData = errors.New("no file holds data")
 
+// Check returns ErrNoData if Folder would.
+func Check(dir string, spec Spec) error {
+	_, total, err := candidates(dir, spec.Files)
+	if err == nil && total == 0 {
+		return ErrNoData
+	}
+	return err
+}
+
 // Folder damages one file in or below a folder that nobody is changing. Each byte of data has the same chance to be hit first.
 func Folder(dir string, spec Spec, random *rand.Rand) (Done, error) {
 	files, total, err := candidates(dir, spec.Files)

@@ -66,6 +66,10 @@ func (d *Damage) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]strin
 	if len(healthy) <= len(voters)/2 {
 		return nil, fmt.Errorf("only %d of %d voters would have no damage, and no system promises to survive that: damage a minority", len(healthy), len(voters))
 	}
+	spec := damage.Spec{Files: d.Files, Bits: max(d.Bits, 1), Shorten: d.Shorten}
+	if err := checkDamageable(s, nodes, spec); err != nil {
+		return nil, err
+	}
 	e, err := s.Begin(ctx, d, st, stage.Target{Text: d.Of.String(), Nodes: nodes})
 	if err != nil {
 		return nil, err
@@ -74,12 +78,9 @@ func (d *Damage) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]strin
 	for _, n := range nodes {
 		var done damage.Done
 		err := cluster.Damage(s.Cluster, n, func(dir string) (file string, err error) {
-			done, err = damage.Folder(dir, damage.Spec{Files: d.Files, Bits: max(d.Bits, 1), Shorten: d.Shorten}, random)
+			done, err = damage.Folder(dir, spec, random)
 			return done.File, err
 		})
-		if errors.Is(err, damage.ErrNoData) {
-			err = fmt.Errorf("%w: `files` must match a file, and the system file must make the node keep its files in ${data}", err)
-		}
 		if err != nil {
 			e.Down = slices.DeleteFunc(e.Down, func(other string) bool { return slices.Index(nodes, other) >= slices.Index(nodes, n) })
 			return nil, fmt.Errorf("cannot damage %s: %w", n, err)
@@ -88,6 +89,23 @@ func (d *Damage) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]strin
 		e.Tell(s, n+": "+done.Text)
 	}
 	return nodes, nil
+}
+
+// checkDamageable is called before the fault begins, so that a report blames no damage that was not done.
+func checkDamageable(s *stage.Stage, nodes []string, spec damage.Spec) error {
+	for _, n := range nodes {
+		dir, err := cluster.DataDir(s.Cluster, n)
+		if err == nil {
+			err = damage.Check(dir, spec)
+		}
+		if errors.Is(err, damage.ErrNoData) {
+			err = fmt.Errorf("%w: `files` must match a file, and the system file must make the node keep its files in ${data}", err)
+		}
+		if err != nil {
+			return fmt.Errorf("cannot damage %s: %w", n, err)
+		}
+	}
+	return nil
 }
 
 // Measure counts the nodes that have opened their damaged file.

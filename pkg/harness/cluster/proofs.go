@@ -47,6 +47,15 @@ func SeenBy(c *Cluster, id string) Seen {
 	return nodes[0].proofs.look()
 }
 
+// DataDir returns the folder in which a node keeps its data.
+func DataDir(c *Cluster, id string) (string, error) {
+	nodes, err := c.find([]string{id})
+	if err != nil {
+		return "", err
+	}
+	return nodes[0].DataDir(), nil
+}
+
 // Damage lets harm change the data directory of a node that is down. harm returns the file that it has changed, relative to dir.
 func Damage(c *Cluster, id string, harm func(dir string) (file string, err error)) error {
 	nodes, err := c.find([]string{id})

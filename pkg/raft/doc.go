@@ -20,6 +20,9 @@
 //
 // Goroutines are woken through channels of capacity one, so a burst of signals wakes a goroutine once.
 //
+// A proposal that comes alone is given to the protocol and sent at once. Proposals that crowd in only get their positions. They wait in a
+// queue until the disk writer or a replicator runs, and then take one step of the protocol together.
+//
 // # Invariants
 //
 //   - A message is sent only after [Options.Events] has stored the events that led to the message.

@@ -165,6 +165,7 @@ func (c *collector) Collect(out chan<- prometheus.Metric) {
 	s := &scrape{descs: c.descs}
 	c.r.mu.Lock()
 	s.now = time.Now()
+	c.r.appendQueuedLocked(s.now)
 	s.take(c.r)
 	c.r.mu.Unlock()
 	for _, m := range s.metrics {

@@ -29,14 +29,22 @@ func (r *Replica) Propose(command []byte) (protocol.Position, error) {
 		r.count(func(s *stats) { s.proposals["too_large"]++ })
 		return protocol.Position{}, fmt.Errorf("%w: %d bytes, at most %d", ErrTooLarge, len(command), r.opts.MaxCommandBytes)
 	}
-	var position protocol.Position
+	r.lock()
+	defer r.mu.Unlock()
+	position, queued := r.queueLocked(command)
+	if queued {
+		return position, nil
+	}
 	var refusal error
-	err := r.step(func(n *protocol.Node, now time.Time) (out protocol.Output) {
+	err := r.stepLocked(time.Now(), func(n *protocol.Node, now time.Time) (out protocol.Output) {
 		position, out, refusal = n.Propose(now, command)
 		r.stats.proposed(position, refusal, now)
 		return out
 	})
-	return position, cmp.Or(err, refusal)
+	if err != nil {
+		return protocol.Position{}, err
+	}
+	return position, refusal
 }
 
 // TransferLeadership transfers leadership to another voter. If "to" is empty, it chooses the voter with the longest log. It returns when

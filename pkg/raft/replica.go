@@ -24,6 +24,7 @@ type Replica struct {
 	deadline      time.Time      // when the election timer fires
 	peers         map[protocol.NodeID]*peer
 	received      map[uint64]*Pending // requests of peers without a reply yet, by requestID
+	proposals     proposalQueue
 	reads         reads
 	transfer      chan protocol.TransferResult // takes the result to the waiting TransferLeadership call; nil: none
 	change        chan protocol.ChangeResult   // takes the result to the waiting ChangeMembers call; nil: none
@@ -119,6 +120,7 @@ func (r *Replica) Leader() Leadership { return *r.leader.Load() }
 func (r *Replica) Status() Status {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.appendQueuedLocked(time.Now())
 	return r.node.Status()
 }
 

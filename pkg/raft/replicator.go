@@ -14,6 +14,10 @@ type peer struct {
 	work   signal              // there may be something to send
 	sent   <-chan struct{}     // closed when the last request on the control connection was sent; guarded by Replica.mu
 	chunks *engine.ChunkReader // reads the snapshot that is being sent
+
+	// What the replicator saw when it last asked the protocol; guarded by Replica.mu.
+	due        time.Time // its timer fires then; zero: it has no timer
+	installing bool      // a snapshot is being sent
 }
 
 // peerLocked returns the peer with this id and starts its replicator if it is new. The peer need not be in the
@@ -35,6 +39,28 @@ func (r *Replica) wakeReplicators() {
 	for _, p := range r.peers {
 		p.work.raise()
 	}
+}
+
+// replicateAll sends what the protocol wants to send. While proposals crowd in, it leaves that to the replicators, which let more of them
+// gather. Otherwise it wakes only a replicator that has to change its timer or to clean up.
+func (r *Replica) replicateAll(now time.Time) {
+	if r.proposals.crowded {
+		r.wakeReplicators()
+		return
+	}
+	for _, p := range r.peers {
+		r.sendDue(now, p)
+		due := r.node.ReplicateDeadline(p.id)
+		sooner := !due.IsZero() && (p.due.IsZero() || due.Before(p.due))
+		if sooner || p.installing != r.node.SendsSnapshot(p.id) || !r.node.Tracks(p.id) {
+			p.work.raise()
+		}
+	}
+}
+
+// sendDue does not call advance, which would replicate to all peers again.
+func (r *Replica) sendDue(now time.Time, p *peer) {
+	r.deliver(now, r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output { return n.Replicate(now, p.id) }))
 }
 
 // runReplicator sends one peer what the protocol wants to send it. It never waits for a reply. It ends when the protocol no longer tracks
@@ -73,12 +99,13 @@ func (r *Replica) replicate(p *peer) (due time.Time, installing, member bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := time.Now()
-	// Do not call advance here: it would wake all replicators again.
-	r.deliver(now, r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output { return n.Replicate(now, p.id) }))
+	r.appendQueuedLocked(now)
+	r.sendDue(now, p)
 	r.stats.busy["replicate"] += time.Since(now)
 	if member = r.node.Tracks(p.id); !member {
 		delete(r.peers, p.id)
 		r.stats.forget(p.id)
 	}
-	return r.node.ReplicateDeadline(p.id), r.node.SendsSnapshot(p.id), member
+	p.due, p.installing = r.node.ReplicateDeadline(p.id), r.node.SendsSnapshot(p.id)
+	return p.due, p.installing, member
 }

@@ -13,19 +13,35 @@ func (r *Replica) step(input engine.Input) error {
 	return r.advance(func(now time.Time) protocol.Output { return r.engine.Step(now, input) })
 }
 
+// stepLocked is step for a caller that holds the mutex.
+func (r *Replica) stepLocked(now time.Time, input engine.Input) error {
+	return r.advanceLocked(now, func(now time.Time) protocol.Output { return r.engine.Step(now, input) })
+}
+
 // advance changes the engine under the mutex and delivers the output.
 func (r *Replica) advance(change func(now time.Time) protocol.Output) error {
-	waited := time.Now()
-	r.mu.Lock()
+	r.lock()
 	defer r.mu.Unlock()
+	return r.advanceLocked(time.Now(), change)
+}
+
+// lock locks the mutex, and counts the time that this takes.
+func (r *Replica) lock() {
+	if !r.mu.TryLock() {
+		waited := time.Now()
+		r.mu.Lock()
+		r.stats.busy["lock"] += time.Since(waited)
+	}
+}
+
+func (r *Replica) advanceLocked(now time.Time, change func(now time.Time) protocol.Output) error {
+	r.appendQueuedLocked(now)
 	if r.ctx.Err() != nil {
 		return ErrStopped
 	}
-	now := time.Now()
-	r.stats.busy["lock"] += now.Sub(waited)
 	r.deliver(now, change(now))
-	if r.node.Role() == protocol.Leader {
-		r.wakeReplicators() // the input may have left something to send
+	if r.node.Role() == protocol.Leader && r.ctx.Err() == nil {
+		r.replicateAll(now) // the input may have left something to send
 	}
 	return nil
 }

@@ -14,7 +14,7 @@ func (r *Replica) runWorker(w engine.Worker) {
 	for {
 		select {
 		case <-r.work[w]:
-			if w == engine.DiskWriter {
+			if w == engine.DiskWriter && r.isCrowded() {
 				runtime.Gosched() // lets runnable goroutines add their proposals to the same sync
 			}
 			for job := r.beginJob(w); job != nil; job = r.beginJob(w) {
@@ -32,6 +32,9 @@ func (r *Replica) runWorker(w engine.Worker) {
 func (r *Replica) beginJob(w engine.Worker) engine.Job {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if w == engine.DiskWriter {
+		r.appendQueuedLocked(time.Now())
+	}
 	if r.ctx.Err() != nil {
 		return nil
 	}

@@ -33,10 +33,19 @@ func (n *Node) Propose(now time.Time, commands ...[]byte) (Position, Output, err
 		return Position{}, n.take(), ErrOverloaded
 	}
 	first := Position{Term: n.hard.Term, Index: n.log.last().Index + 1}
-	for _, command := range commands {
-		n.appendOwn(EntryCommand, command)
+	if len(commands) > 0 {
+		n.appendOwn(EntryCommand, commands...)
 	}
 	return first, n.take(), nil
+}
+
+// Admits returns the position that the last of count commands would get, which have size bytes together. If it also returns true, Propose
+// accepts them unless another input comes first. Near a limit, it can return false although Propose would accept them.
+func (n *Node) Admits(count, size int) (Position, bool) {
+	last := Position{Term: n.hard.Term, Index: n.log.last().Index + Index(count)}
+	return last, n.role == Leader && n.transfer.to == "" &&
+		(n.opts.MinFreeBytes <= 0 || n.SpareBytes() >= int64(size+count*entryOverhead)) &&
+		int(last.Index-n.commitIndex) <= n.opts.MaxPending && n.pendingBytes+size <= n.opts.MaxPendingBytes
 }
 
 // overloaded reports whether accepting commands would exceed MaxPending or MaxPendingBytes.
@@ -51,12 +60,15 @@ func (n *Node) overloaded(commands [][]byte) bool {
 	return n.pendingBytes > 0 && n.pendingBytes+size > n.opts.MaxPendingBytes
 }
 
-// appendOwn appends a new entry of this leader.
-func (n *Node) appendOwn(kind EntryKind, data []byte) {
-	e := Entry{Index: n.log.last().Index + 1, Term: n.hard.Term, Kind: kind, Data: data}
-	n.pendingBytes += len(data)
-	n.emit(EntriesAppended{Term: n.hard.Term, Entries: []Entry{e}})
-	n.appendEntries(e)
+// appendOwn appends new entries of this leader, one for each of data.
+func (n *Node) appendOwn(kind EntryKind, data ...[]byte) {
+	entries, first := make([]Entry, len(data)), n.log.last().Index+1
+	for i := range data {
+		entries[i] = Entry{Index: first + Index(i), Term: n.hard.Term, Kind: kind, Data: data[i]}
+	}
+	n.pendingBytes += DataBytes(entries)
+	n.emit(EntriesAppended{Term: n.hard.Term, Entries: entries})
+	n.appendEntries(entries...)
 }
 
 // checkQuorum makes a leader step down when no majority has replied for an election timeout (thesis §6.2).

@@ -43,23 +43,22 @@ func (c *Calls) Get(args *api.Args, reply *api.Reply) error {
 
 // Put sets a key.
 func (c *Calls) Put(args *api.Args, reply *api.Reply) error {
-	return c.write("put", args, reply, Command{Op: OpPut})
+	return c.write(api.Put, args, reply)
 }
 
 // CompareAndSet sets a key if it has the revision args.Revision.
 func (c *Calls) CompareAndSet(args *api.Args, reply *api.Reply) error {
-	command := Command{Op: OpPut, Condition: IfAbsent}
-	return c.write("cas", args, reply, command.ifRevision(args.Revision))
+	return c.write(api.CompareAndSet, args, reply)
 }
 
 // Append adds to the end of a key's value.
 func (c *Calls) Append(args *api.Args, reply *api.Reply) error {
-	return c.write("append", args, reply, Command{Op: OpAppend, Limit: uint64(c.service.options.MaxValueBytes)})
+	return c.write(api.Append, args, reply)
 }
 
 // Delete deletes a key. Unless args.Revision is 0, the key must have that revision.
 func (c *Calls) Delete(args *api.Args, reply *api.Reply) error {
-	return c.write("delete", args, reply, Command{Op: OpDelete}.ifRevision(args.Revision))
+	return c.write(api.Delete, args, reply)
 }
 
 // ifRevision adds the condition that the key has the given revision. With revision 0 it changes nothing.
@@ -92,27 +91,68 @@ func (c *Calls) DeleteSession(args *api.Args, reply *api.Reply) error {
 	})
 }
 
-// write changes one key. The caller has set the command's operation, condition and limit.
-func (c *Calls) write(op string, args *api.Args, reply *api.Reply, command Command) error {
-	return c.answer(op, reply, func(ctx context.Context) error {
-		if err := c.service.checkKey(len(args.Key)); err != nil {
-			return err
-		}
-		if most := c.service.options.MaxValueBytes; len(args.Value) > most {
-			return tooLarge("the value has %d bytes: at most %d are allowed", len(args.Value), most)
-		}
-		if (args.Session == 0) != (args.Sequence == 0) {
-			return badRequest("Session and Sequence must be given together")
-		}
-		command.Key, command.Session, command.Sequence = args.Key, args.Session, args.Sequence
-		if command.Op != OpDelete {
-			command.Value = args.Value
-		}
-		result, err := c.service.commit(ctx, nil, command)
-		reply.Index, reply.Term = uint64(result.Position.Index), uint64(result.Position.Term)
-		reply.Revision, reply.Replayed = uint64(result.Revision), result.Replayed
-		return err
+// write changes one key.
+func (c *Calls) write(method api.WriteMethod, args *api.Args, reply *api.Reply) error {
+	return c.answer(operationOf(method), reply, func(ctx context.Context) error {
+		proposed := c.beginWrite(ctx, method, args)
+		return c.endWrite(ctx, &proposed, reply)
 	})
+}
+
+// operationOf returns the metric label of a method.
+func operationOf(method api.WriteMethod) string {
+	return [...]string{api.Put: "put", api.CompareAndSet: "cas", api.Append: "append", api.Delete: "delete"}[method]
+}
+
+// proposedWrite is a write that waits for its entry, or the reason why it has none.
+type proposedWrite struct {
+	command  Command
+	proposal *proposal
+	err      error
+}
+
+// beginWrite checks a write and proposes it.
+func (c *Calls) beginWrite(ctx context.Context, method api.WriteMethod, args *api.Args) (w proposedWrite) {
+	if w.command, w.err = c.commandOf(method, args); w.err == nil {
+		w.proposal, w.err = c.service.propose(ctx, nil, w.command)
+	}
+	return w
+}
+
+// endWrite waits until a write is applied.
+func (c *Calls) endWrite(ctx context.Context, w *proposedWrite, reply *api.Reply) error {
+	if w.err != nil {
+		return w.err
+	}
+	result, err := c.service.outcome(ctx, nil, w.proposal, w.command)
+	reply.Index, reply.Term = uint64(result.Position.Index), uint64(result.Position.Term)
+	reply.Revision, reply.Replayed = uint64(result.Revision), result.Replayed
+	return err
+}
+
+func (c *Calls) commandOf(method api.WriteMethod, args *api.Args) (Command, error) {
+	most := c.service.options.MaxValueBytes
+	if err := c.service.checkKey(len(args.Key)); err != nil {
+		return Command{}, err
+	}
+	if len(args.Value) > most {
+		return Command{}, tooLarge("the value has %d bytes: at most %d are allowed", len(args.Value), most)
+	}
+	if (args.Session == 0) != (args.Sequence == 0) {
+		return Command{}, badRequest("Session and Sequence must be given together")
+	}
+	command := Command{Op: OpPut, Key: args.Key, Value: args.Value, Session: args.Session, Sequence: args.Sequence}
+	switch method {
+	case api.CompareAndSet:
+		command.Condition = IfAbsent
+		return command.ifRevision(args.Revision), nil
+	case api.Append:
+		command.Op, command.Limit = OpAppend, uint64(most)
+	case api.Delete:
+		command.Op, command.Value = OpDelete, nil
+		return command.ifRevision(args.Revision), nil
+	}
+	return command, nil
 }
 
 // answer calls the function "do", unless the service is stopping. If the request is rejected, answer puts the rejection in reply and
@@ -121,12 +161,24 @@ func (c *Calls) answer(op string, reply *api.Reply, do func(context.Context) err
 	growStack()
 	began := time.Now()
 	ctx := c.service.deadlines.after(began)
-	var err error
-	if c.service.stopping.Load() {
-		err = unavailable("stopping", "this node is stopping")
-	} else if err = do(ctx); isNoLeader(err) && c.service.leaderAppears(ctx) {
-		err = do(ctx)
+	err := c.service.refuseIfStopping()
+	if err == nil {
+		if err = do(ctx); isNoLeader(err) && c.service.leaderAppears(ctx) {
+			err = do(ctx)
+		}
 	}
+	return c.conclude(op, reply, err, began)
+}
+
+func (s *Service) refuseIfStopping() error {
+	if s.stopping.Load() {
+		return unavailable("stopping", "this node is stopping")
+	}
+	return nil
+}
+
+// conclude counts a request that has ended with err. If err is a rejection, conclude puts it in reply and returns nil.
+func (c *Calls) conclude(op string, reply *api.Reply, err error, began time.Time) error {
 	status := http.StatusOK
 	if rejection, ok := errors.AsType[*rejection](err); ok {
 		status = rejection.status

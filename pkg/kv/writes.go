@@ -126,22 +126,49 @@ func (s *Service) commitFor(w http.ResponseWriter, r *http.Request, c Command) (
 // commit proposes a command and waits until it is applied. It returns a rejection if that fails, or if the verdict is not Done.
 // It stops waiting when ctx ends or the client disconnects. The caller signals a disconnect by closing `disconnected`, which may be nil.
 func (s *Service) commit(ctx context.Context, disconnected <-chan struct{}, c Command) (Result, error) {
-	if err := s.awaitLogTime(ctx); err != nil {
+	p, err := s.propose(ctx, disconnected, c)
+	if err != nil {
 		return Result{}, err
+	}
+	return s.outcome(ctx, disconnected, p, c)
+}
+
+// propose is the first half of commit.
+func (s *Service) propose(ctx context.Context, disconnected <-chan struct{}, c Command) (*proposal, error) {
+	if err := s.awaitLogTime(ctx); err != nil {
+		return nil, err
 	}
 	c.Time = s.machine.clock.next(s.options.Now())
 	p, err := s.machine.proposals.propose(ctx, disconnected, s.replica, c.Session, c.Encode())
 	if err != nil {
-		return Result{}, s.notProposed(err)
+		return nil, s.notProposed(err)
+	}
+	return p, nil
+}
+
+// awaitProposal returns a rejection if it stops waiting before the proposal is resolved.
+func (s *Service) awaitProposal(ctx context.Context, disconnected <-chan struct{}, p *proposal) error {
+	select {
+	case <-p.done: // true for most writes of a batch, and much cheaper than the select below
+		return nil
+	default:
 	}
 	select {
 	case <-p.done:
+		return nil
 	case <-ctx.Done():
-		return Result{}, unknown(http.StatusGatewayTimeout, "timeout", "entry %s was not committed before the timeout", p.at)
+		return unknown(http.StatusGatewayTimeout, "timeout", "entry %s was not committed before the timeout", p.at)
 	case <-disconnected:
-		return Result{}, unknown(http.StatusGatewayTimeout, "timeout", "the client disconnected before entry %s was committed", p.at)
+		return unknown(http.StatusGatewayTimeout, "timeout", "the client disconnected before entry %s was committed", p.at)
 	case <-s.replica.Done():
-		return Result{}, unknown(http.StatusGatewayTimeout, "stopping", "this node stopped before entry %s was committed", p.at)
+		return unknown(http.StatusGatewayTimeout, "stopping", "this node stopped before entry %s was committed", p.at)
+	}
+}
+
+// outcome is the second half of commit.
+func (s *Service) outcome(ctx context.Context, disconnected <-chan struct{}, p *proposal, c Command) (Result, error) {
+	if err := s.awaitProposal(ctx, disconnected, p); err != nil {
+		return Result{}, err
 	}
 	if p.err != nil {
 		return Result{}, unknown(http.StatusGatewayTimeout, "leadership_lost", "entry %s: %v", p.at, p.err)

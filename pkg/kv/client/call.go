@@ -65,8 +65,8 @@ func (c *Client) try(ctx context.Context, method string, args *api.Args) (*api.R
 		ctx, cancel = context.WithTimeout(ctx, c.options.RetryAfter)
 		defer cancel()
 	}
-	reply := new(api.Reply)
-	if err := node.Call(ctx, api.Service+"."+method, args, reply, nil); err != nil {
+	reply, err := node.call(ctx, method, args)
+	if err != nil {
 		return nil, c.broken(address, err, again)
 	}
 	if reply.Error != "" {

@@ -31,7 +31,7 @@ type Client struct {
 	dial    func(ctx context.Context, address string) (net.Conn, error) // connects to a node
 
 	mu     sync.Mutex // guards the fields below
-	nodes  map[string]*wire.Client
+	nodes  map[string]*node
 	target string // the address to call: the leader's, as far as is known
 	next   int    // index in options.Addresses; moveOn advances it when it knows no leader
 	closed bool
@@ -50,7 +50,7 @@ func New(options Options) (*Client, error) {
 	if options.RetryAfter <= 0 {
 		options.RetryAfter = 2 * time.Second
 	}
-	c := &Client{options: options, nodes: map[string]*wire.Client{}, target: options.Addresses[0]}
+	c := &Client{options: options, nodes: map[string]*node{}, target: options.Addresses[0]}
 	c.Writer, c.dial = Writer{c.call}, c.dialTCP
 	return c, nil
 }
@@ -94,18 +94,18 @@ func (c *Client) get(ctx context.Context, args *api.Args) (Item, error) {
 }
 
 // node returns the connection to the current target.
-func (c *Client) node() (*wire.Client, string, error) {
+func (c *Client) node() (*node, string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
 		return nil, "", wire.ErrClientClosed
 	}
-	node := c.nodes[c.target]
-	if node == nil {
-		node = wire.NewClient(wire.ClientOptions{Address: c.target, Dial: c.dial, BackoffMin: 5 * time.Millisecond, BackoffMax: maxPause, MaxPending: 1 << 16})
-		c.nodes[c.target] = node
+	n := c.nodes[c.target]
+	if n == nil {
+		n = newNode(wire.ClientOptions{Address: c.target, Dial: c.dial, BackoffMin: 5 * time.Millisecond, BackoffMax: maxPause, MaxPending: 1 << 16})
+		c.nodes[c.target] = n
 	}
-	return node, c.target, nil
+	return n, c.target, nil
 }
 
 // moveOn changes the target to leader, or to the next address if leader is "". It does nothing if the target is no longer the failed

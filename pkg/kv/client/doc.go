@@ -9,5 +9,6 @@
 //   - A write of a [Client] is not sent again once it may have had an effect. It then fails with [ErrOutcomeUnknown].
 //   - A write of a [Session] is sent again, because the cluster detects the duplicate by its sequence number.
 //
-// All calls to a node share one connection. All methods may be called from any goroutine.
+// All calls to a node share one connection, and writes that are ready at the same time share one call.
+// All methods may be called from any goroutine.
 package client

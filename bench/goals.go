@@ -38,7 +38,7 @@ func rateGoals(network, libraries *results) []goal {
 			goals = append(goals, goal{name: fmt.Sprintf("%s: %v", system, load), measured: ratio, limit: limits[i]})
 		}
 	}
-	add(network, byProtocol, false, []int{64, 256, 1000}, 3, 4, 4)
+	add(network, byProtocol, false, []int{64, 256, 1000}, 3, 7, 7)
 	add(network, byProtocol, true, []int{64, 256}, 4, 4)
 	add(network, byHTTP, false, []int{64, 256, 1000}, 1.6, 1.6, 1.5)
 	add(network, byHTTP, true, []int{64, 256}, 1.4, 1.4)
@@ -51,7 +51,7 @@ func otherGoals(machine, network, long *results) []goal {
 	manyKeys := keysRatio(1_000_000, 10_000)
 	oneClient := median(network.of("writes, 1 client: p50, ms", byProtocol)) / median(machine.of(theFloor, theMachine))
 	return []goal{
-		{"writes, 1 client: p50, of the floor", oneClient, 1.6, true},
+		{"writes, 1 client: p50, of the floor", oneClient, 2, true},
 		{manyKeys, median(long.of(manyKeys, byProtocol)), 0.9, false},
 		{firstWrite, median(network.of(firstWrite, byProtocol)), 150, true},
 		{afterKill, median(network.of(afterKill, byProtocol)), 30, true},

@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"fmt"
 	"time"
 
 	"whitewater/pkg/kv/api"
@@ -24,8 +25,11 @@ func (c *Calls) batchLimits() (writes, bytes int) {
 func (c *Calls) Batch(args *api.BatchArgs, reply *api.BatchReply) error {
 	mostWrites, mostBytes := c.batchLimits()
 	if len(args.Writes) == 0 {
-		reply.MaxWrites, reply.MaxBytes = mostWrites, mostBytes
+		reply.MaxWrites, reply.MaxBytes = uint32(mostWrites), uint32(mostBytes)
 		return nil
+	}
+	if len(args.Writes) > mostBytes {
+		return fmt.Errorf("%w: it has %d bytes: at most %d are allowed", api.ErrBadBatch, len(args.Writes), mostBytes)
 	}
 	writes, err := api.ParseWrites(args.Writes, mostWrites)
 	if err != nil {

@@ -61,6 +61,10 @@ func TestBatch_TellsItsLimitsAndKeepsThem(t *testing.T) {
 	if _, err := callBatch(n.Calls(), w, w, w); !errors.Is(err, api.ErrBadBatch) {
 		t.Errorf("three writes: %v", err)
 	}
+	w.Value = make([]byte, 1<<10)
+	if _, err := callBatch(n.Calls(), w, w); !errors.Is(err, api.ErrBadBatch) {
+		t.Errorf("more than 2 KiB: %v", err)
+	}
 	if _, written, _ := n.machine.Get("k"); written {
 		t.Error("a refused batch has written")
 	}

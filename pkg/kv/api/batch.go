@@ -15,8 +15,8 @@ type BatchArgs struct {
 type BatchReply struct {
 	Replies []byte `codec:",omitempty"` // see AppendReply; one for each write, in their order
 	// MaxWrites and MaxBytes limit the field Writes at this node. They are set only in the reply to a call without writes.
-	MaxWrites int `codec:",omitempty"`
-	MaxBytes  int `codec:",omitempty"`
+	MaxWrites uint32 `codec:",omitempty"`
+	MaxBytes  uint32 `codec:",omitempty"`
 }
 
 // WriteMethod is a method that a batch can hold. Its numbers are part of the protocol.
@@ -55,12 +55,12 @@ func ParseWrites(block []byte, most int) ([]Write, error) {
 	writes := make([]Write, 0, min(most, 1+len(block)/usualBytes))
 	for r := (blockReader{rest: block}); len(r.rest) > 0; {
 		if len(writes) == most {
-			return nil, fmt.Errorf("%w: it has more than %d writes", ErrBadBatch, most)
+			return nil, fmt.Errorf("%w: it has more writes than the limit of %d", ErrBadBatch, most)
 		}
 		method := r.number()
 		args := Args{Revision: r.number(), Session: r.number(), Sequence: r.number(), Key: r.bytes(), Value: r.bytes()}
 		if r.short {
-			return nil, fmt.Errorf("%w: write %d is incomplete", ErrBadBatch, len(writes)+1)
+			return nil, fmt.Errorf("%w: write %d is incomplete, or has a number of more than 64 bits", ErrBadBatch, len(writes)+1)
 		}
 		if method < uint64(Put) || method > uint64(Delete) {
 			return nil, fmt.Errorf("%w: write %d has the method %d, not one from %d to %d", ErrBadBatch, len(writes)+1, method, Put, Delete)

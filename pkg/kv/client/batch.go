@@ -79,12 +79,12 @@ func (n *node) call(ctx context.Context, method string, args *api.Args) (*api.Re
 // join copies a write into the open batch, or into a new one. It returns nil if the write must go alone.
 func (n *node) join(ctx context.Context, method api.WriteMethod, args *api.Args) (b *batch, place int) {
 	limits, size := n.knownLimits(ctx), len(args.Key)+len(args.Value)+api.WriteOverhead
-	if limits.MaxWrites < 2 || size > limits.MaxBytes/2 {
+	if limits.MaxWrites < 2 || size > int(limits.MaxBytes/2) {
 		return nil, 0
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if b = n.open; b == nil || b.count >= limits.MaxWrites || len(b.writes)+size > limits.MaxBytes {
+	if b = n.open; b == nil || b.count >= int(limits.MaxWrites) || len(b.writes)+size > int(limits.MaxBytes) {
 		call, abandon := context.WithCancel(context.Background())
 		b = &batch{abandon: abandon, done: make(chan struct{})}
 		n.open = b

@@ -42,8 +42,8 @@ type Batching struct {
 
 func (n *Batching) Batch(args *api.BatchArgs, reply *api.BatchReply) error {
 	reply.MaxWrites, reply.MaxBytes = 4, 200
-	writes, err := api.ParseWrites(args.Writes, reply.MaxWrites)
-	if err != nil || len(args.Writes) > reply.MaxBytes {
+	writes, err := api.ParseWrites(args.Writes, int(reply.MaxWrites))
+	if err != nil || len(args.Writes) > int(reply.MaxBytes) {
 		return fmt.Errorf("%d bytes: %w", len(args.Writes), err)
 	}
 	if n.batched.Add(int64(len(writes))); len(writes) > 0 && n.fail != nil {

@@ -16,8 +16,10 @@ func TestOfExit(t *testing.T) {
 			strings.Repeat("more stacks\n", 500), "", "panic: tocommit(9) is out of range, in raft.(*log).commitTo (log.go:237)"},
 		{"go's library", "panic: invalid argument to Intn\n\ngoroutine 7 [running]:\nmath/rand.(*Rand).Intn(0x1, 0x0)\n\t/go/src/math/rand/rand.go:180 +0x1\n" +
 			"6.824/raft.timeout()\n\t/src/raft.go:9 +0x1", "", "panic: invalid argument to Intn, in raft.timeout (raft.go:9)"},
-		{"go, interrupted", "panic: 15:33:37 added a peer\nruntime error: index out of range\n\ngoroutine 7 [running]:\nmain.f()\n\t/src/main.go:9 +0x1", "",
-			"panic: runtime error: index out of range, in main.f (main.go:9)"},
+		{
+			"go, interrupted", "panic: 15:33:37 added a peer\nruntime error: index out of range\n\ngoroutine 7 [running]:\nmain.f()\n\t/src/main.go:9 +0x1", "",
+			"panic: runtime error: index out of range, in main.f (main.go:9)",
+		},
 		{"rust", "thread 'main' panicked at src/main.rs:2:5:\nno leader\nnote: run with", "", "thread 'main' panicked at src/main.rs:2:5: no leader"},
 		{"python", "Traceback (most recent call last):\r\n  File \"/a/node.py\", line 3, in load\r\n    f()\r\n  File \"/usr/lib/python3.11/json/x.py\", line 9, in f\r\nKeyError: 'term'\r\nbye", "", "KeyError: 'term', in load (node.py:3)"},
 		{"java", "a warning", "Exception in thread \"main\" java.lang.RuntimeException: x\n\tat a.Main.main(Main.java:3)\nCaused by: java.io.EOFException\n" +

@@ -19,7 +19,7 @@ func TestGoals(t *testing.T) {
 	for system, rate := range map[string]float64{byProtocol: 350, byHTTP: 150, "etcd": 100} {
 		network.add("writes, 64 clients: per second", system, rate)
 	}
-	network.add("writes, 1 client: p50, ms", byProtocol, 2*median(machine.of(theFloor, theMachine)))
+	network.add("writes, 1 client: p50, ms", byProtocol, 4*median(machine.of(theFloor, theMachine)))
 	network.add(afterKill, byProtocol, 20)
 	rates := rateGoals(&network, &none)
 	var text strings.Builder
@@ -30,7 +30,7 @@ func TestGoals(t *testing.T) {
 		"client protocol: writes, 64 clients | 3.50 | at least 3 | met |",
 		"HTTP: writes, 64 clients | 1.50 | at least 1.6 | **missed** |",
 		"pkg/raft: writes, 1 client | - | at least 1.2 | not measured |",
-		"of the floor | 2.00 | at most 1.6 | **missed** |",
+		"of the floor | 4.00 | at most 2 | **missed** |",
 		"next write, ms | 20.00 | at most 30 | met |",
 	} {
 		if !strings.Contains(text.String(), want) {

@@ -62,12 +62,11 @@ func failedSyncs(t *timeline, e *episode) {
 // rebuilds its files from its log; after a clean stop, it trusts them.
 func damage(t *timeline, e *episode) {
 	target := stage.On(t.aim(e, "all", "majority"))
-	if t.chance(0.5) && !slices.ContainsFunc(t.active, func(e *episode) bool { return e.breaksDisk }) {
+	if t.chance(0.5) && !t.diskBroken() {
 		t.start(e, &fault.Stop{Targeted: target}, e.bound)
 	} else {
 		t.start(e, &fault.Kill{Targeted: target}, e.bound)
 	}
-	e.damages = true
 	f := &fault.Damage{Of: selector.Of(e.bound), Bits: oneOf(t.dice, 0, 1, 1, 8)}
 	f.Shorten = f.Bits == 0
 	written := slices.DeleteFunc(slices.Clone(t.known.Points), func(p Point) bool { return p.Call != "write" || p.During != "" })

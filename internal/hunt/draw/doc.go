@@ -2,7 +2,8 @@
 //
 // A plan is drawn in two stages. Its style (style.go) leaves out most kinds of faults, waits and operations, as swarm testing does: a bug
 // that needs three partitions in a row is rare among all faults, and common among partitions. Its timeline (timeline.go) then begins and
-// ends episodes of these faults (moves.go), with waits between them (waits.go), freely or in pairs (pair.go).
+// ends episodes of these faults (moves.go), with waits between them (waits.go): freely, in pairs (pair.go), around a cut that
+// moves (rotate.go), or as one crash that repeats (loop.go).
 //
 // No plan may accuse a sound system. So each has best_effort, demands progress only after its last fault, and has only faults that the
 // system's file promises to survive.

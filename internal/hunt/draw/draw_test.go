@@ -124,6 +124,27 @@ func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
 	t.Error("no plan moves a cut from node to node, with power losses in between")
 }
 
+func TestPlan_SomeCrashAtOnePointManyTimes(t *testing.T) {
+	d := draw.Drawer{System: example(t, "etcd.yaml")}
+	for seed := uint64(1); seed <= 100; seed++ {
+		p, err := d.Plan(seed, known())
+		if err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		crashes := 0
+		for i, st := range p.Timeline[1:] {
+			heal, follows := p.Timeline[i].Action.(*fault.Heal)
+			if f, ok := st.Action.(*fault.Failpoint); ok && f.After && f.During == "" && follows && strings.HasPrefix(string(*heal), "pause-") {
+				crashes++
+			}
+		}
+		if crashes >= 10 {
+			return
+		}
+	}
+	t.Error("no plan crashes a node ten times while it catches up")
+}
+
 func TestPlan_DependsOnlyOnItsSeed(t *testing.T) {
 	d := draw.Drawer{System: example(t, "etcd.yaml")}
 	text := func(seed uint64) []byte {

@@ -28,6 +28,7 @@ type style struct {
 	nesting  float64 // how often the newest episode ends first
 	pairs    bool    // each move happens while another node is cut off: see pair.go
 	rotates  bool    // some minority is always cut off: see rotate.go
+	loops    bool    // a node crashes at one point again and again: see loop.go
 }
 
 func (d Drawer) style(r dice) style {
@@ -58,13 +59,17 @@ func (d Drawer) style(r dice) style {
 		s.moves = rotating(r, possible)
 		s.load.Rate = oneOf(r, s.load.Rate, 50)
 	}
+	hasPoints := slices.ContainsFunc(s.moves, func(m move) bool { return m.fault == "failpoint" })
 	// Most points belong to snapshots.
-	if d.System.Has(system.Snapshots) && (r.chance(0.6) || slices.ContainsFunc(s.moves, func(m move) bool { return m.fault == "failpoint" })) {
+	if d.System.Has(system.Snapshots) && (r.chance(0.6) || hasPoints) {
 		s.cluster.Snapshots = oneOf(r, 10, 20, 50)
 	}
 	for range 3 {
 		s.waits = append(s.waits, oneOf(r, waits()...))
 		s.targets = append(s.targets, oneOf(r, d.targets(s.nodes)...))
+	}
+	if s.loops = hasPoints && s.nodes >= 3 && !s.rotates && !d.System.NeedsMajority && r.chance(0.3); s.loops {
+		s.load.Rate, s.load.Clients, s.cluster.Snapshots = 0, 32, 0 // with many snapshots, a node would catch up without its log
 	}
 	return s
 }

@@ -25,7 +25,6 @@ type episode struct {
 
 	errs       bool // its nodes may exit, and a fault that ends them would then meet nothing
 	failsCalls bool // a power loss of its nodes follows it
-	damages    bool // its nodes have a damaged file, which matters only if they are used
 }
 
 // timeline collects the steps of a plan.
@@ -59,9 +58,12 @@ func (t *timeline) fill() {
 		t.survey()
 	}
 	background := t.background()
-	if t.style.rotates {
+	switch {
+	case t.style.rotates:
 		t.rotate()
-	} else {
+	case t.style.loops:
+		t.loop()
+	default:
 		t.mix()
 	}
 	t.close(background)
@@ -106,9 +108,17 @@ func (t *timeline) background() *episode {
 
 // admits reports whether a move can begin beside the active episodes.
 func (t *timeline) admits(m move) bool {
-	return len(t.active) < t.style.overlap && !t.stalled() && !slices.ContainsFunc(t.active, func(e *episode) bool {
-		return m.alone || m.halts && e.errs || m.graceful && e.breaksDisk || m.breaksDisk && e.breaksDisk && m.fault == e.fault
+	if len(t.active) >= t.style.overlap || t.stalled() || m.graceful && t.diskBroken() {
+		return false
+	}
+	return !slices.ContainsFunc(t.active, func(e *episode) bool {
+		return m.alone || m.halts && e.errs || m.breaksDisk && e.breaksDisk && m.fault == e.fault
 	})
+}
+
+// diskBroken reports whether calls on files may now hang or fail, which prevents a clean exit.
+func (t *timeline) diskBroken() bool {
+	return slices.ContainsFunc(t.active, func(e *episode) bool { return e.breaksDisk })
 }
 
 // stalled reports whether the active episodes probably leave no majority. Waiting for a leader or for operations then wastes time.
@@ -202,7 +212,8 @@ func (t *timeline) close(e *episode) {
 		t.start(after, &fault.Power{Targeted: stage.On(e.bound)}, "")
 		t.close(after)
 	}
-	if e.damages && len(t.active) == 0 && !t.unguided && !t.style.rotates && t.chance(0.7) {
+	// A damaged file matters only if its node is used.
+	if e.fault == "damage" && len(t.active) == 0 && !t.unguided && !t.style.rotates && t.chance(0.7) {
 		t.relyOn(e)
 	}
 }

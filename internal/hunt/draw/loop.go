@@ -1,0 +1,40 @@
+package draw
+
+import (
+	"slices"
+
+	"whitewater/internal/fault"
+	"whitewater/internal/selector"
+	"whitewater/internal/stage"
+	"whitewater/internal/step"
+	"whitewater/pkg/harness/system"
+)
+
+const loopRounds = 10
+
+// loop kills a node after the same sync again and again. What a sync saves depends on what other threads have done by then, so one crash
+// there says little. Before each crash the node falls behind, because a node that catches up has the most work under way.
+func (t *timeline) loop() {
+	syncs := slices.DeleteFunc(slices.Clone(t.known.Points), func(p Point) bool { return p.Call != "sync" || p.During != "" })
+	if len(syncs) == 0 {
+		t.mix()
+		return
+	}
+	p := oneOf(t.dice, syncs...)
+	if t.forced = "1 all"; t.drawer.System.Has(system.Leader) {
+		t.forced = selector.Follower
+	}
+	for range loopRounds {
+		t.count++
+		behind := &episode{move: move{halts: true}}
+		target := stage.On(t.aim(behind))
+		t.start(behind, &fault.Pause{Targeted: target}, behind.bound)
+		t.await(&step.Await{Ops: 400}, 0.7)
+		t.close(behind)
+		crash := &episode{move: move{halts: true}}
+		t.startAtPoint(crash, &fault.Failpoint{Of: selector.Of(behind.bound), Call: p.Call, File: p.File, After: true, Nth: 1 + t.IntN(4)})
+		t.close(crash)
+		t.await(&step.Await{Ops: 20}, 2)
+	}
+	t.forced = ""
+}

@@ -74,12 +74,16 @@ func run(ctx context.Context, o options) error {
 	protocol, etcd := protocolOf(o.raftnode), etcdOf(o.etcd)
 	machine, network := &results{peers: []string{theMachine}}, &results{peers: []string{"etcd"}}
 	embedded, long := &results{peers: []string{"hashicorp/raft", "dragonboat"}}, &results{peers: network.peers}
-	for _, c := range []comparison{
+	comparisons := []comparison{
 		{o.rounds, measureMachine, []system{{name: theMachine}}, machine},
 		{o.rounds, measure, []system{protocol, httpOf(o.raftnode), etcd}, network},
 		{o.rounds, measure, []system{libraryOf(inProcess), libraryOf("hashicorp/raft"), libraryOf("dragonboat")}, embedded},
 		{o.longRounds, measureLong, []system{protocol, etcd}, long},
-	} {
+	}
+	if err := checkNames(o.only, comparisons); err != nil {
+		return err
+	}
+	for _, c := range comparisons {
 		if err := c.run(ctx, o); err != nil {
 			return err
 		}
@@ -90,6 +94,23 @@ func run(ctx context.Context, o options) error {
 		err = errors.Join(err, os.WriteFile(o.chart, chart(rates), 0o644))
 	}
 	return err
+}
+
+// checkNames refuses a name that no system has.
+func checkNames(names []string, comparisons []comparison) error {
+	var known []string
+	for _, c := range comparisons {
+		for _, s := range c.systems {
+			known = append(known, s.name)
+		}
+	}
+	slices.Sort(known)
+	for _, name := range names {
+		if !slices.Contains(known, name) {
+			return fmt.Errorf("--only %q: no system has this name; choose from %q", name, slices.Compact(known))
+		}
+	}
+	return nil
 }
 
 // run prints the results of all rounds.

@@ -170,13 +170,6 @@ func (c *Calls) answer(op string, reply *api.Reply, do func(context.Context) err
 	return c.conclude(op, reply, err, began)
 }
 
-func (s *Service) refuseIfStopping() error {
-	if s.stopping.Load() {
-		return unavailable("stopping", "this node is stopping")
-	}
-	return nil
-}
-
 // conclude counts a request that has ended with err. If err is a rejection, conclude puts it in reply and returns nil.
 func (c *Calls) conclude(op string, reply *api.Reply, err error, began time.Time) error {
 	status := http.StatusOK

@@ -153,11 +153,18 @@ func (s *Service) countedBy(op func(*http.Request) string, handle handler) handl
 
 func (s *Service) unlessStopping(handle handler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		if s.stopping.Load() {
-			return unavailable("stopping", "this node is stopping")
+		if err := s.refuseIfStopping(); err != nil {
+			return err
 		}
 		return handle(w, r)
 	}
+}
+
+func (s *Service) refuseIfStopping() error {
+	if s.stopping.Load() {
+		return unavailable("stopping", "this node is stopping")
+	}
+	return nil
 }
 
 // noQuery rejects requests with query parameters.

@@ -68,8 +68,8 @@ func withNumbers(value any) (any, error) {
 	return value, nil
 }
 
-// appendUint appends n in its shortest form.
-func appendUint(dst []byte, n uint32) []byte {
+// AppendUint appends n in its shortest form.
+func AppendUint(dst []byte, n uint64) []byte {
 	switch {
 	case n <= 0x7f:
 		return append(dst, byte(n))
@@ -77,8 +77,10 @@ func appendUint(dst []byte, n uint32) []byte {
 		return append(dst, 0xcc, byte(n))
 	case n <= math.MaxUint16:
 		return binary.BigEndian.AppendUint16(append(dst, 0xcd), uint16(n))
+	case n <= math.MaxUint32:
+		return binary.BigEndian.AppendUint32(append(dst, 0xce), uint32(n))
 	}
-	return binary.BigEndian.AppendUint32(append(dst, 0xce), n)
+	return binary.BigEndian.AppendUint64(append(dst, 0xcf), n)
 }
 
 // AppendString appends s in its shortest form.

@@ -106,14 +106,6 @@ func (c *Cursor) next() []byte {
 	return value
 }
 
-// AppendUint appends n in its shortest form.
-func AppendUint(dst []byte, n uint64) []byte {
-	if n>>32 == 0 {
-		return appendUint(dst, uint32(n))
-	}
-	return binary.BigEndian.AppendUint64(append(dst, 0xcf), n)
-}
-
 // AppendBytes appends b as binary data, or nil if b is nil.
 func AppendBytes(dst, b []byte) []byte {
 	switch n := len(b); {

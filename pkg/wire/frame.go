@@ -127,7 +127,7 @@ func checkStart(b []byte) error {
 // AppendWithID appends f, a request or a response, to dst with another id.
 func AppendWithID(dst []byte, f Frame, id uint32) []byte {
 	dst = append(dst, f.Raw[:f.IDOffset]...)
-	dst = appendUint(dst, id)
+	dst = AppendUint(dst, uint64(id))
 	return append(dst, f.Raw[f.IDOffset+f.IDLen:]...)
 }
 
@@ -165,11 +165,11 @@ func AppendEmptyResponse(dst []byte, id uint32) []byte {
 
 // appendResponseHead appends a response up to its id. The error and the result follow.
 func appendResponseHead(dst []byte, id uint32) []byte {
-	return appendUint(append(dst, 0x94, byte(Response)), id)
+	return AppendUint(append(dst, 0x94, byte(Response)), uint64(id))
 }
 
 // appendRequestHead appends a request up to its argument.
 func appendRequestHead(dst []byte, id uint32, method string) []byte {
-	dst = appendUint(append(dst, 0x94, byte(Request)), id)
+	dst = AppendUint(append(dst, 0x94, byte(Request)), uint64(id))
 	return append(AppendString(dst, method), 0x91)
 }

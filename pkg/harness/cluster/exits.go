@@ -56,12 +56,16 @@ func (r *roster) watchExit(n *Node, p *Process, logger *slog.Logger) {
 	if n.isSide() {
 		exit.Process, exit.How = n.part, "process "+n.part+": "+exit.How
 	}
-	// A port in use is no proof by itself, because a child of the node may still have it.
-	said := strings.ToLower(exit.How + "\n" + exit.Last)
-	exit.PortTaken = strings.Contains(said, syscall.EADDRINUSE.Error()) || n.lostPort(p) ||
-		taken && (strings.Contains(said, "bind") || strings.Contains(said, "in use"))
+	exit.PortTaken = n.lostPort(p) || exit.blamesPort(taken)
 	r.unexpected = append(r.unexpected, exit)
 	logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
+}
+
+// blamesPort reports whether the last words of a process are about a port in use. "taken" says that a port of the node
+// is in use now. That is no proof by itself, because a child of the node may still have it.
+func (e Exit) blamesPort(taken bool) bool {
+	said := strings.ToLower(e.How + "\n" + e.Last)
+	return strings.Contains(said, syscall.EADDRINUSE.Error()) || taken && (strings.Contains(said, "bind") || strings.Contains(said, "in use"))
 }
 
 // lostPort reports whether a process that has exited says that a port is in use which the harness has chosen for it. Any program on the

@@ -21,7 +21,7 @@ func power(t *timeline, e *episode) {
 		target, e.target = selector.All, selector.All
 	}
 	f := &fault.Power{Targeted: stage.On(target), Keep: t.keep(), InSync: !t.unguided && t.chance(0.8)}
-	if f.InSync && t.chance(0.6) { // the nodes get time to acknowledge what is not on their disks
+	if f.InSync && t.chance(0.85) { // the nodes get time to acknowledge what is not on their disks
 		f.Hang = yamlfile.Duration(t.between(0.08, 0.3))
 	}
 	t.start(e, f, e.bound)

@@ -12,7 +12,10 @@ import (
 func rotating(r dice, possible []move) []move {
 	forgetting := slices.DeleteFunc(slices.Clone(possible), func(m move) bool { return !m.forgets })
 	forgetting = slices.CompactFunc(forgetting, func(a, b move) bool { return a.fault == b.fault })
-	if len(forgetting) == 0 || r.chance(0.3) {
+	if slices.ContainsFunc(forgetting, func(m move) bool { return m.fault == "power" }) { // it takes all that a kill takes, and more
+		forgetting = slices.DeleteFunc(forgetting, func(m move) bool { return m.fault == "kill" })
+	}
+	if len(forgetting) == 0 || r.chance(0.25) {
 		return []move{cutting()}
 	}
 	return []move{oneOf(r, forgetting...)}

@@ -44,7 +44,7 @@ func (d Drawer) style(r dice) style {
 	if d.System.NeedsMajority {
 		s.overlap = 1
 	} else if s.nodes >= 3 && d.System.Has(system.Peers, system.Leader) {
-		s.rotates = r.chance(0.3)
+		s.rotates = r.chance(0.35)
 		s.pairs = !s.rotates && r.chance(0.4)
 	}
 	// Some bugs need no fault, but many operations. One server alone has few other kinds.
@@ -68,7 +68,7 @@ func (d Drawer) style(r dice) style {
 		s.waits = append(s.waits, oneOf(r, waits()...))
 		s.targets = append(s.targets, oneOf(r, d.targets(s.nodes)...))
 	}
-	if s.loops = hasPoints && s.nodes >= 3 && !s.rotates && !d.System.NeedsMajority && r.chance(0.3); s.loops {
+	if s.loops = hasPoints && s.nodes >= 3 && !s.rotates && !d.System.NeedsMajority && r.chance(0.25); s.loops {
 		s.load.Rate, s.load.Clients, s.cluster.Snapshots = 0, 32, 0 // with many snapshots, a node would catch up without its log
 	}
 	return s

@@ -182,6 +182,9 @@ func (t *timeline) open(m move) *episode {
 	if e.bound != "" {
 		t.last = e
 	}
+	if e.bound != "" && (m.forgets || m.breaksDisk) && !t.pinned {
+		t.readFrom(e)
+	}
 	if len(e.end) > 0 {
 		t.active = append(t.active, e)
 	}
@@ -264,11 +267,25 @@ func (t *timeline) bind(e *episode, but ...string) string {
 	return e.bound
 }
 
-// stay lets some clients stay with the node of an episode, if it has only one.
+// stay often lets some clients stay with the node of an episode.
 func (t *timeline) stay(e *episode) {
-	if slices.Contains([]string{"leader", "follower", "1 all"}, e.target) && !t.unguided && t.chance(0.6) {
+	if t.chance(0.6) {
+		t.pin(e, oneOf(t.dice, 2, 4), t.chance(0.4))
+	}
+}
+
+// readFrom sometimes lets a few clients read from a node that will have to catch up. Otherwise they would have left it until it is done.
+func (t *timeline) readFrom(e *episode) {
+	if t.chance(0.5) {
+		t.pin(e, 4, true)
+	}
+}
+
+// pin binds one in every few clients to the node of an episode, if it has only one.
+func (t *timeline) pin(e *episode, oneIn int, reads bool) {
+	if slices.Contains([]string{"leader", "follower", "1 all"}, e.target) && !t.unguided {
 		t.pinned = true
-		t.add(plan.Step{Action: &step.Pin{Node: stage.On(e.bound).Selector, Clients: t.style.load.Clients / oneOf(t.dice, 2, 4), Reads: t.chance(0.4)}})
+		t.add(plan.Step{Action: &step.Pin{Node: stage.On(e.bound).Selector, Clients: t.style.load.Clients / oneIn, Reads: reads}})
 	}
 }
 

@@ -20,7 +20,7 @@ func cutOff(t *timeline, e *episode) {
 	case 2:
 		p.Mode = chaos.ModeRefuse
 	}
-	t.stay(e)
+	t.pins.stay(t, e)
 	t.start(e, p, "")
 }
 

@@ -29,7 +29,7 @@ func pause(t *timeline, e *episode) {
 	target := stage.On(t.aim(e, "all"))
 	t.start(e, &fault.Pause{Targeted: target}, e.bound)
 	t.maybeOneProcess()
-	t.stay(e)
+	t.pins.stay(t, e)
 }
 
 // maybeOneProcess sometimes limits the last step to one process of its nodes.

@@ -39,5 +39,5 @@ func (t *timeline) pair(m move) {
 	} else {
 		t.pause += t.between(0.02, 0.5)
 	}
-	t.unpin()
+	t.pins.release(t)
 }

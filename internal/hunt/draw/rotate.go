@@ -45,7 +45,7 @@ func (t *timeline) rotate() {
 	}
 	t.letServe(away, false)
 	t.close(away)
-	t.unpin()
+	t.pins.release(t)
 }
 
 // cutAway cuts off nodes other than the spared ones. In a larger cluster, one node would leave the majorities too much in common.

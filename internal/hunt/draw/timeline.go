@@ -40,7 +40,7 @@ type timeline struct {
 	count  int           // of episodes so far
 	active []*episode    // oldest first
 	last   *episode      // the last that has named its nodes
-	pinned bool
+	pins   pins
 	spares int
 
 	forced, spared string // if set: the role that the next episode aims at, and the nodes that it leaves alone
@@ -172,7 +172,7 @@ func (t *timeline) end() {
 	case t.chance(0.8):
 		t.wait(nil)
 	}
-	t.unpin()
+	t.pins.release(t)
 }
 
 func (t *timeline) open(m move) *episode {
@@ -182,8 +182,8 @@ func (t *timeline) open(m move) *episode {
 	if e.bound != "" {
 		t.last = e
 	}
-	if e.bound != "" && (m.forgets || m.breaksDisk) && !t.pinned {
-		t.readFrom(e)
+	if e.bound != "" && (m.forgets || m.breaksDisk) {
+		t.pins.readFrom(t, e)
 	}
 	if len(e.end) > 0 {
 		t.active = append(t.active, e)
@@ -218,14 +218,6 @@ func (t *timeline) close(e *episode) {
 	// A damaged file matters only if its node is used.
 	if e.fault == "damage" && len(t.active) == 0 && !t.unguided && !t.style.rotates && t.chance(0.7) {
 		t.relyOn(e)
-	}
-}
-
-// unpin frees the clients once no fault is active.
-func (t *timeline) unpin() {
-	if t.pinned && len(t.active) == 0 {
-		t.pinned = false
-		t.add(plan.Step{Action: new(step.Unpin(true))})
 	}
 }
 
@@ -265,28 +257,6 @@ func (t *timeline) bind(e *episode, but ...string) string {
 	target := t.aim(e, but...)
 	t.add(plan.Step{Action: &step.Bind{Targeted: stage.On(target)}, As: e.bound, Within: yamlfile.Duration(t.style.times(2) + time.Second)})
 	return e.bound
-}
-
-// stay often lets some clients stay with the node of an episode.
-func (t *timeline) stay(e *episode) {
-	if t.chance(0.6) {
-		t.pin(e, oneOf(t.dice, 2, 4), t.chance(0.4))
-	}
-}
-
-// readFrom sometimes lets a few clients read from a node that will have to catch up. Otherwise they would have left it until it is done.
-func (t *timeline) readFrom(e *episode) {
-	if t.chance(0.5) {
-		t.pin(e, 4, true)
-	}
-}
-
-// pin binds one in every few clients to the node of an episode, if it has only one.
-func (t *timeline) pin(e *episode, oneIn int, reads bool) {
-	if slices.Contains([]string{"leader", "follower", "1 all"}, e.target) && !t.unguided {
-		t.pinned = true
-		t.add(plan.Step{Action: &step.Pin{Node: stage.On(e.bound).Selector, Clients: t.style.load.Clients / oneIn, Reads: reads}})
-	}
 }
 
 // between returns a multiple of the failover time. Each order of magnitude is equally likely.

@@ -71,5 +71,6 @@ func changeMembers(t *timeline, _ *episode) {
 		t.add(plan.Step{Action: &step.Members{Add: selector.Of(spare)}})
 	case first >= 0 && !slices.ContainsFunc(t.steps[first+1:], changes):
 		t.add(plan.Step{Action: &step.Members{Remove: selector.Of(oneOf(t.dice, "leader", "follower"))}})
+		t.last = nil // its node may be the removed one
 	}
 }

@@ -13,10 +13,12 @@ func (c *Cluster) ChangeMembers(added, removed []string) {
 	defer c.mu.Unlock()
 	for _, n := range c.nodes {
 		n.member = slices.Contains(added, n.ID) || n.member && !slices.Contains(removed, n.ID)
+		n.leaves = n.leaves && !slices.Contains(added, n.ID)
 	}
 }
 
-// AllowExit lets the current process of a node exit by itself, as some do when they are removed from the members.
+// AllowExit lets a node exit by itself, as some do when they are removed from the members. That also holds for its later processes, which
+// may learn of the removal only then, until the node is added again.
 func (c *Cluster) AllowExit(id string) error {
 	nodes, err := c.find([]string{id})
 	if err != nil {
@@ -24,7 +26,7 @@ func (c *Cluster) AllowExit(id string) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	nodes[0].expected = true
+	nodes[0].expected, nodes[0].leaves = true, true
 	return nil
 }
 

@@ -146,17 +146,27 @@ func (s *Stage) ChangeMembers(ctx context.Context, add, remove []string) (Acted,
 	}
 	var all Acted
 	for _, r := range requests {
-		// The exit stays allowed if the action fails, because a call without an answer may still take effect.
-		if s.System.Actions[r.Action].Has(system.ProcessStop) {
-			if err := s.Cluster.AllowExit(r.Target); err != nil {
-				return all, err
-			}
-		}
-		done, err := s.Act(ctx, r)
+		done, err := changeMembers(ctx, s, r)
 		if all.Calls = append(all.Calls, done.Calls...); err != nil {
 			return all, err
 		}
 		s.Cluster.ChangeMembers(r.Added, r.Removed)
 	}
 	return all, nil
+}
+
+// changeMembers carries out one request. A node that it removes may exit, unless the system refuses. After any other error, a call without an
+// answer may still take effect.
+func changeMembers(ctx context.Context, s *Stage, r Request) (Acted, error) {
+	if !s.System.Actions[r.Action].Has(system.ProcessStop) {
+		return s.Act(ctx, r)
+	}
+	if err := s.Cluster.AllowExit(r.Target); err != nil {
+		return Acted{}, err
+	}
+	done, err := s.Act(ctx, r)
+	if _, refused := errors.AsType[*Refusal](err); refused {
+		err = errors.Join(err, s.Cluster.RevokeExit(r.Target))
+	}
+	return done, err
 }

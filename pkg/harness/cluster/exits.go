@@ -46,7 +46,7 @@ func (r *roster) watchExit(n *Node, p *Process, logger *slog.Logger) {
 			logger.Warn("another process can take a port while its node is down", "node", n.ID, "err", err)
 		}
 	}
-	if n.expected || n.owner.leaves || r.closing {
+	if n.expected || n.owner.removals > 0 || r.closing {
 		return
 	}
 	exit := Exit{Node: n.ID, Mono: record.Monotonic(), Clean: p.clean(), How: p.ExitText(), Last: p.lastLines(), DiskFailed: n.owner.diskFailed}

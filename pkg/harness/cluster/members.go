@@ -13,20 +13,27 @@ func (c *Cluster) ChangeMembers(added, removed []string) {
 	defer c.mu.Unlock()
 	for _, n := range c.nodes {
 		n.member = slices.Contains(added, n.ID) || n.member && !slices.Contains(removed, n.ID)
-		n.leaves = n.leaves && !slices.Contains(added, n.ID)
+		if slices.Contains(added, n.ID) {
+			n.removals = 0
+		}
 	}
 }
 
 // AllowExit lets a node exit by itself, as some do when they are removed from the members. That also holds for its later processes, which
 // may learn of the removal only then, until the node is added again.
-func (c *Cluster) AllowExit(id string) error {
-	nodes, err := c.find([]string{id})
+func (c *Cluster) AllowExit(id string) error { return c.countRemoval(id, 1) }
+
+// RevokeExit takes one call of [Cluster.AllowExit] back, because the system has refused that removal.
+func (c *Cluster) RevokeExit(id string) error { return c.countRemoval(id, -1) }
+
+func (r *roster) countRemoval(id string, change int) error {
+	nodes, err := r.find([]string{id})
 	if err != nil {
 		return err
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	nodes[0].expected, nodes[0].leaves = true, true
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	nodes[0].removals = max(0, nodes[0].removals+change)
 	return nil
 }
 

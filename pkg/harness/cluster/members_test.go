@@ -1,11 +1,12 @@
 package cluster
 
 import (
+	"errors"
 	"syscall"
 	"testing"
 )
 
-// A removed node may learn of its removal only after a restart. Once it is a member again, its exits count.
+// A removed node may learn of its removal only after a restart. Once it is a member again, or its removal is refused, its exits count.
 func TestAllowExit_LastsUntilTheNodeIsAdded(t *testing.T) {
 	c, _ := startFake(t, func(*Options) {})
 	exitsAfterRestart := func() int {
@@ -23,11 +24,20 @@ func TestAllowExit_LastsUntilTheNodeIsAdded(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.ChangeMembers(nil, []string{"n2"})
+	if err := errors.Join(c.AllowExit("n2"), c.RevokeExit("n2")); err != nil { // a second removal is refused, but the first still holds
+		t.Fatal(err)
+	}
 	if n := exitsAfterRestart(); n != 0 {
 		t.Errorf("the removed node has %d unexpected exits", n)
 	}
 	c.ChangeMembers([]string{"n2"}, nil)
 	if n := exitsAfterRestart(); n != 1 {
 		t.Errorf("the member has %d unexpected exits, want 1", n)
+	}
+	if err := errors.Join(c.AllowExit("n2"), c.RevokeExit("n2")); err != nil {
+		t.Fatal(err)
+	}
+	if n := exitsAfterRestart(); n != 2 {
+		t.Errorf("after a refused removal, the member has %d unexpected exits, want 2", n)
 	}
 }

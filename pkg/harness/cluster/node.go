@@ -47,7 +47,7 @@ type Node struct {
 	expected     bool          // the exit of the process is expected
 	joins        bool          // the node was started by Join
 	member       bool          // see Cluster.Members
-	leaves       bool          // see Cluster.AllowExit
+	removals     int           // that may have taken effect: see Cluster.AllowExit
 	clock        time.Duration // offset of the node's wall clock from the machine's
 	served       bool          // a process of this node has been ready
 	proofs       proofs

@@ -29,11 +29,17 @@ func mayAlarm(line string) bool {
 // line matches one of "ignore". It looks at the first 4 KiB of each line. Logged exceptions and errors are no alarms.
 func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm)) error {
 	reader := bufio.NewReaderSize(output, 4<<10)
+	logged := "" // the last panic that a logger has announced
 	for number := 1; ; number++ {
 		raw, cut, err := reader.ReadLine()
 		line := string(raw)
 		for cut && err == nil {
 			_, cut, err = reader.ReadLine()
+		}
+		if line == "panic: " { // the process was killed before it could print the message
+			line += logged
+		} else if strings.Contains(line, "panic") && fatalLine.MatchString(line) {
+			logged = line
 		}
 		matches := func(p *regexp.Regexp) bool { return p.MatchString(line) }
 		known := mayAlarm(line) && (matches(alarming) || matches(rustPanic) || matches(sanitizer))

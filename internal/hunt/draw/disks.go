@@ -17,7 +17,7 @@ import (
 
 func power(t *timeline, e *episode) {
 	target := t.aim(e)
-	if t.chance(0.3) && !t.drawer.System.NeedsMajority && !t.style.rotates { // only then can nothing be fetched from another node
+	if t.chance(0.3) && !t.drawer.System.NeedsMajority && t.style.course != rotating { // only then can nothing be fetched from another node
 		target, e.target = selector.All, selector.All
 	}
 	f := &fault.Power{Targeted: stage.On(target), Keep: t.keep(), InSync: !t.unguided && t.chance(0.8)}

@@ -8,8 +8,8 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-// rotating returns the moves of a plan that rotates: cuts alone, or also one of the moves that can make a node forget.
-func rotating(r dice, possible []move) []move {
+// movesUnderRotation returns the moves of a plan that rotates: cuts alone, or also one of the moves that can make a node forget.
+func movesUnderRotation(r dice, possible []move) []move {
 	forgetting := slices.DeleteFunc(slices.Clone(possible), func(m move) bool { return !m.forgets })
 	forgetting = slices.CompactFunc(forgetting, func(a, b move) bool { return a.fault == b.fault })
 	if slices.ContainsFunc(forgetting, func(m move) bool { return m.fault == "power" }) { // it takes all that a kill takes, and more

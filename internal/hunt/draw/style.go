@@ -26,10 +26,18 @@ type style struct {
 	overlap  int      // the most episodes at a time
 	episodes int
 	nesting  float64 // how often the newest episode ends first
-	pairs    bool    // each move happens while another node is cut off: see pair.go
-	rotates  bool    // some minority is always cut off: see rotate.go
-	loops    bool    // a node crashes at one point again and again: see loop.go
+	course   course
 }
+
+// course is the way in which the episodes of a plan follow each other.
+type course int
+
+const (
+	mixed    course = iota // in any order
+	paired                 // each happens while another node is cut off: see pair.go
+	rotating               // some minority is always cut off: see rotate.go
+	looping                // a node crashes at one point again and again: see loop.go
+)
 
 func (d Drawer) style(r dice) style {
 	s := style{overlap: oneOf(r, 1, 2, 2, 2, 3), episodes: 5 + r.IntN(6), nesting: oneOf(r, 0.1, 0.5, 0.9)}
@@ -44,8 +52,11 @@ func (d Drawer) style(r dice) style {
 	if d.System.NeedsMajority {
 		s.overlap = 1
 	} else if s.nodes >= 3 && d.System.Has(system.Peers, system.Leader) {
-		s.rotates = r.chance(0.35)
-		s.pairs = !s.rotates && r.chance(0.4)
+		if r.chance(0.35) {
+			s.course = rotating
+		} else if r.chance(0.4) {
+			s.course = paired
+		}
 	}
 	// Some bugs need no fault, but many operations. One server alone has few other kinds.
 	if len(possible) == 0 || r.chance(0.05) || d.System.Nodes == 1 && r.chance(0.25) {
@@ -55,8 +66,8 @@ func (d Drawer) style(r dice) style {
 	for range oneOf(r, 1, 2, 2, 3, 3, 4, 6) {
 		s.moves = append(s.moves, oneOf(r, possible...))
 	}
-	if s.rotates {
-		s.moves = rotating(r, possible)
+	if s.course == rotating {
+		s.moves = movesUnderRotation(r, possible)
 		s.load.Rate = oneOf(r, s.load.Rate, 50)
 	}
 	hasPoints := slices.ContainsFunc(s.moves, func(m move) bool { return m.fault == "failpoint" })
@@ -68,7 +79,8 @@ func (d Drawer) style(r dice) style {
 		s.waits = append(s.waits, oneOf(r, waits()...))
 		s.targets = append(s.targets, oneOf(r, d.targets(s.nodes)...))
 	}
-	if s.loops = hasPoints && s.nodes >= 3 && !s.rotates && !d.System.NeedsMajority && r.chance(0.25); s.loops {
+	if hasPoints && s.nodes >= 3 && s.course != rotating && !d.System.NeedsMajority && r.chance(0.25) {
+		s.course = looping
 		s.load.Rate, s.load.Clients, s.cluster.Snapshots = 0, 32, 0 // with many snapshots, a node would catch up without its log
 	}
 	return s

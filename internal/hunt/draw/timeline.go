@@ -58,12 +58,12 @@ func (t *timeline) fill() {
 		t.survey()
 	}
 	background := t.background()
-	switch {
-	case t.style.rotates:
+	switch t.style.course {
+	case rotating:
 		t.rotate()
-	case t.style.loops:
+	case looping:
 		t.loop()
-	default:
+	case mixed, paired:
 		t.mix()
 	}
 	t.close(background)
@@ -77,7 +77,7 @@ func (t *timeline) fill() {
 func (t *timeline) mix() {
 	for left := t.style.episodes; left > 0 || len(t.active) > 0; {
 		m := oneOf(t.dice, t.style.moves...)
-		if left > 0 && t.style.pairs && !m.alone && len(t.active) == 0 {
+		if left > 0 && t.style.course == paired && !m.alone && len(t.active) == 0 {
 			left -= 2
 			t.pair(m)
 		} else if left > 0 && t.admits(m) && (len(t.active) == 0 || t.chance(0.6)) {
@@ -99,7 +99,7 @@ func (t *timeline) background() *episode {
 		t.start(e, &fault.Toxic{Type: "latency", Attributes: map[string]float64{"latency": latency, "jitter": latency}}, "")
 	}
 	cutsPower := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.onDisk && m.halts })
-	if cutsPower && t.chance(0.4) {
+	if cutsPower && t.style.course != looping && t.chance(0.4) { // under the load of a loop, every request would time out
 		t.count++
 		t.start(e, &fault.Disk{Of: selector.Of(oneOf(t.dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.between(0.01, 0.08))}, "")
 	}
@@ -194,7 +194,7 @@ func (t *timeline) open(m move) *episode {
 func (t *timeline) close(e *episode) {
 	t.active = slices.DeleteFunc(t.active, func(other *episode) bool { return other == e })
 	// A wait for operations can end at once, but an election takes its time.
-	awaited := e.cuts && e.target == selector.Leader && t.style.rotates
+	awaited := e.cuts && e.target == selector.Leader && t.style.course == rotating
 	if !e.halts && t.pause == 0 && t.steps[len(t.steps)-1].Key() != "await" && e == t.last { // otherwise the fault would meet nothing
 		t.pause = t.between(0.1, 0.5)
 	} else if left := t.style.times(0.15) - (t.paused + t.pause - e.began); !e.halts && !awaited && len(e.end) > 0 && left > 0 {
@@ -216,7 +216,7 @@ func (t *timeline) close(e *episode) {
 		t.close(after)
 	}
 	// A damaged file matters only if its node is used.
-	if e.fault == "damage" && len(t.active) == 0 && !t.unguided && !t.style.rotates && t.chance(0.7) {
+	if e.fault == "damage" && len(t.active) == 0 && !t.unguided && t.style.course != rotating && t.chance(0.7) {
 		t.relyOn(e)
 	}
 }

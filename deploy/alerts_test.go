@@ -71,7 +71,6 @@ func TestAlertsFireAndFallSilent(t *testing.T) {
 	p := startPrometheus(t, c.targets())
 	c.operate(30)
 	p.awaitUp(3)
-	ctx, proxy := t.Context(), c.network.Client
 
 	leader, _ := p.awaitLeader(0)
 	c.do(c.SetDisk([]string{leader}, diskfault.Fault{SyncDelay: diskfault.Forever}))
@@ -80,12 +79,9 @@ func TestAlertsFireAndFallSilent(t *testing.T) {
 	p.awaitSilence("RaftDiskHangs")
 
 	p.awaitLeader(0)
-	_, err := chaos.Do(ctx, proxy, chaos.AddFault{Targets: chaos.AllLinks(), Fault: fault.Fault{
-		Name: "no-entries", Type: fault.Drop, Method: "Raft.AppendEntries", Match: "len(Entries) > 0",
-	}})
-	c.do(err)
+	dropEntries(c)
 	p.awaitFiring("RaftCommitStalled", "RaftOverloaded")
-	_, err = chaos.Do(ctx, proxy, chaos.RemoveFault{Name: "no-entries"})
+	_, err := chaos.Do(t.Context(), c.network.Client, chaos.RemoveFault{Name: "no-entries"})
 	c.do(err)
 	p.awaitSilence("RaftCommitStalled")
 
@@ -105,17 +101,17 @@ func TestAlertsCatchPlantedBugs(t *testing.T) {
 	findPrometheus(t)
 	for _, bug := range []struct {
 		mutant, alert string
-		provoke       func(*nodes, *server)
+		provoke       func(*nodes)
 	}{
-		{"heartbeat-storm", "RaftHeartbeatLimitExceeded", func(*nodes, *server) {}},
-		{"apply-uncommitted", "RaftAppliedUncommitted", killFollowers},
+		{"heartbeat-storm", "RaftHeartbeatLimitExceeded", func(*nodes) {}},
+		{"apply-uncommitted", "RaftAppliedUncommitted", dropEntries},
 	} {
 		t.Run(bug.mutant, func(t *testing.T) {
 			c := startCluster(t, cluster.Options{Mutant: bug.mutant})
 			p := startPrometheus(t, c.targets())
 			c.operate(50)
 			p.awaitUp(3)
-			bug.provoke(c, p)
+			bug.provoke(c)
 			p.awaitFiring(bug.alert)
 			c.kill(c.running()...)
 			p.awaitSilence(bug.alert)
@@ -123,10 +119,13 @@ func TestAlertsCatchPlantedBugs(t *testing.T) {
 	}
 }
 
-// killFollowers leaves a leader that can commit nothing.
-func killFollowers(c *nodes, p *server) {
-	leader, _ := p.awaitLeader(0)
-	c.kill(c.others(leader)...)
+// dropEntries lets every leader take writes, and commit none.
+func dropEntries(c *nodes) {
+	c.t.Helper()
+	_, err := chaos.Do(c.t.Context(), c.network.Client, chaos.AddFault{Targets: chaos.AllLinks(), Fault: fault.Fault{
+		Name: "no-entries", Type: fault.Drop, Method: "Raft.AppendEntries", Match: "len(Entries) > 0",
+	}})
+	c.do(err)
 }
 
 func (s *server) awaitFiring(alerts ...string) {

@@ -16,6 +16,7 @@ type symptom struct {
 	check   string
 	cause   string // the same in all runs that fail for the same reason, as far as that can be told from outside
 	summary string
+	shown   int64 // when it came to light, by the clock of the run; 0: unknown
 }
 
 // crash begins the cause of a crash.
@@ -31,7 +32,7 @@ func symptoms(result runfolder.Result) []symptom {
 		if f.Verdict != check.Fail {
 			continue
 		}
-		s := symptom{check: f.Check, cause: f.Check, summary: cut(f.Summary, maxSummary)}
+		s := symptom{check: f.Check, cause: f.Check, summary: cut(f.Summary, maxSummary), shown: max(f.When, f.Seen)}
 		message := crashMessage.FindStringSubmatch(f.Summary)
 		if message == nil || !slices.Contains([]string{plan.FindStart, plan.FindExit, plan.FindRestart, plan.FindOutput}, f.Check) {
 			others = append(others, s)

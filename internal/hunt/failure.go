@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/shell"
+	"whitewater/pkg/harness/check"
 )
 
 // The names of the two examples in the folder of a failure. Each has a scenario file and a run folder.
@@ -42,7 +44,7 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	}
 	f := huntfolder.Failure{Cause: s.cause, Summary: s.summary, Run: run.Number, At: run.At}
 	var err error
-	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: outcomeOf(result, dir), Failed: 1, Tried: 1}); err != nil {
+	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: outcomeOf(result, f.Cause, dir), Failed: 1, Tried: 1}); err != nil {
 		return err
 	}
 	h.failures = append(h.failures, f)
@@ -50,10 +52,18 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	return h.o.Folder.SaveFailure(f)
 }
 
-func outcomeOf(result runfolder.Result, dir string) shrink.Outcome {
-	o := shrink.Outcome{Failed: true, Seconds: result.Seconds, Folder: dir}
-	for _, f := range result.Faults {
-		o.Begun = append(o.Begun, f.Name)
+// outcomeOf tells the shrinker whether a run has failed with a cause, and after which faults.
+func outcomeOf(result runfolder.Result, cause, dir string) shrink.Outcome {
+	o, all := shrink.Outcome{Took: seconds(result.Seconds)}, symptoms(result)
+	i := slices.IndexFunc(all, func(s symptom) bool { return s.cause == cause })
+	if i < 0 {
+		return o
+	}
+	o.Failed, o.Folder = true, dir
+	for _, f := range slices.SortedStableFunc(slices.Values(result.Faults), func(a, b check.Fault) int { return cmp.Compare(a.From, b.From) }) {
+		if o.Begun = append(o.Begun, f.Name); all[i].shown == 0 || f.From <= all[i].shown {
+			o.Suspect = f.Name
+		}
 	}
 	return o
 }
@@ -63,7 +73,7 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 	home := h.o.Folder.FailureDir(f.Cause)
 	e := huntfolder.Example{
 		Scenario: name + ".yaml", Report: filepath.Join(name, runfolder.ReportFile), Command: h.o.Command,
-		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Seconds, Failed: r.Failed, Tried: r.Tried,
+		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Took.Seconds(), Failed: r.Failed, Tried: r.Tried,
 	}
 	named := *r.Plan
 	named.Name, named.Description = name, fmt.Sprintf("%s It fails with: %s", r.Plan.Description, strings.Join(strings.Fields(f.Cause), " "))
@@ -104,10 +114,10 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 	}
 	show(f.Cause, p)
 	defer show("", p)
-	began := time.Now()
+	deadline := time.Now().Add(h.o.ShrinkFor)
 	result, shrinkErr := shrink.Shrink(ctx, p, first, shrink.Options{
 		Try: h.tryFor(f, work), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
-		Spent: func() float64 { return float64(time.Since(began)) / float64(h.o.ShrinkFor) },
+		Left: func() time.Duration { return time.Until(deadline) },
 	})
 	if shrinkErr == nil {
 		f.Smallest = new(huntfolder.Example)
@@ -132,7 +142,7 @@ func (h *Hunt) readFound(f huntfolder.Failure) (*plan.Plan, shrink.Outcome, erro
 		return nil, shrink.Outcome{}, err
 	}
 	p, err := plan.Parse(file, text)
-	return p, outcomeOf(result, run.Dir), err
+	return p, outcomeOf(result, f.Cause, run.Dir), err
 }
 
 // tryFor returns the function with which the shrinker runs a plan. Of a run that fails with the same cause, all but the nodes' data stays
@@ -143,13 +153,14 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 		try := int(tries.Add(1))
 		run := runfolder.Folder{Dir: filepath.Join(work, fmt.Sprint(try))}
 		result, err := h.o.Run(ctx, p, seedOf(seedOf(h.o.Folder.Manifest.Seed, f.Run), try), run.Dir)
-		if err != nil || !slices.ContainsFunc(symptoms(result), func(s symptom) bool { return s.cause == f.Cause }) {
-			return shrink.Outcome{}, errors.Join(err, os.RemoveAll(run.Dir))
+		outcome := outcomeOf(result, f.Cause, run.Dir)
+		if err != nil || !outcome.Failed {
+			return outcome, errors.Join(err, os.RemoveAll(run.Dir))
 		}
 		folder, err := runfolder.Open(run.Dir)
 		if err != nil {
 			return shrink.Outcome{}, err
 		}
-		return outcomeOf(result, run.Dir), folder.DeleteData()
+		return outcome, folder.DeleteData()
 	}
 }

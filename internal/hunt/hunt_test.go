@@ -42,7 +42,7 @@ func scripted(t *testing.T, folder *huntfolder.Folder, script ...[]check.Finding
 				return runfolder.Result{Verdict: check.Unknown, Interrupted: true}, nil
 			}
 			findings := append([]check.Finding{{Check: "load", Verdict: check.Pass}}, script[0]...)
-			result := runfolder.Result{Verdict: check.Worst(findings), Findings: findings}
+			result := runfolder.Result{Verdict: check.Worst(findings), Findings: findings, Seconds: 1}
 			script = script[1:]
 			run, err := runfolder.Create(dir, runfolder.Manifest{}, runfolder.Description{})
 			if err != nil {

@@ -185,53 +185,12 @@ func (c candidate) begun(names []string) candidate {
 	return c.keeping(func(episode int) bool { return !unused[episode] && episode < firstUnreached })
 }
 
-// fewerEpisodes returns smaller candidates, the smallest first: none of the episodes, short stretches of them without and with those
-// that are active at their beginning, and all but one. Later episodes come first, because they are nearer to the failure.
-func (c candidate) fewerEpisodes() (all []candidate) {
-	_, n := c.owners()
-	if len(c.once) > 0 {
-		later := c
-		later.once = nil
-		all = append(all, later)
-	}
-	seen := map[string]bool{}
-	add := func(keep func(int) bool) {
-		smaller := c.keeping(keep)
-		if shape := smaller.shape(); !seen[shape] {
-			seen[shape], all = true, append(all, smaller)
-		}
-	}
-	for size := 0; size < min(n, 5); size++ {
-		for from := n - size; from >= 0; from-- {
-			add(func(e int) bool { return from <= e && e < from+size })
-			if around := c.activeAt(from); size > 0 && size+len(around) < n {
-				add(func(e int) bool { return from <= e && e < from+size || slices.Contains(around, e) })
-			}
-		}
-	}
-	for left := range n {
-		add(func(e int) bool { return e != left })
-	}
-	return all
-}
-
-// activeAt returns the episodes that have begun before one, and end after it has begun.
-func (c candidate) activeAt(episode int) (active []int) {
-	owner, _ := c.owners()
-	for i := slices.Index(owner, episode); i >= 0 && i < len(owner); i++ {
-		if c.steps[i].Key() == "heal" && owner[i] < episode {
-			active = append(active, owner[i])
-		}
-	}
-	return active
-}
-
 var episodeNumbers = regexp.MustCompile(`(\b[A-Z]|[a-z]-)[0-9]+\b`)
 
 // shape is the same for candidates that differ only in names and times.
 func (c candidate) shape() string {
 	shape := ""
-	for _, st := range c.steps {
+	for _, st := range slices.Concat(c.once, c.steps) {
 		text, _ := yamlfile.Write(st.Action) // see tidy
 		shape += fmt.Sprintln(st.Key(), episodeNumbers.ReplaceAllString(string(text), ""))
 	}

@@ -4,5 +4,5 @@
 // time: one with a fifth of the faults gets five times the rounds. A candidate counts only after it has failed twice. In the end the time
 // is raised until the plan fails in most runs, which costs little, because a run ends at its first failure.
 //
-// candidate.go has the forms of a plan, and shrink.go the search among them.
+// candidate.go has the forms of a plan, episodes.go the search for fewer faults, and shrink.go what follows it. runs.go makes the runs.
 package shrink

@@ -3,10 +3,11 @@ package shrink_test
 import (
 	"context"
 	"errors"
-	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"whitewater/internal/hunt/shrink"
@@ -45,30 +46,40 @@ type bug struct {
 	chance float64
 	random *rand.Rand
 	runs   int
+	spent  time.Duration
 }
 
+const budget = 20 * time.Minute // with one run at a time
+
 func (b *bug) try(_ context.Context, p *plan.Plan) (shrink.Outcome, error) {
-	b.runs++
-	o, rounds, has := shrink.Outcome{Seconds: 1}, 1.0, slices.Clone([]string(p.Cluster.Vary))
+	o, length, has := shrink.Outcome{}, time.Second, slices.Clone([]string(p.Cluster.Vary))
 	plan.Walk(p.Timeline, func(st *plan.Step) {
 		has, o.Begun = append(has, st.Key()), append(o.Begun, st.Name)
-		if st.Repeat != nil {
-			rounds = math.Ceil(time.Duration(st.Repeat.For).Seconds() / float64(max(1, shrink.Faults(p))))
+		if length = max(length, time.Duration(st.After)); st.Repeat != nil {
+			length = time.Duration(st.Repeat.For)
 		}
 	})
-	o.Failed = !slices.ContainsFunc(b.needs, func(need string) bool { return !slices.Contains(has, need) }) &&
-		p.Load.Clients >= 4 && b.random.Float64() >= math.Pow(1-b.chance, rounds)
+	possible := !slices.ContainsFunc(b.needs, func(need string) bool { return !slices.Contains(has, need) }) && p.Load.Clients >= 4
+	for ; o.Took < length && !o.Failed; o.Took += time.Duration(max(1, shrink.Faults(p))) * time.Second {
+		o.Failed = possible && b.random.Float64() < b.chance
+	}
+	b.runs, b.spent = b.runs+1, b.spent+o.Took
 	return o, nil
 }
 
 func (b *bug) shrink(ctx context.Context, t *testing.T, try func(context.Context, *plan.Plan) (shrink.Outcome, error)) (shrink.Result, error) {
 	t.Helper()
+	p, found := failure(t)
+	return shrink.Shrink(ctx, p, found, shrink.Options{Try: try, Parallel: 1, Left: func() time.Duration { return budget - b.spent }})
+}
+
+func failure(t *testing.T) (*plan.Plan, shrink.Outcome) {
+	t.Helper()
 	p, err := plan.Parse("long.yaml", []byte(long))
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := shrink.Outcome{Failed: true, Seconds: 6, Begun: []string{"kill-1", "partition-2", "pause-3", "power-4", "stop-5"}}
-	return shrink.Shrink(ctx, p, found, shrink.Options{Try: try, Parallel: 1, Spent: func() float64 { return float64(b.runs) / 400 }})
+	return p, shrink.Outcome{Failed: true, Took: 6 * time.Second, Begun: []string{"kill-1", "partition-2", "pause-3", "power-4", "stop-5"}, Suspect: "power-4"}
 }
 
 func TestShrink_KeepsWhatTheBugNeeds(t *testing.T) {
@@ -87,7 +98,7 @@ func TestShrink_KeepsWhatTheBugNeeds(t *testing.T) {
 }
 
 func TestShrink_MakesARareFailureReliable(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range uint64(4) {
 		b := &bug{needs: []string{"power"}, chance: 0.15, random: rand.New(rand.NewPCG(seed, 1))}
 		r, err := b.shrink(t.Context(), t, b.try)
 		if err != nil || shrink.Faults(r.Plan) != 1 || r.Failed < 8 || r.Tried != 10 {
@@ -99,8 +110,8 @@ func TestShrink_MakesARareFailureReliable(t *testing.T) {
 func TestShrink_AFailureThatNeverReturnsStaysAsItIs(t *testing.T) {
 	b := &bug{random: rand.New(rand.NewPCG(1, 1))}
 	r, err := b.shrink(t.Context(), t, b.try)
-	if err != nil || r.Plan.Name != "long" || shrink.Faults(r.Plan) != 6 || r.Failed != 1 || r.Tried <= 10 {
-		t.Errorf("%v; %d of %d runs fail:\n%s", err, r.Failed, r.Tried, r.Plan.Source())
+	if err != nil || r.Plan.Name != "long" || shrink.Faults(r.Plan) != 6 || r.Failed != 1 || r.Tried <= 10 || b.spent > budget {
+		t.Errorf("%v after %s; %d of %d runs fail:\n%s", err, b.spent, r.Failed, r.Tried, r.Plan.Source())
 	}
 }
 
@@ -117,4 +128,42 @@ func TestShrink_InterruptedKeepsTheSmallestSoFar(t *testing.T) {
 	if !errors.Is(err, context.Canceled) || shrink.Faults(r.Plan) != 1 || !r.Example.Failed || b.runs != 9 {
 		t.Errorf("%v after %d runs:\n%s", err, b.runs, r.Plan.Source())
 	}
+}
+
+func TestShrink_BeginsWithTheFaultBeforeTheFailure(t *testing.T) {
+	b := &bug{needs: []string{"power"}, chance: 1, random: rand.New(rand.NewPCG(1, 1))}
+	_, err := b.shrink(t.Context(), t, func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
+		o, err := b.try(ctx, p)
+		if b.runs <= 2 && (!o.Failed || shrink.Faults(p) != 1) {
+			t.Errorf("run %d:\n%s", b.runs, p.Source())
+		}
+		return o, err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Here a plan with other faults than the power loss takes an hour.
+func TestShrink_CancelsRunsThatNoLongerMatter(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, found := failure(t)
+		deadline := time.Now().Add(time.Minute)
+		try := func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
+			o, takes := shrink.Outcome{}, time.Hour
+			if n := shrink.Faults(p); n == 0 || n == 1 && strings.Contains(string(p.Source()), "power") {
+				o, takes = shrink.Outcome{Failed: n == 1, Took: time.Second}, time.Second
+			}
+			select {
+			case <-time.After(takes):
+				return o, nil
+			case <-ctx.Done():
+				return o, ctx.Err()
+			}
+		}
+		r, err := shrink.Shrink(t.Context(), p, found, shrink.Options{Try: try, Parallel: 4, Left: func() time.Duration { return time.Until(deadline) }})
+		if err != nil || shrink.Faults(r.Plan) != 1 || r.Failed != 10 || time.Until(deadline) < 0 {
+			t.Errorf("%v with %s left; %d of %d runs fail:\n%s", err, time.Until(deadline), r.Failed, r.Tried, r.Plan.Source())
+		}
+	})
 }

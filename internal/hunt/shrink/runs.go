@@ -1,0 +1,69 @@
+package shrink
+
+import (
+	"cmp"
+	"context"
+
+	"whitewater/internal/plan"
+)
+
+// trial is a run of a candidate.
+type trial struct {
+	Outcome
+	of   candidate
+	plan *plan.Plan
+	err  error
+}
+
+// run keeps runs under way for as long as "next" has candidates, and hands each finished run to "ended". When that returns false, the other
+// runs are cancelled and do not count. Both functions are called from the caller's goroutine.
+func (s *shrinker) run(ctx context.Context, next func() (candidate, bool), ended func(trial) bool) {
+	wanted, cancel := context.WithCancel(ctx)
+	defer cancel()
+	done := make(chan trial)
+	for underWay := 0; ; underWay-- {
+		for ; underWay < s.o.Parallel && s.err == nil && wanted.Err() == nil; underWay++ {
+			c, ok := next()
+			if !ok {
+				break
+			}
+			go func() { done <- s.try(wanted, c) }()
+		}
+		if underWay == 0 {
+			break
+		}
+		if t := <-done; wanted.Err() == nil {
+			if s.err = t.err; s.err != nil || !ended(t) {
+				cancel()
+			}
+		}
+	}
+	s.err = cmp.Or(s.err, ctx.Err())
+}
+
+// try runs a candidate once. One that is no valid plan does not fail.
+func (s *shrinker) try(ctx context.Context, c candidate) trial {
+	t := trial{of: c}
+	if p, invalid := c.plan(); invalid == nil {
+		t.plan = p
+		t.Outcome, t.err = s.o.Try(ctx, p)
+	}
+	return t
+}
+
+// repeat runs a candidate several times, and returns the runs that failed. It gives up when more than "mostPasses" have passed.
+func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial) {
+	next := func() (candidate, bool) {
+		runs--
+		return c, runs >= 0
+	}
+	s.run(ctx, next, func(t trial) bool {
+		if t.Failed {
+			failed = append(failed, t)
+		} else {
+			mostPasses--
+		}
+		return mostPasses >= 0
+	})
+	return failed
+}

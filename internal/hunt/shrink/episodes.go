@@ -9,6 +9,9 @@ import (
 	"whitewater/internal/plan"
 )
 
+// few is how many faults a small plan has at most.
+const few = 4
+
 // record is what the runs of all candidates with one shape have shown.
 type record struct {
 	runs, failed int
@@ -42,7 +45,7 @@ func (s *shrinker) removeEpisodes(ctx context.Context) {
 		guesses := s.guesses(records)
 		next := func() (candidate, bool) {
 			open := slices.DeleteFunc(slices.Clone(guesses), func(g guess) bool { return g.refuted(s.usual) })
-			if len(open) == 0 || s.o.Left() < s.budget/2 {
+			if len(open) == 0 || s.o.Left() < s.reserve() {
 				return candidate{}, false
 			}
 			g := slices.MinFunc(open, func(a, b guess) int { return cmp.Compare(a.rank(), b.rank()) })
@@ -62,6 +65,14 @@ func (s *shrinker) removeEpisodes(ctx context.Context) {
 			return !found
 		})
 	}
+}
+
+// reserve returns the time that the removal leaves for what follows. A plan with many faults is of little use, however reliable it is.
+func (s *shrinker) reserve() time.Duration {
+	if Faults(s.result.Plan) > few {
+		return s.budget / 5
+	}
+	return s.budget / 2
 }
 
 // guesses returns the valid candidates that are smaller than the best, one for each shape. Until the best has failed again, it is among them.
@@ -85,7 +96,6 @@ func (s *shrinker) guesses(records map[string]*record) (valid []guess) {
 // fewerEpisodes returns smaller candidates: none of the episodes, stretches of them without and with those that are active at their
 // beginning, and all but one. The farther from the suspect a stretch ends, the more doubtful it is.
 func (c candidate) fewerEpisodes(suspect string) (all []guess) {
-	const short = 4
 	owner, n := c.owners()
 	end := n // of the stretches that end with the suspect
 	if i := slices.IndexFunc(c.steps, func(st plan.Step) bool { return suspect != "" && st.Name == suspect }); i >= 0 {
@@ -108,16 +118,16 @@ func (c candidate) fewerEpisodes(suspect string) (all []guess) {
 	if n > 0 {
 		add(2, func(int) bool { return false })
 	}
-	for size := 1; size < n && size <= short; size++ {
+	for size := 1; size < n && size <= few; size++ {
 		for to := n; to >= size; to-- {
 			stretch(1+2*max(to-end, end-to), to-size, to)
 		}
 	}
-	for size := short + 2; size < n && size <= end; size += size / 2 {
+	for size := few + 2; size < n && size <= end; size += size / 2 {
 		stretch(2, end-size, end)
 	}
 	for left := range n { // among many episodes, that gains little
-		add(max(1, n-short), func(e int) bool { return e != left })
+		add(max(1, n-few), func(e int) bool { return e != left })
 	}
 	return all
 }

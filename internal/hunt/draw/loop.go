@@ -2,15 +2,21 @@ package draw
 
 import (
 	"slices"
+	"time"
 
 	"whitewater/internal/fault"
 	"whitewater/internal/selector"
 	"whitewater/internal/stage"
 	"whitewater/internal/step"
 	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
 )
 
-const loopRounds = 10
+const (
+	loopRounds = 10
+	// loopTimeout is the least time limit of clients. Under the load of a loop, writes queue up, and with a short limit none would succeed.
+	loopTimeout = yamlfile.Duration(2 * time.Second)
+)
 
 // loop kills a node after the same sync again and again. What a sync saves depends on what other threads have done by then, so one crash
 // there says little. Before each crash the node falls behind, because a node that catches up has the most work under way.

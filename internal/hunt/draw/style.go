@@ -82,6 +82,7 @@ func (d Drawer) style(r dice) style {
 	if hasPoints && s.nodes >= 3 && s.course != rotating && !d.System.NeedsMajority && r.chance(0.25) {
 		s.course = looping
 		s.load.Rate, s.load.Clients, s.cluster.Snapshots = 0, 32, 0 // with many snapshots, a node would catch up without its log
+		s.load.RequestTimeout, s.load.Deadline = max(s.load.RequestTimeout, loopTimeout), max(s.load.Deadline, loopTimeout)
 	}
 	return s
 }

@@ -99,7 +99,7 @@ func (t *timeline) background() *episode {
 		t.start(e, &fault.Toxic{Type: "latency", Attributes: map[string]float64{"latency": latency, "jitter": latency}}, "")
 	}
 	cutsPower := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.onDisk && m.halts })
-	if cutsPower && t.style.course != looping && t.chance(0.4) { // under the load of a loop, every request would time out
+	if cutsPower && t.chance(0.4) {
 		t.count++
 		t.start(e, &fault.Disk{Of: selector.Of(oneOf(t.dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.between(0.01, 0.08))}, "")
 	}

@@ -86,7 +86,10 @@ func (s *shrinker) guesses(records map[string]*record) (valid []guess) {
 		shape := g.shape()
 		g.record = cmp.Or(records[shape], &record{})
 		records[shape], g.pending = g.record, 0 // the runs that were under way have been cancelled
-		if _, err := g.plan(); err == nil && !slices.ContainsFunc(valid, func(v guess) bool { return v.record == g.record }) {
+		if slices.ContainsFunc(valid, func(v guess) bool { return v.record == g.record }) {
+			continue
+		}
+		if _, err := g.plan(); err == nil {
 			valid = append(valid, g)
 		}
 	}

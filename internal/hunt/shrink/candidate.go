@@ -41,7 +41,7 @@ const roundOps = 10
 
 func (c candidate) plan() (*plan.Plan, error) {
 	p, steps := c.base, tidy(c.steps)
-	if n := len(steps); n == 0 || !waitsForOperations(steps[n-1]) {
+	if n := len(steps); n == 0 || awaitedOps(steps[n-1]) == 0 {
 		steps = append(steps, plan.Step{Action: &step.Await{Ops: roundOps}})
 	}
 	if _, episodes := c.owners(); episodes == 0 { // only the load is left
@@ -57,90 +57,24 @@ func (c candidate) plan() (*plan.Plan, error) {
 	return p.Checked()
 }
 
-func waitsForOperations(st plan.Step) bool {
-	a, ok := st.Action.(*step.Await)
-	return ok && a.Ops > 0
+// awaitedOps returns for how many operations a step waits.
+func awaitedOps(st plan.Step) int {
+	if a, ok := st.Action.(*step.Await); ok {
+		return a.Ops
+	}
+	return 0
 }
 
 // Faults counts the steps of a plan that begin a fault.
-func Faults(p *plan.Plan) (n int) {
-	plan.Walk(p.Timeline, func(st *plan.Step) {
+func Faults(p *plan.Plan) int { return faultsIn(p.Timeline) }
+
+func faultsIn(steps []plan.Step) (n int) {
+	plan.Walk(steps, func(st *plan.Step) {
 		if _, ok := st.Action.(stage.Fault); ok {
 			n++
 		}
 	})
 	return n
-}
-
-// owners returns for each step the number of the episode that it belongs to, and how many episodes there are. An episode is a fault or an
-// action of the system, with the steps that prepare it, end it, and wait after each of the two. Steps before the first have -1.
-func (c candidate) owners() (owner []int, episodes int) {
-	byName, current := map[string]int{}, -1
-	for _, st := range c.steps {
-		switch a := st.Action.(type) {
-		case *step.Await, *step.Unpin:
-		case *step.Bind, *step.Start:
-			current = episodes
-		case *step.Pin: // it stands beside the step that has named its node
-		case *fault.Heal:
-			current = byName[string(*a)]
-		default:
-			current, byName[st.Name] = episodes, episodes
-			episodes++
-		}
-		owner = append(owner, current)
-	}
-	return owner, episodes
-}
-
-// keeping returns the candidate with only some of its episodes.
-func (c candidate) keeping(keep func(episode int) bool) candidate {
-	owner, _ := c.owners()
-	return c.without(func(i int) bool { return owner[i] >= 0 && !keep(owner[i]) })
-}
-
-// without removes steps, and the heals of their faults. If later steps need the nodes of a removed step, a bind takes its place.
-func (c candidate) without(remove func(i int) bool) candidate {
-	var kept []plan.Step
-	var gone []string
-	for i, st := range c.steps {
-		heal, heals := st.Action.(*fault.Heal)
-		if !remove(i) && !(heals && slices.Contains(gone, string(*heal))) {
-			kept = append(kept, st)
-			continue
-		}
-		gone = append(gone, st.Name)
-		if target, ok := targetOf(st.Action); ok && st.As != "" {
-			kept = append(kept, plan.Step{Action: &step.Bind{Targeted: target}, As: st.As, Within: st.Within})
-		}
-	}
-	c.steps = tidy(kept)
-	return c
-}
-
-// targetOf returns the nodes that an action picks.
-func targetOf(action stage.Action) (stage.Targeted, bool) {
-	switch a := action.(type) {
-	case *step.Bind:
-		return a.Targeted, true
-	case *step.Act:
-		return stage.Targeted{Selector: a.On}, true
-	case *fault.Kill:
-		return a.Targeted, true
-	case *fault.Stop:
-		return a.Targeted, true
-	case *fault.Pause:
-		return a.Targeted, true
-	case *fault.Power:
-		return a.Targeted, true
-	case *fault.Disk:
-		return stage.Targeted{Selector: a.Of}, true
-	case *fault.Failpoint:
-		return stage.Targeted{Selector: a.Of}, true
-	case *fault.Clock:
-		return stage.Targeted{Selector: a.Nodes}, true
-	}
-	return stage.Targeted{}, false
 }
 
 // tidy removes what has no effect: names of nodes that no later step uses, and an unpin without a pin.
@@ -163,26 +97,6 @@ func tidy(steps []plan.Step) []plan.Step {
 	}
 	slices.Reverse(kept)
 	return kept
-}
-
-// begun returns the candidate without the faults that did not begin in a run.
-func (c candidate) begun(names []string) candidate {
-	owner, _ := c.owners()
-	unused, last := map[int]bool{}, -1
-	for i, st := range c.steps {
-		if _, ok := st.Action.(stage.Fault); ok && slices.Contains(names, st.Name) {
-			last = owner[i]
-		} else if ok {
-			unused[owner[i]] = true
-		}
-	}
-	firstUnreached := len(c.steps)
-	for episode := range unused {
-		if episode > last {
-			firstUnreached = min(firstUnreached, episode)
-		}
-	}
-	return c.keeping(func(episode int) bool { return !unused[episode] && episode < firstUnreached })
 }
 
 var episodeNumbers = regexp.MustCompile(`(\b[A-Z]|[a-z]-)[0-9]+\b`)
@@ -209,8 +123,9 @@ func (c candidate) simplifications() []simplification {
 			return c, changed
 		},
 		func(c candidate) (candidate, bool) {
-			simpler := c.without(func(i int) bool { return c.steps[i].Key() == "pin" })
-			return simpler, len(simpler.steps) < len(c.steps)
+			before := len(c.steps)
+			c.steps = tidy(slices.DeleteFunc(slices.Clone(c.steps), func(st plan.Step) bool { return st.Key() == "pin" }))
+			return c, len(c.steps) < before
 		},
 		func(c candidate) (candidate, bool) {
 			changed := c.base.Cluster.Snapshots > 0

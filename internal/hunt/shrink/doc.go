@@ -4,5 +4,6 @@
 // time: one with a fifth of the faults gets five times the rounds. A candidate counts only after it has failed twice. In the end the time
 // is raised until the plan fails in most runs, which costs little, because a run ends at its first failure.
 //
-// candidate.go has the forms of a plan, episodes.go the search for fewer faults, and shrink.go what follows it. runs.go makes the runs.
+// candidate.go has the forms of a plan, episodes.go the choices of its faults, and remainder.go the steps that each choice leaves.
+// guesses.go searches among these choices, and shrink.go has what follows. runs.go makes the runs.
 package shrink

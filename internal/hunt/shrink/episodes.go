@@ -1,104 +1,58 @@
 package shrink
 
 import (
-	"cmp"
-	"context"
 	"slices"
-	"time"
 
+	"whitewater/internal/fault"
 	"whitewater/internal/plan"
+	"whitewater/internal/stage"
+	"whitewater/internal/step"
 )
 
-// few is how many faults a small plan has at most.
-const few = 4
-
-// record is what the runs of all candidates with one shape have shown.
-type record struct {
-	runs, failed int
-	exposure     time.Duration // of the runs that have ended
-	pending      time.Duration // the lengths of those under way
-}
-
-// guess is a candidate that may fail.
-type guess struct {
-	candidate
-	*record
-	doubt int // from 1; a guess with twice the doubt gets half the runs
-}
-
-// rank is lowest for the guess that runs next. After a failure, a guess gets several runs in a row.
-func (g guess) rank() float64 {
-	return float64(g.doubt*(1+g.runs)) / float64(1+5*g.failed)
-}
-
-// refuted reports whether a guess would have failed by now if it failed as soon as the best candidate. That needs "usual" to be known.
-func (g guess) refuted(usual time.Duration) bool {
-	chances := 1 + g.failed
-	return usual > 0 && g.runs >= 2*chances && g.exposure+g.pending >= ample*usual*time.Duration(chances)
-}
-
-// removeEpisodes looks for a candidate with fewer episodes that fails twice, again and again.
-func (s *shrinker) removeEpisodes(ctx context.Context) {
-	records, length := map[string]*record{}, s.best.length
-	for found := true; found; {
-		found = false
-		guesses := s.guesses(records)
-		next := func() (candidate, bool) {
-			open := slices.DeleteFunc(slices.Clone(guesses), func(g guess) bool { return g.refuted(s.usual) })
-			if len(open) == 0 || s.o.Left() < s.reserve() {
-				return candidate{}, false
-			}
-			g := slices.MinFunc(open, func(a, b guess) int { return cmp.Compare(a.rank(), b.rank()) })
-			g.length = length * time.Duration(min(1+g.runs/2, 4)) // a rare failure needs rounds, not starts
-			g.runs, g.pending = g.runs+1, g.pending+g.length
-			return g.candidate, true
+// owners returns for each step the number of the episode that it belongs to, and how many episodes there are. An episode is a fault or an
+// action of the system, with the steps that prepare it, end it, and wait after each of the two. Steps before the first have -1.
+func (c candidate) owners() (owner []int, episodes int) {
+	byName, current := map[string]int{}, -1
+	for _, st := range c.steps {
+		switch a := st.Action.(type) {
+		case *step.Await, *step.Unpin:
+		case *step.Bind, *step.Start:
+			current = episodes
+		case *step.Pin: // it stands beside the step that has named its node
+		case *fault.Heal:
+			current = byName[string(*a)]
+		default:
+			current, byName[st.Name] = episodes, episodes
+			episodes++
 		}
-		s.run(ctx, next, func(t trial) bool {
-			r := records[t.of.shape()]
-			if r.exposure, r.pending = r.exposure+t.Took, r.pending-t.of.length; t.Failed {
-				r.failed++
-			}
-			if found = r.failed >= 2; found {
-				s.usual = r.exposure / time.Duration(r.failed)
-				s.accept(t)
-			}
-			return !found
-		})
+		owner = append(owner, current)
 	}
+	return owner, episodes
 }
 
-// reserve returns the time that the removal leaves for what follows. A plan with many faults is of little use, however reliable it is.
-func (s *shrinker) reserve() time.Duration {
-	if Faults(s.result.Plan) > few {
-		return s.budget / 5
-	}
-	return s.budget / 2
-}
-
-// guesses returns the valid candidates that are smaller than the best, one for each shape. Until the best has failed again, it is among them.
-func (s *shrinker) guesses(records map[string]*record) (valid []guess) {
-	all := s.best.fewerEpisodes(s.result.Example.Suspect)
-	if s.usual == 0 {
-		all = append(all, guess{candidate: s.best, doubt: 2})
-	}
-	slices.SortStableFunc(all, func(a, b guess) int { return a.doubt - b.doubt })
-	for _, g := range all {
-		shape := g.shape()
-		g.record = cmp.Or(records[shape], &record{})
-		records[shape], g.pending = g.record, 0 // the runs that were under way have been cancelled
-		if slices.ContainsFunc(valid, func(v guess) bool { return v.record == g.record }) {
-			continue
-		}
-		if _, err := g.plan(); err == nil {
-			valid = append(valid, g)
+// begun returns the candidate without the faults that did not begin in a run.
+func (c candidate) begun(names []string) candidate {
+	owner, _ := c.owners()
+	unused, last := map[int]bool{}, -1
+	for i, st := range c.steps {
+		if _, ok := st.Action.(stage.Fault); ok && slices.Contains(names, st.Name) {
+			last = owner[i]
+		} else if ok {
+			unused[owner[i]] = true
 		}
 	}
-	return valid
+	firstUnreached := len(c.steps)
+	for episode := range unused {
+		if episode > last {
+			firstUnreached = min(firstUnreached, episode)
+		}
+	}
+	return c.keeping(func(episode int) bool { return !unused[episode] && episode < firstUnreached })
 }
 
 // fewerEpisodes returns smaller candidates: none of the episodes, stretches of them without and with those that are active at their
 // beginning, and all but one. The farther from the suspect a stretch ends, the more doubtful it is.
-func (c candidate) fewerEpisodes(suspect string) (all []guess) {
+func (c candidate) fewerEpisodes(suspect string) (all []*guess) {
 	owner, n := c.owners()
 	end := n // of the stretches that end with the suspect
 	if i := slices.IndexFunc(c.steps, func(st plan.Step) bool { return suspect != "" && st.Name == suspect }); i >= 0 {
@@ -107,10 +61,10 @@ func (c candidate) fewerEpisodes(suspect string) (all []guess) {
 	if len(c.once) > 0 {
 		later := c
 		later.once = nil
-		all = append(all, guess{candidate: later, doubt: 1})
+		all = append(all, &guess{candidate: later, doubt: 1})
 	}
 	add := func(doubt int, keep func(int) bool) {
-		all = append(all, guess{candidate: c.keeping(keep), doubt: doubt})
+		all = append(all, &guess{candidate: c.keeping(keep), doubt: doubt})
 	}
 	stretch := func(doubt, from, to int) {
 		add(doubt, func(e int) bool { return from <= e && e < to })

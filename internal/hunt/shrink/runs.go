@@ -41,9 +41,9 @@ func (s *shrinker) run(ctx context.Context, next func() (candidate, bool), ended
 	s.err = cmp.Or(s.err, ctx.Err())
 }
 
-// try runs a candidate once. One that is no valid plan does not fail.
+// try runs a candidate once. One that is no valid plan counts as one that has passed.
 func (s *shrinker) try(ctx context.Context, c candidate) trial {
-	t := trial{of: c}
+	t := trial{of: c, Outcome: Outcome{Took: c.length}}
 	if p, invalid := c.plan(); invalid == nil {
 		t.plan = p
 		t.Outcome, t.err = s.o.Try(ctx, p)

@@ -49,9 +49,9 @@ const (
 func Shrink(ctx context.Context, p *plan.Plan, found Outcome, o Options) (Result, error) {
 	s := &shrinker{o: o, budget: o.Left(), result: Result{Plan: p, Example: found, Failed: 1, Tried: 1}}
 	s.best = candidateOf(p).begun(found.Begun)
-	s.best.length = max(s.best.length, (found.Took / 2).Round(time.Second), 3*time.Second)
-	s.removeEpisodes(ctx)
-	s.best.length = max(s.best.length, min((ample*s.usual).Round(time.Second), s.affordable()))
+	s.best.length = max(s.best.length, (found.Took / 4).Round(time.Second), 3*time.Second)
+	usual := s.removeEpisodes(ctx)
+	s.best.length = max(s.best.length, min((ample*usual).Round(time.Second), s.lengthWithin(o.Left())))
 	s.makeReliable(ctx)
 	if before := s.result; before.Failed >= reliable {
 		s.simplify(ctx)
@@ -72,7 +72,6 @@ type shrinker struct {
 	result Result
 	err    error // the first; no run is made after it
 
-	usual     time.Duration // how long the best candidate runs for each failure; 0: it has not failed again
 	measuring time.Duration // how long the last measurement took
 }
 
@@ -83,10 +82,10 @@ func (s *shrinker) accept(t trial) {
 	}
 }
 
-// affordable returns the greatest length with which a measurement ends in time, even if no run fails.
-func (s *shrinker) affordable() time.Duration {
-	waves := (measuringRuns + s.o.Parallel - 1) / s.o.Parallel
-	return min(maxLength, (s.o.Left() / time.Duration(waves)).Truncate(time.Second))
+// lengthWithin returns the greatest length with which a measurement ends within a time. Runs that fail end early, which saves one wave of them.
+func (s *shrinker) lengthWithin(left time.Duration) time.Duration {
+	waves := max(1, (measuringRuns-1)/s.o.Parallel)
+	return min(maxLength, (left / time.Duration(waves)).Truncate(time.Second))
 }
 
 // makeReliable measures how often the best candidate fails. While that is too rare and time is left, it gives the candidate more rounds.
@@ -108,7 +107,7 @@ func (s *shrinker) makeReliable(ctx context.Context) {
 			s.result.Failed, s.result.Tried = 1, 1+measuringRuns // the example is then the only failure of these steps
 		}
 		was := max(c.length, time.Second)
-		if c.length = min(3*was, s.affordable()); len(failed) >= reliable || 2*c.length < 3*was {
+		if c.length = min(3*was, s.lengthWithin(s.o.Left())); len(failed) >= reliable || 2*c.length < 3*was {
 			return
 		}
 	}

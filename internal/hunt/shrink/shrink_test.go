@@ -107,6 +107,21 @@ func TestShrink_MakesARareFailureReliable(t *testing.T) {
 	}
 }
 
+// The power loss alone fails by luck in its first two runs, and then never.
+func TestShrink_TakesBackARemovalThatMakesTheFailureRare(t *testing.T) {
+	b, lucky := &bug{needs: []string{"pause", "power"}, chance: 1, random: rand.New(rand.NewPCG(1, 1))}, 2
+	r, err := b.shrink(t.Context(), t, func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
+		o, err := b.try(ctx, p)
+		if lucky > 0 && shrink.Faults(p) == 1 && strings.Contains(string(p.Source()), "power") {
+			o.Failed, lucky = true, lucky-1
+		}
+		return o, err
+	})
+	if err != nil || lucky > 0 || shrink.Faults(r.Plan) != 2 || r.Failed != 10 {
+		t.Errorf("%v; %d of %d runs fail:\n%s", err, r.Failed, r.Tried, r.Plan.Source())
+	}
+}
+
 func TestShrink_AFailureThatNeverReturnsStaysAsItIs(t *testing.T) {
 	b := &bug{random: rand.New(rand.NewPCG(1, 1))}
 	r, err := b.shrink(t.Context(), t, b.try)

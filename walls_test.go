@@ -145,7 +145,7 @@ var importRules = []importRule{
 	{"internal/edn", nil, ""},
 	{"internal/hunt", []string{"internal/fault", "internal/hunt/draw", "internal/hunt/huntfolder", "internal/hunt/novelty", "internal/hunt/shrink", "internal/plan", "internal/runfolder", "internal/shell", "internal/stage", "pkg/harness/check"}, "its caller runs the plans"},
 	{"internal/hunt/draw", []string{"internal/fault", "internal/plan", "internal/runfolder", "internal/selector", "internal/stage", "internal/step", "internal/workload", "pkg/chaos", "pkg/harness"}, ""},
-	{"internal/hunt/shrink", []string{"internal/fault", "internal/plan", "internal/stage", "internal/step", "pkg/harness"}, ""},
+	{"internal/hunt/shrink", []string{"internal/fault", "internal/plan", "internal/selector", "internal/stage", "internal/step", "pkg/harness"}, ""},
 	{"internal/hunt/novelty", []string{"internal/runfolder", "internal/selector"}, ""},
 	{"internal/jepsen", []string{"internal/check", "internal/edn", "internal/runfolder", "pkg/harness/load", "pkg/harness/view"}, ""},
 	{"internal/runfolder", []string{"pkg/harness"}, ""},

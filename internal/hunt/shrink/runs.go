@@ -3,6 +3,7 @@ package shrink
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"whitewater/internal/plan"
 )
@@ -41,14 +42,21 @@ func (s *shrinker) run(ctx context.Context, next func() (candidate, bool), ended
 	s.err = cmp.Or(s.err, ctx.Err())
 }
 
-// try runs a candidate once. One that is no valid plan counts as one that has passed.
+// try runs a candidate once. One that is no valid plan, or whose run is stuck, counts as one that has passed.
 func (s *shrinker) try(ctx context.Context, c candidate) trial {
-	t := trial{of: c, Outcome: Outcome{Took: c.length}}
-	if p, invalid := c.plan(); invalid == nil {
-		t.plan = p
-		t.Outcome, t.err = s.o.Try(ctx, p)
+	passed := trial{of: c, Outcome: Outcome{Took: c.length}}
+	p, invalid := c.plan()
+	if invalid != nil {
+		return passed
 	}
-	return t
+	ctx, cancel := context.WithCancel(ctx) // no deadline, which the run could take for a timeout of the system
+	defer cancel()
+	stuck := time.AfterFunc(c.length+s.patience, cancel)
+	outcome, err := s.o.Try(ctx, p)
+	if !stuck.Stop() {
+		return passed
+	}
+	return trial{Outcome: outcome, of: c, plan: p, err: err}
 }
 
 // repeat runs a candidate several times, and returns the runs that failed. It gives up when more than "mostPasses" have passed.

@@ -43,11 +43,13 @@ const (
 	// A failure that comes at random has come in 98 % of the runs after so many times its usual time.
 	ample     = 4
 	maxLength = 3 * time.Minute
+
+	minPatience = 15 * time.Second
 )
 
 // Shrink reduces a plan. "found" is its run that failed. The result is valid also with an error.
 func Shrink(ctx context.Context, p *plan.Plan, found Outcome, o Options) (Result, error) {
-	s := &shrinker{o: o, budget: o.Left(), result: Result{Plan: p, Example: found, Failed: 1, Tried: 1}}
+	s := &shrinker{o: o, budget: o.Left(), patience: max(2*found.Took, minPatience), result: Result{Plan: p, Example: found, Failed: 1, Tried: 1}}
 	s.best = candidateOf(p).begun(found.Begun)
 	s.best.length = max(s.best.length, (found.Took / 4).Round(time.Second), 3*time.Second)
 	usual := s.removeEpisodes(ctx)
@@ -72,6 +74,7 @@ type shrinker struct {
 	result Result
 	err    error // the first; no run is made after it
 
+	patience  time.Duration // how long a run may outlast its repetition; a stuck cluster would keep it for minutes
 	measuring time.Duration // how long the last measurement took
 }
 

@@ -182,3 +182,25 @@ func TestShrink_CancelsRunsThatNoLongerMatter(t *testing.T) {
 		}
 	})
 }
+
+func TestShrink_DoesNotWaitForStuckRuns(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, deadline := &bug{needs: []string{"power"}, chance: 1, random: rand.New(rand.NewPCG(1, 1))}, time.Now().Add(budget)
+		try := func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
+			if o, _ := b.try(ctx, p); o.Failed {
+				return o, nil
+			}
+			select {
+			case <-ctx.Done():
+				return shrink.Outcome{}, ctx.Err()
+			case <-time.After(budget):
+				return shrink.Outcome{Took: budget}, nil
+			}
+		}
+		p, found := failure(t)
+		r, err := shrink.Shrink(t.Context(), p, found, shrink.Options{Try: try, Parallel: 1, Left: func() time.Duration { return time.Until(deadline) }})
+		if err != nil || shrink.Faults(r.Plan) != 1 || r.Failed != 10 || time.Now().After(deadline) {
+			t.Errorf("%v; %v left; %d of %d runs fail:\n%s", err, time.Until(deadline), r.Failed, r.Tried, r.Plan.Source())
+		}
+	})
+}

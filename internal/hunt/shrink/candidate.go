@@ -80,14 +80,14 @@ func faultsIn(steps []plan.Step) (n int) {
 // tidy removes what has no effect: names of nodes that no later step uses, and an unpin without a pin.
 func tidy(steps []plan.Step) []plan.Step {
 	var kept []plan.Step
-	later, pins := "", slices.ContainsFunc(steps, func(st plan.Step) bool { return st.Key() == "pin" })
-	for _, st := range slices.Backward(steps) {
+	later := ""
+	for i, st := range slices.Backward(steps) {
 		if st.As != "" && !regexp.MustCompile(`\b`+st.As+`\b`).MatchString(later) { // a name has only letters and digits
 			if st.As = ""; st.Key() == "bind" {
 				continue
 			}
 		}
-		if st.Key() == "unpin" && !pins {
+		if st.Key() == "unpin" && !pinnedAt(steps, i) {
 			continue
 		}
 		text, _ := yamlfile.Write(st.Action) // Checked reports an action that cannot be written
@@ -97,6 +97,16 @@ func tidy(steps []plan.Step) []plan.Step {
 	}
 	slices.Reverse(kept)
 	return kept
+}
+
+// pinnedAt reports whether clients are pinned when a step begins. The pin may be from the round before.
+func pinnedAt(steps []plan.Step, i int) bool {
+	for _, st := range slices.Backward(slices.Concat(steps[i:], steps[:i])) {
+		if key := st.Key(); key == "pin" || key == "unpin" {
+			return key == "pin"
+		}
+	}
+	return false
 }
 
 var episodeNumbers = regexp.MustCompile(`(\b[A-Z]|[a-z]-)[0-9]+\b`)

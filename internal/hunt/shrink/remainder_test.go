@@ -61,3 +61,34 @@ func TestKeeping(t *testing.T) {
 		t.Errorf("the plan itself has changed (%v):\n%s", err, text)
 	}
 }
+
+func TestKeeping_OneUnpinForEachPin(t *testing.T) {
+	p, err := plan.Parse("pins.yaml", []byte(`
+name: pins
+best_effort: true
+timeline:
+  - {bind: leader, as: N1}
+  - pin: {node: N1, clients: 2}
+  - {pause: N1, name: pause-1}
+  - heal: pause-1
+  - unpin: true
+  - {bind: leader, as: N2}
+  - pin: {node: N2, clients: 2}
+  - {kill: N2, name: kill-2}
+  - heal: kill-2
+  - unpin: true
+expect: {ok: {get: 1}}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for episode := range 2 {
+		left, err := candidateOf(p).keeping(func(e int) bool { return e == episode }).plan()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if text := string(left.Source()); strings.Count(text, "unpin:") != 1 || strings.Index(text, "unpin:") < strings.Index(text, "heal:") {
+			t.Errorf("episode %d alone is\n%s", episode, text)
+		}
+	}
+}

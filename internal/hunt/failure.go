@@ -57,6 +57,7 @@ func outcomeOf(result runfolder.Result, cause, dir string) shrink.Outcome {
 	o, all := shrink.Outcome{Took: seconds(result.Seconds)}, symptoms(result)
 	i := slices.IndexFunc(all, func(s symptom) bool { return s.cause == cause })
 	if i < 0 {
+		o.Otherwise = len(all) > 0
 		return o
 	}
 	o.Failed, o.Folder = true, dir
@@ -73,7 +74,8 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 	home := h.o.Folder.FailureDir(f.Cause)
 	e := huntfolder.Example{
 		Scenario: name + ".yaml", Report: filepath.Join(name, runfolder.ReportFile), Command: h.o.Command,
-		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Took.Seconds(), Failed: r.Failed, Tried: r.Tried,
+		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Took.Seconds(),
+		Failed: r.Failed, Otherwise: r.Otherwise, Tried: r.Tried,
 	}
 	named := *r.Plan
 	named.Name, named.Description = name, fmt.Sprintf("%s It fails with: %s", r.Plan.Description, strings.Join(strings.Fields(f.Cause), " "))

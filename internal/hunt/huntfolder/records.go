@@ -74,6 +74,8 @@ type Example struct {
 	Seconds  float64 `json:"seconds"` // the length of that run
 	Failed   int     `json:"failed"`  // so many of Tried runs failed
 	Tried    int     `json:"tried"`
+	// Otherwise counts those of the Tried runs that failed only with other causes.
+	Otherwise int `json:"otherwise,omitempty"`
 	// Command is what stands in front of the scenario's path in the command that runs it, such as "harness test etcd".
 	Command string `json:"command"`
 }

@@ -83,6 +83,9 @@ func (h *Hunt) exampleOf(g huntfolder.Group) *example {
 	if best.Tried > 1 {
 		e.Size += fmt.Sprintf("; fails in %d of %d runs", best.Failed, best.Tried)
 	}
+	if best.Otherwise > 0 {
+		e.Size += fmt.Sprintf(", and in %d more with another cause", best.Otherwise)
+	}
 	e.Report, e.ReportLink = h.locate(g.Cause, best.Report)
 	if path, link := h.locate(g.Cause, best.Scenario); path != "" {
 		e.Source, e.Text = link, beginning(path)

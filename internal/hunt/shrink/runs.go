@@ -59,8 +59,9 @@ func (s *shrinker) try(ctx context.Context, c candidate) trial {
 	return trial{Outcome: outcome, of: c, plan: p, err: err}
 }
 
-// repeat runs a candidate several times, and returns the runs that failed. It gives up when more than "mostPasses" have passed.
-func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial) {
+// repeat runs a candidate several times, and returns the runs that failed, and how many failed in other ways. It gives up when more than
+// "mostPasses" have not shown the failure.
+func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial, otherwise int) {
 	next := func() (candidate, bool) {
 		runs--
 		return c, runs >= 0
@@ -71,7 +72,10 @@ func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int
 		} else {
 			mostPasses--
 		}
+		if t.Otherwise {
+			otherwise++
+		}
 		return mostPasses >= 0
 	})
-	return failed
+	return failed, otherwise
 }

@@ -9,8 +9,9 @@ import (
 
 // Outcome is one run of a plan.
 type Outcome struct {
-	Failed bool // in the way that is being shrunk
-	Took   time.Duration
+	Failed    bool // in the way that is being shrunk
+	Otherwise bool // it has failed, but only in other ways
+	Took      time.Duration
 
 	// Only of a run that has failed:
 	Begun   []string // the names of the faults that began
@@ -34,6 +35,7 @@ type Result struct {
 	Plan          *plan.Plan
 	Example       Outcome // a run of it that has failed
 	Failed, Tried int     // in runs that did not take part in choosing it; if the shrinking was interrupted, only Example
+	Otherwise     int     // so many more of those runs failed in other ways
 }
 
 const (
@@ -99,15 +101,15 @@ func (s *shrinker) makeReliable(ctx context.Context) {
 			mostPasses -= s.result.Failed + 1
 		}
 		before := s.o.Left()
-		failed := s.repeat(ctx, c, measuringRuns, mostPasses)
+		failed, otherwise := s.repeat(ctx, c, measuringRuns, mostPasses)
 		if s.measuring = before - s.o.Left(); s.err != nil {
 			return
 		}
 		if len(failed) > 0 && len(failed) >= measuringRuns-mostPasses {
 			s.accept(failed[0])
-			s.result.Failed, s.result.Tried = len(failed), measuringRuns
+			s.result.Failed, s.result.Otherwise, s.result.Tried = len(failed), otherwise, measuringRuns
 		} else if first {
-			s.result.Failed, s.result.Tried = 1, 1+measuringRuns // the example is then the only failure of these steps
+			s.result.Failed, s.result.Otherwise, s.result.Tried = 1, otherwise, 1+measuringRuns // the example is then the only failure of these steps
 		}
 		was := max(c.length, time.Second)
 		if c.length = min(3*was, s.lengthWithin(s.o.Left())); len(failed) >= reliable || 2*c.length < 3*was {
@@ -123,7 +125,7 @@ func (s *shrinker) simplify(ctx context.Context) {
 		if !applies || s.o.Left() < c.length+2*s.measuring {
 			return false
 		}
-		failed := s.repeat(ctx, c, simplifyingRuns, 0)
+		failed, _ := s.repeat(ctx, c, simplifyingRuns, 0)
 		if len(failed) == simplifyingRuns {
 			s.accept(failed[0])
 		}

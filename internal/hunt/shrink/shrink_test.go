@@ -204,3 +204,17 @@ func TestShrink_DoesNotWaitForStuckRuns(t *testing.T) {
 		}
 	})
 }
+
+func TestShrink_CountsFailuresWithOtherCausesApart(t *testing.T) {
+	b := &bug{needs: []string{"power"}, chance: 1, random: rand.New(rand.NewPCG(1, 1))}
+	r, err := b.shrink(t.Context(), t, func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
+		o, err := b.try(ctx, p)
+		if o.Failed && b.runs%2 == 0 {
+			o.Failed, o.Otherwise = false, true
+		}
+		return o, err
+	})
+	if err != nil || r.Failed != 5 || r.Otherwise != 5 || r.Tried != 10 {
+		t.Errorf("%v; %d and %d of %d runs fail", err, r.Failed, r.Otherwise, r.Tried)
+	}
+}

@@ -152,3 +152,12 @@ func TestWrite_EmptyHunt(t *testing.T) {
 		t.Errorf("results: %+v", r)
 	}
 }
+
+func TestWrite_AdviceForARareFailure(t *testing.T) {
+	for failed, advised := range map[int]bool{5: true, 6: false} {
+		group := huntfolder.Group{Failure: &huntfolder.Failure{Smallest: &huntfolder.Example{Failed: failed, Tried: 10}}}
+		if size := sample(t, t.TempDir(), "").exampleOf(group).Size; strings.Contains(size, "longer --shrink-for") != advised {
+			t.Error(size)
+		}
+	}
+}

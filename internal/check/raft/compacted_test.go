@@ -98,6 +98,15 @@ func kill(r *check.Run, node, inc string, from float64) {
 	keep(r, node, func(e observe.Event) bool { return e.Inc != inc || e.Mono < int64(from*float64(second)) })
 }
 
+// hideSnapshots makes a node's metrics show no snapshot.
+func hideSnapshots(r *check.Run, node string) {
+	for _, s := range r.Samples[node] {
+		if s.Err == "" {
+			s.Series["raft_snapshot_index"] = 0
+		}
+	}
+}
+
 // compactedDoctored returns changes to the compacted run that break a rule, by the check that must fail.
 func compactedDoctored() map[string]map[string]func(*check.Run) {
 	start3 := func(change func(*observe.Event)) func(*check.Run) {
@@ -133,14 +142,13 @@ func compactedDoctored() map[string]map[string]func(*check.Run) {
 			"skips entries after a start": func(r *check.Run) {
 				keep(r, "n3", func(e observe.Event) bool { return e.Inc != "n3-2" || e.First != 7 })
 			},
-			"skips entries after a start without a snapshot": func(r *check.Run) { drop(r, "n3", observe.EventSnapshot) },
+			"skips entries after a start without a snapshot": func(r *check.Run) {
+				drop(r, "n3", observe.EventSnapshot)
+				hideSnapshots(r, "n3")
+			},
 			"skips entries that no snapshot in its metrics covers": func(r *check.Run) {
 				kill(r, "n3", "n3-1", 12.9)
-				for i := range r.Samples["n3"] {
-					if s := &r.Samples["n3"][i]; s.Err == "" {
-						s.Series["raft_snapshot_index"] = 0
-					}
-				}
+				hideSnapshots(r, "n3")
 			},
 			"does not recover its snapshot": func(r *check.Run) {
 				insert(r, "n3", 17.1, observe.Event{Event: observe.EventCommit, First: 6, Last: 6, Entries: []observe.Entry{m(2, 6)}})
@@ -239,6 +247,11 @@ func TestFalseAlarms_Compacted(t *testing.T) {
 	}
 	for what, change := range map[string]func(*check.Run){
 		"a kill loses the event of a snapshot": func(r *check.Run) { kill(r, "n3", "n3-1", 12.9) },
+		"a snapshot is stored during a clean stop, and has no event": func(r *check.Run) {
+			drop(r, "n3", observe.EventSnapshot)
+			start(r, "n3-2", func(e *observe.Event) { e.First = 1 })
+			insert(r, "n3", 19, observe.Event{Event: observe.EventSnapshot, Term: 2, First: 5, Last: 8, LastTerm: 2})
+		},
 		"a kill loses the event of a snapshot, and no sample shows the next process": func(r *check.Run) {
 			kill(r, "n3", "n3-1", 12.9)
 			for at, name := range map[float64]string{15: observe.EventStart, 15.1: observe.EventStop} {

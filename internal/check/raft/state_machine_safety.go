@@ -13,8 +13,8 @@ import (
 // end of its snapshot, and a snapshot ends at an entry that was applied.
 //
 // Entries may be skipped in two places: up to the end of an installed snapshot, and after a start, up to the newest snapshot that the
-// node reported. A kill can lose the event of a newer snapshot. The check accepts such a snapshot only if some node had applied exactly
-// up to its last index, and the restarted node's metrics do not contradict it.
+// node reported. A kill or a stop can lose the event of a newer snapshot. The check accepts such a snapshot only if some node had applied
+// exactly up to its last index, and the restarted node's metrics do not contradict it.
 func stateMachineSafety(_ context.Context, r *check.Result) string {
 	s := safety{Result: r, committed: committedEntries(r.Run), applied: appliedIndexesOf(r.Run), allEvents: needEvents(r)}
 	for _, node := range r.Run.Nodes {
@@ -92,14 +92,15 @@ func (s *safety) advance(to *progress, p process, e observe.Event) {
 }
 
 // unreportedSnapshot reports whether a process can have started from a snapshot that ends at index, although no event reported that
-// snapshot. This happens if the previous process stored or installed the snapshot and was killed before it wrote the event.
+// snapshot. This happens if the previous process stored or installed the snapshot and was killed before it wrote the event,
+// or if it finished storing it while it stopped.
 func (s *safety) unreportedSnapshot(p process, index uint64) bool {
 	start := p.first()
 	if !p.restarted || start.Event != observe.EventStart || index < s.snapshot || index+1 < start.First || index > start.Last {
 		return false
 	}
 	since, own := s.applied[start.Node][index]
-	own = own && since < start.Mono && !p.complete
+	own = own && since < start.Mono
 	// A leader's snapshot is installed only if it ends above the commit index.
 	installed := index > s.commitIndex && s.applied.elsewhere(start.Node, index, start.Mono)
 	return (own || installed) && s.metricsShowSnapshot(p, index)

@@ -19,6 +19,17 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func healthy(s console.State) bool { return s.Tone == console.Good }
 
+func leads(s console.State) bool {
+	return slices.ContainsFunc(s.Nodes, func(n console.Node) bool { return n.Role == console.Leader })
+}
+
+func roleOf(s console.State, id string) console.Role {
+	if i := slices.IndexFunc(s.Nodes, func(n console.Node) bool { return n.ID == id }); i >= 0 {
+		return s.Nodes[i].Role
+	}
+	return ""
+}
+
 func leader(t *testing.T, s console.State) string {
 	t.Helper()
 	i := slices.IndexFunc(s.Nodes, func(n console.Node) bool { return n.Role == console.Leader })
@@ -48,10 +59,11 @@ func TestConsole(t *testing.T) {
 
 	act(console.Action{Do: console.Kill, Node: first})
 	s := c.Await(t, "a new leader", func(s console.State) bool {
-		return s.Tone == console.Degraded && slices.ContainsFunc(s.Nodes, func(n console.Node) bool { return n.Role == console.Leader && n.ID != first })
+		// On a busy machine, the others can elect a leader before the killed process is gone. Until then it only does not answer.
+		return s.Tone == console.Degraded && roleOf(s, first) == console.Down && leads(s)
 	})
 	if want := (console.Problem{Text: first + " is down.", Remedy: &console.Action{Do: console.Restart, Node: first}}); len(s.Problems) == 0 || s.Problems[0].Text != want.Text || *s.Problems[0].Remedy != *want.Remedy {
-		t.Errorf("the problems are %+v, want %+v first", s.Problems, want)
+		t.Fatalf("the problems are %+v, want %+v first", s.Problems, want)
 	}
 	c.Await(t, "the event of the action", func(s console.State) bool { // a state can show the effect before the event
 		return slices.ContainsFunc(s.Events, func(e console.Event) bool { return e.Text == first+", the leader, was killed." && e.Shown != nil })
@@ -65,9 +77,7 @@ func TestConsole(t *testing.T) {
 	if r := act(console.Action{Do: "stop", Node: first}); !strings.HasSuffix(r.Text, " was stopped.") {
 		t.Errorf("a stop gave %q", r.Text)
 	}
-	c.Await(t, "the stopped node", func(s console.State) bool {
-		return slices.ContainsFunc(s.Nodes, func(n console.Node) bool { return n.Role == console.Down })
-	})
+	c.Await(t, "the stopped node", func(s console.State) bool { return roleOf(s, first) == console.Down })
 	act(console.Action{Do: console.Restart, Node: first})
 	c.Await(t, "a healthy cluster after the stop", healthy)
 

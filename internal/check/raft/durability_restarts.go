@@ -47,7 +47,8 @@ func (n *recovery) event(p process, e observe.Event) {
 }
 
 // firstEntry judges where a recovered log begins. It may begin earlier than last reported, if that compaction was not on disk
-// yet. It may begin later, if a kill lost the event of a compaction or of an installed snapshot.
+// yet. It may begin later, if a kill lost the event of a compaction or of an installed snapshot. A snapshot that a node stores
+// while it stops does not move the beginning: it covers only entries on disk, and the compaction would follow its event.
 func (n *recovery) firstEntry(p process, e observe.Event) {
 	compacted := max(e.First, 1) - 1
 	own := !p.complete && compacted <= n.ownIndex

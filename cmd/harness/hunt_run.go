@@ -94,6 +94,9 @@ func (f *huntFlags) follow(cmd *cobra.Command, name string, o hunt.Options) erro
 	if err != nil {
 		return err
 	}
+	if p := h.Progress(); p.Runs > 0 {
+		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
+	}
 	stop := line.Follow(h.Progress)
 	err = h.Run(cmd.Context())
 	stop()

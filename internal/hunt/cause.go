@@ -22,6 +22,9 @@ type symptom struct {
 // crash begins the cause of a crash.
 const crash = "crash: "
 
+// maxMessage limits the message in the cause of a crash. It is below the limit of a kind, which cuts within a word.
+const maxMessage = 150
+
 // crashMessage finds what a process said before it ended, or the alarming line in its output.
 var crashMessage = regexp.MustCompile(`(?:exit status \d+|signal: [a-z ]+|\.log:\d+)[^:]*: (.*)`)
 
@@ -40,7 +43,7 @@ func symptoms(result runfolder.Result) []symptom {
 		}
 		text, _, _ := strings.Cut(message[1], "; but ")
 		text, _, _ = strings.Cut(text, "; on standard output: ")
-		s.cause = crash + novelty.Kind(text) // whether it happens during a start or later
+		s.cause = crash + cut(novelty.Kind(text), maxMessage) // whether it happens during a start or later
 		crashes = append(crashes, s)
 	}
 	return append(crashes, others...)

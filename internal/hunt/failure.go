@@ -57,7 +57,9 @@ func outcomeOf(result runfolder.Result, cause, dir string) shrink.Outcome {
 	o, all := shrink.Outcome{Took: seconds(result.Seconds)}, symptoms(result)
 	i := slices.IndexFunc(all, func(s symptom) bool { return s.cause == cause })
 	if i < 0 {
-		o.Otherwise = len(all) > 0
+		if len(all) > 0 {
+			o.Other = all[0].cause
+		}
 		return o
 	}
 	o.Failed, o.Folder = true, dir
@@ -75,7 +77,7 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 	e := huntfolder.Example{
 		Scenario: name + ".yaml", Report: filepath.Join(name, runfolder.ReportFile), Command: h.o.Command,
 		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Took.Seconds(),
-		Failed: r.Failed, Otherwise: r.Otherwise, Tried: r.Tried,
+		Failed: r.Failed, Tried: r.Tried, Otherwise: len(r.Others), OtherCauses: slices.Compact(slices.Sorted(slices.Values(r.Others))),
 	}
 	named := *r.Plan
 	named.Name, named.Description = name, fmt.Sprintf("%s It fails with: %s", r.Plan.Description, strings.Join(strings.Fields(f.Cause), " "))
@@ -120,6 +122,11 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 	result, shrinkErr := shrink.Shrink(ctx, p, first, shrink.Options{
 		Try: h.tryFor(f, work), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
 		Left: func() time.Duration { return time.Until(deadline) },
+		Measuring: func(begins bool) {
+			h.mu.Lock()
+			defer h.mu.Unlock()
+			h.progress.Measuring = begins
+		},
 	})
 	if shrinkErr == nil {
 		f.Smallest = new(huntfolder.Example)

@@ -64,6 +64,7 @@ type Progress struct {
 
 	Shrinking string // the cause of the failure that is being shrunk; "": none
 	Faults    int    // of its smallest plan so far
+	Measuring bool   // runs of that plan count how often it fails
 }
 
 // Hunt is a search that is under way.

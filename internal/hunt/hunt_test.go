@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -107,6 +108,14 @@ func TestHunt_GroupsFailuresAndPassesKnownOnes(t *testing.T) {
 	text, readErr := os.ReadFile(file)
 	if _, err := plan.Parse(file, text); errors.Join(readErr, err) != nil {
 		t.Errorf("the scenario of the failure: %v, %v", readErr, err)
+	}
+}
+
+func TestHunt_CutsALongCauseAfterAWord(t *testing.T) {
+	ctx, o := scripted(t, newFolder(t, 1, 1), failing("node-exit", "n1 exited by itself: exit status 2: "+strings.Repeat("contradiction ", 20)))
+	_, failures, err := run(ctx, t, o)
+	if want := "crash: " + strings.Repeat("contradiction ", 10) + "…"; err != nil || len(failures) != 1 || failures[0].Cause != want {
+		t.Errorf("%v; the failures are %+v, want one with the cause %q", err, failures, want)
 	}
 }
 

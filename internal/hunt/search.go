@@ -207,9 +207,15 @@ func hadEffect(f check.Fault) bool {
 	return !f.Bypassed
 }
 
+// cut shortens a text to at most so many runes. It ends after a word, unless that would lose half of them.
 func cut(text string, most int) string {
-	if runes := []rune(text); len(runes) > most {
-		return string(runes[:most-1]) + "…"
+	runes := []rune(text)
+	if len(runes) <= most {
+		return text
 	}
-	return text
+	text = string(runes[:most-1])
+	if space := strings.LastIndexByte(text, ' '); space > len(text)/2 {
+		text = text[:space+1]
+	}
+	return text + "…"
 }

@@ -74,8 +74,9 @@ type Example struct {
 	Seconds  float64 `json:"seconds"` // the length of that run
 	Failed   int     `json:"failed"`  // so many of Tried runs failed
 	Tried    int     `json:"tried"`
-	// Otherwise counts those of the Tried runs that failed only with other causes.
-	Otherwise int `json:"otherwise,omitempty"`
+	// Otherwise counts those of the Tried runs that failed only with other causes, and OtherCauses names each of these once.
+	Otherwise   int      `json:"otherwise,omitempty"`
+	OtherCauses []string `json:"other_causes,omitempty"`
 	// Command is what stands in front of the scenario's path in the command that runs it, such as "harness test etcd".
 	Command string `json:"command"`
 }

@@ -86,6 +86,9 @@ func (h *Hunt) exampleOf(g huntfolder.Group) *example {
 	if best.Otherwise > 0 {
 		e.Size += fmt.Sprintf(", and in %d more with another cause", best.Otherwise)
 	}
+	if len(best.OtherCauses) > 0 {
+		e.Size += " (" + line(strings.Join(best.OtherCauses, " | ")) + ")"
+	}
 	if best.Tried > 1 && 2*best.Failed <= best.Tried {
 		e.Size += "; run it several times, or hunt again with a longer --shrink-for"
 	}

@@ -34,7 +34,7 @@ func sample(t *testing.T, dir, suffix string) *Hunt {
 	failure := huntfolder.Failure{
 		Cause: cause, Summary: "2 writes are lost" + suffix, Run: 2, At: 75,
 		Found:    huntfolder.Example{Report: "found.html"},
-		Smallest: &huntfolder.Example{Scenario: scenario, Report: "report?.html", Faults: 1, Clients: 2, Seconds: 3, Failed: 9, Otherwise: 1, Tried: 10, Command: "printf %s"},
+		Smallest: &huntfolder.Example{Scenario: scenario, Report: "report?.html", Faults: 1, Clients: 2, Seconds: 3, Failed: 9, Tried: 10, Otherwise: 1, OtherCauses: []string{"crash: no\nlog"}, Command: "printf %s"},
 	}
 	errs := []error{f.SaveFailure(failure)}
 	for _, name := range []string{scenario, "report?.html", "found.html"} {
@@ -88,7 +88,7 @@ func TestWrite_Everything(t *testing.T) {
 	wantInOrder(t, page, "2 distinct failures in 6 runs", "2 writes are lost", "In 2 runs, first in run 2 after 1 min 15 s", "fails in 9 of 10 runs",
 		"- kill: leader", "n1 exited", "No scenario was kept", "Known failures", "no write for 9 s", "<td>kill</td><td>3</td><td>1</td>", "<td>sync wal</td>",
 		`d="M46 130H87V70.0H127V10.0H290"`, "never reached", "<li>pause</li>", "needs machines", "<li>rename snap</li>", "load: too few writes")
-	wantInOrder(t, ending, "fail    durability: 2 writes are lost", "1 fault, 2 clients, 3.0 s; fails in 9 of 10 runs, and in 1 more with another cause", "- kill: leader", "report: ", "again:  ",
+	wantInOrder(t, ending, "fail    durability: 2 writes are lost", "1 fault, 2 clients, 3.0 s; fails in 9 of 10 runs, and in 1 more with another cause (crash: no log)", "- kill: leader", "report: ", "again:  ",
 		"fail    node-exit: n1 exited", "known   progress: no write",
 		"\n6 runs in 3 min 45 s of search (1 passed, 4 failed, 1 unknown), 2 distinct failures and 1 known; "+h.PagePath()+"\n")
 	links := regexp.MustCompile(`href="([^"]*)"`).FindAllStringSubmatch(page, -1)

@@ -53,15 +53,15 @@ func (s *shrinker) try(ctx context.Context, c candidate) trial {
 	defer cancel()
 	stuck := time.AfterFunc(c.length+s.patience, cancel)
 	outcome, err := s.o.Try(ctx, p)
-	if !stuck.Stop() {
+	if !stuck.Stop() { // a run that is cut off can end with any error
 		return passed
 	}
 	return trial{Outcome: outcome, of: c, plan: p, err: err}
 }
 
-// repeat runs a candidate several times, and returns the runs that failed, and how many failed in other ways. It gives up when more than
-// "mostPasses" have not shown the failure.
-func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial, otherwise int) {
+// repeat runs a candidate several times, and returns the runs that failed, and the causes of those that failed in other ways. It gives up when
+// more than "mostPasses" have not shown the failure.
+func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial, others []string) {
 	next := func() (candidate, bool) {
 		runs--
 		return c, runs >= 0
@@ -72,10 +72,10 @@ func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int
 		} else {
 			mostPasses--
 		}
-		if t.Otherwise {
-			otherwise++
+		if t.Other != "" {
+			others = append(others, t.Other)
 		}
 		return mostPasses >= 0
 	})
-	return failed, otherwise
+	return failed, others
 }

@@ -9,9 +9,9 @@ import (
 
 // Outcome is one run of a plan.
 type Outcome struct {
-	Failed    bool // in the way that is being shrunk
-	Otherwise bool // it has failed, but only in other ways
-	Took      time.Duration
+	Failed bool   // in the way that is being shrunk
+	Other  string // the cause, if it has failed only in other ways
+	Took   time.Duration
 
 	// Only of a run that has failed:
 	Begun   []string // the names of the faults that began
@@ -28,14 +28,16 @@ type Options struct {
 	Left func() time.Duration
 	// Smaller is called with each smaller plan that has failed. It may be nil.
 	Smaller func(*plan.Plan)
+	// Measuring is called when the runs of a measurement begin, and with false when they have ended. It may be nil.
+	Measuring func(bool)
 }
 
 // Result is the smallest plan that was found.
 type Result struct {
 	Plan          *plan.Plan
-	Example       Outcome // a run of it that has failed
-	Failed, Tried int     // in runs that did not take part in choosing it; if the shrinking was interrupted, only Example
-	Otherwise     int     // so many more of those runs failed in other ways
+	Example       Outcome  // a run of it that has failed
+	Failed, Tried int      // in runs that did not take part in choosing it; if the shrinking was interrupted, only Example
+	Others        []string // the cause of each of those runs that failed in other ways
 }
 
 const (
@@ -101,21 +103,29 @@ func (s *shrinker) makeReliable(ctx context.Context) {
 			mostPasses -= s.result.Failed + 1
 		}
 		before := s.o.Left()
-		failed, otherwise := s.repeat(ctx, c, measuringRuns, mostPasses)
+		failed, others := s.measure(ctx, c, mostPasses)
 		if s.measuring = before - s.o.Left(); s.err != nil {
 			return
 		}
 		if len(failed) > 0 && len(failed) >= measuringRuns-mostPasses {
 			s.accept(failed[0])
-			s.result.Failed, s.result.Otherwise, s.result.Tried = len(failed), otherwise, measuringRuns
+			s.result.Failed, s.result.Others, s.result.Tried = len(failed), others, measuringRuns
 		} else if first {
-			s.result.Failed, s.result.Otherwise, s.result.Tried = 1, otherwise, 1+measuringRuns // the example is then the only failure of these steps
+			s.result.Failed, s.result.Others, s.result.Tried = 1, others, 1+measuringRuns // the example is then the only failure of these steps
 		}
 		was := max(c.length, time.Second)
 		if c.length = min(3*was, s.lengthWithin(s.o.Left())); len(failed) >= reliable || 2*c.length < 3*was {
 			return
 		}
 	}
+}
+
+func (s *shrinker) measure(ctx context.Context, c candidate, mostPasses int) (failed []trial, others []string) {
+	if s.o.Measuring != nil {
+		s.o.Measuring(true)
+		defer s.o.Measuring(false)
+	}
+	return s.repeat(ctx, c, measuringRuns, mostPasses)
 }
 
 // simplify tries each simplification, and keeps those after which the plan still fails in every run. It leaves time for a measurement.

@@ -210,11 +210,30 @@ func TestShrink_CountsFailuresWithOtherCausesApart(t *testing.T) {
 	r, err := b.shrink(t.Context(), t, func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
 		o, err := b.try(ctx, p)
 		if o.Failed && b.runs%2 == 0 {
-			o.Failed, o.Otherwise = false, true
+			o.Failed, o.Other = false, "crash"
 		}
 		return o, err
 	})
-	if err != nil || r.Failed != 5 || r.Otherwise != 5 || r.Tried != 10 {
-		t.Errorf("%v; %d and %d of %d runs fail", err, r.Failed, r.Otherwise, r.Tried)
+	if err != nil || r.Failed != 5 || !slices.Equal(r.Others, slices.Repeat([]string{"crash"}, 5)) || r.Tried != 10 {
+		t.Errorf("%v; %d of %d runs fail, and others with %q", err, r.Failed, r.Tried, r.Others)
+	}
+}
+
+func TestShrink_AnnouncesItsMeasurements(t *testing.T) {
+	b := &bug{needs: []string{"power"}, chance: 1, random: rand.New(rand.NewPCG(1, 1))}
+	p, found := failure(t)
+	var began, lengths []int
+	_, err := shrink.Shrink(t.Context(), p, found, shrink.Options{
+		Try: b.try, Parallel: 1, Left: func() time.Duration { return budget - b.spent },
+		Measuring: func(begins bool) {
+			if begins {
+				began = append(began, b.runs)
+			} else {
+				lengths = append(lengths, b.runs-began[len(lengths)])
+			}
+		},
+	})
+	if err != nil || len(began) == 0 || !slices.Equal(lengths, slices.Repeat([]int{10}, len(began))) {
+		t.Errorf("%v; measurements began after %v runs, and had %v", err, began, lengths)
 	}
 }

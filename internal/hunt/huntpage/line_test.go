@@ -1,0 +1,30 @@
+package huntpage
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"whitewater/internal/hunt"
+	"whitewater/pkg/harness/report"
+)
+
+func TestLine_SaysWhatTheHuntDoes(t *testing.T) {
+	for want, p := range map[string]hunt.Progress{
+		"1m0s left; 7 runs, 1 unknown; 0 distinct failures\n":      {Left: time.Minute, Runs: 7, Unknown: 1},
+		"; waiting for 2 runs to end\n":                            {UnderWay: 2},
+		"; shrinking, at 3 faults now: crash: no log\n":            {Shrinking: "crash: no\x1b\nlog", Faults: 3},
+		"; ten runs count how often it fails with 1 fault: lost\n": {Shrinking: "lost", Faults: 1, Measuring: true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var out strings.Builder
+			stop := NewLine(&out, report.Style{}).Follow(func() hunt.Progress { return p })
+			<-time.After(time.Minute + time.Second)
+			stop()
+			if !strings.HasSuffix(out.String(), want) {
+				t.Errorf("the line is %q, want the ending %q", out.String(), want)
+			}
+		})
+	}
+}

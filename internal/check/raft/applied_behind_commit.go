@@ -12,7 +12,10 @@ import (
 //
 // A snapshot must end at or below the applied index, and compaction must remove only entries that the snapshot covers. In samples, the
 // snapshot index is compared with the commit index instead, because a follower installs a leader's snapshot before it applies it.
+// A follower whose log has caught up keeps a leader's snapshot without installing it, and reports it in place of its own next one if that
+// is older. So a snapshot that another node has reported before must only be committed.
 func appliedBehindCommit(_ context.Context, r *check.Result) string {
+	snapshots := snapshotIndexesOf(r.Run)
 	for _, node := range r.Run.Nodes {
 		for _, s := range r.Run.Samples[node] {
 			atMost(r, node, s, "raft_applied_index", "raft_commit_index")
@@ -20,7 +23,7 @@ func appliedBehindCommit(_ context.Context, r *check.Result) string {
 			atMost(r, node, s, "raft_snapshot_index", "raft_commit_index")
 		}
 		for _, p := range processes(r.Run, node) {
-			appliedAfterCommit(r, p)
+			appliedAfterCommit(r, p, snapshots)
 		}
 	}
 	return fmt.Sprintf("applied ≤ committed ≤ last index in %d observations", r.Judged)
@@ -39,7 +42,7 @@ func atMost(r *check.Result, node string, s observe.Sample, low, high string) {
 	}
 }
 
-func appliedAfterCommit(r *check.Result, p process) {
+func appliedAfterCommit(r *check.Result, p process, snapshots appliedIndexes) {
 	committed, applied := uint64(0), uint64(0)
 	for e := range p.events() {
 		switch e.Event {
@@ -55,7 +58,7 @@ func appliedAfterCommit(r *check.Result, p process) {
 			committed, applied = max(committed, e.Last), max(applied, e.Last)
 		case observe.EventSnapshot:
 			r.Judged++
-			if e.Last > applied {
+			if received := e.Last <= committed && snapshots.elsewhere(e.Node, e.Last, e.Mono); e.Last > applied && !received {
 				failEvent(r, e, "%s took a snapshot up to entry %d, but had applied only up to entry %d", e.Node, e.Last, applied)
 			}
 			if e.First > e.Last {

@@ -1,6 +1,8 @@
 package raft
 
 import (
+	"slices"
+
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/observe"
 )
@@ -42,15 +44,24 @@ func committedEntries(r *check.Run) map[uint64]commitReport {
 type appliedIndexes map[string]map[uint64]int64
 
 func appliedIndexesOf(r *check.Run) appliedIndexes {
+	return indexesOf(r, observe.EventApply, observe.EventSnapshot, observe.EventInstall)
+}
+
+// snapshotIndexesOf returns only those values at which the node reported a snapshot.
+func snapshotIndexesOf(r *check.Run) appliedIndexes {
+	return indexesOf(r, observe.EventSnapshot, observe.EventInstall)
+}
+
+func indexesOf(r *check.Run, events ...string) appliedIndexes {
 	all := appliedIndexes{}
 	for _, node := range r.Nodes {
 		all[node] = map[uint64]int64{}
 		for e := range r.EventsOf(node).All() {
-			switch e.Event {
-			case observe.EventApply, observe.EventSnapshot, observe.EventInstall:
-				if since, known := all[node][e.Last]; !known || e.Mono < since {
-					all[node][e.Last] = e.Mono
-				}
+			if !slices.Contains(events, e.Event) {
+				continue
+			}
+			if since, known := all[node][e.Last]; !known || e.Mono < since {
+				all[node][e.Last] = e.Mono
 			}
 		}
 	}

@@ -162,6 +162,10 @@ func compactedDoctored() map[string]map[string]func(*check.Run) {
 				edit(r, "n3", observe.EventSnapshot, func(e *observe.Event) { e.Mono = 11 * second })
 				reorder(r, "n3")
 			},
+			"takes a snapshot of committed entries that it has not applied, and that no other node has": func(r *check.Run) {
+				keep(r, "n3", func(e observe.Event) bool { return e.Event != observe.EventApply || e.Last != 6 })
+				drop(r, "n2", observe.EventSnapshot)
+			},
 			"compacts the log beyond the snapshot": func(r *check.Run) {
 				edit(r, "n3", observe.EventSnapshot, func(e *observe.Event) { e.First = 8 })
 			},
@@ -251,6 +255,24 @@ func TestFalseAlarms_Compacted(t *testing.T) {
 			drop(r, "n3", observe.EventSnapshot)
 			start(r, "n3-2", func(e *observe.Event) { e.First = 1 })
 			insert(r, "n3", 19, observe.Event{Event: observe.EventSnapshot, Term: 2, First: 5, Last: 8, LastTerm: 2})
+		},
+		"a node restarts from a leader's snapshot that it stored and did not install": func(r *check.Run) {
+			drop(r, "n3", observe.EventSnapshot)
+			start(r, "n3-2", func(e *observe.Event) { e.First = 1 })
+			insert(r, "n3", 19, observe.Event{Event: observe.EventSnapshot, Term: 2, First: 5, Last: 8, LastTerm: 2})
+			keep(r, "n3", func(e observe.Event) bool { return e.Inc != "n3-1" || e.Event != observe.EventApply || e.Last < 6 })
+		},
+		"a node reports a leader's snapshot that is ahead of its state machine": func(r *check.Run) {
+			keep(r, "n3", func(e observe.Event) bool { return e.Event != observe.EventApply || e.Last != 6 })
+		},
+		"a leader's snapshot replaces a log whose committed end was not on disk": func(r *check.Run) {
+			insert(r, "n1", 14.1, observe.Event{Event: observe.EventAppend, Term: 2, First: 4, Last: 6, Entries: []observe.Entry{m(2, 4), m(2, 5), m(2, 6)}})
+			insert(r, "n1", 14.15, observe.Event{Event: observe.EventCommit, Term: 2, First: 1, Last: 6, Entries: []observe.Entry{
+				m(1, 1), m(1, 2), m(1, 3), m(2, 4), m(2, 5), m(2, 6),
+			}})
+			drop(r, "n1", observe.EventInstall)
+			insert(r, "n1", 14.3, observe.Event{Event: observe.EventStart, Term: 2, First: 7, Last: 6, LastTerm: 2})
+			rename(r, "n1", "n1-2", "n1-3", 14.25)
 		},
 		"a kill loses the event of a snapshot, and no sample shows the next process": func(r *check.Run) {
 			kill(r, "n3", "n3-1", 12.9)

@@ -52,7 +52,8 @@ func (n *recovery) event(p process, e observe.Event) {
 func (n *recovery) firstEntry(p process, e observe.Event) {
 	compacted := max(e.First, 1) - 1
 	own := !p.complete && compacted <= n.ownIndex
-	installed := compacted > n.log.committed && n.applied.elsewhere(e.Node, compacted, e.Mono)
+	// A leader's snapshot replaces the log only if the disk does not have the committed entries up to its end.
+	installed := compacted > min(n.log.committed, n.log.durable) && n.applied.elsewhere(e.Node, compacted, e.Mono)
 	switch {
 	case compacted < n.compacted:
 		failEvent(n.Result, e, "%s restarted with a log that begins with entry %d, but it had already removed the entries before %d from its disk",

@@ -12,16 +12,16 @@ import (
 // (Figure 3, State Machine Safety). A process commits and applies every entry in order. It begins with entry 1, or after the
 // end of its snapshot, and a snapshot ends at an entry that was applied.
 //
-// Entries may be skipped in two places: up to the end of an installed snapshot, and after a start, up to the newest snapshot that the
-// node reported. A kill or a stop can lose the event of a newer snapshot. The check accepts such a snapshot only if some node had applied
-// exactly up to its last index, and the restarted node's metrics do not contradict it.
+// Entries may be skipped in two places: up to the end of a leader's snapshot, and after a start, up to the newest snapshot that the
+// node reported. A newer snapshot can be on its disk without an event; see unreportedSnapshot. The check accepts such a snapshot only if
+// some node had applied exactly up to its last index, and the restarted node's metrics do not contradict it.
 func stateMachineSafety(_ context.Context, r *check.Result) string {
-	s := safety{Result: r, committed: committedEntries(r.Run), applied: appliedIndexesOf(r.Run), allEvents: needEvents(r)}
+	s := safety{Result: r, committed: committedEntries(r.Run), applied: appliedIndexesOf(r.Run), snapshots: snapshotIndexesOf(r.Run), allEvents: needEvents(r)}
 	for _, node := range r.Run.Nodes {
-		s.snapshot, s.commitIndex = 0, 0
+		s.snapshot = 0
 		for _, p := range processes(r.Run, node) {
 			if p.wiped {
-				s.snapshot, s.commitIndex = 0, 0
+				s.snapshot = 0
 			}
 			s.process(p)
 		}
@@ -31,11 +31,11 @@ func stateMachineSafety(_ context.Context, r *check.Result) string {
 
 type safety struct {
 	*check.Result
-	committed   map[uint64]commitReport
-	applied     appliedIndexes
-	allEvents   bool   // no node's events are missing
-	snapshot    uint64 // last index of the newest known snapshot of the node being checked
-	commitIndex uint64 // commit index of the node being checked
+	committed map[uint64]commitReport
+	applied   appliedIndexes
+	snapshots appliedIndexes
+	allEvents bool   // no node's events are missing
+	snapshot  uint64 // last index of the newest known snapshot of the node being checked
 }
 
 // progress is how far one process has committed, or applied.
@@ -57,12 +57,14 @@ func (s *safety) process(p process) {
 		case observe.EventSnapshot:
 			s.snapshotEnd(e)
 			s.snapshot = max(s.snapshot, e.Last)
+			if s.snapshots.elsewhere(e.Node, e.Last, e.Mono) { // it may be a leader's; see appliedBehindCommit
+				applied.index = max(applied.index, e.Last)
+			}
 		case observe.EventInstall:
 			s.snapshotEnd(e)
 			for _, to := range []*progress{&committed, &applied} {
 				to.index, to.known = max(to.index, e.Last), true
 			}
-			s.commitIndex = max(s.commitIndex, e.Last)
 			s.snapshot = max(s.snapshot, e.Last)
 		}
 	}
@@ -81,7 +83,6 @@ func (s *safety) advance(to *progress, p process, e observe.Event) {
 		s.snapshot = before
 	}
 	to.index, to.known = e.Last, true
-	s.commitIndex = max(s.commitIndex, e.Last)
 	for i, entry := range e.Entries {
 		index := e.First + uint64(i)
 		if first := s.committed[index]; first.entry != entry {
@@ -92,8 +93,8 @@ func (s *safety) advance(to *progress, p process, e observe.Event) {
 }
 
 // unreportedSnapshot reports whether a process can have started from a snapshot that ends at index, although no event reported that
-// snapshot. This happens if the previous process stored or installed the snapshot and was killed before it wrote the event,
-// or if it finished storing it while it stopped.
+// snapshot. The previous process may have been killed before it wrote the event, or finished storing the snapshot while it stopped. Or it
+// stored a leader's snapshot and did not install it, because its log had caught up meanwhile.
 func (s *safety) unreportedSnapshot(p process, index uint64) bool {
 	start := p.first()
 	if !p.restarted || start.Event != observe.EventStart || index < s.snapshot || index+1 < start.First || index > start.Last {
@@ -101,9 +102,7 @@ func (s *safety) unreportedSnapshot(p process, index uint64) bool {
 	}
 	since, own := s.applied[start.Node][index]
 	own = own && since < start.Mono
-	// A leader's snapshot is installed only if it ends above the commit index.
-	installed := index > s.commitIndex && s.applied.elsewhere(start.Node, index, start.Mono)
-	return (own || installed) && s.metricsShowSnapshot(p, index)
+	return (own || s.applied.elsewhere(start.Node, index, start.Mono)) && s.metricsShowSnapshot(p, index)
 }
 
 // metricsShowSnapshot reports whether the first sample of a process shows a snapshot that reaches index. Without a sample it

@@ -82,15 +82,6 @@ func (s *session) holds(n *notification) bool {
 			return false
 		}
 	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.running = slices.DeleteFunc(d.running, func(op *operation) bool { // await could take the held thread for one that waits for the disk
-		ended := op.call.tid == n.tid
-		if ended {
-			op.after()
-		}
-		return ended
-	})
 	s.postpone(t, func() { s.serve(n) })
 	return true
 }

@@ -37,6 +37,9 @@ var lossCases = []lossCase{
 	{name: "allocated in advance", ops: []string{"allocate f", "sync f", "overwrite f abc"}, want: files{"f": zeros + zeros}, bytes: 3},
 	{name: "truncated", before: []string{"append f abcdef", "append g abcdef"}, ops: []string{"truncate f", "ftruncate g"}, want: files{"f": "abcdef", "g": "abcdef"}},
 	{name: "truncated, then another file synced", before: []string{"append f abcdef"}, ops: []string{"truncate f", "append f x", "append-sync g y"}, want: files{"f": "ab", "g": "y"}, bytes: 1},
+	{name: "truncated by another thread, then another file synced", before: []string{"append f abcdef", "append g x"}, ops: []string{"thread ftruncate f", "append-synced g y"}, want: files{"f": "ab", "g": "xy"}},
+	{name: "truncated by another thread, then a synchronous write", before: []string{"append f abcdef", "append g x"}, ops: []string{"thread truncate f", "append-sync g y", "append g z"}, want: files{"f": "ab", "g": "xy"}, bytes: 1},
+	{name: "allocated by another thread, then another file overwritten and synced", before: []string{"create f", "append g abc"}, ops: []string{"thread allocate f", "overwrite g X", "sync g"}, want: files{"f": zeros + zeros, "g": "aXc"}},
 	{name: "truncated and written", before: []string{"append f abcdef"}, ops: []string{"create f", "append f xyz"}, want: files{"f": "abcdef"}, bytes: 3},
 	{name: "everything synced", ops: []string{"append f abc", "mkdir d", "append d/g x", "sync-all"}, want: files{"f": "abc", "d/": "", "d/g": "x"}},
 
@@ -121,17 +124,20 @@ func TestIOUring_Refused(t *testing.T) {
 	}
 }
 
-// After a change by another program, the names cannot be undone.
+// After a change by another program, the names cannot be undone. It does not matter whether the rename was recorded before that change:
+// the rename of a thread that makes no further call is recorded only when the program has ended.
 func TestLose_Incomplete(t *testing.T) {
-	d, dir := newDisk(t)
-	if errs := script(t, d, dir, "append f abc", "sync f", "rename f g"); errs != "" {
-		t.Fatal(errs)
-	}
-	if err := os.Remove(filepath.Join(dir, "g")); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := d.Lose(t.Context()); !errors.Is(err, ErrIncomplete) {
-		t.Error(err)
+	for _, rename := range []string{"rename f g", "thread rename f g"} {
+		d, dir := newDisk(t)
+		p := start(t, d, dir, "append f abc", "sync f", rename)
+		errs := p.errors(t)
+		if err := os.Remove(filepath.Join(dir, "g")); errs != "" || err != nil {
+			t.Error(errs, err)
+		}
+		p.kill(t)
+		if _, err := d.Lose(t.Context()); !errors.Is(err, ErrIncomplete) {
+			t.Errorf("%s: got %v, want ErrIncomplete", rename, err)
+		}
 	}
 }
 

@@ -140,7 +140,7 @@ func (m *model) lose() map[string]string {
 	return left
 }
 
-// TestLose_Model compares power losses with a model, after any operations of several processes in turn.
+// TestLose_Model compares power losses with a model, after any operations of several processes and threads in turn.
 func TestLose_Model(t *testing.T) {
 	names := rapid.SampledFrom(modelFiles)
 	operations := rapid.SampledFrom([]string{
@@ -169,6 +169,7 @@ func TestLose_Model(t *testing.T) {
 // operations returns the operations of one process, as its arguments.
 func (m *model) operations(r *rapid.T, operations, names *rapid.Generator[string]) []string {
 	var all []string
+	threads := rapid.SampledFrom([]string{"", "thread "})
 	for range 20 {
 		op, name, other := operations.Draw(r, "operation"), names.Draw(r, "name"), names.Draw(r, "other")
 		if !m.do(op, name, other) {
@@ -185,7 +186,7 @@ func (m *model) operations(r *rapid.T, operations, names *rapid.Generator[string
 		default:
 			other = "xyz"
 		}
-		all = append(all, op+" "+name+" "+other)
+		all = append(all, threads.Draw(r, "thread")+op+" "+name+" "+other)
 	}
 	return all
 }

@@ -98,11 +98,12 @@ func rename(fromDir, fromArg, toDir, toArg int) handler {
 	}
 }
 
-// changeName passes a call that changes a name. The call has succeeded if the name then stands for something else.
+// changeName passes a call that changes a name. The call has succeeded if one of its names then stands for something else. One name is not
+// enough: the result may be read after the program has ended, and after another program has removed the file.
 func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 	d, op := s.disk, s.operation(n, k, nc.path, identity{})
 	return op.run(func() unix.Errno {
-		was := identityAt(nc.path)
+		was, moved := identityAt(nc.path), identityAt(nc.from)
 		if exists := was != (identity{}); k == kindCreate && exists || k == kindRemove && !exists {
 			op.visible = func() bool { return true } // it changes no name
 			return 0
@@ -115,7 +116,7 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 		op.visible = func() bool { return identityAt(nc.path) != was }
 		op.record = func() {
 			now := identityAt(nc.path)
-			if now == was {
+			if now == was && identityAt(nc.from) == moved {
 				c.scratch = 0
 				d.drop(c)
 				return

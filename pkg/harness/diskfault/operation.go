@@ -16,12 +16,13 @@ import (
 
 // operation is a call that concerns the data directory. Each passes through before and after.
 //
-// The kernel does not report the end of a call that it was told to continue. So after runs when the next call needs the result: calls on
-// the same file, and calls that change names, take turns.
+// The kernel does not report the end of a call that it was told to continue. So after runs when the thread makes its next call, or when
+// another call needs the result. Calls on the same file take turns. A call that adds to the journal takes turns with all others, because a
+// sync of any file can commit it.
 type operation struct {
 	kind kind
 	path string
-	file identity // zero: it can concern any file
+	file identity // zero: it adds to the journal, or can concern any file
 
 	session *session
 	call    *notification
@@ -37,16 +38,8 @@ func (s *session) operation(n *notification, k kind, path string, file identity)
 // before runs before an operation has any effect. The program's thread waits, and the caller holds Disk.mu.
 func (op *operation) before() {
 	d := op.session.disk
-	d.running = slices.DeleteFunc(d.running, func(other *operation) bool {
-		sameThread := other.call.tid == op.call.tid
-		if !sameThread && op.file != other.file && op.file != (identity{}) && other.file != (identity{}) {
-			return false
-		}
-		if !sameThread {
-			other.await()
-		}
-		other.after()
-		return true
+	d.awaitThose(func(other *operation) bool {
+		return op.file == other.file || op.file == (identity{}) || other.file == (identity{})
 	})
 	d.age()
 }
@@ -94,13 +87,38 @@ func (op *operation) proceed(errno unix.Errno) {
 }
 
 // awaitAll records all operations that the kernel was told to carry out.
-func (d *Disk) awaitAll() {
-	running := d.running
-	d.running = nil
-	for _, op := range running {
+func (d *Disk) awaitAll() { d.awaitThose(func(*operation) bool { return true }) }
+
+// awaitThose records some of the operations that the kernel was told to carry out, in the order in which they began.
+func (d *Disk) awaitThose(matters func(*operation) bool) {
+	d.running = slices.DeleteFunc(d.running, func(op *operation) bool {
+		if !matters(op) {
+			return false
+		}
 		op.await()
 		op.after()
-	}
+		return true
+	})
+}
+
+// awaitNames returns when no change of a name is under way, so that a path leads to where it will lead for the next call.
+func (d *Disk) awaitNames() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.awaitThose(func(op *operation) bool { return op.kind == kindCreate || op.kind == kindRemove || op.kind == kindRename })
+}
+
+// returned records the operation of a thread that has made another call.
+func (d *Disk) returned(tid uint32) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.running = slices.DeleteFunc(d.running, func(op *operation) bool {
+		if op.call.tid != tid {
+			return false
+		}
+		op.after()
+		return true
+	})
 }
 
 // await returns when the kernel has carried out an operation. A thread in a call on a file runs or waits for the disk. So it has left the

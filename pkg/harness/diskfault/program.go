@@ -123,6 +123,12 @@ func (f *openFile) position() (offset int64, flags int) {
 	return offset, flags
 }
 
+// reached reports whether the position of a descriptor is at least offset. A write moves it last, after the file has grown.
+func (f *openFile) reached(offset int64) bool {
+	position, _ := f.position()
+	return position >= offset
+}
+
 // read copies memory of the program. It returns fewer bytes if the rest cannot be read.
 func (s *session) read(n *notification, address uint64, to []byte) int {
 	memory, err := os.Open(fmt.Sprintf("/proc/%d/mem", n.tid))
@@ -144,6 +150,7 @@ func (s *session) word(n *notification, address uint64) uint64 {
 
 // path returns the path in an argument. Symbolic links in it are resolved, except for the last name.
 func (s *session) path(n *notification, dir, arg int) (path string, ok bool) {
+	s.disk.awaitNames()
 	text := make([]byte, unix.PathMax)
 	text, _, ok = bytes.Cut(text[:s.read(n, n.args[arg], text)], []byte{0})
 	if !ok {

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -25,6 +26,7 @@ const scriptFlag = "--script"
 // runScript carries out operations in the current directory, each an argument such as "append file text". It prints the errors and
 // waits to be killed.
 func runScript(args []string) {
+	runtime.LockOSThread()
 	var errs []string
 	for _, line := range args {
 		if err := perform(append(strings.Fields(line), "", "")); err != nil {
@@ -46,6 +48,14 @@ func perform(words []string) error {
 	}
 	write := func(f *os.File) error { _, err := f.WriteString(text); return err }
 	switch words[0] {
+	case "thread": // carries out the rest on a thread that makes no other call
+		done := make(chan error)
+		go func() {
+			runtime.LockOSThread()
+			done <- perform(words[1:])
+			select {}
+		}()
+		return <-done
 	case "dial": // and expect a text
 		c, err := net.Dial("tcp", name)
 		if err != nil {

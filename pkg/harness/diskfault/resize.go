@@ -67,7 +67,7 @@ func swapBlocks(s *session, n *notification) answer {
 // reshape passes a call that changes the size or the blocks of a file, which is an entry in the journal. The call may replace the contents
 // of one span, and needs space for the other.
 func (s *session) reshape(n *notification, k kind, o *openFile, replaced, needed span) answer {
-	d, op := s.disk, s.operation(n, k, o.path, o.id())
+	d, op := s.disk, s.operation(n, k, o.path, identity{})
 	return op.run(func() unix.Errno {
 		f, ok := d.trackOrReport(o)
 		if !ok {

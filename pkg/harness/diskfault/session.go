@@ -123,6 +123,7 @@ func (s *session) receive() error {
 		switch errno := control(s.listener, unix.SECCOMP_IOCTL_NOTIF_RECV, unsafe.Pointer(&n)); errno {
 		case 0:
 			s.latest.Store(&n)
+			s.disk.returned(n.tid)
 			s.serve(&n)
 		case unix.ENOENT, unix.EINTR: // the thread was killed
 		default:

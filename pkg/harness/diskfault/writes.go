@@ -127,10 +127,10 @@ func (op *operation) prepareWrite(o *openFile, w writing, position int64) unix.E
 	if !ok {
 		return 0
 	}
-	size := f.length()
+	size, atPosition := f.length(), w.offset < 0 && w.flags&unix.O_APPEND == 0
 	if w.flags&unix.O_APPEND != 0 {
 		w.offset = size
-	} else if w.offset < 0 {
+	} else if atPosition {
 		w.offset = position
 	}
 	s := spanOf(w.offset, w.length)
@@ -139,8 +139,11 @@ func (op *operation) prepareWrite(o *openFile, w writing, position int64) unix.E
 		return unix.ENOSPC
 	}
 	c, before, saved := d.begin(f, s, false)
+	if !saved {
+		d.awaitAll() // they are written back with this one
+	}
 	if s.end > size && w.flags&unix.O_DSYNC == 0 {
-		op.visible = func() bool { return f.length() >= s.end }
+		op.visible = func() bool { return f.length() >= s.end && (!atPosition || o.reached(s.end)) }
 	}
 	op.record = func() {
 		defer d.release(f)

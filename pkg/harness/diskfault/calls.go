@@ -12,7 +12,6 @@ import (
 type call struct {
 	nr     int32
 	when   []condition // all must hold
-	refuse unix.Errno  // the kernel returns this error without a notification
 	handle handler
 }
 
@@ -57,8 +56,12 @@ var intercepts = slices.Concat([]call{
 	{nr: unix.SYS_MMAP, when: sharedFileMapping, handle: mapShared},
 	{nr: unix.SYS_MPROTECT, when: allowsWriting, handle: protect},
 	{nr: unix.SYS_PKEY_MPROTECT, when: allowsWriting, handle: protect},
-	{nr: unix.SYS_IO_URING_SETUP, refuse: unix.ENOSYS}, // as on a kernel without them, so that the program uses ordinary calls
-	{nr: unix.SYS_IO_SETUP, refuse: unix.ENOSYS},
+	{nr: unix.SYS_IO_SUBMIT, handle: onContext(ioSubmit)},
+	{nr: unix.SYS_IO_GETEVENTS, handle: onContext(ioGetEvents)},
+	{nr: unix.SYS_IO_PGETEVENTS, handle: onContext(ioGetEvents)},
+	{nr: unix.SYS_IO_DESTROY, handle: onContext(ioDestroy)},
+	{nr: unix.SYS_IO_SETUP, handle: ioSetup},
+	{nr: unix.SYS_IO_URING_SETUP, handle: absent("io_uring_setup")},
 	{nr: unix.SYS_CONNECT, handle: connect},
 	{nr: unix.SYS_RT_SIGACTION, when: setsAction(), handle: setAction},
 

@@ -18,6 +18,10 @@ type Disk struct {
 	// first Start.
 	OnConnect func(port uint16)
 
+	// OnRefuse gets the name of each call that fails because its effects could not be seen, such as io_uring_setup. The call waits for it.
+	// Set it before the first Start.
+	OnRefuse func(call string)
+
 	dir  string // without symbolic links
 	kept string // a folder for removed files, on the same filesystem
 

@@ -42,7 +42,7 @@
 // # Limits
 //
 //   - Linux 5.19 on amd64 or arm64, otherwise [ErrUnsupported].
-//   - The program cannot use io_uring or libaio, and cannot gain rights through set-uid programs.
+//   - The program cannot use io_uring (see [Disk.OnRefuse]), and cannot gain rights through set-uid programs.
 //   - If a change could not be seen, a power loss undoes nothing and names it in [Loss.NotObserved]. docs/faults.md lists every call.
 //   - Every write of the program takes longer, also those to sockets.
 //
@@ -50,7 +50,7 @@
 //
 // launch.go starts the program with the filter from filter.go, for the system calls in calls.go. One goroutine per started program
 // (session.go) answers them, and reads their arguments through /proc (program.go). Every call that concerns the data directory passes
-// through operation.before and operation.after (operation.go).
+// through operation.before and operation.after (operation.go). aio.go carries out asynchronous requests in the program's place.
 //
 // The real files always have the newest contents. writes.go, resize.go, mappings.go, names.go and attributes.go record how to undo each
 // change, in the form of contents.go. syncs.go and the passing of time drop these records by the rules in durable.go. A power loss first

@@ -13,9 +13,23 @@ import (
 // meet counts an operation's point, and applies the failpoint that waits for it. If ends is true, the operation must have no effect, and
 // gets the answer. The caller holds Disk.mu.
 func (op *operation) meet() (a answer, ends bool) {
-	s, d := op.session, op.session.disk
-	if !d.contains(op.path) {
+	t := op.reach()
+	if t == nil {
 		return a, false
+	}
+	defer close(t.done)
+	if t.point.Then == Fail {
+		return answer{errno: unix.EIO}, true
+	}
+	op.session.postpone(t, func() { op.session.serve(op.call) })
+	return later, true
+}
+
+// reach counts an operation's point, and returns the trap that acts before it, if any. The caller must then close Trap.done.
+func (op *operation) reach() *Trap {
+	d := op.session.disk
+	if !d.contains(op.path) {
+		return nil
 	}
 	file := d.relative(op.path)
 	d.guard.Lock()
@@ -31,16 +45,13 @@ func (op *operation) meet() (a answer, ends bool) {
 		case t.point.After && t.point.Then != Fail:
 			op.trap = t.Trap
 		case op.spring(t.Trap):
-			defer close(t.done)
 			if t.point.Then == Fail {
 				d.failed.Add(1)
-				return answer{errno: unix.EIO}, true
 			}
-			s.postpone(t.Trap, func() { s.serve(op.call) })
-			return later, true
+			return t.Trap
 		}
 	}
-	return a, false
+	return nil
 }
 
 // spring reports whether an operation is the first to reach a trap, which may be nil. If so, the caller must close Trap.done.

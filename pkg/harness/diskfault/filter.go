@@ -69,11 +69,7 @@ func filter(rules []call) []unix.SockFilter {
 				program = append(program, jump(unix.BPF_JSET, c.bits, 0, rest))
 			}
 		}
-		if r.refuse != 0 {
-			program = append(program, ret(unix.SECCOMP_RET_ERRNO|uint32(r.refuse)))
-		} else {
-			program = append(program, ret(unix.SECCOMP_RET_USER_NOTIF))
-		}
+		program = append(program, ret(unix.SECCOMP_RET_USER_NOTIF))
 	}
 	return append(program, ret(unix.SECCOMP_RET_ALLOW))
 }

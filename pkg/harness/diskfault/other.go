@@ -14,6 +14,7 @@ var errSystem = fmt.Errorf("%w: they need Linux on amd64 or arm64, and this is %
 // Disk is not supported on this system.
 type Disk struct {
 	OnConnect func(port uint16) // never called
+	OnRefuse  func(call string) // never called
 
 	failpoints
 }

@@ -154,6 +154,8 @@ func perform(words []string) error {
 		return os.Remove(name)
 	case "mkdir":
 		return os.Mkdir(name, 0o755)
+	case "aio":
+		return performAIO(name, text)
 	case "io_uring":
 		_, _, errno := unix.Syscall(unix.SYS_IO_URING_SETUP, 1, 0, 0)
 		return errno

@@ -22,6 +22,7 @@ type session struct {
 	gone     chan struct{} // closed when no process is left
 	ended    chan struct{} // closed when all that they did is recorded
 	pending  sync.WaitGroup
+	rings    rings
 
 	latest      atomic.Pointer[notification]
 	staller     atomic.Pointer[Trap] // holds all calls until it is released
@@ -51,8 +52,9 @@ type response struct {
 // answer says how a system call ends. Unless "run" or "later" is set, the call is not executed and returns errno; 0 means success.
 type answer struct {
 	errno unix.Errno
-	run   bool // the kernel executes the call
-	later bool // the handler has sent the answer, or a goroutine will
+	value int64 // the result of a success
+	run   bool  // the kernel executes the call
+	later bool  // the handler has sent the answer, or a goroutine will
 }
 
 var (
@@ -154,7 +156,7 @@ func (s *session) handle(n *notification) answer {
 		return proceed
 	}
 	for _, c := range s.calls {
-		if c.matches(n) && c.handle != nil { // the kernel applies the rules that only refuse
+		if c.matches(n) {
 			return c.handle(s, n)
 		}
 	}
@@ -163,7 +165,7 @@ func (s *session) handle(n *notification) answer {
 
 // send ends a system call. It returns false if the thread was killed.
 func (s *session) send(id uint64, a answer) bool {
-	r := response{id: id, errno: -int32(a.errno)}
+	r := response{id: id, value: a.value, errno: -int32(a.errno)}
 	if a.run {
 		r.flags = unix.SECCOMP_USER_NOTIF_FLAG_CONTINUE
 	}

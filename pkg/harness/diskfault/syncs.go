@@ -19,13 +19,7 @@ func syncFile(s *session, n *notification) answer {
 	}
 	d := s.disk
 	if !s.inside(&f) {
-		d.mu.Lock()
-		defer d.mu.Unlock()
-		if f.path == filepath.Dir(d.dir) { // it holds the data directory's own name
-			s.operation(n, kindSync, f.path, identity{}).before()
-			d.commit(d.marks[f.id()].all)
-		}
-		d.outside.synced(&f)
+		s.syncOutside(n, &f)
 		return proceed
 	}
 	op := s.operation(n, kindSync, f.path, f.id())
@@ -34,6 +28,18 @@ func syncFile(s *session, n *notification) answer {
 		d.cover(fl, f.id(), whole, n.nr == unix.SYS_FDATASYNC && isRegular(&f.Stat_t))
 		return fl
 	})
+}
+
+// syncOutside notes the sync of a file or directory outside the data directory.
+func (s *session) syncOutside(n *notification, f *openFile) {
+	d := s.disk
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if f.path == filepath.Dir(d.dir) { // it holds the data directory's own name
+		s.operation(n, kindSync, f.path, identity{}).before()
+		d.commit(d.marks[f.id()].all)
+	}
+	d.outside.synced(f)
 }
 
 // syncMapping handles msync, which is fdatasync for the mapped spans.

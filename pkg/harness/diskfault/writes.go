@@ -31,16 +31,22 @@ func write(s *session, n *notification) answer {
 		w.offset = int64(n.args[3])
 	}
 	if n.nr == unix.SYS_PWRITEV2 {
-		for bit, flag := range map[uint64]int{unix.RWF_DSYNC: unix.O_DSYNC, unix.RWF_SYNC: unix.O_SYNC, unix.RWF_APPEND: unix.O_APPEND} {
-			if n.args[5]&bit != 0 {
-				w.flags |= flag
-			}
-		}
+		w.flags = openFlagsOf(n.args[5])
 		if n.args[5]&unix.RWF_NOAPPEND != 0 {
 			w.ignore = unix.O_APPEND
 		}
 	}
 	return s.write(n, &f, w)
+}
+
+// openFlagsOf returns the flags of open that mean the same as those of one write.
+func openFlagsOf(rwFlags uint64) (flags int) {
+	for bit, flag := range map[uint64]int{unix.RWF_DSYNC: unix.O_DSYNC, unix.RWF_SYNC: unix.O_SYNC, unix.RWF_APPEND: unix.O_APPEND} {
+		if rwFlags&bit != 0 {
+			flags |= flag
+		}
+	}
+	return flags
 }
 
 // vectorLength adds up the lengths in an array of struct iovec.

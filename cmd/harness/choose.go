@@ -22,6 +22,8 @@ type named struct {
 	*scenario.Scenario
 	file string // its path as given; empty: from the catalogue
 
+	optional bool // the user has not named it, so it is left out if it cannot run
+
 	settings string   // flags that change it, as in " --set heartbeat-interval=80ms"
 	values   []string // value of each setting, in a sweep
 	folder   string   // name of its subfolder in the folder of the whole run; "": the scenario's name

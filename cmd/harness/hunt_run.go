@@ -20,6 +20,7 @@ import (
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/shell"
+	"whitewater/internal/survey"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
@@ -80,6 +81,7 @@ func (f *huntFlags) hunt(cmd *cobra.Command, o hunt.Options, sys *system.System,
 	if !cmd.Flags().Changed("parallel") {
 		o.Idle = hunt.AwaitIdle
 	}
+	f.needs = &survey.Needs{}
 	o.Run, o.Report = f.runner(sys), reportMoved
 	return f.follow(cmd, name, o)
 }
@@ -100,6 +102,9 @@ func (f *huntFlags) follow(cmd *cobra.Command, name string, o hunt.Options) erro
 	stop := line.Follow(h.Progress)
 	err = h.Run(cmd.Context())
 	stop()
+	if need := f.needs.Found(); need != nil {
+		fmt.Fprintln(out, need)
+	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, hunt.ErrNoService) {
 		if o.Drawer.System.IsRelayed() {
 			return usage("%w: correct the program, or choose another --workload", err)
@@ -120,7 +125,7 @@ func (f *huntFlags) again(cmd *cobra.Command) string {
 
 func (f *huntFlags) runner(sys *system.System) func(context.Context, *scenario.Scenario, uint64, string) (scenario.Result, error) {
 	return func(ctx context.Context, s *scenario.Scenario, seed uint64, dir string) (scenario.Result, error) {
-		return scenario.Run(ctx, s, scenario.Options{
+		return runUnlessRefused(ctx, f.needs, s, scenario.Options{
 			System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, Seed: seed, NoMachines: f.machines.whyNot,
 		})
 	}

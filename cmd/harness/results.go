@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
@@ -15,6 +17,21 @@ import (
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
 )
+
+// createFolder creates the folder of a run. If no seed is given, it chooses one.
+func (f *runFlags) createFolder(started time.Time) (string, error) {
+	f.chooseSeed()
+	folder := filepath.Join(f.out, fmt.Sprintf("%s-%d", started.Format("20060102-150405"), f.seed))
+	if err := os.MkdirAll(f.out, 0o755); err != nil {
+		return "", usage("--out %s: %w: choose a folder that you can create or write to", f.out, err)
+	}
+	if err := os.Mkdir(folder, 0o755); errors.Is(err, fs.ErrExist) {
+		return "", err // two runs with the same seed in the same second
+	} else if err != nil {
+		return "", usage("--out %s: %w: choose a folder that you can write to", f.out, err)
+	}
+	return folder, nil
+}
 
 func writeJUnit(folder string, results []scenario.Result) error {
 	file, err := os.Create(filepath.Join(folder, "junit.xml"))
@@ -58,8 +75,14 @@ func exitOf(results []scenario.Result) error {
 
 // notRun returns the result of a scenario that the harness could not run, and the error that ends the command. In a sweep, the error is nil
 // if the nodes refused their settings, because some combinations of values may be invalid.
-func (f runFlags) notRun(sys *system.System, s named, err error) (scenario.Result, error) {
-	result := scenario.Result{Verdict: check.Unknown, Summary: "the harness failed: " + err.Error()}
+func (f runFlags) notRun(sys *system.System, s named, dir string, err error) (scenario.Result, error) {
+	result := scenario.Result{Verdict: check.Unknown, Summary: "the harness failed: " + err.Error(), Folder: dir}
+	if _, ok := errors.AsType[*runfolder.NeedError](err); ok {
+		if result.Summary, result.Folder = "not run: "+err.Error(), ""; s.optional {
+			result.Verdict = leftOut
+		}
+		return result, err
+	}
 	if _, ok := errors.AsType[*cluster.SettingsError](err); !ok {
 		return result, err
 	}

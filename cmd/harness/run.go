@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
@@ -16,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"whitewater/internal/shell"
+	"whitewater/internal/survey"
 	"whitewater/internal/tries"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/labnode"
@@ -40,9 +39,10 @@ type runFlags struct {
 	bin      string        // --nodes-bin
 	programs programs
 	machines machinesFlag
+	needs    *survey.Needs
 	token    string          // path of the file with the proxy's token
 	notes    map[int]string  // notes about the lab, by number; nil: none
-	skipped  int             // tests of the lab that cannot run
+	skipped  int             // tests of the lab, or scenarios, that cannot run
 	sweep    []sweep.Setting // each combination of these values runs once; nil: no sweep
 
 	watch func(scenario.Live) (scenario.Observer, error) // scenario.Options.Watch
@@ -130,24 +130,11 @@ func runScenarios(cmd *cobra.Command, f runFlags, sys *system.System, chosen []n
 	style := styleOf(out)
 	style.Brief = f.sweep != nil
 	terminal := report.NewTerminal(out, style)
+	f.needs = &survey.Needs{}
 	results, err := runAll(cmd.Context(), f, sys, folder, chosen, terminal)
+	results = f.withoutLeftOut(results)
 	run := page.Index{Seed: f.seed, Started: started, Took: time.Since(started)}
 	return cmp.Or(errors.Join(err, summarize(f, run, folder, chosen, results, terminal), terminal.Err()), exitOf(results))
-}
-
-// createFolder creates the folder of a run. If no seed is given, it chooses one.
-func (f *runFlags) createFolder(started time.Time) (string, error) {
-	f.chooseSeed()
-	folder := filepath.Join(f.out, fmt.Sprintf("%s-%d", started.Format("20060102-150405"), f.seed))
-	if err := os.MkdirAll(f.out, 0o755); err != nil {
-		return "", usage("--out %s: %w: choose a folder that you can create or write to", f.out, err)
-	}
-	if err := os.Mkdir(folder, 0o755); errors.Is(err, fs.ErrExist) {
-		return "", err // two runs with the same seed in the same second
-	} else if err != nil {
-		return "", usage("--out %s: %w: choose a folder that you can write to", f.out, err)
-	}
-	return folder, nil
 }
 
 // runAll runs up to f.parallel scenarios at the same time. Results are in the order of chosen.
@@ -161,7 +148,7 @@ func runAll(ctx context.Context, f runFlags, sys *system.System, folder string, 
 			results[i], err = tries.UntilJudged(f.tries, f.sweep == nil && (s.ExpectFail != nil || s.file == ""), func(try int) (scenario.Result, error) {
 				return runOnce(ctx, f, sys, folder, s, try, terminal)
 			})
-			return err
+			return exceptNeed(err)
 		})
 	}
 	return results, group.Wait()
@@ -176,8 +163,7 @@ func runOnce(ctx context.Context, f runFlags, sys *system.System, folder string,
 		}
 		ran := err == nil
 		if !ran {
-			result, err = f.notRun(sys, s, err)
-			result.Folder = dir
+			result, err = f.notRun(sys, s, dir, err)
 		}
 		result.Scenario, result.File, result.Settings, result.Seed, result.Again = s.Name, s.file, s.settings, seed, again
 		result.Notes = labnode.Cite(f.notes, s.Notes)
@@ -191,7 +177,7 @@ func runOnce(ctx context.Context, f runFlags, sys *system.System, folder string,
 		return scenario.Result{Verdict: check.Unknown, Summary: "not run: interrupted", Interrupted: true}, nil
 	}
 	terminal.Started(s.Name + s.settings)
-	return scenario.Run(ctx, s.Scenario, scenario.Options{
+	return runUnlessRefused(ctx, f.needs, s.Scenario, scenario.Options{
 		System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, TokenFile: f.token, Seed: seed, Try: try, Again: again, StepPause: f.pause,
 		Progress: func(p scenario.Progress) { terminal.Progress(s.Name+s.settings, p) }, Watch: f.watch, NoMachines: f.machines.whyNot,
 	})

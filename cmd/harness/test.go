@@ -87,7 +87,7 @@ func possible(cmd *cobra.Command, sys *system.System, all []named, names []strin
 	var reasons []string
 	for _, s := range all {
 		missing := s.lacks(sys)
-		if len(missing) == 0 {
+		if s.optional = len(names) == 0; len(missing) == 0 {
 			chosen = append(chosen, s)
 			continue
 		}

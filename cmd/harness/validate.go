@@ -111,10 +111,14 @@ func surveyOnce(cmd *cobra.Command, f runFlags, sys *system.System, dir string, 
 	if err != nil {
 		return nil, nil, false, err
 	}
-	result, rejected := scenario.Run(cmd.Context(), p, scenario.Options{
+	result, rejected := runUnlessRefused(cmd.Context(), &survey.Needs{}, p, scenario.Options{
 		System: sys, Dir: dir, Bin: f.programs.dir, ProxyCommand: f.programs.proxy, Seed: f.seed, NoMachines: f.machines.whyNot,
 		Again: fmt.Sprintf("%s %s --seed %d", program(), f.command, f.seed),
 	})
+	if need, ok := errors.AsType[*runfolder.NeedError](rejected); ok {
+		t, folder, refused, err = surveyOnce(cmd, f, sys, dir, false)
+		return t.WithoutDisks(need), folder, refused, err
+	}
 	if _, refused = errors.AsType[*cluster.SettingsError](rejected); rejected != nil && !refused {
 		return nil, nil, false, rejected
 	}

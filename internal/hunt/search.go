@@ -40,7 +40,7 @@ func (h *Hunt) search(ctx context.Context) error {
 	defer stopAdding()
 	goesOn := func() bool { return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 }
 	runOne := func() error {
-		err := h.runNext(ctx)
+		err := h.leaveOutDisks(h.runNext(ctx))
 		if err == nil && h.o.First && h.over() && h.Progress().Left > 0 { // a failure has ended the search
 			stop()
 		}

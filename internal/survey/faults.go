@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/runfolder"
 	"whitewater/internal/stage"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
@@ -110,13 +111,36 @@ func (r *run) restart() Row {
 	case r.failure(stepRestored) != "":
 		row.Seen = "after all nodes were restarted: " + r.failure(stepRestored)
 	default:
-		row.Result, row.Seen = Works, fmt.Sprintf("all nodes were back after %v, with their data", rounded(f.To-r.began[stepRestart]-int64(downTime)))
+		return r.readBack(row, fmt.Sprintf("all nodes were back after %v", rounded(f.To-r.began[stepRestart]-int64(downTime))))
 	}
 	return row
 }
 
+// findFinalReads names the finding about the reads at the end of a run.
+const findFinalReads = "final-reads"
+
+// readBack completes the row of a restart in which no check has found a loss. Only the final reads show that the data is there.
+func (r *run) readBack(row Row, back string) Row {
+	final := func(f check.Finding) bool { return f.Check == findFinalReads }
+	failed := slices.ContainsFunc(r.findings, func(f check.Finding) bool { return final(f) && f.Verdict == check.Fail })
+	switch unread := r.take(final); {
+	case unread != "" && failed && !r.operations().Has(Fails):
+		row.Seen = back + ", but their data could not be read at the end: " + unread
+		row.Advice = "see that the nodes read their data at a start, and that `client` knows each answer to a read"
+	case unread != "":
+		row.Result, row.Seen = Unknown, back+", but their data could not be read at the end: "+unread
+	case r.course.Ending != runfolder.Completed:
+		row.Result, row.Seen = Unknown, back+", but the run ended before their data was read"
+	default:
+		row.Result, row.Seen = Works, back+", with their data"
+	}
+	return row
+}
+
+const rowDisk = "disk"
+
 func (r *run) disk() Row {
-	row := Row{Name: "disk", Result: Fails, Ability: system.Disk}
+	row := Row{Name: rowDisk, Result: Fails, Ability: system.Disk}
 	f, ok := r.fault(stepDisk)
 	switch {
 	case !r.sys.Has(system.Disk):

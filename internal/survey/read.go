@@ -250,7 +250,7 @@ func undescribed(name string, a system.Ability) Row {
 // checks returns a row for each finding that no other row has shown. If an ability fails, it is no news that the run did not recover.
 func (r *run) checks(broken bool) (t Table) {
 	for _, f := range r.findings {
-		if broken && (f.Verdict == check.Unknown || f.Check == "recovery" || f.Check == "final-reads") {
+		if broken && (f.Verdict == check.Unknown || f.Check == "recovery" || f.Check == findFinalReads) {
 			continue
 		}
 		row := Row{Name: "check " + f.Check, Result: Unknown, Seen: f.Summary}

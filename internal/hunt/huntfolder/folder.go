@@ -78,6 +78,12 @@ func (f *Folder) SetKnown(known []string) error {
 	return f.saveManifest()
 }
 
+// SetFaults replaces Manifest.Faults and Manifest.Unavailable. The caller must have the lock.
+func (f *Folder) SetFaults(kinds []string, unavailable map[string]string) error {
+	f.Manifest.Faults, f.Manifest.Unavailable = kinds, unavailable
+	return f.saveManifest()
+}
+
 // requireEmpty accepts only what a Create leaves that is killed.
 func requireEmpty(dir string) error {
 	entries, err := os.ReadDir(dir)

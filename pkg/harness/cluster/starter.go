@@ -144,7 +144,7 @@ func (s *starter) giveDisk(n *Node) error {
 	if err != nil {
 		return err
 	}
-	disk.OnConnect = s.network.beforeCall(n)
+	disk.OnConnect, disk.OnRefuse = s.network.beforeCall(n), s.noteRefusals(n)
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
 	n.disk = disk

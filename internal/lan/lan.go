@@ -3,6 +3,7 @@ package lan
 import (
 	"errors"
 	"fmt"
+	"net"
 	"net/netip"
 	"os"
 	"slices"
@@ -22,18 +23,24 @@ func host(last byte) netip.Addr { return netip.AddrFrom4([4]byte{10, 77, 0, last
 // Address returns the address of the i-th node, from 0.
 func Address(i int) netip.Addr { return host(byte(firstHost + i)) }
 
+// hardwareAddress returns the Ethernet address of the i-th node: a locally administered prefix, and its IP address.
+func hardwareAddress(i int) net.HardwareAddr { return append([]byte{2, 0}, Address(i).AsSlice()...) }
+
 // hubAddress returns the address from which the caller's namespace calls the nodes.
 func hubAddress() netip.Addr { return host(1) }
 
-// LAN is a network of nodes. Its methods may be called from any goroutine.
+// LAN is a network of nodes. Its methods may be called from any goroutine, but Close must not overlap with Reboot.
 type LAN struct {
 	nodes   []string
 	seed    uint64
-	ports   []*port
-	readers sync.WaitGroup
+	retired sync.WaitGroup // closes the ports that Reboot has replaced
 	close   func() error
 
 	mu     sync.Mutex // guards the rest, and is held while a packet is written, so that none passes after a cut has begun
+	ports  []*port
+	boots  int    // calls of Reboot
+	lost   uint64 // packets that replaced ports have dropped
+	failed error  // from closing those ports
 	flows  flows
 	lanes  map[route]*lane
 	hits   map[string]uint64
@@ -54,20 +61,22 @@ func New(nodes []string, seed uint64) (*LAN, error) {
 	l := &LAN{nodes: nodes, seed: seed, lanes: map[route]*lane{}, hits: map[string]uint64{}}
 	l.close = sync.OnceValue(l.unplug)
 	for i, node := range nodes {
-		p, err := plug(i)
+		p, err := plug(i, 0)
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("connect %s to the network: %w", node, err), l.Close())
 		}
 		l.ports = append(l.ports, p)
 	}
 	for i, p := range l.ports {
-		l.readers.Go(func() { p.read(func(f frame) { l.receive(i, f) }) })
+		p.startReading(func(f frame) { l.receive(i, f) })
 	}
 	return l, nil
 }
 
-// Namespace returns the network namespace of a node, or nil if there is no such node. It lasts until Close, which closes the file.
+// Namespace returns the network namespace of a node, or nil if there is no such node. Reboot and Close close the file.
 func (l *LAN) Namespace(node string) *os.File {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if i := slices.Index(l.nodes, node); i >= 0 {
 		return l.ports[i].namespace
 	}
@@ -75,7 +84,10 @@ func (l *LAN) Namespace(node string) *os.File {
 }
 
 // Dropped returns the number of packets that were lost without a fault, because the switch could not keep up.
-func (l *LAN) Dropped() (n uint64) {
+func (l *LAN) Dropped() uint64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	n := l.lost
 	for _, p := range l.ports {
 		n += p.drops()
 	}
@@ -90,7 +102,7 @@ func (l *LAN) unplug() error {
 	for _, p := range l.ports {
 		p.stopReading()
 	}
-	l.readers.Wait()
+	l.retired.Wait()
 	l.mu.Lock()
 	l.closed = true
 	l.mu.Unlock()
@@ -99,5 +111,5 @@ func (l *LAN) unplug() error {
 		all.Go(func() { errs[i] = p.close() })
 	}
 	all.Wait()
-	return errors.Join(errs...)
+	return errors.Join(append(errs, l.failed)...)
 }

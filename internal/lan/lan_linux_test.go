@@ -49,3 +49,39 @@ func TestBroadcastAndMulticastReachTheOtherNodes(t *testing.T) {
 		}
 	}
 }
+
+func TestEachNodeHasItsOwnHardwareAddress(t *testing.T) {
+	l := start(t)
+	address := func(i int) string {
+		device, err := on(l, i, func() (*net.Interface, error) { return net.InterfaceByName(nodeDevice) })
+		must(t, err)
+		return device.HardwareAddr.String()
+	}
+	first, second := address(0), address(1)
+	if must(t, l.Reboot("n1")); first == second || address(0) != first {
+		t.Errorf("n1 has %s and after a reboot %s, and n2 has %s", first, address(0), second)
+	}
+}
+
+func TestReboot_ForgetsConnectionsWithoutClosingThem(t *testing.T) {
+	l := start(t)
+	server, err := on(l, 1, func() (net.Listener, error) { return net.Listen("tcp4", ":7") })
+	must(t, err)
+	defer server.Close()
+	c := dial(t, l, "tcp", 0, 1)
+	accepted, err := server.Accept()
+	must(t, err)
+	must(t, errors.Join(l.SetPower("n2", false), accepted.Close()))
+	awaitHits(t, l, "power of n2", 1)
+	if must(t, errors.Join(l.Reboot("n2"), l.SetPower("n2", true))); !isSilent(c) {
+		t.Error("the connection was closed after the reboot")
+	}
+	if err := ping(c, 1); !errors.Is(err, syscall.ECONNRESET) {
+		t.Errorf("sending on a connection from before the reboot: %v", err)
+	}
+	echo(t, l) // the old listener no longer holds the port
+	must(t, errors.Join(ping(dial(t, l, "tcp", 0, 1), 1<<16), ping(dial(t, l, "tcp", 1, 2), 1<<16)))
+	client, err := net.Dial("tcp", at(1, port7))
+	must(t, err)
+	must(t, errors.Join(ping(client, 1<<16), client.Close()))
+}

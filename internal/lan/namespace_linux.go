@@ -8,7 +8,6 @@ import (
 	"net/netip"
 	"os"
 	"runtime"
-	"strconv"
 	"strings"
 
 	"github.com/vishvananda/netlink"
@@ -19,8 +18,6 @@ const (
 	nodeDevice   = "eth0"
 	ownNamespace = "/proc/thread-self/ns/net"
 )
-
-func hubDevice(i int) string { return "node" + strconv.Itoa(i+1) }
 
 // prepareHub configures the caller's namespace.
 func prepareHub() error {
@@ -65,13 +62,13 @@ func network(a netip.Addr, bits int) *net.IPNet {
 	return &net.IPNet{IP: a.AsSlice(), Mask: net.CIDRMask(bits, 32)}
 }
 
-// newNamespace makes the namespace of the i-th node, and the veth pair that leads to it.
-func newNamespace(i int) (namespace *os.File, err error) {
+// newNamespace makes the namespace of the i-th node, and the veth pair that leads to it. "device" names the caller's end.
+func newNamespace(i int, device string) (namespace *os.File, err error) {
 	err = elsewhere(func(hub *os.File) error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return fmt.Errorf("make a network namespace: %w", err)
 		}
-		if err := configureNode(i, hub); err != nil {
+		if err := configureNode(i, device, hub); err != nil {
 			return err
 		}
 		namespace, err = os.Open(ownNamespace)
@@ -99,37 +96,55 @@ func elsewhere(f func(home *os.File) error) error {
 }
 
 // configureNode runs in the node's namespace.
-func configureNode(i int, hub *os.File) error {
+func configureNode(i int, device string, hub *os.File) error {
 	if _, err := raiseLoopback(); err != nil {
 		return err
 	}
-	// Without ARP a device sends to its own hardware address. All devices have the same one, so the switch need not rewrite a frame.
-	mac := net.HardwareAddr{2, 0, 10, 77, 0, 1}
+	// Without ARP a device sends to its own hardware address. So both ends of a pair have the same one, and the switch rewrites it.
+	mac := hardwareAddress(i)
 	attrs := netlink.NewLinkAttrs()
 	attrs.Name, attrs.MTU, attrs.HardwareAddr = nodeDevice, mtu, mac
 	attrs.GSOMaxSegs = 1 // no packet is larger than the MTU
 	veth := netlink.NewVeth(attrs)
-	veth.PeerName, veth.PeerHardwareAddr, veth.PeerNamespace = hubDevice(i), mac, netlink.NsFd(hub.Fd())
+	veth.PeerName, veth.PeerHardwareAddr, veth.PeerNamespace = device, mac, netlink.NsFd(hub.Fd())
 	if err := netlink.LinkAdd(veth); err != nil {
 		return fmt.Errorf("make a veth pair (the kernel needs the module veth): %w", err)
 	}
 	if err := netlink.AddrAdd(veth, &netlink.Addr{IPNet: network(Address(i), prefixBits)}); err != nil {
 		return err
 	}
-	return raise(veth, nil, network(netip.AddrFrom4([4]byte{224}), 4), network(netip.AddrFrom4([4]byte{255, 255, 255, 255}), 32))
+	return raise(veth, network(netip.AddrFrom4([4]byte{224}), 4), network(netip.AddrFrom4([4]byte{255, 255, 255, 255}), 32))
 }
 
-// configureHubSide raises the caller's end of the veth pair of the i-th node.
-func configureHubSide(i int) (netlink.Link, error) {
-	link, err := netlink.LinkByName(hubDevice(i))
+// raiseHubSide raises the caller's end of a veth pair.
+func raiseHubSide(device string) (netlink.Link, error) {
+	link, err := netlink.LinkByName(device)
 	if err != nil {
 		return nil, err
 	}
-	return link, raise(link, hubAddress().AsSlice(), network(Address(i), 32))
+	return link, raise(link)
+}
+
+// attract routes the caller's packets for the i-th node through this port. An earlier port loses them in the same step.
+func (p *port) attract(i int) error {
+	err := elsewhere(func(*os.File) error {
+		if err := unix.Setns(int(p.namespace.Fd()), unix.CLONE_NEWNET); err != nil {
+			return err
+		}
+		// The node's end sends nothing until the kernel has noticed its carrier. Asking for the device makes the kernel look at once.
+		_, err := netlink.LinkByName(nodeDevice)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return netlink.RouteReplace(&netlink.Route{
+		LinkIndex: p.link.Attrs().Index, Dst: network(Address(i), 32), Src: hubAddress().AsSlice(), Scope: netlink.SCOPE_LINK,
+	})
 }
 
 // raise sets a device up, without ARP and IPv6, and routes networks through it.
-func raise(link netlink.Link, source net.IP, networks ...*net.IPNet) error {
+func raise(link netlink.Link, networks ...*net.IPNet) error {
 	// Where IPv6 cannot be turned off, the link-local address that remains leads to no other node.
 	err := sysctl("ipv6/conf/"+link.Attrs().Name+"/disable_ipv6", "1")
 	if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, unix.EROFS) {
@@ -139,7 +154,7 @@ func raise(link netlink.Link, source net.IP, networks ...*net.IPNet) error {
 		return err
 	}
 	for _, to := range networks {
-		if err := netlink.RouteAdd(&netlink.Route{LinkIndex: link.Attrs().Index, Dst: to, Src: source, Scope: netlink.SCOPE_LINK}); err != nil {
+		if err := netlink.RouteAdd(&netlink.Route{LinkIndex: link.Attrs().Index, Dst: to, Scope: netlink.SCOPE_LINK}); err != nil {
 			return fmt.Errorf("add a route to %s: %w", to, err)
 		}
 	}

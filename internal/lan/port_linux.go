@@ -4,7 +4,9 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"net"
 	"os"
+	"sync"
 	"sync/atomic"
 	"time"
 	"unsafe"
@@ -26,20 +28,25 @@ const (
 type port struct {
 	namespace *os.File
 	link      netlink.Link // in the caller's namespace
+	address   net.HardwareAddr
 	socket    *os.File
+	reader    sync.WaitGroup
 	ring      []byte
 	dropped   atomic.Uint64
 }
 
-// plug makes the namespace and the port of the i-th node.
-func plug(i int) (*port, error) {
-	p := &port{}
+// plug makes the namespace and the port of the i-th node. "boot" must differ from that of the node's earlier ports.
+func plug(i, boot int) (*port, error) {
+	p, device := &port{address: hardwareAddress(i)}, fmt.Sprintf("node%d-%d", i+1, boot)
 	var err error
-	if p.namespace, err = newNamespace(i); err != nil {
+	if p.namespace, err = newNamespace(i, device); err != nil {
 		return nil, err
 	}
-	if p.link, err = configureHubSide(i); err == nil {
+	if p.link, err = raiseHubSide(device); err == nil {
 		err = p.open()
+	}
+	if err == nil {
+		err = p.attract(i)
 	}
 	if err != nil {
 		return nil, errors.Join(err, p.close())
@@ -78,7 +85,9 @@ func (p *port) open() error {
 	return unix.Bind(fd, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: p.link.Attrs().Index})
 }
 
-// read passes each frame that the node sends to handle, until stopReading. A frame is valid only during the call.
+// startReading passes each frame that the node sends to handle, until stopReading. A frame is valid only during the call.
+func (p *port) startReading(handle func(frame)) { p.reader.Go(func() { p.read(handle) }) }
+
 func (p *port) read(handle func(frame)) {
 	conn, err := p.socket.SyscallConn()
 	var header *unix.Tpacket2Hdr
@@ -98,10 +107,17 @@ func (p *port) read(handle func(frame)) {
 	}
 }
 
-func (p *port) stopReading() { _ = p.socket.SetReadDeadline(time.Unix(1, 0)) } // fails only if the socket is closed
+// stopReading returns once the last frame has been handled.
+func (p *port) stopReading() {
+	_ = p.socket.SetReadDeadline(time.Unix(1, 0)) // fails only if the socket is closed
+	p.reader.Wait()
+}
 
-// write passes a frame to the node.
+// write addresses a frame to the node, and passes it on.
 func (p *port) write(f frame) {
+	if to := f[virtioHeader:]; to[0]&1 == 0 { // otherwise it is the address of a group
+		copy(to, p.address)
+	}
 	if _, err := p.socket.Write(f); err != nil {
 		p.dropped.Add(1)
 	}

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"bufio"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -9,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
-	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
@@ -18,51 +18,56 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Machine is the namespaces of one node. They last over restarts of the node's programs.
+// Machine is the namespaces of one node, from a boot to a power loss. They last over restarts of the node's programs.
 type Machine struct {
 	init    *exec.Cmd
 	network *os.File
+	clocks  string // see offsetsFromNow; "": those of the host
 }
 
 const initReady = "ready\n"
 
-// Start makes a machine with a host name and a network namespace. dir is the node's folder. The caller must be a site.
-func Start(name, dir string, network *os.File) (*Machine, error) {
+// Start boots a machine in a network namespace. The caller must be a site.
+func Start(c Config, network *os.File) (*Machine, error) {
 	if !mainCalled.Load() {
 		return nil, errNoMain
 	}
-	cmd := &exec.Cmd{Path: self, Args: []string{initName, name, dir}, SysProcAttr: &syscall.SysProcAttr{
+	config, configErr := json.Marshal(c)
+	cmd := &exec.Cmd{Path: self, Args: []string{initName, string(config)}, SysProcAttr: &syscall.SysProcAttr{
 		Cloneflags: unix.CLONE_NEWPID | unix.CLONE_NEWNS | unix.CLONE_NEWUTS | unix.CLONE_NEWIPC, Setsid: true,
 	}}
+	m := &Machine{init: cmd, network: network}
 	_, inErr := cmd.StdinPipe() // stays open until Wait, or until this process ends
 	out, outErr := cmd.StdoutPipe()
-	if err := errors.Join(inErr, outErr, cmd.Start()); err != nil {
-		return nil, fmt.Errorf("start the machine of %s: %w", name, err)
+	if err := errors.Join(configErr, inErr, outErr, onThread(m.enterNetwork, cmd.Start)); err != nil {
+		return nil, fmt.Errorf("start the machine of %s: %w", c.Name, err)
 	}
-	m := &Machine{init: cmd, network: network}
 	if line, err := bufio.NewReader(out).ReadString('\n'); line != initReady {
 		m.Close()
-		return nil, errors.Join(fmt.Errorf("start the machine of %s: %s", name, strings.TrimSpace(line)), err)
+		return nil, errors.Join(fmt.Errorf("start the machine of %s: %s", c.Name, strings.TrimSpace(line)), err)
 	}
-	// The setting belongs to the node's network namespace. Without it, only an ordinary user's ports below 1024 fail, with a clear error.
-	_ = m.Do(func() error { return os.WriteFile("/proc/sys/net/ipv4/ip_unprivileged_port_start", []byte("0"), 0) })
+	m.restartClocks(c.Restarts)
 	return m, nil
 }
 
 // runInit is the first process of a machine. It returns when its input ends; the kernel then kills all other processes of the machine.
-func runInit(name, dir string) error {
+func runInit(config string) error {
 	signal.Ignore(unix.SIGCHLD, unix.SIGHUP, unix.SIGINT, unix.SIGQUIT, unix.SIGTERM) // with SIGCHLD ignored, the kernel reaps orphans
-	if err := unix.Sethostname([]byte(name)); err != nil {
-		return fmt.Errorf("set the host name: %w", err)
+	var c Config
+	if err := json.Unmarshal([]byte(config), &c); err != nil {
+		return err
 	}
 	if err := mountProc(); err != nil {
 		return err
 	}
-	if shared, err := filepath.EvalSymlinks("/dev/shm"); err == nil && !strings.HasPrefix(dir, shared+"/") {
-		if err := unix.Mount("tmpfs", shared, "tmpfs", unix.MS_NOSUID|unix.MS_NODEV, ""); err != nil {
-			return fmt.Errorf("mount %s: %w", shared, err)
-		}
+	if err := assumeIdentity(c.Name); err != nil {
+		return err
 	}
+	if err := renewMemory(c.Needs); err != nil {
+		return err
+	}
+	// Without this setting, only an ordinary user's ports below 1024 fail, with a clear error.
+	_ = os.WriteFile("/proc/sys/net/ipv4/ip_unprivileged_port_start", []byte("0"), 0)
 	// Machines share /tmp, where programs name files after their process id. So each counts from another id, if the kernel has this file.
 	_ = os.WriteFile("/proc/sys/kernel/ns_last_pid", []byte(strconv.Itoa(300+rand.IntN(30_000))), 0)
 	fmt.Print(initReady)
@@ -75,28 +80,36 @@ func (m *Machine) Init() int { return m.init.Process.Pid }
 
 // Do calls start on a thread that has entered the machine, so that the processes which it starts run there. They must not have a
 // parent-death signal: the thread ends at once.
-func (m *Machine) Do(start func() error) error {
+func (m *Machine) Do(start func() error) error { return onThread(m.enter, start) }
+
+// onThread calls enter and then f on a thread that ends afterwards.
+func onThread(enter, f func() error) error {
 	result := make(chan error, 1)
 	go func() {
 		runtime.LockOSThread() // without an unlock, the thread ends with the goroutine
 		if unix.Gettid() == os.Getpid() {
 			// The first thread cannot end, and /proc/self shows its namespaces. While it is locked here, the next call gets another.
 			defer runtime.UnlockOSThread()
-			result <- m.Do(start)
-		} else if err := m.enter(); err != nil {
+			result <- onThread(enter, f)
+		} else if err := enter(); err != nil {
 			result <- fmt.Errorf("enter the machine: %w", err)
 		} else {
-			result <- start()
+			result <- f()
 		}
 	}()
 	return <-result
 }
 
+// InNetwork calls f on a thread in the machine's network namespace. The sockets that f opens stay there.
+func (m *Machine) InNetwork(f func() error) error { return onThread(m.enterNetwork, f) }
+
+func (m *Machine) enterNetwork() error { return unix.Setns(int(m.network.Fd()), unix.CLONE_NEWNET) }
+
 func (m *Machine) enter() error {
 	if err := unix.Unshare(unix.CLONE_FS); err != nil { // threads that share their root cannot differ in their mounts
 		return err
 	}
-	if err := unix.Setns(int(m.network.Fd()), unix.CLONE_NEWNET); err != nil {
+	if err := errors.Join(m.enterNetwork(), m.enterClocks()); err != nil {
 		return err
 	}
 	for _, kind := range []string{"uts", "ipc", "pid", "mnt"} { // mnt last, because it changes /proc

@@ -22,8 +22,8 @@ func Main() {
 	mainCalled.Store(true)
 	var err error
 	switch {
-	case len(os.Args) == 3 && os.Args[0] == initName:
-		err = runInit(os.Args[1], os.Args[2])
+	case len(os.Args) == 2 && os.Args[0] == initName:
+		err = runInit(os.Args[1])
 	case len(os.Args) == 2 && os.Args[0] == probeName:
 		err = try(Feature(os.Args[1]))
 	default:

@@ -61,7 +61,7 @@ func tryMachine() error {
 	if err != nil {
 		return err
 	}
-	m, err := Start(nodes[0], "/", network.Namespace(nodes[0]))
+	m, err := Start(Config{Name: nodes[0]}, network.Namespace(nodes[0]))
 	if err != nil {
 		return err
 	}

@@ -82,6 +82,12 @@ func Settle(nodes []string) error {
 	if err := cover("/etc/hosts", []byte(hosts)); err != nil {
 		return err
 	}
+	// The C library asks nscd before it reads any file, and nscd knows only the host's names.
+	if cache := "/var/run/nscd"; exists(cache) {
+		if err := mountMemory(cache); err != nil {
+			return err
+		}
+	}
 	// Other sources of names cannot be reached, or answer for the host through a socket file.
 	const sources = "/etc/nsswitch.conf"
 	text, err := os.ReadFile(sources)
@@ -98,6 +104,11 @@ func mountProc() error {
 		return fmt.Errorf("mount /proc: %w", err)
 	}
 	return nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }
 
 // cover makes a file show another text within this mount namespace.

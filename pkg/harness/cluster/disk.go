@@ -42,7 +42,8 @@ func (r *roster) DiskHits(ids []string) (hits int64, err error) {
 	return hits, err
 }
 
-// Power kills nodes and undoes every change of their data directories that was not durable. It returns what each node lost.
+// Power kills nodes and undoes every change of their data directories that was not durable. Their machines boot anew at the next
+// start. It returns what each node lost.
 func (c *Cluster) Power(ctx context.Context, ids []string) (map[string]diskfault.Loss, error) {
 	return c.PowerKeeping(ctx, ids, func() (diskfault.Outcome, uint64) { return diskfault.KeepNothing, 0 })
 }
@@ -60,10 +61,15 @@ func (c *Cluster) PowerKeeping(ctx context.Context, ids []string, draw func() (d
 	if err := c.Kill(ids); err != nil {
 		return nil, err
 	}
-	return loseUnsynced(ctx, nodes, draw)
+	return c.network.losePower(ctx, nodes, draw)
 }
 
-func loseUnsynced(ctx context.Context, nodes []*Node, draw func() (diskfault.Outcome, uint64)) (_ map[string]diskfault.Loss, err error) {
+// losePower makes nodes that were killed forget what was only in their memory.
+func (w *network) losePower(ctx context.Context, nodes []*Node, draw func() (diskfault.Outcome, uint64)) (map[string]diskfault.Loss, error) {
+	err := w.shutDown(nodes)
+	if err != nil {
+		return nil, err
+	}
 	losses := map[string]diskfault.Loss{}
 	for _, n := range nodes {
 		outcome, seed := draw()

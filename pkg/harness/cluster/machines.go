@@ -1,7 +1,12 @@
 package cluster
 
 import (
+	"errors"
 	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
 
 	"whitewater/internal/lan"
 	"whitewater/internal/machine"
@@ -41,14 +46,53 @@ func (s *starter) startOn(n *Node, c Command) (*Process, error) {
 	return StartProcess(s.launcher, c)
 }
 
-// machineOf returns the machine of a node, which is made at its first use.
+// machineOf returns the machine of a node, which boots at its first use and after a power loss.
 func (s *starter) machineOf(n *Node) (_ *machine.Machine, err error) {
 	n.booting.Lock()
 	defer n.booting.Unlock()
 	if n.machine == nil {
-		n.machine, err = machine.Start(n.ID, n.Dir, s.network.lan.Namespace(n.ID))
+		n.machine, err = machine.Start(s.machineConfig(n), s.network.lan.Namespace(n.ID))
 	}
 	return n.machine, err
+}
+
+// machineConfig describes the next boot of a node's machine. The caller holds n.booting.
+func (s *starter) machineConfig(n *Node) machine.Config {
+	sys := s.opts.System
+	c := machine.Config{Name: n.ID, Needs: slices.Concat(
+		[]string{n.Dir, s.opts.Bin, sys.Here("${here}"), ".", os.TempDir()}, folders(sys), filepath.SplitList(os.Getenv("PATH")),
+	)}
+	for _, name := range sys.Programs() {
+		if path, err := s.program(name); err == nil { // the start of the program reports the error
+			c.Needs = append(c.Needs, path)
+		}
+	}
+	if n.rebooted {
+		c.Restarts = []machine.Clock{machine.Uptime}
+		if n.spec.Events+n.spec.Applied+n.spec.Messages == "" { // the times in these logs are compared with those of the harness
+			c.Restarts = append(c.Restarts, machine.Monotonic)
+		}
+	}
+	return c
+}
+
+// shutDown ends the machines of nodes that have lost power, and with them all that their kernels remembered. With the proxy it does nothing.
+func (w *network) shutDown(nodes []*Node) error {
+	if w.lan == nil {
+		return nil
+	}
+	errs := make([]error, len(nodes))
+	var all sync.WaitGroup
+	for i, n := range nodes {
+		all.Go(func() {
+			n.closeMachine()
+			n.booting.Lock()
+			defer n.booting.Unlock()
+			n.rebooted, errs[i] = true, w.lan.Reboot(n.ID)
+		})
+	}
+	all.Wait()
+	return errors.Join(errs...)
 }
 
 // closeMachine ends the node's machine, if it has one.

@@ -60,8 +60,9 @@ type Node struct {
 
 	starting, acting string // see label; only the goroutine that changes nodes uses them
 
-	booting sync.Mutex       // guards machine, instead of the roster's mutex
-	machine *machine.Machine // nil without Options.Machines, and before the node's first command
+	booting  sync.Mutex       // guards the fields below, instead of the roster's mutex
+	machine  *machine.Machine // nil without Options.Machines, and while it is off
+	rebooted bool             // the machine has lost power before
 }
 
 // DataDir returns the node's data directory.

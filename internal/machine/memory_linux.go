@@ -1,0 +1,116 @@
+package machine
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// renewMemory gives the machine its own copies of the folders that live in memory, as they are after a boot. See [Config.Needs].
+func renewMemory(needs []string) error {
+	needs = realPaths(append(needs, "/run/secrets", "/run/media")) // containers and desktops mount lasting files there
+	for _, folder := range realPaths([]string{"/dev/shm", "/run", "/var/run", "/var/lock"}) {
+		if strings.HasPrefix(folder, "/run/") { // it is new already
+			continue
+		}
+		if err := renew(folder, needs); err != nil {
+			return fmt.Errorf("give the machine its own %s: %w", folder, err)
+		}
+	}
+	if queues := "/dev/mqueue"; exists(queues) && unix.Mount("mqueue", queues, "mqueue", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, "") != nil {
+		return mountMemory(queues) // it only lists the queues, which belong to the machine anyway
+	}
+	return nil
+}
+
+// realPaths returns the paths that exist, absolute and without links, each once.
+func realPaths(paths []string) (found []string) {
+	for _, path := range paths {
+		absolute, absErr := filepath.Abs(path)
+		if resolved, err := filepath.EvalSymlinks(absolute); err == nil && absErr == nil {
+			found = append(found, resolved)
+		}
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
+}
+
+// renew mounts an empty file system over a folder. Those entries of the folder that contain a needed path stay the host's.
+func renew(folder string, needs []string) error {
+	old, err := os.Open(folder)
+	if err != nil {
+		return err
+	}
+	defer old.Close()
+	if err := mountMemory(folder); err != nil {
+		return err
+	}
+	host := fmt.Sprintf("/proc/self/fd/%d", old.Fd())
+	entries, _ := old.ReadDir(-1) // after an error, the machine gets fewer of the host's folders
+	for _, e := range entries {
+		from, to := host+"/"+e.Name(), filepath.Join(folder, e.Name())
+		switch {
+		case slices.ContainsFunc(needs, func(path string) bool { return strings.HasPrefix(path+"/", to+"/") }):
+			err = share(from, to, e.IsDir())
+		case folder != "/dev/shm":
+			err = copyLayout(from, to, 2)
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // the host has just removed it
+			return err
+		}
+	}
+	return nil
+}
+
+// share mounts a file or folder at a path that does not exist yet.
+func share(from, to string, isDir bool) (err error) {
+	if isDir {
+		err = os.Mkdir(to, 0o755)
+	} else {
+		err = os.WriteFile(to, nil, 0o644)
+	}
+	if err != nil {
+		return err
+	}
+	return bind(from, to)
+}
+
+// copyLayout copies a link, or a folder without its files, down to a depth. A boot makes such folders for the installed servers, as
+// /run/postgresql. The machine has only one owner of files, so a folder that all may enter is open to all.
+func copyLayout(from, to string, depth int) error {
+	if target, err := os.Readlink(from); err == nil {
+		return os.Symlink(target, to)
+	}
+	info, err := os.Lstat(from)
+	if err != nil || !info.IsDir() {
+		return nil // an entry that cannot be read is left out, like a file
+	}
+	mode := fs.FileMode(0o700)
+	if info.Mode()&0o001 != 0 {
+		mode = 0o777 | fs.ModeSticky
+	}
+	if err := errors.Join(os.Mkdir(to, mode), os.Chmod(to, mode)); err != nil || depth == 1 {
+		return err
+	}
+	entries, _ := os.ReadDir(from) // that of another user may be closed
+	for _, e := range entries {
+		if err := copyLayout(from+"/"+e.Name(), to+"/"+e.Name(), depth-1); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mountMemory mounts an empty file system that all users may write to.
+func mountMemory(folder string) error {
+	if err := unix.Mount("tmpfs", folder, "tmpfs", unix.MS_NOSUID|unix.MS_NODEV, ""); err != nil {
+		return fmt.Errorf("mount %s: %w", folder, err)
+	}
+	return nil
+}

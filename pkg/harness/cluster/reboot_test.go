@@ -1,0 +1,90 @@
+package cluster
+
+import (
+	"os"
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"whitewater/pkg/harness/system"
+)
+
+// machineFacts prints what a machine shows, and then leaves traces on it.
+const machineFacts = `read -r uptime _ </proc/uptime
+echo ready host=$(uname -n)/$(cat /etc/hostname) id=$(cat /etc/machine-id) mac=$(cat /sys/class/net/eth0/address) \
+	boot=$(cat /proc/sys/kernel/random/boot_id) uptime=$uptime monotonic=$(grep monotonic /proc/self/timens_offsets | tr -d ' ') \
+	shm=$(cat /dev/shm/trace) run=$(cat /run/trace) lock=$(cat /var/lock/trace) \
+	ipc=$(cat /proc/sys/kernel/msgmni) net=$(cat /proc/sys/net/ipv4/ip_default_ttl)
+echo 7 | tee /dev/shm/trace /run/trace /var/lock/trace /proc/sys/kernel/msgmni /proc/sys/net/ipv4/ip_default_ttl`
+
+func factsOf(t *testing.T, s *starter, n *Node) map[string]string {
+	t.Helper()
+	p := startScript(t, s, n, n.ID, machineFacts)
+	<-p.Exited()
+	return readyFieldsOf(t, p)
+}
+
+func TestMachines_KeepTheirIdentityAndForgetTheRestAtAPowerLoss(t *testing.T) {
+	t.Parallel()
+	s, nodes := onMachines(t, &system.System{})
+	if s == nil {
+		return
+	}
+	first, again, other := factsOf(t, s, nodes[0]), factsOf(t, s, nodes[0]), factsOf(t, s, nodes[1])
+	nodes[1].spec.Events = "events.jsonl"
+	if err := s.network.shutDown(nodes); err != nil {
+		t.Fatal(err)
+	}
+	rebooted, logging := factsOf(t, s, nodes[0]), factsOf(t, s, nodes[1])
+	for _, key := range []string{"host", "id", "mac"} {
+		if key == "id" && !exists("/etc/machine-id") {
+			continue
+		}
+		if first[key] == other[key] || first[key] != again[key] || first[key] != rebooted[key] {
+			t.Errorf("%s: n1 has %q, %q and after a reboot %q; n2 has %q", key, first[key], again[key], rebooted[key], other[key])
+		}
+	}
+	if boot := first["boot"]; boot != again["boot"] || boot == other["boot"] || boot == rebooted["boot"] || len(boot) != 36 {
+		t.Errorf("n1 has the boots %q, %q and after a reboot %q; n2 has %q", boot, again["boot"], rebooted["boot"], other["boot"])
+	}
+	for _, key := range []string{"shm", "run", "lock", "ipc", "net"} {
+		optional := key == "ipc" || key == "lock" // not every host lets the script write these
+		if again[key] != "7" && !optional || other[key] == "7" || rebooted[key] == "7" {
+			t.Errorf("%s: n1 wrote 7, and reads %q and after a reboot %q; n2 reads %q", key, again[key], rebooted[key], other[key])
+		}
+	}
+	if rebooted["monotonic"] == first["monotonic"] {
+		t.Log("this kernel cannot restart clocks")
+		return
+	}
+	before, _ := strconv.ParseFloat(first["uptime"], 64)
+	for _, facts := range []map[string]string{rebooted, logging} {
+		if after, err := strconv.ParseFloat(facts["uptime"], 64); err != nil || after >= before {
+			t.Errorf("the uptime was %v, and is %q after a reboot", before, facts["uptime"])
+		}
+	}
+	if logging["monotonic"] != first["monotonic"] {
+		t.Errorf("a node with an event log has the offset %s", logging["monotonic"])
+	}
+}
+
+func TestMachines_SeeTheirFolderInSharedMemory(t *testing.T) {
+	t.Parallel()
+	s, nodes := onMachines(t, &system.System{})
+	if s == nil {
+		return
+	}
+	dir, err := os.MkdirTemp("/dev/shm", "whitewater-")
+	if err != nil {
+		t.Skip("needs /dev/shm")
+	}
+	defer os.RemoveAll(dir)
+	n := nodes[0]
+	if n.Dir = filepath.Join(dir, n.ID); os.Mkdir(n.Dir, 0o755) != nil {
+		t.Fatal("cannot make", n.Dir)
+	}
+	seen := readyFieldsOf(t, startScript(t, s, n, n.ID, `touch made; echo ready shm=$(ls /dev/shm | tr -d '\n')`))["shm"]
+	if seen != filepath.Base(dir) || !exists(filepath.Join(n.Dir, "made")) {
+		t.Errorf("the node sees %q in /dev/shm, want only %s, with the host's files", seen, dir)
+	}
+}

@@ -26,6 +26,7 @@ func (c *Calls) Batch(args *api.BatchArgs, reply *api.BatchReply) error {
 	mostWrites, mostBytes := c.batchLimits()
 	if len(args.Writes) == 0 {
 		reply.MaxWrites, reply.MaxBytes = uint32(mostWrites), uint32(mostBytes)
+		reply.MaxKeyBytes, reply.MaxValueBytes = uint32(c.service.options.MaxKeyBytes), uint32(c.service.options.MaxValueBytes)
 		return nil
 	}
 	if len(args.Writes) > mostBytes {

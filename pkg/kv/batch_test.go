@@ -54,7 +54,8 @@ func TestBatch_DoesTheSameAsSingleCalls(outer *testing.T) {
 func TestBatch_TellsItsLimitsAndKeepsThem(t *testing.T) {
 	n := newNode(t, Options{MaxKeyBytes: 1 << 10, MaxValueBytes: 1 << 10})
 	var limits api.BatchReply
-	if err := n.Calls().Batch(&api.BatchArgs{}, &limits); err != nil || limits.MaxWrites != 2 || limits.MaxBytes != 2<<10 {
+	if err := n.Calls().Batch(&api.BatchArgs{}, &limits); err != nil || limits.MaxWrites != 2 || limits.MaxBytes != 2<<10 ||
+		limits.MaxKeyBytes != 1<<10 || limits.MaxValueBytes != 1<<10 {
 		t.Fatalf("%+v, %v", limits, err)
 	}
 	w := api.Write{Method: api.Put, Args: api.Args{Key: []byte("k")}}

@@ -17,6 +17,9 @@ type BatchReply struct {
 	// MaxWrites and MaxBytes limit the field Writes at this node. They are set only in the reply to a call without writes.
 	MaxWrites uint32 `codec:",omitempty"`
 	MaxBytes  uint32 `codec:",omitempty"`
+	// MaxKeyBytes and MaxValueBytes limit every call at this node. They are in the same reply. An older node leaves them out.
+	MaxKeyBytes   uint32 `codec:",omitempty"`
+	MaxValueBytes uint32 `codec:",omitempty"`
 }
 
 // WriteMethod is a method that a batch can hold. Its numbers are part of the protocol.

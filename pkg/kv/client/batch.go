@@ -5,24 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"sync"
-	"sync/atomic"
 
 	"whitewater/pkg/kv/api"
 	"whitewater/pkg/wire"
 )
-
-// node calls one node. Writes that are ready at the same time go in one call of Batch, if the node has that method.
-type node struct {
-	*wire.Client
-	writing atomic.Int64 // writes that are under way
-	// limits belong to the present connection, because the node may come back as another release or with other settings. nil: not asked
-	// yet. Zero limits allow no batch.
-	limits atomic.Pointer[api.BatchReply]
-
-	mu   sync.Mutex // guards open, and the fields of a batch down to waiting
-	open *batch     // writes can still join it; nil: none
-}
 
 // batch is one call of Batch.
 type batch struct {
@@ -34,17 +20,6 @@ type batch struct {
 	done    chan struct{} // closed when replies or err is set
 	replies []api.Reply
 	err     error
-}
-
-func newNode(options wire.ClientOptions) *node {
-	n := new(node)
-	options.Metrics.State = func(state wire.ConnState) {
-		if state != wire.Connected {
-			n.limits.Store(nil)
-		}
-	}
-	n.Client = wire.NewClient(options)
-	return n
 }
 
 // writeMethod returns 0 for a method that no batch can hold.
@@ -62,24 +37,10 @@ func writeMethod(name string) api.WriteMethod {
 	return 0
 }
 
-// call sends one request. A write that is alone does not wait for others.
-func (n *node) call(ctx context.Context, method string, args *api.Args) (*api.Reply, error) {
-	if write := writeMethod(method); write != 0 && ctx.Err() == nil {
-		defer n.writing.Add(-1)
-		if n.writing.Add(1) > 1 {
-			if b, place := n.join(ctx, write, args); b != nil {
-				return n.await(ctx, b, place)
-			}
-		}
-	}
-	reply := new(api.Reply)
-	return reply, n.Call(ctx, api.Service+"."+method, args, reply, nil)
-}
-
 // join copies a write into the open batch, or into a new one. It returns nil if the write must go alone.
-func (n *node) join(ctx context.Context, method api.WriteMethod, args *api.Args) (b *batch, place int) {
-	limits, size := n.knownLimits(ctx), len(args.Key)+len(args.Value)+api.WriteOverhead
-	if limits.MaxWrites < 2 || size > int(limits.MaxBytes/2) {
+func (n *node) join(method api.WriteMethod, args *api.Args) (b *batch, place int) {
+	limits, size := n.knownLimits(), sizeOf(args)+api.WriteOverhead
+	if limits == nil || limits.MaxWrites < 2 || size > int(limits.MaxBytes/2) {
 		return nil, 0
 	}
 	n.mu.Lock()
@@ -94,26 +55,6 @@ func (n *node) join(ctx context.Context, method api.WriteMethod, args *api.Args)
 	b.count++
 	b.waiting++
 	return b, b.count - 1
-}
-
-// knownLimits returns the node's limits for batches. The first caller on a connection starts to ask for them; until the answer is there,
-// they are zero.
-func (n *node) knownLimits(ctx context.Context) *api.BatchReply {
-	if limits := n.limits.Load(); limits != nil {
-		return limits
-	}
-	none := new(api.BatchReply)
-	if n.limits.CompareAndSwap(nil, none) {
-		go func() { // it ends with the connection at the latest
-			var limits api.BatchReply
-			if err := n.Call(context.WithoutCancel(ctx), api.Service+".Batch", api.BatchArgs{}, &limits, nil); err == nil {
-				n.limits.CompareAndSwap(none, &limits)
-			} else if _, answered := errors.AsType[*wire.Error](err); !answered {
-				n.limits.CompareAndSwap(none, nil)
-			}
-		}()
-	}
-	return none
 }
 
 // send closes a batch and makes its call.
@@ -140,7 +81,7 @@ func batchError(err error) error {
 	switch _, answered := errors.AsType[*wire.Error](err); {
 	case errors.Is(err, wire.ErrUnknownMethod): // an older release has taken the address
 		return &wire.UnreachableError{Cause: errors.New(err.Error())}
-	case answered || errors.Is(err, wire.ErrFrameTooLarge):
+	case answered && !unauthorized(err):
 		return fmt.Errorf("%w: %s", api.ErrBadBatch, err.Error())
 	}
 	return err

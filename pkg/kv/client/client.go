@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -19,8 +20,8 @@ type Options struct {
 	Addresses []string     // host:port of some nodes' client ports; these nodes tell the Client where the leader is
 	Token     bearer.Token // the token that the nodes require; "": none
 	TLS       *tls.Config  // nil: no TLS
-	// RetryAfter is how long a call waits for a node before it tries the next. It applies only to calls that can be repeated:
-	// reads, and writes of a Session. 0: 2 s.
+	// RetryAfter is how long a call that can be repeated waits for a node before it tries the next. These calls are reads, and writes of a
+	// Session. All callers leave a node that has sent nothing for this time. 0: 2 s.
 	RetryAfter time.Duration
 }
 
@@ -50,12 +51,13 @@ func New(options Options) (*Client, error) {
 	if options.RetryAfter <= 0 {
 		options.RetryAfter = 2 * time.Second
 	}
+	options.Addresses = slices.Clone(options.Addresses)
 	c := &Client{options: options, nodes: map[string]*node{}, target: options.Addresses[0]}
 	c.Writer, c.dial = Writer{c.call}, c.dialTCP
 	return c, nil
 }
 
-// Close ends all calls and connections.
+// Close ends all calls and connections. A write that was sent and has no answer yet fails with ErrOutcomeUnknown.
 func (c *Client) Close() error {
 	c.mu.Lock()
 	c.closed = true
@@ -93,23 +95,36 @@ func (c *Client) get(ctx context.Context, args *api.Args) (Item, error) {
 	return Item{reply.Value, reply.Revision}, nil
 }
 
-// node returns the connection to the current target.
-func (c *Client) node() (*node, string, error) {
+// node returns the current target. If detour is not 0, it returns one of the other nodes, chosen by that number.
+func (c *Client) node(detour int) (*node, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
-		return nil, "", wire.ErrClientClosed
+		return nil, wire.ErrClientClosed
 	}
-	n := c.nodes[c.target]
+	address := c.target
+	if detour > 0 {
+		address = c.options.Addresses[c.otherThan(c.target, c.next+detour)]
+	}
+	n := c.nodes[address]
 	if n == nil {
-		n = newNode(wire.ClientOptions{Address: c.target, Dial: c.dial, BackoffMin: 5 * time.Millisecond, BackoffMax: maxPause, MaxPending: 1 << 16})
-		c.nodes[c.target] = n
+		n = newNode(address, c.dial, c.options.RetryAfter, func() { c.moveOn(address, "") })
+		c.nodes[address] = n
 	}
-	return n, c.target, nil
+	return n, nil
+}
+
+// otherThan returns the index i in options.Addresses, which wraps around, or the next index if the address at i is the one to avoid.
+func (c *Client) otherThan(avoid string, i int) int {
+	all := c.options.Addresses
+	if all[i%len(all)] == avoid {
+		i++
+	}
+	return i % len(all)
 }
 
 // moveOn changes the target to leader, or to the next address if leader is "". It does nothing if the target is no longer the failed
-// node.
+// node. It affects all callers, so only a fault of the node is a reason for it.
 func (c *Client) moveOn(failed, leader string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -117,7 +132,7 @@ func (c *Client) moveOn(failed, leader string) {
 		return
 	}
 	if leader == "" {
-		c.next = (c.next + 1) % len(c.options.Addresses)
+		c.next = c.otherThan(failed, c.next+1)
 		leader = c.options.Addresses[c.next]
 	}
 	c.target = leader

@@ -9,6 +9,8 @@
 //   - A write of a [Client] is not sent again once it may have had an effect. It then fails with [ErrOutcomeUnknown].
 //   - A write of a [Session] is sent again, because the cluster detects the duplicate by its sequence number.
 //
-// All calls to a node share one connection, and writes that are ready at the same time share one call.
-// All methods may be called from any goroutine.
+// A write that fails without [ErrOutcomeUnknown] has no effect, now or later.
+//
+// All methods may be called from any goroutine. Calls to a node share one connection, and writes that are ready at the same time share
+// one call. A caller's own mistake, such as an ended context or a value that is too large, fails only that caller's call.
 package client

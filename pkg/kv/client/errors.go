@@ -11,14 +11,15 @@ var (
 	ErrNotFound = errors.New("the key does not exist")
 	// ErrConflict means that the key does not have the required revision. Error.Revision is its current revision.
 	ErrConflict = errors.New("the key has another revision")
-	// ErrSessionExpired means that the session does not exist any more. Create a new one. If the write was sent more than once,
-	// read the key first: it may have taken effect.
+	// ErrSessionExpired means that the session does not exist any more. Create a new one. If an earlier try of the write may have
+	// taken effect, the error also wraps ErrOutcomeUnknown.
 	ErrSessionExpired = errors.New("the session has expired")
-	// ErrOutcomeUnknown means that the write may have taken effect, or may still do so.
+	// ErrOutcomeUnknown means that the write may have taken effect, or may still do so. After an error that does not wrap it, the write has
+	// no effect, now or later.
 	ErrOutcomeUnknown = errors.New("the write may or may not have taken effect")
 )
 
-// Error is what a node answered to a call that it refused.
+// Error is a node's refusal of a call. A key or value above the node's limits gets the Code too_large, and a large one is not even sent.
 type Error struct {
 	Code     string // as in the HTTP API
 	Message  string

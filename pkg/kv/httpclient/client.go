@@ -9,8 +9,10 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"net/http/httptrace"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"whitewater/pkg/bearer"
@@ -65,8 +67,11 @@ type Request struct {
 func KeyPath(key string) string { return "/v1/kv/" + url.PathEscape(key) }
 
 // Do sends a request and returns the response of the node that carried it out. The caller must close its body. If a node refuses the
-// request, the error is an *Error. A network error wraps ErrUnknown if the request may have taken effect.
+// request, the error is an *Error. Any error wraps ErrUnknown if the request may have taken effect.
 func (c *Client) Do(ctx context.Context, r Request) (*http.Response, error) {
+	if len(c.urls) == 0 {
+		return nil, errors.New("the client has no URLs: name at least one node")
+	}
 	var deadline time.Time
 	for {
 		response, err := c.toAny(ctx, r)
@@ -151,8 +156,10 @@ func (c *Client) send(ctx context.Context, at string, r Request) (*http.Response
 	if err := c.probe(ctx, request.URL); err != nil {
 		return nil, err
 	}
-	response, err := c.watched(request)
-	if err != nil && !notConnected(err) {
+	var connected atomic.Bool // without a connection nothing was sent, as after an ended context or an invalid header
+	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
+	response, err := c.watched(request.WithContext(httptrace.WithClientTrace(ctx, trace)))
+	if err != nil && connected.Load() && !notConnected(err) {
 		err = fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
 	return response, err
@@ -160,7 +167,7 @@ func (c *Client) send(ctx context.Context, at string, r Request) (*http.Response
 
 // Unreachable reports whether an error of Do means that no node could be reached, or that none answered. Then the request had no effect.
 func Unreachable(err error) bool {
-	return notConnected(err) || errors.Is(err, ErrSilent) && !errors.Is(err, ErrUnknown)
+	return (notConnected(err) || errors.Is(err, ErrSilent)) && !errors.Is(err, ErrUnknown)
 }
 
 func notConnected(err error) bool {

@@ -4,6 +4,7 @@ package docs_test
 import (
 	"flag"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -58,8 +59,8 @@ func TestPages(t *testing.T) {
 	}
 	python := cmdtest.UsePython(t)
 	bin := cmdtest.Bin(t)
-	for _, page := range []string{"raftnode.md", "operations.md", "go.md", "maelstrom.md", "getting-started.md"} {
-		t.Run(page, func(t *testing.T) {
+	for _, page := range []string{"../README.md", "raftnode.md", "operations.md", "go.md", "maelstrom.md", "getting-started.md"} {
+		t.Run(filepath.Base(page), func(t *testing.T) {
 			t.Parallel()
 			if !python && (page == "getting-started.md" || page == "maelstrom.md") {
 				t.Skip("no python3: apt-get install python3")

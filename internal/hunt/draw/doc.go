@@ -5,6 +5,10 @@
 // ends episodes of these faults (moves.go), with waits between them (waits.go): freely, in pairs (pair.go), around a cut that
 // moves (rotate.go), or as one crash that repeats (loop.go).
 //
+// In a pair, a fault comes while another node is cut off, so that the nodes disagree. When the cut moves from one minority to the next, the
+// one node that both majorities share crashes, loses power or has a file damaged. After damage, other nodes are often killed for a while,
+// so that the damaged copy is used. In a loop, a node falls behind ten times, and is killed after the same sync while it catches up.
+//
 // No plan may accuse a sound system. So each has best_effort, demands progress only after its last fault, and has only faults that the
 // system's file promises to survive.
 package draw

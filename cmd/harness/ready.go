@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/web"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
@@ -33,8 +34,10 @@ func awaitReady(ctx context.Context, sys *system.System, c *cluster.Cluster, pro
 	defer cancel()
 	ticker := time.NewTicker(readyPoll)
 	defer ticker.Stop()
+	client := &http.Client{Transport: web.Transport(c.Caller.TLS)}
+	defer client.CloseIdleConnections()
 	for _, e := range present(c) {
-		for e.Up != "" && !ready(ctx, e.Up) {
+		for e.Up != "" && !ready(ctx, client, e.Up) {
 			select {
 			case <-ticker.C:
 			case <-ctx.Done():
@@ -45,12 +48,12 @@ func awaitReady(ctx context.Context, sys *system.System, c *cluster.Cluster, pro
 	return nil
 }
 
-func ready(ctx context.Context, url string) bool {
+func ready(ctx context.Context, client *http.Client, url string) bool {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return false
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := client.Do(req)
 	if err != nil {
 		return false
 	}

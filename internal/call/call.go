@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,12 +12,13 @@ import (
 	"log/slog"
 	"net/http"
 	"os/exec"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/expr-lang/expr"
 
+	"whitewater/internal/named"
+	"whitewater/internal/web"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/system"
 )
@@ -50,6 +52,7 @@ func (e *Refusal) Error() string { return e.Text }
 // Caller makes calls whose placeholders have been replaced.
 type Caller struct {
 	Asker driver.Asker  // nil: the driver has no way to ask
+	TLS   *tls.Config   // for URLs that begin with https://; nil: the defaults
 	Limit time.Duration // of one call of Make
 	Log   *slog.Logger
 }
@@ -70,7 +73,7 @@ func (c Caller) Make(ctx context.Context, call system.Call, redirects bool) (map
 func (c Caller) Answer(ctx context.Context, call system.Call, redirects bool) (a Answer, err error) {
 	switch {
 	case call.Send != "":
-		a, err = send(ctx, call, redirects)
+		a, err = c.send(ctx, call, redirects)
 	case call.Ask != "":
 		a, err = c.ask(ctx, call)
 	default:
@@ -79,7 +82,7 @@ func (c Caller) Answer(ctx context.Context, call system.Call, redirects bool) (a
 	if err != nil {
 		return a, fmt.Errorf("%s: %w", describe(call), err)
 	}
-	a.JSON = decode(a.Body)
+	a.JSON = named.FirstJSON(a.Body)
 	return a, nil
 }
 
@@ -126,21 +129,21 @@ func (a Answer) save(expressions map[string]string, text string) (map[string]str
 		if err != nil || value == nil {
 			return nil, errors.Join(fmt.Errorf("%s: it has no value for %s (%s)", text, name, expression), err)
 		}
-		saved[name] = fmt.Sprint(value)
+		saved[name] = named.Text(value)
 	}
 	return saved, nil
 }
 
-func send(ctx context.Context, call system.Call, redirects bool) (Answer, error) {
+func (c Caller) send(ctx context.Context, call system.Call, redirects bool) (Answer, error) {
 	method, url, _ := strings.Cut(call.Send, " ")
 	request, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(call.Body))
 	if err != nil {
 		return Answer{}, err
 	}
-	for name, value := range call.Headers {
-		request.Header.Set(name, value)
-	}
-	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	web.SetHeaders(request, call.Headers)
+	transport := web.Transport(c.TLS)
+	transport.DisableKeepAlives = true
+	client := &http.Client{Transport: transport, CheckRedirect: keepMethod}
 	if !redirects {
 		client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	}
@@ -149,8 +152,20 @@ func send(ctx context.Context, call system.Call, redirects bool) (Answer, error)
 		return Answer{}, err
 	}
 	var body head
-	_, err = io.Copy(&body, response.Body)
+	content, err := web.Content(response)
+	if err == nil {
+		_, err = io.Copy(&body, content)
+	}
 	return Answer{Status: response.StatusCode, Body: body.kept.String()}, errors.Join(err, response.Body.Close())
+}
+
+// keepMethod is an [http.Client.CheckRedirect]. After 301 and 302, net/http would turn a POST into a GET, whose success would pass for that
+// of the action. After 303, the GET does show the result.
+func keepMethod(next *http.Request, via []*http.Request) error {
+	if len(via) > 2*web.MaxRedirects || next.Method != via[len(via)-1].Method && next.Response.StatusCode != http.StatusSeeOther {
+		return http.ErrUseLastResponse
+	}
+	return nil
 }
 
 func run(ctx context.Context, words []string) (Answer, error) {
@@ -170,37 +185,4 @@ type head struct{ kept bytes.Buffer }
 func (h *head) Write(p []byte) (int, error) {
 	h.kept.Write(p[:min(len(p), maxAnswerBytes-h.kept.Len())])
 	return len(p), nil
-}
-
-// decode returns the first JSON value in a text; nil if there is none. Whole numbers stay exact, because ids often have 64 bits.
-func decode(text string) (value any) {
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber()
-	if decoder.Decode(&value) != nil {
-		return nil
-	}
-	return withNumbers(value)
-}
-
-func withNumbers(value any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		for key := range v {
-			v[key] = withNumbers(v[key])
-		}
-	case []any:
-		for i := range v {
-			v[i] = withNumbers(v[i])
-		}
-	case json.Number:
-		if n, err := strconv.Atoi(v.String()); err == nil {
-			return n
-		}
-		if n, err := strconv.ParseUint(v.String(), 10, 64); err == nil {
-			return n
-		}
-		n, _ := v.Float64() // infinite if it is too large
-		return n
-	}
-	return value
 }

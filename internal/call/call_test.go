@@ -43,6 +43,7 @@ func TestMake(t *testing.T) {
 		{"refused", system.Call{Send: post(400), Refused: "status == 400"}, false, "refused", nil},
 		{"a redirect", system.Call{Send: post(307), Refused: "status == 307"}, true, "ok", nil},
 		{"a forbidden redirect", system.Call{Send: post(307), Refused: "status == 307"}, false, "refused", nil},
+		{"a redirect that would drop the method", system.Call{Send: post(302)}, true, "again", nil},
 		{"a command", system.Call{Run: []string{"echo", `{"id": 7}`}, Save: id}, false, "ok", texts{"id": "7"}},
 		{"a command that fails", system.Call{Run: []string{"false"}}, false, "again", nil},
 	} {

@@ -2,8 +2,8 @@ package call
 
 import (
 	"maps"
-	"strconv"
-	"strings"
+
+	"whitewater/internal/named"
 )
 
 // Names returns what expressions can use: the fields of the answer to an ask, and status, body and json.
@@ -13,25 +13,5 @@ func (a Answer) Names() map[string]any {
 	return names
 }
 
-// Fields returns the named values in the output of a command: the fields of a JSON object, or else its lines of the forms "name: value",
-// "name=value" and "name value". The name "output" has the whole text, without the space around it.
-func (a Answer) Fields() map[string]any {
-	fields := map[string]any{"output": strings.TrimSpace(a.Body)}
-	if object, ok := a.JSON.(map[string]any); ok {
-		maps.Copy(fields, object)
-		return fields
-	}
-	for line := range strings.Lines(a.Body) {
-		line = strings.TrimSpace(line)
-		at := strings.IndexAny(line, ":= \t")
-		if at <= 0 {
-			continue
-		}
-		value := strings.TrimLeft(line[at:], ":= \t")
-		fields[line[:at]] = value
-		if number, err := strconv.Atoi(value); err == nil {
-			fields[line[:at]] = number
-		}
-	}
-	return fields
-}
+// Fields returns the named values in the output of a command: see [named.Fields].
+func (a Answer) Fields() map[string]any { return named.Fields(a.Body) }

@@ -26,12 +26,13 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	w, err := workload.Choose(cmp.Or(l.Workload, r.o.System.Client.DefaultWorkload()), s.Driver.Kinds())
+	w, err := workload.Choose(cmp.Or(l.Workload, r.o.System.Client.DefaultWorkload()), workload.Offered(s.Driver))
 	if err != nil {
 		return err
 	}
 	r.scraper, err = observe.NewScraper(observe.ScraperOptions{
 		Targets: r.scraped, Interval: scrapeInterval(r.plan, r.o.System), Timeout: scrapeTime, MaxInterval: sparsestScrapes, Record: r.record.samples, Forget: true, Logger: s.Log,
+		TLS: s.Cluster.Caller.TLS,
 	})
 	if err != nil {
 		return err

@@ -26,7 +26,7 @@ func lastLogIndex(ctx context.Context, s *stage.Stage) (uint64, error) {
 	defer cancel()
 	last := 0.0
 	for _, n := range s.Nodes(stage.IsRunning) {
-		series, err := observe.Fetch(ctx, observe.Target{URL: s.Endpoint(n).Metrics})
+		series, err := observe.Fetch(ctx, observe.Target{URL: s.Endpoint(n).Metrics, TLS: s.Cluster.Caller.TLS})
 		if err != nil {
 			return 0, fmt.Errorf("read the metrics of %s: %w", n, err)
 		}

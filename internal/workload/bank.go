@@ -32,7 +32,7 @@ func adaptBank(w Workload, promises []string) Workload {
 			r.Unknown("%s allows a wrong total: choose the workload list-append", promises[0])
 			return ""
 		}
-		w.Checks = []check.Check{total}
+		w.Checks, w.OnlyByName = []check.Check{total}, true
 	}
 	return w
 }

@@ -115,7 +115,7 @@ func Choose(name string, has []load.Kind) (Workload, error) {
 	}
 	w, err := Named(name)
 	if lacks := w.Lacks(has); err == nil && lacks != "" {
-		err = fmt.Errorf("the client does not have %s: choose another workload, such as %s, or list what a client program can do under client.operations",
+		err = fmt.Errorf("the client does not have %s: choose another workload, such as %s, or add that under client.requests, or for a client program under client.operations",
 			lacks, supported[0].Name)
 	}
 	return w, err
@@ -129,9 +129,12 @@ func (w Workload) Kinds() (kinds []load.Kind) {
 	return kinds
 }
 
-// Lacks describes what the workload needs besides the operations that a driver has; "": it can run.
+// Lacks describes what the workload needs besides what a driver has, as [Offered] returns it; "": it can run.
 func (w Workload) Lacks(has []load.Kind) string {
 	var required, absent []string
+	if w.bySwap(has) && !slices.Contains(has, Create) { // a counter or a lock begins as a key that does not exist
+		return fmt.Sprintf("%s (a cas on a key that does not exist) for the workload %s", Create, w.Name)
+	}
 	has = w.possible(has)
 	for _, op := range w.Operations {
 		if slices.Contains(has, op.Kind) {

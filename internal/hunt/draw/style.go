@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/workload"
+	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -153,8 +154,9 @@ func (d Drawer) workloads() []workload.Workload {
 	}
 	var others []workload.Workload
 	for _, w := range workload.All() {
-		promised := len(sys.Promises) == 0 || len(w.Concerning(sys.Promises)) > 0
-		if d.Workload == "" && !w.OnlyByName && !sys.IsRelayed() && w.Name != usual.Name && w.Lacks(kinds) == "" && promised {
+		// Without a promise, transactions are judged as serializable, which clients with a weaker level do not ask for.
+		tooStrict := len(sys.Promises) == 0 && !sys.Client.IsSerializable() && slices.Contains(w.Kinds(), load.Txn)
+		if d.Workload == "" && !sys.IsRelayed() && w.Name != usual.Name && w.Suits(kinds, sys.Promises) && !tooStrict {
 			others = append(others, w)
 		}
 	}
@@ -172,7 +174,8 @@ func drawMix(r dice, w workload.Workload, sys *system.System) map[string]int {
 	}
 	mix, stays := map[string]int{}, 1+r.IntN(len(usable)-1)
 	for i, op := range usable {
-		if !op.Optional || i == 0 || i == stays || r.chance(0.7) {
+		feedsCAS := op.Kind == load.Put && slices.Contains(kinds, load.CAS) && !slices.Contains(kinds, workload.Create)
+		if !op.Optional || i == 0 || i == stays || r.chance(0.7) || feedsCAS {
 			mix[string(op.Kind)] = op.Weight * oneOf(r, 1, 1, 4)
 		}
 	}

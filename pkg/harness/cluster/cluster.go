@@ -92,6 +92,9 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	c.starter = starter{opts: &c.opts, roster: &c.roster, network: &c.network, launcher: NewLauncher()}
 	c.starter.caller = call.Caller{Limit: c.opts.System.Patience() / 2, Log: c.opts.Logger} // leaves time for another attempt
 	c.starter.caller.Asker, _ = c.opts.System.Client.Asker()
+	if err == nil {
+		c.starter.caller.TLS, err = c.opts.System.Client.TLS.Config()
+	}
 	c.Caller = c.starter.caller
 	c.poller = poller{roster: &c.roster, pages: c.starter.statusPages, logger: c.opts.Logger}
 	paths := map[string]string{}
@@ -102,11 +105,14 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 		}
 	}
 	c.watcher = newWatcher(c.Nodes(), paths)
+	if err == nil {
+		err = c.starter.connect(ctx)
+	}
 	if err == nil && !c.opts.NoEvents {
 		err = c.poller.start()
 	}
 	if err == nil {
-		err = c.starter.begin(ctx)
+		err = c.starter.launch(ctx, c.nodes[:c.opts.Nodes])
 	}
 	if err == nil {
 		err = setUp(ctx, c)

@@ -61,7 +61,7 @@ func (p *poller) stop() {
 func (s *starter) statusPages(n *Node) []observe.StatusPage {
 	var pages []observe.StatusPage
 	for _, st := range n.spec.Status {
-		page := observe.StatusPage{URL: st.URL, Body: st.Body, Leads: st.Leader, Term: st.Term, Commit: st.Commit}
+		page := observe.StatusPage{URL: st.URL, Body: st.Body, Leads: st.Leader, Term: st.Term, Commit: st.Commit, TLS: s.caller.TLS}
 		if st.Run != nil || st.Ask != "" {
 			page.Source = &statusSource{starter: s, node: n, status: st}
 		}

@@ -2,12 +2,14 @@ package cluster
 
 import (
 	"context"
+	"crypto/tls"
 	"fmt"
 	"net"
 	"net/http"
 	"regexp"
 	"time"
 
+	"whitewater/internal/web"
 	"whitewater/pkg/harness/system"
 )
 
@@ -72,7 +74,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 func (s *starter) serves(ctx context.Context, n *Node) (time.Duration, error) {
 	r := n.spec.Ready
 	if r.Run == nil && r.Ask == "" {
-		return readyPoll, n.responds(ctx, s.opts.System.PortsOf(n.part))
+		return readyPoll, n.responds(ctx, s.opts.System.PortsOf(n.part), s.caller.TLS)
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
@@ -89,7 +91,7 @@ func (s *starter) serves(ctx context.Context, n *Node) (time.Duration, error) {
 }
 
 // responds returns nil if the process answers its HTTP request or, without one, listens on its ports.
-func (n *Node) responds(ctx context.Context, ports []string) error {
+func (n *Node) responds(ctx context.Context, ports []string, config *tls.Config) error {
 	if n.spec.Ready.HTTP == "" {
 		for _, port := range ports {
 			conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", n.place.Listen[port])
@@ -106,7 +108,9 @@ func (n *Node) responds(ctx context.Context, ports []string) error {
 	if err != nil {
 		return err
 	}
-	response, err := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}).Do(request)
+	transport := web.Transport(config)
+	transport.DisableKeepAlives = true
+	response, err := (&http.Client{Transport: transport}).Do(request)
 	if err != nil {
 		return err
 	}

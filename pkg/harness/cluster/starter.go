@@ -24,12 +24,18 @@ type starter struct {
 	crashed  *Crashed       // by Options.FirstCrash
 }
 
-// begin starts the network and the initial members.
-func (s *starter) begin(ctx context.Context) error {
+// connect starts the network. Only then are the addresses known that placeholders in a status stand for.
+func (s *starter) connect(ctx context.Context) error {
 	if err := s.network.start(ctx, s.launcher); err != nil {
 		return err
 	}
-	return s.launch(ctx, s.roster.nodes[:s.opts.Nodes])
+	for _, n := range s.roster.nodes {
+		spec := s.spec(n)
+		s.roster.mu.Lock()
+		n.spec = spec
+		s.roster.mu.Unlock()
+	}
+	return nil
 }
 
 // launch starts the processes of nodes and waits until they are ready.

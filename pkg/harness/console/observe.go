@@ -43,7 +43,7 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 		return nil, err
 	}
 	return &observer{
-		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{}}, readers: readers,
+		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{TLSClientConfig: c.Caller.TLS.Clone()}}, readers: readers,
 		history: history{nodes: map[string]Node{}},
 	}, nil
 }

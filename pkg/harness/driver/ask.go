@@ -6,7 +6,8 @@ import (
 	"math"
 	"strconv"
 	"strings"
-	"unicode"
+
+	"whitewater/internal/named"
 )
 
 // Asker is a driver that can pass a text in the system's own language to a node.
@@ -23,7 +24,8 @@ func (s Spec) Asker() (Asker, bool) {
 	if s.Driver == nameExec { // New would start its program
 		return nil, false
 	}
-	d, _ := New(context.Background(), s, slog.New(slog.DiscardHandler)) // the clients report a driver that does not work
+	config, _ := s.TLS.Config() // the clients report a driver that does not work
+	d, _ := build(context.Background(), s, config, slog.New(slog.DiscardHandler))
 	asker, ok := d.(Asker)
 	return asker, ok
 }
@@ -31,26 +33,18 @@ func (s Spec) Asker() (Asker, bool) {
 // fieldReply is the field with the whole of an answer that has no fields of its own.
 const fieldReply = "reply"
 
-// fieldsOfLines makes a field of each line that has one of the separators between a name and a value.
+// fieldsOfLines makes a field of each line that has one of the separators between a name and a value. It has its name as it is
+// written, and as an identifier.
 func fieldsOfLines(text, separators string) map[string]any {
 	answer := map[string]any{}
 	for line := range strings.Lines(text) {
 		if i := strings.IndexAny(line, separators); i > 0 {
-			answer[fieldName(line[:i])] = numberOrText(strings.TrimSpace(line[i+1:]))
+			value := numberOrText(strings.TrimSpace(line[i+1:]))
+			answer[strings.TrimSpace(line[:i])], answer[named.Identifier(line[:i])] = value, value
 		}
 	}
 	answer[fieldReply] = text
 	return answer
-}
-
-// fieldName returns a name that an expression can contain: "Node count" becomes node_count.
-func fieldName(name string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			return unicode.ToLower(r)
-		}
-		return '_'
-	}, strings.TrimSpace(name))
 }
 
 // numberOrText returns an int or a float64 if the text is a number, and otherwise the text.

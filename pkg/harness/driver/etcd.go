@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -13,13 +14,15 @@ import (
 //
 // etcd has no sessions, so a write is not retried after an attempt with an unknown outcome. An append reads the key, and writes the longer
 // value only if the key has not changed since.
-type Etcd struct{}
+type Etcd struct {
+	TLS *tls.Config // for URLs that begin with https://; nil: the defaults
+}
 
 // Kinds implements load.Driver.
 func (Etcd) Kinds() []load.Kind { return append(withTransactions(), load.Acquire, load.Release) }
 
 // Connect implements load.Driver.
-func (Etcd) Connect() load.Conn { return &etcdConn{http: newHTTPClient()} }
+func (d Etcd) Connect() load.Conn { return &etcdConn{http: newHTTPClient(d.TLS)} }
 
 type etcdConn struct{ http *http.Client }
 

@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"net/http"
@@ -13,6 +14,7 @@ import (
 	"github.com/expr-lang/expr"
 	"github.com/expr-lang/expr/vm"
 
+	"whitewater/internal/named"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -21,13 +23,14 @@ import (
 // the response. If neither Request.OK nor Request.Refused is true, the outcome is unknown.
 type HTTP struct {
 	requests map[string]compiledRequest // the key is a load.Kind or nameCreate
+	tls      *tls.Config
 }
 
 func newHTTP(requests map[string]Request) (HTTP, error) {
 	d := HTTP{requests: map[string]compiledRequest{}}
 	var problem error
 	for name, r := range requests {
-		d.requests[name] = r.compile(name, func(key string, err error) { problem = fmt.Errorf("request %s: %s: %w", name, key, err) })
+		d.requests[name] = r.compile(name, nil, func(key string, err error) { problem = fmt.Errorf("request %s: %s: %w", name, key, err) })
 	}
 	return d, problem
 }
@@ -41,7 +44,13 @@ func (d HTTP) Kinds() []load.Kind {
 }
 
 // Connect implements load.Driver.
-func (d HTTP) Connect() load.Conn { return &httpConn{requests: d.requests, http: newHTTPClient()} }
+func (d HTTP) Connect() load.Conn { return &httpConn{requests: d.requests, http: newHTTPClient(d.tls)} }
+
+// Creates reports whether a cas can expect that its key does not exist.
+func (d HTTP) Creates() bool {
+	_, ok := d.requests[nameCreate]
+	return ok
+}
 
 type httpConn struct {
 	requests map[string]compiledRequest
@@ -67,67 +76,100 @@ func (c *httpConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 	if op.Expect == 0 && template.uses(valueRevision) && name != nameCreate {
 		return load.Reply{Outcome: load.Refused, Final: true, Err: "the client does not know the revision of the key"}
 	}
-	r := template.fill(*op)
-	a, sent, err := exchange(ctx, c.http, node.URL+r.path, r)
+	reply, _ := c.attempt(ctx, node, name, requestValues(node, *op), op)
+	return reply
+}
+
+// attempt sends the request with this name. After a get, it also returns the key's revision as a cas must send it; "": there is none.
+func (c *httpConn) attempt(ctx context.Context, node load.Node, name string, values map[string]string, op *load.Operation) (load.Reply, string) {
+	template, err := c.requests[name].with(name, values)
+	if err != nil {
+		return load.Reply{Outcome: load.Refused, Final: true, Err: err.Error()}, ""
+	}
+	r := template.fill(values, op.Kind.Write())
+	a, next, sent, err := c.follow(ctx, node, r)
+	if err == nil && a.unframed && template.readsBody && !a.turnsAway(r) {
+		err = c.confirmEnd(ctx, node, op.Key)
+	}
 	switch {
 	case err != nil && !sent:
-		return load.Reply{Outcome: load.Refused, Err: err.Error()}
+		return load.Reply{Outcome: load.Refused, Err: err.Error()}, ""
 	case err != nil:
-		return load.Reply{Outcome: load.Unknown, Status: a.status, Err: err.Error()}
-	case a.redirect() != "":
-		return load.Reply{Outcome: load.Refused, Status: a.status, Next: a.redirect()}
+		return load.Reply{Outcome: load.Unknown, Status: a.status, Err: err.Error()}, ""
+	case a.turnsAway(r):
+		return load.Reply{Outcome: load.Refused, Status: a.status, Next: next, Err: "redirect to " + a.header.Get("Location")}, ""
 	}
-	outcome, err := template.read(newResponse(a), op)
-	reply := load.Reply{Outcome: outcome, Status: a.status}
+	outcome, revision, err := template.read(newResponse(a), op)
+	reply := load.Reply{Outcome: outcome, Status: a.status, Next: next}
 	if err != nil {
 		reply.Err = err.Error()
 	} else if outcome != load.OK {
 		reply.Err = "response " + excerpt(a.body)
 	}
-	return reply
+	return reply, revision
 }
 
-// fill returns the HTTP request for an operation.
-func (r compiledRequest) fill(op load.Operation) request {
-	values := map[string]string{
-		valueKey: op.Key, valueNew: op.Input, valueExpect: op.ExpectValue, valueRevision: strconv.FormatUint(op.Expect, 10),
+// requestValues returns the values of the placeholders for an operation.
+func requestValues(node load.Node, op load.Operation) map[string]string {
+	return map[string]string{
+		valueKey: op.Key, valueNew: op.Input, valueExpect: op.ExpectValue, valueRevision: strconv.FormatUint(op.Expect, 10), valueName: node.ID,
 	}
+}
+
+// fill returns the HTTP request with these values for its placeholders. They are escaped in the path and in the body of a form.
+func (r compiledRequest) fill(values map[string]string, write bool) request {
 	value := func(name string) string { return values[name] }
 	escaped := func(name string) string { return strings.ReplaceAll(url.QueryEscape(values[name]), "+", "%20") }
 	method, path, _ := strings.Cut(r.Send, " ")
-	filled := request{method: method, path: yamlfile.Expand(path, escaped), body: yamlfile.Expand(r.Body, value), header: map[string]string{}, write: op.Kind.Write()}
+	filled := request{method: method, path: yamlfile.Expand(path, escaped), body: yamlfile.Expand(r.Body, value), write: write}
+	filled.header = map[string]string{"Accept-Encoding": "identity"}
 	for name, text := range r.Headers {
-		filled.header[name] = yamlfile.Expand(text, value)
+		filled.header[http.CanonicalHeaderKey(name)] = yamlfile.Expand(text, value)
+	}
+	if strings.HasPrefix(strings.ToLower(filled.header["Content-Type"]), "application/x-www-form-urlencoded") {
+		filled.body = yamlfile.Expand(r.Body, escaped)
 	}
 	return filled
 }
 
-// read copies a response into the operation. An expression that fails makes the outcome unknown.
-func (r compiledRequest) read(response response, op *load.Operation) (load.Outcome, error) {
+// read copies a response into the operation, and returns the key's revision as a text. An expression that fails makes the outcome unknown.
+func (r compiledRequest) read(response response, op *load.Operation) (_ load.Outcome, revision string, _ error) {
 	ok, err := evaluate[bool](r.ok, response)
 	refused, refusedErr := evaluate[bool](r.refused, response)
 	switch err := errors.Join(err, refusedErr); {
 	case err != nil:
-		return load.Unknown, err
+		return load.Unknown, "", err
 	case refused:
-		return load.Refused, nil
+		return load.Refused, "", nil
 	case !ok:
-		return load.Unknown, nil
+		return load.Unknown, "", nil
 	}
 	value, err := evaluate[any](r.value, response)
-	revision, revisionErr := evaluate[int64](r.revision, response)
+	version, revisionErr := evaluate[any](r.revision, response)
 	changed, changedErr := evaluate[bool](r.changed, response)
 	if err := errors.Join(err, revisionErr, changedErr); err != nil {
-		return load.Unknown, err
+		return load.Unknown, "", err
 	}
-	text, isText := value.(string)
-	if value != nil && !isText {
-		return load.Unknown, fmt.Errorf("value is %v, which is not text", value)
+	switch value.(type) {
+	case nil:
+		op.Output = ""
+	case string, int, uint64: // a store may return the digits of a counter as a number
+		op.Output = named.Text(value)
+	default:
+		return load.Unknown, "", fmt.Errorf("value is %v, which is not text", value)
 	}
-	op.Output, op.Revision = text, uint64(revision)
-	op.Found = isText || op.Kind == load.Delete && changed
+	if op.Revision = 0; version != nil {
+		revision = named.Text(version)
+	}
+	// Only whole numbers go into the history, where they must rise. A text, such as an ETag, has no order.
+	if _, isText := version.(string); !isText {
+		if n, err := strconv.ParseUint(revision, 10, 64); err == nil {
+			op.Revision = n
+		}
+	}
+	op.Found = value != nil || op.Kind == load.Delete && changed
 	op.Swapped = op.Kind == load.CAS && changed
-	return load.OK, nil
+	return load.OK, revision, nil
 }
 
 // evaluate returns the value of an expression, or the zero value if program is nil.

@@ -12,24 +12,25 @@ import (
 func (c *httpConn) readAndSwap(ctx context.Context, node load.Node, op *load.Operation) load.Reply {
 	for {
 		read := load.Operation{Kind: load.Get, Key: op.Key}
-		reply := c.Do(ctx, node, &read)
+		reply, revision := c.attempt(ctx, node, string(load.Get), requestValues(node, read), &read)
 		switch {
 		case reply.Outcome != load.OK:
 			reply.Outcome = load.Refused // nothing was written
 			return reply
 		case op.Kind == load.CAS && read.Output != op.ExpectValue:
 			return reply
-		case read.Found && read.Revision == 0 && c.requests[string(load.CAS)].uses(valueRevision):
+		case read.Found && revision == "" && c.requests[string(load.CAS)].uses(valueRevision):
 			return load.Reply{Outcome: load.Refused, Final: true, Err: "get does not show the revision of the key"}
 		}
 		swap := load.Operation{Kind: load.CAS, Key: op.Key, Input: op.Input, ExpectValue: read.Output}
-		if read.Found {
-			swap.Expect = read.Revision
-		}
 		if op.Kind == load.Append {
 			swap.Input = read.Output + op.Input
 		}
-		if reply := c.Do(ctx, node, &swap); reply.Outcome != load.OK || swap.Swapped {
+		name, values := nameCreate, requestValues(node, swap)
+		if read.Found {
+			name, values[valueRevision] = string(load.CAS), revision
+		}
+		if reply, _ := c.attempt(ctx, node, name, values, &swap); reply.Outcome != load.OK || swap.Swapped {
 			op.Swapped = op.Kind == load.CAS && swap.Swapped
 			return reply
 		}

@@ -2,9 +2,10 @@ package driver
 
 import (
 	"cmp"
-	"encoding/json"
+	"fmt"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,21 +13,22 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/vm"
 
+	"whitewater/internal/named"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// Request says how the "http" driver sends one kind of operation. Send, Body and Headers have placeholders. The other fields are
-// expressions over the response.
+// Request says how the "http" driver sends one kind of operation. All texts can have placeholders. OK, Refused, Value,
+// Revision and Changed are expressions over the response.
 type Request struct {
 	Send    string            `yaml:"send"` // method and path, such as PUT /kv/${key}
 	Body    string            `yaml:"body"`
 	Headers map[string]string `yaml:"headers"`
 	By      load.Kind         `yaml:"by"` // append: cas, if the store has no request for it
 
-	OK       string `yaml:"ok"`       // the operation was executed; default: the status is 2xx, or 404 for get
+	OK       string `yaml:"ok"`       // the operation was executed; default: the status is 2xx but not 202 or 206, or 404 for get
 	Refused  string `yaml:"refused"`  // the operation has no effect, now or later; default: never
-	Value    string `yaml:"value"`    // get: the value; nil: the key does not exist. Default: the body, or nil for status 404
+	Value    string `yaml:"value"`    // get: the value; nil: the key does not exist. Default: the body, or nil for status 204, 404 and 410
 	Revision string `yaml:"revision"` // get: the revision that a cas can expect
 	Changed  string `yaml:"changed"`  // cas, create, delete: the key was changed
 }
@@ -40,6 +42,7 @@ const (
 	valueNew      = "value"
 	valueExpect   = "expect"   // cas: the value that the key must have
 	valueRevision = "revision" // cas: the revision that the key must have
+	valueName     = "name"     // the node that gets the request
 )
 
 // response is what expressions can use.
@@ -47,16 +50,14 @@ type response struct {
 	Status int               `expr:"status"`
 	Body   string            `expr:"body"`
 	JSON   any               `expr:"json"`   // the body; nil if it is not JSON
-	Header map[string]string `expr:"header"` // by canonical name, such as Content-Type
+	Header map[string]string `expr:"header"` // by canonical name, such as Content-Type, and in lower case
 }
 
 func newResponse(a answer) response {
-	r := response{Status: a.status, Body: string(a.body), Header: map[string]string{}}
-	if json.Unmarshal(a.body, &r.JSON) != nil {
-		r.JSON = nil
-	}
-	for name := range a.header {
-		r.Header[name] = a.header.Get(name)
+	r := response{Status: a.status, Body: string(a.body), JSON: named.JSON(string(a.body)), Header: map[string]string{}}
+	for name, values := range a.header {
+		r.Header[name] = strings.Join(values, ", ")
+		r.Header[strings.ToLower(name)] = r.Header[name]
 	}
 	return r
 }
@@ -80,13 +81,36 @@ func (headerNames) Visit(node *ast.Node) {
 type compiledRequest struct {
 	Request
 	ok, refused, value, revision, changed *vm.Program // nil: none
+	readsBody                             bool
 }
 
-// compile compiles the request's expressions, using defaults for missing ones. It calls wrong() for each invalid expression.
-func (r Request) compile(name string, wrong func(key string, err error)) compiledRequest {
-	ok, value := "status >= 200 && status < 300", ""
-	if name == string(load.Get) {
-		ok, value = ok+" || status == 404", "status == 404 ? nil : body"
+// bodyNames finds the names by which an expression reads the body.
+var bodyNames = regexp.MustCompile(`\b(body|json)\b`)
+
+// with returns the request with these values in its expressions.
+func (r compiledRequest) with(name string, values map[string]string) (_ compiledRequest, problem error) {
+	if !strings.Contains(r.OK+r.Refused+r.Value+r.Revision+r.Changed, "${") {
+		return r, nil
+	}
+	filled := r.compile(name, values, func(key string, err error) { problem = fmt.Errorf("request %s: %s: %w", name, key, err) })
+	return filled, problem
+}
+
+// compile compiles the request's expressions, using defaults for missing ones. It calls wrong() for each invalid expression. Without
+// values, an example stands for each placeholder.
+func (r Request) compile(name string, values map[string]string, wrong func(key string, err error)) compiledRequest {
+	// After 202 the request may yet fail, and 206 has only a part of the value.
+	ok, value := "status in 200..299 && status not in [202, 206]", ""
+	if name == string(load.Get) && r.Value == "" {
+		ok, value = ok+" || status in [404, 410]", "status in [204, 404, 410] ? nil : body"
+	} else if name == string(load.Get) {
+		ok += " || status == 404"
+	}
+	replace := func(name string) string {
+		if values == nil {
+			return "status" // valid in quotes, after a dot, and as a number
+		}
+		return quotable(values[name])
 	}
 	c := compiledRequest{Request: r}
 	for _, e := range []struct {
@@ -97,19 +121,24 @@ func (r Request) compile(name string, wrong func(key string, err error)) compile
 		{"ok", cmp.Or(r.OK, ok), &c.ok, expr.AsBool()},
 		{"refused", r.Refused, &c.refused, expr.AsBool()},
 		{"value", cmp.Or(r.Value, value), &c.value, expr.AsAny()},
-		{"revision", r.Revision, &c.revision, expr.AsInt64()},
+		{"revision", r.Revision, &c.revision, expr.AsAny()},
 		{"changed", r.Changed, &c.changed, expr.AsBool()},
 	} {
 		if e.text == "" {
 			continue
 		}
-		program, err := expr.Compile(e.text, expr.Env(response{}), expr.Patch(headerNames{}), e.kind)
+		program, err := expr.Compile(yamlfile.Expand(e.text, replace), expr.Env(response{}), expr.Patch(headerNames{}), e.kind)
 		if err != nil {
 			wrong(e.key, err)
 		}
-		*e.into = program
+		*e.into, c.readsBody = program, c.readsBody || bodyNames.MatchString(e.text)
 	}
 	return c
+}
+
+// quotable returns a text that can stand between quotes of either kind in an expression.
+func quotable(text string) string {
+	return strings.NewReplacer(`\`, `\\`, `"`, `\x22`, `'`, `\x27`, "\n", `\n`).Replace(text)
 }
 
 // validateRequests reports mistakes in a file.
@@ -134,6 +163,8 @@ func validateRequests(v yamlfile.Value, requests map[string]Request) {
 		v.At(nameCreate).Wrong("is used only for a cas on a key that does not exist: add the request cas, or remove create")
 	}
 	switch {
+	case cas.Send != "" && !cas.uses(valueRevision) && !cas.uses(valueExpect):
+		v.At(string(load.CAS)).Wrong("compares nothing: write ${%s} or ${%s} into its request", valueExpect, valueRevision)
 	case cas.uses(valueRevision) && get.Revision == "":
 		v.At(string(load.Get)).Wrong("revision is missing: cas uses ${%s}", valueRevision)
 	case !cas.uses(valueRevision) && get.Revision != "":
@@ -145,13 +176,16 @@ func (r Request) validate(v yamlfile.Value, name string) {
 	if method, path, _ := strings.Cut(r.Send, " "); method == "" || strings.ToUpper(method) != method || !strings.HasPrefix(path, "/") {
 		v.At("send").Wrong("%q: write a method and a path, such as GET /kv/${key}", r.Send)
 	}
-	known := []string{valueKey, valueNew, valueExpect, valueRevision}
+	known := []string{valueKey, valueNew, valueExpect, valueRevision, valueName}
 	v.At("send").Placeholders(r.Send, known)
 	v.At("body").Placeholders(r.Body, known)
 	for header, text := range r.Headers {
 		v.At("headers", header).Placeholders(text, known)
 	}
-	r.compile(name, func(key string, err error) { v.At(key).Wrong("%v", err) })
+	for key, text := range map[string]string{"ok": r.OK, "refused": r.Refused, "value": r.Value, "revision": r.Revision, "changed": r.Changed} {
+		v.At(key).Placeholders(text, known)
+	}
+	r.compile(name, nil, func(key string, err error) { v.At(key).Wrong("%v", err) })
 	reads, changes := name == string(load.Get), slices.Contains([]string{string(load.CAS), string(load.Delete), nameCreate}, name)
 	if changes && r.Changed == "" {
 		v.At("changed").Wrong("missing: say which response means that the key was changed, such as status == 200")

@@ -2,8 +2,8 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"whitewater/internal/web"
 	"whitewater/pkg/harness/load"
 )
 
@@ -21,11 +22,10 @@ import (
 const maxBodyBytes = 16 << 20
 
 // newHTTPClient returns the HTTP client of one client of the load. It follows no redirects.
-func newHTTPClient() *http.Client {
-	return &http.Client{
-		Transport:     &http.Transport{MaxIdleConnsPerHost: 2, MaxConnsPerHost: 8, DisableCompression: true},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}
+func newHTTPClient(config *tls.Config) *http.Client {
+	transport := web.Transport(config)
+	transport.MaxIdleConnsPerHost, transport.MaxConnsPerHost = 2, 8
+	return &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 }
 
 // request is an HTTP request to any node.
@@ -43,6 +43,9 @@ type answer struct {
 	header http.Header
 	body   []byte
 	fields answerFields
+
+	location *url.URL // of a redirect; nil: none
+	unframed bool     // only the end of the connection has marked the end of the body
 }
 
 // answerFields are the fields of raftnode's JSON bodies, of successes and of errors.
@@ -82,9 +85,7 @@ func exchange(ctx context.Context, client *http.Client, url string, r request) (
 	if err != nil {
 		return answer{}, false, fmt.Errorf("make request: %w", err)
 	}
-	for name, value := range r.header {
-		req.Header.Set(name, value)
-	}
+	web.SetHeaders(req, r.header)
 	if r.write && looksRepeatable(req) {
 		req.Body, req.GetBody = io.NopCloser(strings.NewReader(r.body)), nil // net/http does not repeat a body that it cannot get again
 	}
@@ -92,18 +93,17 @@ func exchange(ctx context.Context, client *http.Client, url string, r request) (
 	if err != nil {
 		return answer{}, connected.Load(), err
 	}
-	body, err := io.ReadAll(io.LimitReader(resp.Body, maxBodyBytes+1))
-	err = errors.Join(err, resp.Body.Close())
-	if err == nil && len(body) > maxBodyBytes {
-		err = fmt.Errorf("the response has more than %d bytes", maxBodyBytes)
+	result := answer{status: resp.StatusCode, header: resp.Header, unframed: web.EndsWithConnection(resp)}
+	if resp.StatusCode/100 == 3 {
+		result.location, _ = resp.Location() // nil if there is none
 	}
-	result := answer{status: resp.StatusCode, header: resp.Header, body: body}
+	result.body, err = web.Read(resp, maxBodyBytes)
 	if err != nil {
 		return result, true, fmt.Errorf("read response: %w", err)
 	}
 	if r.method != http.MethodGet || resp.StatusCode != http.StatusOK {
 		// If the body is not JSON, only the status counts.
-		if json.Unmarshal(body, &result.fields) != nil {
+		if json.Unmarshal(result.body, &result.fields) != nil {
 			result.fields = answerFields{}
 		}
 	}

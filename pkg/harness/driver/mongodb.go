@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"slices"
@@ -27,7 +28,9 @@ type mongoDB struct {
 func (*mongoDB) Kinds() []load.Kind { return load.Kinds() }
 
 // Connect implements load.Driver.
-func (d *mongoDB) Connect() load.Conn { return &mongoConn{concerns: d.concerns} }
+func (d *mongoDB) Connect() load.Conn {
+	return &mongoConn{concerns: d.concerns, clients: mongoClients{tls: d.asked.tls}}
+}
 
 type mongoConn struct {
 	concerns mongoConcerns
@@ -51,6 +54,8 @@ func (c *mongoConn) Do(ctx context.Context, node load.Node, op *load.Operation) 
 
 // mongoClients has a client for each node. None of them calls another node, or repeats a command.
 type mongoClients struct {
+	tls *tls.Config
+
 	mu    sync.Mutex
 	byURL map[string]*mongo.Client
 }
@@ -72,7 +77,11 @@ func (c *mongoClients) of(url string) (*mongo.Client, error) {
 			sent.Store(true)
 		}
 	}}
-	client, err := mongo.Connect(options.Client().ApplyURI(url).SetDirect(true).SetMonitor(monitor).
+	settings := options.Client().ApplyURI(url)
+	if c.tls != nil {
+		settings.SetTLSConfig(c.tls.Clone())
+	}
+	client, err := mongo.Connect(settings.SetDirect(true).SetMonitor(monitor).
 		SetRetryWrites(false).SetRetryReads(false).SetMaxAdaptiveRetries(0).
 		SetServerMonitoringMode(options.ServerMonitoringModePoll).SetServerSelectionTimeout(mongoPatience).SetConnectTimeout(2 * time.Second))
 	if err != nil {

@@ -3,8 +3,10 @@ package driver
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"database/sql"
 	"errors"
+	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -17,18 +19,22 @@ import (
 
 // mySQL is the driver of MySQL, MariaDB and other databases with their protocol. This file has its connections and the meaning of its
 // errors; the statements are in mysql_statements.go.
-type mySQL struct{ isolation string }
+type mySQL struct {
+	isolation string
+	tls       *tls.Config
+}
 
 // Kinds implements load.Driver.
 func (mySQL) Kinds() []load.Kind { return withTransactions() }
 
 // Connect implements load.Driver.
 func (d mySQL) Connect() load.Conn {
-	return &mysqlConn{dialect: mysqlDialect(d.isolation), open: map[string]*mysqlSession{}}
+	return &mysqlConn{dialect: mysqlDialect(d.isolation), tls: d.tls, open: map[string]*mysqlSession{}}
 }
 
 type mysqlConn struct {
 	dialect dialect
+	tls     *tls.Config
 	open    map[string]*mysqlSession // by URL
 }
 
@@ -41,11 +47,11 @@ func (c *mysqlConn) Close() {
 }
 
 // Do implements load.Conn.
-func (c *mysqlConn) Do(ctx context.Context, node load.Node, op *load.Operation) (reply load.Reply) {
+func (c *mysqlConn) Do(ctx context.Context, node load.Node, op *load.Operation) load.Reply {
 	s := c.open[node.URL]
 	if s == nil {
 		var err error
-		if s, err = dialMySQL(ctx, node.URL); err != nil {
+		if s, err = dialMySQL(ctx, node.URL, c.tls); err != nil {
 			return replyTo(notApplied{err})
 		}
 		if err := s.prepare(ctx); err != nil {
@@ -54,18 +60,35 @@ func (c *mysqlConn) Do(ctx context.Context, node load.Node, op *load.Operation) 
 		}
 		c.open[node.URL] = s
 	}
-	var usable bool
-	if isTransaction(op) {
-		reply, usable = transact(ctx, s, c.dialect, op)
-	} else {
-		reply = replyTo(s.keyValue(ctx, op))
-		usable = reply.Outcome != load.Unknown
-	}
+	reply, usable := c.execute(ctx, s, op)
 	if !usable {
 		s.close()
 		delete(c.open, node.URL)
 	}
 	return reply
+}
+
+// execute makes an operation at a server that takes writes. A user such as root may write despite read_only, and any user may read. So
+// the client asks for that setting itself: before the operation, and after it, because a failover can change it in between.
+func (c *mysqlConn) execute(ctx context.Context, s *mysqlSession, op *load.Operation) (reply load.Reply, usable bool) {
+	if err := s.demandPrimary(ctx); err != nil {
+		return replyTo(notApplied{err}), false
+	}
+	done := *op
+	if isTransaction(op) {
+		reply, usable = transact(ctx, s, c.dialect, &done)
+	} else {
+		reply = replyTo(s.keyValue(ctx, &done))
+		usable = reply.Outcome != load.Unknown
+	}
+	if op.Statements = done.Statements; reply.Outcome != load.OK {
+		return reply, usable
+	}
+	if err := s.demandPrimary(ctx); err != nil {
+		return replyTo(fmt.Errorf("after the operation: %w", err)), false
+	}
+	*op = done
+	return reply, usable
 }
 
 // mysqlSession is one connection to one server. Unlike a sql.DB, a sql.Conn never repeats a statement on another connection.
@@ -76,7 +99,7 @@ type mysqlSession struct {
 }
 
 // dialMySQL connects to mysql://USER:PASSWORD@HOST:PORT/DATABASE?OPTIONS. It selects no database, because that may not exist yet.
-func dialMySQL(ctx context.Context, address string) (*mysqlSession, error) {
+func dialMySQL(ctx context.Context, address string, secure *tls.Config) (*mysqlSession, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "mysql" {
 		return nil, errors.New("the client's url must look like mysql://root@${listen.client}/whitewater")
@@ -87,6 +110,9 @@ func dialMySQL(ctx context.Context, address string) (*mysqlSession, error) {
 	}
 	config.User, config.Logger, config.InterpolateParams = u.User.Username(), &mysql.NopLogger{}, true
 	config.Passwd, _ = u.User.Password()
+	if secure != nil {
+		config.TLS = secure.Clone()
+	}
 	connector, err := mysql.NewConnector(config)
 	if err != nil {
 		return nil, err
@@ -135,8 +161,8 @@ func isMySQLError(err error, numbers ...uint16) bool {
 }
 
 // Ask implements Asker. The text is one statement. The fields are the columns of its first row, and "rows" has all its rows.
-func (mySQL) Ask(ctx context.Context, url, text string) (map[string]any, error) {
-	s, err := dialMySQL(ctx, url)
+func (d mySQL) Ask(ctx context.Context, url, text string) (map[string]any, error) {
+	s, err := dialMySQL(ctx, url, d.tls)
 	if err != nil {
 		return nil, err
 	}

@@ -20,13 +20,19 @@ func mysqlDialect(isolation string) dialect {
 	}
 }
 
-// prepare creates the database and the tables if they are missing, so a server that has lost them shows that as lost writes. A read-only
-// replica refuses this, and so gets no operations.
+// prepare creates the database and the tables if they are missing, so a server that has lost them shows that as lost writes. It creates
+// nothing at a read-only replica.
 func (s *mysqlSession) prepare(ctx context.Context) error {
+	// By default, a server blocks a host for good after 100 handshakes in a row that were given up, as clients do while it is paused.
+	// A user who may not change that is served all the same.
+	s.conn.ExecContext(ctx, "SET GLOBAL max_connect_errors = 4294967295")
+	if err := s.demandPrimary(ctx); err != nil {
+		return err
+	}
 	const columns = " (k varbinary(255) PRIMARY KEY, v longblob NOT NULL)"
 	name := "`" + strings.ReplaceAll(s.database, "`", "``") + "`"
 	statements := []string{"USE " + name, "SET autocommit = 1"}
-	if !s.writableTables(ctx) {
+	if !s.hasTables(ctx) {
 		statements = slices.Concat([]string{"CREATE DATABASE IF NOT EXISTS " + name}, statements,
 			[]string{"CREATE TABLE IF NOT EXISTS whitewater_kv" + columns, "CREATE TABLE IF NOT EXISTS whitewater_txn" + columns})
 	}
@@ -38,11 +44,24 @@ func (s *mysqlSession) prepare(ctx context.Context) error {
 	return nil
 }
 
-// writableTables reports whether the server is known to have both tables and to take writes. Galera stops all its members for each CREATE,
+// demandPrimary returns errReplica if the server is read-only.
+func (s *mysqlSession) demandPrimary(ctx context.Context) error {
+	const unknownVariable = 1193 // another database with this protocol
+	switch setting, err := s.query(ctx, "SELECT @@global.read_only"); {
+	case isMySQLError(err, unknownVariable):
+	case err != nil:
+		return err
+	case setting != "0" && !strings.EqualFold(setting, "OFF"):
+		return errReplica
+	}
+	return nil
+}
+
+// hasTables reports whether the server is known to have both tables and to take writes. Galera stops all its members for each CREATE,
 // also if that changes nothing. Clients that sent one with each connection would time each other out, connect again, and never be served.
-func (s *mysqlSession) writableTables(ctx context.Context) bool {
+func (s *mysqlSession) hasTables(ctx context.Context) bool {
 	const count = "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = ? AND table_name IN ('whitewater_kv', 'whitewater_txn')" +
-		" AND NOT @@global.read_only AND NOT @@global.innodb_read_only"
+		" AND NOT @@global.innodb_read_only"
 	var tables int
 	return s.conn.QueryRowContext(ctx, count, s.database).Scan(&tables) == nil && tables == 2
 }

@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -17,6 +18,7 @@ import (
 // get reads all messages of the subject, one after the other, which takes long. So clients only append, and the keys are read at the end.
 type NATS struct {
 	replicas int
+	tls      *tls.Config
 	stream   chan streamState // holds one value, which the clients share
 	consumer chan streamState // the same for the consumer of the queue
 }
@@ -90,7 +92,7 @@ func (c *natsConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 	s := c.open[node.URL]
 	if s == nil || s.conn.IsClosed() {
 		var err error
-		if s, err = dialNATS(ctx, node.URL); err != nil {
+		if s, err = dialNATS(ctx, node.URL, c.driver.tls); err != nil {
 			return load.Reply{Outcome: load.Refused, Err: err.Error()}
 		}
 		c.open[node.URL] = s
@@ -121,14 +123,17 @@ func (c *natsConn) Do(ctx context.Context, node load.Node, op *load.Operation) l
 	return load.Reply{Outcome: load.OK}
 }
 
-func dialNATS(ctx context.Context, url string) (*natsSession, error) {
+func dialNATS(ctx context.Context, url string, config *tls.Config) (*natsSession, error) {
 	deadline, ok := ctx.Deadline()
 	if !ok {
 		deadline = time.Now().Add(nats.DefaultTimeout)
 	}
 	// A server names its peers in its greeting. If it ends just then, the library would connect to one of these in its place.
-	conn, err := nats.Connect(url, nats.NoReconnect(), nats.IgnoreDiscoveredServers(),
-		nats.Timeout(time.Until(deadline)), nats.SetCustomDialer(contextDialer{ctx}))
+	options := []nats.Option{nats.NoReconnect(), nats.IgnoreDiscoveredServers(), nats.Timeout(time.Until(deadline)), nats.SetCustomDialer(contextDialer{ctx})}
+	if config != nil {
+		options = append(options, nats.Secure(config.Clone()))
+	}
+	conn, err := nats.Connect(url, options...)
 	if err != nil {
 		return nil, err
 	}

@@ -2,7 +2,7 @@ package driver
 
 import (
 	"context"
-	"encoding/json"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
@@ -12,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"whitewater/internal/named"
 	"whitewater/pkg/harness/load"
 )
 
@@ -20,6 +21,7 @@ import (
 type postgres struct {
 	replicaReads bool
 	isolation    string
+	tls          *tls.Config
 
 	mu   sync.Mutex
 	idle map[string]*postgresSession // of Ask, by URL
@@ -30,12 +32,13 @@ func (*postgres) Kinds() []load.Kind { return withTransactions() }
 
 // Connect implements load.Driver.
 func (d *postgres) Connect() load.Conn {
-	return &postgresConn{replicaReads: d.replicaReads, isolation: d.isolation, open: map[string]*postgresSession{}}
+	return &postgresConn{replicaReads: d.replicaReads, isolation: d.isolation, tls: d.tls, open: map[string]*postgresSession{}}
 }
 
 type postgresConn struct {
 	replicaReads bool
 	isolation    string
+	tls          *tls.Config
 	open         map[string]*postgresSession // by URL
 }
 
@@ -52,7 +55,7 @@ func (c *postgresConn) Do(ctx context.Context, node load.Node, op *load.Operatio
 	s := c.open[node.URL]
 	if s == nil {
 		var err error
-		if s, err = dialPostgres(ctx, node.URL); err != nil {
+		if s, err = dialPostgres(ctx, node.URL, c.tls); err != nil {
 			return replyTo(notApplied{err})
 		}
 		c.open[node.URL] = s
@@ -77,7 +80,7 @@ type postgresSession struct {
 	prepared bool  // for transactions
 }
 
-func dialPostgres(ctx context.Context, url string) (*postgresSession, error) {
+func dialPostgres(ctx context.Context, url string, secure *tls.Config) (*postgresSession, error) {
 	config, err := pgconn.ParseConfig(url)
 	if err != nil {
 		return nil, err
@@ -85,6 +88,9 @@ func dialPostgres(ctx context.Context, url string) (*postgresSession, error) {
 	config.Fallbacks = slices.DeleteFunc(config.Fallbacks, func(f *pgconn.FallbackConfig) bool {
 		return f.Host != config.Host || f.Port != config.Port
 	})
+	if secure != nil {
+		config.TLSConfig, config.Fallbacks = secure.Clone(), nil
+	}
 	// After a time-out, pgconn dials again to cancel the statement. That would end the server's wait for its replicas, and show other
 	// clients a write that no replica has.
 	var connected atomic.Bool
@@ -106,7 +112,11 @@ func dialPostgres(ctx context.Context, url string) (*postgresSession, error) {
 }
 
 func (s *postgresSession) close() {
-	s.conn.Conn().Close() // an error does not matter: nobody waits for a response
+	socket := s.conn.Conn()
+	if secured, ok := socket.(*tls.Conn); ok { // its Close would wait for a node that is paused
+		socket = secured.NetConn()
+	}
+	socket.Close() // an error does not matter: nobody waits for a response
 }
 
 // run executes one statement. A warning is an error: it is all that tells of a commit that has stopped waiting for its replicas.
@@ -152,7 +162,7 @@ func (d *postgres) Ask(ctx context.Context, url, text string) (map[string]any, e
 	s := d.swapIdle(url, nil)
 	if s == nil {
 		var err error
-		if s, err = dialPostgres(ctx, url); err != nil {
+		if s, err = dialPostgres(ctx, url, d.tls); err != nil {
 			return nil, err
 		}
 	}
@@ -216,10 +226,7 @@ func postgresValue(oid uint32, cell []byte) any {
 	case 20, 21, 23, 26, 700, 701, 1700: // int8, int2, int4, oid, float4, float8, numeric
 		return numberOrText(string(cell))
 	case 114, 3802: // json, jsonb
-		var value any
-		if json.Unmarshal(cell, &value) == nil {
-			return value
-		}
+		return named.JSON(string(cell))
 	}
 	return string(cell)
 }

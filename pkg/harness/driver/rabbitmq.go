@@ -2,8 +2,10 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
+	"math"
 	"net"
 
 	amqp "github.com/rabbitmq/amqp091-go"
@@ -14,10 +16,15 @@ import (
 // rabbitMQ is the driver of one quorum queue, with a member on every node. An enqueue waits for the publisher confirm. A dequeue is a
 // basic.get and a basic.ack, which AMQP does not confirm, so a message can come again after a successful dequeue.
 type rabbitMQ struct {
-	declared chan bool // holds one value, which the clients share, so that one at a time declares the queue
+	declared chan bool   // holds one value, which the clients share, so that one at a time declares the queue
+	tls      *tls.Config // for URLs that begin with amqps://
 }
 
 const rabbitQueue = "whitewater"
+
+// rabbitDeliveries is how often a message may be delivered. Each dequeue that a client gives up counts, and by default RabbitMQ 4 drops a
+// message after 20. Its value for "no limit", -1, does not mean that in RabbitMQ 3.
+const rabbitDeliveries = int32(math.MaxInt32)
 
 func newRabbitMQ() rabbitMQ {
 	d := rabbitMQ{declared: make(chan bool, 1)}
@@ -55,7 +62,7 @@ func (c *rabbitConn) Do(ctx context.Context, node load.Node, op *load.Operation)
 			delete(c.open, node.URL)
 		}
 		var err error
-		if s, err = dialRabbitMQ(ctx, node.URL); err != nil {
+		if s, err = dialRabbitMQ(ctx, node.URL, c.driver.tls); err != nil {
 			return replyTo(notApplied{err})
 		}
 		c.open[node.URL] = s
@@ -83,7 +90,7 @@ func (d rabbitMQ) declare(ctx context.Context, s *rabbitSession) (err error) {
 	case declared := <-d.declared:
 		if !declared {
 			_, err = s.channel.QueueDeclare(rabbitQueue, true, false, false, false, amqp.Table{
-				"x-queue-type": "quorum", "x-quorum-initial-group-size": int32(maxCopies),
+				"x-queue-type": "quorum", "x-quorum-initial-group-size": int32(maxCopies), "x-delivery-limit": rabbitDeliveries,
 			})
 		}
 		d.declared <- err == nil
@@ -107,7 +114,7 @@ func (s *rabbitSession) end() {
 	s.socket.Close() // an error does not matter: nobody waits for a response
 }
 
-func dialRabbitMQ(ctx context.Context, url string) (*rabbitSession, error) {
+func dialRabbitMQ(ctx context.Context, url string, config *tls.Config) (*rabbitSession, error) {
 	uri, err := amqp.ParseURI(url)
 	if err != nil {
 		return nil, err
@@ -118,7 +125,7 @@ func dialRabbitMQ(ctx context.Context, url string) (*rabbitSession, error) {
 	}
 	s := &rabbitSession{socket: socket}
 	defer context.AfterFunc(ctx, s.end)()
-	conn, err := amqp.DialConfig(url, amqp.Config{Dial: func(string, string) (net.Conn, error) { return socket, nil }})
+	conn, err := amqp.DialConfig(url, amqp.Config{TLSClientConfig: config.Clone(), Dial: func(string, string) (net.Conn, error) { return socket, nil }})
 	if err == nil {
 		s.channel, err = conn.Channel()
 	}

@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -16,13 +17,14 @@ import (
 type RaftNode struct {
 	NoSessions bool         // writes have no session, and are not retried after an unknown outcome
 	Logger     *slog.Logger // required
+	TLS        *tls.Config  // for URLs that begin with https://; nil: the defaults
 }
 
 // Kinds implements load.Driver.
 func (RaftNode) Kinds() []load.Kind { return load.Kinds() }
 
 // Connect implements load.Driver.
-func (d RaftNode) Connect() load.Conn { return &raftConn{driver: d, http: newHTTPClient()} }
+func (d RaftNode) Connect() load.Conn { return &raftConn{driver: d, http: newHTTPClient(d.TLS)} }
 
 // raftConn has a connection pool and a session of its own.
 type raftConn struct {

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"time"
 
+	"whitewater/internal/web"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
@@ -30,8 +31,8 @@ func (d RaftNode) Log(ctx context.Context, node load.Node) (log check.Log, err e
 }
 
 // LogPages is like Log, but calls visit with each page and keeps none. A page with "first" set replaces all pages before it.
-func (RaftNode) LogPages(ctx context.Context, node load.Node, visit func(page check.Log, first bool)) error {
-	client := &http.Client{Transport: &http.Transport{}}
+func (d RaftNode) LogPages(ctx context.Context, node load.Node, visit func(page check.Log, first bool)) error {
+	client := &http.Client{Transport: web.Transport(d.TLS)}
 	defer client.CloseIdleConnections()
 	for next := uint64(1); ; {
 		url := fmt.Sprintf("%s/v1/log?from=%d&limit=%d", node.URL, next, logPage)
@@ -62,8 +63,8 @@ func firstOf(log check.Log) uint64 {
 const directoriesTime = 2 * time.Second
 
 // Directories returns the id of each member's data directory, if the node's configuration is committed.
-func (RaftNode) Directories(ctx context.Context, node load.Node) (map[string]string, error) {
-	client := &http.Client{Transport: &http.Transport{}, Timeout: directoriesTime}
+func (d RaftNode) Directories(ctx context.Context, node load.Node) (map[string]string, error) {
+	client := &http.Client{Transport: web.Transport(d.TLS), Timeout: directoriesTime}
 	defer client.CloseIdleConnections()
 	var body struct {
 		Committed bool

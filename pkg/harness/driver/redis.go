@@ -3,10 +3,12 @@ package driver
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gomodule/redigo/redis"
 
@@ -19,6 +21,8 @@ type Redis struct {
 	Wait int
 	// PrimaryReads refuses a read at a replica.
 	PrimaryReads bool
+	// TLS is used for URLs that begin with rediss://; nil: the defaults.
+	TLS *tls.Config
 }
 
 // Kinds implements load.Driver.
@@ -26,6 +30,14 @@ func (Redis) Kinds() []load.Kind { return append(load.Kinds(), load.Acquire, loa
 
 // Connect implements load.Driver.
 func (d Redis) Connect() load.Conn { return &redisConn{driver: d, open: map[string]redis.Conn{}} }
+
+func (d Redis) dial(ctx context.Context, url string) (redis.Conn, error) {
+	options := []redis.DialOption{redis.DialTLSConfig(d.TLS)}
+	if deadline, ok := ctx.Deadline(); ok { // the library's handshake does not end with the context
+		options = append(options, redis.DialTLSHandshakeTimeout(max(time.Millisecond, time.Until(deadline))))
+	}
+	return redis.DialURLContext(ctx, url, options...)
+}
 
 type redisConn struct {
 	driver Redis
@@ -44,8 +56,17 @@ func (c *redisConn) drop(url string) {
 	delete(c.open, url)
 }
 
+// demandPrimary begins each script with a write that changes nothing. A replica refuses it. Otherwise it would run a script that only
+// compares, and answer from its old copy.
+const demandPrimary = `
+if redis.call('EXISTS', KEYS[1]) == 1 then
+	redis.call('SETNX', KEYS[1], '')
+else
+	redis.call('DEL', KEYS[1])
+end`
+
 // swapScript sets a key if it has the expected value. Without an expected value, the key must not exist.
-const swapScript = `
+const swapScript = demandPrimary + `
 local value = redis.call('GET', KEYS[1])
 if value == (ARGV[2] or false) then
 	redis.call('SET', KEYS[1], ARGV[1])
@@ -58,7 +79,7 @@ func (c *redisConn) Do(ctx context.Context, node load.Node, op *load.Operation) 
 	conn := c.open[node.URL]
 	if conn == nil {
 		var err error
-		if conn, err = redis.DialURLContext(ctx, node.URL); err != nil {
+		if conn, err = c.driver.dial(ctx, node.URL); err != nil {
 			return load.Reply{Outcome: load.Refused, Err: err.Error()}
 		}
 		c.open[node.URL] = conn
@@ -99,7 +120,7 @@ func changed(op *load.Operation) bool {
 // nothing is followed by one. That also exposes a primary whose replicas have left it.
 func (d Redis) confirm(ctx context.Context, conn redis.Conn, op *load.Operation) error {
 	if !changed(op) {
-		if _, err := redis.DoContext(conn, ctx, "INCR", "whitewater:confirmations"); err != nil {
+		if _, err := redis.DoContext(conn, ctx, "INCR", "{"+op.Key+"}.confirmations"); err != nil { // in the slot of the key
 			return err
 		}
 	}
@@ -163,6 +184,9 @@ func (d Redis) execute(ctx context.Context, conn redis.Conn, op *load.Operation)
 // command. Any other error may come after the command took effect, especially from other stores with this protocol.
 func refuses(e redis.Error) bool {
 	code, _, _ := strings.Cut(string(e), " ")
+	if code == "ERR" && strings.Contains(string(e), ": -READONLY ") { // from a script, before Redis 7
+		return true
+	}
 	return slices.Contains([]string{
 		"ASK", "BUSY", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "MISCONF", "MOVED", "NOAUTH", "NOPERM", "NOREPLICAS", "OOM", "READONLY", "TRYAGAIN",
 	}, code)

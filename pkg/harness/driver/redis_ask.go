@@ -6,16 +6,18 @@ import (
 	"strings"
 
 	"github.com/gomodule/redigo/redis"
+
+	"whitewater/internal/named"
 )
 
 // Ask implements Asker, for Redis and for Sentinel. The text is a command, with spaces between its words. The field "reply" has the
 // answer. Further fields are its lines "name:value", as of INFO, or its pairs of name and value, as of SENTINEL MASTER.
-func (Redis) Ask(ctx context.Context, url, text string) (map[string]any, error) {
+func (d Redis) Ask(ctx context.Context, url, text string) (map[string]any, error) {
 	words := strings.Fields(text)
 	if len(words) == 0 {
 		return nil, errors.New("write a command, such as INFO replication")
 	}
-	conn, err := redis.DialURLContext(ctx, url)
+	conn, err := d.dial(ctx, url)
 	if err != nil {
 		return nil, err
 	}
@@ -29,7 +31,7 @@ func (Redis) Ask(ctx context.Context, url, text string) (map[string]any, error) 
 		answer = fieldsOfLines(string(lines), ":")
 	} else if pairs, err := redis.StringMap(reply, nil); err == nil {
 		for name, value := range pairs {
-			answer[fieldName(name)] = numberOrText(value)
+			answer[name], answer[named.Identifier(name)] = numberOrText(value), numberOrText(value)
 		}
 	}
 	answer[fieldReply] = redisValue(reply)

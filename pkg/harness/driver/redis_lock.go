@@ -10,14 +10,14 @@ import (
 
 // A lock is a key that expires. Its value is its token, which a second key counts.
 const (
-	acquireScript = `
+	acquireScript = demandPrimary + `
 if redis.call('EXISTS', KEYS[1]) == 1 then
 	return ''
 end
 local token = string.format('%d', redis.call('INCR', KEYS[2]))
 redis.call('SET', KEYS[1], token, 'PX', ARGV[1])
 return token`
-	releaseScript = `
+	releaseScript = demandPrimary + `
 if redis.call('GET', KEYS[1]) == ARGV[1] then
 	redis.call('DEL', KEYS[1])
 end

@@ -85,6 +85,11 @@ func TestRedis_Replicas(t *testing.T) {
 	if reply := newClient(t, Redis{PrimaryReads: true}, replica).try(get); reply.Outcome != load.Refused {
 		t.Errorf("a read at a replica: %+v", reply)
 	}
+	for _, op := range []*load.Operation{{Kind: load.CAS, Key: "l", Input: "v", ExpectValue: "other"}, {Kind: load.Release, Key: "lock", Input: "1"}} {
+		if reply := newClient(t, Redis{}, replica).try(op); reply.Outcome != load.Refused {
+			t.Errorf("a %s that changes nothing, at a replica: %+v", op.Kind, reply)
+		}
+	}
 
 	ask("REPLICAOF NO ONE")
 	c := newClient(t, d, primary)

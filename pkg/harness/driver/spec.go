@@ -3,6 +3,7 @@ package driver
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -19,6 +20,7 @@ type Spec struct {
 	URL    string `yaml:"url"` // address of a node, in the form that the driver needs
 	// FollowLeader sends every operation first to the node that says it leads.
 	FollowLeader bool `yaml:"follow_leader"`
+	TLS          *TLS `yaml:"tls"` // for the driver, and for the pages and calls of ready, status and actions
 
 	Command    []string           `yaml:"command"`    // exec: the client program
 	Operations []load.Kind        `yaml:"operations"` // exec: what the program can do; none: the operations on keys
@@ -83,6 +85,7 @@ func (s Spec) Validate(v yamlfile.Value) {
 	}
 	s.validateOwners(v)
 	s.validateSettings(v)
+	s.TLS.validate(v.At("tls"))
 	switch s.Driver {
 	case nameExec:
 		if len(s.Command) == 0 {
@@ -125,46 +128,63 @@ func (s Spec) DefaultWorkload() string {
 	return s.Workload
 }
 
-// Kinds returns the operations that the driver has. It starts no program.
+// Kinds returns the operations that the driver has, and "create" if its cas can create a key. It starts no program.
 func (s Spec) Kinds() []load.Kind {
 	if s.Driver == nameExec {
-		return Exec{Operations: s.Operations}.Kinds()
+		return workload.Offered(Exec{Operations: s.Operations})
 	}
-	d, err := New(context.Background(), s, nil)
+	d, err := build(context.Background(), s, nil, nil)
 	if err != nil {
 		return nil
 	}
-	return d.Kinds()
+	return workload.Offered(d)
 }
+
+// IsSerializable reports whether clients ask for serializable transactions.
+func (s Spec) IsSerializable() bool { return s.Isolation == "" || s.Isolation == isolations()[0] }
 
 // New returns the driver that a spec names. For exec, it starts the client program once, and returns an error if that fails.
 func New(ctx context.Context, s Spec, logger *slog.Logger) (load.Driver, error) {
+	config, err := s.TLS.Config()
+	if err != nil {
+		return nil, fmt.Errorf("client tls: %w", err)
+	}
+	return build(ctx, s, config, logger)
+}
+
+func build(ctx context.Context, s Spec, config *tls.Config, logger *slog.Logger) (load.Driver, error) {
 	switch s.Driver {
 	case nameRaftNode:
-		return RaftNode{Logger: logger}, nil
+		return RaftNode{Logger: logger, TLS: config}, nil
 	case nameEtcd:
-		return Etcd{}, nil
+		return Etcd{TLS: config}, nil
 	case nameExec:
 		d := Exec{Command: s.Command, Isolation: s.Isolation, Operations: s.Operations}
 		return d, d.check(ctx)
 	case NameGo:
 		return nil, fmt.Errorf("the driver %s comes from a Go test: set harnesstest.Options.Driver, or name another driver in the system file", NameGo)
 	case nameHTTP:
-		return newHTTP(s.Requests)
+		d, err := newHTTP(s.Requests)
+		d.tls = config
+		return d, err
 	case nameNATS:
-		return newNATS(max(s.Replicas, 1)), nil
+		d := newNATS(max(s.Replicas, 1))
+		d.tls = config
+		return d, nil
 	case nameRedis:
-		return Redis{Wait: s.Wait, PrimaryReads: s.Reads == readsPrimary}, nil
+		return Redis{Wait: s.Wait, PrimaryReads: s.Reads == readsPrimary, TLS: config}, nil
 	case namePostgres:
-		return &postgres{replicaReads: s.Reads == readsAny, isolation: s.Isolation, idle: map[string]*postgresSession{}}, nil
+		return &postgres{replicaReads: s.Reads == readsAny, isolation: s.Isolation, tls: config, idle: map[string]*postgresSession{}}, nil
 	case nameMySQL:
-		return mySQL{isolation: s.Isolation}, nil
+		return mySQL{isolation: s.Isolation, tls: config}, nil
 	case nameMongoDB:
-		return &mongoDB{concerns: newMongoConcerns(s)}, nil
+		return &mongoDB{concerns: newMongoConcerns(s), asked: mongoClients{tls: config}}, nil
 	case nameRabbitMQ:
-		return newRabbitMQ(), nil
+		d := newRabbitMQ()
+		d.tls = config
+		return d, nil
 	case nameZooKeeper:
-		return zooKeeper{reads: cmp.Or(s.Reads, readsAfterWrite)}, nil
+		return zooKeeper{reads: cmp.Or(s.Reads, readsAfterWrite), tls: config}, nil
 	case NameMaelstrom:
 		return NewMaelstrom(s.Workload), nil
 	}

@@ -3,6 +3,7 @@ package driver
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -18,19 +19,30 @@ import (
 )
 
 // zooKeeper is the driver of Apache ZooKeeper. This file has its sessions; the requests are in zookeeper_kv.go.
-type zooKeeper struct{ reads string }
+type zooKeeper struct {
+	reads string
+	tls   *tls.Config
+}
+
+// dial connects to a node, with TLS if the driver has that.
+func (d zooKeeper) dial(ctx context.Context, address string) (net.Conn, error) {
+	if d.tls != nil {
+		return (&tls.Dialer{Config: d.tls}).DialContext(ctx, "tcp", address)
+	}
+	return new(net.Dialer).DialContext(ctx, "tcp", address)
+}
 
 // Kinds implements load.Driver.
 func (zooKeeper) Kinds() []load.Kind { return load.Kinds() }
 
 // Connect implements load.Driver.
 func (d zooKeeper) Connect() load.Conn {
-	return &zooConn{reads: d.reads, open: map[string]*zooSession{}}
+	return &zooConn{driver: d, open: map[string]*zooSession{}}
 }
 
 type zooConn struct {
-	reads string
-	open  map[string]*zooSession // by URL
+	driver zooKeeper
+	open   map[string]*zooSession // by URL
 }
 
 // Close implements load.Conn.
@@ -46,7 +58,7 @@ func (c *zooConn) Do(ctx context.Context, node load.Node, op *load.Operation) lo
 	s := c.open[node.URL]
 	if s == nil || s.alive.Err() != nil {
 		var err error
-		if s, err = dialZooKeeper(ctx, node.URL); err != nil {
+		if s, err = c.driver.session(ctx, node.URL); err != nil {
 			return replyTo(notApplied{err})
 		}
 		c.open[node.URL] = s
@@ -55,7 +67,7 @@ func (c *zooConn) Do(ctx context.Context, node load.Node, op *load.Operation) lo
 		return replyTo(notApplied{err})
 	}
 	defer context.AfterFunc(ctx, s.end)() // the library's calls have no context
-	err := zooKV{s.conn, c.reads, "/" + op.Key}.execute(op)
+	err := zooKV{s.conn, c.driver.reads, "/" + op.Key}.execute(op)
 	if err != nil {
 		s.end()
 	}
@@ -86,9 +98,9 @@ func (s *zooSession) await(ctx context.Context) error {
 // zooSessionTimeout is what a client asks for. The server grants from 2 to 20 of its ticks.
 const zooSessionTimeout = 10 * time.Second
 
-// dialZooKeeper asks for a session, and does not wait for it.
-func dialZooKeeper(ctx context.Context, address string) (*zooSession, error) {
-	socket, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+// session asks for a session, and does not wait for it.
+func (d zooKeeper) session(ctx context.Context, address string) (*zooSession, error) {
+	socket, err := d.dial(ctx, address)
 	if err != nil {
 		return nil, err
 	}
@@ -127,11 +139,11 @@ func dialZooKeeper(ctx context.Context, address string) (*zooSession, error) {
 
 // Ask implements Asker. The text is a four-letter word, such as srvr. The fields are the lines "name: value" of the answer, and "reply"
 // has all of it.
-func (zooKeeper) Ask(ctx context.Context, address, text string) (map[string]any, error) {
+func (d zooKeeper) Ask(ctx context.Context, address, text string) (map[string]any, error) {
 	if len(text) != 4 {
 		return nil, fmt.Errorf("%q: write one of ZooKeeper's four-letter words, such as srvr", text)
 	}
-	socket, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	socket, err := d.dial(ctx, address)
 	if err != nil {
 		return nil, err
 	}

@@ -42,7 +42,7 @@ func TestZooKeeper_RealServer(t *testing.T) {
 	}
 
 	// A key that was deleted and created again has the version that it had before.
-	s, err := dialZooKeeper(t.Context(), address)
+	s, err := zooKeeper{}.session(t.Context(), address)
 	if err == nil {
 		err = s.await(t.Context())
 	}
@@ -68,7 +68,7 @@ func TestZooKeeper_ASlowNodeIsAskedForOneSession(t *testing.T) {
 	}
 	defer mute.Close()
 	node := load.Node{URL: mute.Addr().String()}
-	asked, err := dialZooKeeper(t.Context(), node.URL)
+	asked, err := zooKeeper{}.session(t.Context(), node.URL)
 	if err != nil {
 		t.Fatal(err)
 	}

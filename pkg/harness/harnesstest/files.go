@@ -53,7 +53,7 @@ func (o Options) scenario(sys *system.System) (*scenario.Scenario, bool, error) 
 	}
 	name, kinds := cmp.Or(o.Workload, s.Load.Workload), sys.Client.Kinds()
 	if o.Driver != nil {
-		kinds = o.Driver.Kinds()
+		kinds = workload.Offered(o.Driver)
 	} else if sys.Client.Driver == driver.NameGo {
 		return nil, false, fmt.Errorf("the system file of %s says driver: %s, so Options.Driver must be set", sys.Name, driver.NameGo)
 	}

@@ -3,6 +3,7 @@ package observe
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -22,6 +23,7 @@ type Target struct {
 	Node  string
 	URL   string       // "http://host:port/metrics"
 	Token bearer.Token // token that the page requires; "": none
+	TLS   *tls.Config  // for Fetch, with a URL that begins with https://; a Scraper has its own
 }
 
 // ScraperOptions configure a Scraper. Targets is required; for the other fields the zero value means the default.
@@ -35,6 +37,8 @@ type ScraperOptions struct {
 
 	// MaxInterval lets the time between rounds grow with the age of the scraper, from the 600th round on, up to this value; 0: it stays.
 	MaxInterval time.Duration
+	// TLS is used for URLs that begin with https://; nil: the defaults.
+	TLS *tls.Config
 	// Forget keeps no samples in memory, so Samples returns none.
 	Forget bool
 }
@@ -118,7 +122,7 @@ func NewScraper(options ScraperOptions) (*Scraper, error) {
 	ctx, stop := context.WithCancel(context.Background())
 	s := &Scraper{
 		options: options,
-		client:  &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 2, DisableCompression: true}},
+		client:  &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 2, DisableCompression: true, TLSClientConfig: options.TLS.Clone()}},
 		record:  record.NewWriter(options.Record),
 		stop:    stop,
 		samples: map[string][]Sample{},
@@ -214,7 +218,7 @@ func Fetch(ctx context.Context, target Target) (map[string]float64, error) {
 
 // FetchNamed is like [Fetch], for the metrics with these names.
 func FetchNamed(ctx context.Context, target Target, names ...string) (map[string]float64, error) {
-	return fetch(ctx, &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}, target, names)
+	return fetch(ctx, &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: target.TLS.Clone()}}, target, names)
 }
 
 func fetch(ctx context.Context, client *http.Client, target Target, names []string) (map[string]float64, error) {

@@ -1,11 +1,12 @@
 package observe
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
+	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
+	"maps"
 	"net/http"
 	"reflect"
 	"strings"
@@ -13,6 +14,9 @@ import (
 
 	"github.com/expr-lang/expr"
 	"github.com/expr-lang/expr/vm"
+
+	"whitewater/internal/named"
+	"whitewater/internal/web"
 )
 
 // Status is the state of a node, as its status pages show it. A field is nil if no page shows it.
@@ -22,12 +26,13 @@ type Status struct {
 	Commit *uint64
 }
 
-// StatusPage is an HTTP page with the state of a node: JSON, or Prometheus's text format. Leads, Term and Commit are expressions that use
-// the page's JSON fields or metric names. An empty expression means that the page does not show the value.
+// StatusPage is an HTTP page with the state of a node: JSON, Prometheus's text format, or lines of names and values. Leads, Term and
+// Commit are expressions over these names. An empty expression means that the page does not show the value.
 type StatusPage struct {
 	URL, Body           string // with a body, the request is a POST
 	Leads, Term, Commit string
-	Source              Source // if set, it takes the place of the HTTP page
+	Source              Source      // if set, it takes the place of the HTTP page
+	TLS                 *tls.Config // for a URL that begins with https://; all pages of a node have the same
 }
 
 // Source is another way than HTTP to learn the state of a node.
@@ -48,8 +53,10 @@ const maxStatusBytes = 4 << 20
 
 // NewStatusReader returns a reader. It must be closed.
 func NewStatusReader(pages []StatusPage) (*StatusReader, error) {
-	r := &StatusReader{pages: pages, client: &http.Client{Transport: &http.Transport{}, Timeout: time.Second}, code: map[string]*vm.Program{}}
+	r := &StatusReader{pages: pages, code: map[string]*vm.Program{}}
+	var config *tls.Config
 	for _, page := range pages {
+		config = cmp.Or(config, page.TLS)
 		for _, text := range []string{page.Leads, page.Term, page.Commit} {
 			program, err := expr.Compile(text)
 			if text != "" && err != nil {
@@ -58,6 +65,7 @@ func NewStatusReader(pages []StatusPage) (*StatusReader, error) {
 			r.code[text] = program
 		}
 	}
+	r.client = &http.Client{Transport: web.Transport(config), CheckRedirect: web.StayAtNode, Timeout: time.Second}
 	return r, nil
 }
 
@@ -95,8 +103,8 @@ func (r *StatusReader) fetch(ctx context.Context, page StatusPage) (map[string]a
 	if err != nil {
 		return nil, err
 	}
-	text, err := io.ReadAll(io.LimitReader(response.Body, maxStatusBytes))
-	if err = errors.Join(err, response.Body.Close()); err != nil {
+	text, err := web.Read(response, maxStatusBytes)
+	if err != nil {
 		return nil, err
 	}
 	if response.StatusCode != http.StatusOK {
@@ -105,19 +113,28 @@ func (r *StatusReader) fetch(ctx context.Context, page StatusPage) (map[string]a
 	return namesOn(string(text))
 }
 
-// namesOn parses a status page into variables for expressions: the fields of a JSON object, or each metric summed over its labels.
+// namesOn parses a status page into variables for expressions. In Prometheus's format, these are each series, such as up{job="a"}, and each
+// metric summed over its labels. For other pages, see [named.Fields].
 func namesOn(text string) (map[string]any, error) {
-	names := map[string]any{}
 	if strings.HasPrefix(strings.TrimSpace(text), "{") {
-		return names, json.Unmarshal([]byte(text), &names)
+		if named.JSON(text) == nil {
+			return nil, errors.New("the page begins with {, but is not JSON")
+		}
+		return named.Fields(text), nil
 	}
 	series, err := parsePage(strings.NewReader(text), func(string) bool { return true })
+	names := map[string]any{}
 	for key, value := range series {
 		name, _, _ := strings.Cut(key, "{")
 		sum, _ := names[name].(float64)
-		names[name] = sum + value
+		names[key], names[name] = value, sum+value
 	}
-	return names, err
+	if strings.Contains(text, "# TYPE ") {
+		return names, err
+	}
+	fields := named.Fields(text) // a line such as "term: 3" fits both formats
+	maps.Copy(fields, names)
+	return fields, nil
 }
 
 // evaluate runs the expression in text and stores the result in *into. It does nothing if text is empty.

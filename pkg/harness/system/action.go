@@ -192,7 +192,7 @@ func (c Call) validate(v yamlfile.Value, action string, known []string) {
 	}
 }
 
-// validateExpression checks an expression over an answer. The answer to an ask has further names, which only the node knows.
+// validateExpression checks an expression over an answer. A status and the answer to an ask have further names, which only the node knows.
 func validateExpression(v yamlfile.Value, text string, known []string, asked bool) {
 	v.Placeholders(text, known)
 	var options []expr.Option
@@ -203,7 +203,11 @@ func validateExpression(v yamlfile.Value, text string, known []string, asked boo
 			JSON   any    `expr:"json"`
 		}{}))
 	}
-	if _, err := expr.Compile(yamlfile.Expand(text, func(string) string { return "0" }), options...); text != "" && err != nil {
+	compile := func(example string) error {
+		_, err := expr.Compile(yamlfile.Expand(text, func(string) string { return example }), options...)
+		return err
+	}
+	if err := compile("0"); text != "" && err != nil && compile("n1") != nil { // a placeholder can also be a field, as in json.${name}
 		v.Wrong("%v", err)
 	}
 }

@@ -3,7 +3,10 @@ package system
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
+
+	"whitewater/pkg/harness/yamlfile"
 )
 
 // Node is what the harness needs to run one node. All placeholders are replaced.
@@ -75,6 +78,7 @@ func (s *System) Node(c Cluster, i int, choice Choice) Node {
 	n.Env = Variables(v.merge(s.Env, role.Env))
 	for _, st := range s.Status {
 		st.URL, st.Body, st.Run, st.Ask = v.urlFor(st.Ask, st.URL), v.replace(st.Body), v.command(st.Run), v.replace(st.Ask)
+		st.Leader, st.Term, st.Commit = v.replace(st.Leader), v.replace(st.Term), v.replace(st.Commit)
 		n.Status = append(n.Status, st)
 	}
 	for _, step := range slices.Concat(s.Init, role.Init) {
@@ -132,5 +136,6 @@ func (v values) urlFor(ask, url string) string {
 
 func (v values) ready(r Ready) Ready {
 	r.HTTP, r.Run, r.URL, r.Ask, r.OK = v.replace(r.HTTP), v.command(r.Run), v.urlFor(r.Ask, r.URL), v.replace(r.Ask), v.replace(r.OK)
+	r.Output = yamlfile.Expand(r.Output, func(name string) string { return regexp.QuoteMeta(v.value(name)) })
 	return r
 }

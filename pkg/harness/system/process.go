@@ -135,7 +135,7 @@ func validateReady(s *System, v yamlfile.Value, r Ready) {
 	if ways := given(map[string]bool{"http": r.HTTP != "", "output": r.Output != "", "run": r.Run != nil, "ask": r.Ask != ""}); len(ways) > 1 {
 		v.Wrong("has %s: choose one of them", strings.Join(ways, " and "))
 	}
-	if _, err := regexp.Compile(r.Output); err != nil {
+	if _, err := regexp.Compile(yamlfile.Expand(r.Output, func(string) string { return "0" })); err != nil {
 		v.At("output").Wrong("%v", err)
 	}
 	if r.OK != "" && r.Run == nil && r.Ask == "" {
@@ -143,6 +143,7 @@ func validateReady(s *System, v yamlfile.Value, r Ready) {
 	}
 	known := s.placeholders(false)
 	v.At("http").Placeholders(r.HTTP, known)
+	v.At("output").Placeholders(r.Output, known)
 	validateQuestion(s, v, r.Run, r.Ask, r.URL, known)
 	validateExpression(v.At("ok"), r.OK, known, r.Ask != "")
 }

@@ -171,17 +171,19 @@ type Mutant struct {
 
 // Parse reads a system file. If it contains mistakes, the error is a [*yamlfile.Error] with all of them.
 func Parse(name string, text []byte) (*System, error) {
-	s := &System{Nodes: 3}
+	folder, err := filepath.Abs(filepath.Dir(name))
+	if err != nil {
+		return nil, err
+	}
+	s := &System{Nodes: 3, folder: folder}
 	if err := yamlfile.Parse(name, text, s, s.validate); err != nil {
 		return nil, err
 	}
 	s.upgrade()
-	var err error
-	s.folder, err = filepath.Abs(filepath.Dir(name))
 	for i, word := range s.Client.Command {
 		s.Client.Command[i] = yamlfile.Expand(word, func(string) string { return s.folder })
 	}
-	return s, err
+	return s, nil
 }
 
 // FirstPeer returns the first port on which nodes call each other, or "".

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/expr-lang/expr"
-
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -35,6 +33,11 @@ func (s *System) validate(v yamlfile.Value) {
 	if _, _, err := s.Output.Patterns(); err != nil {
 		v.At("output").Wrong("%v", err)
 	}
+	for _, pattern := range slices.Concat(s.Output.Fail, s.Output.Ignore) {
+		if strings.Contains(pattern, "${") {
+			v.At("output").Wrong(`%q: these patterns are the same for all nodes: write \S+ for the placeholder`, pattern)
+		}
+	}
 	if s.StopSignal != "" {
 		yamlfile.OneOf(v.At("stop_signal"), "signal", s.StopSignal, []string{"SIGTERM", "SIGINT", "SIGQUIT"})
 	}
@@ -54,9 +57,10 @@ func (s *System) validate(v yamlfile.Value) {
 		yamlfile.OneOf(v.At("up", "ports", name), "port", name, s.Ports)
 		v.At("up", "ports", name).Between(port, 1, 1<<16-maxNodes)
 	}
+	resolveTLS(s, v.At("client", "tls"))
 	s.Client.Validate(v.At("client"))
 	for i, st := range s.Status {
-		st.validate(v.At("status", i))
+		st.validate(v.At("status", i), s.placeholders(false))
 	}
 }
 
@@ -157,7 +161,24 @@ func validateFiles(s *System, v yamlfile.Value, files map[string]string) {
 	}
 }
 
-func (st Status) validate(v yamlfile.Value) {
+// resolveTLS makes the paths under client.tls absolute, so that the files can be checked.
+func resolveTLS(s *System, v yamlfile.Value) {
+	t := s.Client.TLS
+	if t == nil {
+		return
+	}
+	for key, path := range map[string]*string{"ca": &t.CA, "cert": &t.Cert, "key": &t.Key} {
+		v.At(key).Placeholders(*path, []string{valueHere})
+		if *path = s.Here(*path); *path != "" && !filepath.IsAbs(*path) {
+			*path = filepath.Join(s.folder, *path)
+		}
+	}
+	if strings.Contains(t.ServerName, "${") {
+		v.At("server_name").Wrong("is the same for all nodes: write a name without placeholders, or remove it")
+	}
+}
+
+func (st Status) validate(v yamlfile.Value, known []string) {
 	switch {
 	case st.Run != nil && st.Ask+st.URL+st.Body != "":
 		v.Wrong("run stands alone: remove ask, url and body")
@@ -167,11 +188,6 @@ func (st Status) validate(v yamlfile.Value) {
 		v.At("url").Wrong("%q: must be a URL, such as http://${listen.client}/status", st.URL)
 	}
 	for key, text := range map[string]string{"leader": st.Leader, "term": st.Term, "commit": st.Commit} {
-		if text == "" {
-			continue
-		}
-		if _, err := expr.Compile(text); err != nil {
-			v.At(key).Wrong("%v", err)
-		}
+		validateExpression(v.At(key), text, known, true)
 	}
 }

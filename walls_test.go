@@ -136,6 +136,7 @@ var importRules = []importRule{
 	{"pkg/harness/console/consoletest", []string{"cmd/cmdtest", "examples", "pkg/bearer", "pkg/harness"}, "it is a part of tests"},
 	{"pkg/harness/harnesstest", []string{"examples", "internal", "pkg/harness", "scenarios"}, ""},
 	{"internal/lan", nil, ""},
+	{"internal/sidechannel", nil, ""},
 	{"internal/doctor", []string{"internal/machine", "pkg/harness"}, ""},
 	{"internal/machine", []string{"internal/lan"}, ""},
 	{"internal/named", nil, ""},

@@ -18,22 +18,29 @@ const (
 	machinesRemedy = "set `machines: true` in the system file, so that faults act on all packets; `harness doctor` says whether this machine allows it"
 )
 
-// judgeBypasses marks the faults of links during which nodes had a way past the proxy, and makes the run unknown.
+// judgeBypasses marks the faults of links during which nodes had a way past the proxy or the switch, and makes the run unknown.
 func (r *run) judgeBypasses(faults []check.Fault) {
-	var tcp, udp []cluster.Bypass
+	var tcp, udp, local []cluster.Bypass
 	for _, b := range r.course.Bypasses {
 		if b.Fault < 0 || b.Fault >= len(faults) {
 			continue
 		}
 		faults[b.Fault].Bypassed = true
-		if b.UDP {
+		switch {
+		case b.Kind != "":
+			local = append(local, b.Bypass)
+		case b.UDP:
 			udp = append(udp, b.Bypass)
-		} else {
+		default:
 			tcp = append(tcp, b.Bypass)
 		}
 	}
 	unknown := func(format string, args ...any) {
 		r.findings = append(r.findings, check.Finding{Check: runfolder.LinkFaults, Verdict: check.Unknown, Summary: fmt.Sprintf(format, args...)})
+	}
+	if len(local) > 0 {
+		unknown("nodes had a way past the network during a fault of links (%s): in the system file, "+
+			"let them reach each other only at ${addr.PORT}, and keep each node's sockets and files in its ${dir}", describeWays(local))
 	}
 	if len(tcp) > 0 {
 		unknown("nodes were connected past the proxy during a fault of links (%s): %s; or %s", describeWays(tcp), r.remedyFor(tcp), machinesRemedy)
@@ -48,6 +55,9 @@ func describeWays(ways []cluster.Bypass) string {
 	var words []string
 	for _, b := range ways {
 		text := fmt.Sprintf("port %s of %s", cmp.Or(b.Port, strconv.Itoa(int(b.Number))), b.To)
+		if b.Kind != "" {
+			text = fmt.Sprintf("%s through the %s %s", b.To, b.Kind, b.Path)
+		}
 		if b.From != "" {
 			text = b.From + " to " + text
 		}

@@ -25,6 +25,7 @@ func TestJudgeBypasses(t *testing.T) {
 		"(n1 to port peer of n2): give the nodes each other's ${addr.PORT}": {From: "n1", To: "n2", Port: "peer", Number: 7},
 		"(n1 to port 7 of n2): list every such port":                        {From: "n1", To: "n2", Number: 7},
 		"no UDP (port gossip of n2): set `machines: true`":                  {UDP: true, To: "n2", Port: "gossip", Number: 7},
+		"(n1 to n2 through the socket /tmp/s): in the system file":          {From: "n1", To: "n2", Kind: "socket", Path: "/tmp/s"},
 	} {
 		r := bypassedRun(way)
 		if len(r.findings) != 1 || r.findings[0].Verdict != check.Unknown || !strings.Contains(r.findings[0].Summary, want) {

@@ -15,7 +15,7 @@ const (
 	lookShare = 30                     // the pause is at least so many times as long as the last look took
 )
 
-// Lookout records the ways past the proxy that nodes use while faults of links are active. It looks when such a fault begins and ends, and
+// Lookout records the ways past the proxy or the switch that nodes use while faults of links are active. It looks when such a fault begins and ends, and
 // again and again in between. It does so in the background, so that it delays no step. A nil Lookout does nothing.
 type Lookout struct {
 	look    func(since time.Time) ([]cluster.Bypass, error)

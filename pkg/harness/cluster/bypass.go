@@ -9,8 +9,10 @@ import (
 	"time"
 )
 
-// Bypass is a way between nodes that does not lead through the proxy, so that no fault of links acts on it.
+// Bypass is a way between nodes that does not lead through the proxy or the switch, so that no fault of links acts on it.
 type Bypass struct {
+	Kind   string `json:"kind,omitempty"` // socket (of Unix), FIFO, shared memory or file; "": TCP or UDP
+	Path   string `json:"path,omitempty"` // with Kind
 	UDP    bool   `json:"udp,omitempty"`
 	From   string `json:"from,omitempty"` // "": a UDP socket that receives from anybody
 	To     string `json:"to"`
@@ -18,22 +20,32 @@ type Bypass struct {
 	Number uint16 `json:"number"`         // of the port
 }
 
-// Bypasses returns the ways past the proxy that the nodes' sockets show now. With `redirect`, it adds the direct calls that were made since
-// the given time, however short they were. It may be called from any goroutine.
+// Bypasses returns the ways past the proxy or the switch that the nodes' processes show now. It adds those that were used since the given
+// time and have left a trace, such as direct calls with `redirect`. It may be called from any goroutine.
 func Bypasses(c *Cluster, since time.Time) ([]Bypass, error) {
-	if len(c.nodes) < 2 || c.network.process == nil {
+	if len(c.nodes) < 2 {
 		return nil, nil
 	}
-	owners := socketOwners(c.processIDs())
+	processes := c.processIDs()
+	if c.network.process == nil {
+		return c.network.local.find(&c.roster, processes, since), nil
+	}
+	found, err := c.network.pastProxy(processes, since)
+	return append(found, c.network.local.find(&c.roster, processes, since)...), err
+}
+
+// pastProxy returns the bypasses of TCP and UDP.
+func (w *network) pastProxy(processes map[string][]int, since time.Time) ([]Bypass, error) {
+	owners := socketOwners(processes)
 	tcp, tcpErr := readSockets("tcp", owners)
 	udp, udpErr := readSockets("udp", owners)
 	first, last, err := ephemeralPorts()
 	if err := errors.Join(tcpErr, udpErr, err); err != nil {
 		return nil, err
 	}
-	ports := c.network.ports()
+	ports := w.ports()
 	chosen := func(port uint16) bool { return port >= first && port <= last }
-	found := slices.Concat(directTCP(tcp), directUDP(udp, tcp, ports, chosen), c.network.direct.since(since))
+	found := slices.Concat(directTCP(tcp), directUDP(udp, tcp, ports, chosen), w.direct.since(since))
 	for i, b := range found {
 		found[i].Port = ports[b.Number].name
 	}

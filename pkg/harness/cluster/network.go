@@ -23,6 +23,7 @@ type network struct {
 	proxy   Proxy
 	dial    map[Link]string // listen address of each link; a key with an empty From gives the address that callers share
 	direct  directCalls
+	local   localWays
 	lan     *lan.LAN // nil unless the nodes run on machines
 }
 

@@ -22,8 +22,8 @@ type storagePage struct {
 func readStoragePage(t *testing.T) storagePage {
 	t.Helper()
 	var all strings.Builder
-	for _, name := range []string{"operations.md", "formats.md"} {
-		text, err := os.ReadFile("../../docs/" + name)
+	for _, name := range []string{"docs/operations.md", "docs/formats.md", "pkg/raft/storage/testdata/example.md"} {
+		text, err := os.ReadFile("../../" + name)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -30,6 +30,16 @@
 // Log.disk; snapshots.save, receive, names; snapshots.mu; entryPlaces.mu. The first four are held during I/O. Persist takes none of the
 // locks save, receive and names, so it never waits for a snapshot. ReadEntries does not wait for Persist.
 //
+// # Tests
+//
+// They run on an in-memory file system that simulates what a crash may leave: everything, only what was synced, or any mixture of
+// 512-byte sectors and file names.
+//
+//   - A workload of 250 operations is crashed before and during every step, in each of these ways. So is the recovery.
+//   - Every step fails once with an I/O error, a full disk or a short write.
+//   - One bit is flipped in every byte of a directory. Files are removed, exchanged, cut and put back.
+//   - Fuzz tests compare the reader with a second, simple one that was written from docs/formats.md.
+//
 // # Limits
 //
 // The package does not keep entries in memory. [Log.ReadEntries] reads them again from the segments. The caller decides when to

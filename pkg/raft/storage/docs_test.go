@@ -37,11 +37,14 @@ func example() (id directoryID, files map[string][]byte, state protocol.State) {
 	}, state
 }
 
-// TestDocs_Example compares the bytes in docs/formats.md with what the package writes, and reads them with Open and
-// with plainRead.
+// TestDocs_Example compares docs/formats.md and the bytes in testdata/example.md with what the package writes, and reads them with
+// Open and with plainRead.
 func TestDocs_Example(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "formats.md"))
 	must(t, err)
+	dumps, err := os.ReadFile(filepath.Join("testdata", "example.md"))
+	must(t, err)
+	page = append(page, dumps...)
 	id, written, want := example()
 	shown := map[string][]byte{}
 	for name, b := range written {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"sync"
 	"unsafe"
 
@@ -48,7 +47,7 @@ type controlBlock struct {
 // aioSignals is IOCB_FLAG_RESFD: the end of the request is added to an eventfd.
 const aioSignals = 1
 
-// aioProcess is a process that makes a call of asynchronous I/O.
+// aioProcess is a process in whose place this one carries out a call.
 type aioProcess struct {
 	id     int
 	handle int // a pidfd
@@ -56,15 +55,8 @@ type aioProcess struct {
 }
 
 func openProcess(tid uint32) (*aioProcess, error) {
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", tid))
-	if err != nil {
-		return nil, err
-	}
-	p := &aioProcess{}
-	_, id, _ := strings.Cut(string(status), "\nTgid:")
-	if _, err := fmt.Sscan(id, &p.id); err != nil {
-		return nil, err
-	}
+	p := &aioProcess{id: int(processOf(tid))}
+	var err error
 	if p.handle, err = unix.PidfdOpen(p.id, 0); err != nil {
 		return nil, err
 	}

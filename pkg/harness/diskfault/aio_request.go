@@ -201,9 +201,13 @@ func (r *aioRequest) change(o *openFile, appends bool) (span, error) {
 	for _, buffer := range r.buffers {
 		wanted = spanOf(wanted.start, uint64(wanted.length())+uint64(len(buffer)))
 	}
-	if !d.room(f, wanted) {
-		return span{}, unix.ENOSPC
+	if fits := d.roomForWrite(f, wanted, r.openFlags); fits != wanted {
+		if wanted = fits; fits.length() == 0 {
+			return span{}, unix.ENOSPC
+		}
+		r.buffers = firstBytes(r.buffers, fits.length())
 	}
+	defer d.meter(f, wanted)()
 	c, before, saved := d.begin(f, wanted, false)
 	n, err := r.transfer(unix.Pwritev2, unix.RWF_DSYNC|unix.RWF_SYNC)
 	if c.span = spanOf(wanted.start, uint64(n)); n > 0 {

@@ -6,6 +6,8 @@ import "golang.org/x/sys/unix"
 
 const arch = unix.AUDIT_ARCH_X86_64
 
+const sysMkdir = unix.SYS_MKDIR
+
 // oldCalls are the calls that take a path without a directory descriptor. Newer architectures do not have them.
 var oldCalls = []call{
 	{nr: unix.SYS_OPEN, when: []condition{{arg: 1, bits: unix.O_CREAT | unix.O_TRUNC}}, handle: func(s *session, n *notification) answer {

@@ -9,6 +9,7 @@ import (
 )
 
 func TestRedirect(t *testing.T) {
+	t.Parallel()
 	serve := func(text string) (port uint16) {
 		l, err := net.Listen("tcp", "localhost:0")
 		if err != nil {

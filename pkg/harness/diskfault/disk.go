@@ -30,7 +30,9 @@ type Disk struct {
 	mu       sync.Mutex // guards all below
 	sessions []*session
 	fault    Fault
-	changed  chan struct{} // closed and replaced when the fault changes
+	space    *space             // nil without Fault.Full
+	reserved map[identity]int64 // for each file, the end of what fallocate has reserved
+	changed  chan struct{}      // closed and replaced when the fault changes
 	hits     int64
 	hold     *hold
 	written  int64 // calls that wrote to the data directory, or mapped a file of it for writing
@@ -82,7 +84,10 @@ func New(dir string) (*Disk, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Disk{dir: real, kept: real + ".removed", changed: make(chan struct{}), outside: outside{}, unsynced: nothingUnsynced(time.Now)}, nil
+	return &Disk{
+		dir: real, kept: real + ".removed", reserved: map[identity]int64{}, changed: make(chan struct{}), outside: outside{},
+		unsynced: nothingUnsynced(time.Now),
+	}, nil
 }
 
 // contains reports whether a path is the data directory or below it.
@@ -96,7 +101,10 @@ func (d *Disk) Set(f Fault) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.age()
-	d.fault = f
+	d.fault, d.space = f, nil
+	if f.Full {
+		d.space = &space{free: f.Space}
+	}
 	d.wake()
 }
 

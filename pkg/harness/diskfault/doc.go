@@ -55,4 +55,6 @@
 // The real files always have the newest contents. writes.go, resize.go, mappings.go, names.go and attributes.go record how to undo each
 // change, in the form of contents.go. syncs.go and the passing of time drop these records by the rules in durable.go. A power loss first
 // drops some more (outcomes.go), and undoes the rest (lose.go).
+//
+// On a full disk, space.go counts the blocks that files take (blocks.go), and short.go makes the writes that fit only partly.
 package diskfault

@@ -24,6 +24,7 @@ func awaitHit(t *testing.T, trap *Trap) *Hit {
 }
 
 func TestPoints(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Label("start")
 	script(t, d, dir, replaceFile()...)
@@ -36,6 +37,7 @@ func TestPoints(t *testing.T) {
 }
 
 func TestArm_Freeze(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		at                Failpoint
 		file, kill, power string // the only file, and its contents after each kind of crash
@@ -69,6 +71,7 @@ func TestArm_Freeze(t *testing.T) {
 }
 
 func TestArm_Stall(t *testing.T) {
+	t.Parallel()
 	for at, held := range map[Failpoint]string{
 		{Call: "write", File: "f*", Nth: 2, Then: Stall}:              "a",
 		{Call: "write", File: "f*", Nth: 2, Then: Stall, After: true}: "ab",
@@ -92,6 +95,7 @@ func TestArm_Stall(t *testing.T) {
 }
 
 func TestArm_Fail(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	Arm(Failpoint{Call: "sync", File: "f", Nth: 2, Then: Fail}, d)
 	Arm(Failpoint{Call: "remove", File: "f", Then: Fail}, d)

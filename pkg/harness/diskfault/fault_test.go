@@ -12,6 +12,7 @@ import (
 )
 
 func TestStart_NoProgram(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	cmd := exec.Command(filepath.Join(dir, "missing"))
 	var text strings.Builder
@@ -25,6 +26,7 @@ func TestStart_NoProgram(t *testing.T) {
 }
 
 func TestSyncDelay(t *testing.T) {
+	t.Parallel()
 	const delay = 100 * time.Millisecond
 	d, dir := newDisk(t)
 	d.Set(Fault{SyncDelay: delay})
@@ -38,6 +40,7 @@ func TestSyncDelay(t *testing.T) {
 }
 
 func TestSyncHangs(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Set(Fault{SyncDelay: Forever})
 	p := start(t, d, dir, "append f 1", "sync f")
@@ -54,6 +57,7 @@ func TestSyncHangs(t *testing.T) {
 }
 
 func TestSyncError(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Set(Fault{SyncError: true})
 	errs := script(t, d, dir, "append f 1", "sync f", "sync-dir .", "append-sync f 2")
@@ -63,6 +67,7 @@ func TestSyncError(t *testing.T) {
 }
 
 func TestSyncLost(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	script(t, d, dir, "append f 1", "sync f")
 	d.Set(Fault{SyncLost: true})
@@ -79,6 +84,7 @@ func TestSyncLost(t *testing.T) {
 }
 
 func TestWriteError(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Set(Fault{WriteError: true})
 	errs := script(t, d, dir, "append f 123", "append-vector f 4", "append-copy f 5", "append-sync f 6")
@@ -88,6 +94,7 @@ func TestWriteError(t *testing.T) {
 }
 
 func TestFull(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Set(Fault{Full: true, Space: 2 * pageSize})
 	errs := script(t, d, dir, "allocate f", "append g 1", "overwrite f 23", "allocate h")
@@ -98,6 +105,7 @@ func TestFull(t *testing.T) {
 
 // Other files of the program are on another disk.
 func TestFaults_OnlyInDataDirectory(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Set(Fault{SyncError: true, WriteError: true})
 	other := t.TempDir()

@@ -79,8 +79,10 @@ var lossCases = []lossCase{
 }
 
 func TestLose(t *testing.T) {
+	t.Parallel()
 	for _, c := range lossCases {
 		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
 			d, dir := newDisk(t)
 			if errs := script(t, nil, dir, c.before...); errs != "" {
 				t.Fatal(errs)
@@ -106,6 +108,7 @@ func TestLose(t *testing.T) {
 }
 
 func TestLose_WhileProgramRuns(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	p := start(t, d, dir, "append f abc")
 	defer p.kill(t)
@@ -118,6 +121,7 @@ func TestLose_WhileProgramRuns(t *testing.T) {
 }
 
 func TestIOUring_Refused(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	if errs := script(t, d, dir, "io_uring"); !strings.Contains(errs, "not implemented") {
 		t.Error(errs)
@@ -127,6 +131,7 @@ func TestIOUring_Refused(t *testing.T) {
 // After a change by another program, the names cannot be undone. It does not matter whether the rename was recorded before that change:
 // the rename of a thread that makes no further call is recorded only when the program has ended.
 func TestLose_Incomplete(t *testing.T) {
+	t.Parallel()
 	for _, rename := range []string{"rename f g", "thread rename f g"} {
 		d, dir := newDisk(t)
 		p := start(t, d, dir, "append f abc", "sync f", rename)
@@ -142,6 +147,7 @@ func TestLose_Incomplete(t *testing.T) {
 }
 
 func TestSync(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	p := start(t, d, dir, "append f abc")
 	p.errors(t)

@@ -142,6 +142,7 @@ func (m *model) lose() map[string]string {
 
 // TestLose_Model compares power losses with a model, after any operations of several processes and threads in turn.
 func TestLose_Model(t *testing.T) {
+	t.Parallel()
 	names := rapid.SampledFrom(modelFiles)
 	operations := rapid.SampledFrom([]string{
 		"append", "append-synced", "append-vector", "append-copy", "create", "overwrite", "overwrite-vector", "truncate", "ftruncate",

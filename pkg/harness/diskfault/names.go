@@ -24,6 +24,7 @@ type nameChange struct {
 // object is what a name stood for. The zero value is nothing.
 type object struct {
 	link string      // for a file: a hard link to it in Disk.kept
+	id   identity    // of that file
 	dir  fs.FileMode // for a directory: its mode; only an empty directory can be removed
 }
 
@@ -108,6 +109,10 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 			op.visible = func() bool { return true } // it changes no name
 			return 0
 		}
+		book, ok := d.meterName(n, nc)
+		if !ok {
+			return unix.ENOSPC
+		}
 		c := d.newChange(nil, span{}, true)
 		if !nc.exchange {
 			nc.was, c.scratch = d.keep(nc.path)
@@ -122,6 +127,7 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 				return
 			}
 			d.add(c)
+			book()
 			for _, id := range []identity{identityAt(filepath.Dir(nc.path)), identityAt(filepath.Dir(nc.from)), was} {
 				d.mark(id, c.number, false)
 			}
@@ -151,7 +157,7 @@ func (d *Disk) keep(path string) (object, int64) {
 		d.unobserved = "a removed file cannot be kept: " + err.Error()
 		return object{}, 0
 	}
-	return object{link: link}, info.Size()
+	return object{link: link, id: identityOf(info)}, info.Size()
 }
 
 func (c nameChange) discard() error {

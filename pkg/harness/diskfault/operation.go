@@ -26,9 +26,10 @@ type operation struct {
 
 	session *session
 	call    *notification
-	visible func() bool // reports whether the whole effect can be seen; nil: there is no such sign
-	record  func()      // enters the effect, if there was one
-	trap    *Trap       // waits for the end of the operation; nil: none does
+	visible func() bool   // reports whether the whole effect can be seen; nil: there is no such sign
+	instead func() answer // carries it out in the kernel's place; nil: the kernel does
+	record  func()        // enters the effect, if there was one
+	trap    *Trap         // waits for the end of the operation; nil: none does
 }
 
 func (s *session) operation(n *notification, k kind, path string, file identity) *operation {
@@ -82,7 +83,11 @@ func (op *operation) proceed(errno unix.Errno) {
 		defer close(t.done)
 		defer op.await()
 	}
-	op.session.send(op.call.id, proceed) // with Disk.mu held, so that await does not take the waiting thread for one that is done
+	a := proceed
+	if op.instead != nil {
+		a = op.instead()
+	}
+	op.session.send(op.call.id, a) // with Disk.mu held, so that await does not take the waiting thread for one that is done
 	d.running = append(d.running, op)
 }
 
@@ -105,7 +110,9 @@ func (d *Disk) awaitThose(matters func(*operation) bool) {
 func (d *Disk) awaitNames() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.awaitThose(func(op *operation) bool { return op.kind == kindCreate || op.kind == kindRemove || op.kind == kindRename })
+	d.awaitThose(func(op *operation) bool {
+		return op.kind == kindCreate || op.kind == kindRemove || op.kind == kindRename
+	})
 }
 
 // returned records the operation of a thread that has made another call.

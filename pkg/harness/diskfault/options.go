@@ -18,8 +18,8 @@ type Fault struct {
 	SyncError  bool          // syncs fail with EIO, and their pages do not reach the disk unless they are written again
 	SyncLost   bool          // syncs report success, but make nothing durable
 	WriteError bool          // writes fail with EIO
-	Full       bool          // writes fail with ENOSPC once the files have grown by Fault.Space bytes
-	Space      int64
+	Full       bool          // only Space bytes are free: a write that partly fits is short, and one that does not fails with ENOSPC
+	Space      int64         // files take it in blocks of 4,096 bytes, and give it back when they shrink or are removed
 
 	// WriteBackError is SyncError only for syncs that have pages to write. Linux gives up the pages of a failed sync, so the next one succeeds.
 	WriteBackError bool

@@ -33,6 +33,7 @@ func succeed(t *testing.T, d *Disk, dir string, operations ...string) {
 }
 
 func TestLoseSome(t *testing.T) {
+	t.Parallel()
 	long := strings.Repeat("x", 2*sectorSize)
 	for _, c := range []struct {
 		outcome Outcome
@@ -64,6 +65,7 @@ func TestLoseSome(t *testing.T) {
 }
 
 func TestLose_Details(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	succeed(t, nil, dir, "append f abc", "append a 1")
 	succeed(t, d, dir, "append f de", "rename a b", "chmod f")
@@ -77,6 +79,7 @@ func TestLose_Details(t *testing.T) {
 }
 
 func TestLose_AfterFailedSync(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	succeed(t, nil, dir, "append f abc", "append g abc")
 	d.Set(Fault{SyncError: true})
@@ -90,6 +93,7 @@ func TestLose_AfterFailedSync(t *testing.T) {
 }
 
 func TestLose_AfterFailedWriteBack(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	succeed(t, nil, dir, "append f abc")
 	d.Set(Fault{WriteBackError: true})
@@ -101,6 +105,7 @@ func TestLose_AfterFailedWriteBack(t *testing.T) {
 }
 
 func TestLose_WrittenBack(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	var seconds atomic.Int64
 	d.now = func() time.Time { return time.Unix(seconds.Load(), 0) }
@@ -114,6 +119,7 @@ func TestLose_WrittenBack(t *testing.T) {
 }
 
 func TestHoldSync(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	succeed(t, nil, dir, "append f a", "append g abc")
 	d.hold = &hold{reached: make(chan struct{})}
@@ -127,6 +133,7 @@ func TestHoldSync(t *testing.T) {
 }
 
 func TestSync_CoversOnlyEarlierWrites(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	d.Set(Fault{SyncDelay: Forever})
 	p := start(t, d, dir, "append f early", "sync f")
@@ -141,6 +148,7 @@ func TestSync_CoversOnlyEarlierWrites(t *testing.T) {
 }
 
 func TestLose_SaysWhatItCannotReach(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	other, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {
@@ -161,6 +169,7 @@ func TestLose_SaysWhatItCannotReach(t *testing.T) {
 }
 
 func TestLargeFile_TakesNoMemory(t *testing.T) {
+	t.Parallel()
 	d, dir := newDisk(t)
 	succeed(t, d, dir, "append f abc", "grow f", "sync f", "ftruncate f", "grow f")
 	if err := d.awaitEnd(t.Context()); err != nil || d.memory > pageSize {
@@ -172,6 +181,7 @@ func TestLargeFile_TakesNoMemory(t *testing.T) {
 }
 
 func TestSignals_InterruptNoCall(t *testing.T) {
+	t.Parallel()
 	if !canRepeat {
 		t.Skip("a tracer cannot repeat calls on this processor")
 	}

@@ -129,6 +129,14 @@ func (f *openFile) reached(offset int64) bool {
 	return position >= offset
 }
 
+// processOf returns the process that a thread belongs to; 0 if it has ended.
+func processOf(tid uint32) (process uint32) {
+	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", tid))
+	_, rest, _ := strings.Cut(string(status), "\nTgid:")
+	_, _ = fmt.Sscan(rest, &process)
+	return process
+}
+
 // read copies memory of the program. It returns fewer bytes if the rest cannot be read.
 func (s *session) read(n *notification, address uint64, to []byte) int {
 	memory, err := os.Open(fmt.Sprintf("/proc/%d/mem", n.tid))

@@ -56,6 +56,8 @@ func perform(words []string) error {
 			select {}
 		}()
 		return <-done
+	case "put":
+		return performPut(name, text, words[3:])
 	case "dial": // and expect a text
 		c, err := net.Dial("tcp", name)
 		if err != nil {

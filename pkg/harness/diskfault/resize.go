@@ -73,17 +73,21 @@ func (s *session) reshape(n *notification, k kind, o *openFile, replaced, needed
 		if !ok {
 			return 0
 		}
-		if !d.room(f, needed) {
+		if d.room(f, needed) != needed {
 			d.release(f)
 			return unix.ENOSPC
 		}
-		size := f.length()
+		size, book := f.length(), d.meter(f, whole)
 		c, before, saved := d.begin(f, replaced, true)
 		op.record = func() {
 			defer d.release(f)
 			if now := f.length(); now != size {
 				c.size = now
 			}
+			if needed.length() > 0 {
+				d.reserved[f.id] = max(d.reserved[f.id], needed.end)
+			}
+			book()
 			after, err := f.copyPages(replaced, maxMemory)
 			if saved = saved && err == nil; saved {
 				d.addDifferences(c, replaced, before, after)

@@ -10,12 +10,19 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// mostWritten is how many bytes Linux writes in one call.
+const mostWritten = 1<<31 - pageSize
+
 // writing is a call that writes to a file.
 type writing struct {
 	offset int64 // negative: the descriptor's position
 	length uint64
 	flags  int // as for open; they add to those of the descriptor
 	ignore int // flags of the descriptor that do not apply
+
+	to    int // the argument with the descriptor
+	short shortWrite
+	ready func() int64 // for a source that may hold less than length: how much it holds now; 0: unknown
 }
 
 func write(s *session, n *notification) answer {
@@ -23,9 +30,12 @@ func write(s *session, n *notification) answer {
 	if !ok {
 		return proceed
 	}
-	w := writing{offset: -1, length: n.args[2]}
+	w, parts, rwFlags := writing{offset: -1}, []span{spanOf(int64(n.args[1]), n.args[2])}, 0
 	if n.nr != unix.SYS_WRITE && n.nr != unix.SYS_PWRITE64 {
-		w.length = s.vectorLength(n)
+		parts = s.vector(n)
+	}
+	for _, part := range parts {
+		w.length += uint64(min(part.length(), mostWritten))
 	}
 	if n.nr != unix.SYS_WRITE && n.nr != unix.SYS_WRITEV {
 		w.offset = int64(n.args[3])
@@ -35,7 +45,9 @@ func write(s *session, n *notification) answer {
 		if n.args[5]&unix.RWF_NOAPPEND != 0 {
 			w.ignore = unix.O_APPEND
 		}
+		rwFlags = int(n.args[5])
 	}
+	w.short = shortFromMemory(parts, w.offset, rwFlags)
 	return s.write(n, &f, w)
 }
 
@@ -49,15 +61,15 @@ func openFlagsOf(rwFlags uint64) (flags int) {
 	return flags
 }
 
-// vectorLength adds up the lengths in an array of struct iovec.
-func (s *session) vectorLength(n *notification) (total uint64) {
+// vector returns the addresses in an array of struct iovec.
+func (s *session) vector(n *notification) (parts []span) {
 	const size, most = 16, 1024 // bytes of one iovec, and the kernel's limit on their number
 	vector := make([]byte, size*min(n.args[2], most))
 	vector = vector[:s.read(n, n.args[1], vector)]
 	for ; len(vector) >= size; vector = vector[size:] {
-		total += binary.NativeEndian.Uint64(vector[8:])
+		parts = append(parts, spanOf(int64(binary.NativeEndian.Uint64(vector)), binary.NativeEndian.Uint64(vector[8:])))
 	}
-	return total
+	return parts
 }
 
 // noArgument replaces the index of an argument for system calls that do not have it.
@@ -76,13 +88,15 @@ func copyInto(from, fromOffset, to, toOffset, length int) handler {
 			}
 			return int64(s.word(n, n.args[arg]))
 		}
-		w := writing{offset: offset(toOffset), length: n.args[length]}
+		w := writing{offset: offset(toOffset), length: n.args[length], to: to, short: shortCopy(n, from, fromOffset, toOffset)}
 		if source, ok := s.descriptor(n, from); ok && isRegular(&source.Stat_t) {
 			start := offset(fromOffset)
 			if start < 0 {
 				start, _ = source.position()
 			}
 			w.length = min(w.length, uint64(span{start, source.Size}.length()))
+		} else if n.nr == unix.SYS_SPLICE {
+			w.ready = func() int64 { return inPipe(n, from) }
 		}
 		return s.write(n, &f, w)
 	}
@@ -139,11 +153,12 @@ func (op *operation) prepareWrite(o *openFile, w writing, position int64) unix.E
 	} else if atPosition {
 		w.offset = position
 	}
-	s := spanOf(w.offset, w.length)
-	if !d.room(f, s) {
+	s := op.fit(f, w)
+	if s.length() == 0 {
 		d.release(f)
 		return unix.ENOSPC
 	}
+	book := d.meter(f, s)
 	c, before, saved := d.begin(f, s, false)
 	if !saved {
 		d.awaitAll() // they are written back with this one
@@ -153,6 +168,7 @@ func (op *operation) prepareWrite(o *openFile, w writing, position int64) unix.E
 	}
 	op.record = func() {
 		defer d.release(f)
+		book()
 		if c.span = s.within(span{0, f.length()}); c.length() == 0 {
 			return
 		}
@@ -168,6 +184,29 @@ func (op *operation) prepareWrite(o *openFile, w writing, position int64) unix.E
 		}
 	}
 	return 0
+}
+
+// fit returns the span that a write may change. On a full disk that is only the part that fits, and this process then writes it.
+func (op *operation) fit(f *file, w writing) span {
+	d, s := op.session.disk, spanOf(w.offset, min(w.length, mostWritten))
+	if d.space == nil {
+		return s
+	}
+	wanted := s
+	if w.ready != nil {
+		ready := w.ready()
+		if wanted.end = s.start + min(s.length(), max(1, ready)); ready == 0 {
+			if fits := d.room(f, wanted); fits != wanted {
+				return fits
+			}
+			return s // only the program's thread can wait for the source, so this one call may take more than is free
+		}
+	}
+	fits := d.roomForWrite(f, wanted, w.flags)
+	if fits != s {
+		op.instead = func() answer { return writeShort(op.call, w, fits.length()) }
+	}
+	return fits
 }
 
 // recordWrite enters a write. before has the pages as they were, and size is the file's size then.
@@ -201,23 +240,4 @@ func (u *unsynced) trackOrReport(o *openFile) (*file, bool) {
 		u.blind(o.path, "its old contents cannot be read: "+err.Error())
 	}
 	return f, err == nil
-}
-
-// room reports whether the disk has space for a span of a file. With Fault.Full, it deducts that space from Fault.Space.
-func (d *Disk) room(f *file, s span) bool {
-	if !d.fault.Full {
-		return true
-	}
-	st := f.stat()
-	need := min(s.length(), max(0, s.end-st.Blocks*sectorSize))
-	// A hole needs blocks too. Linux also calls reserved blocks a hole, so only as many count as the file lacks.
-	if hole, err := f.reader.Seek(s.start, unix.SEEK_HOLE); err == nil {
-		need = max(need, min(min(s.end, st.Size)-hole, st.Size-st.Blocks*sectorSize))
-	}
-	if need > d.fault.Space {
-		d.hits++
-		return false
-	}
-	d.fault.Space -= need
-	return true
 }

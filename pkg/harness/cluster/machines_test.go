@@ -8,6 +8,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"whitewater/internal/lan"
 	"whitewater/internal/machine"
@@ -149,4 +150,24 @@ func TestMachines_FindADaemonWithoutAnyTrace(t *testing.T) {
 	}
 	nodes[0].closeMachine()
 	<-side.Exited()
+}
+
+func TestMachines_ShowAWayThroughTheSharedFiles(t *testing.T) {
+	t.Parallel()
+	s, nodes := onMachines(t, &system.System{})
+	if s == nil {
+		return
+	}
+	shared, processes := filepath.Join(t.TempDir(), "fifo"), map[string][]int{}
+	for i, script := range []string{"mkfifo $0; exec 3<>$0", "exec 3>$0"} {
+		// Each machine also has a FIFO with the same path in its own /run.
+		script = strings.ReplaceAll(script, "$0", shared) + "; mkfifo /run/own; exec 4<>/run/own; echo ready .; exec sleep 600"
+		p := startScript(t, s, nodes[i], nodes[i].ID, script)
+		readyFieldsOf(t, p)
+		processes[nodes[i].ID] = []int{p.Pid()}
+	}
+	got := s.network.local.find(&roster{nodes: nodes}, processes, time.Now())
+	if want := []Bypass{{Kind: "FIFO", Path: shared, From: "n2", To: "n1"}}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
 }

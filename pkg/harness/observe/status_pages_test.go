@@ -24,7 +24,7 @@ func TestStatusReader_EveryLineHasAName(t *testing.T) {
 	for page, leads := range map[string]string{
 		`{"id": 9007199254740993, "leader": 9007199254740992}`: "id != leader",
 		"Server role: leader\n":                                `server_role == "leader"`,
-		"term: 3\n":                                            "term == 3",
+		"term: 3\n":                                            "term == 3 && missing == nil",
 		`"n1"`:                                                 `json == "n1"`,
 		"# TYPE state gauge\nstate{is=\"leader\"} 1\nstate{is=\"voter\"} 1\n": `$env['state{is="leader"}'] == 1 && state == 2`,
 	} {

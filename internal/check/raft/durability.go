@@ -3,8 +3,11 @@ package raft
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/kv"
+	"whitewater/pkg/harness/load"
 )
 
 // withLogs adds two comparisons to the check of final reads. Each can prove that a write is lost:
@@ -16,6 +19,10 @@ func withLogs(durability check.Check) check.Check {
 	durability.Examine = func(ctx context.Context, r *check.Result) string {
 		summary := finalReads(ctx, r)
 		if r.Run.Missing&check.EventLog != 0 {
+			return summary
+		}
+		if !slices.ContainsFunc(r.Run.History, func(op load.Operation) bool { return kv.ChangedKey(op) && op.Index != 0 }) {
+			restarts(r) // the clients were not told the entries of their writes, so these cannot be looked up in the logs
 			return summary
 		}
 		r.Judged = 0

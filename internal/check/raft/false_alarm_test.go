@@ -42,6 +42,18 @@ func TestFalseAlarms(t *testing.T) {
 			neverKilled(r)
 			cutOff(r, 7, 19, check.DirectionBoth)
 		}},
+		{"a restarted node commits entries that are only on its disk", []string{"state-machine-safety"}, func(r *check.Run) {
+			edit(r, "n1", observe.EventCommit, func(e *observe.Event) {
+				if e.First == 1 && e.Last == 4 {
+					e.First, e.Entries = 3, e.Entries[2:]
+				}
+			})
+		}},
+		{"the clients are not told the entries of their writes", []string{"durability"}, func(r *check.Run) {
+			for i := range r.History {
+				r.History[i].Index, r.History[i].Term = 0, 0
+			}
+		}},
 		{"a leader that gets no replies keeps leading", []string{"stale-leader"}, func(r *check.Run) {
 			neverKilled(r)
 			r.Faults = append(r.Faults, check.Fault{

@@ -43,14 +43,19 @@ type progress struct {
 	verb  string
 	index uint64
 	known bool // false until the first event after a start
+	// stored is the last entry that the process found on its disk. Its first commit event omits those that it has not loaded into memory.
+	stored uint64
 }
 
 func (s *safety) process(p process) {
 	committed, applied := progress{verb: "committed"}, progress{verb: "applied"}
 	for e := range p.events() {
 		switch e.Event {
+		case observe.EventStart:
+			committed.stored = e.Last
 		case observe.EventCommit:
 			s.advance(&committed, p, e)
+			committed.stored = 0
 		case observe.EventApply:
 			s.advance(&applied, p, e)
 			s.Judged += len(e.Entries)
@@ -74,6 +79,7 @@ func (s *safety) process(p process) {
 func (s *safety) advance(to *progress, p process, e observe.Event) {
 	before := e.First - 1
 	switch {
+	case before > max(to.index, s.snapshot) && before <= to.stored: // the apply events must list the omitted entries
 	case to.known && before != to.index:
 		failEvent(s.Result, e, "%s %s entry %d directly after entry %d; a process must not skip or repeat entries", e.Node, to.verb, e.First, to.index)
 	case !to.known && before != s.snapshot && !s.unreportedSnapshot(p, before):

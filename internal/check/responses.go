@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -21,7 +22,7 @@ func responses(_ context.Context, r *Result) string {
 	for _, op := range r.Run.History {
 		for _, a := range op.Attempts {
 			if a.Invalid {
-				r.Fail(a.Return, a.Node, "%s: %s", a.Node, a.Err)
+				r.Fail(a.Return, a.Node, "%s: %s", cmp.Or(a.Node, op.Client), a.Err)
 			} else if a.Outcome == load.OK {
 				r.Judged++
 			}

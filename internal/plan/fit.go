@@ -93,6 +93,7 @@ func (s *Plan) needs(nodes int) []system.Ability {
 	}{
 		{len(s.Cluster.Flags) > 0 || s.Cluster.Mutant != "", system.Flags},
 		{nodes > 1, system.Peers},
+		{s.Load.SharedClient, system.GoClient},
 		{s.CheckQuorum, system.CheckQuorum},
 		{s.Cluster.Snapshots > 0, system.Snapshots},
 		{s.Cluster.Spares > 0, system.Can(system.ActionAdd)},

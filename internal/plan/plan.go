@@ -67,6 +67,9 @@ type LoadSpec struct {
 	Deadline       yamlfile.Duration `yaml:"deadline"`        // an operation is not retried after this time
 	Workload       string            `yaml:"workload"`        // "": the default of the system
 
+	// SharedClient makes all clients call raftnode through one value of its Go client.
+	SharedClient bool `yaml:"shared_client"`
+
 	// LikeJepsen makes each client stay with one node and make one attempt for each operation, at random moments.
 	LikeJepsen      bool              `yaml:"like_jepsen"`
 	MaxTxnLength    int               `yaml:"max_txn_length"`     // the most parts of a transaction, in Maelstrom's workloads

@@ -26,6 +26,11 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if l.SharedClient {
+		if err := r.shareClient(ctx); err != nil {
+			return err
+		}
+	}
 	w, err := workload.Choose(cmp.Or(l.Workload, r.o.System.Client.DefaultWorkload()), workload.Offered(s.Driver))
 	if err != nil {
 		return err
@@ -61,6 +66,21 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 }
 
 const defaultClients = 8
+
+// shareClient replaces the driver with one whose clients share a Go client. It is closed when ctx ends.
+func (r *run) shareClient(ctx context.Context) error {
+	own, ok := r.stage.Driver.(driver.RaftNode)
+	if !ok {
+		return errors.New("load.shared_client needs the driver raftnode: remove the key, or use that driver")
+	}
+	shared, err := own.Share(ctx, r.endpoints())
+	if err != nil {
+		return err
+	}
+	context.AfterFunc(ctx, func() { _ = shared.Close() }) // the run is over, so nobody needs the error
+	r.stage.Driver = shared
+	return nil
+}
 
 // recall reads the operations that have been recorded so far.
 func (r *run) recall() (history []load.Operation) {

@@ -158,7 +158,7 @@ func explain(r *check.Result, s *search, c contradiction) {
 		if op.Return != load.Forever {
 			end = "to " + r.Run.Offset(op.Return)
 		}
-		r.Note(fmt.Sprintf("  %s %s: %s %s at %s", r.Run.Offset(op.Call), end, op.Client, kv.Describe(op), check.LastNode(op)))
+		r.Note(fmt.Sprintf("  %s %s: %s %s at %s", r.Run.Offset(op.Call), end, op.Client, kv.Describe(op), cmp.Or(check.LastNode(op), "any node")))
 		shortened = shortened || op.Output != part[i].Output
 	}
 	if shortened {

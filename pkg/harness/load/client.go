@@ -78,6 +78,9 @@ func (c *client) try(ctx context.Context, op *Operation, node Node) (next string
 	}
 	a.Return, a.Status, a.Outcome = record.Monotonic(), reply.Status, reply.Outcome
 	a.Err, a.Invalid, a.Local = reply.Err, reply.Invalid, reply.Local
+	if reply.AnyNode {
+		a.Node, a.URL = "", ""
+	}
 	op.Attempts = append(op.Attempts, a)
 	switch reply.Outcome {
 	case OK:

@@ -44,6 +44,8 @@ type Reply struct {
 	Local bool
 	// Invalid means that a response breaks the rules of the system's own protocol. Err says how.
 	Invalid bool
+	// AnyNode means that the driver has chosen the nodes itself, so the attempt is recorded without a node.
+	AnyNode bool
 	// Next is the URL of the node to try next, for example the leader. "": the client chooses.
 	Next string
 }

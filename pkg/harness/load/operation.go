@@ -85,8 +85,8 @@ type Operation struct {
 
 // Attempt is one request made for an operation.
 type Attempt struct {
-	Node    string  `json:"node"`
-	URL     string  `json:"url"` // address of the node
+	Node    string  `json:"node"` // "": the driver chose the nodes
+	URL     string  `json:"url"`  // address of the node
 	Call    int64   `json:"call"`
 	Return  int64   `json:"return"`
 	Status  int     `json:"status,omitempty"` // HTTP status; 0: no response

@@ -33,6 +33,7 @@ const (
 	FixedLeader  Ability = "fixed_leader"
 	Processes    Ability = "processes"
 	Maelstrom    Ability = "maelstrom"
+	GoClient     Ability = "go_client"
 
 	SurvivesDamage Ability = "survives.damage"
 	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
@@ -111,6 +112,7 @@ func abilities() []ability {
 		{FixedLeader, "a leader that is never replaced", "fixed_leader", func(s *System) bool { return s.FixedLeader != "" }},
 		{Processes, "several processes per node", "processes", func(s *System) bool { return len(s.Processes) > 0 }},
 		{Maelstrom, "nodes that were written for Maelstrom", "client: {driver: maelstrom}", (*System).IsRelayed},
+		{GoClient, "nodes that raftnode's Go client can call", "client: {driver: raftnode}", func(s *System) bool { return s.Client.IsRaftNode() }},
 	}
 }
 

@@ -158,6 +158,7 @@ func distance(a, b time.Duration) time.Duration { return max(a-b, b-a) }
 // storyOfRead describes a wrong response: "n1 answered a read of key r1.0 with an old value. A newer value had been acknowledged […]."
 func (t narrator) storyOfRead(op Operation) string {
 	during := t.circumstance(op)
+	op.Node = cmp.Or(op.Node, "the cluster")
 	if newer := t.run.newestBefore(op); op.Kind == load.Get && newer != nil {
 		return fmt.Sprintf("At %s, %s answered a read of key %s with an old value%s. A newer value had been acknowledged %d ms before the read began.",
 			seconds(op.Return), op.Node, op.Key, during, max(1, (op.Call-newer.Return).Milliseconds()))

@@ -186,12 +186,12 @@ func mountExt4(t *testing.T, image []byte) (path, root string, err error) {
 	if out, err := exec.Command("mount", "-t", "ext4", "-o", "loop,noatime,commit=600,noauto_da_alloc", path, root).CombinedOutput(); err != nil {
 		return "", "", fmt.Errorf("%w: %s", err, bytes.TrimSpace(out))
 	}
-	t.Cleanup(func() {
-		if err := unix.Unmount(root, unix.MNT_DETACH); err != nil {
-			t.Error(err)
-		}
-	})
-	return path, root, nil
+	held, err := os.Open(root)
+	if err := errors.Join(err, unix.Unmount(root, unix.MNT_DETACH)); err != nil { // so a test that is killed leaves no mount behind
+		return "", "", err
+	}
+	t.Cleanup(func() { held.Close() })
+	return path, fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), held.Fd()), nil
 }
 
 // copyImage returns what an image held at one moment, even if it is mounted.

@@ -149,6 +149,8 @@ var importRules = []importRule{
 	{"internal/hunt", []string{"internal/fault", "internal/hunt/draw", "internal/hunt/huntfolder", "internal/hunt/novelty", "internal/hunt/shrink", "internal/plan", "internal/runfolder", "internal/shell", "internal/stage", "pkg/harness/check"}, "its caller runs the plans"},
 	{"internal/hunt/draw", []string{"internal/fault", "internal/plan", "internal/runfolder", "internal/selector", "internal/stage", "internal/step", "internal/workload", "pkg/chaos", "pkg/harness"}, ""},
 	{"internal/hunt/shrink", []string{"internal/fault", "internal/plan", "internal/selector", "internal/stage", "internal/step", "pkg/harness"}, ""},
+	{"internal/hunt/capacity", nil, ""},
+	{"internal/hunt/identity", nil, ""},
 	{"internal/hunt/novelty", []string{"internal/runfolder", "internal/selector"}, ""},
 	{"internal/jepsen", []string{"internal/check", "internal/edn", "internal/runfolder", "pkg/harness/load", "pkg/harness/view"}, ""},
 	{"internal/runfolder", []string{"pkg/harness"}, ""},

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/hunt"
+	"whitewater/internal/hunt/draw"
 	"whitewater/internal/maelstromcmd"
 	"whitewater/internal/shell"
 )
@@ -22,7 +22,9 @@ type huntFlags struct {
 	nodes             maelstromcmd.Nodes
 	length, shrinkFor time.Duration
 	dir, shard        string
-	known             []string
+	known, faults     []string
+	deadline          string
+	end               time.Time // of the whole command; zero: none
 	first             bool
 	strategy, on      string
 	jobs              int
@@ -50,12 +52,14 @@ func newHuntCommand() *cobra.Command {
 	flags := cmd.Flags()
 	flags.DurationVar(&f.length, "for", 10*time.Minute, "how long to search, without the time of shrinking")
 	flags.DurationVar(&f.shrinkFor, "shrink-for", 5*time.Minute, "about how long to shrink each failure at most; 0: not at all")
+	flags.StringVar(&f.deadline, "deadline", "", "end the whole command, with shrinking and results, after this duration or at this time (RFC 3339)")
+	flags.StringSliceVar(&f.faults, "faults", nil, "only these kinds of faults, or with -KIND all but these: "+strings.Join(draw.Kinds(), ", "))
 	flags.BoolVar(&f.first, "first", false, "end with the first failure")
 	flags.StringArrayVar(&f.known, "known", nil, "go on past failures whose cause or summary matches this regular expression; can be given several times")
 	flags.Uint64Var(&f.seed, "seed", 0, "seed of all random choices; 0: choose one")
 	flags.StringVar(&f.out, "out", defaultOut, "folder for results; each hunt creates a subfolder")
 	flags.StringVar(&f.dir, "dir", "", "the hunt's own folder; a hunt that is in it is continued")
-	flags.IntVar(&f.parallel, "parallel", 2*runtime.NumCPU(), "number of runs at the same time; without this flag, up to three times as many while the machine is idle")
+	flags.IntVar(&f.parallel, "parallel", thisHost().Parallel(), "number of runs at the same time; the default follows the limits on processors and memory; without this flag, up to three times as many while the machine is idle")
 	flags.StringVar(&f.shard, "shard", "1/1", "take share i of n of the runs; all shards need the same --seed")
 	flags.StringVar(&f.on, "on", "local", "where to hunt: local or slurm")
 	flags.IntVar(&f.jobs, "jobs", 0, "number of tasks with --on slurm")
@@ -73,6 +77,13 @@ func newHuntCommand() *cobra.Command {
 // options checks the flags, and returns the options that follow from them alone.
 func (f *huntFlags) options() (hunt.Options, error) {
 	o := hunt.Options{For: f.length, ShrinkFor: f.shrinkFor, First: f.first, Parallel: f.parallel, Strategy: hunt.Strategy(f.strategy)}
+	var err error
+	if o.Drawer.Without, err = draw.Choose(f.faults); err != nil {
+		return o, usage("--faults: %w", err)
+	}
+	if o.Stop, err = f.readDeadline(); err != nil {
+		return o, err
+	}
 	for _, text := range f.known {
 		known, err := regexp.Compile(text)
 		if err != nil || known.MatchString("") {

@@ -25,6 +25,7 @@ func concludeHunt(out io.Writer, folder *huntfolder.Folder) error {
 	results := hunt.Results()
 	return cmp.Or(errors.Join(
 		writeFile(hunt.PagePath(), hunt.WritePage),
+		folder.SaveSummary(hunt.Summary),
 		writeJUnit(folder.Dir, results),
 		tellGitHub(report.NewTerminal(out, report.Style{}), results, hunt.PagePath(), os.Getenv),
 		hunt.WriteEnding(out),

@@ -1,24 +1,23 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/doctor"
 	"whitewater/internal/hunt"
+	"whitewater/internal/hunt/capacity"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
+	"whitewater/internal/hunt/slurm"
 	"whitewater/internal/shell"
 	"whitewater/internal/survey"
 	"whitewater/pkg/harness/cluster"
@@ -51,7 +50,7 @@ func (f *huntFlags) hunt(cmd *cobra.Command, o hunt.Options, sys *system.System,
 		return err
 	}
 	if f.on == "slurm" {
-		return f.submit(cmd)
+		return f.submit(cmd, o.Stop)
 	}
 	if err := f.machines.apply(cmd.OutOrStdout(), sys); err != nil {
 		return err
@@ -59,9 +58,12 @@ func (f *huntFlags) hunt(cmd *cobra.Command, o hunt.Options, sys *system.System,
 	if f.programs, err = findPrograms(f.bin, sys); err != nil {
 		return err
 	}
-	o.Drawer = draw.Drawer{System: sys, Workload: f.workload, NoDisks: doctor.ProbeDisk(), NoClocks: cluster.ClockError(sys)}
+	o.Drawer = draw.Drawer{System: sys, Workload: f.workload, Without: o.Drawer.Without, NoDisks: doctor.ProbeDisk(), NoClocks: cluster.ClockError(sys)}
 	if sys.Mutant != nil && !f.programs.has(sys.Mutant.Program) || f.program != "" && sys.Mutant != nil {
 		o.Drawer.NoClocks = fmt.Errorf("only %s can move its clock", sys.Mutant.Program)
+	}
+	if err := f.checkFaults(o.Drawer); err != nil {
+		return err
 	}
 	if o.Folder, err = f.openFolder(cmd, o.Drawer); err != nil {
 		return err
@@ -71,7 +73,7 @@ func (f *huntFlags) hunt(cmd *cobra.Command, o hunt.Options, sys *system.System,
 		return usage("%w", err)
 	}
 	defer unlock()
-	if err := o.Folder.SetKnown(f.known); err != nil {
+	if err := errors.Join(o.Folder.SetSearch(huntfolder.Search{Planned: f.length.Seconds()}), o.Folder.SetKnown(f.known)); err != nil {
 		return err
 	}
 	o.Command = program() + " test " + name + f.variant.String() + f.machines.String()
@@ -79,9 +81,12 @@ func (f *huntFlags) hunt(cmd *cobra.Command, o hunt.Options, sys *system.System,
 		o.Command += " --nodes-bin " + shell.Quote(f.bin)
 	}
 	if !cmd.Flags().Changed("parallel") {
-		o.Idle = hunt.AwaitIdle
+		o.Idle = thisHost().AwaitIdle
 	}
 	f.needs = &survey.Needs{}
+	if cmd.Flags().Changed("for") {
+		o.Least = f.length / 2
+	}
 	o.Run, o.Report = f.runner(sys), reportMoved
 	return f.follow(cmd, name, o)
 }
@@ -100,7 +105,7 @@ func (f *huntFlags) follow(cmd *cobra.Command, name string, o hunt.Options) erro
 		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
 	}
 	stop := line.Follow(h.Progress)
-	err = h.Run(cmd.Context())
+	end, err := f.inTime(cmd.Context(), h, o.Stop)
 	stop()
 	if need := f.needs.Found(); need != nil {
 		fmt.Fprintln(out, need)
@@ -111,7 +116,9 @@ func (f *huntFlags) follow(cmd *cobra.Command, name string, o hunt.Options) erro
 		}
 		return usage("%w: correct the system file; %s validate %s tries it without its settings", err, program(), name)
 	}
-	verdict := concludeHunt(out, o.Folder)
+	ended := &huntfolder.Folder{Dir: o.Folder.Dir, Manifest: o.Folder.Manifest} // runs that were given up may still read the other
+	err = errors.Join(err, f.noteEnd(ended, o.Drawer.System, end))
+	verdict := concludeHunt(out, ended)
 	if err != nil || cmd.Context().Err() != nil {
 		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again(cmd))
 		verdict = cmp.Or(verdict, error(&exit{code: exitUnknown}))
@@ -131,56 +138,8 @@ func (f *huntFlags) runner(sys *system.System) func(context.Context, *scenario.S
 	}
 }
 
-// place chooses the seed and the folder, unless the flags give them.
-func (f *huntFlags) place() {
-	f.chooseSeed()
-	f.dir = cmp.Or(f.dir, filepath.Join(f.out, fmt.Sprintf("hunt-%s-%d", time.Now().Format("20060102-150405"), f.seed)))
-}
-
-// openFolder creates the folder of a hunt, or opens it if the same hunt is in it.
-func (f *huntFlags) openFolder(cmd *cobra.Command, d draw.Drawer) (*huntfolder.Folder, error) {
-	described := *d.System
-	described.Machines = false // shards may run where namespaces are forbidden
-	text, err := described.Marshal()
-	if err != nil {
-		return nil, err
-	}
-	if hub, _, _ := strings.Cut(d.System.Client.URL, "/"); d.System.IsRelayed() { // its port differs each time
-		text = bytes.ReplaceAll(text, []byte(hub), nil)
-	}
-	m := huntfolder.Manifest{System: d.System.Name, Digest: fmt.Sprintf("%x", sha256.Sum256(append(text, f.workload...))), Started: time.Now()}
-	if m.Shard, m.Shards, err = f.share(); err != nil {
-		return nil, err
-	}
-	if old, err := huntfolder.Open(f.dir); f.dir != "" && !errors.Is(err, huntfolder.ErrNoHunt) {
-		if err != nil {
-			return nil, usage("--dir: %w", err)
-		}
-		o := old.Manifest
-		if f.seed = cmp.Or(f.seed, o.Seed); o.Digest != m.Digest || o.Seed != f.seed || o.Shard != m.Shard || o.Shards != m.Shards {
-			return nil, usage("%s has a hunt with another system file, program, seed or shard: choose another --dir; that hunt was: %s", f.dir, o.Again)
-		}
-		return old, nil
-	}
-	if f.seed == 0 && m.Shards > 1 {
-		return nil, usage("--shard needs a --seed, the same for all shards")
-	}
-	if f.dir == "" && m.Shards > 1 { // shards may start in the same second
-		f.place()
-		f.dir += fmt.Sprint("-shard-", m.Shard)
-	}
-	f.place()
-	m.Seed, m.Again = f.seed, f.again(cmd)
-	m.Faults, m.Unavailable = d.Faults()
-	folder, err := huntfolder.Create(f.dir, m)
-	if err != nil {
-		return nil, usage("%w", err)
-	}
-	return folder, nil
-}
-
 // submit lets Slurm run the shards.
-func (f *huntFlags) submit(cmd *cobra.Command) error {
+func (f *huntFlags) submit(cmd *cobra.Command, stop time.Time) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -193,5 +152,16 @@ func (f *huntFlags) submit(cmd *cobra.Command) error {
 	f.place()
 	words := append([]string{self}, f.words(cmd, "on", "jobs", "out", "dir", "shard")...)
 	const shrinks, margin = 3, 10 * time.Minute
-	return huntOnSlurm(cmd, f.dir, f.jobs, f.length+shrinks*f.shrinkFor+margin, words)
+	array := slurm.Array{Dir: f.dir, Tasks: f.jobs, Limit: f.length + shrinks*f.shrinkFor + margin, Words: words}
+	if cmd.Flags().Changed("parallel") {
+		array.Memory = int64(f.parallel) * capacity.MemoryPerRun
+	}
+	if !stop.IsZero() { // tasks wait in the queue, so they get a time; the rest is for the merge
+		array.Words = append(append([]string{self}, f.words(cmd, "on", "jobs", "out", "dir", "shard", "deadline")...), "--deadline="+stop.Format(time.RFC3339))
+		array.Limit = min(array.Limit, time.Until(stop))
+		ctx, cancel := context.WithDeadline(cmd.Context(), stop.Add(f.end.Sub(stop)/3))
+		defer cancel()
+		cmd.SetContext(ctx)
+	}
+	return huntOnSlurm(cmd, array, words)
 }

@@ -15,13 +15,14 @@ import (
 	"whitewater/internal/shell"
 )
 
-// huntOnSlurm runs a hunt as a job array with one task for each shard, and merges the shards into dir. words is the command of a task
-// without --shard and --dir, and limit is how long a task may need.
-func huntOnSlurm(cmd *cobra.Command, dir string, jobs int, limit time.Duration, words []string) error {
+// huntOnSlurm runs a hunt as a job array with one task for each shard, and merges the shards into its folder. words is the command
+// that continues the hunt, without the flags for Slurm.
+func huntOnSlurm(cmd *cobra.Command, array slurm.Array, words []string) error {
+	dir, jobs := array.Dir, array.Tasks
 	if err := checkShards(dir, jobs); err != nil {
 		return err
 	}
-	job, err := slurm.Submit(slurm.Array{Dir: dir, Tasks: jobs, Limit: limit, Words: words})
+	job, err := slurm.Submit(array)
 	if err != nil {
 		return usage("%w", err)
 	}

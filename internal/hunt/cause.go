@@ -35,21 +35,42 @@ func symptoms(result runfolder.Result) []symptom {
 		if f.Verdict != check.Fail {
 			continue
 		}
-		s := symptom{check: f.Check, cause: f.Check, summary: cut(f.Summary, maxSummary), shown: max(f.When, f.Seen)}
-		message := crashMessage.FindStringSubmatch(f.Summary)
-		if message == nil || !slices.Contains([]string{plan.FindStart, plan.FindExit, plan.FindRestart, plan.FindOutput}, f.Check) {
-			others = append(others, s)
-			continue
+		var causes []string
+		for _, summary := range summaries(f) {
+			s := symptom{check: f.Check, cause: causeOf(f.Check, summary), summary: cut(summary, maxSummary), shown: max(f.When, f.Seen)}
+			if slices.Contains(causes, s.cause) {
+				continue
+			}
+			if causes = append(causes, s.cause); s.cause == s.check {
+				others = append(others, s)
+			} else {
+				crashes = append(crashes, s)
+			}
 		}
-		text, _, _ := strings.Cut(message[1], "; but ")
-		text, _, _ = strings.Cut(text, "; on standard output: ")
-		s.cause = crash + cut(novelty.Kind(text), maxMessage) // whether it happens during a start or later
-		crashes = append(crashes, s)
 	}
 	return append(crashes, others...)
 }
 
-// isKnown reports whether the user has listed a failure.
-func (h *Hunt) isKnown(cause, summary string) bool {
-	return slices.ContainsFunc(h.o.Known, func(known *regexp.Regexp) bool { return known.MatchString(cause) || known.MatchString(summary) })
+// summaries returns a line for each failure in a finding. One finding has all alarming lines of a node, or all its exits.
+func summaries(f check.Finding) []string {
+	all := []string{f.Summary}
+	for _, line := range f.Evidence {
+		if how, again := strings.CutPrefix(line, "and again after a restart: "); again && f.Check == plan.FindExit {
+			all = append(all, f.Node+" exited by itself: "+how)
+		} else if f.Check == plan.FindOutput {
+			all = append(all, line)
+		}
+	}
+	return all
+}
+
+// causeOf returns the cause of a failure of a check.
+func causeOf(name, summary string) string {
+	message := crashMessage.FindStringSubmatch(summary)
+	if message == nil || !slices.Contains([]string{plan.FindStart, plan.FindExit, plan.FindRestart, plan.FindOutput}, name) {
+		return name
+	}
+	text, _, _ := strings.Cut(message[1], "; but ")
+	text, _, _ = strings.Cut(text, "; on standard output: ")
+	return crash + cut(novelty.Kind(text), maxMessage) // whether it happens during a start or later
 }

@@ -3,7 +3,7 @@
 //
 //	hunt.go       the options, and the turns of searching and shrinking
 //	search.go     the runs of the search
-//	idle.go       when the machine has room for more runs
+//	deadline.go   how the hunt ends in time
 //	knowledge.go  what runs have reached, and what follows from that for the next plan
 //	cause.go      when two failures are the same
 //	failure.go    the folder of a failure, and its shrinking

@@ -29,15 +29,18 @@ const (
 // noteFailure gives a failed run its cause. It keeps the run's folder if that cause is new. The caller holds mu.
 func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
 	all := symptoms(result)
-	known := slices.IndexFunc(all, func(s symptom) bool { return h.isKnown(s.cause, s.summary) })
+	for _, s := range all {
+		run.Findings = append(run.Findings, huntfolder.Finding{Check: s.check, Cause: s.cause, Summary: s.summary, Known: h.o.Known.Match(s.cause, s.summary)})
+	}
+	news := slices.DeleteFunc(slices.Clone(all), func(s symptom) bool { return h.o.Known.Match(s.cause, s.summary) })
+	if run.Known = len(news) == 0; !run.Known {
+		all = news
+	}
 	// One bug often breaks several promises, and not the same ones in each run. But a new crash is news, whatever else has failed.
 	old := slices.IndexFunc(all, func(s symptom) bool {
 		return (s.cause != s.check || all[0].cause == all[0].check) && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool { return f.Cause == s.cause })
 	})
 	s := all[max(0, old)]
-	if run.Known = known >= 0; run.Known {
-		s = all[known]
-	}
 	run.Check, run.Summary, run.Cause = s.check, s.summary, s.cause
 	if run.Known || old >= 0 || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
 		return nil
@@ -118,7 +121,7 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 	}
 	show(f.Cause, p)
 	defer show("", p)
-	deadline := time.Now().Add(h.o.ShrinkFor)
+	deadline := time.Now().Add(h.shrinkFor())
 	result, shrinkErr := shrink.Shrink(ctx, p, first, shrink.Options{
 		Try: h.tryFor(f, work), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
 		Left: func() time.Duration { return time.Until(deadline) },

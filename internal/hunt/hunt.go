@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"os"
-	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -33,10 +32,15 @@ type Options struct {
 	For       time.Duration // no run of the search begins after so much search, including that of earlier calls
 	ShrinkFor time.Duration // for each failure; 0: failures are not shrunk
 	Parallel  int
-	First     bool             // the hunt ends with its first failure
-	Known     []*regexp.Regexp // failures that match one are counted, and nothing else
+	First     bool                // the hunt ends with its first failure
+	Known     huntfolder.Patterns // findings that match one are counted, and nothing else
 
-	// Idle returns when the machine has room for one more run than are under way; nil: Parallel is the limit. See [AwaitIdle].
+	// Stop is when the runs that are still under way are cancelled; zero: never. The hunt plans to be over by then.
+	Stop time.Time
+	// Least is the time of search that a pass needs if Stop ends the search.
+	Least time.Duration
+
+	// Idle returns when the machine has room for one more run than are under way; nil: Parallel is the limit. See package capacity.
 	Idle func(context.Context) error
 
 	// Run runs and judges a plan in a folder that does not exist yet. It is called from several goroutines.
@@ -75,6 +79,8 @@ type Hunt struct {
 	progress  Progress
 	searched  time.Duration // before the present turn
 	since     time.Time     // when the present turn of the search began; zero during the shrinking
+	began     time.Time     // this call
+	longest   time.Duration // of its runs, with their judging
 	number    int           // of the last run that has begun
 	unserved  int           // runs that ended at the start
 	knowledge *knowledge
@@ -84,14 +90,16 @@ type Hunt struct {
 // New prepares a hunt, which continues after the runs that its folder has.
 func New(o Options) (*Hunt, error) {
 	m := o.Folder.Manifest
-	h := &Hunt{o: o, number: m.Shard - m.Shards, knowledge: newKnowledge()}
+	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge()}
 	runs, err := o.Folder.Runs()
 	if err != nil {
 		return nil, err
 	}
 	for _, r := range runs {
-		h.number, h.searched = max(h.number, r.Number), max(h.searched, seconds(r.At))
-		h.count(r)
+		if h.number = max(h.number, r.Number); m.Vouches(r) {
+			h.searched = max(h.searched, seconds(r.At))
+			h.count(r)
+		}
 		h.knowledge.recall(r)
 	}
 	h.failures, err = o.Folder.Failures()
@@ -101,7 +109,17 @@ func New(o Options) (*Hunt, error) {
 func seconds(s float64) time.Duration { return time.Duration(s * float64(time.Second)) }
 
 // Run searches until the time is over or the context ends, which is no error. The search pauses while a failure is shrunk.
-func (h *Hunt) Run(ctx context.Context) (err error) {
+// It returns how the search has ended, which the caller records in the folder.
+func (h *Hunt) Run(ctx context.Context) (huntfolder.End, error) {
+	limited, cancel := h.untilStop(ctx)
+	defer cancel()
+	if err := h.turns(limited); err != nil || ctx.Err() != nil {
+		return huntfolder.Unfinished, err
+	}
+	return h.end(), nil
+}
+
+func (h *Hunt) turns(ctx context.Context) (err error) {
 	work := h.o.Folder.WorkDir()
 	if err := errors.Join(os.RemoveAll(work), os.MkdirAll(work, 0o755)); err != nil { // a hunt that was killed has left runs there
 		return err
@@ -127,15 +145,20 @@ func (h *Hunt) unshrunk() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool {
-		return h.o.ShrinkFor > 0 && f.Smallest == nil && !h.isKnown(f.Cause, f.Summary)
+		return h.o.ShrinkFor > 0 && f.Smallest == nil && !h.o.Known.Match(f.Cause, f.Summary)
 	})
 }
 
 func (h *Hunt) over() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.elapsed() >= h.o.For || h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
-		return !h.isKnown(f.Cause, f.Summary)
+	return h.elapsed() >= h.o.For || h.closing() || h.endsWithFailure()
+}
+
+// endsWithFailure reports whether a failure has ended the search. The caller holds mu.
+func (h *Hunt) endsWithFailure() bool {
+	return h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
+		return !h.o.Known.Match(f.Cause, f.Summary)
 	})
 }
 
@@ -153,5 +176,8 @@ func (h *Hunt) Progress() Progress {
 	defer h.mu.Unlock()
 	p := h.progress
 	p.Left, p.Failures = max(0, h.o.For-h.elapsed()), len(h.failures)
+	if !h.o.Stop.IsZero() {
+		p.Left = min(p.Left, max(0, time.Until(h.o.Stop)))
+	}
 	return p
 }

@@ -60,7 +60,7 @@ func run(ctx context.Context, t *testing.T, o hunt.Options) ([]huntfolder.Run, [
 	if err != nil {
 		t.Fatal(err)
 	}
-	huntErr := h.Run(ctx)
+	_, huntErr := h.Run(ctx)
 	runs, runsErr := o.Folder.Runs()
 	failures, err := o.Folder.Failures()
 	if err := errors.Join(runsErr, err); err != nil {
@@ -85,23 +85,30 @@ func TestHunt_GroupsFailuresAndPassesKnownOnes(t *testing.T) {
 		failing("linearizability", "a stale read", "durability", "1 write is lost"),
 		failing("durability", "2 writes are lost", "node-exit", "n1 exited by itself: exit status 2: panic: index 17 out of range"),
 		failing("node-restart", "a node did not start again: n3 ended before it was ready: exit status 2: panic: index 4 out of range"),
-		failing("recovery", "timed out", "node-exit", "n2 exited by itself: exit status 1: the old bug"),
+		failing("node-exit", "n2 exited by itself: exit status 1: the old bug"),
+		failing("durability", "lost", "node-exit", "n2 exited by itself: exit status 1: the old bug"),
 	)
 	o.Known = []*regexp.Regexp{regexp.MustCompile("old bug")}
 	runs, failures, err := run(ctx, t, o)
-	if err != nil || len(runs) != 6 || len(failures) != 2 {
+	if err != nil || len(runs) != 7 || len(failures) != 2 {
 		t.Fatalf("%v; runs %+v; failures %+v", err, runs, failures)
 	}
 	crash := failures[1].Cause
-	for i, want := range []string{"", "durability", "durability", crash, crash, "crash: the old bug"} {
+	for i, want := range []string{"", "durability", "durability", crash, crash, "crash: the old bug", "durability"} {
 		if runs[i].Cause != want || runs[i].Known != (i == 5) {
 			t.Errorf("run %d has the cause %q, want %q; known: %v", i+1, runs[i].Cause, want, runs[i].Known)
 		}
 	}
-	if err := o.Folder.SetKnown([]string{"^durability$", "out of range"}); err != nil {
+	if err := o.Folder.SetKnown([]string{"^durability$", "out of range", "old bug"}); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := o.Folder.Summary(); err != nil || len(s.Failures) != 0 || len(s.Known) != 3 {
+	if s, err := o.Folder.Summary(); err != nil || len(s.Failures) != 1 || s.Failures[0].Cause != "linearizability" {
+		t.Errorf("a known failure hides another one of its run: %v, %+v", err, s)
+	}
+	if err := o.Folder.SetKnown([]string{"^durability$", "out of range", "old bug", "stale"}); err != nil {
+		t.Fatal(err)
+	}
+	if s, err := o.Folder.Summary(); err != nil || len(s.Failures) != 0 || len(s.Known) != 4 {
 		t.Errorf("all failures are listed as known now: %v, %+v", err, s)
 	}
 	file := filepath.Join(o.Folder.FailureDir(crash), failures[1].Found.Scenario)

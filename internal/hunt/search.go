@@ -41,7 +41,9 @@ func (h *Hunt) search(ctx context.Context) error {
 	goesOn := func() bool { return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 }
 	runOne := func() error {
 		err := h.leaveOutDisks(h.runNext(ctx))
-		if err == nil && h.o.First && h.over() && h.Progress().Left > 0 { // a failure has ended the search
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		if err == nil && h.endsWithFailure() && h.elapsed() < h.o.For {
 			stop()
 		}
 		return err
@@ -78,7 +80,7 @@ func (h *Hunt) drawNext() (huntfolder.Run, *plan.Plan, error) {
 	m := h.o.Folder.Manifest
 	h.number += m.Shards
 	h.progress.UnderWay++
-	run := huntfolder.Run{Number: h.number, Seed: seedOf(m.Seed, h.number)}
+	run := huntfolder.Run{Number: h.number, Seed: seedOf(m.Seed, h.number), Identified: len(m.Files) > 0}
 	if h.o.Strategy == Fixed {
 		p, err := h.o.Drawer.Fixed(run.Seed)
 		return run, p, err
@@ -98,10 +100,15 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	}
 	dir := filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(run.Number))
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	began := time.Now()
 	result, err := h.o.Run(ctx, p, run.Seed, dir)
 	h.mu.Lock()
 	h.progress.UnderWay--
+	h.longest = max(h.longest, time.Since(began))
 	h.mu.Unlock()
+	if errors.Is(context.Cause(ctx), errStop) && (err != nil || result.Interrupted && !failedBeforeInterrupt(result)) {
+		return h.noteStopped(run, result)
+	}
 	if err != nil && len(p.Cluster.Vary) > 0 {
 		return fmt.Errorf("with the settings %s under vary: %w", strings.Join(p.Cluster.Vary, ", "), err)
 	}
@@ -189,6 +196,9 @@ func describe(run *huntfolder.Run, result runfolder.Result) {
 		run.OK += n
 	}
 	for _, f := range result.Faults {
+		if !slices.Contains(run.Begun, f.Kind) {
+			run.Begun = append(run.Begun, f.Kind)
+		}
 		if !hadEffect(f) {
 			continue
 		}

@@ -62,7 +62,7 @@ func failedSyncs(t *timeline, e *episode) {
 // rebuilds its files from its log; after a clean stop, it trusts them.
 func damage(t *timeline, e *episode) {
 	target := stage.On(t.aim(e, "all", "majority"))
-	if t.chance(0.5) && !t.diskBroken() {
+	if t.chance(0.5) && !t.diskBroken() && t.drawer.allows("stop") {
 		t.start(e, &fault.Stop{Targeted: target}, e.bound)
 	} else {
 		t.start(e, &fault.Kill{Targeted: target}, e.bound)
@@ -116,7 +116,9 @@ func failAtPoint(t *timeline, e *episode) {
 		return p.During != cluster.DuringFirstStart && p.During != cluster.DuringRestart && (p.Call == "sync" || !onlySyncs)
 	})
 	if f == nil {
-		slowDisk(t, e)
+		if t.drawer.allows("disk") {
+			slowDisk(t, e)
+		}
 		return
 	}
 	if f.Then = oneOf(t.dice, "stall", "error"); f.Call == "sync" && !t.drawer.System.Has(system.SurvivesFailedSync) {
@@ -171,7 +173,7 @@ func (t *timeline) worn(p Point) int {
 // survey shows the hunt the points of a restart and of the system's actions.
 func (t *timeline) survey() {
 	sys := t.drawer.System
-	if !sys.Has(system.Disk) || t.drawer.NoDisks != nil || sys.IsRelayed() {
+	if !sys.Has(system.Disk) || t.drawer.NoDisks != nil || sys.IsRelayed() || !t.drawer.allows("power") {
 		return
 	}
 	if sys.Has(system.Upkeep) {

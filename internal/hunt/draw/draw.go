@@ -15,7 +15,8 @@ import (
 // Drawer makes plans for one system.
 type Drawer struct {
 	System   *system.System
-	Workload string // "": any that the system's promises concern
+	Workload string   // "": any that the system's promises concern
+	Without  []string // the kinds of faults that the user has left out: see [Choose]
 	// NoDisks and NoClocks say why this machine cannot fail the disks or move the clocks of the nodes; nil: it can.
 	NoDisks, NoClocks error
 }
@@ -78,6 +79,8 @@ func (d Drawer) whyNot(m move) string {
 		}
 	}
 	switch {
+	case !d.allows(m.fault) || slices.Contains(m.needs, system.SurvivesFailedSync) && !d.allows("power"): // a power loss follows failed syncs
+		return "--faults leaves out this kind, or one that it needs"
 	case len(lacks) > 0:
 		return d.System.Name + " does not have " + strings.Join(lacks, ", and ")
 	case m.fault == "duplicate" && d.System.IsRelayed():

@@ -7,6 +7,11 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
+// InFixed reports whether [Drawer.Fixed] draws a kind of fault.
+func InFixed(kind string) bool {
+	return slices.Contains([]string{"kill", "pause", "power", "damage", "clock", "partition", "toxic"}, kind)
+}
+
 // Fixed draws a plan in Jepsen's manner, to compare the search with: any of Jepsen's kinds of faults, one at a time, begins and ends at fixed
 // intervals, under the system's usual settings and load. The interval is two failover times, which is shorter than Jepsen's ten seconds.
 func (d Drawer) Fixed(seed uint64) (*plan.Plan, error) {
@@ -20,7 +25,7 @@ func (d Drawer) Fixed(seed uint64) (*plan.Plan, error) {
 		s.cluster.Snapshots = 100
 	}
 	jepsens := slices.DeleteFunc(moves(), func(m move) bool {
-		return d.whyNot(m) != "" || s.nodes < m.leastNodes || !slices.Contains([]string{"kill", "pause", "power", "damage", "clock", "partition", "toxic"}, m.fault)
+		return d.whyNot(m) != "" || s.nodes < m.leastNodes || !InFixed(m.fault)
 	})
 	t := &timeline{dice: source(seed, 2), drawer: d, style: s, unguided: true}
 	for t.count = 1; t.count <= episodes; t.count++ {

@@ -22,7 +22,7 @@ const (
 // there says little. Before each crash the node falls behind, because a node that catches up has the most work under way.
 func (t *timeline) loop() {
 	syncs := slices.DeleteFunc(slices.Clone(t.known.Points), func(p Point) bool { return p.Call != "sync" || p.During != "" })
-	if len(syncs) == 0 {
+	if len(syncs) == 0 || !t.drawer.allows("pause") {
 		t.mix()
 		return
 	}

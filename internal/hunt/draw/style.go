@@ -52,7 +52,7 @@ func (d Drawer) style(r dice) style {
 	}
 	if d.System.NeedsMajority {
 		s.overlap = 1
-	} else if s.nodes >= 3 && d.System.Has(system.Peers, system.Leader) {
+	} else if s.nodes >= 3 && d.System.Has(system.Peers, system.Leader) && d.allows("partition") {
 		if r.chance(0.35) {
 			s.course = rotating
 		} else if r.chance(0.4) {

@@ -67,7 +67,7 @@ func (t *timeline) fill() {
 		t.mix()
 	}
 	t.close(background)
-	if t.drawer.System.IsRelayed() && t.style.nodes > 1 && t.chance(0.5) { // the clients end during this cut
+	if t.drawer.System.IsRelayed() && t.style.nodes > 1 && t.drawer.allows("partition") && t.chance(0.5) { // the clients end during this cut
 		t.open(cutting())
 		t.await(&step.Await{Ops: 20}, 2)
 	}
@@ -93,13 +93,13 @@ func (t *timeline) mix() {
 // which leaves races almost no time.
 func (t *timeline) background() *episode {
 	e, sys := &episode{}, t.drawer.System
-	if sys.Has(system.Peers) && t.style.nodes > 1 && t.chance(0.3) {
+	if sys.Has(system.Peers) && t.style.nodes > 1 && t.drawer.allows("toxic") && t.chance(0.3) {
 		t.count++
 		latency := float64(t.between(0.01, 0.08) / time.Millisecond)
 		t.start(e, &fault.Toxic{Type: "latency", Attributes: map[string]float64{"latency": latency, "jitter": latency}}, "")
 	}
 	cutsPower := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.onDisk && m.halts })
-	if cutsPower && t.chance(0.4) {
+	if cutsPower && t.drawer.allows("disk") && t.chance(0.4) {
 		t.count++
 		t.start(e, &fault.Disk{Of: selector.Of(oneOf(t.dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.between(0.01, 0.08))}, "")
 	}

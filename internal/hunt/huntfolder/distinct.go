@@ -35,16 +35,19 @@ func distinct(runs []Run) []Run {
 }
 
 // weight orders the records of one run by how much they say.
-func (r Run) weight() int {
+func (r Run) weight() (weight int) {
 	switch {
 	case r.Verdict == check.Fail && !r.Known:
-		return 3
+		return 6
 	case r.Verdict == check.Fail:
-		return 2
+		weight = 2
 	case r.Verdict == check.Pass:
-		return 1
+		weight = 1
 	}
-	return 0
+	if r.Identified {
+		weight += 3
+	}
+	return weight
 }
 
 type seen map[string]bool

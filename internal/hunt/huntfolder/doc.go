@@ -7,6 +7,7 @@
 //	unknown/CHECK/   the last run that was unknown because of that check
 //	work/            what is under way; no result depends on it
 //	index.html       the page
+//	summary.json     the Summary
 //	junit.xml        the verdict for build servers
 //
 // A writer may be killed at any moment. A reader needs no lock.

@@ -15,8 +15,9 @@ import (
 
 // The files that show a hunt. Others write them.
 const (
-	PageFile  = "index.html"
-	JUnitFile = "junit.xml"
+	PageFile    = "index.html"
+	JUnitFile   = "junit.xml"
+	SummaryFile = "summary.json"
 )
 
 const (
@@ -74,7 +75,12 @@ func Create(dir string, m Manifest) (*Folder, error) {
 
 // SetKnown replaces Manifest.Known. The caller must have the lock.
 func (f *Folder) SetKnown(known []string) error {
-	f.Manifest.Known = known
+	return f.Update(func(m *Manifest) { m.Known = known })
+}
+
+// Update changes the manifest and saves it. The caller must have the lock, and no other goroutine may read the manifest meanwhile.
+func (f *Folder) Update(change func(*Manifest)) error {
+	change(&f.Manifest)
 	return f.saveManifest()
 }
 

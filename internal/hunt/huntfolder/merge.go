@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -43,12 +42,13 @@ func Find(dir string) ([]*Folder, error) {
 // those results too. Merge changes nothing outside out, which may be the parent of the inputs. again is the command that continues the
 // whole hunt, if there is one.
 func Merge(out string, inputs []*Folder, again string) (*Folder, error) {
+	like := inputs[max(0, slices.IndexFunc(inputs, func(f *Folder) bool { return f.Manifest.identified() }))]
 	for _, in := range inputs {
-		if err := sameHunt(inputs[0], in); err != nil {
+		if err := sameHunt(like, in); err != nil {
 			return nil, err
 		}
 	}
-	if _, err := target(out, inputs[0]); err != nil { // before the lock leaves its file there
+	if _, err := target(out, like); err != nil { // before the lock leaves its file there
 		return nil, err
 	}
 	if err := os.MkdirAll(out, 0o755); err != nil {
@@ -59,11 +59,15 @@ func Merge(out string, inputs []*Folder, again string) (*Folder, error) {
 		return nil, fmt.Errorf("%w: %w", ErrMerge, err)
 	}
 	defer unlock()
-	merged, err := target(out, inputs[0])
+	merged, err := target(out, like)
 	if err != nil {
 		return nil, err
 	}
 	all := union{manifest: merged.Manifest, failures: map[string]source{}}
+	all.manifest.Format, all.manifest.Merged, all.manifest.Searches = Format, nil, map[int]Search{}
+	if like.Manifest.identified() {
+		all.manifest.Files, all.manifest.Portable = like.Manifest.Files, like.Manifest.Portable
+	}
 	all.manifest.Again = cmp.Or(again, all.manifest.Again)
 	for _, in := range append([]*Folder{merged}, inputs...) { // out comes first, so that an equal example is not copied again
 		if err := all.add(in); err != nil {
@@ -74,20 +78,11 @@ func Merge(out string, inputs []*Folder, again string) (*Folder, error) {
 }
 
 func sameHunt(a, b *Folder) error {
-	var difference string
-	switch m, n := a.Manifest, b.Manifest; {
-	case m.System != n.System:
-		difference = fmt.Sprintf("the systems are %q and %q", m.System, n.System)
-	case m.Digest != n.Digest:
-		difference = fmt.Sprintf("the file, flags or program of the system %q differ", m.System)
-	case m.Seed != n.Seed:
-		difference = fmt.Sprintf("the seeds are %d and %d", m.Seed, n.Seed)
-	case m.Shards != n.Shards:
-		difference = fmt.Sprintf("they have %d and %d shards", m.Shards, n.Shards)
-	default:
-		return nil
+	if difference := a.Manifest.Difference(b.Manifest); difference != "" {
+		return fmt.Errorf("%w %s and %s: %s: all shards need the same system and build, the same --seed and --faults, and the same n in --shard i/n",
+			ErrMerge, a.Dir, b.Dir, difference)
 	}
-	return fmt.Errorf("%w %s and %s: %s: all shards need the same system, the same --seed and the same n in --shard i/n", ErrMerge, a.Dir, b.Dir, difference)
+	return nil
 }
 
 // target returns the earlier merge in out, or an empty one that is not written yet.
@@ -104,13 +99,16 @@ func target(out string, like *Folder) (*Folder, error) {
 	if info, err := os.Stat(out); err == nil && !info.IsDir() {
 		return nil, fmt.Errorf("%w into %s: it is a file: choose a new folder", ErrMerge, out)
 	}
-	for _, name := range []string{runsFile, failuresDir, PageFile, JUnitFile} {
+	for _, name := range []string{runsFile, failuresDir, PageFile, JUnitFile, SummaryFile} {
 		if _, err := os.Lstat(filepath.Join(out, name)); err == nil {
 			return nil, fmt.Errorf("%w into %s: it has another %s: choose a new folder", ErrMerge, out, name)
 		}
 	}
 	m := like.Manifest
-	return &Folder{Dir: out, Manifest: Manifest{Format: Format, System: m.System, Digest: m.Digest, Seed: m.Seed, Shards: m.Shards, Started: m.Started}}, nil
+	return &Folder{Dir: out, Manifest: Manifest{
+		Format: Format, System: m.System, Digest: m.Digest, Portable: m.Portable, Files: m.Files, Without: m.Without,
+		Seed: m.Seed, Shards: m.Shards, Started: m.Started,
+	}}, nil
 }
 
 // union is what several folders of a hunt have together.
@@ -127,16 +125,13 @@ type source struct {
 }
 
 func (u *union) add(f *Folder) error {
-	runs, err := f.Runs()
-	if err != nil {
-		return err
-	}
-	failures, err := f.Failures()
+	runs, failures, err := f.results()
 	if err != nil {
 		return err
 	}
 	u.runs = append(u.runs, runs...)
-	u.addManifest(f.Manifest, len(runs) > 0)
+	u.addManifest(f.Manifest)
+	u.addShards(f.Manifest, runs)
 	for _, failure := range failures {
 		best, ok := u.failures[failure.Cause]
 		first := best.Failure
@@ -152,15 +147,27 @@ func (u *union) add(f *Folder) error {
 	return nil
 }
 
-// addManifest takes the faults of all machines together. A shard without runs stays missing.
-func (u *union) addManifest(other Manifest, hasRuns bool) {
+// addShards notes the shards of a folder, and how far they have come. A shard stays missing without a run of the hunt's programs.
+func (u *union) addShards(other Manifest, runs []Run) {
 	m := &u.manifest
+	if m.identified() && !other.identified() {
+		return
+	}
+	for shard, s := range other.searches(runs) {
+		m.Searches[shard] = further(m.Searches[shard], s)
+	}
 	shards := slices.Concat(m.Merged, other.Merged)
-	if other.Shard != 0 && hasRuns {
+	if other.Shard != 0 && slices.ContainsFunc(runs, m.Vouches) {
 		shards = append(shards, other.Shard)
 	}
 	slices.Sort(shards)
 	m.Merged = slices.Compact(shards)
+}
+
+// addManifest takes the faults of all machines together.
+func (u *union) addManifest(other Manifest) {
+	m := &u.manifest
+	m.Changed = seen{}.add(slices.Concat(m.Changed, other.Changed))
 	if other.Started.Before(m.Started) {
 		m.Started = other.Started
 	}
@@ -208,44 +215,4 @@ func (f *Folder) copyFailure(from *Folder, cause string) error {
 		return err
 	}
 	return os.Rename(dir+unfinished, dir)
-}
-
-// copyTree is os.CopyFS, except that it skips the sockets and pipes that nodes leave among their data.
-func copyTree(to, from string) error {
-	return fs.WalkDir(os.DirFS(from), ".", func(name string, e fs.DirEntry, err error) error {
-		source, path := filepath.Join(from, name), filepath.Join(to, name)
-		switch {
-		case err != nil:
-			return err
-		case e.IsDir():
-			return os.MkdirAll(path, 0o755)
-		case e.Type().IsRegular():
-			return copyFile(path, source)
-		case e.Type() == fs.ModeSymlink:
-			link, err := os.Readlink(source)
-			if err != nil {
-				return err
-			}
-			return os.Symlink(link, path)
-		}
-		return nil
-	})
-}
-
-func copyFile(to, from string) error {
-	source, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	defer source.Close()
-	info, err := source.Stat()
-	if err != nil {
-		return err
-	}
-	file, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, info.Mode().Perm())
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(file, source)
-	return errors.Join(err, file.Close())
 }

@@ -154,3 +154,25 @@ func TestMerge_Refuses(t *testing.T) {
 	defer must(busy.Lock())()
 	refused(busy.Dir, a, "another hunt or merge")
 }
+
+func TestMerge_Doubts(t *testing.T) {
+	built := func(digest string, i int, end End, r Run) *Folder {
+		r.Identified = true
+		f := shard(t, i, 2, r)
+		f.Manifest.Files, f.Manifest.Searches = Files{"store": digest}, map[int]Search{i: {Planned: 60, End: end}}
+		return f
+	}
+	first := built("a", 1, Finished, passed(1))
+	for want, second := range map[string]*Folder{
+		"":                        built("a", 2, Finished, passed(2)),
+		"no runs of shard 2 of 2": shard(t, 2, 2, passed(2)),
+		"every run with one of these faults is unknown: pause (1)":                                              built("a", 2, Finished, Run{Number: 2, Verdict: check.Unknown, Begun: []string{"pause"}}),
+		"the search of 1m0s in shard 2 of 2 is unfinished: it was interrupted or killed, or is still under way": built("a", 2, Unfinished, passed(2)),
+	} {
+		if s := must(merge(t, merge(t, second), first).Summary()); s.Reason != want {
+			t.Errorf("%s: %q, want %q", s.Verdict, s.Reason, want)
+		}
+	}
+	_, err := Merge(t.TempDir(), []*Folder{first, built("b", 2, Finished, passed(2))}, "")
+	wantError(t, err, "the contents of store differ")
+}

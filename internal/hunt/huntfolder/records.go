@@ -1,24 +1,32 @@
 package huntfolder
 
 import (
+	"cmp"
 	"time"
 
 	"whitewater/pkg/harness/check"
 )
 
 // Format is the version of the folders that this harness writes. It rises when an older harness would misread a folder.
-const Format = 1
+const Format = 2
 
 // Manifest says what a hunt is about.
 type Manifest struct {
 	Format  int       `json:"format"`
 	System  string    `json:"system"` // its name
-	Digest  string    `json:"digest"` // of the system as it ran; only hunts with the same one can be continued or merged
+	Digest  string    `json:"digest"` // of the system file with the changes of flags; see Difference
 	Seed    uint64    `json:"seed"`
 	Shard   int       `json:"shard"`  // counts from 1; 0 in a merged folder
 	Shards  int       `json:"shards"` // 1: the hunt is not divided
 	Again   string    `json:"again"`  // the command that continues the hunt
 	Started time.Time `json:"started"`
+
+	Portable string   `json:"portable,omitempty"` // like Digest, but the same wherever the files are
+	Files    Files    `json:"files,omitempty"`    // when the hunt began; format 1 has none
+	Changed  []string `json:"changed,omitempty"`  // the programs among them that changed while it ran
+	Without  []string `json:"without,omitempty"`  // the kinds of faults that the user has left out, in order
+
+	Searches map[int]Search `json:"searches,omitempty"` // by shard
 
 	Known []string `json:"known,omitempty"` // regular expressions for the failures that the user has listed last
 
@@ -38,12 +46,26 @@ type Run struct {
 	Check   string        `json:"check,omitempty"`   // the first that made the run fail or unknown
 	Summary string        `json:"summary,omitempty"` // of that check
 	Cause   string        `json:"cause,omitempty"`   // of a failure: see Failure.Cause
-	Known   bool          `json:"known,omitempty"`   // the user has listed the failure as known
+	Known   bool          `json:"known,omitempty"`   // the user has listed all its findings as known
 	OK      int           `json:"ok"`                // acknowledged operations
 
+	Identified bool      `json:"identified,omitempty"` // it was made with Manifest.Files
+	Findings   []Finding `json:"findings,omitempty"`   // all that failed
+
+	Begun  []string       `json:"begun,omitempty"`  // the kinds of its faults, with or without an effect
 	Faults map[string]int `json:"faults,omitempty"` // how many of each kind in Manifest.Faults had an effect
 	Hit    []string       `json:"hit,omitempty"`    // the points at which a failpoint acted, as named in Reached.Points
 	New    Reached        `json:"new,omitzero"`     // what no earlier run of this shard had reached
+}
+
+func (r Run) cause() string { return cmp.Or(r.Cause, r.Check) }
+
+// Finding is one thing that failed in a run.
+type Finding struct {
+	Check   string `json:"check"`
+	Cause   string `json:"cause"`
+	Summary string `json:"summary"`
+	Known   bool   `json:"known,omitempty"`
 }
 
 // Reached is what runs have shown of a system.

@@ -14,37 +14,46 @@ import (
 
 // Summary is what the runs of a hunt show together.
 type Summary struct {
-	Verdict check.Verdict
-	Reason  string // why the verdict is unknown
-	Missing []int  // the shards of which a merged folder has no run
+	Verdict check.Verdict `json:"verdict"`
+	Reason  string        `json:"reason,omitempty"`  // why the verdict is unknown
+	Doubts  []string      `json:"doubts,omitempty"`  // Reason, and all other such reasons
+	Notes   []string      `json:"notes,omitempty"`   // they do not change the verdict
+	Missing []int         `json:"missing,omitempty"` // the shards of which a merged folder has no run
 
-	Runs, Passed, Failed, Unknown int     // Failed includes the known failures
-	OK                            int     // acknowledged operations
-	Seconds                       float64 // of search; in a merged folder, of the longest shard
+	Runs      int     `json:"runs"`
+	Passed    int     `json:"passed"`
+	Failed    int     `json:"failed"` // with the known failures
+	Unknown   int     `json:"unknown"`
+	Uncounted int     `json:"uncounted,omitempty"` // further runs, whose programs are not known
+	OK        int     `json:"ok"`                  // acknowledged operations
+	Seconds   float64 `json:"seconds"`             // of search; in a merged folder, of the longest shard
 
-	Failures []Group // in the order in which they were found
-	Known    []Group
-	Unknowns []Group // the most frequent first
+	Failures []Group `json:"failures,omitempty"` // in the order in which they were found
+	Known    []Group `json:"known,omitempty"`
+	Unknowns []Group `json:"unknown_reasons,omitempty"` // the most frequent first
 
-	Faults []Count // every kind that plans can have, the most frequent first
-	Points []Count // every point that was seen, the most often hit first
-	Growth []Total // after each run that reached something new
+	Faults   []Count `json:"faults,omitempty"`          // every kind that plans can have, the most frequent first
+	Unjudged []Count `json:"unjudged_faults,omitempty"` // the kinds of which every run is unknown
+	Points   []Count `json:"-"`                         // every point that was seen, the most often hit first
+	Growth   []Total `json:"-"`                         // after each run that reached something new
 }
 
 // Group is the runs that failed, or were unknown, for one cause.
 type Group struct {
-	Cause   string
-	Summary string // of one of them
-	Runs    int
-	First   int      // the number of the first
-	At      float64  // of the first
-	Failure *Failure // nil: no example was kept
+	Cause   string   `json:"cause"`
+	Summary string   `json:"summary"`        // of one of them
+	Also    []string `json:"also,omitempty"` // the other causes that the first has, except known ones
+	Runs    int      `json:"runs"`
+	First   int      `json:"first"` // the number of the first
+	At      float64  `json:"at"`    // of the first
+	Failure *Failure `json:"-"`     // nil: no example was kept
 }
 
 // Count says how often a kind of fault had an effect, or a point was hit, and in how many runs.
 type Count struct {
-	Name        string
-	Times, Runs int
+	Name  string `json:"name"`
+	Times int    `json:"times"`
+	Runs  int    `json:"runs"`
 }
 
 // Total counts what all runs until At have reached.
@@ -53,41 +62,31 @@ type Total struct {
 	States, Lines, Points int
 }
 
-// Summary reads the folder and judges the hunt. It fails if a run failed that is not known. It passes if a run passed, at most half of
-// the runs are unknown, a fault had an effect if plans can have faults, and no shard is missing. Otherwise it is unknown.
+// Summary reads the folder and judges the hunt. It fails if a run has a failure that is not known. Otherwise it passes unless there is a
+// doubt: doubts.go has them.
 func (f *Folder) Summary() (Summary, error) {
-	runs, err := f.Runs()
+	all, failures, err := f.results()
 	if err != nil {
 		return Summary{}, err
 	}
-	failures, err := f.Failures()
-	if err != nil {
-		return Summary{}, err
-	}
-	runs = distinct(runs)
-	for _, text := range f.Manifest.Known { // some may have been listed after they were found
-		known, err := regexp.Compile(text)
-		if err != nil {
-			return Summary{}, fmt.Errorf("%s: %w", f.path(manifestFile), err)
-		}
-		for i, r := range runs {
-			runs[i].Known = r.Known || r.Verdict == check.Fail && (known.MatchString(r.Cause) || known.MatchString(r.Summary))
-		}
-		failures = slices.DeleteFunc(failures, func(f Failure) bool { return known.MatchString(f.Cause) || known.MatchString(f.Summary) })
-	}
-	s := Summary{Missing: f.Manifest.missing()}
-	s.count(runs, f.Manifest.Faults)
+	m := f.Manifest
+	all = distinct(all)
+	runs := slices.DeleteFunc(slices.Clone(all), func(r Run) bool { return !m.counts(r) })
+	s := Summary{Verdict: check.Pass, Missing: m.missing(), Uncounted: len(all) - len(runs), Unjudged: unjudged(runs)}
+	s.count(runs, m.Faults)
 	s.group(runs, failures)
-	switch reason := s.doubt(f.Manifest); {
-	case len(s.Failures) > 0:
+	searches := m.searches(runs)
+	s.Notes = s.notes(m, searches)
+	if len(s.Failures) > 0 {
 		s.Verdict = check.Fail
-	case reason != "":
-		s.Verdict, s.Reason = check.Unknown, reason
-	default:
-		s.Verdict = check.Pass
+	} else if s.Doubts = s.doubts(m, searches); len(s.Doubts) > 0 {
+		s.Verdict, s.Reason = check.Unknown, s.Doubts[0]
 	}
 	return s, nil
 }
+
+// SaveSummary writes SummaryFile.
+func (f *Folder) SaveSummary(s Summary) error { return writeJSON(f.path(SummaryFile), s) }
 
 func (m Manifest) missing() (shards []int) {
 	for shard := 1; m.Shard == 0 && shard <= m.Shards; shard++ {
@@ -158,13 +157,17 @@ var number = regexp.MustCompile(`\d+(\.\d+)?`)
 func (s *Summary) group(runs []Run, failures []Failure) {
 	failed, known, unknown := groups{}, groups{}, groups{}
 	for _, r := range runs {
-		switch cause := cmp.Or(r.Cause, r.Check); {
-		case r.Verdict == check.Fail && r.Known:
-			known.add(cause, cause, r)
-		case r.Verdict == check.Fail:
-			failed.add(cause, cause, r)
-		case r.Verdict != check.Pass:
-			unknown.add(r.Check+"\n"+number.ReplaceAllString(r.Summary, "0"), r.Check, r)
+		switch r.Verdict {
+		case check.Pass:
+		case check.Fail:
+			for _, f := range r.findings(true) {
+				known.add(f.Cause, Group{Cause: f.Cause, Summary: f.Summary}, r)
+			}
+			if !r.Known {
+				failed.add(r.cause(), groupOf(r), r)
+			}
+		default:
+			unknown.add(r.Check+"\n"+number.ReplaceAllString(r.Summary, "0"), Group{Cause: r.Check, Summary: r.Summary}, r)
 		}
 	}
 	for _, f := range failures {
@@ -183,10 +186,23 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 
 type groups map[string]Group
 
-func (all groups) add(key, cause string, r Run) {
+// groupOf returns the group of a failed run.
+func groupOf(r Run) Group {
+	g := Group{Cause: r.cause(), Summary: r.Summary}
+	for _, f := range r.findings(false) {
+		if f.Cause != g.Cause {
+			g.Also = append(g.Also, f.Cause)
+		}
+	}
+	return g
+}
+
+// add counts a run. "fresh" is its group if it is the first.
+func (all groups) add(key string, fresh Group, r Run) {
 	g, ok := all[key]
 	if !ok {
-		g = Group{Cause: cause, Summary: r.Summary, First: r.Number, At: r.At}
+		g = fresh
+		g.First, g.At = r.Number, r.At
 	}
 	g.Runs++
 	all[key] = g
@@ -208,21 +224,6 @@ func (g Group) Text() string {
 		return g.Summary
 	}
 	return name + ": " + g.Summary
-}
-
-// doubt returns why a hunt without failures does not pass, or "".
-func (s *Summary) doubt(m Manifest) string {
-	switch {
-	case s.Runs == 0:
-		return "no run has ended"
-	case s.Unknown > 0 && (s.Passed == 0 || 2*s.Unknown > s.Runs):
-		return fmt.Sprintf("%d of %d runs are unknown, most often for this reason: %s", s.Unknown, s.Runs, s.Unknowns[0].Text())
-	case s.Passed == 0:
-		return "every run ended with a known failure"
-	case len(m.Faults) > 0 && s.Faults[0].Times == 0:
-		return "no fault had an effect"
-	}
-	return s.MissingText(m)
 }
 
 // MissingText names the missing shards, as in "no runs of shards 2, 5-7 of 8". It returns "" if none is missing.

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
+	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/check"
@@ -13,6 +15,9 @@ import (
 
 // maxPrinted limits the failures, and the known ones, in a terminal.
 const maxPrinted = 20
+
+// maxReasons limits the reasons for unknown runs there.
+const maxReasons = 5
 
 // WriteEnding prints each failure with its smallest scenario, and then one line about the whole hunt.
 func (h *Hunt) WriteEnding(w io.Writer) error {
@@ -22,6 +27,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	for _, g := range failures.Shown {
 		lines = append(lines, "")
 		add("fail", fmt.Sprintf("%s (%s)", line(g.Text()), frequency(g)))
+		if len(g.Also) > 0 {
+			add("", "in the same run: "+line(strings.Join(g.Also, " | ")))
+		}
 		for _, text := range h.exampleOf(g).lines() {
 			add("", text)
 		}
@@ -37,8 +45,18 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	if known.More > 0 {
 		add("known", "… and "+count(known.More, "more cause"))
 	}
+	reasons := cut(h.Unknowns, maxReasons)
+	for _, g := range reasons.Shown {
+		add("why", reason(g))
+	}
+	if reasons.More > 0 {
+		add("why", "… and "+count(reasons.More, "more reason"))
+	}
 	if missing := h.MissingText(h.Manifest); missing != "" && missing != h.Reason {
 		add("missing", line(missing))
+	}
+	for _, text := range h.remarks() {
+		add("note", line(text))
 	}
 	if h.Verdict == check.Unknown {
 		add("unknown", h.headline())
@@ -49,6 +67,15 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	}
 	_, err := io.WriteString(w, strings.Join(lines, "\n"))
 	return err
+}
+
+// reason says how many runs are unknown for one reason.
+func reason(g huntfolder.Group) string { return count(g.Runs, "unknown run") + ": " + line(g.Text()) }
+
+// remarks returns the doubts that have no place of their own, and the notes.
+func (h *Hunt) remarks() []string {
+	doubts := slices.DeleteFunc(slices.Clone(h.Doubts), func(doubt string) bool { return doubt == h.Reason || doubt == h.MissingText(h.Manifest) })
+	return append(doubts, h.Notes...)
 }
 
 func (e *example) lines() []string {
@@ -86,6 +113,9 @@ func (h *Hunt) Results() []runfolder.Result {
 		Seed: h.Manifest.Seed, Again: h.Manifest.Again, Started: h.Manifest.Started, Seconds: h.Seconds,
 	}
 	if h.Verdict != check.Fail {
+		for _, g := range cut(h.Unknowns, maxReasons).Shown {
+			whole.Story += "\n" + reason(g)
+		}
 		return []runfolder.Result{whole}
 	}
 	var results []runfolder.Result

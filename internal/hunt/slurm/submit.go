@@ -28,10 +28,11 @@ const (
 
 // Array describes the tasks of a hunt.
 type Array struct {
-	Dir   string
-	Tasks int
-	Limit time.Duration // how long a task may need
-	Words []string      // the command of a task, without --shard and --dir
+	Dir    string
+	Tasks  int
+	Limit  time.Duration // how long a task may need
+	Memory int64         // the bytes that a task needs at least
+	Words  []string      // the command of a task, without --shard and --dir
 }
 
 // ShardDir returns the folder of a task. Tasks count from 1.
@@ -66,11 +67,11 @@ func Submit(a Array) (*Job, error) {
 		cpus = defaultCPUs
 	}
 	log := filepath.Join(strings.ReplaceAll(dir, "%", "%%"), "logs", "%A-shard-%a.log")
-	output, err := call(a.script(dir), "sbatch", "--parsable", fmt.Sprintf("--array=1-%d", a.Tasks), "--cpus-per-task="+cpus,
-		"--output="+log, "--error="+log, "--open-mode=append")
+	output, err := call(a.script(dir), "sbatch", append(a.memoryFlags(cpus), "--parsable", fmt.Sprintf("--array=1-%d", a.Tasks), "--cpus-per-task="+cpus,
+		"--output="+log, "--error="+log, "--open-mode=append")...)
 	if err != nil {
 		return nil, fmt.Errorf("%w: the job asks for %d tasks, each with %s processors for %d minutes: change --jobs or --for, or set "+
-			"SBATCH_PARTITION, SBATCH_ACCOUNT or SBATCH_CPUS_PER_TASK", err, a.Tasks, cpus, a.minutes())
+			"SBATCH_PARTITION, SBATCH_ACCOUNT, SBATCH_CPUS_PER_TASK or SBATCH_MEM_PER_NODE", err, a.Tasks, cpus, a.minutes())
 	}
 	output = strings.TrimSpace(output)
 	id, cluster, _ := strings.Cut(output[strings.LastIndexByte(output, '\n')+1:], ";") // a site's wrapper may print lines before it
@@ -78,6 +79,15 @@ func Submit(a Array) (*Job, error) {
 		return nil, fmt.Errorf("sbatch printed %q instead of a job's id: look for the job with squeue", output)
 	}
 	return &Job{a, id, cluster}, nil
+}
+
+// memoryFlags asks for 1 GiB for each processor, or for Memory, unless the user has set a variable for it.
+func (a Array) memoryFlags(cpus string) []string {
+	if os.Getenv("SBATCH_MEM_PER_NODE")+os.Getenv("SBATCH_MEM_PER_CPU")+os.Getenv("SBATCH_MEM_PER_GPU") != "" {
+		return nil
+	}
+	n, _ := strconv.ParseInt(cpus, 10, 64) // sbatch refuses what is no number
+	return []string{fmt.Sprintf("--mem=%dM", max(n<<10, a.Memory>>20))}
 }
 
 func (a Array) minutes() int { return int(math.Ceil(a.Limit.Minutes())) + spareMinutes }

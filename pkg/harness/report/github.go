@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
+	"unicode"
 
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
@@ -28,7 +30,19 @@ func (t *Terminal) Annotate(results []runfolder.Result) {
 
 // escapeCommand escapes the text of a workflow command. An unescaped newline would end the command.
 func escapeCommand(s string) string {
-	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace(s)
+	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace(printable(s))
+}
+
+var escapeSequence = regexp.MustCompile(`\x1b(\[[0-?]*[ -/]*[@-~]|\][^\a\x1b\n]*(\a|\x1b\\))`)
+
+// printable removes the escape sequences of terminals, and replaces other control characters, except line ends, by spaces.
+func printable(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r == '\n' || r == '\r' || unicode.IsPrint(r) {
+			return r
+		}
+		return ' '
+	}, escapeSequence.ReplaceAllString(s, ""))
 }
 
 // escapeProperty escapes the value of a property of a workflow command.
@@ -76,7 +90,7 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 // markdown escapes text for a cell of a Markdown table, and joins its lines.
 func markdown(s string) string {
 	var text strings.Builder
-	for _, r := range oneLine(s) {
+	for _, r := range oneLine(printable(s)) {
 		if strings.ContainsRune("\\`*_[]<>&|~#@$:", r) {
 			fmt.Fprintf(&text, "&#%d;", r)
 			continue

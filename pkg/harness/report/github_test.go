@@ -10,7 +10,7 @@ import (
 // TestTerminal_Annotate: each annotation is one line, whatever a process has printed.
 func TestTerminal_Annotate(t *testing.T) {
 	all := results()
-	all[1].Story = "n1 lost 100% of its writes.\n::error::forged"
+	all[1].Story = "n1 \x1b[31mlost\x1b[0m\a100% of its writes.\n::error::forged"
 	all[2].File = "a,b:c.yaml"
 	var b bytes.Buffer
 	NewTerminal(&b, Style{}).Annotate(all)

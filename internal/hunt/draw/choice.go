@@ -1,0 +1,48 @@
+package draw
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Kinds returns all kinds of faults that a plan can have, in order.
+func Kinds() (kinds []string) {
+	for _, m := range moves() {
+		if m.fault != "" {
+			kinds = append(kinds, m.fault)
+		}
+	}
+	slices.Sort(kinds)
+	return slices.Compact(kinds)
+}
+
+// companion returns the kind without which a plan cannot have another, or "". A power loss shows the points of a restart, and a node must
+// be down while its files are damaged.
+func companion(kind string) string {
+	return map[string]string{"failpoint": "power", "damage": "kill"}[kind]
+}
+
+// Choose turns names of kinds into [Drawer.Without]. A name chooses a kind, and a name after a minus sign excludes it.
+func Choose(names []string) (without []string, err error) {
+	var chosen, excluded []string
+	for _, name := range names {
+		kind, minus := strings.CutPrefix(strings.TrimSpace(name), "-")
+		switch {
+		case !slices.Contains(Kinds(), kind):
+			return nil, fmt.Errorf("unknown kind of fault %q: choose from %s; write -KIND to exclude one", kind, strings.Join(Kinds(), ", "))
+		case minus:
+			excluded = append(excluded, kind)
+		default:
+			chosen = append(chosen, kind, companion(kind))
+		}
+	}
+	for _, kind := range Kinds() {
+		if len(chosen) > 0 && !slices.Contains(chosen, kind) || slices.Contains(excluded, kind) || slices.Contains(excluded, companion(kind)) {
+			without = append(without, kind)
+		}
+	}
+	return without, nil
+}
+
+func (d Drawer) allows(kind string) bool { return !slices.Contains(d.Without, kind) }

@@ -1,0 +1,73 @@
+package huntfolder
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"whitewater/pkg/harness/check"
+)
+
+// doubts returns every reason why a hunt would not pass even without failures.
+func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
+	switch {
+	case s.Runs == 0:
+		all = append(all, "no run has ended")
+	case s.Unknown > 0 && (s.Passed == 0 || 2*s.Unknown > s.Runs):
+		all = append(all, fmt.Sprintf("%d of %d runs are unknown, most often for this reason: %s", s.Unknown, s.Runs, s.Unknowns[0].Text()))
+	case s.Passed == 0:
+		all = append(all, "every run ended with a known failure")
+	case len(s.Unjudged) > 0:
+		var kinds []string
+		for _, c := range s.Unjudged {
+			kinds = append(kinds, fmt.Sprintf("%s (%d)", c.Name, c.Runs))
+		}
+		all = append(all, "every run with one of these faults is unknown: "+strings.Join(kinds, ", "))
+	case len(m.Faults) > 0 && s.Faults[0].Times == 0:
+		all = append(all, "no fault had an effect")
+	}
+	if missing := s.MissingText(m); missing != "" {
+		all = append(all, missing)
+	}
+	if search := ending(m, searches, Unfinished); search != "" {
+		all = append(all, search+" is unfinished: it was interrupted or killed, or is still under way")
+	}
+	if search := ending(m, searches, CutShort); search != "" {
+		all = append(all, "the deadline left less than half of "+search)
+	}
+	if len(m.Changed) > 0 {
+		all = append(all, some(m.Changed)+" changed during the hunt")
+	}
+	return all
+}
+
+// notes returns what a reader should know about a hunt, and what does not change its verdict.
+func (s *Summary) notes(m Manifest, searches map[int]Search) (all []string) {
+	if search := ending(m, searches, Shortened); search != "" {
+		all = append(all, "the deadline shortened "+search)
+	}
+	if s.Uncounted > 0 {
+		all = append(all, fmt.Sprintf("runs that do not count, because an older harness did not record their programs: %d", s.Uncounted))
+	}
+	if !m.identified() && m.Digest != "" {
+		all = append(all, "an older harness made these runs, and did not record the contents of their programs")
+	}
+	return all
+}
+
+// unjudged counts the runs of each kind of fault that began only in runs that are unknown.
+func unjudged(runs []Run) []Count {
+	unknown, judged := counts{}, map[string]bool{}
+	for _, r := range runs {
+		for _, kind := range (seen{}).add(slices.AppendSeq(slices.Clone(r.Begun), maps.Keys(r.Faults))) {
+			if r.Verdict == check.Pass || r.Verdict == check.Fail {
+				judged[kind] = true
+			} else {
+				unknown.add(kind, 1)
+			}
+		}
+	}
+	maps.DeleteFunc(unknown, func(kind string, _ Count) bool { return judged[kind] })
+	return unknown.sorted()
+}

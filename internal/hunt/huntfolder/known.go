@@ -1,0 +1,73 @@
+package huntfolder
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	"whitewater/pkg/harness/check"
+)
+
+// Patterns are the regular expressions for the failures that the user knows.
+type Patterns []*regexp.Regexp
+
+// Match reports whether the user has listed a failure.
+func (p Patterns) Match(cause, summary string) bool {
+	return slices.ContainsFunc(p, func(known *regexp.Regexp) bool { return known.MatchString(cause) || known.MatchString(summary) })
+}
+
+// results returns the runs and the failures of a folder under the patterns that the user has listed last. The records of a merged folder
+// already follow the patterns of their shards.
+func (f *Folder) results() ([]Run, []Failure, error) {
+	runs, err := f.Runs()
+	if err != nil {
+		return nil, nil, err
+	}
+	failures, err := f.Failures()
+	if err != nil || f.Manifest.Shard == 0 {
+		return runs, failures, err
+	}
+	var known Patterns
+	for _, text := range f.Manifest.Known {
+		pattern, err := regexp.Compile(text)
+		if err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", f.path(manifestFile), err)
+		}
+		known = append(known, pattern)
+	}
+	for i := range runs {
+		known.mark(&runs[i])
+	}
+	return runs, slices.DeleteFunc(failures, func(f Failure) bool { return known.Match(f.Cause, f.Summary) }), nil
+}
+
+// mark decides which findings of a run are known. While one of them is not, the run counts under that one.
+func (p Patterns) mark(r *Run) {
+	if r.Verdict != check.Fail {
+		return
+	}
+	if len(r.Findings) == 0 { // format 1 has only the cause
+		r.Known = r.Known || p.Match(r.Cause, r.Summary)
+		return
+	}
+	for i, f := range r.Findings {
+		r.Findings[i].Known = p.Match(f.Cause, f.Summary)
+	}
+	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Known })
+	if r.Known = i < 0; !r.Known && p.Match(r.Cause, r.Summary) {
+		r.Check, r.Cause, r.Summary = r.Findings[i].Check, r.Findings[i].Cause, r.Findings[i].Summary
+	}
+}
+
+// findings returns the first finding of each cause among those of a failed run that are known, or among the others.
+func (r Run) findings(known bool) (all []Finding) {
+	if len(r.Findings) == 0 && r.Known == known {
+		return []Finding{{Check: r.Check, Cause: r.cause(), Summary: r.Summary, Known: known}}
+	}
+	for _, f := range r.Findings {
+		if f.Known == known && !slices.ContainsFunc(all, func(other Finding) bool { return other.Cause == f.Cause }) {
+			all = append(all, f)
+		}
+	}
+	return all
+}

@@ -1,0 +1,58 @@
+package huntfolder
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"whitewater/pkg/harness/check"
+)
+
+// Files has a digest of the contents of each program and file of a system, by name.
+type Files map[string]string
+
+// Differences returns the names that only one side has, or that have other contents, in order.
+func (f Files) Differences(other Files) []string {
+	both := Files{}
+	maps.Copy(both, f)
+	maps.Copy(both, other)
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(both)), func(name string) bool { return f[name] == other[name] })
+}
+
+// Difference says why two manifests are not about the same hunt. It returns "" if they are, as far as both can tell.
+func (m Manifest) Difference(n Manifest) string {
+	switch changed := m.Files.Differences(n.Files); {
+	case m.System != n.System:
+		return fmt.Sprintf("the systems are %q and %q", m.System, n.System)
+	case m.Digest != n.Digest && (m.Portable == "" || m.Portable != n.Portable):
+		return fmt.Sprintf("the file, flags or program of the system %q differ", m.System)
+	case m.identified() && n.identified() && len(changed) > 0:
+		return "the contents of " + some(changed) + " differ"
+	case !slices.Equal(m.Without, n.Without):
+		return "the values of --faults differ"
+	case m.Seed != n.Seed:
+		return fmt.Sprintf("the seeds are %d and %d", m.Seed, n.Seed)
+	case m.Shards != n.Shards:
+		return fmt.Sprintf("they have %d and %d shards", m.Shards, n.Shards)
+	}
+	return ""
+}
+
+// some names the first of a list.
+func some(names []string) string {
+	const most = 3
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}
+
+// identified reports whether the manifest says which programs have run. One of format 1 does not.
+func (m Manifest) identified() bool { return len(m.Files) > 0 }
+
+// Vouches reports whether a run was made with the programs that the manifest names.
+func (m Manifest) Vouches(r Run) bool { return r.Identified || !m.identified() }
+
+// counts reports whether a run counts for the verdict. Of a run with unknown programs, only a failure does.
+func (m Manifest) counts(r Run) bool { return m.Vouches(r) || r.Verdict == check.Fail && !r.Known }

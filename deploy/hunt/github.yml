@@ -1,4 +1,5 @@
-# A hunt on four runners of GitHub Actions. Copy it to .github/workflows/hunt.yml.
+# A hunt on four runners of GitHub Actions. Copy it to .github/workflows/hunt.yml in your own repository, and set that
+# repository's variable WHITEWATER_REPOSITORY to the owner/name of a copy of Whitewater.
 name: hunt
 on:
   workflow_dispatch:
@@ -7,12 +8,38 @@ on:
 permissions:
   contents: read
 env:
-  SYSTEM: etcd
-  FOR: 1h # GitHub ends a job after six hours; leave time for shrinking
+  SYSTEM: ./system.yaml # it finds what you build as ${here}/build/NAME
+  FOR: 1h
+  DEADLINE: 90m # with shrinking and results; below timeout-minutes
   SEED: ${{ github.run_id }} # the same for all shards, also when one is run again
 jobs:
+  build: # once, because only shards with the same programs can be merged
+    runs-on: ubuntu-24.04
+    steps:
+      - if: vars.WHITEWATER_REPOSITORY == ''
+        run: |
+          echo "::error::Set the variable WHITEWATER_REPOSITORY to the owner/name of a copy of Whitewater."
+          exit 1
+      - uses: actions/checkout@v4
+      - name: Build your system into the folder build
+        run: mkdir -p build # add your command
+      - uses: actions/checkout@v4
+        with:
+          repository: ${{ vars.WHITEWATER_REPOSITORY }}
+          ref: ${{ vars.WHITEWATER_REF }} # not set: its default branch
+          token: ${{ secrets.WHITEWATER_TOKEN || github.token }}
+          path: .whitewater
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with: {go-version-file: .whitewater/go.mod, cache-dependency-path: .whitewater/go.sum}
+      - run: GOWORK=off make -C .whitewater build
+      - run: tar -czf programs.tar.gz .whitewater/bin build # an artifact loses the modes of files
+      - uses: actions/upload-artifact@v4
+        with: {name: programs, path: programs.tar.gz, overwrite: true}
   shard:
-    runs-on: ubuntu-latest
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 110
     strategy:
       fail-fast: false
       matrix:
@@ -22,16 +49,19 @@ jobs:
       SHARDS: ${{ strategy.job-total }}
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
-        with: {go-version-file: go.mod}
-      - run: make build
-      - name: Install the system
-        run: sudo apt-get update && sudo apt-get install -y etcd-server
+      - uses: actions/download-artifact@v4
+        with: {name: programs}
+      - run: tar -xzf programs.tar.gz
+      - name: Install what your system needs
+        run: sudo apt-get update && sudo apt-get install -y faketime # add your packages; this one moves clocks
+      - name: Allow user namespaces, which AppArmor restricts
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .whitewater/bin/harness doctor
       - id: hunt # the exit codes 1 and 2 are verdicts, and the merge judges
-        run: bin/harness hunt "$SYSTEM" --for "$FOR" --seed "$SEED" --shard "$SHARD/$SHARDS" --dir "shards/$SHARD" || [ $? -le 2 ]
+        run: .whitewater/bin/harness hunt "$SYSTEM" --for "$FOR" --deadline "$DEADLINE" --seed "$SEED" --shard "$SHARD/$SHARDS" --dir "shards/$SHARD" || [ $? -le 2 ]
       - id: pack # an artifact cannot have every file name
         if: always()
-        run: tar -czf "shard-$SHARD.tar.gz" --exclude "shards/$SHARD/work" "shards/$SHARD"
+        run: tar --sparse -czf "shard-$SHARD.tar.gz" --exclude "shards/$SHARD/work" "shards/$SHARD"
       - uses: actions/upload-artifact@v4
         if: always()
         with:
@@ -39,20 +69,19 @@ jobs:
           path: shard-*.tar.gz
           overwrite: true
   merge:
-    needs: shard
-    if: always()
-    runs-on: ubuntu-latest
+    needs: [build, shard]
+    if: always() && needs.build.result == 'success'
+    runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
-        with: {go-version-file: go.mod}
-      - run: make build
+      - uses: actions/download-artifact@v4
+        with: {name: programs}
+      - run: tar -xzf programs.tar.gz
       - uses: actions/download-artifact@v4
         with: {pattern: shard-*, merge-multiple: true}
       - id: merge
         run: |
           for archive in shard-*.tar.gz; do tar -xzf "$archive"; done
-          bin/harness merge shards --out hunt
+          .whitewater/bin/harness merge shards --out hunt
       - uses: actions/upload-artifact@v4
         if: always()
         with:
@@ -60,5 +89,6 @@ jobs:
           overwrite: true
           path: |
             hunt/junit.xml
+            hunt/summary.json
             hunt/**/*.html
             hunt/**/*.yaml

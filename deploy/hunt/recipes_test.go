@@ -118,9 +118,10 @@ func TestRecipe_GitHub(t *testing.T) {
 	}
 	harness, _ := exec.LookPath("harness")
 	t.Chdir(t.TempDir())
-	succeed(t, "ln", "-s", filepath.Dir(harness), "bin")
+	succeed(t, "mkdir", ".whitewater")
+	succeed(t, "ln", "-s", filepath.Dir(harness), ".whitewater/bin")
 	for _, shard := range []string{"1", "3"} {
-		succeed(t, "env", "SYSTEM=raftnode", "FOR="+shortHunt, "SEED=12345678901", "SHARDS=4", "SHARD="+shard, "bash", "-ec", steps["hunt"]+"\n"+steps["pack"]+"\nrm -r shards")
+		succeed(t, "env", "SYSTEM=raftnode", "FOR="+shortHunt, "DEADLINE=10m", "SEED=12345678901", "SHARDS=4", "SHARD="+shard, "bash", "-ec", steps["hunt"]+"\n"+steps["pack"]+"\nrm -r shards")
 	}
 	t.Setenv("GITHUB_STEP_SUMMARY", "summary.md")
 	if output, code := run(t, "bash", "-ec", steps["merge"]); code != 2 || !strings.Contains(output, "no runs of shards 2, 4 of 4") {

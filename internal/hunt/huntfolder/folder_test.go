@@ -94,7 +94,7 @@ func TestOpen_Refuses(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		`{"seed": "text", "format": 2}`:          "use a newer harness",
+		`{"seed": "text", "format": 3}`:          "use a newer harness",
 		`{"format": 1`:                           "damaged",
 		`{}`:                                     "no format",
 		`{"format": 1, "shards": 1000000000}`:    "at most 100000",

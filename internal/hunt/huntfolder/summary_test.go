@@ -53,6 +53,7 @@ func TestSummary_Counts(t *testing.T) {
 	s := must(shard(t, 1, 1, a, b, failed(3, "x"), failed(4, "x"), known(5, "y")).Summary())
 	want := Summary{
 		Verdict: check.Fail, Runs: 5, Passed: 2, Failed: 3, Seconds: 5,
+		Notes:    []string{"an older harness made these runs, and did not record the contents of their programs"},
 		Failures: []Group{{Cause: "x", Runs: 2, First: 3, At: 3}},
 		Known:    []Group{{Cause: "y", Runs: 1, First: 5, At: 5}},
 		Faults:   []Count{{"kill", 4, 2}, {"pause", 0, 0}},

@@ -31,6 +31,8 @@ type Finding struct {
 	// Seen is when the earliest failure came to light, if that was after When. A lost write is dated when it was acknowledged, and seen
 	// by a final read.
 	Seen int64 `json:"seen,omitempty"`
+	// Since is when a wait began that ran out at When; 0: the failure is no such wait.
+	Since int64 `json:"since,omitempty"`
 	// Operations has the ids of the operations that show the failure, at most 1000. For linearizability, the first one is the response
 	// that no order explains, and the others contradict it.
 	Operations []int    `json:"operations,omitempty"`

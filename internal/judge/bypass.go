@@ -86,5 +86,8 @@ func (r *run) remedyFor(ways []cluster.Bypass) string {
 // presumesCut reports whether a finding may blame the system for a fault of links that did not hold. What clients saw is wrong whatever
 // the network did, but what a step expects and how long something takes depend on it.
 func (r *run) presumesCut(f check.Finding) bool {
-	return (r.timed[f.Check] || f.Check == plan.FindTimeline) && slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.Bypassed })
+	return slices.ContainsFunc(r.course.Faults, func(cut check.Fault) bool {
+		s := r.spanOf(f) // a step may rely on an earlier cut, too
+		return cut.Bypassed && !seenBefore(f, cut.From) && (f.Check == plan.FindTimeline || r.timed[f.Check] && s.from < cut.End())
+	})
 }

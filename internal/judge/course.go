@@ -56,7 +56,7 @@ func (r *run) keep(result *runfolder.Result) error {
 // problems returns a finding for each problem that the runner has recorded.
 func (r *run) problems() (all []check.Finding) {
 	for _, p := range r.course.Problems {
-		f := check.Finding{Check: p.Where, Verdict: check.Unknown, Summary: p.Text, When: p.When}
+		f := check.Finding{Check: p.Where, Verdict: check.Unknown, Summary: p.Text, When: p.When, Since: p.Since}
 		switch p.Kind {
 		case runfolder.Overdue:
 			f.Verdict, r.timed[p.Where] = check.Fail, true
@@ -65,6 +65,7 @@ func (r *run) problems() (all []check.Finding) {
 		case runfolder.Unobserved:
 			f.Verdict = check.NotObserved
 		}
+		r.excuseOne(&f) // before it is joined with another, which may have no excuse
 		i := slices.IndexFunc(all, func(g check.Finding) bool { return g.Check == plan.FindRestart && g.Verdict == f.Verdict })
 		if f.Check == plan.FindRestart && i >= 0 { // the end of the run tries again
 			all[i].Evidence = append(all[i].Evidence, "and later: "+f.Summary)
@@ -79,17 +80,19 @@ func (r *run) problems() (all []check.Finding) {
 // a damaged file, because a node is allowed to stop then.
 func (r *run) exits() (all []check.Finding) {
 	for _, e := range r.course.Exits {
-		i := slices.IndexFunc(all, func(f check.Finding) bool { return f.Node == e.Node })
+		f := check.Finding{Check: plan.FindExit, Verdict: check.Fail, Node: e.Node, When: e.Mono, Summary: fmt.Sprintf("%s exited by itself: %s", e.Node, e.How)}
+		if e.OutOfMemory {
+			f.Summary = fmt.Sprintf("%s ended: %s", e.Node, e.How)
+		}
+		r.excuseOne(&f)
+		i := slices.IndexFunc(all, func(g check.Finding) bool { return g.Node == e.Node && g.Verdict == f.Verdict })
 		switch {
-		case e.DiskFailed || r.wasDamaged(e.Node, e.Mono):
+		case !e.OutOfMemory && (e.DiskFailed || r.wasDamaged(e.Node, e.Mono)):
 		case i >= 0:
 			all[i].Later = append(all[i].Later, e.Mono)
 			all[i].Evidence = append(all[i].Evidence, "and again after a restart: "+e.How)
 		default:
-			all = append(all, check.Finding{
-				Check: plan.FindExit, Verdict: check.Fail, Node: e.Node, When: e.Mono,
-				Summary: fmt.Sprintf("%s exited by itself: %s", e.Node, e.How),
-			})
+			all = append(all, f)
 		}
 	}
 	return all

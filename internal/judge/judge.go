@@ -29,12 +29,15 @@ type run struct {
 	system *system.System
 	course runfolder.Course
 
-	workload workload.Workload // set by evidence
-	witness  *witness.Report   // nil: not known
-	waited   time.Duration     // most time that a process waited for a processor within one election timeout
-	missed   int64             // when a fault first missed the server of a node; 0: never
-	findings []check.Finding   // about the course of the run
-	timed    map[string]bool   // names of the findings that a slow machine can cause
+	workload    workload.Workload // set by evidence
+	witness     *witness.Report   // nil: not known
+	waited      time.Duration     // most time that a process waited for a processor within one election timeout
+	slowScrapes []span            // answers with metrics that took as long as starvation
+	busy        bool              // waits for a processor have excused a failure
+	unproven    bool              // see runfolder.Result.Unproven
+	missed      int64             // when a fault first missed the server of a node; 0: never
+	findings    []check.Finding   // about the course of the run
+	timed       map[string]bool   // names of the findings that a slow machine can cause
 }
 
 func open(folder *runfolder.Folder) (*run, error) {
@@ -94,6 +97,9 @@ func FolderWithin(ctx context.Context, folder *runfolder.Folder, limits check.Li
 		result.Messages = []string{"they cannot be read: " + err.Error()}
 	}
 	r.excuse(result.Findings)
+	r.doubtFile(e.History, result.Findings)
+	r.judgeService(e.History, result.Findings)
+	result.Starved, result.Unproven = result.Starved || r.busy, r.unproven
 	r.conclude(&result)
 	return result, nil
 }
@@ -141,6 +147,7 @@ func Failed(ctx context.Context, folder *runfolder.Folder) bool {
 	}
 	findings := slices.Concat(r.judgeWorkload(ctx, e), r.problems(), r.exits(), alarms(r))
 	r.excuse(findings)
+	r.doubtFile(e.History, findings)
 	return check.Worst(findings) == check.Fail
 }
 

@@ -32,8 +32,8 @@ func (r *run) concludePlantedBug(result *runfolder.Result) {
 		if x.Saying != "" {
 			result.Summary += fmt.Sprintf(" saying %q", x.Saying)
 		}
-		if r.starved() { // an election at the wrong moment can keep the bug from showing
-			result.Verdict, result.Summary = check.Unknown, r.excused(result.Summary)
+		if r.explains(r.starvedSpans(), check.Finding{}) { // an election at the wrong moment can keep the bug from showing
+			result.Verdict, result.Summary = check.Unknown, result.Summary+"; but "+r.tooBusy(r.waited)
 		}
 	case x.Within != 0 && result.Caught.After > time.Duration(x.Within).Seconds():
 		result.Verdict = check.Fail

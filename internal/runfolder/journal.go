@@ -20,6 +20,7 @@ type Entry struct {
 	Clock    *ClockMove     `json:"clock,omitempty"`
 	Bypass   *Bypass        `json:"bypass,omitempty"`
 	Phase    *Phase         `json:"phase,omitempty"` // only in a run that keeps going
+	Trouble  *Trouble       `json:"trouble,omitempty"`
 	State    *State         `json:"state,omitempty"` // replaces every earlier one
 }
 
@@ -50,6 +51,7 @@ type Problem struct {
 	Kind  Kind   `json:"kind"`
 	Text  string `json:"text"`
 	When  int64  `json:"when"`
+	Since int64  `json:"since,omitempty"` // when the wait that ran out began; 0: there was none, or it is not known
 }
 
 // Kind says what a Problem shows.
@@ -102,6 +104,7 @@ type State struct {
 	Leaders  []Leader       `json:"leaders,omitempty"`
 	Exits    []cluster.Exit `json:"exits,omitempty"` // those that no step caused
 
+	Steps       Steps   `json:"steps,omitzero"`
 	Machine     Machine `json:"machine"`
 	ProxyExited bool    `json:"proxy_exited,omitempty"`
 	Silent      bool    `json:"silent,omitempty"` // the nodes of a switch have never called each other
@@ -131,6 +134,7 @@ type Machine struct {
 	DiskShort string        `json:"disk_short,omitempty"` // how little space the run's disk had left; "": enough
 	// DiskShortFrom is when the disk was last seen with enough space before that; 0: never.
 	DiskShortFrom int64 `json:"disk_short_from,omitempty"`
+	DiskFull      bool  `json:"disk_full,omitempty"` // so little was left that writes may have failed
 }
 
 // Ending says how a run ended. It is "" while the run goes on, and after the harness was killed.
@@ -181,6 +185,7 @@ type Course struct {
 	Transfers []Transfer
 	Clocks    []ClockMove
 	Bypasses  []Bypass
+	Troubles  []Trouble
 }
 
 // Course reads the journal.
@@ -206,7 +211,12 @@ func (f *Folder) Course() (Course, error) {
 			c.Clocks = append(c.Clocks, *e.Clock)
 		case e.Bypass != nil:
 			c.Bypasses = append(c.Bypasses, *e.Bypass)
+		case e.Trouble != nil:
+			c.Troubles = append(c.Troubles, *e.Trouble)
 		case e.State != nil:
+			if e.State.DroppedPackets > c.DroppedPackets {
+				c.Troubles = append(c.Troubles, Trouble{Kind: PacketsDropped, From: c.At, To: e.State.At})
+			}
 			c.State = *e.State
 		}
 	})

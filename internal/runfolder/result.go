@@ -34,8 +34,9 @@ type Result struct {
 	Promises    []string        `json:"promises,omitempty"` // what the run was judged by; none: the default of the workload
 	Load        map[string]int  `json:"load"`               // acknowledged operations by kind
 	Elections   int             `json:"elections"`
-	Still       float64         `json:"still"`             // longest wait for a processor, summed over one election timeout, in seconds
-	Starved     bool            `json:"starved,omitempty"` // the wait in Still was too long to judge timing
+	Still       float64         `json:"still"`              // longest wait for a processor, summed over one election timeout, in seconds
+	Starved     bool            `json:"starved,omitempty"`  // the wait in Still was too long to judge timing
+	Unproven    bool            `json:"unproven,omitempty"` // the system never served, and its file is probably wrong
 	Findings    []check.Finding `json:"findings"`
 	Messages    []string        `json:"messages,omitempty"` // the last messages between nodes before the first failure
 	Faults      []check.Fault   `json:"faults"`

@@ -39,6 +39,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		defer b.relieve()()
 	}
 	err := r.step(limited, st, round)
+	r.record.countStep()
 	if _, down := errors.AsType[*stage.NotRestarted](err); down && mustHeal {
 		return err
 	}
@@ -55,6 +56,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		errors.Is(err, cluster.ErrUncleanStop) || errors.Is(err, diskfault.ErrIncomplete) {
 		return err
 	}
+	r.record.countSkip(st.Name + ": " + err.Error())
 	r.stage.Log.Info("step skipped", "step", st.Name, "why", err)
 	return stage.Sleep(ctx, skipPause)
 }

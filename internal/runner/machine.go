@@ -18,6 +18,8 @@ const (
 	diskTicks   = 20 // the disk is measured at every such tick
 	// leastFreeBytes is the space below which nodes may rightly refuse to work. Some stores reserve files of 64 MiB in advance.
 	leastFreeBytes = 256 << 20
+	fullBytes      = 4 << 20 // with less, writes may have failed between two measurements
+	threadTick     = 500 * time.Millisecond
 )
 
 // gauge measures how well this machine serves a run: how long the harness waits for a processor, and how much space the run's disk has.
@@ -25,9 +27,13 @@ const (
 type gauge struct {
 	stop func()
 
-	mu       sync.Mutex // guards the fields below
-	measured runfolder.Machine
-	roomy    int64 // until when the disk has always had enough space
+	mu        sync.Mutex // guards the fields below
+	measured  runfolder.Machine
+	roomy     int64               // until when the disk has always had enough space
+	looked    int64               // when the disk was last measured
+	short     bool                // it had little space then
+	troubles  []runfolder.Trouble // not yet taken
+	processes func() []int        // of the nodes; nil: they have not started
 }
 
 // watchMachine starts to measure. Waits for a processor are summed over a sliding window of the given length.
@@ -46,6 +52,9 @@ func watchMachine(dir string, window time.Duration) *gauge {
 			w.add(now, now.Sub(last)-machineTick-timerSlack)
 			m.mu.Lock()
 			m.measured.Waited = w.most
+			if end := record.Monotonic(); w.sum >= runfolder.Starvation(window) && now.Sub(last) > machineTick+timerSlack {
+				m.add(runfolder.Trouble{Kind: runfolder.HarnessWaited, From: end - int64(max(window, now.Sub(last))), To: end})
+			}
 			m.mu.Unlock()
 			if tick%diskTicks == 0 {
 				m.measureDisk(dir)
@@ -53,7 +62,64 @@ func watchMachine(dir string, window time.Duration) *gauge {
 			last = time.Now()
 		}
 	})
+	done.Go(func() { m.measureNodes(ctx) })
 	return m
+}
+
+// follow makes the gauge measure the processes that the function returns, too.
+func (m *gauge) follow(processes func() []int) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.processes = processes
+}
+
+// measureNodes records how long the nodes wait for a processor. The scheduler favours threads that mostly sleep, so the harness can be on
+// time while a node that computes is many times slower than usual.
+func (m *gauge) measureNodes(ctx context.Context) {
+	var before map[string]threadTime
+	for from := record.Monotonic(); stage.Sleep(ctx, threadTick) == nil; {
+		m.mu.Lock()
+		processes := m.processes
+		m.mu.Unlock()
+		if processes == nil {
+			continue
+		}
+		after, to := threadTimes(processes()), record.Monotonic()
+		if lost := lostToOthers(before, after, time.Duration(to-from)); lost >= threadTick/10 {
+			m.mu.Lock()
+			m.add(runfolder.Trouble{Kind: runfolder.NodesWaited, From: from, To: to, Lost: lost})
+			m.mu.Unlock()
+		}
+		before, from = after, to
+	}
+}
+
+// add notes a trouble, and joins it with the last one if it continues that. The caller holds mu.
+func (m *gauge) add(t runfolder.Trouble) {
+	if n := len(m.troubles) - 1; n >= 0 && m.troubles[n].Kind == t.Kind && t.From <= m.troubles[n].To {
+		last := &m.troubles[n]
+		last.From, last.To, last.Lost = min(last.From, t.From), t.To, last.Lost+t.Lost
+		return
+	}
+	m.troubles = append(m.troubles, t)
+}
+
+// takeTroubles returns the troubles since its last call. A disk that was short is assumed to be so until now.
+func (m *gauge) takeTroubles() []runfolder.Trouble {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.short {
+		m.add(runfolder.Trouble{Kind: runfolder.DiskShort, From: m.looked, To: record.Monotonic()})
+	}
+	taken := m.troubles
+	m.troubles = nil
+	return taken
+}
+
+func (m *gauge) diskIsShort() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.short
 }
 
 // timerSlack is how late a timer fires on an idle machine.
@@ -66,7 +132,12 @@ func (m *gauge) measureDisk(dir string) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if free := disk.Bavail * uint64(disk.Bsize); free < leastFreeBytes {
+	free, now := disk.Bavail*uint64(disk.Bsize), record.Monotonic()
+	if m.short || free < leastFreeBytes {
+		m.add(runfolder.Trouble{Kind: runfolder.DiskShort, From: m.looked, To: now})
+	}
+	if m.looked, m.short = now, free < leastFreeBytes; m.short {
+		m.measured.DiskFull = m.measured.DiskFull || free < fullBytes
 		m.measured.DiskShort, m.measured.DiskShortFrom = fmt.Sprintf("%d MiB", free>>20), m.roomy
 	} else if m.measured.DiskShort == "" {
 		m.roomy = record.Monotonic()

@@ -88,7 +88,26 @@ func (r *recorder) update(c *cluster.Cluster, change func(*runfolder.State)) {
 			s.Leaders = append(s.Leaders, runfolder.Leader{Node: e.Node, Term: e.Term, Mono: e.Mono})
 		}
 	}
+	for _, t := range r.machine.takeTroubles() {
+		r.journal.Add(runfolder.Entry{Trouble: &t})
+	}
 	r.journal.Add(runfolder.Entry{State: s})
+}
+
+// countStep counts a step of a plan with best_effort.
+func (r *recorder) countStep() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.state.Steps.Tried++
+}
+
+// countSkip counts a step as skipped.
+func (r *recorder) countSkip(why string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.state.Steps.Skipped++; r.state.Steps.Skipped == 1 {
+		r.state.Steps.FirstSkipped = why
+	}
 }
 
 // keepCurrent records the state again and again until stop is called, because a killed run is judged only up to its last state. The pause

@@ -33,6 +33,9 @@ type run struct {
 
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
 	bestEffort           bestEffort
+	status               statusProof
+	phaseName            string
+	phaseBegan           int64
 }
 
 // errDecided ends a run whose verdict is certain.
@@ -119,6 +122,10 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 // phase records that a phase or a step begins. "line" is the step's line in the scenario file, or 0 for a phase.
 func (r *run) phase(name string, line int) {
 	r.stage.Log.Info("phase", "phase", name)
+	r.phaseName, r.phaseBegan = name, record.Monotonic()
+	if c := r.stage.Cluster; c != nil {
+		r.status.see(c.Snapshot(), len(r.stage.Ledger.Faults()) == 0)
+	}
 	if r.plan.KeepGoing {
 		r.stage.Journal.Add(runfolder.Entry{Phase: &runfolder.Phase{Name: name, When: record.Monotonic()}})
 	}
@@ -135,15 +142,20 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 	if _, ok := errors.AsType[*stage.NotRestarted](err); ok {
 		where, limit = plan.FindRestart, r.o.System.Ready.Within
 	}
-	kind := runfolder.Obstacle
+	kind, since := runfolder.Obstacle, int64(0)
 	if _, ok := errors.AsType[*stage.Violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
 		kind = runfolder.Violation
 	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen && !r.bestEffort.membersInDoubt {
-		if kind = runfolder.Overdue; !r.plan.Demands(r.o.System, limit) {
+		if since = r.phaseBegan; late.Waited > 0 {
+			since = record.Monotonic() - int64(late.Waited)
+		}
+		if why := r.unmatchedStatus(ctx); why != "" && where != plan.FindRestart {
+			err = fmt.Errorf("%w; %s", err, why)
+		} else if kind = runfolder.Overdue; !r.plan.Demands(r.o.System, limit) {
 			kind, err = runfolder.Obstacle, fmt.Errorf("%w; the system file promises no time: state its `failover`, and a longer wait is a failure", err)
 		}
 	}
-	r.stage.Note(where, kind, err)
+	r.stage.NoteWait(where, kind, err, since)
 }
 
 // start starts the cluster and the clients, and waits until the system serves them.
@@ -152,6 +164,7 @@ func (r *run) start(ctx context.Context) error {
 		return err
 	}
 	sys, c := r.o.System, r.stage.Cluster
+	r.record.machine.follow(c.ProcessIDs)
 	if r.stage.Talk.At = time.Now(); !sys.IsSwitched() {
 		r.stage.Lookout = stage.NewLookout(func(since time.Time) ([]cluster.Bypass, error) { return cluster.Bypasses(c, since) }, r.record.journal)
 	}

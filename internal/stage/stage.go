@@ -83,9 +83,12 @@ func outputSizes(folder *runfolder.Folder, nodes []string) map[string]int64 {
 }
 
 // Note records a problem that does not end the step.
-func (s *Stage) Note(where string, kind runfolder.Kind, err error) {
+func (s *Stage) Note(where string, kind runfolder.Kind, err error) { s.NoteWait(where, kind, err, 0) }
+
+// NoteWait is like Note for a wait that began at the moment "since".
+func (s *Stage) NoteWait(where string, kind runfolder.Kind, err error, since int64) {
 	s.Log.Warn("problem", "where", where, "kind", kind, "err", err)
-	s.Journal.Add(runfolder.Entry{Problem: &runfolder.Problem{Where: where, Kind: kind, Text: err.Error(), When: record.Monotonic()}})
+	s.Journal.Add(runfolder.Entry{Problem: &runfolder.Problem{Where: where, Kind: kind, Text: err.Error(), When: record.Monotonic(), Since: since}})
 }
 
 // Candidates says which nodes an action can act on.

@@ -10,7 +10,8 @@ import (
 // Late means that something did not happen in time.
 type Late struct {
 	Text       string
-	MustHappen bool // a sound system would have done it
+	MustHappen bool          // a sound system would have done it
+	Waited     time.Duration // without progress; 0: since the step began
 }
 
 func (e *Late) Error() string { return e.Text }
@@ -22,7 +23,7 @@ func (e *Violation) Error() string { return e.Text }
 
 // TooLate returns a [Late] for something that a sound system does in time.
 func TooLate(format string, args ...any) error {
-	return &Late{fmt.Sprintf(format, args...), MustHappen}
+	return &Late{Text: fmt.Sprintf(format, args...), MustHappen: MustHappen}
 }
 
 // Violated returns a [Violation].
@@ -37,7 +38,7 @@ const (
 // TimedOut turns context.DeadlineExceeded into a [Late] that says what was waited for. It returns other errors unchanged.
 func TimedOut(err error, what string, within time.Duration, must bool) error {
 	if errors.Is(err, context.DeadlineExceeded) {
-		return &Late{fmt.Sprintf("timed out after %v waiting for %s", within, what), must}
+		return &Late{Text: fmt.Sprintf("timed out after %v waiting for %s", within, what), MustHappen: must, Waited: within}
 	}
 	return err
 }

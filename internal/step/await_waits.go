@@ -95,6 +95,9 @@ func awaitExit(ctx context.Context, s *stage.Stage, x Exited, within time.Durati
 		}
 		s.Log.Info("node exited as expected", "node", n, "how", exit.How)
 		s.Exited(&fault.Kill{}, exit)
+		if exit.OutOfMemory {
+			return fmt.Errorf("%s exited: %s", n, exit.How)
+		}
 		if exit.Clean || !exit.Says(x.Saying) {
 			return stage.Violated("%s exited with %q, but the scenario expects an error that contains %q", n, exit.How, x.Saying)
 		}
@@ -120,6 +123,7 @@ func awaitQuiet(ctx context.Context, s *stage.Stage, long time.Duration) error {
 		return err
 	}
 	now := s.Cluster.Snapshot()
-	return stage.TooLate("no election was expected for %v, but the highest term went from %d to %d; elected: %v",
-		long, since.MaxTerm(), now.MaxTerm(), now.Elections[len(since.Elections):])
+	return &stage.Late{MustHappen: stage.MustHappen, Waited: time.Nanosecond, Text: fmt.Sprintf( // only its moment counts
+		"no election was expected for %v, but the highest term went from %d to %d; elected: %v",
+		long, since.MaxTerm(), now.MaxTerm(), now.Elections[len(since.Elections):])}
 }

@@ -18,7 +18,7 @@ const Default = 5
 func UntilJudged(most int, judgeable bool, once func(try int) (scenario.Result, error)) (scenario.Result, error) {
 	for try := 1; ; try++ {
 		result, err := once(try)
-		again := result.Verdict == check.Unknown && !result.Interrupted && (judgeable || result.Starved)
+		again := result.Verdict == check.Unknown && !result.Interrupted && !result.Unproven && (judgeable || result.Starved)
 		if err != nil || !again || try >= most {
 			return result, err
 		}

@@ -95,15 +95,24 @@ func (t *timeline) background() *episode {
 	e, sys := &episode{}, t.drawer.System
 	if sys.Has(system.Peers) && t.style.nodes > 1 && t.drawer.allows("toxic") && t.chance(0.3) {
 		t.count++
-		latency := float64(t.between(0.01, 0.08) / time.Millisecond)
+		latency := float64(t.little() / time.Millisecond)
 		t.start(e, &fault.Toxic{Type: "latency", Attributes: map[string]float64{"latency": latency, "jitter": latency}}, "")
 	}
 	cutsPower := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.onDisk && m.halts })
 	if cutsPower && t.drawer.allows("disk") && t.chance(0.4) {
 		t.count++
-		t.start(e, &fault.Disk{Of: selector.Of(oneOf(t.dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.between(0.01, 0.08))}, "")
+		t.start(e, &fault.Disk{Of: selector.Of(oneOf(t.dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.little())}, "")
 	}
 	return e
+}
+
+// little returns a delay that leaves the service running. A long failover time comes from timers, and says nothing about how long a
+// request takes, so it does not lengthen the delay. And all clients must be served in time even if the system handles them one by one.
+func (t *timeline) little() time.Duration {
+	const least, most = 2 * time.Millisecond, 50 * time.Millisecond
+	drawn := time.Duration(float64(t.between(0.01, 0.08)) * min(1, float64(system.UsualFailover)/float64(t.style.failover)))
+	turn := time.Duration(t.style.load.RequestTimeout) / time.Duration(2*max(1, t.style.load.Clients))
+	return max(least, min(drawn, turn, most)).Round(time.Millisecond)
 }
 
 // admits reports whether a move can begin beside the active episodes.

@@ -23,8 +23,10 @@ type Exit struct {
 	How     string // exit status or signal, and its cause: see Process.ExitText
 	Last    string // the last lines of both outputs
 
-	PortTaken  bool // another program had a port of the node, so the exit is not the node's fault
-	DiskFailed bool // a disk fault may have returned an error to the process
+	PortTaken   bool  // another program had a port of the node, so the exit is not the node's fault
+	DiskFailed  bool  // a disk fault may have returned an error to the process
+	OutOfMemory bool  `json:",omitempty"` // the kernel killed it for lack of memory, so the exit is not the node's fault
+	Back        int64 `json:",omitempty"` // when a new process was ready; 0: none has been
 }
 
 // Says reports whether the cause of the exit or the last lines of the process contain a text.
@@ -56,9 +58,33 @@ func (r *roster) watchExit(n *Node, p *Process, logger *slog.Logger) {
 	if n.isSide() {
 		exit.Process, exit.How = n.part, "process "+n.part+": "+exit.How
 	}
+	exit.OutOfMemory = p.outOfMemory
 	exit.PortTaken = n.lostPort(p) || exit.blamesPort(taken)
 	r.unexpected = append(r.unexpected, exit)
 	logger.Warn("node exited unexpectedly", "node", n.ID, "how", exit.How)
+}
+
+// noteBack records that a node or a side is ready again after its exits. The caller holds mu.
+func (r *roster) noteBack(n *Node) {
+	r.unexpected = slices.Clone(r.unexpected) // callers of Unexpected share the old array
+	for i, e := range r.unexpected {
+		if e.Node == n.ID && e.Back == 0 && (n.isSide() && e.Process == n.part || !n.isSide() && e.Process == "") {
+			r.unexpected[i].Back = record.Monotonic()
+		}
+	}
+}
+
+// ProcessIDs returns the ids of the processes that were started for the nodes and have not ended.
+func (c *Cluster) ProcessIDs() (ids []int) {
+	all := c.withSides(c.nodes)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, n := range all {
+		if n.process != nil && !n.process.hasExited() {
+			ids = append(ids, n.process.Pid())
+		}
+	}
+	return ids
 }
 
 // blamesPort reports whether the last words of a process are about a port in use. "taken" says that a port of the node

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -48,7 +49,9 @@ type Process struct {
 	exited chan struct{} // closed once the process and all that it started have ended
 	err    error         // result of cmd.Wait; read it only after exited is closed
 
-	detached bool // it has exited with code 0 and left other processes running, as a daemon does; read it like err
+	detached    bool        // it has exited with code 0 and left other processes running, as a daemon does; read it like err
+	outOfMemory bool        // the kernel has killed it; read it like err
+	killed      atomic.Bool // the harness has sent SIGKILL
 
 	stdout, stderr output
 }
@@ -97,8 +100,10 @@ func StartProcess(l *Launcher, c Command) (*Process, error) {
 	if c.seat.adopts {
 		p.family.init = c.seat.machine.Init()
 	}
+	lackedMemory := watchMemory(func() uint64 { return oomKills("/") })
 	go func() {
 		err := p.cmd.Wait()
+		p.outOfMemory = lackedMemory() && diedOfKill(p.cmd.ProcessState) && !p.killed.Load()
 		p.detached = p.clean() && len(p.family.members()) > 0
 		p.err = errors.Join(err, p.family.end(), stdout.Close(), stderr.Close())
 		close(p.exited)
@@ -153,6 +158,9 @@ func (p *Process) signal(sig syscall.Signal, members []procEntry) error {
 	if p.hasExited() {
 		return nil
 	}
+	if sig == syscall.SIGKILL {
+		p.killed.Store(true)
+	}
 	if err := signalGroup(p.cmd.Process.Pid, sig); err != nil && !errors.Is(err, syscall.ESRCH) {
 		return fmt.Errorf("%v to %s: %w", sig, p.Name, err)
 	}
@@ -189,6 +197,9 @@ func (p *Process) ExitText() string {
 	how := fmt.Sprint(p.err)
 	if p.cmd.ProcessState != nil {
 		how = p.cmd.ProcessState.String()
+	}
+	if p.outOfMemory {
+		return how + oomWords
 	}
 	if p.detached {
 		how += " (it left processes behind, which were ended; if it runs as a daemon, keep it in the foreground)"

@@ -249,6 +249,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 	n.proofs.clock.used()       // a start script reads the clock too, so only later reads count
 	if !n.process.hasExited() { // otherwise watchExit sets the state
 		s.roster.setStateLocked(n, Running)
+		s.roster.noteBack(n)
 	}
 	return nil
 }
@@ -256,7 +257,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 // rejectsSettings reports whether a node has exited because of its command line. If the system defines no exit code for this case, any
 // exit of a node that was never ready counts, unless it was made to crash, has lost a port, or has crashed as no program does on purpose.
 func (s *starter) rejectsSettings(n *Node) bool {
-	if !n.process.hasExited() || n.lostPort(n.process) || s.crashed != nil && slices.Contains(s.crashed.Nodes, n.ID) {
+	if !n.process.hasExited() || n.process.outOfMemory || n.lostPort(n.process) || s.crashed != nil && slices.Contains(s.crashed.Nodes, n.ID) {
 		return false
 	}
 	code := s.opts.System.SettingsExit

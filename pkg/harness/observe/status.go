@@ -87,6 +87,12 @@ func (r *StatusReader) Read(ctx context.Context) (Status, error) {
 	return s, nil
 }
 
+// StatusNames reads a page once, and returns the values that its expressions can use.
+func StatusNames(ctx context.Context, page StatusPage) (map[string]any, error) {
+	r := &StatusReader{client: &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}}
+	return r.fetch(ctx, page)
+}
+
 func (r *StatusReader) fetch(ctx context.Context, page StatusPage) (map[string]any, error) {
 	if page.Source != nil {
 		return page.Source.Names(ctx)

@@ -19,6 +19,10 @@ const (
 // IsRelayed reports whether the harness itself carries the messages of the nodes, so that none can bypass the proxy.
 func (s *System) IsRelayed() bool { return s.Client.Driver == driver.NameMaelstrom }
 
+// IsForeign reports whether only the file says how to talk to the system, so that a mistake in it can look like a failure. That is not so
+// for raftnode, the nodes of labs, and Maelstrom's nodes.
+func (s *System) IsForeign() bool { return !s.IsRelayed() && !s.Has(Applied) }
+
 // IsSwitched reports whether the harness carries them without the proxy. It can then only cut links.
 func (s *System) IsSwitched() bool { return s.IsRelayed() && len(s.Peer) == 0 }
 

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	core "whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/workload"
@@ -122,7 +123,7 @@ func (r *reader) fromResult() Run {
 		run.Workload = w.Words
 	}
 	properties := maps.Clone(ownProperties)
-	for _, c := range slices.Concat(check.All(), workload.Checks()) {
+	for _, c := range slices.Concat(check.All(), workload.Checks(), []check.Check{core.Availability(0), core.Responses()}) {
 		properties[c.Name] = c.Property
 	}
 	for _, f := range x.Findings {

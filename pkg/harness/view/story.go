@@ -39,7 +39,7 @@ func (t narrator) story(failed *Check) string {
 		return t.storyOfRestart(failed.Node, *failed.At)
 	case failed.Name == "linearizability" && len(ops) > 0:
 		return t.storyOfRead(unexplained(*failed, ops))
-	case ownProperties[failed.Name] != "", failed.Name == "set":
+	case ownProperties[failed.Name] != "", failed.Name == "set", failed.Property == "":
 		return upperFirst(withoutTime(failed.Summary)) + "."
 	case failed.Name == "witness" && failed.Node != "":
 		_, what, _ := strings.Cut(withoutTime(failed.Summary), ": ")

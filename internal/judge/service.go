@@ -1,0 +1,112 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/system"
+)
+
+// judgeService turns a pass of the check "load" into unknown if most steps were skipped, or if the system served almost nobody.
+func (r *run) judgeService(history []load.Operation, findings []check.Finding) {
+	i := slices.IndexFunc(findings, func(f check.Finding) bool { return f.Check == "load" && f.Verdict == check.Pass })
+	if i < 0 || r.cutShort() {
+		return
+	}
+	why := r.poorService(history)
+	if s := r.course.Steps; 2*s.Skipped > s.Tried {
+		why = fmt.Sprintf("%d of %d steps were skipped; the first was %s", s.Skipped, s.Tried, s.FirstSkipped)
+	}
+	if why != "" {
+		findings[i].Verdict, findings[i].Summary = check.Unknown, why
+	}
+}
+
+// poorService says how the system served almost nobody; "" if it served enough. A scenario may stop the service on purpose, so the time of
+// its faults does not count, nor does the recovery from them. A drawn plan has no such purpose, and most of its faults must meet a system
+// that serves.
+func (r *run) poorService(history []load.Operation) string {
+	var served []int64
+	var asking []span
+	for _, op := range history {
+		if op.Final || op.Setup {
+			continue
+		}
+		if asking = append(asking, span{op.Call, op.Ended()}); op.Outcome == load.OK {
+			served = append(served, op.Return)
+		}
+	}
+	slices.Sort(served)
+	whole, faulty := span{r.course.Start, r.course.End}, r.faultyTimes(served)
+	length, failover := time.Duration(whole.to-whole.from), r.system.Failover.Or(system.UsualFailover)
+	var unserved, unexplained time.Duration
+	last := whole.from
+	for _, at := range append(served, whole.to) {
+		if gap := (span{last, at}); at-last > int64(time.Second) {
+			waited := covered(asking, gap)
+			unserved, unexplained = unserved+waited, unexplained+max(0, waited-covered(faulty, gap))
+		}
+		last = at
+	}
+	text := fmt.Sprintf("the system served nobody for %v of %v", unserved.Round(time.Second), length.Round(time.Second))
+	if idle := idleFaults(r.course.Faults, served); r.plan.BestEffort && 4*unserved > 3*length && idle >= 3 && 2*idle > len(r.course.Faults) {
+		return fmt.Sprintf("%s, so %d of %d faults met no operation", text, idle, len(r.course.Faults))
+	}
+	if calm := length - covered(faulty, whole); 4*unexplained > 3*calm && 2*unexplained > length && unexplained > 2*failover {
+		return text + ", mostly without a fault"
+	}
+	return r.mostlyRefused(history, faulty)
+}
+
+// faultyTimes returns the times from each fault until the first success after its end, or until the system's patience is over.
+func (r *run) faultyTimes(served []int64) (spans []span) {
+	for _, f := range r.course.Faults {
+		s := span{f.From, f.End()}
+		if f.To != 0 {
+			s.to += int64(r.system.Patience())
+			if i, _ := slices.BinarySearch(served, f.To); i < len(served) {
+				s.to = min(s.to, served[i])
+			}
+		}
+		spans = append(spans, s)
+	}
+	return spans
+}
+
+// idleFaults counts the faults before which nobody was served since the previous fault began.
+func idleFaults(faults []check.Fault, served []int64) (idle int) {
+	for i := 1; i < len(faults); i++ {
+		if next, _ := slices.BinarySearch(served, faults[i-1].From); next == len(served) || served[next] > faults[i].From {
+			idle++
+		}
+	}
+	return idle
+}
+
+// mostlyRefused describes a run in which less than a twentieth of the operations outside of faults succeeded, and only a few in all.
+func (r *run) mostlyRefused(history []load.Operation, faulty []span) string {
+	const leastAsked, plenty = 100, 200
+	var ok, okInAll int
+	var failed []load.Operation
+	for _, op := range history {
+		if op.Outcome == load.OK && !op.Final {
+			okInAll++
+		}
+		switch {
+		case okInAll >= plenty || r.plan.Load.LikeJepsen: // such clients stay with nodes that may always refuse
+			return ""
+		case op.Final || op.Setup || slices.ContainsFunc(faulty, func(s span) bool { return s.from < op.Ended() && op.Call < s.to }):
+		case op.Outcome == load.OK:
+			ok++
+		default:
+			failed = append(failed, op)
+		}
+	}
+	if asked := ok + len(failed); asked >= leastAsked && 20*ok < asked {
+		return fmt.Sprintf("only %d of %d operations succeeded while no fault was active; the first that did not: %s", ok, asked, load.FirstProblem(failed, ""))
+	}
+	return ""
+}

@@ -1,0 +1,21 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// span is the time between two moments of CLOCK_MONOTONIC.
+type span struct{ from, to int64 }
+
+// covered returns how much of a time lies in at least one of the spans.
+func covered(spans []span, within span) (sum time.Duration) {
+	at := within.from
+	for _, s := range slices.SortedFunc(slices.Values(spans), func(a, b span) int { return cmp.Compare(a.from, b.from) }) {
+		if from, to := max(at, s.from), min(within.to, s.to); from < to {
+			sum, at = sum+time.Duration(to-from), to
+		}
+	}
+	return sum
+}

@@ -1,0 +1,143 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"whitewater/internal/plan"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// doubtFile changes failures that a mistake in the system file may have caused to unknown, and names the key to correct.
+func (r *run) doubtFile(history []load.Operation, findings []check.Finding) {
+	if !r.system.IsForeign() {
+		return
+	}
+	unanswered, reads := r.neverAnswered(history)
+	blind := r.neverRead(history)
+	for i := range findings {
+		f, why := &findings[i], ""
+		switch x := r.plan.ExpectFail; {
+		case f.Verdict != check.Fail && f.Verdict != check.Unknown, x != nil && expected(x, *f):
+			continue
+		case !r.course.Served && r.course.Ready != 0:
+			if f.Verdict == check.Fail && !strings.Contains(f.Summary, "correct `") && (f.Check != plan.FindStart || unanswered == "") {
+				why = "the system has never served a request, so its file may be wrong: `harness validate` tries each key"
+			} else if f.Check == plan.FindStart {
+				why = unanswered
+			}
+			r.unproven = r.unproven || f.Check == plan.FindStart && !r.busy && len(r.course.Exits) == 0
+			f.Verdict = check.Unknown
+		case f.Check == "load" && f.Verdict == check.Unknown, f.Check == "final-reads" && reads:
+			why = unanswered
+		case f.Verdict == check.Fail && aboutAnswers(f.Check):
+			why = blind
+		}
+		if why != "" {
+			f.Verdict, f.Summary = check.Unknown, f.Summary+"; "+why
+		}
+	}
+}
+
+// neverAnswered describes the first kind of operation that was tried before any fault and never succeeded; "" if there is none. "reads"
+// says that the final reads are of such a kind.
+func (r *run) neverAnswered(history []load.Operation) (text string, reads bool) {
+	works := map[load.Kind]bool{}
+	for _, op := range history {
+		if op.Outcome == load.OK {
+			works[op.Kind] = true
+		}
+	}
+	for _, op := range history {
+		if works[op.Kind] || len(op.Attempts) == 0 || len(r.course.Faults) > 0 && op.Call > r.course.Faults[0].From {
+			continue
+		}
+		if text == "" {
+			text = fmt.Sprintf("no %s has ever succeeded: %s: correct %s", op.Kind, r.exchange(op), r.keyOf(op, len(works) > 0))
+		}
+		reads = reads || !op.Writes()
+	}
+	return text, reads
+}
+
+// neverRead describes a get that missed a write with no fault in between, if no get has ever returned a written value. A wrong path
+// looks like a missing key, and a wrong expression like a wrong value.
+func (r *run) neverRead(history []load.Operation) string {
+	if len(r.system.Client.Requests) == 0 && len(r.system.Client.Command) == 0 {
+		return "" // the driver is ours
+	}
+	written, acknowledged, text := map[string][]string{}, map[string]load.Operation{}, ""
+	for _, op := range history {
+		if op.Input != "" {
+			written[op.Key] = append(written[op.Key], op.Input)
+		}
+	}
+	for _, op := range history {
+		w, found := acknowledged[op.Key]
+		switch {
+		case op.Outcome != load.OK:
+		case op.Kind == load.Put || op.Kind == load.Append:
+			acknowledged[op.Key] = op
+		case op.Kind == load.Delete:
+			delete(acknowledged, op.Key)
+		case op.Kind != load.Get:
+		case slices.ContainsFunc(written[op.Key], func(v string) bool { return strings.HasSuffix(op.Output, v) }):
+			return ""
+		case text == "" && found && w.Return < op.Call &&
+			!slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.From < op.Return && w.Call < f.End() }):
+			text = fmt.Sprintf("but no get has ever returned a written value: after %s, %s: correct %s, or that of %s",
+				r.exchange(w), r.exchange(op), r.keyOf(op, true), w.Kind)
+		}
+	}
+	return text
+}
+
+// requestName returns the name of an operation under `client: requests`.
+func requestName(op load.Operation) string {
+	if op.Kind == load.CAS && op.Expect == 0 && op.ExpectValue == "" {
+		return "create"
+	}
+	return string(op.Kind)
+}
+
+// exchange returns the first request of an operation that did not succeed, or else its last, with the answer.
+func (r *run) exchange(op load.Operation) string {
+	if len(op.Attempts) == 0 {
+		return string(op.Kind)
+	}
+	a, request := op.Attempts[0], strings.TrimSpace(fmt.Sprintf("%s %s %s", op.Kind, op.Key, op.Input))
+	if send := r.system.Client.Requests[requestName(op)].Send; send != "" {
+		values := map[string]string{"key": op.Key, "value": op.Input, "expect": op.ExpectValue, "revision": fmt.Sprint(op.Expect)}
+		request = yamlfile.Expand(send, func(name string) string { return values[name] })
+	}
+	answer := a.Err
+	if op.Outcome == load.OK {
+		if a, answer = op.Attempts[len(op.Attempts)-1], "ok"; op.Kind == load.Get && op.Found {
+			answer = fmt.Sprintf("the value %.80q", op.Output)
+		} else if op.Kind == load.Get {
+			answer = "no value"
+		}
+	}
+	if a.Status != 0 {
+		answer = fmt.Sprintf("status %d, %s", a.Status, answer)
+	}
+	return fmt.Sprintf("`%s` to %s got %s", request, a.URL, answer)
+}
+
+// keyOf returns the key of the system file that is most likely wrong. "reached" means that other operations have succeeded.
+func (r *run) keyOf(op load.Operation, reached bool) string {
+	switch c := r.system.Client; {
+	case len(c.Requests) > 0 && (reached || op.Attempts[0].Status != 0):
+		return "`client: requests: " + requestName(op) + "`"
+	case len(c.Command) > 0 && reached:
+		return "the program of `client: command`, or `client: operations`"
+	case len(c.Command) > 0:
+		return "`client: url`, or the program of `client: command`"
+	case reached:
+		return "`client`, or the node's settings"
+	}
+	return "`client: url`, `client: driver`, or the port in `command`"
+}

@@ -1,0 +1,103 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/stage"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/system"
+)
+
+// statusProof is what the status of the nodes has shown so far.
+type statusProof struct {
+	severalLead bool              // before the first fault, several nodes led in one term
+	commits     map[string]uint64 // the first commit index of each node that was above 0
+	commitRose  bool
+}
+
+// see takes note of a state of the cluster. "calm" means that no fault has begun.
+func (p *statusProof) see(now cluster.Snapshot, calm bool) {
+	if p.commits == nil {
+		p.commits = map[string]uint64{}
+	}
+	leaders := 0
+	for node, v := range now.Views {
+		if v.Leads() && v.Term == now.MaxTerm() {
+			leaders++
+		}
+		p.commits[node] = cmp.Or(p.commits[node], v.Commit)
+		p.commitRose = p.commitRose || v.Commit > p.commits[node]
+	}
+	if calm {
+		p.severalLead = leaders > 1
+	}
+}
+
+// unmatchedStatus explains a time-out by a status that has never shown what it describes; "" if it has.
+func (r *run) unmatchedStatus(ctx context.Context) string {
+	sys, c := r.o.System, r.stage.Cluster
+	if c == nil || !sys.IsForeign() || len(sys.Status) == 0 {
+		return ""
+	}
+	now := c.Snapshot()
+	r.status.see(now, len(r.stage.Ledger.Faults()) == 0)
+	switch {
+	case sys.Has(system.Leader) && len(now.Elections) == 0:
+		return r.showStatus(ctx, "leader", "has never been true", func(s system.Status) string { return s.Leader })
+	case r.status.severalLead:
+		return r.showStatus(ctx, "leader", "was true on several nodes before any fault", func(s system.Status) string { return s.Leader })
+	case sys.Has(system.Commit) && now.Committed == 0 && r.watch.acknowledged() > 0,
+		sys.Has(system.Commit) && !r.status.commitRose && r.phaseName == "recover" && now.Leader() != "" && !r.plan.Load.Off && len(r.stage.Ledger.Faults()) == 0:
+		return r.showStatus(ctx, "commit", "has never risen", func(s system.Status) string { return s.Commit })
+	}
+	return ""
+}
+
+// showStatus asks a node once more, and returns the request, the answer and the key to correct.
+func (r *run) showStatus(ctx context.Context, key, problem string, expression func(system.Status) string) string {
+	text := fmt.Sprintf("`status: %s` %s", key, problem)
+	i := slices.IndexFunc(r.o.System.Status, func(s system.Status) bool { return expression(s) != "" })
+	for _, e := range r.stage.Cluster.Endpoints() {
+		if i < 0 || i >= len(e.Status) || !stage.IsRunning(e) {
+			continue
+		}
+		s := r.o.System.Status[i]
+		request := cmp.Or(s.Ask, e.Status[i].URL)
+		if s.Run != nil {
+			request = strings.Join(*s.Run, " ")
+		}
+		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+		defer cancel()
+		names, err := observe.StatusNames(ctx, e.Status[i])
+		if err != nil {
+			return fmt.Sprintf("%s: `%s` at %s got %v: correct `status`", text, request, e.ID, err)
+		}
+		return fmt.Sprintf("%s: `%s` at %s got %s, and the expression is `%s`: correct `status: %s`", text, request, e.ID, usedBy(expression(s), names), expression(s), key)
+	}
+	return text + ": correct it"
+}
+
+// usedBy returns the values whose names occur in an expression or, if there are none, the beginning of all.
+func usedBy(expression string, names map[string]any) string {
+	used := map[string]any{}
+	for name, value := range names {
+		if strings.Contains(expression, name) {
+			used[name] = value
+		}
+	}
+	if len(used) == 0 {
+		used = names
+	}
+	text, err := json.Marshal(used)
+	if err != nil {
+		return fmt.Sprintf("%.200s", fmt.Sprint(used))
+	}
+	return fmt.Sprintf("%.200s", text)
+}

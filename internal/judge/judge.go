@@ -97,7 +97,8 @@ func FolderWithin(ctx context.Context, folder *runfolder.Folder, limits check.Li
 		result.Messages = []string{"they cannot be read: " + err.Error()}
 	}
 	r.excuse(result.Findings)
-	r.doubtFile(e.History, result.Findings)
+	doubts := r.doubtFile(e.History, result.Findings)
+	result.Findings = append(doubts, result.Findings...)
 	r.judgeService(e.History, result.Findings)
 	result.Starved, result.Unproven = result.Starved || r.busy, r.unproven
 	r.conclude(&result)

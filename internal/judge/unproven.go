@@ -6,15 +6,17 @@ import (
 	"strings"
 
 	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// doubtFile changes failures that a mistake in the system file may have caused to unknown, and names the key to correct.
-func (r *run) doubtFile(history []load.Operation, findings []check.Finding) {
+// doubtFile changes failures that a mistake in the system file may have caused to unknown, and names the key to correct. It returns a
+// further finding if the load is too weak because one kind of operation has never worked.
+func (r *run) doubtFile(history []load.Operation, findings []check.Finding) (more []check.Finding) {
 	if !r.system.IsForeign() {
-		return
+		return nil
 	}
 	unanswered, reads := r.neverAnswered(history)
 	blind := r.neverRead(history)
@@ -31,7 +33,9 @@ func (r *run) doubtFile(history []load.Operation, findings []check.Finding) {
 			}
 			r.unproven = r.unproven || f.Check == plan.FindStart && !r.busy && len(r.course.Exits) == 0
 			f.Verdict = check.Unknown
-		case f.Check == "load" && f.Verdict == check.Unknown, f.Check == "final-reads" && reads:
+		case f.Check == "load" && unanswered != "":
+			more = []check.Finding{{Check: runfolder.SystemFileFinding, Verdict: check.Unknown, Summary: unanswered}}
+		case f.Check == "final-reads" && reads:
 			why = unanswered
 		case f.Verdict == check.Fail && aboutAnswers(f.Check):
 			why = blind
@@ -40,6 +44,7 @@ func (r *run) doubtFile(history []load.Operation, findings []check.Finding) {
 			f.Verdict, f.Summary = check.Unknown, f.Summary+"; "+why
 		}
 	}
+	return more
 }
 
 // neverAnswered describes the first kind of operation that was tried before any fault and never succeeded; "" if there is none. "reads"

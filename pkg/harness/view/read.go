@@ -72,6 +72,7 @@ func open(dir string) (*runfolder.Folder, runfolder.Result, error) {
 // ownProperties describes the checks that the harness makes itself, outside package check (docs/checks.md).
 var ownProperties = map[string]string{
 	"start":        "the cluster starts and elects a leader",
+	"system-file":  "every operation of the system file works",
 	"timeline":     "every step of the scenario works in time",
 	"write-outage": "a transfer of leadership hardly interrupts writes",
 	"recovery":     "all nodes catch up after the faults",

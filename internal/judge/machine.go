@@ -79,9 +79,10 @@ func (r *run) reason(f check.Finding) string {
 		r.busy = true
 		return r.tooBusy(r.waited)
 	}
-	if lost := r.lostToWaits(); len(lost) > 0 && r.explains(append(lost, r.starvedSpans()...), f) {
+	s := r.spanOf(f)
+	if lost := covered(append(r.lostToWaits(), r.starvedSpans()...), s); lost > 0 && lost >= time.Duration(s.to-s.from)/3 {
 		r.busy = true
-		return r.tooBusy(covered(lost, r.spanOf(f)))
+		return r.tooBusy(lost)
 	}
 	return ""
 }
@@ -199,7 +200,7 @@ func (r *run) spanOf(f check.Finding) span {
 	case f.Since != 0:
 		return span{f.Since, when}
 	case when == 0 || f.Check == core.NameAvailability:
-		return span{cmp.Or(r.course.Start, r.course.Ready), max(r.course.Start+1, r.course.At)}
+		return span{cmp.Or(r.course.Start, r.course.Ready), cmp.Or(r.course.At, load.Forever)}
 	case f.Check == "commit-progress":
 		return span{when - int64(max(10*r.system.ElectionTimeout(r.plan.Cluster.Flags), 5*time.Second)), when}
 	case f.Check == session.NameConvergence:
@@ -218,7 +219,7 @@ func (r *run) explains(trouble []span, f check.Finding) bool {
 	if f.Since == 0 && (f.When == 0 || f.Check == core.NameAvailability) {
 		return lost >= min(r.starvation(), time.Duration(s.to-s.from))
 	}
-	return lost > 0 && 3*lost >= time.Duration(s.to-s.from)
+	return lost > 0 && lost >= time.Duration(s.to-s.from)/3
 }
 
 // seenBefore reports whether a failure had come to light before a moment. A lost write is dated earlier than it is seen.

@@ -85,7 +85,7 @@ func (m *gauge) measureNodes(ctx context.Context) {
 			continue
 		}
 		after, to := threadTimes(processes()), record.Monotonic()
-		if lost := lostToOthers(before, after, time.Duration(to-from)); lost >= threadTick/10 {
+		if lost := lostToOthers(before, after, time.Duration(to-from)); before != nil && lost >= threadTick/10 {
 			m.mu.Lock()
 			m.add(runfolder.Trouble{Kind: runfolder.NodesWaited, From: from, To: to, Lost: lost})
 			m.mu.Unlock()

@@ -29,7 +29,7 @@ func (f *huntFlags) readDeadline() (stop time.Time, err error) {
 	if left <= 0 {
 		return stop, usage("--deadline %s leaves no time: give a later one", f.deadline)
 	}
-	return f.end.Add(-min(max(left/10, 5*time.Second), left/2, time.Minute)), nil
+	return f.end.Add(-min(max(left/10, 10*time.Second), left/3, time.Minute)), nil
 }
 
 // inTime runs the hunt. If cancelled runs do not end before the deadline, it gives them up. They end with the harness.
@@ -47,7 +47,7 @@ func (f *huntFlags) inTime(ctx context.Context, h *hunt.Hunt, stop time.Time) (h
 	select {
 	case err := <-done:
 		return end, err
-	case <-time.After(time.Until(f.end) - f.end.Sub(stop)/4):
+	case <-time.After(time.Until(f.end) - f.end.Sub(stop)*2/5):
 		return huntfolder.Unfinished, nil
 	}
 }

@@ -3,6 +3,7 @@
 package diskfault
 
 import (
+	"errors"
 	"os/exec"
 	"path/filepath"
 	"strconv"
@@ -30,5 +31,22 @@ func BenchmarkWrite(b *testing.B) {
 				b.Fatal(err)
 			}
 		})
+	}
+}
+
+// BenchmarkWrite_BesideTruncations measures the same writes while another process truncates another file all the time. They take turns.
+func BenchmarkWrite_BesideTruncations(b *testing.B) {
+	dir := b.TempDir()
+	d, err := New(dir)
+	if err != nil {
+		b.Fatal(err)
+	}
+	cmd := exec.Command("sh", "-c", `(until [ -e done ]; do : >g; done) & dd if=/dev/zero bs=100 count=$0 of=f; : >done; wait`, strconv.Itoa(b.N))
+	cmd.Dir = dir
+	if err := d.Start(cmd); err != nil {
+		b.Fatal(err)
+	}
+	if err := errors.Join(cmd.Wait(), d.awaitEnd(b.Context()), d.Forget()); err != nil {
+		b.Fatal(err)
 	}
 }

@@ -11,8 +11,6 @@ SEEDS ?= 1500
 PREFIX ?= /usr/local
 ARCHS ?= amd64 arm64
 
-# The race detector needs a C compiler; without one the tests run without it.
-RACE := $(shell command -v $${CC:-cc} >/dev/null 2>&1 && echo -race)
 # Programs under the race detector otherwise sleep for a second before they end.
 export GORACE ?= atexit_sleep_ms=10
 TOOL := $(GO) tool -modfile=tools.mod
@@ -42,9 +40,9 @@ dist: build ## build a .tar.gz and a .deb for each of ARCHS (default amd64 arm64
 	GO=$(GO) packaging/dist dist $(BIN) "$(STAMP)" $(ARCHS)
 
 .PHONY: cluster-test
-cluster-test: build ## run every scenario and every planted bug on real clusters, and judge them
+cluster-test: build ## hunt for a planted bug, then run every scenario on real clusters, and judge them
+	@scripts/hunt-planted $(BIN)/harness $(OUT) $(SEED)
 	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(SCENARIOS_AT_ONCE)
-	scripts/hunt-planted $(BIN)/harness $(OUT) $(SEED)
 
 .PHONY: upgrade-test
 upgrade-test: ## build each release from git, and upgrade a cluster of it node by node under writes: docs/upgrading.md
@@ -122,29 +120,29 @@ found-zookeeper: build ## find members of ZooKeeper that refuse to start after a
 	$(BIN)/harness test found/zookeeper/zookeeper.yaml power-loss --must-fail node-exit --out $(OUT) --seed $(SEED)
 	JDK_JAVA_OPTIONS=-Dzookeeper.snapshot.trust.empty=true $(BIN)/harness test found/zookeeper/zookeeper.yaml power-loss --out $(OUT) --seed $(SEED)
 
+# The same seeds every time, so that a result depends only on the code. make fuzz tries new ones.
+SEEDED := RAPID_SEED=$${RAPID_SEED:-1} LAB_SEED=$${LAB_SEED:-1}
+
 .PHONY: test
-test: ## run every test, under the race detector if there is a C compiler
-	$(GO) vet ./...
-	$(MAKE) --no-print-directory --jobs 2 test-concurrent test-rest
+test: build ## run every test once, and say what was skipped
+	@$(SEEDED) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
 
 # In these tests one goroutine does everything, at least for each seed. The race detector would only make them ten times as slow.
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
-.PHONY: test-concurrent test-rest
-test-concurrent: # one package more than processors, because many tests wait; vet has run already
-	$(GO) test $(RACE) -vet=off -p $$(($$(nproc) + 1)) -skip '$(SEQUENTIAL)' ./...
+.PHONY: test-race
+test-race: build ## run the tests of PACKAGES (default all) under the race detector; needs a C compiler
+	$(SEEDED) WHITEWATER_BUILT=1 $(GO) test -race -vet=off -p $$(($$(nproc) + 1)) -skip '$(SEQUENTIAL)' $(or $(PACKAGES),./...)
 
-test-rest:
-	$(GO) test -run '$(SEQUENTIAL)' ./internal/check/linear ./internal/check/queue ./internal/check/txn ./internal/plan ./pkg/chaos/match ./pkg/kv ./pkg/raft/protocol ./pkg/raft/sim ./pkg/raft/storage
-	$(GO) run ./mutants/overlay test -short -run 'Mutant|Traces' ./pkg/raft/... ./pkg/kv ./cmd/raftnode
-	cd deploy/grafana/generate && $(GO) test ./...
+.PHONY: test-bench
+test-bench: ## test the module bench, which compiles other Raft libraries
 	cd bench && $(GO) test ./...
-	cd pkg/harness/page/browser && $(GO) test ./...
 
 .PHONY: lint
 lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities
 	@test -z "$$($(TOOL) gofumpt -l .)" || { $(TOOL) gofumpt -l .; echo 'run make fmt'; exit 1; }
-	$(GO) vet ./... && $(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
+	$(GO) vet ./... && $(GO) vet -C deploy/grafana/generate ./... && $(GO) vet -C pkg/harness/page/browser ./...
+	$(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
 	$(TOOL) staticcheck ./...
 	scripts/lint-new
 	$(GO) test -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck
@@ -164,9 +162,13 @@ mutants: ## plant each bug in turn and check that a test catches it: docs/testin
 fmt: ## format the code
 	$(TOOL) gofumpt -w .
 
+# The packages whose tests take their seed from SEEDED.
+PROPERTIES = ./pkg/raft/lab $(shell $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/pgregory.net.rapid/ {print $$1}')
+
 .PHONY: fuzz
-fuzz: ## fuzz every parser for FUZZTIME each (default 10s): docs/testing.md
+fuzz: ## fuzz every parser for FUZZTIME each (default 10s), and run the property tests with new seeds: docs/testing.md
 	@scripts/fuzz $(or $(FUZZTIME),10s) $(PARALLEL) '$(FUZZ)'
+	$(if $(FUZZ),,$(GO) test -vet=off -count=1 $(PROPERTIES))
 
 .PHONY: bench
 bench: build ## compare raftnode with etcd, and pkg/raft with other libraries, in ROUNDS interleaved rounds (default 5); LONG=0 leaves out what takes longest: docs/performance.md

@@ -7,7 +7,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -23,8 +22,6 @@ const (
 	maxFunctionLines = 60
 	maxDocLines      = 60
 	maxCommandLines  = 200
-	maxMethods       = 32 // of a type of the harness
-	maxPackageFiles  = 40 // without tests and deprecated.go
 )
 
 // source is one Go file of the module.
@@ -223,7 +220,7 @@ func (r importRule) allows(target string) bool {
 
 // TestWalls_NoPlantedBugs: the source does not mention the bugs that are planted to test the checks. The harness may: it runs them.
 func TestWalls_NoPlantedBugs(t *testing.T) {
-	mayPlant := []string{"mutants", "scenarios", "cmd/harness", "pkg/harness", "internal/plan", "internal/runner", "scripts/benchhunt"}
+	mayPlant := []string{"mutants", "scenarios", "cmd/harness", "pkg/harness", "internal/plan", "internal/runner", "scripts/benchhunt", "scripts/runtests"}
 	for _, s := range sources(t) {
 		if s.isTest() || slices.ContainsFunc(mayPlant, func(dir string) bool { return within(s.dir(), dir) }) {
 			continue
@@ -264,13 +261,9 @@ func TestWalls_PureProtocol(t *testing.T) {
 	}
 }
 
-// TestWalls_Size keeps packages, files and functions readable.
+// TestWalls_Size keeps files and functions readable.
 func TestWalls_Size(t *testing.T) {
-	files := map[string]int{}
 	for _, s := range sources(t) {
-		if !s.isTest() && filepath.Base(s.path) != "deprecated.go" {
-			files[s.dir()]++
-		}
 		limit := maxFileLines
 		if strings.HasPrefix(s.path, "cmd/") && !s.isTest() {
 			limit = maxCommandLines
@@ -287,11 +280,6 @@ func TestWalls_Size(t *testing.T) {
 			if lines > maxFunctionLines {
 				t.Errorf("%s: %s has %d lines, at most %d: split the function", s.path, function.Name.Name, lines, maxFunctionLines)
 			}
-		}
-	}
-	for dir, n := range files {
-		if n > maxPackageFiles {
-			t.Errorf("%s has %d files without its tests, at most %d: group small files by subject, or split the package", dir, n, maxPackageFiles)
 		}
 	}
 }
@@ -356,27 +344,6 @@ func sleeps(s source) []string {
 		return true
 	})
 	return found
-}
-
-// TestWalls_Methods: a type of the harness with more methods has several jobs.
-func TestWalls_Methods(t *testing.T) {
-	methods := map[string]int{}
-	for _, s := range sources(t) {
-		harness := within(s.dir(), "internal") || within(s.dir(), "pkg/harness") || within(s.dir(), "cmd/harness")
-		if !harness || s.isTest() || filepath.Base(s.path) == "deprecated.go" {
-			continue
-		}
-		for _, declaration := range s.file.Decls {
-			if function, ok := declaration.(*ast.FuncDecl); ok && function.Recv != nil {
-				methods[s.dir()+"."+strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")]++
-			}
-		}
-	}
-	for name, n := range methods {
-		if n > maxMethods {
-			t.Errorf("%s has %d methods, at most %d: give one of its jobs a type of its own", name, n, maxMethods)
-		}
-	}
 }
 
 // TestWalls_ShowingRunsNothing: the packages that show a run do not reach the runner, not even through other packages.

@@ -115,7 +115,7 @@ func promtool(t *testing.T, args ...string) {
 	t.Helper()
 	path, err := exec.LookPath("promtool")
 	if err != nil {
-		t.Skip("promtool is not installed (Debian: apt-get install prometheus)")
+		t.Skip("needs promtool: apt-get install prometheus")
 	}
 	output, err := exec.Command(path, args...).CombinedOutput()
 	if err != nil {

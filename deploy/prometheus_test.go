@@ -128,7 +128,7 @@ func findPrometheus(t *testing.T) string {
 	t.Helper()
 	path, err := exec.LookPath("prometheus")
 	if err != nil {
-		t.Skip("prometheus is not installed (Debian: apt-get install prometheus)")
+		t.Skip("needs prometheus: apt-get install prometheus")
 	}
 	return path
 }

@@ -63,7 +63,7 @@ func TestPages(t *testing.T) {
 		t.Run(filepath.Base(page), func(t *testing.T) {
 			t.Parallel()
 			if !python && (page == "getting-started.md" || page == "maelstrom.md") {
-				t.Skip("no python3: apt-get install python3")
+				t.Skip("needs python3: apt-get install python3")
 			}
 			runPage(t, page, bin)
 		})

@@ -26,6 +26,9 @@ func Bin(t testing.TB) string {
 var build = sync.OnceValues(func() (string, error) {
 	_, file, _, _ := runtime.Caller(0)
 	root := filepath.Join(filepath.Dir(file), "../..")
+	if os.Getenv("WHITEWATER_BUILT") != "" { // make test has just built them
+		return filepath.Join(root, "bin"), nil
+	}
 	dir, err := os.Open(root)
 	if err != nil {
 		return "", err

@@ -47,7 +47,7 @@ func TestMaelstrom(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	if !cmdtest.UsePython(t) {
-		t.Skip("no python3: apt-get install python3")
+		t.Skip("needs python3: apt-get install python3")
 	}
 	const (
 		examples = "../../examples/maelstrom/"
@@ -101,7 +101,7 @@ func TestMaelstromCommand(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	if !cmdtest.UsePython(t) {
-		t.Skip("no python3: apt-get install python3")
+		t.Skip("needs python3: apt-get install python3")
 	}
 	if err := os.Symlink(filepath.Join(bin, "harness"), filepath.Join(dir, "maelstrom")); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 // TestUp runs the scripts in testdata/up. Each starts a cluster in the folder up, which is stopped in the end.
 func TestUp(t *testing.T) {
 	if _, err := exec.LookPath("redis-server"); err != nil {
-		t.Skip("no redis-server: apt-get install redis-server")
+		t.Skip("needs redis-server: apt-get install redis-server")
 	}
 	bin := binaryFolder(t)
 	cmdtest.UseBin(t)

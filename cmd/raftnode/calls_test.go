@@ -128,7 +128,7 @@ func TestCalls_Python(t *testing.T) {
 	t.Parallel()
 	python, err := exec.LookPath("python3")
 	if err != nil {
-		t.Skipf("no Python: %v", err)
+		t.Skipf("needs python3: %v", err)
 	}
 	c := newCluster(t, stableLeader()...)
 	for id, p := range c.nodes {

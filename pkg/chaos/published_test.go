@@ -43,7 +43,7 @@ func install(t *testing.T, dir, program string, args ...string) string {
 	switch {
 	case err == nil:
 	case os.Getenv("CI") == "":
-		t.Skipf("cannot be installed here: %s %s: %v\n%s%s", program, strings.Join(args, " "), err, out, &problems)
+		t.Skipf("needs %s: it cannot install the client: %s: %v\n%s%s", program, strings.Join(args, " "), err, out, &problems)
 	default:
 		t.Fatalf("%s %s: %v\n%s%s", program, strings.Join(args, " "), err, out, &problems)
 	}

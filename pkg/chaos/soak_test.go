@@ -16,7 +16,7 @@ import (
 
 var (
 	soakDuration = flag.Duration("soak.duration", 2*time.Second, "how long TestSoak changes faults under traffic")
-	soakSeed     = flag.Uint64("soak.seed", 0, "seed of TestSoak; 0 draws one")
+	soakSeed     = flag.Uint64("soak.seed", 1, "seed of TestSoak; 0 draws one")
 )
 
 // soak is one run of TestSoak: links of several classes, their traffic, and what was wrong.

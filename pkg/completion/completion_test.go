@@ -110,7 +110,7 @@ func typed(t *testing.T, load, shell string) {
 
 func TestBash(t *testing.T) {
 	if _, err := os.Stat("/usr/share/bash-completion/bash_completion"); err != nil {
-		t.Skip(err)
+		t.Skip("needs bash-completion")
 	}
 	typed(t, ". <(prog completion bash)", "bash --norc --noprofile -i")
 }

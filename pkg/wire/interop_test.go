@@ -78,7 +78,7 @@ func TestInterop_ReadyMadeServer(t *testing.T) {
 func TestInterop_NodeJS(t *testing.T) {
 	node, err := exec.LookPath("node")
 	if err != nil {
-		t.Skipf("no Node.js: %v", err)
+		t.Skipf("needs node: %v", err)
 	}
 	_, _, address := startServer(t, ServerOptions{})
 	host, port, err := net.SplitHostPort(address)

@@ -36,7 +36,7 @@ func TestClockError_OfJava(t *testing.T) {
 // TestMoveClocks moves the clock of a real program in C.
 func TestMoveClocks(t *testing.T) {
 	if err := ClockError(&system.System{Command: []string{"date"}}); err != nil {
-		t.Skip(err)
+		t.Skipf("needs faketime: %v", err)
 	}
 	c := &Cluster{roster: roster{nodes: []*Node{{ID: "n1", Dir: t.TempDir()}}}}
 	variables, err := c.nodes[0].clockVariables()

@@ -18,7 +18,7 @@ func TestZooKeeper_RealServer(t *testing.T) {
 	t.Parallel()
 	const jar = "/usr/share/java/zookeeper.jar"
 	if _, err := os.Stat(jar); err != nil {
-		t.Skipf("%v: apt-get install zookeeper", err)
+		t.Skipf("needs zookeeper: %v: apt-get install zookeeper", err)
 	}
 	address, _ := startServer(t, "Using checkIntervalMs", "zookeeper", "java", func(port string) []string {
 		dir := t.TempDir()

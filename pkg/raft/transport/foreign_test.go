@@ -23,7 +23,7 @@ import (
 func TestForeignClient_RequestsAVote(t *testing.T) {
 	node, err := exec.LookPath("node")
 	if err != nil {
-		t.Skip("needs Node.js: ", err)
+		t.Skip("needs node: ", err)
 	}
 	members := startMembers(t, "n1", "n2")
 	term := members["n1"].replica.Status().Term + 1000

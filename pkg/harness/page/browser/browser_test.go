@@ -36,7 +36,7 @@ func chromium(t *testing.T) context.Context {
 		}
 	}
 	if program == "" {
-		t.Skip("no chromium: apt-get install chromium")
+		t.Skip("needs chromium: apt-get install chromium")
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.StartTimeout(time.Minute))
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), options...)

@@ -1,0 +1,75 @@
+package main
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strconv"
+)
+
+// suite is one call of go test.
+type suite struct {
+	name    string
+	dir     string   // of its module
+	command []string // the arguments of the go command, up to the flags
+	args    []string
+	needs   string // a program without which none of its tests can run, so that compiling them would waste time
+}
+
+// suites returns lanes that run side by side. The suites of a lane run one after the other.
+func suites() [][]suite {
+	test := []string{"test"}
+	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 2) // more than processors, because many tests only wait
+	return [][]suite{
+		{{name: "the module", command: test, args: []string{"-p", atOnce, "-parallel", atOnce, "./..."}}},
+		{
+			{name: "the browser", dir: "pkg/harness/page/browser", command: test, args: []string{"./..."}, needs: "chromium"},
+			{
+				name: "the planted bugs", command: []string{"run", "./mutants/overlay", "test"},
+				args: []string{"-p", "1", "-short", "-run", "Mutant|Traces", "./pkg/raft/...", "./pkg/kv", "./cmd/raftnode"},
+			},
+			{name: "the dashboards", dir: "deploy/grafana/generate", command: test, args: []string{"./..."}},
+		},
+	}
+}
+
+func (s suite) run(flags []string, results *tally) error {
+	if s.needs != "" {
+		if _, err := exec.LookPath(s.needs); err != nil {
+			return s.skip(results)
+		}
+	}
+	cmd := exec.Command("go", slices.Concat(s.command, []string{"-json", "-vet=off", "-count=1"}, flags, s.args)...)
+	cmd.Dir, cmd.Stderr = s.dir, os.Stderr
+	events, err := cmd.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	return errors.Join(results.read(events), cmd.Wait())
+}
+
+// skip counts the suite's tests as skipped, without compiling them.
+func (s suite) skip(results *tally) error {
+	files, err := filepath.Glob(filepath.Join(s.dir, "*_test.go"))
+	if err != nil {
+		return err
+	}
+	function := regexp.MustCompile(`(?m)^func (Test\w+)\(\w+ \*testing\.T\)`)
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		for _, found := range function.FindAllSubmatch(text, -1) {
+			results.record(testID{s.dir, string(found[1])}, result{skipped, "needs " + s.needs})
+		}
+	}
+	return nil
+}

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
+	"unicode"
 
 	"whitewater/internal/cause"
 	"whitewater/internal/plan"
@@ -15,18 +17,25 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-const mostAlarmsShown = 20
+// After mostAlarmsShown lines, the evidence takes only lines of a new kind, so that a frequent known alarm hides no other.
+const (
+	mostAlarmsShown = 20
+	mostAlarmKinds  = 500
+)
 
 // alarms returns a finding for each node that has printed a panic, a failed assertion, a sanitizer's report or a line that its system file
 // forbids.
 func alarms(r *run) (all []check.Finding) {
 	for _, n := range r.course.Nodes {
 		f, explained := check.Finding{Check: plan.FindOutput, Verdict: check.Fail, Node: n.ID}, mayHaveCrashed(&r.course, n.ID)
+		kinds := map[string]bool{}
 		err := scanOutput(r.folder, r.system.Output, n.ID, func(file string, a cause.Alarm) {
 			if explained && !a.Sanitizer {
 				return
 			}
-			if f.Count++; f.Count <= mostAlarmsShown {
+			kind := strings.Join(strings.FieldsFunc(a.Text, unicode.IsDigit), "")
+			if f.Count++; f.Count <= mostAlarmsShown || !kinds[kind] && len(kinds) < mostAlarmKinds {
+				kinds[kind] = true
 				f.Evidence = append(f.Evidence, fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text))
 			}
 		})

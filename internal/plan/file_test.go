@@ -135,7 +135,7 @@ func TestParse_FilesOfReleases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78} {
+	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 99} {
 		archive, err := txtar.ParseFile(filepath.Join("testdata", "releases", release+".txtar"))
 		if err != nil || len(archive.Files) != files {
 			t.Fatalf("%s: %v, want %d files", release, err, files)

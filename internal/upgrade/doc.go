@@ -10,5 +10,7 @@
 //
 //	go test ./internal/upgrade -run TestWrite -write RELEASE
 //
+// Add a packed folder of one of its hunts as hunt.zip, and some of its runs to package runfoldertest.
+//
 // Never write a folder again or edit it to make a test pass: users have such files.
 package upgrade

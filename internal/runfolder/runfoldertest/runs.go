@@ -28,6 +28,9 @@ func Runs() []Run {
 		{"e5366d0a-fsync-skipped", "pass", "durability"},
 		{"e5366d0a-etcd", "pass", ""},
 		{"e5366d0a-set", "pass", ""},
+		{"c19c431d-raftnode", "pass", ""},
+		{"c19c431d-vote-twice", "pass", "vote-once"},
+		{"c19c431d-etcd", "pass", ""},
 	}
 }
 

@@ -130,7 +130,6 @@ func runScenarios(cmd *cobra.Command, f runFlags, sys *system.System, chosen []n
 	style := styleOf(out)
 	style.Brief = f.sweep != nil
 	terminal := report.NewTerminal(out, style)
-	f.needs = &survey.Needs{}
 	results, err := runAll(cmd.Context(), f, sys, folder, chosen, terminal)
 	results = f.withoutLeftOut(results)
 	run := page.Index{Seed: f.seed, Started: started, Took: time.Since(started)}
@@ -139,6 +138,7 @@ func runScenarios(cmd *cobra.Command, f runFlags, sys *system.System, chosen []n
 
 // runAll runs up to f.parallel scenarios at the same time. Results are in the order of chosen.
 func runAll(ctx context.Context, f runFlags, sys *system.System, folder string, chosen []named, terminal *report.Terminal) ([]scenario.Result, error) {
+	f.needs = &survey.Needs{}
 	results := make([]scenario.Result, len(chosen))
 	var group errgroup.Group
 	group.SetLimit(f.parallel)

@@ -33,11 +33,6 @@ func (s *System) validate(v yamlfile.Value) {
 	if _, _, err := s.Output.Patterns(); err != nil {
 		v.At("output").Wrong("%v", err)
 	}
-	for _, pattern := range slices.Concat(s.Output.Fail, s.Output.Ignore) {
-		if strings.Contains(pattern, "${") {
-			v.At("output").Wrong(`%q: these patterns are the same for all nodes: write \S+ for the placeholder`, pattern)
-		}
-	}
 	if s.StopSignal != "" {
 		yamlfile.OneOf(v.At("stop_signal"), "signal", s.StopSignal, []string{"SIGTERM", "SIGINT", "SIGQUIT"})
 	}

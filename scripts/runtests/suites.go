@@ -25,9 +25,12 @@ func suites() [][]suite {
 	test := []string{"test"}
 	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 2) // more than processors, because many tests only wait
 	return [][]suite{
-		{{name: "the module", command: test, args: []string{"-p", atOnce, "-parallel", atOnce, "./..."}}},
 		{
+			{name: "the module", command: test, args: []string{"-p", atOnce, "-parallel", atOnce, "./..."}},
+			// Last, because a browser needs the processors for itself.
 			{name: "the browser", dir: "pkg/harness/page/browser", command: test, args: []string{"./..."}, needs: "chromium"},
+		},
+		{
 			{
 				name: "the planted bugs", command: []string{"run", "./mutants/overlay", "test"},
 				args: []string{"-p", "1", "-short", "-run", "Mutant|Traces", "./pkg/raft/...", "./pkg/kv", "./cmd/raftnode"},

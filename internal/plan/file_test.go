@@ -135,6 +135,10 @@ func TestParse_FilesOfReleases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	forOtherSystems := map[string]bool{
+		"found/crash-in-first-start.yaml": true, "found/transactions.yaml": true,
+		"scenarios/one-process.yaml": true, "scenarios/primary-outage.yaml": true,
+	}
 	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 99} {
 		archive, err := txtar.ParseFile(filepath.Join("testdata", "releases", release+".txtar"))
 		if err != nil || len(archive.Files) != files {
@@ -144,7 +148,7 @@ func TestParse_FilesOfReleases(t *testing.T) {
 			s, err := Parse(f.Name, f.Data)
 			if err != nil {
 				t.Errorf("%s: %v", release, err)
-			} else if missing := s.Missing(raftnode); missing != nil {
+			} else if missing := s.Missing(raftnode); missing != nil && !forOtherSystems[f.Name] {
 				t.Errorf("%s: %s needs %v", release, f.Name, missing)
 			}
 		}

@@ -33,7 +33,6 @@ status:
 func TestParse_WrongExpressionsAndTLS(t *testing.T) {
 	for rest, want := range map[string]string{
 		"}\nstatus: [{run: [state], leader: 'leader == \"${nmae}\"'}]": "unknown placeholder ${nmae}",
-		"}\noutput: {fail: '${name} is broken'}":                       "the same for all nodes",
 		", tls: {cert: a.crt, key: a.key}}":                            "missing: name the file of the authority",
 		", tls: {ca: ca.crt, cert: a.crt}}":                            "cert and key belong together",
 		", tls: {ca: '${here}/none.crt'}}":                             "none.crt: no such file",

@@ -22,7 +22,7 @@ func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
 		return all
 	}
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts()}
-	if why := cmp.Or(r.uncheckedBecause(properties), r.undrivenBecause()); why != "" {
+	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
 	return []check.Finding{f}
@@ -91,6 +91,16 @@ func (r *run) uncheckedBecause(properties []runfolder.Property) string {
 		return fmt.Sprintf("no check ran after a fault: %s ended before the first; let it run longer, or %s", checks[0], remedy)
 	}
 	return "no check ran: " + remedy
+}
+
+// endUnseenBecause says why no command has checked the state after the last fault; "" if one has, or if the tests have none for that.
+func (r *run) endUnseenBecause() string {
+	isLast := func(c runfolder.Command) bool { return c.Kind == runfolder.Eventually || c.Kind == runfolder.Finally }
+	i := slices.IndexFunc(r.commands.Chosen, isLast)
+	if i < 0 || slices.ContainsFunc(r.succeeded(), func(x runfolder.Execution) bool { return isLast(x.Command) }) {
+		return ""
+	}
+	return fmt.Sprintf("no check saw the end of the run: %s did not run; a finally_ command needs all others to end by themselves, an eventually_ command does not", r.commands.Chosen[i])
 }
 
 // hasChecked reports whether a property was tested in a way that could have failed the run.

@@ -30,6 +30,7 @@ func TestCommands_Verdicts(t *testing.T) {
 		{"sound", all{driver, driver, final}, "", "", check.Pass, "parallel_driver_x 2, finally_x 1"},
 		{"failed twice", all{failed, failed, final}, "", "", check.Fail, "2 lost (parallel_driver_x, exit status 1)"},
 		{"killed", all{killed, ran(runfolder.Eventually, runfolder.Succeeded, afterFault), ran(runfolder.Finally, "", 0)}, "", "", check.Pass, "finally_x did not run"},
+		{"end unseen", all{killed, ran(runfolder.Anytime, runfolder.Succeeded, afterFault), ran(runfolder.Finally, "", 0)}, "", "", check.Unknown, "no check saw the end"},
 		{"hung", all{driver, ran(runfolder.Finally, runfolder.Hung, afterFault)}, "", "", check.Unknown, "finally_x hangs"},
 		{"not started", all{ran(runfolder.SerialDriver, runfolder.NotStarted, afterFault), final}, "", "", check.Unknown, "serial_driver_x cannot be started"},
 		{"no check", all{driver}, "", "", check.Unknown, "no check ran"},

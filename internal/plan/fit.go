@@ -24,9 +24,7 @@ func (s *Plan) Missing(sys *system.System) []string {
 
 // NeedsProxy reports whether a system that asks for machines can run the scenario only without them. The runner then uses the proxy.
 func (s *Plan) NeedsProxy(sys *system.System) bool {
-	proxied := *sys
-	proxied.Machines = false
-	return sys.Machines && sys.NeedsMachines() == "" && len(s.missing(sys)) > 0 && len(s.missing(&proxied)) == 0
+	return sys.NeedsMachines() == "" && len(s.missing(sys)) > 0 && len(s.missing(sys.WithoutMachines())) == 0
 }
 
 func (s *Plan) missing(sys *system.System) []string {

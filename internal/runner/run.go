@@ -60,10 +60,7 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 	if err != nil {
 		return nil, err
 	}
-	if o.System.Machines {
-		return folder, runInSite(ctx, p, o, folder)
-	}
-	return folder, runHere(ctx, p, o, folder)
+	return folder, runOnNetwork(ctx, p, o, folder)
 }
 
 // runHere carries out a fitted plan in this process.
@@ -197,21 +194,18 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 	spec := r.plan.Cluster
 	o := cluster.Options{
 		System: r.o.System, Dir: r.o.Dir, Bin: r.o.Bin, ProxyCommand: r.o.ProxyCommand, TokenFile: r.o.TokenFile, Seed: r.o.Seed,
-		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots, Machines: r.o.System.Machines,
+		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
 		ClusterID:    strings.ToLower(rand.Text()[:11]) + "0", // not from the seed, so that two runs never share it; the digit marks it as an id in logs
 		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
-		Switch: r.o.Switch, Clients: r.o.System.Machines && r.o.System.Has(system.TestCommands),
 	}
-	if r.o.Switch == nil || r.o.Watch != nil { // an observer is promised a proxy
-		o.Connect = func(url string) cluster.Proxy {
-			r.stage.Net = proxy.Connect(url, token)
-			if r.record != nil {
-				r.traffic = recordTraffic(ctx, r.stage.Net.Client, r.o.Dir, r.stage.Log)
-			}
-			watchErr = r.watchHeartbeats(ctx)
-			return r.stage.Net
+	r.o.chooseNetwork(&o, func(url string) cluster.Proxy {
+		r.stage.Net = proxy.Connect(url, token)
+		if r.record != nil {
+			r.traffic = recordTraffic(ctx, r.stage.Net.Client, r.o.Dir, r.stage.Log)
 		}
-	}
+		watchErr = r.watchHeartbeats(ctx)
+		return r.stage.Net
+	})
 	prepare(&o)
 	r.stage.Cluster, err = cluster.Start(ctx, o)
 	if errors.Is(err, diskfault.ErrUnsupported) {

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -50,48 +49,6 @@ type report struct {
 	Err      string
 	Settings bool   // Err is a cluster.SettingsError
 	Said     string // the last words of the node that has refused its settings
-}
-
-// probeMachines tries only once, because the answer takes several processes.
-var probeMachines = sync.OnceValue(func() error { return machine.Probe(machine.Machines) })
-
-// whyNoMachines returns why the nodes of a run with these options cannot have machines of their own; "" if they can.
-func whyNoMachines(o Options) string {
-	switch {
-	case o.NoMachines != "":
-		return o.NoMachines
-	case o.System.NeedsProxy():
-		return "the proxy must read their messages"
-	case o.Driver != nil:
-		return "the test's own driver must reach them from outside"
-	case o.Watch != nil:
-		return ConsoleNeedsProxy
-	}
-	if err := probeMachines(); err != nil {
-		return fmt.Sprintf("they cannot be made here (%v); harness doctor says how to allow them", err)
-	}
-	return ""
-}
-
-// stepNeedsProxy is why the nodes have no machines in a scenario for which [plan.Plan.NeedsProxy] holds.
-const stepNeedsProxy = "a step of the scenario works only at the proxy"
-
-// ConsoleNeedsProxy is why the nodes have no machines if somebody watches them.
-const ConsoleNeedsProxy = "the console must reach them from outside"
-
-// FallBack returns the options with a system that asks for machines only if it gets them, and otherwise with the reason in NoMachines. If
-// p is nil, it decides for the system as a whole.
-func FallBack(o Options, p *plan.Plan) Options {
-	if p != nil && p.NeedsProxy(o.System) {
-		o.NoMachines = cmp.Or(o.NoMachines, stepNeedsProxy)
-	}
-	if o.System.Machines {
-		if o.NoMachines = whyNoMachines(o); o.NoMachines != "" {
-			proxied := *o.System
-			proxied.Machines, o.System = false, &proxied
-		}
-	}
-	return o
 }
 
 // messages writes values as lines of JSON. Several goroutines may use it.

@@ -53,7 +53,7 @@ type wiring struct {
 func layoutOf(o *Options, nodes []*Node) network.Layout {
 	s := o.System
 	y := network.Layout{Peer: s.Peer, Listen: map[string]map[string]string{}, Clients: o.Clients}
-	if !s.Network().Has(network.Sockets) || s.Machines && s.Has(system.Services) { // faults also act between services without ports
+	if !s.Network().Has(network.Sockets) || s.Network().Has(network.Packets) && s.Has(system.Services) { // faults also act between services without ports
 		y.Peer = []string{""}
 	}
 	for _, n := range nodes {

@@ -136,7 +136,7 @@ func abilities() []ability {
 
 func (s *System) hasPeers() bool {
 	if s.Roles.areServices() {
-		return s.Nodes > 1 && (s.Machines || len(s.Peer) > 0)
+		return s.Nodes > 1 && (s.Network().Has(network.Packets) || len(s.Peer) > 0)
 	}
 	return len(s.Peer) > 0 || !s.Network().Has(network.Sockets)
 }

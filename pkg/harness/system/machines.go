@@ -67,6 +67,13 @@ func (s *System) MachinePorts() map[string]int {
 // NeedsProxy reports whether the harness must read the messages of the nodes, which it cannot do between machines.
 func (s *System) NeedsProxy() bool { return s.Protocol != "" || s.Traits().Piped }
 
+// WithoutMachines returns a copy of the system that does not ask for machines.
+func (s *System) WithoutMachines() *System {
+	other := *s
+	other.Machines = false
+	return &other
+}
+
 // NeedsMachines says why the nodes cannot use the proxy instead of machines; "" if they can.
 func (s *System) NeedsMachines() string {
 	if len(s.Images()) > 0 {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/cluster"
@@ -40,6 +41,9 @@ func (s *Plan) missing(sys *system.System) []string {
 		text := need.Describe()
 		if need == system.Elections && sys.Has(system.Services) { // none of them is a fixed leader
 			text = system.Leader.Describe()
+		}
+		if need.IsRole() { // it may be mistyped
+			text += "; a step can name " + selector.Choices(sys)
 		}
 		if need == system.Disk && sys.Traits().Generated {
 			text = "nodes that keep their data on disk or in a service (--durable)"

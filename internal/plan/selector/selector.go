@@ -249,6 +249,11 @@ func (s Selector) Needs() []system.Ability {
 	return all
 }
 
+// Choices lists the words that select nodes of a system, for a message.
+func Choices(sys *system.System) string {
+	return yamlfile.Join(slices.Concat(sys.Roles.Names(), roles()))
+}
+
 // IsBound reports whether a name has the form of those that steps give with `as`.
 func IsBound(name string) bool { return boundName.MatchString(name) }
 

@@ -66,6 +66,9 @@ const (
 // HasRole returns the ability to select the nodes of a role, such as roles.replica, or one node of a service.
 func HasRole(name string) Ability { return Ability(rolePrefix + name) }
 
+// IsRole reports whether the ability is one that [HasRole] returns.
+func (a Ability) IsRole() bool { return strings.HasPrefix(string(a), rolePrefix) }
+
 // HasProcess returns the ability to act on one process of a node alone, such as processes.sentinel.
 func HasProcess(name string) Ability {
 	if name == MainProcess || name == OtherProcesses {

@@ -5,6 +5,7 @@ import (
 	"syscall"
 
 	"whitewater/internal/cause"
+	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 )
 
@@ -18,6 +19,7 @@ type Command struct {
 	Env     []string          // NAME=value, added to the harness's own environment
 	Ready   func(string) bool // recognises the line of output that AwaitReady waits for; nil: one that begins with "ready "
 	Disk    *diskfault.Disk   // injects disk faults; nil: no faults
+	Tracer  *tracer.Tracer    // traces it; nil: none
 	Ports   []string          // the names of the node's ports on which it listens
 	Main    bool              // it is the node's main process, and owns those that nothing else claims
 }

@@ -81,6 +81,9 @@ func (l *Launcher) start(cmd *exec.Cmd, c host.Command, s setting) error {
 	if c.Disk != nil {
 		r.start = func() error { return c.Disk.Start(cmd) }
 	}
+	if start := r.start; c.Tracer != nil {
+		r.start = func() error { return c.Tracer.Start(cmd, start) }
+	}
 	if start := r.start; s.in != nil {
 		r.start = func() error { return s.in.Do(start) }
 	}

@@ -247,6 +247,9 @@ func (c *Cluster) close() error {
 	c.watcher.close()
 	for _, n := range c.nodes {
 		errs = append(errs, n.proofs.close(), n.host.Close())
+		if n.tracer != nil {
+			errs = append(errs, n.tracer.Close())
+		}
 		if n.disk != nil {
 			errs = append(errs, n.disk.Forget())
 		}

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"whitewater/internal/host"
+	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
 )
@@ -60,6 +61,8 @@ type Node struct {
 	fault        diskfault.Fault // current disk fault
 	diskFailed   bool            // a disk fault may have returned an error to the current process
 	failedBefore int64           // calls that failpoints had failed before the current process
+
+	tracer *tracer.Tracer // of the owner; nil until a tool is needed
 
 	installs bool // see startsInstaller
 

@@ -190,7 +190,7 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 		}
 		n.label()
 	}
-	c.Ports = n.system.PortsOf(n.part)
+	c.Ports, c.Tracer = n.system.PortsOf(n.part), n.owner.tracer
 	p, err := s.startProcess(ctx, n, c)
 	if err != nil {
 		return err

@@ -25,20 +25,3 @@ var oldCalls = []call{
 	{nr: unix.SYS_MKNOD, handle: name(kindCreate, noArgument, 0)},
 	{nr: unix.SYS_CHMOD, handle: setAttribute(noArgument, 0)},
 }
-
-// interruptedCall returns the call that a signal has interrupted in a traced thread, and a function that makes the kernel repeat it after
-// the signal's handler.
-func interruptedCall(tid int) (n notification, repeat func() error, ok bool) {
-	const unlessHandled, always = 512, 513 // ERESTARTSYS and ERESTARTNOINTR, which only the kernel and a tracer see
-	var r unix.PtraceRegs
-	if unix.PtraceGetRegs(tid, &r) != nil || int64(r.Rax) != -unlessHandled {
-		return n, nil, false
-	}
-	n = notification{tid: uint32(tid), nr: int32(r.Orig_rax), args: [6]uint64{r.Rdi, r.Rsi, r.Rdx, r.R10, r.R8, r.R9}}
-	return n, func() error {
-		r.Rax -= always - unlessHandled
-		return unix.PtraceSetRegs(tid, &r)
-	}, true
-}
-
-const canRepeat = true

@@ -13,4 +13,4 @@ var oldCalls []call
 // On arm64 the kernel decides about EINTR from a value that a tracer cannot change.
 const canRepeat = false
 
-func interruptedCall(int) (n notification, repeat func() error, ok bool) { return n, nil, false }
+func tracerMain() {}

@@ -10,9 +10,10 @@ import (
 	"runtime"
 	"strconv"
 	"sync/atomic"
-	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/tracer"
 )
 
 // launcherName is the name (argv[0]) under which Start runs this executable again. Main then sets the
@@ -29,10 +30,7 @@ func Main() {
 		fmt.Fprintln(os.Stderr, launch(os.Args[1], os.Args[2], os.Args[3], os.Args[4:]))
 		os.Exit(127) // as a shell does for a program that it cannot run
 	}
-	if len(os.Args) == 2 && os.Args[0] == tracerName {
-		trace(os.Args[1])
-		syscall.Exit(0)
-	}
+	tracerMain()
 	mainCalled.Store(true)
 }
 
@@ -47,7 +45,6 @@ func launch(socket, deathSignal, path string, args []string) error {
 	if err := unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(signal), 0, 0, 0); err != nil {
 		return err
 	}
-	_ = unix.Prctl(unix.PR_SET_PTRACER, uintptr(os.Getppid()), 0, 0, 0) // lets the tracer in; only Yama knows this call, and needs it
 	listener, err := install(filter(intercepts))
 	if err != nil {
 		return errors.Join(err, unix.Sendmsg(to, []byte(unsupported(err)), nil, nil, 0))
@@ -55,7 +52,7 @@ func launch(socket, deathSignal, path string, args []string) error {
 	if err := unix.Sendmsg(to, []byte("ready"), unix.UnixRights(listener), nil, 0); err != nil {
 		return err
 	}
-	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, os.Environ()))
+	return tracer.Exec(path, args)
 }
 
 // unsupported explains why the filter could not be set.

@@ -12,6 +12,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/tracer"
 )
 
 // session receives the notifications of one started program and of its children.
@@ -23,7 +25,8 @@ type session struct {
 	ended    chan struct{} // closed when all that they did is recorded
 	pending  sync.WaitGroup
 	rings    rings
-	views    sync.Map // a view for the id of each mount that was met
+	views    sync.Map                       // a view for the id of each mount that was met
+	tracer   func() (*tracer.Tracer, error) // for processes that have none yet
 
 	latest      atomic.Pointer[notification]
 	staller     atomic.Pointer[Trap] // holds all calls until it is released
@@ -67,6 +70,7 @@ func (d *Disk) supervise(listener int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	s := &session{disk: d, listener: listener, calls: intercepts, gone: make(chan struct{}), ended: make(chan struct{})}
+	s.tracer = sync.OnceValues(s.startTracer)
 	if len(d.sessions) == 0 {
 		d.compared = d.now()
 	}

@@ -1,0 +1,9 @@
+// Package tracer follows a node's processes with ptrace, for several tools at once, because a thread can have only one tracer.
+//
+// The tracer is a process of its own: the stops of a traced child would end the harness's wait for its exit. The harness holds a [Tracer]
+// (tracer.go), starts programs through it (gate.go), and sends requests to its tools. In the tracer's process one thread waits for stops
+// (loop.go), and calls each tool with the stopped thread (tool.go, thread.go). Requests and timers run on that thread, too (serve.go), so a
+// tool needs no locks.
+//
+// Tracing needs Linux on amd64.
+package tracer

@@ -1,0 +1,197 @@
+//go:build linux && amd64
+
+package tracer
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// Loop is the tracer's thread, as tools see it.
+type Loop struct {
+	Threads map[int]*Thread // by id; tools only read it
+
+	processes map[int]*Process
+	tools     []Tool
+	thread    int
+	jobs      chan func()
+}
+
+// callStop is the signal of a stop at the beginning or the end of a system call.
+const callStop = unix.SIGTRAP | 0x80
+
+func eventOf(status unix.WaitStatus) int { return int(status >> 16) }
+
+func (l *Loop) run() {
+	for {
+		for len(l.jobs) > 0 {
+			(<-l.jobs)()
+		}
+		var status unix.WaitStatus
+		switch tid, err := unix.Wait4(-1, &status, unix.WALL, nil); {
+		case errors.Is(err, unix.EINTR):
+		case err != nil: // nothing is traced
+			(<-l.jobs)()
+		case !status.Stopped():
+			l.forget(l.Threads[tid])
+		case eventOf(status) == unix.PTRACE_EVENT_EXEC:
+			l.exec(tid)
+		default:
+			l.stopped(l.adopt(tid, statusOf), status)
+		}
+	}
+}
+
+func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
+	if t.forked {
+		t.forked = false
+		t.Process.open() // before it can forbid that
+		l.each(Tool.Fork, t)
+	}
+	waiting := t.interrupted
+	t.interrupted = nil
+	for _, f := range waiting {
+		f()
+	}
+	var deliver unix.Signal
+	switch signal := status.StopSignal(); eventOf(status) {
+	case 0:
+		deliver = l.signal(t, signal)
+	case unix.PTRACE_EVENT_SECCOMP:
+		l.each(Tool.Call, t)
+	case unix.PTRACE_EVENT_FORK, unix.PTRACE_EVENT_VFORK, unix.PTRACE_EVENT_CLONE:
+		child, _ := unix.PtraceGetEventMsg(t.ID)
+		if s := statusOf(int(child)); s.tracer != 0 { // otherwise it has already ended
+			l.adopt(int(child), func(int) threadStatus { return s })
+		}
+	case unix.PTRACE_EVENT_STOP:
+		if signal != unix.SIGTRAP {
+			_ = ptrace(unix.PTRACE_LISTEN, t.ID, 0) // it stays stopped until SIGCONT
+			return
+		}
+	}
+	t.resume(deliver)
+}
+
+// signal returns the signal that a thread gets; 0 for none.
+func (l *Loop) signal(t *Thread, signal unix.Signal) unix.Signal {
+	if signal == callStop {
+		if f := t.afterCall; f != nil {
+			t.afterCall = nil
+			f()
+		}
+		return 0
+	}
+	for _, tool := range l.tools {
+		if tool.Signal(t, signal) {
+			return 0
+		}
+	}
+	return signal
+}
+
+func (l *Loop) each(call func(Tool, *Thread), t *Thread) {
+	for _, tool := range l.tools {
+		call(tool, t)
+	}
+}
+
+// exec replaces a process. Whichever thread has made the call, it now has the id of the process.
+func (l *Loop) exec(pid int) {
+	old := l.adopt(pid, statusOf).Process
+	for _, t := range old.Threads {
+		l.forget(t)
+	}
+	if old.untilExec {
+		_ = ptrace(unix.PTRACE_DETACH, pid, 0) // fails only if it was killed
+		return
+	}
+	t := l.adopt(pid, func(int) threadStatus { return threadStatus{process: pid} })
+	t.forked = false
+	t.Process.open()
+	if t.runToCall(1) { // the end of execve would overwrite a register
+		l.each(Tool.Exec, t)
+	}
+	if t.ended {
+		l.forget(t)
+	} else if t.skippedStop {
+		t.Interrupt(nil)
+	}
+	t.resume(0)
+}
+
+// adopt returns a thread, which may be new. Its first stop can come before or after the event of its parent.
+func (l *Loop) adopt(tid int, status func(int) threadStatus) *Thread {
+	if t := l.Threads[tid]; t != nil {
+		return t
+	}
+	s := status(tid)
+	t := &Thread{ID: tid, Process: l.processes[s.process]}
+	if t.Process == nil {
+		parent := l.processes[s.parent]
+		t.Process = &Process{ID: s.process, Parent: parent, Threads: map[int]*Thread{}, untilExec: parent != nil && parent.untilExec}
+		t.forked, l.processes[s.process] = true, t.Process
+	}
+	l.Threads[tid], t.Process.Threads[tid] = t, t
+	return t
+}
+
+func (l *Loop) forget(t *Thread) {
+	if t == nil {
+		return
+	}
+	t.ended = true
+	delete(l.Threads, t.ID)
+	delete(t.Process.Threads, t.ID)
+	l.each(Tool.Exit, t)
+	if p := t.Process; len(p.Threads) == 0 {
+		delete(l.processes, p.ID)
+		_ = p.memory.Close() // it buffers nothing
+		p.Parent = nil
+	}
+}
+
+// attach begins to trace all threads of a process.
+func (l *Loop) attach(target Target) error {
+	options := unix.PTRACE_O_TRACECLONE | unix.PTRACE_O_TRACEFORK | unix.PTRACE_O_TRACEVFORK | unix.PTRACE_O_TRACEEXEC |
+		unix.PTRACE_O_TRACESECCOMP | unix.PTRACE_O_TRACESYSGOOD
+	if !target.UntilExec { // with breakpoints and no tracer, it would seem to crash by itself
+		options |= unix.PTRACE_O_EXITKILL
+	}
+	refusal := error(unix.ESRCH)
+	for more := true; more; { // a thread that is not traced yet may start another
+		more = false
+		threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", target.Thread)) // none if the process has ended
+		for _, entry := range threads {
+			tid, _ := strconv.Atoi(entry.Name())
+			if err := ptrace(unix.PTRACE_SEIZE, tid, options); err != nil {
+				refusal = err
+				continue
+			}
+			t := l.adopt(tid, statusOf)
+			t.forked, t.Process.untilExec, more = false, target.UntilExec, true
+		}
+	}
+	if l.Threads[target.Thread] == nil {
+		return fmt.Errorf("ptrace: %w; a sandbox, a debugger or kernel.yama.ptrace_scope can forbid it", refusal)
+	}
+	return nil
+}
+
+// threadStatus has ids from /proc/TID/status.
+type threadStatus struct{ process, parent, tracer int }
+
+func statusOf(tid int) threadStatus {
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", tid)) // empty if it has ended
+	s := threadStatus{process: tid}
+	for key, id := range map[string]*int{"\nTgid:": &s.process, "\nPPid:": &s.parent, "\nTracerPid:": &s.tracer} {
+		_, rest, _ := strings.Cut(string(text), key)
+		_, _ = fmt.Sscan(rest, id)
+	}
+	return s
+}

@@ -1,0 +1,108 @@
+//go:build linux && amd64
+
+package tracer
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/rpc"
+	"os"
+	"os/signal"
+	"runtime"
+	"slices"
+	"syscall"
+	"time"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// wakeSignal ends the loop's wait for a stop. Go has a handler for it that does nothing.
+const wakeSignal = unix.SIGWINCH
+
+// serve is the tracer's process. It exits when its input ends.
+func serve(tools map[string]func(*Loop) Tool) {
+	runtime.LockOSThread() // a tracer is a thread
+	// Each stop would send SIGCHLD. A batch system sends the others to all processes, and the harness then still needs its nodes.
+	signal.Ignore(unix.SIGCHLD, unix.SIGINT, unix.SIGTERM, unix.SIGHUP)
+	interruptCalls(wakeSignal)
+	l := &Loop{Threads: map[int]*Thread{}, processes: map[int]*Process{}, thread: unix.Gettid(), jobs: make(chan func(), 1)}
+	s := &service{loop: l, tools: map[string]Tool{}}
+	for _, name := range slices.Sorted(maps.Keys(tools)) {
+		s.tools[name] = tools[name](l)
+		l.tools = append(l.tools, s.tools[name])
+	}
+	server := rpc.NewServer()
+	_ = server.RegisterName("Tracer", s) // fails only for a type without methods
+	go server.ServeConn(pipes{input{}, os.Stdout})
+	l.run()
+}
+
+// input is standard input, whose end ends the process. The server would first wait for the replies that tools have put off.
+type input struct{}
+
+func (input) Read(p []byte) (int, error) {
+	n, err := os.Stdin.Read(p)
+	if err != nil {
+		syscall.Exit(0)
+	}
+	return n, nil
+}
+
+// interruptCalls removes SA_RESTART from the handler of a signal.
+func interruptCalls(s unix.Signal) {
+	const restart, maskSize = 0x10000000, 8
+	var action struct{ handler, flags, restorer, mask uint64 }
+	_, _, _ = unix.RawSyscall6(unix.SYS_RT_SIGACTION, uintptr(s), 0, uintptr(unsafe.Pointer(&action)), maskSize, 0, 0)
+	action.flags &^= restart
+	_, _, _ = unix.RawSyscall6(unix.SYS_RT_SIGACTION, uintptr(s), uintptr(unsafe.Pointer(&action)), 0, maskSize, 0, 0)
+}
+
+// After calls f on the tracer's thread after a time.
+func (l *Loop) After(d time.Duration, f func()) { time.AfterFunc(d, func() { l.do(f) }) }
+
+// do runs a job on the tracer's thread, and waits for it.
+func (l *Loop) do(job func()) {
+	done := make(chan struct{})
+	l.jobs <- func() {
+		job()
+		close(done)
+	}
+	for { // a signal just before the wait does not end it
+		_ = unix.Tgkill(os.Getpid(), l.thread, wakeSignal)
+		select {
+		case <-done:
+			return
+		case <-time.After(2 * time.Millisecond):
+		}
+	}
+}
+
+// service has the calls of a [Tracer].
+type service struct {
+	loop  *Loop
+	tools map[string]Tool
+}
+
+func (s *service) Attach(target Target, _ *bool) (err error) {
+	s.loop.do(func() { err = s.loop.attach(target) })
+	return err
+}
+
+func (s *service) Ask(m Message, answer *[]byte) error {
+	tool := s.tools[m.Tool]
+	if tool == nil {
+		return fmt.Errorf("the tracer has no tool %q", m.Tool)
+	}
+	result := make(chan error, 1)
+	s.loop.do(func() {
+		tool.Request(m.Body, func(reply any, err error) {
+			if err == nil {
+				*answer, err = json.Marshal(reply)
+			}
+			result <- err
+		})
+	})
+	return <-result
+}

@@ -1,0 +1,174 @@
+//go:build linux && amd64
+
+package tracer
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// Process is a traced process, from its fork or exec to its end or next exec.
+type Process struct {
+	ID      int
+	Parent  *Process // the one that has forked it; nil after an exec, and if that one was killed in the fork
+	Threads map[int]*Thread
+
+	untilExec bool
+	memory    *os.File
+}
+
+// Read copies memory of the process, which need not be stopped.
+func (p *Process) Read(address uint64, to []byte) error {
+	_, err := p.open().ReadAt(to, int64(address))
+	return err
+}
+
+// Write changes memory of the process, also its code. The process need not be stopped.
+func (p *Process) Write(address uint64, data []byte) error {
+	_, err := p.open().WriteAt(data, int64(address))
+	return err
+}
+
+// open returns the memory. The file stays with this program: after an exec it does not reach the next one.
+func (p *Process) open() *os.File {
+	if p.memory == nil && len(p.Threads) > 0 {
+		p.memory, _ = os.OpenFile(fmt.Sprintf("/proc/%d/mem", p.ID), os.O_RDWR, 0) // the methods of a nil file return an error
+	}
+	return p.memory
+}
+
+// Thread is a traced thread.
+type Thread struct {
+	ID      int
+	Process *Process
+
+	skippedStop bool // SIGSTOP has come during Tool.Exec
+	forked      bool // it is the first of its process, and has not run yet
+	held, ended bool
+	afterCall   func()
+	interrupted []func()
+}
+
+// Registers returns those of a stopped thread.
+func (t *Thread) Registers() (r unix.PtraceRegs, err error) {
+	err = t.exchange(unix.PTRACE_GETREGS, 0, unsafe.Pointer(&r))
+	return r, err
+}
+
+// SetRegisters changes those of a stopped thread.
+func (t *Thread) SetRegisters(r *unix.PtraceRegs) error {
+	return t.exchange(unix.PTRACE_SETREGS, 0, unsafe.Pointer(r))
+}
+
+// SignalCode returns si_code in [Tool.Signal], which tells who has sent the signal.
+func (t *Thread) SignalCode() (int32, error) {
+	var info unix.Siginfo
+	err := t.exchange(unix.PTRACE_GETSIGINFO, 0, unsafe.Pointer(&info))
+	return info.Code, err
+}
+
+// AfterCall, in [Tool.Call], has f called when that system call ends, also if a signal interrupts it. The thread is then stopped.
+func (t *Thread) AfterCall(f func()) { t.afterCall = f }
+
+// Interrupt stops a running thread for a moment, as a signal without a handler would. f, unless nil, is called at its next stop.
+func (t *Thread) Interrupt(f func()) {
+	if ptrace(unix.PTRACE_INTERRUPT, t.ID, 0) == nil && f != nil {
+		t.interrupted = append(t.interrupted, f)
+	}
+}
+
+// Hold keeps the thread stopped until Release. It is for a [Tool.Signal] that takes the signal.
+func (t *Thread) Hold() { t.held = true }
+
+// Release lets a held thread run.
+func (t *Thread) Release() {
+	if t.held {
+		t.held = false
+		t.resume(0)
+	}
+}
+
+func (t *Thread) resume(signal unix.Signal) {
+	request := unix.PTRACE_CONT
+	if t.afterCall != nil {
+		request = unix.PTRACE_SYSCALL
+	}
+	if !t.held && !t.ended {
+		_ = ptrace(request, t.ID, int(signal)) // fails only if the thread was killed
+	}
+}
+
+// Syscall makes the thread carry out a system call. It works only in [Tool.Exec], where no other thread can run the borrowed instruction.
+func (t *Thread) Syscall(number uint64, args ...uint64) (result uint64, err error) {
+	saved, err := t.Registers()
+	code, mask, all := make([]byte, 2), uint64(0), ^uint64(0)
+	if err := errors.Join(err, t.Process.Read(saved.Rip, code), t.signalMask(unix.PTRACE_GETSIGMASK, &mask)); err != nil {
+		return 0, err
+	}
+	defer func() {
+		err = errors.Join(err, t.Process.Write(saved.Rip, code), t.SetRegisters(&saved), t.signalMask(unix.PTRACE_SETSIGMASK, &mask))
+	}()
+	r, a := saved, [6]uint64{}
+	copy(a[:], args)
+	r.Rax, r.Rdi, r.Rsi, r.Rdx, r.R10, r.R8, r.R9 = number, a[0], a[1], a[2], a[3], a[4], a[5]
+	if err := errors.Join(t.signalMask(unix.PTRACE_SETSIGMASK, &all), t.Process.Write(r.Rip, []byte{0x0f, 0x05}), t.SetRegisters(&r)); err != nil {
+		return 0, err
+	}
+	const firstRestart, lastRestart, lastErrno = 512, 516, 4095 // after SIGSTOP the kernel repeats the call
+	for again := true; again; again = -r.Rax >= firstRestart && -r.Rax <= lastRestart {
+		if !t.runToCall(2) {
+			return 0, unix.ESRCH
+		}
+		if r, err = t.Registers(); err != nil {
+			return 0, err
+		}
+	}
+	if r.Rax != 0 && -r.Rax <= lastErrno {
+		return 0, unix.Errno(-r.Rax)
+	}
+	return r.Rax, nil
+}
+
+// runToCall lets the only thread of a process pass so many beginnings and ends of system calls. It returns false if the thread has ended.
+func (t *Thread) runToCall(stops int) bool {
+	for signal := 0; stops > 0 && !t.ended; {
+		_ = ptrace(unix.PTRACE_SYSCALL, t.ID, signal) // if it was killed, the wait says so
+		status, err := unix.WaitStatus(0), error(unix.EINTR)
+		for errors.Is(err, unix.EINTR) {
+			_, err = unix.Wait4(t.ID, &status, unix.WALL, nil)
+		}
+		switch signal = 0; {
+		case err != nil || !status.Stopped():
+			t.ended = true
+		case status.StopSignal() == callStop:
+			stops--
+		case eventOf(status) == 0:
+			signal = int(status.StopSignal())
+		case eventOf(status) == unix.PTRACE_EVENT_STOP:
+			t.skippedStop = true
+		}
+	}
+	return !t.ended
+}
+
+func (t *Thread) signalMask(request int, mask *uint64) error {
+	return t.exchange(request, unsafe.Sizeof(*mask), unsafe.Pointer(mask))
+}
+
+func (t *Thread) exchange(request int, size uintptr, data unsafe.Pointer) error {
+	if _, _, errno := unix.RawSyscall6(unix.SYS_PTRACE, uintptr(request), uintptr(t.ID), size, uintptr(data), 0, 0); errno != 0 {
+		return errno
+	}
+	return nil
+}
+
+func ptrace(request, tid, data int) error {
+	if _, _, errno := unix.RawSyscall6(unix.SYS_PTRACE, uintptr(request), uintptr(tid), 0, uintptr(data), 0, 0); errno != 0 {
+		return errno
+	}
+	return nil
+}

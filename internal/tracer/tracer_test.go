@@ -1,0 +1,58 @@
+//go:build linux && amd64
+
+package tracer
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"golang.org/x/sys/unix"
+)
+
+func TestMain(m *testing.M) {
+	Main(map[string]func(*Loop) Tool{"umask": func(*Loop) Tool { return &umasker{} }})
+	os.Exit(m.Run())
+}
+
+// umasker gives the nth program the umask n.
+type umasker struct {
+	Idle
+	Execs, Forks uint64
+}
+
+func (u *umasker) Fork(*Thread)                             { u.Forks++ }
+func (u *umasker) Request(_ []byte, reply func(any, error)) { reply(u, nil) }
+
+func (u *umasker) Exec(t *Thread) {
+	u.Execs++
+	if _, err := t.Syscall(unix.SYS_UMASK, u.Execs); err != nil {
+		panic(err)
+	}
+}
+
+func TestTracer_FollowsAScript(t *testing.T) {
+	tracer, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	cmd := exec.Command("sh", "-c", "umask; sh -c umask; trap 'echo signal' USR1; kill -USR1 $$; exit 3")
+	cmd.Stdout = &out
+	if err := tracer.Start(cmd, cmd.Start); err != nil {
+		t.Fatal(err)
+	}
+	_ = cmd.Wait()
+	var seen umasker
+	askErr := tracer.Ask("umask", nil, &seen)
+	if err := tracer.Close(); err != nil || askErr != nil {
+		t.Fatal(err, askErr)
+	}
+	if err := tracer.Refused(); err != nil {
+		t.Skip(err)
+	}
+	if out.String() != "0001\n0002\nsignal\n" || cmd.ProcessState.ExitCode() != 3 || seen.Forks != 1 {
+		t.Errorf("printed %q, %v, %+v", &out, cmd.ProcessState, seen)
+	}
+}

@@ -1,0 +1,12 @@
+//go:build linux
+
+package diskfault
+
+import "whitewater/internal/tracer"
+
+// tracerMain names all tools of the tracer. They are here because Main is the one call that every program with nodes makes.
+func tracerMain() {
+	tracer.Main(map[string]func(*tracer.Loop) tracer.Tool{
+		"repeat": func(*tracer.Loop) tracer.Tool { return repeater{} },
+	})
+}

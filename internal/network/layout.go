@@ -34,6 +34,8 @@ type Layout struct {
 	Peer   []string                     // the ports at which nodes call each other; one port named "" if they have no sockets
 	// Clients leads the calls of clients through the network, too. That needs the ability [ClientFaults].
 	Clients bool
+	// Attachments has those of each node, in order. Only machines can have any.
+	Attachments [][]Attachment
 }
 
 // Links returns one link for every ordered pair of nodes and every peer port. A service may lack some of these ports.

@@ -16,3 +16,6 @@ const (
 	Uptime    Clock = "boottime" // CLOCK_BOOTTIME, /proc/uptime, sysinfo, and the time of the boot in /proc/stat
 	Monotonic Clock = "monotonic"
 )
+
+// LoopbackNames are the first lines of /etc/hosts.
+const LoopbackNames = "127.0.0.1 localhost\n::1 ip6-localhost\n"

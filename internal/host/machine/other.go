@@ -4,6 +4,7 @@ package machine
 
 import (
 	"errors"
+	"net/netip"
 	"os"
 	"os/exec"
 )
@@ -14,7 +15,7 @@ var errLinuxOnly = errors.New("machines need Linux")
 type Machine struct{}
 
 func Site(...string) *exec.Cmd                 { return &exec.Cmd{Err: errLinuxOnly} }
-func Settle([][]string) error                  { return errLinuxOnly }
+func Settle([][]string, ...netip.Addr) error   { return errLinuxOnly }
 func Start(Config, *os.File) (*Machine, error) { return nil, errLinuxOnly }
 func (*Machine) Init() int                     { return 0 }
 func (*Machine) Do(func() error) error         { return errLinuxOnly }

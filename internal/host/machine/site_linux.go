@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/netip"
 	"os"
 	"os/exec"
 	"regexp"
@@ -35,8 +36,8 @@ func inNamespaces(flags uintptr, args []string) *exec.Cmd {
 }
 
 // Settle sets up a site from within: /proc shows its own processes, and the names of the nodes resolve to their addresses. "nodes" has the
-// names of each node, its host name first.
-func Settle(nodes [][]string) error {
+// names of each node, its host name first, and "fixed" their addresses unless these are the usual ones.
+func Settle(nodes [][]string, fixed ...netip.Addr) error {
 	if os.Getpid() != 1 {
 		return errors.New("this process was not started as a site")
 	}
@@ -47,9 +48,13 @@ func Settle(nodes [][]string) error {
 	if err := mountProc(); err != nil {
 		return err
 	}
-	hosts := "127.0.0.1 localhost\n::1 ip6-localhost\n"
+	hosts := LoopbackNames
 	for i, names := range nodes {
-		hosts += fmt.Sprintf("%s %s\n", lan.Address(i), strings.Join(names, " "))
+		address := lan.Address(i)
+		if i < len(fixed) {
+			address = fixed[i]
+		}
+		hosts += fmt.Sprintf("%s %s\n", address, strings.Join(names, " "))
 	}
 	if own, err := os.Hostname(); err == nil && !slices.Contains(slices.Concat(nodes...), own) {
 		hosts += "127.0.0.1 " + own + "\n" // for client programs, which run in the site itself

@@ -29,7 +29,7 @@ func Connect(y network.Layout, seed uint64) (Network, error) {
 	if y.Clients {
 		machines = append(machines, network.Clients)
 	}
-	l, err := New(machines, seed)
+	l, err := New(machines, seed, y.Attachments...)
 	return Network{LAN: l, Layout: y}, err
 }
 

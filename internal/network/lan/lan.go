@@ -8,19 +8,18 @@ import (
 	"os"
 	"slices"
 	"sync"
+
+	"whitewater/internal/network"
 )
 
 // MaxNodes is the number of nodes that fit into the subnet.
 const MaxNodes = 240
 
-const (
-	firstHost  = 11 // so n1 is 10.77.0.11
-	prefixBits = 24
-)
+const firstHost = 11 // so n1 is 10.77.0.11
 
 func host(last byte) netip.Addr { return netip.AddrFrom4([4]byte{10, 77, 0, last}) }
 
-// Address returns the address of the i-th node, from 0.
+// Address returns the usual address of the i-th node, from 0.
 func Address(i int) netip.Addr { return host(byte(firstHost + i)) }
 
 // hardwareAddress returns the Ethernet address of the i-th node: a locally administered prefix, and its IP address.
@@ -32,6 +31,7 @@ func hubAddress() netip.Addr { return host(1) }
 // LAN is a network of nodes. Its methods may be called from any goroutine, but Close must not overlap with Reboot.
 type LAN struct {
 	nodes   []string
+	subnets Subnets
 	seed    uint64
 	retired sync.WaitGroup // closes the ports that Reboot has replaced
 	close   func() error
@@ -51,17 +51,17 @@ type LAN struct {
 //
 // It configures the caller's network namespace, which must have no other network. It needs CAP_NET_ADMIN and CAP_NET_RAW there, and
 // CAP_SYS_ADMIN in the caller's user namespace.
-func New(nodes []string, seed uint64) (*LAN, error) {
+func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, error) {
 	if len(nodes) > MaxNodes {
 		return nil, fmt.Errorf("%d nodes do not fit into one network: use at most %d", len(nodes), MaxNodes)
 	}
 	if err := prepareHub(); err != nil {
 		return nil, fmt.Errorf("prepare the network: %w", err)
 	}
-	l := &LAN{nodes: nodes, seed: seed, lanes: map[route]*lane{}, hits: map[string]uint64{}}
+	l := &LAN{nodes: nodes, subnets: subnets, seed: seed, lanes: map[route]*lane{}, hits: map[string]uint64{}}
 	l.close = sync.OnceValue(l.unplug)
 	for i, node := range nodes {
-		p, err := plug(i, 0)
+		p, err := plug(l.subnets, i, 0)
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("connect %s to the network: %w", node, err), l.Close())
 		}

@@ -63,12 +63,12 @@ func subnet(a netip.Addr, bits int) *net.IPNet {
 }
 
 // newNamespace makes the namespace of the i-th node, and the veth pair that leads to it. "device" names the caller's end.
-func newNamespace(i int, device string) (namespace *os.File, err error) {
+func newNamespace(s Subnets, i int, device string) (namespace *os.File, err error) {
 	err = elsewhere(func(hub *os.File) error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return fmt.Errorf("make a network namespace: %w", err)
 		}
-		if err := configureNode(i, device, hub); err != nil {
+		if err := configureNode(s, i, device, hub); err != nil {
 			return err
 		}
 		namespace, err = os.Open(ownNamespace)
@@ -106,7 +106,7 @@ func enter(namespace *os.File, f func() error) error {
 }
 
 // configureNode runs in the node's namespace.
-func configureNode(i int, device string, hub *os.File) error {
+func configureNode(s Subnets, i int, device string, hub *os.File) error {
 	if _, err := raiseLoopback(); err != nil {
 		return err
 	}
@@ -120,10 +120,16 @@ func configureNode(i int, device string, hub *os.File) error {
 	if err := netlink.LinkAdd(veth); err != nil {
 		return fmt.Errorf("make a veth pair (the kernel needs the module veth): %w", err)
 	}
-	if err := netlink.AddrAdd(veth, &netlink.Addr{IPNet: subnet(Address(i), prefixBits)}); err != nil {
-		return err
+	for _, a := range s.Of(i) {
+		if err := netlink.AddrReplace(veth, &netlink.Addr{IPNet: subnet(a.Address.Addr(), a.Address.Bits())}); err != nil {
+			return err
+		}
 	}
-	return raise(veth, subnet(netip.AddrFrom4([4]byte{224}), 4), subnet(netip.AddrFrom4([4]byte{255, 255, 255, 255}), 32))
+	routes := []*net.IPNet{subnet(netip.AddrFrom4([4]byte{224}), 4), subnet(netip.AddrFrom4([4]byte{255, 255, 255, 255}), 32)}
+	for _, other := range s.foreign(i) {
+		routes = append(routes, subnet(other.Addr(), other.Bits()))
+	}
+	return raise(veth, routes...)
 }
 
 // raiseHubSide raises the caller's end of a veth pair.
@@ -136,18 +142,18 @@ func raiseHubSide(device string) (netlink.Link, error) {
 }
 
 // attract routes the caller's packets for the i-th node through this port. An earlier port loses them in the same step.
-func (p *port) attract(i int) error {
+func (p *port) attract(s Subnets, i int) error {
 	err := enter(p.namespace, func() error {
 		// The node's end sends nothing until the kernel has noticed its carrier. Asking for the device makes the kernel look at once.
 		_, err := netlink.LinkByName(nodeDevice)
 		return err
 	})
-	if err != nil {
-		return err
+	for _, a := range s.Of(i) {
+		err = errors.Join(err, netlink.RouteReplace(&netlink.Route{
+			LinkIndex: p.link.Attrs().Index, Dst: subnet(a.Address.Addr(), 32), Src: hubAddress().AsSlice(), Scope: netlink.SCOPE_LINK,
+		}))
 	}
-	return netlink.RouteReplace(&netlink.Route{
-		LinkIndex: p.link.Attrs().Index, Dst: subnet(Address(i), 32), Src: hubAddress().AsSlice(), Scope: netlink.SCOPE_LINK,
-	})
+	return err
 }
 
 // raise sets a device up, without ARP and IPv6, and routes networks through it.

@@ -36,17 +36,17 @@ type port struct {
 }
 
 // plug makes the namespace and the port of the i-th node. "boot" must differ from that of the node's earlier ports.
-func plug(i, boot int) (*port, error) {
+func plug(s Subnets, i, boot int) (*port, error) {
 	p, device := &port{address: hardwareAddress(i)}, fmt.Sprintf("node%d-%d", i+1, boot)
 	var err error
-	if p.namespace, err = newNamespace(i, device); err != nil {
+	if p.namespace, err = newNamespace(s, i, device); err != nil {
 		return nil, err
 	}
 	if p.link, err = raiseHubSide(device); err == nil {
 		err = p.open()
 	}
 	if err == nil {
-		err = p.attract(i)
+		err = p.attract(s, i)
 	}
 	if err != nil {
 		return nil, errors.Join(err, p.close())

@@ -19,7 +19,7 @@ func (l *LAN) Reboot(node string) error {
 	l.boots++
 	old, boot := l.ports[i], l.boots
 	l.mu.Unlock()
-	p, err := plug(i, boot)
+	p, err := plug(l.subnets, i, boot)
 	if err != nil {
 		return fmt.Errorf("connect %s to the network again: %w", node, err)
 	}

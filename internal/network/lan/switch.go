@@ -36,9 +36,8 @@ func (l *LAN) receive(from int, f frame) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	toAll, destination := f.toAll(), f.destination()
 	for to, port := range l.ports {
-		if to == from || !toAll && destination != Address(to) {
+		if to == from || !l.subnets.delivers(from, to, f) {
 			continue
 		}
 		if n := l.lanes[route{from, to, l.flows.isReply(from, to, f)}]; n != nil && len(n.rules) > 0 {

@@ -44,6 +44,8 @@ type Finding struct {
 	Plots []Plot `json:"plots,omitempty"`
 
 	Kind     string    `json:"kind,omitempty"`     // of the earliest failure: a constant below, or a name that the check defines
+	Why      string    `json:"why,omitempty"`      // for people: what shows the Kind of a wrong answer, unless Summary does
+	Proof    []int     `json:"proof,omitempty"`    // ids of the operations that Why is about
 	Nodes    []string  `json:"nodes,omitempty"`    // all nodes with a failure, sorted
 	Place    Place     `json:"place,omitzero"`     // of the earliest failure
 	Said     string    `json:"said,omitempty"`     // the system's own words, such as the message of a panic

@@ -30,6 +30,8 @@ type Result struct {
 	named    []int    // ids of the operations that show a failure
 	unknowns []string
 	losses   map[int]loss // by the id of the write
+
+	lastIsFirst bool // the failure that was reported last is the earliest
 }
 
 // Fail reports that the property was broken. Pass when = 0 if the failure has no single moment, and node = "" if it has no single node.
@@ -66,7 +68,8 @@ func (r *Result) FailWith(when int64, node, text string) {
 
 func (r *Result) add(f Finding) {
 	r.blame(f.Node)
-	if r.failures++; r.failures == 1 || f.When != 0 && (r.first.When == 0 || f.When < r.first.When) {
+	r.failures++
+	if r.lastIsFirst = r.failures == 1 || f.When != 0 && (r.first.When == 0 || f.When < r.first.When); r.lastIsFirst {
 		r.first = f
 	}
 	if r.failures <= maxEvidence {

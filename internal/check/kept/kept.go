@@ -54,6 +54,9 @@ func writes(r *check.Result, op load.Operation, finals map[string][]final) {
 			f := finals[m.Key][at]
 			r.Fail(op.Return, "", "%s committed %s, but the final read at %s returned %s", op.Client, m, check.LastNode(*f.op), f.Result())
 			r.Name(op, *f.op)
+			if !slices.ContainsFunc(finals[m.Key], func(f final) bool { return !lacks(f.Micro, m, op.Micro[:i]) }) {
+				r.Classify(check.KindLostWrite, "")
+			}
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
@@ -43,9 +44,7 @@ func durability(_ context.Context, r *check.Result) string {
 			unread, example = unread+1, cmp.Or(example, key)
 		default:
 			r.Judged += writes
-			for _, final := range finals {
-				finalRead(r, final, ops)
-			}
+			finalReads(r, finals, ops)
 		}
 	}
 	if unread == 1 {
@@ -56,8 +55,52 @@ func durability(_ context.Context, r *check.Result) string {
 	return fmt.Sprintf("%d acknowledged writes are in the final state", r.Judged)
 }
 
-// finalRead reports the acknowledged writes that one final read of their key proves lost.
-func finalRead(r *check.Result, final load.Operation, ops []load.Operation) {
+// finalReads reports the acknowledged writes that a final read of their key proves lost.
+func finalReads(r *check.Result, finals, ops []load.Operation) {
+	var lacks []func(load.Operation) bool
+	for _, final := range finals {
+		lacks = append(lacks, lostBy(final, ops))
+	}
+	for i, final := range finals {
+		sound := sync.OnceValue(func() bool { return accountedFor(final, ops) })
+		for _, op := range ops {
+			if !ChangedKey(op) || !lacks[i](op) {
+				continue
+			}
+			kind, why := check.KindLostWrite, ""
+			other := slices.IndexFunc(lacks, func(lost func(load.Operation) bool) bool { return !lost(op) })
+			if !sound() || other >= 0 && check.LastNode(finals[other]) == check.LastNode(final) {
+				kind = ""
+			} else if other >= 0 {
+				kind, why = check.KindReplicasDiffer, fmt.Sprintf("in the end %s answers %s, and %s answers %s",
+					check.LastNode(final), Describe(final), check.LastNode(finals[other]), Describe(finals[other]))
+			}
+			r.LoseAs(kind, why, op, final.Return, "%s was acknowledged%s, but that write is lost: the final read%s at %s was %s",
+				CallText(op), words(" by", check.LastNode(op))+atRevision(op.Revision), words(" from", check.LastNode(final)), r.Run.Offset(final.Return), Describe(final))
+		}
+	}
+}
+
+// accountedFor reports whether a read shows nothing but writes that may have taken effect. If not, a missing write may have been garbled,
+// or replaced by a refused one.
+func accountedFor(read load.Operation, ops []load.Operation) bool {
+	written, lastWrite, lastRefusedDelete := map[string]bool{"": true}, int64(0), int64(-1)
+	for _, op := range ops {
+		written[op.Input] = written[op.Input] || ChangedKey(op) || op.Outcome == load.Unknown
+		if ChangedKey(op) && op.Kind != load.Delete {
+			lastWrite = max(lastWrite, op.Call)
+		} else if op.Kind == load.Delete && (op.Outcome == load.Failed || len(op.Attempts) > 1) {
+			lastRefusedDelete = max(lastRefusedDelete, op.Return)
+		}
+	}
+	if !read.Found {
+		return lastRefusedDelete < lastWrite
+	}
+	return written[read.Output] || !slices.ContainsFunc(strings.SplitAfter(read.Output, ";"), func(token string) bool { return !written[token] })
+}
+
+// lostBy returns a function that reports whether a final read proves an acknowledged write lost.
+func lostBy(final load.Operation, ops []load.Operation) func(load.Operation) bool {
 	var proofs []func(write load.Operation) bool
 	updates := UpdatesOf(ops)
 	if updates == OnlyAppends {
@@ -68,13 +111,8 @@ func finalRead(r *check.Result, final load.Operation, ops []load.Operation) {
 	} else if updates == NoAppends { // with mixed updates, only the search for a linearization can decide
 		proofs = append(proofs, lostByTime(final, ops))
 	}
-	for _, op := range ops {
-		for _, lost := range proofs {
-			if ChangedKey(op) && lost(op) {
-				r.Lose(op, final.Return, "%s was acknowledged%s, but that write is lost: the final read%s at %s was %s",
-					CallText(op), words(" by", check.LastNode(op))+atRevision(op.Revision), words(" from", check.LastNode(final)), r.Run.Offset(final.Return), Describe(final))
-			}
-		}
+	return func(write load.Operation) bool {
+		return slices.ContainsFunc(proofs, func(lost func(load.Operation) bool) bool { return lost(write) })
 	}
 }
 

@@ -116,13 +116,16 @@ func (t token) report(r *check.Result, text string, read *load.Operation) bool {
 	case op == nil:
 		r.Name(*read)
 		r.Fail(read.Return, check.LastNode(*read), "client %s read %q in key %s, but no client appended it", read.Client, text, read.Key)
+		r.Classify(check.KindUnwrittenValue, "")
 	case op.Outcome == load.Failed:
 		r.Name(*op, *read)
 		r.Fail(read.Return, check.LastNode(*read), "client %s read %q in key %s, but its append was refused at %s", read.Client, text, read.Key, r.Run.Offset(op.Return))
+		r.Classify(check.KindRefusedWrite, "")
 	case t.read == read:
 		r.Name(*op, *read)
 		r.Fail(read.Return, check.LastNode(*read), "client %s read %q twice in key %s: the append at %s took effect more than once (attempts: %d)",
 			read.Client, text, read.Key, r.Run.Offset(op.Call), len(op.Attempts))
+		r.Classify(check.KindAppliedTwice, "")
 	default:
 		return false
 	}

@@ -62,6 +62,7 @@ func reportContradictions(r *check.Result, s *search, history History, found []c
 			op.Key, kv.Describe(op), op.Client, r.Run.Offset(op.Call))
 		if i == 0 {
 			explain(r, s, history, c)
+			classify(r, history, op)
 		}
 	}
 }

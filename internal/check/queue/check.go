@@ -64,6 +64,7 @@ func reportMissing(r *check.Result, found Result) {
 		}
 		r.Fail(found.End, "", "%d acknowledged messages were never delivered, such as %s; dequeues of unknown outcome can have taken only %d",
 			len(found.Missing), found.Missing[0].Input, found.Blind)
+		r.Classify(check.KindLostWrite, "")
 	default:
 		for _, op := range found.Missing {
 			r.Lose(*op, found.End, "%s acknowledged the message %s, but it was never delivered", check.LastNode(*op), op.Input)

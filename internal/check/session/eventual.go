@@ -47,15 +47,16 @@ func values(_ context.Context, r *check.Result) string {
 		}
 		r.Judged++
 		for part := range k.parts(read) {
-			problem := ""
+			problem, kind := "", ""
 			if write := k.writes[part]; write == nil || write.Call > read.Return {
-				problem = "was not written, or its write was refused"
+				problem, kind = "was not written, or its write was refused", k.kindOfSurplus(part, read)
 			} else if seen[part] {
-				problem = "was appended only once"
+				problem, kind = "was appended only once", check.KindAppliedTwice
 			}
 			if seen[part] = true; problem != "" {
 				r.Fail(read.Return, check.LastNode(*read), "%s, but %s %s", describe(read), kv.Shorten(part), problem)
 				r.Name(*read)
+				r.Classify(kind, "")
 				break
 			}
 		}
@@ -131,6 +132,7 @@ func convergence(_ context.Context, r *check.Result) string {
 			} else {
 				r.Fail(max(a.Return, b.Return), "", "%s", text)
 				r.Name(*b, *a)
+				r.Classify(check.KindReplicasDiffer, "")
 			}
 		case e.silent != "":
 			doubt("%s answered no final read of %s", e.silent, key)

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -65,11 +66,27 @@ func walk(r *check.Result, applies func(*view) bool, missed func(*view, *load.Op
 		if applies(v) {
 			r.Judged++
 			if earlier := missed(v, op); earlier != nil {
-				accuse(r, op, earlier)
+				if accuse(r, op, earlier); v.survived(earlier, op) {
+					r.Classify(check.KindStaleRead, "")
+				}
 			}
 		}
 		v.saw(op)
 	}
+}
+
+// survived reports whether what an operation wrote or read was seen again after a read had missed it.
+func (k *key) survived(earlier, read *load.Operation) bool {
+	if !k.appends {
+		return k.lastRead[cmp.Or(earlier.Input, earlier.Output)] > read.Return
+	}
+	has := tokensOf(k.latest.Output)
+	for token := range tokensOf(cmp.Or(earlier.Input, earlier.Output)) {
+		if !has[token] {
+			return false
+		}
+	}
+	return k.latest.Call > read.Return
 }
 
 func (v *view) wrote(write *load.Operation) {

@@ -27,6 +27,9 @@ func sessionOf(op *load.Operation) id { return id{op.Client, check.LastNode(*op)
 // key is what was written to one key.
 type key struct {
 	writes                 map[string]*load.Operation // by value or token: all that may have taken effect
+	refused                map[string]*load.Operation // the others
+	lastRead               map[string]int64           // by value: when its last read began
+	latest                 *load.Operation            // the last read
 	appends, puts, deletes bool
 	ambiguous              bool // a read does not tell which writes it saw
 }
@@ -38,7 +41,7 @@ func keysOf(history []load.Operation) map[string]*key {
 		op := &history[i]
 		k := keys[op.Key]
 		if k == nil {
-			k = &key{writes: map[string]*load.Operation{}}
+			k = &key{writes: map[string]*load.Operation{}, refused: map[string]*load.Operation{}, lastRead: map[string]int64{}}
 			keys[op.Key] = k
 		}
 		k.deletes = k.deletes || op.Kind == load.Delete && op.Outcome != load.Failed
@@ -46,10 +49,25 @@ func keysOf(history []load.Operation) map[string]*key {
 			k.appends, k.puts = k.appends || op.Kind == load.Append, k.puts || op.Kind != load.Append
 			k.ambiguous = k.ambiguous || k.writes[op.Input] != nil
 			k.writes[op.Input] = op
+		} else if op.Kind.Write() && op.Kind != load.Delete {
+			k.refused[op.Input] = op
+		} else if isRead(op) {
+			k.latest, k.lastRead[op.Output] = op, max(k.lastRead[op.Output], op.Call)
 		}
 		k.ambiguous = k.ambiguous || k.appends && (k.puts || k.deletes)
 	}
 	return keys
+}
+
+// kindOfSurplus names a read of a value that no write may have stored.
+func (k *key) kindOfSurplus(part string, read *load.Operation) string {
+	switch write := k.refused[part]; {
+	case write != nil && write.Call <= read.Return:
+		return check.KindRefusedWrite
+	case !k.appends && !k.puts && len(k.refused) > 0: // the value may consist of several refused appends
+		return ""
+	}
+	return check.KindUnwrittenValue
 }
 
 // mayWrite reports whether the value of an operation may have been stored.

@@ -52,7 +52,11 @@ func examine(_ context.Context, r *check.Result) string {
 		for _, i := range m.Reads {
 			nodes, seen = append(nodes, check.LastNode(*s.recorded[i])), min(seen, s.recorded[i].Return)
 		}
-		r.Lose(add, seen, "%s acknowledged the element %s, but in the end it is missing at %s", check.LastNode(add), add.Input, strings.Join(nodes, ", "))
+		kind := check.KindLostWrite
+		if slices.ContainsFunc(s.finals, func(node string) bool { return !slices.Contains(nodes, node) }) {
+			kind = check.KindReplicasDiffer
+		}
+		r.LoseAs(kind, "", add, seen, "%s acknowledged the element %s, but in the end it is missing at %s", check.LastNode(add), add.Input, strings.Join(nodes, ", "))
 	}
 	return fmt.Sprintf("each of %d nodes has all of %d acknowledged elements", len(s.finals), r.Judged)
 }
@@ -90,9 +94,12 @@ func (s *run) reportUnexpected(r *check.Result, e Element) {
 	switch add, node := s.adds[e.Value], check.LastNode(*read); {
 	case add == nil:
 		r.Fail(read.Return, node, "%s has the element %s, which no client added", node, text)
+		r.Classify(check.KindUnwrittenValue, "")
 	case add.Outcome == load.Failed:
 		r.Fail(read.Return, node, "%s has the element %s, although %s refused it at %s", node, text, check.LastNode(*add), r.Run.Offset(add.Return))
+		r.Classify(check.KindRefusedWrite, "")
 	default:
 		r.Fail(read.Return, node, "%s has the element %s, although no client added it before %s", node, text, r.Run.Offset(add.Call))
+		r.Classify(check.KindUnwrittenValue, "")
 	}
 }

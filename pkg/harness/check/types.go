@@ -45,6 +45,12 @@ const (
 	KindCommand   = check.KindCommand
 	KindSetup     = check.KindSetup
 	KindNoDisks   = check.KindNoDisks
+
+	KindStaleRead      = check.KindStaleRead
+	KindAppliedTwice   = check.KindAppliedTwice
+	KindRefusedWrite   = check.KindRefusedWrite
+	KindReplicasDiffer = check.KindReplicasDiffer
+	KindUnwrittenValue = check.KindUnwrittenValue
 )
 
 // The kinds of evidence.

@@ -163,7 +163,7 @@ var importRules = []importRule{
 	{"internal/plan/selector", []string{"pkg/harness/record", "pkg/harness/system", "pkg/harness/yamlfile"}, ""},
 	{"internal/check", []string{"pkg/chaos/witness", "pkg/harness/load", "pkg/harness/observe", "pkg/harness/record"}, "a check is a pure function of the run"},
 	{"internal/command/jepsen/edn", nil, ""},
-	{"internal/hunt", []string{"internal/plan/fault", "internal/hunt/draw", "internal/hunt/huntfolder", "internal/hunt/novelty", "internal/hunt/shrink", "internal/plan", "internal/runfolder", "internal/shell", "internal/plan/stage", "pkg/harness/check"}, "its caller runs the plans"},
+	{"internal/hunt", []string{"internal/cause", "internal/plan/fault", "internal/hunt/draw", "internal/hunt/huntfolder", "internal/hunt/novelty", "internal/hunt/shrink", "internal/plan", "internal/runfolder", "internal/shell", "internal/plan/stage", "pkg/harness/check"}, "its caller runs the plans"},
 	{"internal/hunt/draw", []string{"internal/plan/fault", "internal/plan", "internal/runfolder", "internal/plan/selector", "internal/plan/stage", "internal/plan/step", "internal/workload", "pkg/chaos", "pkg/harness"}, ""},
 	{"internal/hunt/shrink", []string{"internal/plan/fault", "internal/plan", "internal/plan/selector", "internal/plan/stage", "internal/plan/step", "pkg/harness"}, ""},
 	{"internal/hunt/capacity", nil, ""},

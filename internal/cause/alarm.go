@@ -12,8 +12,9 @@ import (
 // Alarm is a line that a sound program does not print.
 type Alarm struct {
 	Text      string
-	Line      int  // from 1
-	Sanitizer bool // no failed disk explains it
+	Line      int    // from 1
+	Sanitizer bool   // no failed disk explains it
+	Frame     string // see Cause.Frame
 }
 
 var alarming = regexp.MustCompile(`^(panic: |fatal error: |SIG(SEGV|BUS|ILL|FPE|ABRT): )|http2?: panic serving |\bjava\.lang\.AssertionError\b|` +
@@ -30,6 +31,8 @@ func mayAlarm(line string) bool {
 func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm)) error {
 	reader := bufio.NewReaderSize(output, 4<<10)
 	logged := "" // the last panic that a logger has announced
+	open := pending{report: report}
+	defer open.close()
 	for number := 1; ; number++ {
 		raw, cut, err := reader.ReadLine()
 		line := string(raw)
@@ -44,7 +47,9 @@ func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm))
 		matches := func(p *regexp.Regexp) bool { return p.MatchString(line) }
 		known := mayAlarm(line) && (matches(alarming) || matches(rustPanic) || matches(sanitizer))
 		if (known || slices.ContainsFunc(more, matches)) && !slices.ContainsFunc(ignore, matches) {
-			report(Alarm{strings.ToValidUTF8(strings.TrimSpace(line[:min(len(line), maxLineBytes)]), "\uFFFD"), number, matches(sanitizer)})
+			open.begin(Alarm{Text: strings.ToValidUTF8(strings.TrimSpace(line[:min(len(line), maxLineBytes)]), "\uFFFD"), Line: number, Sanitizer: matches(sanitizer)})
+		} else {
+			open.take(line)
 		}
 		if errors.Is(err, io.EOF) {
 			return nil
@@ -52,4 +57,38 @@ func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm))
 			return err
 		}
 	}
+}
+
+// pending is an alarm whose stack trace is being read.
+type pending struct {
+	alarm  *Alarm // nil: none
+	stack  trace
+	report func(Alarm)
+}
+
+func (p *pending) begin(a Alarm) {
+	p.close()
+	p.alarm, p.stack = &a, begin(a.Text)
+	if strings.Contains(a.Text, "DATA RACE") || strings.Contains(a.Text, "panic serving ") {
+		p.stack.next = (*trace).inGo
+	}
+}
+
+func (p *pending) take(line string) {
+	if p.alarm == nil {
+		return
+	}
+	recovers := strings.HasPrefix(p.stack.previous, "net/http.") // the server's frame comes before that of the panic
+	if !recovers && (p.stack.next == nil || !p.stack.next(&p.stack, line)) {
+		p.close()
+	}
+	p.stack.Last, p.stack.previous = p.stack.Last+1, strings.TrimSpace(line)
+}
+
+func (p *pending) close() {
+	if p.alarm != nil {
+		p.alarm.Frame = p.stack.Frame
+		p.report(*p.alarm)
+	}
+	p.alarm = nil
 }

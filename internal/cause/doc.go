@@ -2,4 +2,5 @@
 // traceback of Python, an exception of Java or JavaScript, or a log line of the level fatal.
 //
 // [Scan] finds all of them in a stream, in constant memory. [OfExit] chooses the one that ended a process, from the [Tail] of each output.
+// [Place] tells at which line of the source it happened.
 package cause

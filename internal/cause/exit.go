@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -12,6 +13,8 @@ const (
 	maxTailBytes = 1 << 20 // enough for the stacks of some thousand goroutines after a fatal error
 	maxLineBytes = 1000
 	maxAftermath = 20 // a program that printed more lines after an exception or a fatal line has survived it
+
+	maxBeforeAbort = 5 // lines between a fatal line and the signal with which the program ends itself
 )
 
 // Exit is the error of a process that has ended.
@@ -51,14 +54,36 @@ func Tail(path string, from int64) (lines []string, err error) {
 }
 
 // OfExit returns the cause that ended a process, given the last lines of each of its outputs. It prefers the surest kind, then the earlier
-// output, then the later lines.
+// output, then the later lines. Of crashes that follow from each other, it returns the first.
 func OfExit(outputs ...[]string) (best Cause, found bool) {
 	for _, lines := range slices.Backward(outputs) {
+		var previous Cause
 		for c := range Scan(slices.Values(lines)) {
-			if c.Kind >= best.Kind && (c.Kind == Crash || len(lines)-c.Last <= maxAftermath) {
+			if follows(c, previous, lines[previous.Last:c.First-1]) {
+				previous.Kind, previous.Then, previous.Last = Crash, c.String(), c.Last
+				c = previous
+			}
+			if previous = c; c.Kind >= best.Kind && (c.Kind == Crash || len(lines)-c.Last <= maxAftermath) {
 				best = c
 			}
 		}
 	}
 	return best, best.Kind != 0
+}
+
+var (
+	onlySignal = regexp.MustCompile(`crashed by signal|^SIGABRT: |^Fatal Python error: Aborted|^terminate called (recursively|without)`)
+	survivable = regexp.MustCompile(`^WARNING: |^\S+:\d+:\d+: runtime error: `) // sanitizers let the program go on after these
+)
+
+// follows reports whether a crash is a consequence of the cause before it, given the lines between them.
+func follows(c, earlier Cause, between []string) bool {
+	switch {
+	case c.Kind != Crash || survivable.MatchString(earlier.Text) || goPanic.MatchString(earlier.Text) && earlier.Frame == "":
+		return false
+	case onlySignal.MatchString(c.Text):
+		return earlier.Kind == Crash || earlier.Kind == Fatal && len(between) <= maxBeforeAbort
+	}
+	unindented := slices.DeleteFunc(slices.Clone(between), func(line string) bool { return line == "" || line[0] == ' ' || line[0] == '\t' })
+	return earlier.Kind == Crash && len(unindented) <= maxAftermath
 }

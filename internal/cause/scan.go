@@ -22,26 +22,31 @@ type Cause struct {
 	Text        string // its headline
 	Frame       string // the innermost frame outside the language's own library; "": none
 	First, Last int    // its lines, from 1
+	Then        string // the last crash that followed from it; only OfExit sets it
 }
 
-// String returns the headline and the frame.
+// String returns the headline, the frame, and what followed.
 func (c Cause) String() string {
-	if c.Frame == "" {
-		return c.Text
+	text := c.Text
+	if c.Frame != "" {
+		text += ", in " + c.Frame
 	}
-	return c.Text + ", in " + c.Frame
+	if c.Then != "" {
+		text += "; then: " + c.Then
+	}
+	return text
 }
 
 var (
 	goPanic   = regexp.MustCompile(`^(panic: |fatal error: |SIG[A-Z]+: )`)
-	goFile    = regexp.MustCompile(`^\t(?:.*/)?([^/]+\.go:\d+)`)
+	goFile    = regexp.MustCompile(`^\s+(?:.*/)?([^/]+\.go:\d+)`)
 	goLibrary = regexp.MustCompile(`^(panic\(|(runtime|internal|sync|log|reflect|testing|bytes|container|encoding|fmt|maps|math|slices|sort|strconv|strings|time)[./]|` +
 		`go\.uber\.org/zap|github\.com/(sirupsen/logrus|rs/zerolog)|k8s\.io/klog)`)
 	rustPanic = regexp.MustCompile(`^thread '.*'( \(\d+\))? panicked at `)
 	sanitizer = regexp.MustCompile(`(?:ERROR|WARNING): \w+Sanitizer: .*|^WARNING: DATA RACE|^\S+:\d+:\d+: runtime error: .*`)
 	cFrame    = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)
 	cLibrary  = regexp.MustCompile(`^__|^operator (new|delete)|sanitizer|[amt]san_`)
-	crashed   = regexp.MustCompile(`Assertion .* failed|^terminate called |crashed by signal|==> \S+:\d+ .* is not true|^Fatal Python error: |^#  SIG[A-Z]+ \(`)
+	crashed   = regexp.MustCompile(`Assertion .* failed|^Assertion failed: |^TRAP: |Guru Meditation: |^terminate called |crashed by signal|==> \S+:\d+ .* is not true|^Fatal Python error: |^#  SIG[A-Z]+ \(`)
 	pyFrame   = regexp.MustCompile(`^\s+File "(?:.*/)?([^/"]+)", line (\d+), in (\S+)`)
 	thrown    = regexp.MustCompile(`^(Exception in thread ".*" |Caused by: )?[\w.$]*(Exception|Error|Throwable)\b`)
 	atFrame   = regexp.MustCompile(`^\s+at (.+)`)

@@ -1,19 +1,56 @@
 package hunt
 
 import (
+	"cmp"
 	"slices"
 
+	"whitewater/internal/cause"
+	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/novelty"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 )
 
 // symptom is one check that has failed in a run.
 type symptom struct {
-	check   string
-	cause   string // the same in all runs that fail for the same reason, as far as that can be told from outside
-	summary string
-	shown   int64 // when it came to light, by the clock of the run; 0: unknown
+	check             string
+	cause, broad, key string // see huntfolder.Failure
+	summary           string
+	shown             int64 // when it came to light, by the clock of the run; 0: unknown
+}
+
+// How much a symptom tells about its bug, the most first.
+const (
+	tellsReason = iota // a crash, or a property of the system itself; time-outs often follow from these
+	tellsKind          // a wrong answer of a known kind
+	tellsCheck
+)
+
+func (s symptom) tells() int {
+	switch {
+	case s.broad != s.check:
+		return tellsReason
+	case s.key != s.check:
+		return tellsKind
+	}
+	return tellsCheck
+}
+
+// is reports whether a symptom belongs to a failure. One from an older folder has no key, and still stands for all of its broad cause.
+func (s symptom) is(f huntfolder.Failure) bool {
+	return s.cause == f.Cause || s.key == f.Key || f.Key == "" && s.broad == f.Cause
+}
+
+// mayBe is like is, but also accepts a failure of the same check. One bug shows as different kinds of wrong answers, or as none.
+func (s symptom) mayBe(f huntfolder.Failure) bool {
+	return s.is(f) || s.tells() != tellsReason && s.broad == f.Broad
+}
+
+// standsFor reports whether a smaller run with this symptom still shows a failure. The checks of a key's history see the same bugs.
+func (s symptom) standsFor(f huntfolder.Failure) bool {
+	ofKeys := []string{"linearizability", "durability", "exactly-once"}
+	return s.mayBe(f) || slices.Contains(ofKeys, s.check) && slices.Contains(ofKeys, f.Broad)
 }
 
 // crash begins the cause of a crash.
@@ -22,30 +59,38 @@ const crash = "crash: "
 // maxMessage limits the message in the cause of a crash. It is below the limit of a kind, which cuts within a word.
 const maxMessage = 150
 
-// symptoms lists the failures of a run. Crashes and the system's own properties come first, because they tell most, and time-outs often follow from them.
-func symptoms(result runfolder.Result) []symptom {
-	var crashes, others []symptom
+// symptoms lists the failures of a run, first those that tell most.
+func symptoms(result runfolder.Result) (all []symptom) {
 	for _, f := range result.Findings {
 		if f.Verdict != check.Fail {
 			continue
 		}
 		var causes []string
 		for _, one := range append([]check.Finding{f}, f.More...) {
-			s := symptom{check: f.Check, cause: causeOf(one), summary: cut(one.Summary, maxSummary), shown: max(f.When, f.Seen)}
-			if slices.Contains(causes, s.cause) {
-				continue
-			}
-			if causes = append(causes, s.cause); s.cause == s.check {
-				others = append(others, s)
-			} else {
-				crashes = append(crashes, s)
+			if s := symptomOf(one); !slices.Contains(causes, s.cause) {
+				s.shown = max(f.When, f.Seen)
+				all, causes = append(all, s), append(causes, s.cause)
 			}
 		}
 	}
-	return append(crashes, others...)
+	slices.SortStableFunc(all, func(a, b symptom) int { return cmp.Compare(a.tells(), b.tells()) })
+	return all
 }
 
-// causeOf returns the cause of a failure. Hunt folders store it, and users' patterns match it, so its form must stay.
+func symptomOf(f check.Finding) symptom {
+	broad := causeOf(f)
+	s := symptom{check: f.Check, cause: broad, broad: broad, key: broad, summary: cut(f.Summary, maxSummary)}
+	if place := cause.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
+		s.cause, s.key = broad+", at "+place, crash+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart
+	} else if kind := f.Anomaly(); kind != "" {
+		if s.key = kind; f.Check != "durability" || f.Kind != check.KindLostWrite { // that name says it already
+			s.cause += ": " + kind
+		}
+	}
+	return s
+}
+
+// causeOf returns the broad cause of a failure. Hunt folders store it, and users' patterns match it, so its form must stay.
 func causeOf(f check.Finding) string {
 	if f.Kind == check.KindProperty {
 		return f.Check + ": " + cut(f.Said, maxMessage)
@@ -56,7 +101,7 @@ func causeOf(f check.Finding) string {
 	if f.Kind != check.KindCrash || f.Said == "" {
 		return f.Check
 	}
-	if f.Place.Code != "" {
+	if f.Place.Code != "" && f.Check != plan.FindOutput {
 		f.Said += ", in " + f.Place.Code
 	}
 	return crash + cut(novelty.Kind(f.Said), maxMessage) // whether it happens during a start or later

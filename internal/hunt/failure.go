@@ -30,24 +30,20 @@ const (
 func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
 	all := symptoms(result)
 	for _, s := range all {
-		run.Findings = append(run.Findings, huntfolder.Finding{Check: s.check, Cause: s.cause, Summary: s.summary, Known: h.o.Known.Match(s.cause, s.summary)})
+		run.Findings = append(run.Findings, huntfolder.Finding{Check: s.check, Cause: s.cause, Broad: s.broad, Summary: s.summary, Known: h.known(s)})
 	}
-	news := slices.DeleteFunc(slices.Clone(all), func(s symptom) bool { return h.o.Known.Match(s.cause, s.summary) })
+	news := slices.DeleteFunc(slices.Clone(all), h.known)
 	if run.Known = len(news) == 0; !run.Known {
 		all = news
 	}
-	// One bug often breaks several promises, and not the same ones in each run. But a new crash is news, whatever else has failed.
-	old := slices.IndexFunc(all, func(s symptom) bool {
-		return (s.cause != s.check || all[0].cause == all[0].check) && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool { return f.Cause == s.cause })
-	})
-	s := all[max(0, old)]
-	run.Check, run.Summary, run.Cause = s.check, s.summary, s.cause
-	if run.Known || old >= 0 || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
+	s, old := h.recognize(all)
+	run.Check, run.Summary, run.Cause, run.Broad = s.check, s.summary, s.cause, s.broad
+	if run.Known || old || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
 		return nil
 	}
-	f := huntfolder.Failure{Cause: s.cause, Summary: s.summary, Run: run.Number, At: run.At}
+	f := huntfolder.Failure{Cause: s.cause, Broad: s.broad, Key: s.key, Summary: s.summary, Run: run.Number, At: run.At}
 	var err error
-	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: outcomeOf(result, f.Cause, dir), Failed: 1, Tried: 1}); err != nil {
+	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: h.outcomeOf(result, f, dir), Failed: 1, Tried: 1}); err != nil {
 		return err
 	}
 	h.failures = append(h.failures, f)
@@ -55,10 +51,31 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	return h.o.Folder.SaveFailure(f)
 }
 
-// outcomeOf tells the shrinker whether a run has failed with a cause, and after which faults.
-func outcomeOf(result runfolder.Result, cause, dir string) shrink.Outcome {
+func (h *Hunt) known(s symptom) bool { return h.o.Known.Match(s.cause, s.broad, s.summary) }
+
+// recognize returns the symptom under which a run counts. If that is of a failure which the hunt has kept, it gets that failure's cause.
+// One bug often breaks several promises, and not the same ones in each run. But a new crash is news, whatever else has failed.
+func (h *Hunt) recognize(all []symptom) (s symptom, old bool) {
+	tests := []func(symptom, huntfolder.Failure) bool{symptom.is}
+	if all[0].tells() == tellsCheck { // without a kind, nothing shows that it is another bug
+		tests = append(tests, symptom.mayBe)
+	}
+	for _, belongs := range tests {
+		for _, s := range all {
+			i := slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool { return belongs(s, f) && (s.cause == f.Cause || !h.o.Known.Lists(f)) })
+			if i >= 0 && (s.tells() == tellsReason || all[0].tells() != tellsReason) {
+				s.cause, s.broad = h.failures[i].Cause, h.failures[i].Broad
+				return s, true
+			}
+		}
+	}
+	return all[0], false
+}
+
+// outcomeOf tells the shrinker whether a run has shown a failure, and after which faults.
+func (h *Hunt) outcomeOf(result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
 	o, all := shrink.Outcome{Took: seconds(result.Seconds)}, symptoms(result)
-	i := slices.IndexFunc(all, func(s symptom) bool { return s.cause == cause })
+	i := slices.IndexFunc(all, func(s symptom) bool { return s.is(failure) || s.standsFor(failure) && !h.known(s) })
 	if i < 0 {
 		if len(all) > 0 {
 			o.Other = all[0].cause
@@ -158,7 +175,7 @@ func (h *Hunt) readFound(f huntfolder.Failure) (*plan.Plan, shrink.Outcome, erro
 		return nil, shrink.Outcome{}, err
 	}
 	p, err := plan.Parse(file, text)
-	return p, outcomeOf(result, f.Cause, run.Dir), err
+	return p, h.outcomeOf(result, f, run.Dir), err
 }
 
 // tryFor returns the function with which the shrinker runs a plan. Of a run that fails with the same cause, all but the nodes' data stays
@@ -169,7 +186,7 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 		try := int(tries.Add(1))
 		run := runfolder.Folder{Dir: filepath.Join(work, fmt.Sprint(try))}
 		result, err := h.o.Run(ctx, p, seedOf(seedOf(h.o.Folder.Manifest.Seed, f.Run), try), run.Dir)
-		outcome := outcomeOf(result, f.Cause, run.Dir)
+		outcome := h.outcomeOf(result, f, run.Dir)
 		if err != nil || !outcome.Failed {
 			return outcome, errors.Join(err, os.RemoveAll(run.Dir))
 		}

@@ -145,7 +145,7 @@ func (h *Hunt) unshrunk() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool {
-		return h.o.ShrinkFor > 0 && f.Smallest == nil && !h.o.Known.Match(f.Cause, f.Summary)
+		return h.o.ShrinkFor > 0 && f.Smallest == nil && !h.o.Known.Lists(f)
 	})
 }
 
@@ -158,7 +158,7 @@ func (h *Hunt) over() bool {
 // endsWithFailure reports whether a failure has ended the search. The caller holds mu.
 func (h *Hunt) endsWithFailure() bool {
 	return h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
-		return !h.o.Known.Match(f.Cause, f.Summary)
+		return !h.o.Known.Lists(f)
 	})
 }
 

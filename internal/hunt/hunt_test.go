@@ -123,7 +123,7 @@ func TestHunt_GroupsFailuresAndPassesKnownOnes(t *testing.T) {
 }
 
 func TestHunt_RewordingRegroupsNothing(t *testing.T) {
-	want := []string{"crash: panic: gap at *, in main.apply (node.go:*)", "crash: panic: no term", "node-exit", "durability"}
+	want := []string{"crash: panic: gap at *, in main.apply (node.go:*), at node.go:31", "crash: panic: no term", "node-exit", "durability"}
 	for _, words := range []string{"n1 exited by itself: exit status 2: panic: boom", "and again after a restart: signal: killed: x", "n1 is gone", ""} {
 		exit := check.Finding{Check: "node-exit", Verdict: check.Fail, Kind: check.KindCrash, Summary: words, Evidence: []string{words}}
 		gap, term := exit, exit

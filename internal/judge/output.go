@@ -34,9 +34,9 @@ func alarms(r *run) (all []check.Finding) {
 			if explained && !a.Sanitizer {
 				return
 			}
-			kind := strings.Join(strings.FieldsFunc(a.Text, unicode.IsDigit), "")
+			kind := strings.Join(strings.FieldsFunc(a.Text, unicode.IsDigit), "") + cause.Place(a.Text, a.Frame)
 			if count++; count <= mostAlarmsShown || !kinds[kind] && len(kinds) < mostAlarmKinds {
-				f := crash(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line})
+				f := crash(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
 				f.Summary, kinds[kind] = fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text), true
 				shown, evidence = append(shown, f), append(evidence, f.Summary)
 			}

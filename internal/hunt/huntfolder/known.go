@@ -11,10 +11,13 @@ import (
 // Patterns are the regular expressions for the failures that the user knows.
 type Patterns []*regexp.Regexp
 
-// Match reports whether the user has listed a failure.
-func (p Patterns) Match(cause, summary string) bool {
-	return slices.ContainsFunc(p, func(known *regexp.Regexp) bool { return known.MatchString(cause) || known.MatchString(summary) })
+// Match reports whether a pattern matches one of the texts about a failure.
+func (p Patterns) Match(texts ...string) bool {
+	return slices.ContainsFunc(p, func(known *regexp.Regexp) bool { return slices.ContainsFunc(texts, known.MatchString) })
 }
+
+// Lists reports whether the user has listed a failure.
+func (p Patterns) Lists(f Failure) bool { return p.Match(f.Cause, f.Broad, f.Summary) }
 
 // results returns the runs and the failures of a folder under the patterns that the user has listed last. The records of a merged folder
 // already follow the patterns of their shards.
@@ -38,7 +41,7 @@ func (f *Folder) results() ([]Run, []Failure, error) {
 	for i := range runs {
 		known.mark(&runs[i])
 	}
-	return runs, slices.DeleteFunc(failures, func(f Failure) bool { return known.Match(f.Cause, f.Summary) }), nil
+	return runs, slices.DeleteFunc(failures, known.Lists), nil
 }
 
 // mark decides which findings of a run are known. While one of them is not, the run counts under that one.
@@ -51,11 +54,11 @@ func (p Patterns) mark(r *Run) {
 		return
 	}
 	for i, f := range r.Findings {
-		r.Findings[i].Known = p.Match(f.Cause, f.Summary)
+		r.Findings[i].Known = p.Match(f.Cause, f.Broad, f.Summary)
 	}
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Known })
-	if r.Known = i < 0; !r.Known && p.Match(r.Cause, r.Summary) {
-		r.Check, r.Cause, r.Summary = r.Findings[i].Check, r.Findings[i].Cause, r.Findings[i].Summary
+	if r.Known = i < 0; !r.Known && p.Match(r.Cause, r.Broad, r.Summary) {
+		r.Check, r.Cause, r.Broad, r.Summary = r.Findings[i].Check, r.Findings[i].Cause, r.Findings[i].Broad, r.Findings[i].Summary
 	}
 }
 

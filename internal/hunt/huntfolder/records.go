@@ -46,6 +46,7 @@ type Run struct {
 	Check   string        `json:"check,omitempty"`   // the first that made the run fail or unknown
 	Summary string        `json:"summary,omitempty"` // of that check
 	Cause   string        `json:"cause,omitempty"`   // of a failure: see Failure.Cause
+	Broad   string        `json:"broad,omitempty"`   // see Failure.Broad
 	Known   bool          `json:"known,omitempty"`   // the user has listed all its findings as known
 	OK      int           `json:"ok"`                // acknowledged operations
 
@@ -67,6 +68,7 @@ func (r Run) cause() string { return cmp.Or(r.Cause, r.Check) }
 type Finding struct {
 	Check   string `json:"check"`
 	Cause   string `json:"cause"`
+	Broad   string `json:"broad,omitempty"`
 	Summary string `json:"summary"`
 	Known   bool   `json:"known,omitempty"`
 }
@@ -80,7 +82,9 @@ type Reached struct {
 
 // Failure stands for all runs that failed with one cause. Its paths are relative to its own folder.
 type Failure struct {
-	Cause   string  `json:"cause"` // a check, and for a crash its message without numbers
+	Cause   string  `json:"cause"`           // Broad, with the kind of a wrong answer or the place of a crash
+	Broad   string  `json:"broad,omitempty"` // a check, or a crash's message without numbers; older folders have it as Cause
+	Key     string  `json:"key,omitempty"`   // what its runs have in common: that kind or place, or else Broad
 	Summary string  `json:"summary"`
 	Story   string  `json:"story,omitempty"` // its smallest example in one sentence, with the fault that is to blame
 	Run     int     `json:"run"`             // the first with this cause

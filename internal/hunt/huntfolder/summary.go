@@ -173,8 +173,15 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 			unknown.add(r.Check+"\n"+number.ReplaceAllString(r.Summary, "0"), Group{Cause: r.Check, Summary: r.Summary}, r)
 		}
 	}
-	for _, f := range failures {
+	for i, f := range failures {
 		g, ok := failed[f.Cause]
+		if j := slices.IndexFunc(failures[:i], func(o Failure) bool { return o.Key != "" && o.Key == f.Key }); j >= 0 { // another shard found it first
+			same := failed[failures[j].Cause]
+			same.Runs += g.Runs
+			failed[same.Cause] = same
+			delete(failed, f.Cause)
+			continue
+		}
 		if !ok { // the hunt was killed before it recorded the run
 			g = Group{Cause: f.Cause, Runs: 1, First: f.Run, At: f.At}
 		}

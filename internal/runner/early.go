@@ -14,6 +14,8 @@ const (
 	longWait = time.Second
 	// askShare limits the processor time of these questions: after each, the run is left alone for this many times as long.
 	askShare = 10
+	// Each question reads the whole run again, so they become rarer as it goes on, down to one in this time.
+	rarestAsk = 4 * time.Second
 )
 
 // askWhileWaiting calls decided as soon as Options.Decided says so, until stop is called.
@@ -24,6 +26,7 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 	ctx, cancel := context.WithCancel(ctx)
 	var done sync.WaitGroup
 	done.Go(func() {
+		start := time.Now()
 		for pause := longWait; stage.Sleep(ctx, pause) == nil; {
 			if pause = longWait - r.watch.phaseAge(); pause > 0 && !r.plan.BestEffort {
 				continue
@@ -36,7 +39,7 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 				decided()
 				return
 			}
-			pause = max(longWait, askShare*time.Since(began))
+			pause = max(longWait, askShare*time.Since(began), min(rarestAsk, time.Since(start)/5))
 		}
 	})
 	return func() {

@@ -100,7 +100,7 @@ var (
 func (u *unsynced) track(o *openFile) (*file, error) {
 	f := u.files[o.id()]
 	if f == nil {
-		reader, err := os.Open(o.link)
+		reader, err := openPages(o.link)
 		if err != nil {
 			return nil, err
 		}

@@ -155,7 +155,7 @@ func (op *operation) await() {
 
 // threadState returns the letter for the state of a thread, and the ticks that it has spent in its own code. The letter is 0 if it is gone.
 func threadState(tid uint32) (state byte, userTime int64) {
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/stat", tid, tid))
+	text := readStart(fmt.Sprintf("/proc/%d/task/%d/stat", tid, tid), make([]byte, 512))
 	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
 	if len(fields) < 12 {
 		return 0, 0

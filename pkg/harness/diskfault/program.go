@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strconv"
 	"strings"
 	"syscall"
 
@@ -104,14 +105,13 @@ func (s *session) missed(err error) {
 
 // position returns the offset and the flags of a descriptor.
 func (f *openFile) position() (offset int64, flags int) {
-	text, err := os.ReadFile(strings.Replace(f.link, "/fd/", "/fdinfo/", 1))
-	if err == nil {
-		_, err = fmt.Sscanf(string(text), "pos:\t%d\nflags:\t%o", &offset, &flags)
-	}
-	if err != nil {
+	words := strings.Fields(string(readStart(strings.Replace(f.link, "/fd/", "/fdinfo/", 1), make([]byte, 64)))) // "pos: 12 flags: 0100002 …"
+	if len(words) < 4 {
 		return 0, 0 // the program has ended
 	}
-	return offset, flags
+	offset, _ = strconv.ParseInt(words[1], 10, 64) // the kernel wrote numbers
+	bits, _ := strconv.ParseInt(words[3], 8, 64)
+	return offset, int(bits)
 }
 
 // reached reports whether the position of a descriptor is at least offset. A write moves it last, after the file has grown.

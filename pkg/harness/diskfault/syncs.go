@@ -5,7 +5,6 @@ package diskfault
 import (
 	"context"
 	"errors"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -118,15 +117,17 @@ func (s *session) sync(op *operation, link string, cover func() *flush) answer {
 }
 
 func syncReal(link string, nr int32) unix.Errno {
-	f, err := os.Open(link)
+	fd, err := openPlain(link)
 	if err != nil {
 		return 0 // the program has ended, or closed the descriptor
 	}
-	defer f.Close()
+	defer closeFD(fd)
+	sync := unix.Fdatasync
 	if nr == unix.SYS_FSYNC {
-		err = f.Sync()
-	} else {
-		err = unix.Fdatasync(int(f.Fd()))
+		sync = unix.Fsync
+	}
+	for err = unix.EINTR; errors.Is(err, unix.EINTR); {
+		err = sync(fd)
 	}
 	errno, _ := errors.AsType[unix.Errno](err)
 	return errno

@@ -1,0 +1,46 @@
+//go:build linux && (amd64 || arm64)
+
+package diskfault
+
+import (
+	"errors"
+	"os"
+
+	"golang.org/x/sys/unix"
+)
+
+// openPlain opens a file for reading. os.Open makes five more system calls to offer the file to the poller, which is too costly for
+// something that happens at every write and sync of a program.
+func openPlain(path string) (int, error) {
+	for {
+		fd, err := unix.Open(path, unix.O_RDONLY|unix.O_CLOEXEC, 0)
+		if err == nil {
+			return fd, nil
+		}
+		if !errors.Is(err, unix.EINTR) {
+			return -1, &os.PathError{Op: "open", Path: path, Err: err}
+		}
+	}
+}
+
+// readStart returns as much of a file in /proc as fits into a buffer; nothing if the file is gone.
+func readStart(path string, buffer []byte) []byte {
+	fd, err := openPlain(path)
+	if err != nil {
+		return nil
+	}
+	defer closeFD(fd)
+	n, _ := unix.Read(fd, buffer) // it does not wait, so no signal interrupts it
+	return buffer[:max(0, n)]
+}
+
+// openPages opens a file from which single pages will be read. Reading ahead would fill the cache with the zeros of space that is only
+// reserved, and they would no longer count as a hole.
+func openPages(path string) (*os.File, error) {
+	fd, err := openPlain(path)
+	if err != nil {
+		return nil, err
+	}
+	_ = unix.Fadvise(fd, 0, 0, unix.FADV_RANDOM) // only a hint
+	return os.NewFile(uintptr(fd), path), nil
+}

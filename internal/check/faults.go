@@ -55,6 +55,25 @@ type Fault struct {
 
 	Details []string `json:"details,omitempty"` // what exactly it did, one line each
 	Outages []Outage `json:"outages,omitempty"`
+
+	Files []FileChange `json:"files,omitempty"` // each also has a line in Details
+}
+
+// FileChange is what a power loss did to one file.
+type FileChange struct {
+	Node   string `json:"node"`
+	File   string `json:"file"` // in the node's data directory
+	Change string `json:"change"`
+}
+
+// String returns the change as a line of Fault.Details.
+func (c FileChange) String() string { return c.Node + " " + c.File + ": " + c.Change }
+
+// OtherDetails returns the Details that are not in Files.
+func (f Fault) OtherDetails() []string {
+	return slices.DeleteFunc(slices.Clone(f.Details), func(line string) bool {
+		return slices.ContainsFunc(f.Files, func(c FileChange) bool { return c.String() == line })
+	})
 }
 
 // Outage is the time in which one node of a fault cannot answer. It is shorter than the fault, which begins before it acts, and lasts

@@ -12,6 +12,7 @@
 //	rule-samples.jsonl  the series that the rules of the system file name
 //	states.jsonl    the distinct states of the cluster: [Folder.States]
 //	points.json     the file operations that the nodes have made: [Point]
+//	printed.jsonl   when the nodes' output grew: [Printed]
 //	result.json     the verdict: [Result]
 //
 // [Create] begins a folder and [Open] reads one, also while it is being written or after the harness was killed. Releases before format 1

@@ -77,6 +77,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	defer r.watch.stop()
 	ctx, end := context.WithCancelCause(parent)
 	defer end(nil)
+	stopDating := dateOutput(folder)
 	err = r.carryOut(ctx, func() { end(errDecided) })
 	ending := runfolder.Completed
 	if parent.Err() != nil {
@@ -88,7 +89,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		err = fmt.Errorf("end the run: %w", endErr)
 	}
 	r.phase("judge", 0)
-	return errors.Join(err, r.record.close())
+	return errors.Join(err, stopDating(), r.record.close())
 }
 
 // carryOut runs all phases. A failure of the cluster is recorded, not returned.

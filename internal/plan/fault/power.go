@@ -138,7 +138,7 @@ func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Los
 	for _, node := range slices.Sorted(maps.Keys(losses)) {
 		loss := losses[node]
 		e.Effect[stage.EffectBytes] += float64(loss.Bytes)
-		e.Details = append(e.Details, describeLoss(node, loss)...)
+		describeLoss(e, node, loss)
 		s.Log.Info("power lost", "node", node, "keep", loss.Outcome, "bytes", loss.Bytes, "lost", loss.Details)
 		if doubt := doubtLoss(node, loss); doubt != nil {
 			s.Note("power", runfolder.Obstacle, doubt)
@@ -147,19 +147,19 @@ func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Los
 	s.Record(e)
 }
 
-// describeLoss returns a line for each thing that a node lost.
-func describeLoss(node string, loss diskfault.Loss) (lines []string) {
+// describeLoss adds each thing that a node lost to a fault.
+func describeLoss(e *stage.Entry, node string, loss diskfault.Loss) {
 	const most = 50
-	for _, detail := range loss.Details[:min(most, len(loss.Details))] {
+	for _, c := range loss.Changes[:min(most, len(loss.Changes))] {
 		if loss.Outcome != diskfault.KeepNothing && loss.Outcome != "" {
-			detail += " (keep: " + string(loss.Outcome) + ")"
+			c.What += " (keep: " + string(loss.Outcome) + ")"
 		}
-		lines = append(lines, node+" "+detail)
+		change := check.FileChange{Node: node, File: c.Path, Change: c.What}
+		e.Files, e.Details = append(e.Files, change), append(e.Details, change.String())
 	}
-	if more := len(loss.Details) - most; more > 0 {
-		lines = append(lines, fmt.Sprintf("%s lost %d more changes, which harness.log lists", node, more))
+	if more := len(loss.Changes) - most; more > 0 {
+		e.Details = append(e.Details, fmt.Sprintf("%s lost %d more changes, which harness.log lists", node, more))
 	}
-	return lines
 }
 
 // doubtLoss says why a node's surviving a power loss would prove nothing. It returns nil if there is no such reason.

@@ -23,6 +23,8 @@ type (
 	Finding = check.Finding
 	// Place is where a failure happened.
 	Place = check.Place
+	// FileChange is what a power loss did to one file.
+	FileChange = check.FileChange
 	// Verdict is the outcome of a check, or of a whole run.
 	Verdict = check.Verdict
 	// Evidence is what a run can show. Values are combined with |.

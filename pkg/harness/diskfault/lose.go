@@ -50,11 +50,14 @@ func (d *Disk) LoseSome(ctx context.Context, outcome Outcome, seed uint64) (Loss
 		if err != nil {
 			return loss, fmt.Errorf("%w: %w", ErrIncomplete, err)
 		}
-		loss.Names, loss.Details = append(loss.Names, path), append(loss.Details, d.relative(path)+": "+text)
+		loss.Names, loss.Changes = append(loss.Names, path), append(loss.Changes, Change{d.relative(path), text})
 	}
-	slices.Reverse(loss.Details)
+	slices.Reverse(loss.Changes)
 	if err := d.restoreFiles(&loss); err != nil {
 		return loss, fmt.Errorf("%w: %w", ErrIncomplete, err)
+	}
+	for _, c := range loss.Changes {
+		loss.Details = append(loss.Details, c.Path+": "+c.What)
 	}
 	return loss, d.forget()
 }
@@ -97,7 +100,7 @@ func (d *Disk) restoreFiles(loss *Loss) error {
 		bytes, text := f.describeLoss()
 		loss.Bytes += bytes
 		if path, exists := names[f.id]; exists && text != "" {
-			loss.Files, loss.Details = append(loss.Files, path), append(loss.Details, d.relative(path)+": "+text)
+			loss.Files, loss.Changes = append(loss.Files, path), append(loss.Changes, Change{d.relative(path), text})
 			if err := f.restore(); err != nil {
 				return err
 			}

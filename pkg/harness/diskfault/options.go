@@ -40,9 +40,13 @@ type Loss struct {
 
 	Outcome Outcome  // "" if nothing was unsynced
 	Details []string // what each file lost, as in "wal: lost 80 written bytes at 4096-4176"; these paths are relative to the data directory
+	Changes []Change // the same as Details, in parts
 	Unused  bool     // no program has written to the data directory
 	Outside []string // files outside the data directory that look like the program's data
 }
+
+// Change is what one file lost. Path is relative to the data directory.
+type Change struct{ Path, What string }
 
 // Outcome says which of the unsynced changes survive a power loss.
 type Outcome string

@@ -98,6 +98,10 @@ var functions = template.FuncMap{
 	"drawPlot":     drawPlot,
 	"drawCycle":    drawCycle,
 	"number":       func(d time.Duration) float64 { return d.Seconds() },
+	"colourOf": func(run *view.Run, node string) int {
+		const colours = 9 // of style.css
+		return 1 + slices.IndexFunc(run.Nodes, func(n view.Node) bool { return n.ID == node })%colours
+	},
 	"sentence": func(s string) string {
 		if s == "" || len(s) > 1 && s[1] >= '0' && s[1] <= '9' { // do not capitalize a node name such as n1
 			return s

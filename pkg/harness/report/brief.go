@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"text/tabwriter"
 	"time"
 
 	"whitewater/internal/runfolder"
@@ -77,7 +78,8 @@ func brief(r runfolder.Result) []string {
 		}
 	}
 	if len(all) > 0 && r.Verdict == check.Fail {
-		lines = append(lines, lostFiles(r, all[leading(r, all)])...)
+		f := all[leading(r, all)]
+		lines = slices.Concat(lines, lostFiles(r, f), fileTable(view.ChangedFiles(r, f)))
 	}
 	if r.Interrupted && r.Verdict == check.Fail {
 		lines = append(lines, "The run was interrupted, and is judged only as far as it got.")
@@ -91,14 +93,32 @@ func brief(r runfolder.Result) []string {
 	return append(lines, whereTo(r)...)
 }
 
-// lostFiles says what the files lost in the power losses before a failure came to light. If that is more than a few lines, it begins with the
+// fileTable returns the first changes of files as a table.
+func fileTable(files []view.ChangedFile) []string {
+	if len(files) == 0 {
+		return nil
+	}
+	var text strings.Builder
+	table := tabwriter.NewWriter(&text, 0, 0, 1, ' ', 0)
+	for _, f := range files[:min(len(files), maxEvidence)] {
+		fmt.Fprintf(table, "  power loss at %.1f s:\t%s\t%s:\t%s\n", f.At.Seconds(), f.Node, oneLine(f.File), oneLine(f.Change))
+	}
+	_ = table.Flush() // a Builder has no errors
+	if more := len(files) - maxEvidence; more > 0 {
+		fmt.Fprintf(&text, "  … %d more losses in the report\n", more)
+	}
+	return strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n")
+}
+
+// lostFiles returns the details of the failpoints and power losses before a failure came to light. In older folders, these list the files.
+// If that is more than a few lines, it begins with the
 // first power loss after the failure began, such as the one that took a write. Without one, it shows the last lines.
 func lostFiles(r runfolder.Result, failure check.Finding) (lines []string) {
 	before := 0 // lines of power losses before the failure began
 	for _, f := range r.Faults {
 		what := map[string]string{check.FaultPower: "power loss", check.FaultFailpoint: "failpoint"}[f.Kind]
 		if seen := max(failure.When, failure.Seen); what != "" && (seen == 0 || f.From <= seen || len(lines) == 0) {
-			for _, lost := range f.Details {
+			for _, lost := range f.OtherDetails() {
 				lines = append(lines, fmt.Sprintf("  %s at %.1f s: %s", what, time.Duration(f.From-r.Start).Seconds(), lost))
 			}
 			if failure.When == 0 || f.From <= failure.When {

@@ -17,13 +17,13 @@ func TestEnds(t *testing.T) {
 	for i := 1; i < 7000; i++ {
 		fmt.Fprintln(&text, i)
 	}
-	lines, left, err := ends(strings.NewReader(text.String()))
-	if err != nil || left != 4000 || len(lines[0]) != maxLineBytes {
+	lines, left, err := ends(strings.NewReader(text.String()), 0)
+	if err != nil || left != 4000 || len(lines[0].text) != maxLineBytes {
 		t.Fatalf("%d lines are left out: %v", left, err)
 	}
 	for i, want := range map[int]string{1: "1", 499: "499", 500: "4500", 2999: "6999"} {
-		if string(lines[i]) != want {
-			t.Errorf("line %d is %s, want %s", i, lines[i], want)
+		if lines[i].text != want {
+			t.Errorf("line %d is %s, want %s", i, lines[i].text, want)
 		}
 	}
 }

@@ -16,6 +16,8 @@ type Contradiction struct {
 	Operations  []Operation `json:"operations"`        // by time
 	Allowed     []string    `json:"allowed,omitempty"` // values that would have been right
 	Sources     []Operation `json:"sources,omitempty"` // writes that wrote a value in Allowed and are not in Operations
+	Why         string      `json:"why,omitempty"`     // what shows the kind of the failure
+	Proof       []Operation `json:"proof,omitempty"`   // the operations that Why is about
 }
 
 // ByEntry reports whether the unexplained operation is a write with a revision. A write returns no value, so the contradiction is then in
@@ -33,13 +35,16 @@ func (r *Run) contradiction() *Contradiction {
 	}
 	c := *failed
 	found := Contradiction{Unexplained: c.Operations[0], Operations: r.operationsOf(c), Allowed: c.Allowed}
+	found.Why, found.Proof = c.finding.Why, r.operationsOf(Check{Operations: c.finding.Proof})
 	appended := map[string]bool{}
-	for _, op := range found.Operations {
+	for _, op := range slices.Concat(found.Operations, found.Proof) {
 		appended[op.Input] = op.Kind == load.Append
 	}
-	for i, op := range found.Operations {
-		if op.Kind == load.Get && strings.Contains(op.Output, ";") {
-			found.Operations[i].Output = onlyTokens(op.Output, appended)
+	for _, ops := range [][]Operation{found.Operations, found.Proof} {
+		for i, op := range ops {
+			if op.Kind == load.Get && strings.Contains(op.Output, ";") {
+				ops[i].Output = onlyTokens(op.Output, appended)
+			}
 		}
 	}
 	found.Sources = r.sources(found)
@@ -89,9 +94,13 @@ func (o Operation) Text() string {
 	case load.Append:
 		text = fmt.Sprintf("appended %q to %s", o.Input, o.Key)
 	case load.CAS:
-		text = fmt.Sprintf("wrote %s = %q if the key had not changed", o.Key, o.Input)
+		expected := cmp.Or(o.Expected, "no change")
+		text = fmt.Sprintf("wrote %s = %q if it had %s", o.Key, o.Input, expected)
 		if o.NoSwap {
-			text = fmt.Sprintf("did not write %s = %q, because the key had changed", o.Key, o.Input)
+			text = fmt.Sprintf("did not write %s = %q: it expected %s", o.Key, o.Input, expected)
+		}
+		if o.NoSwap && o.Revision != 0 {
+			text += fmt.Sprintf(", and found revision %d", o.Revision)
 		}
 	case load.Delete:
 		text = fmt.Sprintf("deleted %s", o.Key)

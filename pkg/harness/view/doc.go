@@ -22,6 +22,9 @@
 //	lost.go        writes that were lost, and where they were last seen
 //	contradiction.go  the smallest part of the history that cannot be explained
 //	logs.go        lines of all logs, by time
+//	printed.go     what the nodes printed around the failure
+//	files.go       files that power losses changed
+//	cuts.go        partitions, and the ends of overlapping faults, in words
 //	faults.go      what faults do, in words
 //	story.go       the whole run in one sentence
 //	moments.go     the course of the run in a few steps

@@ -17,7 +17,7 @@ type faultWords struct {
 // Happened describes the beginning and the end of a fault, as in "The power of n1 and n2 failed."
 func Happened(f check.Fault, nodes []string) (begin, end string) {
 	w := faultWords{nodes}
-	seen := Fault{Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links}
+	seen := Fault{Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links, direction: f.Direction}
 	return upperFirst(w.happened(&seen), nodes...) + ".", upperFirst(w.isOver(&seen), nodes...) + "."
 }
 
@@ -40,6 +40,9 @@ func (w faultWords) phrase(f *Fault, tense int) string {
 			text = " was connected again with "
 		}
 		return plural(list(alone)+text+list(others), alone)
+	}
+	if f.Kind == check.FaultPartition && len(f.Links) > 0 {
+		return ofCut(f, tense == 2)
 	}
 	words, known := fault.WordsFor(check.Fault{Kind: f.Kind, Then: f.Then, Target: f.Target})
 	phrase := [3]string{words.Began, words.During, words.Ended}

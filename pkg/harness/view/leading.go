@@ -15,8 +15,13 @@ var tellingChecks = []string{"durability", "linearizability", "exactly-once", "s
 // Leading returns the index of the failed finding that a reader should see first, or -1. A wrong answer or a broken rule comes before
 // the exit of a node, and an exit comes before the time-outs that may follow from it. Among equals, the earliest comes first.
 func Leading(findings []check.Finding) int {
+	named := slices.ContainsFunc(findings, func(f check.Finding) bool {
+		return f.Verdict == check.Fail && f.Anomaly() != "" && slices.Contains(tellingChecks, f.Check)
+	})
 	rank := func(f check.Finding) int {
 		switch i := slices.Index(tellingChecks, f.Check); {
+		case i >= 0 && named && f.Anomaly() == "": // a wrong answer of a known kind tells more
+			return len(tellingChecks)
 		case i >= 0:
 			return i
 		case f.Check == "node-exit":

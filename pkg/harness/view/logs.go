@@ -2,6 +2,7 @@ package view
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -15,6 +16,7 @@ import (
 	"time"
 
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
 )
 
 // Limits on how much of each log a Run keeps.
@@ -22,10 +24,11 @@ const (
 	maxFirstLines = 500 // lines from the beginning of the log
 	maxLastLines  = 2500
 	maxLineBytes  = 2000
+	maxNearLines  = 500 // on each side of the failure
 )
 
-// logs reads the logs of all processes.
-func (r *reader) logs() {
+// logs reads the logs of all processes. "failed" is the check whose surroundings must be kept, or nil.
+func (r *reader) logs(failed *Check) {
 	r.run.Logs = []Line{}
 	files := [][2]string{{"harness", runfolder.HarnessLog}, {runfolder.ProxyName, filepath.Join(runfolder.ProxyName, "stderr.log")}}
 	for _, n := range r.run.Nodes {
@@ -43,9 +46,11 @@ func (r *reader) logs() {
 		r.run.missing("The logs cannot be placed on the timeline: an older version of the harness made this run.")
 		return
 	}
+	grown := r.growths()
+	r.dateAlarm(failed, grown)
 	for _, source := range files {
 		from, file := source[0], source[1]
-		lines, left, err := r.log(from, r.folder.Path(file))
+		lines, left, err := r.log(from, r.folder.Path(file), grown[file], failed)
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // the process has never started
 		case err != nil:
@@ -58,55 +63,112 @@ func (r *reader) logs() {
 	slices.SortStableFunc(r.run.Logs, func(a, b Line) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.From, b.From)) })
 }
 
-// log reads the first and the last lines of a log. "left" is the number of omitted lines between them.
-func (r *reader) log(from, path string) (lines []Line, left int, err error) {
+// log reads the first and the last lines of a log, and those around a failure. "left" is the number of omitted lines.
+func (r *reader) log(from, path string, grown growth, failed *Check) (lines []Line, left int, err error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, 0, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	texts, left, err := ends(file)
+	near := int64(0)
+	if failed != nil && failed.At != nil {
+		near = grown.sizeAt(*failed.At)
+	}
+	kept, left, err := ends(file, near)
+	return r.date(from, kept, grown), left, err
+}
+
+// date gives each line its own time if that is exact and possible, or else the time at which the file had it. If neither is known, a line
+// gets the time of the line before it.
+func (r *reader) date(from string, raw []rawLine, grown growth) (lines []Line) {
 	clock := r.wallClock(from)
-	at := clock.zero
-	for _, text := range texts {
-		line := parseLine(string(text))
+	wrongClock := slices.ContainsFunc(r.result.Faults, func(f check.Fault) bool { return f.Kind == check.FaultClock && f.Affects(from) })
+	start := r.since(r.result.Clock)
+	at, seen := start, 0 // the last "seen" lines have the time of the file
+	for _, l := range raw {
+		line := parseLine(l.text)
 		if !line.time.IsZero() {
 			at = clock.read(line.time.Sub(r.result.Started))
 		}
+		if written, known := grown.timeOf(l.offset); known && (line.time.Nanosecond() == 0 || wrongClock || at < start || at > written+clockSlack) {
+			if at, seen = written, seen+1; len(lines) > 0 {
+				at = max(at, lines[len(lines)-1].At)
+			}
+		} else {
+			for ; seen > 0; seen-- { // they were printed before this one
+				lines[len(lines)-seen].At = min(at, lines[len(lines)-seen].At)
+			}
+		}
 		lines = append(lines, Line{At: at, From: from, Level: line.level, Text: line.text})
 	}
-	return lines, left, err
+	return lines
 }
 
-// ends returns the first and the last lines of a stream, each cut to a limited length, and the number of lines between them.
-func ends(from io.Reader) (lines [][]byte, left int, err error) {
-	in := bufio.NewReaderSize(from, 1<<16)
-	for {
-		text, more, err := in.ReadLine()
-		if err != nil {
-			if left > 0 { // the last lines are a ring
-				oldest := maxFirstLines + left%maxLastLines
-				lines = slices.Concat(lines[:maxFirstLines], lines[oldest:], lines[maxFirstLines:oldest])
-			}
-			if errors.Is(err, io.EOF) {
-				err = nil
-			}
-			return lines, left, err
+// dateAlarm gives a failure that is a line of output the time at which it was printed.
+func (r *reader) dateAlarm(failed *Check, grown map[string]growth) {
+	if failed == nil || failed.At != nil || grown[failed.finding.Place.File] == nil {
+		return
+	}
+	place := failed.finding.Place
+	file, err := os.Open(r.folder.Path(place.File))
+	if err != nil {
+		return // reading its lines reports the error
+	}
+	defer file.Close()
+	_ = eachLine(file, func(l rawLine) {
+		if at, known := grown[place.File].timeOf(l.offset); known && l.number == place.Line {
+			failed.At = new(at)
 		}
-		text = text[:min(len(text), maxLineBytes)]
-		if len(lines) < maxFirstLines+maxLastLines {
-			lines = append(lines, slices.Clone(text))
-		} else {
-			i := maxFirstLines + left%maxLastLines
-			lines[i], left = append(lines[i][:0], text...), left+1
+	})
+}
+
+// rawLine is the beginning of a line of a file.
+type rawLine struct {
+	number int // from 1
+	offset int64
+	text   string
+}
+
+func eachLine(from io.Reader, visit func(rawLine)) error {
+	in, offset := bufio.NewReaderSize(from, 1<<16), int64(0)
+	for number := 1; ; number++ {
+		text, err := in.ReadSlice('\n')
+		if len(text) > 0 {
+			visit(rawLine{number, offset, string(bytes.TrimRight(text[:min(len(text), maxLineBytes)], "\r\n"))})
 		}
-		for more {
-			_, more, _ = in.ReadLine() // the next line gets the error again
+		for offset += int64(len(text)); errors.Is(err, bufio.ErrBufferFull); offset += int64(len(text)) {
+			text, err = in.ReadSlice('\n')
+		}
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
 		}
 	}
 }
 
-// parsedLine is a log line in one of the common formats. A line without a time gets the time of the line before it.
+// ends returns the first and the last lines of a stream and those around the offset "near", and the number of the others.
+func ends(from io.Reader, near int64) (lines []rawLine, left int, err error) {
+	var last []rawLine
+	center := 0 // the number of the first line at or after near
+	err = eachLine(from, func(l rawLine) {
+		if center == 0 && l.offset >= near {
+			center = l.number
+		}
+		if last = append(last, l); len(last) <= maxLastLines {
+			return
+		}
+		if n := last[0].number; n <= maxFirstLines || center-maxNearLines <= n && n < center+maxNearLines {
+			lines = append(lines, last[0])
+		} else {
+			left++
+		}
+		last = last[1:]
+	})
+	return append(lines, last...), left, err
+}
+
+// parsedLine is a log line in one of the common formats.
 type parsedLine struct {
 	time        time.Time
 	level, text string

@@ -39,7 +39,7 @@ func (t narrator) moments(failed *Check) []Moment {
 		f := &t.run.Faults[i]
 		add(f.From, "fault", strings.Join(append([]string{t.words.happened(f)}, f.Details...), "; "))
 		if f.To < t.run.End {
-			add(f.To, "healed", t.words.isOver(f)+t.shortLogs(f, failed))
+			add(f.To, "healed", t.ending(f)+t.shortLogs(f, failed))
 		}
 	}
 	for _, e := range t.run.Elections {
@@ -149,6 +149,9 @@ func (t narrator) failure(failed Check) string {
 		op := unexplained(failed, ops)
 		if op.Kind == load.Get && t.run.newestBefore(op) != nil {
 			return op.Node + " answered a read with an old value"
+		}
+		if failed.Anomaly != "" {
+			return op.Node + " gave a wrong answer: " + failed.Anomaly
 		}
 		return op.Node + " gave an answer that contradicts earlier ones"
 	case ownProperties[failed.Name] != "", failed.Name == "set":

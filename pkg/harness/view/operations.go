@@ -49,7 +49,7 @@ func (s *sample) add(op Operation) {
 func (r *reader) operations() {
 	named := map[int]bool{}
 	for _, c := range r.run.Checks {
-		for _, id := range c.Operations {
+		for _, id := range slices.Concat(c.Operations, c.finding.Proof) {
 			named[id] = true
 		}
 	}
@@ -118,7 +118,7 @@ func (r *reader) operation(op load.Operation, named bool) Operation {
 		Found: op.Found || op.Kind == load.Get && op.Output != "", NoSwap: op.Kind == load.CAS && op.Outcome == load.OK && !op.Swapped,
 		Outcome: op.Outcome, Index: op.Index, Revision: op.Revision, Term: op.Term, Final: op.Final,
 	}
-	o.Transaction = shorten(op.Transaction())
+	o.Transaction, o.Expected = shorten(op.Transaction()), expected(op)
 	if named {
 		o.Statements = shorten(strings.Join(op.Statements, "\n"))
 		o.Output = shorten(op.Output)
@@ -130,6 +130,19 @@ func (r *reader) operation(op load.Operation, named bool) Operation {
 		o.Return = r.run.End
 	}
 	return o
+}
+
+// expected returns the condition of a compare-and-set.
+func expected(op load.Operation) string {
+	switch {
+	case op.Kind != load.CAS:
+		return ""
+	case op.ExpectValue != "":
+		return strconv.Quote(shorten(op.ExpectValue))
+	case op.Expect != 0:
+		return "revision " + strconv.FormatUint(op.Expect, 10)
+	}
+	return "no value"
 }
 
 // shorten keeps the end of a long value, where the last append is.

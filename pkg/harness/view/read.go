@@ -42,8 +42,10 @@ func Read(dir string) (*Run, error) {
 		f := &r.run.Faults[i]
 		f.Text, f.On = words.happened(f), words.touched(f)
 	}
-	r.logs()
 	failed := r.telling()
+	r.logs(failed)
+	r.files(failed)
+	r.run.Printed = r.run.printed(failed)
 	tell := narrator{run: &r.run, words: words, lives: &r.lives, exits: r.course.Exits}
 	r.run.Story, r.run.Course = tell.story(failed), tell.moments(failed)
 	r.run.Focus = tell.focus(failed)
@@ -134,8 +136,8 @@ func (r *reader) fromResult() Run {
 	}
 	for _, f := range x.Findings {
 		c := Check{
-			Name: f.Check, Property: properties[f.Check], Verdict: f.Verdict, Summary: f.Summary, what: f.What, Node: f.Node,
-			Evidence: f.Evidence, Operations: f.Operations, Allowed: f.Allowed, Count: f.Count, Cycle: f.Cycle, Plots: f.Plots,
+			Name: f.Check, Property: properties[f.Check], Verdict: f.Verdict, Summary: f.Summary, finding: f, Node: f.Node,
+			Evidence: f.Evidence, Operations: f.Operations, Allowed: f.Allowed, Count: f.Count, Cycle: f.Cycle, Plots: f.Plots, Anomaly: f.Anomaly(),
 		}
 		if f.Kind == check.KindProperty {
 			c.Property = `the property "` + f.Said + `" holds`
@@ -151,7 +153,7 @@ func (r *reader) fromResult() Run {
 	for _, f := range x.Faults {
 		run.Faults = append(run.Faults, Fault{
 			Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links,
-			From: r.since(f.From), To: r.since(cmp.Or(f.To, max(x.End, f.From))), Effect: f.Effect, Details: f.Details,
+			From: r.since(f.From), To: r.since(cmp.Or(f.To, max(x.End, f.From))), Effect: f.Effect, Details: f.OtherDetails(), direction: f.Direction,
 		})
 	}
 	return run

@@ -60,6 +60,9 @@ type Run struct {
 	Quiet        []Range   `json:"quiet,omitempty"`    // the times without faults that they have asked for
 	OnlyCommands bool      `json:"-"`                  // the run had no built-in clients
 
+	Files   []ChangedFile `json:"-"` // see ChangedFiles
+	Printed *Printed      `json:"-"`
+
 	listed bool // Summary only lists the checks that have the verdict
 }
 
@@ -94,7 +97,9 @@ type Check struct {
 	Plots      []check.Plot   `json:"-"`                    // the series of a broken rule about metrics
 	Cycle      *check.Cycle   `json:"-"`                    // see Run.Cycle
 
-	what string // see check.Finding.What
+	Anomaly string `json:"anomaly,omitempty"` // the kind of a wrong answer, as in "stale read"
+
+	finding check.Finding
 }
 
 // Fault is a fault and the time in which it was active.
@@ -111,7 +116,9 @@ type Fault struct {
 	To     time.Duration      `json:"to"` // the end of the run if the fault never ended
 	Effect map[string]float64 `json:"effect,omitempty"`
 
-	Details []string `json:"details,omitempty"` // what exactly it did
+	Details []string `json:"details,omitempty"` // what exactly it did, besides Run.Files
+
+	direction string // see check.Fault.Direction
 }
 
 // Node is what one node did.
@@ -180,6 +187,7 @@ type Operation struct {
 
 	Transaction string `json:"transaction,omitempty"` // its parts, such as "append x 3, r y [1 2]"
 	Statements  string `json:"statements,omitempty"`  // what the client sent for it, one in each line; set like Output
+	Expected    string `json:"-"`                     // cas: a quoted value, "revision 7" or "no value"
 }
 
 // Line is one line of a log.

@@ -33,7 +33,24 @@ func (t narrator) story(failed *Check) string {
 	case failed == nil, t.run.Verdict == check.Unknown:
 		return "This run proves nothing: " + t.run.obstacle() + "."
 	}
+	return Named(failed.finding, t.storyOfFailure(failed))
+}
+
+// Named puts the kind of a wrong answer before its story, and what shows that kind after it.
+func Named(f check.Finding, story string) string {
+	if f.Anomaly() != "" {
+		story = upperFirst(f.Anomaly()) + ". " + story
+	}
+	if f.Why != "" && f.Kind != check.KindStaleRead { // that story says enough
+		story += " " + upperFirst(f.Why) + "."
+	}
+	return story
+}
+
+func (t narrator) storyOfFailure(failed *Check) string {
 	switch ops := t.run.operationsOf(*failed); {
+	case failed.Name == "linearizability" && len(ops) > 0 && failed.finding.Kind != "":
+		return t.storyOfKind(failed.finding.Kind, unexplained(*failed, ops))
 	case failed.Name == "durability" && len(ops) > 0:
 		return t.storyOfLoss(ops, failed.Count)
 	case failed.Name == "durability" && failed.Node != "" && failed.At != nil && t.lives.forgot(failed.Node, *failed.At) > 0:
@@ -111,16 +128,22 @@ func (t narrator) storyOfLoss(lost []Operation, total int) string {
 	}
 	text := fmt.Sprintf("%s acknowledged %s that %s gone", who, writes, map[bool]string{true: "was", false: "were"}[max(total, len(lost)) == 1])
 	f := t.run.causeOfLoss(first, last)
-	switch {
-	case f == nil:
+	if f == nil {
 		return text + " at the end."
-	case f.From <= first:
-		return fmt.Sprintf("%s at the end, the first at %s, while %s.", text, seconds(first), t.words.isHappening(*f))
-	case last > f.To:
-		return fmt.Sprintf("%s at the end, the first at %s, before %s at %s.", text, seconds(first), t.words.happened(f), seconds(f.From))
 	}
-	alike := slices.DeleteFunc(slices.Clone(t.run.Faults), func(o Fault) bool { return o.Kind != f.Kind || o.From < first || o.From > f.From })
-	if len(alike) > 1 { // each of them may have lost some of the writes
+	alike := slices.DeleteFunc(slices.Clone(t.run.Faults), func(o Fault) bool { return o.Kind != f.Kind || o.Then != f.Then || o.To < first || o.From > f.From })
+	slices.SortStableFunc(alike, func(a, b Fault) int { return cmp.Compare(a.From, b.From) })
+	// A node that answers is running: its fault is about to act, or lasts only until the harness sees that it is ready.
+	running := alike[0].From <= first && alike[0].endedProcessOf(firstAcknowledged(lost).Node)
+	if running && len(alike) > 1 && alike[0].To-first < first-alike[0].From {
+		alike = alike[1:]
+	}
+	switch {
+	case alike[0].From <= first && !running:
+		return fmt.Sprintf("%s at the end, the first at %s, while %s.", text, seconds(first), t.words.isHappening(alike[0]))
+	case alike[0].From > first && last > f.To:
+		return fmt.Sprintf("%s at the end, the first at %s, before %s at %s.", text, seconds(first), t.words.happened(&alike[0]), seconds(alike[0].From))
+	case len(alike) > 1: // each of them may have lost some of the writes
 		return fmt.Sprintf("%s after %d faults. In the first, %s at %s.", text, len(alike), t.words.happened(&alike[0]), seconds(alike[0].From))
 	}
 	return fmt.Sprintf("%s after %s at %s.", text, t.words.happened(f), seconds(f.From))
@@ -169,6 +192,18 @@ func (t narrator) storyOfRead(op Operation) string {
 			seconds(op.Return), op.Node, op.Key, during, max(1, (op.Call-newer.Return).Milliseconds()))
 	}
 	return fmt.Sprintf("At %s, %s gave an answer about key %s that contradicts earlier answers%s.", seconds(op.Return), op.Node, op.Key, during)
+}
+
+// storyOfKind describes a wrong response whose kind is known.
+func (t narrator) storyOfKind(kind string, op Operation) string {
+	what := "gave a wrong answer about key " + op.Key
+	if kind == check.KindStaleRead {
+		if t.run.newestBefore(op) != nil {
+			return t.storyOfRead(op)
+		}
+		what = "answered a read of key " + op.Key + " with an old value"
+	}
+	return fmt.Sprintf("At %s, %s %s%s.", seconds(op.Return), cmp.Or(op.Node, "the cluster"), what, t.circumstance(op))
 }
 
 // circumstance names the fault that was active when an operation was answered, or else one that ended while the operation waited.
@@ -241,7 +276,7 @@ func moment(at *time.Duration) string {
 
 // withoutTime returns the summary in one line, without the time at its beginning.
 func (c Check) withoutTime() string {
-	return strings.Join(strings.Fields(cmp.Or(c.what, c.Summary)), " ")
+	return strings.Join(strings.Fields(cmp.Or(c.finding.What, c.Summary)), " ")
 }
 
 // upperFirst begins a sentence with a capital, unless its first word is the name of a node.

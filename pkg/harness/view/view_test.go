@@ -140,9 +140,9 @@ func TestCutOff(t *testing.T) {
 	for _, c := range []struct{ links, want string }{
 		{"n1>n2 n2>n1 n1>n3 n3>n1", "n1 was cut off from n2 and n3"},
 		{"n1>n3 n3>n1 n2>n3 n3>n2", "n3 was cut off from n1 and n2"},
-		{"n1>n2", "the network was split"},
+		{"n1>n2", "n1 could not make calls to n2"},
 		{"", "the network was split"},
-		{"n1>n2 n2>n1 n1>n3 n3>n1 n2>n3 n3>n2", "the network was split"},
+		{"n1>n2 n2>n1 n1>n3 n3>n1 n2>n3 n3>n2", "n1 was cut off from n2 and n3, and n2 from n3"},
 	} {
 		f := Fault{Kind: check.FaultPartition}
 		for _, link := range strings.Fields(c.links) {

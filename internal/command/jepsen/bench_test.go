@@ -57,12 +57,15 @@ func writeAppends(w io.Writer, n int, stale bool) {
 func BenchmarkListAppendFile(b *testing.B) {
 	for _, n := range []int{100_000, 1_000_000} {
 		for _, want := range []check.Verdict{check.Pass, check.Fail} {
-			b.Run(strconv.Itoa(n)+"/"+string(want), func(b *testing.B) { benchmarkFile(b, n, want) })
+			b.Run(strconv.Itoa(n)+"/"+string(want), func(b *testing.B) {
+				benchmarkFile(b, "list-append", want, func(w io.Writer) { writeAppends(w, n, want == check.Fail) })
+			})
 		}
 	}
 }
 
-func benchmarkFile(b *testing.B, n int, want check.Verdict) {
+// benchmarkFile measures the way from a file to its report.
+func benchmarkFile(b *testing.B, model string, want check.Verdict, write func(io.Writer)) {
 	must := func(err error) {
 		if err != nil {
 			b.Fatal(err)
@@ -72,14 +75,14 @@ func benchmarkFile(b *testing.B, n int, want check.Verdict) {
 	must(err)
 	defer file.Close()
 	w := bufio.NewWriter(file)
-	writeAppends(w, n, want == check.Fail)
+	write(w)
 	must(w.Flush())
 	size, err := file.Seek(0, io.SeekCurrent)
 	must(err)
 	defer checktest.Measure(b)()
 	var report countingWriter
 	for b.Loop() {
-		j, err := Judge(b.Context(), io.NewSectionReader(file, 0, size), Options{Model: "list-append"})
+		j, err := Judge(b.Context(), io.NewSectionReader(file, 0, size), Options{Model: model})
 		must(err)
 		if j.Finding.Verdict != want {
 			b.Fatal(j.Finding.Summary)

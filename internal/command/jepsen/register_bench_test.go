@@ -1,12 +1,9 @@
 package jepsen
 
 import (
-	"bufio"
 	"cmp"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"runtime/metrics"
 	"slices"
 	"strconv"
@@ -21,7 +18,6 @@ import (
 	"whitewater/internal/check/linear"
 	"whitewater/internal/check/linear/lineartest"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/page"
 )
 
 // BenchmarkRegisters has the histories of Jepsen's register test. The harness reads each from a file, judges it and writes the report.
@@ -76,28 +72,11 @@ func writeRegisters(w io.Writer, c lineartest.Config) {
 }
 
 func benchmarkRegisterFile(b *testing.B, c lineartest.Config) {
-	must := func(err error) {
-		if err != nil {
-			b.Fatal(err)
-		}
+	want := check.Pass
+	if c.Stale {
+		want = check.Fail
 	}
-	file, err := os.Create(filepath.Join(b.TempDir(), "history.edn"))
-	must(err)
-	defer file.Close()
-	w := bufio.NewWriter(file)
-	writeRegisters(w, c)
-	must(w.Flush())
-	defer checktest.Measure(b)()
-	for b.Loop() {
-		_, err := file.Seek(0, io.SeekStart)
-		must(err)
-		j, err := Judge(b.Context(), file, Options{Model: "cas-register"})
-		must(err)
-		if f := j.Finding; f.Verdict != map[bool]check.Verdict{false: check.Pass, true: check.Fail}[c.Stale] {
-			b.Fatal(f.Summary)
-		}
-		must(page.Write(io.Discard, j.View(j.Result())))
-	}
+	benchmarkFile(b, "cas-register", want, func(w io.Writer) { writeRegisters(w, c) })
 }
 
 func benchmarkCheckAlone(b *testing.B, c lineartest.Config) {

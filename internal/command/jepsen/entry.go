@@ -61,7 +61,7 @@ func (e *entry) field(name []byte) *edn.Value {
 func word(v edn.Value) []byte {
 	name := v.Name()
 	for _, c := range name {
-		if c < 'a' && c != '-' {
+		if c < 'a' && c != '-' && c-'0' > 9 {
 			return bytes.ToLower(bytes.TrimLeft(bytes.TrimSpace(name), ":"))
 		}
 	}
@@ -78,8 +78,13 @@ func (others *ignored) parse(v edn.Value, e *entry) error {
 	*e = entry{}
 	var timeName []byte
 	for key, value := range v.Entries() {
-		name := word(key)
-		switch field := e.field(name); {
+		name := key.Name()
+		field := e.field(name)
+		if field == nil {
+			name = word(key)
+			field = e.field(name)
+		}
+		switch {
 		case field == nil:
 			if len(*others) < maxIgnored && len(name) <= 40 && !slices.ContainsFunc(*others, func(s string) bool { return s == string(name) }) {
 				*others = append(*others, string(name))

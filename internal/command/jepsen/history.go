@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"regexp"
 	"slices"
 	"sort"
@@ -19,9 +18,10 @@ const maxEntries = 100_000_000
 
 // process is a client. One that goes on after an unknown outcome becomes a new process, because that operation may still be running.
 type process struct {
-	number int32
-	last   int64 // place of its last completion
-	seen   mark  // the latest stamp of all clients when it last had an entry
+	number  int32
+	last    int64 // place of its last completion
+	seen    mark  // the latest stamp of all clients when it last had an entry
+	running *invocation
 }
 
 // invocation is an operation that has not completed.
@@ -51,7 +51,6 @@ type pairing struct {
 	order     string
 	readings  *readings
 	processes map[string]*process
-	running   map[*process]*invocation
 	spare     []*invocation
 	entries   int64
 	untimed   bool // a completion had no time
@@ -61,7 +60,7 @@ type pairing struct {
 
 // read gives all operations of the clients to the readings.
 func read(ctx context.Context, values *edn.Reader, r *readings, order string) (*history, error) {
-	h := &pairing{history: &history{}, order: order, readings: r, processes: map[string]*process{}, running: map[*process]*invocation{}}
+	h := &pairing{history: &history{}, order: order, readings: r, processes: map[string]*process{}}
 	for ctx.Err() == nil {
 		value, line, err := values.Next()
 		if errors.Is(err, io.EOF) {
@@ -90,13 +89,14 @@ func (h *pairing) add(v edn.Value, line int) error {
 		return fmt.Errorf("the history has more entries than the limit of %d", maxEntries)
 	}
 	stamp, timed := h.clock.stamp(e.time)
-	if h.isNemesis(e) {
+	kind := word(e.kind)
+	if h.isNemesis(e, kind) {
 		h.nemesis.add(e, stamp)
 		return nil
 	}
 	op := operation{ret: 2 * h.entries, from: stamp, to: stamp, line: int32(line)} // the odd places are for early invocations
 	invokes := false
-	switch string(word(e.kind)) {
+	switch string(kind) {
 	case "invoke":
 		invokes = true
 	case "ok":
@@ -119,15 +119,16 @@ func (h *pairing) add(v edn.Value, line int) error {
 }
 
 // isNemesis also knows a nemesis of another name, by an action that no client has invoked and that the model does not have.
-func (h *pairing) isNemesis(e *entry) bool {
-	if string(word(e.process)) == "nemesis" {
+func (h *pairing) isNemesis(e *entry, kind []byte) bool {
+	if e.process.Kind() != edn.Integer && string(word(e.process)) == "nemesis" {
 		return true
 	}
-	if string(word(e.kind)) != "info" || e.f.Kind() == edn.Nil || h.readings.kind.has(string(word(e.f))) {
+	if string(kind) != "info" || e.f.Kind() == edn.Nil || h.readings.kind.has(string(word(e.f))) {
 		return false
 	}
 	n, numbered := e.process.Int()
-	return (!numbered || n < 0) && h.running[h.processes[string(nameOf(e))]] == nil
+	p := h.processes[string(nameOf(e))]
+	return (!numbered || n < 0) && (p == nil || p.running == nil)
 }
 
 // nameOf returns the name of the process. Entries without one are paired by their function.
@@ -160,8 +161,8 @@ func (h *pairing) place(op *operation, p *process, invokes, timed bool) error {
 	case h.order == byTime && !timed:
 		return errors.New("the entry has no time, which --order time needs: write a number or a date such as 2026-01-02T15:04:05.123Z")
 	case h.order == byTime:
-		if op.call, op.ret = place(op.to), place(op.to); !invokes && h.running[p] != nil && op.to < h.running[p].from {
-			return fmt.Errorf("the operation ends before its invocation in line %d, so --order time cannot be right", h.running[p].line)
+		if op.call, op.ret = place(op.to), place(op.to); !invokes && p.running != nil && op.to < p.running.from {
+			return fmt.Errorf("the operation ends before its invocation in line %d, so --order time cannot be right", p.running.line)
 		}
 	case !timed && invokes:
 		return h.clock.followIndex(h.entry.index, int(op.line))
@@ -199,7 +200,7 @@ func (h *pairing) widen(op *operation, p *process) {
 }
 
 func (h *pairing) invoke(e *entry, p *process, op operation) error {
-	if earlier := h.running[p]; earlier != nil && e.process.Kind() == edn.Nil {
+	if earlier := p.running; earlier != nil && e.process.Kind() == edn.Nil {
 		return fmt.Errorf("the entry has no process, so it cannot be told from the invocation in line %d%s", earlier.line, h.ignored.remark())
 	} else if earlier != nil {
 		return fmt.Errorf("process %.40q invokes an operation while that of line %d is running: complete that one, or use another process", e.process.Name(), earlier.line)
@@ -212,13 +213,13 @@ func (h *pairing) invoke(e *entry, p *process, op operation) error {
 	in.operation, in.f = op, append(in.f[:0], word(e.f)...)
 	e.key.CopyTo(&in.key)
 	e.value.CopyTo(&in.value)
-	h.running[p], h.invoking = in, true
+	p.running, h.invoking = in, true
 	return nil
 }
 
 func (h *pairing) complete(e *entry, p *process, op operation) error {
 	f, w := word(e.f), written{key: e.key, invoked: e.value, completed: e.value, problem: e.problem}
-	switch in := h.running[p]; {
+	switch in := p.running; {
 	case in == nil:
 		op.call, h.uninvoked = min(p.last+1, op.ret), cmp.Or(h.uninvoked, int(op.line))
 	case e.f.Kind() != edn.Nil && string(in.f) != "nil" && !bytes.Equal(f, in.f):
@@ -233,7 +234,7 @@ func (h *pairing) complete(e *entry, p *process, op operation) error {
 		if in.key.Kind() != edn.Nil {
 			w.key = in.key
 		}
-		delete(h.running, p)
+		p.running = nil
 		h.spare = append(h.spare, in)
 	}
 	if p.last = op.ret; op.ended == endedInfo || e.process.Kind() == edn.Nil {
@@ -243,6 +244,11 @@ func (h *pairing) complete(e *entry, p *process, op operation) error {
 }
 
 var timeOut = regexp.MustCompile(`(?i)timed?[-_ ]?out|deadline`)
+
+// saysTimeOut spares the pattern most reasons, which are only the numbers of a failed cas.
+func saysTimeOut(reason []byte) bool {
+	return slices.ContainsFunc(reason, func(c byte) bool { return c == 'e' || c == 'E' }) && timeOut.Match(reason)
+}
 
 func (h *pairing) emit(op operation, f []byte, w written) error {
 	if string(f) == "nil" {
@@ -258,7 +264,7 @@ func (h *pairing) emit(op operation, f []byte, w written) error {
 	} else {
 		h.text = append(h.text, shown[:min(len(shown), maxText)]...)
 	}
-	if op.ended == endedFail && h.timedOut == 0 && h.readings.kind.functions[string(f)] != reads && timeOut.Match(w.reason().Source()) {
+	if op.ended == endedFail && h.timedOut == 0 && h.readings.kind.functions[string(f)] != reads && saysTimeOut(w.reason().Source()) {
 		h.timedOut = int(op.line)
 	}
 	op.text = h.texts.add(h.text)
@@ -276,10 +282,16 @@ func (h *pairing) finish() error {
 	} else if h.uninvoked != 0 && h.anonymous != 0 {
 		return atLine(h.anonymous, fmt.Errorf("the entry has no process and the file no invocations, so nothing orders the operations%s", h.ignored.remark()))
 	}
-	byCall := func(a, b *invocation) int {
-		return cmp.Or(cmp.Compare(a.call, b.call), cmp.Compare(a.process, b.process))
+	var running []*invocation
+	for _, p := range h.processes {
+		if p.running != nil {
+			running = append(running, p.running)
+		}
 	}
-	for _, in := range slices.SortedFunc(maps.Values(h.running), byCall) {
+	slices.SortFunc(running, func(a, b *invocation) int {
+		return cmp.Or(cmp.Compare(a.call, b.call), cmp.Compare(a.process, b.process))
+	})
+	for _, in := range running {
 		in.to = h.clock.latest
 		if err := h.emit(in.operation, in.f, written{key: in.key, invoked: in.value}); err != nil {
 			return atLine(int(in.line), err)

@@ -92,6 +92,6 @@ func (t *texts) add(text []byte) textRef {
 	return ref
 }
 
-func (t *texts) get(ref textRef) string {
-	return strings.ToValidUTF8(string(t.pages[ref.page][ref.at:][:ref.length]), "")
-}
+func (t *texts) bytes(ref textRef) []byte { return t.pages[ref.page][ref.at:][:ref.length] }
+
+func (t *texts) get(ref textRef) string { return strings.ToValidUTF8(string(t.bytes(ref)), "") }

@@ -87,22 +87,26 @@ func (r *registers) accesses(h *history, keys []string) *accesses {
 	return &accesses{r, h, keys, clients}
 }
 
-func (s *accesses) Len() int {
+// firstWrites returns how many operations come before those of the file.
+func (s *accesses) firstWrites() int {
 	if s.unset {
-		return s.ops.length
+		return 0
 	}
-	return s.ops.length + len(s.keys)
+	return len(s.keys)
 }
 
-func (s *accesses) At(i int) load.Operation {
-	if key := i - s.ops.length; key >= 0 {
-		return load.Operation{ID: s.history.ops.length + 1 + key, Kind: load.Put, Key: s.keys[key], Input: s.values.texts[s.initial], Call: -2, Return: -1, Outcome: load.OK}
+func (s *accesses) Len() int { return s.firstWrites() + s.ops.length }
+
+func (s *accesses) At(i int) (o load.Operation) {
+	if i < s.firstWrites() {
+		return load.Operation{ID: s.history.ops.length + 1 + i, Kind: load.Put, Key: s.keys[i], Input: s.values.texts[s.initial], Call: -2, Return: -1, Outcome: load.OK}
 	}
-	a := s.ops.at(i)
+	a := s.ops.at(i - s.firstWrites())
 	op := s.history.ops.at(int(a.index))
-	return s.convert(a, load.Operation{
-		ID: int(a.index) + 1, Client: s.clients[op.process], Key: s.keys[a.key], Call: op.call, Return: op.end(), Outcome: op.outcome(),
-	})
+	o.ID, o.Client, o.Key = int(a.index)+1, s.clients[op.process], s.keys[a.key]
+	o.Call, o.Return, o.Outcome = op.call, op.end(), op.outcome()
+	s.convert(a, &o)
+	return o
 }
 
 // observed reports whether an operation has succeeded that depends on the value.
@@ -115,7 +119,7 @@ func (s *accesses) observed() bool {
 	return false
 }
 
-func (r *registers) convert(a *access, op load.Operation) load.Operation {
+func (r *registers) convert(a *access, op *load.Operation) {
 	ok, value := op.Outcome == load.OK, r.values.texts[a.value]
 	switch a.verb {
 	case gets:
@@ -131,7 +135,6 @@ func (r *registers) convert(a *access, op load.Operation) load.Operation {
 	case releases:
 		op.Kind, op.Found = load.Delete, ok
 	}
-	return op
 }
 
 func (r *registers) judge(ctx context.Context, v *verdict) {

@@ -1,6 +1,7 @@
 package jepsen
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -30,22 +31,34 @@ type Judged struct {
 func (j *Judged) Result() runfolder.Result {
 	f := j.Finding
 	r := runfolder.Result{
-		Model: f.Check, Verdict: f.Verdict, Summary: f.Summary, Findings: []check.Finding{f}, Load: map[string]int{}, Faults: []check.Fault{},
+		Model: f.Check, Verdict: f.Verdict, Summary: f.Summary, Findings: []check.Finding{f}, Load: j.history.succeeded(), Faults: []check.Fault{},
 		End: int64(j.history.clock.end()),
 	}
 	if f.Verdict != check.Pass {
 		r.Summary = f.Check + ": " + f.Summary
 	}
-	for i, op := range j.history.ops.all() {
-		if op.ended == endedOK {
-			f, _ := j.history.shown(i)
-			r.Load[f]++
-		}
-	}
 	for _, fault := range j.course.faults {
 		r.Faults = append(r.Faults, check.Fault{Name: fault.Name, Kind: fault.Kind, From: int64(fault.From), To: int64(fault.To), Details: []string{fault.Text}})
 	}
 	return r
+}
+
+// succeeded counts the successful operations by their function.
+func (h *history) succeeded() map[string]int {
+	counts, names := map[string]int{}, map[string]string{} // names spares a string for each operation
+	for i, op := range h.ops.all() {
+		if op.ended != endedOK {
+			continue
+		}
+		f, _, _ := bytes.Cut(h.texts.bytes(op.text), []byte(" "))
+		name, known := names[string(f)]
+		if !known {
+			name, _ = h.shown(i)
+			names[string(f)] = name
+		}
+		counts[name]++
+	}
+	return counts
 }
 
 // shown returns the function and the value of an operation.

@@ -33,7 +33,7 @@ type Reader struct {
 	buffer     []byte
 	start, pos int // in buffer: where the current value begins, and the next byte
 	line       int
-	nodes      []node
+	tree       // of the current value
 
 	closer byte // of the list at the top level; 0: outside
 	opened int  // line of that list
@@ -82,7 +82,8 @@ func (r *Reader) Next() (Value, int, error) {
 		default:
 			line := r.line
 			if r.value(c, 1); r.err == nil {
-				return Value{r.buffer[r.start:r.pos], r.nodes}, line, nil
+				r.source = r.buffer[r.start:r.pos]
+				return r.at(0), line, nil
 			}
 		}
 	}
@@ -235,8 +236,12 @@ func (r *Reader) collection(kind Kind, closer byte, from, depth int) {
 	index, line, items := len(r.nodes), r.line, int64(0)
 	r.nodes = append(r.nodes, node{})
 	r.pos++
-	for c := r.skip(depth); c != int(closer); c = r.skip(depth) {
-		if c < 0 {
+	for {
+		items += r.plainItems()
+		c := r.skip(depth)
+		if c == int(closer) {
+			break
+		} else if c < 0 {
 			r.fail(line, "the file ends before the %c of a value that begins here", closer)
 			return
 		}
@@ -247,7 +252,7 @@ func (r *Reader) collection(kind Kind, closer byte, from, depth int) {
 	if kind == Map && items%2 != 0 {
 		r.fail(line, "a map has a key without a value")
 	}
-	r.nodes[index] = node{items, int32(from), int32(r.pos - r.start), int32(len(r.nodes) - index), kind}
+	r.nodes[index].set(kind, items, from, r.pos-r.start, len(r.nodes)-index)
 }
 
 func (r *Reader) text(from int) {
@@ -271,11 +276,7 @@ func (r *Reader) text(from int) {
 // token passes the bytes up to the next space or punctuation.
 func (r *Reader) token() {
 	for {
-		buffer, i := r.buffer, r.pos
-		for i < len(buffer) && classes[buffer[i]] == inToken {
-			i++
-		}
-		if r.pos = i; i < len(buffer) || r.fill(0) < 0 {
+		if r.pos = tokenEnd(r.buffer, r.pos); r.pos < len(r.buffer) || r.fill(0) < 0 {
 			return
 		}
 	}
@@ -304,7 +305,7 @@ func integer(text []byte) (n int64, ok bool) {
 		return 0, false
 	}
 	for i, c := range text {
-		if c-'0' > 9 || i >= 18 {
+		if c-'0' > 9 || i >= maxPlainDigits {
 			n, err := strconv.ParseInt(string(bytes.TrimSuffix(text, []byte("N"))), 10, 64)
 			return n, err == nil
 		}

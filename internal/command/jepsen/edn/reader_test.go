@@ -2,6 +2,7 @@ package edn
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -29,6 +30,8 @@ var examples = []struct {
 	{false, `(#a.b.Op{:v #{2 1}, :t #inst "x"})`, `{:t "x", :v #{1 2}}`},
 	{false, `{:v [1/2 1.5M ##Inf \] \space #"a\"" #object[A 0x1 "b;"] 99999999999999999999]}`, `{:v [1/2 1.5M ##Inf \] \space "a\"" [A 0x1 "b;"] 99999999999999999999]}`},
 	{true, `[{"a":null,"b":[1,2.5,true],"c":"\u0041"}]`, `{"a" nil, "b" [1 2.5 true], "c" "A"}`},
+	{false, `{:v [007 12x 3N 999999999999999999 9999999999999999999 "" "a\\" :a"b"4;c` + "\n]}", `{:v [7 12x 3 999999999999999999 9999999999999999999 "" "a\\" :a "b" 4]}`},
+	{false, "{:a \"b\nc\" 1]", "line 2: unexpected ]"},
 	{false, "{}\n{:a [1\n2}", "line 3: unexpected }"},
 	{false, "{}\n{:a 1\n", "line 2: the file ends before the } of a value that begins here"},
 	{false, "[{}\n{}", "line 2: the file ends before the ] of the list that begins in line 1"},
@@ -67,9 +70,9 @@ func FuzzReader(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string, json bool) {
 		whole, err := readAll(strings.NewReader(text), json)
-		pieces, _ := readAll(iotest.OneByteReader(strings.NewReader(text)), json)
-		if whole != pieces {
-			t.Errorf("%s at once, but %s in pieces", whole, pieces)
+		pieces, again := readAll(iotest.OneByteReader(strings.NewReader(text)), json)
+		if whole != pieces || fmt.Sprint(err) != fmt.Sprint(again) {
+			t.Errorf("%s (%v) at once, but %s (%v) in pieces", whole, err, pieces, again)
 		}
 		if e, ok := errors.AsType[*Error](err); err != nil && (!ok || e.Line < 1 || e.Line > 1+strings.Count(text, "\n")) {
 			t.Errorf("an error without a line of the file: %v", err)

@@ -32,54 +32,75 @@ type node struct {
 	kind     Kind
 }
 
-// Value is a value that was read. The zero Value is nil.
-type Value struct {
+// set writes each field in place, which is much faster than to build a node and copy it.
+func (n *node) set(kind Kind, number int64, from, to, size int) {
+	n.kind, n.number, n.from, n.to, n.size = kind, number, int32(from), int32(to), int32(size)
+}
+
+// tree is the memory of a value and of all its items.
+type tree struct {
 	source []byte
 	nodes  []node
 }
 
+// Value is a value that was read. The zero Value is nil. It is small enough for the compiler to keep it in registers.
+type Value struct {
+	tree  *tree
+	node  *node
+	index int // of node in the tree
+}
+
+func (t *tree) at(i int) Value { return Value{t, &t.nodes[i], i} }
+
+// end returns the index of the node after the value and its items.
+func (v Value) end() int { return v.index + int(v.node.size) }
+
 // Kind returns the type.
 func (v Value) Kind() Kind {
-	if len(v.nodes) == 0 {
+	if v.node == nil {
 		return Nil
 	}
-	return v.nodes[0].kind
+	return v.node.kind
 }
 
 // Present reports whether the value was read, be it as nil. The zero Value was not.
-func (v Value) Present() bool { return len(v.nodes) > 0 }
+func (v Value) Present() bool { return v.node != nil }
 
 // Source returns the value as the file has it.
 func (v Value) Source() []byte {
-	if len(v.nodes) == 0 {
+	if v.node == nil {
 		return []byte("nil")
 	}
-	return v.source[v.nodes[0].from:v.nodes[0].to]
+	return v.tree.source[v.node.from:v.node.to]
 }
 
 // Name returns a keyword without its colon, a string without its quotes, and the source of any other value.
 func (v Value) Name() []byte {
-	text := v.Source()
-	switch v.Kind() {
+	switch text := v.Source(); v.Kind() {
 	case Keyword:
 		return text[1:]
 	case String:
-		if bytes.IndexByte(text, '\\') >= 0 {
-			var decoded string
-			if json.Unmarshal(text, &decoded) == nil {
-				return []byte(decoded)
-			}
-		}
-		return text[1 : len(text)-1]
+		return unquote(text)
+	default:
+		return text
 	}
-	return text
+}
+
+func unquote(text []byte) []byte {
+	if bytes.IndexByte(text, '\\') >= 0 {
+		var decoded string
+		if json.Unmarshal(text, &decoded) == nil {
+			return []byte(decoded)
+		}
+	}
+	return text[1 : len(text)-1]
 }
 
 // Int returns a whole number, also one that is quoted or written like 5.0 or 5M.
 func (v Value) Int() (int64, bool) {
 	switch v.Kind() {
 	case Integer:
-		return v.nodes[0].number, true
+		return v.node.number, true
 	case String, Atom:
 		whole, fraction, _ := strings.Cut(strings.TrimSuffix(string(v.Name()), "M"), ".")
 		n, err := strconv.ParseInt(whole, 10, 64)
@@ -107,14 +128,15 @@ func (v Value) Len() int {
 	if v.Kind() < List {
 		return 0
 	}
-	return int(v.nodes[0].number)
+	return int(v.node.number)
 }
 
 // Items returns the items of a collection. In a map, keys and values alternate.
 func (v Value) Items() iter.Seq[Value] {
 	return func(yield func(Value) bool) {
-		for i := 1; i < len(v.nodes); i += int(v.nodes[i].size) {
-			if !yield(v.at(i)) {
+		for i, left := v.index+1, v.Len(); left > 0; left-- {
+			item := v.tree.at(i)
+			if i = item.end(); !yield(item) {
 				return
 			}
 		}
@@ -124,37 +146,40 @@ func (v Value) Items() iter.Seq[Value] {
 // Entries returns the keys and values of a map.
 func (v Value) Entries() iter.Seq2[Value, Value] {
 	return func(yield func(Value, Value) bool) {
-		for i := 1; i < len(v.nodes) && v.nodes[0].kind == Map; {
-			next := i + int(v.nodes[i].size)
-			if !yield(v.at(i), v.at(next)) {
+		for i := v.index + 1; v.Kind() == Map && i < v.end(); {
+			key := v.tree.at(i)
+			value := v.tree.at(key.end())
+			if i = value.end(); !yield(key, value) {
 				return
 			}
-			i = next + int(v.nodes[next].size)
 		}
 	}
 }
 
 // Item returns the item at an index below Len.
 func (v Value) Item(index int) Value {
-	i := 1
+	i := v.index + 1
 	for range index {
-		i += int(v.nodes[i].size)
+		i += int(v.tree.nodes[i].size)
 	}
-	return v.at(i)
+	return v.tree.at(i)
 }
-
-func (v Value) at(i int) Value { return Value{v.source, v.nodes[i : i+int(v.nodes[i].size)]} }
 
 // CopyTo copies the value into the memory of another, which must be the zero Value or an earlier copy.
 func (v Value) CopyTo(to *Value) {
-	if to.nodes = append(to.nodes[:0], v.nodes...); !v.Present() {
+	if to.node = nil; !v.Present() {
 		return
 	}
-	to.source = append(to.source[:0], v.Source()...)
-	for i := range to.nodes {
-		to.nodes[i].from -= v.nodes[0].from
-		to.nodes[i].to -= v.nodes[0].from
+	t := to.tree
+	if t == nil {
+		t = &tree{}
 	}
+	t.source, t.nodes = append(t.source[:0], v.Source()...), append(t.nodes[:0], v.tree.nodes[v.index:v.end()]...)
+	for i := range t.nodes {
+		t.nodes[i].from -= v.node.from
+		t.nodes[i].to -= v.node.from
+	}
+	*to = t.at(0)
 }
 
 // Equal reports whether two values have the same [Value.String].

@@ -27,7 +27,8 @@ import (
 const standardInput = "-"
 
 // check judges each file. One that cannot be read does not keep the others from being judged.
-func (f *historyFlags) check(cmd *cobra.Command, files []string) error {
+func (f *historyFlags) check(cmd *cobra.Command, args []string) error {
+	files := f.files(args)
 	if err := f.complete(cmd, files); err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"slices"
 	"strings"
 
@@ -20,6 +21,7 @@ type historyFlags struct {
 	independent bool
 	json        bool
 	out         string
+	output      string
 	plotFormat  string
 }
 
@@ -29,7 +31,7 @@ func newHistoryFlags() *historyFlags {
 	f.set.StringVarP(&f.Format, "format", "f", "", "with --model: edn or json (default: by the content)")
 	f.set.StringVar(&f.Order, "order", "", "with --model: what orders the entries, file or time (default: file, unless the times contradict it)")
 	f.set.BoolVar(&f.independent, "independent", false, "with --model: operations are on independent keys, or with =false they are not (default: by the content)")
-	f.set.StringVar(&f.Initial, "initial-value", "", "with --model: the first value of a register or a counter (default: nil, or 0)")
+	f.set.StringVar(&f.Initial, "initial-value", "", "with --model: the first value of a register or a counter (default: nil, or 0; for rw-register, by the reads)")
 	f.set.StringSliceVarP(&f.ConsistencyModels, "consistency-models", "c", nil, "with --model: what transactions must obey (default strict-serializable)")
 	f.set.StringSliceVarP(&f.Anomalies, "anomalies", "a", nil, "with --model: further anomalies that transactions must not show")
 	f.set.BoolVar(&f.Linearizable, "linearizable", false, "with --model set-full: no read may be stale")
@@ -40,6 +42,7 @@ func newHistoryFlags() *historyFlags {
 	f.set.StringVarP(&f.out, "directory", "d", suite.DefaultOut, "the same as --out")
 	f.set.BoolVar(&f.json, "json", false, "with --model: print a line of JSON for each file, and all else on standard error")
 	f.set.BoolVarP(&f.json, "verbose", "v", false, "the same as --json")
+	f.set.StringVar(&f.output, "output", "", "with --model: text, or json for the same as --json")
 
 	const idle = "as for elle-cli; no effect: "
 	f.set.UintP("cycle-search-timeout", "s", 0, idle+"the search for cycles always ends")
@@ -63,6 +66,21 @@ func (f *historyFlags) given() (words []string) {
 	return words
 }
 
+func isOutput(word string) bool { return word == "text" || word == "json" }
+
+// files returns the arguments without the value of -v, which has none in some versions of elle-cli, and means --output in others.
+func (f *historyFlags) files(args []string) []string {
+	i := slices.IndexFunc(args, isOutput)
+	if i < 0 || len(args) == 1 || !f.set.Changed("verbose") {
+		return args
+	}
+	if info, err := os.Stat(args[i]); err == nil && !info.IsDir() {
+		return args
+	}
+	f.output = args[i]
+	return slices.Concat(args[:i], args[i+1:])
+}
+
 // complete sets the options that no flag sets directly, and returns an error if they cannot judge the files.
 func (f *historyFlags) complete(cmd *cobra.Command, files []string) (err error) {
 	if f.set.Changed("total-amount") {
@@ -73,6 +91,11 @@ func (f *historyFlags) complete(cmd *cobra.Command, files []string) (err error) 
 	}
 	if f.Limits, err = searchLimits(cmd); err != nil {
 		return err
+	}
+	if f.output != "" && !isOutput(f.output) {
+		return usage("--output %q: choose text or json", f.output)
+	} else if f.output != "" {
+		f.json = f.output == "json"
 	}
 	if f.plotFormat != "" && f.plotFormat != "png" && f.plotFormat != "svg" {
 		return usage("--plot-format %q: choose png or svg", f.plotFormat)

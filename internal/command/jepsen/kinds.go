@@ -77,7 +77,7 @@ func kinds() []kind {
 		},
 		{
 			name: "sequential", property: "reads see the writes of a process in their order",
-			functions: map[string]role{"write": acts, "read": reads}, model: eachKey(newSequences), noTuples: true,
+			functions: map[string]role{"write": acts, "add": acts, "read": reads}, model: eachKey(newSequences), noTuples: true,
 		},
 	}
 }

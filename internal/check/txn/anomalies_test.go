@@ -125,9 +125,16 @@ func TestCheck_Unknown(t *testing.T) {
 }
 
 func TestCheck_ForeignWrites(t *testing.T) {
-	ops, kind := parse("x:2; same x=3; same x=2")
-	if r := txn.Check(t.Context(), txn.FromOperations(ops), txn.Options{Kind: kind, ForeignWrites: true}); r.Verdict != check.Pass || r.Foreign != 1 {
-		t.Errorf("%+v", r)
+	for history, want := range map[string]check.Verdict{
+		"x:2; same x=3; same x=2": check.Pass, // a stray read
+		"x:2; same x=3; same x=3": check.Fail,
+		"y=3; x:2; same x=3":      check.Fail,
+		"x:2; x=2; x=3; x=4":      check.Unknown,
+	} {
+		ops, kind := parse(history)
+		if r := txn.Check(t.Context(), txn.FromOperations(ops), txn.Options{Kind: kind, ForeignWrites: true}); r.Verdict != want || (r.Foreign == 0) != (want == check.Fail) {
+			t.Errorf("%s: %+v", history, r)
+		}
 	}
 }
 

@@ -148,30 +148,30 @@ func staleReads(r *rand.Rand) []load.Operation {
 // No history is accused wrongly. Of those that break a model, lists under serializability never pass, and of the others under 1 %.
 func TestCheck_BruteForce(t *testing.T) {
 	for _, c := range []struct {
-		name     string
-		kind     txn.Kind
+		name string
+		txn.Options
 		generate func(*rand.Rand) []load.Operation
-		older    bool // the first transaction is left out of the history
 	}{
-		{"lists", txn.ListAppend, simulated(txn.ListAppend), false},
-		{"registers", txn.RWRegister, simulated(txn.RWRegister), false},
-		{"stale reads", txn.RWRegister, staleReads, false},
-		{"older values", txn.RWRegister, staleReads, true},
+		{"lists", txn.Options{Kind: txn.ListAppend}, simulated(txn.ListAppend)},
+		{"registers", txn.Options{Kind: txn.RWRegister}, simulated(txn.RWRegister)},
+		{"stale reads", txn.Options{Kind: txn.RWRegister}, staleReads},
+		{"older values", txn.Options{Kind: txn.RWRegister, ForeignWrites: true}, staleReads},
+		{"a known first value", txn.Options{Kind: txn.RWRegister, Initial: new(int64(1))}, staleReads},
 	} {
 		invalid, missed := map[txn.Model]uint64{}, map[txn.Model]uint64{}
 		for seed := range *histories {
 			ops, first := c.generate(rand.New(rand.NewPCG(seed, 1))), moment{}
-			if c.older {
+			if c.ForeignWrites || c.Initial != nil { // the first transaction is left out of the history
 				first.values, _ = execute(&ops[0], first.values)
 				ops = ops[1:]
 			}
-			r := txn.Check(t.Context(), txn.FromOperations(ops), txn.Options{Kind: c.kind, ForeignWrites: c.older})
+			r := txn.Check(t.Context(), txn.FromOperations(ops), c.Options)
 			for model, sound := range byBruteForce(ops, first) {
 				accused := slices.Contains(r.RuledOut, model)
-				if accused && sound || !accused && !sound && c.kind == txn.ListAppend && strings.HasSuffix(string(model), "serializable") {
+				if accused && sound || !accused && !sound && c.Kind == txn.ListAppend && strings.HasSuffix(string(model), "serializable") {
 					t.Fatalf("%s, seed %d: %s is %v by brute force, but: %s\n%s", c.name, seed, model, sound, r.Summary, listing(ops))
 				}
-				if sound || r.Foreign > 0 && strings.HasPrefix(string(model), "str") { // see TestCheck_ForeignWrites
+				if sound {
 					continue
 				}
 				if invalid[model]++; !accused {

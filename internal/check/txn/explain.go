@@ -2,7 +2,6 @@ package txn
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"whitewater/internal/check"
@@ -70,17 +69,12 @@ func (a *analysis) explainEdge(e edge) check.Edge {
 		told.Kind, told.Text = "rw", fmt.Sprintf("%s, without the %d that %s appended.", cause, value, to)
 	default:
 		why := [...]string{"", " by the order of a client's transactions", " by the order in real time"}[e.order]
-		if read := a.ops[e.fromOp]; a.older[read.key] && !a.written(read) {
+		if read := a.ops[e.fromOp]; a.foundOlder(read) {
 			why = fmt.Sprintf(": the %d is older than the history, as no transaction wrote it", read.value)
 		}
 		told.Kind, told.Text = "rw", fmt.Sprintf("%s, and missed the %d that %s wrote, which is later%s.", cause, value, to, why)
 	}
 	return told
-}
-
-// written reports whether a transaction wrote the value that a read of a register has found.
-func (h *History) written(read op) bool {
-	return slices.ContainsFunc(h.ops, func(o op) bool { return o.kind == write && o.key == read.key && o.value == read.value })
 }
 
 func join[S ~string](words []S) string {

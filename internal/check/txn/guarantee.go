@@ -87,12 +87,17 @@ type sight struct {
 // Missed looks for a read that breaks a guarantee, in a history in which no key got a value twice. A list must have all appends that its
 // reader must see. A register's value must not be older than such a write, in some order of all transactions (Biswas and Enea, 2019).
 // The search is not complete if the history is too large, or the context ends.
-func Missed(ctx context.Context, h *History, kind Kind, g Guarantee) (found *Anomaly, complete bool) {
-	s := &sight{analysis: analysis{History: h, Options: Options{Kind: kind}, graph: graph{nodes: int32(len(h.txns))}}, guarantee: g, ordered: map[[2]int32]struct{}{}}
+func Missed(ctx context.Context, h *History, o Options, g Guarantee) (found *Anomaly, complete bool) {
+	s := &sight{analysis: analysis{History: h, Options: o, graph: graph{nodes: int32(len(h.txns))}}, guarantee: g, ordered: map[[2]int32]struct{}{}}
 	name, stages := g.stages()
 	s.stages, s.wanted = stages, make([]int32, len(h.names))
 	for range stages {
 		s.marks = append(s.marks, make([]int32, len(h.txns)))
+	}
+	if o.Kind == RWRegister {
+		keys := newAnalysis(h, o)
+		keys.examineKeys(ctx)
+		s.older, s.stray = keys.older, keys.stray
 	}
 	s.findSources()
 	s.findPrevious()
@@ -100,7 +105,7 @@ func Missed(ctx context.Context, h *History, kind Kind, g Guarantee) (found *Ano
 	for reader := int32(0); int(reader) < len(h.txns) && found == nil && complete; reader++ {
 		found, complete = s.examine(reader), s.effort < sightEffort && ctx.Err() == nil
 	}
-	if found == nil && kind == RWRegister {
+	if found == nil && o.Kind == RWRegister {
 		found = s.contradiction()
 	}
 	if found != nil {
@@ -227,7 +232,7 @@ func (s *sight) lacks(r, w int32) bool {
 	case read.kind == readList:
 		return s.place[w] == none || int64(s.place[w]) >= read.value
 	case s.source[r] == none:
-		return false
+		return s.foundOlder(read) && (read.txn != s.stray || !s.guarantee.sessions())
 	}
 	pair := [2]int32{s.ops[w].txn, s.ops[s.source[r]].txn}
 	if _, known := s.ordered[pair]; !known {

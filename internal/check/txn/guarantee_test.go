@@ -18,11 +18,11 @@ func TestMissed_SimulatedDatabase(t *testing.T) {
 		for _, kind := range []txn.Kind{txn.ListAppend, txn.RWRegister} {
 			for seed := range uint64(4) {
 				c := txntest.Config{Kind: kind, Model: g.ImpliedBy(), Seed: seed, Txns: 400, Keys: 3 + int(seed), WritesPerKey: 16}
-				if found, complete := txn.Missed(t.Context(), txntest.History(c), kind, g); found != nil || !complete {
+				if found, complete := txn.Missed(t.Context(), txntest.History(c), txn.Options{Kind: kind}, g); found != nil || !complete {
 					t.Fatalf("guarantee %d, %+v: %+v, complete: %t", g, c, found, complete)
 				}
 				c.Model = weak
-				found, _ := txn.Missed(t.Context(), txntest.History(c), kind, g)
+				found, _ := txn.Missed(t.Context(), txntest.History(c), txn.Options{Kind: kind}, g)
 				broken = broken || found != nil
 			}
 		}

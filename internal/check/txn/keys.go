@@ -75,6 +75,9 @@ func (k *keyState) index() bool {
 	k.versions, k.byValue = k.versions[:0], k.byValue[:0]
 	for _, i := range k.own {
 		switch o, n := k.ops[i], int32(len(k.versions)); {
+		case o.kind == write && k.Initial != nil && o.value == *k.Initial:
+			k.doubt = fmt.Sprintf("%s %s, which is also its first value, so its reads name no writer: write other values", k.who(o.txn), k.did(i))
+			return false
 		case o.kind == write:
 			v := version{value: o.value, op: i, txn: o.txn, previous: none, position: none, final: true}
 			if n > 0 && k.versions[n-1].txn == o.txn {
@@ -127,7 +130,7 @@ func (k *keyState) legitimate(reader int32, value int64, v int32) bool {
 	if v == none {
 		k.report("garbage-read", uncommitted, func() string {
 			text := fmt.Sprintf("%s read %d in key %s, but no transaction wrote it", k.who(reader), value, k.name())
-			if value == 0 {
+			if value == 0 && k.Initial == nil {
 				text += "; a key that does not exist must be read as null, not as 0"
 			}
 			return text + "."

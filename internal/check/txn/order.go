@@ -16,7 +16,7 @@ type moment struct {
 func (a *analysis) addOrders() {
 	calls, returns := make([]moment, 0, len(a.txns)), make([]moment, 0, len(a.txns))
 	for i, t := range a.txns {
-		if t.Outcome != Failed && !a.exempt[int32(i)] {
+		if t.Outcome != Failed && int32(i) != a.stray {
 			calls = append(calls, moment{t.Call, int32(i)})
 		}
 		if t.Outcome == OK {

@@ -2,6 +2,7 @@ package txn
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"sort"
@@ -69,6 +70,9 @@ func (r *registerState) examine() {
 // findOlderValue decides whether the register has a value from before the history: one that no transaction wrote. If reads find two
 // such values, or also find the register unset, somebody else writes it, and none of these values has a known place.
 func (r *registerState) findOlderValue() {
+	if r.Initial != nil {
+		r.older[r.key] = *r.Initial
+	}
 	if !r.ForeignWrites {
 		return
 	}
@@ -86,22 +90,36 @@ func (r *registerState) findOlderValue() {
 		}
 	}
 	if found {
-		r.older[r.key], r.late = true, firstWritten < firstRead
+		r.older[r.key], r.late = value, firstWritten < firstRead
 	}
 }
 
-// foreignRead returns the state that a read of a value has found which no transaction wrote. Elle's tests accept such a value that first
-// appears after a write, also in real time. So its readers are held to the dependencies, but not to their place in time.
-func (r *registerState) foreignRead(txn int32) int32 {
-	if !r.older[r.key] {
+// foundOlder reports whether a read has found the value from before the history.
+func (a *analysis) foundOlder(read op) bool {
+	value, known := a.older[read.key]
+	return known && read.kind == readValue && read.value == value
+}
+
+// foreignRead returns the state that a read of a value has found which no transaction wrote.
+//
+// Elle's tests accept a stray read: the only one of such a value in the history, after a write, by a transaction that does nothing else.
+// Nothing else shows then that registers had values, so it is held to the dependencies, but not to its place in time.
+func (r *registerState) foreignRead(read access) int32 {
+	r.unwritten++
+	r.stray = none
+	if _, known := r.older[r.key]; !known {
 		r.foreign++
 		return none
 	}
-	if r.late {
-		r.foreign++
-		r.exempt[txn] = true
+	if r.late && r.unwritten == 1 && r.alone(read) {
+		r.stray = read.txn
 	}
 	return 0
+}
+
+// alone reports whether a micro-operation is the only one of its transaction.
+func (h *History) alone(a access) bool {
+	return (a.op == 0 || h.ops[a.op-1].txn != a.txn) && (int(a.op) == len(h.ops)-1 || h.ops[a.op+1].txn != a.txn)
 }
 
 func (r *registerState) precedes(before, after int32, o order) {
@@ -157,12 +175,17 @@ func (r *registerState) transaction(txn int32, ops []int32, next int32) {
 // read judges a read. It returns the state that it found, or none unless another transaction may have committed that state.
 func (r *registerState) read(read access) int32 {
 	o := r.ops[read.op]
-	if o.kind == readList {
+	if o.kind == readList && r.Initial != nil {
+		r.report("garbage-read", uncommitted, func() string {
+			return fmt.Sprintf("%s %s, but it began as %d.", r.who(read.txn), r.did(read.op), *r.Initial)
+		}, read.txn)
+		return none
+	} else if o.kind == readList {
 		return 0
 	}
 	i := r.find(o.value)
-	if i == none && r.ForeignWrites {
-		return r.foreignRead(read.txn)
+	if i == none && (r.ForeignWrites || r.foundOlder(o)) {
+		return r.foreignRead(read)
 	}
 	if !r.legitimate(read.txn, o.value, i) {
 		return none

@@ -25,6 +25,10 @@ type Options struct {
 	// ForeignWrites means that registers may hold values that the history does not write, as Elle assumes. Their reads are then no
 	// garbage reads. Such a value counts as older than the history; Result.Foreign counts the reads that put this in doubt.
 	ForeignWrites bool
+	// Initial is the value that each register has before the history, if that is known. Use it without ForeignWrites.
+	Initial *int64
+	// Title names the models in the summary of a pass; default: their own names.
+	Title string
 }
 
 // Anomaly is one example of a kind of anomaly.
@@ -61,11 +65,12 @@ type analysis struct {
 	graph     graph
 	anomalies []Anomaly
 	reads     int // that were judged
-	foreign   int
+	unwritten int // reads of values that no transaction wrote
+	foreign   int // those of them whose value has no known place
 	writes    []unordered
-	updates   []bool         // by micro-operation: its transaction reads its register and then writes it
-	older     map[Key]bool   // the register's first value is from before the history
-	exempt    map[int32]bool // transactions that need not follow those that ended before them
+	updates   []bool        // by micro-operation: its transaction reads its register and then writes it
+	older     map[Key]int64 // the value that a register has from before the history
+	stray     int32         // a transaction that need not follow those that ended before it, or none
 	partial   bool
 	doubt     string // why the history cannot pass
 
@@ -73,8 +78,15 @@ type analysis struct {
 	consistent, unfinished []strength // the inferences that found no contradiction: at their end, or before it
 }
 
-// Check judges a history. The verdict is unknown if the context ends, if no read was committed, if a key got one value twice, or if it
-// is too much work to infer the order of writes.
+func newAnalysis(h *History, o Options) *analysis {
+	return &analysis{
+		History: h, Options: o, graph: graph{nodes: int32(len(h.txns)), edges: make([]edge, 0, 2*len(h.ops)+4*len(h.txns))},
+		updates: make([]bool, len(h.ops)), older: map[Key]int64{}, stray: none,
+	}
+}
+
+// Check judges a history. The verdict is unknown if the context ends, if no read was committed, if a key got one value twice or
+// changed without a write, or if it is too much work to infer the order of writes.
 func Check(ctx context.Context, h *History, o Options) Result {
 	return checkWith(ctx, h, o, effortFor(h))
 }
@@ -94,8 +106,8 @@ func checkWith(ctx context.Context, h *History, o Options, e effort) Result {
 		}
 		promised = append(promised, d)
 	}
-	a := &analysis{History: h, Options: o, effort: e, graph: graph{nodes: int32(len(h.txns)), edges: make([]edge, 0, 2*len(h.ops)+4*len(h.txns))}}
-	a.updates, a.older, a.exempt = make([]bool, len(h.ops)), map[Key]bool{}, map[int32]bool{}
+	a := newAnalysis(h, o)
+	a.effort = e
 	a.examineKeys(ctx)
 	a.addOrders()
 	a.findCycles(ctx)
@@ -125,6 +137,9 @@ func (a *analysis) report(name string, from level, text func() string, txns ...i
 
 func (a *analysis) result(promised []definition) Result {
 	r := Result{Foreign: a.foreign, Partial: a.partial}
+	if a.stray != none {
+		r.Foreign++
+	}
 	for _, t := range a.txns {
 		if t.Outcome == OK {
 			r.Committed++
@@ -160,13 +175,15 @@ func (a *analysis) result(promised []definition) Result {
 	case slices.ContainsFunc(promised, a.unsettled):
 		r.Verdict, r.Summary = check.Unknown, "the order of the writes was not inferred to the end, because that is too much work: "+
 			"use fewer transactions, fewer keys at a time, or list-append"
-	case a.reads == a.foreign:
+	case a.foreign > 0:
+		r.Verdict, r.Summary = check.Unknown, "a register changed without a write: the history lacks writes, or the values are garbage"
+	case a.reads == r.Foreign:
 		r.Verdict, r.Summary = check.Unknown, "not observed: a committed transaction that reads what the history writes"
 	default:
-		r.Verdict, r.Summary = check.Pass, fmt.Sprintf("%d committed transactions show nothing that %s forbids; %s", r.Committed, join(a.Models), left)
+		r.Verdict, r.Summary = check.Pass, fmt.Sprintf("%d committed transactions show nothing that %s forbids; %s", r.Committed, cmp.Or(a.Title, join(a.Models)), left)
 	}
-	if a.foreign > 0 {
-		r.Summary += fmt.Sprintf("; reads not fully judged because no transaction wrote their value: %d", a.foreign)
+	if r.Foreign > 0 {
+		r.Summary += fmt.Sprintf("; reads not fully judged because no transaction wrote their value: %d", r.Foreign)
 	}
 	return r
 }

@@ -27,6 +27,15 @@ type rule struct {
 	doubts  []string                                  // anomalies that it forbids in some cases, which the history does not tell apart
 }
 
+// guarantees returns what transactions must see. The checker infers no order of a register's writes once snapshot isolation is ruled
+// out, so another anomaly can hide a G-single. A read that misses one of its causes shows it without that order.
+func (r rule) guarantees(kind txn.Kind) []txn.Guarantee {
+	if kind == txn.RWRegister && r.sees == nil && slices.Contains(r.forbids, "G-single") {
+		return []txn.Guarantee{txn.CausalReads}
+	}
+	return r.sees
+}
+
 // modelRules follows Adya (1999), Bailis et al. (2013), Cerone et al. (2015) and Terry et al. (1994). The models of single objects take
 // the database as one object, and each transaction as an operation on it.
 func modelRules() []rule {
@@ -49,7 +58,7 @@ func modelRules() []rule {
 		{names: list("cursor-stability PL-CS"), floor: committed, forbids: list("lost-update"), cycle: onOneKey},
 		{names: list("monotonic-atomic-view"), floor: committed, sees: []txn.Guarantee{txn.MonotonicAtomicView}},
 		{names: list("read-atomic"), floor: committed, forbids: list("internal"), sees: atomic},
-		{names: list("update-atomic"), floor: committed, forbids: list("internal lost-update"), sees: atomic, cycle: onOneKey},
+		{names: list("update-atomic ROLA"), floor: committed, forbids: list("internal lost-update"), sees: atomic, cycle: onOneKey},
 		{names: list("causal-cerone"), floor: committed, forbids: list("internal"), sees: []txn.Guarantee{txn.CausalReads}},
 		{names: list("consistent-view PL-2+"), floor: committed, forbids: single},
 		{names: list("parallel-snapshot-isolation"), floor: committed, forbids: list("G-single lost-update internal"), sees: []txn.Guarantee{txn.CausalReads}},

@@ -27,11 +27,11 @@ func TestJudge_EllesModels(t *testing.T) {
 		},
 		{
 			"fracture", "0 do txn [[:append 1 1] [:append 2 1]]; 1 do txn [[:r 1 nil] [:r 2 [1]]]",
-			causal + " read-atomic update-atomic", views,
+			causal + " read-atomic update-atomic ROLA", views,
 		},
 		{
 			"vanishing", "0 do txn [[:append 1 1] [:append 2 1]]; 1 do txn [[:r 2 [1]] [:r 1 nil]]",
-			causal + " read-atomic update-atomic monotonic-atomic-view monotonic-view PL-2L", starts,
+			causal + " read-atomic update-atomic ROLA monotonic-atomic-view monotonic-view PL-2L", starts,
 		},
 		{
 			"effect before cause", "0 do txn [[:append 1 1]]; 1 do txn [[:r 1 [1]] [:append 2 1]]; 2 do txn [[:r 2 [1]] [:r 1 nil]]",
@@ -49,12 +49,14 @@ func TestJudge_EllesModels(t *testing.T) {
 			} else if slices.Contains(strings.Fields(e.unknown), name) {
 				want = "unknown"
 			}
-			for model, history := range map[string]string{"list-append": e.history, "rw-register": registers} {
-				j, err := Judge(t.Context(), strings.NewReader(file(history)), Options{Model: model, ConsistencyModels: []string{name}})
+			for _, c := range []struct{ model, initial, history string }{
+				{"list-append", "", e.history}, {"rw-register", "", registers}, {"rw-register", "0", strings.ReplaceAll(registers, "nil", "0")},
+			} {
+				j, err := Judge(t.Context(), strings.NewReader(file(c.history)), Options{Model: c.model, Initial: c.initial, ConsistencyModels: []string{name}})
 				if err != nil {
 					t.Fatal(err)
 				} else if string(j.Finding.Verdict) != want {
-					t.Errorf("%s, %s, %s: want %s, got %s: %s", e.name, model, name, want, j.Finding.Verdict, j.Finding.Summary)
+					t.Errorf("%s, %v, %s: want %s, got %s: %s", e.name, c, name, want, j.Finding.Verdict, j.Finding.Summary)
 				}
 			}
 		}
@@ -66,6 +68,7 @@ func TestJudge_EllesNames(t *testing.T) {
 		lost  = "0 do txn [[:r 1 nil] [:append 1 1]]; 1 do txn [[:r 1 nil] [:append 1 2]]"
 		blind = "0 do txn [[:append 1 1]]; 1 do txn [[:r 1 nil] [:append 1 2]]; 2 do txn [[:r 1 [1 2]]]"
 		stale = "0 do txn [[:append 1 1]]; 1 do txn [[:r 1 nil]]"
+		fork  = "3 do txn [[:w 3 1]]; 4 do txn [[:w 4 1]]; 5 do txn [[:r 3 1] [:r 4 nil]]; 6 do txn [[:r 4 1] [:r 3 nil]]"
 		older = "0 do txn [[:w 1 1] [:w 2 1]]; 1 do txn [[:r 1 1] [:w 1 2] [:w 2 2]]; 2 do txn [[:r 1 2] [:r 2 1]]"
 	)
 	for _, e := range []struct{ model, history, models, anomalies, want string }{
@@ -78,6 +81,8 @@ func TestJudge_EllesNames(t *testing.T) {
 		{"list-append", stale, "serializable", "G-single-item-process", "pass"},
 		{"list-append", stale, "serializable", "G2-item-realtime", "fail: G-single-realtime"},
 		{"list-append", stale, "serializable", "G3", `--anomalies "G3": choose from G0, G0-process`},
+		{"rw-register", "0 do txn [[:w 1 1] [:w 2 1]]; 1 do txn [[:r 1 1] [:r 2 0]]", "read-atomic", "", "fail: not read-atomic: fractured-read"},
+		{"rw-register", fork + "; " + older, "consistent-view", "", "fail: not consistent-view"},
 		{"rw-register", older, "read-atomic", "", "fail: not read-atomic: fractured-read: T3 read key 2 as 1, but had to see that T2 wrote 2 to key 2: it read from T2."},
 	} {
 		o := Options{Model: e.model, ConsistencyModels: []string{e.models}, Anomalies: []string{e.anomalies}}

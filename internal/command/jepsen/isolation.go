@@ -21,8 +21,8 @@ func (t *transactions) judge(ctx context.Context, v *verdict) {
 	for _, m := range r.RuledOut {
 		v.ruledOut = append(v.ruledOut, string(m))
 	}
-	if _, rest, _ := strings.Cut(v.Summary, "; "); r.Verdict == check.Pass && t.demands.names != nil {
-		v.Summary = fmt.Sprintf("%d committed transactions show nothing that %s forbids; %s", r.Committed, strings.Join(t.demands.names, ", "), rest)
+	if r.Foreign > 0 {
+		v.Summary += "; to judge them, give the registers' first value with --initial-value, such as nil or 0"
 	}
 	for _, rule := range t.demands.rules {
 		t.apply(ctx, v, rule, r)
@@ -43,11 +43,11 @@ func (t *transactions) apply(ctx context.Context, v *verdict, rule rule, r txn.R
 			v.unknown("%s was not decided: the history has %s, and is too large to rule out G-single", name, a.Name)
 		}
 	}
-	for _, g := range rule.sees {
+	for _, g := range rule.guarantees(t.options.Kind) {
 		if r.Verdict != check.Pass || len(found) > 0 || !slices.Contains(r.RuledOut, g.ImpliedBy()) {
 			continue
 		}
-		if a, complete := txn.Missed(ctx, t.builder.History(), t.options.Kind, g); a != nil {
+		if a, complete := txn.Missed(ctx, t.builder.History(), t.options, g); a != nil {
 			found = append(found, *a)
 		} else if !complete {
 			v.unknown("%s was not decided: the history is not %s, and is too large to judge by less", name, g.ImpliedBy())

@@ -57,8 +57,8 @@ func (o *Options) parse() (k kind, err error) {
 		return k, fmt.Errorf("--linearizable is for set and set-full, not for %s", o.Model)
 	case o.Model != "bank" && (o.NegativeBalances || o.Total != nil):
 		return k, fmt.Errorf("--total-amount and --allow-negative-balances are for bank, not for %s", o.Model)
-	case o.Initial != "" && !k.has("cas") && o.Model != "counter":
-		return k, fmt.Errorf("--initial-value is for registers and counters, not for %s", o.Model)
+	case o.Initial != "" && !k.has("cas") && o.Model != "counter" && o.Model != "rw-register":
+		return k, fmt.Errorf("--initial-value is for cas-register, rw-register, kv and counter, not for %s", o.Model)
 	}
 	if o.initial, err = parseValue(o.Initial); err != nil {
 		return k, fmt.Errorf("--initial-value %q: write one value as the file would, such as 0 or '\"text\"'", o.Initial)

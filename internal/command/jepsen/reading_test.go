@@ -55,6 +55,12 @@ func TestJudge_MisreadsNothing(t *testing.T) {
 		{Options{Model: "cas-register", Initial: "0"}, "0 do read [1 0]; 0 invoke read [2 nil]; 0 ok read [2 nil]", "fail"},
 		{Options{Model: "cas-register", Initial: "none"}, `0 do read "none"`, "pass"},
 		{Options{Model: "cas-register", Initial: "1 2"}, "0 do read 1", "write one value"},
+		{Options{Model: "rw-register"}, "0 do txn [[:w 1 1]]; 1 do txn [[:r 1 1]]; 1 do txn [[:r 1 0]]", "with --initial-value"},
+		{Options{Model: "rw-register", Initial: "none"}, `0 do txn [[:w 1 1]]; 1 do txn [[:r 1 "none"]]`, "found G-single-realtime"},
+		{Options{Model: "rw-register", Initial: "nil"}, "0 do txn [[:r 1 7]]", "found garbage-read"},
+		{Options{Model: "rw-register", Initial: "0"}, "0 do txn [[:r 1 7]]", "found garbage-read"},
+		{Options{Model: "rw-register", Initial: "0"}, "0 do txn [[:r 1 nil]]", "found garbage-read"},
+		{Options{Model: "rw-register", Initial: "0"}, "0 do txn [[:r 1 0]]; 0 do txn [[:w 1 0]]", "unknown: T2 wrote 0 to key 1, which is also its first value"},
 
 		{register, joined, "line 4: the time goes back from 60 in line 2 to 20"},
 		{Options{Model: "cas-register", Order: "time"}, joined, "fail"},

@@ -3,6 +3,7 @@ package jepsen
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"whitewater/internal/check/txn"
 	"whitewater/internal/command/jepsen/edn"
@@ -25,8 +26,12 @@ func newTransactions(o Options) model { return transactionsOf(o) }
 func transactionsOf(o Options) *transactions {
 	t := &transactions{options: txn.Options{Kind: txn.ListAppend, Models: o.demands.models}, demands: o.demands, write: "append", keys: map[[2]int64]txn.Key{}}
 	if o.Model != "list-append" {
-		t.options.Kind, t.options.ForeignWrites, t.write = txn.RWRegister, true, "w"
+		t.options.Kind, t.options.ForeignWrites, t.write = txn.RWRegister, !o.initial.Present(), "w"
 	}
+	if o.initial.Kind() != edn.Nil {
+		t.options.Initial = new(t.names.number(o.initial))
+	}
+	t.options.Title = strings.Join(o.demands.names, ", ")
 	return t
 }
 

@@ -78,10 +78,10 @@ func tokensRead(ops []load.Operation) map[string]sighting {
 		if op.Kind != load.Get || op.Output == "" {
 			continue
 		}
-		by := op.Return
+		by, last := op.Return, lastToken(op.Output)
 		for _, token := range slices.Backward(strings.SplitAfter(op.Output, ";")) {
 			revision := uint64(0)
-			if strings.HasSuffix(op.Output, token) { // the read returns the revision of the last append
+			if token == last { // the read returns the revision of the last append
 				revision = op.Revision
 			}
 			see(seen, token, by, revision)

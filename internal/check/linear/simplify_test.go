@@ -49,3 +49,14 @@ func TestSimplify_TokensOfAnyForm(t *testing.T) {
 		}
 	}
 }
+
+func TestSimplify_TokenThatEndsAnother(t *testing.T) {
+	ops := []load.Operation{
+		{ID: 1, Kind: load.Append, Input: "1;", Call: 1, Return: load.Forever, Outcome: load.Unknown},
+		{ID: 2, Kind: load.Append, Input: "11;", Call: 2, Return: 3, Outcome: load.OK, Revision: 2},
+		{ID: 3, Kind: load.Get, Output: "1;11;", Found: true, Call: 4, Return: 5, Outcome: load.OK, Revision: 2},
+	}
+	if f := Check().Judge(t.Context(), &check.Run{History: ops}); f.Verdict != check.Pass {
+		t.Error(f.Summary)
+	}
+}

@@ -118,7 +118,7 @@ func withoutRead(op load.Operation, removed map[string]bool) load.Operation {
 	if value == "" {
 		op.Found = false
 	}
-	if value == "" || !strings.HasSuffix(op.Output, lastToken(value)) {
+	if value == "" || lastToken(op.Output) != lastToken(value) {
 		op.Revision = 0
 	}
 	op.Output = value
@@ -126,8 +126,7 @@ func withoutRead(op load.Operation, removed map[string]bool) load.Operation {
 }
 
 func lastToken(value string) string {
-	tokens := strings.SplitAfter(strings.TrimSuffix(value, ";"), ";")
-	return tokens[len(tokens)-1] + value[len(strings.TrimSuffix(value, ";")):]
+	return value[strings.LastIndexByte(strings.TrimSuffix(value, ";"), ';')+1:]
 }
 
 func withoutValues(ops []load.Operation, ids map[int]bool) []load.Operation {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -24,11 +25,11 @@ type Message struct {
 	To     string         `json:"to"`
 	Method string         `json:"method"`
 	Reply  bool           `json:"reply,omitempty"`
-	Call   string         `json:"call"`            // the same for a request and its reply
-	Delay  time.Duration  `json:"delay,omitempty"` // delay that faults added
-	Fate   []string       `json:"fate,omitempty"`  // what faults did to it
-	Lost   bool           `json:"lost,omitempty"`  // it never arrived
-	Fields map[string]any `json:"fields,omitempty"`
+	Call   string         `json:"call"`             // the same for a request and its reply
+	Delay  time.Duration  `json:"delay,omitempty"`  // delay that faults added
+	Fate   []string       `json:"fate,omitempty"`   // what faults did to it
+	Lost   bool           `json:"lost,omitempty"`   // it never arrived
+	Fields map[string]any `json:"fields,omitempty"` // messages may share it
 }
 
 // messages reads what passed the proxy.
@@ -112,12 +113,30 @@ func (w *window) add(e event.Event) {
 			return
 		}
 		m := w.message(e, detail)
+		m.Fields = w.shared(m)
 		m.Delay = w.delays[m.Call+detail.Kind]
 		delete(w.delays, m.Call+detail.Kind)
 		if w.kept = append(w.kept, m); len(w.kept) == 2*maxMessages {
 			w.trim()
 		}
 	}
+}
+
+// lookBack is how many messages are searched for equal fields.
+const lookBack = 64
+
+// shared returns the fields of a message, in the memory of the last one on its way if they are equal. Those of heartbeats are.
+func (w *window) shared(m Message) map[string]any {
+	for _, last := range slices.Backward(w.kept[max(0, len(w.kept)-lookBack):]) {
+		if last.From != m.From || last.To != m.To {
+			continue
+		}
+		if reflect.DeepEqual(last.Fields, m.Fields) {
+			return last.Fields
+		}
+		break
+	}
+	return m.Fields
 }
 
 func (w *window) trim() {

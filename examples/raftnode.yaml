@@ -41,6 +41,7 @@ mutant: {program: raftnode-mutants, flag: "--mutant=${mutant}"}
 vary:
   short-timeouts: {args: [--election-timeout=400ms], failover: 1s}
   small-batches: {args: [--max-batch=2]}
+  little-memory: {args: [--log-memory-bytes=64KiB, --max-batch-bytes=16KiB]}
   five-nodes: {nodes: 5}
 actions:
   transfer:

@@ -24,6 +24,7 @@ ready: {http: "http://${listen.client}/status"}
 client:
   driver: http
   url: http://${listen.client}
+  data: {key_bytes: 300, value_bytes: 20000, alphabet: text} # the log is JSON
   requests:
     get: {send: "GET /kv/${key}", refused: &refused status == 503}
     put: {send: "POST /kv/${key}/put", body: "${value}", refused: *refused}

@@ -40,4 +40,5 @@ vary:
   no-check-quorum: {args: [--check-quorum=false]}
   small-batches: {args: [--max-batch=2, --max-inflight=1]}
   one-node: {nodes: 1}
+  little-memory: {args: [--log-memory-bytes=64KiB, --max-batch-bytes=16KiB]}
   five-nodes: {nodes: 5}

@@ -17,6 +17,8 @@ type Entry struct {
 	New func(Spec, Options) (load.Driver, error)
 	// Keys has the keys of a Spec that the driver uses, besides those that all use.
 	Keys Keys
+	// Data is the most that the driver and a usual server can store. Spec.Data replaces it.
+	Data load.Data
 	// Try returns an error if the driver cannot work on this machine.
 	Try func(context.Context, Spec) error
 	// Workloads maps the driver's own names of workloads to those of the harness. Spec.Workload must then be one of them.

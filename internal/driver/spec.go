@@ -9,6 +9,8 @@ type Spec struct {
 	// FollowLeader sends every operation first to the node that says it leads.
 	FollowLeader bool `yaml:"follow_leader"`
 	TLS          *TLS `yaml:"tls"` // for the driver, and for the pages and calls of ready, status and actions
+	// Data is the most that keys and values may be in a hunt or a scenario; nil: what is usual for the driver.
+	Data *load.Data `yaml:"data"`
 
 	Command    []string           `yaml:"command"`    // exec: the client program
 	Operations []load.Kind        `yaml:"operations"` // exec: what the program can do; none: the operations on keys

@@ -37,6 +37,7 @@ func newKnowledge() *knowledge {
 type reached struct {
 	huntfolder.Reached
 	printed map[string]int // how often, by kind of line
+	passed  map[runfolder.Point]int
 }
 
 func reachedIn(dir string) (r reached, err error) {
@@ -49,6 +50,7 @@ func reachedIn(dir string) (r reached, err error) {
 		r.Points = append(r.Points, p.String())
 	}
 	slices.Sort(r.Points)
+	r.passed = points
 	r.States, err = folder.States()
 	var linesErr error
 	r.printed, linesErr = novelty.Lines(folder)
@@ -63,6 +65,9 @@ func (k *knowledge) learn(r reached) huntfolder.Reached {
 		if p, err := runfolder.ParsePoint(text); err == nil { // a record that was edited may have others
 			k.points = append(k.points, stage.Point{Point: p})
 		}
+	}
+	for i, p := range k.points {
+		k.points[i].Most = max(p.Most, r.passed[p.Point])
 	}
 	for _, kind := range fresh.Lines {
 		if r.printed[kind] <= maxPrinted && len(k.lines) < maxLines {

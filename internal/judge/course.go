@@ -21,6 +21,7 @@ func (r *run) judgeCourse(e *check.Run, result *runfolder.Result) error {
 	if r.folder.Manifest.Format == 0 {
 		return r.keep(result)
 	}
+	result.Steps = r.course.Steps
 	var own []check.Finding
 	own, result.Properties = ownProperties(r)
 	r.findings = slices.Concat(own, r.problems(), r.exits(), r.restarts(), alarms(r), r.findings)

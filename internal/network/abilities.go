@@ -39,6 +39,8 @@ func (a Abilities) Allow(changes chaos.Changes) error {
 	for _, c := range changes {
 		switch needs, what := needs(c); {
 		case a.Has(needs):
+		case needs == Packets:
+			return fmt.Errorf("%s needs machines: set `machines: true` in the system file", what)
 		case !a.Has(Sockets):
 			return fmt.Errorf("%s needs the proxy: run the scenario with harness test --maelstrom", what)
 		case a.Has(Packets):
@@ -57,6 +59,8 @@ func needs(c chaos.Change) (Abilities, string) {
 		return 0, "a partition"
 	case chaos.AddToxic:
 		return ToxicNeeds(c.Toxic.Type), "the toxic " + c.Toxic.Type
+	case HoldConnection:
+		return Packets, "a held connection"
 	case chaos.RemoveToxic:
 		return Shaping, "a toxic"
 	case chaos.AddPreset, chaos.RemovePreset:

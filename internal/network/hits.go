@@ -73,6 +73,9 @@ func EffectOf(changes chaos.Changes, all []Link) OnLinks {
 			on(func(l Link) bool { return c.Link == l.Name() })
 			f.Counted = append(f.Counted, c.Toxic.Type)
 			f.Undo = append(f.Undo, chaos.RemoveToxic{Link: c.Link, Name: c.Toxic.Name})
+		case HoldConnection:
+			on(func(l Link) bool { return slices.ContainsFunc(c.Ways, func(w Way) bool { return w.Link == l.Name() }) })
+			f.Undo = append(f.Undo, chaos.Heal{Name: c.Name})
 		case chaos.AddPreset:
 			on(func(l Link) bool { return l.IsIn(c.Targets) })
 			f.Undo = append(f.Undo, chaos.RemovePreset{Name: c.Name})

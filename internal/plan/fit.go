@@ -67,6 +67,9 @@ func (s *Plan) missing(sys *system.System) []string {
 	if most := system.MaxNodes(sys); fitted.Cluster.Nodes > most {
 		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (the limit is %d)", fitted.Cluster.Nodes, most))
 	}
+	if s.Load.Data.Within(sys.Client.MostData()) != s.Load.Data {
+		missing = append(missing, "clients that can store the keys and values of load.data (client: data)")
+	}
 	if w, err := workload.Named(s.Load.Workload); err == nil && sys.Has(system.Clients) {
 		if lacks := w.Lacks(sys.Client.Kinds()); lacks != "" {
 			missing = append(missing, lacks)

@@ -3,6 +3,7 @@ package plan
 import (
 	"strings"
 
+	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -67,6 +68,14 @@ type LoadSpec struct {
 	Deadline       yamlfile.Duration `yaml:"deadline"`        // an operation is not retried after this time
 	Workload       string            `yaml:"workload"`        // "": the default of the system
 	Template       string            `yaml:"template"`        // the subfolder of the system's tests whose commands run; "": any one
+
+	Data         load.Data         `yaml:"data"`           // sizes and bytes of keys and values
+	Skew         float64           `yaml:"skew"`           // the share of operations that go to one hot key
+	Preload      int               `yaml:"preload"`        // keys that are written first, and read at the end
+	OpsPerKey    int               `yaml:"ops_per_key"`    // operations after which a new key replaces an old one
+	OpsPerClient int               `yaml:"ops_per_client"` // operations after which a new client replaces an old one
+	Readers      int               `yaml:"readers"`        // clients that only read, each from one node
+	Bursts       yamlfile.Duration `yaml:"bursts"`         // the operations of each such period are all due at its beginning
 
 	// SharedClient makes all clients call raftnode through one value of its Go client.
 	SharedClient bool `yaml:"shared_client"`

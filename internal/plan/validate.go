@@ -19,6 +19,8 @@ import (
 const (
 	maxNodes     = 9
 	maxKeys      = 10_000
+	maxPreload   = 100_000
+	maxOps       = 100_000
 	maxRate      = 100_000
 	maxWeight    = 1000
 	maxTxnLength = 1000
@@ -85,6 +87,19 @@ func (l LoadSpec) validate(v stage.Value) {
 	}
 	v.At("clients").Between(l.Clients, 0, stage.MaxClients)
 	v.At("keys").Between(l.Keys, 0, maxKeys)
+	v.At("preload").Between(l.Preload, 0, maxPreload)
+	v.At("ops_per_key").Between(l.OpsPerKey, 0, maxOps)
+	v.At("ops_per_client").Between(l.OpsPerClient, 0, maxOps)
+	v.At("readers").Between(l.Readers, 0, stage.MaxClients)
+	if err := l.Data.Validate(); err != nil {
+		v.At("data").Wrong("%v", err)
+	}
+	if !(l.Skew >= 0 && l.Skew <= 1) {
+		v.At("skew").Wrong("%v: must be from 0 to 1", l.Skew)
+	}
+	if l.Bursts > 0 && l.Rate == 0 {
+		v.At("bursts").Wrong("needs a rate: without one, the clients never wait")
+	}
 	v.At("max_txn_length").Between(l.MaxTxnLength, 0, maxTxnLength)
 	v.At("max_writes_per_key").Between(l.MaxWritesPerKey, 0, maxWrites)
 	if !(l.Rate >= 0 && l.Rate <= maxRate) {

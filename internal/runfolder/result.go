@@ -34,6 +34,7 @@ type Result struct {
 	Workload    string          `json:"workload,omitempty"`
 	Promises    []string        `json:"promises,omitempty"` // what the run was judged by; none: the default of the workload
 	Load        map[string]int  `json:"load"`               // acknowledged operations by kind
+	Steps       Steps           `json:"steps,omitzero"`
 	Elections   int             `json:"elections"`
 	Still       float64         `json:"still"`              // longest wait for a processor, summed over one election timeout, in seconds
 	Starved     bool            `json:"starved,omitempty"`  // the wait in Still was too long to judge timing

@@ -43,6 +43,8 @@ func (r *run) chooseLoad(ctx context.Context) (w workload.Workload, o load.Optio
 		Driver: s.Driver, Clients: cmp.Or(l.Clients, defaultClients), Keys: l.Keys, Mix: map[load.Kind]int{}, Rate: l.Rate, Paused: l.Off, Seed: r.o.Seed,
 		RequestTimeout: time.Duration(l.RequestTimeout), Deadline: time.Duration(l.Deadline),
 		LikeJepsen: l.LikeJepsen, MaxTxnLength: l.MaxTxnLength, MaxWritesPerKey: l.MaxWritesPerKey,
+		Data: l.Data, Skew: l.Skew, Preload: l.Preload, OpsPerKey: l.OpsPerKey, OpsPerClient: l.OpsPerClient, Readers: l.Readers,
+		Bursts: time.Duration(l.Bursts),
 		Logger: s.Log, Forget: true, Replicas: r.replicas, Patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()),
 	}
 	if r.o.System.Client.FollowLeader {

@@ -51,6 +51,9 @@ func (r *run) recover(ctx context.Context) error {
 	// Otherwise the load still runs during this wait. A new leader that does not append a no-op entry needs a client's write to commit the
 	// entries of earlier terms.
 	if sys.Has(system.Commit) {
+		if s.Load != nil {
+			s.Load.Pace().Fade(within / 4)
+		}
 		if err := r.awaitMembers(ctx, within); err != nil {
 			return err
 		}

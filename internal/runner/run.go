@@ -72,6 +72,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	}
 	r.stage = stage.Stage{
 		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal, Folder: folder,
+		Lenient: p.BestEffort,
 	}
 	r.watch = newWatcher(o)
 	defer r.watch.stop()

@@ -21,6 +21,7 @@ func keyValue() Workload {
 		},
 		Clients:  func(load.Options) load.Workload { return load.Workload{Generator: load.Mixed, Final: load.KeyReads()} },
 		Checks:   []check.Check{linear.Check(), kv.Durability(), kv.ExactlyOnce()},
+		AnyData:  true,
 		Ordered:  true,
 		Promises: []string{session.Linearizable, session.Sequential, session.ReadYourWrites, session.MonotonicReads, session.Eventual},
 		Adapt:    weakenKeyValue,

@@ -42,6 +42,8 @@ type Workload struct {
 	Checks  []check.Check // besides "responses" and "load", which every workload has
 	// Ordered means that its systems usually keep a replicated log. The checks of such logs are then listed even if they are not observed.
 	Ordered bool
+	// AnyData means that its keys and values mean nothing to the system, so Data, Skew and Preload of the options apply.
+	AnyData bool
 	// OnlyByName means that it is a variant of another workload, so a hunt does not choose it by itself.
 	OnlyByName bool
 	// Promises are the words under `promises` in a system file that its checks know.
@@ -159,6 +161,9 @@ func (w Workload) Apply(o load.Options) load.Options {
 	given, has := o.Mix, w.possible(o.Driver.Kinds())
 	if w.bySwap(o.Driver.Kinds()) {
 		o.Driver = swapDriver{o.Driver, time.Now()}
+	}
+	if !w.AnyData {
+		o.Data, o.Preload = load.Data{}, 0
 	}
 	meant := namesAny(given, w.Kinds())
 	o.Mix = map[load.Kind]int{}

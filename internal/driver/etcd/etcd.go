@@ -16,7 +16,8 @@ import (
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: "etcd", URL: "http://${listen.client}",
-		New: func(_ driver.Spec, o driver.Options) (load.Driver, error) { return Etcd{TLS: o.TLS}, nil },
+		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetBinary, Empty: true},
+		New:  func(_ driver.Spec, o driver.Options) (load.Driver, error) { return Etcd{TLS: o.TLS}, nil },
 	}
 }
 

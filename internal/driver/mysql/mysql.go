@@ -23,6 +23,7 @@ import (
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: "mysql", URL: "mysql://root@${listen.client}/whitewater",
+		Data: load.Data{KeyBytes: 200, ValueBytes: 256 << 10},
 		Keys: driver.Keys{"isolation": driver.CheckIsolation},
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return mySQL{isolation: s.Isolation, tls: o.TLS}, nil

@@ -21,6 +21,7 @@ import (
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: "nats", URL: "nats://${listen.client}",
+		Data: load.Data{KeyBytes: 100, ValueBytes: 256 << 10},
 		Keys: driver.Keys{"replicas": func(s driver.Spec, v yamlfile.Value) { v.Between(max(s.Replicas, 1), 1, maxReplicas) }},
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return newNATS(max(s.Replicas, 1), o.TLS), nil

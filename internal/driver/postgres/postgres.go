@@ -22,6 +22,7 @@ import (
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: "postgres", URL: "postgres://postgres@${listen.client}/postgres",
+		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetText},
 		Keys: driver.Keys{"reads": driver.CheckReads(driver.ReadsPrimary, driver.ReadsAny), "isolation": driver.CheckIsolation},
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return &postgres{replicaReads: s.Reads == driver.ReadsAny, isolation: s.Isolation, tls: o.TLS, idle: map[string]*postgresSession{}}, nil

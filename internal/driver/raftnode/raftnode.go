@@ -20,6 +20,7 @@ const Name = "raftnode"
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: Name, URL: "http://${listen.client}",
+		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetBinary, Empty: true},
 		New: func(_ driver.Spec, o driver.Options) (load.Driver, error) {
 			return RaftNode{Logger: o.Logger, TLS: o.TLS}, nil
 		},

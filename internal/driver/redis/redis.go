@@ -23,6 +23,7 @@ import (
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: "redis", URL: "redis://${listen.client}",
+		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetBinary, Empty: true},
 		Keys: driver.Keys{
 			"reads": driver.CheckReads(driver.ReadsAny, driver.ReadsPrimary),
 			"wait":  func(s driver.Spec, v yamlfile.Value) { v.Between(s.Wait, 0, driver.MaxCopies-1) },

@@ -25,6 +25,7 @@ import (
 func Entry() driver.Entry {
 	return driver.Entry{
 		Name: "zookeeper", URL: "${listen.client}",
+		Data: load.Data{KeyBytes: 200, ValueBytes: 256 << 10},
 		Keys: driver.Keys{"reads": driver.CheckReads(readsAfterWrite, readsAfterSync, driver.ReadsAny)},
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return zooKeeper{reads: cmp.Or(s.Reads, readsAfterWrite), tls: o.TLS}, nil

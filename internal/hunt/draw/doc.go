@@ -9,6 +9,9 @@
 // one node that both majorities share crashes, loses power or has a file damaged. After damage, other nodes are often killed for a while,
 // so that the damaged copy is used. In a loop, a node falls behind ten times, and is killed after the same sync while it catches up.
 //
+// Other plans let a node get worse before it fails (ail.go), or end with almost no load (lull.go). Besides faults, an episode can be a row
+// of restarts (restarts.go) or an action (actions.go). The data and the habits of clients are drawn apart from all that (data.go).
+//
 // Unlike services have no majority, so their plans only mix episodes, and aim at each service by its name (services.go).
 //
 // No plan may accuse a sound system. So each has best_effort, demands progress only after its last fault, and has only faults that the

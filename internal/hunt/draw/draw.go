@@ -35,6 +35,13 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	if d.System.Traits().Slow {
 		s.load.Rate = cmp.Or(s.load.Rate, 400) / 4
 	}
+	r := source(seed, 40)
+	if d.drawClients(r, &s); s.workload.AnyData && d.System.Has(system.Clients) {
+		d.drawData(r, &s)
+	}
+	if !r.Chance(0.15) { // a wait for a rare point is mostly in vain
+		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
+	}
 	t := &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known}
 	t.fill()
 	s.cluster.Spares = t.spares

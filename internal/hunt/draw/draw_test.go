@@ -101,7 +101,7 @@ func TestPlan_ReachesEveryFault(t *testing.T) {
 
 func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
 	d := draw.Drawer{System: example(t, "raftnode.yaml")}
-	for seed := uint64(1); seed <= 50; seed++ {
+	for seed := uint64(1); seed <= 300; seed++ {
 		p, err := d.Plan(seed, known())
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
@@ -126,7 +126,7 @@ func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
 
 func TestPlan_SomeCrashAtOnePointManyTimes(t *testing.T) {
 	d := draw.Drawer{System: example(t, "etcd.yaml")}
-	for seed := uint64(1); seed <= 100; seed++ {
+	for seed := uint64(1); seed <= 400; seed++ {
 		p, err := d.Plan(seed, known())
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

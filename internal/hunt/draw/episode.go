@@ -8,7 +8,6 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // episode is a fault from its beginning to its end.
@@ -17,6 +16,8 @@ type episode struct {
 	stage.Episode
 	end   []plan.Step
 	began time.Duration // see timeline.paused
+
+	deposed bool // the plan has waited for a successor of its node
 }
 
 // episode returns an episode that has no steps yet.
@@ -24,7 +25,7 @@ func (t *timeline) episode(m move) *episode {
 	e := &episode{move: m}
 	e.Episode = stage.Episode{Timeline: &draft{t: t, e: e}, Dice: t.Dice, Scene: stage.Scene{
 		System: t.drawer.System, Nodes: t.style.nodes, Points: t.known.Points, Without: t.drawer.Without,
-		Unguided: t.unguided, Rotating: t.style.course == rotating,
+		Aimed: t.forced != "" || t.same != nil, Unguided: t.unguided, Rotating: t.style.course == rotating,
 		Overlaps: len(t.active) > 0, DiskBroken: t.diskBroken(), CrashedFirst: t.crashedFirst,
 	}}
 	return e
@@ -60,14 +61,17 @@ func (d *draft) Between(least, most float64) time.Duration { return d.t.between(
 func (d *draft) Times(factor float64) time.Duration        { return d.t.style.times(factor) }
 
 func (d *draft) Aim(but ...string) string {
+	if d.e.AtPoint && d.e.System.Has(system.Copies) && (d.t.forced != "" || len(d.t.active) == 0 && d.e.Halts) {
+		return d.Bind(but...) // later steps need the name, even if the point is not reached
+	}
 	target := d.t.aim(d.e, but...)
 	d.as = d.e.Bound
 	return target
 }
 
 func (d *draft) Bind(but ...string) string {
-	target := stage.On(d.t.aim(d.e, but...))
-	d.t.add(plan.Step{Action: &step.Bind{Targeted: target}, As: d.e.Bound, Within: yamlfile.Duration(d.Times(2) + time.Second)})
+	target := d.t.aim(d.e, but...)
+	d.t.bind(target, d.e.Bound)
 	return d.e.Bound
 }
 

@@ -1,24 +1,17 @@
 package draw
 
 import (
-	"fmt"
-	"slices"
-	"time"
-
-	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/plan/step"
 	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // move is one kind of episode.
 type move struct {
 	stage.Move
 	fault string                    // the kind of fault that it begins; "": it is an action of the system
-	act   func(*timeline, *episode) // for an action, in place of Draw
+	act   func(*timeline, *episode) // for an action or a row of faults, in place of Draw
+	extra int                       // it takes as long as so many further episodes
 }
 
 // moves returns those of all faults, and the actions of systems.
@@ -30,10 +23,14 @@ func moves() (all []move) {
 	}
 	transfers := []system.Ability{system.Can(system.ActionTransfer), system.Leader}
 	members := []system.Ability{system.Can(system.ActionAdd), system.Can(system.ActionRemove), system.Leader}
+	restarts := []system.Ability{system.Disk, system.Copies}
 	return append(all,
 		move{act: upkeep, Move: stage.Move{Weight: 2, Needs: []system.Ability{system.Upkeep}}},
 		move{act: transfer, Move: stage.Move{Weight: 2, Needs: transfers, LeastNodes: 2}},
-		move{act: changeMembers, Move: stage.Move{Weight: 1, Needs: members, LeastNodes: 3, Alone: true}},
+		move{act: changeMembers, Move: stage.Move{Weight: 3, Needs: members, LeastNodes: 3, Alone: true}},
+		move{act: idle, extra: 1, Move: stage.Move{Weight: 2, Needs: []system.Ability{system.Clients}, Alone: true}},
+		move{act: outage, extra: 2, fault: "kill", Move: stage.Move{Weight: 3, Needs: restarts, LeastNodes: 2, Alone: true, Unfair: losesMajority}},
+		move{act: rollingRestart, extra: 2, fault: "kill", Move: stage.Move{Weight: 1, Needs: restarts, LeastNodes: 2, Alone: true, Unfair: losesMajority}},
 	)
 }
 
@@ -41,28 +38,4 @@ func moves() (all []move) {
 func cutting() move {
 	p := &fault.Partition{}
 	return move{Move: p.Moves()[0], fault: p.Key()}
-}
-
-func upkeep(t *timeline, e *episode) {
-	act := &step.Act{Action: stage.OneOf(t.Dice, t.drawer.System.Upkeep()...), On: selector.Of(t.aim(e))}
-	t.add(plan.Step{Action: act, As: e.Bound, Within: yamlfile.Duration(t.style.times(2) + time.Second)})
-}
-
-func transfer(t *timeline, _ *episode) {
-	t.add(plan.Step{Action: &step.Transfer{}, Within: yamlfile.Duration(t.style.times(2))})
-}
-
-// changeMembers adds a spare, then removes a member, and after that does nothing.
-func changeMembers(t *timeline, _ *episode) {
-	changes := func(st plan.Step) bool { return st.Key() == "members" }
-	spare := fmt.Sprintf("n%d", t.style.nodes+1)
-	switch first := slices.IndexFunc(t.steps, changes); {
-	case first < 0 && t.style.nodes < 9:
-		t.spares = 1
-		t.add(plan.Step{Action: &step.Start{Targeted: stage.On(spare)}})
-		t.add(plan.Step{Action: &step.Members{Add: selector.Of(spare)}})
-	case first >= 0 && !slices.ContainsFunc(t.steps[first+1:], changes):
-		t.add(plan.Step{Action: &step.Members{Remove: selector.Of(stage.OneOf(t.Dice, "leader", "follower"))}})
-		t.last = nil // its node may be the removed one
-	}
 }

@@ -4,23 +4,18 @@ import (
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
 )
 
 // pair begins a move while the nodes disagree. First one node is cut off, and the others go on without it. A follower then lags, and an
 // old leader has writes that nobody else has. So all that is acknowledged meanwhile rests on a bare majority, and the move hits that.
 func (t *timeline) pair(m move) {
-	t.forced = stage.OneOf(t.Dice, selector.Leader, selector.Leader, selector.Follower)
-	first := t.open(cutting())
-	if first.Target == selector.Leader && t.drawer.System.Has(system.Elections) {
-		t.await(&step.Await{Elected: selector.Of("not " + first.Bound)}, 3)
-	}
+	first := t.openAt(cutting(), stage.OneOf(t.Dice, t.leaderMostly(2)...), "")
+	t.awaitSuccessor(first)
 	if t.Chance(0.8) {
 		t.await(&step.Await{Ops: stage.OneOf(t.Dice, 2, 5, 20, 60)}, 3)
 	}
-	t.forced, t.spared = stage.OneOf(t.Dice, selector.Leader, selector.Leader, selector.Leader, selector.Follower), first.Bound
-	second := t.open(m)
-	t.forced, t.spared = "", ""
+	t.attendDuring(first)
+	second := t.openAt(m, stage.OneOf(t.Dice, selector.Leader, selector.Leader, selector.Leader, selector.Follower), first.Bound)
 	if t.Chance(0.5) {
 		t.wait(second)
 	}
@@ -35,6 +30,7 @@ func (t *timeline) pair(m move) {
 	for len(t.active) > 0 {
 		t.close(t.active[0])
 	}
+	t.attendAfter(first)
 	if t.Chance(0.7) {
 		t.await(&step.Await{Ops: stage.OneOf(t.Dice, 5, 20)}, 3)
 	} else {

@@ -25,19 +25,25 @@ func movesUnderRotation(r stage.Dice, possible []move) []move {
 // rotate moves a cut from one minority to the next, and never lets all nodes meet. Two majorities in a row then have as few nodes in common
 // as possible, and every promise rests on what these nodes remember. The move of the style hits one of them.
 func (t *timeline) rotate() {
-	away := t.cutAway(stage.OneOf(t.Dice, selector.Leader, selector.Follower), "")
-	hasty := t.Chance(0.5)
+	away := t.cutAway(stage.OneOf(t.Dice, t.leaderMostly(1)...), "")
+	hasty, fixed := t.Chance(0.5), t.drawer.System.Has(system.FixedLeader)
 	for range t.style.episodes/2 + 2 {
 		t.letServe(away, hasty)
 		var shared, next *episode
 		if m := t.style.moves[0]; m.Forgets && t.Chance(0.75) {
-			t.forced, t.spared = stage.OneOf(t.Dice, selector.Leader, selector.Leader, selector.Follower), away.Bound
-			shared = t.open(m)
+			target := selector.Leader // a fixed one is in every majority
+			if !fixed {
+				target = stage.OneOf(t.Dice, t.leaderMostly(2)...)
+			}
+			shared = t.openAt(m, target, away.Bound)
 		}
 		if shared != nil && shared.Bound != "" {
 			next = t.cutAway("all not "+shared.Bound, away.Bound)
+			if fixed {
+				next.Target = selector.Follower
+			}
 		} else {
-			next = t.cutAway(stage.OneOf(t.Dice, selector.Leader, selector.Leader, selector.Follower), away.Bound)
+			next = t.cutAway(stage.OneOf(t.Dice, t.leaderMostly(2)...), away.Bound)
 		}
 		t.close(away)
 		if away = next; shared != nil && len(shared.end) > 0 {
@@ -46,27 +52,22 @@ func (t *timeline) rotate() {
 	}
 	t.letServe(away, false)
 	t.close(away)
+	t.attendAfter(away)
 	t.pins.release(t)
 }
 
 // cutAway cuts off nodes other than the spared ones. In a larger cluster, one node would leave the majorities too much in common.
 func (t *timeline) cutAway(target, spared string) *episode {
-	if t.style.nodes >= 5 && (target == selector.Leader || target == selector.Follower) {
+	if t.style.nodes >= 5 && t.drawer.System.Has(system.Elections) && (target == selector.Leader || target == selector.Follower) {
 		target = selector.Minority
 	}
-	t.forced, t.spared = target, spared
-	e := t.open(cutting())
-	t.forced, t.spared = "", ""
-	return e
+	return t.openAt(cutting(), target, spared)
 }
 
 // letServe waits until the nodes that are not away have served clients. In haste, that may be only until they have a leader.
 func (t *timeline) letServe(away *episode, hasty bool) {
-	if away.Target == selector.Leader && t.drawer.System.Has(system.Elections) {
-		t.await(&step.Await{Elected: selector.Of("not " + away.Bound)}, 3)
-		if hasty && t.Chance(0.6) {
-			return
-		}
+	if t.awaitSuccessor(away); away.deposed && hasty && t.Chance(0.6) {
+		return
 	}
 	if hasty {
 		t.await(&step.Await{Ops: stage.OneOf(t.Dice, 1, 2, 4)}, 3)

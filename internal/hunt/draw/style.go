@@ -19,9 +19,11 @@ type style struct {
 	cluster  plan.ClusterSpec
 	load     plan.LoadSpec
 	expect   plan.Expect
+	workload workload.Workload
 	nodes    int
 	failover time.Duration // with the settings; all times are multiples of it
 
+	possible []move // each as often as its weight says
 	moves    []move
 	waits    []wait
 	targets  []string // selectors
@@ -29,6 +31,14 @@ type style struct {
 	episodes int
 	nesting  float64 // how often the newest episode ends first
 	course   course
+
+	attention attention
+	lull      bool // the plan ends with almost no load: see lull.go
+}
+
+// having returns the possible moves that have a property.
+func (s *style) having(property func(move) bool) []move {
+	return slices.DeleteFunc(slices.Clone(s.possible), func(m move) bool { return !property(m) })
 }
 
 // course is the way in which the episodes of a plan follow each other.
@@ -39,54 +49,74 @@ const (
 	paired                 // each happens while another node is cut off: see pair.go
 	rotating               // some minority is always cut off: see rotate.go
 	looping                // a node crashes at one point again and again: see loop.go
+	ailing                 // a node gets worse, and then fails: see ail.go
 )
 
 func (d Drawer) style(r stage.Dice) style {
 	s := style{overlap: stage.OneOf(r, 1, 2, 2, 2, 3), episodes: 5 + r.IntN(6), nesting: stage.OneOf(r, 0.1, 0.5, 0.9)}
 	d.drawCluster(r, &s)
 	d.drawLoad(r, &s)
-	var possible []move
 	for _, m := range moves() {
 		if d.whyNot(m) == "" && s.nodes >= m.LeastNodes {
-			possible = append(possible, slices.Repeat([]move{m}, m.Weight)...)
+			s.possible = append(s.possible, slices.Repeat([]move{m}, m.Weight)...)
 		}
 	}
-	if d.System.NeedsMajority {
-		s.overlap = 1
-	} else if s.nodes >= 3 && d.System.Has(system.Peers, system.Leader, system.Copies) && d.allows("partition") {
-		if r.Chance(0.35) {
-			s.course = rotating
-		} else if r.Chance(0.4) {
-			s.course = paired
-		}
-	}
+	d.drawCourse(r, &s)
 	// Some bugs need no fault, but many operations. One server alone has few other kinds.
-	if len(possible) == 0 || r.Chance(0.05) || d.System.Nodes == 1 && r.Chance(0.25) {
+	if len(s.possible) == 0 || r.Chance(0.05) || d.System.Nodes == 1 && r.Chance(0.25) {
 		s.load.Rate = 0
 		return s
 	}
 	for range stage.OneOf(r, 1, 2, 2, 3, 3, 4, 6) {
-		s.moves = append(s.moves, stage.OneOf(r, possible...))
+		s.moves = append(s.moves, stage.OneOf(r, s.possible...))
+	}
+	if s.nodes%2 == 0 && d.whyNot(cutting()) == "" && d.System.Has(system.Copies) { // only such a cluster can fall into halves
+		s.moves = append(s.moves, cutting())
 	}
 	if s.course == rotating {
-		s.moves = movesUnderRotation(r, possible)
+		s.moves = movesUnderRotation(r, s.possible)
 		s.load.Rate = stage.OneOf(r, s.load.Rate, 50)
 	}
 	hasPoints := slices.ContainsFunc(s.moves, func(m move) bool { return m.AtPoint })
 	// Most points belong to snapshots.
-	if d.System.Has(system.Snapshots) && (r.Chance(0.6) || hasPoints) {
-		s.cluster.Snapshots = stage.OneOf(r, 10, 20, 50)
+	if d.System.Has(system.Snapshots) && (r.Chance(0.6) && !(s.lull && r.Chance(0.4)) || hasPoints) {
+		s.cluster.Snapshots = stage.OneOf(r, 10, 10, 20, 20, 50, 50, 200)
 	}
 	for range 3 {
 		s.waits = append(s.waits, stage.OneOf(r, waits()...))
 		s.targets = append(s.targets, stage.OneOf(r, d.targets(s.nodes)...))
 	}
-	if hasPoints && s.nodes >= 3 && s.course != rotating && d.System.Has(system.Copies) && !d.System.NeedsMajority && r.Chance(0.25) {
+	if hasPoints && s.nodes >= 3 && s.course != rotating && s.course != ailing && d.System.Has(system.Copies) && !d.System.NeedsMajority && r.Chance(0.25) {
 		s.course = looping
 		s.load.Rate, s.load.Clients, s.cluster.Snapshots = 0, 32, 0 // with many snapshots, a node would catch up without its log
 		s.load.RequestTimeout, s.load.Deadline = max(s.load.RequestTimeout, loopTimeout), max(s.load.Deadline, loopTimeout)
 	}
 	return s
+}
+
+// drawCourse draws how the episodes follow each other, and how the plan ends.
+func (d Drawer) drawCourse(r stage.Dice, s *style) {
+	sys := d.System
+	if s.attention = stage.OneOf(r, d.attentions(s.nodes)...); sys.NeedsMajority {
+		s.overlap = 1
+		return
+	}
+	if s.nodes < 3 || !sys.Has(system.Peers, system.Leader, system.Copies) {
+		return
+	}
+	switch {
+	case d.allows("partition") && s.nodes%2 == 1 && r.Chance(0.35):
+		s.course = rotating
+	case sys.Has(system.Elections) && len(s.having(func(m move) bool { return m.Creeps })) > 0 && r.Chance(0.2):
+		s.course = ailing
+		// Many clients wait for the slow node. The others must still meet on the same keys.
+		s.load.Clients, s.load.Keys, s.load.Rate = 32, min(s.load.Keys, 2), cmp.Or(s.load.Rate, 400)
+	case d.allows("partition") && r.Chance(0.45):
+		s.course = paired
+	}
+	if s.lull = d.allows("partition") && sys.Has(system.Clients, system.Commit) && r.Chance(0.3); s.lull {
+		s.load.Clients, s.episodes = max(s.load.Clients, stage.OneOf(r, 16, 32, 32)), s.episodes-1
+	}
 }
 
 // targets returns the selectors that faults can have, the more promising ones more often.
@@ -98,6 +128,8 @@ func (d Drawer) targets(nodes int) []string {
 		return []string{"leader", "follower"}
 	case d.System.NeedsMajority:
 		return []string{"1 all"}
+	case d.System.Has(system.FixedLeader, system.Leader) && nodes > 1: // a plan must know whether the leader is away
+		return []string{"leader", "leader", "follower", "follower", "all"}
 	case nodes < 3:
 		return []string{"1 all", "all"}
 	case !d.System.Has(system.Leader):
@@ -126,6 +158,26 @@ func (d Drawer) drawCluster(r stage.Dice, s *style) {
 			s.failover, s.nodes = setting.Failover.Or(s.failover), cmp.Or(setting.Nodes, s.nodes)
 		}
 	}
+	if sizes := sizesBetween(sys); s.nodes == sys.Nodes && len(sizes) > 0 && r.Chance(0.15) {
+		s.nodes = max(stage.OneOf(r, sizes...), stage.OneOf(r, sizes...)) // the smallest survive no fault
+		s.cluster.Nodes = s.nodes
+	}
+}
+
+// sizesBetween returns the numbers of nodes that lie between those of the system's file, if a size needs no other change.
+func sizesBetween(sys *system.System) (sizes []int) {
+	named := []int{sys.Nodes}
+	for _, setting := range sys.Vary {
+		if setting.Nodes != 0 && len(setting.Args) == 0 && sys.Has(system.Copies, system.Peers) && !sys.Has(system.Groups) {
+			named = append(named, setting.Nodes)
+		}
+	}
+	for n := slices.Min(named); n < slices.Max(named); n++ {
+		if !slices.Contains(named, n) && (n > 2 || !sys.NeedsMajority) {
+			sizes = append(sizes, n)
+		}
+	}
+	return sizes
 }
 
 // leastTimeout keeps a busy machine from making every request time out.
@@ -138,7 +190,7 @@ func (d Drawer) drawLoad(r stage.Dice, s *style) {
 		RequestTimeout: yamlfile.Duration(timeout), Deadline: yamlfile.Duration(timeout * stage.OneOf[time.Duration](r, 1, 6, 6)),
 	}
 	w := stage.OneOf(r, d.workloads()...)
-	s.load.Workload = w.Name
+	s.workload, s.load.Workload = w, w.Name
 	s.load.Mix = drawMix(r, w, d.System)
 	s.expect = atLeastOne(w)
 }

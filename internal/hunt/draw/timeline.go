@@ -31,18 +31,20 @@ type timeline struct {
 	last   *episode      // the last that has named its nodes
 	pins   pins
 	spares int
+	grown  bool // the cluster has one member more than at first
 
 	crashedFirst bool // a fault of the first start is among the steps
 
-	forced, spared string // if set: the role that the next episode aims at, and the nodes that it leaves alone
+	forced, spared string   // if set: the role that the next episode aims at, and the nodes that it leaves alone
+	same           *episode // if set: the next episode aims at its nodes
 
 	unguided bool // neither clients nor power losses follow what the nodes do
 }
 
 func (t *timeline) fill() {
-	t.add(plan.Step{Action: &step.Await{Ops: stage.OneOf(t.Dice, 10, 40, 100)}})
+	t.add(plan.Step{Action: &step.Await{Ops: t.style.load.Preload + stage.OneOf(t.Dice, 10, 40, 100)}})
 	if len(t.style.moves) == 0 {
-		t.add(plan.Step{Action: &step.Await{Ops: 5000}, Within: yamlfile.Duration(max(5*time.Second, t.style.times(6)))})
+		t.add(plan.Step{Action: &step.Await{Ops: 200}, After: yamlfile.Duration(max(3*time.Second, t.style.times(3)))})
 		return
 	}
 	if len(t.known.Points) == 0 {
@@ -54,12 +56,18 @@ func (t *timeline) fill() {
 		t.rotate()
 	case looping:
 		t.loop()
+	case ailing:
+		t.ail()
 	case mixed, paired:
 		t.mix()
 	}
-	t.close(background)
+	if t.close(background); t.style.lull {
+		t.lull()
+		return
+	}
 	if t.drawer.System.Traits().SettlesAlone && t.style.nodes > 1 && t.drawer.allows("partition") && t.Chance(0.5) { // the clients end during this cut
 		t.open(cutting())
+		t.active = nil // such nodes serve without a majority
 		t.await(&step.Await{Ops: 20}, 2)
 	}
 }
@@ -72,7 +80,7 @@ func (t *timeline) mix() {
 			left -= 2
 			t.pair(m)
 		} else if left > 0 && t.admits(m) && (len(t.active) == 0 || t.Chance(0.6)) {
-			left--
+			left -= 1 + m.extra
 			t.begin(m)
 		} else {
 			t.end()
@@ -128,6 +136,8 @@ func (t *timeline) stalled() bool {
 	lost := 0
 	for _, e := range t.active {
 		switch {
+		case t.drawer.System.Has(system.FixedLeader) && e.Target != selector.Follower && (e.Halts || e.Cuts):
+			return true
 		case !e.Halts && !e.Cuts:
 		case e.Target == "all" || e.Target == "majority" && e.Halts:
 			return true
@@ -160,15 +170,17 @@ func (t *timeline) begin(m move) {
 	if len(t.active) < 2 && t.Chance(0.85) || t.Chance(0.5) {
 		t.wait(e)
 	}
+	t.attendDuring(e)
 }
 
 // end ends the oldest episode or the newest, and usually waits.
 func (t *timeline) end() {
+	e := t.active[0]
 	if t.Chance(t.style.nesting) {
-		t.close(t.active[len(t.active)-1])
-	} else {
-		t.close(t.active[0])
+		e = t.active[len(t.active)-1]
 	}
+	t.close(e)
+	t.attendAfter(e)
 	switch {
 	case t.drawer.System.NeedsMajority: // the node must be back before the next is hit
 		t.pause += t.style.times(1)
@@ -196,6 +208,13 @@ func (t *timeline) open(m move) *episode {
 	return e
 }
 
+// openAt begins an episode at a target. "spared" names nodes that it leaves alone; "": none.
+func (t *timeline) openAt(m move, target, spared string) *episode {
+	t.forced, t.spared = target, spared
+	defer func() { t.forced, t.spared = "", "" }()
+	return t.open(m)
+}
+
 func (t *timeline) close(e *episode) {
 	t.active = slices.DeleteFunc(t.active, func(other *episode) bool { return other == e })
 	// A wait for operations can end at once, but an election takes its time.
@@ -205,8 +224,9 @@ func (t *timeline) close(e *episode) {
 	} else if left := t.style.times(0.15) - (t.paused + t.pause - e.began); !e.Halts && !awaited && len(e.end) > 0 && left > 0 {
 		t.pause += left
 	}
+	vital := e.Target == selector.Leader && t.drawer.System.Has(system.FixedLeader) && !t.diskBroken() // nothing goes on without it
 	for _, st := range e.end {
-		if len(t.active) > 0 { // a node may not become ready now
+		if len(t.active) > 0 && !vital { // a node may not become ready now
 			st.Within = yamlfile.Duration(t.style.times(2) + time.Second)
 		}
 		t.add(st)
@@ -237,6 +257,10 @@ func (t *timeline) start(e *episode, f stage.Fault, as string) {
 	e.began, e.end = t.paused, append(e.end, plan.Step{Action: new(fault.Heal(name))})
 }
 
+func (t *timeline) bind(target, as string) {
+	t.add(plan.Step{Action: &step.Bind{Targeted: stage.On(target)}, As: as, Within: yamlfile.Duration(t.style.times(2) + time.Second)})
+}
+
 func (t *timeline) name(f stage.Fault) string { return fmt.Sprintf("%s-%d", f.Key(), t.count) }
 
 // aim draws the target of an episode, and a name for its nodes. Often these are the nodes of the last episode, because many bugs need two
@@ -245,6 +269,10 @@ func (t *timeline) aim(e *episode, but ...string) string {
 	e.Bound = fmt.Sprintf("N%d", t.count)
 	unfit := func(target string) bool {
 		return slices.Contains(but, target) || !suits(t.drawer.System, e.move, target)
+	}
+	if t.same != nil {
+		e.Target = t.same.Target
+		return t.same.Bound
 	}
 	if e.Target = t.forced; t.forced != "" && t.spared != "" {
 		return t.forced + " not " + t.spared

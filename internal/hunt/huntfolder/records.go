@@ -50,6 +50,9 @@ type Run struct {
 	Known   bool          `json:"known,omitempty"`   // the user has listed all its findings as known
 	OK      int           `json:"ok"`                // acknowledged operations
 
+	Steps   int `json:"steps,omitempty"`   // that it has tried
+	Skipped int `json:"skipped,omitempty"` // of these
+
 	Identified bool      `json:"identified,omitempty"` // it was made with Manifest.Files
 	Findings   []Finding `json:"findings,omitempty"`   // all that failed
 

@@ -47,6 +47,9 @@ func (c candidate) plan() (*plan.Plan, error) {
 	if _, episodes := c.owners(); episodes == 0 { // only the load is left
 		steps = []plan.Step{{Action: &step.Await{Ops: roundOps}, After: yamlfile.Duration(c.length)}}
 	} else if c.length > 0 {
+		if slices.ContainsFunc(steps, isLoad(step.LoadTrickle)) && !isLoad(step.LoadResume)(steps[0]) { // each round needs the full load
+			steps = slices.Insert(steps, 0, plan.Step{Action: new(step.LoadResume)})
+		}
 		steps = []plan.Step{{Repeat: &plan.Repeat{For: yamlfile.Duration(c.length), Steps: steps}}}
 	}
 	p.Timeline = slices.Concat(c.once, steps)
@@ -55,6 +58,13 @@ func (c candidate) plan() (*plan.Plan, error) {
 	}
 	p.Description = "Reduced by a hunt."
 	return p.Checked()
+}
+
+func isLoad(change step.Load) func(plan.Step) bool {
+	return func(st plan.Step) bool {
+		l, ok := st.Action.(*step.Load)
+		return ok && *l == change
+	}
 }
 
 // awaitedOps returns for how many operations a step waits.
@@ -137,12 +147,9 @@ func (c candidate) simplifications() []simplification {
 			c.steps = tidy(slices.DeleteFunc(slices.Clone(c.steps), func(st plan.Step) bool { return st.Key() == "pin" }))
 			return c, len(c.steps) < before
 		},
-		func(c candidate) (candidate, bool) {
-			changed := c.base.Cluster.Snapshots > 0
-			c.base.Cluster.Snapshots = 0
-			return c, changed
-		},
+		reset(func(p *plan.Plan) *int { return &p.Cluster.Snapshots }),
 	}
+	all = append(all, knobs()...)
 	for _, name := range c.base.Cluster.Vary {
 		all = append(all, func(c candidate) (candidate, bool) {
 			c.base.Cluster.Vary = slices.DeleteFunc(slices.Clone(c.base.Cluster.Vary), func(other string) bool { return other == name })
@@ -157,6 +164,7 @@ func (c candidate) simplifications() []simplification {
 
 func fewerClients(c candidate) (candidate, bool) {
 	c.base.Load.Clients /= 2
+	c.base.Load.Readers /= 2
 	c.steps = slices.Clone(c.steps)
 	possible := c.base.Load.Clients > 0
 	for i, st := range c.steps {

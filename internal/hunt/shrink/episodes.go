@@ -12,13 +12,20 @@ import (
 // owners returns for each step the number of the episode that it belongs to, and how many episodes there are. An episode is a fault or an
 // action of the system, with the steps that prepare it, end it, and wait after each of the two. Steps before the first have -1.
 func (c candidate) owners() (owner []int, episodes int) {
-	byName, current := map[string]int{}, -1
+	byName, current, pause := map[string]int{}, -1, -1
 	for _, st := range c.steps {
 		switch a := st.Action.(type) {
-		case *step.Await, *step.Unpin:
+		case *step.Await, *step.Unpin, *step.Restart:
 		case *step.Bind, *step.Start:
 			current = episodes
 		case *step.Pin: // it stands beside the step that has named its node
+		case *step.Load:
+			if *a == step.LoadBurst && pause >= 0 { // it ends the pause
+				current, pause = pause, -1
+			} else if *a == step.LoadPause || *a == step.LoadTrickle {
+				current, pause = episodes, episodes
+				episodes++
+			}
 		case *fault.Heal:
 			current = byName[string(*a)]
 		default:

@@ -68,8 +68,9 @@ func onPackets(changes chaos.Changes, links []network.Link) (end []string, begin
 			end = append(end, name)
 			continue
 		}
+		one := &oneFlow{}
 		for _, l := range pairs {
-			faults, err := faultsOf(c, l)
+			faults, err := faultsOf(c, l, one)
 			if err != nil {
 				return nil, nil, err
 			}
@@ -79,8 +80,8 @@ func onPackets(changes chaos.Changes, links []network.Link) (end []string, begin
 	return end, begin, nil
 }
 
-// faultsOf returns what a change does to the packets of one link.
-func faultsOf(c chaos.Change, l network.Link) (faults []Fault, err error) {
+// faultsOf returns what a change does to the packets of one link. All links of a change share "one".
+func faultsOf(c chaos.Change, l network.Link, one *oneFlow) (faults []Fault, err error) {
 	add := func(name string, replies bool, e Effect) {
 		faults = append(faults, Fault{Name: name, Path: Path{Caller: l.From, Callee: l.To, Replies: replies}, Effect: e})
 	}
@@ -101,6 +102,12 @@ func faultsOf(c chaos.Change, l network.Link) (faults []Fault, err error) {
 			return nil, fmt.Errorf("attributes: %w", err)
 		}
 		add(c.Toxic.Name, c.Toxic.Stream == streams.Downstream.String(), toxicEffect(c.Toxic.Type, attributes))
+	case network.HoldConnection:
+		for _, w := range c.Ways {
+			if w.Link == l.Name() {
+				add(c.Name, w.Stream == streams.Downstream.String(), Cut{only: one})
+			}
+		}
 	case chaos.AddPreset:
 		if l.HasClients() {
 			break

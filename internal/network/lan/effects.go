@@ -13,6 +13,22 @@ import (
 type Cut struct {
 	Refuse bool          // answer as a closed port does, with a TCP reset or an ICMP error
 	After  time.Duration // with Refuse: a TCP connection is reset only by a packet that comes this long after its first lost one
+
+	only *oneFlow // nil: all packets
+}
+
+// oneFlow is the first direction of a TCP connection that has sent data. So a busy connection is the most likely.
+type oneFlow struct{ chosen *flow }
+
+func (o *oneFlow) has(at route, f frame) bool {
+	if !f.isSegment() {
+		return false
+	}
+	k := flowOf(at.from, at.to, f)
+	if o.chosen == nil && len(f.data()) > 0 {
+		o.chosen = &k
+	}
+	return o.chosen != nil && *o.chosen == k
 }
 
 // A cut acts when a packet leaves the switch, so that it also stops those that a delay has held.

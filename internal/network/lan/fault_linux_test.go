@@ -220,3 +220,20 @@ func BenchmarkEcho(b *testing.B) {
 		}
 	}
 }
+
+func TestCut_HoldsOneConnection(t *testing.T) {
+	l := start(t)
+	echo(t, l)
+	held, other := dial(t, l, "tcp", 0, 1), dial(t, l, "tcp", 0, 1)
+	must(t, l.Change(nil, calls(Cut{only: &oneFlow{}})))
+	held.Write([]byte("x"))
+	awaitHits(t, l, "f", 1)
+	must(t, errors.Join(ping(other, 30_000), ping(dial(t, l, "tcp", 0, 1), 1)))
+	if !isSilent(held) {
+		t.Error("the held connection carried data")
+	}
+	heal(t, l)
+	held.SetDeadline(time.Now().Add(patience))
+	_, err := io.ReadFull(held, make([]byte, 1))
+	must(t, err)
+}

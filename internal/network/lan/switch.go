@@ -101,7 +101,7 @@ func (l *LAN) send(n *lane, f frame) {
 	cut, refused, now := false, true, time.Now()
 	for _, r := range n.rules {
 		c, ok := r.Effect.(Cut)
-		if !ok {
+		if !ok || c.only != nil && !c.only.has(n.route, f) {
 			continue
 		}
 		l.hits[r.Name]++

@@ -142,7 +142,8 @@ func TestMessageFault_Change(t *testing.T) {
 
 func TestToxic_BothStreamsOfEachLink(t *testing.T) {
 	s, links := newProxy(t)
-	changes, err := parsed[*Toxic](t, "toxic: {of: n1, type: bandwidth, attributes: {rate: 16}}").on([]string{"n1->n2", "n2->n1"}, "slow", time.Minute)
+	toxic := parsed[*Toxic](t, "toxic: {of: n1, type: bandwidth, attributes: {rate: 16}}")
+	changes, err := toxic.on(append(toxic.waysOf("n1->n2"), toxic.waysOf("n2->n1")...), "slow", time.Minute)
 	if err != nil || len(changes) != 4 {
 		t.Fatalf("%d changes (%v), want one for each stream of each link", len(changes), err)
 	}

@@ -27,3 +27,19 @@ func TestEffectOf_CountsLostReplies(t *testing.T) {
 		t.Errorf("%v hits, want 3", n)
 	}
 }
+
+func TestToxic_DirectionFollowsThePackets(t *testing.T) {
+	for direction, want := range map[string]string{"in": "n1->n2 downstream;n2->n1 upstream;", "out": "n1->n2 upstream;n2->n1 downstream;"} {
+		toxic, got := parsed[*Toxic](t, "toxic: {of: n1, type: latency, direction: "+direction+"}"), ""
+		for _, l := range twoPorts()[:2] {
+			for _, w := range toxic.waysOf(l.Name()) {
+				if toxic.hasDirection(l, w, []string{"n1"}) {
+					got += w.Link + " " + w.Stream + ";"
+				}
+			}
+		}
+		if got != want {
+			t.Errorf("%s: got %s, want %s", direction, got, want)
+		}
+	}
+}

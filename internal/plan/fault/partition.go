@@ -120,6 +120,10 @@ func (*Partition) Moves() []stage.Move {
 
 // cutOff separates some nodes from the rest, in both directions or in one.
 func cutOff(e *stage.Episode) {
+	if e.Nodes%2 == 0 && e.Nodes > 2 && e.System.Has(system.Copies) && !e.Aimed && !e.System.NeedsMajority && e.Chance(0.5) {
+		cutInHalves(e)
+		return
+	}
 	p := &Partition{Groups: []selector.Selector{selector.Of(e.Bind("all")), selector.Of(selector.Rest)}}
 	switch e.IntN(8) {
 	case 0:
@@ -131,6 +135,13 @@ func cutOff(e *stage.Episode) {
 	}
 	e.MaybePin()
 	e.Start(p)
+}
+
+// cutInHalves leaves no majority, for long enough that a half could wrongly elect a leader.
+func cutInHalves(e *stage.Episode) {
+	e.Target = selector.All
+	e.Start(&Partition{Groups: []selector.Selector{selector.Of(fmt.Sprintf("%d all", e.Nodes/2)), selector.Of(selector.Rest)}})
+	e.Pause(1, 2)
 }
 
 // cutSome cuts links so that nodes disagree about who is there: two nodes reach each other only through others, or all form a ring.

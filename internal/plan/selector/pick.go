@@ -20,6 +20,7 @@ type Pool struct {
 	Roles    map[string][]string // nodes by their role in the system file
 	Spared   []string            // only their names, their roles and Rest select these
 	Taken    []string            // nodes that are in earlier groups of the partition
+	Lenient  bool                // "leader not X" is a follower while X leads
 	Rand     *rand.Rand
 }
 
@@ -73,7 +74,11 @@ func (it item) pick(p Pool) ([]string, error) {
 	possible = slices.DeleteFunc(possible, func(n string) bool { return !slices.Contains(p.Voters, n) })
 	switch it.target {
 	case Leader, Leaders:
-		return it.pickLeaders(p, isExcluded)
+		leaders, err := it.pickLeaders(p, isExcluded)
+		if p.Lenient && err == nil && len(leaders) == 0 {
+			return p.draw(possible, 1)
+		}
+		return leaders, err
 	case Follower, Followers:
 		possible = slices.DeleteFunc(possible, func(n string) bool { return slices.Contains(p.leaders(), n) })
 		count := it.count

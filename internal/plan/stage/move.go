@@ -25,6 +25,7 @@ type Move struct {
 	Forgets    bool // its nodes start again from their files
 	Cuts       bool // they cannot take part while it lasts
 	BreaksDisk bool // calls on files may hang or fail while it lasts
+	Creeps     bool // it sets in so slowly that no node reacts
 	Graceful   bool // it demands a clean exit, which a broken disk prevents
 	Alone      bool // it begins only while no fault is active
 	AtPoint    bool // it aims at a Point
@@ -54,6 +55,7 @@ type Scene struct {
 	Points   []Point  // those that earlier runs have reached
 	Without  []string // the kinds of faults that the user has left out
 	Unguided bool     // no fault follows what the nodes do
+	Aimed    bool     // the course of the plan has chosen its target
 	Rotating bool     // some minority is always cut off
 
 	Overlaps     bool // another episode is active
@@ -65,7 +67,11 @@ type Scene struct {
 type Point struct {
 	runfolder.Point
 	Tried int
+	Most  int // the most times that one run has passed it; 0: not known
 }
+
+// IsRare reports whether nodes seldom pass the point, and no step can make them.
+func (p Point) IsRare() bool { return p.During == "" && p.Most > 0 && p.Most < 20 }
 
 // Timeline adds the steps of one episode to a plan. Its numbers for times are multiples of the system's failover time.
 type Timeline interface {

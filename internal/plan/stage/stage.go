@@ -36,6 +36,7 @@ type Stage struct {
 	Journal *runfolder.Journal // nil: nothing is recorded
 	Folder  *runfolder.Folder  // has the output of the nodes; nil: no step may await a line
 	Lookout *Lookout
+	Lenient bool // see [selector.Pool]
 
 	Ledger Ledger
 	Mark   Mark
@@ -154,7 +155,7 @@ func (s *Stage) Pick(ctx context.Context, st Step, sel selector.Selector, from C
 			return nil, TimedOut(err, "a leader", st.Within, MustHappen)
 		}
 	}
-	p.Taken, p.Rand = taken, s.Rand(st)
+	p.Taken, p.Rand, p.Lenient = taken, s.Rand(st), s.Lenient
 	return sel.Pick(p)
 }
 

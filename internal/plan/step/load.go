@@ -8,28 +8,48 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// Load pauses or resumes the clients: pause, drain or resume.
+// Load changes how much the clients do.
 type Load string
+
+// The values of a Load.
+const (
+	LoadPause   Load = "pause"
+	LoadDrain   Load = "drain"
+	LoadResume  Load = "resume"
+	LoadBurst   Load = "burst"
+	LoadTrickle Load = "trickle"
+)
 
 func (*Load) Key() string { return "load" }
 func (*Load) Does() string {
-	return "`pause`: clients begin no operation; `drain`: the same, and the step waits for running operations; `resume`: they continue"
+	return "`pause`: clients begin no operation; `drain`: the same, and the step waits for running operations; " +
+		"`trickle`: they [do very little](#how-a-run-ends); `resume`: they continue as usual; `burst`: the same, and each begins an operation now"
 }
 func (*Load) Needs() []system.Ability { return nil }
 
 func (l *Load) Validate(v stage.Value) {
-	yamlfile.OneOf(v.Value, "word", string(*l), []string{"pause", "drain", "resume"})
+	yamlfile.OneOf(v.Value, "word", *l, []Load{LoadPause, LoadDrain, LoadResume, LoadBurst, LoadTrickle})
 }
 
 func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
+	switch {
+	case s.Load == nil: // test commands have their own pace
+	case *l == LoadTrickle:
+		s.Load.Pace().Trickle()
+	case *l == LoadResume:
+		s.Load.Pace().Steady()
+	case *l == LoadBurst:
+		s.Load.Pace().Steady()
+		s.Load.Pace().Burst()
+	}
 	for _, load := range s.Loads() {
-		if *l == "resume" {
+		if *l != LoadPause && *l != LoadDrain {
 			load.Resume()
 		} else {
 			load.Pause()
 		}
 	}
-	if *l != "drain" {
+	if *l != LoadDrain {
 		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, st.Within)

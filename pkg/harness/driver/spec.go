@@ -31,6 +31,9 @@ func (s Spec) Validate(v yamlfile.Value) {
 		v.At("url").Wrong("missing: say where clients reach a node, such as %s", e.URL)
 	}
 	s.validateOwners(v)
+	if err := s.MostData().Validate(); err != nil {
+		v.At("data").Wrong("%v", err)
+	}
 	driver.ValidateTLS(s.TLS, v.At("tls"))
 	for _, key := range slices.Sorted(maps.Keys(e.Keys)) {
 		e.Keys[key](driver.Spec(s), v.At(key))
@@ -93,6 +96,14 @@ func (s Spec) DefaultWorkload() string {
 		return own[s.Workload]
 	}
 	return s.Workload
+}
+
+// MostData returns the limits of keys and values.
+func (s Spec) MostData() load.Data {
+	if s.Data != nil {
+		return *s.Data
+	}
+	return s.entry().Data
 }
 
 // IsSerializable reports whether clients ask for serializable transactions.

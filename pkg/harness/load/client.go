@@ -85,7 +85,7 @@ func (c *client) try(ctx context.Context, op *Operation, node Node) (next string
 	if len(op.Attempts) == 0 {
 		op.Call = a.Call
 	}
-	reply := c.conn.Do(ctx, node, op)
+	reply := c.options.padding.do(ctx, c.conn, node, op)
 	if reply.Prepared {
 		return reply.Next, false
 	}

@@ -49,15 +49,18 @@ func (w Weights) Draw(r *rand.Rand) Kind {
 // There, only one client deletes a register, and only once.
 func Mixed(c Client) Generator {
 	o := c.Options
+	spread := max(1, int(float64(o.Keys)/(1+o.Skew*float64(o.Keys-1)))) // so many equal keys would each be as busy as the hottest
 	g := &mixed{
+		skew:    o.Skew,
+		preload: o.preloadOf(c.Number),
 		rand:    c.Rand,
 		weights: NewWeights(o.Mix, slices.Concat(Kinds(), KeylessKinds())...),
 		keys:    o.Keys,
-		life:    max(1, o.OpsPerKey*o.Keys/o.Clients),
+		life:    max(1, o.OpsPerKey*spread/o.Clients),
 		known:   map[string]version{},
 		number:  c.Number,
 		clients: o.Clients,
-		crowded: o.Mix[Delete] > 0 && o.Clients > maxClientsPerKey*o.Keys,
+		crowded: o.Mix[Delete] > 0 && o.Clients > maxClientsPerKey*spread,
 		deleted: map[string]bool{},
 	}
 	if writes := g.weights.sum() - o.Mix[Get]; writes > 0 {
@@ -75,6 +78,8 @@ type mixed struct {
 	keys    int // number of slots; each has one register and one append-only key at a time
 	life    int // number of steps before the client replaces its keys
 
+	skew        float64
+	preload     int     // keys that are left to write
 	appendShare float64 // fraction of reads that use append-only keys
 
 	number, clients int
@@ -97,6 +102,9 @@ type version struct {
 
 // Next implements Generator. With ReadsOnly, an operation on a key becomes a Get. This does not change the kinds and keys after it.
 func (g *mixed) Next(t Turn) Operation {
+	if g.preload > 0 && !t.ReadsOnly {
+		return g.coldWrite(t)
+	}
 	op := Operation{Kind: g.weights.Draw(g.rand)}
 	switch op.Kind {
 	case Echo, Add:
@@ -125,6 +133,16 @@ func (g *mixed) Next(t Turn) Operation {
 	return op
 }
 
+// coldWrite returns the only write of a key of Options.Preload.
+func (g *mixed) coldWrite(t Turn) Operation {
+	g.preload--
+	op := Operation{Kind: Put, Key: fmt.Sprintf("p%d.%d", g.number, g.preload), Input: g.value(t.Client)}
+	if !slices.Contains(g.weights.kinds, Put) && slices.Contains(g.weights.kinds, Append) {
+		op.Kind, op.Input = Append, op.Input+";"
+	}
+	return op
+}
+
 // putOrDelete returns Delete once for each register, to the client that its name chooses.
 func (g *mixed) putOrDelete(key string) Kind {
 	if g.deleted[key] || int(crc32.ChecksumIEEE([]byte(key))>>1)%g.clients != g.number-1 {
@@ -136,6 +154,9 @@ func (g *mixed) putOrDelete(key string) Kind {
 
 func (g *mixed) key(kind Kind) string {
 	slot, coin := g.rand.IntN(g.keys), g.rand.Float64()
+	if g.skew > 0 && g.rand.Float64() < g.skew {
+		slot = 0
+	}
 	if g.steps%g.life == 0 {
 		maps.DeleteFunc(g.known, func(key string, _ version) bool { return key != g.register })
 		clear(g.deleted)

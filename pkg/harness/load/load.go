@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -20,6 +21,7 @@ type Load struct {
 	wg        sync.WaitGroup
 	nextID    atomic.Int64
 	journal   journal
+	pace      Pace
 
 	mu      sync.Mutex    // guards resumed, busy, quiet, pinned
 	resumed chan struct{} // closed while operations may begin
@@ -44,12 +46,16 @@ func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, er
 	if options.Workload == nil {
 		options.Workload = options.defaultWorkload()
 	}
+	if options.Data != (Data{}) {
+		options.padding = newPadding(options)
+	}
 	ctx, stop := context.WithCancel(ctx)
 	l := &Load{
 		options:   options,
 		endpoints: endpoints,
 		stop:      stop,
 		journal:   newJournal(options),
+		pace:      Pace{burst: make(chan struct{})},
 		resumed:   make(chan struct{}),
 		quiet:     make(chan struct{}),
 	}
@@ -75,29 +81,34 @@ func Start(ctx context.Context, options Options, endpoints Endpoints) (*Load, er
 // drive runs one client.
 func (l *Load) drive(ctx context.Context, c *client, g Generator, begin int64) {
 	learner, learns := g.(Learner)
-	home := ""
-	if l.options.Workload.Sessions || l.options.LikeJepsen {
+	home, reader, preload := "", l.options.onlyReads(c.number), l.options.preloadOf(c.number)
+	if l.options.Workload.Sessions || l.options.LikeJepsen || reader {
 		home = c.home()
 	}
 	for n := 0; ; n++ {
-		due := l.due(c, n, begin)
-		if !wait(ctx, time.Duration(due-record.Monotonic())) || !l.enter(ctx, c) {
+		due := l.due(c, max(0, n-preload), begin)
+		if !l.pace.await(ctx, time.Duration(due-record.Monotonic())) || !l.enter(ctx) {
 			return
+		}
+		if life := l.options.OpsPerClient; life > 0 && n > 0 && n%life == 0 {
+			c.startAnew()
+			c.leader = ""
 		}
 		p := l.pinOf(c)
 		c.pinned = cmp.Or(p.node, home)
-		turn := Turn{ID: l.newID(), Client: c.name, ReadsOnly: p.readsOnly}
+		turn := Turn{ID: l.newID(), Client: c.name, ReadsOnly: p.readsOnly || reader}
 		op := g.Next(turn)
 		op.ID = turn.ID
 		if op = c.do(ctx, op); learns {
 			learner.Learn(op)
 		}
 		if l.options.Rate > 0 {
-			op.Intended = due
+			op.Intended = min(due, op.Call)
 		}
 		if len(op.Attempts) > 0 || ctx.Err() == nil { // otherwise nothing was sent
 			l.journal.add(op)
 		}
+		l.pace.observe(op)
 		l.leave()
 	}
 }
@@ -112,7 +123,7 @@ func (l *Load) due(c *client, n int, begin int64) int64 {
 		if l.options.LikeJepsen {
 			place = (float64(n) + c.rand.Float64()) * float64(l.options.Clients) / l.options.Rate
 		}
-		return begin + int64(place*float64(time.Second))
+		return begin + int64(time.Duration(place*float64(time.Second)).Truncate(l.options.Bursts))
 	}
 	if l.options.Think == 0 {
 		return record.Monotonic()
@@ -121,15 +132,21 @@ func (l *Load) due(c *client, n int, begin int64) int64 {
 }
 
 // enter waits while the load is paused and then counts an operation as in flight. It returns false if the context ends.
-func (l *Load) enter(ctx context.Context, c *client) bool {
+func (l *Load) enter(ctx context.Context) bool {
 	for {
 		l.mu.Lock()
 		resumed := l.resumed
 		select {
 		case <-resumed:
-			l.busy++
+			if l.pace.admit() {
+				l.busy++
+				l.mu.Unlock()
+				return true
+			}
 			l.mu.Unlock()
-			return true
+			if !wait(ctx, trickleGap/2+rand.N(trickleGap)) { // at random, so that all clients get turns
+				return false
+			}
 		default:
 			l.mu.Unlock()
 		}

@@ -36,6 +36,14 @@ type Options struct {
 	// the check of linearizability takes longer. Default 150.
 	OpsPerKey int
 
+	Data    Data    // only for workloads whose generator is [Mixed]
+	Skew    float64 // the share of the operations of [Mixed] that go to one hot key of each type; the others go to any
+	Preload int     // number of keys that [Mixed] writes first, at full speed; only the final reads use them again
+
+	Readers      int           // so many of the clients only read, and each stays with one node; one client is always left to write
+	OpsPerClient int           // a client is replaced by one with a new connection and session after so many operations; 0: never
+	Bursts       time.Duration // with Rate: the operations of each such period are all due at its beginning
+
 	// MaxTxnLength and MaxWritesPerKey are limits for the workloads that come from Maelstrom. Default 4 and 16.
 	MaxTxnLength, MaxWritesPerKey int
 
@@ -67,6 +75,8 @@ type Options struct {
 	Record io.Writer       // receives each finished operation as a line of JSON; nil: none
 	OnDone func(Operation) // called with each finished operation, from several goroutines; nil: none
 	Logger *slog.Logger    // nil discards
+
+	padding *padding // Start makes it from Data
 }
 
 const defaultRequestTimeout = time.Second
@@ -132,7 +142,7 @@ func (o Options) defaultWorkload() *Workload {
 // Validate returns an error that names every invalid option.
 func (o Options) Validate() error {
 	o = o.withDefaults()
-	var problems []error
+	problems := []error{o.Data.Validate()}
 	bad := func(field string, value any, rule string) {
 		problems = append(problems, fmt.Errorf("load %s (%v) must be %s", field, value, rule))
 	}
@@ -147,6 +157,9 @@ func (o Options) Validate() error {
 	}
 	if o.OpsPerKey < 1 {
 		bad("ops per key", o.OpsPerKey, "at least 1")
+	}
+	if !(o.Skew >= 0 && o.Skew <= 1) {
+		bad("skew", o.Skew, "from 0 to 1")
 	}
 	if o.Rate < 0 {
 		bad("rate", o.Rate, "0 or more operations per second")
@@ -186,4 +199,17 @@ func validateMix(mix map[Kind]int, anyKind bool) error {
 		problems = append(problems, errors.New("load mix must have a weight above 0 for an operation that the system has"))
 	}
 	return errors.Join(problems...)
+}
+
+// onlyReads reports whether a client is one of Options.Readers. These are the last, because a pin takes the first.
+func (o Options) onlyReads(client int) bool { return client > o.writers() }
+
+func (o Options) writers() int { return max(1, o.Clients-max(0, o.Readers)) }
+
+// preloadOf returns how many keys of Options.Preload a client writes.
+func (o Options) preloadOf(client int) int {
+	if o.onlyReads(client) || o.Preload <= 0 {
+		return 0
+	}
+	return (o.Preload + o.writers() - client) / o.writers()
 }

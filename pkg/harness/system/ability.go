@@ -20,6 +20,7 @@ const (
 	Peers        Ability = "peer"
 	Messages     Ability = "protocol"
 	Loss         Ability = "loss"
+	Packets      Ability = "packets"
 	Proxy        Ability = "proxy"
 	ClientFaults Ability = "client_faults"
 	Disk         Ability = "disk"
@@ -108,6 +109,7 @@ func abilities() []ability {
 		{Peers, "nodes that call each other", "peer", (*System).hasPeers},
 		{Messages, "messages between nodes that the proxy understands", "protocol: msgpack-rpc", onNetwork(network.Messages)},
 		{Loss, "a network that can lose single messages or packets", "protocol: msgpack-rpc, or machines: true", onNetwork(network.Loss)},
+		{Packets, "a network whose faults act on packets", "machines: true", onNetwork(network.Packets)},
 		{Proxy, "the proxy, for a toxic that does not run on machines", "machines: false", onNetwork(network.Streams)},
 		{ClientFaults, "clients that network faults can hit", "ports", func(s *System) bool { return s.Network().Has(network.ClientFaults) && !s.Traits().Piped }},
 		{Disk, "nodes that keep their data on disk", "volatile: false", func(s *System) bool { return !s.Volatile }},

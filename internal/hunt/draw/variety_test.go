@@ -1,0 +1,46 @@
+package draw_test
+
+import (
+	"regexp"
+	"slices"
+	"testing"
+
+	"whitewater/internal/hunt/draw"
+)
+
+// drawn returns the text of a plan.
+func drawn(t *testing.T, d draw.Drawer, seed uint64) []byte {
+	t.Helper()
+	p, err := d.Plan(seed, known())
+	if err != nil {
+		t.Fatalf("seed %d: %v", seed, err)
+	}
+	return p.Source()
+}
+
+func TestPlan_VariesDataLoadAndCluster(t *testing.T) {
+	left := []string{
+		"key_bytes", "value_bytes", "alphabet: binary", "empty: true", "skew", "preload", "ops_per_key", "ops_per_client", "readers", "bursts",
+		"load: pause", "load: trickle", "nodes: 4", "add: n5", "restart:", "grow:", "one_connection", `transfer: \{to: N`,
+	}
+	d := draw.Drawer{System: example(t, "etcd.yaml")}
+	for seed := uint64(1); seed <= 1000 && len(left) > 0; seed++ {
+		text := drawn(t, d, seed)
+		left = slices.DeleteFunc(left, func(pattern string) bool { return regexp.MustCompile(pattern).Match(text) })
+	}
+	if len(left) > 0 {
+		t.Errorf("no plan has %q", left)
+	}
+}
+
+func TestPlan_NeverAsksForAnotherFixedLeader(t *testing.T) {
+	d := draw.Drawer{System: example(t, "postgres.yaml")}
+	for seed := range uint64(30) {
+		text := drawn(t, d, seed)
+		for _, named := range regexp.MustCompile(`: leader\s+as: (N\d+)`).FindAllSubmatch(text, -1) {
+			if regexp.MustCompile(`leader not ` + string(named[1]) + `\b`).Match(text) {
+				t.Fatalf("seed %d:\n%s", seed, text)
+			}
+		}
+	}
+}

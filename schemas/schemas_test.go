@@ -82,7 +82,7 @@ func TestSchemas_AcceptTheShippedFiles(t *testing.T) {
 		validate, files := k.validator(t), 0
 		for _, folder := range k.folders {
 			err := filepath.WalkDir(filepath.Join("..", folder), func(path string, _ fs.DirEntry, err error) error {
-				if err != nil || filepath.Ext(path) != ".yaml" {
+				if err != nil || filepath.Ext(path) != ".yaml" || filepath.Base(path) == "compose.yaml" {
 					return err
 				}
 				text, err := os.ReadFile(path)

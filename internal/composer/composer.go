@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"sync"
 	"time"
@@ -18,11 +19,12 @@ import (
 // Options configure a Composer. All are required but Paused.
 type Options struct {
 	Commands []Command // see [Template.Choose]
-	// Host returns where a command runs. Its output goes to the files of that host.
-	Host func(Command) host.Host
-	Dir  host.Folder     // gets the working folder, and the program that asks for a quiet period
-	Env  func() []string // further variables of a command that starts now
-	Seed uint64
+	Host     host.Host // runs the commands that belong to no service
+	// Enter waits until a service runs. It returns a host in it that sees Dir, and a channel that is closed when the service has ended.
+	Enter func(ctx context.Context, service string) (host.Host, <-chan struct{}, error)
+	Dir   host.Folder     // gets the output, the working folder, and the program that asks for a quiet period
+	Env   func() []string // further variables of a command that starts now
+	Seed  uint64
 
 	Parallel int           // the most drivers at the same time
 	Pause    time.Duration // mean time between the end of a command and the start of the next in its place
@@ -71,6 +73,11 @@ func New(o Options) (*Composer, error) {
 	}
 	var err error
 	c.Quiet, err = newQuiet(o.Dir.Path("quiet"), func(q runfolder.Quiet) { c.write(runfolder.CommandsEntry{Quiet: &q}) })
+	if err == nil && slices.ContainsFunc(chosen, func(c runfolder.Command) bool { return c.Service != "" }) { // services have users of their own
+		if err = errors.Join(os.Chmod(c.Quiet.dir, 0o777|os.ModeSticky), os.Chmod(o.Dir.Path(runfolder.CommandsWork), 0o777)); err != nil {
+			c.Quiet.stop()
+		}
+	}
 	return c, err
 }
 

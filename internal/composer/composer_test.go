@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"whitewater/internal/assertion"
-	"whitewater/internal/host"
 	"whitewater/internal/host/local"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/system"
@@ -45,7 +44,7 @@ func newBed(t *testing.T, timeout time.Duration, scripts ...string) *bed {
 	err := errors.Join(readErr, fileErr, hostErr)
 	if err == nil {
 		b.Composer, err = New(Options{
-			Commands: tests.Templates[0].Choose(rand.New(rand.NewPCG(1, 1)), false), Host: func(Command) host.Host { return on }, Dir: on.Files(),
+			Commands: tests.Templates[0].Choose(rand.New(rand.NewPCG(1, 1)), false), Host: on, Dir: on.Files(),
 			Env: func() []string { return []string{"GREETING=hello"} }, Seed: 7, Parallel: 3, Pause: 5 * time.Millisecond, Timeout: timeout,
 			Record: file, OnDone: func(x runfolder.Execution) { b.ended <- x },
 		})

@@ -7,9 +7,11 @@ import (
 	"io/fs"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/assertion"
 	"whitewater/internal/cause"
@@ -23,29 +25,52 @@ var errHung = errors.New("the command hangs")
 
 // execute runs a command, kills it when ctx ends, and records it. Commands that run at the same time must differ in name or lane.
 func (c *Composer) execute(ctx context.Context, command Command, lane int) runfolder.Outcome {
-	on, logs := c.o.Host(command), command.Name+"."
+	logs := strings.TrimPrefix(command.Service+"."+command.Name+".", ".")
 	if lane > 0 {
 		logs = fmt.Sprintf("%s%d.", logs, lane)
 	}
-	stdout, stderr := endOf(on.Files().Path(logs+"stdout.log")), endOf(on.Files().Path(logs+"stderr.log"))
+	stdout, stderr := endOf(c.o.Dir.Path(logs+"stdout.log")), endOf(c.o.Dir.Path(logs+"stderr.log"))
+	on, gone, err := c.o.Host, (<-chan struct{})(nil), error(nil)
+	if command.Service != "" {
+		on, gone, err = c.o.Enter(ctx, command.Service)
+	}
+	if err != nil { // the judge misses the command, and sees why the service is down
+		return runfolder.Killed
+	}
 	x, p, err := c.start(on, command, logs)
 	if errors.Is(err, fs.ErrNotExist) {
 		x.Outcome, x.How = runfolder.NotStarted, "the interpreter in its first line, or a library, is not installed"
 	} else if err != nil {
 		x.Outcome, x.How = runfolder.NotStarted, err.Error()
-	} else if x.Outcome, x.How = c.await(ctx, p); x.Outcome != runfolder.Succeeded {
+	} else if x.Outcome, x.How = c.await(ctx, p, gone); x.Outcome != runfolder.Succeeded {
 		x.Logs = logs
 		x.Said, x.Last = lastWords(stdout.lines(), stderr.lines())
 		if code := p.End().Code; (code == 126 || code == 127) && cannotStart.MatchString(x.Said) {
 			x.Outcome = runfolder.NotStarted
 		}
 	}
-	x.To = record.Monotonic()
-	assertion.Tidy(string(on.Files()), startName(x))
+	if x.To = record.Monotonic(); x.Outcome != runfolder.Succeeded && hasEnded(gone) {
+		x.Outcome, x.How = runfolder.Killed, "ended with its service"
+	}
+	assertion.Tidy(string(c.o.Dir), startName(x))
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	c.note(x)
 	c.o.OnDone(x)
 	return x.Outcome
+}
+
+// hasEnded reports whether the service of a command has ended. The command can notice that a moment before the harness does.
+func hasEnded(gone <-chan struct{}) bool {
+	const moment = 250 * time.Millisecond
+	if gone == nil {
+		return false
+	}
+	select {
+	case <-gone:
+		return true
+	case <-time.After(moment):
+		return false
+	}
 }
 
 // cannotStart matches what shells, env and the dynamic linker say about a program that they cannot start.
@@ -61,24 +86,31 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	c.started++
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	work := c.o.Dir.Path(runfolder.CommandsWork)
-	forSDKs, err := assertion.Prepare(string(on.Files()), on.Place().Dir, startName(x))
-	if err != nil {
+	forSDKs, err := assertion.Prepare(string(c.o.Dir), string(c.o.Dir), startName(x))
+	logs, logsErr := filepath.Rel(string(on.Files()), c.o.Dir.Path(logs))
+	if err := errors.Join(err, logsErr); err != nil {
 		return x, nil, err
 	}
-	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "PWD=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program()}
-	p, err := on.Start(host.Command{Name: command.Name, Dir: work, Logs: logs, Program: command.Path, Env: slices.Concat(own, c.o.Env(), forSDKs)})
+	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program()}
+	dir := "" // a service has its own
+	if command.Service == "" {
+		dir, own = work, append(own, "PWD="+work)
+	}
+	p, err := on.Start(host.Command{Name: command.Name, Dir: dir, Logs: logs, Program: command.Path, Env: slices.Concat(own, c.o.Env(), forSDKs)})
 	return x, p, err
 }
 
 // startName names the folder with the assertions of one execution.
 func startName(x runfolder.Execution) string { return fmt.Sprintf("%s.%d", x.Name, x.Number) }
 
-// await waits for the end of a process, and kills it when ctx ends.
-func (c *Composer) await(ctx context.Context, p host.Process) (_ runfolder.Outcome, how string) {
+// await waits for the end of a process, and kills it when ctx or its service ends.
+func (c *Composer) await(ctx context.Context, p host.Process, gone <-chan struct{}) (_ runfolder.Outcome, how string) {
 	var killErr error
 	killed := false
 	select {
 	case <-p.Exited():
+	case <-gone:
+		killed, killErr = true, p.Kill()
 	case <-ctx.Done():
 		killed, killErr = true, p.Kill()
 	}
@@ -108,7 +140,7 @@ func (c *Composer) note(x runfolder.Execution) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if x.Outcome != runfolder.Succeeded {
-		c.retired[x.Name] = true
+		c.retired[x.Name] = c.retired[x.Name] || x.Outcome != runfolder.Killed || x.Service == "" // the service comes back
 		c.cut = c.cut || x.Outcome != runfolder.Failed
 	} else if x.Kind.Drives() {
 		c.driven++

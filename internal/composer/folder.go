@@ -42,17 +42,23 @@ type Folder struct {
 // Read finds the commands in a folder and in its subfolders. The error names the first command that cannot be started, and the remedy.
 func Read(dir string) (Folder, error) {
 	var f Folder
-	subfolders, err := f.read(dir, Top)
+	err := f.add(source{hostFiles{}, dir, ""})
 	if errors.Is(err, fs.ErrNotExist) {
 		return f, fmt.Errorf("there is no folder %s: create it, or correct the path", dir)
-	}
-	for i := 0; i < len(subfolders) && err == nil; i++ {
-		_, err = f.read(dir, subfolders[i])
 	}
 	if err == nil && len(f.Templates) == 0 {
 		err = fmt.Errorf("%s has no test command: add an executable whose name begins with one of %s", dir, Prefixes())
 	}
 	return f, err
+}
+
+// add adds the templates of a source.
+func (f *Folder) add(s source) error {
+	subfolders, err := f.read(s, Top)
+	for i := 0; i < len(subfolders) && err == nil; i++ {
+		_, err = f.read(s, subfolders[i])
+	}
+	return err
 }
 
 // Prefixes lists the prefixes of commands, for a message.
@@ -65,37 +71,39 @@ func Prefixes() string {
 }
 
 // read adds one template, if its folder has commands, and returns the folders in it.
-func (f *Folder) read(dir, template string) (subfolders []string, err error) {
-	entries, err := os.ReadDir(filepath.Join(dir, template))
+func (f *Folder) read(s source, template string) (subfolders []string, err error) {
+	names, err := s.List(filepath.Join(s.dir, template))
 	t := Template{Name: template}
-	for _, e := range entries {
-		name, path := e.Name(), filepath.Join(dir, template, e.Name())
+	for _, name := range names {
+		path := filepath.Join(s.dir, template, name)
 		if strings.HasPrefix(name, helperPrefix) || strings.HasPrefix(name, ".") || strings.HasSuffix(name, "~") || name == "__pycache__" {
 			continue
 		}
-		info, statErr := os.Stat(path) // follows links
+		info, statErr := os.Stat(s.File(path)) // follows links
 		switch kind := kindOf(name); {
-		case statErr == nil && info.IsDir():
+		case statErr == nil && info.IsDir(), statErr != nil && s.has(path):
 			subfolders = append(subfolders, name)
 		case kind == "" && statErr == nil && info.Mode()&0o111 != 0:
-			f.Ignored = append(f.Ignored, filepath.Join(template, name))
+			f.Ignored = append(f.Ignored, filepath.Join(s.service, template, name))
 		case kind == "":
 		case statErr != nil:
 			return nil, fmt.Errorf("%s cannot be started: it is a link to a file that cannot be reached: correct the link", path)
 		case len(t.Commands) == maxCommands:
 			return nil, fmt.Errorf("%s has more than %d test commands: divide them among subfolders", filepath.Dir(path), maxCommands)
 		default:
-			if why := whyNotRunnable(path, info); why != "" {
+			if why := whyNotRunnable(s.File(path), info); why != "" {
 				return nil, fmt.Errorf("%s cannot be started: %s", path, why)
 			}
-			c := Command{Command: runfolder.Command{Name: name, Kind: kind}, Path: path}
+			c := Command{Command: runfolder.Command{Service: s.service, Name: name, Kind: kind}, Path: path}
 			if template != Top {
 				c.Template = template
 			}
 			t.Commands = append(t.Commands, c)
 		}
 	}
-	if len(t.Commands) > 0 {
+	if i := slices.Index(f.Names(), template); i >= 0 { // a template can span services
+		f.Templates[i].Commands = append(f.Templates[i].Commands, t.Commands...)
+	} else if len(t.Commands) > 0 {
 		f.Templates = append(f.Templates, t)
 	}
 	return subfolders, err

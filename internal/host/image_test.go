@@ -45,7 +45,7 @@ func (c containers) open(t testing.TB, keys system.Container) (host.Host, error)
 	t.Cleanup(launcher.Close)
 	h, err := container.NewHost(container.Config{
 		Config: local.Config{Programs: local.Programs{System: &system.System{Container: keys}}, Launcher: launcher, Place: place, Logger: slog.New(slog.DiscardHandler)},
-		Image:  c.image, Keeper: func(string) system.Place { return place }, Name: "db", Address: lan.Address(0), Network: c.network,
+		Image:  c.image, Keeper: func(v system.Volume) (system.Place, system.Volume) { return place, v }, Name: "db", Address: lan.Address(0), Network: c.network,
 	})
 	if err == nil {
 		t.Cleanup(func() { must(t, h.Close()) })

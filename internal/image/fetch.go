@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
@@ -65,6 +67,12 @@ func having(all []*system.Container, build bool) []*system.Container {
 func (img Image) pinned() *system.Pinned {
 	c := img.Config
 	p := &system.Pinned{ID: img.ID, Digest: img.Digest, Entrypoint: c.Entrypoint, Command: c.Cmd, StopSignal: c.StopSignal}
+	p.Volumes = slices.Sorted(maps.Keys(c.Volumes))
+	for _, port := range slices.Sorted(maps.Keys(c.ExposedPorts)) {
+		if number, err := strconv.ParseUint(strings.TrimSuffix(port, "/tcp"), 10, 16); err == nil {
+			p.Ports = append(p.Ports, int(number))
+		}
+	}
 	if h := c.Healthcheck; h != nil {
 		p.Healthcheck = &system.Healthcheck{
 			Test: h.Test, Interval: yamlfile.Duration(max(0, h.Interval)), Timeout: yamlfile.Duration(max(0, h.Timeout)),

@@ -234,6 +234,9 @@ func (r *run) summaryOfPass(result *runfolder.Result) string {
 	if len(r.commands.Chosen) > 0 {
 		words = append(words, r.commandCounts())
 	}
+	if r.system.Has(system.NoLoad) {
+		words = append(words, system.OnlyHealth)
+	}
 	summary := strings.Join(words, ", ")
 	if r.system.Has(system.Leader) && r.system.Has(system.Elections) {
 		summary = strings.TrimPrefix(fmt.Sprintf("%s; %d elections", summary, result.Elections), "; ")

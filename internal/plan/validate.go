@@ -60,7 +60,7 @@ func (s *Plan) validate(v stage.Value) {
 	if s.Load.SharedClient && s.namesClients() {
 		v.At("load", "shared_client").Wrong("no fault can hit the shared client: remove the key, or the faults that name clients")
 	}
-	s.Expect.validate(v.At("expect"), s.Load.Off || slices.Contains(s.Requires, string(system.TestCommands)))
+	s.Expect.validate(v.At("expect"), s.Load.Off || slices.Contains(s.Requires, string(system.TestCommands)) || slices.Contains(s.Requires, string(system.NoLoad)))
 	if s.ExpectFail != nil {
 		s.ExpectFail.validate(v.At("expect_fail"))
 	}

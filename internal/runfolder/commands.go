@@ -48,13 +48,14 @@ func (k CommandKind) Checks() bool {
 
 // Command is a test command.
 type Command struct {
+	Service  string      `json:"service,omitempty"`  // in which it runs; "": none
 	Template string      `json:"template,omitempty"` // its subfolder; "": none
 	Name     string      `json:"name"`               // of its file
 	Kind     CommandKind `json:"kind"`
 }
 
-// String returns the command's path within the folder of the tests.
-func (c Command) String() string { return path.Join(c.Template, c.Name) }
+// String returns the command's path within the folder of the tests, after the name of its service.
+func (c Command) String() string { return path.Join(c.Service, c.Template, c.Name) }
 
 // Outcome says how a test command has ended. It is "" while the command runs.
 type Outcome string

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"whitewater/internal/assertion"
@@ -15,6 +16,7 @@ import (
 	"whitewater/internal/host"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 )
@@ -29,9 +31,26 @@ type commands struct {
 	file *os.File
 }
 
+// ReadTests finds the test commands in a system's folder, and in the services that its key tests names.
+func ReadTests(sys *system.System) (f composer.Folder, err error) {
+	if sys.TestsFolder() != "" {
+		f, err = composer.Read(sys.TestsFolder())
+	}
+	for _, name := range sys.Tests.Services {
+		files, previewErr := cluster.Preview(sys.Kinds()[slices.Index(sys.Roles.Names(), name)])
+		if err = cmp.Or(err, previewErr); err == nil {
+			err = f.AddService(name, files)
+		}
+	}
+	if err == nil && len(f.Templates) == 0 {
+		err = errors.New("the services have no test command in " + composer.InImage + ": add one, or name other services")
+	}
+	return f, err
+}
+
 // chooseCommands returns the commands of this run. The scenarios of a suite share their seed, and should not all get the same template.
 func (r *run) chooseCommands() ([]composer.Command, error) {
-	folder, err := composer.Read(r.o.System.TestsFolder())
+	folder, err := ReadTests(r.o.System)
 	if err != nil {
 		return nil, err
 	}
@@ -46,6 +65,9 @@ func (r *run) chooseCommands() ([]composer.Command, error) {
 func (r *run) prepareCommands(ctx context.Context) error {
 	sys, c := r.o.System, r.stage.Cluster
 	if r.stage.Rate = cmp.Or(r.plan.Load.Rate, usualRate); !sys.Has(system.TestCommands) {
+		if sys.Has(system.NoLoad) {
+			r.record.update(c, func(s *runfolder.State) { s.Start = record.Monotonic() })
+		}
 		return nil
 	}
 	if err := r.awaitSetup(ctx); err != nil {
@@ -66,7 +88,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	}
 	parallel := min(cmp.Or(r.plan.Load.Clients, defaultClients), sys.Tests.Drivers())
 	running, err := composer.New(composer.Options{
-		Commands: chosen, Host: func(composer.Command) host.Host { return on }, Dir: on.Files(), Seed: r.o.Seed,
+		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed,
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
@@ -111,6 +133,9 @@ func (r *run) beginCommands(ctx context.Context) {
 
 // finishCommands runs the last checks. They may rely on a system without faults.
 func (r *run) finishCommands(ctx context.Context) {
+	if r.o.System.Has(system.NoLoad) {
+		r.endLoad()
+	}
 	if r.commands == nil {
 		return
 	}

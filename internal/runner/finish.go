@@ -87,6 +87,11 @@ func (r *run) awaitServices(ctx context.Context, within time.Duration) error {
 	if !r.o.System.Has(system.Services) {
 		return nil
 	}
+	if r.o.System.Has(system.NoLoad) { // nothing else would notice a service that crashes soon after its start
+		if err := stage.Sleep(ctx, time.Second); err != nil {
+			return err
+		}
+	}
 	limited, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	err := r.stage.Cluster.AwaitHealthy(limited)

@@ -174,7 +174,7 @@ func obey(told order, from *json.Decoder, parent *messages) error {
 	if err != nil {
 		return err
 	}
-	if err := machine.Settle(append(cluster.HostNames(sys, p.Cluster.Nodes+p.Cluster.Spares), []string{network.Clients})); err != nil {
+	if err := machine.Settle(append(cluster.HostNames(sys, p.Cluster.Nodes+p.Cluster.Spares), []string{network.Clients}), cluster.Addresses(sys)...); err != nil {
 		return err
 	}
 	o := Options{

@@ -38,5 +38,6 @@ func (s *Suite) pinImages(out io.Writer) error {
 	case err != nil:
 		return shell.Usage("%w", err)
 	}
+	s.System.CompleteFromImages()
 	return nil
 }

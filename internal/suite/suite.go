@@ -72,13 +72,16 @@ func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ 
 	if err := c.Apply(sys); err != nil {
 		return nil, err
 	}
-	if err := s.readTests(out); err != nil {
-		return nil, err
+	for _, warning := range sys.Warnings {
+		fmt.Fprintln(out, shell.Visible(warning))
 	}
 	if err := s.chooseMachines(out); err != nil {
 		return nil, err
 	}
 	if err := s.pinImages(out); err != nil {
+		return nil, err
+	}
+	if err := s.readTests(out); err != nil {
 		return nil, err
 	}
 	if scenarios != nil {
@@ -131,4 +134,6 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 }
 
 // Typed returns the suite's command as the user types it.
-func (s *Suite) Typed() string { return fmt.Sprintf("%s %s%s", shell.Program(), s.Command, s.Flags()) }
+func (s *Suite) Typed() string {
+	return fmt.Sprintf("%s%s %s%s", s.Assignments(), shell.Program(), s.Command, s.Flags())
+}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"whitewater/examples"
+	"whitewater/internal/compose"
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/system"
 )
@@ -16,7 +17,7 @@ func FindSystem(arg string) (*system.System, error) { return Variant{}.FindSyste
 
 // FindSystem is like the function of that name, but with --tests the file needs no client.
 func (v Variant) FindSystem(arg string) (*system.System, error) {
-	if strings.ContainsRune(arg, '/') || strings.HasSuffix(arg, ".yaml") {
+	if strings.ContainsRune(arg, '/') || strings.HasSuffix(arg, ".yaml") || strings.HasSuffix(arg, ".yml") {
 		text, err := os.ReadFile(arg)
 		if err != nil {
 			return nil, shell.Usage("%w", err)
@@ -37,6 +38,16 @@ func (v Variant) parseSystem(file string, text []byte) (*system.System, error) {
 	tests, err := v.testsFolder()
 	if err != nil {
 		return nil, err
+	}
+	if compose.Is(text) {
+		s, err := compose.Load(file, text, compose.Options{Profiles: v.Profiles, EnvFiles: v.EnvFiles, Tests: tests})
+		if err != nil {
+			return nil, shell.Usage("the compose file cannot be used:\n%w", err)
+		}
+		return s, nil
+	}
+	if len(v.Profiles)+len(v.EnvFiles) > 0 {
+		return nil, shell.Usage("--profile and --env-file are for compose files, and %s is a system file: leave them out", file)
 	}
 	s, err := system.ParseWithTests(file, text, tests)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"whitewater/internal/composer"
+	"whitewater/internal/runner"
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/system"
 )
@@ -22,10 +23,16 @@ func (v Variant) testsFolder() (string, error) {
 
 // readTests finds the templates of the system's tests, before any node starts.
 func (s *Suite) readTests(out io.Writer) error {
+	if err := findTestsInImages(s.System, out); err != nil {
+		return shell.Usage("tests: %w", err)
+	}
+	if s.System.Has(system.NoLoad) {
+		fmt.Fprintf(out, "%s has no tests, so runs check only crashes and health: add --tests FOLDER, or a client under x-whitewater\n", s.System.Name)
+	}
 	if !s.System.Has(system.TestCommands) {
 		return nil
 	}
-	folder, err := composer.Read(s.System.TestsFolder())
+	folder, err := runner.ReadTests(s.System)
 	if err != nil {
 		return shell.Usage("tests: %w", err)
 	}

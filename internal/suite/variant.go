@@ -24,6 +24,8 @@ type Variant struct {
 	Workload string
 	Tests    string   // a folder with test commands
 	Load     []string // archives and OCI folders with images
+	Profiles []string // of a compose file
+	EnvFiles []string // with the variables of a compose file
 }
 
 // Apply checks the variant, and changes the system.
@@ -110,6 +112,12 @@ func (v Variant) flags() string {
 	}
 	for _, file := range v.Load {
 		text.WriteString(" --load " + shell.Quote(file))
+	}
+	for _, name := range v.Profiles {
+		text.WriteString(" --profile " + shell.Quote(name))
+	}
+	for _, file := range v.EnvFiles {
+		text.WriteString(" --env-file " + shell.Quote(file))
 	}
 	for _, setting := range v.Client {
 		text.WriteString(" --client " + shell.Quote(setting))

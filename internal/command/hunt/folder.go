@@ -57,8 +57,15 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 		}
 		return cluster.Program(sys, name, f.suite.Programs.Dir)
 	})
-	if err == nil && sys.Has(system.TestCommands) {
+	if err == nil && sys.TestsFolder() != "" {
 		maps.Copy(files, identity.OfTests(sys.TestsFolder()))
+	}
+	for _, role := range sys.Roles {
+		for _, v := range sys.VolumesOf(role.Container) {
+			if err == nil && sys.Compose && strings.HasPrefix(v.HostPath, here+"/") { // other paths belong to the machine
+				maps.Copy(files, identity.OfMount(role.Name+":"+v.Target, v.HostPath))
+			}
+		}
 	}
 	for name, file := range files {
 		if len(sys.Images()) > 0 && strings.HasPrefix(name, "/") && !slices.Contains(slices.Concat(sys.Programs(), sys.Client.Command), name) {
@@ -102,6 +109,9 @@ func (f *Command) openFolder(d draw.Drawer) (*huntfolder.Folder, error) {
 		return nil, err
 	}
 	m.Started, m.Without = time.Now(), d.Without
+	if d.System.Has(system.NoLoad) {
+		m.Scope = system.OnlyHealth
+	}
 	if m.Shard, m.Shards, err = f.share(); err != nil {
 		return nil, err
 	}

@@ -128,7 +128,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 }
 
 func (f *Command) again() string {
-	return shell.Program() + " " + shell.Join(append(f.words("out", "dir"), "--dir="+f.Dir)...)
+	return f.suite.Assignments() + shell.Program() + " " + shell.Join(append(f.words("out", "dir"), "--dir="+f.Dir)...)
 }
 
 // submit lets Slurm run the shards.

@@ -33,8 +33,11 @@ type Config struct {
 	local.Config
 	Image image.Image
 	Path  string // the variable PATH that the node is given; "": the image's
-	// Keeper returns the node whose data directory holds a named volume.
-	Keeper func(volume string) system.Place
+	// Keeper returns the node whose data directory holds a volume, and the volume as that node mounts it.
+	Keeper  func(system.Volume) (system.Place, system.Volume)
+	Filling *sync.Mutex // is held while a volume is filled; hosts that share volumes must have the same
+	Hosts   string      // the text of /etc/hosts; "": that of the site
+	Shared  string      // a folder beside the node's that has the same path inside; "": none
 
 	// These are the arguments of [machine.NewHost].
 	Name    string
@@ -49,6 +52,7 @@ type Host struct {
 	site     mounts
 	root     mount
 	volumes  []volume
+	filling  *sync.Mutex
 	user     account
 	oneID    bool
 	dir      string   // where commands start
@@ -61,7 +65,7 @@ type Host struct {
 
 // NewHost mounts an image. The caller must be a site.
 func NewHost(c Config) (_ *Host, err error) {
-	h := &Host{image: c.Image, oneID: ids.Missing() != nil}
+	h := &Host{image: c.Image, filling: cmp.Or(c.Filling, new(sync.Mutex)), oneID: ids.Missing() != nil}
 	plain := *c.System
 	plain.OrdinaryUser, plain.Path = false, nil
 	base := c.Config
@@ -88,7 +92,10 @@ func (h *Host) prepare(c Config) (err error) {
 	if h.user, err = findAccount(cmp.Or(c.System.User, h.image.Config.User), table(v.file("/etc/passwd")), table(v.file("/etc/group"))); err != nil {
 		return err
 	}
-	hosts, err := os.ReadFile("/etc/hosts") // the site's
+	if err := h.user.join(c.System.GroupAdd, table(v.file("/etc/group"))); err != nil {
+		return err
+	}
+	hosts, err := hostsFile(c)
 	errs := []error{
 		err, v.replace("/etc/hosts", hosts), v.replace("/etc/hostname", []byte(c.Name+"\n")), v.replace("/etc/resolv.conf", nil),
 		v.open(h.Place().Dir), h.give(h.Place().Dir, h.user.User, h.user.Group), h.planVolumes(c),
@@ -104,6 +111,19 @@ func (h *Host) prepare(c Config) (err error) {
 	h.dir = path.Join("/", cmp.Or(c.System.WorkingDir, h.image.Config.WorkingDir))
 	h.setVariables(c)
 	return errors.Join(errs...)
+}
+
+// hostsFile returns the container's /etc/hosts.
+func hostsFile(c Config) (text []byte, err error) {
+	if text = []byte(c.Hosts); c.Hosts == "" {
+		text, err = os.ReadFile("/etc/hosts")
+	}
+	var extra []byte
+	for _, entry := range c.System.ExtraHosts {
+		name, address, _ := strings.Cut(entry, "=")
+		extra = fmt.Appendln(extra, address, name)
+	}
+	return append(extra, text...), err
 }
 
 // setVariables sets what Docker sets, then the image's variables, and then the folders of the system's path.
@@ -185,8 +205,8 @@ func (h *Host) beforeStart(c host.Command) ([]string, error) {
 		}
 	}
 	for _, variable := range c.Env { // any user of the container may write assertions
-		if dir, ok := strings.CutPrefix(variable, assertions+"OUTPUT_DIR="+h.Place().Dir); ok {
-			if err := os.Chmod(h.Place().Dir+dir, 0o777); err != nil {
+		if dir, ok := strings.CutPrefix(variable, assertions+"OUTPUT_DIR="); ok && strings.HasPrefix(path.Clean(dir), path.Dir(h.Place().Dir)+"/") {
+			if err := os.Chmod(dir, 0o777); err != nil {
 				return nil, err
 			}
 		}

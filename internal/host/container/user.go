@@ -74,3 +74,15 @@ func findAccount(text string, users, groups [][]string) (account, error) {
 	}
 	return a, nil
 }
+
+// join adds groups, by their names or numbers.
+func (a *account) join(names []string, groups [][]string) error {
+	for _, name := range names {
+		other, err := findAccount(":"+name, nil, groups)
+		if err != nil {
+			return err
+		}
+		a.Groups = append(a.Groups, other.Group)
+	}
+	return nil
+}

@@ -41,6 +41,9 @@ func (h *Host) planVolumes(c Config) error {
 		}
 	}
 	h.volumes = []volume{{mount: mount{Source: h.Place().Dir, Target: h.Place().Dir}}}
+	if c.Shared != "" {
+		h.volumes = append(h.volumes, volume{mount: mount{Source: c.Shared, Target: c.Shared}})
+	}
 	for _, v := range given {
 		planned, err := h.planVolume(c, v)
 		if err != nil {
@@ -63,14 +66,16 @@ func folderFor(target string) string {
 
 func (h *Host) planVolume(c Config, v system.Volume) (volume, error) {
 	planned := volume{mount: mount{Target: v.Target, ReadOnly: v.ReadOnly}, hostPath: v.HostPath, inData: true}
-	if planned.Source = filepath.Join(h.Place().DataDir(), folderFor(v.Target)); v.Name != "" {
-		planned.Source = filepath.Join(c.Keeper(v.Name).DataDir(), v.Name)
+	keeper, kept := h.Place(), v
+	if info, err := os.Stat(v.HostPath); v.Name+v.HostPath != "" && (err != nil || info.IsDir()) { // a single file is not shared
+		keeper, kept = c.Keeper(v)
 	}
+	planned.Source = filepath.Join(keeper.DataDir(), cmp.Or(v.Name, folderFor(kept.Target)))
 	if v.HostPath == "" {
 		return planned, nil
 	}
 	real, err := filepath.EvalSymlinks(v.HostPath)
-	if errors.Is(err, fs.ErrNotExist) && !v.ReadOnly {
+	if errors.Is(err, fs.ErrNotExist) && (!kept.ReadOnly || c.System.Compose) {
 		return planned, nil // it begins empty, as with Docker
 	} else if err != nil {
 		return planned, err
@@ -81,7 +86,7 @@ func (h *Host) planVolume(c Config, v system.Volume) (volume, error) {
 		return planned, err
 	case !info.IsDir() && !info.Mode().IsRegular():
 		return planned, fmt.Errorf("%s is a socket or a device, of which there can be no private copy: remove the volume", v.HostPath)
-	case !v.ReadOnly && h.canCopy(real):
+	case !kept.ReadOnly && h.canCopy(real):
 		return planned, nil
 	case !info.IsDir():
 		planned.Source, planned.inData = filepath.Join(h.site.dir, "copy"+folderFor(v.Target)), false
@@ -118,6 +123,8 @@ func (h *Host) fill(v volume, main bool) error {
 			return err
 		}
 	}
+	h.filling.Lock()
+	defer h.filling.Unlock()
 	if _, err := os.Lstat(v.Source); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -53,6 +53,9 @@ func (d Drawer) complete(s style, steps []plan.Step, seed uint64) (*plan.Plan, e
 		Name: "hunt", Description: fmt.Sprintf("Drawn by a hunt from the seed %d.", seed),
 		Cluster: s.cluster, Load: s.load, Timeline: steps, BestEffort: true, Expect: s.expect,
 	}
+	if d.System.Has(system.NoLoad) {
+		p.Requires = yamlfile.Words{string(system.NoLoad)}
+	}
 	if d.System.Has(system.TestCommands) {
 		p.Requires = yamlfile.Words{string(system.TestCommands)}
 	}

@@ -26,6 +26,8 @@ type Manifest struct {
 	Changed  []string `json:"changed,omitempty"`  // the programs among them that changed while it ran
 	Without  []string `json:"without,omitempty"`  // the kinds of faults that the user has left out, in order
 
+	Scope string `json:"scope,omitempty"` // says what the runs check, if that is less than usual
+
 	Searches map[int]Search `json:"searches,omitempty"` // by shard
 
 	Known []string `json:"known,omitempty"` // regular expressions for the failures that the user has listed last

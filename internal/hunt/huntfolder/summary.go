@@ -79,7 +79,9 @@ func (f *Folder) Summary() (Summary, error) {
 	s.group(runs, failures)
 	s.Properties = tallies(all, runs)
 	searches := m.searches(runs)
-	s.Notes = s.notes(m, searches)
+	if s.Notes = s.notes(m, searches); m.Scope != "" {
+		s.Notes = append(s.Notes, m.Scope)
+	}
 	if len(s.Failures) > 0 {
 		s.Verdict = check.Fail
 	} else if s.Doubts = s.doubts(m, searches); len(s.Doubts) > 0 {

@@ -61,9 +61,13 @@ func Of(systemFile []byte, here string, lookUp func(program string) (string, err
 
 // OfTests returns the files in a folder of test commands and below it, as tests/NAME. Commands write into their working folder, so data
 // files count here, too.
-func OfTests(dir string) map[string]File {
+func OfTests(dir string) map[string]File { return OfMount("tests", dir) }
+
+// OfMount is like [OfTests] for a file or a folder of which nodes get a copy.
+func OfMount(name, path string) map[string]File {
 	f := &finder{all: true, files: map[string]File{}, lookUp: func(string) (string, error) { return "", fs.ErrNotExist }}
-	f.folder("tests", dir)
+	f.add(name, path)
+	f.folder(name, path)
 	return f.files
 }
 

@@ -164,7 +164,7 @@ func describeLoss(e *stage.Entry, node string, loss diskfault.Loss) {
 
 // doubtLoss says why a node's surviving a power loss would prove nothing. It returns nil if there is no such reason.
 func doubtLoss(node string, loss diskfault.Loss) error {
-	const remedy = "in the system file, make the program keep its data in ${data} or, in an image, in a volume"
+	const remedy = "in the system file, make the program keep its data in ${data} or, in an image, in a volume; a service without data needs data: false"
 	switch outside := strings.Join(loss.Outside, ", "); {
 	case len(loss.NotObserved) > 0:
 		return fmt.Errorf("the power loss undid nothing on %s, because not all changes could be seen: %s; choose settings of the program that avoid this",

@@ -73,12 +73,15 @@ func (w *wiring) losePower(ctx context.Context, nodes []*Node, draw func() (disk
 	losses := map[string]diskfault.Loss{}
 	for _, n := range nodes {
 		outcome, seed := draw()
-		if losses[n.ID] = (diskfault.Loss{}); !n.role.HasData() {
+		if losses[n.ID] = (diskfault.Loss{}); !n.role.IsWatched() {
 			continue
 		}
 		if losses[n.ID], err = n.disk.LoseSome(ctx, outcome, seed); err != nil {
 			return losses, fmt.Errorf("power loss of %s: %w", n.ID, err)
 		}
+		loss := losses[n.ID]
+		loss.Unused = loss.Unused && n.role.HasData() && (!n.system.Compose || n.role.Data != nil) // many volumes hold only settings
+		losses[n.ID] = loss
 	}
 	return losses, nil
 }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,7 +13,7 @@ import (
 	"whitewater/internal/host/local"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/image"
-	"whitewater/internal/network/lan"
+	"whitewater/internal/network"
 	"whitewater/pkg/harness/system"
 )
 
@@ -39,7 +38,7 @@ func (s *starter) newHost(i int, id, dir string) (host.Host, error) {
 		return s.newContainer(i, c)
 	}
 	if s.opts.Machines {
-		return machine.NewHost(c, s.opts.System.HostNames(i)[0], lan.Address(i), func() *os.File { return s.network.lan.Namespace(id) })
+		return machine.NewHost(c, s.opts.System.HostNames(i)[0], subnets(s.opts.System).Address(i), func() *os.File { return s.network.lan.Namespace(id) })
 	}
 	for _, name := range c.System.Ports {
 		if base := s.opts.Ports.first(name); base != 0 {
@@ -56,37 +55,22 @@ func (s *starter) newContainer(i int, c local.Config) (host.Host, error) {
 	if err != nil {
 		return nil, &SettingsError{err}
 	}
+	shared := ""
+	if slices.Contains(sys.Tests.Services, sys.Roles.Of(i).Name) {
+		shared = filepath.Join(filepath.Dir(c.Place.Dir), network.Clients) // the folder of the test commands
+	}
 	h, err := container.NewHost(container.Config{
-		Config: c, Image: img, Path: sys.PathVariable(i),
-		Keeper: func(volume string) system.Place {
-			return system.Place{Dir: filepath.Join(filepath.Dir(c.Place.Dir), system.NodeNames(sys, size)[sys.KeeperOf(volume, i, size)])}
+		Config: c, Image: img, Path: sys.PathVariable(i), Hosts: hostsFile(sys, i), Shared: shared, Filling: &s.filling,
+		Keeper: func(v system.Volume) (system.Place, system.Volume) {
+			keeper, kept := sys.Home(v, i, size)
+			return system.Place{Dir: filepath.Join(filepath.Dir(c.Place.Dir), system.NodeNames(sys, size)[keeper])}, kept
 		},
-		Name: sys.HostNames(i)[0], Address: lan.Address(i), Network: func() *os.File { return s.network.lan.Namespace(c.Place.Name) },
+		Name: sys.HostNames(i)[0], Address: subnets(sys).Address(i), Network: func() *os.File { return s.network.lan.Namespace(c.Place.Name) },
 	})
 	if err != nil {
 		return nil, &SettingsError{fmt.Errorf("%s: %w", c.Place.Name, err)}
 	}
 	return h, nil
-}
-
-// startsInstaller reports whether a program is the entrypoint script of an image, and meets a new node. Such a script does what the key init
-// does, so what is there when the node is ready counts as long synced. That of PostgreSQL never syncs the rule that lets clients in.
-func (n *Node) startsInstaller(program string) bool {
-	if !n.system.HasImage() || n.served && n.host.Files().Has(dataDir) {
-		return false
-	}
-	path, err := n.host.Find(program)
-	if err != nil {
-		return false // its start reports that
-	}
-	file, err := os.Open(n.host.File(path))
-	if err != nil {
-		return false
-	}
-	defer file.Close()
-	first := make([]byte, 2)
-	_, err = io.ReadFull(file, first)
-	return err == nil && string(first) == "#!"
 }
 
 // imageOf returns the image of the system of one node.
@@ -139,6 +123,8 @@ func (w *wiring) shutDown(nodes []*Node) error {
 	var all sync.WaitGroup
 	for i, n := range nodes {
 		all.Go(func() {
+			n.owner.starts.Lock() // a guest must not boot the machine again
+			defer n.owner.starts.Unlock()
 			n.host.PowerOff(n.spec.Events+n.spec.Applied+n.spec.Messages != "") // the times in these logs are compared with those of the harness
 			if w.lan != nil {
 				errs[i] = w.lan.Reboot(n.ID)

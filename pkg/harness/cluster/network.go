@@ -52,7 +52,7 @@ type wiring struct {
 
 func layoutOf(o *Options, nodes []*Node) network.Layout {
 	s := o.System
-	y := network.Layout{Peer: s.Peer, Listen: map[string]map[string]string{}, Clients: o.Clients}
+	y := network.Layout{Peer: s.Peer, Listen: map[string]map[string]string{}, Clients: o.Clients, Attachments: s.Attachments()}
 	if !s.Network().Has(network.Sockets) || s.Network().Has(network.Packets) && s.Has(system.Services) { // faults also act between services without ports
 		y.Peer = []string{""}
 	}

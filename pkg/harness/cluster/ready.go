@@ -93,16 +93,7 @@ func (s *starter) serves(ctx context.Context, n *Node) (time.Duration, error) {
 // responds returns nil if the process answers its HTTP request or, without one, listens on its ports.
 func (n *Node) responds(ctx context.Context, ports []string, config *tls.Config) error {
 	if n.spec.Ready.HTTP == "" {
-		for _, port := range ports {
-			conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", n.place.Listen[port])
-			if err != nil {
-				return err
-			}
-			if err := conn.Close(); err != nil {
-				return err
-			}
-		}
-		return nil
+		return n.listens(ctx, ports)
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, n.spec.Ready.HTTP, nil)
 	if err != nil {
@@ -121,4 +112,18 @@ func (n *Node) responds(ctx context.Context, ports []string, config *tls.Config)
 		return fmt.Errorf("%s: status %d", n.spec.Ready.HTTP, response.StatusCode)
 	}
 	return nil
+}
+
+// listens returns nil if the process listens on all ports. In a compose file one is enough, because such files publish unused ones, too.
+func (n *Node) listens(ctx context.Context, ports []string) (err error) {
+	for _, port := range ports {
+		var conn net.Conn
+		if conn, err = (&net.Dialer{}).DialContext(ctx, "tcp", n.place.Listen[port]); err == nil {
+			err = conn.Close()
+		}
+		if (err == nil) == n.system.Compose {
+			break
+		}
+	}
+	return err
 }

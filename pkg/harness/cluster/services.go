@@ -125,6 +125,9 @@ func (c *Cluster) AwaitHealthy(ctx context.Context) error {
 		}
 		all.Go(func() {
 			err := c.starter.awaitHealth(ctx, n)
+			if err != nil && n.role.MayEnd && n.process != nil && n.process.HasExited() && n.process.End().Code == 0 {
+				return
+			}
 			mu.Lock()
 			defer mu.Unlock()
 			problems[n.ID+" "+n.part] = err

@@ -26,6 +26,7 @@ type starter struct {
 	network  *wiring
 	launcher *local.Launcher
 	caller   call.Caller
+	filling  sync.Mutex              // see container.Config.Filling
 	watches  sync.WaitGroup          // for watchExit, one per process
 	crashed  atomic.Pointer[Crashed] // by Options.FirstCrash
 }
@@ -173,7 +174,7 @@ func (s *starter) giveDisk(n *Node) error {
 
 // diskOf returns the disk that watches the processes of a node; nil if none must.
 func (s *starter) diskOf(n *Node) *diskfault.Disk {
-	if n.role.HasData() || s.network.redirects() {
+	if n.role.IsWatched() || s.network.redirects() {
 		return n.disk
 	}
 	return nil
@@ -194,6 +195,9 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 	p, err := s.startProcess(ctx, n, c)
 	if err != nil {
 		return err
+	}
+	if n.installs && n.disk != nil {
+		n.disk.PlanSync(n.hasInstalled(p.Pid()))
 	}
 	if n.role.IsSupervised() {
 		p = s.supervise(n, p, c)
@@ -326,7 +330,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 		}
 	}
 	if n.installs && n.disk != nil {
-		n.disk.Sync()
+		n.disk.SyncIfPlanned() // the script has started the server as its child
 	}
 	n.starting, n.installs = "", false
 	n.label()

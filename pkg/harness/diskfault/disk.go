@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -26,6 +27,7 @@ type Disk struct {
 	home place  // of dir
 
 	failpoints
+	plannedSync atomic.Pointer[func() bool]
 
 	mu       sync.Mutex // guards all below
 	sessions []*session

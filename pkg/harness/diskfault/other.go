@@ -51,3 +51,6 @@ func (*Disk) LoseSome(context.Context, Outcome, uint64) (Loss, error) { return L
 
 // HoldSync does nothing.
 func (*Disk) HoldSync(context.Context) (release func()) { return func() {} }
+
+func (*Disk) PlanSync(func() bool) {}
+func (*Disk) SyncIfPlanned()       {}

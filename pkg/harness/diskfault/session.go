@@ -131,6 +131,7 @@ func (s *session) receive() error {
 		case 0:
 			s.latest.Store(&n)
 			s.disk.returned(n.tid)
+			s.disk.syncIfDue()
 			s.serve(&n)
 		case unix.ENOENT, unix.EINTR: // the thread was killed
 		default:

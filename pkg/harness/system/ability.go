@@ -45,6 +45,7 @@ const (
 	Data         Ability = "data"
 	Clients      Ability = "client"
 	TestCommands Ability = "tests"
+	NoLoad       Ability = "no_load"
 
 	SurvivesDamage Ability = "survives.damage"
 	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
@@ -135,7 +136,8 @@ func abilities() []ability {
 		{Majority, "a service of three or more nodes that elect a leader", "status: leader", func(s *System) bool { return !s.Roles.areServices() || s.Voters() >= 3 }},
 		{Data, "a service with data that is not spared", "data: true", (*System).hasData},
 		{Clients, "built-in clients", "client", (*System).hasClients},
-		{TestCommands, "test commands of its own", "tests", func(s *System) bool { return s.Tests.Folder != "" }},
+		{TestCommands, "test commands of its own", "tests", (*System).hasTests},
+		{NoLoad, "runs without load", "a compose file without client and tests", func(s *System) bool { return !s.hasClients() && !s.hasTests() }},
 	}
 }
 

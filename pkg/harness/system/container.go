@@ -20,9 +20,11 @@ type Container struct {
 	PullPolicy string `yaml:"pull_policy"`
 
 	// Entrypoint stands before the command. It replaces the image's entrypoint, and drops the image's command.
-	Entrypoint *[]string `yaml:"entrypoint"`
-	User       string    `yaml:"user"`        // a user of the image or a number, and optionally a colon and a group
-	WorkingDir string    `yaml:"working_dir"` // the folder in which commands start; default: the image's
+	Entrypoint *[]string      `yaml:"entrypoint"`
+	User       string         `yaml:"user"`        // a user of the image or a number, and optionally a colon and a group
+	GroupAdd   yamlfile.Words `yaml:"group_add"`   // further groups of the user
+	ExtraHosts []string       `yaml:"extra_hosts"` // further lines of /etc/hosts, as name=address
+	WorkingDir string         `yaml:"working_dir"` // the folder in which commands start; default: the image's
 	// Volumes are the folders that disk faults act on, in addition to the image's: /path, name:/path or ./host/path:/path, and optionally :ro.
 	Volumes     []string       `yaml:"volumes"`
 	Tmpfs       yamlfile.Words `yaml:"tmpfs"`     // folders in memory, which are empty at each start
@@ -69,6 +71,8 @@ type Pinned struct {
 	Command     []string     `yaml:"command"`     // the image's own
 	StopSignal  string       `yaml:"stop_signal"` // the image's own
 	Healthcheck *Healthcheck `yaml:"healthcheck"` // the image's own
+	Volumes     []string     `yaml:"volumes"`     // the image's own
+	Ports       []int        `yaml:"ports"`       // the TCP ports that the image exposes
 }
 
 // The values of Container.PullPolicy.
@@ -135,6 +139,7 @@ func (s *System) containerOf(role Role) Container {
 	}
 	c.Entrypoint, c.Healthcheck = cmp.Or(own.Entrypoint, c.Entrypoint), cmp.Or(own.Healthcheck, c.Healthcheck)
 	c.User, c.WorkingDir, c.ReadOnly = cmp.Or(own.User, c.User), cmp.Or(own.WorkingDir, c.WorkingDir), own.ReadOnly || c.ReadOnly
+	c.GroupAdd, c.ExtraHosts = slices.Concat(c.GroupAdd, own.GroupAdd), slices.Concat(c.ExtraHosts, own.ExtraHosts)
 	c.Volumes, c.Tmpfs = slices.Concat(c.Volumes, own.Volumes), slices.Concat(c.Tmpfs, own.Tmpfs)
 	return c
 }
@@ -155,17 +160,9 @@ func (c Container) commandLine(command []string) []string {
 	case c.Pinned == nil:
 		return command
 	case len(command) == 0:
-		command = literally(c.Pinned.Command)
+		command = yamlfile.EscapeAll(c.Pinned.Command)
 	}
-	return slices.Concat(literally(c.Pinned.Entrypoint), command)
-}
-
-// literally returns words in which nothing is read as a placeholder.
-func literally(words []string) (escaped []string) {
-	for _, word := range words {
-		escaped = append(escaped, yamlfile.Escape(word))
-	}
-	return escaped
+	return slices.Concat(yamlfile.EscapeAll(c.Pinned.Entrypoint), command)
 }
 
 // orHealthcheck returns r or, if that names no way to tell, the health check. The harness tests more often than the interval, which only decides
@@ -175,7 +172,7 @@ func (c Container) orHealthcheck(r Ready) Ready {
 	own, image := *cmp.Or(c.Healthcheck, &Healthcheck{}), *cmp.Or(cmp.Or(c.Pinned, &Pinned{}).Healthcheck, &Healthcheck{})
 	test := []string(own.Test)
 	if len(test) == 0 {
-		test = literally(image.Test)
+		test = yamlfile.EscapeAll(image.Test)
 	}
 	if r.HTTP+r.Output+r.Ask != "" || r.Run != nil || own.Disable || len(test) == 0 || test[0] == testNone {
 		return r
@@ -206,7 +203,7 @@ func validateContainers(s *System, v yamlfile.Value) {
 }
 
 func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) {
-	for _, key := range []string{"pull_policy", "entrypoint", "user", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck"} {
+	for _, key := range []string{"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck"} {
 		if v.At(key).Given() && (!hasImage || key == "pull_policy" && !c.HasImage()) {
 			v.At(key).Unresolved("needs image or build: add one, or remove this key")
 		}
@@ -226,6 +223,7 @@ func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) 
 	}
 	v.At("working_dir").Placeholders(c.WorkingDir, nil)
 	validateMounts(s, v, c)
+	validateExtraHosts(v.At("extra_hosts"), c.ExtraHosts)
 	if h := c.Healthcheck; h != nil {
 		at := v.At("healthcheck")
 		validateWords(s, at.At("test"), h.Test)

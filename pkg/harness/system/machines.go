@@ -82,7 +82,7 @@ func (s *System) NeedsMachines() string {
 	if most := MaxNodes(&System{Client: s.Client, Peer: s.Peer}); s.Nodes > most {
 		return fmt.Sprintf("it has %d nodes, and the proxy connects at most %d", s.Nodes, most)
 	}
-	if i := slices.IndexFunc(s.Roles, func(r Role) bool { return r.Hostname != "" || len(r.Aliases) > 0 }); i >= 0 {
+	if i := slices.IndexFunc(s.Roles, func(r Role) bool { return r.Hostname+r.ContainerName != "" || len(r.Aliases)+len(r.Networks) > 0 }); i >= 0 {
 		return "the service " + s.Roles[i].Name + " has a host name of its own"
 	}
 	return ""

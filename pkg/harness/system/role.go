@@ -47,6 +47,11 @@ type Role struct {
 	Data         *bool              `yaml:"data"`    // false: it keeps nothing that must outlast its process
 	Spared       bool               `yaml:"spared"`  // only a fault that names it can hit it
 	Client       *bool              `yaml:"client"`  // false: clients do not call it, although it has the port
+
+	ContainerName string       `yaml:"container_name"` // a further name of its machine; with several, each gets a number
+	Networks      []Attachment `yaml:"networks"`       // it reaches only the services that share one of these, or have none
+	MayEnd        bool         `yaml:"may_end"`        // an exit with code 0 completes it, at any time
+	Watched       bool         `yaml:"watched"`        // with data: false, a power loss still makes the run unknown if it has written data
 }
 
 // Roles are in the order in which their nodes start, unless they are services. In a file, they are a mapping by name.

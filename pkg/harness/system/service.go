@@ -55,6 +55,9 @@ func (r Role) IsSupervised() bool { return r.Restarts(1) }
 // HasData reports whether the nodes of the role keep anything that must outlast their processes.
 func (r Role) HasData() bool { return r.Data == nil || *r.Data }
 
+// IsWatched reports whether a simulated disk watches the nodes of the role.
+func (r Role) IsWatched() bool { return r.HasData() || r.Watched }
+
 // IsExposed reports whether faults choose the nodes of the role by themselves.
 func (r Role) IsExposed() bool { return !r.Spared && !r.Once }
 
@@ -185,14 +188,22 @@ func (s *System) allPorts() []string {
 }
 
 // HostNames returns the names under which the machine of the i-th node is reached. The first is its host name.
-func (s *System) HostNames(i int) []string {
+func (s *System) HostNames(i int) []string { return s.NamesIn(i, s.Roles.Of(i).Networks...) }
+
+// NamesIn is like [System.HostNames] for some of the node's networks.
+func (s *System) NamesIn(i int, networks ...Attachment) []string {
 	name := NodeNames(s, max(i+1, s.Nodes))[i]
 	if !s.Roles.areServices() {
 		return []string{name}
 	}
 	r := s.Roles.Of(i)
+	own := func(base string) string { return r.numbered(cmp.Or(base, r.Name))[i-named(s, r.Name)] }
+	given := slices.Concat([]string{own(r.Hostname), name, r.Name, r.Hostname, own(r.ContainerName)}, r.Aliases)
+	for _, a := range networks {
+		given = append(given, a.Aliases...)
+	}
 	var all []string
-	for _, other := range slices.Concat([]string{r.numbered(cmp.Or(r.Hostname, r.Name))[i-named(s, r.Name)], name, r.Name, r.Hostname}, r.Aliases) {
+	for _, other := range given {
 		if other != "" && !slices.Contains(all, other) {
 			all = append(all, other)
 		}

@@ -109,6 +109,13 @@ type System struct {
 	Flags        bool    `yaml:"flags"`         // a scenario can add flags to the command line
 	Mutant       *Mutant `yaml:"mutant"`
 
+	// Compose is set by the harness in a system that it has made from a compose file, which has other defaults.
+	Compose bool `yaml:"compose"`
+	// Warnings name the parts of such a file that have no effect.
+	Warnings []string
+	// Environment has the variables that such a file has taken from the user's environment.
+	Environment map[string]string
+
 	folder string
 }
 
@@ -188,6 +195,10 @@ func Parse(name string, text []byte) (*System, error) { return ParseWithTests(na
 // ParseWithTests is like [Parse] for a system that gets the test commands in a folder, so that its file needs no client. The path must be
 // absolute, or "" for the tests that the file names.
 func ParseWithTests(name string, text []byte, tests string) (*System, error) {
+	return parse(name, tests, func(s *System, validate func(yamlfile.Value)) error { return yamlfile.Parse(name, text, s, validate) })
+}
+
+func parse(name, tests string, read func(*System, func(yamlfile.Value)) error) (*System, error) {
 	folder, err := filepath.Abs(filepath.Dir(name))
 	if err != nil {
 		return nil, err
@@ -199,7 +210,7 @@ func ParseWithTests(name string, text []byte, tests string) (*System, error) {
 		}
 		s.validate(v)
 	}
-	if err := yamlfile.Parse(name, text, s, validate); err != nil {
+	if err := read(s, validate); err != nil {
 		return nil, err
 	}
 	s.upgrade()

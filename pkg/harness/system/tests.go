@@ -18,6 +18,8 @@ import (
 type Tests struct {
 	Folder string            `yaml:"folder"` // relative to the system file
 	Env    map[string]string `yaml:"env"`    // further variables of the commands; placeholders refer to the first node
+	// Services run the commands that they have in /opt/antithesis/test/v1. Default without Folder: all that have any.
+	Services yamlfile.Words `yaml:"services"`
 	// Parallel is the most drivers that run at the same time. Default 4.
 	Parallel int `yaml:"parallel"`
 	// Timeout is how long a command may run while no fault is planned. Default: three times the system's recovery.
@@ -64,21 +66,34 @@ func (s *System) TestsTimeout() time.Duration { return s.Tests.Timeout.Or(3 * s.
 
 // hasClients reports whether the built-in clients run.
 func (s *System) hasClients() bool {
-	return s.Tests.Folder == "" || s.Client.Driver != "" && !s.Tests.Alone
+	if s.Client.Driver == "" {
+		return !s.hasTests() && !s.Compose
+	}
+	return !s.hasTests() || !s.Tests.Alone
 }
+
+func (s *System) hasTests() bool { return s.Tests.Folder != "" || len(s.Tests.Services) > 0 }
+
+// OnlyHealth says what a pass means for a system that has the ability [NoLoad].
+const OnlyHealth = "without tests, checked only that nothing crashes and that every service becomes healthy again"
 
 var variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 
-// validateLoad checks the keys client and tests, of which a file needs at least one.
+// validateLoad checks the keys client and tests, of which a system file needs at least one.
 func validateLoad(s *System, file yamlfile.Value) {
 	v := file.At("tests")
-	if file.At("client").Given() || s.Tests.Folder == "" && !v.Given() {
+	if file.At("client").Given() || s.Tests.Folder == "" && !v.Given() && !s.Compose {
 		s.Client.Validate(file.At("client"))
 	}
 	if !v.Given() {
 		return
 	}
-	if s.Tests.Folder == "" {
+	for _, name := range s.Tests.Services {
+		if role := s.Roles.Named(name); role.Name == "" || role.Once || !s.Roles.areServices() || !s.containerOf(role).HasImage() {
+			v.At("services").Unresolved("%q: name a service that has an image, and keeps running", name)
+		}
+	}
+	if !s.hasTests() && !s.Compose {
 		v.Wrong("missing: name the folder with the test commands, as in tests: tests, or tests: {folder: tests}")
 	}
 	v.Placeholders(s.Tests.Folder, []string{valueHere})

@@ -152,13 +152,13 @@ func validateTexts(s *System, v yamlfile.Value) {
 
 func validateWords(s *System, v yamlfile.Value, words []string) {
 	for i, word := range words {
-		v.At(i).Placeholders(word, s.placeholders(false))
+		s.validateText(v.At(i), word)
 	}
 }
 
 func validateEnv(s *System, v yamlfile.Value, env map[string]string) {
 	for name, text := range env {
-		v.At(name).Placeholders(text, s.placeholders(false))
+		s.validateText(v.At(name), text)
 	}
 }
 

@@ -92,36 +92,36 @@ func (s *System) Portable() *System {
 // KeeperOf returns the position of the node whose disk holds a named volume of the i-th node, in a cluster of this size.
 //
 // Each node has its own, unless several roles name the volume. All their nodes then share it. It is on the disk of a node that may write to
-// it, and of those on the first with the fewest volumes, because a node that looks at the data of others mounts many.
+// it and that faults can hit, and of those on the first with the fewest volumes, because a node that looks at the data of others mounts many.
 func (s *System) KeeperOf(name string, i, nodes int) int {
-	mounts := func(role Role) (found *Volume, count int) {
-		all := s.VolumesOf(role.Container)
-		if at := slices.IndexFunc(all, func(v Volume) bool { return v.Name == name }); at >= 0 {
-			found = &all[at]
-		}
-		return found, len(all)
+	keeper, _ := s.Home(Volume{Name: name}, i, nodes)
+	return keeper
+}
+
+// Home is like [System.KeeperOf] for any volume, and also returns the volume as the keeper mounts it. In a compose file, replicas share a
+// volume too, and so do the services that name one host path.
+func (s *System) Home(v Volume, i, nodes int) (keeper int, kept Volume) {
+	same := func(other Volume) bool {
+		return v.Name != "" && other.Name == v.Name || s.Compose && v.HostPath != "" && other.HostPath == v.HostPath
 	}
-	keeper, roles := i, map[string]bool{}
+	roles, last := map[string]bool{}, map[bool]int{true: 1}
 	var best []int
 	for node := range nodes {
 		role := s.Roles.Of(node)
-		v, count := mounts(role)
-		if v == nil {
+		all := s.VolumesOf(role.Container)
+		at := slices.IndexFunc(all, same)
+		if at < 0 {
 			continue
 		}
 		roles[role.Name] = true
-		rank := []int{0, count}
-		if v.ReadOnly {
-			rank[0] = 1
-		}
-		if best == nil || slices.Compare(rank, best) < 0 {
-			keeper, best = node, rank
+		if rank := []int{last[all[at].ReadOnly], last[!role.IsExposed()], last[role.Once || role.MayEnd], len(all)}; best == nil || slices.Compare(rank, best) < 0 {
+			keeper, kept, best = node, all[at], rank
 		}
 	}
-	if len(roles) < 2 || !roles[s.Roles.Of(i).Name] {
-		return i
+	if len(roles) < 2 && !s.Compose || !roles[s.Roles.Of(i).Name] {
+		return i, v
 	}
-	return keeper
+	return keeper, kept
 }
 
 func validateMounts(s *System, v yamlfile.Value, c Container) {

@@ -25,17 +25,22 @@ func Parse(name string, text []byte, into any, validate func(Value)) error {
 	if err := yaml.Load(text, &root); err != nil {
 		return &Error{name, explainSyntax(text, loadProblems(err, nil))}
 	}
+	if problems := Read(root.Content[0], into, validate); len(problems) > 0 {
+		return &Error{name, explain(pasted(text), problems)}
+	}
+	return nil
+}
+
+// Read is like [Parse] for a file that is already a tree. It returns the mistakes.
+func Read(root *yaml.Node, into any, validate func(Value)) []Problem {
 	f := &file{kinds: map[string]reflect.Kind{}}
-	top := Value{file: f, key: root.Content[0], node: root.Content[0]}
+	top := Value{file: f, key: root, node: root}
 	if short, ok := into.(Abbreviated); ok {
 		short.SpellOut(top.node)
 	}
 	top.Load(into)
 	validate(top)
-	if problems := f.problems(); len(problems) > 0 {
-		return &Error{name, explain(pasted(text), problems)}
-	}
-	return nil
+	return f.problems()
 }
 
 // Abbreviated is a struct whose file has short forms. [Parse] lets it rewrite them before it reads the file.

@@ -24,6 +24,14 @@ func Escape(text string) string {
 	return placeholder.ReplaceAllStringFunc(text, func(found string) string { return "$" + found })
 }
 
+// EscapeAll returns words in which nothing is read as a placeholder.
+func EscapeAll(words []string) (escaped []string) {
+	for _, word := range words {
+		escaped = append(escaped, Escape(word))
+	}
+	return escaped
+}
+
 // AnyPlaceholder ends a known name that stands for many: "n1.*" allows n1. before each known name without a prefix.
 const AnyPlaceholder = ".*"
 

@@ -1,0 +1,74 @@
+package compose
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/loader"
+	"github.com/compose-spec/compose-go/v2/tree"
+)
+
+// honoured returns the keys that this package or compose-go reads. Where only some values work, the code that reads the key says so.
+func honoured() (all []tree.Path) {
+	for prefix, keys := range map[string]string{
+		"": "name include volumes.*.name configs.*.name configs.*.file secrets.*.name secrets.*.file",
+		"services.*.": `image pull_policy platform command entrypoint environment.* env_file.[].* user group_add working_dir read_only tmpfs init
+			container_name hostname extra_hosts.* links network_mode expose ports.[].* profiles extends.* restart scale stop_signal
+			configs.[].source configs.[].target secrets.[].source secrets.[].target`,
+		"services.*.build.":        "context dockerfile args.* target",
+		"services.*.depends_on.*.": "condition required restart", // restart is only about Docker's own commands
+		"services.*.deploy.":       "replicas restart_policy.condition",
+		"services.*.healthcheck.":  "test interval timeout retries start_period start_interval disable",
+		"services.*.networks.*.":   "aliases ipv4_address priority",
+		"services.*.volumes.[].":   "type source target read_only consistency bind.create_host_path bind.selinux volume.labels",
+		"networks.*.":              "name driver internal attachable ipam.driver ipam.config.[].subnet ipam.config.[].ip_range ipam.config.[].gateway",
+	} {
+		for key := range strings.FieldsSeq(keys) {
+			all = append(all, tree.Path(prefix+key))
+		}
+	}
+	return all
+}
+
+// remedy returns what to write in place of a key without which a service would be another one; "" for a key that can be ignored.
+func remedy(key string) string {
+	switch key {
+	case "volumes_from":
+		return "name the volumes in both services"
+	case "volumes.volume.subpath":
+		return "use a volume of its own"
+	case "post_start", "pre_start":
+		return "move the command into the entrypoint, or into a service that runs once"
+	case "build.dockerfile_inline", "build.additional_contexts", "build.secrets", "build.ssh":
+		return "build the image first, and name it under image"
+	case "use_api_socket", "devices", "gpus", "provider", "models", "pid", "credential_spec":
+		return leaveOut
+	}
+	return ""
+}
+
+const leaveOut = "remove it, or give the service a profile so that it does not start"
+
+// reportOthers names each key that is not honoured, unless its service does not start.
+func (r *reader) reportOthers(all []loader.UnsupportedAttribute) {
+	for _, one := range all {
+		parts := slices.DeleteFunc(one.Path.Parts(), func(part string) bool { return part == tree.PathMatchList })
+		key, service := tree.NewPath(parts...).String(), ""
+		if parts[0] == "services" && len(parts) > 2 {
+			key, service = tree.NewPath(parts[2:]...).String(), tree.Path(parts[1]).String()
+		}
+		switch _, starts := r.Services[service]; {
+		case service != "" && !starts:
+		case remedy(key) != "":
+			r.refuse(service, key, remedy(key))
+		default:
+			r.ignore(service, key)
+		}
+	}
+}
+
+func (r *reader) refuse(service, what, remedy string) {
+	r.refusals.add(what+" is not supported: "+remedy, service)
+}
+
+func (r *reader) ignore(service, what string) { r.warnings.add(what+" is ignored", service) }

@@ -1,0 +1,87 @@
+package compose
+
+import (
+	"cmp"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+var engineSocket = regexp.MustCompile(`(docker|podman|containerd)\.sock`)
+
+// hostPath returns an absolute path as a system file writes it. One in the project, or near it, becomes relative, so that a hunt is the
+// same in each checkout.
+func (r *reader) hostPath(name string) string {
+	top, _, _ := strings.Cut(strings.TrimPrefix(r.WorkingDir, "/"), "/")
+	if relative, err := filepath.Rel(r.WorkingDir, name); err == nil && strings.HasPrefix(name+"/", "/"+top+"/") {
+		name = "./" + relative
+	}
+	return yamlfile.Escape(name)
+}
+
+func (r *reader) setMounts(role *system.Role, s types.ServiceConfig) {
+	mount := func(source, target string, readOnly bool) {
+		text := strings.TrimPrefix(source+":"+yamlfile.Escape(path.Join("/", target)), ":")
+		if readOnly {
+			text += ":ro"
+		}
+		role.Volumes = append(role.Volumes, text)
+	}
+	for _, v := range s.Volumes {
+		switch {
+		case v.Type == types.VolumeTypeBind && engineSocket.MatchString(v.Source):
+			r.refuse(s.Name, "volumes: the engine's socket "+v.Source, leaveOut)
+		case v.Type == types.VolumeTypeBind:
+			mount(r.hostPath(v.Source), v.Target, v.ReadOnly)
+		case v.Type == types.VolumeTypeVolume:
+			mount(v.Source, v.Target, v.ReadOnly)
+		case v.Type == types.VolumeTypeTmpfs:
+			role.Tmpfs = append(role.Tmpfs, v.Target)
+		default:
+			r.refuse(s.Name, "volumes.type: "+v.Type, "use volume, bind or tmpfs")
+		}
+	}
+	for _, text := range s.Tmpfs {
+		target, options, _ := strings.Cut(text, ":")
+		if role.Tmpfs = append(role.Tmpfs, target); options != "" {
+			r.ignore(s.Name, "tmpfs: "+options)
+		}
+	}
+	mountFile := func(key, folder, file string, use types.FileReferenceConfig) {
+		if file == "" {
+			r.refuse(s.Name, key+"."+use.Source+" without file", "put the text into a file")
+		}
+		target := cmp.Or(use.Target, use.Source)
+		if !path.IsAbs(target) {
+			target = path.Join(folder, target)
+		}
+		mount(r.hostPath(file), target, true)
+	}
+	for _, use := range s.Configs {
+		mountFile("configs", "/", r.Configs[use.Source].File, types.FileReferenceConfig(use))
+	}
+	for _, use := range s.Secrets {
+		mountFile("secrets", "/run/secrets", r.Secrets[use.Source].File, types.FileReferenceConfig(use))
+	}
+}
+
+// checkNestedPaths warns of a host path within one that another service mounts, because each gets a copy of its own.
+func (r *reader) checkNestedPaths() {
+	for _, s := range r.Services {
+		for _, other := range r.Services {
+			for _, inner := range s.Volumes {
+				for _, outer := range other.Volumes {
+					if s.Name != other.Name && outer.Type == types.VolumeTypeBind && !(inner.ReadOnly && outer.ReadOnly) && strings.HasPrefix(inner.Source, outer.Source+"/") {
+						r.warnings.add("volumes: changes below "+r.hostPath(outer.Source)+" are not shared with "+other.Name+": mount the same path in both", s.Name)
+					}
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,29 @@
+package suite
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+)
+
+var (
+	shellName  = regexp.MustCompile(`^[A-Za-z_]\w*$`)
+	secretName = regexp.MustCompile(`(?i)pass|pw|secret|token|key|auth|cred`)
+	plainValue = regexp.MustCompile(`^[\w.,/=-]{0,19}$`)
+)
+
+// Assignments returns what must stand before a command so that a compose file gets the same variables. A value that may be a secret is
+// not shown: the shell then demands that the variable is set.
+func (s *Suite) Assignments() (text string) {
+	for _, name := range slices.Sorted(maps.Keys(s.System.Environment)) {
+		value := s.System.Environment[name]
+		if secretName.MatchString(name) || !plainValue.MatchString(value) {
+			value = "${" + name + "?}"
+		}
+		if shellName.MatchString(name) {
+			text += fmt.Sprintf("%s=%s ", name, value)
+		}
+	}
+	return text
+}

@@ -1,0 +1,59 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/host"
+	"whitewater/internal/host/container"
+	"whitewater/pkg/harness/system"
+)
+
+// Preview shows the files of a node in an image. It takes the system of that node.
+func Preview(own *system.System) (container.Preview, error) {
+	img, err := imageOf(own)
+	return container.NewPreview(img, own), err
+}
+
+// guest starts commands beside the main process of a node, with its variables, as docker exec does.
+type guest struct {
+	host.Host
+	node *Node
+	main host.Process
+	env  []string
+}
+
+// Enter waits until a node of a service runs. It returns a host for commands in that node, and a channel that is closed when its main
+// process has ended. It may be called from any goroutine.
+func (c *Cluster) Enter(ctx context.Context, service string) (_ host.Host, gone <-chan struct{}, _ error) {
+	for {
+		for _, n := range c.nodes {
+			c.mu.Lock()
+			main, runs := n.process, n.state == Running
+			c.mu.Unlock()
+			if watched, ok := main.(*supervisor); ok {
+				main = watched.life.Load()
+			}
+			if n.role.Name == service && runs && !main.HasExited() {
+				return guest{n.host, n, main, c.starter.spec(n).Env}, main.Exited(), nil
+			}
+		}
+		select {
+		case <-time.After(readyPoll):
+		case <-ctx.Done():
+			return nil, nil, fmt.Errorf("the service %s does not run", service)
+		}
+	}
+}
+
+func (g guest) Start(c host.Command) (host.Process, error) {
+	g.node.starts.Lock()
+	defer g.node.starts.Unlock()
+	if g.main.HasExited() {
+		return nil, fmt.Errorf("%s has ended", g.node.ID)
+	}
+	c.Env = slices.Concat(g.env, c.Env)
+	return g.Host.Start(c)
+}

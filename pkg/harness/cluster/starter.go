@@ -329,8 +329,8 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 			return err
 		}
 	}
-	if n.installs && n.disk != nil {
-		n.disk.SyncIfPlanned() // the script has started the server as its child
+	if n.disk != nil {
+		n.disk.SyncIfPlanned() // an installer has started the server as its child
 	}
 	n.starting, n.installs = "", false
 	n.label()
@@ -346,9 +346,9 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 }
 
 // rejectsSettings reports whether a node has exited because of its command line. If the system defines no exit code for this case, any
-// exit of a node that was never ready counts, unless it was made to crash, has lost a port, or has crashed as no program does on purpose.
+// exit of a node that was never ready counts, unless a node was made to crash, or it has lost a port, or has crashed as no program does on purpose.
 func (s *starter) rejectsSettings(n *Node) bool {
-	if crashed := s.crashed.Load(); !n.process.HasExited() || crashed != nil && slices.Contains(crashed.Nodes, n.ID) {
+	if !n.process.HasExited() || s.crashed.Load() != nil {
 		return false
 	}
 	code, end := n.system.SettingsExit, n.process.End()

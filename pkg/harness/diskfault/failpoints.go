@@ -28,7 +28,7 @@ func (op *operation) meet() (a answer, ends bool) {
 // reach counts an operation's point, and returns the trap that acts before it, if any. The caller must then close Trap.done.
 func (op *operation) reach() *Trap {
 	d := op.session.disk
-	if !d.contains(op.path) {
+	if !d.contains(op.path) || d.plannedSync.Load() != nil {
 		return nil
 	}
 	file := d.relative(op.path)

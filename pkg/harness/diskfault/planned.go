@@ -3,6 +3,7 @@
 package diskfault
 
 // PlanSync calls [Disk.Sync] once, before the first system call of a program at which "due" returns true. "due" must not use the Disk.
+// Until then the program is being installed, and reaches no failpoint.
 func (d *Disk) PlanSync(due func() bool) { d.plannedSync.Store(&due) }
 
 // SyncIfPlanned carries out a planned sync now, unless it has happened.

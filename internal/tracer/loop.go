@@ -54,7 +54,7 @@ func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
 		l.each(Tool.Fork, t)
 	}
 	waiting := t.interrupted
-	t.interrupted = nil
+	t.interrupted, t.stepping = nil, false
 	for _, f := range waiting {
 		f()
 	}
@@ -85,6 +85,9 @@ func (l *Loop) signal(t *Thread, signal unix.Signal) unix.Signal {
 			t.afterCall = nil
 			f()
 		}
+		return 0
+	}
+	if t.endsStep(signal) {
 		return 0
 	}
 	for _, tool := range l.tools {

@@ -46,11 +46,12 @@ type Thread struct {
 	ID      int
 	Process *Process
 
-	skippedStop bool // SIGSTOP has come during Tool.Exec
-	forked      bool // it is the first of its process, and has not run yet
-	held, ended bool
-	afterCall   func()
-	interrupted []func()
+	skippedStop       bool // SIGSTOP has come during Tool.Exec
+	forked            bool // it is the first of its process, and has not run yet
+	held, ended       bool
+	stepping, stepped bool // see Step: until its next stop; ever
+	afterCall         func()
+	interrupted       []func()
 }
 
 // Registers returns those of a stopped thread.
@@ -81,6 +82,21 @@ func (t *Thread) Interrupt(f func()) {
 	}
 }
 
+// Step lets a stopped thread run one instruction. f is called at its next stop, which a signal can cause before that instruction.
+func (t *Thread) Step(f func()) {
+	t.stepping, t.stepped, t.interrupted = true, true, append(t.interrupted, f)
+}
+
+// endsStep reports whether Step has caused a signal. Other stops can come before it.
+func (t *Thread) endsStep(signal unix.Signal) bool {
+	const afterInstruction = 2 // TRAP_TRACE
+	if signal != unix.SIGTRAP || !t.stepped {
+		return false
+	}
+	code, _ := t.SignalCode() // fails only if the thread was killed
+	return code == afterInstruction
+}
+
 // Hold keeps the thread stopped until Release. It is for a [Tool.Signal] that takes the signal.
 func (t *Thread) Hold() { t.held = true }
 
@@ -96,6 +112,8 @@ func (t *Thread) resume(signal unix.Signal) {
 	request := unix.PTRACE_CONT
 	if t.afterCall != nil {
 		request = unix.PTRACE_SYSCALL
+	} else if t.stepping {
+		request = unix.PTRACE_SINGLESTEP
 	}
 	if !t.held && !t.ended {
 		_ = ptrace(request, t.ID, int(signal)) // fails only if the thread was killed

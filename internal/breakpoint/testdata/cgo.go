@@ -1,0 +1,6 @@
+package main
+
+// int seven(void) { return 7; }
+import "C"
+
+var seven = C.seven()

@@ -193,6 +193,8 @@ var importRules = []importRule{
 	{"internal/cause", nil, ""},
 	{"internal/plan/fault/damage", nil, ""},
 	{"internal/shell", nil, ""},
+	{"internal/symbols", nil, ""},
+	{"internal/breakpoint", []string{"internal/symbols", "internal/tracer"}, ""},
 	{"cmd/raftnode", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
 	{"cmd/chaosproxy", []string{"internal/command/proxy"}, ""},
 	{"internal/command/proxy", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},

@@ -26,18 +26,21 @@ type knowledge struct {
 	points []stage.Point
 	lines  []string
 
+	functions functions
+
 	declared map[string]bool // the keys of properties
 }
 
 func newKnowledge() *knowledge {
-	return &knowledge{seen: map[string]bool{}, declared: map[string]bool{}}
+	return &knowledge{functions: newFunctions(), seen: map[string]bool{}, declared: map[string]bool{}}
 }
 
 // reached is what one run has shown.
 type reached struct {
 	huntfolder.Reached
-	printed map[string]int // how often, by kind of line
-	passed  map[runfolder.Point]int
+	printed   map[string]int // how often, by kind of line
+	functions *runfolder.Functions
+	passed    map[runfolder.Point]int
 }
 
 func reachedIn(dir string) (r reached, err error) {
@@ -52,10 +55,11 @@ func reachedIn(dir string) (r reached, err error) {
 	slices.Sort(r.Points)
 	r.passed = points
 	r.States, err = folder.States()
-	var linesErr error
+	var linesErr, functionsErr error
+	r.functions, functionsErr = folder.Functions()
 	r.printed, linesErr = novelty.Lines(folder)
 	r.Lines = slices.Sorted(maps.Keys(r.printed))
-	return r, errors.Join(pointsErr, err, linesErr)
+	return r, errors.Join(pointsErr, err, linesErr, functionsErr)
 }
 
 // learn adds what a run has reached, and returns the part that is new.
@@ -89,6 +93,9 @@ func (k *knowledge) unseen(sort string, all []string) (fresh []string) {
 // recall learns from the record of an earlier run.
 func (k *knowledge) recall(run huntfolder.Run) {
 	k.learn(reached{Reached: run.New})
+	if run.Functions != nil {
+		k.functions.coverage.Add(run.Functions.New)
+	}
 	for _, p := range run.Declared {
 		k.declared[p.Key] = true
 	}
@@ -101,15 +108,18 @@ func (k *knowledge) recall(run huntfolder.Run) {
 func (k *knowledge) aimed(p *plan.Plan) {
 	plan.Walk(p.Timeline, func(st *plan.Step) {
 		if f, ok := st.Action.(*fault.Failpoint); ok {
-			k.tried(runfolder.Point{Call: f.Call, File: f.File, During: f.During}.String())
+			k.tried(f.Point().String())
 		}
 	})
 }
 
 func (k *knowledge) tried(point string) {
+	k.functions.tried[point]++
 	if i := slices.IndexFunc(k.points, func(p stage.Point) bool { return p.String() == point }); i >= 0 {
 		k.points[i].Tried++
 	}
 }
 
-func (k *knowledge) known() draw.Known { return draw.Known{Points: k.points, Lines: k.lines} }
+func (k *knowledge) known() draw.Known {
+	return draw.Known{Points: k.points, Lines: k.lines, Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance()}
+}

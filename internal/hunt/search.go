@@ -124,6 +124,7 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	run.At, run.New = h.elapsed().Seconds(), h.knowledge.learn(reached)
+	run.Functions = h.knowledge.functions.learn(reached.functions)
 	h.knowledge.noteProperties(&run, result.Properties)
 	if run.Verdict == check.Fail {
 		if err := h.noteFailure(&run, p, result, dir); err != nil {

@@ -17,6 +17,9 @@ type Point struct {
 	During string // first-start, restart, the name of an action of the system, or ""
 }
 
+// FunctionPoint returns the point at the entry of a function.
+func FunctionPoint(name string) Point { return Point{Call: "function", File: name} }
+
 const duringWord = " during "
 
 // String returns the point as in "sync log/*.wal" or "rename snap/db during defragment".

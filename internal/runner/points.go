@@ -18,3 +18,20 @@ func (r *recorder) writePoints(c *cluster.Cluster) {
 		r.log.Warn("the points are not recorded", "err", err)
 	}
 }
+
+// writeFunctions records which functions the nodes have called, if the plan has a survey. No verdict depends on them.
+func (r *run) writeFunctions() {
+	reached, err := r.stage.Cluster.Failpoints().Coverage()
+	all := runfolder.Functions{Surveys: r.stage.Surveys, Reached: reached}
+	switch {
+	case err != nil:
+		all = runfolder.Functions{Untraced: err.Error()}
+	case reached == nil:
+		return
+	case len(reached) == 0:
+		all.Untraced = "the programs name no functions: they are scripts, run on Java, or are stripped"
+	}
+	if err := r.record.folder.WriteJSON(runfolder.FunctionsFile, all); err != nil {
+		r.stage.Log.Warn("the functions are not recorded", "err", err)
+	}
+}

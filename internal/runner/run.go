@@ -268,6 +268,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 		s.Ending, s.Silent = ending, r.stage.Cluster != nil && r.stage.Cluster.Network().Health().Silent
 	})
 	if r.stage.Cluster != nil {
+		r.writeFunctions()
 		errs = append(errs, r.stage.Cluster.Close())
 	}
 	return errors.Join(errs...)

@@ -30,7 +30,7 @@ func goFunctions(f *elf.File, text code) []Function {
 		if body == nil {
 			continue
 		}
-		found := Function{Name: withoutTypes(fn.Name), Package: fn.PackageName(), Entry: text.place(fn.Entry), Go: true}
+		found := Function{Name: withoutTypes(fn.Name), Package: packageOf(fn.Name), Entry: text.place(fn.Entry), Go: true}
 		if !isStandard(found.Package) { // the runtime calls some of those on its own stack
 			if yield, back := yieldBranch(body, fn.Entry, morestack); back != 0 {
 				found.Yield, found.Back = text.place(yield).Offset, text.place(back)
@@ -53,6 +53,19 @@ func withoutTypes(name string) string {
 	return name
 }
 
+// packageOf returns "" for a function that the compiler has made. Before Go 1.20, gosym takes go.etcd.io/raft.Step for one.
+func packageOf(name string) string {
+	if end := strings.IndexAny(name, "[( "); end >= 0 {
+		name = name[:end]
+	}
+	folder := strings.LastIndexByte(name, '/') + 1
+	dot := strings.IndexByte(name[folder:], '.')
+	if dot < 0 || hasPrefix(name, "type:", "type..", "go:") {
+		return ""
+	}
+	return name[:folder+dot]
+}
+
 func isStandard(pkg string) bool {
 	const folders = " archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag fmt go hash " +
 		"html image index internal io iter log maps math mime net os path plugin reflect regexp runtime slices sort strconv strings sync " +
@@ -65,7 +78,8 @@ func isStandard(pkg string) bool {
 func isCommon(pkg string) bool {
 	return hasPrefix(pkg, "golang.org/", "google.golang.org/", "go.uber.org/", "go.opentelemetry.io/", "gopkg.in/yaml", "go.yaml.in/",
 		"github.com/golang/", "github.com/gogo/", "github.com/grpc-ecosystem/", "github.com/spf13/", "github.com/sirupsen/",
-		"github.com/prometheus/client_", "github.com/prometheus/common", "github.com/prometheus/procfs")
+		"github.com/prometheus/client_", "github.com/prometheus/common", "github.com/prometheus/procfs") ||
+		strings.Contains(pkg, "/go-metrics")
 }
 
 // lineTable finds the table of Go 1.18 and later. In a position-independent program it may have no section of its own.

@@ -1,4 +1,3 @@
-// Each line of input starts a goroutine that prints it. It passes a function that the line chooses.
 package main
 
 import (
@@ -24,12 +23,13 @@ func main() {
 		} else if n == 1 {
 			unused()
 		}
-		go func(line string) {
+		line := string(buffer)
+		go func() {
 			runtime.GC()
 			if line == "a\n" {
 				line = leaf(line)
 			}
 			new(Log).Append(line)
-		}(string(buffer))
+		}()
 	}
 }

@@ -21,17 +21,24 @@ type Drawer struct {
 	Without   []string // the kinds of faults that the user has left out: see [Choose]
 	// NoDisks and NoClocks say why this machine cannot fail the disks or move the clocks of the nodes; nil: it can.
 	NoDisks, NoClocks error
+
+	knowsFunctions bool // while Plan draws
 }
 
 // Known is what earlier runs have reached.
 type Known struct {
 	Points []stage.Point
 	Lines  []string // regular expressions for lines that the nodes print now and then
+
+	Functions    stage.Functions
+	SurveyChance float64 // that a plan looks which functions run
 }
 
 // Plan draws a plan.
 func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
+	d.knowsFunctions = len(known.Functions) > 0
 	s := d.style(source(seed, 1))
+	d.maybeHolding(source(seed, 50), &s)
 	if d.System.Traits().Slow {
 		s.load.Rate = cmp.Or(s.load.Rate, 400) / 4
 	}
@@ -102,6 +109,8 @@ func (d Drawer) whyNot(m move) string {
 		return m.Unfair(d.System)
 	case (m.OnDisk || m.OnClock) && d.System.Traits().SoundHardware:
 		return "Maelstrom's nodes can rely on their disks and clocks"
+	case m.AtFunction && !d.knowsFunctions:
+		return "no function is known"
 	case m.OnDisk && d.NoDisks != nil:
 		return d.NoDisks.Error()
 	case m.OnClock && d.NoClocks != nil:

@@ -31,7 +31,10 @@ func example(t *testing.T, file string) *system.System {
 }
 
 func known() draw.Known {
-	k := draw.Known{Lines: []string{"became leader"}}
+	k := draw.Known{Lines: []string{"became leader"}, SurveyChance: 0.3, Functions: stage.Functions{}}
+	for _, situation := range []string{"leader", "follower", "all", "in-election", "on-return"} {
+		k.Functions[situation] = []stage.Function{{Name: "wal.(*Log).Append", Promise: 1}}
+	}
 	for _, during := range []string{"", "restart", "first-start", "snapshot", "add"} {
 		k.Points = append(k.Points, stage.Point{Point: runfolder.Point{Call: "sync", File: "log/*.wal", During: during}})
 	}

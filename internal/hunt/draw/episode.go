@@ -24,7 +24,7 @@ type episode struct {
 func (t *timeline) episode(m move) *episode {
 	e := &episode{move: m}
 	e.Episode = stage.Episode{Timeline: &draft{t: t, e: e}, Dice: t.Dice, Scene: stage.Scene{
-		System: t.drawer.System, Nodes: t.style.nodes, Points: t.known.Points, Without: t.drawer.Without,
+		System: t.drawer.System, Nodes: t.style.nodes, Points: t.known.Points, Functions: t.known.Functions, Without: t.drawer.Without,
 		Aimed: t.forced != "" || t.same != nil, Unguided: t.unguided, Rotating: t.style.course == rotating,
 		Overlaps: len(t.active) > 0, DiskBroken: t.diskBroken(), CrashedFirst: t.crashedFirst,
 	}}

@@ -36,7 +36,7 @@ func serviceTargets(sys *system.System) []string {
 // suits reports whether a move can act on the nodes of a target. A fault of files needs a service that has some.
 func suits(sys *system.System, m move, target string) bool {
 	role := serviceOf(sys, target)
-	return role.HasData() || !m.BreaksDisk && !m.AtPoint
+	return role.HasData() || m.AtFunction || !m.BreaksDisk && !m.AtPoint
 }
 
 // mayFollow reports whether a move can take over the nodes that a target has selected. Any one node may be one without files.

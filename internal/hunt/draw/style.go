@@ -47,6 +47,7 @@ type course int
 const (
 	mixed    course = iota // in any order
 	paired                 // each happens while another node is cut off: see pair.go
+	holding                // a thread is held while the leader changes: see functions.go
 	rotating               // some minority is always cut off: see rotate.go
 	looping                // a node crashes at one point again and again: see loop.go
 	ailing                 // a node gets worse, and then fails: see ail.go

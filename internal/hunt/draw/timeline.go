@@ -47,11 +47,14 @@ func (t *timeline) fill() {
 		t.add(plan.Step{Action: &step.Await{Ops: 200}, After: yamlfile.Duration(max(3*time.Second, t.style.times(3)))})
 		return
 	}
+	t.surveyFunctions()
 	if len(t.known.Points) == 0 {
 		t.survey()
 	}
 	background := t.background()
 	switch t.style.course {
+	case holding:
+		t.holdAcross()
 	case rotating:
 		t.rotate()
 	case looping:

@@ -23,13 +23,17 @@ func distinct(runs []Run) []Run {
 			kept = append(kept, r)
 		default:
 			kept[first].Declared = slices.Concat(kept[first].Declared, r.Declared)
+			kept[first].Functions = kept[first].Functions.join(r.Functions)
 			n := &kept[first].New
 			*n = Reached{slices.Concat(n.States, r.New.States), slices.Concat(n.Lines, r.New.Lines), slices.Concat(n.Points, r.New.Points)}
 		}
 	}
 	slices.SortStableFunc(kept, func(a, b Run) int { return cmp.Compare(a.At, b.At) })
-	states, lines, points := seen{}, seen{}, seen{}
+	states, lines, points, functions := seen{}, seen{}, seen{}, Coverage{}
 	for i, r := range kept {
+		if r.Functions != nil {
+			r.Functions.New = functions.Add(r.Functions.New)
+		}
 		kept[i].New = Reached{states.add(r.New.States), lines.add(r.New.Lines), points.add(r.New.Points)}
 	}
 	return kept

@@ -63,6 +63,8 @@ type Run struct {
 	Hit    []string       `json:"hit,omitempty"`    // the points at which a failpoint acted, as named in Reached.Points
 	New    Reached        `json:"new,omitzero"`     // what no earlier run of this shard had reached
 
+	Functions *Functions `json:"functions,omitempty"` // nil: it did not watch them
+
 	Declared   []Property `json:"declared,omitempty"` // those that no earlier run of this shard had
 	Properties Shown      `json:"properties,omitzero"`
 }

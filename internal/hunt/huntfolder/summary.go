@@ -38,6 +38,10 @@ type Summary struct {
 	Unjudged []Count `json:"unjudged_faults,omitempty"` // the kinds of which every run is unknown
 	Points   []Count `json:"-"`                         // every point that was seen, the most often hit first
 	Growth   []Total `json:"-"`                         // after each run that reached something new
+
+	Coverage Coverage `json:"-"`
+	Watched  int      `json:"-"`                  // the runs that Coverage comes from
+	Untraced string   `json:"untraced,omitempty"` // why a run could not watch functions
 }
 
 // Group is the runs that failed, or were unknown, for one cause.
@@ -76,6 +80,7 @@ func (f *Folder) Summary() (Summary, error) {
 	runs := slices.DeleteFunc(slices.Clone(all), func(r Run) bool { return !m.counts(r) })
 	s := Summary{Verdict: check.Pass, Missing: m.missing(), Uncounted: len(all) - len(runs), Unjudged: unjudged(runs)}
 	s.count(runs, m.Faults)
+	s.cover(all)
 	s.group(runs, failures)
 	s.Properties = tallies(all, runs)
 	searches := m.searches(runs)

@@ -78,6 +78,9 @@ func reason(g huntfolder.Group) string { return count(g.Runs, "unknown run") + "
 // remarks returns the doubts that have no place of their own, and the notes.
 func (h *Hunt) remarks() []string {
 	doubts := slices.DeleteFunc(slices.Clone(h.Doubts), func(doubt string) bool { return doubt == h.Reason || doubt == h.MissingText(h.Manifest) })
+	if h.Untraced != "" && h.Watched == 0 {
+		doubts = append(doubts, "no function was held: "+h.Untraced)
+	}
 	return append(doubts, h.Notes...)
 }
 

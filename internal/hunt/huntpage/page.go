@@ -68,7 +68,7 @@ func (h *Hunt) WritePage(w io.Writer) error {
 		"Hunt": h, "Name": h.name(), "Headline": h.headline(), "Missing": h.MissingText(h.Manifest), "Remarks": h.remarks(),
 		"Failures": failures, "Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
 		"Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
-		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(),
+		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(), "Coverage": h.coverage(),
 		"Style": template.CSS(style), "StyleHash": "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'",
 	})
 }

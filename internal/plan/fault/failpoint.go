@@ -21,24 +21,25 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// Failpoint waits until a node makes a certain system call, and then crashes the node, or makes the call hang or fail.
+// Failpoint waits until a node makes a certain system call or enters a function, and then crashes the node, or makes the call hang or fail.
 type Failpoint struct {
-	Of     selector.Selector `yaml:"of"`     // the nodes; the first that reaches the point decides the moment
-	Call   string            `yaml:"call"`   // write, sync, rename, create, remove, truncate, allocate, map or attributes
-	File   string            `yaml:"file"`   // a pattern of paths in the data directory, such as log/*.wal; for a rename, the new name
-	After  bool              `yaml:"after"`  // the call takes effect first
-	Nth    int               `yaml:"nth"`    // which of a node's matching calls; default 1
-	During string            `yaml:"during"` // what the nodes are made to do meanwhile: first-start, restart, or an action of the system
-	Then   string            `yaml:"then"`   // kill (default), power, stall or error
-	Keep   yamlfile.Words    `yaml:"keep"`   // for power: the outcomes from which each node draws one; default: nothing survives
+	Of       selector.Selector `yaml:"of"`       // the nodes; the first that reaches the point decides the moment
+	Function string            `yaml:"function"` // in place of call and file: a function of the program, such as wal.(*Log).Append
+	Call     string            `yaml:"call"`     // write, sync, rename, create, remove, truncate, allocate, map or attributes
+	File     string            `yaml:"file"`     // a pattern of paths in the data directory, such as log/*.wal; for a rename, the new name
+	After    bool              `yaml:"after"`    // the call takes effect first
+	Nth      int               `yaml:"nth"`      // which of a node's matching calls; default 1
+	During   string            `yaml:"during"`   // what the nodes are made to do meanwhile: first-start, restart, or an action of the system
+	Then     string            `yaml:"then"`     // kill (default), power, stall or error
+	Keep     yamlfile.Words    `yaml:"keep"`     // for power: the outcomes from which each node draws one; default: nothing survives
 }
 
 func (*Failpoint) Key() string { return check.FaultFailpoint }
 func (*Failpoint) Does() string {
-	return "crashes a node at one of its [system calls](faults.md#failpoints), or makes that call hang or fail"
+	return "crashes a node at one of its [system calls](faults.md#failpoints) or [functions](faults.md#functions), or makes that call hang or fail"
 }
 func (*Failpoint) Binds() bool          { return true }
-func (f *Failpoint) Words() stage.Words { return failpointWords(f.then(), f.point().String()) }
+func (f *Failpoint) Words() stage.Words { return failpointWords(f.then(), f.Point().String()) }
 
 func (*Failpoint) Proof() []string {
 	return []string{stage.EffectHits, stage.EffectExits, stage.EffectBytes}
@@ -59,8 +60,14 @@ func failpointWords(then, point string) stage.Words {
 	return words
 }
 
-func (f *Failpoint) point() runfolder.Point {
-	return runfolder.Point{Call: f.Call, File: f.File, During: f.During}
+// Point returns the place at which the failpoint waits.
+func (f *Failpoint) Point() runfolder.Point {
+	p := runfolder.Point{Call: f.Call, File: f.File}
+	if f.Function != "" {
+		p = runfolder.FunctionPoint(f.Function)
+	}
+	p.During = f.During
+	return p
 }
 
 func (f *Failpoint) then() string  { return cmp.Or(f.Then, check.FaultKill) }
@@ -75,7 +82,10 @@ func (f *Failpoint) action() string {
 }
 
 func (f *Failpoint) Needs() []system.Ability {
-	needs := append(f.Of.Needs(), system.Disk)
+	needs := f.Of.Needs()
+	if f.Function == "" || f.crashes() || f.During == cluster.DuringRestart {
+		needs = append(needs, system.Disk)
+	}
 	if f.action() != "" {
 		needs = append(needs, system.Can(f.action()))
 	}
@@ -84,11 +94,12 @@ func (f *Failpoint) Needs() []system.Ability {
 
 func (f *Failpoint) Validate(v stage.Value) {
 	v.At("of").Nodes(f.Of)
-	yamlfile.OneOf(v.At("call").Value, "call", f.Call, diskfault.Calls())
-	yamlfile.OneOf(v.At("then").Value, "effect of a failpoint", f.then(), []string{check.FaultKill, check.FaultPower, check.ThenStall, check.ThenError})
-	if _, err := path.Match(f.File, ""); err != nil || path.IsAbs(f.File) || path.Clean(f.File) != f.File {
-		v.At("file").Wrong(`%q: write a pattern of paths in the data directory, such as "log/*.wal", or "." for the directory itself`, f.File)
+	if f.Function != "" {
+		f.validateFunction(v)
+	} else {
+		f.validateCall(v)
 	}
+	yamlfile.OneOf(v.At("then").Value, "effect of a failpoint", f.then(), []string{check.FaultKill, check.FaultPower, check.ThenStall, check.ThenError})
 	if f.Nth < 0 {
 		v.At("nth").Wrong("must not be negative")
 	}
@@ -112,13 +123,26 @@ func (f *Failpoint) Validate(v stage.Value) {
 	}
 }
 
+func (f *Failpoint) validateCall(v stage.Value) {
+	yamlfile.OneOf(v.At("call").Value, "call", f.Call, diskfault.Calls())
+	if _, err := path.Match(f.File, ""); err != nil || path.IsAbs(f.File) || path.Clean(f.File) != f.File {
+		v.At("file").Wrong(`%q: write a pattern of paths in the data directory, such as "log/*.wal", or "." for the directory itself`, f.File)
+	}
+}
+
 func (f *Failpoint) Prepare(o *cluster.Options) {
-	if o.Disks = true; f.During != cluster.DuringFirstStart {
+	o.Disks = o.Disks || f.Function == "" || f.Then == check.FaultPower
+	if o.Functions = o.Functions || f.Function != ""; f.During != cluster.DuringFirstStart {
 		return
 	}
-	sys := cmp.Or(o.System, &system.System{})
-	nodes, _ := f.Of.Pick(stage.PoolOf(sys, system.NodeNames(sys, o.Nodes))) // without nodes, Do says that the point was not reached
-	o.FirstCrash = &cluster.FirstCrash{Nodes: nodes, At: f.armed(), Draw: f.draw(rand.New(rand.NewPCG(o.Seed, 0)))}
+	nodes := f.firstNodes(cmp.Or(o.System, &system.System{}), o.Nodes)
+	o.FirstCrash = &cluster.FirstCrash{Nodes: nodes, At: f.armed(), Function: f.Function, Draw: f.draw(rand.New(rand.NewPCG(o.Seed, 0)))}
+}
+
+// firstNodes returns those that crash in their first start.
+func (f *Failpoint) firstNodes(sys *system.System, size int) []string {
+	nodes, _ := f.Of.Pick(stage.PoolOf(sys, system.NodeNames(sys, size))) // without nodes, Do says that the point was not reached
+	return nodes
 }
 
 func (f *Failpoint) armed() diskfault.Failpoint {
@@ -136,7 +160,7 @@ func (f *Failpoint) draw(random *rand.Rand) func() (diskfault.Outcome, uint64) {
 
 // Possible reports whether the node runs or, for a failpoint in a restart, can be restarted.
 func (f *Failpoint) Possible(s *stage.Stage, node cluster.Endpoint) bool {
-	if !node.Role.HasData() {
+	if !node.Role.HasData() && f.Function == "" {
 		return false
 	}
 	if f.During == cluster.DuringRestart {
@@ -165,7 +189,7 @@ func (f *Failpoint) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]st
 	if err != nil {
 		return nil, err
 	}
-	trap, err := s.Cluster.Failpoints().Arm(nodes, f.armed())
+	trap, err := s.Cluster.Failpoints().ArmAt(nodes, f.Function, f.armed())
 	if err != nil {
 		return nil, err
 	}
@@ -182,9 +206,12 @@ func (f *Failpoint) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]st
 		case <-waiting.Done():
 		}
 	}
-	switch hit := trap.Disarm(); {
-	case hit != nil && f.crashes():
+	hit := trap.Disarm()
+	if hit == nil || f.crashes() {
 		defer trap.Release()
+	}
+	switch {
+	case hit != nil && f.crashes():
 		return nodes, f.crash(ctx, s, st, nodes, *hit)
 	case hit != nil:
 		return []string{nodes[hit.Disk]}, sprung{f, trap}.begin(ctx, s, st, nodes, *hit)
@@ -193,11 +220,14 @@ func (f *Failpoint) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]st
 	case errors.Is(ctx.Err(), context.Canceled):
 		return nil, ctx.Err()
 	}
-	return nil, f.missed(fmt.Sprintf(" within %v", st.Within))
+	return nil, f.missed(s, nodes, fmt.Sprintf(" within %v", st.Within))
 }
 
-func (f *Failpoint) missed(when string) error {
-	text := fmt.Sprintf("%s did not reach the failpoint %q%s; %s lists the points that were passed", f.Of, f.point(), when, runfolder.PointsFile)
+func (f *Failpoint) missed(s *stage.Stage, nodes []string, when string) error {
+	if f.Function != "" {
+		return f.missedFunction(s, nodes, when)
+	}
+	text := fmt.Sprintf("%s did not reach the failpoint %q%s; %s lists the points that were passed", f.Of, f.Point(), when, runfolder.PointsFile)
 	return &stage.Late{Text: text, MustHappen: stage.MayHappen}
 }
 
@@ -275,7 +305,7 @@ func (f *Failpoint) crash(ctx context.Context, s *stage.Stage, st stage.Step, no
 func (f *Failpoint) enterFirst(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
 	c := s.Cluster.Failpoints().First()
 	if c == nil {
-		return nil, f.missed("")
+		return nil, f.missed(s, f.firstNodes(s.System, len(s.Nodes(stage.HasRun))), "")
 	}
 	e, err := f.enter(ctx, s, f, st, c.Nodes, c.Nodes[c.Hit.Disk], c.Hit)
 	if err != nil {
@@ -288,7 +318,7 @@ func (f *Failpoint) enterFirst(ctx context.Context, s *stage.Stage, st stage.Ste
 
 // enter begins the fault in the ledger, at the time of the hit. "first" is the node that has reached the point.
 func (f *Failpoint) enter(ctx context.Context, s *stage.Stage, as stage.Fault, st stage.Step, nodes []string, first string, hit diskfault.Hit) (*stage.Entry, error) {
-	e, err := s.Begin(ctx, as, st, stage.Target{Text: f.point().String(), Nodes: nodes})
+	e, err := s.Begin(ctx, as, st, stage.Target{Text: f.Point().String(), Nodes: nodes})
 	if err != nil {
 		return nil, err
 	}
@@ -297,7 +327,7 @@ func (f *Failpoint) enter(ctx context.Context, s *stage.Stage, as stage.Fault, s
 	if f.After {
 		when = "after"
 	}
-	e.Tell(s, fmt.Sprintf("%s reached the point just %s %s %s, then: %s", first, when, f.Call, hit.File, f.then()))
+	e.Tell(s, fmt.Sprintf("%s reached the point just %s %s %s, then: %s", first, when, f.Point().Call, hit.File, f.then()))
 	return e, nil
 }
 
@@ -352,10 +382,10 @@ func (f sprung) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 
 func (*Failpoint) Moves() []stage.Move {
 	disk, power := []system.Ability{system.Disk, system.Data}, check.FaultPower // a power loss shows the points of a restart
-	return []stage.Move{
+	return append([]stage.Move{
 		{Weight: 6, Draw: crashAtPoint, Needs: disk, Companion: power, OnDisk: true, AtPoint: true, Halts: true, Forgets: true},
 		{Weight: 3, Draw: failAtPoint, Needs: disk, Companion: power, OnDisk: true, AtPoint: true, BreaksDisk: true},
-	}
+	}, functionMoves()...)
 }
 
 // crashAtPoint kills nodes or cuts their power at a call.

@@ -20,6 +20,9 @@ func parseSteps(steps string) (*scenario.Scenario, error) {
 func TestFailpoint_Validate(t *testing.T) {
 	for keys, want := range map[string]string{
 		"of: n1, call: fsync, file: db":                                  `unknown call "fsync"`,
+		"of: n1, function: f, call: sync":                                "either a function",
+		"of: n1, function: f, after: true":                               "at its entry",
+		"of: n1, function: f, then: error":                               "cannot be made to fail",
 		"of: n1, call: sync":                                             "write a pattern",
 		"of: n1, call: sync, file: '[a'":                                 "write a pattern",
 		"of: n1, call: sync, file: /db":                                  "write a pattern",

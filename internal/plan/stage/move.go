@@ -29,6 +29,7 @@ type Move struct {
 	Graceful   bool // it demands a clean exit, which a broken disk prevents
 	Alone      bool // it begins only while no fault is active
 	AtPoint    bool // it aims at a Point
+	AtFunction bool // it aims at one of Scene.Functions
 	Stays      bool // no heal ends it
 	Latent     bool // it shows only after its end, when the others depend on its nodes
 	InJepsen   bool // Jepsen has it, too, so the fixed strategy draws it
@@ -57,6 +58,8 @@ type Scene struct {
 	Unguided bool     // no fault follows what the nodes do
 	Aimed    bool     // the course of the plan has chosen its target
 	Rotating bool     // some minority is always cut off
+
+	Functions Functions
 
 	Overlaps     bool // another episode is active
 	DiskBroken   bool // one of them has BreaksDisk

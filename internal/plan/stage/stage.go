@@ -45,6 +45,8 @@ type Stage struct {
 
 	// Deprecated: Use Cluster.Network.
 	Switch cluster.Switch
+
+	Surveys []runfolder.Survey // so far
 }
 
 // Mark is the baseline from which an await counts operations, terms and so on.

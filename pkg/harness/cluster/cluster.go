@@ -47,7 +47,10 @@ type Options struct {
 	Machines  bool // each node gets a machine of its own; the caller must be a site of package machine
 	Clients   bool // faults can hit clients that use the network's Entrance; with Machines, they get a machine
 
-	FirstCrash *FirstCrash // needs Disks; nil: none
+	Functions bool // enables failpoints at functions: the nodes are traced
+	Coverage  bool // with Functions: enables Failpoints.Survey and Failpoints.Coverage
+
+	FirstCrash *FirstCrash // needs Disks or Functions; nil: none
 	Switch     Switch      // carries the messages of nodes without ports; a proxy is then started only if Connect is set
 
 	ProxyCommand []string                   // absolute path and first arguments of a program that acts as chaosproxy; nil: chaosproxy in Bin

@@ -18,7 +18,7 @@ const (
 	DuringRestart    = "restart"
 )
 
-// Failpoints acts on single system calls of a cluster's nodes. It needs Options.Disks.
+// Failpoints acts on single system calls of a cluster's nodes, which needs Options.Disks, and on their functions (functions.go).
 type Failpoints struct{ starter *starter }
 
 // Failpoints returns what acts on single system calls.
@@ -73,7 +73,11 @@ func (f Failpoints) Arm(ids []string, point diskfault.Failpoint) (*diskfault.Tra
 // Unless draw is nil, they also lose power, as in [Cluster.PowerKeeping].
 func (f Failpoints) Crash(ctx context.Context, ids []string, draw func() (diskfault.Outcome, uint64)) (map[string]diskfault.Loss, error) {
 	r := f.starter.roster
-	nodes, err := r.withDisks(ids)
+	find := r.withDisks
+	if draw == nil {
+		find = r.find
+	}
+	nodes, err := find(ids)
 	if err == nil && draw != nil {
 		err = f.starter.network.setPower(nodes, false)
 	}
@@ -98,6 +102,8 @@ type FirstCrash struct {
 	Nodes []string
 	At    diskfault.Failpoint                // its effect must be Freeze
 	Draw  func() (diskfault.Outcome, uint64) // see [Failpoints.Crash]
+
+	Function string // if set, it takes the place of the call and the file of At
 }
 
 // Crashed is what a [FirstCrash] has done.
@@ -131,15 +137,15 @@ func (f Failpoints) startGroup(ctx context.Context, group []*Node) error {
 			others = append(others, n)
 			continue
 		}
-		if err := s.giveDisk(n); err != nil {
+		if err := errors.Join(s.giveDisk(n), s.traceFunctions(n)); err != nil {
 			return err
 		}
 		victims, ids = append(victims, n), append(ids, n.ID)
 	}
-	if len(victims) == 0 {
+	if len(victims) == 0 || crash.Function != "" && s.untraced.Load() != nil {
 		return s.startAll(ctx, group)
 	}
-	trap, err := f.Arm(ids, crash.At)
+	trap, err := f.ArmAt(ids, crash.Function, crash.At)
 	if err != nil {
 		return err
 	}

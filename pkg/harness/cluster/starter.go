@@ -29,6 +29,7 @@ type starter struct {
 	filling  sync.Mutex              // see container.Config.Filling
 	watches  sync.WaitGroup          // for watchExit, one per process
 	crashed  atomic.Pointer[Crashed] // by Options.FirstCrash
+	untraced atomic.Pointer[error]   // why Options.Functions has no effect
 }
 
 // connect starts the network. Only then are the addresses known that placeholders in a status stand for.
@@ -130,7 +131,7 @@ func (s *starter) startNode(ctx context.Context, n *Node) error {
 	if err := n.writeFiles(spec.Files); err != nil {
 		return err
 	}
-	if err := s.giveDisk(n); err != nil {
+	if err := errors.Join(s.giveDisk(n), s.traceFunctions(n)); err != nil {
 		return err
 	}
 	if s.network.redirects() {
@@ -192,6 +193,9 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 		n.label()
 	}
 	c.Ports, c.Tracer = n.system.PortsOf(n.part), n.owner.tracer
+	if c.Tracer != nil { // LeakSanitizer traces its own program at the exit, and fails if it cannot
+		c.Env = append(slices.Clip(c.Env), "LSAN_OPTIONS=detect_leaks=0")
+	}
 	p, err := s.startProcess(ctx, n, c)
 	if err != nil {
 		return err

@@ -2,11 +2,15 @@
 
 package diskfault
 
-import "whitewater/internal/tracer"
+import (
+	"whitewater/internal/breakpoint"
+	"whitewater/internal/tracer"
+)
 
 // tracerMain names all tools of the tracer. They are here because Main is the one call that every program with nodes makes.
 func tracerMain() {
 	tracer.Main(map[string]func(*tracer.Loop) tracer.Tool{
-		"repeat": func(*tracer.Loop) tracer.Tool { return repeater{} },
+		breakpoint.ToolName: breakpoint.NewTool,
+		"repeat":            func(*tracer.Loop) tracer.Tool { return repeater{} },
 	})
 }

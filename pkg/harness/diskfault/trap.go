@@ -60,6 +60,20 @@ func Arm(f Failpoint, disks ...*Disk) *Trap {
 	return t
 }
 
+// NewTrap returns a trap for a failpoint that is not a call on a disk. Each Release calls release. spring reports whether a hit has made
+// the trap act, which only the first does.
+func NewTrap(release func()) (t *Trap, spring func(Hit) bool) {
+	t = &Trap{done: make(chan struct{}), release: release}
+	return t, func(hit Hit) bool {
+		first := t.spent.CompareAndSwap(false, true)
+		if first {
+			t.hit = &hit
+			close(t.done)
+		}
+		return first
+	}
+}
+
 // Done returns a channel that is closed when the failpoint has acted or was disarmed.
 func (t *Trap) Done() <-chan struct{} { return t.done }
 

@@ -1,0 +1,2 @@
+// Each line of input starts a goroutine that prints it.
+package main

@@ -77,6 +77,8 @@ func (r *run) reason(f check.Finding) string {
 		return "a network fault hit the clients, which can cause that"
 	case r.course.DroppedPackets > 0 && r.explains(r.troubled(runfolder.PacketsDropped), f):
 		return fmt.Sprintf("this machine was too busy to pass on %d packets between the nodes, which can cause that", r.course.DroppedPackets)
+	case r.hadTimeToRecover(f):
+		return ""
 	case r.starved() && r.upsets(f):
 		r.busy = true
 		return r.tooBusy(r.waited)
@@ -87,6 +89,15 @@ func (r *run) reason(f check.Finding) string {
 		return r.tooBusy(lost)
 	}
 	return ""
+}
+
+// hadTimeToRecover reports whether the runner has made up for a busy machine: the nodes had processors for as long as in any other wait
+// that is not excused.
+func (r *run) hadTimeToRecover(f check.Finding) bool {
+	s, limit := r.spanOf(f), r.plan.Expect.Recovery.Or(r.system.Patience())
+	waited := time.Duration(s.to - s.from)
+	return f.Check == plan.FindRecovery && f.Since != 0 && waited > limit*3/2 &&
+		waited-covered(append(r.lostToWaits(), r.starvedSpans()...), s) > limit*2/3
 }
 
 // lackedClients reports whether a system may have been late because a fault kept the clients' requests from it, or its replies from them.

@@ -112,3 +112,15 @@ func TestExcuse_WaitsWhileClientsWereCutOff(t *testing.T) {
 		}
 	}
 }
+
+func TestExcuse_NotIfTheRecoveryGotMoreTime(t *testing.T) {
+	for times, want := range map[int64]check.Verdict{1: check.Unknown, 2: check.Unknown, 3: check.Fail} {
+		r := completed(t, &plan.Plan{})
+		waited := times * int64(r.system.Patience())
+		r.course.Troubles = []runfolder.Trouble{{Kind: runfolder.NodesWaited, From: sec, To: sec + waited, Lost: time.Duration(waited) * 7 / 10}}
+		r.course.Problems = []runfolder.Problem{{Where: plan.FindRecovery, Kind: runfolder.Overdue, Since: sec, When: sec + waited}}
+		if f := r.problems()[0]; f.Verdict != want {
+			t.Errorf("after %d times the limit: %s (%s), want %s", times, f.Verdict, f.Summary, want)
+		}
+	}
+}

@@ -136,9 +136,10 @@ func validateKinds(v stage.Value, numbers map[string]int, most int) {
 	}
 }
 
-// Names of findings about the course of a run, beside those of package check. expect_fail may list all but FindStart.
+// Names of findings about the course of a run, beside those of package check. expect_fail may list all but FindStart and FindRecovery.
 const (
 	FindStart    = "start"
+	FindRecovery = "recovery"
 	FindTimeline = "timeline"
 	FindOutage   = "write-outage"
 	FindExit     = "node-exit"

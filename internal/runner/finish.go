@@ -17,9 +17,6 @@ import (
 // drainTime is the time limit for the operations that are still in flight at the end.
 const drainTime = 3 * time.Second
 
-// findRecovery is the finding about the time after the faults.
-const findRecovery = "recovery"
-
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
 func (r *run) recover(ctx context.Context) error {
 	s, sys := &r.stage, r.o.System
@@ -105,7 +102,7 @@ func (r *run) awaitServices(ctx context.Context, within time.Duration) error {
 func (r *run) awaitMembers(ctx context.Context, within time.Duration) error {
 	s := &r.stage
 	healthy, damaged := s.Ledger.SplitDamaged(slices.DeleteFunc(r.members(), func(n string) bool { return !s.ShowsCommit(s.Endpoint(n)) }))
-	err := step.AwaitCaughtUp(ctx, s.Cluster, "every member to catch up after all faults ended", healthy, within)
+	err := r.awaitCaughtUp(ctx, healthy, within)
 	for _, n := range damaged {
 		if err == nil && stage.IsRunning(s.Endpoint(n)) && step.AwaitCaughtUp(ctx, s.Cluster, n+" to catch up", []string{n}, within) != nil {
 			err = stage.LeaveOut(s, n, "did not catch up")

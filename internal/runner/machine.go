@@ -33,6 +33,7 @@ type gauge struct {
 	looked    int64               // when the disk was last measured
 	short     bool                // it had little space then
 	troubles  []runfolder.Trouble // not yet taken
+	lost      time.Duration       // by the nodes so far, in waits for a processor
 	processes func() []int        // of the nodes; nil: they have not started
 }
 
@@ -87,6 +88,7 @@ func (m *gauge) measureNodes(ctx context.Context) {
 		after, to := threadTimes(processes()), record.Monotonic()
 		if lost := lostToOthers(before, after, time.Duration(to-from)); before != nil && lost >= threadTick/10 {
 			m.mu.Lock()
+			m.lost += lost
 			m.add(runfolder.Trouble{Kind: runfolder.NodesWaited, From: from, To: to, Lost: lost})
 			m.mu.Unlock()
 		}
@@ -114,6 +116,12 @@ func (m *gauge) takeTroubles() []runfolder.Trouble {
 	taken := m.troubles
 	m.troubles = nil
 	return taken
+}
+
+func (m *gauge) lostByNodes() time.Duration {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.lost
 }
 
 func (m *gauge) diskIsShort() bool {

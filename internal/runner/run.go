@@ -125,7 +125,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 	}
 	r.phase("recover", 0)
 	notRecovered := r.recover(ctx)
-	r.note(ctx, findRecovery, notRecovered, r.plan.Expect.Recovery)
+	r.note(ctx, plan.FindRecovery, notRecovered, r.plan.Expect.Recovery)
 	if ctx.Err() != nil {
 		return nil
 	}

@@ -52,6 +52,7 @@ setup: # a Sentinel can promote only a replica that it knows, and needs the vote
   - ask: SENTINEL MASTER store
     url: redis://${listen.sentinel}
     ok: json.num_slaves == ${size} - 1 && json.num_other_sentinels == ${size} - 1
+promises: wall-clock-leases # keys expire by the wall clock
 client: # --client wait=0 loses acknowledged writes in found/leader-cut-off.yaml
   driver: redis
   url: redis://${listen.client}

@@ -14,4 +14,5 @@ files:
     appendonly yes
     appendfsync always
 ready: {output: "Ready to accept connections"}
+promises: wall-clock-leases # keys expire by the wall clock
 client: {driver: redis, url: "redis://${listen.client}"}

@@ -31,6 +31,7 @@ setup:
   - run: [valkey-cli, --cluster, create, --cluster-replicas, "2", --cluster-yes,
           "${n1.addr.client}", "${n2.addr.client}", "${n3.addr.client}", "${n4.addr.client}", "${n5.addr.client}",
           "${n6.addr.client}", "${n7.addr.client}", "${n8.addr.client}", "${n9.addr.client}"]
+promises: wall-clock-leases # keys expire by the wall clock
 client: {driver: redis, url: "redis://${listen.client}", wait: 1}
 status:
   - ask: CLUSTER NODES

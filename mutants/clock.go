@@ -8,7 +8,7 @@ import (
 )
 
 // clockVariable names the file that says by how many seconds the wall clock is wrong. It is a variable of libfaketime, which does the
-// same for programs in C.
+// same for programs in C. The harness sets it only on machines where it cannot replace the vDSO.
 const clockVariable = "FAKETIME_TIMESTAMP_FILE"
 
 // Now returns the time of a wall clock that can be moved while the process runs.

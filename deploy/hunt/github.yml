@@ -53,7 +53,7 @@ jobs:
         with: {name: programs}
       - run: tar -xzf programs.tar.gz
       - name: Install what your system needs
-        run: sudo apt-get update && sudo apt-get install -y faketime # add your packages; this one moves clocks
+        run: sudo apt-get update && sudo apt-get install -y ca-certificates # add your packages
       - name: Allow user namespaces, which AppArmor restricts
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .whitewater/bin/harness doctor

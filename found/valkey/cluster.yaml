@@ -36,4 +36,5 @@ setup:
       - ${n6.addr.client}
       - --cluster-replicas
       - "1"
+promises: wall-clock-leases # keys expire by the wall clock
 client: {driver: redis, url: "redis://${listen.client}"}

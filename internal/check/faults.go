@@ -20,6 +20,7 @@ const (
 	FaultDisk      = "disk"      // Nodes have a slow, faulty or full disk; a leader among them need not commit
 	FaultDamage    = "damage"    // Nodes have a damaged file, and need not work
 	FaultClock     = "clock"     // Nodes have a wrong wall clock
+	FaultDrift     = "drift"     // Nodes have clocks that run at Rate
 	FaultFailpoint = "failpoint" // Target is a point in the program, and Then says what happened to Nodes there
 )
 
@@ -43,6 +44,7 @@ type Fault struct {
 	Target string   `json:"target,omitempty"` // as the scenario names it: "leader", "minority", "n2"
 	Nodes  []string `json:"nodes,omitempty"`  // the nodes of the target
 	Then   string   `json:"then,omitempty"`   // failpoints only
+	Rate   float64  `json:"rate,omitempty"`   // drifts only: the nodes' seconds in one true second
 
 	From      int64       `json:"from"`
 	To        int64       `json:"to,omitempty"`        // 0: until the end of the run

@@ -72,8 +72,8 @@ func likelyCause(f Fault, effect string, machines bool) string {
 	switch {
 	case f.Effect[effect] > 0:
 		return ""
-	case effect == "readers" && f.Kind == FaultClock:
-		return "; no node read the moved clock: the server may not use the C library for it, or a start script may drop LD_PRELOAD"
+	case effect == "readers" && (f.Kind == FaultClock || f.Kind == FaultDrift):
+		return "; no node read the moved clock while it was ready: let the fault last longer, or leave it out if the server never reads that clock"
 	case effect == "readers":
 		return "; no node opened its damaged file: restart the node, and choose `files` that it reads"
 	case effect == "fired":

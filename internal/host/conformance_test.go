@@ -20,6 +20,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/prometheus/procfs"
 
+	"whitewater/internal/clock"
 	"whitewater/internal/host"
 	"whitewater/internal/host/container"
 	"whitewater/internal/host/ids"
@@ -27,6 +28,7 @@ import (
 	"whitewater/internal/host/machine"
 	"whitewater/internal/image/imagetest"
 	"whitewater/internal/network/lan"
+	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
 )
@@ -67,8 +69,7 @@ func TestConformance_Image(t *testing.T) {
 	}
 	self, err := os.Executable()
 	must(t, err)
-	clocks, _ := filepath.Glob(local.ClockLibraries) // the pattern is valid
-	img := unpack(t, v1.Config{}, imagetest.Programs(t, "sh", "cat", "sleep", "setsid", "date"), imagetest.Libraries(t, append(clocks, self)...))
+	img := unpack(t, v1.Config{}, imagetest.Programs(t, "sh", "cat", "sleep", "setsid", "date"), imagetest.Libraries(t, self))
 	conform(t, func(c local.Config) (host.Host, error) {
 		c.System.WorkingDir = c.Place.Dir
 		for _, dir := range []string{c.System.Path[0], filepath.Dir(self)} {
@@ -170,9 +171,6 @@ func findsPrograms(t *testing.T, h host.Host) {
 	}
 	if _, err := h.Find("absent-program"); err == nil || !strings.Contains(err.Error(), "run make install") {
 		t.Errorf("a missing program: %v", err)
-	}
-	if got, want := h.ClockError("own-program"), h.ClockError(path); fmt.Sprint(got) != fmt.Sprint(want) {
-		t.Errorf("the clock of a program by its name: %v; by its path: %v", got, want)
 	}
 }
 
@@ -298,24 +296,24 @@ func losesUnsyncedData(t *testing.T, h host.Host) {
 }
 
 func movesItsClock(t *testing.T, h host.Host) {
-	if err := h.ClockError("date"); err != nil {
-		t.Skipf("needs faketime: %v", err)
+	if err := clock.Unavailable(); err != nil {
+		t.Skip(err)
 	}
-	clock, err := h.Clock()
+	traced, err := tracer.New()
+	must(t, err)
+	defer func() { must(t, traced.Close()) }()
+	own, err := clock.New(traced, clock.Config{File: h.Files().Path("clock")})
 	must(t, err)
 	var want time.Duration
 	for _, by := range []time.Duration{3 * time.Hour, -5 * time.Hour} {
 		want += by
-		if must(t, clock.Move(by)); clock.Used() {
+		if must(t, own.Jump(by)); own.Reads().Any {
 			t.Error("the clock was read before any process ran")
 		}
-		seconds, err := strconv.ParseInt(start(t, h, host.Command{Env: clock.Variables()}, "date +%s").End().Last, 10, 64)
+		seconds, err := strconv.ParseInt(start(t, h, host.Command{Tracer: traced}, "date +%s").End().Last, 10, 64)
 		must(t, err)
-		if moved := time.Until(time.Unix(seconds, 0)); (moved-want).Abs() > time.Hour || !clock.Used() {
+		if moved := time.Until(time.Unix(seconds, 0)); (moved-want).Abs() > time.Hour || !own.Reads().Wall {
 			t.Errorf("the clock is wrong by %v, want %v, and that it is seen to be read", moved, want)
 		}
-	}
-	if files, err := h.Files().List("clock"); len(files) > 1 {
-		t.Errorf("a new clock file was not renamed: %v, %v", files, err)
 	}
 }

@@ -19,8 +19,6 @@ type Programs interface {
 	// Run runs a command to its end, as a client would: no fault of the node acts on it, except that in an image it shares the node's
 	// network. An error means that it has no exit code.
 	Run(ctx context.Context, words []string, stdout, stderr io.Writer) (Result, error)
-	// ClockError returns why a [Clock] would not act on a program; nil if it would.
-	ClockError(name string) error
 }
 
 // Result is how a command has ended.
@@ -29,7 +27,7 @@ type Result struct {
 	Used time.Duration // processor time
 }
 
-// Host is where one node runs. Only one goroutine at a time may call Start, Disk, Clock, PowerOff and Close.
+// Host is where one node runs. Only one goroutine at a time may call Start, Disk, PowerOff and Close.
 type Host interface {
 	Programs
 	// Place returns the node's folder and addresses as its programs see them. They never change.
@@ -42,23 +40,11 @@ type Host interface {
 	OwnNetwork() func(func() error) error
 	// Disk makes a disk that can fail, for the node's data directory. A host that cannot returns [errors.ErrUnsupported].
 	Disk() (*diskfault.Disk, error)
-	// Clock returns the node's wall clock. A host that cannot move it returns [errors.ErrUnsupported].
-	Clock() (Clock, error)
 	// PowerOff makes the host forget what was only in its memory. Its processes must have ended; the next Start boots it. With
 	// keepMonotonic, CLOCK_MONOTONIC stays that of the harness.
 	PowerOff(keepMonotonic bool)
 	// Close frees the addresses and all else but the files. The processes must have ended.
 	Close() error
-}
-
-// Clock is a wall clock that can be moved. The monotonic clock does not change.
-type Clock interface {
-	// Variables returns what a command needs in its environment to follow this clock.
-	Variables() []string
-	// Move moves the clock forward, or back if the duration is negative.
-	Move(by time.Duration) error
-	// Used reports whether a process has read the clock since the last call.
-	Used() bool
 }
 
 // ErrOrdinaryUser is returned by Start if the system must not run as root, and no other user can be had.

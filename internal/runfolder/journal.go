@@ -87,11 +87,12 @@ type Transfer struct {
 	GivenUp  bool          `json:"given_up,omitempty"` // the transfer was expected to fail
 }
 
-// ClockMove is a change of a node's wall clock.
+// ClockMove is a jump of a node's wall clock, or a change of its rate.
 type ClockMove struct {
 	Node string        `json:"node"`
 	Mono int64         `json:"mono"` // when; CLOCK_MONOTONIC nanoseconds
 	By   time.Duration `json:"by"`
+	Rate float64       `json:"rate,omitempty"` // its seconds in one true second from now on; 0: as before
 }
 
 // Leader is a node that was elected.

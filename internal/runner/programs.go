@@ -42,7 +42,7 @@ func programs(ctx context.Context, p *plan.Plan, o Options) (all []runfolder.Pro
 			continue
 		}
 		node := own.Command[0]
-		if seen = append(seen, node); sys.Mutant != nil && (p.Cluster.Mutant != "" || p.MovesClocks()) {
+		if seen = append(seen, node); sys.Mutant != nil && p.NeedsMutants() {
 			node = sys.Mutant.Program
 		}
 		add("node", node, func(path string) string { return cmp.Or(printedVersion(ctx, have, path, own.Version), built(path)) })

@@ -103,7 +103,7 @@ func (p Programs) lackMutants(sys *system.System) string {
 
 // ClockError returns why a fault cannot move the nodes' clocks; nil if it can.
 func (s *Suite) ClockError() error {
-	if m := s.System.Mutant; m != nil && (s.Program != "" || s.Programs.lackMutants(s.System) != "") {
+	if m := s.System.Mutant; m != nil && cluster.OwnClocksError() != nil && (s.Program != "" || s.Programs.lackMutants(s.System) != "") {
 		return fmt.Errorf("only %s can move its clock", m.Program)
 	}
 	return cluster.ClockError(s.System)

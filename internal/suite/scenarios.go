@@ -11,7 +11,6 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/shell"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/labnode"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/scenarios"
@@ -135,10 +134,8 @@ func (s *Suite) lacks(p scenario.Scenario) []string {
 		p.Load.Workload = "" // Missing would check it against the system file's driver
 	}
 	missing := append(p.Missing(s.System), s.lacksTemplate(p.Load.Template)...)
-	if p.MovesClocks() {
-		if err := cluster.ClockError(s.System); err != nil {
-			missing = append(missing, fmt.Sprintf("a clock that can be moved (%v)", err))
-		}
+	if err := p.ClockError(s.System); err != nil {
+		missing = append(missing, fmt.Sprintf("a clock that can be moved (%v)", err))
 	}
 	return missing
 }
@@ -150,7 +147,7 @@ func (s *Suite) keepInstalled(out io.Writer) error {
 	absent := s.Programs.lackMutants(s.System)
 	for _, one := range s.Scenarios {
 		switch {
-		case absent == "" || !needsMutants(one.Scenario):
+		case absent == "" || !one.NeedsMutants():
 			kept = append(kept, one)
 		case one.Named:
 			return shell.Usage("%s needs %s", one.Name, absent)
@@ -167,12 +164,9 @@ func (s *Suite) keepInstalled(out io.Writer) error {
 	return nil
 }
 
-// needsMutants reports whether a scenario uses the build with planted bugs, if the system has one.
-func needsMutants(p *scenario.Scenario) bool { return p.Cluster.Mutant != "" || p.MovesClocks() }
-
 // CanRun reports whether New would keep a scenario.
 func (s *Suite) CanRun(p *scenario.Scenario) bool {
-	return len(s.lacks(*p)) == 0 && (!needsMutants(p) || s.Programs.lackMutants(s.System) == "")
+	return len(s.lacks(*p)) == 0 && (!p.NeedsMutants() || s.Programs.lackMutants(s.System) == "")
 }
 
 // Some lists the first few names, and says how many more there are.

@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"slices"
 	"strconv"
 
 	"whitewater/internal/check"
@@ -21,9 +22,12 @@ func fencedLock() Workload {
 		Clients: func(load.Options) load.Workload {
 			return load.Workload{Generator: func(c load.Client) load.Generator { return &locker{client: c} }}
 		},
-		Checks: []check.Check{lock.Fencing()},
+		Promises: lock.Promises(),
+		Checks:   []check.Check{lock.Fencing()},
 	}
 }
+
+func isAboutLeases(promise string) bool { return slices.Contains(lock.Promises(), promise) }
 
 // locker tries to acquire a lock, and releases it in its next turn.
 type locker struct {

@@ -28,6 +28,7 @@ func Offered(d load.Driver) []load.Kind {
 // Suits reports whether a hunt may choose the workload by itself, for a system with these operations and promises. It must be able to
 // run, and a system that keeps its promises must pass it.
 func (w Workload) Suits(has []load.Kind, promises []string) bool {
+	promises = slices.DeleteFunc(slices.Clone(promises), isAboutLeases) // they rule out no workload
 	own := w.Concerning(promises)
 	if w.Promising(promises).OnlyByName || w.Lacks(has) != "" || len(promises) > 0 && len(own) == 0 {
 		return false

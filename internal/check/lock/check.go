@@ -20,9 +20,6 @@ func Fencing() check.Check {
 	}
 }
 
-// sureMillisecond is how much of each millisecond of a lease is relied on. The rest allows for a server that rounds.
-const sureMillisecond = int64(900 * time.Microsecond)
-
 func examine(_ context.Context, r *check.Result) string {
 	acquired, released := map[string][]*load.Operation{}, map[[2]string]int64{}
 	for i, op := range r.Run.History {
@@ -49,14 +46,7 @@ func examine(_ context.Context, r *check.Result) string {
 	return fmt.Sprintf("%d grants of %d locks have rising tokens and do not overlap", total, len(acquired))
 }
 
-// grantsOf relies on no lease that ends after a node's clock was first moved.
 func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int64) ([]Grant, error) {
-	moved := int64(load.Forever)
-	for _, f := range run.Faults {
-		if f.Kind == check.FaultClock {
-			moved = min(moved, f.From-int64(time.Second)) // a fault may be dated after its first effect
-		}
-	}
 	grants := make([]Grant, len(ops))
 	for i, op := range ops {
 		token, err := strconv.ParseUint(op.Output, 10, 64)
@@ -67,7 +57,7 @@ func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int6
 		if err != nil {
 			return nil, fmt.Errorf("operation %d has the lease %q, which is not a number of milliseconds", op.ID, op.Input)
 		}
-		grants[i] = Grant{Token: token, Call: op.Call, Return: op.Return, Until: min(moved, op.Call+lease*sureMillisecond)}
+		grants[i] = Grant{Token: token, Call: op.Call, Return: op.Return, Until: leaseEnd(run, op.Call, time.Duration(lease)*time.Millisecond)}
 		if at, ok := released[[2]string{op.Key, op.Output}]; ok {
 			grants[i].Until = min(grants[i].Until, at)
 		}
@@ -79,7 +69,7 @@ func report(r *check.Result, anomaly Anomaly, earlier, later load.Operation) {
 	why := map[Anomaly]string{
 		SharedToken: "the same token",
 		FallenToken: "the higher token " + earlier.Output,
-		TwoHolders:  "the lock, had not released it, and its lease of " + earlier.Input + " ms had not run out",
+		TwoHolders:  "the lock, had not released it, and its lease of " + earlier.Input + " ms had not run out" + blameClock(r.Run, earlier.Call, later.Return),
 	}[anomaly]
 	node := check.LastNode(later)
 	r.Name(later, earlier)

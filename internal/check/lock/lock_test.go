@@ -23,6 +23,14 @@ func TestFencing(t *testing.T) {
 	}
 	type ops = []load.Operation
 	first := acquire("5", 10, 10.1)
+	jump := []check.Fault{{Kind: check.FaultClock, From: first.Return}}
+	drift := func(rate float64, to int64) []check.Fault {
+		return []check.Fault{{Kind: check.FaultDrift, Rate: rate, To: to}}
+	}
+	excused := &check.Run{History: ops{first, acquire("6", 11, 11.1)}, Faults: jump, Promises: []string{WallClockLeases}}
+	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Pass {
+		t.Errorf("with %s: %s", WallClockLeases, checktest.Show(f))
+	}
 	for name, tc := range map[string]struct {
 		history ops
 		faults  []check.Fault
@@ -35,7 +43,11 @@ func TestFencing(t *testing.T) {
 		"released later":    {ops{first, acquire("6", 11, 11.1), release("5", 11.2)}, nil, "had not released it"},
 		"released":          {ops{first, acquire("6", 11, 11.1), release("5", 11.05)}, nil, "pass"},
 		"lease has run out": {ops{first, acquire("6", 11, 12)}, nil, "pass"},
-		"clock was moved":   {ops{first, acquire("6", 11, 11.1)}, []check.Fault{{Kind: check.FaultClock, From: first.Return}}, "pass"},
+		"clock jumped":      {ops{first, acquire("6", 11, 11.1)}, jump, "a wall clock jumped"},
+		"fast clock":        {ops{first, acquire("6", 11, 11.1)}, drift(2, 0), "pass"},
+		"not so fast":       {ops{first, acquire("6", 11, 11.1)}, drift(1.2, 0), "had not released it"},
+		"fast before":       {ops{first, acquire("6", 11, 11.1)}, drift(2, first.Call), "had not released it"},
+		"slow clock":        {ops{first, acquire("6", 11, 12)}, drift(0.5, 0), "pass"},
 		"one grant":         {ops{first, acquire("", 11, 11.1)}, nil, "unknown"},
 		"no number":         {ops{first, acquire("x", 20, 21)}, nil, "unknown"},
 	} {

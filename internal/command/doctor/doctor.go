@@ -35,7 +35,8 @@ type Finding struct {
 
 // Machine examines the kernel and the limits. "out" is the folder for results, which need not exist.
 func Machine(out string) []Finding {
-	return append(namespaces(machine.Probe, machine.Remedy), seccomp(), rangeOfIDs(ids.Missing()), builder(image.Builder()), freeDisk(out), openFiles())
+	return append(namespaces(machine.Probe, machine.Remedy), seccomp(), ownClocks(cluster.OwnClocksError()),
+		rangeOfIDs(ids.Missing()), builder(image.Builder()), freeDisk(out), openFiles())
 }
 
 // namespaces examines each feature of machines. A remedy is given once, and only for the first causes of a failure.
@@ -77,6 +78,14 @@ func seccomp() Finding {
 		return Finding{What: what, Detail: err.Error(), Remedy: "use Linux 5.19 or newer; start a container with --security-opt seccomp=unconfined"}
 	}
 	return Finding{What: what, OK: true, Detail: "power losses, disk faults and `redirect` work"}
+}
+
+// ownClocks takes the reason why nodes cannot have them, or nil.
+func ownClocks(missing error) Finding {
+	if missing != nil {
+		return Finding{What: "own clocks", Detail: missing.Error(), Remedy: "for jumps in programs that use the C library: apt-get install faketime"}
+	}
+	return Finding{What: "own clocks", OK: true, Detail: "the clock of any program can jump and drift"}
 }
 
 // rangeOfIDs takes the reason why there is none, or nil.

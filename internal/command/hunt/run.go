@@ -59,7 +59,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	}
 	o.Drawer = draw.Drawer{
 		System: f.suite.System, Workload: f.Workload, Templates: f.suite.Templates, Without: o.Drawer.Without,
-		NoDisks: doctor.ProbeDisk(), NoClocks: f.suite.ClockError(),
+		NoDisks: doctor.ProbeDisk(), NoClocks: f.suite.ClockError(), NoDrift: cluster.OwnClocksError(),
 	}
 	if err := f.checkFaults(o.Drawer); err != nil {
 		return "", err

@@ -60,7 +60,7 @@ type Host struct {
 	path     string
 
 	mu  sync.Mutex // guards env, and the first contents of the volumes
-	env []string   // what the main process was last given, without the variables of the clock and of assertions
+	env []string   // what the main process was last given, without the variables of assertions
 }
 
 // NewHost mounts an image. The caller must be a site.
@@ -213,7 +213,7 @@ func (h *Host) beforeStart(c host.Command) ([]string, error) {
 	}
 	if c.Main {
 		h.env = slices.DeleteFunc(slices.Clone(c.Env), func(variable string) bool {
-			return local.IsOfClock(variable) || strings.HasPrefix(variable, assertions)
+			return strings.HasPrefix(variable, assertions)
 		})
 	}
 	return h.variables(c.Dir, c.Env)

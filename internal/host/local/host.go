@@ -26,7 +26,6 @@ type Host struct {
 	Programs
 	config Config
 	ports  map[string]*reservation // those that the host has chosen, by name
-	clock  *clock                  // nil until it is asked for
 }
 
 // New returns a host. It creates no file.
@@ -90,9 +89,6 @@ func (h *Host) Disk() (*diskfault.Disk, error) {
 
 func (h *Host) Close() error {
 	var errs []error
-	if h.clock != nil {
-		errs, h.clock = append(errs, h.clock.Close()), nil
-	}
 	for _, port := range h.ports {
 		errs = append(errs, port.release())
 	}

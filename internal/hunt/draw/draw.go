@@ -21,6 +21,7 @@ type Drawer struct {
 	Without   []string // the kinds of faults that the user has left out: see [Choose]
 	// NoDisks and NoClocks say why this machine cannot fail the disks or move the clocks of the nodes; nil: it can.
 	NoDisks, NoClocks error
+	NoDrift           error // likewise, for the rates of clocks
 
 	knowsFunctions bool // while Plan draws
 }
@@ -115,6 +116,8 @@ func (d Drawer) whyNot(m move) string {
 		return d.NoDisks.Error()
 	case m.OnClock && d.NoClocks != nil:
 		return d.NoClocks.Error()
+	case m.OnRate && d.NoDrift != nil:
+		return d.NoDrift.Error()
 	}
 	return ""
 }

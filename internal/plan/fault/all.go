@@ -17,6 +17,7 @@ func All() []stage.Drawn {
 		&Disk{},
 		&Damage{},
 		&Clock{},
+		&Drift{},
 		&Partition{},
 		&Toxic{},
 		&Message{Type: message.Drop},

@@ -17,6 +17,7 @@ type Move struct {
 	LeastNodes int
 	OnDisk     bool   // it needs disks that can fail
 	OnClock    bool   // it needs clocks that can be moved
+	OnRate     bool   // they must also be able to drift
 	Companion  string // a kind of fault that it needs, which --faults chooses with it
 	// Unfair says why a system need not survive it; nil or "": it must.
 	Unfair func(*system.System) string

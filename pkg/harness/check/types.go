@@ -78,6 +78,7 @@ const (
 	ThenError      = check.ThenError
 	FaultDamage    = check.FaultDamage
 	FaultClock     = check.FaultClock
+	FaultDrift     = check.FaultDrift
 )
 
 // Directions of a partition.

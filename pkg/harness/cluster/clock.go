@@ -5,48 +5,119 @@ import (
 	"fmt"
 	"time"
 
+	"whitewater/internal/clock"
+	"whitewater/internal/clock/faketime"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 )
 
-// ClockError returns why the wall clock of a system's nodes cannot be moved; nil if it can. A build with planted bugs follows the clock of
-// its host by itself.
+// nodeClock is a [clock.Clock] or, on a machine that allows none, a [faketime.Clock].
+type nodeClock interface {
+	Variables() []string
+	Jump(by time.Duration) error
+	SetRate(rate float64) error
+	Reboot() error
+	Reads() clock.Reads
+	Close() error
+}
+
+// OwnClocksError returns why this machine cannot give every program a clock of its own; nil if it can. Without that there is no drift, and
+// jumps need libfaketime or a build with planted bugs.
+func OwnClocksError() error { return clock.Unavailable() }
+
+// ClockError returns why the wall clock of a system's nodes cannot be moved; nil if it can.
 func ClockError(s *system.System) error {
-	if s.Mutant != nil {
+	why := OwnClocksError()
+	if why == nil || s.Mutant != nil { // a build with planted bugs reads libfaketime's file by itself
 		return nil
 	}
 	seen := map[string]bool{}
 	for i := range max(1, s.Nodes) {
-		role := s.Roles.Of(i)
+		role, own := s.Roles.Of(i), s.Of(i)
 		if seen[role.Name] || !role.IsExposed() {
 			continue
 		}
-		seen[role.Name] = true
-		if err := clockError(s.Of(i)); err != nil {
-			return err
+		if seen[role.Name] = true; own.HasImage() {
+			return why
+		}
+		path, err := Program(own, own.Command[0], "")
+		if err == nil {
+			err = faketime.Examine(path)
+		}
+		if err != nil {
+			return fmt.Errorf("%w; and %w", why, err)
 		}
 	}
 	return nil
 }
 
+// giveClock prepares the clock for a start of a node, and returns the variables that its command needs.
+func (s *starter) giveClock(n *Node, spec system.Node) ([]string, error) {
+	if !s.opts.Clocks {
+		return nil, nil
+	}
+	p := &n.proofs
+	if p.clock == nil {
+		c, err := s.newClock(n, spec)
+		if err != nil {
+			return nil, fmt.Errorf("give %s a clock: %w", n.ID, err)
+		}
+		p.clock = c
+	}
+	p.look()
+	if p.rebooted {
+		p.rebooted = false
+		return p.clock.Variables(), p.clock.Reboot()
+	}
+	return p.clock.Variables(), nil
+}
+
+func (s *starter) newClock(n *Node, spec system.Node) (nodeClock, error) {
+	path := n.host.Files().Path("clock")
+	if OwnClocksError() != nil {
+		return faketime.New(path)
+	}
+	if err := errors.Join(n.host.Files().Make("."), s.giveTracer(n)); err != nil {
+		return nil, err
+	}
+	return clock.New(n.tracer, clock.Config{File: path, Drift: s.opts.Drift, TrueStamps: datesEvents(spec)})
+}
+
+// datesEvents reports whether a node writes logs whose monotonic times are compared with those of the harness.
+func datesEvents(spec system.Node) bool { return spec.Events+spec.Applied+spec.Messages != "" }
+
 // MoveClocks moves the wall clocks of nodes forward, or back if the duration is negative. The cluster must have been started with
 // Options.Clocks.
 func (c *Cluster) MoveClocks(ids []string, by time.Duration) error {
+	return c.changeClocks(ids, func(p *proofs) error {
+		p.made.Clock = record.Monotonic()
+		return p.clock.Jump(by)
+	})
+}
+
+// SetClockRate sets how many seconds pass on a node in one true second. The cluster must have been started with Options.Drift.
+func (c *Cluster) SetClockRate(id string, rate float64) error {
+	return c.changeClocks([]string{id}, func(p *proofs) error {
+		p.made.Drift = record.Monotonic()
+		return p.clock.SetRate(rate)
+	})
+}
+
+func (c *Cluster) changeClocks(ids []string, change func(*proofs) error) error {
 	nodes, err := c.find(ids)
 	if err != nil {
 		return err
 	}
 	for _, n := range nodes {
 		n.proofs.look()
-		err := errors.New("it has never run with Options.Clocks")
+		err, made := errors.New("it has never run with Options.Clocks"), n.proofs.made
 		if n.proofs.clock != nil {
-			err = n.proofs.clock.Move(by)
+			err = change(&n.proofs)
 		}
 		if err != nil {
+			n.proofs.made = made
 			return fmt.Errorf("move the clock of %s: %w", n.ID, err)
 		}
-		n.proofs.clockUsed() // these reads may have found the old time
-		n.proofs.made.Clock = record.Monotonic()
 	}
 	return nil
 }

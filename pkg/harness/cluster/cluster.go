@@ -42,6 +42,7 @@ type Options struct {
 	Seed      uint64            // seed for the proxy's random choices
 	Ports     Ports
 	Clocks    bool // enables MoveClocks; ClockError says whether the system supports it
+	Drift     bool // with Clocks, enables SetClockRate; OwnClocksError says whether the machine supports it
 	Disks     bool // enables disk faults and power loss; this option makes writes slower
 	NoEvents  bool // disables event logs, which would grow without limit; Snapshot and Await then only show which nodes run
 	Machines  bool // each node gets a machine of its own; the caller must be a site of package machine

@@ -81,18 +81,6 @@ func imageOf(own *system.System) (image.Image, error) {
 	return image.Find(own.Pinned.ID)
 }
 
-// clockError returns why a clock would not act on the command of the system of one node.
-func clockError(own *system.System) error {
-	if !own.HasImage() {
-		return Programs(own, "").ClockError(own.Command[0])
-	}
-	img, err := imageOf(own)
-	if err != nil {
-		return err
-	}
-	return container.ClockError(img, own.CommandLine())
-}
-
 // Host returns where a node runs. For a name that no node has, it returns the host of the first.
 func (r *roster) Host(id string) host.Host { return r.nodes[max(0, slices.Index(r.Nodes(), id))].host }
 
@@ -125,8 +113,9 @@ func (w *wiring) shutDown(nodes []*Node) error {
 		all.Go(func() {
 			n.owner.starts.Lock() // a guest must not boot the machine again
 			defer n.owner.starts.Unlock()
-			n.host.PowerOff(n.spec.Events+n.spec.Applied+n.spec.Messages != "") // the times in these logs are compared with those of the harness
+			n.host.PowerOff(datesEvents(n.spec))
 			if w.lan != nil {
+				n.proofs.rebooted = true
 				errs[i] = w.lan.Reboot(n.ID)
 			}
 		})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"whitewater/internal/clock"
 	"whitewater/internal/host"
 	"whitewater/pkg/harness/record"
 )
@@ -12,20 +13,31 @@ import (
 // Seen says which changes from outside a node has met. Times are CLOCK_MONOTONIC nanoseconds; 0: none.
 type Seen struct {
 	Clock  int64 // the last move of its wall clock after which it has read that clock
+	Drift  int64 // the last change of its clocks' rate after which it has read one of them
 	Damage int64 // the last damage after which it has opened the damaged file
 }
 
 // proofs watches whether a node meets such changes. Only the goroutine that changes nodes uses it.
 type proofs struct {
-	clock      host.Clock // nil until the node has started with Options.Clocks
+	clock      nodeClock // nil until the node has started with Options.Clocks
+	rebooted   bool      // its machine was turned off, and the clock does not know yet
 	damage     *host.Watch
 	made, seen Seen
 }
 
-func (p *proofs) clockUsed() bool { return p.clock != nil && p.clock.Used() }
+func (p *proofs) clockReads() clock.Reads {
+	if p.clock == nil {
+		return clock.Reads{}
+	}
+	return p.clock.Reads()
+}
 
 func (p *proofs) look() Seen {
-	if p.clockUsed() {
+	reads := p.clockReads()
+	if reads.Any {
+		p.seen.Drift = p.made.Drift
+	}
+	if reads.Wall {
 		p.seen.Clock = p.made.Clock
 	}
 	if p.damage.Used() {
@@ -38,6 +50,9 @@ func (p *proofs) look() Seen {
 func (p *proofs) close() error {
 	p.look()
 	err := p.damage.Close()
+	if p.clock != nil {
+		err = errors.Join(err, p.clock.Close())
+	}
 	p.clock, p.damage = nil, nil
 	return err
 }

@@ -145,13 +145,11 @@ func (s *starter) startNode(ctx context.Context, n *Node) error {
 	if err != nil {
 		return err
 	}
-	if s.opts.Clocks {
-		if n.proofs.clock, err = n.host.Clock(); err != nil {
-			return err
-		}
-		n.proofs.look()
-		spec.Env = append(spec.Env, n.proofs.clock.Variables()...)
+	variables, err := s.giveClock(n, spec)
+	if err != nil {
+		return err
 	}
+	spec.Env = append(spec.Env, variables...)
 	return s.run(ctx, n, spec, host.Command{
 		Name: n.ID, Program: program, Args: spec.Args, Env: spec.Env, Ready: readyLine(spec.Ready), Disk: s.diskOf(n), Main: true,
 	})
@@ -270,7 +268,8 @@ func (s *starter) supervise(n *Node, p host.Process, c host.Command) host.Proces
 // spec returns the command line and the addresses of a node.
 func (s *starter) spec(n *Node) system.Node {
 	spec := s.opts.System.Node(s.described(), slices.Index(s.roster.nodes, n), system.Choice{
-		Joins: n.joins, Events: !s.opts.NoEvents, Flags: s.opts.Flags, Mutant: s.opts.Mutant, Clock: s.opts.Clocks, Snapshots: s.opts.Snapshots,
+		Joins: n.joins, Events: !s.opts.NoEvents, Flags: s.opts.Flags, Mutant: s.opts.Mutant, Snapshots: s.opts.Snapshots,
+		Clock: s.opts.Clocks && OwnClocksError() != nil,
 	})
 	spec.Env = append(spec.Env, process.NameVariable+"="+n.ID) // by this the proxy knows the node's daemons
 	return spec
@@ -338,10 +337,10 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 	}
 	n.starting, n.installs = "", false
 	n.label()
+	n.proofs.clockReads() // a start script reads the clock too, so only later reads count
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
 	n.served = true
-	n.proofs.clockUsed()        // a start script reads the clock too, so only later reads count
 	if !n.process.HasExited() { // otherwise watchExit sets the state
 		s.roster.setStateLocked(n, Running)
 		s.roster.noteBack(n)

@@ -4,6 +4,7 @@ package diskfault
 
 import (
 	"whitewater/internal/breakpoint"
+	"whitewater/internal/clock"
 	"whitewater/internal/tracer"
 )
 
@@ -11,6 +12,7 @@ import (
 func tracerMain() {
 	tracer.Main(map[string]func(*tracer.Loop) tracer.Tool{
 		breakpoint.ToolName: breakpoint.NewTool,
+		clock.ToolName:      clock.NewTool,
 		"repeat":            func(*tracer.Loop) tracer.Tool { return repeater{} },
 	})
 }

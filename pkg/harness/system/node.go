@@ -41,7 +41,7 @@ type Choice struct {
 	Flags     map[string]string // without dashes
 	Mutant    string            // planted bug; "": none
 	Snapshots int               // entries between two snapshots; 0: the default
-	Clock     bool              // the node's clock can be moved
+	Clock     bool              // the program must move its clock by itself
 }
 
 // Node returns the i-th node of a cluster.

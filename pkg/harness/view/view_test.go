@@ -193,7 +193,7 @@ func TestParseLine(t *testing.T) {
 
 // TestWallClock: the clock of a node goes two hours forward at 1 s, and a day back at 2 s.
 func TestWallClock(t *testing.T) {
-	moves := []clockMove{{time.Second, 2 * time.Hour}, {2 * time.Second, -24 * time.Hour}, {at: time.Minute}}
+	moves := []clockMove{{at: time.Second, by: 2 * time.Hour}, {at: 2 * time.Second, by: -24 * time.Hour}, {at: time.Minute}}
 	moved, truthful := wallClock{moves: moves}, wallClock{moves: moves}
 	for _, line := range []struct{ at, by time.Duration }{
 		{500 * time.Millisecond, 0},

@@ -1,0 +1,116 @@
+//go:build linux && amd64
+
+package clock
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"time"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+
+	"whitewater/internal/tracer"
+)
+
+// descriptor is an open file of a process.
+type descriptor struct {
+	process *tracer.Process
+	fd      int
+}
+
+// timer is a timerfd that was set.
+type timer struct {
+	source  id
+	flags   int
+	setting setting // with which its times were converted
+}
+
+// setTimer converts an interval and a first expiry, which lie at an argument. It is false if the call leaves no timer running.
+func (c *call) setTimer(arg int, unit time.Duration, by id, absolute bool) bool {
+	interval, intervalOK := c.load(*c.arg(arg), unit)
+	first, firstOK := c.load(*c.arg(arg)+timeSize, unit)
+	if !intervalOK || !firstOK || first == 0 || by.source() == unmoved {
+		return false
+	}
+	s := c.setting(by)
+	convert := s.kernelSpan
+	if absolute {
+		convert = s.kernelTime
+	}
+	return c.replace(arg, unit, s.kernelSpan(interval), max(1, convert(first))) // 0 would stop it
+}
+
+func (c *call) setPOSIXTimer() {
+	by := numberAfter(fmt.Sprintf("/proc/%d/timers", c.thread.ID), fmt.Sprintf("\nID: %d\n", int32(*c.arg(0))), "ClockID:")
+	c.setTimer(2, time.Nanosecond, id(by), *c.arg(1)&unix.TIMER_ABSTIME != 0)
+}
+
+func (c *call) setTimerFD() {
+	o, d, flags := c.tool, descriptor{c.thread.Process, int(int32(*c.arg(0)))}, int(int32(*c.arg(1)))
+	delete(o.timers, d)
+	by := id(numberAfter(fmt.Sprintf("/proc/%d/fdinfo/%d", c.thread.ID, d.fd), "clockid:"))
+	if !c.setTimer(2, time.Nanosecond, by, flags&unix.TFD_TIMER_ABSTIME != 0) {
+		return
+	}
+	set := timer{by.source(), flags, o.page.clocks[by.source()].load()}
+	c.atEnd = func() {
+		if c.Rax == 0 {
+			o.timers[d] = set
+			o.rearm(d) // the clock may have changed during the call
+		}
+	}
+}
+
+// rearm adapts a timer to the present settings. It keeps its old time if a sandbox forbids pidfd_getfd.
+func (o *tool) rearm(d descriptor) {
+	t := o.timers[d]
+	old, s, absolute := t.setting, o.page.clocks[t.source].load(), t.flags&unix.TFD_TIMER_ABSTIME != 0
+	if s.drift == old.drift && (!absolute || s.nodeTime(s.since) == old.nodeTime(s.since)) {
+		return
+	}
+	delete(o.timers, d)
+	fd, err := d.duplicate()
+	if err != nil {
+		return
+	}
+	defer unix.Close(fd)
+	var times unix.ItimerSpec
+	if unix.TimerfdGettime(fd, &times) != nil || times.Value.Nano() == 0 { // it was closed, or has expired
+		return
+	}
+	next := s.kernelSpan(old.nodeSpan(times.Value.Nano()))
+	if absolute {
+		next = s.kernelTime(old.nodeTime(kernelNow(t.source) + times.Value.Nano()))
+	}
+	times.Value, times.Interval = unix.NsecToTimespec(max(1, next)), unix.NsecToTimespec(s.kernelSpan(old.nodeSpan(times.Interval.Nano())))
+	unread := numberAfter(fmt.Sprintf("/proc/self/fdinfo/%d", fd), "ticks:")
+	if unix.TimerfdSettime(fd, t.flags, &times, nil) != nil {
+		return
+	}
+	if o.timers[d] = (timer{t.source, t.flags, s}); unread > 0 { // setting a timer clears them
+		const setTicks = 0x40085400 // TFD_IOC_SET_TICKS
+		_, _, _ = unix.Syscall(unix.SYS_IOCTL, uintptr(fd), setTicks, uintptr(unsafe.Pointer(&unread)))
+	}
+}
+
+func (d descriptor) duplicate() (int, error) {
+	process, err := unix.PidfdOpen(d.process.ID, 0)
+	if err != nil {
+		return 0, err
+	}
+	defer unix.Close(process)
+	return unix.PidfdGetfd(process, d.fd, 0)
+}
+
+// numberAfter returns the number that follows some labels in a file of /proc; -1 if there is none.
+func numberAfter(path string, labels ...string) int64 {
+	data, _ := os.ReadFile(path)
+	text, number := "\n"+string(data), int64(-1)
+	for _, label := range labels {
+		_, text, _ = strings.Cut(text, label)
+	}
+	_, _ = fmt.Sscan(text, &number)
+	return number
+}

@@ -1,0 +1,136 @@
+//go:build linux && amd64
+
+package clock
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"whitewater/internal/tracer"
+)
+
+// tool is the clock inside the tracer.
+type tool struct {
+	tracer.Idle
+	loop   *tracer.Loop
+	config Config
+	page   *page // nil: the node has the true time, and the tool does nothing
+	rules  []rule
+	kernel kernelVDSO
+
+	programs map[*tracer.Process]*program // of the processes that follow the clock
+	waiting  map[*tracer.Thread]bool      // in a call with a deadline
+	timers   map[descriptor]timer
+	missed   error // why a program does not follow the clock
+}
+
+// program is what a process shares with its forks.
+type program struct {
+	kernelVDSO uint64 // its address
+	ahead      namespace
+}
+
+// NewTool returns the tool that serves a [Clock].
+func NewTool(loop *tracer.Loop) tracer.Tool {
+	return &tool{loop: loop, programs: map[*tracer.Process]*program{}, waiting: map[*tracer.Thread]bool{}, timers: map[descriptor]timer{}}
+}
+
+func (o *tool) Request(body []byte, reply func(any, error)) {
+	var r request
+	var reads Reads
+	err := json.Unmarshal(body, &r)
+	switch {
+	case err != nil:
+	case r.Start != nil:
+		o.config, o.rules = *r.Start, rules(*r.Start)
+		o.page, err = newPage(o.config.File)
+	case r.Jump != 0:
+		err = o.jump(r.Jump)
+	case r.Rate != 0 && !o.config.Drift:
+		err = errors.New("it was not started with a clock that can drift")
+	case r.Rate != 0:
+		err = o.change(func(_ id, s *setting) { s.drift = driftOf(r.Rate) })
+	case r.Reboot:
+		o.page.change(func(c id, s *setting) {
+			if !c.isWall() {
+				s.offset = 0
+			}
+		})
+	default:
+		reads = o.page.wasRead()
+	}
+	reply(reads, err)
+}
+
+// The wall clock stays within these years, as on Linux: nanoseconds since 1970 must fit into 63 bits.
+const firstYear, lastYear = 1970, 2200
+
+func (o *tool) jump(by time.Duration) error {
+	now := time.Unix(0, o.page.clocks[realtime].load().nodeTime(kernelNow(realtime)))
+	if year := now.Add(by).UTC().Year(); year < firstYear || year > lastYear {
+		return fmt.Errorf("it would show the year %d: stay between %d and %d", year, firstYear, lastYear)
+	}
+	return o.change(func(c id, s *setting) {
+		if c.isWall() {
+			s.offset += int64(by)
+		}
+	})
+}
+
+// change edits the settings, and converts anew the deadlines that the kernel already has.
+func (o *tool) change(edit func(id, *setting)) error {
+	if o.missed != nil {
+		return o.missed
+	}
+	o.page.change(edit)
+	for t := range o.waiting {
+		t.Interrupt(nil) // it repeats its call
+	}
+	for d := range o.timers {
+		o.rearm(d)
+	}
+	return nil
+}
+
+func (o *tool) Exec(t *tracer.Thread) {
+	if o.page == nil {
+		return
+	}
+	p, err := o.install(t)
+	if err == nil {
+		o.programs[t.Process] = p
+		return
+	}
+	name, _ := os.Readlink(fmt.Sprintf("/proc/%d/exe", t.ID))
+	if _, killed := t.Registers(); killed == nil && o.missed == nil {
+		o.missed = fmt.Errorf("%s does not follow the clock: %w", cmp.Or(name, "one of its programs"), err)
+	}
+}
+
+func (o *tool) Fork(t *tracer.Thread) {
+	if p := o.programs[t.Process.Parent]; p != nil {
+		o.programs[t.Process] = p
+	}
+}
+
+func (o *tool) Exit(t *tracer.Thread) {
+	delete(o.waiting, t)
+	if o.page == nil || len(t.Process.Threads) > 0 {
+		return
+	}
+	for _, other := range o.loop.Threads {
+		if other.Process.Parent == t.Process { // a daemon may not have run yet
+			o.Fork(other)
+		}
+	}
+	delete(o.programs, t.Process)
+	for d := range o.timers {
+		if d.process == t.Process {
+			delete(o.timers, d)
+		}
+	}
+}

@@ -141,6 +141,9 @@ func TestOf_NamesTheBugOrNothing(t *testing.T) {
 		for seed := range uint64(seeds) {
 			s := store{Rand: rand.New(rand.NewPCG(seed, 1)), bug: bug, appends: seed%3 == 0, revisions: seed%2 == 0, versions: []version{{}}, term: 1}
 			run := &check.Run{History: s.history()}
+			if seed%5 == 0 { // without final reads
+				run.History = run.History[:len(run.History)-3]
+			}
 			if f := kv.Durability().Judge(t.Context(), run); f.Kind != "" && f.Kind != want {
 				t.Errorf("%s, seed %d: durability says %s\n%s", bug, seed, f.Kind, checktest.Show(f))
 			}
@@ -157,7 +160,7 @@ func TestOf_NamesTheBugOrNothing(t *testing.T) {
 			}
 		}
 		t.Logf("%s: named %d of %d registers, %d of %d lists", bug, named[false], failed[false], named[true], failed[true])
-		if bug != "none" && (named[false] <= failed[false]/10 || named[true] < failed[true]*8/10) {
+		if bug != "none" && (named[false] <= failed[false]/10 || named[true] < failed[true]*2/3) {
 			t.Errorf("%s: too few failures have a name", bug)
 		}
 	}

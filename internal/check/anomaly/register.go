@@ -12,9 +12,6 @@ import (
 
 // This file has the rules for a register that lacks a write.
 
-// maxRepeats is how many reads of the same old value are tried as a proof that it was stale.
-const maxRepeats = 20
-
 // state is what a register holds.
 type state struct {
 	found bool
@@ -86,24 +83,41 @@ func (k *key) oldValue() *Anomaly {
 	repeats := those(k.ops, func(op operation) bool {
 		return isRead(op) && op.Call >= k.wrong.Call && stateAfter(op) == old && node(op) == node(k.wrong)
 	})
-	for _, read := range repeats[:min(len(repeats), maxRepeats)] {
-		if later := k.seenAgain(k.newer(read), read); later != nil && k.madeBy(later) < read.Call && k.madeBy(read) == k.madeBy(k.wrong) {
-			return shown(check.KindStaleRead, []operation{read, later}, "the read returned %s, but the newer %s was not lost: %s returned it afterwards",
-				old, stateAfter(later), node(later))
+	for i := 0; i < len(repeats); i += 1 + i/4 { // ever fewer, because each try reads the whole history
+		read := repeats[i]
+		if found := k.stale(read); found != nil && k.madeBy(read) == k.madeBy(k.wrong) && k.builtOnOld(newer) == nil {
+			return found
 		}
 	}
-	writes := those(newer, changed)
-	if len(writes) == 0 {
+	writes, next := those(newer, changed), k.builtOnOld(newer)
+	if len(writes) == 0 || next == nil || k.seenAgain(newer, k.wrong) != nil {
 		return nil
 	}
 	last := writes[len(writes)-1]
-	if next := k.builtOnOld(newer); next != nil && k.seenAgain(newer, k.wrong) == nil {
-		return shown(check.KindLostWrite, []operation{last, next}, "%s was acknowledged, but the key went back to %s, and that write was never seen again", name(last), old)
+	return shown(check.KindLostWrite, []operation{last, next}, "%s was acknowledged, but the key went back to %s, and that write was never seen again", name(last), old)
+}
+
+// stale looks for proof that a state which a read has missed has outlived that read.
+func (k *key) stale(read operation) *Anomaly {
+	newer, old := k.newer(read), stateAfter(read)
+	if later := k.seenAgain(newer, read); later != nil && k.madeBy(later) < read.Call {
+		return shown(check.KindStaleRead, []operation{read, later}, "the read returned %s, but the newer %s was not lost: %s returned it afterwards",
+			old, stateAfter(later), node(later))
 	}
-	// A log loses nothing within a term. That a newer value was read rules out a write that was acknowledged and never applied.
-	next := first(k.ops, func(op operation) bool { return changed(op) && op.Call > k.wrong.Return })
-	if next != nil && last.Term != 0 && next.Term == last.Term && next.Index > last.Index && slices.ContainsFunc(newer, isRead) {
-		return shown(check.KindStaleRead, []operation{last, next}, "the read returned %s, but %s was not lost: the log went on after it in the same term", old, name(last))
+	// A log loses nothing within a term. That a write was seen rules out one that was acknowledged and never applied.
+	next := first(k.ops, func(op operation) bool { return changed(op) && op.Call > read.Return })
+	seen := map[uint64]bool{}
+	for _, op := range k.ops {
+		if changed(op) {
+			seen[op.Expect] = true
+		} else {
+			seen[op.Revision] = true
+		}
+	}
+	for _, write := range those(newer, changed) {
+		if next != nil && write.Term != 0 && next.Term == write.Term && next.Index > write.Index && write.Revision != 0 && seen[write.Revision] {
+			return shown(check.KindStaleRead, []operation{write, read, next}, "the read returned %s, but %s was not lost: the log went on after it in the same term", old, name(write))
+		}
 	}
 	return nil
 }

@@ -27,6 +27,8 @@ var (
 func Place(text, frame string) string {
 	if named := placeInText.FindStringSubmatch(text); named != nil {
 		frame = strings.Join(named[1:], "")
+	} else if strings.Contains(frame, "+0x") { // a function and an offset
+		return frame
 	} else if i := strings.LastIndex(frame, "("); i > 0 && reporter.MatchString(frame[:i]) {
 		return ""
 	}

@@ -46,7 +46,8 @@ var (
 	sanitizer = regexp.MustCompile(`(?:ERROR|WARNING): \w+Sanitizer: .*|^WARNING: DATA RACE|^\S+:\d+:\d+: runtime error: .*`)
 	cFrame    = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)
 	cLibrary  = regexp.MustCompile(`^__|^operator (new|delete)|sanitizer|[amt]san_`)
-	crashed   = regexp.MustCompile(`Assertion .* failed|^Assertion failed: |^TRAP: |Guru Meditation: |^terminate called |crashed by signal|==> \S+:\d+ .* is not true|^Fatal Python error: |^#  SIG[A-Z]+ \(`)
+	cSymbol   = regexp.MustCompile(`\((\w+\+0x[0-9a-f]+)\) ?\[0x`)
+	crashed   = regexp.MustCompile(`Assertion .* failed|^Assertion failed: |^TRAP: |Guru Meditation: |^terminate called |==> \S+:\d+ .* is not true|^Fatal Python error: |^#  SIG[A-Z]+ \(`)
 	pyFrame   = regexp.MustCompile(`^\s+File "(?:.*/)?([^/"]+)", line (\d+), in (\S+)`)
 	thrown    = regexp.MustCompile(`^(Exception in thread ".*" |Caused by: )?[\w.$]*(Exception|Error|Throwable)\b`)
 	atFrame   = regexp.MustCompile(`^\s+at (.+)`)
@@ -98,6 +99,8 @@ func begin(line string) trace {
 	case sanitizer.MatchString(line):
 		t.Text, _, _ = strings.Cut(sanitizer.FindString(line), " at pc ")
 		t.next = (*trace).inSanitizer
+	case strings.Contains(line, "crashed by signal"):
+		t.next = (*trace).inBacktrace
 	case crashed.MatchString(line):
 		t.next = (*trace).inTerminate
 	case strings.HasPrefix(line, "Traceback (most recent call last):"):
@@ -149,6 +152,17 @@ func (t *trace) inSanitizer(line string) bool {
 	}
 	if frame := cFrame.FindStringSubmatch(line); frame != nil && !cLibrary.MatchString(frame[1]+" "+frame[2]) {
 		t.Frame, t.next = frame[1]+" ("+frame[2]+")", nil
+	}
+	return true
+}
+
+// inBacktrace reads frames as glibc's backtrace_symbols prints them. They have an offset in place of a line.
+func (t *trace) inBacktrace(line string) bool {
+	if begin(line).Kind != 0 || t.Last-t.First > maxPreamble {
+		return false
+	}
+	if frame := cSymbol.FindStringSubmatch(line); frame != nil && !strings.Contains(line, "/libc.so") {
+		t.Frame, t.next = frame[1], nil
 	}
 	return true
 }

@@ -101,7 +101,7 @@ func causeOf(f check.Finding) string {
 	if f.Kind != check.KindCrash || f.Said == "" {
 		return f.Check
 	}
-	if f.Place.Code != "" && f.Check != plan.FindOutput {
+	if f.Place.Code != "" && f.Check != plan.FindOutput && f.Place.Code != cause.Place("", f.Place.Code) { // releases knew no other frames
 		f.Said += ", in " + f.Place.Code
 	}
 	return crash + cut(novelty.Kind(f.Said), maxMessage) // whether it happens during a start or later

@@ -82,11 +82,18 @@ func (k *key) extraRevision() *Anomaly {
 	if !retried(k.wrong) || !k.ordered || k.wentBack() {
 		return nil
 	}
+	made := map[uint64]bool{}
+	for _, op := range k.ops {
+		if changed(op) && op.Revision == 0 {
+			return nil
+		}
+		made[op.Revision] = made[op.Revision] || changed(op) || isRead(op)
+	}
 	for _, seen := range k.ops {
 		if seen.Kind != load.CAS || !refused(seen) || seen.Revision == 0 || seen.Return < k.wrong.Call || seen.Return > k.wrong.Return {
 			continue
 		}
-		if !slices.ContainsFunc(k.ops, func(op operation) bool { return k.mayExplain(op, seen) }) {
+		if !made[seen.Revision] && !k.mayBeUnacknowledged(seen) {
 			return shown(check.KindAppliedTwice, []operation{seen}, "%s was retried, and the key reached revision %d, which only the first attempt of a retried write explains",
 				name(k.wrong), seen.Revision)
 		}
@@ -94,15 +101,15 @@ func (k *key) extraRevision() *Anomaly {
 	return nil
 }
 
-// mayExplain reports whether an operation gives another reason than a retry for the revision that a refusal has shown.
-func (k *key) mayExplain(op, seen operation) bool {
-	switch {
-	case changed(op) || isRead(op):
-		return op.Revision == seen.Revision || changed(op) && op.Revision == 0
-	case op.Outcome == load.OK || !op.Kind.Write() || op.Call > seen.Return:
-		return false
+// mayBeUnacknowledged reports whether a write that failed or got no answer can have made the revision that a refusal has shown.
+func (k *key) mayBeUnacknowledged(seen operation) bool {
+	var since int64 // the key had not reached that revision yet
+	for _, op := range k.ops {
+		if op.Revision != 0 && op.Revision < seen.Revision {
+			since = op.Call
+		}
 	}
-	return op.Outcome == load.Unknown || !slices.ContainsFunc(k.ops, func(later operation) bool {
-		return later.Call > op.Return && later.Revision != 0 && later.Revision < seen.Revision
+	return slices.ContainsFunc(k.ops, func(op operation) bool {
+		return op.Kind.Write() && op.Outcome != load.OK && op.Call <= seen.Return && op.Return >= since
 	})
 }

@@ -57,6 +57,7 @@ func (m *stores) add(s step) error {
 	case s.f == "cas" && !isPair(s.value) && (s.ended == endedOK || s.value.Kind() != edn.Nil):
 		return errors.New("the value of cas is [old new]")
 	case s.ended == endedFail || s.ended == endedInfo && (read || s.f == "cas" && !isPair(s.value)):
+		m.partial = m.partial || !read
 		return nil
 	case read:
 		a.value = m.number(s.value)

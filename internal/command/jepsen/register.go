@@ -23,6 +23,8 @@ type registers struct {
 	initial int32
 	values  dictionary
 	ops     column[access] // that may have had an effect or a result
+	refused column[access] // failed writes, which only help to name the kind of a failure
+	partial bool           // refused lacks some
 }
 
 // access is an operation on a register. The values are numbers of registers.values.
@@ -54,7 +56,7 @@ func (r *registers) add(s step) error {
 	switch {
 	case s.f == "cas" && !isPair(s.value) && (s.ended == endedOK || s.value.Kind() != edn.Nil):
 		return errors.New("the value of cas is [old new]")
-	case s.ended == endedFail || s.ended == endedInfo && (s.f == "read" || s.f == "cas" && !isPair(s.value)):
+	case s.ended != endedOK && (s.f == "read" || s.f == "cas" && !isPair(s.value)):
 		return nil
 	case s.f == "read":
 		a.value = r.values.number(s.value)
@@ -67,7 +69,11 @@ func (r *registers) add(s step) error {
 	default:
 		a.verb = releases
 	}
-	r.ops.add(a)
+	if s.ended == endedFail {
+		r.refused.add(a)
+	} else {
+		r.ops.add(a)
+	}
 	return nil
 }
 
@@ -95,13 +101,17 @@ func (s *accesses) firstWrites() int {
 	return len(s.keys)
 }
 
-func (s *accesses) Len() int { return s.firstWrites() + s.ops.length }
+func (s *accesses) Len() int { return s.firstWrites() + s.ops.length + s.refused.length }
 
 func (s *accesses) At(i int) (o load.Operation) {
 	if i < s.firstWrites() {
 		return load.Operation{ID: s.history.ops.length + 1 + i, Kind: load.Put, Key: s.keys[i], Input: s.values.texts[s.initial], Call: -2, Return: -1, Outcome: load.OK}
 	}
-	a := s.ops.at(i - s.firstWrites())
+	from := &s.ops
+	if i -= s.firstWrites(); i >= from.length {
+		from, i = &s.refused, i-from.length
+	}
+	a := from.at(i)
 	op := s.history.ops.at(int(a.index))
 	o.ID, o.Client, o.Key = int(a.index)+1, s.clients[op.process], s.keys[a.key]
 	o.Call, o.Return, o.Outcome = op.call, op.end(), op.outcome()
@@ -143,7 +153,12 @@ func (r *registers) judge(ctx context.Context, v *verdict) {
 		v.idle("no read or cas succeeded")
 		return
 	}
-	if wrong := linearizable(ctx, v, linear.CheckOf(ops), &check.Run{Limits: r.limits, CheckCommand: r.command}); wrong.Verdict == check.Fail && r.literal {
+	wrong := linearizable(ctx, v, linear.CheckOf(ops), &check.Run{Limits: r.limits, CheckCommand: r.command})
+	if !r.partial {
+		v.Kind = wrong.Kind
+	}
+	if wrong.Verdict == check.Fail && r.literal {
+		v.Why = wrong.Why
 		if len(wrong.Allowed) > 0 {
 			v.note("possible values: %s", strings.Join(wrong.Allowed, ", "))
 		}

@@ -75,7 +75,7 @@ func (j *Judged) View(r runfolder.Result) *view.Run {
 	}
 	run := &view.Run{
 		Model: r.Model, Scenario: r.Scenario, Again: r.Again, Folder: r.Folder, Started: r.Started, Took: time.Duration(r.Seconds * float64(time.Second)),
-		End: end, Verdict: r.Verdict, Summary: r.Summary, Story: strings.ToUpper(f.Summary[:1]) + strings.TrimSuffix(f.Summary[1:], ".") + ".",
+		End: end, Verdict: r.Verdict, Summary: r.Summary, Story: view.Named(f, strings.ToUpper(f.Summary[:1])+strings.TrimSuffix(f.Summary[1:], ".")+"."),
 		Description:  fmt.Sprintf("A history of %d operations, judged by the model %s.", h.ops.length, r.Model),
 		Acknowledged: r.Load, Faults: j.course.faults, Course: append([]view.Moment{{Kind: "clients", Text: "The history begins."}}, j.course.moments...),
 		Nodes: []view.Node{}, Elections: []view.Election{}, Messages: []view.Message{}, Logs: []view.Line{},

@@ -17,7 +17,7 @@ type Contradiction struct {
 	Allowed     []string    `json:"allowed,omitempty"` // values that would have been right
 	Sources     []Operation `json:"sources,omitempty"` // writes that wrote a value in Allowed and are not in Operations
 	Why         string      `json:"why,omitempty"`     // what shows the kind of the failure
-	Proof       []Operation `json:"proof,omitempty"`   // the operations that Why is about
+	Proof       []Operation `json:"proof,omitempty"`   // the operations that Why is about, unless Operations has them all
 }
 
 // ByEntry reports whether the unexplained operation is a write with a revision. A write returns no value, so the contradiction is then in
@@ -35,7 +35,9 @@ func (r *Run) contradiction() *Contradiction {
 	}
 	c := *failed
 	found := Contradiction{Unexplained: c.Operations[0], Operations: r.operationsOf(c), Allowed: c.Allowed}
-	found.Why, found.Proof = c.finding.Why, r.operationsOf(Check{Operations: c.finding.Proof})
+	if found.Why = c.finding.Why; slices.ContainsFunc(c.finding.Proof, func(id int) bool { return !slices.Contains(c.Operations, id) }) {
+		found.Proof = r.operationsOf(Check{Operations: c.finding.Proof})
+	}
 	appended := map[string]bool{}
 	for _, op := range slices.Concat(found.Operations, found.Proof) {
 		appended[op.Input] = op.Kind == load.Append

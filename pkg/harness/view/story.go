@@ -38,6 +38,9 @@ func (t narrator) story(failed *Check) string {
 
 // Named puts the kind of a wrong answer before its story, and what shows that kind after it.
 func Named(f check.Finding, story string) string {
+	if f.Verdict != check.Fail {
+		return story
+	}
 	if f.Anomaly() != "" {
 		story = upperFirst(f.Anomaly()) + ". " + story
 	}

@@ -51,7 +51,7 @@ func TestStory_NamesTheKindAndTheExpectation(t *testing.T) {
 	if want := `did not write a = "x": it expected revision 4, and found revision 7`; op.Text() != want {
 		t.Errorf("%q, want %q", op.Text(), want)
 	}
-	failed := Check{Name: "linearizability", Operations: []int{1}, finding: check.Finding{Kind: check.KindAppliedTwice, Why: "it was retried"}}
+	failed := Check{Name: "linearizability", Operations: []int{1}, finding: check.Finding{Verdict: check.Fail, Kind: check.KindAppliedTwice, Why: "it was retried"}}
 	got := narrator{run: &Run{Verdict: check.Fail, Operations: []Operation{op}}}.story(&failed)
 	if want := "Write applied twice. At 0.0 s, the cluster gave a wrong answer about key a. It was retried."; got != want {
 		t.Errorf("%q, want %q", got, want)

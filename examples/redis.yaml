@@ -8,6 +8,7 @@ command: [redis-server, "${dir}/redis.conf"]
 files:
   redis.conf: |
     bind ${host}
+    protected-mode no
     port ${port.client}
     dir "${data}"
     save ""

@@ -12,7 +12,8 @@ x-orders: &orders
 services:
   db:
     image: postgres:${POSTGRES_VERSION:-17}
-    environment: {POSTGRES_HOST_AUTH_METHOD: trust}
+    command: --shared_buffers=16MB --recovery_init_sync_method=syncfs # one sync after a crash, instead of one for each file
+    environment: {POSTGRES_HOST_AUTH_METHOD: trust, POSTGRES_INITDB_ARGS: --wal-segsize=1 --no-sync}
     ports: [{name: sql, target: 5432, host_ip: 127.0.0.1}]
     volumes: [db:/var/lib/postgresql/data]
     healthcheck:

@@ -151,3 +151,13 @@ func (r *Run) ActiveFaults(mono int64) string {
 	}
 	return "during " + strings.Join(names, ", ")
 }
+
+// HadEffect reports whether the fault had all the effect that its step demands.
+func (f Fault) HadEffect() bool {
+	for name, least := range f.MinEffect {
+		if f.Effect[name] < least {
+			return false
+		}
+	}
+	return !f.Bypassed
+}

@@ -67,7 +67,7 @@ func Load(file string, text []byte, o Options) (*system.System, error) {
 	}
 	s, err := system.FromCompose(file, described, o.Tests)
 	if err != nil {
-		return nil, errors.Join(err, errors.New(strings.Join(r.warnings.lines(file), "\n")))
+		return nil, errors.New(strings.Join(append(r.warnings.lines(file), err.Error()), "\n"))
 	}
 	s.Warnings, s.Environment = r.warnings.lines(file), r.used
 	return s, nil
@@ -93,6 +93,7 @@ func (r *reader) load(file string, o Options) error {
 	if err != nil {
 		return err
 	}
+	options.WithListeners(r.checkIncluded)
 	if r.Project, err = options.LoadProject(context.Background()); err != nil {
 		return err
 	}
@@ -121,6 +122,21 @@ func (r *reader) load(file string, o Options) error {
 		r.warnings.add(override+" is not read: to merge files, list them under include: [{path: […]}] in a third", "")
 	}
 	return nil
+}
+
+var topExtension = regexp.MustCompile(`(?m)^` + extension + `:`)
+
+// checkIncluded is a [loader.Listener]. It warns of the extension at the top of an included file, which compose-go drops.
+func (r *reader) checkIncluded(_ string, about map[string]any) {
+	files, _ := about["path"].(types.StringList)
+	for _, file := range files {
+		if !filepath.IsAbs(file) {
+			file = filepath.Join(fmt.Sprint(about["workingdir"]), file)
+		}
+		if text, err := os.ReadFile(file); err == nil && topExtension.Match(text) {
+			r.ignore("", extension+" at the top of the included "+filepath.Base(file))
+		}
+	}
 }
 
 // dotted matches an escaped dollar sign, or a placeholder that cannot be a variable.

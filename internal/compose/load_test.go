@@ -125,7 +125,7 @@ func TestLoad_IncludesTheExample(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if build := s.Roles.Named("migrate").Build; s.Nodes != 4 || len(s.Warnings) > 0 || s.Roles.Named("worker").MayEnd || s.HostPath(build.Context) != filepath.Dir(example) {
+	if build := s.Roles.Named("migrate").Build; s.Nodes != 4 || fmt.Sprint(s.Warnings) != "[c.yaml: x-whitewater at the top of the included compose.yaml is ignored]" || s.Roles.Named("worker").MayEnd || s.HostPath(build.Context) != filepath.Dir(example) {
 		t.Errorf("%+v", s)
 	}
 }

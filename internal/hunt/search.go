@@ -202,22 +202,13 @@ func describe(run *huntfolder.Run, result runfolder.Result) {
 		if !slices.Contains(run.Begun, f.Kind) {
 			run.Begun = append(run.Begun, f.Kind)
 		}
-		if !hadEffect(f) {
+		if !f.HadEffect() {
 			continue
 		}
 		if run.Faults[f.Kind]++; f.Kind == check.FaultFailpoint {
 			run.Hit = append(run.Hit, f.Target)
 		}
 	}
-}
-
-func hadEffect(f check.Fault) bool {
-	for name, least := range f.MinEffect {
-		if f.Effect[name] < least {
-			return false
-		}
-	}
-	return !f.Bypassed
 }
 
 // cut shortens a text to at most so many runes. It ends after a word, unless that would lose half of them.

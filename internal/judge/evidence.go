@@ -54,6 +54,10 @@ func (r *run) evidence() (*check.Run, error) {
 	if c.Silent || r.system.Network().Has(network.Control) && silent(e.Proxy) {
 		e.Faults = r.judgeSilence(e.Faults)
 	}
+	// Without load, nobody can know which drawn faults will meet anything. Those that did not are left out, unless none did.
+	if r.plan.BestEffort && r.system.Has(system.NoLoad) && slices.ContainsFunc(e.Faults, check.Fault.HadEffect) {
+		e.Faults = slices.DeleteFunc(slices.Clone(e.Faults), func(f check.Fault) bool { return !f.HadEffect() })
+	}
 	return e, nil
 }
 

@@ -165,7 +165,7 @@ func (r *run) disk() Row {
 	files := 0
 	for _, node := range f.Nodes {
 		own := countFiles(system.Place{Dir: r.folder.Path(node)}.DataDir())
-		if files += own; own == 0 && r.course.Served {
+		if files += own; own == 0 && r.course.Served && !r.sys.Compose { // there, a volume need not be for data
 			row.Seen, row.Advice = node+" wrote no file under ${data}", "pass ${data} in `command` or `files`, or set `volatile: true`"
 			if row.Ability = ""; r.sys.Has(system.Services) {
 				row.Advice = "pass ${data} in its `command` or `files`, or give the service `data: false`"
@@ -178,6 +178,8 @@ func (r *run) disk() Row {
 		row.Result, row.Seen = Works, fmt.Sprintf("%d files under ${data}; %.0f syncs in %v", files, syncs, rounded(f.To-f.From))
 	case !r.course.Served:
 		row.Result, row.Seen = Unknown, "only a working client can show it"
+	case r.sys.Has(system.NoLoad):
+		row.Result, row.Seen = Untried, "without tests, nothing was synced"
 	case !r.sys.Has(system.Clients):
 		row.Result, row.Seen = Untried, fmt.Sprintf("%d files under ${data}, but no sync in %v; the drivers may not have written then", files, rounded(f.To-f.From))
 	default:

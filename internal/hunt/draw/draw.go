@@ -112,6 +112,8 @@ func (d Drawer) whyNot(m move) string {
 		return "Maelstrom's nodes can rely on their disks and clocks"
 	case m.AtFunction && !d.knowsFunctions:
 		return "no function is known"
+	case m.BreaksDisk && d.System.Has(system.NoLoad):
+		return "without tests, no write would meet it"
 	case m.OnDisk && d.NoDisks != nil:
 		return d.NoDisks.Error()
 	case m.OnClock && d.NoClocks != nil:

@@ -81,7 +81,11 @@ func TestContainer_Volumes(t *testing.T) {
 	if got := s.VolumesOf(s.Of(4).Container); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
-	if got := []int{s.KeeperOf("a", 0, 5), s.KeeperOf("a", 1, 5), s.KeeperOf("a", 2, 5), s.KeeperOf("b", 0, 5), s.KeeperOf("c", 4, 5)}; !slices.Equal(got, []int{2, 2, 2, 0, 4}) {
+	keeper := func(name string, i int) int {
+		node, _ := s.Home(Volume{Name: name}, i, 5)
+		return node
+	}
+	if got := []int{keeper("a", 0), keeper("a", 1), keeper("a", 2), keeper("b", 0), keeper("c", 4)}; !slices.Equal(got, []int{2, 2, 2, 0, 4}) {
 		t.Errorf("the keepers are %v", got)
 	}
 	portable := s.Portable().Roles[3]

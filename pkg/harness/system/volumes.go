@@ -89,17 +89,11 @@ func (s *System) Portable() *System {
 	return &portable
 }
 
-// KeeperOf returns the position of the node whose disk holds a named volume of the i-th node, in a cluster of this size.
+// Home returns the position of the node whose disk holds a volume of the i-th node, in a cluster of this size, and how it mounts it.
 //
 // Each node has its own, unless several roles name the volume. All their nodes then share it. It is on the disk of a node that may write to
 // it and that faults can hit, and of those on the first with the fewest volumes, because a node that looks at the data of others mounts many.
-func (s *System) KeeperOf(name string, i, nodes int) int {
-	keeper, _ := s.Home(Volume{Name: name}, i, nodes)
-	return keeper
-}
-
-// Home is like [System.KeeperOf] for any volume, and also returns the volume as the keeper mounts it. In a compose file, replicas share a
-// volume too, and so do the services that name one host path.
+// In a compose file, replicas share a volume too, and so do the services that name one host path.
 func (s *System) Home(v Volume, i, nodes int) (keeper int, kept Volume) {
 	same := func(other Volume) bool {
 		return v.Name != "" && other.Name == v.Name || s.Compose && v.HostPath != "" && other.HostPath == v.HostPath

@@ -45,10 +45,10 @@ func (r *reader) commands() {
 	if err != nil {
 		r.run.missing("The record of the test commands is incomplete: %v.", err)
 	}
-	if len(all.Chosen) == 0 {
+	sys, err := r.folder.System()
+	if r.run.NoLoad = err == nil && sys.Has(system.NoLoad); len(all.Chosen) == 0 {
 		return
 	}
-	sys, err := r.folder.System()
 	r.run.OnlyCommands = err == nil && !sys.Has(system.Clients)
 	for _, c := range all.Chosen {
 		r.run.Commands = append(r.run.Commands, r.command(c, all.Executions))

@@ -30,7 +30,7 @@ func (t narrator) moments(failed *Check) []Moment {
 	}
 	if t.run.OnlyCommands {
 		add(0, "clients", "the test commands began"+t.run.leaderAt(0))
-	} else {
+	} else if !t.run.NoLoad {
 		add(0, "clients", "clients began to read and write"+t.run.leaderAt(0))
 		add(t.run.End, "clients", "the clients ended")
 	}

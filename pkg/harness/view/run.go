@@ -58,6 +58,7 @@ type Run struct {
 
 	Commands     []Command `json:"commands,omitempty"` // the user's test commands, in the order in which they begin
 	Quiet        []Range   `json:"quiet,omitempty"`    // the times without faults that they have asked for
+	NoLoad       bool      `json:"-"`                  // the run had neither clients nor test commands
 	OnlyCommands bool      `json:"-"`                  // the run had no built-in clients
 
 	Files   []ChangedFile `json:"-"` // see ChangedFiles

@@ -13,6 +13,7 @@ import (
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/system"
 )
 
 // narrator puts a run that has been read into words.
@@ -105,6 +106,9 @@ func (r *Run) storyOfPass() string {
 	during := "without any fault"
 	if n := len(r.Faults); n > 0 {
 		during = "through " + count(n, "fault")
+	}
+	if r.NoLoad {
+		return fmt.Sprintf("%s went %s; %s.", count(len(r.Nodes), "node"), during, system.OnlyHealth)
 	}
 	if r.OnlyCommands {
 		return fmt.Sprintf("%s went %s, and test commands succeeded %s.", count(len(r.Nodes), "node"), during, count(r.CommandsSucceeded(), "time"))

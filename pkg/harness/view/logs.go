@@ -82,7 +82,9 @@ func (r *reader) log(from, path string, grown growth, failed *Check) (lines []Li
 // gets the time of the line before it.
 func (r *reader) date(from string, raw []rawLine, grown growth) (lines []Line) {
 	clock := r.wallClock(from)
-	wrongClock := slices.ContainsFunc(r.result.Faults, func(f check.Fault) bool { return f.Kind == check.FaultClock && f.Affects(from) })
+	wrongClock := slices.ContainsFunc(r.result.Faults, func(f check.Fault) bool {
+		return (f.Kind == check.FaultClock || f.Kind == check.FaultDrift) && f.Affects(from)
+	})
 	start := r.since(r.result.Clock)
 	at, seen := start, 0 // the last "seen" lines have the time of the file
 	for _, l := range raw {

@@ -21,7 +21,7 @@ func upkeep(t *timeline, e *episode) {
 // act carries out one of the system's own actions.
 func (t *timeline) act(on, as string) {
 	act := &step.Act{Action: stage.OneOf(t.Dice, t.drawer.System.Upkeep()...), On: selector.Of(on)}
-	t.add(plan.Step{Action: act, As: as, Within: yamlfile.Duration(t.style.times(1) + time.Second)})
+	t.add(plan.Step{Action: act, As: as, Within: yamlfile.Duration(t.style.times(2) + time.Second)})
 }
 
 // transfer hands the lead on, and often back. A node that leads again may still have state from the last time.

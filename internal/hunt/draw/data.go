@@ -56,9 +56,12 @@ func (d Drawer) drawData(r stage.Dice, s *style) {
 	if r.Chance(0.15) {
 		l.Keys, l.Skew = stage.OneOf(r, 16, 64, 256), stage.OneOf(r, 0, 0.5, 0.9)
 	}
-	l.Preload = sometimes(r, 0.15, 30, 100, 300, 300, 1100)
+	l.Preload = min(sometimes(r, 0.15, 30, 100, 300, 300, 1100), 70*l.Clients)
 	if l.Data.ValueBytes >= largeValue {
 		keepLight(r, l, &s.cluster)
+	}
+	if l.Mix[string(load.Put)]+l.Mix[string(load.Append)] == 0 {
+		l.Preload = 0
 	}
 	if l.Mix[string(load.Delete)] > 0 && r.Chance(0.15) { // most keys come and go
 		l.Mix[string(load.Delete)] = max(l.Mix[string(load.Put)], l.Mix[string(load.Delete)])

@@ -14,6 +14,9 @@ func (t *timeline) lull() {
 	m := cutting()
 	if halting := t.style.having(func(m move) bool { return m.Halts && m.InJepsen && !m.Latent }); len(halting) > 0 && t.Chance(0.25) {
 		m = stage.OneOf(t.Dice, halting...)
+	} else { // all clients must be free for the peak
+		t.pace(step.LoadPause)
+		t.pause += t.between(0.2, 0.4)
 	}
 	t.pins.crowd = true
 	e := t.openAt(m, stage.OneOf(t.Dice, t.leaderMostly(3)...), "")

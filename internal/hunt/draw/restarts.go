@@ -33,9 +33,11 @@ func (t *timeline) oneByOne(after func(*episode)) {
 	done, leaderFirst := "", t.Chance(0.4)
 	for i := range t.style.nodes {
 		target := oneNode
-		if t.drawer.System.Has(system.Leader) && leaderFirst && i == 0 {
+		switch fixed, last := t.drawer.System.Has(system.FixedLeader), i == t.style.nodes-1; {
+		case !t.drawer.System.Has(system.Leader):
+		case leaderFirst && i == 0, !leaderFirst && last && fixed:
 			target = selector.Leader
-		} else if t.drawer.System.Has(system.Leader) && !leaderFirst && i < t.style.nodes-1 && !t.stalled() {
+		case !leaderFirst && !last && (fixed || !t.stalled()):
 			target = selector.Follower
 		}
 		e := t.takeDown(target + done)
@@ -68,7 +70,7 @@ func outage(t *timeline, _ *episode) {
 		t.add(plan.Step{Action: &step.Restart{Targeted: stage.Targeted{Selector: selector.Of(names...)}}})
 		t.active = t.active[len(names):]
 	} else {
-		t.close(t.active[0])
+		t.close(t.vitalOr(t.active[0]))
 	}
 	for t.await(&step.Await{Ops: 20}, 3); len(t.active) > 0; t.await(&step.Await{Ops: 20}, 3) {
 		t.close(t.active[0])

@@ -182,6 +182,7 @@ func (t *timeline) end() {
 	if t.Chance(t.style.nesting) {
 		e = t.active[len(t.active)-1]
 	}
+	e = t.vitalOr(e)
 	t.close(e)
 	t.attendAfter(e)
 	switch {
@@ -211,6 +212,19 @@ func (t *timeline) open(m move) *episode {
 	return e
 }
 
+// isVital reports whether an episode has taken a fixed leader away. Nothing goes on without it, and other nodes may not even start.
+func (t *timeline) isVital(e *episode) bool {
+	return e.removes() && e.Target == selector.Leader && t.drawer.System.Has(system.FixedLeader)
+}
+
+// vitalOr returns the episode that must end first, or else e.
+func (t *timeline) vitalOr(e *episode) *episode {
+	if i := slices.IndexFunc(t.active, t.isVital); i >= 0 && e.Halts {
+		return t.active[i]
+	}
+	return e
+}
+
 // openAt begins an episode at a target. "spared" names nodes that it leaves alone; "": none.
 func (t *timeline) openAt(m move, target, spared string) *episode {
 	t.forced, t.spared = target, spared
@@ -227,9 +241,8 @@ func (t *timeline) close(e *episode) {
 	} else if left := t.style.times(0.15) - (t.paused + t.pause - e.began); !e.Halts && !awaited && len(e.end) > 0 && left > 0 {
 		t.pause += left
 	}
-	vital := e.Target == selector.Leader && t.drawer.System.Has(system.FixedLeader) && !t.diskBroken() // nothing goes on without it
 	for _, st := range e.end {
-		if len(t.active) > 0 && !vital { // a node may not become ready now
+		if len(t.active) > 0 && (!t.isVital(e) || t.diskBroken()) { // a node may not become ready now
 			st.Within = yamlfile.Duration(t.style.times(2) + time.Second)
 		}
 		t.add(st)

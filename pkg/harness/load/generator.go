@@ -137,7 +137,7 @@ func (g *mixed) Next(t Turn) Operation {
 func (g *mixed) coldWrite(t Turn) Operation {
 	g.preload--
 	op := Operation{Kind: Put, Key: fmt.Sprintf("p%d.%d", g.number, g.preload), Input: g.value(t.Client)}
-	if !slices.Contains(g.weights.kinds, Put) && slices.Contains(g.weights.kinds, Append) {
+	if !slices.Contains(g.weights.kinds, Put) {
 		op.Kind, op.Input = Append, op.Input+";"
 	}
 	return op

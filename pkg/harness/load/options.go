@@ -208,7 +208,7 @@ func (o Options) writers() int { return max(1, o.Clients-max(0, o.Readers)) }
 
 // preloadOf returns how many keys of Options.Preload a client writes.
 func (o Options) preloadOf(client int) int {
-	if o.onlyReads(client) || o.Preload <= 0 {
+	if o.onlyReads(client) || o.Preload <= 0 || o.Mix[Put]+o.Mix[Append] == 0 {
 		return 0
 	}
 	return (o.Preload + o.writers() - client) / o.writers()

@@ -17,6 +17,7 @@ type functions struct {
 	tried      map[string]int // by point
 	surveyed   int            // runs
 	untraced   bool
+	served     bool // a run has got past its start
 }
 
 // situation counts surveys, and how many of them have seen each function.
@@ -55,12 +56,13 @@ func (f *functions) learn(seen *runfolder.Functions) *huntfolder.Functions {
 	return &huntfolder.Functions{New: f.coverage.Add(seen.Reached)}
 }
 
-// surveyChance returns how often a plan has a survey. It costs time, and tells less and less.
+// surveyChance returns how often a plan has a survey. It costs time, and tells less and less. It also slows the start, so the
+// system must first have started without.
 func (f *functions) surveyChance() float64 {
-	if f.untraced {
+	if f.untraced || !f.served {
 		return 0
 	}
-	return max(0.1, 0.6/float64(1+f.surveyed))
+	return max(0.1, 0.8/float64(1+f.surveyed))
 }
 
 // candidates rates the functions. One promises much if a node is sure to call it, and if other roles do not: then it probably belongs to

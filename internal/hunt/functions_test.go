@@ -34,6 +34,9 @@ func TestFunctions_RecordOnlyNews(t *testing.T) {
 	if len(got) != 1 || !got["b"] {
 		t.Errorf("the record has %v", got)
 	}
+	if k.functions.served = true; k.known().SurveyChance == 0 {
+		t.Error("no plan has a survey")
+	}
 	if k.functions.learn(&runfolder.Functions{Untraced: "forbidden"}); k.known().SurveyChance != 0 {
 		t.Error("surveys go on without a tracer")
 	}

@@ -178,6 +178,8 @@ func (h *Hunt) count(run huntfolder.Run) {
 	}
 	if run.Check == plan.FindStart {
 		h.unserved++
+	} else {
+		h.knowledge.functions.served = true
 	}
 }
 

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -104,7 +105,7 @@ func (t *timeline) holdRound(situation string) {
 		if now == situation {
 			t.count++
 			held = t.episode(move{})
-			f := &fault.Failpoint{Of: selector.Of(nodes), Function: t.known.Functions.Draw(t.Dice, now), Then: check.ThenStall}
+			f := &fault.Failpoint{Of: selector.Of(nodes), Function: t.takeFunction(now), Then: check.ThenStall}
 			f.StartIn(&held.Episode)
 		}
 	}
@@ -121,6 +122,17 @@ func (t *timeline) holdRound(situation string) {
 	holdIn(onReturn, leader.Bound)
 	t.pause += t.between(0.4, 1)
 	t.close(held)
+}
+
+// takeFunction draws a function, which the plan does not draw again while it has others.
+func (t *timeline) takeFunction(situation string) string {
+	all := maps.Clone(t.known.Functions)
+	name := all.Draw(t.Dice, situation)
+	if len(all[situation]) > 1 {
+		all[situation] = slices.DeleteFunc(slices.Clone(all[situation]), func(f stage.Function) bool { return f.Name == name })
+	}
+	t.known.Functions = all
+	return name
 }
 
 // nodeIn names the node that has a role now.

@@ -27,7 +27,7 @@ func (f *Failpoint) missedFunction(s *stage.Stage, nodes []string, when string) 
 	if err := s.Cluster.Failpoints().LookUp(nodes, f.Function); err != nil {
 		return err
 	}
-	text := fmt.Sprintf("%s did not call %s%s, or only where it is inlined; a `survey` step lists the functions that run", f.Of, f.Function, when)
+	text := fmt.Sprintf("%s did not call %s%s, except perhaps where it is inlined; a `survey` step lists the functions that run", f.Of, f.Function, when)
 	return &stage.Late{Text: text, MustHappen: stage.MayHappen}
 }
 

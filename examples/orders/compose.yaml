@@ -28,11 +28,11 @@ services:
       db: {condition: service_healthy}
   api:
     <<: *orders
-    command: api
+    command: ${API_FLAGS:-} api
     ports: [{name: http, target: 8080, host_ip: 127.0.0.1}]
   worker:
     <<: *orders
-    command: ${WORKER_FLAGS:-} worker
+    command: worker
 
 volumes:
   db:

@@ -71,7 +71,9 @@ func (k *knowledge) learn(r reached) huntfolder.Reached {
 		}
 	}
 	for i, p := range k.points {
-		k.points[i].Most = max(p.Most, r.passed[p.Point])
+		if len(r.passed) > 0 {
+			k.points[i].Note(r.passed[p.Point])
+		}
 	}
 	for _, kind := range fresh.Lines {
 		if r.printed[kind] <= maxPrinted && len(k.lines) < maxLines {

@@ -47,7 +47,8 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	if d.drawClients(r, &s); s.workload.AnyData && d.System.Has(system.Clients) {
 		d.drawData(r, &s)
 	}
-	if !r.Chance(0.15) { // a wait for a rare point is mostly in vain
+	// A wait for a rare point is mostly in vain, unless an election leads nodes there.
+	if !r.Chance(0.1) && (!d.System.Has(system.Leader, system.Elections) || r.Chance(0.6)) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
 	t := &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known}

@@ -21,7 +21,7 @@ const (
 // loop kills a node after the same sync again and again. What a sync saves depends on what other threads have done by then, so one crash
 // there says little. Before each crash the node falls behind, because a node that catches up has the most work under way.
 func (t *timeline) loop() {
-	syncs := slices.DeleteFunc(slices.Clone(t.known.Points), func(p stage.Point) bool { return p.Call != "sync" || p.During != "" })
+	syncs := slices.DeleteFunc(slices.Clone(t.known.Points), func(p stage.Point) bool { return p.Call != "sync" || !p.IsSteady() })
 	if len(syncs) == 0 || !t.drawer.allows("pause") {
 		t.mix()
 		return

@@ -140,7 +140,11 @@ func cutOff(e *stage.Episode) {
 // cutInHalves leaves no majority, for long enough that a half could wrongly elect a leader.
 func cutInHalves(e *stage.Episode) {
 	e.Target = selector.All
-	e.Start(&Partition{Groups: []selector.Selector{selector.Of(fmt.Sprintf("%d all", e.Nodes/2)), selector.Of(selector.Rest)}})
+	among := selector.All
+	if mayHaveSpares(e) {
+		among = selector.Followers
+	}
+	e.Start(&Partition{Groups: []selector.Selector{selector.Of(fmt.Sprintf("%d %s", e.Nodes/2, among)), selector.Of(selector.Rest)}})
 	e.Pause(1, 2)
 }
 
@@ -151,5 +155,14 @@ func cutSome(e *stage.Episode) {
 		return
 	}
 	one := e.Bind("all", "majority", "minority")
-	e.Start(&Partition{Groups: []selector.Selector{selector.Of(one), selector.Of("1 all not " + one)}})
+	other := "1 all"
+	if mayHaveSpares(e) {
+		other = stage.OneOf(e.Dice, selector.Leader, selector.Follower)
+	}
+	e.Start(&Partition{Groups: []selector.Selector{selector.Of(one), selector.Of(other + " not " + one)}})
+}
+
+// mayHaveSpares reports whether "all" in a partition can mean nodes that are no members. A cut of these would hit nothing.
+func mayHaveSpares(e *stage.Episode) bool {
+	return e.System.Has(system.Leader, system.Can(system.ActionAdd))
 }

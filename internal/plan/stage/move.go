@@ -71,11 +71,25 @@ type Scene struct {
 type Point struct {
 	runfolder.Point
 	Tried int
-	Most  int // the most times that one run has passed it; 0: not known
+	// Of the runs that have watched disks since it is known, so many have passed it often, and so many have not.
+	Often, Seldom int
+}
+
+// Note takes the number of times that a run has passed the point.
+func (p *Point) Note(passes int) {
+	const often = 20
+	if passes >= often {
+		p.Often++
+	} else {
+		p.Seldom++
+	}
 }
 
 // IsRare reports whether nodes seldom pass the point, and no step can make them.
-func (p Point) IsRare() bool { return p.During == "" && p.Most > 0 && p.Most < 20 }
+func (p Point) IsRare() bool { return p.During == "" && p.Seldom > 3*p.Often }
+
+// IsSteady reports whether nodes pass the point all the time, whatever their settings.
+func (p Point) IsSteady() bool { return p.During == "" && p.Often >= 6*p.Seldom }
 
 // Timeline adds the steps of one episode to a plan. Its numbers for times are multiples of the system's failover time.
 type Timeline interface {

@@ -60,7 +60,7 @@ func (o *tool) Request(body []byte, reply func(any, error)) {
 				s.offset = 0
 			}
 		})
-	default:
+	case o.missed == nil: // otherwise the fault has reached only a part of the node, which proves nothing
 		reads = o.page.wasRead()
 	}
 	reply(reads, err)
@@ -101,10 +101,15 @@ func (o *tool) Exec(t *tracer.Thread) {
 		return
 	}
 	p, err := o.install(t)
-	if err == nil {
-		o.programs[t.Process] = p
+	if err != nil {
+		o.miss(t, err)
 		return
 	}
+	o.programs[t.Process] = p
+}
+
+// miss notes why a stopped thread cannot follow the clock, unless the cause is that it was killed.
+func (o *tool) miss(t *tracer.Thread, err error) {
 	name, _ := os.Readlink(fmt.Sprintf("/proc/%d/exe", t.ID))
 	if _, killed := t.Registers(); killed == nil && o.missed == nil {
 		o.missed = fmt.Errorf("%s does not follow the clock: %w", cmp.Or(name, "one of its programs"), err)
@@ -112,6 +117,15 @@ func (o *tool) Exec(t *tracer.Thread) {
 }
 
 func (o *tool) Fork(t *tracer.Thread) {
+	if o.inherit(t); o.programs[t.Process] == nil {
+		return
+	}
+	if t.Process.Read(o.programs[t.Process].kernelVDSO, make([]byte, 1)) != nil {
+		o.miss(t, errors.New("it forbids access to its memory: use --machines on"))
+	}
+}
+
+func (o *tool) inherit(t *tracer.Thread) {
 	if p := o.programs[t.Process.Parent]; p != nil {
 		o.programs[t.Process] = p
 	}
@@ -124,7 +138,7 @@ func (o *tool) Exit(t *tracer.Thread) {
 	}
 	for _, other := range o.loop.Threads {
 		if other.Process.Parent == t.Process { // a daemon may not have run yet
-			o.Fork(other)
+			o.inherit(other)
 		}
 	}
 	delete(o.programs, t.Process)

@@ -20,12 +20,15 @@ func Promises() []string { return []string{MonotonicLeases, WallClockLeases} }
 // sureShare is how much of a lease is relied on. The rest allows for a server that rounds.
 const sureShare = 0.9
 
+// faultSlack is how far the date of a fault may be from its effect.
+const faultSlack = int64(time.Second)
+
 // leaseEnd returns the first moment at which a lease that was asked for at "from" may have run out. No node can know that its clock is
 // fast, so the fastest clock in that time counts.
 func leaseEnd(run *check.Run, from int64, lease time.Duration) int64 {
 	jumped, rate := int64(load.Forever), 1.0
 	for _, f := range run.Faults {
-		began := f.From - int64(time.Second) // a fault may be dated after its first effect
+		began := f.From - faultSlack
 		switch byWall := slices.Contains(run.Promises, WallClockLeases); {
 		case byWall && (f.Kind == check.FaultClock || f.Kind == check.FaultDrift): // after a drift, the nodes' wall clocks differ
 			jumped = min(jumped, began)
@@ -38,9 +41,9 @@ func leaseEnd(run *check.Run, from int64, lease time.Duration) int64 {
 
 // blameClock returns the end of a sentence about a wall clock that jumped between two moments; "" if none did.
 func blameClock(run *check.Run, from, to int64) string {
-	for _, f := range run.Faults {
+	for _, f := range slices.Backward(run.Faults) {
 		for _, at := range []int64{f.From, f.To} {
-			if f.Kind == check.FaultClock && from <= at && at <= to {
+			if f.Kind == check.FaultClock && at != 0 && from-faultSlack <= at && at <= to {
 				return "; a wall clock jumped at " + run.Offset(at) + ": measure leases with the monotonic clock, or promise " + WallClockLeases
 			}
 		}

@@ -33,7 +33,7 @@ type Config struct {
 	local.Config
 	Image image.Image
 	Path  string // the variable PATH that the node is given; "": the image's
-	// Keeper returns the node whose data directory holds a volume, and the volume as that node mounts it.
+	// Keeper returns the node whose data directory holds a volume, and the volume as that node mounts it. With nil, none is shared.
 	Keeper  func(system.Volume) (system.Place, system.Volume)
 	Filling *sync.Mutex // is held while a volume is filled; hosts that share volumes must have the same
 	Hosts   string      // the text of /etc/hosts; "": that of the site

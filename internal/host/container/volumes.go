@@ -67,7 +67,7 @@ func folderFor(target string) string {
 func (h *Host) planVolume(c Config, v system.Volume) (volume, error) {
 	planned := volume{mount: mount{Target: v.Target, ReadOnly: v.ReadOnly}, hostPath: v.HostPath, inData: true}
 	keeper, kept := h.Place(), v
-	if info, err := os.Stat(v.HostPath); v.Name+v.HostPath != "" && (err != nil || info.IsDir()) { // a single file is not shared
+	if info, err := os.Stat(v.HostPath); c.Keeper != nil && (err != nil || info.IsDir()) { // a single file is not shared
 		keeper, kept = c.Keeper(v)
 	}
 	planned.Source = filepath.Join(keeper.DataDir(), cmp.Or(v.Name, folderFor(kept.Target)))

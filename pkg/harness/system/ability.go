@@ -112,7 +112,7 @@ func abilities() []ability {
 		{Loss, "a network that can lose single messages or packets", "protocol: msgpack-rpc, or machines: true", onNetwork(network.Loss)},
 		{Packets, "a network whose faults act on packets", "machines: true", onNetwork(network.Packets)},
 		{Proxy, "the proxy, for a toxic that does not run on machines", "machines: false", onNetwork(network.Streams)},
-		{ClientFaults, "clients that network faults can hit", "ports", func(s *System) bool { return s.Network().Has(network.ClientFaults) && !s.Traits().Piped }},
+		{ClientFaults, "clients that network faults can hit", "ports", (*System).hasClientFaults},
 		{Disk, "nodes that keep their data on disk", "volatile: false", func(s *System) bool { return !s.Volatile }},
 		{CheckQuorum, "leaders that step down without a majority", "check_quorum", func(s *System) bool { return s.CheckQuorum }},
 		{StableLeader, "a leader that stays while it reaches a majority", "stable_leader", func(s *System) bool { return s.StableLeader }},
@@ -146,6 +146,11 @@ func (s *System) hasPeers() bool {
 		return s.Nodes > 1 && (s.Network().Has(network.Packets) || len(s.Peer) > 0)
 	}
 	return len(s.Peer) > 0 || !s.Network().Has(network.Sockets)
+}
+
+// hasClientFaults is false if all load comes from within services, where only the faults between nodes reach it.
+func (s *System) hasClientFaults() bool {
+	return s.Network().Has(network.ClientFaults) && !s.Traits().Piped && (s.hasClients() || s.Tests.Folder != "")
 }
 
 func (s *System) hasData() bool {

@@ -22,7 +22,9 @@ func sometimes[T any](r stage.Dice, chance float64, choices ...T) (choice T) {
 // drawClients draws how the clients behave. That costs no time, so it is independent of the faults.
 func (d Drawer) drawClients(r stage.Dice, s *style) {
 	l := &s.load
-	l.OpsPerKey = sometimes(r, 0.2, 20, 20, 400)
+	if l.Data.ValueBytes < largeValue {
+		l.OpsPerKey = sometimes(r, 0.2, 20, 20, 400)
+	}
 	if !d.System.Traits().Piped {
 		l.OpsPerClient = sometimes(r, 0.15, 2, 5, 20)
 	}
@@ -49,8 +51,8 @@ func (d Drawer) drawData(r stage.Dice, s *style) {
 	if l.Data.KeyBytes+l.Data.ValueBytes > 0 {
 		l.Data.Alphabet = sometimes(r, 0.8, load.AlphabetText, load.AlphabetBinary, load.AlphabetBinary)
 	}
-	if s.course == looping { // it needs the full rate
-		l.Data.ValueBytes = min(l.Data.ValueBytes, 300)
+	if s.course == looping || s.course == ailing || s.lull { // these need many clients
+		l.Data.ValueBytes = min(l.Data.ValueBytes, 2000)
 	}
 	l.Data = l.Data.Within(d.System.Client.MostData())
 	if r.Chance(0.15) {
@@ -58,7 +60,10 @@ func (d Drawer) drawData(r stage.Dice, s *style) {
 	}
 	l.Preload = min(sometimes(r, 0.15, 30, 100, 300, 300, 1100), 70*l.Clients)
 	if l.Data.ValueBytes >= largeValue {
-		keepLight(r, l, &s.cluster)
+		keepLight(r, l)
+	}
+	if s.cluster.Snapshots > 0 && (l.Data.ValueBytes >= largeValue || l.Preload > 300) { // each is large
+		s.cluster.Snapshots = max(s.cluster.Snapshots, 50)
 	}
 	if l.Mix[string(load.Put)]+l.Mix[string(load.Append)] == 0 {
 		l.Preload = 0
@@ -69,9 +74,8 @@ func (d Drawer) drawData(r stage.Dice, s *style) {
 }
 
 // keepLight limits a load with large values to a state of a few megabytes, and as many each second.
-func keepLight(r stage.Dice, l *plan.LoadSpec, c *plan.ClusterSpec) {
-	l.Rate, l.Preload, l.OpsPerKey, l.Keys = min(cmp.Or(l.Rate, 200), 200), sometimes(r, 0.6, 20, 60), 0, min(l.Keys, 16)
-	if c.Snapshots > 0 {
-		c.Snapshots = max(c.Snapshots, 50)
-	}
+func keepLight(r stage.Dice, l *plan.LoadSpec) {
+	l.Rate, l.Preload, l.Clients, l.Keys = min(cmp.Or(l.Rate, 200), 200), sometimes(r, 0.6, 20, 60), min(l.Clients, 8), min(l.Keys, 16)
+	least := yamlfile.Duration(2 * leastTimeout)
+	l.RequestTimeout, l.Deadline = max(l.RequestTimeout, least), max(l.Deadline, least)
 }

@@ -44,9 +44,10 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 		s.load.Rate = cmp.Or(s.load.Rate, 400) / 4
 	}
 	r := source(seed, 40)
-	if d.drawClients(r, &s); s.workload.AnyData && d.System.Has(system.Clients) {
+	if s.workload.AnyData && d.System.Has(system.Clients) {
 		d.drawData(r, &s)
 	}
+	d.drawClients(r, &s)
 	// A wait for a rare point is mostly in vain, unless an election leads nodes there.
 	if !r.Chance(0.1) && (!d.System.Has(system.Leader, system.Elections) || r.Chance(0.6)) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)

@@ -44,7 +44,8 @@ type timeline struct {
 func (t *timeline) fill() {
 	t.add(plan.Step{Action: &step.Await{Ops: t.style.load.Preload + stage.OneOf(t.Dice, 10, 40, 100)}})
 	if len(t.style.moves) == 0 {
-		t.add(plan.Step{Action: &step.Await{Ops: 200}, After: yamlfile.Duration(max(3*time.Second, t.style.times(3)))})
+		t.pause = max(4*time.Second, t.style.times(4))
+		t.await(&step.Await{Ops: 200}, 2)
 		return
 	}
 	t.surveyFunctions()

@@ -44,3 +44,16 @@ func TestPlan_NeverAsksForAnotherFixedLeader(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_WithoutFaultsLastsForSeconds(t *testing.T) {
+	d := draw.Drawer{System: example(t, "redis.yaml")}
+	for seed := range uint64(100) {
+		if p, err := d.Plan(seed, known()); err == nil && len(p.Timeline) == 2 {
+			if p.Timeline[1].After.Or(0).Seconds() < 4 {
+				t.Errorf("seed %d:\n%s", seed, p.Source())
+			}
+			return
+		}
+	}
+	t.Error("every plan has faults")
+}

@@ -43,7 +43,7 @@ func (c *call) run() {
 	r, m := c.r, c.message
 	ctx, cancel := context.WithTimeout(r.ctx, c.timeout())
 	defer cancel()
-	defer c.markSent()
+	defer c.giveWay()
 	reply, err := c.make(ctx)
 	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only if the replica has stopped
 		if r.peers[m.To] == c.to { // otherwise the peer and its metrics were removed
@@ -89,6 +89,14 @@ func (c *call) written() {
 		c.r.stats.heartbeatSent(c.message.To, now)
 		c.r.mu.Unlock()
 		c.to.work.raise()
+	}
+	c.markSent()
+}
+
+// giveWay lets the next request go. If this one has timed out while it waited, the next must still not overtake the previous one.
+func (c *call) giveWay() {
+	if c.previous != nil {
+		<-c.previous
 	}
 	c.markSent()
 }

@@ -30,7 +30,7 @@ type Options struct {
 	Tests    string   // see [system.ParseWithTests]
 }
 
-var topKey = regexp.MustCompile(`(?m)^\x{FEFF}?(services|include):`)
+var topKey = regexp.MustCompile(`(?m)^\x{FEFF}?(services?|include):`)
 
 // Is reports whether a text is meant as a compose file, even if its syntax is wrong.
 func Is(text []byte) bool {
@@ -53,11 +53,14 @@ func Load(file string, text []byte, o Options) (*system.System, error) {
 		return nil, fmt.Errorf("%s has %d bytes, more than %d", file, len(text), maxBytes)
 	}
 	r := &reader{used: map[string]string{}, warnings: remarks{}, refusals: remarks{}}
-	if err := r.load(file, o); err != nil {
-		return nil, errors.New(strings.Join(append(r.warnings.lines(file), file+": "+err.Error()), "\n"))
-	}
 	var source yaml.Node
 	_ = yaml.Load(text, &source) // with several documents, mistakes have no line
+	if err := r.load(file, o); err != nil {
+		if typos := findTypos(file, &source); typos != nil {
+			return nil, typos
+		}
+		return nil, errors.New(strings.Join(append(r.warnings.lines(file), file+": "+err.Error()), "\n"))
+	}
 	described, err := r.describe(&source)
 	if err != nil {
 		return nil, err

@@ -65,5 +65,6 @@ func tryMachine() error {
 	if err != nil {
 		return err
 	}
+	defer m.Close() // also keeps the garbage collector from closing its input, which would end the machine before the command
 	return m.Do(exec.Command("/bin/sh", "-c", ":").Run)
 }

@@ -36,7 +36,7 @@ func (s *Stage) Loads() (all []Pausable) {
 
 // MarkLoad moves the baseline of operations to now.
 func (s *Stage) MarkLoad() {
-	if s.Mark.At = time.Now(); s.Load != nil {
+	if s.Load != nil {
 		s.Mark.OK = s.Load.Stats().Total.OK
 	} else if s.Drivers != nil {
 		s.Mark.OK = s.Drivers.Driven()
@@ -45,10 +45,10 @@ func (s *Stage) MarkLoad() {
 
 // AwaitDrivers stands for a wait for n operations in a run without clients, because nobody knows how many operations a driver makes. It
 // lasts as long as they would take at the scenario's rate, and a little longer if no driver has ended in that time. It always ends
-// before "within".
+// before "within". The time since the mark does not count, because a restart may have taken all of it.
 func (s *Stage) AwaitDrivers(ctx context.Context, n int, within time.Duration) error {
 	long := time.Duration(min(float64(n)/s.Rate, within.Seconds()/2) * float64(time.Second))
-	if err := Sleep(ctx, time.Until(s.Mark.At.Add(long))); err != nil || s.Drivers == nil {
+	if err := Sleep(ctx, long); err != nil || s.Drivers == nil {
 		return err
 	}
 	longer, cancel := context.WithTimeout(ctx, within/4)

@@ -9,7 +9,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"whitewater/internal/network/proxy"
 	"whitewater/internal/plan/selector"
@@ -51,7 +50,6 @@ type Stage struct {
 
 // Mark is the baseline from which an await counts operations, terms and so on.
 type Mark struct {
-	At       time.Time
 	OK       int // operations acknowledged or, without clients, drivers that have succeeded
 	Snapshot cluster.Snapshot
 	Printed  map[string]int64 // the size of each output of a node, by its path

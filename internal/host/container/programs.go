@@ -67,8 +67,11 @@ func (v view) find(name, folders, dir string) (string, error) {
 	if name == "" {
 		return "", errors.New("the image has no command: write one under command")
 	}
-	return "", fmt.Errorf("the image has no program %s: correct the name, or mount the program under volumes", name)
+	return "", fmt.Errorf("%w %s: correct the name, or mount the program under volumes", ErrNoProgram, name)
 }
+
+// ErrNoProgram means that a program is neither in an image nor in its mounts.
+var ErrNoProgram = errors.New("the image has no program")
 
 // folders returns the folders of the container that a system's path names. Of those that one pattern matches, the highest version comes first.
 func (h *Host) folders(s *system.System) (all []string) {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"net"
 	"net/http"
@@ -10,11 +11,15 @@ import (
 	"time"
 
 	"whitewater/internal/driver/web"
+	"whitewater/internal/host/container"
 	"whitewater/pkg/harness/system"
 )
 
 // readyPoll is the time between two checks whether a node is ready.
 const readyPoll = 20 * time.Millisecond
+
+// installTime is how long an entrypoint may take to make the program of its health check.
+const installTime = 5 * time.Second
 
 // NotReadyError is the error of a process that was started, and that exited or ran out of time before it was ready.
 type NotReadyError struct {
@@ -52,10 +57,13 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		return err
 	}
 	var problem error
-	for {
+	for began := time.Now(); ; {
 		wait, err := s.serves(ctx, n)
 		if err == nil {
 			return nil
+		}
+		if errors.Is(err, container.ErrNoProgram) && time.Since(began) > installTime {
+			return &SettingsError{fmt.Errorf("the health check of %s cannot run: %w", n.title(), err)}
 		}
 		if problem == nil || ctx.Err() == nil { // otherwise err only says that time has run out
 			problem = err

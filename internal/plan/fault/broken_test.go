@@ -11,6 +11,7 @@ import (
 
 	"whitewater/internal/plan/fault"
 	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
@@ -53,6 +54,7 @@ func broken() map[string][]trial {
 	const ops, open = ", {await: {ops: 30}}", "accepted a connection at"
 	const damage = "{load: drain}, {kill: n2}, {damage: {of: n2%s}}, {restart: n2}, {load: resume}"
 	withStatus := append(idle(), "ready:", `status: [{url: "http://${listen.client}/status", term: term}]`+"\nready:")
+	timeless := append(idle(), "[SELF,", "[sh, -c, 'echo ready; exec sleep infinity',") // even an idle Go program reads its clocks
 	all := map[string][]trial{
 		"kill": {
 			{"{load: drain}, {kill: n2}, {restart: n2}", idle(), open},
@@ -66,7 +68,8 @@ func broken() map[string][]trial {
 		},
 		"disk":      {{"{disk: {of: all, error: write}}" + ops, elsewhere(), "must keep its files in ${data}"}},
 		"failpoint": {{"{failpoint: {of: all, call: write, file: '*'}, within: 200ms}", elsewhere(), "did not reach the failpoint"}},
-		"clock":     {{"{clock: {nodes: all, forward: 2h}}" + ops, nil, "no node read the moved clock"}},
+		"clock":     {{"{clock: {nodes: all, forward: 2h}}" + ops, timeless, "no node read the moved clock"}},
+		"drift":     {{"{drift: {nodes: all, rate: 2}}" + ops, timeless, "no node read the moved clock"}},
 		"damage": {
 			{fmt.Sprintf(damage, ""), elsewhere(), "no file holds data"},
 			{fmt.Sprintf(damage, ", files: '*.wal'"), nil, "`files` must match a file"},
@@ -131,7 +134,7 @@ func (c trial) expect(t *testing.T, want check.Verdict) {
 		o.Watch = func(l scenario.Live) (scenario.Observer, error) { return serveOutside(t, l) }
 	}
 	result, err := scenario.Run(t.Context(), s, o)
-	if strings.Contains(result.Summary, "seccomp") {
+	if strings.Contains(result.Summary, "seccomp") || strings.Contains(c.steps, "drift") && cluster.OwnClocksError() != nil {
 		t.Skip(result.Summary)
 	}
 	if err != nil || result.Verdict != want || !strings.Contains(result.Summary, c.says) {

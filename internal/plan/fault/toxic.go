@@ -165,6 +165,9 @@ func (t *Toxic) ways(ctx context.Context, s *stage.Stage, st stage.Step) ([]netw
 	}
 	var ways []network.Way
 	for _, l := range s.Cluster.AllLinks() {
+		if net := s.Cluster.Network(); net.Abilities().Has(network.Detours) && net.Address(l) == "" { // a service without ports
+			continue
+		}
 		if of == nil && l.IsIn(chaos.Between(from, to)) || of != nil && (l.IsIn(chaos.Between(of, nil)) || l.IsIn(chaos.Between(nil, of))) {
 			ways = append(ways, slices.DeleteFunc(t.waysOf(l.Name()), func(w network.Way) bool { return !t.hasDirection(l, w, of) })...)
 		}

@@ -65,7 +65,7 @@ func TestCatalogue_SparesAFixedLeader(t *testing.T) {
 func TestMissing_NamesRolesAndProcesses(t *testing.T) {
 	for text, want := range map[string]string{
 		"{kill: 1 role replica, process: pooler}": "",
-		"{kill: role arbiter}":                    "the role arbiter (roles: arbiter); a step can name primary, replica, leader, leaders, follower, followers, minority, majority, all, any, rest",
+		"{kill: role arbiter}":                    "the role arbiter (roles: arbiter), which the file lacks; a step can name primary, replica, leader, leaders, follower, followers, minority, majority, all, any, rest",
 		"{pause: all, process: sentinel}":         "the process sentinel (processes: sentinel)",
 	} {
 		p, err := Parse("f", []byte("name: x\nexpect: {ok: {get: 1}}\ntimeline: ["+text+"]"))

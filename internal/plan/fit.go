@@ -43,7 +43,7 @@ func (s *Plan) missing(sys *system.System) []string {
 			text = system.Leader.Describe()
 		}
 		if need.IsRole() { // it may be mistyped
-			text += "; a step can name " + selector.Choices(sys)
+			text += ", which the file lacks; a step can name " + selector.Choices(sys)
 		}
 		if need == system.Disk && sys.Traits().Generated {
 			text = "nodes that keep their data on disk or in a service (--durable)"

@@ -251,7 +251,8 @@ func (s Selector) Needs() []system.Ability {
 
 // Choices lists the words that select nodes of a system, for a message.
 func Choices(sys *system.System) string {
-	return yamlfile.Join(slices.Concat(sys.Roles.Names(), roles()))
+	usable := slices.DeleteFunc(roles(), func(role string) bool { return !sys.Has(Selector{items: []item{{target: role}}}.Needs()...) })
+	return yamlfile.Join(slices.Concat(sys.Roles.Names(), usable))
 }
 
 // IsBound reports whether a name has the form of those that steps give with `as`.

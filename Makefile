@@ -131,7 +131,9 @@ test: build ## run every test once, and say what was skipped
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
-UNRACED := docs deploy mutants% packaging schemas internal/compat internal/upgrade internal/command/jepsen% internal/check/txn internal/check/raft \
+UNRACED := docs deploy mutants% packaging schemas internal/compat internal/upgrade internal/command/jepsen% \
+	$(addprefix internal/,assertion compose hunt/draw plan plan/fault/damage plan/selector symbols) \
+	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
 CONCURRENT = $(filter-out whitewater $(addprefix whitewater/,$(UNRACED)),$(shell $(GO) list ./...))
 

@@ -50,9 +50,11 @@ func (input) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// interruptCalls removes SA_RESTART from the handler of a signal.
+// interruptCalls lets a signal end the system calls of this thread. It removes SA_RESTART from the handler, and unblocks the signal, because
+// whatever has started the harness may have blocked it, as perf does.
 func interruptCalls(s unix.Signal) {
 	const restart, maskSize = 0x10000000, 8
+	_ = unix.PthreadSigmask(unix.SIG_UNBLOCK, &unix.Sigset_t{Val: [16]uint64{1 << (s - 1)}}, nil) // fails only for wrong arguments
 	var action struct{ handler, flags, restorer, mask uint64 }
 	_, _, _ = unix.RawSyscall6(unix.SYS_RT_SIGACTION, uintptr(s), 0, uintptr(unsafe.Pointer(&action)), maskSize, 0, 0)
 	action.flags &^= restart

@@ -3,10 +3,13 @@
 package tracer
 
 import (
+	"errors"
 	"os"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -54,5 +57,28 @@ func TestTracer_FollowsAScript(t *testing.T) {
 	}
 	if out.String() != "0001\n0002\nsignal\n" || cmd.ProcessState.ExitCode() != 3 || seen.Forks != 1 {
 		t.Errorf("printed %q, %v, %+v", &out, cmd.ProcessState, seen)
+	}
+}
+
+func TestTracer_AnswersIfItInheritsABlockedSignal(t *testing.T) {
+	runtime.LockOSThread() // without an unlock, the thread and its mask end with the test
+	if err := unix.PthreadSigmask(unix.SIG_BLOCK, &unix.Sigset_t{Val: [16]uint64{1 << (wakeSignal - 1)}}, nil); err != nil {
+		t.Fatal(err)
+	}
+	tracer, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command("sleep", "600")
+	if err := tracer.Start(cmd, cmd.Start); err != nil {
+		t.Fatal(err)
+	}
+	defer time.AfterFunc(30*time.Second, func() { _ = tracer.process.Process.Kill() }).Stop()
+	for i := 0; i < 100 && err == nil; i++ { // at first, the program's own stops wake the tracer
+		err = tracer.Ask("umask", nil, nil)
+	}
+	_, _ = cmd.Process.Kill(), cmd.Wait()
+	if err := errors.Join(err, tracer.Close()); err != nil {
+		t.Fatal(err)
 	}
 }

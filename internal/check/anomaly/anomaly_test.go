@@ -165,3 +165,20 @@ func TestOf_NamesTheBugOrNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestOf_AReadDatesAWriteWithoutAnAnswer(t *testing.T) {
+	var run check.Run
+	for i, value := range []string{"old", "old", "new", "old", "new"} {
+		op := checktest.OK(i+1, fmt.Sprint("c", i), load.Get, "k", float64(1+2*i), float64(2+2*i))
+		if i == 0 || i == 2 {
+			op.Kind, op.Input = load.Put, value
+		} else {
+			op.Found, op.Output = true, value
+		}
+		run.History = append(run.History, op)
+	}
+	run.History[0].Outcome, run.History[0].Return = load.Unknown, load.Forever
+	if f := linear.Check().Judge(t.Context(), &run); f.Kind != check.KindStaleRead {
+		t.Errorf("kind %q\n%s", f.Kind, checktest.Show(f))
+	}
+}

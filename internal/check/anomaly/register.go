@@ -46,6 +46,9 @@ func (k *key) madeBy(read operation) int64 {
 		}
 		latest = max(latest, write.Return)
 	}
+	if seen := k.readers[read.Output]; read.Found && len(seen) > 0 && len(k.writers[read.Output]) == 1 { // even if that write got no answer
+		return min(latest, slices.MinFunc(seen, func(a, b operation) int { return cmp.Compare(a.Return, b.Return) }).Return)
+	}
 	return latest
 }
 

@@ -14,8 +14,17 @@ import (
 	"whitewater/pkg/harness/yamlfile"
 )
 
+// onClocks is embedded in faults that change the clocks of nodes.
+type onClocks struct{}
+
+func (onClocks) Binds() bool     { return true }
+func (onClocks) Proof() []string { return []string{stage.EffectReaders} }
+
+func (onClocks) Possible(_ *stage.Stage, node cluster.Endpoint) bool { return stage.HasRun(node) }
+
 // Clock moves the wall clocks of nodes. They stay wrong until the end of the run, or until a heal names the step.
 type Clock struct {
+	onClocks
 	Nodes   selector.Selector `yaml:"nodes"`
 	Forward yamlfile.Duration `yaml:"forward"`
 	Back    yamlfile.Duration `yaml:"back"`
@@ -25,11 +34,7 @@ func (*Clock) Key() string                { return check.FaultClock }
 func (*Clock) Does() string               { return "moves the wall clocks of nodes" }
 func (c *Clock) Needs() []system.Ability  { return c.Nodes.Needs() }
 func (*Clock) Prepare(o *cluster.Options) { o.Clocks = true }
-func (*Clock) Binds() bool                { return true }
 func (*Clock) EndedBy() stage.Ending      { return stage.ByName }
-func (*Clock) Proof() []string            { return []string{stage.EffectReaders} }
-
-func (*Clock) Possible(_ *stage.Stage, node cluster.Endpoint) bool { return stage.HasRun(node) }
 
 func (*Clock) Words() stage.Words {
 	return stage.Words{Began: "the clock of % jumped", During: "% had a wrong clock", Ended: "the clock of % jumped back"}

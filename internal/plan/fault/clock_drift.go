@@ -16,6 +16,7 @@ import (
 
 // Drift makes all clocks and timers of nodes run fast or slow. After a heal they keep what they have gained or lost.
 type Drift struct {
+	onClocks
 	Nodes selector.Selector `yaml:"nodes"`
 	// Rate is how many seconds pass on the nodes in one true second, from 0.1 to 10.
 	Rate float64 `yaml:"rate"`
@@ -25,11 +26,7 @@ func (*Drift) Key() string                { return check.FaultDrift }
 func (*Drift) Does() string               { return "makes the clocks of nodes run fast or slow" }
 func (d *Drift) Needs() []system.Ability  { return d.Nodes.Needs() }
 func (*Drift) Prepare(o *cluster.Options) { o.Clocks, o.Drift = true, true }
-func (*Drift) Binds() bool                { return true }
 func (*Drift) EndedBy() stage.Ending      { return stage.ByHeal }
-func (*Drift) Proof() []string            { return []string{stage.EffectReaders} }
-
-func (*Drift) Possible(_ *stage.Stage, node cluster.Endpoint) bool { return stage.HasRun(node) }
 
 func (*Drift) Words() stage.Words {
 	return stage.Words{Began: "the clock of % began to drift", During: "the clock of % drifted", Ended: "the clock of % ran at the true rate again"}

@@ -45,7 +45,7 @@ cluster-test: build ## hunt for a planted bug, then run every scenario on real c
 	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(SCENARIOS_AT_ONCE)
 
 .PHONY: upgrade-test
-upgrade-test: ## build each release from git, and upgrade a cluster of it node by node under writes: docs/upgrading.md
+upgrade-test: ## build each release from git, and upgrade a cluster of it node by node under writes: docs/project/upgrading.md
 	$(GO) test -count=1 -v -run '^TestRolling$$' ./internal/upgrade -releases
 
 .PHONY: slurm-test
@@ -57,14 +57,14 @@ recipes-test: build ## check the recipes for ssh, GitHub Actions and Kubernetes 
 	$(GO) test -count=1 -v -timeout 20m -run '^TestRecipe' ./deploy/hunt -engines
 
 .PHONY: lab-test
-lab-test: build ## test a lab-style Raft as real processes, and copies of it with classic mistakes and sound changes: docs/mit-lab.md
+lab-test: build ## test a lab-style Raft as real processes, and copies of it with classic mistakes and sound changes: docs/guides/mit-lab.md
 	$(BIN)/harness test --lab pkg/harness/labnode/testdata/lab/raft --out $(OUT) --seed $(SEED) --parallel $(PARALLEL)
 	scripts/lab-mistakes $(BIN)/harness --out $(OUT) --seed $(SEED)
 
 CRASHES := --arg --backend-batch-interval=1ms found/crashes-at-sync.yaml
 
 .PHONY: found-etcd
-found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current release: docs/found.md
+found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current release: docs/project/found.md
 	cd found/etcd-3.5.2 && $(GO) build -o ../../$(BIN)/etcd-3.5.2 go.etcd.io/etcd/server/v3
 	cd found/etcd && $(GO) build -o ../../$(BIN)/etcd-current go.etcd.io/etcd/server/v3
 	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
@@ -91,7 +91,7 @@ POSTGRES = $(BIN)/harness test found/postgres/single.yaml --arg=--fsync=off $(TR
 
 .PHONY: found-serializable
 found-serializable: build ## find G2-item in PostgreSQL 12.3, whose programs are in the folder OLD, and none in the PostgreSQL of PATH
-	@test -x "$(OLD)/postgres" || { echo 'set OLD to the bin folder of PostgreSQL 12.3: docs/found.md'; exit 1; }
+	@test -x "$(OLD)/postgres" || { echo 'set OLD to the bin folder of PostgreSQL 12.3: docs/project/found.md'; exit 1; }
 	PATH="$(abspath $(OLD)):$$PATH" $(POSTGRES) --must-fail isolation
 	$(POSTGRES)
 
@@ -131,7 +131,7 @@ test: build ## run every test once, and say what was skipped
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
-UNRACED := docs deploy mutants% packaging schemas internal/compat internal/upgrade internal/command/jepsen% \
+UNRACED := deploy mutants% packaging schemas internal/compat internal/doctest internal/upgrade internal/command/jepsen% \
 	$(addprefix internal/,assertion compose hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
@@ -161,7 +161,7 @@ sim: ## simulate clusters under SEEDS seeds (default 1500), each twice, and judg
 	$(GO) test -count=1 -timeout 5h -v -run '^TestSimulation$$' ./pkg/kv -sim.seeds $(SEEDS) -sim.twice
 
 .PHONY: mutants
-mutants: ## plant each bug in turn and check that a test catches it: docs/testing.md
+mutants: ## plant each bug in turn and check that a test catches it: docs/project/testing.md
 	$(GO) run ./mutants/overlay test -count=1 -timeout 1h -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
 	$(GO) run ./mutants/overlay test -count=1 -run Mutant ./pkg/raft/... ./cmd/raftnode
 
@@ -173,12 +173,12 @@ fmt: ## format the code
 PROPERTIES = ./pkg/raft/lab $(shell $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/pgregory.net.rapid/ {print $$1}')
 
 .PHONY: fuzz
-fuzz: ## fuzz every parser for FUZZTIME each (default 10s), and run the property tests with new seeds: docs/testing.md
+fuzz: ## fuzz every parser for FUZZTIME each (default 10s), and run the property tests with new seeds: docs/project/testing.md
 	@scripts/fuzz $(or $(FUZZTIME),10s) $(PARALLEL) '$(FUZZ)'
 	$(if $(FUZZ),,$(GO) test -vet=off -count=1 $(PROPERTIES))
 
 .PHONY: bench
-bench: build ## compare raftnode with etcd, and pkg/raft with other libraries, in ROUNDS interleaved rounds (default 5); LONG=0 leaves out what takes longest: docs/performance.md
+bench: build ## compare raftnode with etcd, and pkg/raft with other libraries, in ROUNDS interleaved rounds (default 5); LONG=0 leaves out what takes longest: docs/project/performance.md
 	cd found/etcd && $(GO) build -o ../../$(BIN)/etcd-current go.etcd.io/etcd/server/v3
 	cd bench && $(GO) run . --raftnode ../$(BIN)/raftnode --etcd ../$(BIN)/etcd-current --rounds $(or $(ROUNDS),5) --long-rounds $(or $(LONG),5) \
 		--duration $(or $(DURATION),2s) --chart ../$(BIN)/bench.svg
@@ -193,11 +193,11 @@ bench-proxy: ## compare chaosproxy with plain Go copies and Toxiproxy in ROUNDS 
 	$(GO) run ./scripts/benchproxy --chaosproxy $(BIN)/chaosproxy --rounds $(or $(ROUNDS),15)
 
 .PHONY: bench-harness
-bench-harness: build ## measure speed and memory of the harness in runs of OPS operations (default 100000,1000000): docs/performance.md
+bench-harness: build ## measure speed and memory of the harness in runs of OPS operations (default 100000,1000000): docs/project/performance.md
 	cd bench && $(GO) run . --harness ../$(BIN)/harness --raftnode ../$(BIN)/raftnode $(if $(OPS),--ops $(OPS)) --duration $(or $(DURATION),3s)
 
 .PHONY: bench-judge
-bench-judge: ## measure time and peak memory of the checkers on large histories, sound and with one violation: docs/performance.md
+bench-judge: ## measure time and peak memory of the checkers on large histories, sound and with one violation: docs/project/performance.md
 	$(GO) test -p 1 -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/check/linear ./internal/command/jepsen ./internal/check/txn
 
 .PHONY: found-programs
@@ -210,7 +210,7 @@ found-programs: ## build the releases of etcd, NATS and hashicorp/raft that benc
 	$(GO) build -C found/hashicorp-raft -o $$to/hashicorp-raft .
 
 .PHONY: bench-hunt
-bench-hunt: build $(if $(PROGRAMS),,found-programs) ## measure how soon the hunt finds bugs; takes hours, and continues where it stopped. ARGS=--help lists its flags: docs/found.md
+bench-hunt: build $(if $(PROGRAMS),,found-programs) ## measure how soon the hunt finds bugs; takes hours, and continues where it stopped. ARGS=--help lists its flags: docs/project/found.md
 	$(GO) build -o $(BIN)/ ./scripts/benchhunt
 	$(BIN)/benchhunt --harness $(BIN)/harness --out $(OUT)/bench-hunt --programs $(or $(PROGRAMS),$(BIN)) $(if $(OLD),--old-postgres $(OLD)) $(ARGS)
 

@@ -49,13 +49,13 @@ func TestPromtoolMakesEachAlertFire(t *testing.T) {
 }
 
 func TestAlertsAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../docs/monitoring.md")
+	page, err := os.ReadFile("../docs/raftnode/monitoring.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, rule := range readRules(t) {
 		if !strings.Contains(string(page), "| `"+rule.Alert+"` |") {
-			t.Errorf("docs/monitoring.md has no row for %s", rule.Alert)
+			t.Errorf("docs/raftnode/monitoring.md has no row for %s", rule.Alert)
 		}
 	}
 }

@@ -175,7 +175,7 @@ func (c *secureCluster) usePlainHTTP(t *testing.T) {
 	}
 }
 
-// useCurl does what docs/operations.md shows.
+// useCurl does what docs/raftnode/operations.md shows.
 func (c *secureCluster) useCurl(t *testing.T) {
 	if _, err := exec.LookPath("curl"); err != nil {
 		t.Skip("needs curl: ", err)

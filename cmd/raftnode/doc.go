@@ -1,5 +1,5 @@
 // Raftnode runs one node of a cluster: Raft with its log on disk, the replicated key-value store, and the HTTP API.
-// docs/raftnode.md explains its flags, and docs/client-api.md its API.
+// docs/raftnode/raftnode.md explains its flags, and docs/raftnode/client-api.md its API.
 //
 // # Start and stop
 //
@@ -10,7 +10,7 @@
 // # Commands
 //
 // If the first argument is not a flag, it names a command, and no node starts. [commands] lists them: clients of a running cluster, such as
-// "raftnode status" (docs/raftnode.md), and tools for the files of a stopped node, such as "raftnode inspect". Their exit codes
+// "raftnode status" (docs/raftnode/raftnode.md), and tools for the files of a stopped node, such as "raftnode inspect". Their exit codes
 // are 0 done, 1 refused or failed, and 3 wrong arguments.
 //
 // # Exit codes

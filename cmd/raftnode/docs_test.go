@@ -35,7 +35,7 @@ func compareTable(t *testing.T, page, begins, ends, table string) {
 	}
 }
 
-// TestFlags_ArePage: docs/raftnode.md lists all flags with their defaults.
+// TestFlags_ArePage: docs/raftnode/raftnode.md lists all flags with their defaults.
 func TestFlags_ArePage(t *testing.T) {
 	table := "| flag | default | meaning |\n|---|---|---|\n"
 	defaults().flagSet().VisitAll(func(f *pflag.Flag) {
@@ -49,5 +49,5 @@ func TestFlags_ArePage(t *testing.T) {
 		}
 		table += fmt.Sprintf("| `%s` | %s | %s |\n", name, orDash(f.DefValue), meaning)
 	})
-	compareTable(t, "../../docs/raftnode.md", "<!-- flags: written by go test ./cmd/raftnode -run Flags -update -->\n", "<!-- flags end -->\n", table)
+	compareTable(t, "../../docs/raftnode/raftnode.md", "<!-- flags: written by go test ./cmd/raftnode -run Flags -update -->\n", "<!-- flags end -->\n", table)
 }

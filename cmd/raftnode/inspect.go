@@ -179,6 +179,6 @@ func printVerdict(w io.Writer, r *storage.Report) {
 	if r.Sound() {
 		fmt.Fprintln(w, "sound")
 	} else {
-		fmt.Fprintln(w, "damaged: a node does not start with this directory, or cannot use all of it; see docs/operations.md, \"If a node refuses to start\"")
+		fmt.Fprintln(w, "damaged: a node does not start with this directory, or cannot use all of it; see docs/raftnode/operations.md, \"If a node refuses to start\"")
 	}
 }

@@ -22,7 +22,7 @@ type storagePage struct {
 func readStoragePage(t *testing.T) storagePage {
 	t.Helper()
 	var all strings.Builder
-	for _, name := range []string{"docs/operations.md", "docs/formats.md", "pkg/raft/storage/testdata/example.md"} {
+	for _, name := range []string{"docs/raftnode/operations.md", "docs/raftnode/formats.md", "pkg/raft/storage/testdata/example.md"} {
 		text, err := os.ReadFile("../../" + name)
 		if err != nil {
 			t.Fatal(err)

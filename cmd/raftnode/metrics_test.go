@@ -57,7 +57,7 @@ func startInProcess(t *testing.T) (nodes map[string]*node, leader *node) {
 	return nodes, nodes[resp.Header.Get("Raft-Leader")]
 }
 
-// TestMetrics_ArePageAndClean: docs/metrics.md lists exactly the metrics of a node, and the linter has no complaints.
+// TestMetrics_ArePageAndClean: docs/raftnode/metrics.md lists exactly the metrics of a node, and the linter has no complaints.
 func TestMetrics_ArePageAndClean(t *testing.T) {
 	nodes, leader := startInProcess(t)
 	rows := map[string]string{}
@@ -83,7 +83,7 @@ func TestMetrics_ArePageAndClean(t *testing.T) {
 	for _, p := range problems {
 		t.Errorf("linter: %s: %s", p.Metric, p.Text)
 	}
-	compareTable(t, "../../docs/metrics.md", "<!-- raftnode: written by go test ./cmd/raftnode -run Metrics -update -->\n", "<!-- raftnode ends -->\n", table)
+	compareTable(t, "../../docs/raftnode/metrics.md", "<!-- raftnode: written by go test ./cmd/raftnode -run Metrics -update -->\n", "<!-- raftnode ends -->\n", table)
 }
 
 func row(f *dto.MetricFamily) string {

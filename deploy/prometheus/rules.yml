@@ -1,4 +1,4 @@
-# Alerts for a cluster of raftnode processes. docs/monitoring.md says what to do about each.
+# Alerts for a cluster of raftnode processes. docs/raftnode/monitoring.md says what to do about each.
 #
 # The limits fit the default --election-timeout of 600 ms: a tenth of it for an
 # fsync, half of it for a late timer. Nodes need the target labels job="raft",

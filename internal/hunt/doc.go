@@ -1,5 +1,5 @@
 // Package hunt searches for failures of a system: it draws plans (package draw), runs and judges them on all cores, groups the failures by
-// their cause, and reduces the first of each cause (package shrink). Package huntfolder has what it records. docs/hunt.md is the manual.
+// their cause, and reduces the first of each cause (package shrink). Package huntfolder has what it records. docs/guides/hunt.md is the manual.
 //
 //	hunt.go       the options, and the turns of searching and shrinking
 //	search.go     the runs of the search

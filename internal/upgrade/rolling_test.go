@@ -61,7 +61,7 @@ func (u *upgrade) begin(t *testing.T, snapshotEntries int) (n1, n2, n3 *node) {
 	return u.nodes[0], u.nodes[1], u.nodes[2]
 }
 
-// leaderLast follows docs/upgrading.md. The first follower stays away until it needs a snapshot of the release.
+// leaderLast follows docs/project/upgrading.md. The first follower stays away until it needs a snapshot of the release.
 func (u *upgrade) leaderLast(t *testing.T) {
 	n1, n2, n3 := u.begin(t, 100)
 	u.leaveBehind(t, n2)

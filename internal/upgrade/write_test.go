@@ -115,7 +115,7 @@ func writeNodes(t *testing.T, program, folder string) said {
 	return s
 }
 
-// backup downloads a backup. For a release without downloads, it returns the node's snapshot file, as docs/upgrading.md advises.
+// backup downloads a backup. For a release without downloads, it returns the node's snapshot file, as docs/project/upgrading.md advises.
 func backup(t *testing.T, n *node) []byte {
 	got, err := n.request("GET", "/v1/snapshot", "")
 	must(t, err)

@@ -144,14 +144,14 @@ func TestMetrics_MethodsAreAClosedSet(t *testing.T) {
 	}
 }
 
-// docs/chaosproxy-api.md names every family, and no other.
+// docs/proxy/chaosproxy-api.md names every family, and no other.
 func TestMetrics_Documented(t *testing.T) {
 	t.Parallel()
 	f := newProxyFixture(t, Options{})
 	rpcLink(f)
 	_, err := f.Apply(f.ctx, AddWatch{Name: "w"}, AddTrigger{Name: "t", When: When{Targets: AllLinks()}, Do: Changes{HealAll{}}})
 	must(t, err)
-	page, err := os.ReadFile("../../docs/chaosproxy-api.md")
+	page, err := os.ReadFile("../../docs/proxy/chaosproxy-api.md")
 	must(t, err)
 	documented := make(map[string]bool)
 	for _, m := range regexp.MustCompile("`(?:chaosproxy)?(_[a-z_]+)`").FindAllStringSubmatch(string(page), -1) {

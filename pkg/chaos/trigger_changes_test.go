@@ -213,10 +213,10 @@ func TestTrigger_HoldsTheReply(t *testing.T) {
 	f.client.frame()
 }
 
-// The commands in docs/message-faults.md work.
+// The commands in docs/proxy/message-faults.md work.
 func TestTrigger_PageExamples(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../docs/message-faults.md")
+	page, err := os.ReadFile("../../docs/proxy/message-faults.md")
 	must(t, err)
 	f := nodesFixture(t, "n1", "n2", "n3")
 	var added []string

@@ -25,7 +25,7 @@ type Trigger struct {
 	Phase   string  `json:"phase"`              // trigger.Before (default) or trigger.After
 	Times   int     `json:"times"`              // maximum number of firings; 0: 1, -1: no limit
 	AfterMS float64 `json:"after_ms,omitempty"` // time from the match to the changes; the message does not wait for them
-	Do      Changes `json:"do"`                 // its strings can contain $source, $target, $link, $reverse, $n: see docs/message-faults.md
+	Do      Changes `json:"do"`                 // its strings can contain $source, $target, $link, $reverse, $n: see docs/proxy/message-faults.md
 
 	// The server sets these fields in API responses.
 	Links     []string `json:"links,omitempty"`

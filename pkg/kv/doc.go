@@ -13,7 +13,7 @@
 //
 // [Calls] has the methods of the client protocol. They read and write in the same way as the HTTP API.
 //
-// docs/client-api.md describes the API, and docs/formats.md the bytes of a snapshot.
+// docs/raftnode/client-api.md describes the API, and docs/raftnode/formats.md the bytes of a snapshot.
 //
 // # Invariants
 //

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// example is the state whose snapshot is in docs/formats.md.
+// example is the state whose snapshot is in docs/raftnode/formats.md.
 func example(t *testing.T) *script {
 	s := newScript(t)
 	s.verdict(Command{Op: OpCreateSession, Limit: 10, TTL: 60, Time: 1000}, Done)
@@ -21,7 +21,7 @@ func example(t *testing.T) *script {
 
 // The page shows the bytes that Snapshot writes, and Restore accepts them.
 func TestDocs_SnapshotExample(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "formats.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "raftnode", "formats.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,12 +12,12 @@ import (
 	"whitewater/pkg/raft/sim"
 )
 
-var update = flag.Bool("update", false, "rewrite the planted bugs and the trace in docs/testing.md")
+var update = flag.Bool("update", false, "rewrite the planted bugs and the trace in docs/project/testing.md")
 
 // mutantSeeds limits the simulated clusters per bug.
 const mutantSeeds = 500
 
-var testingPage = filepath.Join("..", "..", "docs", "testing.md")
+var testingPage = filepath.Join("..", "..", "docs", "project", "testing.md")
 
 // The commands that write parts of testingPage.
 const (
@@ -52,7 +52,7 @@ func TestMutants_Simulated(t *testing.T) {
 				caughtBy, seeds = fmt.Sprintf("`%s` | ", failed.Failure.Check), fmt.Sprint(failed.Plan.Seed, " ")
 			}
 			if row := mutantRow(m) + caughtBy; !*update && !strings.Contains(readPage(t), row) {
-				t.Errorf("docs/testing.md lacks %q: run %s", row, writeBugs)
+				t.Errorf("docs/project/testing.md lacks %q: run %s", row, writeBugs)
 			}
 		})
 		table += mutantRow(m) + caughtBy + seeds + "|\n"
@@ -62,16 +62,16 @@ func TestMutants_Simulated(t *testing.T) {
 	}
 }
 
-// TestMutants_Page: docs/testing.md has a row for each planted bug, and no others.
+// TestMutants_Page: docs/project/testing.md has a row for each planted bug, and no others.
 func TestMutants_Page(t *testing.T) {
 	all, page := allMutants(t), readPage(t)
 	for _, m := range all {
 		if row := mutantRow(m); !strings.Contains(page, "\n"+row) {
-			t.Errorf("docs/testing.md lacks %q: run %s", row, writeBugs)
+			t.Errorf("docs/project/testing.md lacks %q: run %s", row, writeBugs)
 		}
 	}
 	if rows := strings.Count(page, "\n| ["); rows != len(all) {
-		t.Errorf("docs/testing.md has %d bugs, want %d: run %s", rows, len(all), writeBugs)
+		t.Errorf("docs/project/testing.md has %d bugs, want %d: run %s", rows, len(all), writeBugs)
 	}
 }
 
@@ -105,7 +105,7 @@ func writePart(t *testing.T, name, command, text string) {
 	before, rest, opened := strings.Cut(readPage(t), begins)
 	_, after, closed := strings.Cut(rest, ends)
 	if !opened || !closed {
-		t.Fatalf("docs/testing.md must have the lines %q and %q", begins, ends)
+		t.Fatalf("docs/project/testing.md must have the lines %q and %q", begins, ends)
 	}
 	if err := os.WriteFile(testingPage, []byte(before+begins+text+ends+after), 0o644); err != nil {
 		t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 	"whitewater/pkg/raft/sim"
 )
 
-// traces are planted bugs whose failures are reduced. docs/testing.md shows the first.
+// traces are planted bugs whose failures are reduced. docs/project/testing.md shows the first.
 var traces = []struct {
 	first  uint64 // the search begins at this seed; raise it if the reduced run is a poor example
 	mutant string
@@ -19,7 +19,7 @@ var traces = []struct {
 	{16, "vote-forgotten"},
 }
 
-// TestTraces: a failure caused by a planted bug can be reduced to one page. With -update it writes the trace in docs/testing.md.
+// TestTraces: a failure caused by a planted bug can be reduced to one page. With -update it writes the trace in docs/project/testing.md.
 func TestTraces(t *testing.T) {
 	for i, trace := range traces {
 		mutants.Use(t, trace.mutant)
@@ -45,7 +45,7 @@ func TestTraces(t *testing.T) {
 				len(plan.Faults), len(failed.Plan.Faults), len(plan.Requests), len(failed.Plan.Requests), shown))
 		}
 		if broken := fmt.Sprint("BROKEN: ", report.Failure.Check); !strings.Contains(readPage(t), broken) {
-			t.Errorf("the trace of %s in docs/testing.md lacks %q: run %s", trace.mutant, broken, writeTrace)
+			t.Errorf("the trace of %s in docs/project/testing.md lacks %q: run %s", trace.mutant, broken, writeTrace)
 		}
 	}
 }

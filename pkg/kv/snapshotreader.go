@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/raft/storage"
 )
 
-// A snapshot begins with these two. docs/formats.md describes the rest. It has no checksums: the storage adds them,
+// A snapshot begins with these two. docs/raftnode/formats.md describes the rest. It has no checksums: the storage adds them,
 // and verifies all data that it returns.
 const (
 	snapshotMagic   = "wwkv"

@@ -13,7 +13,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// EventLog is an EventSink that appends one JSON object per event to a file (docs/metrics.md). After Await, an event survives
+// EventLog is an EventSink that appends one JSON object per event to a file (docs/raftnode/metrics.md). After Await, an event survives
 // the end of the process, but not a loss of power.
 type EventLog struct {
 	node        protocol.NodeID

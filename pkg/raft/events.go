@@ -21,10 +21,10 @@ type noEvents struct{}
 func (noEvents) Record(Event) uint64                 { return 0 }
 func (noEvents) Await(context.Context, uint64) error { return nil }
 
-// Event is one thing that happened to a replica. docs/metrics.md describes all events. From VotedFor on, a field's comment lists the
+// Event is one thing that happened to a replica. docs/raftnode/metrics.md describes all events. From VotedFor on, a field's comment lists the
 // events that set it. In other events the field is zero.
 type Event struct {
-	Name string        // for example start, vote or commit; docs/metrics.md lists all names
+	Name string        // for example start, vote or commit; docs/raftnode/metrics.md lists all names
 	Term protocol.Term // current term
 
 	VotedFor  protocol.NodeID // start

@@ -1,4 +1,4 @@
-// Package wire implements remote procedure calls: MessagePack-RPC frames over TCP, with net/rpc's methods. docs/formats.md
+// Package wire implements remote procedure calls: MessagePack-RPC frames over TCP, with net/rpc's methods. docs/raftnode/formats.md
 // describes the format, the limits and the error codes.
 //
 // It has three parts that can be used separately:

@@ -10,14 +10,14 @@ import (
 
 func wirePage(t *testing.T) string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/formats.md")
+	page, err := os.ReadFile("../../docs/raftnode/formats.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	return string(page)
 }
 
-// pageFrames returns the examples in docs/formats.md.
+// pageFrames returns the examples in docs/raftnode/formats.md.
 func pageFrames(t *testing.T) []Frame {
 	t.Helper()
 	var frames []Frame
@@ -36,7 +36,7 @@ func pageFrames(t *testing.T) []Frame {
 	return frames
 }
 
-// requestVote has the fields of the example in docs/formats.md.
+// requestVote has the fields of the example in docs/raftnode/formats.md.
 type requestVote struct {
 	Cluster, From, To, Directory string
 	Term                         uint64

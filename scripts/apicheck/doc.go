@@ -4,7 +4,7 @@
 // rejects a type that has moved to another package even if an alias remains. Apicheck therefore copies all packages of the module
 // into one, and compares the copies.
 //
-// broken-since-1ab35f1.txt lists the names that cannot serve both releases. docs/upgrading.md shows the edits.
+// broken-since-1ab35f1.txt lists the names that cannot serve both releases. docs/project/upgrading.md shows the edits.
 //
 // Its dependencies are in tools.mod, and go.mod ignores this folder:
 //

@@ -49,7 +49,7 @@ func (t target) repairedBy(repaired target) target {
 	return t
 }
 
-// pastOtherBugs lets the hunt go on past bugs of etcd that are not among those of the row known: docs/found.md.
+// pastOtherBugs lets the hunt go on past bugs of etcd that are not among those of the row known: docs/project/found.md.
 func (t target) pastOtherBugs() target {
 	t.args = slices.Concat(t.args, []string{"--known=after a crash in the first start", "--known=nil pointer dereference|unexpected error during txn|failed to find local ID"})
 	return t

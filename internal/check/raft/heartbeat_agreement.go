@@ -12,7 +12,7 @@ import (
 )
 
 // heartbeatAgreement: three independent counts of heartbeats agree. They come from the sending node, from the proxy's watch (a counter of
-// matching frames), and from the proxy's witness (docs/message-faults.md).
+// matching frames), and from the proxy's witness (docs/proxy/message-faults.md).
 //
 // A node counts a heartbeat after writing its last byte. The proxy counts it after receiving that byte. So the proxy may be ahead
 // by one for each process of the node, plus the heartbeats sent after that process's last scrape. The node may be ahead by three, plus

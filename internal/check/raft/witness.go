@@ -9,7 +9,7 @@ import (
 )
 
 // wireRules: no message on the wire breaks a rule of Raft. The proxy's witness judges each message when it arrives at the
-// proxy, before any fault changes it (docs/message-faults.md), so this check does not depend on what a node reports.
+// proxy, before any fault changes it (docs/proxy/message-faults.md), so this check does not depend on what a node reports.
 func wireRules(_ context.Context, r *check.Result) string {
 	if !needWitness(r) {
 		return ""

@@ -12,14 +12,14 @@ import (
 	"whitewater/pkg/chaos"
 )
 
-var update = flag.Bool("update", false, "write into docs/chaosproxy.md what the commands print now")
+var update = flag.Bool("update", false, "write into docs/proxy/chaosproxy.md what the commands print now")
 
-const page = "../../../docs/chaosproxy.md"
+const page = "../../../docs/proxy/chaosproxy.md"
 
 // What differs from run to run: times, durations and addresses.
 var variable = regexp.MustCompile(`\d\d:\d\d:\d\d\.\d{3}|\b(\d+m)?\d+(\.\d+)?m?s\b|:\d{4,5}\b| +`)
 
-// TestPage runs each command of docs/chaosproxy.md against a server, in its order, and compares what it prints.
+// TestPage runs each command of docs/proxy/chaosproxy.md against a server, in its order, and compares what it prints.
 func TestPage(t *testing.T) {
 	text, err := os.ReadFile(page)
 	if err != nil {
@@ -53,7 +53,7 @@ func TestPage(t *testing.T) {
 	have, want := strings.Split(string(text), "\n"), strings.Split(got.String(), "\n")
 	for i := range max(len(have), len(want)) {
 		if i >= len(have) || i >= len(want) || plain(have[i]) != plain(want[i]) {
-			t.Fatalf("docs/chaosproxy.md differs from what the commands print from line %d on (go test ./pkg/chaos/ctl -update writes it):\n%s", i+1, got.String())
+			t.Fatalf("docs/proxy/chaosproxy.md differs from what the commands print from line %d on (go test ./pkg/chaos/ctl -update writes it):\n%s", i+1, got.String())
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// Package witness checks the rules of Raft on the messages that a fault proxy receives, before any fault. docs/formats.md describes
+// Package witness checks the rules of Raft on the messages that a fault proxy receives, before any fault. docs/raftnode/formats.md describes
 // the messages.
 //
 // In: the frames on the msgpack-rpc links of a chaos.Server (Witness is a link.Observer). Out: findings, for GET /witness and

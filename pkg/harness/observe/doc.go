@@ -1,5 +1,5 @@
 // Package observe records what the processes of a cluster under test report: samples of their metrics and the events of
-// their event logs (docs/metrics.md). It keeps both unchanged, so that a stored run can be judged again.
+// their event logs (docs/raftnode/metrics.md). It keeps both unchanged, so that a stored run can be judged again.
 //
 //   - [Scraper] reads the /metrics page of every process at a fixed interval and on demand. A failed scrape is a [Sample] too,
 //     with Err.

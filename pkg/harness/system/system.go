@@ -100,7 +100,7 @@ type System struct {
 	Up      Up                `yaml:"up"`
 
 	// These keys are for raftnode and similar systems.
-	Metrics      string  `yaml:"metrics"`  // URL of a page with raftnode's metrics (docs/metrics.md)
+	Metrics      string  `yaml:"metrics"`  // URL of a page with raftnode's metrics (docs/raftnode/metrics.md)
 	Applied      string  `yaml:"applied"`  // file with only the events start, role, apply and install
 	Messages     string  `yaml:"messages"` // file with the calls of a node: lines of JSON with mono, from, to and text
 	Events       Events  `yaml:"events"`
@@ -177,7 +177,7 @@ type Heartbeat struct {
 	Empty  string `yaml:"empty"` // a field that is a list, and has no elements in a heartbeat
 }
 
-// Events says how a node writes raftnode's events (docs/metrics.md).
+// Events says how a node writes raftnode's events (docs/raftnode/metrics.md).
 type Events struct {
 	File string   `yaml:"file"`
 	Args []string `yaml:"args"` // arguments that make the node write File

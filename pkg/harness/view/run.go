@@ -154,7 +154,7 @@ type Point struct {
 // Event is something that happened on a node.
 type Event struct {
 	At   time.Duration `json:"at"`
-	Kind string        `json:"kind"` // as in docs/metrics.md
+	Kind string        `json:"kind"` // as in docs/raftnode/metrics.md
 	Text string        `json:"text"`
 }
 

@@ -1,4 +1,4 @@
-// Package client calls the key-value service of a cluster by the client protocol: docs/client-api.md.
+// Package client calls the key-value service of a cluster by the client protocol: docs/raftnode/client-api.md.
 //
 //	c, err := client.New(client.Options{Addresses: []string{"127.0.0.1:8101", "127.0.0.1:8102"}})
 //	revision, err := c.Put(ctx, "greeting", []byte("hello"))

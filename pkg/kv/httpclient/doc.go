@@ -1,4 +1,4 @@
-// Package httpclient sends requests to a cluster of raftnodes over their HTTP API (docs/client-api.md).
+// Package httpclient sends requests to a cluster of raftnodes over their HTTP API (docs/raftnode/client-api.md).
 //
 //	c := httpclient.New([]string{"http://127.0.0.1:8101", "http://127.0.0.1:8102"}, token, nil)
 //	response, err := c.Do(ctx, httpclient.Request{Method: "PUT", Path: httpclient.KeyPath("greeting"), Body: []byte("hello")})

@@ -19,7 +19,7 @@ var ErrUnknown = errors.New("the outcome is unknown, because the connection brok
 // Error is an error response from a node. Outcome says whether the request may still take effect.
 type Error struct {
 	Status  int
-	Code    string `json:"error"` // as in docs/client-api.md; "" if the response is not from a raftnode
+	Code    string `json:"error"` // as in docs/raftnode/client-api.md; "" if the response is not from a raftnode
 	Message string `json:"message"`
 	Outcome string `json:"outcome"` // "none", or "unknown" if the request may still take effect
 }

@@ -30,5 +30,5 @@
 //
 // candidate.go, follower*.go and leader*.go say what each role does, vote.go how a vote is decided. load.go is about entries that
 // have left memory, space.go about disks that get full. log.go, progress.go and quorum.go have no side effects. Only become in
-// role.go changes the role; docs/raft.md has its table.
+// role.go changes the role; docs/raftnode/raft.md has its table.
 package protocol

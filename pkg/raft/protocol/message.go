@@ -1,7 +1,7 @@
 package protocol
 
 // The messages are those of Figure 2 and Figure 13, one type per RPC and direction, with the fields that the text of the
-// paper and the thesis add. A field has the same name on the wire (docs/formats.md).
+// paper and the thesis add. A field has the same name on the wire (docs/raftnode/formats.md).
 
 // Message is one request or reply. A reply carries the requestID of its request.
 type Message struct {

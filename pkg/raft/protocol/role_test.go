@@ -11,7 +11,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the tables in docs")
 
 // page shows both tables; doc.go points to it.
-const page = "../../../docs/raft.md"
+const page = "../../../docs/raftnode/raft.md"
 
 // TestTransitions walks every role and trigger, and every state of a peer: the page has the tables that come of it.
 func TestTransitions(t *testing.T) {

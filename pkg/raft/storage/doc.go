@@ -1,5 +1,5 @@
 // Package storage stores a replica's persistent state on disk: term, vote and log (Figure 2 of the Raft paper) in append-only
-// segments, and snapshots (§7) in separate files. docs/formats.md describes the bytes.
+// segments, and snapshots (§7) in separate files. docs/raftnode/formats.md describes the bytes.
 //
 // [Open] locks a data directory and returns what it holds. [Log.Persist] makes batches durable, all with one write and one
 // fdatasync (group commit).
@@ -38,7 +38,7 @@
 //   - A workload of 250 operations is crashed before and during every step, in each of these ways. So is the recovery.
 //   - Every step fails once with an I/O error, a full disk or a short write.
 //   - One bit is flipped in every byte of a directory. Files are removed, exchanged, cut and put back.
-//   - Fuzz tests compare the reader with a second, simple one that was written from docs/formats.md.
+//   - Fuzz tests compare the reader with a second, simple one that was written from docs/raftnode/formats.md.
 //
 // # Limits
 //

@@ -37,10 +37,10 @@ func example() (id directoryID, files map[string][]byte, state protocol.State) {
 	}, state
 }
 
-// TestDocs_Example compares docs/formats.md and the bytes in testdata/example.md with what the package writes, and reads them with
+// TestDocs_Example compares docs/raftnode/formats.md and the bytes in testdata/example.md with what the package writes, and reads them with
 // Open and with plainRead.
 func TestDocs_Example(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "formats.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "raftnode", "formats.md"))
 	must(t, err)
 	dumps, err := os.ReadFile(filepath.Join("testdata", "example.md"))
 	must(t, err)

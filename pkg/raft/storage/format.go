@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// Sizes in bytes; docs/formats.md draws them. All numbers are big endian.
+// Sizes in bytes; docs/raftnode/formats.md draws them. All numbers are big endian.
 const (
 	formatVersion   = 2
 	headerBytes     = 64

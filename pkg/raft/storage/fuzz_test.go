@@ -15,7 +15,7 @@ import (
 	"whitewater/pkg/raft/storage/vfs"
 )
 
-// plainRead reads a first segment as docs/formats.md describes it, without using the package's code. It returns the
+// plainRead reads a first segment as docs/raftnode/formats.md describes it, without using the package's code. It returns the
 // state after all whole batches, and where the last one ends.
 func plainRead(b []byte) (state protocol.State, end int) {
 	castagnoli := crc32.MakeTable(crc32.Castagnoli)

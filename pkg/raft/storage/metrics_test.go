@@ -10,7 +10,7 @@ import (
 	"whitewater/pkg/raft/storage/vfs"
 )
 
-// TestMetrics_CountWhatHappened also checks the names, which the dashboards and docs/metrics.md use.
+// TestMetrics_CountWhatHappened also checks the names, which the dashboards and docs/raftnode/metrics.md use.
 func TestMetrics_CountWhatHappened(t *testing.T) {
 	registry := prometheus.NewRegistry()
 	files := vfs.NewMem()

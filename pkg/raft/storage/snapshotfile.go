@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// Sizes of a snapshot file in bytes; docs/formats.md draws them.
+// Sizes of a snapshot file in bytes; docs/raftnode/formats.md draws them.
 const (
 	snapHeaderBytes = 64
 	snapHeadBytes   = snapHeaderBytes + 8 // everything before the data, without the configuration

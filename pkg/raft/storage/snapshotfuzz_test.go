@@ -16,7 +16,7 @@ import (
 
 const exampleConfiguration = `{"members":[{"id":"n1","suffrage":"voter"},{"id":"n2","suffrage":"voter"}]}`
 
-// exampleSnapshot returns the file that docs/formats.md shows.
+// exampleSnapshot returns the file that docs/raftnode/formats.md shows.
 func exampleSnapshot(id directoryID) (file []byte, meta protocol.SnapshotMeta) {
 	data := []byte(`{"x":"1"}`)
 	meta = metaOf(position(3, 3), data)
@@ -26,7 +26,7 @@ func exampleSnapshot(id directoryID) (file []byte, meta protocol.SnapshotMeta) {
 	return appendTrailer(file, head, []uint32{checksum(0, data)}), meta
 }
 
-// plainSnapshot reads a snapshot file as docs/formats.md describes it, without using the package's code.
+// plainSnapshot reads a snapshot file as docs/raftnode/formats.md describes it, without using the package's code.
 func plainSnapshot(b []byte) (id [16]byte, meta protocol.SnapshotMeta, data []byte, ok bool) {
 	castagnoli := crc32.MakeTable(crc32.Castagnoli)
 	sum := func(p []byte) uint32 { return crc32.Checksum(p, castagnoli) }

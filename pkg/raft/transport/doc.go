@@ -1,6 +1,6 @@
 // Package transport sends a replica's requests to its peers over package wire, and gives the replica the requests of its peers.
 //
-// Every request names the cluster, the sender, the receiver and the sender's data directory; see docs/formats.md. A node
+// Every request names the cluster, the sender, the receiver and the sender's data directory; see docs/raftnode/formats.md. A node
 // rejects requests for another cluster or receiver with wrong_cluster or wrong_receiver.
 //
 // A replica needs the requests of a peer in the order in which they were sent, but net/rpc runs the requests of one

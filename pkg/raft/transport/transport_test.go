@@ -201,9 +201,9 @@ func TestTransport_UnknownPeer(t *testing.T) {
 	}
 }
 
-// TestWirePage: docs/formats.md names every field of every message.
+// TestWirePage: docs/raftnode/formats.md names every field of every message.
 func TestWirePage(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/formats.md")
+	page, err := os.ReadFile("../../../docs/raftnode/formats.md")
 	if err != nil {
 		t.Fatal(err)
 	}

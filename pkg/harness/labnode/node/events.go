@@ -11,7 +11,7 @@ import (
 )
 
 // events writes what the harness judges: the terms in which the node leads, and the commands that it applies. The lines have the format of
-// raftnode's event log (docs/metrics.md).
+// raftnode's event log (docs/raftnode/metrics.md).
 type events struct {
 	node string
 	inc  string

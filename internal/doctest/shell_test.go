@@ -1,4 +1,4 @@
-package docs_test
+package doctest_test
 
 import (
 	"bufio"
@@ -42,7 +42,7 @@ var killedNotice = regexp.MustCompile(`(?m)^bash: line \d+: +\d+ Killed .*\n`)
 func newShell(t *testing.T, bin string) *shell {
 	t.Helper()
 	s := &shell{t: t, dir: t.TempDir(), address: fmt.Sprintf("127.%d.%d.%d", 1+rand.IntN(254), rand.IntN(256), 1+rand.IntN(254))}
-	examples, err := filepath.Abs("../examples")
+	examples, err := filepath.Abs(project + "/examples")
 	if err := errors.Join(err, os.Symlink(bin, filepath.Join(s.dir, "bin")), os.Symlink(examples, filepath.Join(s.dir, "examples"))); err != nil {
 		t.Fatal(err)
 	}
@@ -100,7 +100,7 @@ func (s *shell) save(name, text string) {
 
 // here adapts a command or a file to the shell's address and folder.
 func (s *shell) here(text string) string {
-	root, err := filepath.Abs("..")
+	root, err := filepath.Abs(project)
 	if err != nil {
 		s.t.Fatal(err)
 	}

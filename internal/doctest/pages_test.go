@@ -1,5 +1,5 @@
-// Package docs_test runs the commands that the pages show, and compares what they print.
-package docs_test
+// Package doctest_test runs the commands that the pages show, and compares what they print.
+package doctest_test
 
 import (
 	"flag"
@@ -62,13 +62,13 @@ func TestPages(t *testing.T) {
 	}
 	python := cmdtest.UsePython(t)
 	bin := cmdtest.Bin(t)
-	for _, page := range []string{"../README.md", "raftnode.md", "operations.md", "go.md", "maelstrom.md", "getting-started.md"} {
+	for _, page := range []string{"README.md", "docs/raftnode/raftnode.md", "docs/raftnode/operations.md", "docs/guides/go.md", "docs/guides/maelstrom.md", "docs/getting-started.md"} {
 		t.Run(filepath.Base(page), func(t *testing.T) {
 			t.Parallel()
-			if !python && (page == "getting-started.md" || page == "maelstrom.md") {
+			if !python && (page == "docs/getting-started.md" || page == "docs/guides/maelstrom.md") {
 				t.Skip("needs python3: apt-get install python3")
 			}
-			if page == "getting-started.md" {
+			if page == "docs/getting-started.md" {
 				needPostgres(t)
 			}
 			runPage(t, page, bin)
@@ -86,9 +86,9 @@ func needPostgres(t *testing.T) {
 
 // TestExamples: the files that a page shows are those of examples/.
 func TestExamples(t *testing.T) {
-	page := read(t, "getting-started.md")
+	page := read(t, "docs/getting-started.md")
 	for _, file := range []string{"orders/orders.yaml", "orders/tests/parallel_driver_order", "orders/tests/finally_booked_once"} {
-		if !strings.Contains(page, "\n"+read(t, "../examples/"+file)+"```\n") {
+		if !strings.Contains(page, "\n"+read(t, "examples/"+file)+"```\n") {
 			t.Errorf("docs/getting-started.md does not show examples/%s as it is", file)
 		}
 	}
@@ -98,7 +98,7 @@ func TestExamples(t *testing.T) {
 // command, and the lines after it are its output; "…" stands for any text. A block that begins with a language
 // and a file name, such as ```yaml cut.yaml, is saved under that name. bin holds the programs.
 func runPage(t *testing.T, name, bin string) {
-	text, err := os.ReadFile(name)
+	text, err := os.ReadFile(filepath.Join(project, name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func runPage(t *testing.T, name, bin string) {
 		t.Errorf("%s leaves processes running:\n%s", name, running)
 	}
 	if *update {
-		if err := os.WriteFile(name, []byte(page), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(project, name), []byte(page), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}

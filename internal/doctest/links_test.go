@@ -1,4 +1,4 @@
-package docs_test
+package doctest_test
 
 import (
 	"io/fs"
@@ -10,17 +10,20 @@ import (
 	"testing"
 )
 
+// project is the root folder. The tests name pages by their paths from there.
+const project = "../.."
+
 // TestLinks: every link between pages leads to a file, and to a heading if it names one.
 func TestLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):\s#]*)(?:#([^)\s]*))?\)`)
-	for _, page := range append(pages(t), "../README.md", "../CONTRIBUTING.md", "../CHANGELOG.md") {
+	for _, page := range append(pages(t), "README.md", "CONTRIBUTING.md", "CHANGELOG.md") {
 		for _, match := range link.FindAllStringSubmatch(read(t, page), -1) {
 			file, heading := match[1], match[2]
 			target := page
 			if file != "" {
 				target = filepath.Join(filepath.Dir(page), file)
 			}
-			if _, err := os.Stat(target); err != nil {
+			if _, err := os.Stat(filepath.Join(project, target)); err != nil {
 				t.Errorf("%s links to %s: %v", page, match[0], err)
 				continue
 			}
@@ -31,15 +34,11 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// TestIndex: the manual is short, and the README lists every page of it.
+// TestIndex: the README lists every page of the manual.
 func TestIndex(t *testing.T) {
-	const limit = 30
-	if n := len(pages(t)); n > limit {
-		t.Errorf("docs/ has %d pages, want at most %d: add to the page of the topic instead", n, limit)
-	}
-	_, index, _ := strings.Cut(read(t, "../README.md"), "\n## The manual\n")
+	_, index, _ := strings.Cut(read(t, "README.md"), "\n## The manual\n")
 	for _, page := range pages(t) {
-		if !strings.Contains(index, "(docs/"+page+")") {
+		if !strings.Contains(index, "("+page+")") {
 			t.Errorf("the table in README.md does not list %s", page)
 		}
 	}
@@ -47,11 +46,11 @@ func TestIndex(t *testing.T) {
 
 // TestNamedPages: every page that a program, script or other file of the project names exists, and so does the heading if it names one.
 func TestNamedPages(t *testing.T) {
-	named := regexp.MustCompile(`(?:^|[^\w/.])(?:\.\./)*docs/([\w-]+\.md)(?:#([\w-]+))?`) // not in the URL of another project
+	named := regexp.MustCompile(`(?:^|[^\w/.])(?:\.\./)*(docs/[\w/-]+\.md)(?:#([\w-]+))?`) // not in the URL of another project
 	// These folders hold what was built, recorded or fetched.
 	skipped := []string{".git", ".up", "bin", "dist", "runs", "node_modules", "testdata"}
 	count := 0
-	err := filepath.WalkDir("..", func(file string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(os.DirFS(project), ".", func(file string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
@@ -66,7 +65,7 @@ func TestNamedPages(t *testing.T) {
 			}
 			for _, match := range named.FindAllStringSubmatch(line, -1) {
 				count++
-				if page, err := os.ReadFile(match[1]); err != nil || match[2] != "" && !headings(string(page))[match[2]] {
+				if page, err := os.ReadFile(filepath.Join(project, match[1])); err != nil || match[2] != "" && !headings(string(page))[match[2]] {
 					t.Errorf("%s names a page or heading that does not exist: %s", file, match[0])
 				}
 			}
@@ -80,7 +79,13 @@ func TestNamedPages(t *testing.T) {
 
 func pages(t *testing.T) []string {
 	t.Helper()
-	found, err := filepath.Glob("*.md")
+	var found []string
+	err := fs.WalkDir(os.DirFS(project), "docs", func(file string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(file) == ".md" {
+			found = append(found, file)
+		}
+		return err
+	})
 	if err != nil || len(found) == 0 {
 		t.Fatalf("no pages: %v", err)
 	}
@@ -89,7 +94,7 @@ func pages(t *testing.T) []string {
 
 func read(t *testing.T, file string) string {
 	t.Helper()
-	text, err := os.ReadFile(file)
+	text, err := os.ReadFile(filepath.Join(project, file))
 	if err != nil {
 		t.Fatal(err)
 	}

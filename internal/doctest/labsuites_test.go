@@ -1,4 +1,4 @@
-package docs_test
+package doctest_test
 
 import (
 	"os"
@@ -11,7 +11,7 @@ import (
 
 // TestLabSuites compiles the adapters of mit-lab.md against the parts of the course's code that they use.
 func TestLabSuites(t *testing.T) {
-	root, err := filepath.Abs("..")
+	root, err := filepath.Abs(project)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,7 +24,7 @@ func TestLabSuites(t *testing.T) {
 		raftapi = "package raftapi\ntype ApplyMsg struct {\nCommandValid bool\nCommand any\nCommandIndex int\nSnapshotValid bool\nSnapshot []byte\nSnapshotTerm, SnapshotIndex int\n}\n" +
 			"type Raft interface {\nStart(any) (int, int, bool)\nGetState() (int, bool)\nSnapshot(int, []byte)\nPersistBytes() int\nKill()\n}\n"
 	)
-	adapters := regexp.MustCompile("(?ms)^```go\n(.*?)^```$").FindAllStringSubmatch(read(t, "mit-lab.md"), -1)
+	adapters := regexp.MustCompile("(?ms)^```go\n(.*?)^```$").FindAllStringSubmatch(read(t, "docs/guides/mit-lab.md"), -1)
 	suites := []struct {
 		name, module string
 		files        map[string]string

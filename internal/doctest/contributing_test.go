@@ -1,4 +1,4 @@
-package docs_test
+package doctest_test
 
 import (
 	"encoding/json"
@@ -13,7 +13,7 @@ import (
 // TestContributing compiles each Go example of CONTRIBUTING.md as the new file that its block names.
 func TestContributing(t *testing.T) {
 	t.Parallel()
-	root, err := filepath.Abs("..")
+	root, err := filepath.Abs(project)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func TestContributing(t *testing.T) {
 	}
 	added := map[string]string{}
 	var packages []string
-	for _, block := range regexp.MustCompile("(?ms)^```go\\b ?(\\S*)\n(.*?)^```$").FindAllStringSubmatch(read(t, "../CONTRIBUTING.md"), -1) {
+	for _, block := range regexp.MustCompile("(?ms)^```go\\b ?(\\S*)\n(.*?)^```$").FindAllStringSubmatch(read(t, "CONTRIBUTING.md"), -1) {
 		file, source := block[1], block[2]
 		if _, err := os.Stat(filepath.Join(root, file)); err == nil {
 			t.Fatalf("an example must name a new file after ```go, not %q:\n%s", file, source)

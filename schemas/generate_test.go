@@ -27,7 +27,7 @@ type schema = map[string]any
 // generator makes the schema of one kind of file.
 type generator struct {
 	parse func(text []byte) error
-	words *descriptions
+	keys  *keys
 	defs  schema // the structs, by name
 }
 
@@ -37,8 +37,8 @@ type place []any
 func (p place) in(part any) place { return append(slices.Clone(p), part) }
 
 // generate returns the text of a schema. "root" is the type that parse reads.
-func generate(title string, root reflect.Type, parse func([]byte) error, words *descriptions) ([]byte, error) {
-	g := &generator{parse: parse, words: words, defs: schema{}}
+func generate(title string, root reflect.Type, parse func([]byte) error, keys *keys) ([]byte, error) {
+	g := &generator{parse: parse, keys: keys, defs: schema{}}
 	top := g.object(root, nil)
 	maps.Copy(top, schema{"$schema": "http://json-schema.org/draft-07/schema#", "title": title, "type": "object", "definitions": g.defs})
 	var text strings.Builder
@@ -170,14 +170,14 @@ func (g *generator) object(t reflect.Type, at place) schema {
 		if amend := amendments()[t.String()+" "+key]; amend != nil {
 			s = amend(s)
 		}
-		s["description"] = g.words.of(t, field, key)
+		g.keys.describe(t.String(), key, s, nil)
 		properties[key] = s
 	}
 	s := schema{"type": []string{"object", "null"}, "properties": properties, "additionalProperties": false}
 	var one []schema
 	for _, action := range actionsOf(t) {
 		value := g.of(reflect.TypeOf(action), at.in(action.Key()))
-		value["description"] = plain(action.Does())
+		g.keys.describe(t.String(), action.Key(), value, action)
 		properties[action.Key()], one = value, append(one, schema{"required": []string{action.Key()}})
 	}
 	if t == reflect.TypeFor[plan.Step]() {

@@ -3,7 +3,6 @@ package schemas_test
 import (
 	"bytes"
 	"encoding/json"
-	"flag"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -18,42 +17,27 @@ import (
 	"whitewater/pkg/harness/system"
 )
 
-var update = flag.Bool("update", false, "rewrite the schemas")
-
 // kind is a kind of file.
 type kind struct {
-	name, page string
-	root       reflect.Type
-	parse      func([]byte) error
-	folders    []string // with shipped files
+	name    string
+	minimal string // a valid file, to which examples are added
+	root    reflect.Type
+	parse   func([]byte) error
+	folders []string // with shipped files
 }
 
 func systems() kind {
 	parse := func(text []byte) error { _, err := system.Parse("a.yaml", text); return err }
-	return kind{"system", "docs/system-files.md", reflect.TypeFor[system.System](), parse, []string{"examples", "found"}}
+	const minimal = "name: a\ncommand: [a]\nports: [client, peer]\npeer: peer\nclient: {driver: redis, url: '${listen.client}'}\nstatus: [{run: [a], leader: x}]\n"
+	return kind{"system", minimal, reflect.TypeFor[system.System](), parse, []string{"examples", "found"}}
 }
 
 func scenarios() kind {
 	parse := func(text []byte) error { _, err := plan.Parse("a.yaml", text); return err }
-	return kind{"scenario", "docs/scenarios.md", reflect.TypeFor[plan.Plan](), parse, []string{"scenarios", "found"}}
+	return kind{"scenario", "name: a\nexpect: {ok: {get: 1}}\n", reflect.TypeFor[plan.Plan](), parse, []string{"scenarios", "found"}}
 }
 
 func (k kind) file() string { return k.name + ".schema.json" }
-
-func TestSchemas_AreCurrent(t *testing.T) {
-	for _, k := range []kind{systems(), scenarios()} {
-		want, err := generate("A "+k.name+" file of Whitewater's harness", k.root, k.parse, newDescriptions(t, k.page))
-		if err == nil && *update {
-			err = os.WriteFile(k.file(), want, 0o644)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got, err := os.ReadFile(k.file()); err != nil || !bytes.Equal(got, want) {
-			t.Errorf("schemas/%s is stale (%v): run go test ./schemas -update", k.file(), err)
-		}
-	}
-}
 
 // validator returns a function that checks a YAML file against the schema.
 func (k kind) validator(t *testing.T) func(text []byte) error {

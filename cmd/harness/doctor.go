@@ -14,7 +14,7 @@ func newDoctorCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "Say what this machine allows the harness, and how to allow more",
+		Short: "Say what this host allows the harness, and how to allow more",
 		Long: "Try each feature of Linux that the harness uses, and look for the programs of the systems that come with it.\n" +
 			"The exit code is 0 even if something is missing: most runs need only a part of this.",
 		Args: cobra.NoArgs,

@@ -18,7 +18,7 @@ func addLoad(cmd *cobra.Command, v *suite.Variant) {
 }
 
 func newImagesCommand() *cobra.Command {
-	cmd := &cobra.Command{Use: "images", Short: "Remove what container images have left on this machine", Args: cobra.NoArgs}
+	cmd := &cobra.Command{Use: "images", Short: "Remove what container images have left on this host", Args: cobra.NoArgs}
 	cmd.RunE = command(func(*cobra.Command, []string) error { return usage("images needs a command: use clear or release") }).run
 	cmd.AddCommand(&cobra.Command{
 		Use: "clear", Short: "Empty the cache of unpacked images", Args: cobra.NoArgs, RunE: command(clearImages).run,

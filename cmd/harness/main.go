@@ -15,8 +15,6 @@ import (
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/shell"
 	"whitewater/internal/suite"
-	"whitewater/internal/version"
-	"whitewater/pkg/completion"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/scenario"
 )
@@ -104,22 +102,7 @@ func (c command) run(cmd *cobra.Command, args []string) error {
 }
 
 func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	root := &cobra.Command{
-		Use:           os.Args[0],
-		Short:         "Run a replicated system under faults and check what it did",
-		Version:       version.String(),
-		SilenceUsage:  true,
-		SilenceErrors: true,
-		Args:          cobra.NoArgs,
-		RunE: command(func(cmd *cobra.Command, _ []string) error {
-			return usage("no command: use run, test, hunt, validate, check, open, export, list, up, node, load or down; %s --help describes them", shell.Program())
-		}).run,
-	}
-	root.SetVersionTemplate("harness {{.Version}}\n")
-	root.Flags().Bool("version", false, "print the version and exit")
-	root.CompletionOptions.DisableDefaultCmd = true
-	root.AddCommand(newRunCommand(), newTestCommand(), newHuntCommand(), newInitCommand(), newValidateCommand(), newSchemaCommand(), newListCommand(), newCheckCommand(), newMergeCommand(), newOpenCommand(), newExportCommand(), newUpCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newDoctorCommand(), newImagesCommand(), newProxyCommand(), newMaelstromCommand(), newRelayCommand(), completion.NewCommand("harness"))
-	completion.AddValues(root)
+	root := newRootCommand(os.Args[0])
 	root.SetArgs(args)
 	root.SetOut(stdout)
 	root.SetErr(stderr)

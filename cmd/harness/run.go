@@ -15,7 +15,7 @@ func newRunCommand() *cobra.Command {
 	var set []string
 	cmd := &cobra.Command{
 		Use:   "run [SCENARIO]…",
-		Short: "Run scenarios by name or from files; without arguments all",
+		Short: "Run scenarios against raftnode, by name or from files; by default the catalogue",
 		Long: "Run scenarios. An argument with a slash or the ending .yaml is a file, any other is a name from the catalogue.\n" +
 			"2A, 2B, 2C and 2D stand for the parts of MIT's Raft lab (since 2024: 3A to 3D).\n" +
 			"Without arguments the whole catalogue runs, except for the lab's parts.\n\n" +

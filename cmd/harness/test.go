@@ -20,7 +20,7 @@ func newTestCommand() *cobra.Command {
 	var labDir string
 	cmd := &cobra.Command{
 		Use:   "test SYSTEM|--lab DIR|--maelstrom PROGRAM [SCENARIO]…",
-		Short: "Test a system: programs that a system file describes, the Raft of a course's lab, or Maelstrom's nodes",
+		Short: "Run scenarios against a compose file, a system file, a lab's Raft, or Maelstrom's nodes",
 		Long: "Start the nodes of a system as real processes, run scenarios with it, and judge what its clients saw.\n" +
 			"SYSTEM is the path of a system file or a compose file, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
 			"With --lab there is no SYSTEM: DIR is the folder of package raft in MIT's lab. Its code is not changed.\n" +

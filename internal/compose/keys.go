@@ -30,19 +30,28 @@ func honoured() (all []tree.Path) {
 	return all
 }
 
-// remedy returns what to write in place of a key without which a service would be another one; "" for a key that can be ignored.
+// refusal names keys that cannot be ignored, because that would change a service's behaviour.
+type refusal struct {
+	keys   []string
+	remedy string
+}
+
+func refusedKeys() []refusal {
+	return []refusal{
+		{[]string{"volumes_from"}, "name the volumes in both services"},
+		{[]string{"volumes.volume.subpath"}, "use a volume of its own"},
+		{[]string{"post_start", "pre_start"}, "move the command into the entrypoint, or into a service that runs once"},
+		{[]string{"build.dockerfile_inline", "build.additional_contexts", "build.secrets", "build.ssh"}, "build the image first, and name it under image"},
+		{[]string{"use_api_socket", "devices", "gpus", "provider", "models", "pid", "credential_spec"}, leaveOut},
+	}
+}
+
+// remedy returns what to write in place of a refused key; "" for a key that can be ignored.
 func remedy(key string) string {
-	switch key {
-	case "volumes_from":
-		return "name the volumes in both services"
-	case "volumes.volume.subpath":
-		return "use a volume of its own"
-	case "post_start", "pre_start":
-		return "move the command into the entrypoint, or into a service that runs once"
-	case "build.dockerfile_inline", "build.additional_contexts", "build.secrets", "build.ssh":
-		return "build the image first, and name it under image"
-	case "use_api_socket", "devices", "gpus", "provider", "models", "pid", "credential_spec":
-		return leaveOut
+	for _, r := range refusedKeys() {
+		if slices.Contains(r.keys, key) {
+			return r.remedy
+		}
 	}
 	return ""
 }

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"maps"
-	"os"
 	"strings"
 	"testing"
 
@@ -51,17 +50,10 @@ func TestScenarioOfAnotherWorkload(t *testing.T) {
 	}
 }
 
-func TestAll_AreCompleteAndDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../docs/workloads.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+func TestAll_AreComplete(t *testing.T) {
 	for _, w := range All() {
 		if err := w.Apply(load.Options{Driver: kinds(w.Kinds())}).Validate(); err != nil || w.Words == "" || len(w.Checks) == 0 {
 			t.Errorf("%s is not complete: %v", w.Name, err)
-		}
-		if !strings.Contains(string(page), "\n| `"+w.Name+"` |") {
-			t.Errorf("docs/workloads.md has no row for %s", w.Name)
 		}
 	}
 }

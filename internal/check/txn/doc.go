@@ -7,5 +7,8 @@
 // Reads of a register do not show the order of its writes. For each model, infer.go, reach.go and flow.go add the orders that it
 // demands, and proof.go explains a cycle that needs them. guarantee.go judges by what is weaker than the models, such as read atomic.
 //
+// Whether the graph has a forbidden cycle is decided exactly. Only the search for the shortest example, and for a G-single among
+// G-nonadjacent cycles, has a limit. The inferred order of a register is incomplete: it misses under 1 % of small invalid histories.
+//
 // A transaction of unknown outcome has no reads and precedes nothing in time. So it is on a cycle only if another one saw its write.
 package txn

@@ -27,7 +27,7 @@ const maxDamagedBits = 64 // the report lists each
 
 func (*Damage) Key() string { return check.FaultDamage }
 func (*Damage) Does() string {
-	return "flips bits in a file of nodes that are down, or shortens it: [damage](faults.md#damaged-files)"
+	return "flips bits in a file of nodes that are down, or shortens it"
 }
 
 func (d *Damage) Needs() []system.Ability {

@@ -26,7 +26,7 @@ type Disk struct {
 }
 
 func (*Disk) Key() string                { return check.FaultDisk }
-func (*Disk) Does() string               { return "makes the [disks](faults.md#disks) of nodes slow, faulty or full" }
+func (*Disk) Does() string               { return "makes the disks of nodes slow, faulty or full" }
 func (d *Disk) Needs() []system.Ability  { return append(d.Of.Needs(), system.Disk, system.Data) }
 func (*Disk) Prepare(o *cluster.Options) { o.Disks = true }
 

@@ -36,7 +36,7 @@ type Failpoint struct {
 
 func (*Failpoint) Key() string { return check.FaultFailpoint }
 func (*Failpoint) Does() string {
-	return "crashes a node at one of its [system calls](faults.md#failpoints) or [functions](faults.md#functions), or makes that call hang or fail"
+	return "crashes a node at one of its system calls or functions, or makes that call hang or fail"
 }
 func (*Failpoint) Binds() bool          { return true }
 func (f *Failpoint) Words() stage.Words { return failpointWords(f.then(), f.Point().String()) }

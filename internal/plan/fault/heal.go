@@ -17,7 +17,7 @@ const HealAll Heal = "all"
 
 func (*Heal) Key() string { return "heal" }
 func (*Heal) Does() string {
-	return "ends the fault that this step began, or a trigger and the faults that it added; `all` ends those of links and disks"
+	return "ends the fault that the named step began, or a trigger and the faults that it added; `all` ends those of links and disks"
 }
 func (*Heal) Needs() []system.Ability { return nil }
 

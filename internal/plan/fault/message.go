@@ -44,7 +44,7 @@ func (f *Message) Needs() []system.Ability { return append(f.needs(), system.Mes
 // texts returns what the type of fault does, for the manual and for reports.
 func (f *Message) texts() [2]string {
 	return map[string][2]string{
-		message.Drop:      {"loses [messages](faults.md#message-faults)", "messages were lost"},
+		message.Drop:      {"loses messages", "messages were lost"},
 		message.Error:     {"answers messages with an error", "messages were answered with errors"},
 		message.Delay:     {"delays messages; later ones overtake them", "messages were delayed"},
 		message.Duplicate: {"sends copies of requests", "messages were duplicated"},

@@ -26,7 +26,7 @@ type Partition struct {
 
 func (*Partition) Key() string { return check.FaultPartition }
 func (*Partition) Does() string {
-	return "cuts the links between groups of nodes: [partitions](faults.md#partitions)"
+	return "cuts the links between groups of nodes"
 }
 
 func (*Partition) Words() stage.Words {

@@ -33,7 +33,7 @@ type Power struct {
 func (*Power) Key() string { return check.FaultPower }
 
 func (*Power) Does() string {
-	return "kills processes with SIGKILL and [undoes](faults.md#power-losses) what was not synced to disk"
+	return "kills processes with SIGKILL and undoes what was not fsynced"
 }
 func (p *Power) Needs() []system.Ability  { return append(p.Selector.Needs(), system.Disk) }
 func (*Power) Proof() []string            { return []string{stage.EffectExits, stage.EffectBytes} }

@@ -14,7 +14,7 @@ type Preset string
 
 func (*Preset) Key() string { return "preset" }
 func (*Preset) Does() string {
-	return "adds a [preset](proxy/message-faults.md#presets) of the proxy to every link"
+	return "adds a [preset](../proxy/message-faults.md#presets) of the proxy to every link"
 }
 func (*Preset) Needs() []system.Ability { return []system.Ability{system.Loss} }
 func (*Preset) Words() stage.Words      { return networkWords(disturbed) }

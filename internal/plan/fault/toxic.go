@@ -44,7 +44,7 @@ const growthSteps = 20
 
 func (*Toxic) Key() string { return "toxic" }
 func (*Toxic) Does() string {
-	return "adds a [toxic](proxy/chaosproxy.md#toxics), which acts on bytes or [packets](faults.md#packets)"
+	return "adds a toxic, which acts on bytes or packets"
 }
 
 // OnlySlows implements [stage.Slowing].

@@ -56,7 +56,7 @@ func (c Reaction) MarshalYAML() (any, error) {
 
 func (*Trigger) Key() string { return "trigger" }
 func (*Trigger) Does() string {
-	return "acts on links when a matching message passes: [triggers](faults.md#triggers)"
+	return "acts on links when a matching message passes"
 }
 func (*Trigger) Words() stage.Words  { return networkWords(disturbed) }
 func (*Trigger) Proof() []string     { return []string{stage.EffectFired, stage.EffectHits} }

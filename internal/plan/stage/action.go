@@ -13,7 +13,7 @@ import (
 type Keyed interface {
 	// Key returns its name in a scenario file, such as kill.
 	Key() string
-	// Does describes it for the table in docs/scenarios.md.
+	// Does describes it for the console and for docs/reference/scenario-file.md.
 	Does() string
 	// Needs returns the abilities that a system must have for it.
 	Needs() []system.Ability

@@ -17,7 +17,7 @@ type Act struct {
 
 func (*Act) Key() string { return "act" }
 func (*Act) Does() string {
-	return "carries out an [action of the system](system-files.md#actions) on nodes; without `do`, all that leave the leader and the members alone"
+	return "carries out an action of the system on nodes; without `do`, all that leave the leader and the members alone"
 }
 func (*Act) Binds() bool { return true }
 

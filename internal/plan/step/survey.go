@@ -20,7 +20,7 @@ type Survey struct {
 
 func (*Survey) Key() string { return "survey" }
 func (*Survey) Does() string {
-	return "lists the [functions](faults.md#functions) that the nodes `of` call `for` a time"
+	return "lists the functions that the nodes `of` call `for` a time"
 }
 func (a *Survey) Needs() []system.Ability  { return a.Of.Needs() }
 func (a *Survey) Validate(v stage.Value)   { v.At("of").Nodes(a.Of) }

@@ -25,7 +25,7 @@ type Transfer struct {
 }
 
 func (*Transfer) Key() string  { return "transfer" }
-func (*Transfer) Does() string { return "[transfers](#transfer) the leadership" }
+func (*Transfer) Does() string { return "transfers the leadership" }
 
 // Stretched implements [stage.Stretchable].
 func (t *Transfer) Stretched(stretch func(time.Duration) time.Duration) stage.Action {

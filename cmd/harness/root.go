@@ -1,0 +1,48 @@
+package main
+
+import (
+	"github.com/spf13/cobra"
+
+	"whitewater/internal/shell"
+	"whitewater/internal/version"
+	"whitewater/pkg/completion"
+)
+
+const rootExamples = `  harness test etcd leader-kill                        # run one scenario against etcd
+  harness hunt compose.yaml --tests ./tests --for 10m  # search your own services for bugs
+  harness open                                         # open the newest report`
+
+// newRootCommand returns the program's commands, in the groups that its help shows.
+func newRootCommand(program string) *cobra.Command {
+	root := &cobra.Command{
+		Use:           program,
+		Short:         "Run a distributed system under faults and check what it did",
+		Example:       rootExamples,
+		Version:       version.String(),
+		SilenceUsage:  true,
+		SilenceErrors: true,
+		Args:          cobra.NoArgs,
+		RunE: command(func(*cobra.Command, []string) error {
+			return usage("no command: use doctor to check this host, init to describe your system, then test or hunt; %s --help lists all commands", shell.Program())
+		}).run,
+	}
+	root.SetVersionTemplate("harness {{.Version}}\n")
+	root.Flags().Bool("version", false, "print the version and exit")
+	root.CompletionOptions.DisableDefaultCmd = true
+	group := func(title string, commands ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+		for _, c := range commands {
+			c.GroupID = title
+		}
+		root.AddCommand(commands...)
+	}
+	const others = "Other commands"
+	group("Get started", newDoctorCommand(), newInitCommand(), newValidateCommand())
+	group("Find bugs", newTestCommand(), newHuntCommand(), newRunCommand(), newListCommand(), newMaelstromCommand())
+	group("Work with results", newOpenCommand(), newCheckCommand(), newExportCommand(), newMergeCommand())
+	group("Explore a live cluster", newUpCommand(), newNodeCommand(), newLoadCommand(), newDownCommand())
+	group(others, newSchemaCommand(), newImagesCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))
+	root.SetHelpCommandGroupID(others)
+	completion.AddValues(root)
+	return root
+}

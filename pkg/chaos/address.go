@@ -34,6 +34,12 @@ type linkPort struct {
 // bind returns a port for l at addr. It shares an existing address if the links there allow that.
 func (st *step) bind(l *managedLink, addr *net.TCPAddr) (*linkPort, error) {
 	a, err := st.addressFor(l.Spec, addr)
+	switch {
+	case a != nil:
+		err = needsLinux("sharing the address "+addr.String(), "give each link its own listen address")
+	case err == nil && l.Follows:
+		err = needsLinux("follow_upstream", "leave it out, and disable the link while its upstream is down")
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -42,6 +42,9 @@ func (p PutSource) Validate() error {
 }
 
 func (p PutSource) apply(st *step) (Source, error) {
+	if err := needsLinux("naming a process as a source", "give each link its own listen address"); err != nil {
+		return Source{}, err
+	}
 	found, err := process.Read(p.PID)
 	if errors.Is(err, process.ErrNotFound) {
 		return Source{}, invalidf("pid %d of source %q: no such process runs", p.PID, p.Name)

@@ -65,12 +65,7 @@ func state(c *net.TCPConn) (dead bool, unsent int) {
 		return true, 0
 	}
 	dead = true
-	err = raw.Control(func(fd uintptr) {
-		info, err := unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO)
-		if dead = err != nil || info.State == unix.BPF_TCP_CLOSE; !dead {
-			unsent, _ = unix.IoctlGetInt(int(fd), unix.SIOCOUTQ)
-		}
-	})
+	err = raw.Control(func(fd uintptr) { dead, unsent = tcpState(int(fd)) })
 	return dead || err != nil, unsent
 }
 

@@ -6,4 +6,6 @@
 // Buffers are shared by all connections.
 //
 // It needs Linux.
+//
+// The build tag "portable" selects the Port and the Splicer of macOS on Linux, too, so that they can be tested there.
 package socket

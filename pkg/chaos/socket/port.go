@@ -1,6 +1,7 @@
 package socket
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -28,17 +29,7 @@ func Bind(addr *net.TCPAddr) (*Port, error) {
 	if addr.Port != 0 {
 		return newPort(fd, addr)
 	}
-	// If the kernel chose the port, it frees the port as soon as the socket stops listening. So bind the chosen port again by its number,
-	// while the first socket still blocks it for others.
-	chosen, err := boundAddr(fd)
-	if err != nil {
-		return nil, bindError(addr, closing(fd, err))
-	}
-	second, err := openBound(chosen)
-	if err = closing(fd, err); err != nil {
-		return nil, bindError(chosen, err)
-	}
-	return newPort(second, chosen)
+	return keepChosen(fd, addr)
 }
 
 // Reserve binds a free loopback port for another program, which can listen there, also across restarts, until Close is called. The kernel
@@ -83,7 +74,7 @@ func (p *Port) Listen() (*net.TCPListener, error) {
 	}
 	ln, err := p.listener()
 	if err != nil {
-		_ = unix.Shutdown(p.fd, unix.SHUT_RD) // stop listening, because nothing would accept connections; report err, not this error
+		_ = p.stopListening() // stop listening, because nothing would accept connections; report err, not this error
 		return nil, err
 	}
 	p.ln = ln
@@ -111,10 +102,7 @@ func (p *Port) Unlisten() error {
 	if p.ln == nil {
 		return nil
 	}
-	err := unix.Shutdown(p.fd, unix.SHUT_RD)
-	if closeErr := p.ln.Close(); err == nil {
-		err = closeErr
-	}
+	err := errors.Join(p.ln.Close(), p.stopListening())
 	p.ln = nil
 	if err == nil {
 		err = setReuse(p.fd, 0)
@@ -154,7 +142,7 @@ func AllInterfaces() net.IP {
 
 func openBound(addr *net.TCPAddr) (int, error) {
 	family, sa := sockaddr(addr)
-	fd, err := unix.Socket(family, unix.SOCK_STREAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
+	fd, err := openSocket(family)
 	if err != nil {
 		return -1, os.NewSyscallError("socket", err)
 	}

@@ -1,3 +1,5 @@
+//go:build linux && !portable
+
 package socket
 
 import (
@@ -35,9 +37,6 @@ type pipe struct {
 
 // PipeBytes is the capacity of a pipe.
 const PipeBytes = 1 << 20
-
-// Counter counts bytes as they move.
-type Counter interface{ Add(bytes int) }
 
 // Copy copies until src ends (io.EOF), one side fails, a deadline passes, or stop returns true. It adds the bytes to the two counters as
 // they move. At most one of the errors is set. Bytes that have been received and not sent stay in the pipe. Every call must be for the same

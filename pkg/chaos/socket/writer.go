@@ -51,3 +51,6 @@ func (w *Writer) writeTo(fd uintptr) bool {
 		}
 	}
 }
+
+// Counter counts bytes as they move.
+type Counter interface{ Add(bytes int) }

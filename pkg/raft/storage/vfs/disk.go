@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux || darwin
 
 package vfs
 
@@ -61,7 +61,7 @@ func (disk) Free(dir string) (int64, error) {
 	if err := unix.Statfs(dir, &stat); err != nil {
 		return 0, &os.PathError{Op: "statfs", Path: dir, Err: err}
 	}
-	return int64(min(stat.Bavail, math.MaxInt64/uint64(stat.Bsize))) * stat.Bsize, nil
+	return int64(min(stat.Bavail, math.MaxInt64/uint64(stat.Bsize))) * int64(stat.Bsize), nil
 }
 
 // Lock implements FS. It writes the process id to the file, so that ErrLocked in another process can name the holder.
@@ -119,6 +119,8 @@ func lockHolder(f io.ReaderAt) string {
 	return fmt.Sprintf(" by process %d", pid)
 }
 
+// diskFile has its own Sync on Linux. On macOS it uses that of os.File, as SyncDir does, which calls fcntl with F_FULLFSYNC. A plain
+// fsync would leave the data in the drive's cache there.
 type diskFile struct{ *os.File }
 
 func (f diskFile) Size() (int64, error) {
@@ -127,16 +129,4 @@ func (f diskFile) Size() (int64, error) {
 		return 0, err
 	}
 	return info.Size(), nil
-}
-
-// Sync makes the file's content and length durable, but not its timestamps.
-func (f diskFile) Sync() error {
-	err := unix.Fdatasync(int(f.Fd()))
-	for errors.Is(err, unix.EINTR) { // the call did not run, so this never repeats a sync that failed
-		err = unix.Fdatasync(int(f.Fd()))
-	}
-	if err != nil {
-		return &os.PathError{Op: "fdatasync", Path: f.Name(), Err: err}
-	}
-	return nil
 }

@@ -21,8 +21,15 @@ func membersCommand(flags *pflag.FlagSet) action {
 	add := flags.StringArray("add", nil, "add the node `NAME=HOST:PORT`, which was started with --join, or make the learner NAME a voter; can be repeated")
 	learner := flags.Bool("learner", false, "add the nodes of --add as learners, which receive the log but do not vote")
 	remove := flags.StringArray("remove", nil, "remove the member `NAME`; can be repeated")
+	force := flags.Bool("force", false, "remove members even if no majority of the remaining voters answers, which stops the cluster")
 	return clientCommand(flags, func(ctx context.Context, s *session) (int, error) {
 		r := httpclient.Request{Method: http.MethodGet, Path: "/v1/members"}
+		if *force {
+			if len(*add)+len(*remove) == 0 {
+				return exitSettings, errors.New("--force needs a change: name the member with --remove")
+			}
+			r.Header = http.Header{"Raft-Force": {"true"}}
+		}
 		if len(*add)+len(*remove) > 0 {
 			r.Method = http.MethodPost
 			r.Body = encodeChange(*add, *remove, *learner)

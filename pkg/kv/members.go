@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"time"
 
 	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
@@ -116,6 +117,13 @@ func (s *Service) change(w http.ResponseWriter, r *http.Request, change protocol
 	if st := s.replica.Status(); st.Role != protocol.Leader {
 		return notLeader(st)
 	}
+	switch force := r.Header.Get("Raft-Force"); force {
+	case "true":
+	case "", "false":
+		change.AliveSince = time.Now()
+	default:
+		return badRequest("the header Raft-Force is %q: use true or false", force)
+	}
 	ctx, cancel := context.WithTimeout(r.Context(), s.options.RequestTimeout)
 	defer cancel()
 	status := http.StatusOK
@@ -146,6 +154,9 @@ func (s *Service) notChanged(r *http.Request, err error) *rejection {
 		return notLeader(s.replica.Status())
 	case errors.Is(err, raft.ErrChange):
 		return badRequest("%v; the members are %s", err, s.replica.Status().Configuration)
+	case errors.Is(err, raft.ErrNoQuorum):
+		return reject(http.StatusConflict, "no_quorum", "%v. Nothing was changed. First start or remove the members that do not answer. "+
+			"To make the change although it stops the cluster, use raftnode members --force, or the header Raft-Force: true", err)
 	case errors.Is(err, raft.ErrChanging):
 		return reject(http.StatusConflict, "change_in_progress", "%v: %s", err, changeInProgress(s.replica.Status().Configuration))
 	case errors.Is(err, raft.ErrTransferring):

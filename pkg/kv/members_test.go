@@ -88,6 +88,9 @@ func TestMembers_Changed(t *testing.T) {
 			n := newNode(t, Options{})
 			asked := n.replica.changing(protocol.Bootstrap([]protocol.NodeID{"n2"}))
 			want(t, n.do(c.method, c.path, c.body), 200, `{"index":12,"committed":true,"joint":false,"members":[{"id":"n2","suffrage":"voter"}]}`)
+			if c.want.AliveSince = asked.AliveSince; asked.AliveSince.IsZero() {
+				t.Error("the change is made without a check of the majority")
+			}
 			if diff := cmp.Diff(c.want, *asked); diff != "" {
 				t.Error(diff)
 			}
@@ -145,6 +148,7 @@ func TestMembers_ChangeRefused(t *testing.T) {
 	}{
 		{fmt.Errorf(`%w: "n9" is no member`, raft.ErrChange), 400, "bad_request", raft.ErrChange.Error() + `: \"n9\" is no member; the members are n1, n2, n3`, "none"},
 		{raft.ErrChanging, 409, "change_in_progress", raft.ErrChanging.Error(), "none"},
+		{raft.ErrNoQuorum, 409, "no_quorum", "Raft-Force: true", "none"},
 		{raft.ErrTransferring, 409, "transfer_in_progress", "", "none"},
 		{raft.ErrCanceled, 409, "change_canceled", raft.ErrCanceled.Error(), "unknown"},
 		{raft.ErrLeadershipLost, 504, "leadership_lost", "the next leader completes the change if its log has it", "unknown"},

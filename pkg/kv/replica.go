@@ -30,7 +30,7 @@ type Replica interface {
 	// After ErrTransferFailed, ErrStopped or the context's error, the transfer may still happen.
 	TransferLeadership(ctx context.Context, to protocol.NodeID) error
 	// ChangeMembers changes the members and returns when the last configuration of the change is committed. Errors
-	// without effect: raft.ErrNotLeader, ErrTransferring, ErrChanging, ErrChange. ErrCanceled means that another call
+	// without effect: raft.ErrNotLeader, ErrTransferring, ErrChanging, ErrChange, ErrNoQuorum. ErrCanceled means that another call
 	// canceled the change. After ErrLeadershipLost, ErrStopped or the context's error, the change may still happen.
 	ChangeMembers(ctx context.Context, change protocol.Change) error
 	// Done is closed when the replica has stopped. Err then returns the reason, or nil after Kill.

@@ -24,6 +24,8 @@ var (
 	ErrChanging = protocol.ErrChanging
 	// ErrChange: see protocol.ErrChange.
 	ErrChange = protocol.ErrChange
+	// ErrNoQuorum: see protocol.ErrNoQuorum.
+	ErrNoQuorum = protocol.ErrNoQuorum
 	// ErrCanceled: see protocol.ErrCanceled.
 	ErrCanceled = protocol.ErrCanceled
 	// ErrLeadershipLost is returned by ChangeMembers when this node stopped leading before the change ended. The next leader

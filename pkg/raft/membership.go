@@ -12,9 +12,27 @@ import (
 // ChangeMembers changes the members of the cluster. Call it on the leader. It returns when the final configuration of the change is
 // committed.
 //
-// After ErrNotLeader, ErrTransferring, ErrChanging or ErrChange, nothing was appended. ErrCanceled means that another call canceled the
-// change. After ErrLeadershipLost or ErrStopped, the change may still happen. After the context's error, the change continues.
+// After ErrNotLeader, ErrTransferring, ErrChanging, ErrChange or ErrNoQuorum, nothing was appended. ErrCanceled means that another call
+// canceled the change. After ErrLeadershipLost or ErrStopped, the change may still happen. After the context's error, the change continues.
+//
+// Set change.AliveSince to time.Now() to refuse a change that would stop the cluster. The voters then get an election timeout to reply.
 func (r *Replica) ChangeMembers(ctx context.Context, change protocol.Change) error {
+	deadline := time.Now().Add(r.opts.ElectionTimeout)
+	for {
+		err := r.tryChange(ctx, change)
+		if !errors.Is(err, ErrNoQuorum) || time.Now().After(deadline) {
+			return err
+		}
+		select {
+		case <-time.After(r.opts.HeartbeatInterval / 8):
+		case <-ctx.Done():
+			return err
+		}
+	}
+}
+
+// tryChange gives a change to the protocol once, and waits for its end unless it is refused.
+func (r *Replica) tryChange(ctx context.Context, change protocol.Change) error {
 	result := make(chan protocol.ChangeResult, 1)
 	var refusal error
 	err := r.step(func(n *protocol.Node, now time.Time) (out protocol.Output) {

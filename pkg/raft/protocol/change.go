@@ -4,12 +4,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Change adds and removes any number of members in one step of joint consensus (§6).
 type Change struct {
 	Add    []Member // each becomes a voter once it has caught up, unless its Suffrage is Learner; Directory is ignored
 	Remove []NodeID
+
+	// AliveSince guards against removing the wrong voter. Unless it is zero, the change is refused with ErrNoQuorum if no majority of the
+	// remaining voters has replied since then. Added voters count as alive, because the change waits until they have caught up.
+	AliveSince time.Time
 }
 
 // begin returns the first configuration of a change. If voters are added, this configuration is not joint yet, because the new voters must

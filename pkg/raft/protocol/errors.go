@@ -28,6 +28,8 @@ var (
 	ErrCanceled = errors.New("the change of members was canceled")
 	// ErrChange is returned by Change if the change is not possible. Nothing was appended.
 	ErrChange = errors.New("invalid change of members")
+	// ErrNoQuorum is returned by Change if too few of the remaining voters reply: see Change.AliveSince. Nothing was appended.
+	ErrNoQuorum = errors.New("the change would leave no live majority")
 	// ErrOtherDirectory is an Output's Err if the cluster knows this node by another data directory. The node has lost its
 	// votes and the entries that it acknowledged, so it must not continue under its old name.
 	ErrOtherDirectory = errors.New("the cluster has recorded a different data directory for this node")

@@ -67,6 +67,7 @@ func (n *Node) appendOwn(kind EntryKind, data ...[]byte) {
 		entries[i] = Entry{Index: first + Index(i), Term: n.hard.Term, Kind: kind, Data: data[i]}
 	}
 	n.pendingBytes += DataBytes(entries)
+	n.growBacklogs(entries)
 	n.emit(EntriesAppended{Term: n.hard.Term, Entries: entries})
 	n.appendEntries(entries...)
 }

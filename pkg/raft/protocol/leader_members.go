@@ -1,13 +1,15 @@
 package protocol
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
 // Change starts a change of members. A later Output.Change reports the result. Only one change runs at a time. A new leader can start
 // one before it has committed an entry of its term: with joint consensus, each new configuration needs a majority of the previous one,
-// whichever leader appends it. Errors: ErrNotLeader, ErrTransferring, ErrChanging, ErrChange.
+// whichever leader appends it. Errors: ErrNotLeader, ErrTransferring, ErrChanging, ErrChange, ErrNoQuorum.
 func (n *Node) Change(now time.Time, change Change) (Output, error) {
 	n.now = now
 	c := n.config()
@@ -25,12 +27,35 @@ func (n *Node) Change(now time.Time, change Change) (Output, error) {
 		return n.take(), ErrChanging
 	}
 	next, err := c.begin(change)
+	if err == nil && !change.AliveSince.IsZero() {
+		err = n.checkRemaining(next, change.AliveSince)
+	}
 	if err != nil {
 		return n.take(), err
 	}
 	n.changing = true
 	n.appendConfiguration(next)
 	return n.take(), nil
+}
+
+// checkRemaining returns ErrNoQuorum if c removes voters, and no majority of those that remain has replied since the given time.
+func (n *Node) checkRemaining(c Configuration, since time.Time) error {
+	var voters, silent []string
+	removes := false
+	for _, m := range c.Members {
+		removes = removes || m.Suffrage == Leaving
+		if m.Suffrage == Voter || m.Suffrage == Joining {
+			voters = append(voters, string(m.ID))
+		}
+		if m.Suffrage == Voter && m.ID != n.opts.ID && !n.progress[m.ID].repliedSince(since) {
+			silent = append(silent, string(m.ID))
+		}
+	}
+	if !removes || 2*len(silent) < len(voters) {
+		return nil
+	}
+	return fmt.Errorf("%w: the voters would be %s, and the leader gets no answer from %s",
+		ErrNoQuorum, strings.Join(voters, ", "), strings.Join(silent, ", "))
 }
 
 func (n *Node) appendConfiguration(c Configuration) {
@@ -61,7 +86,8 @@ func (n *Node) advanceChange() {
 		if !c.Votes(n.opts.ID) {
 			n.handOver(Removed) // §6
 		}
-	case n.caughtUp(c):
+	case n.caughtUp(c) && n.checkRemaining(c, n.now.Add(-n.opts.ElectionTimeout)) == nil:
+		// A voter may have died while the new members caught up. Until the configuration is joint, the change can be canceled.
 		n.appendConfiguration(c.joint())
 	}
 }

@@ -5,8 +5,9 @@ import "time"
 // snapshotTransfer is a snapshot that a leader sends to a follower. One chunk is in flight at a time. The reply says where the next one
 // must begin, so that the leader need not repeat earlier chunks when one is lost.
 type snapshotTransfer struct {
-	meta   SnapshotMeta
-	offset int64
+	meta     SnapshotMeta
+	offset   int64
+	advanced time.Time // when the peer last stored a chunk
 }
 
 // sendSnapshot sends the next chunk to a peer whose next entry is not in the log any more. The request has no data yet:
@@ -18,6 +19,7 @@ func (n *Node) sendSnapshot(peer NodeID, p *progress) {
 		}
 		p.become(entriesGone)
 		p.sending = snapshotTransfer{meta: n.snapshot}
+		p.gotSnapshot, p.backlog = true, 0
 	}
 	if p.count(sentChunk) > 0 {
 		return
@@ -62,8 +64,8 @@ func (n *Node) SendsSnapshot(peer NodeID) bool {
 	return p != nil && p.state == StateSnapshot
 }
 
-// chunkFailed handles a chunk that got no reply or was not stored. The chunk is sent again later, unless there is a newer snapshot or
-// another peer is waiting for a snapshot. The follower keeps the chunks that it has.
+// chunkFailed handles a chunk that got no reply or was not stored. The chunk is sent again later, unless another peer is waiting for a
+// snapshot, or there is a newer one and this transfer is stuck. The follower keeps the chunks that it has.
 func (n *Node) chunkFailed(p *progress) {
 	if p.state != StateSnapshot {
 		return
@@ -72,7 +74,8 @@ func (n *Node) chunkFailed(p *progress) {
 	for _, other := range n.progress {
 		wanted = wanted || n.needsSnapshot(other)
 	}
-	if wanted || p.sending.meta != n.snapshot {
+	worthFinishing := n.keepsLogFor(p) && p.sending.advanced.After(n.givenUpBefore())
+	if wanted || p.sending.meta != n.snapshot && !worthFinishing {
 		p.become(snapshotDropped)
 	}
 }
@@ -107,7 +110,7 @@ func (n *Node) handleInstallSnapshotReply(m Message, reply InstallSnapshotReply)
 			p.retryAt = n.now.Add(n.opts.HeartbeatInterval)
 			n.chunkFailed(p)
 		} else {
-			p.sending.offset = next
+			p.sending.offset, p.sending.advanced = next, n.now
 		}
 	}
 	n.finishReads()

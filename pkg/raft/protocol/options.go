@@ -67,6 +67,8 @@ type Options struct {
 	LeaderURL string // sent to followers for their clients; Raft does not read it
 }
 
+const defaultSnapshotBytes = 64 << 20
+
 // maxTimeout is the longest ElectionTimeout. The limit keeps multiples of the timeout from overflowing.
 const maxTimeout = 24 * time.Hour
 
@@ -84,7 +86,7 @@ func (o Options) WithDefaults() Options {
 	setDefault(&o.LogMemoryBytes, 8<<20)
 	setDefault(&o.MinFreeBytes, 16<<20)
 	setDefault(&o.MaxApply, 256)
-	setDefault(&o.SnapshotBytes, 64<<20)
+	setDefault(&o.SnapshotBytes, defaultSnapshotBytes)
 	setDefault(&o.SnapshotKeep, 1000)
 	setDefault(&o.SnapshotChunkBytes, 256<<10)
 	setDefault(&o.MaxSnapshotSenders, 2)

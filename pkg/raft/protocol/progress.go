@@ -55,6 +55,7 @@ type progress struct {
 	limit          int              // entries in the next batch: halved by a failure, doubled by a success
 	retryAt        time.Time        // after a failure, nothing is sent before this time
 	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot
+	replied        bool             // false: contact is only the time at which this leader began to send to the peer
 	lastSent       time.Time        // send time of the last AppendEntries, including heartbeats
 	roundTrip      time.Duration    // about the lowest recent round trip of heartbeats, which do not wait for the disk; 0: not known
 	commitSent     Index            // highest commit index sent
@@ -68,6 +69,10 @@ type progress struct {
 	directory      string           // the peer's data directory in the configuration; if it changes, this progress is replaced
 	replaced       bool             // the peer replied with a different data directory, so it gets no entries
 	removeAt       time.Time        // the leader sends to a removed peer until then; zero: it is a member
+
+	// The leader keeps the entries that follow a snapshot which it sends: see keepsLogFor.
+	gotSnapshot bool // this leader has begun to send one
+	backlog     int  // by how many bytes the peer has fallen further behind since then
 
 	// A joining peer catches up in rounds (thesis §4.2.1). Each round covers what the log held when it began.
 	joining    bool
@@ -111,6 +116,9 @@ func (p *progress) wasOvertaken(f inflight) bool {
 
 // succeeded handles a successful reply to AppendEntries. It moves p.match forward, never back.
 func (p *progress) succeeded(f inflight, maxBatch int) {
+	if f.prev >= p.match {
+		p.backlog = max(0, p.backlog-f.bytes-entryOverhead*int(f.last-f.prev))
+	}
 	p.match = max(p.match, f.last)
 	if f.epoch == p.epoch && f.prev == p.next-1 && p.state != StateSnapshot {
 		p.become(logsMatch)
@@ -131,7 +139,7 @@ func (p *progress) refused(f inflight, again time.Time) {
 
 // accepted records a reply in which the peer accepted this node as its leader, even if the consistency check failed.
 func (p *progress) accepted(now time.Time, f inflight) {
-	p.contact = now
+	p.contact, p.replied = now, true
 	p.leaseFrom = maxTime(p.leaseFrom, f.sent)
 	if f.kind != sentHeartbeat {
 		return
@@ -142,6 +150,9 @@ func (p *progress) accepted(now time.Time, f inflight) {
 		p.roundTrip += (took - p.roundTrip) / 8
 	}
 }
+
+// repliedSince reports whether the peer has accepted this leader at or after the given time.
+func (p *progress) repliedSince(since time.Time) bool { return p.replied && !p.contact.Before(since) }
 
 // farAway is a round-trip time. At or above it, waiting for a reply costs more than sending small batches.
 const farAway = 2 * time.Millisecond

@@ -12,6 +12,7 @@ func (n *Node) SnapshotAt(index Index) (at SnapshotMeta, ok bool) {
 
 // SnapshotStored reports that a snapshot of this node is durable. Entries that it covers leave the log, except the last SnapshotKeep of
 // those in memory. With these, a slow follower can catch up without a snapshot. A snapshot older than the present one changes nothing.
+// A leader also keeps what a follower needs after the snapshot that it was sent.
 func (n *Node) SnapshotStored(meta SnapshotMeta) Output {
 	if meta.Index <= n.snapshot.Index || meta.Index > n.commitIndex {
 		return n.take()
@@ -26,6 +27,11 @@ func (n *Node) SnapshotStored(meta SnapshotMeta) Output {
 		keep = 0
 	}
 	begin := min(meta.Index, max(meta.Index-min(keep, meta.Index), n.log.before().Index))
+	for _, p := range n.progress {
+		if n.keepsLogFor(p) {
+			begin = min(begin, p.continuesAfter())
+		}
+	}
 	if begin > n.log.compacted.Index {
 		n.log.compact(begin)
 		n.disk.compact = n.log.compacted

@@ -45,10 +45,9 @@ type CorruptError struct {
 }
 
 func (e *CorruptError) Error() string {
-	return fmt.Sprintf("%s: damaged at offset %d: %v. Nothing was changed. Copy the data directory, and then restore a "+
-		"backup that was made after this node last ran. If you start the node with an empty directory and the same id "+
-		"instead, it forgets its vote and the entries that it acknowledged. Do this only while all other members run, "+
-		"follow one leader and have all its entries", e.File, e.Offset, e.Err)
+	return fmt.Sprintf("%s: damaged at offset %d: %v. Nothing was changed. Move the data directory aside, and replace the member: "+
+		"remove it with raftnode members --remove, start it with --join and an empty directory, and add it again. If the other "+
+		"members are no majority, use raftnode recover on one of them, or raftnode restore with a backup", e.File, e.Offset, e.Err)
 }
 
 func (e *CorruptError) Unwrap() error { return e.Err }

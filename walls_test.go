@@ -197,9 +197,10 @@ var importRules = []importRule{
 	{"internal/shell", nil, ""},
 	{"internal/symbols", nil, ""},
 	{"internal/breakpoint", []string{"internal/symbols", "internal/tracer"}, ""},
-	{"cmd/raftnode", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
+	{"internal/logwriter", nil, ""},
+	{"cmd/raftnode", []string{"internal/logwriter", "internal/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
 	{"cmd/chaosproxy", []string{"internal/command/proxy"}, ""},
-	{"internal/command/proxy", []string{"internal/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
+	{"internal/command/proxy", []string{"internal/logwriter", "internal/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
 	{"cmd/harness", []string{"internal", "pkg/bearer", "pkg/completion", "pkg/harness", "pkg/chaos", "scenarios", "schemas", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"log/slog"
+	"slices"
 
 	"github.com/spf13/pflag"
 
@@ -32,6 +33,7 @@ type config struct {
 	logLevel      slog.Level
 	logJSON       bool
 	eventLog      string
+	allEvents     bool // see completeEvents
 	printConfig   bool
 	version       bool
 
@@ -53,6 +55,7 @@ func defaults() *config {
 // load reads the settings and checks them. The error reports everything that is wrong, or is pflag.ErrHelp.
 func load(args, environ []string) (*config, *pflag.FlagSet, error) {
 	c := defaults()
+	c.allEvents = slices.Contains(environ, completeEvents)
 	f := c.flagSet()
 	problems, err := c.parse(f, args, environ)
 	if err != nil || c.version {

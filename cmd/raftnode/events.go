@@ -12,7 +12,7 @@ import (
 // events writes Raft's events to the event log, and changes of role, leader and members to stdout.
 type events struct {
 	log   *raft.EventLog // nil: none
-	lines chan string    // for stdout; when it is full, lines are dropped so that Raft does not wait
+	lines chan string    // for stdout, whose writes end soon even if its reader stalls
 	done  chan struct{}  // closed when the last line is written
 
 	mu      sync.Mutex // guards the fields below, and keeps the events in order
@@ -68,10 +68,7 @@ func (e *events) print(event raft.Event) {
 	default:
 		return
 	}
-	select {
-	case e.lines <- line:
-	default:
-	}
+	e.lines <- line
 }
 
 // finish writes the remaining events. Record must not be called after it.

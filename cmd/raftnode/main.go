@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/logwriter"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/raft/storage"
 )
@@ -53,6 +54,14 @@ func run(args, environ []string, stdout, stderr io.Writer) int {
 		}
 		return exitOK
 	}
+	streams := logwriter.Standard(stdout, stderr)
+	defer streams.Close()
+	return runNode(c, flags, streams)
+}
+
+// runNode runs a node until a signal or an error ends it, and returns the exit code.
+func runNode(c *config, flags *pflag.FlagSet, streams logwriter.Streams) int {
+	stdout, stderr := streams.Out, streams.Err
 	logger := newLogger(c, stderr)
 	if warning := c.warning(); warning != "" {
 		logger.Warn(warning)
@@ -66,7 +75,7 @@ func run(args, environ []string, stdout, stderr io.Writer) int {
 	signal.Notify(hangups, syscall.SIGHUP)
 	defer signal.Stop(hangups)
 	go tuneCollector(ctx)
-	n, err := start(c, logger, stdout)
+	n, err := start(c, logger, stdout, streams.Metrics("raftnode")...)
 	if err != nil {
 		return fail(stderr, err)
 	}

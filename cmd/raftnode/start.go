@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"whitewater/pkg/kv"
 	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
@@ -19,7 +21,7 @@ import (
 )
 
 // start starts a node and prints the ready line. If it fails, it stops everything that it has started.
-func start(c *config, logger *slog.Logger, stdout io.Writer) (*node, error) {
+func start(c *config, logger *slog.Logger, stdout io.Writer, metrics ...prometheus.Collector) (*node, error) {
 	n := &node{
 		config: c, logger: logger, stdout: stdout, registry: newRegistry(),
 		incarnation:    fmt.Sprintf("%016x", rand.Uint64()),
@@ -27,6 +29,7 @@ func start(c *config, logger *slog.Logger, stdout io.Writer) (*node, error) {
 		configurations: make(chan protocol.Configuration, 1),
 		failed:         make(chan error, 3),
 	}
+	n.registry.MustRegister(metrics...)
 	for _, step := range []func() error{n.listen, n.secure, n.openEvents, n.openStorage, n.startReplica, n.serve} {
 		if err := step(); err != nil {
 			return nil, errors.Join(err, n.close())
@@ -58,19 +61,6 @@ func (n *node) listen() error {
 		return err
 	}
 	n.closers = append(n.closers, ignoreClosed(n.http.Close))
-	return nil
-}
-
-func (n *node) openEvents() error {
-	var log *raft.EventLog
-	if path := n.config.eventLog; path != "" {
-		var err error
-		if log, err = raft.OpenEventLog(path, n.config.raft.ID, n.incarnation); err != nil {
-			return fmt.Errorf("--event-log %w: %w", errUnusable, err)
-		}
-	}
-	n.events = newEvents(log, n.stdout)
-	n.closers = append(n.closers, n.events.finish)
 	return nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"sync"
 	"time"
@@ -18,7 +19,7 @@ import (
 type EventLog struct {
 	node        protocol.NodeID
 	incarnation string
-	file        *os.File
+	file        io.WriteCloser
 	clock       func() int64
 
 	mu      sync.Mutex // guards all below
@@ -38,10 +39,15 @@ func OpenEventLog(path string, node protocol.NodeID, incarnation string) (*Event
 	if err != nil {
 		return nil, fmt.Errorf("open event log: %w", err)
 	}
+	return NewEventLog(file, node, incarnation), nil
+}
+
+// NewEventLog is like OpenEventLog for any destination. Each write has whole lines. The replica waits for it, and stops if it fails.
+func NewEventLog(file io.WriteCloser, node protocol.NodeID, incarnation string) *EventLog {
 	l := &EventLog{node: node, incarnation: incarnation, file: file, clock: monotonic, done: make(chan struct{})}
 	l.changed = sync.NewCond(&l.mu)
 	go l.write()
-	return l, nil
+	return l
 }
 
 // monotonic returns CLOCK_MONOTONIC in nanoseconds, which all processes of a machine share.

@@ -104,6 +104,7 @@ var collected = []struct {
 	{"raft_first_log_index", "Index of the first entry in the log; 0: the log is empty.", nil},
 	{"raft_last_log_index", "Index of the last entry in the log.", nil},
 	{"raft_durable_log_index", "Highest index of the log on disk.", nil},
+	{"raft_disk_full", "1 if the disk has less space than --min-free-bytes plus a snapshot, else 0.", nil},
 	{"raft_disk_hangs", "1 if the disk has finished no write for --disk-timeout, else 0.", nil},
 	{"raft_commit_index", "Highest index known to be committed.", nil},
 	{"raft_applied_index", "Highest index that the state machine has executed.", nil},
@@ -260,6 +261,11 @@ func (s *scrape) takeState(r *Replica, status Status) {
 		hangs = 1
 	}
 	s.gauge("raft_disk_hangs", hangs)
+	full := 0.0
+	if status.DiskFull {
+		full = 1
+	}
+	s.gauge("raft_disk_full", full)
 	s.gauge("raft_commit_index", float64(status.CommitIndex))
 	s.gauge("raft_applied_index", float64(status.AppliedIndex))
 }

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"time"
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/logwriter"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/record"
 )
@@ -15,8 +17,9 @@ import (
 // records are the files of --record and --replay.
 type records struct {
 	record, replay string
-	out            *os.File       // nil if nothing is recorded
-	in             *record.Record // nil if nothing is replayed
+	out            *os.File          // nil if nothing is recorded
+	lines          *logwriter.Writer // writes to out
+	in             *record.Record    // nil if nothing is replayed
 }
 
 func (r *records) addFlags(flags *pflag.FlagSet) {
@@ -51,7 +54,7 @@ func (r *records) read(c *config) error {
 }
 
 // open creates the file for a record. It does not overwrite a file.
-func (r *records) open() error {
+func (r *records) open(log *slog.Logger) error {
 	if r.record == "" {
 		return nil
 	}
@@ -63,6 +66,11 @@ func (r *records) open() error {
 		return fmt.Errorf("--record: %w", err)
 	}
 	r.out = f
+	r.lines = logwriter.New(f, logwriter.Options{
+		Patience: 100 * time.Millisecond, Linger: 10 * time.Second, MaxBytes: 16 << 20,
+		NoGaps: true, // the beginning of a record can be replayed, but a record with a gap would mislead
+		OnLoss: func(err error) { log.Warn("the record ends early", "file", r.record, "err", err) },
+	})
 	return nil
 }
 
@@ -71,7 +79,7 @@ func (r *records) open() error {
 func (r *records) session(o *chaos.Options) *record.Session {
 	options := record.Options{Seed: o.Seed, Replay: r.in, Logger: o.Logger}
 	if r.out != nil {
-		options.Out, options.Fields = r.out, recordedFields()
+		options.Out, options.Fields = r.lines, recordedFields()
 	}
 	session := record.New(options)
 	if r.out != nil || r.in != nil {
@@ -92,6 +100,9 @@ func (r *records) close(session *record.Session, log *slog.Logger) error {
 	}
 	if r.out == nil {
 		return err
+	}
+	if loss := r.lines.Close(); loss != nil {
+		err = errors.Join(err, fmt.Errorf("the record is incomplete: %w", loss))
 	}
 	return errors.Join(err, r.out.Close())
 }

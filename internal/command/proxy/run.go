@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 
+	"whitewater/internal/logwriter"
 	"whitewater/internal/version"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/record"
@@ -41,6 +42,14 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		say(stderr, err)
 		return exitUsage
 	}
+	streams := logwriter.Standard(stdout, stderr)
+	defer streams.Close()
+	return c.runServer(ctx, streams)
+}
+
+// runServer runs the proxy, and returns the exit code.
+func (c *config) runServer(ctx context.Context, streams logwriter.Streams) int {
+	stdout, stderr := streams.Out, streams.Err
 	log, ended := c.logger(stderr), make(chan struct{})
 	defer close(ended)
 	api, err := c.access.listen(c.listen, log, ended)
@@ -48,11 +57,12 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		say(stderr, err)
 		return exitUsage
 	}
-	if err := c.records.open(); err != nil {
+	if err := c.records.open(log); err != nil {
 		say(stderr, errors.Join(err, api.Close()))
 		return exitUsage
 	}
 	options := c.options(log, api.Addr())
+	options.Collectors = append(streams.Metrics("chaosproxy"), logwriter.Metric("chaosproxy", "record", c.records.lines))
 	session := c.records.session(&options)
 	options.Handlers = map[string]http.Handler{record.Path: session}
 	server, done := newServer(options, c.witness, log)
@@ -73,9 +83,7 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 func serve(ctx context.Context, server *chaos.Server, api net.Listener, stdout io.Writer) error {
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(api) }()
-	if _, err := fmt.Fprintf(stdout, "ready api=%s\n", api.Addr()); err != nil {
-		return errors.Join(fmt.Errorf("print the ready line: %w", err), server.Close(), <-served)
-	}
+	fmt.Fprintf(stdout, "ready api=%s\n", api.Addr())
 	select {
 	case <-ctx.Done():
 		return errors.Join(server.Close(), <-served)

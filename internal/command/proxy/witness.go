@@ -4,8 +4,6 @@ import (
 	"log/slog"
 	"net/http"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/event"
 	"whitewater/pkg/chaos/witness"
@@ -27,7 +25,7 @@ func newServer(opts chaos.Options, witnessed bool, log *slog.Logger) (server *ch
 		opts.Handlers = make(map[string]http.Handler)
 	}
 	opts.Handlers[witness.Path] = w
-	opts.Collectors = []prometheus.Collector{w.Collector()}
+	opts.Collectors = append(opts.Collectors, w.Collector())
 	server = chaos.NewServer(opts) // Found uses server, but cannot run before this line: the server has no links yet
 	return server, w.Close
 }

@@ -59,6 +59,7 @@ func TestPanelsShowWhatHappened(t *testing.T) {
 		})
 	}
 	draw(t, answers)
+	p.replayPanels(start, c.Nodes(), answers)
 }
 
 // showsWhatHappened waits until a panel has data, with a value above 0 if what it counts must have happened, and returns the data.

@@ -81,20 +81,20 @@ tests:
   - name: RaftNodeRestarted, one restart
     interval: 1s
     input_series:
-      - {series: 'process_start_time_seconds{job="raft",cluster="c",node="n1"}', values: '100x29 200x120'}
+      - {series: 'process_start_time_seconds{job="raft",cluster="c",node="n1"}', values: '100x29 200x320'}
     alert_rule_test:
       - {eval_time: 20s, alertname: RaftNodeRestarted}
       - eval_time: 31s
         alertname: RaftNodeRestarted
         exp_alerts:
           - exp_labels: {cluster: c, job: raft, node: n1, severity: warning}
-            exp_annotations: {summary: "n1 of c restarted within the last minute."}
+            exp_annotations: {summary: "n1 of c restarted within the last 5 minutes."}
       - eval_time: 80s
         alertname: RaftNodeRestarted
         exp_alerts:
           - exp_labels: {cluster: c, job: raft, node: n1, severity: warning}
-            exp_annotations: {summary: "n1 of c restarted within the last minute."}
-      - {eval_time: 100s, alertname: RaftNodeRestarted}
+            exp_annotations: {summary: "n1 of c restarted within the last 5 minutes."}
+      - {eval_time: 340s, alertname: RaftNodeRestarted}
   - name: RaftManyElections, five elections within a minute
     interval: 1s
     input_series:
@@ -341,3 +341,51 @@ tests:
           - exp_labels: {cluster: c, rule: vote_once, severity: critical}
             exp_annotations: {summary: "The proxy saw a message in c that breaks the rule vote_once."}
       - {eval_time: 340s, alertname: RaftRuleBroken}
+  - name: RaftMemberSilent, a follower is gone for a minute
+    interval: 1s
+    input_series:
+      - {series: 'raft_peer_contact_age_seconds{cluster="c",node="n1",peer="n3"}', values: '0+1x60 0x20'}
+    alert_rule_test:
+      - {eval_time: 20s, alertname: RaftMemberSilent}
+      - eval_time: 40s
+        alertname: RaftMemberSilent
+        exp_alerts:
+          - exp_labels: {cluster: c, node: n1, peer: n3, severity: warning}
+            exp_annotations: {summary: "n3 of c does not answer its leader n1."}
+      - {eval_time: 70s, alertname: RaftMemberSilent}
+  - name: RaftClusterGone, the only target leaves and returns
+    interval: 1s
+    input_series:
+      - {series: 'up{job="raft",cluster="c",node="n1"}', values: '1x9 stale _x150 1x20'}
+    alert_rule_test:
+      - {eval_time: 100s, alertname: RaftClusterGone}
+      - eval_time: 140s
+        alertname: RaftClusterGone
+        exp_alerts:
+          - exp_labels: {cluster: c, severity: critical}
+            exp_annotations: {summary: "All nodes of c have left service discovery."}
+      - {eval_time: 170s, alertname: RaftClusterGone}
+  - name: RaftLinesDropped, one line is lost
+    interval: 1s
+    input_series:
+      - {series: 'raftnode_dropped_lines_total{cluster="c",node="n1",output="stderr"}', values: '0x29 1x320'}
+    alert_rule_test:
+      - {eval_time: 20s, alertname: RaftLinesDropped}
+      - eval_time: 40s
+        alertname: RaftLinesDropped
+        exp_alerts:
+          - exp_labels: {cluster: c, node: n1, output: stderr, severity: warning}
+            exp_annotations: {summary: "n1 of c drops lines of its stderr."}
+      - {eval_time: 340s, alertname: RaftLinesDropped}
+  - name: RaftDiskFull, the disk is full for half a minute
+    interval: 1s
+    input_series:
+      - {series: 'raft_disk_full{cluster="c",node="n1"}', values: '0x9 1x29 0x20'}
+    alert_rule_test:
+      - {eval_time: 5s, alertname: RaftDiskFull}
+      - eval_time: 30s
+        alertname: RaftDiskFull
+        exp_alerts:
+          - exp_labels: {cluster: c, node: n1, severity: critical}
+            exp_annotations: {summary: "The disk of n1 in c is so full that the node refuses writes."}
+      - {eval_time: 50s, alertname: RaftDiskFull}

@@ -156,7 +156,7 @@ func heartbeatDetails() []panel {
 	return []panel{
 		{
 			title: "Heartbeats beyond the limit", unit: units.Short, width: 8, drawing: lines,
-			description: "Heartbeats of the last 4.9 s that were more than ten per second. Above 0 the node broke the limit. Nothing is shown for 4.9 s after a restart.",
+			description: "Heartbeats of the last four scrapes that were more than ten per second. Above 0 the node broke the limit. Nothing is shown for that long after a restart.",
 			queries:     []query{{beyondLimit(), "{{node}} to {{peer}}"}},
 		},
 		{
@@ -180,7 +180,7 @@ func heartbeatDetails() []panel {
 // heartbeats each, so a positive value proves that the limit was exceeded. The samples must be of the same process.
 func beyondLimit() string {
 	sent, clock, start := of("raft_heartbeats_sent_total"), of("raft_monotonic_seconds"), of("process_start_time_seconds", `job="raft"`)
-	return `clamp_min((` + sent + ` - ` + sent + ` offset 4900ms)` +
-		` - on (cluster, node) group_left () 10 * ceil(` + clock + ` - ` + clock + ` offset 4900ms)` +
-		` and on (cluster, node) ` + start + ` == ` + start + ` offset 4900ms, 0)`
+	return `clamp_min((` + sent + ` - ` + sent + ` offset $__rate_interval)` +
+		` - on (cluster, node) group_left () 10 * ceil(` + clock + ` - ` + clock + ` offset $__rate_interval)` +
+		` and on (cluster, node) ` + start + ` == ` + start + ` offset $__rate_interval, 0)`
 }

@@ -105,12 +105,12 @@ func annotations() []annotation {
 		{
 			name: "Leader changes", color: "blue", tags: "node",
 			title: "{{node}} won an election",
-			expr:  `delta(` + of("raft_last_won_term") + `[$__rate_interval]) > 0`,
+			expr:  rose(of("raft_last_won_term")),
 		},
 		{
 			name: "Restarts", color: "orange", tags: "node",
 			title: "{{node}} restarted",
-			expr:  `changes(` + of("process_start_time_seconds", `job="raft"`) + `[$__rate_interval]) > 0`,
+			expr:  rose(of("process_start_time_seconds", `job="raft"`)),
 		},
 		{
 			name: "Faults", color: "red", tags: "fault",

@@ -47,3 +47,9 @@ func p99(labels, selector string) string {
 func mean(labels, histogram string) string {
 	return counted(labels, of(histogram+"_sum")) + " / (" + counted(labels, of(histogram+"_count")) + " > 0)"
 }
+
+// rose has a value where a gauge has just risen, also across a gap. It needs no two samples within the rate interval, which for an
+// annotation follows from its step and not from the scrape interval.
+func rose(selector string) string {
+	return fmt.Sprintf("%[1]s > last_over_time(%[1]s[5m] offset $__rate_interval)", selector)
+}

@@ -6,10 +6,9 @@ datasources:
     type: prometheus
     access: proxy
     url: http://127.0.0.1:9090
-    isDefault: true
     editable: false
     jsonData:
       httpMethod: POST
-      # Must equal the scrape_interval in deploy/prometheus/prometheus.yml.
-      # Grafana derives $__rate_interval from it.
+      # Set this to the scrape_interval of the Prometheus. With less, panels are
+      # empty, because Grafana derives $__rate_interval from it.
       timeInterval: 1s

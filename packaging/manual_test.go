@@ -1,0 +1,76 @@
+package packaging_test
+
+import (
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"whitewater/cmd/cmdtest"
+)
+
+func runScript(t *testing.T, script string, args ...string) {
+	t.Helper()
+	cmd := exec.Command(script, args...)
+	cmd.Dir = ".."
+	if output, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", script, err, output)
+	}
+}
+
+func TestManual_HasNoDeadLink(t *testing.T) {
+	dir := t.TempDir()
+	runScript(t, "packaging/manual", dir)
+	code := regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+	link := regexp.MustCompile(`(?m)(?:\]\(|^\[[^]]+\]: +|(?:src|srcset|href)=")([^)"#\s]+)`)
+	manual, links := os.DirFS(dir), 0
+	err := fs.WalkDir(manual, ".", func(page string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(page) != ".md" {
+			return err
+		}
+		text, err := fs.ReadFile(manual, page)
+		for _, found := range link.FindAllStringSubmatch(code.ReplaceAllString(string(text), ""), -1) {
+			if target := found[1]; !strings.Contains(target, ":") {
+				links++
+				if _, err := fs.Stat(manual, path.Join(path.Dir(page), target)); err != nil {
+					t.Errorf("%s links to %s, which is not installed", page, target)
+				}
+			}
+		}
+		return err
+	})
+	if err != nil || links < 100 {
+		t.Errorf("checked %d links: %v", links, err)
+	}
+}
+
+// The installed order service passes, and fails with its planted bug, away from the source.
+func TestManual_FirstExampleRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs PostgreSQL twice")
+	}
+	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres"); len(found) == 0 {
+		t.Skip("needs postgres: apt-get install postgresql")
+	}
+	if _, err := exec.LookPath("curl"); err != nil {
+		t.Skip("needs curl")
+	}
+	prefix := t.TempDir()
+	runScript(t, "packaging/install", prefix, cmdtest.Bin(t))
+	scenario, err := filepath.Abs("testdata/late.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	system := filepath.Join(prefix, "share/doc/whitewater/examples/orders/orders.yaml")
+	for flag, want := range map[string]string{"--book-twice=false": "1 passed", "--book-twice": "orders booked twice"} {
+		cmd := exec.Command(filepath.Join(prefix, "bin/harness"), "test", system, scenario, "--seed=1", "--arg="+flag)
+		cmd.Dir = t.TempDir()
+		if output, err := cmd.CombinedOutput(); !strings.Contains(string(output), want) {
+			t.Errorf("with %s: %v, want %q in\n%s", flag, err, want, output)
+		}
+	}
+}

@@ -66,26 +66,30 @@ func (s *server) replayPanels(start time.Time, nodes []string, answers map[strin
 		}
 		names = append(names, metricsBelow(expr)...)
 	}
-	recorded := s.since(start, fmt.Sprintf("{__name__=~%q}", strings.Join(names, "|")))
-	scrapes := int(time.Now().Unix()-start.Unix()) + 1
+	recorded := s.now(fmt.Sprintf("{__name__=~%q}[1h]", strings.Join(names, "|")))
 	atEachInterval(s.t, func(t *testing.T, seconds int) {
 		r := replay{Interval: fmt.Sprint(seconds, "s")}
 		for _, line := range recorded {
-			values := slices.Repeat([]string{"stale"}, scrapes)
-			for i, at := range line.times {
-				values[int64(at)-start.Unix()] = fmt.Sprintf("%f", line.values[i])
+			var values []string
+			for i, at := range line.times { // if two scrapes share a second, the later one moves to the next
+				for float64(start.Unix())+float64(len(values)) < at {
+					values = append(values, "stale")
+				}
+				values = append(values, fmt.Sprintf("%f", line.values[i]))
 			}
 			r.add(labels.FromMap(line.labels).String(), values)
 		}
 		for _, q := range queries {
-			step, end := seconds, scrapes*seconds
+			if len(answers[q.expr]) == 0 {
+				continue
+			}
+			times := slices.MaxFunc(answers[q.expr], func(a, b series) int { return len(a.times) - len(b.times) }).times
+			step, at := seconds, times[len(times)/2]
 			if q.drawing == "" {
-				step = 1 // an annotation has its own
+				step, at = 1, times[0] // an annotation has its own step, and may mark only a moment
 			}
 			expr := substitute(strings.ReplaceAll(q.expr, "$__rate_interval", fmt.Sprint(4*step, "s")), clusterName, nodes)
-			if len(answers[q.expr]) > 0 {
-				r.expect(true, end, fmt.Sprintf("count_over_time(count((%s) > -Inf)[%ds:%ds])", expr, end, step))
-			}
+			r.expect(true, (int(at)-int(start.Unix())+1)*seconds, fmt.Sprintf("count_over_time(((%s) > -Inf)[%ds:%ds])", expr, 6*seconds, seconds))
 		}
 		t.Logf("%d of %d queries must have data", len(r.Checks), len(queries))
 		runReplays(t, []replay{r})

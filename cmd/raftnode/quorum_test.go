@@ -13,7 +13,7 @@ func TestMembers_WrongRemovalIsRefused(t *testing.T) {
 	if testing.Short() {
 		t.Skip("waits for three requests to time out")
 	}
-	c := newCluster(t, stableLeader("--request-timeout", "1s")...)
+	c := newCluster(t, stableLeader()...)
 	leader, dead := c.leader("n1")
 	healthy := slices.DeleteFunc([]string{"n1", "n2", "n3"}, func(id string) bool { return id == leader || id == dead })[0]
 	if _, err := c.nodes[dead].stop(syscall.SIGKILL); err != nil {

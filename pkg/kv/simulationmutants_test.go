@@ -86,7 +86,7 @@ func allMutants(t *testing.T) []mutants.Mutant {
 
 // mutantRow returns the first columns of a row: name, description and origin.
 func mutantRow(m mutants.Mutant) string {
-	return fmt.Sprintf("| [`%s`](../mutants/%s.txt) | %s | %s | ", m.Name, m.Name, m.What, m.Seen)
+	return fmt.Sprintf("| [`%s`](../../mutants/%s.txt) | %s | %s | ", m.Name, m.Name, m.What, m.Seen)
 }
 
 func readPage(t *testing.T) string {

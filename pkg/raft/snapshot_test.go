@@ -56,6 +56,7 @@ func TestSnapshot_ForAFollowerBehind(t *testing.T) {
 		c.propose("first")
 		follower := c.followerOf(leader)
 		c.net.isolate(follower, true)
+		c.pass(10 * time.Second) // otherwise the first, small snapshot would be enough
 		var last protocol.Index
 		for i := range 100 {
 			last, _, _ = c.replicas[leader].Start([]byte(fmt.Sprint("x", i)))

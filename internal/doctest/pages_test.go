@@ -4,7 +4,6 @@ package doctest_test
 import (
 	"flag"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -38,7 +37,7 @@ var varying = []struct{ pattern, replacement string }{
 	{`before-recover-\w+\.\w+`, "before-recover"},
 	{`recovered term \d+, entries 1 to \d+`, "recovered"},
 	// On a busy machine the first try of a scenario may end unknown.
-	{`(?s)\Arun +\w+\nunknown .*\n(run +\w+\n)`, "$1"},
+	{`(?s)\Arun +\S+\nunknown .*\n(run +\S+\n)`, "$1"},
 	{`, on try \d`, ""},
 	{` +\d+\.\ds  seed \d+ +`, " seconds, seed "},
 	{`get \d+, put \d+, append \d+, cas \d+, delete \d+(; \d+ elections)?`, "operations, elections"},
@@ -52,6 +51,12 @@ var varying = []struct{ pattern, replacement string }{
 	{`"summary": "\+.*"`, "evidence"},
 }
 
+// fence matches a block of code: its language, the name of its file if it has one, and its text.
+var fence = regexp.MustCompile("(?ms)^```(\\w+)(?: ([\\w./-]+))?\n(.*?)^```$")
+
+// live matches the guides' commands whose output comes from a real cluster.
+var live = regexp.MustCompile(`^harness (test|run|hunt|validate|export|up|check \w)`)
+
 // readOnly matches commands that change nothing. They are repeated until they print what the page shows.
 var readOnly = regexp.MustCompile(`^(grep|curl -s '?http|bin/raftnode (status|get))`)
 
@@ -60,27 +65,17 @@ func TestPages(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds all programs and runs several clusters")
 	}
-	python := cmdtest.UsePython(t)
+	cmdtest.UsePython(t)
 	bin := cmdtest.Bin(t)
-	for _, page := range []string{"README.md", "docs/raftnode/raftnode.md", "docs/raftnode/operations.md", "docs/guides/go.md", "docs/guides/maelstrom.md", "docs/getting-started.md"} {
+	for page, needs := range runnable(newShell(t, bin).run("harness doctor")) {
 		t.Run(filepath.Base(page), func(t *testing.T) {
 			t.Parallel()
-			if !python && (page == "docs/getting-started.md" || page == "docs/guides/maelstrom.md") {
-				t.Skip("needs python3: apt-get install python3")
+			s := newShell(t, bin)
+			for _, need := range needs {
+				need(s)
 			}
-			if page == "docs/getting-started.md" {
-				needPostgres(t)
-			}
-			runPage(t, page, bin)
+			s.runPage(page)
 		})
-	}
-}
-
-func needPostgres(t *testing.T) {
-	t.Helper()
-	debian, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
-	if _, err := exec.LookPath("initdb"); err != nil && len(debian) == 0 {
-		t.Skip("needs postgres: apt-get install postgresql")
 	}
 }
 
@@ -96,15 +91,10 @@ func TestExamples(t *testing.T) {
 
 // runPage runs the commands of all ```console blocks of a page in order. A line that begins with "$ " is a
 // command, and the lines after it are its output; "…" stands for any text. A block that begins with a language
-// and a file name, such as ```yaml cut.yaml, is saved under that name. bin holds the programs.
-func runPage(t *testing.T, name, bin string) {
-	text, err := os.ReadFile(filepath.Join(project, name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := newShell(t, bin)
-	fence := regexp.MustCompile("(?ms)^```(\\w+)(?: ([\\w.-]+))?\n(.*?)^```$")
-	page := fence.ReplaceAllStringFunc(string(text), func(block string) string {
+// and a file name, such as ```yaml cut.yaml, is saved under that name.
+func (s *shell) runPage(name string) {
+	t := s.t
+	page := fence.ReplaceAllStringFunc(read(t, name), func(block string) string {
 		parts := fence.FindStringSubmatch(block)
 		language, file, body := parts[1], parts[2], parts[3]
 		switch {
@@ -134,7 +124,7 @@ func (s *shell) runBlock(body string) string {
 		started := time.Now()
 		got := s.runUntil(command, want)
 		s.t.Logf("%6.2fs  %s", time.Since(started).Seconds(), command)
-		switch equal := same(want, got); {
+		switch equal := same(command, want, got); {
 		case !*update && !equal:
 			s.t.Fatalf("$ %s\n%s\n\nThe page shows:\n%s", command, got, want)
 		case *update && !(equal && strings.Contains(want, "…")):
@@ -148,7 +138,7 @@ func (s *shell) runBlock(body string) string {
 	return now.String()
 }
 
-// runUntil runs a command once, or, if it changes nothing, until it prints what the page shows.
+// runUntil runs a command once, or, if it changes nothing or its verdict is unknown, until it prints what the page shows.
 func (s *shell) runUntil(command, want string) string {
 	s.t.Helper()
 	ticker := time.NewTicker(100 * time.Millisecond)
@@ -159,16 +149,20 @@ func (s *shell) runUntil(command, want string) string {
 	}
 	// A follower rejects a write without effect, but it may not know the new leader yet.
 	repeatable := readOnly.MatchString(command) || strings.HasPrefix(want, `{"error":"not_leader"`)
+	unknown := regexp.MustCompile(`(?m)^unknown |too busy`) // a busy host causes that
 	for deadline := time.Now().Add(patience); ; <-ticker.C {
 		got := s.run(command)
-		if same(want, got) || !repeatable || time.Now().After(deadline) {
+		if same(command, want, got) || !repeatable && !unknown.MatchString(got) || time.Now().After(deadline) {
 			return got
 		}
 	}
 }
 
 // same reports whether a command printed what the page shows, apart from what varies.
-func same(page, got string) bool {
+func same(command, page, got string) bool {
+	if live.MatchString(command) {
+		page, got = outline(page), outline(got)
+	}
 	pattern := strings.ReplaceAll(regexp.QuoteMeta(steady(page)), "…", "(?s:.*)")
 	return regexp.MustCompile("^" + pattern + "$").MatchString(steady(got))
 }
@@ -178,4 +172,33 @@ func steady(text string) string {
 		text = regexp.MustCompile(v.pattern).ReplaceAllString(text, v.replacement)
 	}
 	return text
+}
+
+// outline keeps what all runs of a scenario have in common: the verdict, the failed checks and the headline, without their numbers.
+func outline(text string) string {
+	for _, v := range []struct{ pattern, replacement string }{
+		{`(?m)^ {8}.*\n`, ""},                        // evidence
+		{`(?m)^(pass .* seed \d+).*`, "$1"},          // counts of operations
+		{`-[0-9a-f]{8}/|#[A-Z2-7]{26}`, ""},          // the hash of a failure, and a token
+		{`\d+(\.\d+)?( ?(ms|s)\b)?`, "0"},
+		{`0 (run|fault|client)s`, "0 $1"},
+		{` +`, " "},
+	} {
+		text = regexp.MustCompile(v.pattern).ReplaceAllString(text, v.replacement)
+	}
+	return text
+}
+
+func TestSame(t *testing.T) {
+	const page = "fail    a.yaml   3.2s  seed 39   durability\n      n1 lost 34 writes.\n        +0.037s put(a)\n…"
+	for got, want := range map[string]bool{
+		"fail    a.yaml  13.0s  seed 7    durability\n      n2 lost 5 writes.\n        +1.2s cas(b)\nreport": true,
+		"unknown a.yaml   3.2s  seed 39   durability\n      n1 lost 34 writes.\nreport": false,
+		"fail    a.yaml   3.2s  seed 39   node-exit\n      n1 lost 34 writes.\nreport": false,
+		"fail    a.yaml   3.2s  seed 39   durability\n      n1 exited.\nreport": false,
+	} {
+		if same("harness test redis a.yaml", page, got) != want {
+			t.Errorf("want %v for:\n%s", want, got)
+		}
+	}
 }

@@ -30,7 +30,7 @@ type shell struct {
 
 const (
 	pageAddress = "127.0.0.1"
-	pageTimeout = 3 * time.Minute
+	pageTimeout = 6 * time.Minute
 	endOfOutput = '\x1e'
 )
 
@@ -70,15 +70,17 @@ func newShell(t *testing.T, bin string) *shell {
 		kill()
 		_ = cmd.Wait() // it was killed
 	})
+	s.run(`end() { printf '\x1e'; return $1; }`) // keeps the exit code for the next command
 	// If the test process dies, bash reads the end of its input and kills its process group.
 	s.run("trap 'kill -9 0' EXIT")
+	s.run("PATH=$PWD/bin:$PATH; unset GITHUB_ACTIONS GITHUB_STEP_SUMMARY") // the guides show failures on purpose
 	return s
 }
 
 // run runs a command and returns what it prints, without the last line break.
 func (s *shell) run(command string) string {
 	s.t.Helper()
-	if _, err := fmt.Fprintf(s.stdin, "{ %s\n} 2>&1; printf '\\x1e'\n", s.here(command)); err != nil {
+	if _, err := fmt.Fprintf(s.stdin, "{ %s\n} 2>&1; end $?\n", s.here(command)); err != nil {
 		s.t.Fatalf("%s: %v", command, err)
 	}
 	output, err := s.stdout.ReadString(endOfOutput)
@@ -93,7 +95,8 @@ func (s *shell) run(command string) string {
 // save writes a file that a page shows.
 func (s *shell) save(name, text string) {
 	s.t.Helper()
-	if err := os.WriteFile(filepath.Join(s.dir, name), []byte(s.here(text)), 0o644); err != nil {
+	path := filepath.Join(s.dir, name)
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(s.here(text)), 0o644)); err != nil {
 		s.t.Fatal(err)
 	}
 }

@@ -163,7 +163,8 @@ func same(command, page, got string) bool {
 	if live.MatchString(command) {
 		page, got = outline(page), outline(got)
 	}
-	pattern := strings.ReplaceAll(regexp.QuoteMeta(steady(page)), "…", "(?s:.*)")
+	// A line that has only "…" can stand for no line, too.
+	pattern := strings.NewReplacer("\n…\n", "\n(?s:.*\n)?", "…", "(?s:.*)").Replace(regexp.QuoteMeta(steady(page)))
 	return regexp.MustCompile("^" + pattern + "$").MatchString(steady(got))
 }
 
@@ -177,11 +178,11 @@ func steady(text string) string {
 // outline keeps what all runs of a scenario have in common: the verdict, the failed checks and the headline, without their numbers.
 func outline(text string) string {
 	for _, v := range []struct{ pattern, replacement string }{
-		{`(?m)^ {8}.*\n`, ""},                        // evidence
-		{`(?m)^(pass .* seed \d+).*`, "$1"},          // counts of operations
-		{`-[0-9a-f]{8}/|#[A-Z2-7]{26}`, ""},          // the hash of a failure, and a token
+		{`(?m)^ {8}.*\n`, ""},               // evidence
+		{`(?m)^(pass .* seed \d+).*`, "$1"}, // counts of operations
+		{`-[0-9a-f]{8}/|#[A-Z2-7]{26}`, ""}, // the hash of a failure, and a token
 		{`\d+(\.\d+)?( ?(ms|s)\b)?`, "0"},
-		{`0 (run|fault|client)s`, "0 $1"},
+		{`0 (run|distinct failure)s`, "0 $1"},
 		{` +`, " "},
 	} {
 		text = regexp.MustCompile(v.pattern).ReplaceAllString(text, v.replacement)
@@ -193,9 +194,9 @@ func TestSame(t *testing.T) {
 	const page = "fail    a.yaml   3.2s  seed 39   durability\n      n1 lost 34 writes.\n        +0.037s put(a)\n…"
 	for got, want := range map[string]bool{
 		"fail    a.yaml  13.0s  seed 7    durability\n      n2 lost 5 writes.\n        +1.2s cas(b)\nreport": true,
-		"unknown a.yaml   3.2s  seed 39   durability\n      n1 lost 34 writes.\nreport": false,
-		"fail    a.yaml   3.2s  seed 39   node-exit\n      n1 lost 34 writes.\nreport": false,
-		"fail    a.yaml   3.2s  seed 39   durability\n      n1 exited.\nreport": false,
+		"unknown a.yaml   3.2s  seed 39   durability\n      n1 lost 34 writes.\nreport":                      false,
+		"fail    a.yaml   3.2s  seed 39   node-exit\n      n1 lost 34 writes.\nreport":                       false,
+		"fail    a.yaml   3.2s  seed 39   durability\n      n1 exited.\nreport":                              false,
 	} {
 		if same("harness test redis a.yaml", page, got) != want {
 			t.Errorf("want %v for:\n%s", want, got)

@@ -110,7 +110,7 @@ func Named(name string) (Workload, error) {
 func Choose(name string, has []load.Kind) (Workload, error) {
 	supported := slices.DeleteFunc(All(), func(w Workload) bool { return w.Lacks(has) != "" })
 	if len(supported) == 0 {
-		return Workload{}, fmt.Errorf("no workload can run with the operations %v: docs/workloads.md says what each needs", has)
+		return Workload{}, fmt.Errorf("no workload can run with the operations %v: docs/reference/workloads.md says what each needs", has)
 	}
 	if name == "" {
 		return supported[0], nil

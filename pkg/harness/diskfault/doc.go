@@ -43,7 +43,7 @@
 //
 //   - Linux 5.19 on amd64 or arm64, otherwise [ErrUnsupported].
 //   - The program cannot use io_uring (see [Disk.OnRefuse]), and cannot gain rights through set-uid programs.
-//   - If a change could not be seen, a power loss undoes nothing and names it in [Loss.NotObserved]. docs/faults.md lists every call.
+//   - If a change could not be seen, a power loss undoes nothing and names it in [Loss.NotObserved]. docs/concepts/disk-model.md lists every call.
 //   - Every write of the program takes longer, also those to sockets.
 //
 // # Inside

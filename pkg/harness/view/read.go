@@ -72,7 +72,7 @@ func open(dir string) (*runfolder.Folder, runfolder.Result, error) {
 	return folder, result, err
 }
 
-// ownProperties describes the checks that the harness makes itself, outside package check (docs/checks.md).
+// ownProperties describes the checks that the harness makes itself, outside package check (docs/reference/checks.md).
 var ownProperties = map[string]string{
 	"start":        "the cluster starts and elects a leader",
 	"system-file":  "every operation of the system file works",

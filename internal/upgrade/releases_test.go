@@ -25,6 +25,7 @@ func releases() []release {
 		{commit: "1ab35f1", refusal: "version 2, this program knows 1"},
 		{commit: "e5366d0a"},
 		{commit: "c19c431d"},
+		{commit: "6b66484d"},
 	}
 }
 

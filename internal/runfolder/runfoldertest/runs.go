@@ -31,6 +31,9 @@ func Runs() []Run {
 		{"c19c431d-raftnode", "pass", ""},
 		{"c19c431d-vote-twice", "pass", "vote-once"},
 		{"c19c431d-etcd", "pass", ""},
+		{"6b66484d-raftnode", "pass", ""},
+		{"6b66484d-vote-twice", "pass", "vote-once"},
+		{"6b66484d-etcd", "pass", ""},
 	}
 }
 

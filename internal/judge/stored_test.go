@@ -1,0 +1,56 @@
+package judge
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/internal/runfolder"
+)
+
+// storedRuns returns real runs of a release, by names that say what happened in them.
+func storedRuns(t *testing.T) map[string]*runfolder.Folder {
+	t.Helper()
+	packed, err := zip.OpenReader("testdata/6b66484d.zip")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer packed.Close()
+	dir, runs := t.TempDir(), map[string]*runfolder.Folder{}
+	if err := os.CopyFS(dir, packed); err != nil {
+		t.Fatal(err)
+	}
+	paths, _ := filepath.Glob(filepath.Join(dir, "*"))
+	for _, path := range paths {
+		if runs[filepath.Base(path)], err = runfolder.Open(path); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return runs
+}
+
+func failedChecks(r runfolder.Result) (names []string) {
+	for _, f := range r.Findings {
+		if f.Verdict == check.Fail {
+			names = append(names, f.Check)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func TestFolder_KeepsTheVerdictsOfStoredRuns(t *testing.T) {
+	for name, folder := range storedRuns(t) {
+		then, err := folder.Result()
+		if err != nil {
+			t.Fatal(err)
+		}
+		now, err := Folder(t.Context(), folder)
+		if err != nil || now.Verdict != then.Verdict || !slices.Equal(failedChecks(now), failedChecks(then)) {
+			t.Errorf("%s was %s (%s), and is %s (%s): %v", name, then.Verdict, then.Summary, now.Verdict, now.Summary, err)
+		}
+	}
+}

@@ -26,6 +26,7 @@ type Finding struct {
 	Later    []int64  `json:"later,omitempty"`    // only for "node-exit": times of the node's later exits
 	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
 	Evidence []string `json:"evidence,omitempty"` // one line each
+	Notes    []string `json:"notes,omitempty"`    // what the reader of a pass should know, although it breaks no promise
 	// Count is the number of lost writes or, if none is lost, of other failures. Evidence and Operations may list fewer.
 	Count int `json:"count,omitempty"`
 	// Seen is when the earliest failure came to light, if that was after When. A lost write is dated when it was acknowledged, and seen

@@ -29,6 +29,7 @@ type Result struct {
 	nodes    []string // with a failure
 	named    []int    // ids of the operations that show a failure
 	unknowns []string
+	notes    []string
 	losses   map[int]loss // by the id of the write
 
 	lastIsFirst bool // the failure that was reported last is the earliest
@@ -96,7 +97,7 @@ func (r *Result) NotObserved(format string, args ...any) {
 // finding concludes the check. summary is the text of a pass.
 func (r *Result) finding(c Check, summary string) Finding {
 	r.reportLosses()
-	f := Finding{Check: c.Name, Verdict: Pass, Summary: summary}
+	f := Finding{Check: c.Name, Verdict: Pass, Summary: summary, Notes: r.notes}
 	switch {
 	case r.failures > 0 || len(r.losses) > 0:
 		f = r.first
@@ -118,6 +119,11 @@ func (r *Result) finding(c Check, summary string) Finding {
 
 // Note adds lines to the evidence of a failure.
 func (r *Result) Note(lines ...string) { r.evidence = append(r.evidence, lines...) }
+
+// Remark reports something that the reader of a pass should know. It does not change the verdict.
+func (r *Result) Remark(format string, args ...any) {
+	r.notes = append(r.notes, fmt.Sprintf(format, args...))
+}
 
 // LastNode returns the node that the operation's last attempt was sent to.
 func LastNode(op load.Operation) string {

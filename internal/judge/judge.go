@@ -241,5 +241,10 @@ func (r *run) summaryOfPass(result *runfolder.Result) string {
 	if r.system.Has(system.Leader) && r.system.Has(system.Elections) {
 		summary = strings.TrimPrefix(fmt.Sprintf("%s; %d elections", summary, result.Elections), "; ")
 	}
+	for _, f := range result.Findings {
+		for _, note := range f.Notes {
+			summary += "; note: " + note
+		}
+	}
 	return summary
 }

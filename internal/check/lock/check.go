@@ -30,10 +30,10 @@ func examine(_ context.Context, r *check.Result) string {
 			released[held] = op.Call
 		}
 	}
-	total := 0
+	total, early, byWall := 0, 0, !slices.Contains(r.Run.Promises, MonotonicLeases)
 	for _, key := range slices.Sorted(maps.Keys(acquired)) {
 		ops := acquired[key]
-		grants, err := grantsOf(r.Run, ops, released)
+		grants, err := grantsOf(r.Run, ops, released, byWall)
 		if err != nil {
 			r.Unknown("%v", err)
 			continue
@@ -42,11 +42,18 @@ func examine(_ context.Context, r *check.Result) string {
 		for _, v := range Check(grants) {
 			report(r, v.Anomaly, *ops[v.Earlier], *ops[v.Later])
 		}
+		if byWall && !slices.Contains(r.Run.Promises, WallClockLeases) {
+			strict, _ := grantsOf(r.Run, ops, released, false) // they were read without an error above
+			early += len(Check(strict))
+		}
+	}
+	if early > 0 {
+		r.Remark("after a clock fault, %d leases ended early: with `promises: %s` that fails, and with %s it is expected", early, MonotonicLeases, WallClockLeases)
 	}
 	return fmt.Sprintf("%d grants of %d locks have rising tokens and do not overlap", total, len(acquired))
 }
 
-func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int64) ([]Grant, error) {
+func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int64, byWall bool) ([]Grant, error) {
 	grants := make([]Grant, len(ops))
 	for i, op := range ops {
 		token, err := strconv.ParseUint(op.Output, 10, 64)
@@ -57,7 +64,7 @@ func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int6
 		if err != nil {
 			return nil, fmt.Errorf("operation %d has the lease %q, which is not a number of milliseconds", op.ID, op.Input)
 		}
-		grants[i] = Grant{Token: token, Call: op.Call, Return: op.Return, Until: leaseEnd(run, op.Call, time.Duration(lease)*time.Millisecond)}
+		grants[i] = Grant{Token: token, Call: op.Call, Return: op.Return, Until: leaseEnd(run, op.Call, time.Duration(lease)*time.Millisecond, byWall)}
 		if at, ok := released[[2]string{op.Key, op.Output}]; ok {
 			grants[i].Until = min(grants[i].Until, at)
 		}

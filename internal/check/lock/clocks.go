@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// What a system can promise about the clock that ends its leases. The first is the default.
+// What a system can promise about the clock that ends its leases. With neither, a lease that a jump ends early is only noted.
 const (
 	MonotonicLeases = "monotonic-leases"  // a lease lasts although the wall clock jumps
 	WallClockLeases = "wall-clock-leases" // a jump may end it
@@ -24,13 +24,19 @@ const sureShare = 0.9
 const faultSlack = int64(time.Second)
 
 // leaseEnd returns the first moment at which a lease that was asked for at "from" may have run out. No node can know that its clock is
-// fast, so the fastest clock in that time counts.
-func leaseEnd(run *check.Run, from int64, lease time.Duration) int64 {
+// fast, so the fastest clock in that time counts. "byWall" allows the lease to follow the wall clock.
+func leaseEnd(run *check.Run, from int64, lease time.Duration, byWall bool) int64 {
 	jumped, rate := int64(load.Forever), 1.0
 	for _, f := range run.Faults {
 		began := f.From - faultSlack
-		switch byWall := slices.Contains(run.Promises, WallClockLeases); {
-		case byWall && (f.Kind == check.FaultClock || f.Kind == check.FaultDrift): // after a drift, the nodes' wall clocks differ
+		switch {
+		case byWall && f.Kind == check.FaultClock && len(run.Nodes) == 1: // with one clock, only a jump during the lease matters
+			for _, at := range []int64{f.From, f.End()} {
+				if at >= from-faultSlack {
+					jumped = min(jumped, at-faultSlack)
+				}
+			}
+		case byWall && (f.Kind == check.FaultClock || f.Kind == check.FaultDrift): // from then on, the nodes' wall clocks differ
 			jumped = min(jumped, began)
 		case f.Kind == check.FaultDrift && began < from+int64(lease) && from < f.End():
 			rate = max(rate, f.Rate)

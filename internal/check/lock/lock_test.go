@@ -28,8 +28,16 @@ func TestFencing(t *testing.T) {
 		return []check.Fault{{Kind: check.FaultDrift, Rate: rate, To: to}}
 	}
 	excused := &check.Run{History: ops{first, acquire("6", 11, 11.1)}, Faults: jump, Promises: []string{WallClockLeases}}
-	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Pass {
+	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Pass || f.Notes != nil {
 		t.Errorf("with %s: %s", WallClockLeases, checktest.Show(f))
+	}
+	excused.Promises, excused.Nodes = nil, []string{"n1"}
+	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Pass || len(f.Notes) != 1 {
+		t.Errorf("without a promise: %s, with the notes %q", checktest.Show(f), f.Notes)
+	}
+	excused.History = ops{acquire("5", 20, 20.1), acquire("6", 21, 21.1)}
+	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Fail {
+		t.Errorf("long after the jump of the only clock: %s", checktest.Show(f))
 	}
 	for name, tc := range map[string]struct {
 		history ops
@@ -51,7 +59,7 @@ func TestFencing(t *testing.T) {
 		"one grant":         {ops{first, acquire("", 11, 11.1)}, nil, "unknown"},
 		"no number":         {ops{first, acquire("x", 20, 21)}, nil, "unknown"},
 	} {
-		f := Fencing().Judge(t.Context(), &check.Run{History: tc.history, Faults: tc.faults})
+		f := Fencing().Judge(t.Context(), &check.Run{History: tc.history, Faults: tc.faults, Promises: []string{MonotonicLeases}})
 		if string(f.Verdict) != tc.want && (f.Verdict != check.Fail || !strings.Contains(f.Summary, tc.want)) {
 			t.Errorf("%s: %s", name, checktest.Show(f))
 		}

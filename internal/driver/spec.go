@@ -42,7 +42,7 @@ type Request struct {
 	Headers map[string]string `yaml:"headers"`
 	By      load.Kind         `yaml:"by"` // append: cas, if the store has no request for it
 
-	OK       string `yaml:"ok"`       // the operation was executed; default: the status is 2xx but not 202 or 206, or 404 for get
+	OK       string `yaml:"ok"`       // the operation was executed; default: the status is 2xx but not 206, or 404 for get
 	Refused  string `yaml:"refused"`  // the operation has no effect, now or later; default: never
 	Value    string `yaml:"value"`    // get: the value; nil: the key does not exist. Default: the body, or nil for status 204, 404 and 410
 	Revision string `yaml:"revision"` // get: the revision that a cas can expect

@@ -51,5 +51,7 @@ func hasInvalidResponse(op load.Operation) bool {
 }
 
 func (r *run) judgeWorkload(ctx context.Context, e *check.Run) []check.Finding {
-	return check.Judge(ctx, e, r.checks(e))
+	findings := check.Judge(ctx, e, r.checks(e))
+	r.doubtAccepted(ctx, e, findings)
+	return findings
 }

@@ -86,8 +86,8 @@ func (r compiledRequest) with(name string, values map[string]string) (_ compiled
 // compile compiles the request's expressions, using defaults for missing ones. It calls wrong() for each invalid expression. Without
 // values, an example stands for each placeholder.
 func compile(r driver.Request, name string, values map[string]string, wrong func(key string, err error)) compiledRequest {
-	// After 202 the request may yet fail, and 206 has only a part of the value.
-	ok, value := "status in 200..299 && status not in [202, 206]", ""
+	// 206 has only a part of the value. After 202 the request may yet fail, so the judge accepts no failure that rests on it.
+	ok, value := "status in 200..299 && status != 206", ""
 	if name == string(load.Get) && r.Value == "" {
 		ok, value = ok+" || status in [404, 410]", "status in [204, 404, 410] ? nil : body"
 	} else if name == string(load.Get) {

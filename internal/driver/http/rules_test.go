@@ -62,7 +62,7 @@ func TestHTTP_Statuses(t *testing.T) {
 		location    string
 		read, write load.Outcome
 	}{
-		{202, "", load.Unknown, load.Unknown},
+		{206, "", load.Unknown, load.Unknown},
 		{204, "", load.OK, load.OK},
 		{410, "", load.OK, load.Unknown},
 		{301, other + "/k", load.Refused, load.Unknown},
@@ -122,5 +122,13 @@ func TestHTTP_BodyWithoutLength(t *testing.T) {
 		if reply := conn.Do(t.Context(), node, &load.Operation{Kind: load.Get, Key: "k"}); reply.Outcome != want {
 			t.Errorf("the node dies after %d answers: %+v", answers, reply)
 		}
+	}
+}
+
+func TestHTTP_AcceptedIsOK(t *testing.T) {
+	conn, node := connectTo(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusAccepted) },
+		map[string]driver.Request{"get": {Send: "GET /${key}"}, "put": {Send: "PUT /${key}", Body: "${value}"}})
+	if reply := conn.Do(t.Context(), node, &load.Operation{Kind: load.Put, Key: "k"}); reply.Outcome != load.OK || reply.Status != http.StatusAccepted {
+		t.Errorf("got %+v", reply)
 	}
 }

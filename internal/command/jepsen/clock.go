@@ -1,6 +1,7 @@
 package jepsen
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"strconv"
@@ -14,6 +15,8 @@ const (
 	byFile = "file"
 	byTime = "time"
 )
+
+var errTimeGoesBack = errors.New("the time goes back")
 
 // clock follows the times of a file. A stamp is a time in the unit of the file.
 type clock struct {
@@ -96,8 +99,8 @@ func (c *clock) follow(here, began mark) error {
 		}
 		return nil
 	}
-	return fmt.Errorf("the time goes back from %s in line %d to %s: add --order time if this file joins logs with one clock, or --order file if its lines are in the true order",
-		strconv.FormatFloat(later.value, 'f', -1, 64), later.line, strconv.FormatFloat(here.value, 'f', -1, 64))
+	return fmt.Errorf("%w from %s in line %d to %s: add --order time if this file joins logs with one clock, or --order file if its lines are in the true order",
+		errTimeGoesBack, strconv.FormatFloat(later.value, 'f', -1, 64), later.line, strconv.FormatFloat(here.value, 'f', -1, 64))
 }
 
 // followIndex is follow for an invocation without a time.

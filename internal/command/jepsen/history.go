@@ -41,6 +41,7 @@ type history struct {
 	ignored  ignored
 	widened  int // invocations that began before their place in the file
 	invoking bool
+	skewed   bool // the clients have different clocks
 	// The lines of the first completion without an invocation, entry without a process, and update that failed by a time-out.
 	uninvoked, anonymous, timedOut int
 }
@@ -49,6 +50,7 @@ type history struct {
 type pairing struct {
 	*history
 	order     string
+	skew      *skew // if it is set, the order is that of the file, and it gets the times
 	readings  *readings
 	processes map[string]*process
 	spare     []*invocation
@@ -59,8 +61,8 @@ type pairing struct {
 }
 
 // read gives all operations of the clients to the readings.
-func read(ctx context.Context, values *edn.Reader, r *readings, order string) (*history, error) {
-	h := &pairing{history: &history{}, order: order, readings: r, processes: map[string]*process{}}
+func read(ctx context.Context, values *edn.Reader, r *readings, order string, clocks *skew) (*history, error) {
+	h := &pairing{history: &history{skewed: clocks != nil}, order: order, skew: clocks, readings: r, processes: map[string]*process{}}
 	for ctx.Err() == nil {
 		value, line, err := values.Next()
 		if errors.Is(err, io.EOF) {
@@ -75,7 +77,7 @@ func read(ctx context.Context, values *edn.Reader, r *readings, order string) (*
 	return nil, ctx.Err()
 }
 
-func atLine(line int, err error) error { return &edn.Error{Line: line, Reason: err.Error()} }
+func atLine(line int, err error) error { return fmt.Errorf("line %d: %w", line, err) }
 
 func (h *pairing) add(v edn.Value, line int) error {
 	e := &h.entry
@@ -157,7 +159,9 @@ func (h *pairing) process(e *entry, line int) *process {
 func (h *pairing) place(op *operation, p *process, invokes, timed bool) error {
 	op.call = op.ret
 	switch {
-	case h.order == byFile:
+	case h.skew != nil && timed && op.to > 0:
+		h.skew.add(nameOf(&h.entry), op.to, invokes)
+	case h.order == byFile || h.skew != nil:
 	case h.order == byTime && !timed:
 		return errors.New("the entry has no time, which --order time needs: write a number or a date such as 2026-01-02T15:04:05.123Z")
 	case h.order == byTime:
@@ -225,6 +229,7 @@ func (h *pairing) complete(e *entry, p *process, op operation) error {
 	case e.f.Kind() != edn.Nil && string(in.f) != "nil" && !bytes.Equal(f, in.f):
 		return fmt.Errorf("process %.40q completes %.40q, but invoked %.40q in line %d", nameOf(e), f, in.f, in.line)
 	case e.key.Kind() != edn.Nil && in.key.Kind() != edn.Nil && !h.readings.together && !e.key.Equal(in.key):
+		h.readings.field.add(in.key)
 		return fmt.Errorf("process %.40q completes an operation on key %.40s, but invoked one on key %.40s in line %d", nameOf(e), e.key.Source(), in.key.Source(), in.line)
 	default:
 		op.call, op.from, op.to, w.invoked = in.call, in.from, max(in.from, op.to), in.value

@@ -15,15 +15,66 @@ func Judge(ctx context.Context, in io.Reader, o Options) (*Judged, error) {
 	if err != nil {
 		return nil, err
 	}
-	values, err := open(in, o.Format)
+	file := newReplay(in)
+	defer file.close()
+	keyed := attempt{file: file, kind: k, options: o}
+	judged, err := keyed.run(ctx)
+	if keyed.ways.together || !keyed.ways.field.hasIDs() || o.Independent != nil || k.alwaysKeyed || ctx.Err() != nil {
+		return judged, err
+	}
+	whole := attempt{file: file, kind: k, options: o, ignoreKeys: true}
+	asOne, wholeErr := whole.run(ctx)
+	switch {
+	case !whole.ways.field.hasIDs():
+		return judged, err
+	case err == nil && wholeErr == nil && judged.Finding.Verdict == check.Pass && asOne.Finding.Verdict == check.Fail:
+		return nil, errors.New("no value of the field key repeats, and the verdict depends on it: add --independent if it names independent keys, or else --independent=false")
+	case wholeErr == nil:
+		asOne.Finding.Summary += "; the field key is ignored, because none of its values repeats"
+	}
+	return asOne, wholeErr
+}
+
+// attempt judges a file with one meaning of the field key.
+type attempt struct {
+	file       *replay
+	kind       kind
+	options    Options
+	ignoreKeys bool
+	ways       *readings // of the last pass over the file
+}
+
+// run reads the file a second time if its times go back, to see whether the clients only have different clocks.
+func (a *attempt) run(ctx context.Context) (*Judged, error) {
+	h, err := a.read(ctx, nil)
+	if refusal := err; errors.Is(err, errTimeGoesBack) {
+		clocks := newSkew()
+		if h, err = a.read(ctx, clocks); ctx.Err() == nil && !clocks.explains() {
+			return nil, refusal
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
-	ways := newReadings(k, o)
-	h, err := read(ctx, values, ways, o.Order)
+	return conclude(ctx, h, a.ways, a.kind)
+}
+
+func (a *attempt) read(ctx context.Context, clocks *skew) (*history, error) {
+	a.ways = newReadings(a.kind, a.options)
+	a.ways.together = a.ways.together || a.ignoreKeys
+	in, err := a.file.fromStart()
 	if err != nil {
 		return nil, err
 	}
+	values, err := open(in, a.options.Format)
+	if err != nil {
+		return nil, err
+	}
+	return read(ctx, values, a.ways, a.options.Order, clocks)
+}
+
+// conclude judges a history in each way that it can be understood.
+func conclude(ctx context.Context, h *history, ways *readings, k kind) (*Judged, error) {
 	var v *verdict
 	for _, way := range ways.left {
 		if err := way.complete(h.ignored); err != nil {
@@ -70,6 +121,9 @@ func (h *history) remark(v *verdict) {
 	}
 	if v.Verdict == check.Pass && h.widened > 0 {
 		v.Summary += fmt.Sprintf("; %d operations count from their times, which are before their lines", h.widened)
+	}
+	if h.skewed {
+		v.Summary += "; the clients' clocks differ, so the order is that of the lines"
 	}
 	if v.Verdict == check.Fail && h.timedOut != 0 {
 		v.Evidence = append(v.Evidence, fmt.Sprintf("line %d has a time-out of the type fail, which means no effect: if it may have had one, its type is info", h.timedOut))

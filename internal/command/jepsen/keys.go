@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
+	"whitewater/internal/command/jepsen/edn"
 )
 
 // independent has a model for each key.
@@ -49,3 +50,17 @@ func (m *independent) judge(ctx context.Context, v *verdict) {
 		v.Summary += "; the others have nothing to judge"
 	}
 }
+
+// keyField watches the values of the field key. If none repeats, they are ids of requests and name no registers.
+type keyField struct {
+	seen    dictionary
+	repeats bool
+}
+
+func (k *keyField) add(key edn.Value) {
+	if known := len(k.seen.texts); key.Kind() != edn.Nil && !k.repeats {
+		k.repeats = int(k.seen.number(key)) < known
+	}
+}
+
+func (k *keyField) hasIDs() bool { return len(k.seen.texts) > 0 && !k.repeats }

@@ -38,6 +38,7 @@ type kind struct {
 	transactions   bool // any function is one
 	anonymous      bool // entries need no process
 	sets           bool // a read returns a collection
+	alwaysKeyed    bool // the field key names a key, even if no value repeats
 	noTuples       bool // no value is [key value]
 }
 
@@ -51,7 +52,7 @@ func kinds() []kind {
 			functions: map[string]role{"read": reads, "write": writes, "cas": swaps}, model: newRegisters,
 		},
 		{
-			name: "kv", property: "each key behaves like a single copy that executes one operation at a time", model: newStores,
+			name: "kv", alwaysKeyed: true, property: "each key behaves like a single copy that executes one operation at a time", model: newStores,
 			functions: map[string]role{"get": reads, "read": reads, "put": writes, "write": writes, "append": writes, "cas": swaps, "delete": acts},
 		},
 		{name: "mutex", property: "at most one process holds the lock at a time", functions: map[string]role{"acquire": locks, "release": locks}, model: newRegisters},

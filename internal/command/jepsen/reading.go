@@ -50,6 +50,7 @@ type readings struct {
 	kind     kind
 	left     []*reading
 	together bool // the field key is ignored
+	field    keyField
 	// keyed and keyless are the last lines with and without the field key.
 	keyed, keyless int32
 	flat           int32             // the line of a read of a set that names a key, and returns none
@@ -78,7 +79,7 @@ func (r *readings) add(op *operation, index int, f []byte, w written) error {
 		return r.kind.lacks(string(f))
 	}
 	role := r.kind.functions[name]
-	if r.together {
+	if r.field.add(w.key); r.together {
 		w.key = edn.Value{}
 	}
 	if w.key.Kind() != edn.Nil {

@@ -3,9 +3,11 @@ package machine
 // Config describes one boot of a machine.
 type Config struct {
 	Name string // the host name; the machine's ids follow from it
-	// Needs are files and folders of the host that the machine must see, even if they are below /run or /dev/shm. They need not exist.
-	Needs    []string
-	Restarts []Clock // the clocks that count from this boot, if the kernel allows it; the others are those of the host
+	// Needs are files and folders of the host that the machine shares with it, even if they are below /run or /dev/shm. They need not exist.
+	Needs []string
+	// Mentioned are the paths below /run and /dev/shm that the system file has. The machine sees them even if they are sockets.
+	Mentioned []string
+	Restarts  []Clock // the clocks that count from this boot, if the kernel allows it; the others are those of the host
 }
 
 // Clock is a clock that counts from the boot. Its value is the kernel's name for it.

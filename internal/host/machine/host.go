@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"sync"
 
@@ -38,7 +39,7 @@ func (h *Host) Start(c host.Command) (_ host.Process, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.machine == nil {
-		if h.machine, err = Start(Config{Name: h.name, Needs: h.needs(), Restarts: h.restarts}, h.network()); err != nil {
+		if h.machine, err = Start(Config{Name: h.name, Needs: h.needs(), Mentioned: h.mentioned(), Restarts: h.restarts}, h.network()); err != nil {
 			return nil, err
 		}
 	}
@@ -64,6 +65,14 @@ func (h *Host) needs() []string {
 		}
 	}
 	return needs
+}
+
+var inMemory = regexp.MustCompile(`/(run|dev/shm)/[\w./+@-]+`)
+
+// mentioned returns the value for [Config.Mentioned].
+func (h *Host) mentioned() []string {
+	text, _ := h.System.Marshal() // the run folder has stored it already, or reported the error
+	return inMemory.FindAllString(string(text), -1)
 }
 
 func (h *Host) OwnNetwork() func(func() error) error {

@@ -63,7 +63,7 @@ func runInit(config string) error {
 	if err := assumeIdentity(c.Name); err != nil {
 		return err
 	}
-	if err := renewMemory(c.Needs); err != nil {
+	if err := renewMemory(c); err != nil {
 		return err
 	}
 	// Without this setting, only an ordinary user's ports below 1024 fail, with a clear error.

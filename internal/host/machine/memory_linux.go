@@ -12,14 +12,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// renewMemory gives the machine its own copies of the folders that live in memory, as they are after a boot. See [Config.Needs].
-func renewMemory(needs []string) error {
-	needs = realPaths(append(needs, "/run/secrets", "/run/media")) // containers and desktops mount lasting files there
+// renewMemory gives the machine its own copies of the folders that live in memory. They begin with the host's files, so a reboot forgets
+// only what the machine wrote.
+func renewMemory(c Config) error {
+	needs := realPaths(append(c.Needs, "/run/secrets", "/run/media")) // containers and desktops mount lasting files there
 	for _, folder := range realPaths([]string{"/dev/shm", "/run", "/var/run", "/var/lock"}) {
 		if strings.HasPrefix(folder, "/run/") { // it is new already
 			continue
 		}
-		if err := renew(folder, needs); err != nil {
+		if err := renew(folder, needs, realPaths(c.Mentioned)); err != nil {
 			return fmt.Errorf("give the machine its own %s: %w", folder, err)
 		}
 	}
@@ -42,7 +43,7 @@ func realPaths(paths []string) (found []string) {
 }
 
 // renew mounts an empty file system over a folder. Those entries of the folder that contain a needed path stay the host's.
-func renew(folder string, needs []string) error {
+func renew(folder string, needs, mentioned []string) error {
 	old, err := os.Open(folder)
 	if err != nil {
 		return err
@@ -56,10 +57,10 @@ func renew(folder string, needs []string) error {
 	for _, e := range entries {
 		from, to := host+"/"+e.Name(), filepath.Join(folder, e.Name())
 		switch {
-		case slices.ContainsFunc(needs, func(path string) bool { return strings.HasPrefix(path+"/", to+"/") }):
+		case leadsTo(to, needs):
 			err = share(from, to, e.IsDir())
-		case folder != "/dev/shm":
-			err = copyLayout(from, to, 2)
+		case folder != "/dev/shm" || leadsTo(to, mentioned): // other shared memory belongs to the host's processes
+			err = newInheritance(mentioned).take(from, to, 1)
 		}
 		if err != nil && !errors.Is(err, fs.ErrNotExist) { // the host has just removed it
 			return err
@@ -81,30 +82,9 @@ func share(from, to string, isDir bool) (err error) {
 	return bind(from, to)
 }
 
-// copyLayout copies a link, or a folder without its files, down to a depth. A boot makes such folders for the installed servers, as
-// /run/postgresql. The machine has only one owner of files, so a folder that all may enter is open to all.
-func copyLayout(from, to string, depth int) error {
-	if target, err := os.Readlink(from); err == nil {
-		return os.Symlink(target, to)
-	}
-	info, err := os.Lstat(from)
-	if err != nil || !info.IsDir() {
-		return nil // an entry that cannot be read is left out, like a file
-	}
-	mode := fs.FileMode(0o700)
-	if info.Mode()&0o001 != 0 {
-		mode = 0o777 | fs.ModeSticky
-	}
-	if err := errors.Join(os.Mkdir(to, mode), os.Chmod(to, mode)); err != nil || depth == 1 {
-		return err
-	}
-	entries, _ := os.ReadDir(from) // that of another user may be closed
-	for _, e := range entries {
-		if err := copyLayout(from+"/"+e.Name(), to+"/"+e.Name(), depth-1); err != nil {
-			return err
-		}
-	}
-	return nil
+// leadsTo reports whether an entry is one of the paths, or contains one.
+func leadsTo(entry string, paths []string) bool {
+	return slices.ContainsFunc(paths, func(path string) bool { return strings.HasPrefix(path+"/", entry+"/") })
 }
 
 // mountMemory mounts an empty file system that all users may write to.

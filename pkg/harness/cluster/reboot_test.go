@@ -1,9 +1,12 @@
 package cluster
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
+	"syscall"
 	"testing"
 
 	"whitewater/internal/host"
@@ -87,4 +90,30 @@ func TestMachines_SeeTheirFolderInSharedMemory(t *testing.T) {
 	if seen != filepath.Base(dir) || !n.host.Files().Has("made") {
 		t.Errorf("the node sees %q in /dev/shm, want only %s, with the host's files", seen, dir)
 	}
+}
+
+func TestMachines_BeginWithTheFilesOfTheHostBelowRun(t *testing.T) {
+	t.Parallel()
+	s, nodes := onMachines(t, &system.System{Env: map[string]string{"AGENT": "/run/app/agent"}})
+	if s == nil {
+		return
+	}
+	noError(t, syscall.Mount("tmpfs", "/run", "tmpfs", 0, "")) // this process is a site, which has mounts of its own
+	noError(t, os.MkdirAll("/run/app/a/b", 0o755))
+	for name, text := range map[string]string{"a/b/settings": "host", "app.pid": "1", "large": strings.Repeat("x", 2<<20)} {
+		noError(t, os.WriteFile("/run/app/"+name, []byte(text), 0o644))
+	}
+	noError(t, errors.Join(syscall.Mkfifo("/run/app/agent", 0o644), syscall.Mkfifo("/run/app/other", 0o644)))
+	const script = `cd /run/app; echo ready saw=$(cat a/b/settings),$(wc -c <large),$(ls | tr '\n' ,); echo node | tee a/b/settings new`
+	look := func(when, want string) {
+		p := startScript(t, nodes[0], nodes[0].ID, script)
+		<-p.Exited()
+		if saw := readyFieldsOf(t, p)["saw"]; saw != want {
+			t.Errorf("%s, the node saw %q, want %q", when, saw, want)
+		}
+	}
+	look("at first", "host,2097152,a,agent,large,")
+	look("after a restart", "node,2097152,a,agent,large,new,")
+	noError(t, s.network.shutDown(nodes))
+	look("after a reboot", "host,2097152,a,agent,large,")
 }

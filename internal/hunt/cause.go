@@ -16,6 +16,7 @@ import (
 type symptom struct {
 	check             string
 	cause, broad, key string // see huntfolder.Failure
+	former            string // likewise
 	summary           string
 	shown             int64 // when it came to light, by the clock of the run; 0: unknown
 }
@@ -39,7 +40,7 @@ func (s symptom) tells() int {
 
 // is reports whether a symptom belongs to a failure. One from an older folder has no key, and still stands for all of its broad cause.
 func (s symptom) is(f huntfolder.Failure) bool {
-	return s.cause == f.Cause || s.key == f.Key || f.Key == "" && s.broad == f.Cause
+	return s.cause == f.Cause || s.key == f.Key || f.Key == "" && (s.broad == f.Cause || s.former == f.Cause)
 }
 
 // mayBe is like is, but also accepts a failure of the same check. One bug shows as different kinds of wrong answers, or as none.
@@ -80,6 +81,9 @@ func symptoms(result runfolder.Result) (all []symptom) {
 func symptomOf(f check.Finding) symptom {
 	broad := causeOf(f)
 	s := symptom{check: f.Check, cause: broad, broad: broad, key: broad, summary: cut(f.Summary, maxSummary)}
+	if last := cause.Consequence(f.Summary); f.Kind == check.KindCrash && last != "" {
+		s.former = crash + cut(novelty.Kind(last), maxMessage)
+	}
 	if place := cause.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
 		s.cause, s.key = broad+", at "+place, crash+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart
 	} else if kind := f.Anomaly(); kind != "" {

@@ -30,7 +30,7 @@ const (
 func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
 	all := symptoms(result)
 	for _, s := range all {
-		run.Findings = append(run.Findings, huntfolder.Finding{Check: s.check, Cause: s.cause, Broad: s.broad, Summary: s.summary, Known: h.known(s)})
+		run.Findings = append(run.Findings, huntfolder.Finding{Check: s.check, Cause: s.cause, Broad: s.broad, Former: s.former, Summary: s.summary, Known: h.known(s)})
 	}
 	news := slices.DeleteFunc(slices.Clone(all), h.known)
 	if run.Known = len(news) == 0; !run.Known {
@@ -41,7 +41,7 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	if run.Known || old || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
 		return nil
 	}
-	f := huntfolder.Failure{Cause: s.cause, Broad: s.broad, Key: s.key, Summary: s.summary, Run: run.Number, At: run.At}
+	f := huntfolder.Failure{Cause: s.cause, Broad: s.broad, Former: s.former, Key: s.key, Summary: s.summary, Run: run.Number, At: run.At}
 	var err error
 	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: h.outcomeOf(result, f, dir), Failed: 1, Tried: 1}); err != nil {
 		return err
@@ -51,7 +51,7 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	return h.o.Folder.SaveFailure(f)
 }
 
-func (h *Hunt) known(s symptom) bool { return h.o.Known.Match(s.cause, s.broad, s.summary) }
+func (h *Hunt) known(s symptom) bool { return h.o.Known.Match(s.cause, s.broad, s.former, s.summary) }
 
 // recognize returns the symptom under which a run counts. If that is of a failure which the hunt has kept, it gets that failure's cause.
 // One bug often breaks several promises, and not the same ones in each run. But a new crash is news, whatever else has failed.

@@ -103,7 +103,7 @@ func (f *Command) place(shard, shards int) {
 }
 
 // openFolder creates the folder of a hunt, or opens it if the same hunt is in it.
-func (f *Command) openFolder(d draw.Drawer) (*huntfolder.Folder, error) {
+func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, error) {
 	m, _, err := f.subject(d.System)
 	if err != nil {
 		return nil, err
@@ -122,6 +122,9 @@ func (f *Command) openFolder(d draw.Drawer) (*huntfolder.Folder, error) {
 		o := old.Manifest
 		f.Seed = cmp.Or(f.Seed, o.Seed)
 		m.Seed = f.Seed
+		if o.Digest != m.Digest && f.beganInRelease(o, name) {
+			o.Digest = m.Digest
+		}
 		difference := o.Difference(m)
 		if o.Shard != m.Shard {
 			difference = cmp.Or(difference, "the shards differ")

@@ -64,7 +64,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	if err := f.checkFaults(o.Drawer); err != nil {
 		return "", err
 	}
-	if o.Folder, err = f.openFolder(o.Drawer); err != nil {
+	if o.Folder, err = f.openFolder(o.Drawer, name); err != nil {
 		return "", err
 	}
 	unlock, err := o.Folder.Lock()

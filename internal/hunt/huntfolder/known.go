@@ -17,7 +17,7 @@ func (p Patterns) Match(texts ...string) bool {
 }
 
 // Lists reports whether the user has listed a failure.
-func (p Patterns) Lists(f Failure) bool { return p.Match(f.Cause, f.Broad, f.Summary) }
+func (p Patterns) Lists(f Failure) bool { return p.Match(f.Cause, f.Broad, f.Former, f.Summary) }
 
 // results returns the runs and the failures of a folder under the patterns that the user has listed last. The records of a merged folder
 // already follow the patterns of their shards.
@@ -54,10 +54,11 @@ func (p Patterns) mark(r *Run) {
 		return
 	}
 	for i, f := range r.Findings {
-		r.Findings[i].Known = p.Match(f.Cause, f.Broad, f.Summary)
+		r.Findings[i].Known = p.Match(f.Cause, f.Broad, f.Former, f.Summary)
 	}
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Known })
-	if r.Known = i < 0; !r.Known && p.Match(r.Cause, r.Broad, r.Summary) {
+	listed := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Known && f.Summary == r.Summary })
+	if r.Known = i < 0; !r.Known && (listed || p.Match(r.Cause, r.Broad, r.Summary)) {
 		r.Check, r.Cause, r.Broad, r.Summary = r.Findings[i].Check, r.Findings[i].Cause, r.Findings[i].Broad, r.Findings[i].Summary
 	}
 }

@@ -76,6 +76,7 @@ type Finding struct {
 	Check   string `json:"check"`
 	Cause   string `json:"cause"`
 	Broad   string `json:"broad,omitempty"`
+	Former  string `json:"former,omitempty"`
 	Summary string `json:"summary"`
 	Known   bool   `json:"known,omitempty"`
 }
@@ -89,9 +90,10 @@ type Reached struct {
 
 // Failure stands for all runs that failed with one cause. Its paths are relative to its own folder.
 type Failure struct {
-	Cause   string  `json:"cause"`           // Broad, with the kind of a wrong answer or the place of a crash
-	Broad   string  `json:"broad,omitempty"` // a check, or a crash's message without numbers; older folders have it as Cause
-	Key     string  `json:"key,omitempty"`   // what its runs have in common: that kind or place, or else Broad
+	Cause   string  `json:"cause"`            // Broad, with the kind of a wrong answer or the place of a crash
+	Broad   string  `json:"broad,omitempty"`  // a check, or a crash's message without numbers; older folders have it as Cause
+	Former  string  `json:"former,omitempty"` // like Broad, for the last of several crashes in a row; folders of format 1 have it as Cause
+	Key     string  `json:"key,omitempty"`    // what its runs have in common: that kind or place, or else Broad
 	Summary string  `json:"summary"`
 	Story   string  `json:"story,omitempty"` // its smallest example in one sentence, with the fault that is to blame
 	Run     int     `json:"run"`             // the first with this cause

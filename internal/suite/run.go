@@ -32,6 +32,7 @@ func (s *Suite) Run(ctx context.Context, out io.Writer) (check.Verdict, error) {
 	style := StyleOf(out)
 	style.Brief = s.sweeps()
 	terminal := report.NewTerminal(out, style)
+	terminal.Planned(len(s.Scenarios))
 	results := make([]scenario.Result, len(s.Scenarios))
 	var group errgroup.Group
 	group.SetLimit(max(1, s.Parallel))

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -22,6 +23,7 @@ import (
 const (
 	redrawInterval = 200 * time.Millisecond
 	defaultWidth   = 80
+	leastCounted   = 5 // fewer scenarios are seen at a glance
 )
 
 // Style is what an output can show. The zero value is plain text.
@@ -54,11 +56,14 @@ type Terminal struct {
 	drawn   int       // lines on the screen that the next redraw replaces
 	last    time.Time // time of the last redraw
 	skipped int       // scenarios that were asked for and cannot run
+	planned int       // scenarios, if they are counted
+	begun   []string  // their names, in order
 	err     error     // first error of out
 }
 
 type line struct {
 	name     string
+	count    string // such as 17/60
 	since    time.Time
 	progress stage.Progress
 }
@@ -66,13 +71,26 @@ type line struct {
 // NewTerminal returns a Terminal that writes to out.
 func NewTerminal(out io.Writer, style Style) *Terminal { return &Terminal{out: out, style: style} }
 
+// Planned says how many scenarios will start, so that each can be shown with its number.
+func (t *Terminal) Planned(n int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.planned = n
+}
+
 // Started adds a running scenario.
 func (t *Terminal) Started(name string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.running = append(t.running, line{name: name, since: time.Now()})
-	if !t.style.Live {
-		t.print(fmt.Sprintf("run   %s\n", name))
+	l := line{name: name, since: time.Now()}
+	if !slices.Contains(t.begun, name) { // another try keeps its number
+		t.begun = append(t.begun, name)
+	}
+	if t.planned >= leastCounted {
+		l.count = fmt.Sprintf("%d/%d", slices.Index(t.begun, name)+1, t.planned)
+	}
+	if t.running = append(t.running, l); !t.style.Live {
+		t.print(strings.TrimSpace(fmt.Sprintf("run   %-28s %s", name, l.count)) + "\n")
 		return
 	}
 	t.draw(true)
@@ -214,7 +232,7 @@ func (t *Terminal) draw(force bool) {
 	}
 	t.erase()
 	for _, l := range t.running {
-		text := fmt.Sprintf("…       %-26s %6.1fs  %6d ops  %-14s %s", l.name, time.Since(l.since).Seconds(), l.progress.OK, l.progress.Phase, l.progress.Active())
+		text := fmt.Sprintf("%-7s %-26s %6.1fs  %6d ops  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.OK, l.progress.Phase, l.progress.Active())
 		if runes := []rune(text); t.style.Width > 0 && len(runes) >= t.style.Width {
 			text = string(runes[:t.style.Width-1]) // a line that wraps would need two lines to erase
 		}

@@ -45,8 +45,8 @@ cluster-test: build ## hunt for a planted bug, then run every scenario on real c
 	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(SCENARIOS_AT_ONCE)
 
 .PHONY: upgrade-test
-upgrade-test: ## build each release from git, and upgrade a cluster of it node by node under writes: docs/project/upgrading.md
-	$(GO) test -count=1 -v -run '^TestRolling$$' ./internal/upgrade -releases
+upgrade-test: ## upgrade a cluster of each release under writes, and compare the harness's results with the last release: docs/project/upgrading.md
+	$(GO) test -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./internal/upgrade -releases
 
 .PHONY: slurm-test
 slurm-test: build ## hunt on a real Slurm, with a task that is killed: deploy/hunt/README.md

@@ -13,6 +13,8 @@ ARCHS ?= amd64 arm64
 
 # Programs under the race detector otherwise sleep for a second before they end.
 export GORACE ?= atexit_sleep_ms=10
+# The compiler and the linker are a fifth faster if they collect their garbage less often.
+ROOMY := GOGC=800 GOMEMLIMIT=1GiB
 TOOL := $(GO) tool -modfile=tools.mod
 # The go command records no commit in a git worktree, or with -buildvcs=false.
 STAMP = -X 'whitewater/internal/version.stamp=$(shell packaging/version)'
@@ -27,8 +29,16 @@ help: ## list the targets
 
 .PHONY: build
 build: ## build raftnode, chaosproxy, harness, and a raftnode with planted bugs into bin/
-	$(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/...
-	$(GO) run ./mutants/overlay build -ldflags "$(STAMP)" -o $(BIN)/raftnode-mutants ./cmd/raftnode
+	@echo 'building raftnode, chaosproxy and the example service; the first build also downloads and compiles their libraries'
+	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/raftnode ./cmd/chaosproxy ./examples/orders
+	@echo 'building harness, with the clients of the databases that it tests'
+	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/harness
+	@echo 'building raftnode-mutants, a raftnode with planted bugs'
+	@$(ROOMY) $(GO) run ./mutants/overlay build -ldflags "$(STAMP)" -o $(BIN)/raftnode-mutants ./cmd/raftnode
+
+.PHONY: cross-build
+cross-build: ## check that raftnode and chaosproxy compile for macOS
+	GOOS=darwin GOARCH=arm64 $(ROOMY) $(GO) build ./cmd/raftnode ./cmd/chaosproxy
 
 # Under sudo, go is often not in PATH. Then this installs what make build has left.
 .PHONY: install
@@ -124,15 +134,19 @@ found-zookeeper: build ## find members of ZooKeeper that refuse to start after a
 SEEDED := RAPID_SEED=$${RAPID_SEED:-1} LAB_SEED=$${LAB_SEED:-1}
 
 .PHONY: test
-test: build ## run every test once, and say what was skipped
-	@$(SEEDED) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
+test: build ## run the quick suite: every package, with fewer seeds and without the slow tests
+	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests -short
+
+.PHONY: test-all
+test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed
+	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
 
 # In these tests one goroutine does everything, at least for each seed. The race detector would only make them ten times as slow.
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
 UNRACED := deploy mutants% packaging schemas internal/compat internal/doctest internal/upgrade internal/command/jepsen% \
-	$(addprefix internal/,assertion compose hunt/draw plan plan/fault/damage plan/selector symbols) \
+	$(addprefix internal/,assertion compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
 CONCURRENT = $(filter-out whitewater $(addprefix whitewater/,$(UNRACED)),$(shell $(GO) list ./...))

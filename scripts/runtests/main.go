@@ -3,13 +3,14 @@ package main
 import (
 	"fmt"
 	"os"
+	"slices"
 	"sync"
 )
 
 func main() {
 	results := newTally(os.Stdout)
 	var lanes sync.WaitGroup
-	for _, lane := range suites() {
+	for _, lane := range suites(slices.Contains(os.Args[1:], "-short")) {
 		lanes.Go(func() {
 			for _, s := range lane {
 				if err := s.run(os.Args[1:], results); err != nil {

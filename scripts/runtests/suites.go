@@ -21,12 +21,16 @@ type suite struct {
 }
 
 // suites returns lanes that run side by side. The suites of a lane run one after the other.
-func suites() [][]suite {
+func suites(quick bool) [][]suite {
 	test := []string{"test"}
 	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 2) // more than processors, because many tests only wait
+	module := suite{name: "the module", command: test, args: []string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m", "./..."}}
+	if quick {
+		return [][]suite{{module}}
+	}
 	return [][]suite{
 		{
-			{name: "the module", command: test, args: []string{"-p", atOnce, "-parallel", atOnce, "./..."}},
+			module,
 			// Last, because a browser needs the processors for itself.
 			{name: "the browser", dir: "pkg/harness/page/browser", command: test, args: []string{"./..."}, needs: "chromium"},
 		},
@@ -46,7 +50,9 @@ func (s suite) run(flags []string, results *tally) error {
 			return s.skip(results)
 		}
 	}
-	cmd := exec.Command("go", slices.Concat(s.command, []string{"-json", "-vet=off", "-count=1"}, flags, s.args)...)
+	// The Makefile gives the compiler more memory. The tests and their nodes run with the usual settings.
+	common := []string{"-json", "-vet=off", "-count=1", "-exec", "env -u GOGC -u GOMEMLIMIT"}
+	cmd := exec.Command("go", slices.Concat(s.command, common, flags, s.args)...)
 	cmd.Dir, cmd.Stderr = s.dir, os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {

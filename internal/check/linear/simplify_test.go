@@ -9,13 +9,14 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/checktest"
 	"whitewater/pkg/harness/load"
 )
 
 // Consul, for one, names a revision only in the answer to a read.
 func TestSimplify_RevisionsOnlyFromReads(t *testing.T) {
 	kinds := []load.Kind{load.Get, load.Put, load.CAS}
-	for seed := range uint64(3000) {
+	for seed := range checktest.Seeds(3000) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		ops := traffic{1 + r.IntN(3), 2 + r.IntN(8), kinds, true, 2}.history(r)
 		for i := range ops {
@@ -35,7 +36,7 @@ func TestSimplify_RevisionsOnlyFromReads(t *testing.T) {
 
 // Other programs append tokens without a semicolon, or with several.
 func TestSimplify_TokensOfAnyForm(t *testing.T) {
-	for seed := range uint64(600) {
+	for seed := range checktest.Seeds(600) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		ops, separator := traffic{1 + r.IntN(3), 2 + r.IntN(8), kindSets()[0], false, 2}.history(r), []string{"", " ", ";x"}[seed%3]
 		for range r.IntN(2) {

@@ -99,7 +99,7 @@ func upTo(ops []load.Operation, n int) []load.Operation {
 }
 
 func TestSweep_ExplainsTheFirstWrongResponse(t *testing.T) {
-	for seed := range uint64(1500) {
+	for seed := range checktest.Seeds(1500) {
 		ops := smallRegister(seed)
 		if uniqueValues(recorded(ops)) || oracle(ops) {
 			continue
@@ -126,7 +126,7 @@ func TestSweep_ExplainsTheFirstWrongResponse(t *testing.T) {
 
 // Otherwise an excerpt would prove nothing.
 func TestExcerpt_OfALinearizableHistoryIsLinearizable(t *testing.T) {
-	for seed := range uint64(1000) {
+	for seed := range checktest.Seeds(1000) {
 		ops := smallRegister(seed)
 		line := timelineOf(recorded(ops))
 		if last := len(line.answered) - 1; oracle(ops) {

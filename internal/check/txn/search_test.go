@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"whitewater/internal/check/checktest"
 )
 
 // eachCycle visits every simple cycle that continues a path.
@@ -22,7 +24,7 @@ func eachCycle(edges, path []edge, visit func([]edge)) {
 
 func TestSearch_AgreesWithAllCycles(t *testing.T) {
 	const nodes = 7
-	for seed := range uint64(5000) {
+	for seed := range checktest.Seeds(5000) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		g := graph{nodes: nodes}
 		for range 12 {

@@ -11,8 +11,11 @@ import (
 	"time"
 )
 
-// Needs skips the test unless a program is installed.
+// Needs skips the test in the quick suite, and unless a program is installed.
 func Needs(t *testing.T, program, install string) {
+	if testing.Short() {
+		t.Skip("starts another project's server")
+	}
 	if _, err := exec.LookPath(program); err != nil {
 		t.Skipf("%v: %s", err, install)
 	}
@@ -22,9 +25,7 @@ func Needs(t *testing.T, program, install string) {
 // that says that it can serve.
 func StartServer(t *testing.T, ready, debianPackage, program string, args func(port string) []string) (address string, cmd *exec.Cmd) {
 	t.Helper()
-	if _, err := exec.LookPath(program); err != nil {
-		t.Skipf("%v: apt-get install %s", err, debianPackage)
-	}
+	Needs(t, program, "apt-get install "+debianPackage)
 	for range 5 { // another process may take the port
 		ln, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {

@@ -19,6 +19,9 @@ import (
 
 // startPostgres starts a server with a new database, and returns its URL.
 func startPostgres(t *testing.T) string {
+	if testing.Short() {
+		t.Skip("starts another project's server")
+	}
 	installed, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	initdb, err := exec.LookPath(append(installed, "initdb")[0])
 	if err != nil {

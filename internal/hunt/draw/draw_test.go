@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"whitewater/examples"
+	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
@@ -56,7 +57,7 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 	for i, file := range files {
 		d := draw.Drawer{System: example(t, file)}
 		kinds, _ := d.Faults()
-		for seed := uint64(100 * i); seed < uint64(100*i+10); seed++ {
+		for seed := uint64(100 * i); seed < uint64(100*i)+checktest.Seeds(10); seed++ {
 			p, err := d.Plan(seed, []draw.Known{{}, known()}[min(seed%5, 1)])
 			if seed%10 == 9 {
 				p, err = d.Fixed(seed)
@@ -179,7 +180,7 @@ func TestPlan_SuitsMaelstromsNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	endsInACut := false
-	for seed := range uint64(40) {
+	for seed := range checktest.Seeds(40) {
 		p, err := draw.Drawer{System: sys}.Plan(seed, known())
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

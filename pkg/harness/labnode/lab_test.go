@@ -173,6 +173,9 @@ func contents(t *testing.T, dir string) string {
 
 // TestSystem_Errors: each mistake gets one error that names the user's file or folder, and what to do.
 func TestSystem_Errors(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles programs")
+	}
 	alone, broken := t.TempDir(), copyLab(t, map[string][]string{"raft/persister.go": {"= raftstate,", "= state,"}})
 	two, old := copyLab(t, nil), withoutModule(t, "../")
 	write(t, two+"/raft1/raft.go", "package raft\n\nfunc Make(peers []*labrpc.ClientEnd) {}\n")

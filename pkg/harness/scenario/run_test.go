@@ -23,9 +23,6 @@ import (
 // live runs a scenario on real processes of raftnode. "at" is called at each step, and may be nil.
 func live(ctx context.Context, t *testing.T, text string, at func(scenario.Live, scenario.Progress)) scenario.Result {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
 	file, err := os.ReadFile("../../../examples/raftnode.yaml")
 	if err != nil {
 		t.Fatal(err)

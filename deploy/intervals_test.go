@@ -92,6 +92,8 @@ func (s *server) replayPanels(start time.Time, nodes []string, answers map[strin
 			r.expect(true, (int(at)-int(start.Unix())+1)*seconds, fmt.Sprintf("count_over_time(((%s) > -Inf)[%ds:%ds])", expr, 6*seconds, seconds))
 		}
 		t.Logf("%d of %d queries must have data", len(r.Checks), len(queries))
+		// promtool loads samples only up to its last evaluation of rules, so one must follow the last scrape.
+		r.expect(true, (int(time.Since(start).Seconds())+20)*seconds, "vector(1)")
 		runReplays(t, []replay{r})
 	})
 }

@@ -180,7 +180,8 @@ func outline(text string) string {
 	for _, v := range []struct{ pattern, replacement string }{
 		{`(?m)^ {8}.*\n`, ""},               // evidence
 		{`(?m)^(pass .* seed \d+).*`, "$1"}, // counts of operations
-		{`-[0-9a-f]{8}/|#[A-Z2-7]{26}`, ""}, // the hash of a failure, and a token
+		{`#[A-Z2-7]{26}`, "#token"},
+		{`(?m)^nodes in images cannot change their user.*\n`, ""}, // the tests' image does not change it
 		{`\d+(\.\d+)?( ?(ms|s)\b)?`, "0"},
 		{`0 (run|distinct failure)s`, "0 $1"},
 		{` +`, " "},

@@ -41,8 +41,7 @@ func TestResults(t *testing.T) {
 		t.Skip("only with the flag -releases: make upgrade-test")
 	}
 	cmdtest.UsePython(t)
-	c := comparison{source: build(t, releases()[len(releases())-1].commit, "./cmd/..."), today: cmdtest.Bin(t)}
-	run(t, c.source, "go", "build", "-buildvcs=false", "-o", "examples/orders/bin/", "./examples/orders")
+	c := comparison{source: build(t, releases()[len(releases())-1].commit, "./cmd/...", "./examples/orders"), today: cmdtest.Bin(t)}
 	t.Run("histories", c.testHistories)
 	t.Run("runs", c.testStoredRuns)
 	t.Run("examples", c.testExamples)
@@ -130,7 +129,10 @@ func (c comparison) testExamples(t *testing.T) {
 			out := filepath.Join("runs", t.Name())
 			if c.same(t, "test", file, mild, "--seed=1", "--out", out) == 3 {
 				_, why := c.harness(t, c.today, "test", file, mild)
-				t.Skipf("neither program can run it here: %s", why)
+				if regexp.MustCompile(`is not installed|ClassNotFoundException|needs machines`).Match(why) {
+					t.Skipf("neither program can run it here: %s", why)
+				}
+				t.Fatalf("neither program accepts it: %s", why)
 			}
 			c.same(t, "check", runsIn(t, filepath.Join(c.source, out))[0])
 		})

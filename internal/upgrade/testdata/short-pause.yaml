@@ -4,3 +4,4 @@ timeline:
   - {pause: 1 all, name: still}
   - {heal: still, after: 100ms}
   - await: {ops: 60}
+expect: {ok: {get: 1}}

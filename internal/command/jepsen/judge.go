@@ -1,6 +1,7 @@
 package jepsen
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,16 +48,35 @@ type attempt struct {
 // run reads the file a second time if its times go back, to see whether the clients only have different clocks.
 func (a *attempt) run(ctx context.Context) (*Judged, error) {
 	h, err := a.read(ctx, nil)
-	if refusal := err; errors.Is(err, errTimeGoesBack) {
-		clocks := newSkew()
-		if h, err = a.read(ctx, clocks); ctx.Err() == nil && !clocks.explains() {
-			return nil, refusal
-		}
+	if errors.Is(err, errTimeGoesBack) && a.options.Order == "" {
+		return a.runSkewed(ctx, err)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return conclude(ctx, h, a.ways, a.kind)
+}
+
+// runSkewed judges in the order of the lines, or returns the refusal. A client whose lines arrive late looks just like one whose clock is
+// behind. So a failure counts only if the order of the times has one too. The same goes for a pass if the clients rarely take turns.
+func (a *attempt) runSkewed(ctx context.Context, refusal error) (*Judged, error) {
+	clocks := newSkew()
+	h, err := a.read(ctx, clocks)
+	if ctx.Err() == nil && !clocks.explains() {
+		return nil, refusal
+	} else if err != nil {
+		return nil, err
+	}
+	judged, err := conclude(ctx, h, a.ways, a.kind)
+	if err != nil || judged.Finding.Verdict != check.Fail && !clocks.inBlocks() {
+		return judged, err
+	}
+	oneClock := *a
+	oneClock.options.Order = byTime
+	if other, err := oneClock.run(ctx); err != nil || other.Finding.Verdict != judged.Finding.Verdict {
+		return nil, cmp.Or(ctx.Err(), refusal)
+	}
+	return judged, nil
 }
 
 func (a *attempt) read(ctx context.Context, clocks *skew) (*history, error) {

@@ -55,6 +55,25 @@ func (m *independent) judge(ctx context.Context, v *verdict) {
 type keyField struct {
 	seen    dictionary
 	repeats bool
+	open    map[int32]string // by key: the request that has not succeeded
+}
+
+// addRequest is like add, but another try of a request that has not succeeded may keep its id.
+func (k *keyField) addRequest(f string, w written, succeeded bool) {
+	if w.key.Kind() == edn.Nil || k.repeats {
+		return
+	}
+	k.add(w.key)
+	n, request := k.seen.number(w.key), f+" "+string(w.invoked.Source())
+	k.repeats = k.repeats && k.open[n] != request
+	switch {
+	case succeeded:
+		delete(k.open, n)
+	case k.open == nil:
+		k.open = map[int32]string{n: request}
+	default:
+		k.open[n] = request
+	}
 }
 
 func (k *keyField) add(key edn.Value) {

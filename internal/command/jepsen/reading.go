@@ -79,7 +79,7 @@ func (r *readings) add(op *operation, index int, f []byte, w written) error {
 		return r.kind.lacks(string(f))
 	}
 	role := r.kind.functions[name]
-	if r.field.add(w.key); r.together {
+	if r.field.addRequest(name, w, op.ended == endedOK); r.together {
 		w.key = edn.Value{}
 	}
 	if w.key.Kind() != edn.Nil {

@@ -12,6 +12,7 @@ type skew struct {
 	clients  map[string]*clientClock
 	last     stamped
 	entries  int
+	setbacks int // entries at which the time goes back
 	running  int
 	overlaps bool // two operations have run at the same time
 
@@ -47,6 +48,9 @@ func (s *skew) add(name []byte, stamp float64, invokes bool) {
 	}
 	here := stamped{c, stamp}
 	demand(s.strict, s.last, here)
+	if stamp < s.last.stamp {
+		s.setbacks++
+	}
 	if invokes {
 		s.overlaps, s.running, c.before = s.overlaps || s.running > 0, s.running+1, s.last
 	} else {
@@ -74,6 +78,12 @@ func (s *skew) explains() bool {
 		return s.takeTurns() && s.haveOffsets(s.strict, 0)
 	}
 	return s.takeTurns() && s.haveOffsets(s.sure, wander)
+}
+
+// inBlocks reports whether the time goes back as rarely as in joined logs. These have no seam if a client also has the first or last lines.
+func (s *skew) inBlocks() bool {
+	const longestTurn = 10 // entries
+	return s.setbacks < len(s.clients) && s.entries > longestTurn*s.setbacks
 }
 
 // takeTurns reports whether the file has no seam: a line after which only new clients follow, and at which the time goes back further

@@ -71,3 +71,27 @@ func TestJudge_TellsSkewFromJoinedLogs(t *testing.T) {
 		expect("joined logs", 0, "the time goes back")
 	}
 }
+
+func TestJudge_TakesLateLinesForNoSkew(t *testing.T) {
+	refused := func(what string, entries []logged) {
+		var lines []string
+		for _, e := range entries {
+			lines = append(lines, fmt.Sprintf("%s :time %d", e.text, e.at))
+		}
+		if got := outcome(t, strings.NewReader(file(strings.Join(lines, "; "))), Options{Model: "cas-register"}); !strings.Contains(got, "the time goes back") {
+			t.Errorf("%s: got %s", what, got)
+		}
+	}
+	for seed := range uint64(10) {
+		entries := registerLog(rand.New(rand.NewPCG(seed, 0)), 2, false)
+		slices.SortStableFunc(entries, func(a, b logged) int { return a.at - b.at + 500*(a.process-b.process) })
+		refused("the lines of one client arrive late", entries)
+		slices.SortStableFunc(entries[:len(entries)-20], func(a, b logged) int { return b.process - a.process })
+		refused("joined logs with a common end", entries)
+	}
+	stale := []logged{{0, 1, "0 do write 0"}}
+	for i := range 10 {
+		stale = append(stale, logged{1, 100 + i, "1 do read 0"})
+	}
+	refused("stale reads between two logs of the writer", append(stale, logged{0, 50, "0 do write 1"}))
+}

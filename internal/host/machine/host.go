@@ -72,7 +72,11 @@ var inMemory = regexp.MustCompile(`/(run|dev/shm)/[\w./+@-]+`)
 // mentioned returns the value for [Config.Mentioned].
 func (h *Host) mentioned() []string {
 	text, _ := h.System.Marshal() // the run folder has stored it already, or reported the error
-	return inMemory.FindAllString(string(text), -1)
+	paths := inMemory.FindAllString(string(text), -1)
+	for _, path := range paths {
+		paths = append(paths, filepath.Dir(path)) // the file may not exist yet
+	}
+	return paths
 }
 
 func (h *Host) OwnNetwork() func(func() error) error {

@@ -21,8 +21,11 @@ type inheritance struct {
 }
 
 func newInheritance(mentioned []string) *inheritance {
-	return &inheritance{mentioned: mentioned, entries: 100, bytes: 1 << 20}
+	return &inheritance{mentioned: mentioned, entries: mostEntries, bytes: 1 << 20}
 }
+
+// mostEntries limits each folder of the layout, and all deeper ones together.
+const mostEntries = 100
 
 // layoutDepth is the depth of the folders that a boot makes for the installed servers, as /run/postgresql.
 const layoutDepth = 2
@@ -46,7 +49,7 @@ func (h *inheritance) take(from, to string, depth int) error {
 	case info.Mode().IsRegular():
 		if content, err := os.ReadFile(from); err == nil {
 			h.bytes -= info.Size()
-			return errors.Join(os.WriteFile(to, content, 0o600), os.Chmod(to, info.Mode().Perm()), keepOwner(to, info))
+			return errors.Join(os.WriteFile(to, content, 0o600), os.Chmod(to, info.Mode().Perm()), os.Chtimes(to, info.ModTime(), info.ModTime()), keepOwner(to, info))
 		}
 	case slices.Contains(h.mentioned, to): // through a link, which a server can replace with a socket of its own
 		hidden := filepath.Join(filepath.Dir(to), ".host-"+filepath.Base(to))
@@ -63,9 +66,11 @@ func (h *inheritance) takeFolder(from, to string, info fs.FileInfo, depth int) e
 		return show(from, to, true)
 	}
 	entries, _ := os.ReadDir(from) // that of another user may be closed
-	if depth > 1 && len(entries) > h.entries {
+	switch {
+	case leadsTo(to, h.mentioned): // the node may want to write there
+	case depth == layoutDepth && len(entries) > mostEntries, depth > layoutDepth && len(entries) > h.entries:
 		return show(from, to, true)
-	} else if depth > layoutDepth {
+	case depth > layoutDepth:
 		h.entries -= len(entries)
 	}
 	mode := fs.FileMode(0o700)

@@ -117,3 +117,24 @@ func TestMachines_BeginWithTheFilesOfTheHostBelowRun(t *testing.T) {
 	noError(t, s.network.shutDown(nodes))
 	look("after a reboot", "host,2097152,a,agent,large,")
 }
+
+func TestMachines_WriteBesideManyFilesBelowRun(t *testing.T) {
+	t.Parallel()
+	s, nodes := onMachines(t, &system.System{Env: map[string]string{"STATE": "/run/app/named/new"}})
+	if s == nil {
+		return
+	}
+	noError(t, syscall.Mount("tmpfs", "/run", "tmpfs", 0, ""))
+	for folder, files := range map[string]int{"/run/app/a/deep/": 100, "/run/app/named/": 150, "/run/app/small/": 1} {
+		noError(t, os.MkdirAll(folder, 0o755))
+		for i := range files {
+			noError(t, os.WriteFile(folder+strconv.Itoa(i), nil, 0o644))
+		}
+	}
+	noError(t, syscall.Utimes("/run/app/small/0", []syscall.Timeval{{Sec: 7}, {Sec: 7}}))
+	p := startScript(t, nodes[0], nodes[0].ID, `cd /run/app; touch named/new small/new; echo ready saw=$?,$(stat -c %Y small/0)`)
+	<-p.Exited()
+	if saw := readyFieldsOf(t, p)["saw"]; saw != "0,7" {
+		t.Errorf("the status of the writes and the time of a file are %s, want 0,7", saw)
+	}
+}

@@ -36,7 +36,7 @@ func leaseEnd(run *check.Run, from int64, lease time.Duration, byWall bool) int6
 					jumped = min(jumped, at-faultSlack)
 				}
 			}
-		case byWall && (f.Kind == check.FaultClock || f.Kind == check.FaultDrift): // from then on, the nodes' wall clocks differ
+		case byWall && len(run.Nodes) != 1 && (f.Kind == check.FaultClock || f.Kind == check.FaultDrift): // from then on, the nodes' wall clocks differ
 			jumped = min(jumped, began)
 		case f.Kind == check.FaultDrift && began < from+int64(lease) && from < f.End():
 			rate = max(rate, f.Rate)

@@ -39,6 +39,10 @@ func TestFencing(t *testing.T) {
 	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Fail {
 		t.Errorf("long after the jump of the only clock: %s", checktest.Show(f))
 	}
+	excused.Faults = []check.Fault{{Kind: check.FaultDrift, Rate: 1.1}}
+	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Fail {
+		t.Errorf("while the only clock is a little fast: %s", checktest.Show(f))
+	}
 	for name, tc := range map[string]struct {
 		history ops
 		faults  []check.Fault

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/suite"
 	"whitewater/pkg/harness/system"
 )
 
@@ -15,6 +16,7 @@ var released embed.FS
 
 // beganInRelease reports whether a hunt was begun with the same flags, and with a released version of the shipped system "name".
 func (f *Command) beganInRelease(old huntfolder.Manifest, name string) bool {
+	name = suite.ShippedName(name)
 	releases, _ := fs.Glob(released, "released/*") // the pattern is correct
 	for _, release := range releases {
 		text, err := released.ReadFile(release + "/" + name + ".yaml")

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"io"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,14 +12,17 @@ import (
 
 // Alarm is a line that a sound program does not print.
 type Alarm struct {
-	Text      string
-	Line      int    // from 1
-	Sanitizer bool   // no failed disk explains it
-	Frame     string // see Cause.Frame
+	Text   string
+	Line   int    // from 1
+	Offset int64  // of the line's first byte
+	Frame  string // see Cause.Frame
 }
 
 var alarming = regexp.MustCompile(`^(panic: |fatal error: |SIG(SEGV|BUS|ILL|FPE|ABRT): )|http2?: panic serving |\bjava\.lang\.AssertionError\b|` +
 	"Assertion [`'\"].* failed|^Assertion failed: |^TRAP: |=== ASSERTION FAILED")
+
+// IsSanitizer reports whether a line begins the report of a sanitizer or a race detector. No program prints that on purpose.
+func IsSanitizer(line string) bool { return sanitizer.MatchString(line) }
 
 // mayAlarm spares almost all lines the regular expressions.
 func mayAlarm(line string) bool {
@@ -29,11 +33,13 @@ func mayAlarm(line string) bool {
 // Alarms reports each panic, failed assertion and sanitizer's report in an output, and each line that matches one of "more", unless the
 // line matches one of "ignore". It looks at the first 4 KiB of each line. Logged exceptions and errors are no alarms.
 func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm)) error {
-	reader := bufio.NewReaderSize(output, 4<<10)
+	unread := &io.LimitedReader{R: output, N: math.MaxInt64}
+	reader := bufio.NewReaderSize(unread, 4<<10)
 	logged := "" // the last panic that a logger has announced
 	open := pending{report: report}
 	defer open.close()
 	for number := 1; ; number++ {
+		offset := math.MaxInt64 - unread.N - int64(reader.Buffered())
 		raw, cut, err := reader.ReadLine()
 		line := string(raw)
 		for cut && err == nil {
@@ -47,7 +53,7 @@ func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm))
 		matches := func(p *regexp.Regexp) bool { return p.MatchString(line) }
 		known := mayAlarm(line) && (matches(alarming) || matches(rustPanic) || matches(sanitizer))
 		if (known || slices.ContainsFunc(more, matches)) && !slices.ContainsFunc(ignore, matches) {
-			open.begin(Alarm{Text: strings.ToValidUTF8(strings.TrimSpace(line[:min(len(line), maxLineBytes)]), "\uFFFD"), Line: number, Sanitizer: matches(sanitizer)})
+			open.begin(Alarm{Text: strings.ToValidUTF8(strings.TrimSpace(line[:min(len(line), maxLineBytes)]), "\uFFFD"), Line: number, Offset: offset})
 		} else {
 			open.take(line)
 		}

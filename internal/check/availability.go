@@ -14,8 +14,7 @@ const NameAvailability = "availability"
 // Availability returns the check that at least a share of all requests succeeds. Those that met a fault of the clients do not count.
 func Availability(least float64) Check {
 	return Check{
-		Name: NameAvailability, Property: "the demanded share of all requests must succeed",
-		Needs: "requests", From: Clients,
+		Name: NameAvailability, Needs: "requests", From: Clients,
 		Examine: func(_ context.Context, r *Result) string {
 			var failed []load.Operation
 			cuts := newClientCuts(r.Run.Faults)

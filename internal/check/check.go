@@ -1,8 +1,11 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+
+	"whitewater/pkg/harness/load"
 )
 
 // Verdict is the outcome of a check, or of a whole run.
@@ -15,6 +18,9 @@ const (
 	Unknown Verdict = "unknown"
 	// NotObserved is the verdict of a check whose evidence the system does not provide. It does not change the verdict of the run.
 	NotObserved Verdict = "not observed"
+	// Allowed is the verdict of a failure that is a right answer to a fault, such as an exit after a failed write. It does not change the
+	// verdict of the run either.
+	Allowed Verdict = "allowed"
 )
 
 // Finding is the result of one check. Summary, What and Evidence are for people, and may be reworded: code reads the other fields.
@@ -53,6 +59,11 @@ type Finding struct {
 	What     string    `json:"what,omitempty"`     // Summary without the time and the kind at its beginning; "": it begins with neither
 	Property string    `json:"property,omitempty"` // what a failed [Check] demands. If it is set, the first line of Evidence says so
 	More     []Finding `json:"more,omitempty"`     // the node's further exits or alarms, which may have other causes
+
+	Class    Class    `json:"class,omitempty"`   // of a failure; the judge takes it from the check's [Row] unless it is set
+	Excuse   string   `json:"excuse,omitempty"`  // the name of the excuse that has made a failure unknown or allowed
+	RestsOn  string   `json:"-"`                 // the name of an excuse, if the check finds no failure in the evidence that this leaves
+	Observed Observed `json:"observed,omitzero"` // of a pass
 }
 
 // Failures returns Evidence without the line that only states the Property.
@@ -84,7 +95,7 @@ const (
 // Check judges one property.
 type Check struct {
 	Name     string   // as in scenario files and reports
-	Property string   // what must hold
+	Property string   // what must hold; "": what its [Row] says
 	Needs    string   // names the evidence in messages that say it is missing
 	From     Evidence // evidence that the check uses; if it is in Run.Missing, the verdict is NotObserved
 	// Examine reports to the result what the run shows. It returns the summary of a pass.
@@ -133,13 +144,19 @@ func (c Check) Judge(ctx context.Context, run *Run) Finding {
 	default:
 		return Finding{Check: c.Name, Verdict: NotObserved, Summary: fmt.Sprintf("no %s: the system file has no key %s", c.Needs, lacks), Lacks: lacks}
 	}
-	r := &Result{Run: run}
+	c.Property = cmp.Or(c.Property, Rows().Row(c.Name).Promise)
+	r := &Result{Run: run, Observed: Observed{What: c.Needs}}
+	for i := range run.History {
+		if op := &run.History[i]; c.From == Clients && op.Outcome == load.OK {
+			r.Observed.Add(LastNode(*op), op.Return)
+		}
+	}
 	summary := c.Examine(ctx, r)
 	return r.finding(c, summary)
 }
 
-// Worst returns the worst verdict of the findings: fail, then unknown, then pass. It ignores NotObserved, and returns Unknown if no
-// other verdict is left.
+// Worst returns the worst verdict of the findings: fail, then unknown, then pass. It ignores NotObserved and Allowed, and returns
+// Unknown if no other verdict is left.
 func Worst(findings []Finding) Verdict {
 	seen := map[Verdict]bool{}
 	for _, f := range findings {

@@ -56,8 +56,7 @@ func (s Stall) String() string {
 // Failover returns the check that every key is served again within the promised time after each of the losses.
 func Failover(losses ...NodeLoss) Check {
 	return Check{
-		Name: NameFailover, Property: "after the loss of one node, every key must be served again within the promised time",
-		Needs: "a failover", From: Clients,
+		Name: NameFailover, Needs: "a failover", From: Clients,
 		Examine: func(_ context.Context, r *Result) string {
 			for _, l := range losses {
 				stalls, keys := l.Stalls(r.Run.History)

@@ -48,6 +48,7 @@ type Fault struct {
 
 	From      int64       `json:"from"`
 	To        int64       `json:"to,omitempty"`        // 0: until the end of the run
+	Erred     int64       `json:"erred,omitempty"`     // disks only: when the first call failed; 0: not known
 	Links     [][2]string `json:"links,omitempty"`     // affected links as {caller, callee}
 	Direction string      `json:"direction,omitempty"` // partitions only: one of the Direction constants
 

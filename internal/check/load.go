@@ -9,16 +9,18 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
+// NameLoad is the name of the check that [Load] returns.
+const NameLoad = "load"
+
 // Load returns the check "load".
 func Load() Check {
 	return Check{
-		Name: "load", Property: "enough operations succeeded, and the faults had an effect",
-		Needs: "successful operations", Examine: loadSuffices,
+		Name: NameLoad, Needs: "successful operations", Examine: loadSuffices,
 	}
 }
 
-// loadSuffices: the run is worth judging. Enough operations succeeded, at least one of each kind that was tried, and each
-// fault had the effect that the scenario demands. Otherwise the run is unknown; this check never fails.
+// loadSuffices: the run is worth judging. Enough operations succeeded, at least one of each kind that was tried, and the
+// faults had their effect. Otherwise the run is unknown; this check never fails.
 func loadSuffices(_ context.Context, r *Result) string {
 	succeeded, tried, problem := map[load.Kind]int{}, map[load.Kind]bool{}, map[load.Kind]string{}
 	for _, op := range r.Run.History {
@@ -50,21 +52,29 @@ func loadSuffices(_ context.Context, r *Result) string {
 			r.Unknown("only %d operations of kind %s succeeded; at least %d are needed%s", succeeded[kind], kind, least, problem[kind])
 		}
 	}
-	effective := 0
+	if r.Run.Missing&Clients != 0 {
+		return faultsSuffice(r)
+	}
+	return fmt.Sprintf("%d operations succeeded, %s", r.Judged, faultsSuffice(r))
+}
+
+// faultsSuffice demands an effect of every fault that somebody wrote down, and of one among those that were drawn.
+func faultsSuffice(r *Result) string {
+	effective, forgiven := 0, r.Run.Drawn && slices.ContainsFunc(r.Run.Faults, Fault.HadEffect)
 	for _, f := range r.Run.Faults {
-		if !f.Bypassed {
+		if f.HadEffect() {
 			effective++
 		}
 		for _, name := range slices.Sorted(maps.Keys(f.MinEffect)) {
-			if got, least := f.Effect[name], f.MinEffect[name]; got < least {
+			if got, least := f.Effect[name], f.MinEffect[name]; got < least && !forgiven {
 				r.Unknown("the fault %q at %s had too little effect: %s is %g, at least %g are needed%s", f, r.Run.Offset(f.From), name, got, least, likelyCause(f, name, r.Run.Machines))
 			}
 		}
 	}
-	if r.Run.Missing&Clients != 0 {
-		return fmt.Sprintf("%d faults had an effect", effective)
+	if forgiven && effective < len(r.Run.Faults) {
+		return fmt.Sprintf("%d of %d faults had an effect", effective, len(r.Run.Faults))
 	}
-	return fmt.Sprintf("%d operations succeeded, %d faults had an effect", r.Judged, effective)
+	return fmt.Sprintf("%d faults had an effect", effective)
 }
 
 // likelyCause returns the end of a sentence that says why a fault may have had none of an effect; "" if it had some.

@@ -11,8 +11,7 @@ import (
 // Responses returns the check "responses".
 func Responses() Check {
 	return Check{
-		Name: "responses", Property: "every response follows the rules of the protocol",
-		Needs: "responses", From: Clients, Examine: responses,
+		Name: "responses", Needs: "responses", From: Clients, Examine: responses,
 	}
 }
 

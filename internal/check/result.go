@@ -17,11 +17,12 @@ const maxOperations = 1000
 // Result collects what one check observes. These rules give the verdict, in this order: fail after any failure; unknown if anything was
 // unknown; not observed if the load has no operations for the check; unknown if nothing was judged; else pass.
 type Result struct {
-	Run     *Run
-	Judged  int      // observations judged so far
-	Idle    bool     // the load has no operations for this check
-	Allowed []string // values that the first named operation could have returned
-	Cycle   *Cycle   // transactions that no order explains
+	Run      *Run
+	Judged   int      // observations judged so far
+	Observed Observed // when and where they were made
+	Idle     bool     // the load has no operations for this check
+	Allowed  []string // values that the first named operation could have returned
+	Cycle    *Cycle   // transactions that no order explains
 
 	failures int
 	first    Finding  // the earliest failure
@@ -97,7 +98,7 @@ func (r *Result) NotObserved(format string, args ...any) {
 // finding concludes the check. summary is the text of a pass.
 func (r *Result) finding(c Check, summary string) Finding {
 	r.reportLosses()
-	f := Finding{Check: c.Name, Verdict: Pass, Summary: summary, Notes: r.notes}
+	f := Finding{Check: c.Name, Verdict: Pass, Summary: summary, Notes: r.notes, Observed: r.Observed}
 	switch {
 	case r.failures > 0 || len(r.losses) > 0:
 		f = r.first

@@ -22,6 +22,9 @@ type Run struct {
 	Patience     time.Duration
 	PromisesTime bool
 
+	// Drawn means that nobody chose the faults for their effect, so one that has an effect is enough.
+	Drawn bool
+
 	// Machines means that the nodes had machines of their own, so that faults of links acted on packets.
 	Machines bool
 

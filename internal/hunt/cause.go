@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"whitewater/internal/cause"
+	core "whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/novelty"
 	"whitewater/internal/plan"
@@ -48,10 +49,10 @@ func (s symptom) mayBe(f huntfolder.Failure) bool {
 	return s.is(f) || s.tells() != tellsReason && s.broad == f.Broad
 }
 
-// standsFor reports whether a smaller run with this symptom still shows a failure. The checks of a key's history see the same bugs.
+// standsFor reports whether a smaller run with this symptom still shows a failure.
 func (s symptom) standsFor(f huntfolder.Failure) bool {
-	ofKeys := []string{"linearizability", "durability", "exactly-once"}
-	return s.mayBe(f) || slices.Contains(ofKeys, s.check) && slices.Contains(ofKeys, f.Broad)
+	family := core.Rows().Row(s.check).Family
+	return s.mayBe(f) || family != "" && family == core.Rows().Row(f.Broad).Family
 }
 
 // crash begins the cause of a crash.

@@ -14,7 +14,7 @@ import (
 const statusAccepted = 202
 
 // doubtAccepted judges each wrong answer again, as if the outcome of every operation with status 202 were unknown. A failure that is gone
-// then becomes unknown.
+// then rests on that status.
 func (r *run) doubtAccepted(ctx context.Context, e *check.Run, findings []check.Finding) {
 	if check.Worst(findings) != check.Fail || !slices.ContainsFunc(e.History, r.onlyAccepted) {
 		return
@@ -34,10 +34,16 @@ func (r *run) doubtAccepted(ctx context.Context, e *check.Run, findings []check.
 		if again := c.Judge(ctx, &doubted); again.Verdict == check.Fail {
 			findings[i] = again
 		} else {
-			findings[i].Verdict = check.Unknown
-			findings[i].Summary += "; but that rests on status 202, which guarantees nothing: if the request is complete then, say so with its key `ok`"
+			findings[i].RestsOn = excuseAccepted
 		}
 	}
+}
+
+func (*run) restsOnAccepted(f check.Finding) []trouble {
+	if f.RestsOn != excuseAccepted {
+		return nil
+	}
+	return because("but that rests on status 202, which guarantees nothing: if the request is complete then, say so with its key `ok`")
 }
 
 // onlyAccepted reports whether an operation has succeeded with status 202, and the system file does not say what that means.

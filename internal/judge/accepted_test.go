@@ -31,7 +31,8 @@ func TestAccepted_CarriesNoFailure(t *testing.T) {
 		put.Input, put.Attempts = "v", []load.Attempt{{Status: c.status, Outcome: load.OK, Call: put.Call, Return: put.Return}}
 		get.Output, get.Found = c.read, c.read != ""
 		var got check.Finding
-		for _, f := range r.judgeWorkload(t.Context(), &check.Run{History: []load.Operation{put, get}}) {
+		e := &check.Run{History: []load.Operation{put, get}}
+		for _, f := range r.decide(r.judgeWorkload(t.Context(), e, r.checks(e))) {
 			if f.Check == "linearizability" {
 				got = f
 			}

@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"slices"
 
 	"whitewater/internal/assertion"
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 const (
@@ -23,29 +22,24 @@ const (
 	mostBrokenShown = 20
 )
 
-// claim is a property, and what the records of a run say about it.
-type claim struct {
-	runfolder.Property
-	failure check.Finding // set if it is broken
-}
-
 // claims collects the assertions of a run.
 type claims struct {
 	run    *run
-	all    []*claim // in the order in which they were read
-	byID   map[[2]string]*claim
+	all    []*runfolder.Property // in the order in which they were read
+	byID   map[[2]string]*runfolder.Property
+	broken repeats
 	torn   int
 	doubts []string
 }
 
-// assertions returns a finding for each property that an assertion inside a program has refuted, or else one for all. Without any file of
-// an SDK, it returns nothing.
+// assertions returns the records that refute a property inside a program, the earliest first, or else one finding for all. Without any
+// file of an SDK, it returns nothing.
 func assertions(r *run) (findings []check.Finding, properties []runfolder.Property) {
 	files := assertion.Files(r.folder.Dir)
 	if len(files) == 0 {
 		return nil, nil
 	}
-	c := claims{run: r, byID: map[[2]string]*claim{}}
+	c := claims{run: r, byID: map[[2]string]*runfolder.Property{}}
 	marks := map[string][]runfolder.Written{}
 	for _, w := range r.course.Written {
 		marks[w.File] = append(marks[w.File], w)
@@ -56,19 +50,33 @@ func assertions(r *run) (findings []check.Finding, properties []runfolder.Proper
 		}
 	}
 	for _, one := range c.all {
-		if properties = append(properties, one.Property); one.Outcome == runfolder.Broken {
-			findings = append(findings, one.failure)
+		properties = append(properties, *one)
+	}
+	findings = slices.SortedStableFunc(slices.Values(c.broken.all), check.EarliestFirst)
+	if len(findings) == 0 || len(c.doubts) > 0 {
+		findings = append(findings, c.summary())
+	}
+	return findings, properties
+}
+
+// foldProperties lets the broken assertions after the first mostBrokenShown of each verdict share one finding.
+func foldProperties(findings []check.Finding) (folded []check.Finding) {
+	count, last := map[check.Verdict]int{}, map[check.Verdict]int{}
+	for _, f := range findings {
+		if f.Check != plan.FindAssertions || f.Kind != check.KindProperty {
+			folded = append(folded, f)
+		} else if count[f.Verdict]++; count[f.Verdict] <= mostBrokenShown {
+			last[f.Verdict], folded = len(folded), append(folded, f)
+		} else if shared := &folded[last[f.Verdict]]; len(shared.More) < mostAlarmKinds {
+			shared.More = append(shared.More, f)
 		}
 	}
-	if len(findings) == 0 {
-		return []check.Finding{c.summary()}, properties
+	for verdict, i := range last {
+		if more := count[verdict] - mostBrokenShown; more > 0 {
+			folded[i].Evidence = append(folded[i].Evidence, fmt.Sprintf("and %d more properties are broken", more))
+		}
 	}
-	slices.SortStableFunc(findings, func(a, b check.Finding) int { return cmp.Compare(lateIfUnknown(a), lateIfUnknown(b)) })
-	if len(findings) > mostBrokenShown {
-		last, more := &findings[mostBrokenShown-1], findings[mostBrokenShown:]
-		last.More, last.Evidence = more[:min(len(more), mostAlarmKinds)], append(last.Evidence, fmt.Sprintf("and %d more properties are broken", len(more)))
-	}
-	return findings[:min(len(findings), mostBrokenShown)], properties
+	return folded
 }
 
 // read adds the records of a file. "marks" say when it grew.
@@ -77,19 +85,21 @@ func (c *claims) read(f assertion.File, marks []runfolder.Written) error {
 	if err != nil {
 		return err
 	}
-	excused, full := hadBadDisk(&c.run.course, f.Home), false
+	full := false
 	damage, err := assertion.Scan(io.LimitReader(file, mostAssertionBytes), func(record assertion.Record) {
 		one := c.claimOf(record)
 		if one == nil {
 			full = true
 			return
 		}
-		standing := standingOf(record, excused)
+		standing := standingOf(record)
 		if rank(standing) > rank(one.Outcome) {
 			one.Outcome = standing
 		}
 		if standing == runfolder.Broken {
-			one.add(c.run.failureOf(record, f, marks))
+			failure := c.run.failureOf(record, f, marks)
+			failure.Said = one.Message
+			c.broken.add(record.ID, failure)
 		}
 	})
 	c.torn += damage.Torn
@@ -105,23 +115,21 @@ func (c *claims) read(f assertion.File, marks []runfolder.Written) error {
 }
 
 // claimOf returns the property of a record; nil if there is no room for another.
-func (c *claims) claimOf(r assertion.Record) *claim {
+func (c *claims) claimOf(r assertion.Record) *runfolder.Property {
 	id := [2]string{string(r.Kind), r.ID}
 	if c.byID[id] == nil && (len(c.all) < mostProperties || r.Breaks() && len(c.all) < 2*mostProperties) {
 		p := runfolder.Property{Check: plan.FindAssertions, Kind: string(r.Kind), Message: r.Message, Code: r.Code, Outcome: runfolder.NotReached}
 		if r.ID != r.Message {
 			p.ID = r.ID
 		}
-		c.byID[id] = &claim{Property: p}
+		c.byID[id] = &p
 		c.all = append(c.all, c.byID[id])
 	}
 	return c.byID[id]
 }
 
-func standingOf(r assertion.Record, excused bool) runfolder.Standing {
+func standingOf(r assertion.Record) runfolder.Standing {
 	switch {
-	case r.Breaks() && excused:
-		return runfolder.Excused
 	case r.Breaks():
 		return runfolder.Broken
 	case r.True || r.Kind == assertion.Unreachable:
@@ -144,7 +152,7 @@ func (r *run) failureOf(record assertion.Record, file assertion.File, marks []ru
 	}
 	where := "in " + file.Start
 	if slices.ContainsFunc(r.course.Nodes, func(n runfolder.Node) bool { return n.ID == file.Home }) {
-		f.Node, where = file.Home, "on "+file.Home
+		f.Node, f.Nodes, where = file.Home, []string{file.Home}, "on "+file.Home
 	} else if len(r.course.Nodes) == 0 { // the cluster has not started
 		where = "on " + file.Home
 	}
@@ -170,24 +178,6 @@ func (r *run) failureOf(record assertion.Record, file assertion.File, marks []ru
 	return f
 }
 
-// lateIfUnknown returns when a record was written. One without a time came after the last state of the run.
-func lateIfUnknown(f check.Finding) int64 { return cmp.Or(f.When, math.MaxInt64) }
-
-// add counts a failure, and keeps the earliest.
-func (c *claim) add(f check.Finding) {
-	all := c.failure
-	if all.Count == 0 || lateIfUnknown(f) < lateIfUnknown(all) {
-		c.failure = f
-	}
-	if len(all.Evidence) < mostAlarmsShown {
-		all.Evidence = append(all.Evidence, f.Evidence...)
-	}
-	if i, found := slices.BinarySearch(all.Nodes, f.Node); !found && f.Node != "" {
-		all.Nodes = slices.Insert(all.Nodes, i, f.Node)
-	}
-	c.failure.Said, c.failure.Count, c.failure.Evidence, c.failure.Nodes = c.Message, all.Count+1, all.Evidence, all.Nodes
-}
-
 // summary returns the finding of a run in which no property is broken.
 func (c *claims) summary() check.Finding {
 	if len(c.doubts) > 0 {
@@ -208,7 +198,6 @@ func (c *claims) summary() check.Finding {
 		count int
 		words string
 	}{
-		{count[runfolder.Excused], "false only on nodes with a fault of their disk"},
 		{count[runfolder.NotReached] + count[runfolder.NeverTrue], "never reached"},
 		{c.torn, "torn lines"},
 	} {
@@ -219,18 +208,17 @@ func (c *claims) summary() check.Finding {
 	return f
 }
 
-// excuseProperties marks the broken properties as excused whose failures have all become unknown.
+// excuseProperties marks the broken properties as excused whose failures all have an excuse.
 func excuseProperties(result *runfolder.Result) {
+	failed := map[[2]string]bool{}
 	for _, f := range result.Findings {
-		if f.Kind != check.KindProperty || f.Verdict == check.Fail {
-			continue
+		if id := [2]string{f.Check, f.Said}; f.Kind == check.KindProperty {
+			failed[id] = failed[id] || f.Verdict == check.Fail
 		}
-		for _, one := range append([]check.Finding{f}, f.More...) {
-			for i, p := range result.Properties {
-				if p.Outcome == runfolder.Broken && p.Check == one.Check && p.Message == one.Said {
-					result.Properties[i].Outcome = runfolder.Excused
-				}
-			}
+	}
+	for i, p := range result.Properties {
+		if fails, found := failed[[2]string{p.Check, p.Message}]; p.Outcome == runfolder.Broken && found && !fails {
+			result.Properties[i].Outcome = runfolder.Excused
 		}
 	}
 }

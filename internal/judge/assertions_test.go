@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -9,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func asserted(message, kind string, hit, mustHit, condition bool) string {
@@ -33,6 +34,11 @@ func asserting(t *testing.T, files ...string) *run {
 	return r
 }
 
+func judgedProperties(r *run) ([]check.Finding, []runfolder.Property) {
+	result, _ := r.judge(context.Background(), &check.Run{}, nil)
+	return result.Findings, result.Properties
+}
+
 func TestAssertions_Verdicts(t *testing.T) {
 	holds, breaks := asserted("paid", "always", true, true, true), asserted("paid", "always", true, true, false)
 	for _, c := range []struct {
@@ -43,9 +49,9 @@ func TestAssertions_Verdicts(t *testing.T) {
 	}{
 		{"true", "n1/main", holds + holds[:40], check.FaultKill, check.Pass, "1 of 1 properties held; torn lines: 1", runfolder.Held},
 		{"false", "n1/main", holds + breaks + holds, check.FaultKill, check.Fail, `the assertion "paid" was false on n1, at a.sh:2: {"sum":3}`, runfolder.Broken},
-		{"own bad disk", "n1/main", breaks, check.FaultDisk, check.NotObserved, "0 of 1 properties held; false only on nodes with a fault of their disk: 1", runfolder.Excused},
-		{"other bad disk", "n2/main", breaks, check.FaultDisk, check.Fail, "was false on n2", runfolder.Broken},
-		{"command", "tests/finally_sum", breaks, check.FaultDisk, check.Fail, "was false in finally_sum", runfolder.Broken},
+		{"own bad disk", "n1/main", breaks, check.FaultDamage, check.Allowed, "that is allowed", runfolder.Excused},
+		{"other bad disk", "n2/main", breaks, check.FaultDamage, check.Fail, "was false on n2", runfolder.Broken},
+		{"command", "tests/finally_sum", breaks, check.FaultDamage, check.Fail, "was false in finally_sum", runfolder.Broken},
 		{"reached", "n1/main", asserted("gap", "reachability", true, false, false), "", check.Fail, `the unreachable assertion "gap" was reached on n1`, runfolder.Broken},
 		{"not reached", "n1/main", asserted("gap", "reachability", false, false, false), "", check.Pass, "1 of 1", runfolder.Held},
 		{"declared", "n1/main", asserted("paid", "always", false, true, false), "", check.NotObserved, "never reached: 1", runfolder.NotReached},
@@ -54,12 +60,12 @@ func TestAssertions_Verdicts(t *testing.T) {
 	} {
 		r := asserting(t, c.folder, c.text)
 		r.course.Faults = []check.Fault{{Kind: c.fault, Nodes: []string{"n1"}}}
-		got, properties := assertions(r)
+		got, properties := judgedProperties(r)
 		if len(got) != 1 || got[0].Verdict != c.verdict || !strings.Contains(got[0].Summary, c.summary) || len(properties) != 1 || properties[0].Outcome != c.standing {
 			t.Errorf("%s: %+v, %+v", c.name, got, properties)
 		}
 	}
-	if got, _ := assertions(asserting(t, "n1/main", "")); got != nil {
+	if got, _ := judgedProperties(asserting(t, "n1/main", "")); got != nil {
 		t.Errorf("a system without an SDK has %+v", got)
 	}
 }
@@ -69,7 +75,7 @@ func TestAssertions_TheEarliestFailureComesFirst(t *testing.T) {
 	r := asserting(t, "n1/main", sent+paid, "n2/main.2", paid)
 	first, second := "n1/assertions/main/local.jsonl", "n2/assertions/main.2/local.jsonl"
 	r.course.Written = []runfolder.Written{{File: second, Bytes: int64(len(paid)), When: 5}, {File: first, Bytes: int64(len(sent)), When: 7}}
-	got, properties := assertions(r)
+	got, properties := judgedProperties(r)
 	if len(got) != 2 || got[1].Said != "sent" || got[1].When != 7 {
 		t.Fatalf("%+v", got)
 	}
@@ -88,13 +94,13 @@ func TestAssertions_ManyHideNoFailure(t *testing.T) {
 	for i := range mostProperties + 1 {
 		fmt.Fprintf(&text, `{"antithesis_assert":{"id":"%d","assert_type":"always","hit":false}}`, i)
 	}
-	if got, _ := assertions(asserting(t, "n1/main", text.String())); len(got) != 1 || got[0].Verdict != check.Unknown {
+	if got, _ := judgedProperties(asserting(t, "n1/main", text.String())); len(got) != 1 || got[0].Verdict != check.Unknown {
 		t.Errorf("too many properties: %+v", got)
 	}
 	for i := range mostBrokenShown + 2 {
 		text.WriteString(asserted(fmt.Sprint("broken ", i), "always", true, true, false))
 	}
-	if got, _ := assertions(asserting(t, "n1/main", text.String())); len(got) != mostBrokenShown || len(got[mostBrokenShown-1].More) != 2 {
+	if got, _ := judgedProperties(asserting(t, "n1/main", text.String())); len(got) != mostBrokenShown+1 || len(got[mostBrokenShown-1].More) != 2 {
 		t.Errorf("%d findings", len(got))
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 )
 
@@ -36,7 +36,7 @@ func (r *run) judgeBypasses(faults []check.Fault) {
 		}
 	}
 	unknown := func(format string, args ...any) {
-		r.findings = append(r.findings, check.Finding{Check: runfolder.LinkFaults, Verdict: check.Unknown, Summary: fmt.Sprintf(format, args...)})
+		r.flaws = append(r.flaws, check.Finding{Check: runfolder.LinkFaults, Verdict: check.Unknown, Summary: fmt.Sprintf(format, args...)})
 	}
 	if len(local) > 0 {
 		unknown("nodes had a way past the network during a fault of links (%s): in the system file, "+
@@ -83,11 +83,13 @@ func (r *run) remedyFor(ways []cluster.Bypass) string {
 	return list + ", and " + addresses
 }
 
-// presumesCut reports whether a finding may blame the system for a fault of links that did not hold. What clients saw is wrong whatever
-// the network did, but what a step expects and how long something takes depend on it.
-func (r *run) presumesCut(f check.Finding) bool {
-	return slices.ContainsFunc(r.course.Faults, func(cut check.Fault) bool {
-		s := r.spanOf(f) // a step may rely on an earlier cut, too
-		return cut.Bypassed && !seenBefore(f, cut.From) && (f.Check == plan.FindTimeline || r.timed[f.Check] && s.from < cut.End())
-	})
+// bypassedFault explains a finding that may blame the system for a fault of links that did not hold. What clients saw is wrong whatever
+// the network did, but what a step expects and how long something takes depend on it. A step may rely on an earlier cut, too.
+func (r *run) bypassedFault(f check.Finding) (all []trouble) {
+	for _, cut := range r.course.Faults {
+		if cut.Bypassed && (f.Check == plan.FindTimeline || f.Class == check.Liveness && r.spanOf(f).from < cut.End()) {
+			all = append(all, canCause("the nodes had a way around a fault of links", since(cut.From, f)...)...)
+		}
+	}
+	return all
 }

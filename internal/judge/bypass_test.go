@@ -4,16 +4,15 @@ import (
 	"strings"
 	"testing"
 
-	core "whitewater/internal/check"
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
 )
 
 func bypassedRun(way cluster.Bypass) *run {
-	r := &run{plan: &plan.Plan{}, system: &system.System{Peer: []string{"peer"}}, timed: map[string]bool{"recovery": true}}
+	r := &run{plan: &plan.Plan{}, system: &system.System{Peer: []string{"peer"}}, table: check.Rows()}
 	r.course.Faults = []check.Fault{{Name: "kill"}, {Name: "cut", Links: [][2]string{{"n1", "n2"}}}}
 	r.course.Bypasses = []runfolder.Bypass{{Fault: 1, Bypass: way}}
 	r.judgeBypasses(r.course.Faults)
@@ -28,10 +27,10 @@ func TestJudgeBypasses(t *testing.T) {
 		"(n1 to n2 through the socket /tmp/s): in the system file":          {From: "n1", To: "n2", Kind: "socket", Path: "/tmp/s"},
 	} {
 		r := bypassedRun(way)
-		if len(r.findings) != 1 || r.findings[0].Verdict != check.Unknown || !strings.Contains(r.findings[0].Summary, want) {
-			t.Errorf("findings %v, want an unknown one with %q", r.findings, want)
+		if len(r.flaws) != 1 || r.flaws[0].Verdict != check.Unknown || !strings.Contains(r.flaws[0].Summary, want) {
+			t.Errorf("findings %v, want an unknown one with %q", r.flaws, want)
 		}
-		load := core.Load().Judge(t.Context(), &check.Run{Faults: r.course.Faults, Missing: check.Clients})
+		load := check.Load().Judge(t.Context(), &check.Run{Faults: r.course.Faults, Missing: check.Clients})
 		if load.Summary != "1 faults had an effect" {
 			t.Errorf("the check of the load says %q", load.Summary)
 		}
@@ -41,7 +40,7 @@ func TestJudgeBypasses(t *testing.T) {
 func TestExcuse_AFaultThatWasBypassed(t *testing.T) {
 	for name, want := range map[string]check.Verdict{plan.FindTimeline: check.Unknown, "recovery": check.Unknown, "linearizable": check.Fail} {
 		findings := []check.Finding{{Check: name, Verdict: check.Fail}}
-		if bypassedRun(cluster.Bypass{From: "n1", To: "n2"}).excuse(findings); findings[0].Verdict != want {
+		if bypassedRun(cluster.Bypass{From: "n1", To: "n2"}).decide(findings); findings[0].Verdict != want {
 			t.Errorf("%s: %s, want %s", name, findings[0].Verdict, want)
 		}
 	}

@@ -8,11 +8,13 @@ import (
 	"strings"
 
 	"whitewater/internal/assertion"
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/system"
 )
+
+const addCheck = "add a command whose name begins with anytime_, eventually_ or finally_"
 
 // judgeCommands returns the findings about the user's test commands: one for each command that did not end well, or else one that says
 // whether they have checked enough.
@@ -21,23 +23,46 @@ func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
 	if len(all) > 0 || len(r.commands.Chosen) == 0 {
 		return all
 	}
-	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts()}
+	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts(), Observed: r.observedByCommands(properties)}
 	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
 	return []check.Finding{f}
 }
 
-// failedCommands returns a finding for the first bad end of each command.
+// failedCommands returns a finding for each bad end of a command.
 func (r *run) failedCommands() (all []check.Finding) {
-	seen := map[string]bool{}
 	for _, x := range r.commands.Executions {
-		if f, bad := r.judgeExecution(x); bad && !seen[x.Name] {
-			r.excuseOne(&f)
-			seen[x.Name], all = true, append(all, f)
+		if f, bad := r.judgeExecution(x); bad {
+			all = append(all, f)
 		}
 	}
 	return all
+}
+
+// observedByCommands returns when checks have succeeded. If the built-in clients or assertions do the checking, drivers count too.
+func (r *run) observedByCommands(properties []runfolder.Property) check.Observed {
+	if r.system.Has(system.Clients) && !r.plan.Load.Off { // their checks answer for the faults
+		return r.wholeRun("test commands")
+	}
+	o := check.Observed{What: "checks by test commands", Remedy: "let the tests run longer, or " + addCheck}
+	asserts := slices.ContainsFunc(properties, hasChecked)
+	for _, x := range r.succeeded() {
+		if x.Kind.Checks() || asserts {
+			o.Add("", r.beforeOutage(x.To))
+		}
+	}
+	return o
+}
+
+// beforeOutage returns the last moment up to this one at which no fault kept a node down. What a node has lost shows only when it is back.
+func (r *run) beforeOutage(when int64) int64 {
+	for _, f := range slices.Backward(r.course.Faults) {
+		if f.Kills() && f.From <= when && when < f.To {
+			when = f.From - 1
+		}
+	}
+	return when
 }
 
 func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) {
@@ -77,7 +102,6 @@ func (r *run) uncheckedBecause(properties []runfolder.Property) string {
 	}
 	checks := slices.DeleteFunc(r.succeeded(), func(x runfolder.Execution) bool { return !x.Kind.Checks() })
 	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool { return c.Kind.Checks() && c.Kind != runfolder.SingletonDriver })
-	const remedy = "add a command whose name begins with anytime_, eventually_ or finally_"
 	switch {
 	case slices.ContainsFunc(checks, func(x runfolder.Execution) bool {
 		return x.To > firstFault && (i < 0 || x.Kind != runfolder.SingletonDriver)
@@ -88,19 +112,22 @@ func (r *run) uncheckedBecause(properties []runfolder.Property) string {
 	case r.system.Has(system.Clients) && !r.plan.Load.Off, slices.ContainsFunc(properties, hasChecked):
 		return ""
 	case len(checks) > 0:
-		return fmt.Sprintf("no check ran after a fault: %s ended before the first; let it run longer, or %s", checks[0], remedy)
+		return fmt.Sprintf("no check ran after a fault: %s ended before the first; let it run longer, or %s", checks[0], addCheck)
 	}
-	return "no check ran: " + remedy
+	return "no check ran: " + addCheck
 }
 
-// endUnseenBecause says why no command has checked the state after the last fault; "" if one has, or if the tests have none for that.
+// endUnseenBecause names a check of the state after the last fault that did not run; "" if all did.
 func (r *run) endUnseenBecause() string {
-	isLast := func(c runfolder.Command) bool { return c.Kind == runfolder.Eventually || c.Kind == runfolder.Finally }
-	i := slices.IndexFunc(r.commands.Chosen, isLast)
-	if i < 0 || slices.ContainsFunc(r.succeeded(), func(x runfolder.Execution) bool { return isLast(x.Command) }) {
+	succeeded := r.succeeded()
+	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool {
+		return (c.Kind == runfolder.Eventually || c.Kind == runfolder.Finally) &&
+			!slices.ContainsFunc(succeeded, func(x runfolder.Execution) bool { return x.Command == c })
+	})
+	if i < 0 {
 		return ""
 	}
-	return fmt.Sprintf("no check saw the end of the run: %s did not run; a finally_ command needs all others to end by themselves, an eventually_ command does not", r.commands.Chosen[i])
+	return fmt.Sprintf("%s did not run, so it has not checked the end of the run; a finally_ command needs all others to end by themselves, an eventually_ command does not", r.commands.Chosen[i])
 }
 
 // hasChecked reports whether a property was tested in a way that could have failed the run.
@@ -124,13 +151,9 @@ func (r *run) commandCounts() string {
 	for _, x := range r.succeeded() {
 		counts[x.Name]++
 	}
-	var words, skipped []string
+	var words []string
 	for _, c := range r.commands.Chosen {
-		if counts[c.Name] == 0 && c.Kind == runfolder.Finally {
-			skipped = append(skipped, c.Name)
-		} else {
-			words = append(words, fmt.Sprintf("%s %d", c.Name, counts[c.Name]))
-		}
+		words = append(words, fmt.Sprintf("%s %d", c.Name, counts[c.Name]))
 	}
 	if more := len(words) - most; more > 1 {
 		words = append(words[:most], fmt.Sprintf("%d more commands", more))
@@ -138,9 +161,6 @@ func (r *run) commandCounts() string {
 	text := strings.Join(words, ", ")
 	if template := r.commands.Chosen[0].Template; template != "" {
 		text = template + ": " + text
-	}
-	if len(skipped) > 0 {
-		text += fmt.Sprintf("; %s did not run, because a command had to be killed", strings.Join(skipped, ", "))
 	}
 	return text
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/system"
 )
 
@@ -29,8 +29,8 @@ func TestCommands_Verdicts(t *testing.T) {
 	}{
 		{"sound", all{driver, driver, final}, "", "", check.Pass, "parallel_driver_x 2, finally_x 1"},
 		{"failed twice", all{failed, failed, final}, "", "", check.Fail, "2 lost (parallel_driver_x, exit status 1)"},
-		{"killed", all{killed, ran(runfolder.Eventually, runfolder.Succeeded, afterFault), ran(runfolder.Finally, "", 0)}, "", "", check.Pass, "finally_x did not run"},
-		{"end unseen", all{killed, ran(runfolder.Anytime, runfolder.Succeeded, afterFault), ran(runfolder.Finally, "", 0)}, "", "", check.Unknown, "no check saw the end"},
+		{"killed", all{killed, ran(runfolder.Eventually, runfolder.Succeeded, afterFault), ran(runfolder.Finally, "", 0)}, "", "", check.Unknown, "finally_x did not run"},
+		{"end unseen", all{killed, ran(runfolder.Anytime, runfolder.Succeeded, afterFault), ran(runfolder.Finally, "", 0)}, "", "", check.Unknown, "finally_x did not run"},
 		{"hung", all{driver, ran(runfolder.Finally, runfolder.Hung, afterFault)}, "", "", check.Unknown, "finally_x hangs"},
 		{"not started", all{ran(runfolder.SerialDriver, runfolder.NotStarted, afterFault), final}, "", "", check.Unknown, "serial_driver_x cannot be started"},
 		{"no check", all{driver}, "", "", check.Unknown, "no check ran"},
@@ -44,7 +44,7 @@ func TestCommands_Verdicts(t *testing.T) {
 	} {
 		r := completed(t, &plan.Plan{})
 		r.system, r.course.Faults = &system.System{Tests: system.Tests{Folder: "tests"}}, []check.Fault{{From: 10, To: 15}}
-		r.system.Client.Driver = c.client
+		r.system.Client.Driver, r.course.At = c.client, afterFault
 		for _, x := range c.ran {
 			if !slices.Contains(r.commands.Chosen, x.Command) {
 				r.commands.Chosen = append(r.commands.Chosen, x.Command)
@@ -57,8 +57,21 @@ func TestCommands_Verdicts(t *testing.T) {
 		if c.held != "" {
 			properties = append(properties, runfolder.Property{Kind: c.held, Outcome: runfolder.Held})
 		}
-		if got := r.judgeCommands(properties); len(got) != 1 || got[0].Verdict != c.verdict || !strings.Contains(got[0].Summary, c.summary) {
+		if got := r.decide(r.judgeCommands(properties)); len(got) != 1 || got[0].Verdict != c.verdict || !strings.Contains(got[0].Summary, c.summary) {
 			t.Errorf("%s: %+v", c.name, got)
+		}
+	}
+}
+
+func TestCommands_ASuiteMustOutlastTheFaults(t *testing.T) {
+	for end, want := range map[int64]check.Verdict{20: check.Unknown, 35: check.Unknown, 45: check.Pass} {
+		r := completed(t, &plan.Plan{})
+		r.system = &system.System{Tests: system.Tests{Folder: "tests"}}
+		r.course.Faults = []check.Fault{{Kind: check.FaultPause, From: 10, To: 15}, {Kind: check.FaultPower, From: 30, To: 40}}
+		suite := runfolder.Command{Name: "singleton_driver_x", Kind: runfolder.SingletonDriver}
+		r.commands = runfolder.Commands{Chosen: []runfolder.Command{suite}, Executions: []runfolder.Execution{{Command: suite, To: end, Outcome: runfolder.Succeeded}}}
+		if got := r.decide(r.judgeCommands(nil))[0]; got.Verdict != want {
+			t.Errorf("it ended at %d: %s, %s", end, got.Verdict, got.Summary)
 		}
 	}
 }

@@ -1,13 +1,14 @@
 package judge
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 )
 
@@ -47,14 +48,22 @@ func TestElections_NoneWithAFixedLeader(t *testing.T) {
 	}
 }
 
-func TestProblems_VerdictByKind(t *testing.T) {
-	for kind, want := range map[runfolder.Kind]check.Verdict{
-		runfolder.Violation: check.Fail, runfolder.Overdue: check.Fail, runfolder.Obstacle: check.Unknown, runfolder.Unobserved: check.NotObserved,
+func TestProblems_TheJudgeDecides(t *testing.T) {
+	for want, p := range map[string]runfolder.Problem{
+		"fail safety ":                      {Kind: runfolder.Violation},
+		"fail crash ":                       {Kind: runfolder.Violation, About: check.KindCrash},
+		"fail liveness ":                    {Kind: runfolder.TimedOut, Limit: 1},
+		"unknown liveness no-promised-time": {Kind: runfolder.TimedOut},
+		"unknown liveness unmatched-status": {Kind: runfolder.TimedOut, Limit: 1, Status: "no leader"},
+		"unknown liveness changing-members": {Kind: runfolder.TimedOut, Limit: 1, Changing: true},
+		"unknown  ":                         {Kind: runfolder.Obstacle},
 	} {
 		r := completed(t, &plan.Plan{})
-		r.course.Problems = []runfolder.Problem{{Where: plan.FindTimeline, Kind: kind}}
-		if got := r.problems()[0].Verdict; got != want || r.timed[plan.FindTimeline] != (kind == runfolder.Overdue) {
-			t.Errorf("%s: verdict %s, late %v", kind, got, r.timed[plan.FindTimeline])
+		p.Where = plan.FindTimeline
+		r.course.Problems = []runfolder.Problem{p}
+		f := r.decide(r.problems())[0]
+		if got := fmt.Sprintf("%s %s %s", f.Verdict, f.Class, f.Excuse); got != want {
+			t.Errorf("%+v: %q, want %q", p, got, want)
 		}
 	}
 }
@@ -67,7 +76,7 @@ func TestExitFindings_OneForEachNode(t *testing.T) {
 		{Node: "n1", Mono: 3, How: "exit status 1"},
 		{Node: "n3", Mono: 4},
 	}
-	if found := r.exits(); len(found) != 2 || found[0].Node != "n1" || !slices.Equal(found[0].Later, []int64{3}) || found[1].Node != "n3" {
+	if found := r.decide(r.exits()); len(found) != 3 || found[0].Node != "n1" || !slices.Equal(found[0].Later, []int64{3}) || found[1].Verdict != check.Allowed || found[2].Node != "n3" {
 		t.Errorf("%+v", found)
 	}
 }

@@ -7,11 +7,10 @@ import (
 	"io/fs"
 	"slices"
 
-	core "whitewater/internal/check"
+	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/network"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/system"
@@ -21,9 +20,9 @@ import (
 func (r *run) evidence() (*check.Run, error) {
 	c, flags := &r.course, r.plan.Cluster.Flags
 	e := &check.Run{
-		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(),
+		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(), Drawn: r.plan.BestEffort,
 		ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
-		Packed: map[string]*core.Events{}, Faults: c.Faults, Witness: r.witness, Machines: r.system.Network().Has(network.Packets),
+		Packed: map[string]*check.Events{}, Faults: c.Faults, Witness: r.witness, Machines: r.system.Network().Has(network.Packets),
 	}
 	samples := raft.NewSamples()
 	err := errors.Join(
@@ -54,10 +53,7 @@ func (r *run) evidence() (*check.Run, error) {
 	if c.Silent || r.system.Network().Has(network.Control) && silent(e.Proxy) {
 		e.Faults = r.judgeSilence(e.Faults)
 	}
-	// Without load, nobody can know which drawn faults will meet anything. Those that did not are left out, unless none did.
-	if r.plan.BestEffort && r.system.Has(system.NoLoad) && slices.ContainsFunc(e.Faults, check.Fault.HadEffect) {
-		e.Faults = slices.DeleteFunc(slices.Clone(e.Faults), func(f check.Fault) bool { return !f.HadEffect() })
-	}
+	r.mistakes = r.findMistakes(e.History)
 	return e, nil
 }
 
@@ -75,7 +71,7 @@ func (r *run) readEvents(e *check.Run) {
 		if n.Events == "" {
 			continue
 		}
-		events := &core.Events{}
+		events := &check.Events{}
 		err := observe.EachEvent(r.folder.Path(n.Events), func(event observe.Event) {
 			// The logs of a run that has not ended are read one after the other, and may grow in between.
 			if r.course.Ending != "" || event.Mono <= r.knownUntil() {
@@ -83,7 +79,7 @@ func (r *run) readEvents(e *check.Run) {
 			}
 		})
 		if err != nil {
-			r.findings = append(r.findings, check.Finding{Check: "event-log", Verdict: check.Unknown, Summary: fmt.Sprintf("%s: %v", n.ID, err)})
+			r.flaws = append(r.flaws, check.Finding{Check: "event-log", Verdict: check.Unknown, Summary: fmt.Sprintf("%s: %v", n.ID, err)})
 			continue
 		}
 		e.Packed[n.ID] = events

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/system"
 )
 

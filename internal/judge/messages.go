@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // shownMessages limits Result.Messages, the last messages sent before the first failure.

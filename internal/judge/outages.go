@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
 
@@ -34,7 +34,7 @@ func (r *run) judgeOutages(e *check.Run) {
 					"and a client program must not follow redirects or fail over by itself"
 			}
 			r.missed = o.From
-			r.findings = append(r.findings, check.Finding{Check: findNodeFaults, Verdict: check.Unknown, Node: o.Node, When: when, Summary: text})
+			r.flaws = append(r.flaws, check.Finding{Check: findNodeFaults, Verdict: check.Unknown, Node: o.Node, When: when, Summary: text})
 			return
 		}
 	}
@@ -66,4 +66,11 @@ func signOfLife(o check.Outage, history []load.Operation) (sign string, when int
 		return "answered a request", when
 	}
 	return fmt.Sprintf("answered %d requests", answers), when
+}
+
+func (r *run) missedServer(f check.Finding) []trouble {
+	if r.missed == 0 {
+		return nil
+	}
+	return canCause("a fault had missed the server of a node", since(r.missed, f)...)
 }

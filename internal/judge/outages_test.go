@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
 
@@ -27,8 +27,8 @@ func TestJudgeOutages_OnlyAnswersWithinThem(t *testing.T) {
 		r := completed(t, &plan.Plan{})
 		op := load.Operation{Call: 50, Return: c.attempt.Return, Attempts: []load.Attempt{c.attempt}}
 		r.judgeOutages(&check.Run{Faults: []check.Fault{kill}, History: []load.Operation{op}})
-		if missed := len(r.findings) > 0; missed != c.missed || missed && !strings.Contains(r.findings[0].Summary, "talks to another node") {
-			t.Errorf("%s: %+v", name, r.findings)
+		if missed := len(r.flaws) > 0; missed != c.missed || missed && !strings.Contains(r.flaws[0].Summary, "talks to another node") {
+			t.Errorf("%s: %+v", name, r.flaws)
 		}
 	}
 }
@@ -44,7 +44,7 @@ func TestExcuse_OnlyWhatCameLater(t *testing.T) {
 		for i := range found {
 			found[i].Check, found[i].Verdict = plan.FindExit, check.Fail
 		}
-		r.excuse(found)
+		r.decide(found)
 		for i, f := range found {
 			if (f.Verdict == check.Fail) != (i == 0) {
 				t.Errorf("%s: %+v", name, f)

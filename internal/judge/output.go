@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
+	"sort"
 	"strings"
+	"sync"
 	"unicode"
 
 	"whitewater/internal/cause"
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
 )
 
@@ -23,46 +23,46 @@ const (
 	mostAlarmKinds  = 500
 )
 
-// alarms returns a finding for each node that has printed a panic, a failed assertion, a sanitizer's report or a line that its system file
-// forbids.
+// alarms returns the panics, failed assertions and sanitizers' reports that nodes have printed, and the lines that the system file forbids.
 func alarms(r *run) (all []check.Finding) {
+	times := sync.OnceValue(func() printTimes { return readPrintTimes(r.folder) })
 	for _, n := range r.course.Nodes {
-		var shown []check.Finding
-		var evidence []string
-		count, kinds, explained := 0, map[string]bool{}, r.mayHaveCrashed(n.ID)
+		var found repeats
 		err := scanOutput(r.folder, r.system.Output, n.ID, func(file string, a cause.Alarm) {
-			if explained && !a.Sanitizer {
-				return
-			}
-			kind := strings.Join(strings.FieldsFunc(a.Text, unicode.IsDigit), "") + cause.Place(a.Text, a.Frame)
-			if count++; count <= mostAlarmsShown || !kinds[kind] && len(kinds) < mostAlarmKinds {
-				f := crash(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
-				f.Summary, kinds[kind] = fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text), true
-				shown, evidence = append(shown, f), append(evidence, f.Summary)
-			}
+			f := crash(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
+			f.When, f.Summary = times().of(file, a.Offset), fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text)
+			f.Evidence = []string{f.Summary}
+			found.add(alarmKind(f), f)
 		})
-		if count > 0 {
-			f := shown[0]
-			f.Count, f.Evidence, f.More = count, evidence, shown[1:]
-			all = append(all, f)
-		} else if err != nil {
+		if all = append(all, found.all...); err != nil {
 			all = append(all, check.Finding{Check: plan.FindOutput, Verdict: check.Unknown, Summary: fmt.Sprintf("the output of %s cannot be read: %v", n.ID, err)})
 		}
 	}
 	return all
 }
 
-// mayHaveCrashed reports whether a node's panic is judged as an exit, or may be its answer to a bad disk. Lines have no time that the
-// harness can read, so this holds for all its output.
-func (r *run) mayHaveCrashed(node string) bool {
-	return slices.ContainsFunc(r.unsupervised(), func(e cluster.Exit) bool { return e.Node == node }) || hadBadDisk(&r.course, node)
+// alarmKind is equal for alarms that differ only in their numbers.
+func alarmKind(f check.Finding) string {
+	return strings.Join(strings.FieldsFunc(f.Said, unicode.IsDigit), "") + cause.Place(f.Said, f.Place.Code)
 }
 
-// hadBadDisk reports whether a fault has ever acted on the disk or the files of a node.
-func hadBadDisk(course *runfolder.Course, node string) bool {
-	return slices.ContainsFunc(course.Faults, func(f check.Fault) bool {
-		return (f.Kind == check.FaultDisk || f.Kind == check.FaultDamage || f.Then == check.ThenError) && f.Affects(node)
-	})
+// printTimes has, for each file of output, how it grew.
+type printTimes map[string][]runfolder.Printed
+
+// readPrintTimes returns as much as can be read: the file is written late, and some releases did not write it.
+func readPrintTimes(folder *runfolder.Folder) printTimes {
+	times := printTimes{}
+	_ = runfolder.Each(folder, runfolder.PrintedFile, func(p runfolder.Printed) { times[p.File] = append(times[p.File], p) })
+	return times
+}
+
+// of returns when a byte was printed; 0 if that is not known.
+func (t printTimes) of(file string, offset int64) int64 {
+	marks := t[file]
+	if i := sort.Search(len(marks), func(i int) bool { return marks[i].Bytes > offset }); i < len(marks) {
+		return marks[i].Mono
+	}
+	return 0
 }
 
 // scanOutput reads what all processes of a node have printed.

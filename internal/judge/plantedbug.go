@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/chaos/witness"
-	"whitewater/pkg/harness/check"
 )
 
 // concludePlantedBug sets the verdict of a run with a planted bug. The run passes if one of the named checks failed in time, whatever else
@@ -17,12 +17,12 @@ import (
 func (r *run) concludePlantedBug(result *runfolder.Result) {
 	x := r.plan.ExpectFail
 	result.Caught = r.firstCatch(result.Findings)
-	missed := obstacle(result.Findings, x.Checks)
+	missed := r.obstacle(result.Findings, x.Checks)
 	switch {
 	case result.Caught == nil && missed != nil:
 		result.Verdict = check.Unknown
 		result.Summary = fmt.Sprintf("the run could not show the planted bug: %s: %s", missed.Check, missed.Summary)
-	case result.Caught == nil && !slices.ContainsFunc(x.Checks, func(name string) bool { return canFail(name, result.Findings) }):
+	case result.Caught == nil && !slices.ContainsFunc(x.Checks, func(name string) bool { return r.canFail(name, result.Findings) }):
 		result.Verdict = check.Unknown
 		result.Summary = fmt.Sprintf("the run could not show the planted bug: %s cannot fail with this system and workload; name a check that the report lists as passed",
 			strings.Join(x.Checks, ", "))
@@ -33,7 +33,7 @@ func (r *run) concludePlantedBug(result *runfolder.Result) {
 			result.Summary += fmt.Sprintf(" saying %q", x.Saying)
 		}
 		if r.explains(r.starvedSpans(), check.Finding{}) { // an election at the wrong moment can keep the bug from showing
-			result.Verdict, result.Summary = check.Unknown, result.Summary+"; but "+r.tooBusy(r.waited)
+			result.Verdict, result.Summary = check.Unknown, result.Summary+"; "+tooBusy(r.waited)
 		}
 	case x.Within != 0 && result.Caught.After > time.Duration(x.Within).Seconds():
 		result.Verdict = check.Fail
@@ -47,9 +47,10 @@ func (r *run) concludePlantedBug(result *runfolder.Result) {
 	}
 }
 
-// canFail reports whether a check has judged the run. Those of the timeline and of exits always do, but have a finding only if they fail.
-func canFail(name string, findings []check.Finding) bool {
-	return slices.Contains([]string{plan.FindTimeline, plan.FindExit, plan.FindOutput, plan.FindRestart, plan.FindAssertions}, name) || name != "load" &&
+// canFail reports whether a check has judged the run. Steps, restarts and programs are always judged, but may have no finding unless they fail.
+func (r *run) canFail(name string, findings []check.Finding) bool {
+	row := r.table.Row(name)
+	return row.Source == check.Programs || endsTimeline(name) || row.Class != check.Precondition &&
 		slices.ContainsFunc(findings, func(f check.Finding) bool { return f.Check == name && f.Verdict != check.NotObserved })
 }
 
@@ -80,20 +81,20 @@ func (r *run) firstCatch(findings []check.Finding) *runfolder.Caught {
 // obstacle returns the finding that explains why a run could not show its planted bug: the cluster did not start, a step failed, the load
 // or a fault was too weak, the named checks had nothing to judge, or a node noticed its bug itself and ended before it could do harm. It
 // returns nil if there is no such finding.
-func obstacle(findings []check.Finding, named []string) *check.Finding {
+func (r *run) obstacle(findings []check.Finding, named []string) *check.Finding {
 	for i, f := range findings {
 		switch {
 		case f.Verdict == check.Fail && (f.Check == plan.FindStart || plan.OfTimeline(f) || f.Check == plan.FindExit),
-			f.Verdict == check.Unknown && (f.Check == plan.FindExit || slices.Contains(named, f.Check) || slices.Contains(conditions(), f.Check)):
+			f.Verdict == check.Unknown && (f.Check == plan.FindExit || slices.Contains(named, f.Check) || endsTimeline(f.Check) || r.table.Row(f.Check).Class == check.Precondition):
 			return &findings[i]
 		}
 	}
 	return nil
 }
 
-// conditions returns the checks that must pass so that the other checks have something to judge.
-func conditions() []string {
-	return []string{plan.FindStart, plan.FindTimeline, plan.FindRestart, "load", findNodeFaults, "link-faults", "trigger", "event-log", "node-log", "proxy", "proxy-exit"}
+// endsTimeline reports whether a finding of this name keeps the remaining steps from happening.
+func endsTimeline(name string) bool {
+	return name == plan.FindStart || name == plan.FindTimeline || name == plan.FindRestart
 }
 
 // concludeWitness adjusts the verdict after a check has caught the planted bug. The run passes only if the proxy's witness caught it too.

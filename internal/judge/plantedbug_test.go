@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/chaos/witness"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -97,9 +97,9 @@ func TestExpectFail_Saying(t *testing.T) {
 	} {
 		s := &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{plan.FindTimeline}, Saying: c.saying}}
 		r := completed(t, s)
-		r.waited, r.timed[plan.FindTimeline] = c.starvedFor, true
+		r.waited = c.starvedFor
 		result := runfolder.Result{Findings: []check.Finding{{Check: plan.FindTimeline, Verdict: check.Fail, Summary: "n1 did not transfer"}}}
-		r.excuse(result.Findings)
+		r.decide(result.Findings)
 		r.concludePlantedBug(&result)
 		if result.Verdict != c.want {
 			t.Errorf("saying %q, starved for %v: %s (%s), want %s", c.saying, c.starvedFor, result.Verdict, result.Summary, c.want)

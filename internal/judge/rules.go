@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/check/metric"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 )
 
@@ -57,10 +57,6 @@ func metricRules(r *run) (findings []check.Finding, properties []runfolder.Prope
 			if p.Outcome, broken = runfolder.Broken, broken+1; broken <= mostPlotted {
 				f.Plots = w.Plots(outcome)
 			}
-		case check.Unknown:
-			if outcome.Verdict == check.Fail {
-				p.Outcome = runfolder.Excused
-			}
 		}
 		findings, properties = append(findings, f), append(properties, p)
 	}
@@ -70,26 +66,24 @@ func metricRules(r *run) (findings []check.Finding, properties []runfolder.Prope
 func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	f := check.Finding{Check: plan.FindMetrics, Kind: check.KindProperty, Said: w.Title()}
 	o := metric.Outcome{Verdict: check.Unknown, Text: "the system was not seen to recover"}
-	settling, broke, lost := r.course.Settling, "was broken", time.Duration(0)
+	settling, broke := r.course.Settling, "was broken"
 	if !w.AfterRecovery {
-		o, lost = r.judgeAlways(w)
+		o, f.RestsOn = r.judgeAlways(w)
 	} else if settling != nil {
-		o, lost = r.judgeRecovered(w, *settling)
+		o = w.Recovered(settling.From, settling.Nodes)
 		broke = fmt.Sprintf("was still broken after %.1f s", time.Duration(o.When-settling.From).Seconds())
 	}
 	switch f.Verdict = o.Verdict; o.Verdict {
 	case check.Pass:
 		f.Summary = fmt.Sprintf(`the rule "%s" held`, w.Title())
+		f.Observed = r.wholeRun("samples")
 	case check.Fail:
 		f.Summary = fmt.Sprintf(`the rule "%s" %s: %s`, w.Title(), broke, o.Text)
 		if f.When, f.Node = o.When, o.Node; o.Node != "" {
 			f.Nodes = []string{o.Node}
 		}
 		if w.AfterRecovery {
-			f.Since = settling.From
-		}
-		if lost > 0 {
-			f.Verdict, f.Summary, r.busy = check.Unknown, f.Summary+"; but "+r.tooBusy(lost), true
+			f.Since, f.Class = settling.From, check.Liveness
 		}
 	default:
 		f.Summary = fmt.Sprintf(`the rule "%s" cannot be judged: %s`, w.Title(), o.Text)
@@ -97,34 +91,33 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	return f, o
 }
 
-// judgeAlways prefers a failure at a time when no process waited for a processor. If there is only another, "lost" is the longest such wait.
-func (r *run) judgeAlways(w *metric.Watch) (o metric.Outcome, lost time.Duration) {
+// judgeAlways prefers a failure at a time when no process waited for a processor. If there is only another, it rests on such a time.
+func (r *run) judgeAlways(w *metric.Watch) (o metric.Outcome, restsOn string) {
 	outages := r.metricOutages()
 	if o = w.Always(outages); o.Verdict != check.Fail {
-		return o, 0
+		return o, ""
 	}
-	waits := slices.DeleteFunc(r.lostToWaits(), func(s span) bool { return time.Duration(s.to-s.from) < r.starvation() })
-	for _, s := range waits {
-		lost = max(lost, time.Duration(s.to-s.from))
-	}
+	waits := slices.DeleteFunc(r.lostToWaits(), func(s span) bool { return s.length() < r.starvation() })
 	for _, s := range append(waits, r.starvedSpans()...) {
 		for _, node := range w.Nodes {
 			outages = append(outages, metric.Outage{Node: node, From: s.from, To: s.to})
 		}
 	}
 	if calm := w.Always(outages); calm.Verdict == check.Fail {
-		return calm, 0
+		return calm, ""
 	}
-	return o, max(lost, r.waited)
+	return o, excuseCPUMetric
 }
 
-// judgeRecovered also returns how long processes waited for a processor, if that took a third of the rule's time.
-func (r *run) judgeRecovered(w *metric.Watch, s runfolder.Settling) (metric.Outcome, time.Duration) {
-	lost := covered(append(r.lostToWaits(), r.starvedSpans()...), span{s.From, s.To})
-	if lost < time.Duration(s.To-s.From)/3 {
-		lost = 0
+func (r *run) busyHostMetric(f check.Finding) []trouble {
+	if f.RestsOn != excuseCPUMetric {
+		return nil
 	}
-	return w.Recovered(s.From, s.Nodes), lost
+	longest := r.waited
+	for _, s := range r.lostToWaits() {
+		longest = max(longest, s.length())
+	}
+	return because(tooBusy(longest))
 }
 
 // metricOutages returns the times in which the metrics of a node prove nothing.

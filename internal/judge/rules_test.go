@@ -3,13 +3,14 @@ package judge
 import (
 	"bytes"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
@@ -50,11 +51,13 @@ func TestMetricRules_AreJudgedFromTheFolder(t *testing.T) {
 	} {
 		r := completed(t, &plan.Plan{Cluster: plan.ClusterSpec{Nodes: 1}})
 		r.system.Prometheus, r.course = c.rules, c.course
+		r.course.At = 10 * second
 		r.system.Prometheus.URL, r.course.Nodes, r.course.Served, r.course.Ending = "http://n1", []runfolder.Node{{ID: "n1"}}, true, runfolder.Completed
 		if err := os.WriteFile(r.folder.Path(runfolder.RuleSamplesFile), samples.Bytes(), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		got, properties := metricRules(r)
+		got, properties := judgedProperties(r)
+		got = slices.DeleteFunc(got, func(f check.Finding) bool { return f.Check == plan.FindExit })
 		if len(got) != 1 || len(properties) != 1 {
 			t.Fatalf("%s: %+v", name, got)
 		}

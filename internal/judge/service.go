@@ -1,28 +1,51 @@
 package judge
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/system"
 )
 
-// judgeService turns a pass of the check "load" into unknown if most steps were skipped, or if the system served almost nobody.
-func (r *run) judgeService(history []load.Operation, findings []check.Finding) {
-	i := slices.IndexFunc(findings, func(f check.Finding) bool { return f.Check == "load" && f.Verdict == check.Pass })
-	if i < 0 || r.cutShort() {
-		return
+// loadCheck returns the check "load", which also asks whether enough steps happened, and whether the system served anybody.
+func (r *run) loadCheck() check.Check {
+	c := check.Load()
+	suffices := c.Examine
+	c.Examine = func(ctx context.Context, result *check.Result) string {
+		summary := suffices(ctx, result)
+		if why := r.testedLittle(result.Run.History); why != "" {
+			result.Unknown("%s", why)
+		}
+		return summary
 	}
-	why := r.poorService(history)
-	if s := r.course.Steps; 2*s.Skipped > s.Tried {
-		why = fmt.Sprintf("%d of %d steps were skipped; the first was %s", s.Skipped, s.Tried, s.FirstSkipped)
+	return c
+}
+
+// testedLittle says why the run has tested too little; "" if it has tested enough.
+func (r *run) testedLittle(history []load.Operation) string {
+	switch s := r.course.Steps; {
+	case r.cutShort():
+		return ""
+	case 2*s.Skipped > s.Tried:
+		return fmt.Sprintf("%d of %d steps were skipped; the first was %s", s.Skipped, s.Tried, s.FirstSkipped)
+	case s.Skipped > 0 && len(r.course.Faults) == 0 && r.plansFault():
+		return "no fault happened; the first step that was skipped was " + s.FirstSkipped
 	}
-	if why != "" {
-		findings[i].Verdict, findings[i].Summary = check.Unknown, why
-	}
+	return r.poorService(history)
+}
+
+func (r *run) plansFault() (found bool) {
+	plan.Walk(r.plan.Timeline, func(st *plan.Step) {
+		_, is := st.Action.(stage.Fault)
+		found = found || is
+	})
+	return found
 }
 
 // poorService says how the system served almost nobody; "" if it served enough. A scenario may stop the service on purpose, so the time of

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 )
@@ -48,7 +48,7 @@ func (r *run) judgeSilence(faults []check.Fault) []check.Fault {
 		faults[i].Bypassed = f.BetweenNodes()
 	}
 	if slices.ContainsFunc(faults, func(f check.Fault) bool { return f.Bypassed }) {
-		r.findings = append(r.findings, check.Finding{
+		r.flaws = append(r.flaws, check.Finding{
 			Check: runfolder.LinkFaults, Verdict: check.Unknown,
 			Summary: "no node called another through the proxy, so the faults between them cut nothing: in the system file, " +
 				"give the nodes each other's ${addr.PORT} instead of ${listen.PORT}, or set `redirect: true`",
@@ -68,7 +68,7 @@ func (r *run) withoutHits(faults []check.Fault) []check.Fault {
 		}
 	}
 	if onLinks {
-		r.findings = append(r.findings, check.Finding{
+		r.flaws = append(r.flaws, check.Finding{
 			Check: runfolder.LinkFaults, Verdict: check.NotObserved, Summary: "the nodes never called each other, so the faults between them had nothing to act on",
 		})
 	}

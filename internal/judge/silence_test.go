@@ -3,9 +3,9 @@ package judge
 import (
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/system"
 )
@@ -38,8 +38,8 @@ func TestWithoutHits_OnlyOnLinks(t *testing.T) {
 		{Name: "cut", Links: [][2]string{{"n1", "n2"}}, MinEffect: map[string]float64{stage.EffectHits: 1, stage.EffectLeaders: 1}},
 		{Name: "disk", Nodes: []string{"n1"}, MinEffect: map[string]float64{stage.EffectHits: 1}},
 	})
-	if len(faults[0].MinEffect) != 1 || len(faults[1].MinEffect) != 1 || len(r.findings) != 1 || r.findings[0].Verdict != check.NotObserved {
-		t.Errorf("faults %v, findings %v", faults, r.findings)
+	if len(faults[0].MinEffect) != 1 || len(faults[1].MinEffect) != 1 || len(r.flaws) != 1 || r.flaws[0].Verdict != check.NotObserved {
+		t.Errorf("faults %v, findings %v", faults, r.flaws)
 	}
 }
 
@@ -48,8 +48,8 @@ func TestJudgeSilence_OnlyRelayedNodesMayBeSilent(t *testing.T) {
 		r := &run{system: &system.System{}, folder: &runfolder.Folder{Manifest: runfolder.Manifest{Format: runfolder.Format}}}
 		r.system.Client.Driver = name
 		r.judgeSilence([]check.Fault{{Name: "cut", Links: [][2]string{{"n1", "n2"}}, MinEffect: map[string]float64{stage.EffectHits: 1}}})
-		if len(r.findings) != 1 || r.findings[0].Verdict != want {
-			t.Errorf("%s: findings %v, want one that is %s", name, r.findings, want)
+		if len(r.flaws) != 1 || r.flaws[0].Verdict != want {
+			t.Errorf("%s: findings %v, want one that is %s", name, r.flaws, want)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 )
@@ -19,3 +20,8 @@ func covered(spans []span, within span) (sum time.Duration) {
 	}
 	return sum
 }
+
+func (s span) length() time.Duration { return time.Duration(s.to - s.from) }
+
+// always covers every run.
+func always() []span { return []span{{-1, math.MaxInt64}} }

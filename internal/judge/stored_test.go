@@ -48,6 +48,9 @@ func TestFolder_KeepsTheVerdictsOfStoredRuns(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if wrongly := map[string]string{"assertion-before-slow-disk": "assertions", "panic-before-slow-disk": "node-output"}[name]; wrongly != "" {
+			then.Verdict, then.Findings = check.Fail, []check.Finding{{Check: wrongly, Verdict: check.Fail}} // the release let these pass
+		}
 		now, err := Folder(t.Context(), folder)
 		if err != nil || now.Verdict != then.Verdict || !slices.Equal(failedChecks(now), failedChecks(then)) {
 			t.Errorf("%s was %s (%s), and is %s (%s): %v", name, then.Verdict, then.Summary, now.Verdict, now.Summary, err)

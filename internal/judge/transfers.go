@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
 

@@ -5,15 +5,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
 )
-
-// writeDelay is how long a node may take to write an event to its log.
-const writeDelay = 100 * time.Millisecond
 
 // knownUntil returns up to when a run that has not ended is known. After its last state, the journal lacks exits, new nodes and trouble
 // of the machine.

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
 

@@ -1,50 +1,87 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/yamlfile"
 )
 
-// doubtFile changes failures that a mistake in the system file may have caused to unknown, and names the key to correct. It returns a
-// further finding if the load is too weak because one kind of operation has never worked.
-func (r *run) doubtFile(history []load.Operation, findings []check.Finding) (more []check.Finding) {
-	if !r.system.IsForeign() {
+const findFinalReads = "final-reads"
+
+// fileMistakes are the signs that the system file is wrong. Their texts name the key to correct.
+type fileMistakes struct {
+	unserved   bool   // the nodes were ready, but served nothing
+	unanswered string // see neverAnswered
+	reads      bool   // likewise
+	blind      string // see neverRead
+}
+
+func (r *run) findMistakes(history []load.Operation) (m fileMistakes) {
+	if r.system.IsForeign() {
+		m.unserved, m.blind = !r.course.Served && r.course.Ready != 0, r.neverRead(history)
+		m.unanswered, m.reads = r.neverAnswered(history)
+	}
+	return m
+}
+
+func (r *run) neverServed(f check.Finding) []trouble {
+	if !r.mistakes.unserved || r.demands(f) {
 		return nil
 	}
-	unanswered, reads := r.neverAnswered(history)
-	blind := r.neverRead(history)
-	for i := range findings {
-		f, why := &findings[i], ""
-		switch x := r.plan.ExpectFail; {
-		case f.Verdict != check.Fail && f.Verdict != check.Unknown, x != nil && expected(x, *f):
-			continue
-		case !r.course.Served && r.course.Ready != 0:
-			if f.Verdict == check.Fail && (f.Check != plan.FindStart || unanswered == "") {
-				why = "the system has never served a request, so its file may be wrong: `harness validate` tries each key"
-			} else if f.Check == plan.FindStart {
-				why = unanswered
-			}
-			r.unproven = r.unproven || f.Check == plan.FindStart && !r.busy && len(r.course.Exits) == 0
-			f.Verdict = check.Unknown
-		case f.Check == "load" && unanswered != "":
-			more = []check.Finding{{Check: runfolder.SystemFileFinding, Verdict: check.Unknown, Summary: unanswered}}
-		case f.Check == "final-reads" && reads:
-			why = unanswered
-		case f.Verdict == check.Fail && aboutAnswers(f.Check):
-			why = blind
-		}
-		if why != "" {
-			f.Verdict, f.Summary = check.Unknown, f.Summary+"; "+why
+	return because(cmp.Or(r.mistakes.behind(f), "the system has never served a request, so its file may be wrong: `harness validate` tries each key"))
+}
+
+func (r *run) readsNeverWorked(f check.Finding) []trouble {
+	switch {
+	case r.demands(f):
+		return nil
+	case r.isWrongAnswer(f):
+		return because(r.mistakes.blind)
+	}
+	return because(r.mistakes.behind(f))
+}
+
+// demands reports whether the scenario expects a failure. Its author then trusts the system file.
+func (r *run) demands(f check.Finding) bool {
+	return r.plan.ExpectFail != nil && expected(r.plan.ExpectFail, f)
+}
+
+// behind describes the operation that has never worked, if a finding is about a wait for it.
+func (m fileMistakes) behind(f check.Finding) string {
+	if f.Check == plan.FindStart && m.unserved || f.Check == findFinalReads && m.reads {
+		return m.unanswered
+	}
+	return ""
+}
+
+// adviseOnFile names the key to correct in findings that are unknown for another reason. It returns a further finding if the load is too
+// weak because one kind of operation has never worked.
+func (r *run) adviseOnFile(findings []check.Finding) (more []check.Finding) {
+	for i, f := range findings {
+		switch advice := r.mistakes.behind(f); {
+		case f.Verdict != check.Unknown:
+		case !strings.HasSuffix(f.Summary, advice):
+			findings[i].Summary += "; " + advice
+		case f.Check == check.NameLoad && r.mistakes.unanswered != "":
+			more = []check.Finding{{Check: runfolder.SystemFileFinding, Verdict: check.Unknown, Summary: r.mistakes.unanswered}}
 		}
 	}
 	return more
+}
+
+// isUnproven reports whether only the system file can explain that nothing was served.
+func (r *run) isUnproven(findings []check.Finding) bool {
+	return r.mistakes.unserved && len(r.course.Exits) == 0 &&
+		slices.ContainsFunc(findings, func(f check.Finding) bool {
+			return f.Check == plan.FindStart && f.Verdict == check.Unknown && !blamesCPU(f)
+		})
 }
 
 // neverAnswered describes the first kind of operation that was tried before any fault and never succeeded; "" if there is none. "reads"

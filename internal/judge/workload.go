@@ -43,15 +43,15 @@ func (r *run) checks(e *check.Run) []check.Check {
 	if r.workload.Ordered || e.Missing&ofNodes != ofNodes {
 		own = raft.With(own...)
 	}
-	return append(own, check.Load())
+	return append(own, r.loadCheck())
 }
 
 func hasInvalidResponse(op load.Operation) bool {
 	return slices.ContainsFunc(op.Attempts, func(a load.Attempt) bool { return a.Invalid })
 }
 
-func (r *run) judgeWorkload(ctx context.Context, e *check.Run) []check.Finding {
-	findings := check.Judge(ctx, e, r.checks(e))
+func (r *run) judgeWorkload(ctx context.Context, e *check.Run, checks []check.Check) []check.Finding {
+	findings := check.Judge(ctx, e, checks)
 	r.doubtAccepted(ctx, e, findings)
 	return findings
 }

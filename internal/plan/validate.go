@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	core "whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/witness"
@@ -136,7 +137,7 @@ func validateKinds(v stage.Value, numbers map[string]int, most int) {
 	}
 }
 
-// Names of findings about the course of a run, beside those of package check. expect_fail may list all but FindStart and FindRecovery.
+// Names of findings about the course of a run, beside those of package check.
 const (
 	FindStart    = "start"
 	FindRecovery = "recovery"
@@ -157,15 +158,7 @@ const (
 func OfTimeline(f check.Finding) bool { return f.Check == FindTimeline || f.Place.Step != "" }
 
 // FailingChecks returns the names that are allowed in [ExpectFail.Checks].
-func FailingChecks() []string {
-	known := []string{FindTimeline, FindOutage, FindExit, FindOutput, FindRestart, FindCommand, FindAssertions, FindMetrics, FindHealthy, FindFailover}
-	for _, c := range append(check.All(), workload.Checks()...) {
-		if !slices.Contains(known, c.Name) {
-			known = append(known, c.Name)
-		}
-	}
-	return known
-}
+func FailingChecks() []string { return core.Rows().Failing() }
 
 func (x ExpectFail) validate(v stage.Value) {
 	known := FailingChecks()

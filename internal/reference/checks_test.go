@@ -1,33 +1,61 @@
 package reference
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/judge"
 	"whitewater/internal/workload"
 	public "whitewater/pkg/harness/check"
 )
 
 func TestReference_Checks(t *testing.T) {
-	table, listed := Head("check", "what must hold", "needs"), map[string]bool{}
+	needs := map[string]string{}
 	for _, c := range slices.Concat(workload.Checks(), []check.Check{check.Availability(1), check.Failover()}, public.All(), public.Keyless()) {
-		if listed[c.Name] {
-			continue
+		if check.Rows().Row(c.Name).Promise == "" {
+			t.Errorf("the check %s has no row in check.Rows", c.Name)
 		}
-		listed[c.Name] = true
-		if c.Property == "" {
-			t.Errorf("the check %s does not say what must hold", c.Name)
-		}
-		needs := ""
 		switch c.From {
 		case 0, check.Clients:
 		case check.EventLog:
-			needs = "raftnode"
+			needs[c.Name] = "raftnode"
 		default:
-			needs = Code(c.Judge(t.Context(), &check.Run{Missing: c.From}).Lacks)
+			needs[c.Name] = Code(c.Judge(t.Context(), &check.Run{Missing: c.From}).Lacks)
 		}
-		table += Row(Code(c.Name), Sentence(c.Property), needs)
+	}
+	rows, table := check.Rows(), Head("check", "what must hold", "class", "looks at", "needs")
+	slices.SortStableFunc(rows, func(a, b check.Row) int { return cmp.Compare(a.Source, b.Source) })
+	for _, r := range rows {
+		table += Row(Code(r.Name), Sentence(r.Promise), string(r.Class), string(r.Source), needs[r.Name])
 	}
 	compare(t, "checks.md", map[string]string{"checks": table})
+}
+
+func listOf[T ~string](items []T) string {
+	var words []string
+	for _, item := range items {
+		words = append(words, string(item))
+	}
+	return strings.Join(words, ", ")
+}
+
+func TestReference_Verdicts(t *testing.T) {
+	classes := Head("class", "checks")
+	for _, class := range []check.Class{check.Safety, check.Crash, check.Liveness, check.Precondition} {
+		var names []string
+		for _, r := range check.Rows() {
+			if r.Class == class {
+				names = append(names, Code(r.Name))
+			}
+		}
+		classes += Row(string(class), listOf(names))
+	}
+	excuses := Head("excuse", "when it holds", "classes", "checks that look at", "result")
+	for _, x := range judge.Excuses() {
+		excuses += Row(Code(x.Name), x.When, listOf(x.Classes), cmp.Or(listOf(x.Sources), "anything"), string(x.Result))
+	}
+	compare(t, "../concepts/verdicts.md", map[string]string{"classes": classes, "excuses": excuses})
 }

@@ -44,37 +44,6 @@ type Bypass struct {
 	record.Bypass
 }
 
-// LinkFaults names the problems and findings that say whether faults of links reached the nodes.
-const LinkFaults = "link-faults"
-
-// Problem is something that did not go as planned. The judge decides whose fault it is.
-type Problem struct {
-	Where string `json:"where"` // the phase or the part of the run, such as start, timeline or recovery
-	Kind  Kind   `json:"kind"`
-	Text  string `json:"text"`
-	When  int64  `json:"when"`
-	Since int64  `json:"since,omitempty"` // when the wait that ran out began; 0: there was none, or it is not known
-
-	What   string `json:"what,omitempty"`   // Text without the step at its beginning and without Advice
-	Advice string `json:"advice,omitempty"` // the end of Text, which says how to make such a problem a failure
-	// The rest goes into the finding.
-	About string      `json:"about,omitempty"` // see check.Finding.Kind
-	Node  string      `json:"node,omitempty"`
-	Place check.Place `json:"place,omitzero"`
-	Said  string      `json:"said,omitempty"`
-}
-
-// Kind says what a Problem shows.
-type Kind string
-
-// The kinds of problems.
-const (
-	Violation  Kind = "violation"  // the system did what a sound one never does
-	Overdue    Kind = "overdue"    // the system missed a time limit that it or the scenario promises
-	Obstacle   Kind = "obstacle"   // the run could not go on as planned, which proves nothing about the system
-	Unobserved Kind = "unobserved" // a part of the run could not be seen; the rest can still be judged
-)
-
 // Transfer is a transfer of leadership that a step asked for.
 type Transfer struct {
 	Step     string        `json:"step"`

@@ -42,6 +42,7 @@ func (r *run) recover(ctx context.Context) error {
 		return err
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
+	r.awaitAnswers(ctx, within)
 	if sys.Has(system.EventLog) {
 		r.drain(ctx) // the logs that are fetched later must be complete
 	}
@@ -59,11 +60,11 @@ func (r *run) recover(ctx context.Context) error {
 	return stage.Sleep(ctx, time.Duration(r.plan.Load.Settle))
 }
 
-// endFaults heals the links and the disks, and brings every process back.
+// endFaults heals the links, the disks and the clocks, and brings every process back.
 func (r *run) endFaults(ctx context.Context) error {
 	s := &r.stage
 	defer r.bestEffort.relieve()()
-	if err := s.Heal(ctx, slices.Concat(s.Ledger.EndedBy(stage.ByHeal), s.Ledger.EndedBy(stage.ByResume))...); err != nil {
+	if err := s.Heal(ctx, slices.Concat(s.Ledger.EndedBy(stage.ByHeal), s.Ledger.EndedBy(stage.ByResume), s.Ledger.EndedBy(stage.ByName))...); err != nil {
 		return err
 	}
 	if down := s.Nodes(stage.IsDown); len(down) > 0 { // all at once, because a node may not be ready without the others
@@ -77,6 +78,18 @@ func (r *run) endFaults(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// awaitAnswers lets the clients go on until the checks have answers from after the last fault. The judge notices if they get none.
+func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
+	if r.stage.Load == nil || r.plan.Load.Off || r.unserved || r.o.System.Traits().SettlesAlone || len(r.stage.Ledger.Faults()) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	if err := r.stage.Load.AwaitOK(ctx, 1); err != nil {
+		r.stage.Log.Info("no operation has succeeded after the faults", "err", err)
+	}
 }
 
 // awaitServices waits until every service is healthy again.

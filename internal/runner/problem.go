@@ -3,7 +3,7 @@ package runner
 import (
 	"context"
 	"errors"
-	"strings"
+	"time"
 
 	"whitewater/internal/cause"
 	"whitewater/internal/plan"
@@ -13,7 +13,6 @@ import (
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -29,18 +28,15 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 	}
 	if _, ok := errors.AsType[*stage.Violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
 		p.Kind = runfolder.Violation
-	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen && !r.bestEffort.membersInDoubt {
+	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen {
 		if p.Since = r.phaseBegan; late.Waited > 0 {
 			p.Since = record.Monotonic() - int64(late.Waited)
 		}
-		if why := r.unmatchedStatus(ctx); why != "" && p.Where != plan.FindRestart {
-			p.Text, p.What = p.Text+"; "+why, p.What+"; "+why
-		} else if p.Kind = runfolder.Overdue; !r.plan.Demands(r.o.System, limit) {
-			p.Kind, p.Advice = runfolder.Obstacle, "the system file promises no time: state its `failover`, and a longer wait is a failure"
-			if r.o.System.Has(system.Services) {
-				p.Advice = strings.Replace(p.Advice, "failover", "recovery", 1)
-			}
-			p.Text += "; " + p.Advice
+		if p.Kind, p.Changing = runfolder.TimedOut, r.bestEffort.membersInDoubt; r.plan.Demands(r.o.System, limit) {
+			p.Limit = time.Duration(limit)
+		}
+		if p.Where != plan.FindRestart {
+			p.Status = r.unmatchedStatus(ctx)
 		}
 	}
 	r.stage.NoteProblem(p)

@@ -11,7 +11,7 @@ import (
 // Total returns the check of a run. Its accounts begin at 0 and may be overdrawn.
 func Total() check.Check {
 	return check.Check{
-		Name: "bank", Property: "the balances of all accounts must add up to 0", Needs: "reads of balances after a transfer", From: check.Clients,
+		Name: "bank", Needs: "reads of balances after a transfer", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			for _, op := range r.Run.History {
 				if op.Kind != load.Txn || op.Outcome != load.OK {

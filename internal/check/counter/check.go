@@ -16,8 +16,7 @@ import (
 // acknowledged addition.
 func Bounds(fresh func(*check.Run) bool) check.Check {
 	return check.Check{
-		Name: "counter", Property: "a counter must have every acknowledged addition once, and none that was not made",
-		Needs: "reads of a counter", From: check.Clients,
+		Name: "counter", Needs: "reads of a counter", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string { return examine(r, fresh(r.Run)) },
 	}
 }

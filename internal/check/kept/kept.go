@@ -13,8 +13,7 @@ import (
 // Commits returns the check that no committed transaction is lost.
 func Commits() check.Check {
 	return check.Check{
-		Name: "commits-kept", Property: "the final reads must show the effect of every committed transaction",
-		Needs: "final reads of keys that transactions have written", From: check.Clients, Examine: examine,
+		Name: "commits-kept", Needs: "final reads of keys that transactions have written", From: check.Clients, Examine: examine,
 	}
 }
 

@@ -12,16 +12,14 @@ import (
 // Echo returns the check "echo".
 func Echo() check.Check {
 	return check.Check{
-		Name: "echo", Property: "a response contains what the client sent",
-		Needs: "responses", From: check.Clients, Examine: echo,
+		Name: "echo", Needs: "responses", From: check.Clients, Examine: echo,
 	}
 }
 
 // UniqueIDs returns the check "unique-ids".
 func UniqueIDs() check.Check {
 	return check.Check{
-		Name: "unique-ids", Property: "no id is returned twice",
-		Needs: "ids", From: check.Clients, Examine: uniqueIDs,
+		Name: "unique-ids", Needs: "ids", From: check.Clients, Examine: uniqueIDs,
 	}
 }
 

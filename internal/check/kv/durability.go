@@ -16,8 +16,7 @@ import (
 // Durability returns the check "durability".
 func Durability() check.Check {
 	return check.Check{
-		Name: "durability", Property: "no acknowledged write is lost",
-		Needs: "acknowledged writes", From: check.Clients, Examine: durability,
+		Name: "durability", Needs: "acknowledged writes", From: check.Clients, Examine: durability,
 	}
 }
 

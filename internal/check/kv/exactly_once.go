@@ -13,8 +13,7 @@ import (
 // ExactlyOnce returns the check "exactly-once".
 func ExactlyOnce() check.Check {
 	return check.Check{
-		Name: "exactly-once", Property: "a write takes effect once, however often it is retried",
-		Needs: "acknowledged appends and a final read of their key", From: check.Clients, Examine: exactlyOnce,
+		Name: "exactly-once", Needs: "acknowledged appends and a final read of their key", From: check.Clients, Examine: exactlyOnce,
 	}
 }
 

@@ -24,8 +24,7 @@ func CheckOf(h History) check.Check {
 
 func checkOf(history func(*check.Run) History) check.Check {
 	return check.Check{
-		Name: "linearizability", Property: "each key behaves like a single copy that executes one operation at a time",
-		Needs: "completed operations", From: check.Clients,
+		Name: "linearizability", Needs: "completed operations", From: check.Clients,
 		Examine: func(ctx context.Context, r *check.Result) string { return linearizability(ctx, r, history(r.Run)) },
 	}
 }

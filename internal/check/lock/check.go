@@ -15,8 +15,7 @@ import (
 // Fencing returns the check "lock".
 func Fencing() check.Check {
 	return check.Check{
-		Name: "lock", Property: "fencing tokens must rise, and a lock must have one holder until it is released or its lease can have run out",
-		Needs: "a lock that was granted twice", From: check.Clients, Examine: examine,
+		Name: "lock", Needs: "a lock that was granted twice", From: check.Clients, Examine: examine,
 	}
 }
 

@@ -14,8 +14,7 @@ import (
 // Check returns the check "logs".
 func Check() check.Check {
 	return check.Check{
-		Name: "logs", Property: "each message has one offset in its log, and polls return all acknowledged messages in that order",
-		Needs: "acknowledged messages", From: check.Clients, Examine: examine,
+		Name: "logs", Needs: "acknowledged messages", From: check.Clients, Examine: examine,
 	}
 }
 

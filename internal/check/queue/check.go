@@ -18,8 +18,7 @@ const (
 // Delivery returns the check "queue".
 func Delivery() check.Check {
 	return check.Check{
-		Name: "queue", Property: "every acknowledged message must be delivered, as often and in the order that the system promises, and no other",
-		Needs: "acknowledged messages", From: check.Clients, Examine: examine,
+		Name: "queue", Needs: "acknowledged messages", From: check.Clients, Examine: examine,
 	}
 }
 

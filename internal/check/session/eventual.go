@@ -19,14 +19,14 @@ const NameConvergence = "convergence"
 // Values returns the check "values".
 func Values() check.Check {
 	return check.Check{
-		Name: "values", Property: "reads must show only what was written, each append once", Needs: "reads", From: check.Clients, Examine: values,
+		Name: "values", Needs: "reads", From: check.Clients, Examine: values,
 	}
 }
 
 // Convergence returns the check "convergence".
 func Convergence() check.Check {
 	return check.Check{
-		Name: NameConvergence, Property: "after the faults, all replicas must come to agree", Needs: "final reads", From: check.Clients, Examine: convergence,
+		Name: NameConvergence, Needs: "final reads", From: check.Clients, Examine: convergence,
 	}
 }
 

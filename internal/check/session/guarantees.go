@@ -13,7 +13,7 @@ import (
 // OwnWrites returns the check "read-your-writes".
 func OwnWrites() check.Check {
 	return check.Check{
-		Name: ReadYourWrites, Property: "a session must read its own writes, or later ones", Needs: "reads after a write of the same session", From: check.Clients,
+		Name: ReadYourWrites, Needs: "reads after a write of the same session", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			walk(r, func(v *view) bool { return len(v.own) > 0 }, (*view).missedWrite)
 			return fmt.Sprintf("%d reads showed the writes of their session", r.Judged)
@@ -24,7 +24,7 @@ func OwnWrites() check.Check {
 // Monotonic returns the check "monotonic-reads".
 func Monotonic() check.Check {
 	return check.Check{
-		Name: MonotonicReads, Property: "a session must never read an older state than it has read before", Needs: "repeated reads of a session", From: check.Clients,
+		Name: MonotonicReads, Needs: "repeated reads of a session", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			walk(r, func(v *view) bool { return v.read != nil }, (*view).missedRead)
 			return fmt.Sprintf("%d reads were no older than the one before", r.Judged)

@@ -15,7 +15,7 @@ import (
 // looks for a cycle among the orders that the history forces, so it misses a violation that only trying orders of puts would show.
 func OneOrder() check.Check {
 	return check.Check{
-		Name: Sequential, Property: "all operations must fit into one order that keeps the order of each session", Needs: "reads", From: check.Clients,
+		Name: Sequential, Needs: "reads", From: check.Clients,
 		Examine: sequential,
 	}
 }

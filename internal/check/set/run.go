@@ -14,8 +14,7 @@ import (
 // for the acknowledged ones.
 func Shared() check.Check {
 	return check.Check{
-		Name: "set", Property: "in the end every node has every acknowledged element, and none that was not added",
-		Needs: "acknowledged elements", From: check.Clients, Examine: examine,
+		Name: "set", Needs: "acknowledged elements", From: check.Clients, Examine: examine,
 	}
 }
 

@@ -12,8 +12,7 @@ import (
 // say whether the keys are lists or registers.
 func Isolation(fallback Model) check.Check {
 	return check.Check{
-		Name: "isolation", Property: "transactions must be isolated as the system promises",
-		Needs: "committed transactions", From: check.Clients,
+		Name: "isolation", Needs: "committed transactions", From: check.Clients,
 		Examine: func(ctx context.Context, r *check.Result) string {
 			o := Options{Kind: kindOf(r.Run.History)}
 			for _, promise := range r.Run.Promises {

@@ -86,8 +86,8 @@ func (r *run) failure(step string) string {
 		if p.Place.Step != step {
 			continue
 		}
-		if p.Advice != "" {
-			return p.What + "; " + p.Advice
+		if why := cmp.Or(p.Status, p.Unpromised(r.sys)); why != "" {
+			return p.What + "; " + why
 		}
 		return p.What
 	}
@@ -268,7 +268,7 @@ func (r *run) checks(broken bool) (t Table) {
 		switch f.Verdict {
 		case check.Fail:
 			row.Result = Fails
-		case check.Pass:
+		case check.Pass, check.Allowed:
 			row.Result = Works
 		case check.NotObserved:
 			row.Result = Untried

@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -32,6 +33,9 @@ func (*Disk) Prepare(o *cluster.Options) { o.Disks = true }
 
 // OnlySlows implements [stage.Slowing].
 func (d *Disk) OnlySlows() bool { return !d.Hang && d.Error == "" && d.Space == nil }
+
+// Harms implements [stage.Harming].
+func (d *Disk) Harms() (fails, loses bool) { return d.fault().Fails(), d.LostSyncs }
 
 func (*Disk) Words() stage.Words {
 	return stage.Words{Began: "the disk of % became faulty", During: "the disk of % was faulty", Ended: "the disk of % worked again", Harm: 30}
@@ -121,6 +125,11 @@ func (d *Disk) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 		return err
 	}
 	e.Effect[stage.EffectHits] = float64(hits) - e.Baseline
+	for _, n := range e.Nodes {
+		if at := s.Cluster.SeenBy(n).DiskError; at != 0 {
+			e.Erred = min(cmp.Or(e.Erred, at), at)
+		}
+	}
 	if err := s.Cluster.SetDisk(e.Nodes, diskfault.Fault{}); err != nil {
 		return err
 	}

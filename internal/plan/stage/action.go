@@ -63,6 +63,12 @@ type Measuring interface {
 	Measure(s *Stage, e *Entry)
 }
 
+// Harming is a fault that can do more to a disk than delay it.
+type Harming interface {
+	// Harms reports whether calls can fail, and whether a power loss can take data that was synced.
+	Harms() (fails, loses bool)
+}
+
 // Slowing is a fault that can be so mild that the system stays healthy.
 type Slowing interface {
 	// OnlySlows reports whether the fault does nothing but delay.
@@ -87,7 +93,7 @@ const (
 	ByRestart Ending = "restart" // or start
 	ByResume  Ending = "resume"
 	ByJoin    Ending = "join" // the node starts again without data
-	ByName    Ending = "name" // only a heal that names the fault ends it
+	ByName    Ending = "name" // only a heal that names the fault ends it, or the end of the timeline
 )
 
 // Words say what a fault does, in the past tense. % stands for its nodes.

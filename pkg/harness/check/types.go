@@ -37,6 +37,7 @@ const (
 	Fail        = check.Fail
 	Unknown     = check.Unknown
 	NotObserved = check.NotObserved
+	Allowed     = check.Allowed
 )
 
 // Kinds of failures, for Finding.Kind. Checks define further ones.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"time"
 
 	"whitewater/internal/clock"
 	"whitewater/internal/host"
@@ -15,6 +16,8 @@ type Seen struct {
 	Clock  int64 // the last move of its wall clock after which it has read that clock
 	Drift  int64 // the last change of its clocks' rate after which it has read one of them
 	Damage int64 // the last damage after which it has opened the damaged file
+
+	DiskError int64 // when the current fault of its disk first lost or rejected an operation
 }
 
 // proofs watches whether a node meets such changes. Only the goroutine that changes nodes uses it.
@@ -63,7 +66,11 @@ func (c *Cluster) SeenBy(id string) Seen {
 	if err != nil {
 		return Seen{}
 	}
-	return nodes[0].proofs.look()
+	seen := nodes[0].proofs.look()
+	if disk := nodes[0].disk; disk != nil && !disk.FirstHarm().IsZero() {
+		seen.DiskError = record.Monotonic() - int64(time.Since(disk.FirstHarm()))
+	}
+	return seen
 }
 
 // DataDir returns the folder in which a node keeps its data.

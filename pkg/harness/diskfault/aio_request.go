@@ -161,7 +161,7 @@ func (r *aioRequest) write() {
 		return
 	}
 	if d.fault.WriteError {
-		d.hits++
+		d.countHarm()
 		r.end(0, unix.EIO)
 		return
 	}
@@ -299,7 +299,7 @@ func (r *aioRequest) finish(op *operation, fl *flush, count int, err error) {
 		s.delay()
 		fails := d.fault.SyncError || d.fault.WriteBackError && fl.dirty()
 		if lost = d.fault.SyncLost; fails || lost {
-			d.hits++
+			d.countHarm()
 		}
 		if fails {
 			err = unix.EIO

@@ -36,6 +36,7 @@ type Disk struct {
 	reserved map[identity]int64 // for each file, the end of what fallocate has reserved
 	changed  chan struct{}      // closed and replaced when the fault changes
 	hits     int64
+	harmed   time.Time // see FirstHarm
 	hold     *hold
 	written  int64 // calls that wrote to the data directory, or mapped a file of it for writing
 	outside  outside
@@ -104,7 +105,7 @@ func (d *Disk) Set(f Fault) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.age()
-	d.fault, d.space = f, nil
+	d.fault, d.space, d.harmed = f, nil, time.Time{}
 	if f.Full {
 		d.space = &space{free: f.Space}
 	}
@@ -115,6 +116,20 @@ func (d *Disk) Set(f Fault) {
 func (d *Disk) wake() {
 	close(d.changed)
 	d.changed = make(chan struct{})
+}
+
+// countHarm counts an operation that was lost or rejected. The caller holds mu.
+func (d *Disk) countHarm() {
+	if d.hits++; d.harmed.IsZero() {
+		d.harmed = time.Now()
+	}
+}
+
+// FirstHarm returns when the current fault first lost or rejected an operation; zero if it has not.
+func (d *Disk) FirstHarm() time.Time {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.harmed
 }
 
 // Hits returns the number of operations that were delayed, lost or rejected because of a fault.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os/exec"
 	"runtime"
+	"time"
 )
 
 var errSystem = fmt.Errorf("%w: they need Linux on amd64 or arm64, and this is %s on %s", ErrUnsupported, runtime.GOOS, runtime.GOARCH)
@@ -36,6 +37,9 @@ func (*Disk) Set(Fault) {}
 
 // Sync does nothing.
 func (*Disk) Sync() {}
+
+// FirstHarm returns the zero time.
+func (*Disk) FirstHarm() time.Time { return time.Time{} }
 
 // Hits returns 0.
 func (*Disk) Hits() int64 { return 0 }

@@ -48,7 +48,7 @@ func (d *Disk) room(f *file, s span) span {
 			d.space.last, d.space.lastOwner = span{fits.end - 1, fits.end}.pages(), f.id
 		}
 		if fits != s {
-			d.hits++
+			d.countHarm()
 		}
 		return spanOf(s.start, uint64(fits.length()))
 	}
@@ -129,7 +129,7 @@ func (d *Disk) meterName(n *notification, nc nameChange) (book func(), ok bool) 
 	case sp == nil || nc.exchange:
 	case n.nr == unix.SYS_MKDIRAT || n.nr == sysMkdir:
 		if d.freeSpace() < pageSize {
-			d.hits++
+			d.countHarm()
 			return nil, false
 		}
 		return func() { sp.free -= pageSize }, true

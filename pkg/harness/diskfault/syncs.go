@@ -94,7 +94,7 @@ func (s *session) sync(op *operation, link string, cover func() *flush) answer {
 			s.wait(func() time.Duration { return 0 })
 		}
 		if fault.SyncError || fault.SyncLost {
-			d.hits++
+			d.countHarm()
 		}
 		op.record = func() {
 			alive := true

@@ -116,7 +116,7 @@ func (s *session) write(n *notification, o *openFile, w writing) answer {
 	case ends:
 		return a
 	case d.fault.WriteError:
-		d.hits++
+		d.countHarm()
 		return answer{errno: unix.EIO}
 	case w.flags&unix.O_DSYNC == 0:
 		op.proceed(op.prepareWrite(o, w, position))
@@ -127,7 +127,7 @@ func (s *session) write(n *notification, o *openFile, w writing) answer {
 		s.delay()
 		fails := d.fault.SyncError || d.fault.WriteBackError
 		if fails || d.fault.SyncLost {
-			d.hits++
+			d.countHarm()
 			w.flags &^= unix.O_SYNC
 		}
 		if fails {

@@ -14,11 +14,11 @@ import (
 
 // summary holds the values that are computed from a run for the template.
 type summary struct {
-	Failed, Open, Passed, NotObserved []view.Check
-	Word                              string // the verdict for a reader
-	Class                             string // pass, fail or unknown: its colour
-	Counts                            string // numbers of operations by outcome, as text
-	LostTogether                      []lostTogether
+	Failed, Open, Passed, Allowed, NotObserved []view.Check
+	Word                                       string // the verdict for a reader
+	Class                                      string // pass, fail or unknown: its colour
+	Counts                                     string // numbers of operations by outcome, as text
+	LostTogether                               []lostTogether
 }
 
 // lostTogether is a group of lost writes that were last seen in the same logs at the same times.
@@ -49,6 +49,8 @@ func summarize(run *view.Run) summary {
 			s.Failed = append(s.Failed, c)
 		case check.NotObserved:
 			s.NotObserved = append(s.NotObserved, c)
+		case check.Allowed:
+			s.Allowed = append(s.Allowed, c)
 		default:
 			s.Open = append(s.Open, c)
 		}

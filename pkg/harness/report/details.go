@@ -19,7 +19,7 @@ func details(r runfolder.Result) []string {
 		lines = append(lines, r.Story)
 	}
 	for _, f := range r.Findings {
-		if f.Verdict == check.Pass || f.Verdict == check.NotObserved {
+		if f.Verdict != check.Fail && f.Verdict != check.Unknown {
 			continue
 		}
 		line := fmt.Sprintf("%s: %s: %s", f.Verdict, f.Check, f.Summary)

@@ -1,47 +1,18 @@
 package view
 
 import (
-	"cmp"
-	"math"
 	"slices"
 
+	core "whitewater/internal/check"
 	"whitewater/pkg/harness/check"
 )
 
-// tellingChecks orders the checks by how useful their failure is to a reader. Failures that clients notice come before broken rules of
-// Raft.
-var tellingChecks = []string{"durability", "linearizability", "exactly-once", "set", "logs", "unique-ids", "echo", "election-safety", "vote-once", "state-machine-safety", "assertions", "test-command", "metrics"}
-
 // Leading returns the index of the failed finding that a reader should see first, or -1. A wrong answer or a broken rule comes before
 // the exit of a node, and an exit comes before the time-outs that may follow from it. Among equals, the earliest comes first.
-func Leading(findings []check.Finding) int {
-	named := slices.ContainsFunc(findings, func(f check.Finding) bool {
-		return f.Verdict == check.Fail && f.Anomaly() != "" && slices.Contains(tellingChecks, f.Check)
-	})
-	rank := func(f check.Finding) int {
-		switch i := slices.Index(tellingChecks, f.Check); {
-		case i >= 0 && named && f.Anomaly() == "": // a wrong answer of a known kind tells more
-			return len(tellingChecks)
-		case i >= 0:
-			return i
-		case f.Check == "node-exit":
-			return len(tellingChecks) + 1
-		case ownProperties[f.Check] != "":
-			return len(tellingChecks) + 3
-		case slices.Contains([]string{"commit-progress", "load", "responses"}, f.Check):
-			return len(tellingChecks) + 2
-		}
-		return len(tellingChecks)
-	}
-	when := func(f check.Finding) int64 { return cmp.Or(f.When, math.MaxInt64) }
-	best := -1
-	for i, f := range findings {
-		if f.Verdict == check.Fail && (best < 0 || cmp.Or(cmp.Compare(rank(f), rank(findings[best])), cmp.Compare(when(f), when(findings[best]))) < 0) {
-			best = i
-		}
-	}
-	return best
-}
+func Leading(findings []check.Finding) int { return core.Rows().Leading(findings) }
+
+// inWords reports whether the summary of a check reads as a whole sentence.
+func (c Check) inWords() bool { return core.Rows().Row(c.Name).Source.InWords() || c.Name == "set" }
 
 // telling returns the failed check that the story is about; nil: none failed. For a planted bug, this is the check that caught it.
 func (r *reader) telling() *Check {

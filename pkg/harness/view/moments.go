@@ -154,7 +154,7 @@ func (t narrator) failure(failed Check) string {
 			return op.Node + " gave a wrong answer: " + failed.Anomaly
 		}
 		return op.Node + " gave an answer that contradicts earlier ones"
-	case ownProperties[failed.Name] != "", failed.Name == "set":
+	case failed.inWords():
 		return failed.withoutTime()
 	case failed.Node != "":
 		return "a rule was broken on " + failed.Node + ": " + failed.Property

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -72,31 +71,6 @@ func open(dir string) (*runfolder.Folder, runfolder.Result, error) {
 	return folder, result, err
 }
 
-// ownProperties describes the checks that the harness makes itself, outside package check (docs/reference/checks.md).
-var ownProperties = map[string]string{
-	"start":        "the cluster starts and elects a leader",
-	"system-file":  "every operation of the system file works",
-	"timeline":     "every step of the scenario works in time",
-	"write-outage": "a transfer of leadership hardly interrupts writes",
-	"recovery":     "all nodes catch up after the faults",
-	"healthy":      "the system is healthy again after each fault",
-	"node-exit":    "no node exits by itself",
-	"test-command": "every test command succeeds, and at least one checks the system",
-	"node-restart": "every node starts again",
-	"node-output":  "no node prints a panic or a failed assertion",
-	"assertions":   "no assertion inside a program is false",
-	"metrics":      "the metrics keep the rules of the system file",
-	"clean-stop":   "every node stops cleanly",
-	"elections":    "there are as many elections as expected",
-	"final-reads":  "every key can be read at the end",
-	"power":        "a loss of power removes everything that was not synced",
-	"trigger":      "every trigger can make its changes",
-	"node-log":     "the log of every node can be read",
-	"event-log":    "the events of every node are complete",
-	"proxy":        "the proxy answers",
-	"proxy-exit":   "the proxy runs until the end",
-}
-
 // reader reads one folder.
 type reader struct {
 	folder *runfolder.Folder
@@ -130,13 +104,9 @@ func (r *reader) fromResult() Run {
 	if w, err := workload.Named(x.Workload); err == nil {
 		run.Workload = w.Words
 	}
-	properties := maps.Clone(ownProperties)
-	for _, c := range slices.Concat(check.All(), workload.Checks(), []check.Check{core.Availability(0), core.Failover(), core.Responses()}) {
-		properties[c.Name] = c.Property
-	}
 	for _, f := range x.Findings {
 		c := Check{
-			Name: f.Check, Property: properties[f.Check], Verdict: f.Verdict, Summary: f.Summary, finding: f, Node: f.Node,
+			Name: f.Check, Property: core.Rows().Row(f.Check).Promise, Verdict: f.Verdict, Summary: f.Summary, finding: f, Node: f.Node,
 			Evidence: f.Evidence, Operations: f.Operations, Allowed: f.Allowed, Count: f.Count, Cycle: f.Cycle, Plots: f.Plots, Anomaly: f.Anomaly(),
 		}
 		if f.Kind == check.KindProperty {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	core "whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
@@ -63,7 +63,7 @@ func (t narrator) storyOfFailure(failed *Check) string {
 		return t.storyOfRead(unexplained(*failed, ops))
 	case failed.Name == plan.FindCommand: // the user's own words stay as they are
 		return failed.withoutTime() + "."
-	case ownProperties[failed.Name] != "", failed.Name == "set", failed.Property == "":
+	case failed.inWords(), failed.Property == "":
 		return upperFirst(failed.withoutTime(), t.words.nodes...) + "."
 	case failed.Name == "witness" && failed.Node != "":
 		return fmt.Sprintf("%s sent a message that breaks a rule of Raft%s: %s.", failed.Node, moment(failed.At), failed.withoutTime())
@@ -82,13 +82,7 @@ func (r *Run) obstacle() string {
 	if len(open) < 2 || !r.listed {
 		return r.Summary
 	}
-	rank := func(c Check) int {
-		if ownProperties[c.Name] != "" {
-			return 0
-		}
-		return 1
-	}
-	first := slices.MinFunc(open, func(a, b Check) int { return cmp.Or(runfolder.CausesFirst(a.Name, b.Name), rank(a)-rank(b)) })
+	first := slices.MinFunc(open, func(a, b Check) int { return core.Rows().CausesFirst(a.Name, b.Name) })
 	return first.Name + ": " + first.Summary
 }
 

@@ -62,4 +62,4 @@ timeline:
 expect: # want 62:1: expect: ok is missing: set a minimum number of operations, such as ok: {get: 50}
   recovery: 1s
 expect_fail:
-  checks: [vote-thrice] # want 65:12: expect_fail checks 1: unknown check "vote-thrice": choose from timeline, write-outage, node-exit, node-output, node-restart,
+  checks: [vote-thrice] # want 65:12: expect_fail checks 1: unknown check "vote-thrice": choose from node-exit, node-restart, start

@@ -3,8 +3,8 @@ package judge
 import (
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
 )
@@ -24,9 +24,6 @@ func TestExits_ASupervisedServiceMayExitButNotCrash(t *testing.T) {
 		r.course.Exits = []cluster.Exit{c.exit}
 		if found := append(r.exits(), r.restarts()...); len(found) != 1 || found[0].Verdict != c.want {
 			t.Errorf("%s: got %+v, want %s", name, found, c.want)
-		}
-		if hidden := r.mayHaveCrashed("worker"); hidden != (c.want == check.Fail) {
-			t.Errorf("%s: the panics in its output count: %v", name, !hidden)
 		}
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/observe"
 )
@@ -22,13 +22,13 @@ func TestExcuse_LatenessOnAStarvedMachine(t *testing.T) {
 		{400 * time.Millisecond, "elections", check.Unknown},
 		{400 * time.Millisecond, "durability", check.Fail},
 		{400 * time.Millisecond, "recovery", check.Unknown}, // it stalled
-		{400 * time.Millisecond, "start", check.Fail},       // a node ended with an error
+		{400 * time.Millisecond, "node-exit", check.Fail},   // a node ended with an error
 		{200 * time.Millisecond, "commit-progress", check.Fail},
 	} {
 		r := completed(t, &plan.Plan{})
-		r.waited, r.timed["recovery"] = c.still, true
+		r.waited = c.still
 		findings := []check.Finding{finding(c.check, check.Fail, 0)}
-		r.excuse(findings)
+		r.decide(findings)
 		if got := findings[0].Verdict; got != c.want {
 			t.Errorf("still for %v, %s failed: judged %s, want %s", c.still, c.check, got, c.want)
 		}
@@ -47,11 +47,11 @@ func TestMeasureScrapes_OfProcessesThatAnswered(t *testing.T) {
 }
 
 func TestExcuse_OnlyWhatIsLate(t *testing.T) {
-	for name, late := range map[string]bool{plan.FindOutage: true, plan.FindTimeline: false} {
+	for name, late := range map[string]bool{plan.FindOutage: true, plan.FindCommand: false} {
 		r := completed(t, &plan.Plan{})
 		r.waited = time.Second
 		findings := []check.Finding{finding(name, check.Fail, 0)}
-		r.excuse(findings)
+		r.decide(findings)
 		if got := findings[0].Verdict == check.Unknown; got != late {
 			t.Errorf("%s excused: %v", name, got)
 		}
@@ -79,7 +79,7 @@ func TestExcuse_FullDiskAndTakenPort(t *testing.T) {
 		r := completed(t, &plan.Plan{})
 		r.course.State = c.state
 		found := []check.Finding{{Check: c.check, Node: c.node, Verdict: check.Fail}}
-		r.excuse(found)
+		r.decide(found)
 		if f := found[0]; (f.Verdict == check.Fail) != (c.excuse == "") || !strings.Contains(f.Summary, c.excuse) {
 			t.Errorf("%s of %q: %s, %q; want the excuse %q", c.check, c.node, f.Verdict, f.Summary, c.excuse)
 		}
@@ -88,13 +88,13 @@ func TestExcuse_FullDiskAndTakenPort(t *testing.T) {
 
 func TestDroppedPackets_MakeARunUnknownButExcuseNoLoss(t *testing.T) {
 	r := completed(t, &plan.Plan{})
-	r.course.DroppedPackets, r.timed["recovery"] = 3, true
+	r.course.DroppedPackets = 3
 	findings := []check.Finding{finding("recovery", check.Fail, 0), finding("durability", check.Fail, 0)}
-	if r.excuse(findings); findings[0].Verdict != check.Unknown || findings[1].Verdict != check.Fail {
+	if r.decide(findings); findings[0].Verdict != check.Unknown || findings[1].Verdict != check.Fail {
 		t.Errorf("judged %v", findings)
 	}
 	r.folder = &runfolder.Folder{Manifest: runfolder.Manifest{Format: 1}}
-	if err := r.judgeCourse(&check.Run{}, &runfolder.Result{}); err != nil || len(r.findings) != 1 || r.findings[0].Verdict != check.Unknown {
-		t.Errorf("findings %v, %v", r.findings, err)
+	if found, err := r.judgeCourse(&check.Run{}, &runfolder.Result{}); err != nil || len(found) != 1 || found[0].Verdict != check.Unknown {
+		t.Errorf("findings %v, %v", found, err)
 	}
 }

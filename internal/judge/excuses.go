@@ -1,0 +1,94 @@
+package judge
+
+import (
+	"whitewater/internal/check"
+)
+
+// Excuse is a reason why a failure may not be a bug.
+type Excuse struct {
+	Name    string
+	Classes []check.Class
+	Sources []check.Source // none: all
+	Result  check.Verdict
+	When    string // for the manual: what happened, and for which nodes and time it counts
+
+	held func(*run, check.Finding) []trouble
+}
+
+// trouble says where and when an excuse held.
+type trouble struct {
+	node  string // "": all
+	spans []span
+	why   string // ends the summary of a failure
+}
+
+// Names of excuses that other code asks for.
+const (
+	excuseCPU       = "busy-host"
+	excuseCPUMetric = "busy-host-metric"
+	excuseAccepted  = "only-accepted"
+)
+
+// Excuses returns every excuse. A failure gets the first that applies.
+func Excuses() []Excuse {
+	type sources = []check.Source
+	late, wrong := []check.Class{check.Liveness}, []check.Class{check.Safety}
+	all := []check.Class{check.Safety, check.Crash, check.Liveness}
+	return []Excuse{
+		excuse("out-of-memory", all, nil, check.Unknown, (*run).outOfMemory,
+			"The kernel killed a node for lack of memory. It excuses that exit, time-outs until the node is back, and later wrong answers of a `volatile` system."),
+		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, (*run).failedDisk,
+			"A fault made a call of this node fail, or damaged its files. It counts from then until the node starts on a sound disk. "+
+				"A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
+		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, (*run).unmatchedStatus,
+			"Until this wait, `status` had never shown a leader or a commit, or it had shown several leaders before any fault."),
+		excuse("changing-members", late, sources{check.Harness}, check.Unknown, (*run).changingMembers,
+			"A drawn change of members was unfinished during this wait, so a majority may have been missing."),
+		excuse("no-promised-time", late, sources{check.Harness}, check.Unknown, (*run).noPromisedTime,
+			"Nobody has [promised the time](#time-outs) of this wait."),
+		excuse("missed-server", all, nil, check.Unknown, (*run).missedServer,
+			"A node answered while it was paused or dead. It counts from that fault on."),
+		excuse("full-host-disk", all, nil, check.Unknown, (*run).fullHostDisk,
+			"Less than 256 MiB were free under `--out`. If the disk was full, it counts until the end of the run. It excuses no wrong answer."),
+		excuse("taken-port", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).takenPort,
+			"Another program took a node's port. It excuses that exit, and time-outs until the node is back."),
+		excuse("bypassed-fault", all, nil, check.Unknown, (*run).bypassedFault,
+			"The nodes had a way around a network fault. It excuses only waits that overlap that fault, and later steps."),
+		excuse("clients-cut-off", late, nil, check.Unknown, (*run).clientsCutOff,
+			"A network fault hit the clients during a wait that needs their requests."),
+		excuse("dropped-packets", late, nil, check.Unknown, (*run).droppedPackets,
+			"The switch between machines could not keep up."),
+		excuse(excuseCPU, late, nil, check.Unknown, (*run).busyHost,
+			"The harness or a node was starved of CPU. That can cause an election, so it counts until one could have ended."),
+		excuse(excuseCPUMetric, wrong, sources{check.Metrics}, check.Unknown, (*run).busyHostMetric,
+			"A metric rule was broken only while the harness or a node was starved of CPU."),
+		excuse(excuseAccepted, all, sources{check.Answers}, check.Unknown, (*run).restsOnAccepted,
+			"The failure is gone if the writes that were answered with HTTP 202 may still have been pending."),
+		excuse("never-served", all, sources{check.Harness, check.Programs}, check.Unknown, (*run).neverServed,
+			"The nodes were ready, but never served a request, so the system file may be wrong."),
+		excuse("never-read", all, sources{check.Answers, check.Harness}, check.Unknown, (*run).readsNeverWorked,
+			"No read ever succeeded, which excuses `final-reads`. Or, with `http` or `exec`, none ever returned a written value, which excuses wrong answers."),
+	}
+}
+
+func excuse(name string, classes []check.Class, sources []check.Source, result check.Verdict, held func(*run, check.Finding) []trouble, when string) Excuse {
+	return Excuse{name, classes, sources, result, when, held}
+}
+
+// because returns the trouble of an excuse that the record ties to this very failure; nil if why is empty.
+func because(why string) []trouble {
+	if why == "" {
+		return nil
+	}
+	return []trouble{{spans: always(), why: why}}
+}
+
+// canCause returns trouble of all nodes.
+func canCause(what string, spans ...span) []trouble {
+	return []trouble{{spans: spans, why: "but " + what + ", which can cause that"}}
+}
+
+// isWrongAnswer reports whether a failure is about what clients were told.
+func (r *run) isWrongAnswer(f check.Finding) bool {
+	return f.Class == check.Safety && r.table.Row(f.Check).Source == check.Answers
+}

@@ -38,7 +38,7 @@ var varying = []struct{ pattern, replacement string }{
 	{`recovered term \d+, entries 1 to \d+`, "recovered"},
 	// On a busy machine the first try of a scenario may end unknown.
 	{`(?s)\Arun +\S+\nunknown .*\n(run +\S+\n)`, "$1"},
-	{`, on try \d`, ""},
+	{`, on try \d|-try-\d`, ""},
 	{` +\d+\.\ds  seed \d+ +`, " seconds, seed "},
 	{`get \d+, put \d+, append \d+, cas \d+, delete \d+(; \d+ elections)?`, "operations, elections"},
 	{`generate \d+`, "ids"},
@@ -56,6 +56,9 @@ var fence = regexp.MustCompile("(?ms)^```(\\w+)(?: ([\\w./-]+))?\n(.*?)^```$")
 
 // live matches the guides' commands whose output comes from a real cluster.
 var live = regexp.MustCompile(`^harness (test|run|hunt|validate|export|up|check \w)`)
+
+// tally matches the numbers of verdicts in a command's last line, which must not vary.
+var tally = regexp.MustCompile(`(?m)^\d+ passed, \d+ failed, \d+ unknown`)
 
 // readOnly matches commands that change nothing. They are repeated until they print what the page shows.
 var readOnly = regexp.MustCompile(`^(grep|curl -s '?http|bin/raftnode (status|get))`)
@@ -123,7 +126,7 @@ func (s *shell) runBlock(body string) string {
 		command, want, _ := strings.Cut(strings.TrimSuffix(part, "\n"), "\n")
 		started := time.Now()
 		got := s.runUntil(command, want)
-		s.t.Logf("%6.2fs  %s", time.Since(started).Seconds(), command)
+		s.t.Logf("%6.2fs  %s\n%s", time.Since(started).Seconds(), command, got)
 		switch equal := same(command, want, got); {
 		case !*update && !equal:
 			s.t.Fatalf("$ %s\n%s\n\nThe page shows:\n%s", command, got, want)
@@ -150,17 +153,22 @@ func (s *shell) runUntil(command, want string) string {
 	// A follower rejects a write without effect, but it may not know the new leader yet.
 	repeatable := readOnly.MatchString(command) || strings.HasPrefix(want, `{"error":"not_leader"`)
 	unknown := regexp.MustCompile(`(?m)^unknown |too busy`) // a busy host causes that
-	for deadline := time.Now().Add(patience); ; <-ticker.C {
-		got := s.run(command)
-		if same(command, want, got) || !repeatable && !unknown.MatchString(got) || time.Now().After(deadline) {
-			return got
-		}
+	got := s.run(command)
+	// The time counts from here, because on a busy host the first try alone can take it all.
+	deadline := time.Now().Add(patience)
+	for !same(command, want, got) && (repeatable || unknown.MatchString(got)) && time.Now().Before(deadline) {
+		<-ticker.C
+		got = s.run(command)
 	}
+	return got
 }
 
 // same reports whether a command printed what the page shows, apart from what varies.
 func same(command, page, got string) bool {
 	if live.MatchString(command) {
+		if want := tally.FindString(page); want != "" && want != tally.FindString(got) {
+			return false
+		}
 		page, got = outline(page), outline(got)
 	}
 	// A line that has only "…" can stand for no line, too.
@@ -201,6 +209,19 @@ func TestSame(t *testing.T) {
 	} {
 		if same("harness test redis a.yaml", page, got) != want {
 			t.Errorf("want %v for:\n%s", want, got)
+		}
+	}
+}
+
+func TestSame_CountsVerdicts(t *testing.T) {
+	const page = "…\n1 passed, 1 failed, 0 unknown in 5.0s; runs/1/index.html"
+	for got, want := range map[string]bool{
+		"1 passed, 1 failed, 0 unknown": true,
+		"0 passed, 2 failed, 0 unknown": false,
+		"0 passed, 1 failed, 1 unknown": false,
+	} {
+		if same("harness test redis a b", page, "run   a\n"+got+" in 17.2s; runs/2/index.html") != want {
+			t.Errorf("want %v for %s", want, got)
 		}
 	}
 }

@@ -26,12 +26,13 @@ type shell struct {
 	address string
 	stdin   io.Writer
 	stdout  *bufio.Reader
+	kill    func()
 }
 
 const (
-	pageAddress = "127.0.0.1"
-	pageTimeout = 6 * time.Minute
-	endOfOutput = '\x1e'
+	pageAddress    = "127.0.0.1"
+	commandTimeout = 6 * time.Minute
+	endOfOutput    = '\x1e'
 )
 
 // killedNotice is what bash prints at some later time after kill -9.
@@ -63,11 +64,9 @@ func newShell(t *testing.T, bin string) *shell {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	kill := func() { _ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	timeout := time.AfterFunc(pageTimeout, kill)
+	s.kill = func() { _ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	t.Cleanup(func() {
-		timeout.Stop()
-		kill()
+		s.kill()
 		_ = cmd.Wait() // it was killed
 	})
 	s.run(`end() { printf '\x1e'; return $1; }`) // keeps the exit code for the next command
@@ -80,6 +79,7 @@ func newShell(t *testing.T, bin string) *shell {
 // run runs a command and returns what it prints, without the last line break.
 func (s *shell) run(command string) string {
 	s.t.Helper()
+	defer time.AfterFunc(commandTimeout, s.kill).Stop()
 	if _, err := fmt.Fprintf(s.stdin, "{ %s\n} 2>&1; end $?\n", s.here(command)); err != nil {
 		s.t.Fatalf("%s: %v", command, err)
 	}
@@ -111,7 +111,6 @@ func (s *shell) here(text string) string {
 		pageAddress, s.address,
 		"--local 3", fmt.Sprintf("--peers n1=%[1]s:7101,n2=%[1]s:7102,n3=%[1]s:7103", s.address),
 		"../whitewater", root,
-		"go build -o bin/", "go build -C "+root+" -o bin/",
 		"make build", "true", // it has run already
 	).Replace(text)
 }

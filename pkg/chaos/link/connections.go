@@ -59,7 +59,9 @@ func (c *conn) shown(p *Policy) Connection {
 		Downstream:    c.traffic(pumps[downstream], p.stream[downstream]),
 	}
 	if server != nil {
-		shown.UpstreamAddress = server.RemoteAddr().String()
+		if addr := server.RemoteAddr(); addr != nil { // see socket.Dial
+			shown.UpstreamAddress = addr.String()
+		}
 	} else if toxic.DelayAtAccept(p.accept, c.link.site(upstream, c.number)) > age {
 		shown.Accept = c.affectedBy(p.accept)
 	}

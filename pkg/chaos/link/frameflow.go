@@ -2,6 +2,7 @@ package link
 
 import (
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -208,7 +209,7 @@ func (f *frameFlow) queueEnd() error {
 // rejectFrame closes the connection because of a bad frame.
 func (f *frameFlow) rejectFrame(err error) error {
 	f.metrics.protocolErrors.Inc()
-	f.conn.log().Warn("connection closed: bad frame", "direction", f.dir.String(), "peer", f.src.RemoteAddr().String(), "err", err)
+	f.conn.log().Warn("connection closed: bad frame", "direction", f.dir.String(), "peer", fmt.Sprint(f.src.RemoteAddr()), "err", err)
 	f.conn.close(false, reasonBadFrame+err.Error())
 	return errConnClosed
 }

@@ -1,44 +1,11 @@
 package socket
 
 import (
-	"context"
 	"errors"
 	"net"
-	"net/netip"
-	"syscall"
 
 	"golang.org/x/sys/unix"
 )
-
-// Dial dials addr. It needs no resolver for an IP address. Dialling needs a deep stack, so Dial does it in a goroutine of its own,
-// and the stack of the caller stays small.
-func Dial(ctx context.Context, addr string) (server *net.TCPConn, err error) {
-	dialer := net.Dialer{Control: resetUnlessKept}
-	dialled := make(chan struct{})
-	go func() {
-		defer close(dialled)
-		if ip, parseErr := netip.ParseAddrPort(addr); parseErr == nil {
-			server, err = dialer.DialTCP(ctx, "tcp", netip.AddrPort{}, ip)
-			return
-		}
-		var nc net.Conn
-		if nc, err = dialer.DialContext(ctx, "tcp", addr); err == nil {
-			server = nc.(*net.TCPConn)
-		}
-	}()
-	<-dialled
-	return server, err
-}
-
-// resetUnlessKept sets SO_LINGER to 0, so that the connection is reset if the dial is cancelled just as it succeeds. The caller of Dial
-// must call SetLinger(-1) to get a normal close again.
-func resetUnlessKept(_, _ string, raw syscall.RawConn) error {
-	var err error
-	controlErr := raw.Control(func(fd uintptr) {
-		err = unix.SetsockoptLinger(int(fd), unix.SOL_SOCKET, unix.SO_LINGER, &unix.Linger{Onoff: 1})
-	})
-	return errors.Join(controlErr, err)
-}
 
 // Reset closes c so that its peer sees a reset. Errors are ignored, because c is closed in any case.
 func Reset(c *net.TCPConn) {

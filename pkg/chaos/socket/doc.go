@@ -5,7 +5,5 @@
 // continues where it stopped. A Splicer, a Reader and a Writer are for one goroutine and one direction of a connection. Pipes and
 // Buffers are shared by all connections.
 //
-// It needs Linux.
-//
-// The build tag "portable" selects the Port and the Splicer of macOS on Linux, too, so that they can be tested there.
+// It needs Linux or macOS. The build tag "portable" selects the Port and the Splicer of macOS on Linux, so that they can be tested there.
 package socket

@@ -155,7 +155,7 @@ func (s *Service) notChanged(r *http.Request, err error) *rejection {
 	case errors.Is(err, raft.ErrChange):
 		return badRequest("%v; the members are %s", err, s.replica.Status().Configuration)
 	case errors.Is(err, raft.ErrNoQuorum):
-		return reject(http.StatusConflict, "no_quorum", "%v. Nothing was changed. First start or remove the members that do not answer. "+
+		return reject(http.StatusConflict, "no_quorum", "%v. Nothing was changed. First repair or remove the members that fail. "+
 			"To make the change although it stops the cluster, use raftnode members --force, or the header Raft-Force: true", err)
 	case errors.Is(err, raft.ErrChanging):
 		return reject(http.StatusConflict, "change_in_progress", "%v: %s", err, changeInProgress(s.replica.Status().Configuration))

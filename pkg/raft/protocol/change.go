@@ -13,7 +13,8 @@ type Change struct {
 	Remove []NodeID
 
 	// AliveSince guards against removing the wrong voter. Unless it is zero, the change is refused with ErrNoQuorum if no majority of the
-	// remaining voters has replied since then. Added voters count as alive, because the change waits until they have caught up.
+	// remaining voters has replied since then. One that lacks committed entries must also have stored some. Added voters count as alive,
+	// because the change waits until they have caught up.
 	AliveSince time.Time
 }
 

@@ -38,24 +38,35 @@ func (n *Node) Change(now time.Time, change Change) (Output, error) {
 	return n.take(), nil
 }
 
-// checkRemaining returns ErrNoQuorum if c removes voters, and no majority of those that remain has replied since the given time.
+// checkRemaining returns ErrNoQuorum if c removes voters, and no majority of those that remain has replied since the given time. A voter
+// whose disk is full or hangs still answers heartbeats, so one that lacks committed entries must also have stored something.
 func (n *Node) checkRemaining(c Configuration, since time.Time) error {
-	var voters, silent []string
+	var voters, silent, stuck []string
 	removes := false
 	for _, m := range c.Members {
 		removes = removes || m.Suffrage == Leaving
 		if m.Suffrage == Voter || m.Suffrage == Joining {
 			voters = append(voters, string(m.ID))
 		}
-		if m.Suffrage == Voter && m.ID != n.opts.ID && !n.progress[m.ID].repliedSince(since) {
+		switch p := n.progress[m.ID]; {
+		case m.Suffrage != Voter || m.ID == n.opts.ID:
+		case !p.repliedSince(since):
 			silent = append(silent, string(m.ID))
+		case p.match < n.commitIndex && maxTime(p.advanced, p.sending.advanced).Before(since):
+			stuck = append(stuck, string(m.ID))
 		}
 	}
-	if !removes || 2*len(silent) < len(voters) {
+	if !removes || 2*(len(silent)+len(stuck)) < len(voters) {
 		return nil
 	}
-	return fmt.Errorf("%w: the voters would be %s, and the leader gets no answer from %s",
-		ErrNoQuorum, strings.Join(voters, ", "), strings.Join(silent, ", "))
+	why := ""
+	if len(silent) > 0 {
+		why += ", and the leader gets no answer from " + strings.Join(silent, ", ")
+	}
+	if len(stuck) > 0 {
+		why += ", and no entries get stored on " + strings.Join(stuck, ", ")
+	}
+	return fmt.Errorf("%w: the voters would be %s%s", ErrNoQuorum, strings.Join(voters, ", "), why)
 }
 
 func (n *Node) appendConfiguration(c Configuration) {

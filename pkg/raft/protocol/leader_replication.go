@@ -203,6 +203,9 @@ func (n *Node) handleAppendEntriesReply(m Message, reply AppendEntriesReply) {
 	}
 	p.accepted(n.now, f)
 	if reply.Success {
+		if f.last > p.match {
+			p.advanced = n.now
+		}
 		p.succeeded(f, n.opts.MaxBatch)
 		p.endRound(n.now, n.log.last().Index, n.opts.ElectionTimeout)
 		n.advanceCommit()

@@ -56,6 +56,7 @@ type progress struct {
 	retryAt        time.Time        // after a failure, nothing is sent before this time
 	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot
 	replied        bool             // false: contact is only the time at which this leader began to send to the peer
+	advanced       time.Time        // when the peer last acknowledged new entries
 	lastSent       time.Time        // send time of the last AppendEntries, including heartbeats
 	roundTrip      time.Duration    // about the lowest recent round trip of heartbeats, which do not wait for the disk; 0: not known
 	commitSent     Index            // highest commit index sent

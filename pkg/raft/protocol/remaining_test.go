@@ -63,3 +63,24 @@ func TestChange_VoterDiesWhileAnotherJoins(t *testing.T) {
 	c.start(others[1])
 	c.awaitMembers(10*time.Second, string(others[1])+" n4")
 }
+
+func TestChange_NeedsVotersThatStoreEntries(t *testing.T) {
+	n := leaderOf(t, 1)
+	change := Change{Remove: []NodeID{"n2"}, AliveSince: n.now}
+	answer := func(reply AppendEntriesReply) {
+		now := n.now.Add(n.opts.HeartbeatInterval)
+		id, _ := appendTo(t, n, now, "n3")
+		n.Receive(now, Message{From: "n3", To: "n1", RequestID: id, Body: reply})
+	}
+	n.commitIndex = n.LastIndex()
+	answer(AppendEntriesReply{Term: n.Term(), DiskFull: true})
+	if _, err := n.Change(n.now, change); !errors.Is(err, ErrNoQuorum) || !strings.HasSuffix(err.Error(), "stored on n3") {
+		t.Fatalf("got %v, want a refusal that names n3", err)
+	}
+	answer(AppendEntriesReply{Term: n.Term(), Success: true})
+	n.appendOwn(EntryCommand, []byte("x"))
+	n.commitIndex = n.LastIndex()
+	if _, err := n.Change(n.now, change); err != nil {
+		t.Errorf("n3 is behind, but stores entries: %v", err)
+	}
+}

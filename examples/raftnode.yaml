@@ -34,7 +34,6 @@ ready: {output: "^ready "}
 client: {driver: raftnode, url: "http://${listen.http}"}
 metrics: http://${listen.http}/metrics
 events: {file: "${dir}/events.jsonl", args: ["--event-log=${dir}/events.jsonl"]}
-env: {WHITEWATER_EVENTS: complete} # the checks need every event, so a node must not drop any
 clean_stop: true
 settings_exit: 3
 flags: true
@@ -56,7 +55,6 @@ actions:
   members: &change
     - on: leader
       send: POST /v1/members
-      headers: {Raft-Force: "true"} # a scenario may change the members while some are down
       body: '{"add":[${added_members}],"remove":[${removed_members}]}'
       ok: status == 200 # 202: the change is not complete yet
       refused: status == 400

@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"whitewater/pkg/harness/system"
 )
@@ -61,9 +62,25 @@ func (c *Cluster) Resolve(call system.Call, a system.Arguments) (system.Call, er
 	}
 	call = c.opts.System.Call(c.starter.described(), call, a)
 	if len(call.Run) == 0 {
+		forceChange(c.opts.System, call)
 		return call, nil
 	}
 	var err error
 	call.Run[0], err = c.Host(a.On).Find(call.Run[0])
 	return call, err
+}
+
+// forceChange lets a request change raftnode's members even if that stops the cluster, because a scenario may do so on purpose. A header
+// of the system file takes precedence.
+func forceChange(s *system.System, call system.Call) {
+	const header = "Raft-Force"
+	if s.Client.Driver != "raftnode" && s.Events.File == "" || !strings.Contains(call.Send, "/v1/members") {
+		return
+	}
+	for name := range call.Headers {
+		if strings.EqualFold(name, header) {
+			return
+		}
+	}
+	call.Headers[header] = "true"
 }

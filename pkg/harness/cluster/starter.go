@@ -272,6 +272,9 @@ func (s *starter) spec(n *Node) system.Node {
 		Clock: s.opts.Clocks && OwnClocksError() != nil,
 	})
 	spec.Env = append(spec.Env, process.NameVariable+"="+n.ID) // by this the proxy knows the node's daemons
+	if spec.Events != "" {
+		spec.Env = append(spec.Env, "WHITEWATER_EVENTS=complete") // the checks need every event, so the node must not drop any
+	}
 	return spec
 }
 

@@ -12,6 +12,9 @@ import (
 
 // TestContributing compiles each Go example of CONTRIBUTING.md as the new file that its block names.
 func TestContributing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles programs")
+	}
 	t.Parallel()
 	root, err := filepath.Abs(project)
 	if err != nil {

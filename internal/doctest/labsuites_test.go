@@ -11,6 +11,9 @@ import (
 
 // TestLabSuites compiles the adapters of mit-lab.md against the parts of the course's code that they use.
 func TestLabSuites(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles programs")
+	}
 	root, err := filepath.Abs(project)
 	if err != nil {
 		t.Fatal(err)

@@ -116,6 +116,9 @@ func TestBash(t *testing.T) {
 }
 
 func TestZsh(t *testing.T) {
+	if testing.Short() {
+		t.Skip("zsh first reads all its completions")
+	}
 	typed(t, "autoload -U compinit; compinit -u -D; . <(prog completion zsh)", "zsh -f -i")
 }
 

@@ -23,6 +23,9 @@ func runScript(t *testing.T, script string, args ...string) {
 }
 
 func TestManual_HasNoDeadLink(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts several programs for each page")
+	}
 	dir := t.TempDir()
 	runScript(t, "packaging/manual", dir)
 	code := regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")

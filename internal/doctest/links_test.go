@@ -13,6 +13,11 @@ import (
 // project is the root folder. The tests name pages by their paths from there.
 const project = "../.."
 
+var (
+	headingLine = regexp.MustCompile("\n#+ (.*)")
+	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
+)
+
 // TestLinks: every link between pages leads to a file, and to a heading if it names one.
 func TestLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):\s#]*)(?:#([^)\s]*))?\)`)
@@ -104,8 +109,8 @@ func read(t *testing.T, file string) string {
 // headings returns the anchors that GitHub makes of a page's headings.
 func headings(page string) map[string]bool {
 	anchors := map[string]bool{}
-	for _, match := range regexp.MustCompile("(?m)^#+ (.*)$").FindAllStringSubmatch(page, -1) {
-		text := regexp.MustCompile(`[^\pL\pN _-]`).ReplaceAllString(strings.ToLower(match[1]), "")
+	for _, match := range headingLine.FindAllStringSubmatch("\n"+page, -1) {
+		text := notInAnchor.ReplaceAllString(strings.ToLower(match[1]), "")
 		anchors[strings.ReplaceAll(text, " ", "-")] = true
 	}
 	return anchors

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"whitewater/internal/check/checktest"
 )
 
 type logged struct {
@@ -49,7 +51,7 @@ func registerLog(r *rand.Rand, clients int, stale bool) (all []logged) {
 }
 
 func TestJudge_TellsSkewFromJoinedLogs(t *testing.T) {
-	for seed := range uint64(40) {
+	for seed := range checktest.Seeds(40) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		entries := registerLog(r, 2+r.IntN(3), seed%2 == 1)
 		expect := func(what string, offset int, want string) {

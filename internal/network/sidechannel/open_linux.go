@@ -8,6 +8,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"whitewater/internal/procmaps"
 )
 
 // descriptors calls visit for each open descriptor of the processes, with its path in /proc and its target.
@@ -62,22 +64,14 @@ func identityOf(info fs.FileInfo) identity {
 // sharedMemory calls visit for each shared mapping of a node.
 func sharedMemory(n Node, visit func(identity, use)) {
 	for _, id := range n.Processes {
-		maps, _ := os.ReadFile(fmt.Sprintf("/proc/%d/maps", id)) // the process may have ended
-		for line := range strings.Lines(string(maps)) {
-			_, rest, _ := strings.Cut(line, " ")
-			start := strings.IndexByte(rest, '/')
-			if start < 4 || rest[3] != 's' {
-				continue
-			}
-			path := strings.TrimSuffix(strings.TrimSpace(rest[start:]), " (deleted)")
-			device := strings.HasPrefix(path, "/dev/") && !strings.HasPrefix(path, "/dev/shm/") && !strings.HasPrefix(path, "/dev/hugepages/")
+		mapped, _ := procmaps.Read(id) // the process may have ended
+		for _, m := range mapped {
+			device := strings.HasPrefix(m.Path, "/dev/") && !strings.HasPrefix(m.Path, "/dev/shm/") && !strings.HasPrefix(m.Path, "/dev/hugepages/")
 			// Each machine numbers its System V segments from 0, and all rings of asynchronous I/O may have one inode.
-			if device || path == "/[aio]" || n.InNetwork != nil && strings.HasPrefix(path, "/SYSV") {
+			if !m.Shared || device || m.Path == "/[aio]" || n.InNetwork != nil && strings.HasPrefix(m.Path, "/SYSV") {
 				continue
 			}
-			if columns := strings.Fields(rest[:start]); len(columns) == 4 { // rights, offset, device, inode
-				visit(identity{name: columns[2] + " " + columns[3] + " " + path}, use{kind: Memory, path: path, reads: true, writes: rest[1] == 'w'})
-			}
+			visit(identity{name: fmt.Sprint(m.Device, " ", m.Inode, " ", m.Path)}, use{kind: Memory, path: m.Path, reads: true, writes: m.Writable})
 		}
 	}
 }

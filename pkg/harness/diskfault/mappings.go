@@ -5,9 +5,9 @@ package diskfault
 import (
 	"fmt"
 	"maps"
-	"os"
-	"strings"
 	"time"
+
+	"whitewater/internal/procmaps"
 
 	"golang.org/x/sys/unix"
 )
@@ -69,27 +69,17 @@ type mapping struct {
 
 // mappings returns what is mapped from the data directory in the memory that a call's first two arguments give.
 func (s *session) mappings(n *notification) (all []mapping) {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/maps", n.tid))
+	mapped, err := procmaps.Read(int(n.tid))
 	s.missed(err)
 	asked := spanOf(int64(n.args[0]), n.args[1]).pages()
-	for line := range strings.Lines(string(text)) {
-		_, path, isFile := strings.Cut(strings.TrimSuffix(line, "\n"), " /")
-		if !isFile || !strings.Contains(line, "s ") { // most lines end here, without the cost of a scan
+	for _, memory := range mapped {
+		part := span{memory.Start, memory.End}.within(asked)
+		if !memory.Shared || memory.Deleted || part.length() <= 0 {
 			continue
 		}
-		var memory span
-		var rights string
-		var offset int64
-		if _, err := fmt.Sscanf(line, "%x-%x %s %x", &memory.start, &memory.end, &rights, &offset); err != nil || !strings.HasSuffix(rights, "s") {
-			continue
-		}
-		part := memory.within(asked)
-		if part.length() <= 0 {
-			continue
-		}
-		path = s.ownName(n.tid, inRootOf(n.tid, "/"+path), "/"+path)
+		path := s.ownName(n.tid, inRootOf(n.tid, memory.Path), memory.Path)
 		if m := (mapping{openFile: openFile{link: path, path: path}}); s.disk.contains(path) && unix.Stat(path, &m.Stat_t) == nil {
-			m.span = spanOf(offset+part.start-memory.start, uint64(part.length()))
+			m.span = spanOf(memory.Offset+part.start-memory.Start, uint64(part.length()))
 			all = append(all, m)
 		}
 	}

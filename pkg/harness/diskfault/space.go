@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/procmaps"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -95,13 +97,8 @@ func (r removedFile) usedBy(process uint32) bool {
 			}
 		}
 	}
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/maps", process)) // empty if the process has ended
-	for line := range strings.Lines(string(text)) {
-		if strings.HasSuffix(line, mark+"\n") && strings.Fields(line)[4] == fmt.Sprint(r.id.ino) {
-			return true
-		}
-	}
-	return false
+	mapped, _ := procmaps.Read(int(process)) // empty if the process has ended
+	return slices.ContainsFunc(mapped, func(m procmaps.Mapping) bool { return m.Deleted && m.Inode == r.id.ino })
 }
 
 // meter returns a function to call after a change of a span of a file. It books the blocks that the change has taken or freed.

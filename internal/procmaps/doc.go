@@ -1,0 +1,2 @@
+// Package procmaps reads which files a process has mapped. Unlike procfs, it keeps the spaces in their paths.
+package procmaps

@@ -64,8 +64,8 @@ func (s *Plan) missing(sys *system.System) []string {
 	} else if !s.takesAllGroups(sys) && sys.Has(system.Services) && n != 0 && n != sys.Voters() && (n != sys.Nodes || s.Failover != 0 && sys.Voters() > 0) {
 		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (each service has a fixed count)", n))
 	}
-	if most := system.MaxNodes(sys); fitted.Cluster.Nodes > most {
-		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (the limit is %d)", fitted.Cluster.Nodes, most))
+	if most, all := system.MaxNodes(sys), fitted.Cluster.Nodes+fitted.Cluster.Spares; all > most {
+		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (the limit is %d)", all, most))
 	}
 	if s.Load.Data.Within(sys.Client.MostData()) != s.Load.Data {
 		missing = append(missing, "clients that can store the keys and values of load.data (client: data)")

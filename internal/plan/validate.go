@@ -18,7 +18,6 @@ import (
 
 // Limits of a scenario.
 const (
-	maxNodes     = 9
 	maxKeys      = 10_000
 	maxPreload   = 100_000
 	maxOps       = 100_000
@@ -72,7 +71,7 @@ func (c ClusterSpec) validate(v stage.Value) {
 		at.Between(c.Nodes, 1, system.MaxSwitchedNodes) // Missing knows the limit of each system
 	}
 	v.At("snapshots").Between(c.Snapshots, 0, maxSnapshots)
-	v.At("spares").Between(c.Spares, 0, maxNodes-min(max(c.Nodes, 1), maxNodes))
+	v.At("spares").Between(c.Spares, 0, max(0, system.MaxSwitchedNodes-max(c.Nodes, 1)))
 	for flag := range c.Flags {
 		if !flagName.MatchString(flag) {
 			v.At("flags", flag).Wrong("%q is not a flag of a node: write it without dashes in front", flag)

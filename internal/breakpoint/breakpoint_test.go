@@ -13,11 +13,12 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/reexec"
 	"whitewater/internal/tracer"
 )
 
 func TestMain(m *testing.M) {
-	tracer.Main(map[string]func(*tracer.Loop) tracer.Tool{ToolName: NewTool})
+	reexec.Main(tracer.Helpers(map[string]func(*tracer.Loop) tracer.Tool{ToolName: NewTool})...)
 	os.Exit(m.Run())
 }
 

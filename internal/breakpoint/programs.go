@@ -11,6 +11,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
+	"whitewater/internal/reexec"
 	"whitewater/internal/symbols"
 	"whitewater/internal/tracer"
 )
@@ -92,7 +93,7 @@ func (t *tool) scan(p *tracer.Process, libraries bool) {
 	if err != nil {
 		return
 	}
-	if words, _ := proc.CmdLine(); len(words) > 0 && words[0] == "/proc/self/exe" && isHarness(p.ID) { // on its way into an image
+	if words, _ := proc.CmdLine(); len(words) > 0 && words[0] == reexec.Self && isHarness(p.ID) { // on its way into an image
 		return
 	}
 	executable, _ := proc.Executable()
@@ -114,7 +115,7 @@ func (t *tool) scan(p *tracer.Process, libraries bool) {
 }
 
 func isHarness(pid int) bool {
-	own, ownErr := os.Stat("/proc/self/exe")
+	own, ownErr := os.Stat(reexec.Self)
 	other, err := os.Stat(fmt.Sprintf("/proc/%d/exe", pid))
 	return ownErr == nil && err == nil && os.SameFile(own, other)
 }

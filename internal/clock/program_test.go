@@ -13,13 +13,14 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/internal/reexec"
 	"whitewater/internal/tracer"
 )
 
 const programWord = "program-under-test"
 
 func TestMain(m *testing.M) {
-	tracer.Main(map[string]func(*tracer.Loop) tracer.Tool{ToolName: NewTool})
+	reexec.Main(tracer.Helpers(map[string]func(*tracer.Loop) tracer.Tool{ToolName: NewTool})...)
 	if len(os.Args) == 2 && os.Args[1] == programWord {
 		obey()
 		return

@@ -26,8 +26,10 @@ import (
 	"whitewater/internal/host/ids"
 	"whitewater/internal/host/local"
 	"whitewater/internal/host/machine"
+	"whitewater/internal/image"
 	"whitewater/internal/image/imagetest"
 	"whitewater/internal/network/lan"
+	"whitewater/internal/reexec"
 	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
@@ -36,7 +38,7 @@ import (
 // TestMain lets this executable also be a server that listens on an address.
 func TestMain(m *testing.M) {
 	diskfault.Main()
-	container.Main()
+	reexec.Main(slices.Concat(machine.Helpers(), container.Helpers(), image.Helpers(), ids.Helpers())...)
 	if len(os.Args) == 3 && os.Args[1] == "listen" {
 		listener, err := net.Listen("tcp", os.Args[2])
 		if err == nil {

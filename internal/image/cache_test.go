@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,7 @@ import (
 	"whitewater/internal/host/ids"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/image/imagetest"
+	"whitewater/internal/reexec"
 )
 
 type layer = []imagetest.Entry
@@ -32,8 +34,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	machine.Main()
-	Main()
+	reexec.Main(slices.Concat(machine.Helpers(), ids.Helpers(), Helpers())...)
 	os.Exit(m.Run())
 }
 

@@ -18,6 +18,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"whitewater/internal/host/ids"
+	"whitewater/internal/reexec"
 )
 
 // Limits of an image. The first two hold for all its layers together.
@@ -31,17 +32,11 @@ const (
 // unpackName is the name (argv[0]) under which this package runs the executable again, to apply the layer on its input to a folder.
 const unpackName = "whitewater-unpack"
 
-// Main must be called first in the main function, and in TestMain. In a process that this package has started, it does not return.
-func Main() {
-	ids.Main()
-	if len(os.Args) != 3 || os.Args[0] != unpackName {
-		return
+// Helpers returns the processes that this package starts.
+func Helpers() []reexec.Helper {
+	return []reexec.Helper{
+		{Name: unpackName, Args: 2, Run: func(args []string) error { return unpack(os.Stdin, args[0], args[1] == "true") }},
 	}
-	if err := unpack(os.Stdin, os.Args[1], os.Args[2] == "true"); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	os.Exit(0)
 }
 
 // Add unpacks an image, unless the cache has it. "say" gets lines about the progress.

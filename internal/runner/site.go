@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"whitewater/internal/cause"
-	"whitewater/internal/host/container"
 	"whitewater/internal/host/ids"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/network"
 	"whitewater/internal/plan"
+	"whitewater/internal/reexec"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
@@ -120,13 +120,15 @@ func relay(ctx context.Context, reports *json.Decoder, child *messages, o Option
 	}
 }
 
-// Main must be called first in the main function, and in TestMain; without it, nodes get no machines. In a process that Run has started,
-// it does not return.
-func Main() {
-	container.Main()
-	if len(os.Args) != 1 || os.Args[0] != siteName {
-		return
+// Helpers returns the processes that this package starts.
+func Helpers() []reexec.Helper {
+	return []reexec.Helper{
+		{Name: siteName, Run: runSite},
 	}
+}
+
+// runSite carries out the order of the parent, in namespaces of its own.
+func runSite([]string) error {
 	parent := &messages{to: json.NewEncoder(os.Stdout)}
 	last := report{Done: true}
 	var told order
@@ -141,6 +143,7 @@ func Main() {
 	}
 	parent.send(last)
 	told.leave()
+	return nil
 }
 
 // leave ends the child. Whatever has happened, the user must be able to delete the folder.

@@ -4,14 +4,12 @@ import (
 	"errors"
 	"os"
 	"os/exec"
-	"slices"
-	"strconv"
+
+	"whitewater/internal/reexec"
 )
 
 // gateName is the name (argv[0]) under which this executable waits for the tracer, and then replaces itself with a program.
 const gateName = "whitewater-traced"
-
-const self = "/proc/self/exe"
 
 // Start calls start, which must start cmd, so that the program is traced from its first instruction. Where that is forbidden the program
 // runs all the same, and [Tracer.Refused] says why.
@@ -26,11 +24,9 @@ func (t *Tracer) Start(cmd *exec.Cmd, start func() error) error {
 		return errors.Join(err, gate.Close())
 	}
 	defer ready.Close()
-	path, args, files := cmd.Path, cmd.Args, cmd.ExtraFiles
-	cmd.Path, cmd.Args = self, append([]string{gateName, strconv.Itoa(3 + len(files)), strconv.Itoa(deathSignal(cmd)), path}, args...)
-	cmd.ExtraFiles = append(slices.Clip(files), gate, theirs)
+	restore := reexec.Wrap(cmd, gateName, gate, theirs)
 	err = errors.Join(start(), gate.Close(), theirs.Close())
-	cmd.Path, cmd.Args, cmd.ExtraFiles = path, args, files
+	restore()
 	if err != nil {
 		return err
 	}

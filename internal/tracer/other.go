@@ -18,5 +18,3 @@ func command() (*exec.Cmd, error) {
 func Exec(path string, args []string) error {
 	return fmt.Errorf("%s: %w", path, syscall.Exec(path, args, os.Environ()))
 }
-
-func deathSignal(*exec.Cmd) int { return 0 }

@@ -7,13 +7,11 @@ import (
 	"strings"
 
 	"whitewater/internal/host/local"
-	"whitewater/internal/host/machine"
-	"whitewater/internal/image"
+	"whitewater/internal/reexec"
 )
 
 const (
-	// self runs this executable again. Its first argument is then enterWord, and entryVariable has the entry.
-	self          = "/proc/self/exe"
+	// enterWord is the first argument with which this executable runs again, and entryVariable has the entry.
 	enterWord     = "whitewater-enter-image"
 	entryVariable = "CONTAINER_ENTRY" // not an argument, because other users can read those
 )
@@ -26,21 +24,20 @@ type entry struct {
 	Dir     string
 }
 
-// Main must be called first in the main function, and in TestMain. In a process that this package or those below it have started, it does
-// not return.
-func Main() {
-	machine.Main()
-	image.Main()
-	if len(os.Args) < 3 || os.Args[1] != enterWord {
-		return
+// Helpers returns the processes that this package starts.
+func Helpers() []reexec.Helper {
+	return []reexec.Helper{
+		{Name: enterWord, Second: true, Args: 1, Run: enterImage, ExitCode: reexec.CannotRun},
 	}
+}
+
+func enterImage(command []string) error {
 	var e entry
 	err := json.Unmarshal([]byte(os.Getenv(entryVariable)), &e)
 	if err == nil {
-		err = e.enter(os.Args[2:], environment(os.Environ()))
+		err = e.enter(command, environment(os.Environ()))
 	}
-	fmt.Fprintln(os.Stderr, "enter the image:", err)
-	os.Exit(127) // as a shell does for a program that it cannot run
+	return fmt.Errorf("enter the image: %w", err)
 }
 
 // variablePrefix stands before the name of each of the container's variables until its root has changed. Some, such as LD_PRELOAD, would

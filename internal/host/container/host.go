@@ -25,6 +25,7 @@ import (
 	"whitewater/internal/host/local"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/image"
+	"whitewater/internal/reexec"
 	"whitewater/pkg/harness/system"
 )
 
@@ -176,7 +177,7 @@ func (h *Host) Start(c host.Command) (_ host.Process, err error) {
 	if c.Env, err = h.beforeStart(c); err != nil {
 		return nil, fmt.Errorf("start %s: %w", c.Name, err)
 	}
-	c.Program, c.Args, c.Dir = self, append([]string{enterWord, c.Program}, c.Args...), "/"
+	c.Program, c.Args, c.Dir = reexec.Self, append([]string{enterWord, c.Program}, c.Args...), "/"
 	if c.Ready == nil { // with it, both outputs are pipes; a script that writes to /dev/stderr would empty a file
 		c.Ready = local.IsReadyLine
 	}
@@ -225,7 +226,7 @@ func (h *Host) Run(ctx context.Context, words []string, stdout, stderr io.Writer
 	if err != nil {
 		return host.Result{}, err
 	}
-	cmd := exec.CommandContext(ctx, self, slices.Concat([]string{enterWord, program}, words[1:])...)
+	cmd := exec.CommandContext(ctx, reexec.Self, slices.Concat([]string{enterWord, program}, words[1:])...)
 	h.mu.Lock()
 	cmd.Env, err = h.variables("", h.env)
 	h.mu.Unlock()

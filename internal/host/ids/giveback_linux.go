@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"whitewater/internal/reexec"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -30,7 +32,9 @@ func RemoveAll(dir string) error {
 
 // Leave ends the first process of a user and a process namespace. It ends all other processes and threads there, and then does what
 // [GiveBack] does. It returns only an error.
-func Leave(dir string) error { return syscall.Exec(self, []string{giveBackName, dir}, os.Environ()) }
+func Leave(dir string) error {
+	return syscall.Exec(reexec.Self, []string{giveBackName, dir}, os.Environ())
+}
 
 func giveBack(dir string) error {
 	if os.Getpid() == 1 { // after Leave; the signal reaches only the processes of this namespace

@@ -12,8 +12,9 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"syscall"
+
+	"whitewater/internal/reexec"
 
 	"golang.org/x/sys/unix"
 )
@@ -26,31 +27,17 @@ const (
 )
 
 const (
-	self = "/proc/self/exe"
 	// nameVariable passes the result of Name into a namespace, where the ids look different.
 	nameVariable = "WHITEWATER_IDS"
 )
 
-// mainCalled is true once Main has run. Without it, the executable would not know these names.
-var mainCalled atomic.Bool
-
-// Main must be called first in the main function, and in TestMain. In a process that this package has started, it does not return.
-func Main() {
-	mainCalled.Store(true)
-	var err error
-	switch {
-	case len(os.Args) > 2 && os.Args[0] == awaitName:
-		err = awaitMaps(os.Args[1], os.Args[2:])
-	case len(os.Args) == 2 && os.Args[0] == giveBackName:
-		err = giveBack(os.Args[1])
-	case len(os.Args) != 1 || os.Args[0] != probeName:
-		return
+// Helpers returns the processes that this package starts.
+func Helpers() []reexec.Helper {
+	return []reexec.Helper{
+		{Name: awaitName, Args: 2, Run: func(args []string) error { return awaitMaps(args[0], args[1:]) }},
+		{Name: giveBackName, Args: 1, Run: func(args []string) error { return giveBack(args[0]) }},
+		{Name: probeName, Run: func([]string) error { return nil }},
 	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	os.Exit(0)
 }
 
 // mapping is the ids of a new namespace.
@@ -128,7 +115,7 @@ func (m mapping) apply(attr *syscall.SysProcAttr) {
 
 // Command returns a command for [Start] or [Run] that runs this executable, under the name args[0], in a new user namespace.
 func Command(args ...string) *exec.Cmd {
-	return &exec.Cmd{Path: self, Args: args, Env: os.Environ(), SysProcAttr: &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWUSER, Setpgid: true}}
+	return &exec.Cmd{Path: reexec.Self, Args: args, Env: os.Environ(), SysProcAttr: &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWUSER, Setpgid: true}}
 }
 
 // Start replaces cmd.Start for a command that runs this executable in a new user namespace. That gets as many ids as the user can have.
@@ -154,7 +141,7 @@ func (m mapping) run(cmd *exec.Cmd) error {
 }
 
 func (m mapping) start(cmd *exec.Cmd) error {
-	if !mainCalled.Load() {
+	if !reexec.Knows(awaitName) {
 		return errors.New("this program does not call scenario.Main or harnesstest.Main first")
 	}
 	attr := cmd.SysProcAttr
@@ -209,5 +196,5 @@ func awaitMaps(pipe string, args []string) error {
 	if n, _ := os.NewFile(uintptr(fd), "maps").Read(make([]byte, 1)); n == 0 {
 		return nil // the parent knows why
 	}
-	return syscall.Exec(self, args, os.Environ())
+	return syscall.Exec(reexec.Self, args, os.Environ())
 }

@@ -6,11 +6,13 @@ import (
 	"errors"
 	"os"
 	"os/exec"
+
+	"whitewater/internal/reexec"
 )
 
 var errLinuxOnly = errors.New("user namespaces need Linux")
 
-func Main()                       {}
+func Helpers() []reexec.Helper    { return nil }
 func Missing() error              { return errLinuxOnly }
 func Name() string                { return "" }
 func Command(...string) *exec.Cmd { return &exec.Cmd{Err: errLinuxOnly} }

@@ -3,7 +3,8 @@ package machine
 import (
 	"fmt"
 	"os"
-	"sync/atomic"
+
+	"whitewater/internal/reexec"
 )
 
 // The names (argv[0]) under which this package runs the executable again.
@@ -12,26 +13,19 @@ const (
 	probeName = "whitewater-probe"
 )
 
-const self = "/proc/self/exe"
-
-// mainCalled is true once Main has run. Without it, the executable would not know these names.
-var mainCalled atomic.Bool
-
-// Main must be called first in the main function, and in TestMain. In a process that this package has started, it does not return.
-func Main() {
-	mainCalled.Store(true)
-	var err error
-	switch {
-	case len(os.Args) == 2 && os.Args[0] == initName:
-		err = runInit(os.Args[1])
-	case len(os.Args) == 2 && os.Args[0] == probeName:
-		err = try(Feature(os.Args[1]))
-	default:
-		return
+// Helpers returns the processes that this package starts.
+func Helpers() []reexec.Helper {
+	return []reexec.Helper{
+		{Name: initName, Args: 1, Run: func(args []string) error { return tell(runInit(args[0])) }},
+		{Name: probeName, Args: 1, Run: func(args []string) error { return tell(try(Feature(args[0]))) }},
 	}
+}
+
+// tell ends a helper that has failed. Its parent reads the reason from its standard output.
+func tell(err error) error {
 	if err != nil {
 		fmt.Println(err)
 		os.Exit(1)
 	}
-	os.Exit(0)
+	return nil
 }

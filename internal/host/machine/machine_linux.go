@@ -15,6 +15,8 @@ import (
 	"strings"
 	"syscall"
 
+	"whitewater/internal/reexec"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -29,11 +31,11 @@ const initReady = "ready\n"
 
 // Start boots a machine in a network namespace. The caller must be a site.
 func Start(c Config, network *os.File) (*Machine, error) {
-	if !mainCalled.Load() {
+	if !reexec.Knows(initName) {
 		return nil, errNoMain
 	}
 	config, configErr := json.Marshal(c)
-	cmd := &exec.Cmd{Path: self, Args: []string{initName, string(config)}, SysProcAttr: &syscall.SysProcAttr{
+	cmd := &exec.Cmd{Path: reexec.Self, Args: []string{initName, string(config)}, SysProcAttr: &syscall.SysProcAttr{
 		Cloneflags: unix.CLONE_NEWPID | unix.CLONE_NEWNS | unix.CLONE_NEWUTS | unix.CLONE_NEWIPC, Setsid: true,
 	}}
 	m := &Machine{init: cmd, network: network}

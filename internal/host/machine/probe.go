@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"strings"
+
+	"whitewater/internal/reexec"
 )
 
 // Feature is something that a kernel must allow for machines.
@@ -25,7 +27,7 @@ var errNoMain = errors.New("this program does not call scenario.Main or harnesst
 // Probe uses a feature in a child process, and returns why that failed. Asking the kernel would not do: Ubuntu's AppArmor lets a user
 // namespace be made, and then denies every capability in it.
 func Probe(f Feature) error {
-	if !mainCalled.Load() {
+	if !reexec.Knows(probeName) {
 		return errNoMain
 	}
 	return probe(f)

@@ -16,6 +16,7 @@ import (
 
 	"whitewater/internal/host/ids"
 	"whitewater/internal/network/lan"
+	"whitewater/internal/reexec"
 )
 
 const siteNamespaces = unix.CLONE_NEWUSER | unix.CLONE_NEWNET | unix.CLONE_NEWPID | unix.CLONE_NEWNS
@@ -32,7 +33,7 @@ func inNamespaces(flags uintptr, args []string) *exec.Cmd {
 	})
 	attr := &syscall.SysProcAttr{Cloneflags: flags, Setpgid: true}
 	ids.MapOwn(attr)
-	return &exec.Cmd{Path: self, Args: args, Env: env, SysProcAttr: attr}
+	return &exec.Cmd{Path: reexec.Self, Args: args, Env: env, SysProcAttr: attr}
 }
 
 // Settle sets up a site from within: /proc shows its own processes, and the names of the nodes resolve to their addresses. "nodes" has the

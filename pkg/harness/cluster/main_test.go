@@ -8,13 +8,14 @@ import (
 	"go.uber.org/goleak"
 
 	"whitewater/internal/host/machine"
+	"whitewater/internal/reexec"
 	"whitewater/pkg/harness/diskfault"
 )
 
 // TestMain runs a fake program if this test binary was started under its name.
 func TestMain(m *testing.M) {
 	diskfault.Main()
-	machine.Main()
+	reexec.Main(machine.Helpers()...)
 	switch filepath.Base(os.Args[0]) {
 	case nodeProgram, mutantProgram:
 		os.Exit(fakeNode(os.Args[1:]))

@@ -2,7 +2,11 @@
 
 package diskfault
 
-import "golang.org/x/sys/unix"
+import (
+	"golang.org/x/sys/unix"
+
+	"whitewater/internal/reexec"
+)
 
 const arch = unix.AUDIT_ARCH_AARCH64
 
@@ -13,4 +17,4 @@ var oldCalls []call
 // On arm64 the kernel decides about EINTR from a value that a tracer cannot change.
 const canRepeat = false
 
-func tracerMain() {}
+func tracerHelpers() []reexec.Helper { return nil }

@@ -7,12 +7,10 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"runtime"
-	"strconv"
-	"sync/atomic"
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/internal/reexec"
 	"whitewater/internal/tracer"
 )
 
@@ -20,39 +18,26 @@ import (
 // filter, sends its listener through a socket, and replaces itself with the program.
 const launcherName = "diskfault-launcher"
 
-// mainCalled is true once Main has run. Start checks this, because the launcher process works only if this executable calls Main.
-var mainCalled atomic.Bool
-
 // Main must be called first in the main function of every program that uses Start, and in TestMain. In a process that Start has
 // launched, it does not return.
 func Main() {
-	if len(os.Args) > 4 && os.Args[0] == launcherName {
-		fmt.Fprintln(os.Stderr, launch(os.Args[1], os.Args[2], os.Args[3], os.Args[4:]))
-		os.Exit(127) // as a shell does for a program that it cannot run
-	}
-	tracerMain()
-	mainCalled.Store(true)
+	reexec.Main(append(tracerHelpers(), reexec.Helper{Name: launcherName, Args: reexec.WrapperArgs, Run: launch, ExitCode: reexec.CannotRun})...)
 }
 
-func launch(socket, deathSignal, path string, args []string) error {
-	runtime.LockOSThread() // the filter and the parent-death signal belong to the thread
-	to, err := strconv.Atoi(socket)
-	signal, signalErr := strconv.Atoi(deathSignal)
-	if err := errors.Join(err, signalErr); err != nil {
+func launch(args []string) error {
+	w, err := reexec.Unwrap(args) // the filter belongs to this thread, too
+	if err != nil {
 		return err
 	}
-	unix.CloseOnExec(to)
-	if err := unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(signal), 0, 0, 0); err != nil {
-		return err
-	}
+	unix.CloseOnExec(w.File)
 	listener, err := install(filter(intercepts))
 	if err != nil {
-		return errors.Join(err, unix.Sendmsg(to, []byte(unsupported(err)), nil, nil, 0))
+		return errors.Join(err, unix.Sendmsg(w.File, []byte(unsupported(err)), nil, nil, 0))
 	}
-	if err := unix.Sendmsg(to, []byte("ready"), unix.UnixRights(listener), nil, 0); err != nil {
+	if err := unix.Sendmsg(w.File, []byte("ready"), unix.UnixRights(listener), nil, 0); err != nil {
 		return err
 	}
-	return tracer.Exec(path, args)
+	return tracer.Exec(w.Path, w.Args)
 }
 
 // unsupported explains why the filter could not be set.
@@ -69,15 +54,11 @@ func unsupported(err error) string {
 
 // Start starts a program whose file operations pass through d. It replaces cmd.Start. The program's children are observed, too.
 func (d *Disk) Start(cmd *exec.Cmd) error {
-	if !mainCalled.Load() {
+	if !reexec.Knows(launcherName) {
 		return errors.New("start a program on a disk that can fail: diskfault.Main must be called first in the main function")
 	}
 	if cmd.Err != nil {
 		return cmd.Err
-	}
-	signal := 0
-	if cmd.SysProcAttr != nil {
-		signal = int(cmd.SysProcAttr.Pdeathsig)
 	}
 	pair, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_SEQPACKET|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
@@ -85,19 +66,16 @@ func (d *Disk) Start(cmd *exec.Cmd) error {
 	}
 	defer closeFD(pair[0])
 	theirs := os.NewFile(uintptr(pair[1]), "launch")
-	path, args, files := cmd.Path, cmd.Args, cmd.ExtraFiles
-	cmd.Path = "/proc/self/exe"
-	cmd.Args = append([]string{launcherName, strconv.Itoa(3 + len(files)), strconv.Itoa(signal), path}, args...)
-	cmd.ExtraFiles = append(files[:len(files):len(files)], theirs)
+	restore := reexec.Wrap(cmd, launcherName, theirs)
 	err = errors.Join(cmd.Start(), theirs.Close())
-	cmd.Path, cmd.Args, cmd.ExtraFiles = path, args, files
+	restore()
 	if err != nil {
 		return err
 	}
 	listener, err := receiveListener(pair[0])
 	if err != nil {
 		_ = cmd.Wait() // the launcher exits with the same error
-		return fmt.Errorf("start %s: %w", path, err)
+		return fmt.Errorf("start %s: %w", cmd.Path, err)
 	}
 	d.supervise(listener)
 	return nil

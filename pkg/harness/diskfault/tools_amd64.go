@@ -5,12 +5,13 @@ package diskfault
 import (
 	"whitewater/internal/breakpoint"
 	"whitewater/internal/clock"
+	"whitewater/internal/reexec"
 	"whitewater/internal/tracer"
 )
 
-// tracerMain names all tools of the tracer. They are here because Main is the one call that every program with nodes makes.
-func tracerMain() {
-	tracer.Main(map[string]func(*tracer.Loop) tracer.Tool{
+// tracerHelpers names all tools of the tracer. They are here because Main is the one call that every program with nodes makes.
+func tracerHelpers() []reexec.Helper {
+	return tracer.Helpers(map[string]func(*tracer.Loop) tracer.Tool{
 		breakpoint.ToolName: breakpoint.NewTool,
 		clock.ToolName:      clock.NewTool,
 		"repeat":            func(*tracer.Loop) tracer.Tool { return repeater{} },

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/reexec"
 	"whitewater/internal/shell"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/check"
@@ -72,7 +73,7 @@ func untilDeadline(t testing.TB) (context.Context, context.CancelFunc) {
 }
 
 func (o Options) run(ctx context.Context, t testing.TB) (result scenario.Result, err error) {
-	if !mainCalled.Load() {
+	if !reexec.Knows(proxyArgument) {
 		return result, errors.New("Main was not called: add func TestMain(m *testing.M) { harnesstest.Main(); m.Run() }")
 	}
 	sys, err := o.system()

@@ -3,9 +3,15 @@ package scenario
 import (
 	"cmp"
 	"context"
+	"slices"
 
+	"whitewater/internal/host/container"
+	"whitewater/internal/host/ids"
+	"whitewater/internal/host/machine"
+	"whitewater/internal/image"
 	"whitewater/internal/judge"
 	"whitewater/internal/network/proxy"
+	"whitewater/internal/reexec"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/pkg/bearer"
@@ -34,8 +40,8 @@ func ConnectChaos(baseURL string, token bearer.Token) Network {
 // Main must be called first in the main function of a program that calls [Run], and in TestMain. Run starts the executable again, for
 // machines and for disks that can fail. In such a process, Main does not return.
 func Main() {
-	diskfault.Main()
-	runner.Main()
+	diskfault.Main() // programs may also call it alone, so it has its own list: the launcher and the tracer
+	reexec.Main(slices.Concat(runner.Helpers(), machine.Helpers(), container.Helpers(), image.Helpers(), ids.Helpers())...)
 }
 
 // Run runs a scenario and judges it. If the context ends, the run is judged as far as it got. The result reports failures of the cluster.

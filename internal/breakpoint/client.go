@@ -48,8 +48,9 @@ func (c Client) Arm(function string, nth int) (Hold, error) {
 }
 
 // Await returns the whole name of the function once a thread is held there; "" after Release.
-func (h Hold) Await() (string, error) {
-	return ask[string](h.client, request{Do: opAwait, Hold: h.number})
+func (h Hold) Await() (name string, err error) {
+	err = h.client.Tracer.Await(ToolName, request{Do: opAwait, Hold: h.number}, &name)
+	return name, err
 }
 
 // Release removes the breakpoint, and lets its thread go on. It may be called again.

@@ -15,6 +15,7 @@ func Rows() Table { return append(rowsOfTheRun(), rowsOfTheWorkload()...) }
 
 func rowsOfTheRun() Table {
 	return Table{
+		{"instruments", Precondition, Harness, rankWait, "", "the tracer and the disk model work until the end"},
 		{"node-exit", Crash, Programs, rankExit, "", "no node exits by itself"},
 		{"proxy-exit", Precondition, Harness, rankWait, "", "the proxy runs until the end"},
 		{"node-faults", Precondition, Harness, rankWait, "", "a paused or dead node shows no sign of life"},

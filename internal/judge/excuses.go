@@ -46,6 +46,8 @@ func Excuses() []Excuse {
 			"A drawn change of members was unfinished during this wait, so a majority may have been missing."),
 		excuse("no-promised-time", late, sources{check.Harness}, check.Unknown, (*run).noPromisedTime,
 			"Nobody has [promised the time](#time-outs) of this wait."),
+		excuse("instruments", all, nil, check.Unknown, (*run).differentLinux,
+			"A program used something that the instruments cannot imitate, or the tracer ended. It counts from then on."),
 		excuse("missed-server", all, nil, check.Unknown, (*run).missedServer,
 			"A node answered while it was paused or dead. It counts from that fault on."),
 		excuse("full-host-disk", all, nil, check.Unknown, (*run).fullHostDisk,

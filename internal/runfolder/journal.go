@@ -24,6 +24,8 @@ type Entry struct {
 	Settling *Settling      `json:"settling,omitempty"`
 	State    *State         `json:"state,omitempty"`   // replaces every earlier one
 	Healthy  int64          `json:"healthy,omitempty"` // when the calls under `healthy` of the system file succeeded
+
+	Difference *record.Difference `json:"difference,omitempty"`
 }
 
 // Phase is the beginning of a phase or a step, before its delay. The step before it has ended.
@@ -173,6 +175,8 @@ type Course struct {
 	Written   []Written
 	Settling  *Settling // nil: the system has no rules about metrics, or has not recovered
 	Healthy   []int64
+
+	Differences []record.Difference
 }
 
 // Course reads the journal.
@@ -202,6 +206,8 @@ func (f *Folder) Course() (Course, error) {
 			c.Troubles = append(c.Troubles, *e.Trouble)
 		case e.Written != nil:
 			c.Written = append(c.Written, *e.Written)
+		case e.Difference != nil:
+			c.Differences = append(c.Differences, *e.Difference)
 		case e.Healthy != 0:
 			c.Healthy = append(c.Healthy, e.Healthy)
 		case e.Settling != nil:

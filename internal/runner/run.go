@@ -199,6 +199,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
 		ClusterID:    strings.ToLower(rand.Text()[:11]) + "0", // not from the seed, so that two runs never share it; the digit marks it as an id in logs
 		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
+		OnDifference: noteDifferences(r.stage.Journal),
 	}
 	r.o.chooseNetwork(&o, func(url string) cluster.Proxy {
 		r.stage.Net = proxy.Connect(url, token)

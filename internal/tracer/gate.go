@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"os/exec"
+	"time"
 
 	"whitewater/internal/reexec"
 )
@@ -30,7 +31,8 @@ func (t *Tracer) Start(cmd *exec.Cmd, start func() error) error {
 	if err != nil {
 		return err
 	}
-	_, _ = ready.Read(make([]byte, 1)) // returns when the other end is closed
+	_ = ready.SetReadDeadline(time.Now().Add(t.patience)) // a fault may hold the process
+	_, _ = ready.Read(make([]byte, 1))                    // returns when the other end is closed
 	if err := t.Attach(Target{Thread: cmd.Process.Pid}); err != nil {
 		t.refused.Store(&err)
 	}

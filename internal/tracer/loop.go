@@ -20,6 +20,9 @@ type Loop struct {
 	tools     []Tool
 	thread    int
 	jobs      chan func()
+
+	differences chan Difference
+	reported    map[string]bool
 }
 
 // callStop is the signal of a stop at the beginning or the end of a system call.

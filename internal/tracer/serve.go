@@ -28,6 +28,7 @@ func serve(tools map[string]func(*Loop) Tool) {
 	signal.Ignore(unix.SIGCHLD, unix.SIGINT, unix.SIGTERM, unix.SIGHUP)
 	interruptCalls(wakeSignal)
 	l := &Loop{Threads: map[int]*Thread{}, processes: map[int]*Process{}, thread: unix.Gettid(), jobs: make(chan func(), 1)}
+	l.differences, l.reported = make(chan Difference, mostDifferences), map[string]bool{}
 	s := &service{loop: l, tools: map[string]Tool{}}
 	for _, name := range slices.Sorted(maps.Keys(tools)) {
 		s.tools[name] = tools[name](l)
@@ -64,6 +65,17 @@ func interruptCalls(s unix.Signal) {
 // After calls f on the tracer's thread after a time.
 func (l *Loop) After(d time.Duration, f func()) { time.AfterFunc(d, func() { l.do(f) }) }
 
+// mostDifferences limits what one tracer reports. The first already excuses all that the later ones can.
+const mostDifferences = 32
+
+// Differ reports that a program has met something that a tool cannot imitate: see [Difference].
+func (l *Loop) Differ(what string) {
+	if !l.reported[what] && len(l.reported) < mostDifferences {
+		l.reported[what] = true
+		l.differences <- Difference{What: what, At: time.Now()}
+	}
+}
+
 // do runs a job on the tracer's thread, and waits for it.
 func (l *Loop) do(job func()) {
 	done := make(chan struct{})
@@ -85,6 +97,16 @@ func (l *Loop) do(job func()) {
 type service struct {
 	loop  *Loop
 	tools map[string]Tool
+}
+
+func (s *service) NextDifference(_ bool, next *Difference) error {
+	*next = <-s.loop.differences
+	return nil
+}
+
+func (s *service) Ping(bool, *bool) error {
+	s.loop.do(func() {})
+	return nil
 }
 
 func (s *service) Attach(target Target, _ *bool) (err error) {

@@ -8,7 +8,9 @@ import (
 	"io"
 	"net/rpc"
 	"os/exec"
+	"strings"
 	"sync/atomic"
+	"time"
 )
 
 // ErrUnsupported means that programs cannot be traced here.
@@ -20,7 +22,27 @@ type Tracer struct {
 	process *exec.Cmd
 	stderr  bytes.Buffer
 	refused atomic.Pointer[error]
+
+	patience time.Duration
+	report   atomic.Pointer[func(Difference)]
+	hung     atomic.Bool
+	ended    chan struct{}
+	err      error // why it has ended early; set before ended is closed
 }
+
+// Difference is something that a traced program has met, and that it would not meet without the tracer.
+type Difference struct {
+	What  string // a clause
+	At    time.Time
+	Broke bool // the tracer has ended early
+}
+
+const (
+	// patience is how long a tracer may take for a request. It never waits for a program, but it may read the symbols of a large one.
+	patience = 30 * time.Second
+	// lastPatience replaces that once nobody needs the answer any more.
+	lastPatience = 2 * time.Second
+)
 
 // Message is a request on its way to a tool.
 type Message struct {
@@ -40,7 +62,7 @@ func New() (*Tracer, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &Tracer{process: process}
+	t := &Tracer{process: process, patience: patience, ended: make(chan struct{})}
 	process.Stderr = &t.stderr
 	in, inErr := process.StdinPipe()
 	out, outErr := process.StdoutPipe()
@@ -48,11 +70,58 @@ func New() (*Tracer, error) {
 		return nil, fmt.Errorf("start the tracer: %w", err)
 	}
 	t.client = rpc.NewClient(pipes{out, in})
+	go t.watch()
 	return t, nil
+}
+
+// OnDifference has a function called, from another goroutine, once for each difference.
+func (t *Tracer) OnDifference(report func(Difference)) { t.report.Store(&report) }
+
+// watch passes differences on until the tracer ends.
+func (t *Tracer) watch() {
+	defer close(t.ended)
+	report := func(d Difference) {
+		if f := t.report.Load(); f != nil {
+			(*f)(d)
+		}
+	}
+	var d Difference
+	for t.client.Call("Tracer.NextDifference", true, &d) == nil {
+		report(d)
+	}
+	at := time.Now().Add(-lastPatience) // the exits of its programs may have been seen first
+	if err := t.process.Wait(); t.hung.Load() {
+		t.err, at = errors.New("the tracer did not answer, and was killed with its programs"), at.Add(-t.patience)
+	} else if err != nil {
+		t.err = fmt.Errorf("the tracer has ended early, and so have its programs (%w) %.500s", err, strings.Join(strings.Fields(t.stderr.String()), " "))
+	}
+	if t.err != nil {
+		report(Difference{What: strings.TrimSpace(t.err.Error()), At: at, Broke: true})
+	}
+}
+
+// limit kills the tracer unless stop is called in time. That ends every wait for it.
+func (t *Tracer) limit(d time.Duration) (stop func() bool) {
+	return time.AfterFunc(d, func() {
+		t.hung.Store(true)
+		_ = t.process.Process.Kill() // fails only if it has ended
+	}).Stop
+}
+
+// Hurry kills the tracer unless it answers soon, so that it cannot hold up a run that was interrupted.
+func (t *Tracer) Hurry() {
+	defer t.limit(lastPatience)()
+	_ = t.client.Call("Tracer.Ping", true, new(bool)) // fails only if it has ended
 }
 
 // Ask sends a request to a tool, and waits for the reply. Both travel as JSON; reply may be nil.
 func (t *Tracer) Ask(tool string, request, reply any) error {
+	defer t.limit(t.patience)()
+	return t.Await(tool, request, reply)
+}
+
+// Await is like Ask, for a reply that the tool puts off until a program does something. It has no time limit.
+func (t *Tracer) Await(tool string, request, reply any) error {
 	body, err := json.Marshal(request)
 	if err != nil {
 		return err
@@ -72,6 +141,7 @@ type Target struct {
 
 // Attach begins to trace a running process, and all that it starts from now on.
 func (t *Tracer) Attach(target Target) error {
+	defer t.limit(t.patience)()
 	if err := t.client.Call("Tracer.Attach", target, new(bool)); err != nil {
 		return fmt.Errorf("%w: %w", ErrUnsupported, err)
 	}
@@ -88,9 +158,8 @@ func (t *Tracer) Refused() error {
 
 // Close ends the tracer, and with it the programs that Start has started. An error means that it had ended before.
 func (t *Tracer) Close() error {
+	defer t.limit(t.patience)()
 	_ = t.client.Close() // fails only if the tracer has ended
-	if err := t.process.Wait(); err != nil {
-		return fmt.Errorf("the tracer has ended early, and so have its programs: %w: %.500s", err, &t.stderr)
-	}
-	return nil
+	<-t.ended
+	return t.err
 }

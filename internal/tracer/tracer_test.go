@@ -11,11 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/reexec"
+
 	"golang.org/x/sys/unix"
 )
 
 func TestMain(m *testing.M) {
-	Main(map[string]func(*Loop) Tool{"umask": func(*Loop) Tool { return &umasker{} }})
+	reexec.Main(Helpers(map[string]func(*Loop) Tool{"umask": func(*Loop) Tool { return &umasker{} }})...)
 	os.Exit(m.Run())
 }
 

@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/host"
 	"whitewater/internal/host/local"
 	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 )
 
@@ -57,9 +58,11 @@ type Options struct {
 	ProxyCommand []string                   // absolute path and first arguments of a program that acts as chaosproxy; nil: chaosproxy in Bin
 	Connect      func(baseURL string) Proxy // returns a client of the proxy at this URL
 	BeforeKill   func(nodes []string)       // called with the running nodes that are about to be ended; nil: nothing
-	ReadyTimeout time.Duration              // time limit for started nodes to become ready; default 20s
-	StopTimeout  time.Duration              // time limit for a node to exit after SIGTERM; default 10s
-	Logger       *slog.Logger               // nil discards
+	// OnDifference, if set, is called from any goroutine when a node meets something that differs from plain Linux, perhaps repeatedly.
+	OnDifference func(record.Difference)
+	ReadyTimeout time.Duration // time limit for started nodes to become ready; default 20s
+	StopTimeout  time.Duration // time limit for a node to exit after SIGTERM; default 10s
+	Logger       *slog.Logger  // nil discards
 }
 
 func (o Options) withDefaults() Options {
@@ -250,10 +253,7 @@ func (c *Cluster) close() error {
 	}
 	c.watcher.close()
 	for _, n := range c.nodes {
-		errs = append(errs, n.proofs.close(), n.host.Close())
-		if n.tracer != nil {
-			errs = append(errs, n.tracer.Close())
-		}
+		errs = append(errs, n.proofs.close(), n.host.Close(), c.starter.closeTracer(n))
 		if n.disk != nil {
 			errs = append(errs, n.disk.Forget())
 		}

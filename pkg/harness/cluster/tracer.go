@@ -1,6 +1,11 @@
 package cluster
 
-import "whitewater/internal/tracer"
+import (
+	"time"
+
+	"whitewater/internal/tracer"
+	"whitewater/pkg/harness/record"
+)
 
 // giveTracer gives a node a tracer, unless it has one. All later processes of the node and its sides are traced.
 func (s *starter) giveTracer(n *Node) error {
@@ -8,8 +13,25 @@ func (s *starter) giveTracer(n *Node) error {
 		return nil
 	}
 	t, err := tracer.New()
+	if err != nil {
+		return err
+	}
+	t.OnDifference(func(d tracer.Difference) {
+		s.differ(record.Difference{Node: n.ID, What: d.What, From: record.Monotonic() - int64(time.Since(d.At)), Broke: d.Broke})
+	})
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
 	n.tracer = t
-	return err
+	return nil
+}
+
+// closeTracer ends the tracer of a node. If that has ended early, it is an error only for a caller who has not been told.
+func (s *starter) closeTracer(n *Node) error {
+	if n.tracer == nil {
+		return nil
+	}
+	if err := n.tracer.Close(); s.opts.OnDifference == nil {
+		return err
+	}
+	return nil
 }

@@ -1,0 +1,25 @@
+package judge
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/pkg/harness/record"
+)
+
+func TestInstruments_ExcuseOnlyLaterFailures(t *testing.T) {
+	for want, d := range map[string]record.Difference{
+		"pass fail unknown": {}, "unknown fail unknown": {Broke: true}, "pass fail fail": {Harmless: true},
+	} {
+		r := completed(t, &plan.Plan{})
+		d.Node, d.What, d.From = "n1", "x differs", 2*sec
+		r.course.Differences = []record.Difference{d}
+		all := r.decide(append(r.instruments(), finding("durability", check.Fail, sec), finding("lock", check.Fail, 3*sec)))
+		if got := fmt.Sprintf("%s %s %s", all[0].Verdict, all[1].Verdict, all[2].Verdict); got != want || !strings.Contains(all[0].Summary, d.What) {
+			t.Errorf("%+v: %s (%s), want %s", d, got, all[0].Summary, want)
+		}
+	}
+}

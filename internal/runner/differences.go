@@ -1,0 +1,18 @@
+package runner
+
+import (
+	"sync"
+
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
+)
+
+// noteDifferences returns a function that records each difference of each node once.
+func noteDifferences(journal *runfolder.Journal) func(record.Difference) {
+	var noted sync.Map
+	return func(d record.Difference) {
+		if _, again := noted.LoadOrStore([2]string{d.Node, d.What}, true); !again {
+			journal.Add(runfolder.Entry{Difference: &d})
+		}
+	}
+}

@@ -73,7 +73,7 @@ func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
 			l.adopt(int(child), func(int) threadStatus { return s })
 		}
 	case unix.PTRACE_EVENT_STOP:
-		if signal != unix.SIGTRAP {
+		if signal != unix.SIGTRAP && t.left == nil {
 			_ = ptrace(unix.PTRACE_LISTEN, t.ID, 0) // it stays stopped until SIGCONT
 			return
 		}

@@ -69,10 +69,15 @@ func (l *Loop) After(d time.Duration, f func()) { time.AfterFunc(d, func() { l.d
 const mostDifferences = 32
 
 // Differ reports that a program has met something that a tool cannot imitate: see [Difference].
-func (l *Loop) Differ(what string) {
-	if !l.reported[what] && len(l.reported) < mostDifferences {
-		l.reported[what] = true
-		l.differences <- Difference{What: what, At: time.Now()}
+func (l *Loop) Differ(what string) { l.report(Difference{What: what}) }
+
+// Note is like Differ for what cannot make a program fail.
+func (l *Loop) Note(what string) { l.report(Difference{What: what, Harmless: true}) }
+
+func (l *Loop) report(d Difference) {
+	if !l.reported[d.What] && len(l.reported) < mostDifferences {
+		l.reported[d.What], d.At = true, time.Now()
+		l.differences <- d
 	}
 }
 

@@ -49,7 +49,8 @@ type Thread struct {
 	skippedStop       bool // SIGSTOP has come during Tool.Exec
 	forked            bool // it is the first of its process, and has not run yet
 	held, ended       bool
-	stepping, stepped bool // see Step: until its next stop; ever
+	stepping, stepped bool   // see Step: until its next stop; ever
+	left              func() // see Loop.Leave
 	afterCall         func()
 	interrupted       []func()
 }
@@ -115,7 +116,7 @@ func (t *Thread) resume(signal unix.Signal) {
 	} else if t.stepping {
 		request = unix.PTRACE_SINGLESTEP
 	}
-	if !t.held && !t.ended {
+	if !t.held && !t.ended && !t.leaves(signal) {
 		_ = ptrace(request, t.ID, int(signal)) // fails only if the thread was killed
 	}
 }

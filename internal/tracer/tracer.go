@@ -35,6 +35,8 @@ type Difference struct {
 	What  string // a clause
 	At    time.Time
 	Broke bool // the tracer has ended early
+
+	Harmless bool // the program was only tested less
 }
 
 const (
@@ -88,6 +90,7 @@ func (t *Tracer) watch() {
 	var d Difference
 	for t.client.Call("Tracer.NextDifference", true, &d) == nil {
 		report(d)
+		d = Difference{} // gob leaves out the fields that are zero
 	}
 	at := time.Now().Add(-lastPatience) // the exits of its programs may have been seen first
 	if err := t.process.Wait(); t.hung.Load() {

@@ -33,7 +33,8 @@ func addRunFlags(cmd *cobra.Command, c *suite.Choices) {
 // addVariant defines the flags that change the system.
 func addVariant(cmd *cobra.Command, v *suite.Variant) {
 	cmd.Flags().StringVar(&v.Program, "program", "", "run this program instead of the system file's, for example another release")
-	cmd.Flags().StringArrayVar(&v.Args, "arg", nil, "a further argument for the top-level command, not for services with their own; can be given several times")
+	cmd.Flags().StringArrayVar(&v.Args, "arg", nil, "a further argument for the nodes; can be given several times")
+	cmd.Flags().StringSliceVar(&v.Services, "service", nil, "the services that get --arg and --program (default: those with the top-level command, or else those that elect a leader)")
 	addLoad(cmd, v)
 	cmd.Flags().StringArrayVar(&v.Client, "client", nil, "change a key under client in the system file, as in write_concern=1; can be given several times")
 	cmd.Flags().StringVar(&v.Workload, "workload", "",

@@ -18,6 +18,7 @@ import (
 type Variant struct {
 	Program  string
 	Args     []string
+	Services []string // that get Program and Args; default: see system.Setting.Roles
 	Client   []string
 	Promises []string
 	MustFail []string
@@ -30,28 +31,13 @@ type Variant struct {
 
 // Apply checks the variant, and changes the system.
 func (v Variant) Apply(sys *system.System) error {
-	if (v.Program != "" || len(v.Args) > 0) && len(sys.Command) == 0 {
-		return shell.Usage("--program and --arg change the command at the top of the file, and %s has none: edit the command of the service", sys.Name)
-	}
-	if v.Program != "" && sys.HasImage() {
-		return shell.Usage("--program: the nodes of %s run in an image: name another image in the file, or bring one with --load", sys.Name)
-	}
-	if v.Program != "" {
-		path, err := exec.LookPath(v.Program)
-		if err != nil {
-			return shell.Usage("--program: %w", err)
-		}
-		if sys.Command[0], err = filepath.Abs(path); err != nil {
-			return err
-		}
+	if err := v.changeCommands(sys); err != nil {
+		return err
 	}
 	if tests, err := v.testsFolder(); err != nil {
 		return err
 	} else if tests != "" {
 		sys.UseTests(tests)
-	}
-	for _, arg := range v.Args {
-		sys.Command = append(sys.Command, strings.ReplaceAll(arg, "${", "$${")) // escaped, so that it is not read as a placeholder
 	}
 	for _, setting := range v.Client {
 		var err error
@@ -75,6 +61,55 @@ func (v Variant) Apply(sys *system.System) error {
 		}
 	}
 	return CheckPromises(v.Promises)
+}
+
+// changeCommands applies Program and Args.
+func (v Variant) changeCommands(sys *system.System) error {
+	if v.Program == "" && len(v.Args) == 0 {
+		if len(v.Services) > 0 {
+			return shell.Usage("--service says which service gets --arg and --program: add one of these")
+		}
+		return nil
+	}
+	var args []string
+	for _, arg := range v.Args {
+		args = append(args, strings.ReplaceAll(arg, "${", "$${")) // escaped, so that it is not read as a placeholder
+	}
+	names, err := system.Setting{Args: args, Service: v.Services}.Roles(sys)
+	switch {
+	case err != nil:
+		return shell.Usage("--arg, --program and --service: %w", err)
+	case len(names) == 0 && len(sys.Command) == 0:
+		return shell.Usage("--program and --arg change the command at the top of the file, and %s has none: write the image's command there", sys.Name)
+	case len(names) == 0:
+		sys.Command = append(sys.Command, args...)
+		return v.replaceProgram(sys.Name, sys.Command, sys.HasImage())
+	}
+	for i, role := range sys.Roles {
+		if slices.Contains(names, role.Name) {
+			sys.Roles[i].Args = slices.Concat(role.Args, args)
+			err = cmp.Or(err, v.replaceProgram(role.Name, role.Command, sys.HasImage() || role.HasImage()))
+		}
+	}
+	return err
+}
+
+// replaceProgram puts Program into the command of a system or a service.
+func (v Variant) replaceProgram(name string, command []string, inImage bool) error {
+	switch {
+	case v.Program == "":
+		return nil
+	case inImage:
+		return shell.Usage("--program: the nodes of %s run in an image: name another image in the file, or bring one with --load", name)
+	case len(command) == 0:
+		return shell.Usage("--program: %s shares the command at the top of the file: leave out --service", name)
+	}
+	path, err := exec.LookPath(v.Program)
+	if err != nil {
+		return shell.Usage("--program: %w", err)
+	}
+	command[0], err = filepath.Abs(path)
+	return err
 }
 
 // CheckPromises checks the names that --promises gives.
@@ -109,6 +144,9 @@ func (v Variant) flags() string {
 	}
 	for _, arg := range v.Args {
 		text.WriteString(" --arg " + shell.Quote(arg))
+	}
+	for _, name := range v.Services {
+		text.WriteString(" --service " + shell.Quote(name))
 	}
 	for _, file := range v.Load {
 		text.WriteString(" --load " + shell.Quote(file))

@@ -188,7 +188,7 @@ func (a Ability) definition() ability {
 		return ability{a, "the process " + name, "processes: " + name, anyKind(func(s *System) bool { return len(s.Processes[name].Command) > 0 })}
 	}
 	if name, ok := strings.CutPrefix(string(a), settingPrefix); ok {
-		return ability{a, "the setting " + name, "vary: " + name, func(s *System) bool { return len(s.Vary[name].Args)+s.Vary[name].Nodes > 0 }}
+		return ability{a, "the setting " + name, "vary: " + name, func(s *System) bool { return len(s.Vary[name].Args)+len(s.Vary[name].Env)+s.Vary[name].Nodes > 0 }}
 	}
 	all := abilities()
 	if i := slices.IndexFunc(all, func(d ability) bool { return d.name == a }); i >= 0 {

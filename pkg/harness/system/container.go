@@ -196,7 +196,7 @@ func validateContainers(s *System, v yamlfile.Value) {
 		s.Machines = true
 	}
 	for name, setting := range s.Vary {
-		if s.HasImage() && len(s.Command) == 0 && len(setting.Args) > 0 {
+		if s.HasImage() && len(s.Command) == 0 && len(setting.Args) > 0 && len(setting.Service) == 0 && !s.Roles.areServices() {
 			v.At("vary", name).Wrong("its args would replace the image's command: write that under command")
 		}
 	}

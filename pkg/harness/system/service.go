@@ -149,7 +149,11 @@ func (s *System) Serves(i int) bool { return !s.Roles.areServices() || s.Of(i).C
 
 // Votes reports whether the i-th node can lead, and counts for a majority. Of services, these are those whose status shows a leader.
 func (s *System) Votes(i int) bool {
-	return !s.Roles.areServices() || slices.ContainsFunc(s.Of(i).Status, func(st Status) bool { return st.Leader != "" })
+	return !s.Roles.areServices() || s.Of(i).showsOwnLeader()
+}
+
+func (s *System) showsOwnLeader() bool {
+	return slices.ContainsFunc(s.Status, func(st Status) bool { return st.Leader != "" })
 }
 
 // Voters returns for how many of the first members [System.Votes] holds.

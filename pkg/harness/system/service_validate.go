@@ -56,8 +56,8 @@ func validateServices(s *System, v yamlfile.Value) {
 		}
 	}
 	for name, setting := range s.Vary {
-		if setting.Nodes != 0 || len(s.Command) == 0 {
-			v.At("vary", name).Wrong("with services, a setting can only add args to the command at the top of the file: remove it")
+		if setting.Nodes != 0 {
+			v.At("vary", name, "nodes").Wrong("each service has a fixed count: remove this key")
 		}
 	}
 	for i, role := range s.Roles {

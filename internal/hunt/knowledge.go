@@ -26,6 +26,8 @@ type knowledge struct {
 	points []stage.Point
 	lines  []string
 
+	completed []string // the services that have done so in the last run
+
 	functions functions
 
 	declared map[string]bool // the keys of properties
@@ -40,6 +42,7 @@ type reached struct {
 	huntfolder.Reached
 	printed   map[string]int // how often, by kind of line
 	functions *runfolder.Functions
+	services  map[string]runfolder.Service
 	passed    map[runfolder.Point]int
 }
 
@@ -55,11 +58,12 @@ func reachedIn(dir string) (r reached, err error) {
 	slices.Sort(r.Points)
 	r.passed = points
 	r.States, err = folder.States()
-	var linesErr, functionsErr error
+	var linesErr, functionsErr, servicesErr error
+	r.services, servicesErr = folder.Services()
 	r.functions, functionsErr = folder.Functions()
 	r.printed, linesErr = novelty.Lines(folder)
 	r.Lines = slices.Sorted(maps.Keys(r.printed))
-	return r, errors.Join(pointsErr, err, linesErr, functionsErr)
+	return r, errors.Join(pointsErr, err, linesErr, functionsErr, servicesErr)
 }
 
 // learn adds what a run has reached, and returns the part that is new.
@@ -75,12 +79,27 @@ func (k *knowledge) learn(r reached) huntfolder.Reached {
 			k.points[i].Note(r.passed[p.Point])
 		}
 	}
+	k.learnServices(r.services)
 	for _, kind := range fresh.Lines {
 		if r.printed[kind] <= maxPrinted && len(k.lines) < maxLines {
 			k.lines = append(k.lines, novelty.Pattern(kind))
 		}
 	}
 	return fresh
+}
+
+func (k *knowledge) learnServices(all map[string]runfolder.Service) {
+	k.completed = nil
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		if all[name].Completed {
+			k.completed = append(k.completed, name)
+		}
+		for i, p := range k.points {
+			if _, passed := slices.BinarySearch(all[name].Points, p.String()); passed && !slices.Contains(p.Services, name) {
+				k.points[i].Services = append(p.Services, name)
+			}
+		}
+	}
 }
 
 func (k *knowledge) unseen(sort string, all []string) (fresh []string) {
@@ -123,5 +142,5 @@ func (k *knowledge) tried(point string) {
 }
 
 func (k *knowledge) known() draw.Known {
-	return draw.Known{Points: k.points, Lines: k.lines, Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance()}
+	return draw.Known{Points: k.points, Lines: k.lines, Completed: k.completed, Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance()}
 }

@@ -189,7 +189,7 @@ const maxSummary = 400
 // describe copies from a result what the record of a run has.
 func describe(run *huntfolder.Run, result runfolder.Result) {
 	run.Seconds, run.Verdict, run.Faults = result.Seconds, result.Verdict, map[string]int{}
-	run.Steps, run.Skipped = result.Steps.Tried, result.Steps.Skipped
+	run.Steps, run.Skipped, run.FirstSkipped = result.Steps.Tried, result.Steps.Skipped, cut(result.Steps.FirstSkipped, maxSummary/2)
 	if result.Verdict != check.Pass {
 		run.Check, run.Summary = "run", result.Summary
 		if i := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict }); i >= 0 {

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -23,22 +24,29 @@ type bestEffort struct {
 	run            *run
 	overdue        []string // faults whose heal was skipped
 	membersInDoubt bool     // a change of members is unfinished, so a majority may be missing
+
+	longestStart time.Duration // of the cluster, and of the nodes that have started again
+	stuck        bool          // a node has used up all the time that it has for a start, so it probably will again
 }
 
 // step returns an error only if the step must not be skipped.
 func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) error {
-	r, limited := b.run, ctx
+	r := b.run
 	heal, heals := st.Action.(*fault.Heal)
-	mustHeal := heals && r.o.System.NeedsMajority                   // otherwise the next fault could take its majority
-	if _, begins := st.Action.(stage.Fault); !begins && !mustHeal { // a fault limits its own waits, and must not be left half done
-		var cancel context.CancelFunc
-		limited, cancel = context.WithTimeout(ctx, st.Within.Or(r.o.System.Patience()))
-		defer cancel()
-	}
-	if mustHeal {
+	mustHeal := heals && r.o.System.NeedsMajority // otherwise the next fault could take its majority
+	do := func(ctx context.Context) error { return r.step(ctx, st, round) }
+	var err error
+	switch _, begins := st.Action.(stage.Fault); {
+	case mustHeal:
 		defer b.relieve()()
+		err = do(ctx)
+	case begins: // a fault limits its own waits, and must not be left half done
+		err = do(ctx)
+	case b.mayStartNodes(st):
+		err = b.start(ctx, time.Duration(st.Within), do)
+	default:
+		err = withTimeout(ctx, st.Within.Or(r.o.System.Patience()), do)
 	}
-	err := r.step(limited, st, round)
 	r.record.countStep()
 	if _, down := errors.AsType[*stage.NotRestarted](err); down && mustHeal {
 		return err
@@ -47,6 +55,9 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		err = b.healOverdue(ctx)
 	} else if err != nil && heals {
 		b.overdue = append(b.overdue, string(*heal))
+		if _, violated := errors.AsType[*stage.Violation](err); !violated && len(b.overdue) > 1 && !b.stuck { // their nodes may need each other
+			err = cmp.Or(b.healOverdue(ctx), err)
+		}
 	}
 	if _, changes := st.Action.(*step.Members); changes && err != nil {
 		b.membersInDoubt = true
@@ -59,6 +70,40 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 	r.record.countSkip(st.Name + ": " + err.Error())
 	r.stage.Log.Info("step skipped", "step", st.Name, "why", err)
 	return stage.Sleep(ctx, skipPause)
+}
+
+func withTimeout(ctx context.Context, limit time.Duration, do func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	return do(ctx)
+}
+
+// mayStartNodes reports whether a step can have to wait until nodes are ready.
+func (b *bestEffort) mayStartNodes(st *plan.Step) bool {
+	switch a := st.Action.(type) {
+	case *step.Restart:
+		return true
+	case *fault.Heal:
+		e, err := b.run.stage.Ledger.Active(string(*a))
+		return err == nil && (e.Action.EndedBy() == stage.ByRestart || e.Kind == check.FaultDisk || e.Kind == check.FaultFailpoint)
+	}
+	return false
+}
+
+// start calls a function that starts nodes. Without a limit, they have as long as the system's file allows. A plan sets a limit where
+// another fault may keep them from becoming ready; they then still get more time than any start has needed.
+func (b *bestEffort) start(ctx context.Context, limit time.Duration, do func(context.Context) error) error {
+	if limit != 0 || b.stuck {
+		return withTimeout(ctx, max(cmp.Or(limit, b.run.o.System.Patience()), b.longestStart*3/2), do)
+	}
+	began := time.Now()
+	err := do(ctx)
+	if down, ok := errors.AsType[*stage.NotRestarted](err); ok {
+		b.stuck = !down.NotReady.Exited
+	} else if err == nil {
+		b.longestStart = max(b.longestStart, time.Since(began))
+	}
+	return err
 }
 
 // relieve pauses the clients if stop is not called within the system's patience. A node that is ready only when it has caught up could
@@ -95,7 +140,5 @@ func (b *bestEffort) healOverdue(ctx context.Context) error {
 	if len(down) == 0 {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, s.System.Patience())
-	defer cancel()
-	return s.Restart(ctx, down)
+	return b.start(ctx, 0, func(ctx context.Context) error { return s.Restart(ctx, down) })
 }

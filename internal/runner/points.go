@@ -1,8 +1,12 @@
 package runner
 
 import (
+	"slices"
+
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
 )
 
 // writePoints records the points that the nodes have passed so far. No verdict depends on them. The caller holds r.mu.
@@ -33,5 +37,24 @@ func (r *run) writeFunctions() {
 	}
 	if err := r.record.folder.WriteJSON(runfolder.FunctionsFile, all); err != nil {
 		r.stage.Log.Warn("the functions are not recorded", "err", err)
+	}
+}
+
+// writeServices records what a hunt must know about each service. No verdict depends on it.
+func (r *run) writeServices() {
+	if !r.o.System.Has(system.Services) {
+		return
+	}
+	all := map[string]runfolder.Service{}
+	for _, e := range r.stage.Cluster.Endpoints() {
+		s := runfolder.Service{Completed: e.Role.MayEnd && !stage.IsPresent(e)}
+		for point := range r.stage.Cluster.Failpoints().PointsOf(e.Role.Name) {
+			s.Points = append(s.Points, runfolder.Point(point).String())
+		}
+		slices.Sort(s.Points)
+		all[e.Role.Name] = s
+	}
+	if err := r.record.folder.WriteJSON(runfolder.ServicesFile, all); err != nil {
+		r.stage.Log.Warn("the services are not recorded", "err", err)
 	}
 }

@@ -150,9 +150,11 @@ func (r *run) phase(name string, line int) {
 
 // start starts the cluster and the clients, and waits until the system serves them.
 func (r *run) start(ctx context.Context) error {
+	began := time.Now()
 	if err := r.startCluster(ctx, r.plan.Prepare); err != nil {
 		return err
 	}
+	r.bestEffort.longestStart = time.Since(began)
 	sys, c := r.o.System, r.stage.Cluster
 	r.record.machine.follow(c.ProcessIDs)
 	if r.stage.Talk.At = time.Now(); c.Network().Abilities().Has(network.Sockets) {
@@ -270,6 +272,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	})
 	if r.stage.Cluster != nil {
 		r.writeFunctions()
+		r.writeServices()
 		errs = append(errs, r.stage.Cluster.Close())
 	}
 	return errors.Join(errs...)

@@ -14,13 +14,19 @@ import (
 )
 
 func upkeep(t *timeline, e *episode) {
+	sys := t.drawer.System
+	for i := range sys.Nodes {
+		if sys.Serves(i) || sys.Votes(i) {
+			e.Among = append(e.Among, sys.Roles.Of(i).Name)
+		}
+	}
 	target := t.aim(e)
 	t.act(target, e.Bound)
 }
 
 // act carries out one of the system's own actions.
 func (t *timeline) act(on, as string) {
-	act := &step.Act{Action: stage.OneOf(t.Dice, t.drawer.System.Upkeep()...), On: selector.Of(on)}
+	act := &step.Act{Action: stage.OneOf(t.Dice, t.drawer.System.Upkeep()...), On: selector.Of(t.drawer.scope.Narrow(on))}
 	t.add(plan.Step{Action: act, As: as, Within: yamlfile.Duration(t.style.times(2) + time.Second)})
 }
 
@@ -89,10 +95,10 @@ const (
 
 func (d Drawer) attentions(nodes int) []attention {
 	all, sys := []attention{leftAlone, leftAlone}, d.System
-	if sys.Has(system.Upkeep, system.Copies) {
+	if sys.Has(system.Upkeep) && !d.scope.Unlike {
 		all = append(all, maintained)
 	}
-	if sys.Has(system.Can(system.ActionTransfer), system.Leader, system.Copies) && nodes > 1 {
+	if sys.Has(system.Can(system.ActionTransfer), system.Leader) && !d.scope.Unlike && nodes > 1 {
 		all = append(all, promoted)
 	}
 	if sys.Has(system.Disk) && d.allows("kill") && !sys.NeedsMajority {
@@ -103,7 +109,7 @@ func (d Drawer) attentions(nodes int) []attention {
 
 // attends draws whether the nodes of an episode get attention now. They must be known, and able to run.
 func (t *timeline) attends(e *episode) bool {
-	return e.Bound != "" && len(e.end) > 0 && !e.AtPoint && !e.Errs && !e.Latent && t.Chance(0.6)
+	return e.Bound != "" && len(e.end) > 0 && !e.AtPoint && !e.mayBeUnnamed && !e.Errs && !e.Latent && t.Chance(0.6)
 }
 
 // attendDuring may act on nodes whose fault has just begun.

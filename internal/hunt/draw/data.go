@@ -7,7 +7,6 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -32,7 +31,7 @@ func (d Drawer) drawClients(r stage.Dice, s *style) {
 		turn := time.Duration(float64(l.Clients) / l.Rate * float64(time.Second))
 		l.Bursts = yamlfile.Duration(min(turn*stage.OneOf[time.Duration](r, 1, 3), s.times(0.15))) // every fault still meets some
 	}
-	if s.workload.AnyData && !d.System.Client.FollowLeader && d.System.Has(system.Copies) && (s.course == ailing || !s.lull && r.Chance(0.25)) {
+	if s.workload.AnyData && !d.System.Client.FollowLeader && !d.scope.Unlike && (s.course == ailing || !s.lull && r.Chance(0.25)) {
 		l.Readers = min(s.nodes*stage.OneOf(r, 1, 2, 4), l.Clients/2)
 	}
 }

@@ -12,7 +12,8 @@
 // Other plans let a node get worse before it fails (ail.go), or end with almost no load (lull.go). Besides faults, an episode can be a row
 // of restarts (restarts.go) or an action (actions.go). The data and the habits of clients are drawn apart from all that (data.go).
 //
-// Unlike services have no majority, so their plans only mix episodes, and aim at each service by its name (services.go).
+// The patterns apply to voters, whichever kind of file describes them (scope.go). Unlike services have no majority, so plans for them only
+// mix episodes, and aim at each service by its name (services.go).
 //
 // No plan may accuse a sound system. So each has best_effort, demands progress only after its last fault, and has only faults that the
 // system's file promises to survive.

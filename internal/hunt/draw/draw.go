@@ -23,7 +23,9 @@ type Drawer struct {
 	NoDisks, NoClocks error
 	NoDrift           error // likewise, for the rates of clocks
 
-	knowsFunctions bool // while Plan draws
+	// These are set while a plan is drawn.
+	knowsFunctions bool
+	scope          stage.Scope
 }
 
 // Known is what earlier runs have reached.
@@ -31,12 +33,15 @@ type Known struct {
 	Points []stage.Point
 	Lines  []string // regular expressions for lines that the nodes print now and then
 
+	Completed []string // services that exit when their work is done
+
 	Functions    stage.Functions
 	SurveyChance float64 // that a plan looks which functions run
 }
 
 // Plan draws a plan.
 func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
+	d = d.scoped(source(seed, 60), known.Completed)
 	d.knowsFunctions = len(known.Functions) > 0
 	s := d.style(source(seed, 1))
 	d.maybeHolding(source(seed, 50), &s)
@@ -49,7 +54,7 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	}
 	d.drawClients(r, &s)
 	// A wait for a rare point is mostly in vain, unless an election leads nodes there.
-	if !r.Chance(0.1) && (!d.System.Has(system.Leader, system.Elections) || r.Chance(0.6)) {
+	if !r.Chance(0.1) && (d.scope.Unlike || !d.System.Has(system.Leader, system.Elections) || r.Chance(0.6)) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
 	t := &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known}
@@ -80,7 +85,7 @@ func (d Drawer) complete(s style, steps []plan.Step, seed uint64) (*plan.Plan, e
 
 // Faults returns the kinds of faults that plans can have, and why each other kind is left out.
 func (d Drawer) Faults() (kinds []string, unavailable map[string]string) {
-	unavailable = map[string]string{}
+	unavailable, d.scope.Unlike = map[string]string{}, !hasVoters(d.System)
 	for _, m := range moves() {
 		if why := d.whyNot(m); m.fault != "" && why == "" {
 			kinds = append(kinds, m.fault)
@@ -108,6 +113,10 @@ func (d Drawer) whyNot(m move) string {
 		return "--faults leaves out this kind, or one that it needs"
 	case len(lacks) > 0:
 		return d.System.Name + " does not have " + strings.Join(lacks, ", and ")
+	case d.scope.Unlike && slices.Contains(m.Needs, system.Majority):
+		return "some of the nodes that elect a leader are spared"
+	case m.OfServices && !d.scope.Unlike:
+		return "all nodes are alike"
 	case m.Unfair != nil && m.Unfair(d.System) != "":
 		return m.Unfair(d.System)
 	case (m.OnDisk || m.OnClock) && d.System.Traits().SoundHardware:

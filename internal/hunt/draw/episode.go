@@ -17,17 +17,21 @@ type episode struct {
 	end   []plan.Step
 	began time.Duration // see timeline.paused
 
-	deposed bool // the plan has waited for a successor of its node
+	mayBeUnnamed bool // its nodes get their name only if they reach a failpoint
+	deposed      bool // the plan has waited for a successor of its node
 }
 
 // episode returns an episode that has no steps yet.
 func (t *timeline) episode(m move) *episode {
 	e := &episode{move: m}
 	e.Episode = stage.Episode{Timeline: &draft{t: t, e: e}, Dice: t.Dice, Scene: stage.Scene{
-		System: t.drawer.System, Nodes: t.style.nodes, Points: t.known.Points, Functions: t.known.Functions, Without: t.drawer.Without,
+		Scope: t.drawer.scope, System: t.drawer.System, Nodes: t.style.nodes, Points: t.known.Points, Functions: t.known.Functions, Without: t.drawer.Without,
 		Aimed: t.forced != "" || t.same != nil, Unguided: t.unguided, Rotating: t.style.course == rotating,
 		Overlaps: len(t.active) > 0, DiskBroken: t.diskBroken(), CrashedFirst: t.crashedFirst,
 	}}
+	if t.slowDisks { // a disk has one fault at a time
+		e.Without = append(slices.Clone(e.Without), "disk")
+	}
 	return e
 }
 
@@ -61,11 +65,11 @@ func (d *draft) Between(least, most float64) time.Duration { return d.t.between(
 func (d *draft) Times(factor float64) time.Duration        { return d.t.style.times(factor) }
 
 func (d *draft) Aim(but ...string) string {
-	if d.e.AtPoint && d.e.System.Has(system.Copies) && (d.t.forced != "" || len(d.t.active) == 0 && d.e.Halts) {
+	if (d.e.AtPoint || d.e.AtFunction) && (d.t.forced != "" || len(d.t.active) == 0 && d.e.Halts) {
 		return d.Bind(but...) // later steps need the name, even if the point is not reached
 	}
 	target := d.t.aim(d.e, but...)
-	d.as = d.e.Bound
+	d.as, d.e.mayBeUnnamed = d.e.Bound, d.e.AtPoint || d.e.AtFunction
 	return target
 }
 
@@ -81,6 +85,6 @@ func (d *draft) AddFirst(f stage.Fault) {
 
 func (d *draft) MaybeOneProcess() {
 	if t, sys := d.t, d.e.System; sys.Has(system.Processes) && t.Chance(0.5) {
-		t.steps[len(t.steps)-1].Process = stage.OneOf(t.Dice, processesOf(sys, d.e.Target)...)
+		t.steps[len(t.steps)-1].Process = stage.OneOf(t.Dice, t.drawer.processesOf(d.e.Target)...)
 	}
 }

@@ -17,9 +17,10 @@ func InFixed(kind string) bool {
 // intervals, under the system's usual settings and load. The interval is two failover times, which is shorter than Jepsen's ten seconds.
 func (d Drawer) Fixed(seed uint64) (*plan.Plan, error) {
 	const episodes = 5
+	d = d.scoped(source(seed, 60), nil)
 	w := d.workloads()[0]
 	s := style{
-		nodes: d.System.Nodes, failover: d.System.Failover.Or(system.UsualFailover), targets: d.targets(d.System.Nodes),
+		nodes: d.nodes(), failover: d.System.Failover.Or(system.UsualFailover), targets: d.targets(d.nodes()),
 		load: plan.LoadSpec{Clients: 8, Keys: 4, Rate: 200, Workload: w.Name}, expect: atLeastOne(w),
 	}
 	if d.System.Has(system.Snapshots) {

@@ -38,7 +38,7 @@ func IsRole(situation string) bool { return situation != inElection && situation
 // deposes reports whether a cut can replace the leader.
 func (d Drawer) deposes(s *style) bool {
 	return s.nodes >= 3 && d.allows(check.FaultPartition) && !d.System.NeedsMajority &&
-		d.System.Has(system.Peers, system.Leader, system.Copies, system.Elections)
+		!d.scope.Unlike && d.System.Has(system.Peers, system.Leader, system.Elections)
 }
 
 // surveyFunctions sometimes shows the hunt which functions run in each situation.
@@ -48,10 +48,10 @@ func (t *timeline) surveyFunctions() {
 		return
 	}
 	survey := func(situation, nodes string, d time.Duration) {
-		t.add(plan.Step{Name: surveyPrefix + situation, Action: &step.Survey{Of: selector.Of(nodes), For: yamlfile.Duration(d)}})
+		t.add(plan.Step{Name: surveyPrefix + situation, Action: &step.Survey{Of: selector.Of(t.drawer.scope.Narrow(nodes)), For: yamlfile.Duration(d)}})
 	}
 	switch {
-	case sys.Has(system.Services):
+	case t.drawer.scope.Unlike:
 		for _, role := range sys.Roles {
 			if role.IsExposed() {
 				survey(role.Name, "1 "+role.Name, surveyTime)
@@ -105,7 +105,7 @@ func (t *timeline) holdRound(situation string) {
 		if now == situation {
 			t.count++
 			held = t.episode(move{})
-			f := &fault.Failpoint{Of: selector.Of(nodes), Function: t.takeFunction(now), Then: check.ThenStall}
+			f := &fault.Failpoint{Of: selector.Of(t.drawer.scope.Narrow(nodes)), Function: t.takeFunction(now), Then: check.ThenStall}
 			f.StartIn(&held.Episode)
 		}
 	}

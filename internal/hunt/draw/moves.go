@@ -23,7 +23,7 @@ func moves() (all []move) {
 	}
 	transfers := []system.Ability{system.Can(system.ActionTransfer), system.Leader}
 	members := []system.Ability{system.Can(system.ActionAdd), system.Can(system.ActionRemove), system.Leader}
-	restarts := []system.Ability{system.Disk, system.Copies}
+	restarts := []system.Ability{system.Disk, system.Majority}
 	return append(all,
 		move{act: upkeep, Move: stage.Move{Weight: 2, Needs: []system.Ability{system.Upkeep}}},
 		move{act: transfer, Move: stage.Move{Weight: 2, Needs: transfers, LeastNodes: 2}},

@@ -31,7 +31,7 @@ func (p *pins) readFrom(t *timeline, e *episode) {
 
 // hold binds some clients to the node of an episode, if it has only one.
 func (p *pins) hold(t *timeline, e *episode, clients int, reads bool) {
-	if servesAlone(t.drawer.System, e.Target) && !t.unguided && t.drawer.System.Has(system.Clients) {
+	if t.drawer.servesAlone(e.Target) && !t.unguided && t.drawer.System.Has(system.Clients) {
 		p.held = true
 		t.add(plan.Step{Action: &step.Pin{Node: stage.On(e.Bound).Selector, Clients: max(1, clients), Reads: reads}})
 	}

@@ -17,6 +17,7 @@ func (t *timeline) takeDown(target string) *episode {
 	t.count++
 	e := t.episode(move{Move: stage.Move{Halts: true}})
 	e.Target, e.Bound = target, fmt.Sprintf("N%d", t.count)
+	target = t.drawer.scope.Narrow(target)
 	var f stage.Fault = &fault.Kill{Targeted: stage.On(target)}
 	if t.drawer.allows("stop") && !t.stalled() && t.Chance(0.35) { // without a majority, a leader may wait long for a successor
 		f = &fault.Stop{Targeted: stage.On(target)}
@@ -62,7 +63,7 @@ func outage(t *timeline, _ *episode) {
 	if t.Chance(0.4) {
 		t.Shuffle(len(t.active), func(i, j int) { t.active[i], t.active[j] = t.active[j], t.active[i] })
 	}
-	if sys := t.drawer.System; sys.Ready.Output == "" && !sys.Has(system.FixedLeader) { // one node alone may not become ready
+	if sys := t.drawer.System; !stage.StartsAlone(sys) && !sys.Has(system.FixedLeader) { // one node alone may not become ready
 		var names []string
 		for _, e := range t.active[:t.style.nodes/2+1] {
 			names = append(names, e.Bound)

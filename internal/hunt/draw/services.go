@@ -5,16 +5,16 @@ import (
 	"strings"
 
 	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
 	"whitewater/pkg/harness/system"
 )
 
 // oneNode selects any one node that is not spared.
 const oneNode = "1 all"
 
-// serviceTargets returns the selectors for a system of services. Each service is equally likely, however many nodes it has. No selector
+// serviceTargets returns the selectors for unlike nodes. Each service is equally likely, however many nodes it has. No selector
 // counts a majority, because unlike nodes have none.
-func serviceTargets(sys *system.System) []string {
-	targets := []string{oneNode} // the first is the fallback, which suits every fault
+func serviceTargets(sys *system.System) (targets []string) {
 	for _, role := range sys.Roles {
 		switch {
 		case !role.IsExposed():
@@ -33,44 +33,62 @@ func serviceTargets(sys *system.System) []string {
 	return targets
 }
 
-// suits reports whether a move can act on the nodes of a target. A fault of files needs a service that has some.
-func suits(sys *system.System, m move, target string) bool {
-	role := serviceOf(sys, target)
-	return role.HasData() || m.AtFunction || !m.BreaksDisk && !m.AtPoint
+// suits reports whether an episode can act on the nodes of a target now. A fault of files needs a service that has some, and a service
+// cannot halt twice.
+func (t *timeline) suits(e *episode, target string) bool {
+	if !t.drawer.scope.Unlike {
+		return true
+	}
+	role := t.drawer.serviceOf(target)
+	taken := func(other *episode) bool {
+		name := t.drawer.serviceOf(other.Target).Name
+		return other.Halts && (name == role.Name || name == "" || role.Name == "")
+	}
+	if len(e.Among) > 0 && !slices.Contains(e.Among, role.Name) || slices.ContainsFunc(t.active, taken) {
+		return false
+	}
+	return role.HasData() || e.AtFunction || !e.BreaksDisk && !e.AtPoint
 }
 
-// mayFollow reports whether a move can take over the nodes that a target has selected. Any one node may be one without files.
-func mayFollow(sys *system.System, m move, target string) bool {
-	return sys.Has(system.Copies) || serviceOf(sys, target).Name != "" || !m.BreaksDisk && !m.AtPoint
+// admitsSecond reports whether a move can begin while one service is away. A fault of links or disks may then meet nothing, but another
+// service can still halt.
+func (t *timeline) admitsSecond(m move) bool {
+	return t.drawer.scope.Unlike && m.Halts && len(t.active) == 1 && t.active[0].Target != selector.All &&
+		slices.ContainsFunc(serviceTargets(t.drawer.System), func(target string) bool { return t.suits(&episode{move: m}, target) })
 }
 
-// servesAlone reports whether a target is one node that clients call.
-func servesAlone(sys *system.System, target string) bool {
-	if sys.Has(system.Copies) {
-		return slices.Contains([]string{selector.Leader, selector.Follower, oneNode}, target)
-	}
-	for i := range sys.Nodes {
-		if sys.Serves(i) && (target == "1 "+sys.Roles.Of(i).Name || target == selector.Leader && sys.Votes(i)) {
-			return true
-		}
-	}
-	return false
+// dependsOn reports whether the nodes of an episode cannot be started while another lasts.
+func (t *timeline) dependsOn(e, other *episode) bool {
+	role := t.drawer.serviceOf(e.Target)
+	return other.Halts && role.DependsOn[t.drawer.serviceOf(other.Target).Name] == system.Healthy && !role.IsSupervised()
 }
 
 // serviceOf returns the service whose nodes a target names; the zero value if there is none.
-func serviceOf(sys *system.System, target string) system.Role {
-	return sys.Roles.Named(strings.TrimPrefix(target, "1 "))
+func (d Drawer) serviceOf(target string) system.Role {
+	return d.System.Roles.Named(strings.TrimPrefix(target, "1 "))
+}
+
+// holdsFor reports whether each node that a target can select has a property.
+func (d Drawer) holdsFor(target string, has func(node int) bool) bool {
+	sys, service := d.System, d.serviceOf(target).Name
+	return stage.EveryTarget(sys, func(i int) bool {
+		return service != "" && sys.Roles.Of(i).Name != service || target == selector.Leader && !sys.Votes(i) || has(i)
+	})
+}
+
+// servesAlone reports whether a target is one node that clients call.
+func (d Drawer) servesAlone(target string) bool {
+	return (target == selector.Leader || target == selector.Follower || strings.HasPrefix(target, "1 ")) && d.holdsFor(target, d.System.Serves)
 }
 
 // processesOf returns the names of the processes that all nodes of a target have.
-func processesOf(sys *system.System, target string) []string {
-	if sys.Has(system.Copies) {
-		return sys.ProcessNames()
-	}
-	for i := range sys.Nodes {
-		if sys.Roles.Of(i).Name == serviceOf(sys, target).Name || target == selector.Leader && sys.Votes(i) {
-			return sys.Of(i).ProcessNames()
+func (d Drawer) processesOf(target string) (names []string) {
+	for _, own := range d.System.Kinds() {
+		for _, name := range own.ProcessNames() {
+			if !slices.Contains(names, name) && d.holdsFor(target, func(i int) bool { return slices.Contains(d.System.Of(i).ProcessNames(), name) }) {
+				names = append(names, name)
+			}
 		}
 	}
-	return []string{system.MainProcess}
+	return names
 }

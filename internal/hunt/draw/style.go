@@ -71,7 +71,7 @@ func (d Drawer) style(r stage.Dice) style {
 	for range stage.OneOf(r, 1, 2, 2, 3, 3, 4, 6) {
 		s.moves = append(s.moves, stage.OneOf(r, s.possible...))
 	}
-	if s.nodes%2 == 0 && d.whyNot(cutting()) == "" && d.System.Has(system.Copies) { // only such a cluster can fall into halves
+	if s.nodes%2 == 0 && d.whyNot(cutting()) == "" && !d.scope.Unlike { // only such a cluster can fall into halves
 		s.moves = append(s.moves, cutting())
 	}
 	if s.course == rotating {
@@ -87,7 +87,7 @@ func (d Drawer) style(r stage.Dice) style {
 		s.waits = append(s.waits, stage.OneOf(r, waits()...))
 		s.targets = append(s.targets, stage.OneOf(r, d.targets(s.nodes)...))
 	}
-	if hasPoints && s.nodes >= 3 && s.course != rotating && s.course != ailing && d.System.Has(system.Copies) && !d.System.NeedsMajority && r.Chance(0.25) {
+	if hasPoints && s.nodes >= 3 && s.course != rotating && s.course != ailing && !d.scope.Unlike && !d.System.NeedsMajority && r.Chance(0.25) {
 		s.course = looping
 		s.load.Rate, s.load.Clients, s.cluster.Snapshots = 0, 32, 0 // with many snapshots, a node would catch up without its log
 		s.load.RequestTimeout, s.load.Deadline = max(s.load.RequestTimeout, loopTimeout), max(s.load.Deadline, loopTimeout)
@@ -102,7 +102,7 @@ func (d Drawer) drawCourse(r stage.Dice, s *style) {
 		s.overlap = 1
 		return
 	}
-	if s.nodes < 3 || !sys.Has(system.Peers, system.Leader, system.Copies) {
+	if s.nodes < 3 || d.scope.Unlike || !sys.Has(system.Peers, system.Leader) {
 		return
 	}
 	switch {
@@ -123,7 +123,7 @@ func (d Drawer) drawCourse(r stage.Dice, s *style) {
 // targets returns the selectors that faults can have, the more promising ones more often.
 func (d Drawer) targets(nodes int) []string {
 	switch {
-	case d.System.Has(system.Services):
+	case d.scope.Unlike:
 		return serviceTargets(d.System)
 	case d.System.NeedsMajority && d.System.Has(system.Leader):
 		return []string{"leader", "follower"}
@@ -142,7 +142,7 @@ func (d Drawer) targets(nodes int) []string {
 // drawCluster switches settings on. It favours those that make runs faster, and avoids those that make them larger.
 func (d Drawer) drawCluster(r stage.Dice, s *style) {
 	sys := d.System
-	s.failover, s.nodes = sys.Failover.Or(system.UsualFailover), sys.Nodes
+	s.failover, s.nodes = sys.Failover.Or(system.UsualFailover), d.nodes()
 	for _, name := range slices.Sorted(maps.Keys(sys.Vary)) {
 		setting, chance := sys.Vary[name], 0.5
 		if setting.Nodes != 0 && s.nodes != sys.Nodes {
@@ -169,7 +169,7 @@ func (d Drawer) drawCluster(r stage.Dice, s *style) {
 func sizesBetween(sys *system.System) (sizes []int) {
 	named := []int{sys.Nodes}
 	for _, setting := range sys.Vary {
-		if setting.Nodes != 0 && len(setting.Args) == 0 && sys.Has(system.Copies, system.Peers) && !sys.Has(system.Groups) {
+		if setting.Nodes != 0 && len(setting.Args)+len(setting.Env) == 0 && sys.Has(system.Peers) && !sys.Has(system.Groups) {
 			named = append(named, setting.Nodes)
 		}
 	}

@@ -33,6 +33,7 @@ type timeline struct {
 	spares int
 	grown  bool // the cluster has one member more than at first
 
+	slowDisks    bool // throughout the plan
 	crashedFirst bool // a fault of the first start is among the steps
 
 	forced, spared string   // if set: the role that the next episode aims at, and the nodes that it leaves alone
@@ -102,9 +103,10 @@ func (t *timeline) background() *episode {
 		t.start(e, &fault.Toxic{Type: "latency", Attributes: map[string]float64{"latency": latency, "jitter": latency}}, "")
 	}
 	cutsPower := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.OnDisk && m.Halts })
-	if cutsPower && sys.Has(system.Data) && t.drawer.allows("disk") && t.Chance(0.4) {
+	breaksDisks := slices.ContainsFunc(t.style.moves, func(m move) bool { return m.fault == "disk" })
+	if t.slowDisks = cutsPower && sys.Has(system.Data) && t.drawer.allows("disk") && t.Chance(0.4) && !breaksDisks; t.slowDisks {
 		t.count++
-		t.start(e, &fault.Disk{Of: selector.Of(stage.OneOf(t.Dice, "all", "all", "1 all")), Slow: yamlfile.Duration(t.little())}, "")
+		t.start(e, &fault.Disk{Of: selector.Of(t.drawer.scope.Narrow(stage.OneOf(t.Dice, "all", "all", "1 all"))), Slow: yamlfile.Duration(t.little())}, "")
 	}
 	return e
 }
@@ -120,9 +122,10 @@ func (t *timeline) little() time.Duration {
 
 // admits reports whether a move can begin beside the active episodes.
 func (t *timeline) admits(m move) bool {
-	// While a service is away, a fault of links or disks may meet nothing. A second one can still halt.
-	second := t.drawer.System.Has(system.Services) && m.Halts && !m.AtPoint && len(t.active) == 1 && t.active[0].Target != selector.All
-	if len(t.active) >= t.style.overlap || t.stalled() && !second || m.Graceful && t.diskBroken() {
+	if t.drawer.scope.Unlike && len(t.active) > 0 && (m.AtPoint || m.AtFunction) { // the work that leads there may be held up
+		return false
+	}
+	if len(t.active) >= t.style.overlap || t.stalled() && !t.admitsSecond(m) || m.Graceful && t.diskBroken() {
 		return false
 	}
 	return !slices.ContainsFunc(t.active, func(e *episode) bool {
@@ -151,12 +154,12 @@ func (t *timeline) stalled() bool {
 			lost++
 		}
 	}
-	return lost > 0 && (2*lost >= t.style.nodes || t.drawer.System.Has(system.Services)) // clients may need any service
+	return lost > 0 && (2*lost >= t.style.nodes || t.drawer.scope.Unlike) // clients may need any service
 }
 
 // wait draws what happens before the next change.
 func (t *timeline) wait(begun *episode) {
-	if t.stalled() && t.drawer.System.Has(system.Services) { // often long enough for the others to give up a request or a lease
+	if t.stalled() && t.drawer.scope.Unlike { // often long enough for the others to give up a request or a lease
 		t.pause += t.between(0.1, 2)
 		return
 	}
@@ -190,7 +193,7 @@ func (t *timeline) end() {
 	case t.drawer.System.NeedsMajority: // the node must be back before the next is hit
 		t.pause += t.style.times(1)
 		t.await(&step.Await{Ops: 20}, 3)
-	case len(t.active) == 0 && (t.drawer.System.Has(system.Services) || t.Chance(0.6)):
+	case len(t.active) == 0 && (t.drawer.scope.Unlike || t.Chance(0.6)):
 		t.await(&step.Await{Ops: stage.OneOf(t.Dice, 5, 20, 60)}, 3)
 	case t.Chance(0.8):
 		t.wait(nil)
@@ -201,7 +204,7 @@ func (t *timeline) end() {
 func (t *timeline) open(m move) *episode {
 	t.count++
 	e := t.draw(m)
-	if e.Bound != "" {
+	if e.Bound != "" && !e.mayBeUnnamed {
 		t.last = e
 	}
 	if e.Bound != "" && (m.Forgets || m.BreaksDisk) {
@@ -220,7 +223,8 @@ func (t *timeline) isVital(e *episode) bool {
 
 // vitalOr returns the episode that must end first, or else e.
 func (t *timeline) vitalOr(e *episode) *episode {
-	if i := slices.IndexFunc(t.active, t.isVital); i >= 0 && e.Halts {
+	needed := func(other *episode) bool { return t.isVital(other) || t.dependsOn(e, other) }
+	if i := slices.IndexFunc(t.active, needed); i >= 0 && e.Halts {
 		return t.active[i]
 	}
 	return e
@@ -237,7 +241,7 @@ func (t *timeline) close(e *episode) {
 	t.active = slices.DeleteFunc(t.active, func(other *episode) bool { return other == e })
 	// A wait for operations can end at once, but an election takes its time.
 	awaited := e.Cuts && e.Target == selector.Leader && t.style.course == rotating
-	if !e.Halts && t.pause == 0 && t.steps[len(t.steps)-1].Key() != "await" && e == t.last { // otherwise the fault would meet nothing
+	if !e.Halts && t.pause == 0 && t.steps[len(t.steps)-1].Key() != "await" && (e == t.last || e.mayBeUnnamed) { // otherwise the fault would meet nothing
 		t.pause = t.between(0.1, 0.5)
 	} else if left := t.style.times(0.15) - (t.paused + t.pause - e.began); !e.Halts && !awaited && len(e.end) > 0 && left > 0 {
 		t.pause += left
@@ -285,25 +289,29 @@ func (t *timeline) name(f stage.Fault) string { return fmt.Sprintf("%s-%d", f.Ke
 func (t *timeline) aim(e *episode, but ...string) string {
 	e.Bound = fmt.Sprintf("N%d", t.count)
 	unfit := func(target string) bool {
-		return slices.Contains(but, target) || !suits(t.drawer.System, e.move, target)
+		return slices.Contains(but, target) || !t.suits(e, target)
 	}
 	if t.same != nil {
 		e.Target = t.same.Target
 		return t.same.Bound
 	}
 	if e.Target = t.forced; t.forced != "" && t.spared != "" {
-		return t.forced + " not " + t.spared
+		return t.drawer.scope.Narrow(t.forced + " not " + t.spared)
 	} else if t.forced != "" {
-		return t.forced
+		return t.drawer.scope.Narrow(t.forced)
 	}
-	if l := t.last; l != nil && t.Chance(0.25) && !unfit(l.Target) && mayFollow(t.drawer.System, e.move, l.Target) && !(l.Halts && slices.Contains(t.active, l)) {
+	if l := t.last; l != nil && t.Chance(0.25) && !unfit(l.Target) && !(l.Halts && slices.Contains(t.active, l)) {
 		e.Target = l.Target
 		return l.Bound
 	}
 	if e.Target = stage.OneOf(t.Dice, t.style.targets...); unfit(e.Target) {
-		e.Target = t.drawer.targets(t.style.nodes)[0]
+		all := t.drawer.targets(t.style.nodes)
+		e.Target = all[0]
+		if fit := slices.DeleteFunc(all, unfit); t.drawer.scope.Unlike && len(fit) > 0 {
+			e.Target = stage.OneOf(t.Dice, fit...)
+		}
 	}
-	return e.Target
+	return t.drawer.scope.Narrow(e.Target)
 }
 
 // between returns a multiple of the failover time. Each order of magnitude is equally likely.
@@ -328,13 +336,13 @@ func (t *timeline) survey() {
 		return
 	}
 	if sys.Has(system.Upkeep) {
-		t.add(plan.Step{Action: &step.Act{On: selector.Of("1 all")}})
+		t.add(plan.Step{Action: &step.Act{On: selector.Of(t.drawer.scope.Narrow(oneNode))}})
 	}
 	target := oneNode
-	if sys.Has(system.Services) && !sys.NeedsMajority { // each has its own points
+	if t.drawer.scope.Unlike && !sys.NeedsMajority { // each has its own points
 		target = selector.All
 	}
-	t.add(plan.Step{Name: "power-0", Action: &fault.Power{Targeted: stage.On(target)}})
+	t.add(plan.Step{Name: "power-0", Action: &fault.Power{Targeted: stage.On(t.drawer.scope.Narrow(target))}})
 	t.add(plan.Step{Action: new(fault.Heal("power-0"))})
 	t.await(&step.Await{Ops: 20}, 3)
 }

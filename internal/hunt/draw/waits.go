@@ -80,9 +80,10 @@ func forLag(t *timeline, begun *episode) {
 	t.await(&step.Await{Lagging: step.LogCondition{Of: selector.Of(selector.Any), Entries: entries}}, 3)
 }
 
-// forLine waits for any of some lines, after a change that makes nodes print. A single line would seldom come.
+// forLine waits for any of some lines, after a change that makes nodes print. A single line would seldom come, and so would
+// those of unlike services.
 func forLine(t *timeline, begun *episode) {
-	if len(t.known.Lines) == 0 || begun != nil && !begun.removes() {
+	if len(t.known.Lines) == 0 || t.drawer.scope.Unlike || begun != nil && !begun.removes() {
 		forTime(t, begun)
 		return
 	}

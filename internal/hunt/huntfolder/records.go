@@ -52,8 +52,9 @@ type Run struct {
 	Known   bool          `json:"known,omitempty"`   // the user has listed all its findings as known
 	OK      int           `json:"ok"`                // acknowledged operations
 
-	Steps   int `json:"steps,omitempty"`   // that it has tried
-	Skipped int `json:"skipped,omitempty"` // of these
+	Steps        int    `json:"steps,omitempty"`         // that it has tried
+	Skipped      int    `json:"skipped,omitempty"`       // of these
+	FirstSkipped string `json:"first_skipped,omitempty"` // its name and the reason
 
 	Identified bool      `json:"identified,omitempty"` // it was made with Manifest.Files
 	Findings   []Finding `json:"findings,omitempty"`   // all that failed

@@ -26,6 +26,8 @@ type Summary struct {
 	Unknown   int     `json:"unknown"`
 	Uncounted int     `json:"uncounted,omitempty"` // further runs, whose programs are not known
 	OK        int     `json:"ok"`                  // acknowledged operations
+	Steps     int     `json:"steps"`               // that the runs have tried
+	Skipped   int     `json:"skipped"`             // of these
 	Seconds   float64 `json:"seconds"`             // of search; in a merged folder, of the longest shard
 
 	Failures []Group `json:"failures,omitempty"` // in the order in which they were found
@@ -128,7 +130,7 @@ func (s *Summary) count(runs []Run, kinds []string) {
 		}
 		counted[r.Number] = true
 		s.Runs++
-		s.OK += r.OK
+		s.OK, s.Steps, s.Skipped = s.OK+r.OK, s.Steps+r.Steps, s.Skipped+r.Skipped
 		switch r.Verdict {
 		case check.Pass:
 			s.Passed++

@@ -43,7 +43,8 @@ func disturbClients(e *stage.Episode) {
 
 // calledNodes draws nodes that clients probably call. Among unlike nodes, some may serve no client, and a cut would hit nothing.
 func calledNodes(e *stage.Episode) selector.Selector {
-	if len(e.System.Roles.Names()) == 0 && !e.System.Client.FollowLeader && e.Chance(0.5) {
+	called := func(i int) bool { return e.System.Serves(i) && len(e.System.Roles.Of(i).Nodes) == 0 }
+	if !e.Unlike && (len(e.System.Roles) == 0 || stage.EveryTarget(e.System, called)) && !e.System.Client.FollowLeader && e.Chance(0.5) {
 		return selector.Of(e.Bind())
 	}
 	e.Target = selector.All

@@ -128,7 +128,7 @@ func (*Damage) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 
 func (*Damage) Moves() []stage.Move {
 	return []stage.Move{{
-		Weight: 3, Draw: drawDamage, Needs: []system.Ability{system.Disk, system.Peers, system.SurvivesDamage, system.Copies}, LeastNodes: 3,
+		Weight: 3, Draw: drawDamage, Needs: []system.Ability{system.Disk, system.Peers, system.SurvivesDamage, system.Majority}, LeastNodes: 3,
 		Companion: check.FaultKill, Halts: true, Forgets: true, Latent: true, InJepsen: true,
 	}}
 }

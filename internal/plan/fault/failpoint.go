@@ -404,11 +404,13 @@ func crashAtPoint(e *stage.Episode) {
 		f.StartIn(e)
 		return
 	}
-	first := "n1"
-	if e.System.Has(system.Services) {
-		first = stage.OneOf(e.Dice, slices.DeleteFunc(slices.Clone(e.System.Roles), func(r system.Role) bool { return !r.HasData() || !r.IsExposed() })...).Name
+	first := stage.OneOf(e.Dice, "n1", selector.All)
+	if len(e.Among) > 0 {
+		first = stage.OneOf(e.Dice, e.Among...)
+	} else if !slices.Contains(system.NodeNames(e.System, e.System.Nodes), first) {
+		first = e.Narrow(selector.All)
 	}
-	f.Of = selector.Of(stage.OneOf(e.Dice, first, selector.All))
+	f.Of = selector.Of(first)
 	e.AddFirst(f)
 	e.Bound = ""
 }
@@ -444,8 +446,11 @@ func (f *Failpoint) StartIn(e *stage.Episode) {
 // drawPoint aims a failpoint at the least worn of three points. It returns nil if none fits.
 func drawPoint(e *stage.Episode, fits func(stage.Point) bool) *Failpoint {
 	// A restart waits until its nodes are ready, and many are not without a majority.
-	blocks := e.Overlaps && e.System.Ready.Output == ""
+	blocks := e.Overlaps && !stage.StartsAlone(e.System)
 	possible := slices.DeleteFunc(slices.Clone(e.Points), func(p stage.Point) bool {
+		if (e.Unlike || len(p.Services) > 0) && len(stage.Exposed(e.System, p.Services)) == 0 {
+			return true
+		}
 		starts := p.During == cluster.DuringFirstStart || p.During == cluster.DuringRestart
 		return !fits(p) || blocks && p.During == cluster.DuringRestart || p.During != "" && !starts && !slices.Contains(e.System.Upkeep(), p.During)
 	})
@@ -458,6 +463,7 @@ func drawPoint(e *stage.Episode, fits func(stage.Point) bool) *Failpoint {
 			p = other
 		}
 	}
+	e.Among = stage.Exposed(e.System, p.Services)
 	f := &Failpoint{Of: selector.Of(e.Aim()), Call: p.Call, File: p.File, During: p.During, After: e.Chance(0.5)}
 	if p.During == "" && (p.Call == "write" || p.Call == "sync") { // other points seldom come twice
 		f.Nth = stage.OneOf(e.Dice, 0, 0, 0, 2, 3)

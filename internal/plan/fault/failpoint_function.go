@@ -3,6 +3,8 @@ package fault
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"whitewater/internal/plan/selector"
@@ -53,6 +55,9 @@ func crashAtFunction(e *stage.Episode) {
 
 // drawFunction aims a failpoint at a function that such nodes keep calling. It returns nil if none is known.
 func drawFunction(e *stage.Episode) *Failpoint {
+	if e.Among = stage.Exposed(e.System, slices.Sorted(maps.Keys(e.Functions))); e.Unlike && len(e.Among) == 0 {
+		return nil
+	}
 	f := &Failpoint{Of: selector.Of(e.Aim())}
 	for _, role := range []string{strings.TrimPrefix(e.Target, "1 "), selector.Follower, selector.All} {
 		f.Function = cmp.Or(f.Function, e.Functions.Draw(e.Dice, role))

@@ -112,15 +112,16 @@ func (p *Partition) names(targets ...string) bool {
 func (*Partition) Moves() []stage.Move {
 	peers := []system.Ability{system.Peers}
 	return []stage.Move{
-		{Weight: 10, Draw: cutOff, Needs: peers, LeastNodes: 2, Cuts: true, InJepsen: true},            // pairs and rotations use the first
-		{Weight: 3, Draw: cutSome, Needs: append(peers, system.Copies), LeastNodes: 3, InJepsen: true}, // two services may never talk
+		{Weight: 10, Draw: cutOff, Needs: peers, LeastNodes: 2, Cuts: true, InJepsen: true}, // pairs and rotations use the first
+		{Weight: 3, Draw: cutSome, Needs: append(peers, system.Majority), LeastNodes: 3, InJepsen: true},
+		{Weight: 5, Draw: cutLink, Needs: peers, LeastNodes: 2, OfServices: true, Cuts: true, InJepsen: true},
 		{Weight: 3, Draw: cutClients, Needs: []system.Ability{system.ClientFaults}, Cuts: true},
 	}
 }
 
 // cutOff separates some nodes from the rest, in both directions or in one.
 func cutOff(e *stage.Episode) {
-	if e.Nodes%2 == 0 && e.Nodes > 2 && e.System.Has(system.Copies) && !e.Aimed && !e.System.NeedsMajority && e.Chance(0.5) {
+	if e.Nodes%2 == 0 && e.Nodes > 2 && !e.Unlike && !e.Aimed && !e.System.NeedsMajority && e.Chance(0.5) {
 		cutInHalves(e)
 		return
 	}
@@ -140,7 +141,7 @@ func cutOff(e *stage.Episode) {
 // cutInHalves leaves no majority, for long enough that a half could wrongly elect a leader.
 func cutInHalves(e *stage.Episode) {
 	e.Target = selector.All
-	among := selector.All
+	among := e.Narrow(selector.All)
 	if mayHaveSpares(e) {
 		among = selector.Followers
 	}
@@ -151,11 +152,11 @@ func cutInHalves(e *stage.Episode) {
 // cutSome cuts links so that nodes disagree about who is there: two nodes reach each other only through others, or all form a ring.
 func cutSome(e *stage.Episode) {
 	if e.Nodes >= 5 && !e.System.NeedsMajority && e.Chance(0.5) {
-		e.Start(&Partition{Shape: chaos.ShapeRing, Nodes: selector.Of(selector.All)})
+		e.Start(&Partition{Shape: chaos.ShapeRing, Nodes: selector.Of(e.Narrow(selector.All))})
 		return
 	}
 	one := e.Bind("all", "majority", "minority")
-	other := "1 all"
+	other := e.Narrow("1 all")
 	if mayHaveSpares(e) {
 		other = stage.OneOf(e.Dice, selector.Leader, selector.Follower)
 	}

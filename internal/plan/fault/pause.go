@@ -85,7 +85,7 @@ func (*Pause) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 func (*Pause) Moves() []stage.Move {
 	draw := func(e *stage.Episode) {
 		f := &Pause{Targeted: stage.On(e.Aim("all"))}
-		if e.System.Has(system.Services) && e.Chance(0.2) {
+		if e.Unlike && e.Chance(0.2) {
 			f.Children = new(false)
 		}
 		e.Start(f)

@@ -183,8 +183,8 @@ func (*Power) Moves() []stage.Move {
 
 func drawPower(e *stage.Episode) {
 	target := e.Aim()
-	if e.Chance(0.3) && !e.System.NeedsMajority && !e.Rotating { // only then can nothing be fetched from another node
-		target, e.Target = selector.All, selector.All
+	if e.Chance(0.3) && !e.System.NeedsMajority && !e.Rotating && !(e.Unlike && e.Overlaps) { // only then can nothing be fetched from another node
+		target, e.Target = e.Narrow(selector.All), selector.All
 	}
 	f := &Power{Targeted: stage.On(target), Keep: drawKeep(e), InSync: !e.Unguided && e.Chance(0.8)}
 	if f.InSync && e.Chance(0.85) { // the nodes get time to acknowledge what is not on their disks

@@ -222,7 +222,8 @@ func (*Toxic) Moves() []stage.Move {
 		{Weight: 3, Draw: slowLinks, Needs: []system.Ability{system.Peers}, LeastNodes: 2, InJepsen: true},
 		{Weight: 1, Draw: losePackets, Needs: []system.Ability{system.Peers, system.Loss}, LeastNodes: 2, InJepsen: true},
 		{Weight: 1, Draw: growDelay, Needs: []system.Ability{system.Peers}, LeastNodes: 2, Creeps: true},
-		{Weight: 2, Draw: holdConnection, Needs: []system.Ability{system.Peers, system.Copies}, LeastNodes: 2},
+		{Weight: 2, Draw: holdConnection, Needs: []system.Ability{system.Peers}, LeastNodes: 2},
+		{Weight: 2, Draw: slowLink, Needs: []system.Ability{system.Peers}, LeastNodes: 2, OfServices: true},
 		{Weight: 1, Draw: disturbClients, Needs: []system.Ability{system.ClientFaults}},
 	}
 }

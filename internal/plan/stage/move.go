@@ -26,6 +26,7 @@ type Move struct {
 	Forgets    bool // its nodes start again from their files
 	Cuts       bool // they cannot take part while it lasts
 	BreaksDisk bool // calls on files may hang or fail while it lasts
+	OfServices bool // only plans for unlike nodes have it
 	Creeps     bool // it sets in so slowly that no node reacts
 	Graceful   bool // it demands a clean exit, which a broken disk prevents
 	Alone      bool // it begins only while no fault is active
@@ -42,6 +43,7 @@ type Episode struct {
 	Dice
 	Scene
 
+	Among  []string      // if set before Aim or Bind, and the nodes are unlike: the services that the fault can hit
 	Target string        // the kind of nodes that it aims at, such as leader
 	Bound  string        // the name of these nodes; "": none
 	Within time.Duration // how long the fault may take to start; 0: the usual time
@@ -52,13 +54,14 @@ type Episode struct {
 
 // Scene is what a plan is like when an episode begins.
 type Scene struct {
-	System   *system.System
-	Nodes    int
-	Points   []Point  // those that earlier runs have reached
-	Without  []string // the kinds of faults that the user has left out
-	Unguided bool     // no fault follows what the nodes do
-	Aimed    bool     // the course of the plan has chosen its target
-	Rotating bool     // some minority is always cut off
+	Scope
+	System   *system.System // it spares the services outside the scope
+	Nodes    int            // in the scope
+	Points   []Point        // those that earlier runs have reached
+	Without  []string       // the kinds of faults that the user has left out
+	Unguided bool           // no fault follows what the nodes do
+	Aimed    bool           // the course of the plan has chosen its target
+	Rotating bool           // some minority is always cut off
 
 	Functions Functions
 
@@ -70,7 +73,8 @@ type Scene struct {
 // Point is a call on a file, and how many plans have aimed at it.
 type Point struct {
 	runfolder.Point
-	Tried int
+	Tried    int
+	Services []string // those that have passed it; none: not known, or the system has none
 	// Of the runs that have watched disks since it is known, so many have passed it often, and so many have not.
 	Often, Seldom int
 }

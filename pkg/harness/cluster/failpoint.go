@@ -25,13 +25,16 @@ type Failpoints struct{ starter *starter }
 func (c *Cluster) Failpoints() Failpoints { return Failpoints{&c.starter} }
 
 // Points returns how often the nodes have passed each point. Any goroutine may call it.
-func (f Failpoints) Points() map[diskfault.Point]int {
+func (f Failpoints) Points() map[diskfault.Point]int { return f.PointsOf("") }
+
+// PointsOf is like Points for the nodes of one role; "": of all.
+func (f Failpoints) PointsOf(role string) map[diskfault.Point]int {
 	all, r := map[diskfault.Point]int{}, f.starter.roster
 	for _, n := range r.nodes {
 		r.mu.Lock()
 		disk := n.disk
 		r.mu.Unlock()
-		if disk == nil || !f.starter.opts.Disks {
+		if disk == nil || !f.starter.opts.Disks || role != "" && n.role.Name != role {
 			continue
 		}
 		for point, count := range disk.Points() {

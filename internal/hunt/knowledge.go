@@ -30,11 +30,12 @@ type knowledge struct {
 
 	functions functions
 
+	effects  map[string]bool // see draw.Known
 	declared map[string]bool // the keys of properties
 }
 
 func newKnowledge() *knowledge {
-	return &knowledge{functions: newFunctions(), seen: map[string]bool{}, declared: map[string]bool{}}
+	return &knowledge{functions: newFunctions(), seen: map[string]bool{}, declared: map[string]bool{}, effects: map[string]bool{}}
 }
 
 // reached is what one run has shown.
@@ -102,6 +103,12 @@ func (k *knowledge) learnServices(all map[string]runfolder.Service) {
 	}
 }
 
+func (k *knowledge) noteEffects(run huntfolder.Run) {
+	for _, kind := range run.Begun {
+		k.effects[kind] = k.effects[kind] || run.Faults[kind] > 0
+	}
+}
+
 func (k *knowledge) unseen(sort string, all []string) (fresh []string) {
 	for _, text := range all {
 		if key := sort + " " + text; !k.seen[key] && len(k.seen) < maxSeen {
@@ -142,5 +149,8 @@ func (k *knowledge) tried(point string) {
 }
 
 func (k *knowledge) known() draw.Known {
-	return draw.Known{Points: k.points, Lines: k.lines, Completed: k.completed, Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance()}
+	return draw.Known{
+		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
+		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
+	}
 }

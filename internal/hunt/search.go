@@ -170,6 +170,7 @@ const mostUnserved = 3
 
 func (h *Hunt) count(run huntfolder.Run) {
 	h.progress.Runs++
+	h.knowledge.noteEffects(run)
 	if run.Verdict == check.Unknown {
 		h.progress.Unknown++
 	}
@@ -211,6 +212,9 @@ func describe(run *huntfolder.Run, result runfolder.Result) {
 			run.Hit = append(run.Hit, f.Target)
 		}
 	}
+	run.Idle = slices.DeleteFunc(slices.Clone(run.Begun), func(kind string) bool {
+		return run.Faults[kind] > 0 || slices.ContainsFunc(result.Faults, func(f check.Fault) bool { return f.Kind == kind && f.Bypassed })
+	})
 }
 
 // cut shortens a text to at most so many runes. It ends after a word, unless that would lose half of them.

@@ -33,7 +33,8 @@ type Known struct {
 	Points []stage.Point
 	Lines  []string // regular expressions for lines that the nodes print now and then
 
-	Completed []string // services that exit when their work is done
+	Effects   map[string]bool // for each kind of fault that has begun: whether it has ever had an effect
+	Completed []string        // services that exit when their work is done
 
 	Functions    stage.Functions
 	SurveyChance float64 // that a plan looks which functions run
@@ -44,6 +45,7 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	d = d.scoped(source(seed, 60), known.Completed)
 	d.knowsFunctions = len(known.Functions) > 0
 	s := d.style(source(seed, 1))
+	s.ensureEffect(source(seed, 70), known.Effects)
 	d.maybeHolding(source(seed, 50), &s)
 	if d.System.Traits().Slow {
 		s.load.Rate = cmp.Or(s.load.Rate, 400) / 4

@@ -47,6 +47,9 @@ func (s *Summary) notes(m Manifest, searches map[int]Search) (all []string) {
 	if search := ending(m, searches, Shortened); search != "" {
 		all = append(all, "the deadline shortened "+search)
 	}
+	if len(s.Idle) > 0 {
+		all = append(all, "these faults never had an effect, and so tested nothing: "+strings.Join(s.Idle, ", "))
+	}
 	if s.Uncounted > 0 {
 		all = append(all, fmt.Sprintf("runs that do not count, because an older harness did not record their programs: %d", s.Uncounted))
 	}
@@ -56,11 +59,14 @@ func (s *Summary) notes(m Manifest, searches map[int]Search) (all []string) {
 	return all
 }
 
-// unjudged counts the runs of each kind of fault that began only in runs that are unknown.
+// unjudged counts the runs of each kind of fault that began only in runs that are unknown. A fault that met nothing does not count.
 func unjudged(runs []Run) []Count {
 	unknown, judged := counts{}, map[string]bool{}
 	for _, r := range runs {
 		for _, kind := range (seen{}).add(slices.AppendSeq(slices.Clone(r.Begun), maps.Keys(r.Faults))) {
+			if slices.Contains(r.Idle, kind) {
+				continue
+			}
 			if r.Verdict == check.Pass || r.Verdict == check.Fail {
 				judged[kind] = true
 			} else {
@@ -70,4 +76,16 @@ func unjudged(runs []Run) []Count {
 	}
 	maps.DeleteFunc(unknown, func(kind string, _ Count) bool { return judged[kind] })
 	return unknown.sorted()
+}
+
+// idle returns the kinds of faults that have begun, and never had an effect, in order.
+func idle(runs []Run) []string {
+	effects := map[string]int{}
+	for _, r := range runs {
+		for _, kind := range r.Begun {
+			effects[kind] += r.Faults[kind]
+		}
+	}
+	maps.DeleteFunc(effects, func(_ string, n int) bool { return n > 0 })
+	return slices.Sorted(maps.Keys(effects))
 }

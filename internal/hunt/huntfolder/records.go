@@ -60,6 +60,7 @@ type Run struct {
 	Findings   []Finding `json:"findings,omitempty"`   // all that failed
 
 	Begun  []string       `json:"begun,omitempty"`  // the kinds of its faults, with or without an effect
+	Idle   []string       `json:"idle,omitempty"`   // those of Begun that met nothing, although the nodes had no way around them
 	Faults map[string]int `json:"faults,omitempty"` // how many of each kind in Manifest.Faults had an effect
 	Hit    []string       `json:"hit,omitempty"`    // the points at which a failpoint acted, as named in Reached.Points
 	New    Reached        `json:"new,omitzero"`     // what no earlier run of this shard had reached

@@ -36,10 +36,11 @@ type Summary struct {
 
 	Properties []Tally `json:"properties,omitempty"` // the broken ones first
 
-	Faults   []Count `json:"faults,omitempty"`          // every kind that plans can have, the most frequent first
-	Unjudged []Count `json:"unjudged_faults,omitempty"` // the kinds of which every run is unknown
-	Points   []Count `json:"-"`                         // every point that was seen, the most often hit first
-	Growth   []Total `json:"-"`                         // after each run that reached something new
+	Faults   []Count  `json:"faults,omitempty"`          // every kind that plans can have, the most frequent first
+	Idle     []string `json:"idle_faults,omitempty"`     // the kinds that have begun, and never had an effect
+	Unjudged []Count  `json:"unjudged_faults,omitempty"` // the kinds of which every run is unknown
+	Points   []Count  `json:"-"`                         // every point that was seen, the most often hit first
+	Growth   []Total  `json:"-"`                         // after each run that reached something new
 
 	Coverage Coverage `json:"-"`
 	Watched  int      `json:"-"`                  // the runs that Coverage comes from
@@ -80,7 +81,7 @@ func (f *Folder) Summary() (Summary, error) {
 	m := f.Manifest
 	all = distinct(all)
 	runs := slices.DeleteFunc(slices.Clone(all), func(r Run) bool { return !m.counts(r) })
-	s := Summary{Verdict: check.Pass, Missing: m.missing(), Uncounted: len(all) - len(runs), Unjudged: unjudged(runs)}
+	s := Summary{Verdict: check.Pass, Missing: m.missing(), Uncounted: len(all) - len(runs), Unjudged: unjudged(runs), Idle: idle(runs)}
 	s.count(runs, m.Faults)
 	s.cover(all)
 	s.group(runs, failures)

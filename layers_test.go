@@ -20,7 +20,7 @@ func layers() []struct{ subject, folders string } {
 		{"the cluster", "H/cluster"},
 		{"plans", "plan"},
 		{"the judge", "judge"},
-		{"runs and their reports", "hunt runner H/console H/export H/labnode H/page H/report H/scenario H/sweep H/view"},
+		{"runs and their reports", "control hunt runner H/console H/export H/labnode H/page H/report H/scenario H/sweep H/view"},
 		{"the suite, which serves all commands and knows none", "suite"},
 		{"commands and tests", "command compat doctest reference upgrade H/console/consoletest H/harnesstest"},
 	}

@@ -18,6 +18,8 @@ import (
 
 const binUsage = "folder with raftnode, raftnode-mutants and chaosproxy (default: the harness's own, then PATH for raftnode)"
 
+const controlUsage = "after a failure, run the same load without the faults; if that fails too, also without the tracer and the disk model"
+
 // addRunFlags defines the flags of "harness run" and "harness test".
 func addRunFlags(cmd *cobra.Command, c *suite.Choices) {
 	cmd.Flags().Uint64Var(&c.Seed, "seed", 0, "seed of all random choices; 0: choose one")

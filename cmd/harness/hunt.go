@@ -31,10 +31,11 @@ func newHuntCommand() *cobra.Command {
 		ValidArgsFunction: cobra.FixedCompletions(suite.SystemNames(), cobra.ShellCompDirectiveDefault),
 	}
 	flags := cmd.Flags()
-	flags.DurationVar(&f.For, "for", 10*time.Minute, "how long to search, without the time of shrinking")
+	flags.DurationVar(&f.For, "for", 10*time.Minute, "how long to search, without the time of control runs and shrinking")
 	flags.DurationVar(&f.ShrinkFor, "shrink-for", 5*time.Minute, "about how long to shrink each failure at most; 0: not at all")
 	flags.StringVar(&f.Deadline, "deadline", "", "end the whole command, with shrinking and results, after this duration or at this time (RFC 3339)")
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults, or with -KIND all but these: "+strings.Join(draw.Kinds(), ", "))
+	flags.BoolVar(&f.Control, "control", true, controlUsage)
 	flags.BoolVar(&f.First, "first", false, "end with the first failure")
 	flags.StringArrayVar(&f.Known, "known", nil, "go on past failures whose cause or summary matches this regular expression; can be given several times")
 	flags.Uint64Var(&f.Seed, "seed", 0, "seed of all random choices; 0: choose one")

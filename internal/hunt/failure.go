@@ -36,13 +36,17 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	if run.Known = len(news) == 0; !run.Known {
 		all = news
 	}
+	run.Instrumented = len(p.Instruments(h.o.Drawer.System)) > 0
+	all, err := h.beyondInstruments(run, all)
+	if err != nil {
+		return err
+	}
 	s, old := h.recognize(all)
 	run.Check, run.Summary, run.Cause, run.Broad = s.check, s.summary, s.cause, s.broad
 	if run.Known || old || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
 		return nil
 	}
 	f := huntfolder.Failure{Cause: s.cause, Broad: s.broad, Former: s.former, Key: s.key, Summary: s.summary, Run: run.Number, At: run.At}
-	var err error
 	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: h.outcomeOf(result, f, dir), Failed: 1, Tried: 1}); err != nil {
 		return err
 	}
@@ -116,6 +120,11 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 	if err := errors.Join(os.RemoveAll(dir), os.Rename(r.Example.Folder, dir)); err != nil {
 		return e, err
 	}
+	if f.Control != nil {
+		if err := (&runfolder.Folder{Dir: dir}).WriteJSON(runfolder.ControlFile, f.Control); err != nil {
+			return e, err
+		}
+	}
 	story, err := h.o.Report(dir, h.o.Command+" "+shell.Quote(file))
 	if !strings.HasPrefix(f.Cause, crash) { // a story tells of wrong answers first
 		f.Story = story
@@ -126,7 +135,7 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 // shrink reduces a failure. If that is interrupted, the smallest plan so far takes the place of the one that was found.
 func (h *Hunt) shrink(ctx context.Context, i int) error {
 	f := h.failures[i] // only this goroutine changes them now
-	p, first, err := h.readFound(f)
+	p, first, err := h.readExample(f, f.Found)
 	if err != nil {
 		return err
 	}
@@ -139,7 +148,7 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 	show(f.Cause, p)
 	defer show("", p)
 	deadline := time.Now().Add(h.shrinkFor())
-	result, shrinkErr := shrink.Shrink(ctx, p, first, shrink.Options{
+	result, shrinkErr := shrink.Shrink(ctx, p, h.outcomeOf(first, f, first.Folder), shrink.Options{
 		Try: h.tryFor(f, work), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
 		Left: func() time.Duration { return time.Until(deadline) },
 		Measuring: func(begins bool) {
@@ -148,6 +157,9 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 			h.progress.Measuring = begins
 		},
 	})
+	if f.Control != nil && f.Control.Outcome != runfolder.WithoutFaults && result.Plan != p && shrink.Faults(result.Plan) == 0 {
+		f.Control = nil // the failure is so rare that the control run has missed it
+	}
 	if shrinkErr == nil {
 		f.Smallest = new(huntfolder.Example)
 		*f.Smallest, err = h.keep(&f, smallest, result)
@@ -162,20 +174,26 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 	return errors.Join(shrinkErr, err, os.RemoveAll(work))
 }
 
-func (h *Hunt) readFound(f huntfolder.Failure) (*plan.Plan, shrink.Outcome, error) {
+// readExample returns the plan and the result of an example. The result names the folder that the run is in now.
+func (h *Hunt) readExample(f huntfolder.Failure, e huntfolder.Example) (*plan.Plan, runfolder.Result, error) {
 	home := h.o.Folder.FailureDir(f.Cause)
-	run, err := runfolder.Open(filepath.Join(home, found))
-	if err != nil {
-		return nil, shrink.Outcome{}, err
+	name := found
+	if filepath.Dir(e.Report) == smallest {
+		name = smallest
 	}
-	file := filepath.Join(home, f.Found.Scenario)
+	run, err := runfolder.Open(filepath.Join(home, name))
+	if err != nil {
+		return nil, runfolder.Result{}, err
+	}
+	file := filepath.Join(home, e.Scenario)
 	text, readErr := os.ReadFile(file)
 	result, err := run.Result()
 	if err := errors.Join(readErr, err); err != nil {
-		return nil, shrink.Outcome{}, err
+		return nil, result, err
 	}
+	result.Folder = run.Dir
 	p, err := plan.Parse(file, text)
-	return p, h.outcomeOf(result, f, run.Dir), err
+	return p, result, err
 }
 
 // tryFor returns the function with which the shrinker runs a plan. Of a run that fails with the same cause, all but the nodes' data stays

@@ -32,6 +32,7 @@ type Options struct {
 	For       time.Duration // no run of the search begins after so much search, including that of earlier calls
 	ShrinkFor time.Duration // for each failure; 0: failures are not shrunk
 	Parallel  int
+	Control   bool                // each failure gets control runs before it is shrunk
 	First     bool                // the hunt ends with its first failure
 	Known     huntfolder.Patterns // findings that match one are counted, and nothing else
 
@@ -66,9 +67,10 @@ type Progress struct {
 	Known    int // runs that failed in a known way
 	UnderWay int // runs
 
-	Shrinking string // the cause of the failure that is being shrunk; "": none
-	Faults    int    // of its smallest plan so far
-	Measuring bool   // runs of that plan count how often it fails
+	Controlling string // the cause of the failure whose control runs are under way; "": none
+	Shrinking   string // the cause of the failure that is being shrunk; "": none
+	Faults      int    // of its smallest plan so far
+	Measuring   bool   // runs of that plan count how often it fails
 }
 
 // Hunt is a search that is under way.
@@ -108,7 +110,7 @@ func New(o Options) (*Hunt, error) {
 
 func seconds(s float64) time.Duration { return time.Duration(s * float64(time.Second)) }
 
-// Run searches until the time is over or the context ends, which is no error. The search pauses while a failure is shrunk.
+// Run searches until the time is over or the context ends, which is no error. The search pauses for control runs and shrinking.
 // It returns how the search has ended, which the caller records in the folder.
 func (h *Hunt) Run(ctx context.Context) (huntfolder.End, error) {
 	limited, cancel := h.untilStop(ctx)
@@ -126,7 +128,9 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 	for err == nil && ctx.Err() == nil {
-		if i := h.unshrunk(); i >= 0 {
+		if i := h.uncontrolled(); i >= 0 {
+			err = h.control(ctx, i)
+		} else if i := h.unshrunk(); i >= 0 {
 			err = h.shrink(ctx, i)
 		} else if h.over() {
 			break
@@ -145,7 +149,7 @@ func (h *Hunt) unshrunk() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool {
-		return h.o.ShrinkFor > 0 && f.Smallest == nil && !h.o.Known.Lists(f)
+		return h.o.ShrinkFor > 0 && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.o.Known.Lists(f)
 	})
 }
 
@@ -158,7 +162,7 @@ func (h *Hunt) over() bool {
 // endsWithFailure reports whether a failure has ended the search. The caller holds mu.
 func (h *Hunt) endsWithFailure() bool {
 	return h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
-		return !h.o.Known.Lists(f)
+		return !h.o.Known.Lists(f) && !f.Control.BlamesInstruments()
 	})
 }
 

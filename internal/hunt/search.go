@@ -23,7 +23,7 @@ import (
 // ErrNoService ends a hunt whose first runs have all ended before a client was served.
 var ErrNoService = errors.New("the system does not start")
 
-// search makes runs until the time is over or a failure waits to be shrunk. The runs that are under way then still end by themselves.
+// search makes runs until the time is over or a failure waits for control runs or shrinking. The runs that are under way then still end by themselves.
 func (h *Hunt) search(ctx context.Context) error {
 	h.mu.Lock()
 	h.since = time.Now()
@@ -38,7 +38,7 @@ func (h *Hunt) search(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
 	adding, stopAdding := context.WithCancel(ctx)
 	defer stopAdding()
-	goesOn := func() bool { return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 }
+	goesOn := func() bool { return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 && h.uncontrolled() < 0 }
 	runOne := func() error {
 		err := h.leaveOutDisks(h.runNext(ctx))
 		h.mu.Lock()

@@ -218,6 +218,7 @@ func (s *Plan) Demands(sys *system.System, limit yamlfile.Duration) bool {
 
 // Prepare sets the options that the plan's actions need of their cluster.
 func (s *Plan) Prepare(o *cluster.Options) {
+	s.Cluster.prepare(o)
 	Walk(s.Timeline, func(st *Step) {
 		if a, ok := st.Action.(stage.Preparing); ok {
 			a.Prepare(o)

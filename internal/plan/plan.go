@@ -55,6 +55,8 @@ type ClusterSpec struct {
 	Mutant    string `yaml:"mutant"` // the planted bug that the nodes run with
 	// Vary names settings of the system file that the nodes run with.
 	Vary yamlfile.Words `yaml:"vary"`
+	// Instruments are those that the nodes run under even if no step needs them.
+	Instruments yamlfile.Words `yaml:"instruments"`
 }
 
 // LoadSpec is the load. Zero values are the defaults of package load.

@@ -48,6 +48,7 @@ func (s *Plan) validate(v stage.Value) {
 	}
 	validateAbilities(v.At("needs"), s.Requires)
 	s.Cluster.validate(v.At("cluster"))
+	s.Cluster.validateInstruments(v.At("cluster", "instruments"))
 	if s.Cluster.Mutant != "" && s.ExpectFail == nil {
 		v.At("cluster", "mutant").Wrong("a planted bug needs expect_fail with the checks that must catch it")
 	}

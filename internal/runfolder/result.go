@@ -30,7 +30,8 @@ type Result struct {
 	Seconds     float64         `json:"seconds"`
 	Interrupted bool            `json:"interrupted,omitempty"`
 	Caught      *Caught         `json:"caught,omitempty"` // with expect_fail
-	Model       string          `json:"model,omitempty"`  // set only for a history of another program, which has no seed
+	Control     *Control        `json:"control,omitempty"`
+	Model       string          `json:"model,omitempty"` // set only for a history of another program, which has no seed
 	Workload    string          `json:"workload,omitempty"`
 	Promises    []string        `json:"promises,omitempty"` // what the run was judged by; none: the default of the workload
 	Load        map[string]int  `json:"load"`               // acknowledged operations by kind

@@ -93,6 +93,7 @@ func needsCall(like *plan.Plan, dir string, run RunFunc) (bool, error) {
 			return false, err
 		}
 		p.Cluster, p.Load.Workload = like.Cluster, like.Load.Workload
+		p.Cluster.Instruments = nil
 		result, _ := run(p, dir+folder) // nodes that do not start have written nothing
 		return wrote(result), os.RemoveAll(dir + folder)
 	}

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -35,6 +36,22 @@ func WritePage(dir string) (story string, err error) {
 		return "", err
 	}
 	return run.Story, WriteFile(filepath.Join(dir, runfolder.ReportFile), func(w io.Writer) error { return page.Write(w, run) })
+}
+
+// ReportMoved judges a run again in its new folder, so that its report has the right paths. It returns the run in one sentence.
+func ReportMoved(dir, again string) (string, error) {
+	folder, err := runfolder.Open(dir)
+	if err != nil {
+		return "", err
+	}
+	folder.Manifest.Again = fmt.Sprintf("%s --seed %d", again, folder.Manifest.Seed)
+	if err := folder.WriteJSON(runfolder.ManifestFile, folder.Manifest); err != nil {
+		return "", err
+	}
+	if _, err := scenario.Check(context.Background(), dir); err != nil {
+		return "", err
+	}
+	return WritePage(dir)
 }
 
 // WriteIndex returns the path to print at the end of a run. For a single scenario, this is its report. Otherwise WriteIndex writes a list of

@@ -99,5 +99,10 @@ func (s *Suite) try(ctx context.Context, one Scenario, folder string, try int, t
 		return scenario.Result{Verdict: check.Unknown, Summary: "not run: interrupted", Interrupted: true}, nil
 	}
 	terminal.Started(name)
-	return s.Once(ctx, one.Scenario, o)
+	if result, err = s.Once(ctx, one.Scenario, o); err == nil && s.Control && result.Verdict == check.Fail && one.ExpectFail == nil {
+		if err := s.control(ctx, one.Scenario, o, &result); err != nil {
+			terminal.Warn("the control runs did not end: " + err.Error())
+		}
+	}
+	return result, err
 }

@@ -31,6 +31,7 @@ type Choices struct {
 	Seed       uint64
 	Out        string // folder for results
 	KeepData   bool   // the nodes' data also stays after a pass
+	Control    bool   // a failure gets control runs
 	Parallel   int
 	Tries      int // maximum number of tries while a scenario's verdict is unknown
 	StepPause  time.Duration

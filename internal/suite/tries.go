@@ -17,7 +17,7 @@ const DefaultTries = 5
 func untilJudged(most int, judgeable bool, once func(try int) (scenario.Result, error)) (scenario.Result, error) {
 	for try := 1; ; try++ {
 		result, err := once(try)
-		again := result.Verdict == check.Unknown && !result.Interrupted && !result.Unproven && (judgeable || result.Starved)
+		again := result.Verdict == check.Unknown && !result.Interrupted && !result.Unproven && result.Control == nil && (judgeable || result.Starved)
 		if err != nil || !again || try >= most {
 			return result, err
 		}

@@ -42,7 +42,7 @@ const maxJobs = 10_000
 
 // options checks the flags, and returns the options that follow from them alone.
 func (f *Command) options() (hunt.Options, error) {
-	o := hunt.Options{For: f.For, ShrinkFor: f.ShrinkFor, First: f.First, Parallel: f.Parallel, Strategy: hunt.Strategy(f.Strategy)}
+	o := hunt.Options{For: f.For, ShrinkFor: f.ShrinkFor, First: f.First, Control: f.Control, Parallel: f.Parallel, Strategy: hunt.Strategy(f.Strategy)}
 	var err error
 	if o.Drawer.Without, err = draw.Choose(f.Faults); err != nil {
 		return o, shell.Usage("--faults: %w", err)

@@ -1,18 +1,14 @@
 package hunt
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"io"
 
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
-	"whitewater/internal/runfolder"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
 )
 
 // concludeHunt writes the page and the JUnit file of a hunt, prints its ending, and returns its verdict. In GitHub Actions,
@@ -29,22 +25,6 @@ func concludeHunt(out io.Writer, folder *huntfolder.Folder) (check.Verdict, erro
 		suite.Publish(folder.Dir, hunt.PagePath(), results, report.NewTerminal(out, report.Style{})),
 		hunt.WriteEnding(out),
 	)
-}
-
-// reportMoved judges a run again in its new folder, so that its report has the right paths. It returns the run in one sentence.
-func reportMoved(dir, again string) (string, error) {
-	folder, err := runfolder.Open(dir)
-	if err != nil {
-		return "", err
-	}
-	folder.Manifest.Again = fmt.Sprintf("%s --seed %d", again, folder.Manifest.Seed)
-	if err := folder.WriteJSON(runfolder.ManifestFile, folder.Manifest); err != nil {
-		return "", err
-	}
-	if _, err := scenario.Check(context.Background(), dir); err != nil {
-		return "", err
-	}
-	return suite.WritePage(dir)
 }
 
 // cutShort returns the verdict of a hunt that was interrupted. It has not searched for long enough to pass.

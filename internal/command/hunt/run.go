@@ -88,7 +88,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	o.Run = func(ctx context.Context, p *scenario.Scenario, seed uint64, dir string) (scenario.Result, error) {
 		return f.suite.Once(ctx, p, scenario.Options{Dir: dir, Seed: seed})
 	}
-	o.Report = reportMoved
+	o.Report = suite.ReportMoved
 	return f.follow(ctx, name, o)
 }
 

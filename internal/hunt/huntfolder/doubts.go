@@ -11,6 +11,9 @@ import (
 
 // doubts returns every reason why a hunt would not pass even without failures.
 func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
+	for _, g := range s.Instrumented {
+		all = append(all, "a failure showed only under the harness's instruments: "+g.Cause)
+	}
 	switch {
 	case s.Runs == 0:
 		all = append(all, "no run has ended")

@@ -138,7 +138,7 @@ func (u *union) add(f *Folder) error {
 		if !ok || failure.At < first.At {
 			first = failure
 		}
-		if !ok || failure.smallerThan(best.Failure) {
+		if !ok || failure.replaces(best.Failure) {
 			best = source{failure, f}
 		}
 		best.Run, best.At = first.Run, first.At

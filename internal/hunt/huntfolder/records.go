@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 )
 
@@ -56,8 +57,9 @@ type Run struct {
 	Skipped      int    `json:"skipped,omitempty"`       // of these
 	FirstSkipped string `json:"first_skipped,omitempty"` // its name and the reason
 
-	Identified bool      `json:"identified,omitempty"` // it was made with Manifest.Files
-	Findings   []Finding `json:"findings,omitempty"`   // all that failed
+	Identified   bool      `json:"identified,omitempty"`   // it was made with Manifest.Files
+	Instrumented bool      `json:"instrumented,omitempty"` // it failed under the disk model or the tracer
+	Findings     []Finding `json:"findings,omitempty"`     // all that failed
 
 	Begun  []string       `json:"begun,omitempty"`  // the kinds of its faults, with or without an effect
 	Idle   []string       `json:"idle,omitempty"`   // those of Begun that met nothing, although the nodes had no way around them
@@ -103,6 +105,8 @@ type Failure struct {
 	Found   Example `json:"found"`
 	// Smallest is nil until the shrinking has ended.
 	Smallest *Example `json:"smallest,omitempty"`
+	// Control is nil until the control runs have ended.
+	Control *runfolder.Control `json:"control,omitempty"`
 }
 
 // Example is a scenario that has failed.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 )
 
@@ -30,9 +31,10 @@ type Summary struct {
 	Skipped   int     `json:"skipped"`             // of these
 	Seconds   float64 `json:"seconds"`             // of search; in a merged folder, of the longest shard
 
-	Failures []Group `json:"failures,omitempty"` // in the order in which they were found
-	Known    []Group `json:"known,omitempty"`
-	Unknowns []Group `json:"unknown_reasons,omitempty"` // the most frequent first
+	Failures     []Group `json:"failures,omitempty"`          // in the order in which they were found
+	Instrumented []Group `json:"only_instrumented,omitempty"` // failures that showed only under the instruments
+	Known        []Group `json:"known,omitempty"`
+	Unknowns     []Group `json:"unknown_reasons,omitempty"` // the most frequent first
 
 	Properties []Tally `json:"properties,omitempty"` // the broken ones first
 
@@ -49,13 +51,14 @@ type Summary struct {
 
 // Group is the runs that failed, or were unknown, for one cause.
 type Group struct {
-	Cause   string   `json:"cause"`
-	Summary string   `json:"summary"`        // of one of them
-	Also    []string `json:"also,omitempty"` // the other causes that the first has, except known ones
-	Runs    int      `json:"runs"`
-	First   int      `json:"first"` // the number of the first
-	At      float64  `json:"at"`    // of the first
-	Failure *Failure `json:"-"`     // nil: no example was kept
+	Cause   string             `json:"cause"`
+	Summary string             `json:"summary"`        // of one of them
+	Also    []string           `json:"also,omitempty"` // the other causes that the first has, except known ones
+	Runs    int                `json:"runs"`
+	First   int                `json:"first"` // the number of the first
+	At      float64            `json:"at"`    // of the first
+	Control *runfolder.Control `json:"control,omitempty"`
+	Failure *Failure           `json:"-"` // nil: no example was kept
 }
 
 // Count says how often a kind of fault had an effect, or a point was hit, and in how many runs.
@@ -82,6 +85,7 @@ func (f *Folder) Summary() (Summary, error) {
 	all = distinct(all)
 	runs := slices.DeleteFunc(slices.Clone(all), func(r Run) bool { return !m.counts(r) })
 	s := Summary{Verdict: check.Pass, Missing: m.missing(), Uncounted: len(all) - len(runs), Unjudged: unjudged(runs), Idle: idle(runs)}
+	failures = s.setAside(runs, failures)
 	s.count(runs, m.Faults)
 	s.cover(all)
 	s.group(runs, failures)
@@ -198,6 +202,7 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 		if g.Summary, g.Failure = cmp.Or(f.Summary, g.Summary), &f; f.Story != "" {
 			g.Summary = f.Story + " First seen as: " + g.Summary
 		}
+		g.Control = f.Control
 		failed[f.Cause] = g
 	}
 	s.Failures, s.Known, s.Unknowns = failed.sorted(), known.sorted(), unknown.sorted()

@@ -23,16 +23,25 @@ const maxReasons = 5
 func (h *Hunt) WriteEnding(w io.Writer) error {
 	var lines []string
 	add := func(label, text string) { lines = append(lines, fmt.Sprintf("%-7s %s", label, text)) }
-	failures := cut(h.Failures, maxPrinted)
-	for _, g := range failures.Shown {
+	show := func(label string, g huntfolder.Group) {
 		lines = append(lines, "")
-		add("fail", fmt.Sprintf("%s (%s)", line(g.Text()), frequency(g)))
+		add(label, fmt.Sprintf("%s (%s)", line(g.Text()), frequency(g)))
 		if len(g.Also) > 0 {
 			add("", "in the same run: "+line(strings.Join(g.Also, " | ")))
+		}
+		if g.Control != nil {
+			add("", "control: "+line(g.Control.Summary))
 		}
 		for _, text := range h.exampleOf(g).lines() {
 			add("", text)
 		}
+	}
+	for _, g := range cut(h.Instrumented, maxPrinted).Shown {
+		show("unknown", g)
+	}
+	failures := cut(h.Failures, maxPrinted)
+	for _, g := range failures.Shown {
+		show("fail", g)
 	}
 	if failures.More > 0 {
 		add("fail", "… and "+count(failures.More, "more cause"))
@@ -130,6 +139,7 @@ func (h *Hunt) Results() []runfolder.Result {
 		r.Scenario += ": " + line(g.Cause)
 		r.Summary, r.Seconds = line(g.Text()), h.Seconds/float64(len(h.Failures)) // build servers add the times up
 		r.Story = fmt.Sprintf("%s (%s)", r.Summary, frequency(g))
+		r.Control = g.Control
 		if e := h.exampleOf(g); e != nil {
 			r.Story += "\n" + e.Title + ": " + e.Size
 			r.Report, r.Again = cmp.Or(e.Report, r.Report), cmp.Or(e.Command, r.Again)

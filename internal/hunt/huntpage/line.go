@@ -62,6 +62,8 @@ func progressText(p hunt.Progress) string {
 		text += fmt.Sprintf(", and %s with a known one", count(p.Known, "run"))
 	}
 	switch {
+	case p.Controlling != "":
+		text += "; control runs for: " + p.Controlling
 	case p.Measuring:
 		text += fmt.Sprintf("; ten runs count how often it fails with %s: %s", count(p.Faults, "fault"), p.Shrinking)
 	case p.Shrinking != "":

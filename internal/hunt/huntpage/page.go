@@ -6,10 +6,12 @@ import (
 	"encoding/base64"
 	"html/template"
 	"io"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/page"
 )
 
@@ -47,26 +49,37 @@ type failure struct {
 	huntfolder.Group
 	Example   *example
 	FirstLink string // to the report of the run that the smallest scenario was made from
+
+	FaultlessLink, BareLink string // to the reports of control runs
 }
 
-// WritePage writes the page. Its links work if it is saved at PagePath.
-func (h *Hunt) WritePage(w io.Writer) error {
-	groups := cut(h.Failures, maxGroups)
+func (h *Hunt) failures(all []huntfolder.Group) list[failure] {
+	groups := cut(all, maxGroups)
 	failures := list[failure]{More: groups.More}
 	for _, g := range groups.Shown {
 		f := failure{Group: g, Example: h.exampleOf(g)}
 		if g.Failure != nil && g.Failure.Best().Report != g.Failure.Found.Report {
 			_, f.FirstLink = h.locate(g.Cause, g.Failure.Found.Report)
 		}
+		if c := g.Control; c != nil {
+			_, f.FaultlessLink = h.locate(g.Cause, filepath.Join(c.Faultless.Folder, runfolder.ReportFile))
+			_, f.BareLink = h.locate(g.Cause, filepath.Join(c.Bare.Folder, runfolder.ReportFile))
+		}
 		failures.Shown = append(failures.Shown, f)
 	}
+	return failures
+}
+
+// WritePage writes the page. Its links work if it is saved at PagePath.
+func (h *Hunt) WritePage(w io.Writer) error {
 	faults, idle := split(h.Faults)
 	hit, missed := split(h.Points)
 	style := page.Style() + styleCSS
 	sum := sha256.Sum256([]byte(style))
 	return pageTemplate.Execute(w, map[string]any{
 		"Hunt": h, "Name": h.name(), "Headline": h.headline(), "Missing": h.MissingText(h.Manifest), "Remarks": h.remarks(),
-		"Failures": failures, "Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
+		"Failures": h.failures(h.Failures), "Instrumented": h.failures(h.Instrumented),
+		"Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
 		"Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
 		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(), "Coverage": h.coverage(),
 		"Style": template.CSS(style), "StyleHash": "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'",

@@ -167,6 +167,9 @@ func firstFailure(f check.Finding) (lines []string) {
 
 // whereTo says where the report of a run is, and how to run it again.
 func whereTo(r runfolder.Result) (lines []string) {
+	if r.Control != nil {
+		lines = append(lines, "control: "+oneLine(r.Control.Summary))
+	}
 	switch {
 	case r.Report != "":
 		lines = append(lines, "report: "+r.Report)

@@ -78,5 +78,8 @@ func CheckWithin(ctx context.Context, dir string, promises []string, limits chec
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return Result{}, err
 	}
+	if err := folder.AddControl(&result); err != nil {
+		return Result{}, err
+	}
 	return result, folder.WriteResult(result)
 }

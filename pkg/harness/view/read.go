@@ -94,6 +94,9 @@ func (r *reader) fromResult() Run {
 		Started: x.Started, Took: time.Duration(x.Seconds * float64(time.Second)), Clock: x.Start, End: r.since(max(x.Start, x.End)),
 		Verdict: x.Verdict, Summary: x.Summary, listed: x.Listed, Acknowledged: x.Load, Missing: []string{},
 	}
+	if x.Control != nil {
+		run.Control = x.Control.Summary
+	}
 	for _, p := range r.folder.Manifest.Programs {
 		run.Programs = append(run.Programs, Program{Role: p.Role, Path: p.Path, Version: p.Version, Bytes: p.Bytes, Modified: p.Modified})
 	}

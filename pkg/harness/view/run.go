@@ -35,6 +35,7 @@ type Run struct {
 	Verdict    check.Verdict `json:"verdict"`
 	Summary    string        `json:"summary"`               // the summary line that the harness printed
 	Story      string        `json:"story"`                 // one sentence for a reader who does not know the project
+	Control    string        `json:"-"`                     // what control runs say about the failure; "": there were none
 	PlantedBug string        `json:"planted_bug,omitempty"` // the nodes ran with this bug, and a check must find it
 	CaughtBy   string        `json:"caught_by,omitempty"`   // the check that found the planted bug
 

@@ -45,7 +45,6 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	d = d.scoped(source(seed, 60), known.Completed)
 	d.knowsFunctions = len(known.Functions) > 0
 	s := d.style(source(seed, 1))
-	s.ensureEffect(source(seed, 70), known.Effects)
 	d.maybeHolding(source(seed, 50), &s)
 	if d.System.Traits().Slow {
 		s.load.Rate = cmp.Or(s.load.Rate, 400) / 4

@@ -95,19 +95,6 @@ func (d Drawer) style(r stage.Dice) style {
 	return s
 }
 
-// ensureEffect adds another kind of fault if those of the style may all meet nothing, which would make the run unknown. Many programs
-// never read a clock, so its faults are in doubt from the beginning.
-func (s *style) ensureEffect(r stage.Dice, effects map[string]bool) {
-	works := func(m move) bool {
-		had, begun := effects[m.fault]
-		return m.fault != "" && (had || !begun && !m.OnClock)
-	}
-	others := s.having(func(m move) bool { return works(m) && m.InJepsen })
-	if len(others) > 0 && s.course == mixed && !slices.ContainsFunc(s.moves, works) && slices.ContainsFunc(s.moves, func(m move) bool { return m.fault != "" }) {
-		s.moves = append(s.moves, slices.Repeat([]move{stage.OneOf(r, others...)}, len(s.moves))...)
-	}
-}
-
 // drawCourse draws how the episodes follow each other, and how the plan ends.
 func (d Drawer) drawCourse(r stage.Dice, s *style) {
 	sys := d.System

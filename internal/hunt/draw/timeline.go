@@ -33,6 +33,7 @@ type timeline struct {
 	spares int
 	grown  bool // the cluster has one member more than at first
 
+	effective    bool // it has a fault that will probably have an effect
 	slowDisks    bool // throughout the plan
 	crashedFirst bool // a fault of the first start is among the steps
 
@@ -65,6 +66,7 @@ func (t *timeline) fill() {
 		t.ail()
 	case mixed, paired:
 		t.mix()
+		t.ensureEffect()
 	}
 	if t.close(background); t.style.lull {
 		t.lull()
@@ -90,6 +92,24 @@ func (t *timeline) mix() {
 		} else {
 			t.end()
 		}
+	}
+}
+
+// works reports whether a move will probably have an effect. Many programs never read a clock, so its faults are in doubt from the
+// beginning. And two services may never talk.
+func (t *timeline) works(m move) bool {
+	had, begun := t.known.Effects[m.fault]
+	return m.fault != "" && !m.OfServices && (had || !begun && !m.OnClock)
+}
+
+// ensureEffect adds an episode if all faults so far may meet nothing, which would make the run unknown.
+func (t *timeline) ensureEffect() {
+	others := t.style.having(func(m move) bool { return t.works(m) && m.InJepsen })
+	if t.effective || len(others) == 0 || !slices.ContainsFunc(t.style.moves, func(m move) bool { return m.fault != "" }) {
+		return
+	}
+	for t.begin(stage.OneOf(t.Dice, others...)); len(t.active) > 0; {
+		t.end()
 	}
 }
 
@@ -204,6 +224,7 @@ func (t *timeline) end() {
 func (t *timeline) open(m move) *episode {
 	t.count++
 	e := t.draw(m)
+	t.effective = t.effective || t.works(m)
 	if e.Bound != "" && !e.mayBeUnnamed {
 		t.last = e
 	}

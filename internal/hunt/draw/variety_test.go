@@ -57,3 +57,17 @@ func TestPlan_WithoutFaultsLastsForSeconds(t *testing.T) {
 	}
 	t.Error("every plan has faults")
 }
+
+func TestPlan_NeverRestsOnAFaultWithoutEffect(t *testing.T) {
+	d := draw.Drawer{System: example(t, "redis.yaml")}
+	d.Without, _ = draw.Choose([]string{"clock", "pause", "kill"})
+	for seed := range uint64(30) {
+		p, err := d.Plan(seed, draw.Known{Effects: map[string]bool{"pause": false}})
+		if err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		if kinds := faultsOf(p); len(kinds) > 0 && !slices.Contains(kinds, "kill") {
+			t.Errorf("seed %d has only %v", seed, kinds)
+		}
+	}
+}

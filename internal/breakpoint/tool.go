@@ -58,6 +58,9 @@ func (t *tool) Request(body []byte, reply func(any, error)) {
 
 func (t *tool) Exec(thread *tracer.Thread) {
 	p := thread.Process
+	if p.Guest {
+		return
+	}
 	if t.processes[p] = nil; t.covering || len(t.holds) > 0 {
 		t.scan(p, false)
 	}
@@ -72,6 +75,9 @@ func (t *tool) Exec(thread *tracer.Thread) {
 
 func (t *tool) Fork(thread *tracer.Thread) {
 	p := thread.Process
+	if p.Guest {
+		return
+	}
 	inherited, known := t.processes[p.Parent]
 	if t.processes[p] = inherited; !known && len(t.programs) > 0 {
 		t.scan(p, false)
@@ -104,7 +110,7 @@ func (s *stop) jump(offset uint64) {
 // restore removes the breakpoint from the thread's process.
 func (s *stop) restore() {
 	if err := s.mapping.write(s.Process, s.site, false); err != nil {
-		if _, killed := s.Registers(); killed == nil { // it would hang, and be blamed for that
+		if _, killed := s.Registers(); killed == nil { // it would hang and be blamed, whereas a crash of the tracer makes the run unknown
 			panic(fmt.Sprintf("a process of %s forbids access to its memory: %v", s.site.program.name, err))
 		}
 	}
@@ -112,7 +118,7 @@ func (s *stop) restore() {
 
 func (t *tool) Signal(thread *tracer.Thread, signal unix.Signal) bool {
 	const fromInstruction = 0x80 // SI_KERNEL
-	if signal != unix.SIGTRAP || len(t.programs) == 0 {
+	if signal != unix.SIGTRAP || len(t.programs) == 0 || thread.Process.Guest {
 		return false
 	}
 	if code, _ := thread.SignalCode(); code != fromInstruction {

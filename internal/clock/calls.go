@@ -21,16 +21,18 @@ type rule struct {
 type test struct {
 	arg         int
 	mask, value uint32 // for its low half. Without a mask, the whole argument must not be 0
+	not         bool   // the masked half must differ from the value
 }
 
-func given(arg int) test              { return test{arg: arg} }
-func has(arg int, bits uint32) test   { return test{arg, bits, bits} }
-func lacks(arg int, bits uint32) test { return test{arg, bits, 0} }
-func equals(arg int, to uint32) test  { return test{arg, math.MaxUint32, to} }
+func given(arg int) test               { return test{arg: arg} }
+func has(arg int, bits uint32) test    { return test{arg: arg, mask: bits, value: bits} }
+func lacks(arg int, bits uint32) test  { return test{arg: arg, mask: bits} }
+func hasAny(arg int, bits uint32) test { return test{arg: arg, mask: bits, not: true} }
+func equals(arg int, to uint32) test   { return test{arg: arg, mask: math.MaxUint32, value: to} }
 
 func (r rule) matches(c *call) bool {
 	return r.number == c.Orig_rax && !slices.ContainsFunc(r.tests, func(t test) bool {
-		return *c.arg(t.arg) == 0 && t.mask == 0 || uint32(*c.arg(t.arg))&t.mask != t.value
+		return *c.arg(t.arg) == 0 && t.mask == 0 || (uint32(*c.arg(t.arg))&t.mask == t.value) == t.not
 	})
 }
 
@@ -45,7 +47,7 @@ const (
 	futexRealtime      = 256
 )
 
-func futexOp(op uint32) test { return test{1, ^uint32(futexPrivate), op} }
+func futexOp(op uint32) test { return test{arg: 1, mask: ^uint32(futexPrivate), value: op} }
 
 // deadline is the rule for a wait until the timespec at an argument.
 func deadline(number uint64, arg int, by id, tests ...test) rule {
@@ -57,13 +59,15 @@ func rules(config Config) []rule {
 	all := []rule{
 		{unix.SYS_TIME, nil, (*call).time},
 		{unix.SYS_GETTIMEOFDAY, []test{given(0)}, func(c *call) { c.reading(0, realtime, time.Microsecond) }},
+		{unix.SYS_ADJTIMEX, nil, func(c *call) { c.timex(0) }},
+		{unix.SYS_CLOCK_ADJTIME, []test{equals(0, uint32(realtime))}, func(c *call) { c.timex(1) }},
 		{unix.SYS_TIMERFD_SETTIME, nil, (*call).setTimerFD},
 		{unix.SYS_TIMER_SETTIME, nil, (*call).setPOSIXTimer},
 		deadline(unix.SYS_FUTEX, 3, realtime, futexOp(futexLockPI)),
 		deadline(unix.SYS_MQ_TIMEDSEND, 4, realtime),
 		deadline(unix.SYS_MQ_TIMEDRECEIVE, 4, realtime),
 	}
-	all = append(all, futexRules(realtime, futexRealtime)...)
+	all = slices.Concat(all, futexRules(realtime, futexRealtime), fileRules(), gapRules(config))
 	for by := range clockIDs {
 		if by.source() == unmoved || !by.isWall() && !config.Drift {
 			continue
@@ -74,9 +78,9 @@ func rules(config Config) []rule {
 		}
 	}
 	if config.Drift {
-		all = slices.Concat(all, futexRules(monotonic, 0), durationRules())
+		return slices.Concat(all, futexRules(monotonic, 0), durationRules(), fragileRules(time.Millisecond))
 	}
-	return all
+	return append(all, fragileRules(longWait)...)
 }
 
 func futexRules(by id, flag uint32) []rule {
@@ -89,23 +93,45 @@ func futexRules(by id, flag uint32) []rule {
 	}
 }
 
+// timespec is the rule for a wait whose length is the timespec at an argument.
+func timespec(number uint64, arg int, tests ...test) rule {
+	return rule{number, append(tests, given(arg)), func(c *call) { c.duration(arg, time.Nanosecond) }}
+}
+
 func durationRules() []rule {
-	timespec := func(number uint64, arg int, tests ...test) rule {
-		return rule{number, append(tests, given(arg)), func(c *call) { c.duration(arg, time.Nanosecond) }}
-	}
 	countdown := func(number uint64, arg int, unit time.Duration) rule {
 		return rule{number, []test{given(arg)}, func(c *call) { c.countdown(arg, unit) }}
 	}
-	integer := func(number uint64, arg int) rule { // a negative one means no limit
-		return rule{number, []test{given(arg), lacks(arg, 1<<31)}, func(c *call) { c.integer(arg) }}
-	}
+	trueTimer := []test{equals(0, unix.ITIMER_REAL)}
 	return []rule{
-		timespec(unix.SYS_FUTEX, 3, futexOp(futexWait)), timespec(unix.SYS_EPOLL_PWAIT2, 3), timespec(unix.SYS_SEMTIMEDOP, 3),
-		timespec(unix.SYS_RT_SIGTIMEDWAIT, 2), timespec(unix.SYS_IO_GETEVENTS, 4), timespec(unix.SYS_IO_PGETEVENTS, 4),
+		timespec(unix.SYS_FUTEX, 3, futexOp(futexWait)), timespec(unix.SYS_IO_PGETEVENTS, 4), milliseconds(unix.SYS_POLL, 2, time.Millisecond),
 		countdown(unix.SYS_SELECT, 4, time.Microsecond), countdown(unix.SYS_PSELECT6, 4, time.Nanosecond), countdown(unix.SYS_PPOLL, 2, time.Nanosecond),
-		integer(unix.SYS_POLL, 2), integer(unix.SYS_EPOLL_WAIT, 3), integer(unix.SYS_EPOLL_PWAIT, 3), integer(unix.SYS_ALARM, 0),
 		{unix.SYS_NANOSLEEP, nil, func(c *call) { c.sleep(0, monotonic) }},
 		{unix.SYS_CLOCK_NANOSLEEP, []test{lacks(1, unix.TIMER_ABSTIME)}, func(c *call) { c.sleep(2, id(*c.arg(0))) }},
-		{unix.SYS_SETITIMER, []test{equals(0, unix.ITIMER_REAL), given(1)}, func(c *call) { c.setTimer(1, time.Microsecond, monotonic, false) }},
+		{unix.SYS_ALARM, nil, (*call).setAlarm},
+		{unix.SYS_SETITIMER, trueTimer, (*call).setIntervalTimer},
+		{unix.SYS_GETITIMER, trueTimer, func(c *call) { c.timeLeft(1, time.Microsecond, monotonic) }},
+		{unix.SYS_TIMER_GETTIME, nil, func(c *call) { c.timeLeft(1, time.Nanosecond, c.clockOfPOSIXTimer()) }},
+		{unix.SYS_TIMERFD_GETTIME, nil, func(c *call) { c.timeLeft(1, time.Nanosecond, monotonic) }},
+		{unix.SYS_SYSINFO, nil, (*call).uptime},
+		{unix.SYS_TIMES, nil, (*call).ticks},
+	}
+}
+
+// milliseconds is the rule for a wait whose length is an argument, and at least a power of two. A negative one means no limit.
+func milliseconds(number uint64, arg int, least time.Duration) rule {
+	return rule{number, []test{hasAny(arg, -uint32(least.Milliseconds())), lacks(arg, 1<<31)}, func(c *call) { c.milliseconds(arg) }}
+}
+
+// longWait is the shortest wait of an event loop that is worth two stops. If an ignored signal interrupts a shorter one, it ends late by
+// less than this, as it can on any busy host.
+const longWait = 128 * time.Millisecond
+
+// fragileRules has the timed waits that Linux never resumes. They stop on every traced node, because the tool can resume one only if it
+// knows when it began.
+func fragileRules(least time.Duration) []rule {
+	return []rule{
+		milliseconds(unix.SYS_EPOLL_WAIT, 3, least), milliseconds(unix.SYS_EPOLL_PWAIT, 3, least), timespec(unix.SYS_EPOLL_PWAIT2, 3),
+		timespec(unix.SYS_SEMTIMEDOP, 3), timespec(unix.SYS_RT_SIGTIMEDWAIT, 2), timespec(unix.SYS_IO_GETEVENTS, 4),
 	}
 }

@@ -35,6 +35,10 @@ type node struct {
 
 func startNode(t *testing.T, config Config, script string) node {
 	t.Parallel()
+	return launch(t, config, script)
+}
+
+func launch(t *testing.T, config Config, script string) node {
 	if err := Unavailable(); errors.Is(err, tracer.ErrUnsupported) {
 		t.Skip(err)
 	}
@@ -201,5 +205,33 @@ func TestSetting_KernelTimeIsTheFirstThatReachesADeadline(t *testing.T) {
 		if at := s.kernelTime(until); s.nodeTime(at) < until || s.nodeTime(at-1) >= until {
 			t.Fatalf("%+v: %d becomes %d", s, until, at)
 		}
+	}
+}
+
+func TestJump_ReachesTheTimesOfFiles(t *testing.T) {
+	n := startNode(t, Config{}, "cd "+t.TempDir()+"; touch old; echo 0; read at; touch new; touch -d @$at set; echo 0; read go; stat -c %Y old new set")
+	n.next()
+	must(t, n.Jump(48*time.Hour))
+	now := time.Now()
+	fmt.Fprintf(n.in, "%d.%09d\n", now.Unix(), now.Nanosecond())
+	n.next()
+	must(t, n.Jump(-5*time.Hour))
+	fmt.Fprintln(n.in)
+	for i, want := range []time.Duration{0, 48 * time.Hour, 0} {
+		if ahead := time.Until(time.Unix(int64(n.next()), 0)).Round(time.Hour); ahead != want {
+			t.Errorf("file %d is %v ahead, want %v", i, ahead, want)
+		}
+	}
+}
+
+func TestJump_ReachesAGuestWhoseReadsProveNothing(t *testing.T) {
+	n := startNode(t, Config{}, "echo 0; read go")
+	n.next()
+	must(t, n.Jump(time.Until(time.Date(2150, 6, 1, 0, 0, 0, 0, time.UTC))))
+	var year strings.Builder
+	cmd := exec.Command("date", "+%Y")
+	cmd.Stdout = &year
+	if must(t, errors.Join(n.tracer.StartGuest(cmd, cmd.Start), cmd.Wait())); year.String() != "2150\n" || n.Reads().Any {
+		t.Errorf("it printed %q, or its read has counted", &year)
 	}
 }

@@ -13,5 +13,9 @@
 //	vdso.go, elf.go         make a shared object of it
 //	install.go              puts that into a new program
 //	calls.go, filter.go     which system calls are stopped
-//	convert.go, timers.go   what happens to them
+//	convert.go              how one is changed
+//	readings.go, files.go   calls that report a time
+//	waits.go, signals.go    waits, which also outlast ignored signals on a node with the true time
+//	timers.go, alarms.go    timers with a descriptor, and with a signal
+//	gaps.go                 what keeps the true time, and is reported
 package clock

@@ -64,7 +64,9 @@ func (r rule) compile(action uint32) []unix.SockFilter {
 	for _, t := range r.tests {
 		low := uint32(argsAt + 8*t.arg)
 		step := []unix.SockFilter{{Code: bpfLoad, K: low}, {Code: bpfAnd, K: t.mask}, {Code: bpfEqual, K: t.value, Jf: behind}}
-		if t.mask == 0 {
+		if t.not {
+			step[2].Jt, step[2].Jf = behind, 0
+		} else if t.mask == 0 {
 			step = []unix.SockFilter{{Code: bpfLoad, K: low}, {Code: bpfEqual, Jf: 2}, {Code: bpfLoad, K: low + 4}, {Code: bpfEqual, Jt: behind}}
 		}
 		code = append(code, step...)

@@ -19,11 +19,19 @@ import (
 )
 
 // scratchSize is the room for the arguments of the calls that install makes: a path, or the filter.
-const scratchSize = 2 * pageSize
+const scratchSize = 3 * pageSize
+
+const codeSegment64 = 0x33
+
+// watchWaits is all that a new program needs on a node with the true time: see [fragileRules].
+func (o *tool) watchWaits(t *tracer.Thread) {
+	if r, err := t.Registers(); err == nil && r.Cs == codeSegment64 {
+		_ = installFilter(t, o.rules, r.Rsp-pageSize) // without it, an interrupted wait that runs out is reported as a difference
+	}
+}
 
 // install makes a program that has not yet run follow the clock.
 func (o *tool) install(t *tracer.Thread) (*program, error) {
-	const codeSegment64 = 0x33
 	r, err := t.Registers()
 	if err != nil || r.Cs != codeSegment64 {
 		return nil, errors.Join(err, errors.New("it is no 64-bit program"))
@@ -41,13 +49,16 @@ func (o *tool) install(t *tracer.Thread) (*program, error) {
 		return nil, os.NewSyscallError("mmap", err)
 	}
 	l := links{clockGettime: kernel + o.kernel.clockGettime, getcpu: kernel + o.kernel.getcpu, ahead: namespaceOf(t.ID)}
+	if t.Process.Guest {
+		l.guest = 1
+	}
 	if l.page, err = mapFile(t, o.config.File, at+pageSize); err != nil {
 		return nil, &os.PathError{Op: "map", Path: o.config.File, Err: err}
 	}
 	if err := errors.Join(t.Process.Write(at, vdso(at, l)), installFilter(t, o.rules, at+pageSize)); err != nil {
 		return nil, err
 	}
-	return &program{kernel, l.ahead}, t.Process.Write(slot, encode(at))
+	return &program{kernel, at, l.ahead}, t.Process.Write(slot, encode(at))
 }
 
 // findVDSO returns where a new program's stack has the address of the vDSO, and that address. The stack has the number of arguments, two

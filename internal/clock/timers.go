@@ -3,6 +3,7 @@
 package clock
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -42,28 +43,53 @@ func (c *call) setTimer(arg int, unit time.Duration, by id, absolute bool) bool 
 	return c.replace(arg, unit, s.kernelSpan(interval), max(1, convert(first))) // 0 would stop it
 }
 
-func (c *call) setPOSIXTimer() {
-	by := numberAfter(fmt.Sprintf("/proc/%d/timers", c.thread.ID), fmt.Sprintf("\nID: %d\n", int32(*c.arg(0))), "ClockID:")
-	c.setTimer(2, time.Nanosecond, id(by), *c.arg(1)&unix.TIMER_ABSTIME != 0)
+// timeLeft converts an interval and the time until the next expiry, which the kernel writes to an argument.
+func (c *call) timeLeft(arg int, unit time.Duration, by id) {
+	s := c.setting(monotonic)
+	if s.drift == 0 || by.source() == unmoved || *c.arg(arg) == 0 {
+		return
+	}
+	c.onSuccess(func() {
+		for _, at := range []uint64{*c.arg(arg), *c.arg(arg) + timeSize} {
+			if length, ok := c.load(at, unit); ok && length > 0 {
+				c.store(at, unit, max(int64(unit), s.nodeSpan(length)))
+			}
+		}
+	})
+}
+
+// clockOfTimer reads the clock of a timer from a file of /proc, which a kernel may lack, and a program may hide.
+func (c *call) clockOfTimer(file string, labels ...string) id {
+	by := id(numberAfter(fmt.Sprintf("/proc/%d/%s", c.thread.ID, file), labels...))
+	if by == unmoved {
+		c.meet(hiddenTimer())
+	}
+	return by
+}
+
+func hiddenTimer() gap {
+	return gap{"a timer that the tracer cannot reach keeps the true time", (*tool).isMoved}
 }
 
 func (c *call) setTimerFD() {
 	o, d, flags := c.tool, descriptor{c.thread.Process, int(int32(*c.arg(0)))}, int(int32(*c.arg(1)))
 	delete(o.timers, d)
-	by := id(numberAfter(fmt.Sprintf("/proc/%d/fdinfo/%d", c.thread.ID, d.fd), "clockid:"))
+	by := c.clockOfTimer(fmt.Sprint("fdinfo/", d.fd), "clockid:")
+	if c.timeLeft(3, time.Nanosecond, by); flags&unix.TFD_TIMER_CANCEL_ON_SET != 0 {
+		jumps := o.jumps
+		c.meet(gap{"TFD_TIMER_CANCEL_ON_SET reports no jump", func(o *tool) bool { return o.jumps > jumps }})
+	}
 	if !c.setTimer(2, time.Nanosecond, by, flags&unix.TFD_TIMER_ABSTIME != 0) {
 		return
 	}
 	set := timer{by.source(), flags, o.page.clocks[by.source()].load()}
-	c.atEnd = func() {
-		if c.Rax == 0 {
-			o.timers[d] = set
-			o.rearm(d) // the clock may have changed during the call
-		}
-	}
+	c.onSuccess(func() {
+		o.timers[d] = set
+		o.rearm(d) // the clock may have changed during the call
+	})
 }
 
-// rearm adapts a timer to the present settings. It keeps its old time if a sandbox forbids pidfd_getfd.
+// rearm adapts a timer to the present settings.
 func (o *tool) rearm(d descriptor) {
 	t := o.timers[d]
 	old, s, absolute := t.setting, o.page.clocks[t.source].load(), t.flags&unix.TFD_TIMER_ABSTIME != 0
@@ -73,6 +99,9 @@ func (o *tool) rearm(d descriptor) {
 	delete(o.timers, d)
 	fd, err := d.duplicate()
 	if err != nil {
+		if !errors.Is(err, unix.EBADF) && !errors.Is(err, unix.ESRCH) { // a sandbox may forbid pidfd_getfd
+			o.meet(hiddenTimer())
+		}
 		return
 	}
 	defer unix.Close(fd)

@@ -18,25 +18,43 @@ type tool struct {
 	tracer.Idle
 	loop   *tracer.Loop
 	config Config
-	page   *page // nil: the node has the true time, and the tool does nothing
+	page   *page // nil: the node has the true time, and the tool only resumes waits
 	rules  []rule
 	kernel kernelVDSO
 
-	programs map[*tracer.Process]*program // of the processes that follow the clock
-	waiting  map[*tracer.Thread]bool      // in a call with a deadline
-	timers   map[descriptor]timer
-	missed   error // why a program does not follow the clock
+	programs  map[*tracer.Process]*program // of the processes that follow the clock
+	waits     map[*tracer.Thread]*timedWait
+	timers    map[descriptor]timer
+	alarms    map[alarm]timer
+	alarmEnds map[int]int64 // by process: the node's time for which it has last called alarm
+	files     fileTimes
+	firstTick *int64 // what times would have returned at the monotonic time 0
+	jumps     int
+	gaps      []gap
+	missed    error // why a program does not follow the clock
 }
 
 // program is what a process shares with its forks.
 type program struct {
-	kernelVDSO uint64 // its address
-	ahead      namespace
+	kernelVDSO, ownVDSO uint64 // their addresses
+	ahead               namespace
 }
 
 // NewTool returns the tool that serves a [Clock].
 func NewTool(loop *tracer.Loop) tracer.Tool {
-	return &tool{loop: loop, programs: map[*tracer.Process]*program{}, waiting: map[*tracer.Thread]bool{}, timers: map[descriptor]timer{}}
+	return &tool{
+		loop: loop, rules: fragileRules(longWait), programs: map[*tracer.Process]*program{}, waits: map[*tracer.Thread]*timedWait{},
+		timers: map[descriptor]timer{}, alarms: map[alarm]timer{}, alarmEnds: map[int]int64{},
+		files: fileTimes{chosen: map[int64]bool{}, began: kernelNow(realtimeCoarse)},
+	}
+}
+
+// now returns the time of one of the node's sources, in the tracer's time namespace.
+func (o *tool) now(source id) int64 {
+	if o.page == nil {
+		return kernelNow(source)
+	}
+	return o.page.clocks[source].load().nodeTime(kernelNow(source))
 }
 
 func (o *tool) Request(body []byte, reply func(any, error)) {
@@ -70,10 +88,11 @@ func (o *tool) Request(body []byte, reply func(any, error)) {
 const firstYear, lastYear = 1970, 2200
 
 func (o *tool) jump(by time.Duration) error {
-	now := time.Unix(0, o.page.clocks[realtime].load().nodeTime(kernelNow(realtime)))
+	now := time.Unix(0, o.now(realtime))
 	if year := now.Add(by).UTC().Year(); year < firstYear || year > lastYear {
 		return fmt.Errorf("it would show the year %d: stay between %d and %d", year, firstYear, lastYear)
 	}
+	o.jumps++
 	return o.change(func(c id, s *setting) {
 		if c.isWall() {
 			s.offset += int64(by)
@@ -86,10 +105,14 @@ func (o *tool) change(edit func(id, *setting)) error {
 	if o.missed != nil {
 		return o.missed
 	}
-	o.page.change(edit)
-	for t := range o.waiting {
+	for t := range o.waits { // first, so that none runs out by the old settings afterwards
 		t.Interrupt(nil) // it repeats its call
 	}
+	stamp := nextStamp()
+	o.page.change(edit)
+	o.files.eras = append(o.files.eras, era{stamp, o.page.clocks[realtime].load()})
+	o.reportGaps()
+	o.adaptAlarms()
 	for d := range o.timers {
 		o.rearm(d)
 	}
@@ -98,6 +121,7 @@ func (o *tool) change(edit func(id, *setting)) error {
 
 func (o *tool) Exec(t *tracer.Thread) {
 	if o.page == nil {
+		o.watchWaits(t)
 		return
 	}
 	p, err := o.install(t)
@@ -113,6 +137,7 @@ func (o *tool) miss(t *tracer.Thread, err error) {
 	name, _ := os.Readlink(fmt.Sprintf("/proc/%d/exe", t.ID))
 	if _, killed := t.Registers(); killed == nil && o.missed == nil {
 		o.missed = fmt.Errorf("%s does not follow the clock: %w", cmp.Or(name, "one of its programs"), err)
+		o.meet(gap{o.missed.Error(), (*tool).isMoved})
 	}
 }
 
@@ -132,7 +157,7 @@ func (o *tool) inherit(t *tracer.Thread) {
 }
 
 func (o *tool) Exit(t *tracer.Thread) {
-	delete(o.waiting, t)
+	delete(o.waits, t)
 	if o.page == nil || len(t.Process.Threads) > 0 {
 		return
 	}
@@ -142,6 +167,7 @@ func (o *tool) Exit(t *tracer.Thread) {
 		}
 	}
 	delete(o.programs, t.Process)
+	o.forgetAlarms(t.Process.ID)
 	for d := range o.timers {
 		if d.process == t.Process {
 			delete(o.timers, d)

@@ -10,6 +10,8 @@ import (
 	"fmt"
 	"io"
 	"unsafe"
+
+	"whitewater/internal/tracer"
 )
 
 // links is what the vDSO of one process knows about that process.
@@ -17,6 +19,7 @@ type links struct {
 	page                 uint64
 	clockGettime, getcpu uint64 // those of the kernel's vDSO
 	ownClockGettime      uint64
+	guest                uint64 // 1: its reads do not show that the node has met a fault
 	sources              [clockIDs]int64
 	ahead                namespace
 }
@@ -29,8 +32,9 @@ const (
 
 // The vDSO is one page: the tables of ELF, the links, and the code.
 const (
-	linksAt = 1024
-	codeAt  = 2048
+	linksAt   = 1024
+	codeAt    = 2048
+	syscallAt = pageSize - 2 // an instruction for [tracer.Thread.Borrow]
 )
 
 func entryPoints() (clockGettime, gettimeofday, time, getcpu *byte)
@@ -62,6 +66,7 @@ func vdso(address uint64, l links) []byte {
 	copy(image, sharedObject(symbols))
 	copy(image[linksAt:], encode(l))
 	copy(image[codeAt:], code)
+	copy(image[syscallAt:], tracer.SyscallInstruction)
 	return image
 }
 

@@ -57,6 +57,8 @@ again:
 	CMPQ  CX, page_version(R9)
 	JNE   again
 
+	CMPQ links_guest(R8), $0
+	JNE  split
 	CMPQ CX, entry_read(R10)              // a write at each call would make threads compete for the cache line
 	JLE  split
 	MOVQ CX, entry_read(R10)

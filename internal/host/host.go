@@ -6,6 +6,7 @@ import (
 	"io"
 	"time"
 
+	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
 )
@@ -36,6 +37,8 @@ type Host interface {
 	Files() Folder
 	// Start starts a process, whose output is appended to logs in Files. That folder must exist.
 	Start(Command) (Process, error)
+	// ShareClock makes the commands that Run starts from now on guests of the node's tracer.
+	ShareClock(*tracer.Tracer)
 	// OwnNetwork returns what calls a function in the host's network namespace; nil if it shares that of the harness.
 	OwnNetwork() func(func() error) error
 	// Disk makes a disk that can fail, for the node's data directory. A host that cannot returns [errors.ErrUnsupported].

@@ -20,6 +20,7 @@ type Command struct {
 	Ready   func(string) bool // recognises the line of output that AwaitReady waits for; nil: one that begins with "ready "
 	Disk    *diskfault.Disk   // injects disk faults; nil: no faults
 	Tracer  *tracer.Tracer    // traces it; nil: none
+	Guest   bool              // see [tracer.Tracer.StartGuest]
 	Ports   []string          // the names of the node's ports on which it listens
 	Main    bool              // it is the node's main process, and owns those that nothing else claims
 }

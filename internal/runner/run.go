@@ -43,6 +43,7 @@ type run struct {
 	status               statusProof
 	phaseName            string
 	phaseBegan           int64
+	interrupted          <-chan struct{}
 }
 
 // errDecided ends a run whose verdict is certain.
@@ -65,7 +66,7 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 
 // runHere carries out a fitted plan in this process.
 func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.Folder) (err error) {
-	r := &run{plan: p, o: o}
+	r := &run{plan: p, o: o, interrupted: parent.Done()}
 	r.bestEffort.run, r.quiet.run, r.health.run = r, r, r
 	if r.record, err = newRecorder(folder, p, o); err != nil {
 		return err
@@ -201,7 +202,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
 		ClusterID:    strings.ToLower(rand.Text()[:11]) + "0", // not from the seed, so that two runs never share it; the digit marks it as an id in logs
 		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
-		OnDifference: noteDifferences(r.stage.Journal),
+		OnDifference: noteDifferences(r.stage.Journal), Interrupted: r.interrupted,
 	}
 	r.o.chooseNetwork(&o, func(url string) cluster.Proxy {
 		r.stage.Net = proxy.Connect(url, token)

@@ -51,9 +51,16 @@ func (l *Loop) run() {
 }
 
 func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
+	if t.loan != nil {
+		t.loan.status = status
+		t.loan.proceed()
+		return
+	}
 	if t.forked {
-		t.forked = false
-		t.Process.open() // before it can forbid that
+		if t.forked = false; t.Process.open() == nil && eventOf(status) == unix.PTRACE_EVENT_STOP { // before it can forbid that itself
+			t.openPrivate(func() { l.eachLiving(Tool.Fork, t) })
+			return
+		}
 		l.each(Tool.Fork, t)
 	}
 	waiting := t.interrupted
@@ -74,9 +81,17 @@ func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
 		}
 	case unix.PTRACE_EVENT_STOP:
 		if signal != unix.SIGTRAP && t.left == nil {
+			l.each(Tool.Pause, t)
 			_ = ptrace(unix.PTRACE_LISTEN, t.ID, 0) // it stays stopped until SIGCONT
 			return
 		}
+		if len(t.borrowers) > 0 {
+			next := t.borrowers[0]
+			t.borrowers = t.borrowers[1:]
+			t.lend(next)
+			return
+		}
+		l.signal(t, 0)
 	}
 	t.resume(deliver)
 }
@@ -107,6 +122,15 @@ func (l *Loop) each(call func(Tool, *Thread), t *Thread) {
 	}
 }
 
+// eachLiving is like each, for a thread that can end in between.
+func (l *Loop) eachLiving(call func(Tool, *Thread), t *Thread) {
+	for _, tool := range l.tools {
+		if !t.ended {
+			call(tool, t)
+		}
+	}
+}
+
 // exec replaces a process. Whichever thread has made the call, it now has the id of the process.
 func (l *Loop) exec(pid int) {
 	old := l.adopt(pid, statusOf).Process
@@ -118,17 +142,12 @@ func (l *Loop) exec(pid int) {
 		return
 	}
 	t := l.adopt(pid, func(int) threadStatus { return threadStatus{process: pid} })
-	t.forked = false
+	t.forked, t.Process.Guest = false, old.Guest
 	t.Process.open()
-	if t.runToCall(1) { // the end of execve would overwrite a register
-		l.each(Tool.Exec, t)
-	}
-	if t.ended {
-		l.forget(t)
-	} else if t.skippedStop {
-		t.Interrupt(nil)
-	}
-	t.resume(0)
+	t.lend(&loan{use: func() {
+		t.runToCall(1) // the end of execve would overwrite a register
+		l.eachLiving(Tool.Exec, t)
+	}})
 }
 
 // adopt returns a thread, which may be new. Its first stop can come before or after the event of its parent.
@@ -141,7 +160,7 @@ func (l *Loop) adopt(tid int, status func(int) threadStatus) *Thread {
 	if t.Process == nil {
 		parent := l.processes[s.parent]
 		t.Process = &Process{ID: s.process, Parent: parent, Threads: map[int]*Thread{}, untilExec: parent != nil && parent.untilExec}
-		t.forked, l.processes[s.process] = true, t.Process
+		t.forked, t.Process.Guest, l.processes[s.process] = true, parent != nil && parent.Guest, t.Process
 	}
 	l.Threads[tid], t.Process.Threads[tid] = t, t
 	return t
@@ -151,7 +170,9 @@ func (l *Loop) forget(t *Thread) {
 	if t == nil {
 		return
 	}
-	t.ended = true
+	if t.ended = true; t.loan != nil {
+		t.loan.proceed()
+	}
 	delete(l.Threads, t.ID)
 	delete(t.Process.Threads, t.ID)
 	l.each(Tool.Exit, t)
@@ -180,7 +201,7 @@ func (l *Loop) attach(target Target) error {
 				continue
 			}
 			t := l.adopt(tid, statusOf)
-			t.forked, t.Process.untilExec, more = false, target.UntilExec, true
+			t.forked, t.Process.untilExec, t.Process.Guest, more = false, target.UntilExec, target.Guest, true
 		}
 	}
 	if l.Threads[target.Thread] == nil {

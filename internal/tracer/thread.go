@@ -3,7 +3,6 @@
 package tracer
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"unsafe"
@@ -16,6 +15,7 @@ type Process struct {
 	ID      int
 	Parent  *Process // the one that has forked it; nil after an exec, and if that one was killed in the fork
 	Threads map[int]*Thread
+	Guest   bool // see [Tracer.StartGuest]
 
 	untilExec bool
 	memory    *os.File
@@ -46,13 +46,16 @@ type Thread struct {
 	ID      int
 	Process *Process
 
-	skippedStop       bool // SIGSTOP has come during Tool.Exec
+	skippedStop       bool // SIGSTOP has come while it was borrowed
 	forked            bool // it is the first of its process, and has not run yet
 	held, ended       bool
 	stepping, stepped bool   // see Step: until its next stop; ever
 	left              func() // see Loop.Leave
 	afterCall         func()
 	interrupted       []func()
+
+	loan      *loan   // nil: it runs its own code
+	borrowers []*loan // wait for a stop between two calls
 }
 
 // Registers returns those of a stopped thread.
@@ -74,6 +77,7 @@ func (t *Thread) SignalCode() (int32, error) {
 }
 
 // AfterCall, in [Tool.Call], has f called when that system call ends, also if a signal interrupts it. The thread is then stopped.
+// In [Tool.Signal], f is called when the next call begins, and can use AfterCall again.
 func (t *Thread) AfterCall(f func()) { t.afterCall = f }
 
 // Interrupt stops a running thread for a moment, as a signal without a handler would. f, unless nil, is called at its next stop.
@@ -117,61 +121,11 @@ func (t *Thread) resume(signal unix.Signal) {
 		request = unix.PTRACE_SINGLESTEP
 	}
 	if !t.held && !t.ended && !t.leaves(signal) {
+		if len(t.borrowers) > 0 { // any stop uses up an interrupt
+			t.Interrupt(nil)
+		}
 		_ = ptrace(request, t.ID, int(signal)) // fails only if the thread was killed
 	}
-}
-
-// Syscall makes the thread carry out a system call. It works only in [Tool.Exec], where no other thread can run the borrowed instruction.
-func (t *Thread) Syscall(number uint64, args ...uint64) (result uint64, err error) {
-	saved, err := t.Registers()
-	code, mask, all := make([]byte, 2), uint64(0), ^uint64(0)
-	if err := errors.Join(err, t.Process.Read(saved.Rip, code), t.signalMask(unix.PTRACE_GETSIGMASK, &mask)); err != nil {
-		return 0, err
-	}
-	defer func() {
-		err = errors.Join(err, t.Process.Write(saved.Rip, code), t.SetRegisters(&saved), t.signalMask(unix.PTRACE_SETSIGMASK, &mask))
-	}()
-	r, a := saved, [6]uint64{}
-	copy(a[:], args)
-	r.Rax, r.Rdi, r.Rsi, r.Rdx, r.R10, r.R8, r.R9 = number, a[0], a[1], a[2], a[3], a[4], a[5]
-	if err := errors.Join(t.signalMask(unix.PTRACE_SETSIGMASK, &all), t.Process.Write(r.Rip, []byte{0x0f, 0x05}), t.SetRegisters(&r)); err != nil {
-		return 0, err
-	}
-	const firstRestart, lastRestart, lastErrno = 512, 516, 4095 // after SIGSTOP the kernel repeats the call
-	for again := true; again; again = -r.Rax >= firstRestart && -r.Rax <= lastRestart {
-		if !t.runToCall(2) {
-			return 0, unix.ESRCH
-		}
-		if r, err = t.Registers(); err != nil {
-			return 0, err
-		}
-	}
-	if r.Rax != 0 && -r.Rax <= lastErrno {
-		return 0, unix.Errno(-r.Rax)
-	}
-	return r.Rax, nil
-}
-
-// runToCall lets the only thread of a process pass so many beginnings and ends of system calls. It returns false if the thread has ended.
-func (t *Thread) runToCall(stops int) bool {
-	for signal := 0; stops > 0 && !t.ended; {
-		_ = ptrace(unix.PTRACE_SYSCALL, t.ID, signal) // if it was killed, the wait says so
-		status, err := unix.WaitStatus(0), error(unix.EINTR)
-		for errors.Is(err, unix.EINTR) {
-			_, err = unix.Wait4(t.ID, &status, unix.WALL, nil)
-		}
-		switch signal = 0; {
-		case err != nil || !status.Stopped():
-			t.ended = true
-		case status.StopSignal() == callStop:
-			stops--
-		case eventOf(status) == 0:
-			signal = int(status.StopSignal())
-		case eventOf(status) == unix.PTRACE_EVENT_STOP:
-			t.skippedStop = true
-		}
-	}
-	return !t.ended
 }
 
 func (t *Thread) signalMask(request int, mask *uint64) error {
@@ -179,6 +133,9 @@ func (t *Thread) signalMask(request int, mask *uint64) error {
 }
 
 func (t *Thread) exchange(request int, size uintptr, data unsafe.Pointer) error {
+	if t.ended { // after an exec, its id may be that of the new program
+		return unix.ESRCH
+	}
 	if _, _, errno := unix.RawSyscall6(unix.SYS_PTRACE, uintptr(request), uintptr(t.ID), size, uintptr(data), 0, 0); errno != 0 {
 		return errno
 	}

@@ -15,8 +15,11 @@ type Tool interface {
 	Exec(*Thread)
 	// Fork is called before the first instruction of a new process.
 	Fork(*Thread)
-	// Signal is called before a thread gets a signal. If a tool returns true, the thread does not get it.
+	// Signal is called before a thread gets a signal. If a tool returns true, the thread does not get it. The signal is 0 if only
+	// the tracer has interrupted the thread.
 	Signal(*Thread, unix.Signal) (taken bool)
+	// Pause is called when a signal such as SIGSTOP has stopped the thread.
+	Pause(*Thread)
 	// Call is called before a system call for which a seccomp filter has returned SECCOMP_RET_TRACE.
 	Call(*Thread)
 	// Exit is called when a thread has ended, or has left its Process by exec. It is no longer in Process.Threads.
@@ -31,6 +34,7 @@ type Idle struct{}
 func (Idle) Exec(*Thread)                     {}
 func (Idle) Fork(*Thread)                     {}
 func (Idle) Signal(*Thread, unix.Signal) bool { return false }
+func (Idle) Pause(*Thread)                    {}
 func (Idle) Call(*Thread)                     {}
 func (Idle) Exit(*Thread)                     {}
 

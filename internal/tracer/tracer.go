@@ -111,10 +111,24 @@ func (t *Tracer) limit(d time.Duration) (stop func() bool) {
 	}).Stop
 }
 
-// Hurry kills the tracer unless it answers soon, so that it cannot hold up a run that was interrupted.
-func (t *Tracer) Hurry() {
-	defer t.limit(lastPatience)()
-	_ = t.client.Call("Tracer.Ping", true, new(bool)) // fails only if it has ended
+// Guard asks the tracer again and again whether it works, until it has ended: one that hangs also holds up the exits of its programs.
+// Once the channel is closed, the tracer gets little time to answer.
+func (t *Tracer) Guard(interrupted <-chan struct{}) {
+	ping := func(limit time.Duration) {
+		defer t.limit(limit)()
+		_ = t.client.Call("Tracer.Ping", true, new(bool)) // fails only if it has ended
+	}
+	for tick := time.Tick(t.patience / 10); ; {
+		select {
+		case <-t.ended:
+			return
+		case <-tick:
+			go ping(t.patience)
+		case <-interrupted:
+			interrupted = nil
+			go ping(lastPatience)
+		}
+	}
 }
 
 // Ask sends a request to a tool, and waits for the reply. Both travel as JSON; reply may be nil.
@@ -139,6 +153,7 @@ func (t *Tracer) Await(tool string, request, reply any) error {
 // Target is a process that a tracer attaches to.
 type Target struct {
 	Thread    int  // any of its threads
+	Guest     bool // see [Tracer.StartGuest]
 	UntilExec bool // the tracer leaves it, and each of its children, when they run another program
 }
 

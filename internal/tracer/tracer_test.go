@@ -17,7 +17,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	reexec.Main(Helpers(map[string]func(*Loop) Tool{"umask": func(*Loop) Tool { return &umasker{} }})...)
+	reexec.Main(Helpers(map[string]func(*Loop) Tool{"umask": func(*Loop) Tool { return &umasker{} }, "block": func(*Loop) Tool { return &blocker{} }})...)
 	os.Exit(m.Run())
 }
 
@@ -78,6 +78,61 @@ func TestTracer_AnswersIfItInheritsABlockedSignal(t *testing.T) {
 	defer time.AfterFunc(30*time.Second, func() { _ = tracer.process.Process.Kill() }).Stop()
 	for i := 0; i < 100 && err == nil; i++ { // at first, the program's own stops wake the tracer
 		err = tracer.Ask("umask", nil, nil)
+	}
+	_, _ = cmd.Process.Kill(), cmd.Wait()
+	if err := errors.Join(err, tracer.Close()); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestTracer_ThatHangsOrCrashesIsReported(t *testing.T) {
+	for signal, want := range map[unix.Signal]string{unix.SIGSTOP: "did not answer", unix.SIGKILL: "has ended early"} {
+		tracer, err := New()
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got Difference
+		tracer.OnDifference(func(d Difference) { got = d })
+		if signal == unix.SIGSTOP {
+			tracer.patience = 50 * time.Millisecond
+		}
+		if err := tracer.process.Process.Signal(signal); err != nil {
+			t.Fatal(err)
+		}
+		tracer.Guard(nil)
+		if tracer.Ask("umask", nil, nil) == nil || tracer.Close() == nil || !got.Broke || !strings.Contains(got.What, want) {
+			t.Errorf("%v: %+v", signal, got)
+		}
+	}
+}
+
+// blocker makes each new program read its input, which never comes.
+type blocker struct {
+	Idle
+	Blocked bool
+}
+
+func (b *blocker) Request(_ []byte, reply func(any, error)) { reply(b, nil) }
+
+func (b *blocker) Exec(t *Thread) {
+	if r, err := t.Registers(); err == nil && t.Process.Guest {
+		b.Blocked = true
+		_, _ = t.Syscall(unix.SYS_READ, 0, r.Rsp, 1)
+	}
+}
+
+func TestTracer_AnswersWhileABorrowedThreadWaits(t *testing.T) {
+	tracer, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	probe, cmd := exec.Command("true"), exec.Command("true")
+	_, err = cmd.StdinPipe()
+	if err := errors.Join(err, tracer.Start(probe, probe.Start), probe.Wait(), tracer.StartGuest(cmd, cmd.Start)); err != nil {
+		t.Fatal(err)
+	}
+	for seen := (blocker{}); err == nil && !seen.Blocked && tracer.Refused() == nil; {
+		err = tracer.Ask("block", nil, &seen)
 	}
 	_, _ = cmd.Process.Kill(), cmd.Wait()
 	if err := errors.Join(err, tracer.Close()); err != nil {

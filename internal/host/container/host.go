@@ -236,7 +236,7 @@ func (h *Host) Run(ctx context.Context, words []string, stdout, stderr io.Writer
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = "/", stdout, stderr, &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	h.adjust(cmd.SysProcAttr)
-	return local.RunCommand(ctx, cmd, h.Enter)
+	return h.RunGuest(ctx, cmd, h.Enter)
 }
 
 func (h *Host) Close() error { return errors.Join(h.Host.Close(), h.site.close()) }

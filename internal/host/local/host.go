@@ -5,9 +5,11 @@ import (
 	"errors"
 	"log/slog"
 	"maps"
+	"sync/atomic"
 	"syscall"
 
 	"whitewater/internal/host"
+	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
 )
@@ -25,7 +27,8 @@ type Config struct {
 type Host struct {
 	Programs
 	config Config
-	ports  map[string]*reservation // those that the host has chosen, by name
+	ports  map[string]*reservation       // those that the host has chosen, by name
+	clock  atomic.Pointer[tracer.Tracer] // see ShareClock
 }
 
 // New returns a host. It creates no file.

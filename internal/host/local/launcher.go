@@ -81,7 +81,9 @@ func (l *Launcher) start(cmd *exec.Cmd, c host.Command, s setting) error {
 	if c.Disk != nil {
 		r.start = func() error { return c.Disk.Start(cmd) }
 	}
-	if start := r.start; c.Tracer != nil {
+	if start := r.start; c.Tracer != nil && c.Guest {
+		r.start = func() error { return c.Tracer.StartGuest(cmd, start) }
+	} else if c.Tracer != nil {
 		r.start = func() error { return c.Tracer.Start(cmd, start) }
 	}
 	if start := r.start; s.in != nil {

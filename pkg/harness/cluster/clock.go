@@ -112,6 +112,7 @@ func (c *Cluster) changeClocks(ids []string, change func(*proofs) error) error {
 		n.proofs.look()
 		err, made := errors.New("it has never run with Options.Clocks"), n.proofs.made
 		if n.proofs.clock != nil {
+			c.starter.shareClock(n)
 			err = change(&n.proofs)
 		}
 		if err != nil {
@@ -120,4 +121,13 @@ func (c *Cluster) changeClocks(ids []string, change func(*proofs) error) error {
 		}
 	}
 	return nil
+}
+
+// shareClock gives the clock of a node to its health checks and other calls. They save the cost of that until the clock is first moved.
+func (s *starter) shareClock(n *Node) {
+	if _, traced := n.proofs.clock.(*clock.Clock); traced {
+		n.host.ShareClock(n.tracer)
+	} else if n.spec.Ready.Run != nil {
+		s.differ(record.Difference{Node: n.ID, What: "the health check keeps the true time, because this host allows no tracer"})
+	}
 }

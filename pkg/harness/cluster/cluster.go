@@ -60,6 +60,8 @@ type Options struct {
 	BeforeKill   func(nodes []string)       // called with the running nodes that are about to be ended; nil: nothing
 	// OnDifference, if set, is called from any goroutine when a node meets something that differs from plain Linux, perhaps repeatedly.
 	OnDifference func(record.Difference)
+	// Interrupted is closed when the user wants the run to end. A tracer that hangs is then killed within seconds.
+	Interrupted  <-chan struct{}
 	ReadyTimeout time.Duration // time limit for started nodes to become ready; default 20s
 	StopTimeout  time.Duration // time limit for a node to exit after SIGTERM; default 10s
 	Logger       *slog.Logger  // nil discards

@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/host"
 	"whitewater/internal/host/container"
+	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/system"
 )
 
@@ -20,9 +21,10 @@ func Preview(own *system.System) (container.Preview, error) {
 // guest starts commands beside the main process of a node, with its variables, as docker exec does.
 type guest struct {
 	host.Host
-	node *Node
-	main host.Process
-	env  []string
+	node  *Node
+	main  host.Process
+	env   []string
+	clock *tracer.Tracer // nil: the node has the true time
 }
 
 // Enter waits until a node of a service runs. It returns a host for commands in that node, and a channel that is closed when its main
@@ -31,13 +33,16 @@ func (c *Cluster) Enter(ctx context.Context, service string) (_ host.Host, gone 
 	for {
 		for _, n := range c.nodes {
 			c.mu.Lock()
-			main, runs := n.process, n.state == Running
+			main, runs, clock := n.process, n.state == Running, n.tracer
 			c.mu.Unlock()
+			if !c.opts.Clocks {
+				clock = nil
+			}
 			if watched, ok := main.(*supervisor); ok {
 				main = watched.life.Load()
 			}
 			if n.role.Name == service && runs && !main.HasExited() {
-				return guest{n.host, n, main, c.starter.spec(n).Env}, main.Exited(), nil
+				return guest{n.host, n, main, c.starter.spec(n).Env, clock}, main.Exited(), nil
 			}
 		}
 		select {
@@ -54,6 +59,6 @@ func (g guest) Start(c host.Command) (host.Process, error) {
 	if g.main.HasExited() {
 		return nil, fmt.Errorf("%s has ended", g.node.ID)
 	}
-	c.Env = slices.Concat(g.env, c.Env)
+	c.Env, c.Tracer, c.Guest = slices.Concat(g.env, c.Env), g.clock, true
 	return g.Host.Start(c)
 }

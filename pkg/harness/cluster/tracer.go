@@ -19,6 +19,7 @@ func (s *starter) giveTracer(n *Node) error {
 	t.OnDifference(func(d tracer.Difference) {
 		s.differ(record.Difference{Node: n.ID, What: d.What, From: record.Monotonic() - int64(time.Since(d.At)), Broke: d.Broke, Harmless: d.Harmless})
 	})
+	go t.Guard(s.opts.Interrupted)
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
 	n.tracer = t

@@ -1,0 +1,132 @@
+//go:build linux && amd64
+
+package clock
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"whitewater/internal/tracer"
+)
+
+// alarm is a timer that sends a signal. Only its own process can change it, so the tool borrows a thread for that.
+type alarm struct {
+	process int
+	id      int32 // from timer_create, or intervalTimer
+}
+
+// intervalTimer is that of setitimer and alarm. Unlike the others, it outlasts an exec.
+const intervalTimer = -1
+
+func (c *call) clockOfPOSIXTimer() id {
+	return c.clockOfTimer("timers", fmt.Sprintf("\nID: %d\n", int32(*c.arg(0))), "ClockID:")
+}
+
+func (c *call) setPOSIXTimer() {
+	by, absolute := c.clockOfPOSIXTimer(), *c.arg(1)&unix.TIMER_ABSTIME != 0
+	c.timeLeft(3, time.Nanosecond, by)
+	runs := c.setTimer(2, time.Nanosecond, by, absolute)
+	if !absolute || !runs {
+		by = monotonic
+	}
+	c.noteAlarm(int32(*c.arg(0)), runs, timer{source: by.source(), setting: c.tool.page.clocks[by.source()].load()})
+}
+
+func (c *call) setIntervalTimer() {
+	c.timeLeft(2, time.Microsecond, monotonic)
+	c.noteAlarm(intervalTimer, c.setTimer(1, time.Microsecond, monotonic, false), timer{source: monotonic, setting: c.tool.page.clocks[monotonic].load()})
+}
+
+// setAlarm handles the call alarm. Its whole seconds are too coarse for a drift, so the timer begins at the true rate and is then adapted.
+func (c *call) setAlarm() {
+	now, s := kernelNow(monotonic), c.tool.page.clocks[monotonic].load()
+	c.noteAlarm(intervalTimer, uint32(*c.arg(0)) != 0, timer{source: monotonic, setting: setting{since: now, offset: s.nodeTime(now) - now}})
+	old, known := c.tool.alarmEnds[c.thread.Process.ID]
+	c.tool.alarmEnds[c.thread.Process.ID] = s.nodeTime(now) + int64(uint32(*c.arg(0)))*1e9
+	c.onSuccess(func() {
+		left := s.nodeSpan(int64(c.Rax) * 1e9)
+		if known && old > s.nodeTime(now) {
+			left = old - s.nodeTime(now)
+		}
+		if c.Rax != 0 && s.drift != 0 {
+			c.Rax = uint64(max(1, (left+5e8)/1e9))
+		}
+	})
+}
+
+func (c *call) noteAlarm(id int32, runs bool, set timer) {
+	o, a := c.tool, alarm{c.thread.Process.ID, id}
+	c.onSuccess(func() {
+		if delete(o.alarms, a); runs {
+			o.alarms[a] = set
+			o.adapt(a, c.thread) // the clock may have changed during the call
+		}
+	})
+}
+
+// adaptAlarms prefers threads that a change interrupts anyway.
+func (o *tool) adaptAlarms() {
+	for a := range o.alarms {
+		var chosen *tracer.Thread
+		for _, t := range o.loop.Threads {
+			if t.Process.ID == a.process && (chosen == nil || o.waits[t] != nil) {
+				chosen = t
+			}
+		}
+		if chosen != nil {
+			o.adapt(a, chosen)
+		}
+	}
+}
+
+// adapt lets a thread set a timer of its process anew, if the settings have changed.
+func (o *tool) adapt(a alarm, t *tracer.Thread) {
+	stale := func() bool {
+		set, runs := o.alarms[a]
+		s := o.page.clocks[set.source].load()
+		return runs && (s.drift != set.setting.drift || s.nodeTime(s.since) != set.setting.nodeTime(s.since))
+	}
+	if p := o.programs[t.Process]; p != nil && stale() {
+		t.Borrow(p.ownVDSO+syscallAt, func() {
+			if c := o.stopped(t); c != nil && stale() {
+				c.reset(a)
+			}
+		})
+	}
+}
+
+// reset stops a timer, which tells how much was left, and starts it again with the present settings.
+func (c *call) reset(a alarm) {
+	o, set := c.tool, c.tool.alarms[a]
+	next, last := c.scratch(4), c.scratch(2)
+	unit, read, write := time.Nanosecond, []uint64{unix.SYS_TIMER_GETTIME, uint64(a.id), last}, []uint64{unix.SYS_TIMER_SETTIME, uint64(a.id), 0, next, last}
+	if a.id == intervalTimer {
+		unit, read, write = time.Microsecond, []uint64{unix.SYS_GETITIMER, unix.ITIMER_REAL, last}, []uint64{unix.SYS_SETITIMER, unix.ITIMER_REAL, next, last}
+	}
+	var interval, left int64
+	runs := func(words []uint64) bool {
+		_, err := c.thread.Syscall(words[0], words[1:]...)
+		interval, _ = c.load(last, unit)
+		left, _ = c.load(last+timeSize, unit)
+		return err == nil && interval+left > 0
+	}
+	if !runs(read) || !c.store(next, unit, 0, 0) || !runs(write) { // stopping one that has expired would discard its signal
+		delete(o.alarms, a)
+		return
+	}
+	old, s, now, up := set.setting, o.page.clocks[set.source].load(), kernelNow(set.source), int64(unit)-1
+	o.alarms[a] = timer{source: set.source, setting: s}
+	c.store(next, unit, s.kernelSpan(old.nodeSpan(interval))+up, max(1, s.kernelTime(old.nodeTime(now+cmp.Or(left, interval)))-now)+up)
+	runs(write)
+}
+
+// forgetAlarms forgets the timers of a process that has ended, or has run another program.
+func (o *tool) forgetAlarms(process int) {
+	lives := unix.Kill(process, 0) == nil
+	delete(o.alarmEnds, process)
+	maps.DeleteFunc(o.alarms, func(a alarm, _ timer) bool { return a.process == process && (a.id != intervalTimer || !lives) })
+}

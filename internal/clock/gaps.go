@@ -1,0 +1,78 @@
+//go:build linux && amd64
+
+package clock
+
+import (
+	"slices"
+
+	"golang.org/x/sys/unix"
+)
+
+// gap is a way to the true time that the tool cannot close.
+type gap struct {
+	what    string
+	matters func(*tool) bool
+}
+
+// meet notes that a program uses a gap. That is reported as soon as it makes a difference.
+func (o *tool) meet(g gap) {
+	if !slices.ContainsFunc(o.gaps, func(old gap) bool { return old.what == g.what }) {
+		o.gaps = append(o.gaps, g)
+	}
+	o.reportGaps()
+}
+
+func (o *tool) reportGaps() {
+	for _, g := range o.gaps {
+		if g.matters(o) {
+			o.loop.Differ(g.what)
+		}
+	}
+}
+
+func (o *tool) isMoved() bool {
+	s := o.page.clocks[realtime].load()
+	return s.offset != 0 || s.drift != 0
+}
+
+func (o *tool) hasDrifted() bool {
+	s := o.page.clocks[boottime].load()
+	return s.offset != 0 || s.drift != 0
+}
+
+// outrunsSockets reports whether the time limits of sockets end early, or later than Linux lets them: by an eighth.
+func (o *tool) outrunsSockets() bool {
+	drift := o.page.clocks[monotonic].load().drift
+	return drift < 0 || drift > driftOf(1+1.0/8)
+}
+
+func gapRules(config Config) []rule {
+	options := func(g gap, size uint64, names ...uint32) (all []rule) {
+		for _, name := range names {
+			all = append(all, rule{unix.SYS_SETSOCKOPT, []test{equals(1, unix.SOL_SOCKET), equals(2, name)}, func(c *call) {
+				if value := make([]byte, size); c.thread.Process.Read(*c.arg(3), value) == nil && slices.Max(value) != 0 {
+					c.meet(g)
+				}
+			}})
+		}
+		return all
+	}
+	all := options(gap{"the time stamps of packets keep the true time", (*tool).isMoved}, 4,
+		unix.SO_TIMESTAMP, unix.SO_TIMESTAMPNS, unix.SO_TIMESTAMPING, unix.SO_TIMESTAMP_NEW, unix.SO_TIMESTAMPNS_NEW, unix.SO_TIMESTAMPING_NEW)
+	all = append(all, rule{unix.SYS_IO_URING_SETUP, nil, func(c *call) { c.meet(gap{"the timers of io_uring keep the true time", (*tool).isMoved}) }})
+	if !config.Drift {
+		return all
+	}
+	sockets := gap{"the time limits of sockets keep the true time", (*tool).outrunsSockets}
+	all = append(all, options(sockets, timeSize, unix.SO_RCVTIMEO, unix.SO_SNDTIMEO, unix.SO_RCVTIMEO_NEW, unix.SO_SNDTIMEO_NEW)...)
+	return append(all, rule{unix.SYS_OPEN, nil, func(c *call) { c.open(0) }}, rule{unix.SYS_OPENAT, nil, func(c *call) { c.open(1) }})
+}
+
+func (c *call) meet(g gap) { c.onSuccess(func() { c.tool.meet(g) }) }
+
+func (c *call) open(arg int) {
+	const uptime = "/proc/uptime\x00"
+	if path := make([]byte, len(uptime)); c.thread.Process.Read(*c.arg(arg), path) == nil && string(path) == uptime {
+		c.meet(gap{"/proc/uptime keeps the true time", (*tool).hasDrifted})
+	}
+}

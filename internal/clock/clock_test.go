@@ -235,3 +235,12 @@ func TestJump_ReachesAGuestWhoseReadsProveNothing(t *testing.T) {
 		t.Errorf("it printed %q, or its read has counted", &year)
 	}
 }
+
+func TestVDSO_IsFoundWithoutTheCLibrary(t *testing.T) {
+	if _, err := os.Stat("/proc/self/timers"); err != nil {
+		t.Skip("the kernel has no checkpoints")
+	}
+	if launch(t, Config{}, compile(t, "looker")).next() != 1 {
+		t.Error("/proc/self/auxv names the kernel's vDSO")
+	}
+}

@@ -4,6 +4,7 @@ package clock
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -58,7 +59,29 @@ func (o *tool) install(t *tracer.Thread) (*program, error) {
 	if err := errors.Join(t.Process.Write(at, vdso(at, l)), installFilter(t, o.rules, at+pageSize)); err != nil {
 		return nil, err
 	}
+	announce(t, kernel, at, at+pageSize)
 	return &program{kernel, at, l.ahead}, t.Process.Write(slot, encode(at))
+}
+
+// announce puts the new vDSO into the kernel's own copy of the auxiliary vector, which libraries without libc read. The only call that
+// lets an ordinary user do so also sets the bounds of the process's memory. A kernel without checkpoints lacks it.
+func announce(t *tracer.Thread, old, address, scratch uint64) {
+	vector, _ := os.ReadFile(fmt.Sprintf("/proc/%d/auxv", t.ID)) // both are empty if it was killed
+	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", t.ID))
+	const firstAfterName, size, sameExecutable = 3, 13 * 8, math.MaxUint32 << 32
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
+	var bounds []uint64                                                        // struct prctl_mm_map
+	for _, number := range []int{26, 27, 45, 46, 47, 47, 28, 48, 49, 50, 51} { // see proc_pid_stat(5); the heap is still empty
+		if number-firstAfterName >= len(fields) {
+			return
+		}
+		bound, _ := strconv.ParseUint(fields[number-firstAfterName], 10, 64) // the kernel rejects 0
+		bounds = append(bounds, bound)
+	}
+	bounds = append(bounds, scratch+size, uint64(len(vector))|sameExecutable)
+	if t.Process.Write(scratch, append(encode(bounds), bytes.Replace(vector, encode(old), encode(address), 1)...)) == nil {
+		_, _ = t.Syscall(unix.SYS_PRCTL, unix.PR_SET_MM, unix.PR_SET_MM_MAP, scratch, size)
+	}
 }
 
 // findVDSO returns where a new program's stack has the address of the vDSO, and that address. The stack has the number of arguments, two

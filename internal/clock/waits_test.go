@@ -17,13 +17,13 @@ import (
 	"whitewater/internal/tracer"
 )
 
-func buildWaiter(t *testing.T) string {
+func compile(t *testing.T, name string) string {
 	t.Parallel()
 	if _, err := exec.LookPath("gcc"); err != nil {
 		t.Skip(err)
 	}
-	path := filepath.Join(t.TempDir(), "waiter")
-	if out, err := exec.Command("gcc", "-o", path, "testdata/waiter.c").CombinedOutput(); err != nil {
+	path := filepath.Join(t.TempDir(), name)
+	if out, err := exec.Command("gcc", "-o", path, "testdata/"+name+".c").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	return path
@@ -34,7 +34,7 @@ func eachWait(t *testing.T, config Config, names, args string, during func(node)
 	if _, err := os.Stat("/proc/self/timers"); err != nil {
 		names = strings.Replace(names, " timer", "", 1)
 	}
-	waiter := buildWaiter(t)
+	waiter := compile(t, "waiter")
 	n := launch(t, config, "read go; for name in "+names+"; do "+waiter+" $name "+args+" & done; wait")
 	if config.Drift {
 		must(t, n.SetRate(MinRate))
@@ -83,14 +83,14 @@ func TestSignal_ThatIsIgnoredEndsNoWait(t *testing.T) {
 }
 
 func TestPause_InterruptsEpollAsOnLinux(t *testing.T) {
-	n := launch(t, Config{}, buildWaiter(t)+" epoll 600000 & while kill -STOP $! && sleep 0.05 && kill -CONT $!; do sleep 0.05; done 2>/dev/null")
+	n := launch(t, Config{}, compile(t, "waiter")+" epoll 600000 & while kill -STOP $! && sleep 0.05 && kill -CONT $!; do sleep 0.05; done 2>/dev/null")
 	if n.next(); n.next() != -time.Duration(unix.EINTR) {
 		t.Error("the wait did not end with EINTR")
 	}
 }
 
 func TestGap_IsReportedOnceItMatters(t *testing.T) {
-	n := launch(t, Config{Drift: true}, buildWaiter(t)+" socket 1")
+	n := launch(t, Config{Drift: true}, compile(t, "waiter")+" socket 1")
 	reported := make(chan tracer.Difference, 1)
 	n.tracer.OnDifference(func(d tracer.Difference) { reported <- d })
 	n.next()

@@ -54,7 +54,7 @@ func (f *family) members() (alive []procfs.ProcStat) {
 	}
 	for i := 0; i < len(found); i++ {
 		found = append(found, children[found[i].PID]...)
-		if e := found[i]; e.State != "Z" && e.State != "X" {
+		if e := found[i]; e.State != "Z" && e.State != "X" || e.NumThreads > 1 { // the state is that of the first thread
 			f.known[e.PID], alive = e.Starttime, append(alive, e)
 		}
 	}
@@ -118,8 +118,7 @@ func (f *family) insist(ctx context.Context, sig syscall.Signal, selected, done 
 // familyTime is how long the members of a family may take to stop or to end.
 const familyTime = 30 * time.Second
 
-// stop returns once every member is stopped. A later member that waits in the kernel counts as stopped, because it may be waiting for a
-// stopped child, as after vfork. It has its signal, and will not run its program again.
+// stop returns once no thread of any member can run its program.
 func (f *family) stop(ctx context.Context) error { return f.stopSome(ctx, everyone) }
 
 // stopFirst is like stop for the first process alone.
@@ -130,9 +129,31 @@ func (f *family) stopFirst(ctx context.Context) error {
 func (f *family) stopSome(ctx context.Context, selected func(procfs.ProcStat) bool) error {
 	ctx, cancel := context.WithTimeout(ctx, familyTime)
 	defer cancel()
+	begin := time.Now()
 	return f.insist(ctx, syscall.SIGSTOP, selected, func(e procfs.ProcStat) bool {
-		return e.State == "T" || e.State == "t" || e.State == "D" && e.PID != f.first
+		return stopThreads(e.PID, e.PID != f.first || time.Since(begin) > callTime)
 	})
+}
+
+// callTime is how long a pause waits for the first process to leave a system call that no signal interrupts.
+const callTime = 100 * time.Millisecond
+
+// stopThreads reports whether all threads of a process are stopped, and signals the others. The signal for the process is not enough: it
+// goes to one thread, and stops no other while that waits in the kernel.
+//
+// With orWaiting, such a thread counts as stopped. It may be waiting for a stopped child, as in vfork, or for a disk that hangs. It has its
+// signal, and will not run its program again.
+func stopThreads(pid int, orWaiting bool) bool {
+	const kernelWorker = 0x4010 // PF_USER_WORKER, PF_IO_WORKER: as for io_uring
+	stopped := true
+	threads, _ := procfs.AllThreads(pid) // none if it has ended
+	for _, thread := range threads {
+		if e, err := thread.Stat(); err == nil && !strings.Contains("TtZX", e.State) && e.Flags&kernelWorker == 0 {
+			_ = signalThread(pid, thread.PID, syscall.SIGSTOP) // fails only if it has ended
+			stopped = stopped && orWaiting && e.State == "D"
+		}
+	}
+	return stopped
 }
 
 // end kills the members that are left, and returns once they have ended.

@@ -2,7 +2,9 @@ package local
 
 import (
 	"context"
+	"errors"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
@@ -92,5 +94,51 @@ func TestSweeper_EndsWhatTheHarnessLeaves(t *testing.T) {
 	}
 	if state := stateOf(hidden); state != "ended" {
 		t.Errorf("the daemon is in state %s", state)
+	}
+}
+
+func TestFamily_PauseReachesEveryThread(t *testing.T) {
+	if _, err := exec.LookPath("gcc"); err != nil {
+		t.Skip("needs gcc")
+	}
+	const source = `
+		#include <pthread.h>
+		#include <stdio.h>
+		#include <unistd.h>
+		static pthread_t first, second;
+		static volatile int forked;
+		static void *work(void *join) {
+			if (join) pthread_join(first, 0);
+			while (!join && !forked) usleep(1000);
+			dprintf(1, "ready thread=%d\n", gettid());
+			for (;;) pause();
+		}
+		int main(int count, char **args) {
+			first = pthread_self();
+			pthread_create(&second, 0, work, args[1]);
+			if (args[1]) pthread_exit(0);
+			if (vfork() == 0) for (forked = 1;;) pause();
+		}`
+	program := filepath.Join(t.TempDir(), "program")
+	build := exec.Command("gcc", "-D_GNU_SOURCE", "-pthread", "-xc", "-o", program, "-")
+	build.Stdin = strings.NewReader(source)
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	l := NewLauncher()
+	defer l.Close()
+	for name, args := range map[string][]string{"waits in vfork": nil, "has ended": {"end"}} {
+		p, err := StartProcess(l, host.Command{Name: "n1", Dir: t.TempDir(), Program: program, Args: args})
+		if err != nil {
+			t.Fatal(err)
+		}
+		fields, readyErr := p.AwaitReady(t.Context())
+		thread, err := strconv.Atoi(fields["thread"])
+		if err := errors.Join(readyErr, err, p.Pause(t.Context())); err != nil || stateOf(thread) != "T" {
+			t.Errorf("the first thread %s: the second is in state %s (%v)", name, stateOf(thread), err)
+		}
+		if err := p.Kill(); err != nil {
+			t.Error(err)
+		}
 	}
 }

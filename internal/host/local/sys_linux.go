@@ -19,3 +19,5 @@ func prepare(cmd *exec.Cmd, onMachine bool) error {
 func signalGroup(pid int, sig syscall.Signal) error {
 	return syscall.Kill(-pid, sig)
 }
+
+func signalThread(pid, tid int, sig syscall.Signal) error { return syscall.Tgkill(pid, tid, sig) }

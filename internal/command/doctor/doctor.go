@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"whitewater/internal/host/ids"
+	"whitewater/internal/host/local"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/image"
 	"whitewater/pkg/harness/cluster"
@@ -36,7 +37,7 @@ type Finding struct {
 // Machine examines the kernel and the limits. "out" is the folder for results, which need not exist.
 func Machine(out string) []Finding {
 	return append(namespaces(machine.Probe, machine.Remedy), seccomp(), ownClocks(cluster.OwnClocksError()),
-		rangeOfIDs(ids.Missing()), builder(image.Builder()), freeDisk(out), openFiles())
+		otherUsers(local.ProbeOrdinaryUser()), rangeOfIDs(ids.Missing()), builder(image.Builder()), freeDisk(out), openFiles())
 }
 
 // namespaces examines each feature of machines. A remedy is given once, and only for the first causes of a failure.
@@ -86,6 +87,18 @@ func ownClocks(missing error) Finding {
 		return Finding{What: "own clocks", Detail: missing.Error(), Remedy: "for jumps in programs that use the C library: apt-get install faketime"}
 	}
 	return Finding{What: "own clocks", OK: true, Detail: "the clock of any program can jump and drift"}
+}
+
+// otherUsers takes the reason why the harness cannot look into a node with another user, or nil.
+func otherUsers(missing error) Finding {
+	const what = "change of user"
+	if missing != nil {
+		return Finding{
+			What: what, Detail: "disk and clock faults cannot reach nodes with `ordinary_user`: " + missing.Error(),
+			Remedy: "start a container with --cap-add SYS_PTRACE, or run the harness as another user than root",
+		}
+	}
+	return Finding{What: what, OK: true, Detail: "disk and clock faults reach nodes with `ordinary_user`"}
 }
 
 // rangeOfIDs takes the reason why there is none, or nil.

@@ -82,3 +82,26 @@ func give(dir string, uid, gid int) error {
 		return err
 	})
 }
+
+// ProbeOrdinaryUser returns why the harness cannot look into a node that must not run as root; nil if it can.
+func ProbeOrdinaryUser() (err error) {
+	dir, err := os.MkdirTemp("", "whitewater-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	cmd := exec.Command("/bin/sh", "-c", "echo; read -r line; :")
+	cmd.Dir, cmd.SysProcAttr = dir, &syscall.SysProcAttr{}
+	if err := asOrdinaryUser(cmd, dir); err != nil {
+		return err
+	}
+	in, inErr := cmd.StdinPipe()
+	out, outErr := cmd.StdoutPipe()
+	if err := errors.Join(inErr, outErr, cmd.Start()); err != nil {
+		return err
+	}
+	if _, err = out.Read(make([]byte, 1)); err == nil {
+		_, err = os.Readlink(fmt.Sprintf("/proc/%d/fd/0", cmd.Process.Pid))
+	}
+	return errors.Join(err, in.Close(), cmd.Wait())
+}

@@ -11,7 +11,7 @@ import (
 func layers() []struct{ subject, folders string } {
 	return []struct{ subject, folders string }{
 		{"basics", "assertion cause logwriter procmaps reexec shell sleep symbols version H/jsonlines H/record H/yamlfile"},
-		{"instruments", "breakpoint clock command/proxy host/ids network tracer H/diskfault H/labnode/node H/maelstrom"},
+		{"instruments", "breakpoint clock command/proxy host/ids leakcheck network tracer H/diskfault H/labnode/node H/maelstrom"},
 		{"observations", "driver/named driver/route driver/web H/load H/observe"},
 		{"checks", "check workload H/check"},
 		{"clients", "driver H/driver"},
@@ -22,7 +22,7 @@ func layers() []struct{ subject, folders string } {
 		{"the judge", "judge"},
 		{"runs and their reports", "control hunt runner H/console H/export H/labnode H/page H/report H/scenario H/sweep H/view"},
 		{"the suite, which serves all commands and knows none", "suite"},
-		{"commands and tests", "command compat doctest reference upgrade H/console/consoletest H/harnesstest"},
+		{"commands and tests", "command compat conformance doctest reference upgrade H/console/consoletest H/harnesstest"},
 	}
 }
 

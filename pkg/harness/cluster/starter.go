@@ -14,8 +14,10 @@ import (
 	"whitewater/internal/call"
 	"whitewater/internal/host"
 	"whitewater/internal/host/local"
+	"whitewater/internal/leakcheck"
 	"whitewater/pkg/chaos/process"
 	"whitewater/pkg/harness/diskfault"
+	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 )
 
@@ -165,6 +167,10 @@ func (s *starter) giveDisk(n *Node) error {
 		return err
 	}
 	disk.OnConnect, disk.OnRefuse = func(port uint16) { s.network.Calling(n.ID, port) }, s.noteRefusals(n)
+	disk.OnDifference = func(d record.Difference) {
+		d.Node = n.ID
+		s.differ(d)
+	}
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
 	n.disk = disk
@@ -191,8 +197,8 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 		n.label()
 	}
 	c.Ports, c.Tracer = n.system.PortsOf(n.part), n.owner.tracer
-	if c.Tracer != nil { // LeakSanitizer traces its own program at the exit, and fails if it cannot
-		c.Env = append(slices.Clip(c.Env), "LSAN_OPTIONS=detect_leaks=0")
+	if c.Tracer != nil {
+		c.Env = leakcheck.Off(c.Env)
 	}
 	p, err := s.startProcess(ctx, n, c)
 	if err != nil {

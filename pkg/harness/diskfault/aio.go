@@ -139,11 +139,6 @@ type aioCall struct {
 	requests sync.WaitGroup // those that go on after the call has returned
 }
 
-// waiting reports whether the thread still waits for the answer. If not, it was killed.
-func (c *aioCall) waiting() bool {
-	return control(c.session.listener, unix.SECCOMP_IOCTL_NOTIF_ID_VALID, unsafe.Pointer(&c.id)) == 0
-}
-
 // ioSubmit starts requests until one is wrong. Like Linux, it reports that error only for the first.
 func ioSubmit(c *aioCall) answer {
 	header, _ := c.ring.header(c.process)

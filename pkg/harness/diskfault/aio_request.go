@@ -261,7 +261,7 @@ func (r *aioRequest) admit(op *operation) bool {
 		r.await(t)
 		op.before()
 	}
-	return r.call.waiting()
+	return r.call.session.waits(r.call.notification)
 }
 
 // await returns when a stall is over, or the program has ended. It releases Disk.mu while it waits.

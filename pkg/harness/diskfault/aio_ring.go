@@ -174,13 +174,35 @@ func ioGetEvents(c *aioCall) answer {
 		case <-timeout.C:
 			least = 0
 		case <-look.C:
+			unblocked, harmless := c.signals()
+			if unblocked { // only the kernel can deliver it under the call's mask
+				return proceed
+			}
 			// A thread that waits for an answer changes from S to D when it gets a signal. A lock can cause that too, but only for a moment.
 			state, _ := threadState(c.tid)
-			if interrupted, signalled = signalled && state == 'D', state == 'D'; interrupted || !c.waiting() {
+			if interrupted, signalled = signalled && state == 'D' && !harmless, state == 'D'; interrupted || !c.session.waits(c.notification) {
 				least = 0
 			}
 		}
 	}
+}
+
+// signals reports whether a signal is pending that only the mask of io_pgetevents lets in, and whether the signals that have woken the
+// thread would all leave the kernel's call alone.
+func (c *aioCall) signals() (unblocked, harmless bool) {
+	const ignoredByDefault = 1<<(unix.SIGCHLD-1) | 1<<(unix.SIGCONT-1) | 1<<(unix.SIGURG-1) | 1<<(unix.SIGWINCH-1)
+	var address, mask uint64
+	masked := c.nr == unix.SYS_IO_PGETEVENTS && c.process.load(c.args[5], &address) && c.process.load(address, &mask)
+	if state, _ := threadState(c.tid); !masked && state != 'D' {
+		return false, false
+	}
+	status := tableOf(c.tid, "status")
+	pending, blocked := status.number("SigPnd", 16)|status.number("ShdPnd", 16), status.number("SigBlk", 16)
+	if !masked {
+		mask = blocked
+	}
+	acting := pending &^ mask &^ status.number("SigIgn", 16) &^ (ignoredByDefault &^ status.number("SigCgt", 16))
+	return acting&blocked != 0, acting == 0 && pending&^blocked != 0
 }
 
 // ioDestroy waits for the requests of a context, and lets the kernel remove it.

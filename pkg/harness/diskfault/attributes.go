@@ -17,14 +17,15 @@ type attributes struct {
 	extended map[string]string // only those of the namespace "user", which need no rights
 }
 
+const mostAttributeBytes = 64 << 10 // the kernel's limit for the list, and for a value
+
 func readAttributes(path string) (a attributes, err error) {
-	const most = 64 << 10 // the kernel's limit for the list, and for a value
 	var st unix.Stat_t
 	if err := unix.Lstat(path, &st); err != nil {
 		return a, err
 	}
 	a = attributes{path: path, mode: st.Mode & 0o7777, extended: map[string]string{}}
-	buffer := make([]byte, most)
+	buffer := make([]byte, mostAttributeBytes)
 	n, _ := unix.Llistxattr(path, buffer) // not every file system has them
 	for name := range strings.SplitSeq(string(buffer[:max(0, n)]), "\x00") {
 		if !strings.HasPrefix(name, "user.") {

@@ -13,6 +13,7 @@ type call struct {
 	nr     int32
 	when   []condition // all must hold
 	handle handler
+	free   bool // it has no effect on files, so no failpoint holds it
 }
 
 type handler func(*session, *notification) answer
@@ -32,7 +33,8 @@ const (
 	xfsCommitRange   = 0x40585883
 )
 
-func request(number uint32) []condition { return []condition{{arg: 1, bits: number, same: true}} }
+func is(arg int, value uint32) []condition { return []condition{{arg: arg, bits: value, same: true}} }
+func request(number uint32) []condition    { return is(1, number) }
 
 // intercepts lists the intercepted calls, the most frequent first. sync_file_range and msync without MS_SYNC are absent, because they
 // promise nothing.
@@ -64,6 +66,14 @@ var intercepts = slices.Concat([]call{
 	{nr: unix.SYS_IO_URING_SETUP, handle: absent("io_uring_setup")},
 	{nr: unix.SYS_CONNECT, handle: connect},
 	{nr: unix.SYS_RT_SIGACTION, when: setsAction(), handle: setAction},
+	{nr: unix.SYS_PTRACE, when: is(0, unix.PTRACE_TRACEME), handle: trace, free: true},
+	{nr: unix.SYS_PTRACE, when: is(0, unix.PTRACE_ATTACH), handle: trace, free: true},
+	{nr: unix.SYS_PTRACE, when: is(0, unix.PTRACE_SEIZE), handle: trace, free: true},
+	{nr: unix.SYS_EXECVE, handle: execute(noArgument, 0), free: true},
+	{nr: unix.SYS_EXECVEAT, handle: execute(0, 1), free: true},
+	{nr: unix.SYS_FCNTL, when: append(is(1, unix.F_SETLEASE), is(2, unix.F_WRLCK)...), handle: setLease, free: true},
+	{nr: unix.SYS_SECCOMP, when: []condition{{arg: 1, bits: unix.SECCOMP_FILTER_FLAG_NEW_LISTENER}}, handle: addListener, free: true},
+	{nr: unix.SYS_INOTIFY_ADD_WATCH, when: []condition{{arg: 2, bits: readEvents | unix.IN_DELETE_SELF}}, handle: addWatch, free: true},
 
 	{nr: unix.SYS_FSYNC, handle: syncFile},
 	{nr: unix.SYS_FDATASYNC, handle: syncFile},

@@ -9,6 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"whitewater/pkg/harness/record"
 )
 
 // Disk simulates the disk that holds a program's data directory. Use one Disk for as long as the directory exists. Several goroutines may
@@ -22,11 +24,16 @@ type Disk struct {
 	// Set it before the first Start.
 	OnRefuse func(call string)
 
+	// OnDifference gets, once each, what a program has met that it would not meet on a plain disk. Node is empty. It must not call the
+	// Disk. Set it before the first Start.
+	OnDifference func(record.Difference)
+
 	dir  string // without symbolic links
 	kept string // a folder for removed files, on the same filesystem
 	home place  // of dir
 
 	failpoints
+	reported    sync.Map // the text of each difference
 	plannedSync atomic.Pointer[func() bool]
 
 	mu       sync.Mutex // guards all below
@@ -40,8 +47,9 @@ type Disk struct {
 	hold     *hold
 	written  int64 // calls that wrote to the data directory, or mapped a file of it for writing
 	outside  outside
-	running  []*operation // the kernel was told to carry them out, and their effects are not recorded yet
-	compared time.Time    // when all mapped files were last compared with their shadows
+	watches  map[identity]uint32 // the events of inotify that programs have asked for
+	running  []*operation        // the kernel was told to carry them out, and their effects are not recorded yet
+	compared time.Time           // when all mapped files were last compared with their shadows
 	unsynced
 	redirect map[uint16]uint16 // for the program's TCP connections: maps a destination port to its replacement (see Redirect)
 }
@@ -53,6 +61,7 @@ type unsynced struct {
 	unobserved string // why some operations were not observed; "": all were
 
 	files   map[identity]*file
+	held    map[identity]*heldFile
 	writes  []*change // oldest first
 	journal []*change // oldest first
 	marks   map[identity]mark
@@ -62,7 +71,7 @@ type unsynced struct {
 }
 
 func nothingUnsynced(now func() time.Time) unsynced {
-	return unsynced{now: now, files: map[identity]*file{}, marks: map[identity]mark{}, blinded: map[string]string{}}
+	return unsynced{now: now, files: map[identity]*file{}, held: map[identity]*heldFile{}, marks: map[identity]mark{}, blinded: map[string]string{}}
 }
 
 // blind notes that the changes of a path are not known.
@@ -90,7 +99,7 @@ func New(dir string) (*Disk, error) {
 	}
 	return &Disk{
 		dir: real, kept: real + ".removed", reserved: map[identity]int64{}, changed: make(chan struct{}), outside: outside{},
-		unsynced: nothingUnsynced(time.Now), home: placeOf(existing, real),
+		watches: map[identity]uint32{}, unsynced: nothingUnsynced(time.Now), home: placeOf(existing, real),
 	}, nil
 }
 
@@ -158,6 +167,9 @@ func (d *Disk) forget() error {
 	d.awaitAll()
 	for _, f := range d.files {
 		_ = f.reader.Close() // only read
+	}
+	for _, h := range d.held {
+		h.close()
 	}
 	number := d.number // a sync that is under way refers to it
 	d.unsynced = nothingUnsynced(d.now)

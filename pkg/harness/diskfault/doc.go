@@ -42,7 +42,7 @@
 // # Limits
 //
 //   - Linux 5.19 on amd64 or arm64, otherwise [ErrUnsupported].
-//   - The program cannot use io_uring (see [Disk.OnRefuse]), and cannot gain rights through set-uid programs.
+//   - The program cannot use io_uring (see [Disk.OnRefuse]), and what else it can notice goes to [Disk.OnDifference].
 //   - If a change could not be seen, a power loss undoes nothing and names it in [Loss.NotObserved]. docs/concepts/disk-model.md lists every call.
 //   - Every write of the program takes longer, also those to sockets.
 //
@@ -55,6 +55,6 @@
 // The real files always have the newest contents. writes.go, resize.go, mappings.go, names.go and attributes.go record how to undo each
 // change, in the form of contents.go. syncs.go and the passing of time drop these records by the rules in durable.go. A power loss first
 // drops some more (outcomes.go), and undoes the rest (lose.go).
-//
-// On a full disk, space.go counts the blocks that files take (blocks.go), and short.go makes the writes that fit only partly.
+// removed.go keeps the files that can come back. signals.go and ptrace.go hide the filter from a program's signals and tracers, and
+// differences.go reports what cannot be hidden. On a full disk, space.go counts the blocks (blocks.go), and short.go makes short writes.
 package diskfault

@@ -144,7 +144,7 @@ func (d *Disk) age() {
 	working := !d.fault.SyncLost && d.fault.SyncDelay != Forever
 	due := func(c *change) bool {
 		return c != nil && (working && d.now().Sub(c.at) >= writeBackAge || d.memory > maxMemory || d.scratch > maxScratch ||
-			len(d.writes)+len(d.journal) > maxChanges || len(d.files) > maxFiles)
+			len(d.writes)+len(d.journal) > maxChanges || len(d.files) > maxFiles || len(d.held) > maxFiles)
 	}
 	if due(d.oldest()) {
 		d.awaitAll()

@@ -93,6 +93,9 @@ func (s *session) holds(n *notification) bool {
 			return false
 		}
 	}
+	if slices.ContainsFunc(s.calls, func(c call) bool { return c.free && c.matches(n) }) {
+		return false
+	}
 	s.postpone(t, func() { s.serve(n) })
 	return true
 }

@@ -77,9 +77,6 @@ func filter(rules []call) []unix.SockFilter {
 // install sets the filter for the calling thread, and for every thread and process that it starts. It returns the listener,
 // which receives the notifications.
 func install(program []unix.SockFilter) (listener int, err error) {
-	if err := unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0); err != nil {
-		return 0, err
-	}
 	prog := unix.SockFprog{Len: uint16(len(program)), Filter: &program[0]}
 	// Without WAIT_KILLABLE_RECV a signal would interrupt an operation that we are working on, and the kernel would repeat it.
 	flags := uintptr(unix.SECCOMP_FILTER_FLAG_NEW_LISTENER | unix.SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV)

@@ -24,6 +24,9 @@ func Main() {
 	reexec.Main(append(tracerHelpers(), reexec.Helper{Name: launcherName, Args: reexec.WrapperArgs, Run: launch, ExitCode: reexec.CannotRun})...)
 }
 
+// noNewRights comes with the listener if the launcher had to set no_new_privs.
+const noNewRights = "no new rights"
+
 func launch(args []string) error {
 	w, err := reexec.Unwrap(args) // the filter belongs to this thread, too
 	if err != nil {
@@ -31,10 +34,16 @@ func launch(args []string) error {
 	}
 	unix.CloseOnExec(w.File)
 	listener, err := install(filter(intercepts))
+	message := "ready"
+	if errors.Is(err, unix.EACCES) { // an ordinary user must first give up set-user-ID programs
+		if message, err = noNewRights, unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0); err == nil {
+			listener, err = install(filter(intercepts))
+		}
+	}
 	if err != nil {
 		return errors.Join(err, unix.Sendmsg(w.File, []byte(unsupported(err)), nil, nil, 0))
 	}
-	if err := unix.Sendmsg(w.File, []byte("ready"), unix.UnixRights(listener), nil, 0); err != nil {
+	if err := unix.Sendmsg(w.File, []byte(message), unix.UnixRights(listener), nil, 0); err != nil {
 		return err
 	}
 	return tracer.Exec(w.Path, w.Args)
@@ -72,37 +81,37 @@ func (d *Disk) Start(cmd *exec.Cmd) error {
 	if err != nil {
 		return err
 	}
-	listener, err := receiveListener(pair[0])
+	listener, message, err := receiveListener(pair[0])
 	if err != nil {
 		_ = cmd.Wait() // the launcher exits with the same error
 		return fmt.Errorf("start %s: %w", cmd.Path, err)
 	}
-	d.supervise(listener)
+	d.supervise(listener, message == noNewRights)
 	return nil
 }
 
 // closeFD closes a descriptor that was not written to.
 func closeFD(fd int) { _ = unix.Close(fd) }
 
-func receiveListener(socket int) (int, error) {
+func receiveListener(socket int) (int, string, error) {
 	message, rights := make([]byte, 512), make([]byte, unix.CmsgSpace(4))
 	n, rightsLen, err := 0, 0, error(unix.EINTR)
 	for errors.Is(err, unix.EINTR) {
 		n, rightsLen, _, _, err = unix.Recvmsg(socket, message, rights, unix.MSG_CMSG_CLOEXEC)
 	}
 	if err != nil {
-		return 0, os.NewSyscallError("recvmsg", err)
+		return 0, "", os.NewSyscallError("recvmsg", err)
 	}
 	if rightsLen == 0 {
-		return 0, fmt.Errorf("%w: %s", ErrUnsupported, message[:n])
+		return 0, "", fmt.Errorf("%w: %s", ErrUnsupported, message[:n])
 	}
 	messages, err := unix.ParseSocketControlMessage(rights[:rightsLen])
 	if err != nil {
-		return 0, err
+		return 0, "", err
 	}
 	fds, err := unix.ParseUnixRights(&messages[0])
 	if err != nil {
-		return 0, err
+		return 0, "", err
 	}
-	return fds[0], nil
+	return fds[0], string(message[:n]), nil
 }

@@ -42,6 +42,9 @@ func (d *Disk) LoseSome(ctx context.Context, outcome Outcome, seed uint64) (Loss
 	}
 	d.age()
 	loss.Outcome = d.keepSome(outcome, rand.New(rand.NewPCG(seed, 0)))
+	if err := d.nameRemoved(); err != nil {
+		return Loss{}, errors.Join(fmt.Errorf("%w: %s%w", ErrUnsupported, cannotKeep, err), d.forget())
+	}
 	for _, c := range slices.Backward(d.journal) {
 		if c.undo == nil {
 			continue

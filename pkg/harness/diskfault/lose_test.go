@@ -63,6 +63,7 @@ var lossCases = []lossCase{
 	{name: "renamed, then itself synced", before: []string{"append a 1"}, ops: []string{"rename a b", "sync b"}, want: files{"b": "1"}},
 	{name: "RENAME_EXCHANGE", before: []string{"append a 1", "append b 2"}, ops: []string{"exchange a b"}, want: files{"a": "1", "b": "2"}},
 	{name: "RENAME_EXCHANGE, synced", before: []string{"append a 1", "append b 2"}, ops: []string{"exchange a b", "sync-dir ."}, want: files{"a": "2", "b": "1"}},
+	{name: "changed, then both names removed", before: []string{"append f abc", "link f g"}, ops: []string{"overwrite f X", "remove f", "append g d", "remove g"}, want: files{"f": "abc", "g": "abc"}, bytes: 2},
 	{name: "O_TMPFILE", ops: []string{"tmpfile f abc", "sync-dir ."}, want: files{"f": ""}, bytes: 3},
 	{name: "openat2", before: []string{"append f abc"}, ops: []string{"openat2 f", "openat2 g"}, want: files{"f": "abc"}},
 	{name: "created through a symbolic link", before: []string{"symlink f s"}, ops: []string{"create s"}, want: files{"s": "f"}},

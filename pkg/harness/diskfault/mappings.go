@@ -148,7 +148,7 @@ func (d *Disk) compareAll(unmapped bool) {
 	d.awaitAll()
 	for _, f := range d.files {
 		f.users++
-		if d.compare(f, whole, d.compared); unmapped || f.stat().Nlink == 0 {
+		if d.compare(f, whole, d.compared); unmapped || f.stat().Nlink == 0 && d.held[f.id] == nil {
 			d.dropShadow(f)
 		}
 		d.release(f)

@@ -24,8 +24,9 @@ type nameChange struct {
 
 // object is what a name stood for. The zero value is nothing.
 type object struct {
-	link string      // for a file: a hard link to it in Disk.kept
-	id   identity    // of that file
+	id   identity
+	file *heldFile
+	link string      // the name that a power loss gives the file in Disk.kept
 	dir  fs.FileMode // for a directory: its mode; only an empty directory can be removed
 
 	user, group int // of that directory
@@ -119,6 +120,7 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 		c := d.newChange(nil, span{}, true)
 		if !nc.exchange {
 			nc.was, c.scratch = d.keep(nc.path)
+			d.noteRemoval(nc.was)
 		}
 		c.undo = nc
 		op.visible = func() bool { return identityAt(nc.path) != was }
@@ -131,6 +133,7 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 			}
 			d.add(c)
 			book()
+			nc.was.file.spill()
 			for _, id := range []identity{identityAt(filepath.Dir(nc.path)), identityAt(filepath.Dir(nc.from)), was} {
 				d.mark(id, c.number, false)
 			}
@@ -151,24 +154,21 @@ func (d *Disk) keep(path string) (object, int64) {
 	}
 	if err == nil && info.IsDir() {
 		st := info.Sys().(*syscall.Stat_t)
-		return object{dir: info.Mode(), user: int(st.Uid), group: int(st.Gid)}, 0
+		return object{id: identityOf(info), dir: info.Mode(), user: int(st.Uid), group: int(st.Gid)}, 0
 	}
-	link := filepath.Join(d.kept, fmt.Sprint(d.number))
-	if err = errors.Join(err, os.MkdirAll(d.kept, 0o700)); err == nil {
-		err = os.Link(path, link)
-	}
+	h, err := d.holdFile(path)
 	if err != nil {
-		d.unobserved = "a removed file cannot be kept: " + err.Error()
+		d.unobserved = cannotKeep + err.Error()
 		return object{}, 0
 	}
-	return object{link: link, id: identityOf(info)}, info.Size()
+	return object{id: h.id(), file: h, link: filepath.Join(d.kept, fmt.Sprint(d.number))}, h.Size
 }
 
 func (c nameChange) discard() error {
-	if c.was.link == "" {
+	if c.was.file == nil {
 		return nil
 	}
-	return os.Remove(c.was.link)
+	return c.was.file.release()
 }
 
 func (c nameChange) undo() (path, text string, err error) {

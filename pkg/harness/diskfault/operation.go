@@ -3,12 +3,7 @@
 package diskfault
 
 import (
-	"bytes"
-	"fmt"
-	"os"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -43,6 +38,7 @@ func (op *operation) before() {
 		return op.file == other.file || op.file == (identity{}) || other.file == (identity{})
 	})
 	d.age()
+	op.noteOpening()
 }
 
 // after runs once an operation has ended. The caller holds Disk.mu.
@@ -129,43 +125,40 @@ func (d *Disk) returned(tid uint32) {
 }
 
 // await returns when the kernel has carried out an operation. A thread in a call on a file runs or waits for the disk. So it has left the
-// call if it sleeps, is stopped or gone, has made another call, or has spent time in its own code.
+// call if it sleeps, is stopped or gone, waits for something else, has made other calls, or has spent time in its own code.
 func (op *operation) await() {
-	const patience, ticks = time.Minute, 3
-	begin, first := time.Now(), int64(-1)
-	for pause := 20 * time.Microsecond; ; pause = min(2*pause, 2*time.Millisecond) {
+	const patience, longestPause, ticks, calls = time.Minute, 2 * time.Millisecond, 3, 3
+	begin, firstTime, firstCount := time.Now(), int64(-1), int64(-1)
+	for pause := 20 * time.Microsecond; ; pause = min(2*pause, longestPause) {
 		if next := op.session.latest.Load(); next.tid == op.call.tid && next != op.call || op.visible != nil && op.visible() {
 			return
 		}
 		state, userTime := threadState(op.call.tid)
-		if first < 0 {
-			first = userTime
+		if firstTime < 0 {
+			firstTime = userTime
 		}
-		if state == 'S' && op.call.nr == unix.SYS_SPLICE && inCall(op.call) || time.Since(begin) > patience {
+		if state == 'D' && waitsElsewhere(op.call) {
+			return
+		}
+		late := time.Since(begin) > patience
+		if late {
+			op.session.disk.differSince(begin, "the disk model held the program's calls for a minute")
+		}
+		if late || state == 'S' && op.call.nr == unix.SYS_SPLICE && inCall(op.call) {
 			op.session.disk.blind(op.path, "it was used while a "+string(op.kind)+" to it was waiting")
 			return
 		}
-		if state != 'R' && state != 'D' || userTime >= first+ticks {
+		if state != 'R' && state != 'D' || userTime >= firstTime+ticks {
 			return
+		}
+		if pause == longestPause { // a thread that only reads spends nearly all its time in the kernel
+			if count := readCalls(op.call.tid); firstCount < 0 {
+				firstCount = count
+			} else if count >= firstCount+calls {
+				return
+			}
 		}
 		wait := unix.NsecToTimespec(int64(pause)) // the runtime's timers would take a millisecond
 		_ = unix.Nanosleep(&wait, nil)            // a signal only shortens the pause
 	}
-}
-
-// threadState returns the letter for the state of a thread, and the ticks that it has spent in its own code. The letter is 0 if it is gone.
-func threadState(tid uint32) (state byte, userTime int64) {
-	text := readStart(fmt.Sprintf("/proc/%d/task/%d/stat", tid, tid), make([]byte, 512))
-	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
-	if len(fields) < 12 {
-		return 0, 0
-	}
-	userTime, _ = strconv.ParseInt(fields[11], 10, 64) // the kernel wrote a number
-	return fields[0][0], userTime
-}
-
-// inCall reports whether a thread sleeps in a call of the same kind.
-func inCall(n *notification) bool {
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/syscall", n.tid))
-	return strings.HasPrefix(string(text), fmt.Sprintf("%d ", n.nr))
 }

@@ -8,14 +8,17 @@ import (
 	"os/exec"
 	"runtime"
 	"time"
+
+	"whitewater/pkg/harness/record"
 )
 
 var errSystem = fmt.Errorf("%w: they need Linux on amd64 or arm64, and this is %s on %s", ErrUnsupported, runtime.GOOS, runtime.GOARCH)
 
 // Disk is not supported on this system.
 type Disk struct {
-	OnConnect func(port uint16) // never called
-	OnRefuse  func(call string) // never called
+	OnConnect    func(port uint16)       // never called
+	OnRefuse     func(call string)       // never called
+	OnDifference func(record.Difference) // never called
 
 	failpoints
 }

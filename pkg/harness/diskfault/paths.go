@@ -4,6 +4,7 @@ package diskfault
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -32,16 +33,34 @@ func wayFromRoot(tid uint32, path string) way {
 // way returns the way of the path in an argument.
 func (s *session) way(n *notification, dir, arg int) (way, bool) {
 	s.disk.awaitNames()
+	w, err := n.way(dir, arg)
+	s.missed(err)
+	return w, err == nil
+}
+
+func (n *notification) way(dir, arg int) (way, error) {
 	text := make([]byte, unix.PathMax)
-	text, _, ok := bytes.Cut(text[:s.read(n, n.args[arg], text)], []byte{0})
+	got, err := n.read(n.args[arg], text)
+	text, _, ok := bytes.Cut(text[:got], []byte{0})
 	switch path := string(text); {
+	case !ok:
+		return way{}, cmp.Or(err, error(unix.EFAULT))
 	case strings.HasPrefix(path, "/"):
-		return wayFromRoot(n.tid, path), ok
+		return wayFromRoot(n.tid, path), nil
 	case dir == noArgument || int32(n.args[dir]) == unix.AT_FDCWD:
-		return way{n.tid, fmt.Sprintf("/proc/%d/cwd", n.tid), path}, ok
+		return way{n.tid, fmt.Sprintf("/proc/%d/cwd", n.tid), path}, nil
 	default:
-		return way{n.tid, fmt.Sprintf("/proc/%d/fd/%d", n.tid, int32(n.args[dir])), path}, ok
+		return way{n.tid, fmt.Sprintf("/proc/%d/fd/%d", n.tid, int32(n.args[dir])), path}, nil
 	}
+}
+
+// stat describes the file, anywhere, to which the path in an argument leads. It is zero if there is none.
+func (n *notification) stat(dir, arg int) (f openFile) {
+	if w, err := n.way(dir, arg); err == nil {
+		f.link = w.followed(true)
+		_ = unix.Stat(f.link, &f.Stat_t)
+	}
+	return f
 }
 
 // followed returns the way as a path without symbolic links, because the kernel would follow an absolute one from the root of this process.

@@ -13,7 +13,7 @@ import (
 // something that happens at every write and sync of a program.
 func openPlain(path string) (int, error) {
 	for {
-		fd, err := unix.Open(path, unix.O_RDONLY|unix.O_CLOEXEC, 0)
+		fd, err := unix.Open(path, unix.O_RDONLY|unix.O_CLOEXEC|unix.O_NONBLOCK, 0) // it must not wait for a lease
 		if err == nil {
 			return fd, nil
 		}
@@ -41,6 +41,9 @@ func openPages(path string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	_ = unix.Fadvise(fd, 0, 0, unix.FADV_RANDOM) // only a hint
+	_ = unix.Fadvise(fd, 0, 0, unix.FADV_RANDOM)                                        // only a hint
+	if _, err := unix.FcntlInt(uintptr(fd), unix.F_SETFL, unix.O_NOATIME); err != nil { // only the owner may
+		_, _ = unix.FcntlInt(uintptr(fd), unix.F_SETFL, 0) // with O_NONBLOCK it would be offered to the poller
+	}
 	return os.NewFile(uintptr(fd), path), nil
 }

@@ -12,6 +12,8 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/pkg/harness/record"
 )
 
 // openFile is a file that the program uses.
@@ -47,12 +49,12 @@ func (s *session) descriptor(n *notification, arg int) (f openFile, ok bool) {
 
 // inside reports whether a file is in the data directory, or is another name for a file there that has unsynced changes.
 func (s *session) inside(f *openFile) bool {
-	if s.disk.contains(f.path) || f.Nlink < 2 {
-		return s.disk.contains(f.path)
+	if s.disk.contains(f.path) {
+		return true
 	}
 	s.disk.mu.Lock()
 	defer s.disk.mu.Unlock()
-	return s.disk.files[f.id()] != nil
+	return s.disk.files[f.id()] != nil && (f.Nlink > 1 || s.disk.held[f.id()] != nil)
 }
 
 // file is like descriptor, but only for the data directory.
@@ -100,6 +102,10 @@ func (s *session) missed(err error) {
 		s.disk.mu.Lock()
 		defer s.disk.mu.Unlock()
 		s.disk.unobserved = "no permission to read which files the program has open"
+		if os.Geteuid() == 0 {
+			s.disk.unobserved += ": root needs CAP_SYS_PTRACE for that, so start a container with --cap-add SYS_PTRACE"
+		}
+		s.disk.report(record.Difference{What: "the disk model had " + s.disk.unobserved, Harmless: true})
 	}
 }
 
@@ -120,24 +126,22 @@ func (f *openFile) reached(offset int64) bool {
 	return position >= offset
 }
 
-// processOf returns the process that a thread belongs to; 0 if it has ended.
-func processOf(tid uint32) (process uint32) {
-	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", tid))
-	_, rest, _ := strings.Cut(string(status), "\nTgid:")
-	_, _ = fmt.Sscan(rest, &process)
-	return process
-}
-
 // read copies memory of the program. It returns fewer bytes if the rest cannot be read.
 func (s *session) read(n *notification, address uint64, to []byte) int {
-	memory, err := os.Open(fmt.Sprintf("/proc/%d/mem", n.tid))
-	if err != nil {
-		s.missed(err)
-		return 0
-	}
-	defer memory.Close()
-	got, _ := memory.ReadAt(to, int64(address)) // a short read is normal at the end of a mapping
+	got, err := n.read(address, to)
+	s.missed(err)
 	return got
+}
+
+// read is like session.read, for a call that changes no file.
+func (n *notification) read(address uint64, to []byte) (int, error) {
+	memory, err := openPlain(fmt.Sprintf("/proc/%d/mem", n.tid))
+	if err != nil {
+		return 0, err
+	}
+	defer closeFD(memory)
+	got, _ := unix.Pread(memory, to, int64(address)) // a short read is normal at the end of a mapping
+	return max(0, got), nil
 }
 
 // word returns eight bytes of the program's memory; 0 if they cannot be read.

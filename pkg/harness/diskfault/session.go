@@ -28,10 +28,13 @@ type session struct {
 	views    sync.Map                       // a view for the id of each mount that was met
 	tracer   func() (*tracer.Tracer, error) // for processes that have none yet
 
-	latest      atomic.Pointer[notification]
-	staller     atomic.Pointer[Trap] // holds all calls until it is released
-	untraceable atomic.Bool          // ptrace is forbidden here
-	mayProtect  atomic.Bool          // a file is mapped that mprotect can make writable
+	noNewRights bool
+	exposure    exposure
+
+	latest     atomic.Pointer[notification]
+	staller    atomic.Pointer[Trap] // holds all calls until it is released
+	traces     atomic.Bool          // the tracer was started
+	mayProtect atomic.Bool          // a file is mapped that mprotect can make writable
 }
 
 // notification is struct seccomp_notif: a thread waits in a system call.
@@ -66,13 +69,14 @@ var (
 	later   = answer{later: true}
 )
 
-func (d *Disk) supervise(listener int) {
+func (d *Disk) supervise(listener int, noNewRights bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	s := &session{disk: d, listener: listener, calls: intercepts, gone: make(chan struct{}), ended: make(chan struct{})}
-	s.tracer = sync.OnceValues(s.startTracer)
+	s.tracer, s.noNewRights = sync.OnceValues(s.startTracer), noNewRights
 	if len(d.sessions) == 0 {
 		d.compared = d.now()
+		clear(d.watches)
 	}
 	d.sessions = append(d.sessions, s)
 	go s.run()
@@ -129,7 +133,7 @@ func (s *session) receive() error {
 		n := notification{}
 		switch errno := control(s.listener, unix.SECCOMP_IOCTL_NOTIF_RECV, unsafe.Pointer(&n)); errno {
 		case 0:
-			s.latest.Store(&n)
+			s.noteInterruptions(s.latest.Swap(&n), &n)
 			s.disk.returned(n.tid)
 			s.disk.syncIfDue()
 			s.serve(&n)
@@ -176,6 +180,11 @@ func (s *session) send(id uint64, a answer) bool {
 		r.flags = unix.SECCOMP_USER_NOTIF_FLAG_CONTINUE
 	}
 	return control(s.listener, unix.SECCOMP_IOCTL_NOTIF_SEND, unsafe.Pointer(&r)) == 0
+}
+
+// waits reports whether a thread still waits for the answer. If not, it was killed.
+func (s *session) waits(n *notification) bool {
+	return control(s.listener, unix.SECCOMP_IOCTL_NOTIF_ID_VALID, unsafe.Pointer(&n.id)) == 0
 }
 
 // background answers a call later, so that other calls are served meanwhile. do runs with Disk.mu held.

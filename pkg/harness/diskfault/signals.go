@@ -3,27 +3,30 @@
 package diskfault
 
 import (
-	"fmt"
+	"cmp"
+	"encoding/binary"
 	"os"
-	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
 
 	"golang.org/x/sys/unix"
 
 	"whitewater/internal/tracer"
+	"whitewater/pkg/harness/record"
 )
 
 // A signal can interrupt an intercepted call until the notification has been received. If its handler lacks SA_RESTART, the call then fails
 // with EINTR, which no call on a file does on Linux. Adding SA_RESTART would change what the signal does to other calls. So a process that
 // sets such a handler gets a tracer, which sees each signal first and makes the kernel repeat the call.
 
-// setsAction returns the conditions for rt_sigaction. It leaves out the signals that come from a thread's own instruction, and those from a
-// terminal, for which every shell has a handler.
+// repeaterName is the name of the tool that does so.
+const repeaterName = "repeat"
+
+// setsAction returns the conditions for rt_sigaction. It leaves out the signals that come from a thread's own instruction.
 func setsAction() []condition {
 	all := []condition{{arg: 1, bits: ^uint32(0)}}
-	for _, signal := range []unix.Signal{
-		unix.SIGSEGV, unix.SIGBUS, unix.SIGFPE, unix.SIGILL, unix.SIGTRAP, unix.SIGSYS, unix.SIGABRT,
-		unix.SIGINT, unix.SIGQUIT, unix.SIGTSTP, unix.SIGTTIN, unix.SIGTTOU, unix.SIGWINCH,
-	} {
+	for _, signal := range []unix.Signal{unix.SIGSEGV, unix.SIGBUS, unix.SIGFPE, unix.SIGILL, unix.SIGTRAP, unix.SIGSYS} {
 		all = append(all, condition{arg: 0, bits: uint32(signal), same: true, none: true})
 	}
 	return all
@@ -32,11 +35,15 @@ func setsAction() []condition {
 // setAction handles rt_sigaction.
 func setAction(s *session, n *notification) answer {
 	const ignore, restart = 1, 0x10000000 // SIG_IGN, SA_RESTART
-	if !canRepeat || s.word(n, n.args[1]+8)&restart != 0 || s.word(n, n.args[1]) <= ignore {
+	var action [16]byte                   // handler, flags
+	_, err := n.read(n.args[1], action[:])
+	harmless := binary.NativeEndian.Uint64(action[:]) <= ignore || binary.NativeEndian.Uint64(action[8:])&restart != 0
+	if err == nil && harmless || isOurs(tracerOf(n.tid)) {
 		return proceed
 	}
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.tid))
-	if err != nil || !strings.Contains(string(status), "\nTracerPid:\t0\n") || s.untraceable.Load() {
+	program := programOf(n.tid)
+	if err != nil || !canRepeat {
+		s.exposure.add(program)
 		return proceed
 	}
 	s.pending.Go(func() {
@@ -44,21 +51,69 @@ func setAction(s *session, n *notification) answer {
 		if err == nil {
 			err = t.Attach(tracer.Target{Thread: int(n.tid), UntilExec: true}) // after an exec its handlers are gone
 		}
-		if s.send(n.id, proceed) && err != nil {
-			s.untraceable.Store(true)
+		if err != nil && s.waits(n) {
+			s.exposure.add(program)
 		}
+		s.send(n.id, proceed)
 	})
 	return later
+}
+
+// isOurs reports whether a tracer is one of the harness, and not a part of the program.
+func isOurs(tracer uint32) bool {
+	return tracer != 0 && programOf(tracer) == programOf(uint32(os.Getpid()))
 }
 
 // startTracer starts a tracer that ends with the session's processes.
 func (s *session) startTracer() (*tracer.Tracer, error) {
 	t, err := tracer.New()
-	if err == nil {
-		s.pending.Go(func() {
-			<-s.gone
-			_ = t.Close() // the processes run on without this tracer
-		})
+	if err != nil {
+		return nil, err
 	}
-	return t, err
+	t.OnDifference(func(d tracer.Difference) {
+		s.disk.report(record.Difference{What: d.What, From: monotonic(d.At), Broke: d.Broke, Harmless: d.Harmless})
+	})
+	s.traces.Store(true)
+	s.pending.Go(func() {
+		<-s.gone
+		_ = t.Close() // an early end was reported as a difference
+	})
+	return t, nil
+}
+
+// exposure is about the programs that have such a handler, and cannot have the tracer.
+type exposure struct {
+	programs sync.Map
+	began    atomic.Pointer[time.Time] // nil: there are none
+
+	// Only the goroutine that receives uses these.
+	previous      time.Time // of the last notification
+	after, before time.Time // between them, the last call was interrupted
+}
+
+func (e *exposure) add(program string) {
+	e.programs.Store(program, true)
+	e.began.CompareAndSwap(nil, new(time.Now()))
+}
+
+// noteInterruptions reports an exposed program that may have got EINTR. The kernel numbers the notifications, so one that a signal has taken
+// back leaves a gap. It does not tell whose that was. But a program that has got the error soon tries again, or writes a message.
+func (s *session) noteInterruptions(previous, n *notification) {
+	const soon = 5 * time.Second
+	e := &s.exposure
+	began := e.began.Load()
+	if began == nil {
+		return
+	}
+	now := time.Now()
+	if n.id != previous.id+1 {
+		e.after, e.before = cmp.Or(e.previous, *began), now
+	}
+	if e.previous = now; now.Sub(e.before) > soon {
+		return
+	}
+	if _, exposed := e.programs.Load(programOf(n.tid)); exposed && !isOurs(tracerOf(n.tid)) {
+		e.before = time.Time{}
+		s.disk.differSince(e.after, "signals made calls on files fail with EINTR, which the disk model can prevent only with ptrace on amd64")
+	}
 }

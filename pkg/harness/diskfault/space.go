@@ -133,7 +133,7 @@ func (d *Disk) meterName(n *notification, nc nameChange) (book func(), ok bool) 
 	case unix.Lstat(nc.path, &st) != nil:
 	case isDirectory(&st):
 		return func() { sp.free += pageSize }, true
-	case isRegular(&st) && uint64(st.Nlink) == 1+d.keptLinks(identity{st.Dev, st.Ino}):
+	case isRegular(&st) && st.Nlink == 1:
 		if f, err := d.track(&openFile{link: nc.path, path: nc.path, Stat_t: st}); err == nil {
 			defer d.release(f)
 			r := removedFile{id: f.id, bytes: d.blocks(f, whole).bytes(), remover: processOf(n.tid)}
@@ -141,14 +141,4 @@ func (d *Disk) meterName(n *notification, nc nameChange) (book func(), ok bool) 
 		}
 	}
 	return func() {}, true
-}
-
-// keptLinks returns how many names a file has in Disk.kept.
-func (u *unsynced) keptLinks(id identity) (count uint64) {
-	for _, c := range u.journal {
-		if nc, ok := c.undo.(nameChange); ok && nc.was.id == id {
-			count++
-		}
-	}
-	return count
 }

@@ -21,6 +21,10 @@ func syncFile(s *session, n *notification) answer {
 		s.syncOutside(n, &f)
 		return proceed
 	}
+	var link unix.Stat_t
+	if unix.Lstat(f.link, &link) == nil && link.Mode&0o600 == 0 { // O_PATH, for which the kernel has an error
+		return proceed
+	}
 	op := s.operation(n, kindSync, f.path, f.id())
 	return s.sync(op, f.link, func() *flush {
 		fl := &flush{}
@@ -44,7 +48,7 @@ func (s *session) syncOutside(n *notification, f *openFile) {
 // syncMapping handles msync, which is fdatasync for the mapped spans.
 func syncMapping(s *session, n *notification) answer {
 	mapped := s.mappings(n)
-	if len(mapped) == 0 || n.args[0]%pageSize != 0 {
+	if len(mapped) == 0 || n.args[0]%pageSize != 0 || uint32(n.args[2])&^unix.MS_INVALIDATE != unix.MS_SYNC {
 		return proceed
 	}
 	return s.sync(s.operation(n, kindSync, mapped[0].path, identity{}), mapped[0].link, func() *flush {

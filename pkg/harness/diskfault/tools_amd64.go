@@ -5,6 +5,7 @@ package diskfault
 import (
 	"whitewater/internal/breakpoint"
 	"whitewater/internal/clock"
+	"whitewater/internal/leakcheck"
 	"whitewater/internal/reexec"
 	"whitewater/internal/tracer"
 )
@@ -14,6 +15,7 @@ func tracerHelpers() []reexec.Helper {
 	return tracer.Helpers(map[string]func(*tracer.Loop) tracer.Tool{
 		breakpoint.ToolName: breakpoint.NewTool,
 		clock.ToolName:      clock.NewTool,
-		"repeat":            func(*tracer.Loop) tracer.Tool { return repeater{} },
+		leakcheck.ToolName:  leakcheck.NewTool,
+		repeaterName:        func(l *tracer.Loop) tracer.Tool { return repeater{loop: l} },
 	})
 }

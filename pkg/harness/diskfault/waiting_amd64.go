@@ -1,0 +1,116 @@
+//go:build linux
+
+package diskfault
+
+import (
+	"encoding/binary"
+	"fmt"
+	"math"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// mustWait reports whether an intercepted call would wait for a pipe, a socket or the like. Only then does Linux let a signal interrupt it.
+func mustWait(n *notification) bool {
+	switch n.nr {
+	case unix.SYS_WRITE, unix.SYS_WRITEV, unix.SYS_PWRITEV2, unix.SYS_CONNECT:
+		return waitsFor(n, 0, unix.POLLOUT)
+	case unix.SYS_SENDFILE:
+		return waitsFor(n, 0, unix.POLLOUT) || waitsFor(n, 1, unix.POLLIN)
+	case unix.SYS_SPLICE:
+		return waitsFor(n, 0, unix.POLLIN) || waitsFor(n, 2, unix.POLLOUT)
+	case unix.SYS_CREAT:
+		return waitsForPartner(n.stat(noArgument, 0), unix.O_WRONLY)
+	case unix.SYS_OPEN:
+		return waitsForPartner(n.stat(noArgument, 0), n.args[1])
+	case unix.SYS_OPENAT:
+		return waitsForPartner(n.stat(0, 1), n.args[2])
+	case unix.SYS_OPENAT2:
+		return waitsForPartner(n.stat(0, 1), pointedTo(n, 2))
+	}
+	return false
+}
+
+// pointedTo returns the eight bytes at the address in an argument; 0 if they cannot be read.
+func pointedTo(n *notification, arg int) uint64 {
+	var word [8]byte
+	_, _ = n.read(n.args[arg], word[:])
+	return binary.NativeEndian.Uint64(word[:])
+}
+
+// waitsForPartner reports whether a call opens one end of a named pipe.
+func waitsForPartner(f openFile, flags uint64) bool {
+	var system unix.Statfs_t
+	return f.Mode&unix.S_IFMT == unix.S_IFIFO && flags&(unix.O_NONBLOCK|unix.O_RDWR|unix.O_PATH|unix.O_EXCL) == 0 &&
+		unix.Statfs(f.link, &system) == nil && system.Type != unix.PIPEFS_MAGIC
+}
+
+// waitsFor reports whether the descriptor in an argument blocks, and is not ready for an event of poll.
+func waitsFor(n *notification, arg int, event int16) bool {
+	const memoryDevices = 1 // such as /dev/null
+	fd := int32(n.args[arg])
+	info := tableOf(n.tid, fmt.Sprint("fdinfo/", fd))
+	f := openFile{link: fmt.Sprintf("/proc/%d/fd/%d", n.tid, fd)}
+	switch {
+	case info.number("flags", 8)&unix.O_NONBLOCK != 0 || unix.Stat(f.link, &f.Stat_t) != nil:
+		return false
+	case len(info.words("eventfd-count")) > 0:
+		return n.nr == unix.SYS_WRITE && pointedTo(n, 1) >= math.MaxUint64-info.number("eventfd-count", 16)
+	case isRegular(&f.Stat_t) || isDirectory(&f.Stat_t) || unix.Major(f.Rdev) == memoryDevices:
+		return false
+	case n.nr == unix.SYS_CONNECT && uint16(pointedTo(n, 1)) == unix.AF_UNIX:
+		return hasBacklog(n)
+	}
+	own, err := borrowFrom(n.tid, fd)
+	if err != nil && f.Mode&unix.S_IFMT == unix.S_IFIFO {
+		own, err = unix.Open(f.link, int(info.number("flags", 8))&unix.O_ACCMODE|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
+	}
+	if err != nil {
+		return event != unix.POLLOUT || mayBeFull(n.tid, &f)
+	}
+	defer closeFD(own)
+	ready, _ := unix.Poll([]unix.PollFd{{Fd: int32(own), Events: event}}, 0) // a signal fails it only if nothing is ready
+	return ready <= 0
+}
+
+func borrowFrom(tid uint32, fd int32) (int, error) {
+	p, err := openProcess(tid)
+	if err != nil {
+		return 0, err
+	}
+	defer p.close()
+	return p.borrow(uint32(fd))
+}
+
+// hasBacklog reports whether connections wait at the Unix socket that a thread connects to. poll does not tell that.
+func hasBacklog(n *notification) bool {
+	const connecting = "02"
+	address := make([]byte, max(3, min(uint32(n.args[2]), unix.SizeofSockaddrUnix)))
+	_, _ = n.read(n.args[1], address) // its start was read before
+	name, _, _ := strings.Cut(strings.TrimPrefix(string(address[2:]), "\x00"), "\x00")
+	for line := range strings.Lines(string(tableOf(n.tid, "net/unix"))) {
+		if words := strings.Fields(line); len(words) > 7 && words[5] == connecting && strings.Contains(line, filepath.Base(name)) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayBeFull stands in for poll where a sandbox forbids pidfd_getfd. A socket of TCP or UDP waits only if it has sent something.
+func mayBeFull(tid uint32, f *openFile) bool {
+	name := make([]byte, 32)
+	length, _ := unix.Getxattr(f.link, "system.sockprotoname", name) // only sockets have it
+	list := map[string]string{"TCP": "tcp", "TCPv6": "tcp6", "UDP": "udp", "UDPv6": "udp6"}[unix.ByteSliceToString(name[:max(0, length)])]
+	if list == "" {
+		return true
+	}
+	for line := range strings.Lines(string(tableOf(tid, "net/"+list))) {
+		if words := strings.Fields(line); len(words) > 9 && words[9] == strconv.FormatUint(f.Ino, 10) {
+			return !strings.HasPrefix(words[4], "00000000:")
+		}
+	}
+	return false
+}

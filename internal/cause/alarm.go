@@ -18,19 +18,7 @@ type Alarm struct {
 	Frame  string // see Cause.Frame
 }
 
-var alarming = regexp.MustCompile(`^(panic: |fatal error: |SIG(SEGV|BUS|ILL|FPE|ABRT): )|http2?: panic serving |\bjava\.lang\.AssertionError\b|` +
-	"Assertion [`'\"].* failed|^Assertion failed: |^TRAP: |=== ASSERTION FAILED")
-
-// IsSanitizer reports whether a line begins the report of a sanitizer or a race detector. No program prints that on purpose.
-func IsSanitizer(line string) bool { return sanitizer.MatchString(line) }
-
-// mayAlarm spares almost all lines the regular expressions.
-func mayAlarm(line string) bool {
-	return slices.ContainsFunc([]string{"panic", " error: ", "SIG", "Assertion", "ASSERTION", "TRAP: ", "Sanitizer", "DATA RACE"},
-		func(word string) bool { return strings.Contains(line, word) })
-}
-
-// Alarms reports each panic, failed assertion and sanitizer's report in an output, and each line that matches one of "more", unless the
+// Alarms reports each of the [Reports] in an output, and each line that matches one of "more", unless the
 // line matches one of "ignore". It looks at the first 4 KiB of each line. Logged exceptions and errors are no alarms.
 func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm)) error {
 	unread := &io.LimitedReader{R: output, N: math.MaxInt64}
@@ -51,8 +39,7 @@ func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm))
 			logged = line
 		}
 		matches := func(p *regexp.Regexp) bool { return p.MatchString(line) }
-		known := mayAlarm(line) && (matches(alarming) || matches(rustPanic) || matches(sanitizer))
-		if (known || slices.ContainsFunc(more, matches)) && !slices.ContainsFunc(ignore, matches) {
+		if (reportOf(line) != nil || slices.ContainsFunc(more, matches)) && !slices.ContainsFunc(ignore, matches) {
 			open.begin(Alarm{Text: strings.ToValidUTF8(strings.TrimSpace(line[:min(len(line), maxLineBytes)]), "\uFFFD"), Line: number, Offset: offset})
 		} else {
 			open.take(line)
@@ -75,7 +62,7 @@ type pending struct {
 func (p *pending) begin(a Alarm) {
 	p.close()
 	p.alarm, p.stack = &a, begin(a.Text)
-	if strings.Contains(a.Text, "DATA RACE") || strings.Contains(a.Text, "panic serving ") {
+	if strings.Contains(a.Text, "DATA RACE") {
 		p.stack.next = (*trace).inGo
 	}
 }
@@ -85,7 +72,7 @@ func (p *pending) take(line string) {
 		return
 	}
 	recovers := strings.HasPrefix(p.stack.previous, "net/http.") // the server's frame comes before that of the panic
-	if !recovers && (p.stack.next == nil || !p.stack.next(&p.stack, line)) {
+	if !recovers && (!p.stack.takes(line)) {
 		p.close()
 	}
 	p.stack.Last, p.stack.previous = p.stack.Last+1, strings.TrimSpace(line)

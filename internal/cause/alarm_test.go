@@ -21,6 +21,12 @@ func TestAlarms(t *testing.T) {
 		"panic: on purpose":                                            false,
 		"java.net.ConnectException: Connection refused":                false,
 		"FATAL:  the database system is starting up":                   false,
+		"SAML Assertion validation failed":                             false,
+		"terminate called by the operator":                             false,
+		"server process (PID 7) was terminated by signal 9: Killed":    false,
+		"server process (PID 7) was terminated by signal 11":           true,
+		"[ERROR] Worker (pid:7) was sent SIGABRT!":                     false,
+		"run.sh: line 3:    71 Segmentation fault      ./worker":       true,
 		"SIGQUIT: quit": false,
 		`{"level":"info","msg":"panic-on-error is off"}`: false,
 	} {
@@ -38,5 +44,15 @@ func TestAlarms_APanicThatIsCutShortHasTheLoggedMessage(t *testing.T) {
 	err := Alarms(strings.NewReader(logged+"\nslow request\npanic: "), nil, nil, func(a Alarm) { got = append(got, a) })
 	if want := (Alarm{Text: "panic: " + logged, Line: 3, Offset: 51}); err != nil || len(got) != 1 || got[0] != want {
 		t.Errorf("%v, %v", got, err)
+	}
+}
+
+func TestReports_CountInOutputAndAtAnExit(t *testing.T) {
+	for _, r := range Reports() {
+		alarms := 0
+		err := Alarms(strings.NewReader(r.Example), nil, nil, func(Alarm) { alarms++ })
+		if c, found := OfExit([]string{r.Example}); err != nil || alarms != 1 || !found || reportOf(c.Text).Name != r.Name {
+			t.Errorf("%s: %d alarms, the cause %v, %v", r.Name, alarms, c, err)
+		}
 	}
 }

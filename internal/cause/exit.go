@@ -71,15 +71,12 @@ func OfExit(outputs ...[]string) (best Cause, found bool) {
 	return best, best.Kind != 0
 }
 
-var (
-	onlySignal = regexp.MustCompile(`crashed by signal|^SIGABRT: |^Fatal Python error: Aborted|^terminate called (recursively|without)`)
-	survivable = regexp.MustCompile(`^WARNING: |^\S+:\d+:\d+: runtime error: `) // sanitizers let the program go on after these
-)
+var onlySignal = regexp.MustCompile(`crashed by signal|^SIGABRT: |^Fatal Python error: Aborted|^terminate called (recursively|without)|` + workerSignal)
 
 // follows reports whether a crash is a consequence of the cause before it, given the lines between them.
 func follows(c, earlier Cause, between []string) bool {
-	switch {
-	case c.Kind != Crash || survivable.MatchString(earlier.Text) || goPanic.MatchString(earlier.Text) && earlier.Frame == "":
+	switch report := reportOf(earlier.Text); {
+	case c.Kind != Crash || report != nil && report.CanSurvive || goPanic.MatchString(earlier.Text) && earlier.Frame == "":
 		return false
 	case onlySignal.MatchString(c.Text):
 		return earlier.Kind == Crash || earlier.Kind == Fatal && len(between) <= maxBeforeAbort

@@ -46,21 +46,17 @@ func Consequence(text string) string {
 }
 
 var (
-	goPanic   = regexp.MustCompile(`^(panic: |fatal error: |SIG[A-Z]+: )`)
 	goFile    = regexp.MustCompile(`^\s+(?:.*/)?([^/]+\.go:\d+)`)
 	goLibrary = regexp.MustCompile(`^(panic\(|(runtime|internal|sync|log|reflect|testing|bytes|container|encoding|fmt|maps|math|slices|sort|strconv|strings|time)[./]|` +
 		`go\.uber\.org/zap|github\.com/(sirupsen/logrus|rs/zerolog)|k8s\.io/klog)`)
-	rustPanic = regexp.MustCompile(`^thread '.*'( \(\d+\))? panicked at `)
-	sanitizer = regexp.MustCompile(`(?:ERROR|WARNING): \w+Sanitizer: .*|^WARNING: DATA RACE|^\S+:\d+:\d+: runtime error: .*`)
 	cFrame    = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)
 	cLibrary  = regexp.MustCompile(`^__|^operator (new|delete)|sanitizer|[amt]san_`)
 	cSymbol   = regexp.MustCompile(`\((\w+\+0x[0-9a-f]+)\) ?\[0x`)
-	crashed   = regexp.MustCompile(`Assertion .* failed|^Assertion failed: |^TRAP: |Guru Meditation: |^terminate called |==> \S+:\d+ .* is not true|^Fatal Python error: |^#  SIG[A-Z]+ \(`)
 	pyFrame   = regexp.MustCompile(`^\s+File "(?:.*/)?([^/"]+)", line (\d+), in (\S+)`)
 	thrown    = regexp.MustCompile(`^(Exception in thread ".*" |Caused by: )?[\w.$]*(Exception|Error|Throwable)\b`)
 	atFrame   = regexp.MustCompile(`^\s+at (.+)`)
 	atLibrary = regexp.MustCompile(`^(java|javax|jdk|sun|scala|kotlin|clojure)\.|\bnode:`)
-	fatalLine = regexp.MustCompile(`\b(FATAL|PANIC)\b|\[FTL\]|(?i:level"?[=:] ?"?(fatal|panic)|^fatal\b)|"s":"F"|^F\d{4,8} \d\d:`)
+	fatalLine = regexp.MustCompile(`\b(FATAL|PANIC)\b|\[FTL\]|(?i:level"?[=:] ?"?(fatal|panic)|^fatal\b)|"s":"F"|^F\d{4,8} \d\d:|Assertion .* failed|^SIG(QUIT|SYS|TRAP): `)
 )
 
 // Scan returns the causes in the lines of one output, in order.
@@ -71,7 +67,7 @@ func Scan(lines iter.Seq[string]) iter.Seq[Cause] {
 		for line := range lines {
 			number++
 			line = strings.TrimRight(line, "\r\n")
-			if open.next != nil && open.next(&open, line) {
+			if open.takes(line) {
 				open.Last, open.previous = number, line
 				continue
 			}
@@ -91,26 +87,24 @@ func Scan(lines iter.Seq[string]) iter.Seq[Cause] {
 type trace struct {
 	Cause
 	previous string
+	yields   bool                             // any other cause ends it
 	next     func(t *trace, line string) bool // takes the next line if it belongs to the cause; nil: the cause is complete
+}
+
+// takes reports whether the next line belongs to the cause.
+func (t *trace) takes(line string) bool {
+	return t.next != nil && (!t.yields || begin(line).Kind == 0) && t.next(t, line)
 }
 
 // begin returns the trace that begins with a line. Its Kind is 0 if the line is no cause, or not yet.
 func begin(line string) trace {
 	t := trace{Cause: Cause{Kind: Crash, Text: strings.TrimSpace(line)}}
-	switch {
-	case goPanic.MatchString(line):
-		t.next = (*trace).inGo
-	case rustPanic.MatchString(line):
-		if strings.HasSuffix(line, ":") { // since Rust 1.73, the message has a line of its own
-			t.next = (*trace).inRust
+	switch report := reportOf(line); {
+	case report != nil:
+		t.Kind, t.next, t.yields = report.kind, report.next, strings.Contains(line, "crashed by signal")
+		if IsSanitizer(line) {
+			t.Text, _, _ = strings.Cut(sanitizer.FindString(line), " at pc ")
 		}
-	case sanitizer.MatchString(line):
-		t.Text, _, _ = strings.Cut(sanitizer.FindString(line), " at pc ")
-		t.next = (*trace).inSanitizer
-	case strings.Contains(line, "crashed by signal"):
-		t.next = (*trace).inBacktrace
-	case crashed.MatchString(line):
-		t.next = (*trace).inTerminate
 	case strings.HasPrefix(line, "Traceback (most recent call last):"):
 		t.Kind, t.next = Exception, (*trace).inPython
 	case thrown.MatchString(line):
@@ -121,7 +115,7 @@ func begin(line string) trace {
 	case fatalLine.MatchString(line):
 		t.Kind = Fatal
 		if strings.HasPrefix(line, "***") || strings.HasSuffix(line, ":") { // only a heading
-			t.next = (*trace).inDetails
+			t.next, t.yields = (*trace).inDetails, true
 		}
 	default:
 		t.Kind = 0
@@ -150,6 +144,9 @@ func (t *trace) inGo(line string) bool {
 }
 
 func (t *trace) inRust(line string) bool {
+	if !strings.HasSuffix(t.Text, ":") { // only since Rust 1.73 has the message a line of its own
+		return false
+	}
 	t.Text, t.next = t.Text+" "+strings.TrimSpace(line), nil
 	return true
 }
@@ -166,7 +163,7 @@ func (t *trace) inSanitizer(line string) bool {
 
 // inBacktrace reads frames as glibc's backtrace_symbols prints them. They have an offset in place of a line.
 func (t *trace) inBacktrace(line string) bool {
-	if begin(line).Kind != 0 || t.Last-t.First > maxPreamble {
+	if t.Last-t.First > maxPreamble {
 		return false
 	}
 	if frame := cSymbol.FindStringSubmatch(line); frame != nil && !strings.Contains(line, "/libc.so") {
@@ -178,7 +175,7 @@ func (t *trace) inBacktrace(line string) bool {
 // inDetails takes the first lines below a heading.
 func (t *trace) inDetails(line string) bool {
 	const most = 3
-	if t.Last-t.First == most || line == "" || begin(line).Kind != 0 {
+	if t.Last-t.First == most || line == "" {
 		return false
 	}
 	t.Text += " " + strings.TrimSpace(line)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/cause"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
 	"whitewater/internal/workload"
@@ -31,7 +32,11 @@ func TestReference_Checks(t *testing.T) {
 	for _, r := range rows {
 		table += Row(Code(r.Name), Sentence(r.Promise), string(r.Class), string(r.Source), needs[r.Name])
 	}
-	compare(t, "checks.md", map[string]string{"checks": table})
+	crashes := Head("report", "example", "can survive")
+	for _, r := range cause.Reports() {
+		crashes += Row(r.Name, Code(r.Example), map[bool]string{true: "yes", false: "no"}[r.CanSurvive])
+	}
+	compare(t, "checks.md", map[string]string{"checks": table, "crashes": crashes})
 }
 
 func listOf[T ~string](items []T) string {

@@ -43,8 +43,11 @@ func Of(wrong load.Operation, ops []load.Operation) *Anomaly {
 	for _, op := range k.ops {
 		k.index(op)
 	}
-	if updates == kv.MixedUpdates || wrong.Outcome != load.OK || k.appends && slices.ContainsFunc(k.ops, k.unclearToken) {
+	if wrong.Outcome != load.OK || k.appends && slices.ContainsFunc(k.ops, k.unclearToken) {
 		return nil
+	}
+	if updates == kv.MixedUpdates {
+		return newMixed(k).name()
 	}
 	rules := []func() *Anomaly{k.unwritten, k.misapplied, k.diverged, k.twoRevisions, k.extraRevision, k.oldValue, k.reusedRevision}
 	if k.appends {

@@ -126,10 +126,13 @@ func TestCheck_Unknown(t *testing.T) {
 
 func TestCheck_ForeignWrites(t *testing.T) {
 	for history, want := range map[string]check.Verdict{
-		"x:2; same x=3; same x=2": check.Pass, // a stray read
-		"x:2; same x=3; same x=3": check.Fail,
-		"y=3; x:2; same x=3":      check.Fail,
-		"x:2; x=2; x=3; x=4":      check.Unknown,
+		"x:2; same x=3; same x=2":           check.Pass, // a stray read
+		"x:2; same x=2; same x=3":           check.Fail,
+		"x:2; same x=2; same x=3; same x=2": check.Fail,
+		"y:1; y=1; x:2; same x=3":           check.Fail,
+		"x:2; same x=3; same x=3":           check.Fail,
+		"y=3; x:2; same x=3":                check.Fail,
+		"x:2; x=2; x=3; x=4":                check.Unknown,
 	} {
 		ops, kind := parse(history)
 		if r := txn.Check(t.Context(), txn.FromOperations(ops), txn.Options{Kind: kind, ForeignWrites: true}); r.Verdict != want || (r.Foreign == 0) != (want == check.Fail) {

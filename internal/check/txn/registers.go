@@ -22,7 +22,7 @@ type registerState struct {
 	readers [][]access // by state
 	visits  []visit
 	pairs   []pair
-	late    bool // the value from before the history was first read after a write was acknowledged
+	late    bool // the value from before the history was first read after a write was acknowledged, and before the first read of a written one
 }
 
 // visit has the first and the last state of the register in a transaction that has not failed.
@@ -78,11 +78,14 @@ func (r *registerState) findOlderValue() {
 	}
 	value, found := int64(0), false
 	firstRead, firstWritten := int64(math.MaxInt64), int64(math.MaxInt64)
+	firstSeen := int64(math.MaxInt64) // a written value
 	for _, i := range r.own {
 		switch o, t := r.ops[i], r.txns[r.ops[i].txn]; {
 		case o.kind == write && t.Outcome == OK:
 			firstWritten = min(firstWritten, t.Return)
-		case o.kind == write || o.kind == readValue && r.find(o.value) != none:
+		case o.kind == write:
+		case o.kind == readValue && r.find(o.value) != none:
+			firstSeen = min(firstSeen, t.Call)
 		case o.kind == readList || found && o.value != value:
 			return
 		default:
@@ -90,7 +93,7 @@ func (r *registerState) findOlderValue() {
 		}
 	}
 	if found {
-		r.older[r.key], r.late = value, firstWritten < firstRead
+		r.older[r.key], r.late = value, firstWritten < firstRead && firstRead < firstSeen && firstSeen != math.MaxInt64
 	}
 }
 
@@ -102,8 +105,9 @@ func (a *analysis) foundOlder(read op) bool {
 
 // foreignRead returns the state that a read of a value has found which no transaction wrote.
 //
-// Elle's tests accept a stray read: the only one of such a value in the history, after a write, by a transaction that does nothing else.
-// Nothing else shows then that registers had values, so it is held to the dependencies, but not to its place in time.
+// Elle's tests accept a stray read: the only one of such a value in the history, between a write and its first read, by a transaction
+// that does nothing else. Nothing else shows then that registers had values, so it is held to the dependencies, but
+// not to its place in time.
 func (r *registerState) foreignRead(read access) int32 {
 	r.unwritten++
 	r.stray = none

@@ -3,11 +3,9 @@ package jepsen
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"whitewater/internal/check/counter"
 	"whitewater/internal/command/jepsen/edn"
-	"whitewater/pkg/harness/load"
 )
 
 // counters is the model "counter".
@@ -41,17 +39,8 @@ func (c *counters) judge(_ context.Context, v *verdict) {
 		v.fail([]int{c.indexes[bad.Read]}, "a read returned %d, but the counter was between %d and %d",
 			c.initial+c.ops[bad.Read].Value, c.initial+bad.Lower, c.initial+bad.Upper)
 	}
-	if len(v.keys) == 1 && c.onlyAdds() { // valid, as for Jepsen: the test asked the counter nothing that it could get wrong
-		v.pass("the history has %d additions and no read, so it shows nothing about the counter's value", len(c.ops))
-	}
 	if r.Reads == 0 {
 		v.idle("no read succeeded")
 	}
 	v.pass("%d reads are within their bounds", r.Reads)
-}
-
-// onlyAdds reports whether an addition has succeeded, and no client has tried to read.
-func (c *counters) onlyAdds() bool {
-	return slices.ContainsFunc(c.ops, func(op counter.Op) bool { return op.Outcome == load.OK }) &&
-		!slices.ContainsFunc(c.ops, func(op counter.Op) bool { return op.Read })
 }

@@ -31,8 +31,8 @@ func (m *ids) judge(_ context.Context, v *verdict) {
 	for first, again := range keyless.Repeated(m.numbers) {
 		v.fail([]int{m.indexes[again], m.indexes[first]}, "the id %s was returned twice", m.values.texts[m.numbers[again]])
 	}
-	if len(m.numbers) == 0 {
-		v.idle("no id was returned")
+	if len(m.numbers) < 2 {
+		v.idle("fewer than two ids were returned")
 	}
 	v.pass("%d ids are different", len(m.numbers))
 }

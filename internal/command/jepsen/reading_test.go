@@ -63,7 +63,7 @@ func TestJudge_MisreadsNothing(t *testing.T) {
 		{Options{Model: "cas-register", Initial: "0"}, "0 do read [1 0]; 0 invoke read [2 nil]; 0 ok read [2 nil]", "fail"},
 		{Options{Model: "cas-register", Initial: "none"}, `0 do read "none"`, "pass"},
 		{Options{Model: "cas-register", Initial: "1 2"}, "0 do read 1", "write one value"},
-		{Options{Model: "rw-register"}, "0 do txn [[:w 1 1]]; 1 do txn [[:r 1 1]]; 1 do txn [[:r 1 0]]", "with --initial-value"},
+		{Options{Model: "rw-register"}, "0 do txn [[:w 1 1]]; 1 do txn [[:r 1 0]]; 1 do txn [[:r 1 1]]", "with --initial-value"},
 		{Options{Model: "rw-register", Initial: "none"}, `0 do txn [[:w 1 1]]; 1 do txn [[:r 1 "none"]]`, "found G-single-realtime"},
 		{Options{Model: "rw-register", Initial: "nil"}, "0 do txn [[:r 1 7]]", "found garbage-read"},
 		{Options{Model: "rw-register", Initial: "0"}, "0 do txn [[:r 1 7]]", "found garbage-read"},

@@ -58,18 +58,23 @@ func findTestsInImages(sys *system.System, out io.Writer) error {
 	return nil
 }
 
-// spareClients spares the services that exist only for their tests: they have no port, no other depends on them, and none has their image.
+// spareClients spares the services that exist only for their tests: they have no port, no other depends on them, and none uses their
+// image for anything else.
 func spareClients(sys *system.System) (spared []string) {
 	if !slices.ContainsFunc(sys.Roles, func(r system.Role) bool {
 		return r.IsExposed() && (len(r.Ports) > 0 || !slices.Contains(sys.Tests.Services, r.Name))
 	}) {
 		return nil
 	}
+	isClient := func(role system.Role) bool {
+		return slices.Contains(sys.Tests.Services, role.Name) && len(role.Ports) == 0 &&
+			!slices.ContainsFunc(sys.Roles, func(r system.Role) bool { return r.DependsOn[role.Name] != "" })
+	}
 	for i, role := range sys.Roles {
-		related := func(r system.Role) bool {
-			return r.DependsOn[role.Name] != "" || r.Name != role.Name && !r.Once && r.Image == role.Image
+		otherUse := func(r system.Role) bool {
+			return !r.Once && r.Image == role.Image && (!isClient(r) || !slices.Equal(r.Command, role.Command))
 		}
-		if slices.Contains(sys.Tests.Services, role.Name) && len(role.Ports) == 0 && !slices.ContainsFunc(sys.Roles, related) {
+		if isClient(role) && !slices.ContainsFunc(sys.Roles, otherUse) {
 			sys.Roles[i].Spared, spared = true, append(spared, role.Name)
 		}
 	}

@@ -1,0 +1,20 @@
+package suite
+
+import (
+	"testing"
+
+	"whitewater/pkg/harness/system"
+)
+
+func TestSpareClients_ThatShareAnImage(t *testing.T) {
+	for command, want := range map[string]int{"sleep": 2, "work": 0} {
+		sys := &system.System{Roles: []system.Role{
+			{Name: "web"}, {Name: "a", Command: []string{"sleep"}}, {Name: "b", Command: []string{command}},
+		}}
+		sys.Roles[0].Image, sys.Roles[1].Image, sys.Roles[2].Image = "web", "tests", "tests"
+		sys.Tests.Services = []string{"a", "b"}
+		if got := spareClients(sys); len(got) != want {
+			t.Errorf("b runs %s: %v are spared", command, got)
+		}
+	}
+}

@@ -12,6 +12,11 @@ import (
 // folderName is the folder, within that of a node or of the test commands, that has a folder for each start.
 const folderName = "assertions"
 
+const (
+	filePattern = "*/" + folderName + "/*/*.jsonl"
+	sdkFile     = "local.jsonl"
+)
+
 // Prepare makes the folder for one start of a program, and returns the variables that lead the SDKs and scripts there.
 //
 // "home" is a folder directly below that of the run, and "seenAs" is the absolute path by which the program knows it. "name" says what is
@@ -29,7 +34,7 @@ func Prepare(home, seenAs, name string) (variables []string, err error) {
 	}
 	dir := filepath.Join(seenAs, folderName, own)
 	// Scripts append to sdk.jsonl in the folder. An SDK gets another file, because it may empty it.
-	return []string{"ANTITHESIS_SDK_LOCAL_OUTPUT=" + filepath.Join(dir, "local.jsonl"), "ANTITHESIS_OUTPUT_DIR=" + dir}, err
+	return []string{"ANTITHESIS_SDK_LOCAL_OUTPUT=" + filepath.Join(dir, sdkFile), "ANTITHESIS_OUTPUT_DIR=" + dir}, err
 }
 
 // Tidy removes the folder that Prepare has made for a name, if the program has written nothing into it.
@@ -39,23 +44,29 @@ func Tidy(home, name string) {
 
 // File is a file into which one start of a program has written.
 type File struct {
-	Path  string // relative to the run's folder
-	Home  string // the name of the folder that was given to Prepare
-	Start string // the name that was given to Prepare, perhaps with a number
-	Info  fs.FileInfo
+	Path  string      // relative to the run's folder
+	Home  string      // the name of the folder that was given to Prepare
+	Start string      // the name that was given to Prepare, perhaps with a number
+	Info  fs.FileInfo `json:"-"`
 }
 
 // Files returns the files below the folder of a run that are not empty.
 func Files(run string) (all []File) {
 	root := os.DirFS(run)
-	paths, _ := fs.Glob(root, "*/"+folderName+"/*/*.jsonl") // the pattern is valid
+	paths, _ := fs.Glob(root, filePattern) // the pattern is valid
 	for _, path := range paths {
-		if info, err := fs.Lstat(root, path); err == nil && info.Mode().IsRegular() && info.Size() > 0 {
-			parts := strings.Split(path, "/")
-			all = append(all, File{Path: path, Home: parts[0], Start: parts[2], Info: info})
+		if f, ok := fileAt(run, path); ok && f.Info.Size() > 0 {
+			all = append(all, f)
 		}
 	}
 	return all
+}
+
+// fileAt returns the file at a path that matches filePattern, if it is a regular one.
+func fileAt(run, path string) (File, bool) {
+	info, err := os.Lstat(filepath.Join(run, path))
+	parts := strings.Split(path, "/")
+	return File{Path: path, Home: parts[0], Start: parts[2], Info: info}, err == nil && info.Mode().IsRegular()
 }
 
 // IsFile reports whether a path is that of a file which [Prepare] has named.

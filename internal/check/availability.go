@@ -19,6 +19,9 @@ func Availability(least float64) Check {
 			var failed []load.Operation
 			cuts := newClientCuts(r.Run.Faults)
 			for _, op := range r.Run.History {
+				if op.Requested() || op.Final && op.Outcome == load.OK { // some loads end during the last fault
+					r.Observed.Answer(&op)
+				}
 				if cuts.met(op) {
 					continue
 				}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-
-	"whitewater/pkg/harness/load"
 )
 
 // Verdict is the outcome of a check, or of a whole run.
@@ -146,11 +144,6 @@ func (c Check) Judge(ctx context.Context, run *Run) Finding {
 	}
 	c.Property = cmp.Or(c.Property, Rows().Row(c.Name).Promise)
 	r := &Result{Run: run, Observed: Observed{What: c.Needs}}
-	for i := range run.History {
-		if op := &run.History[i]; c.From == Clients && op.Outcome == load.OK {
-			r.Observed.Add(LastNode(*op), op.Return)
-		}
-	}
 	summary := c.Examine(ctx, r)
 	return r.finding(c, summary)
 }

@@ -60,14 +60,17 @@ func Failover(losses ...NodeLoss) Check {
 		Examine: func(_ context.Context, r *Result) string {
 			for _, l := range losses {
 				stalls, keys := l.Stalls(r.Run.History)
-				r.Judged += keys
+				if r.Judged += keys; keys > 0 {
+					r.Observed.Add(l.Node, l.From)
+					r.Observed.Add(l.Node, l.To)
+				}
 				for _, s := range stalls {
 					r.Fail(s.From+int64(l.Failover), l.Node, "%s after %s was lost, but the promised failover is %v; the last try: %s",
 						s, l.Node, l.Failover, load.FirstProblem([]load.Operation{s.Last}, ""))
 					r.Name(s.Last)
 				}
 			}
-			r.Idle = r.Judged == 0
+			r.Idle, r.Observed.Bounded = r.Judged == 0, true
 			return fmt.Sprintf("keys were asked for while a node was lost, and none was refused for longer than promised (keys: %d, losses: %d)", r.Judged, len(losses))
 		},
 	}

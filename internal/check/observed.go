@@ -3,6 +3,8 @@ package check
 import (
 	"cmp"
 	"slices"
+
+	"whitewater/pkg/harness/load"
 )
 
 // Observed is what a check has looked at. The judge accepts a pass only if it covers the faults, which the zero value never does.
@@ -13,12 +15,15 @@ type Observed struct {
 	To    int64    `json:"to"`              // the last
 	Gaps  []Gap    `json:"gaps,omitempty"`
 
+	// Bounded means that the promise is only about certain faults, which the check has chosen itself. It need not cover the others.
+	Bounded bool `json:"bounded,omitempty"`
+
 	Remedy string `json:"-"` // how the user can make the check look later; "": there is no advice
 }
 
 // Gap is a time in which a check should have seen a node, but could not.
 type Gap struct {
-	Node string `json:"node"`
+	Node string `json:"node"` // "": all
 	From int64  `json:"from"`
 	To   int64  `json:"to"`
 	Why  string `json:"why"`
@@ -29,5 +34,23 @@ func (o *Observed) Add(node string, when int64) {
 	o.From, o.To = min(cmp.Or(o.From, when), when), max(o.To, when)
 	if i, found := slices.BinarySearch(o.Nodes, node); !found && node != "" {
 		o.Nodes = slices.Insert(o.Nodes, i, node)
+	}
+}
+
+// Answer records that the answer to an operation was judged. It may show a state as old as its last request.
+func (o *Observed) Answer(op *load.Operation) {
+	if n := len(op.Attempts); n > 0 {
+		o.Add(op.Attempts[n-1].Node, max(op.Call, op.Attempts[n-1].Call))
+	} else {
+		o.Add("", op.Call)
+	}
+}
+
+// Answers records the successful operations whose answers were judged.
+func (o *Observed) Answers(history []load.Operation, judged func(*load.Operation) bool) {
+	for i := range history {
+		if op := &history[i]; op.Outcome == load.OK && judged(op) {
+			o.Answer(op)
+		}
 	}
 }

@@ -24,6 +24,7 @@ func responses(_ context.Context, r *Result) string {
 				r.Fail(a.Return, a.Node, "%s: %s", cmp.Or(a.Node, op.Client), a.Err)
 			} else if a.Outcome == load.OK {
 				r.Judged++
+				r.Observed.Add(a.Node, a.Call)
 			}
 		}
 	}

@@ -56,6 +56,8 @@ type Composer struct {
 	cut     bool            // a command did not end by itself
 	driven  int             // drivers that have succeeded
 	err     error
+
+	singletonEnded bool
 }
 
 // New makes the working folder, and records the commands. It starts none.
@@ -246,4 +248,16 @@ func (c *Composer) AwaitDriven(ctx context.Context, n int) {
 	if len(ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver)) > 0 {
 		c.gate.await(ctx, func() bool { return c.Driven() > n })
 	}
+}
+
+// OnlyDrives reports whether no command but a driver can look at the system after a fault.
+func (c *Composer) OnlyDrives() bool {
+	return len(ofKind(c.o.Commands, runfolder.Anytime, runfolder.Eventually, runfolder.Finally)) == 0
+}
+
+// Exhausted reports whether no command runs or will run: the only one was a singleton driver, and it has ended.
+func (c *Composer) Exhausted() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.singletonEnded && c.OnlyDrives()
 }

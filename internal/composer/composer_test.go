@@ -192,3 +192,14 @@ func TestQuiet_RequestWaitsForTheEndOfFaults(t *testing.T) {
 		t.Error("a fault may begin during the period")
 	}
 }
+
+func TestComposer_IsExhaustedAfterItsOnlyCommand(t *testing.T) {
+	for other, want := range map[string]bool{"helper_h": true, "finally_f": false} {
+		b := newBed(t, time.Minute, "singleton_driver_s", "true", other, "true")
+		before := b.Exhausted()
+		b.Begin(t.Context())
+		if b.awaitEnds("singleton_driver_s"); before || b.Exhausted() != want {
+			t.Errorf("with %s: %t, and then %t", other, before, b.Exhausted())
+		}
+	}
+}

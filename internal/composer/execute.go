@@ -139,6 +139,7 @@ var endedBySignal = regexp.MustCompile(`^(signal: )?[^:,]*`)
 func (c *Composer) note(x runfolder.Execution) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.singletonEnded = c.singletonEnded || x.Kind == runfolder.SingletonDriver
 	if x.Outcome != runfolder.Succeeded {
 		c.retired[x.Name] = c.retired[x.Name] || x.Outcome != runfolder.Killed || x.Service == "" // the service comes back
 		c.cut = c.cut || x.Outcome != runfolder.Failed

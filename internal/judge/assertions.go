@@ -36,13 +36,18 @@ type claims struct {
 // file of an SDK, it returns nothing.
 func assertions(r *run) (findings []check.Finding, properties []runfolder.Property) {
 	files := assertion.Files(r.folder.Dir)
-	if len(files) == 0 {
+	c := claims{run: r, byID: map[[2]string]*runfolder.Property{}}
+	if err := optional(runfolder.Each(r.folder, assertion.SavedFile, func(s assertion.Saved) { c.add(s.Record, s.File, s.When) })); err != nil {
+		c.doubts = append(c.doubts, err.Error())
+	}
+	if len(files)+len(c.all)+len(c.doubts) == 0 {
 		return nil, nil
 	}
-	c := claims{run: r, byID: map[[2]string]*runfolder.Property{}}
 	marks := map[string][]runfolder.Written{}
 	for _, w := range r.course.Written {
-		marks[w.File] = append(marks[w.File], w)
+		if marks[w.File] = append(marks[w.File], w); w.Bytes == 0 { // it was overwritten
+			delete(marks, w.File)
+		}
 	}
 	for _, f := range files {
 		if err := c.read(f, marks[f.Path]); err != nil && len(c.doubts) < mostBrokenShown {
@@ -87,20 +92,14 @@ func (c *claims) read(f assertion.File, marks []runfolder.Written) error {
 	}
 	full := false
 	damage, err := assertion.Scan(io.LimitReader(file, mostAssertionBytes), func(record assertion.Record) {
-		one := c.claimOf(record)
-		if one == nil {
-			full = true
-			return
+		for len(marks) > 0 && marks[0].Bytes < record.End {
+			marks = marks[1:]
 		}
-		standing := standingOf(record)
-		if rank(standing) > rank(one.Outcome) {
-			one.Outcome = standing
+		var when int64
+		if len(marks) > 0 {
+			when = marks[0].When
 		}
-		if standing == runfolder.Broken {
-			failure := c.run.failureOf(record, f, marks)
-			failure.Said = one.Message
-			c.broken.add(record.ID, failure)
-		}
+		full = !c.add(record, f, when) || full
 	})
 	c.torn += damage.Torn
 	switch err := cmp.Or(errors.Join(err, file.Close()), damage.Wrong); {
@@ -112,6 +111,23 @@ func (c *claims) read(f assertion.File, marks []runfolder.Written) error {
 		return fmt.Errorf("it is larger than %d MiB: report each result of an assertion only once", mostAssertionBytes>>20)
 	}
 	return nil
+}
+
+// add takes a record, and reports whether there was room for its property.
+func (c *claims) add(record assertion.Record, file assertion.File, when int64) bool {
+	one, standing := c.claimOf(record), standingOf(record)
+	if one == nil {
+		return false
+	}
+	if rank(standing) > rank(one.Outcome) {
+		one.Outcome = standing
+	}
+	if standing == runfolder.Broken {
+		failure := c.run.failureOf(record, file)
+		failure.Said, failure.When = one.Message, when
+		c.broken.add(record.ID, failure)
+	}
+	return true
 }
 
 // claimOf returns the property of a record; nil if there is no room for another.
@@ -145,7 +161,7 @@ func rank(s runfolder.Standing) int {
 }
 
 // failureOf describes a record that refutes its property.
-func (r *run) failureOf(record assertion.Record, file assertion.File, marks []runfolder.Written) check.Finding {
+func (r *run) failureOf(record assertion.Record, file assertion.File) check.Finding {
 	f := check.Finding{
 		Check: plan.FindAssertions, Verdict: check.Fail, Kind: check.KindProperty,
 		Place: check.Place{Code: record.Code, File: file.Path, Line: record.Line},
@@ -156,9 +172,6 @@ func (r *run) failureOf(record assertion.Record, file assertion.File, marks []ru
 	} else if len(r.course.Nodes) == 0 { // the cluster has not started
 		where = "on " + file.Home
 	}
-	if i := slices.IndexFunc(marks, func(w runfolder.Written) bool { return w.Bytes >= record.End }); i >= 0 {
-		f.When = marks[i].When
-	}
 	f.Summary = fmt.Sprintf(`the assertion "%s" was false %s`, record.Message, where)
 	if record.Kind == assertion.Unreachable {
 		f.Summary = fmt.Sprintf(`the unreachable assertion "%s" was reached %s`, record.Message, where)
@@ -167,6 +180,9 @@ func (r *run) failureOf(record assertion.Record, file assertion.File, marks []ru
 		f.Summary += ", at " + record.Code
 	}
 	f.Evidence = []string{fmt.Sprintf("%s:%d", file.Path, record.Line)}
+	if record.Line == 0 {
+		f.Evidence[0] = file.Path + ", before it was overwritten"
+	}
 	if record.Details != "" {
 		const mostInSummary = 200
 		f.Summary += fmt.Sprintf(": %.*s", mostInSummary, record.Details)

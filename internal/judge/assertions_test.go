@@ -104,3 +104,21 @@ func TestAssertions_ManyHideNoFailure(t *testing.T) {
 		t.Errorf("%d findings", len(got))
 	}
 }
+
+func TestAssertions_AnOverwrittenOneCountsAtItsTime(t *testing.T) {
+	const saved = `{"File":{"Path":"n1/assertions/main/local.jsonl","Home":"n1"},"Record":{"Kind":"always","ID":"paid","Hit":true},"When":5000000000}`
+	for erred, want := range map[int64]check.Verdict{4: check.Allowed, 6: check.Fail} {
+		r := printing(t, nil)
+		r.course.Faults = []check.Fault{diskFault("errs", 1, erred, 9)}
+		if err := os.WriteFile(r.folder.Path("overwritten.jsonl"), []byte(saved+"\n"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		if got, _ := judgedProperties(r); len(got) != 1 || got[0].Verdict != want {
+			t.Errorf("an error at %d s: %+v", erred, got)
+		}
+		r.course.Ending, r.course.At = "", 3*sec
+		if got, _ := judgedProperties(r); len(got) != 0 {
+			t.Errorf("ahead of the journal: %+v", got)
+		}
+	}
+}

@@ -47,6 +47,9 @@ func (r *run) observedByCommands(properties []runfolder.Property) check.Observed
 	}
 	o := check.Observed{What: "checks by test commands", Remedy: "let the tests run longer, or " + addCheck}
 	asserts := slices.ContainsFunc(properties, hasChecked)
+	if asserts && r.plan.Load.Off { // no driver runs
+		return r.wholeRun("assertions")
+	}
 	for _, x := range r.succeeded() {
 		if x.Kind.Checks() || asserts {
 			o.Add("", r.beforeOutage(x.To))
@@ -147,13 +150,13 @@ func (r *run) undrivenBecause() string {
 // commandCounts says how often each command has succeeded, as in "parallel_driver_order 212, finally_count 1".
 func (r *run) commandCounts() string {
 	const most = 6
-	counts := map[string]int{}
+	counts := map[runfolder.Command]int{}
 	for _, x := range r.succeeded() {
-		counts[x.Name]++
+		counts[x.Command]++
 	}
 	var words []string
 	for _, c := range r.commands.Chosen {
-		words = append(words, fmt.Sprintf("%s %d", c.Name, counts[c.Name]))
+		words = append(words, fmt.Sprintf("%s %d", c.Name, counts[c]))
 	}
 	if more := len(words) - most; more > 1 {
 		words = append(words[:most], fmt.Sprintf("%d more commands", more))

@@ -30,7 +30,7 @@ func (r *run) uncovered(o check.Observed) string {
 		return why
 	}
 	for _, f := range r.course.Faults {
-		if !f.HadEffect() {
+		if !f.HadEffect() || o.Bounded {
 			continue
 		}
 		name := fmt.Sprintf("the fault %q at %+.3fs", f, span{r.course.Start, f.From}.length().Seconds())
@@ -52,7 +52,7 @@ func blindness(o check.Observed, during span, name string) string {
 			gaps[g.Node] = append(gaps[g.Node], s)
 		}
 		if lost := covered(gaps[g.Node], during); lost > 0 && lost > during.length()/blindShare {
-			return fmt.Sprintf("not observed on %s for most of %s: %s: %s", g.Node, name, o.What, g.Why)
+			return fmt.Sprintf("not observed on %s for most of %s: %s: %s", cmp.Or(g.Node, "any node"), name, o.What, g.Why)
 		}
 	}
 	return ""

@@ -52,7 +52,9 @@ func metricRules(r *run) (findings []check.Finding, properties []runfolder.Prope
 		}
 		switch f.Verdict {
 		case check.Pass:
-			p.Outcome = runfolder.Held
+			if r.uncovered(f.Observed) == "" {
+				p.Outcome = runfolder.Held
+			}
 		case check.Fail:
 			if p.Outcome, broken = runfolder.Broken, broken+1; broken <= mostPlotted {
 				f.Plots = w.Plots(outcome)
@@ -69,6 +71,7 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	settling, broke := r.course.Settling, "was broken"
 	if !w.AfterRecovery {
 		o, f.RestsOn = r.judgeAlways(w)
+		o.Observed = r.observedBy(w)
 	} else if settling != nil {
 		o = w.Recovered(settling.From, settling.Nodes)
 		broke = fmt.Sprintf("was still broken after %.1f s", time.Duration(o.When-settling.From).Seconds())
@@ -76,7 +79,7 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	switch f.Verdict = o.Verdict; o.Verdict {
 	case check.Pass:
 		f.Summary = fmt.Sprintf(`the rule "%s" held`, w.Title())
-		f.Observed = r.wholeRun("samples")
+		f.Observed = o.Observed
 	case check.Fail:
 		f.Summary = fmt.Sprintf(`the rule "%s" %s: %s`, w.Title(), broke, o.Text)
 		if f.When, f.Node = o.When, o.Node; o.Node != "" {
@@ -89,6 +92,45 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 		f.Summary = fmt.Sprintf(`the rule "%s" cannot be judged: %s`, w.Title(), o.Text)
 	}
 	return f, o
+}
+
+// observedBy returns what the samples of a rule cover, without the gaps that faults explain.
+func (r *run) observedBy(w *metric.Watch) check.Observed {
+	var inTheEnd []string
+	if s := r.course.Settling; s != nil {
+		inTheEnd = s.Nodes
+	}
+	o, silences := w.Observed(inTheEnd), map[string][]span{}
+	var gaps []check.Gap
+	for _, g := range o.Gaps {
+		if silences[g.Node] == nil {
+			silences[g.Node] = r.silences(g.Node)
+		}
+		for _, s := range (span{g.From, g.To}).without(silences[g.Node]) {
+			if g.From, g.To = s.from, s.to; s.length() >= shortestGap {
+				gaps = append(gaps, g)
+			}
+		}
+	}
+	o.Gaps = gaps
+	return o
+}
+
+// silences returns when a node need not show its metrics. For "", that is when none need: any fault can depose the only one with a series.
+func (r *run) silences(node string) (all []span) {
+	add := func(from, to int64) { all = append(all, span{from, min(to, r.course.At) + int64(metric.Grace)}) }
+	for _, o := range r.metricOutages() {
+		if node == "" || o.Node == node {
+			add(o.From, o.To)
+		}
+	}
+	for _, f := range r.course.Faults {
+		cutOff := f.HitsClients() && slices.ContainsFunc(f.Links, func(link [2]string) bool { return slices.Contains(link[:], node) })
+		if node == "" || cutOff || f.HampersDisk() && f.Affects(node) {
+			add(f.From, f.End())
+		}
+	}
+	return all
 }
 
 // judgeAlways prefers a failure at a time when no process waited for a processor. If there is only another, it rests on such a time.

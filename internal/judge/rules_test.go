@@ -2,6 +2,8 @@ package judge
 
 import (
 	"bytes"
+	"encoding/json"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -67,6 +69,59 @@ func TestMetricRules_AreJudgedFromTheFolder(t *testing.T) {
 		}
 		if f.Verdict == check.Fail && (f.When != 4*second || f.Said != "short" || f.Node != "n1" || len(f.Plots) != 1) {
 			t.Errorf("%s: %+v", name, f)
+		}
+	}
+}
+
+func TestMetricRules_NeedEvidence(t *testing.T) {
+	type sample = observe.Sample
+	x := func(value float64) sample { return sample{Series: map[string]float64{"x": value}} }
+	fault := func(kind string, from, to int64) []check.Fault {
+		return []check.Fault{{Kind: kind, Nodes: []string{"n1"}, From: from * sec, To: to * sec}}
+	}
+	bound, rate, failed := system.MetricRule{Metric: `{"x"}`, Max: new(5.0)}, system.MetricRule{Metric: "x", MaxRate: new(5.0)}, sample{Err: "status 500"}
+	for name, c := range map[string]struct {
+		rule       system.MetricRule
+		usual, odd sample
+		from, to   int64
+		faults     []check.Fault
+		want       check.Verdict
+	}{
+		"briefly unreadable":  {bound, x(1), failed, 3, 6, nil, check.Pass},
+		"mostly unreadable":   {bound, x(1), failed, 3, 18, nil, check.Unknown},
+		"while paused":        {bound, x(1), failed, 3, 18, fault(check.FaultPause, 3, 17), check.Pass},
+		"during a partition":  {bound, x(1), failed, 3, 6, fault(check.FaultPartition, 3, 6), check.Unknown},
+		"since a restart":     {bound, x(1), failed, 16, 20, fault(check.FaultKill, 16, 17), check.Unknown},
+		"vanished":            {bound, x(1), sample{}, 3, 20, nil, check.Unknown},
+		"NaN":                 {bound, x(1), sample{NaN: []string{"x"}}, 3, 20, nil, check.Unknown},
+		"an empty summary":    {bound, x(1), sample{NaN: []string{`x{quantile="0.5"}`}}, 3, 20, nil, check.Pass},
+		"infinite":            {bound, x(1), x(math.MaxFloat64), 3, 4, nil, check.Fail},
+		"an infinite counter": {rate, x(1), x(math.MaxFloat64), 0, 20, nil, check.Fail},
+		"born high":           {rate, x(900), sample{}, 0, 5, nil, check.Fail},
+		"born low":            {rate, x(2), sample{}, 0, 5, nil, check.Pass},
+		"back with its count": {rate, x(900), sample{}, 3, 5, nil, check.Pass},
+	} {
+		var samples bytes.Buffer
+		for at := sec; at < 20*sec; at += sec / 5 {
+			s := c.usual
+			if c.from*sec <= at && at < c.to*sec {
+				s = c.odd
+			}
+			s.Node, s.Mono = "n1", at
+			if err := record.NewWriter(&samples).Write(s); err != nil {
+				t.Fatal(err)
+			}
+		}
+		r := completed(t, &plan.Plan{Cluster: plan.ClusterSpec{Nodes: 1}})
+		r.system.Prometheus = system.Prometheus{URL: "http://n1", Always: []system.MetricRule{c.rule}}
+		r.course.Start, r.course.End, r.course.At = sec, 20*sec, 20*sec
+		r.course.Faults, r.course.Nodes, r.course.Served = c.faults, []runfolder.Node{{ID: "n1"}}, true
+		if err := os.WriteFile(r.folder.Path(runfolder.RuleSamplesFile), samples.Bytes(), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		got, properties := judgedProperties(r)
+		if _, err := json.Marshal(got); err != nil || got[0].Verdict != c.want || (properties[0].Outcome == runfolder.Held) != (c.want == check.Pass) {
+			t.Errorf("%s: %s: %s, %v", name, got[0].Verdict, got[0].Summary, err)
 		}
 	}
 }

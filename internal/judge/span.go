@@ -25,3 +25,17 @@ func (s span) length() time.Duration { return time.Duration(s.to - s.from) }
 
 // always covers every run.
 func always() []span { return []span{{-1, math.MaxInt64}} }
+
+// without returns the parts of a time that lie in none of the spans.
+func (s span) without(spans []span) (rest []span) {
+	for _, cut := range slices.SortedFunc(slices.Values(spans), func(a, b span) int { return cmp.Compare(a.from, b.from) }) {
+		if to := min(cut.from, s.to); s.from < to {
+			rest = append(rest, span{s.from, to})
+		}
+		s.from = max(s.from, cut.to)
+	}
+	if s.from < s.to {
+		rest = append(rest, s)
+	}
+	return rest
+}

@@ -49,7 +49,7 @@ func (r *run) decide(findings []check.Finding) []check.Finding {
 				}
 			}
 		case check.Pass:
-			if row.Source.Complete() || row.Class == check.Precondition {
+			if row.Source.Complete() && f.Observed.To == 0 || row.Class == check.Precondition {
 				f.Observed = r.wholeRun(cmp.Or(f.Observed.What, string(row.Source)))
 			} else if why := r.uncovered(f.Observed); why != "" {
 				f.Verdict, f.Summary = check.Unknown, why

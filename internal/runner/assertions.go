@@ -1,19 +1,23 @@
 package runner
 
 import (
-	"time"
-
 	"whitewater/internal/assertion"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
 )
 
-// dateAssertions records when the files with assertions that have grown since the last state were last written. The caller holds mu.
-func (r *recorder) dateAssertions(last, now int64) {
-	for _, f := range assertion.Files(r.folder.Dir) {
-		if size := f.Info.Size(); size != r.written[f.Path] {
-			r.written[f.Path] = size
-			when := min(now, max(last, now-int64(time.Since(f.Info.ModTime())))) // the wall clock may have jumped
-			r.journal.Add(runfolder.Entry{Written: &runfolder.Written{File: f.Path, Bytes: size, When: when}})
+// followAssertions dates the assertions of the run, and saves those that a program overwrites, until stop is called.
+func (r *run) followAssertions() (stop func() error) {
+	follower := assertion.Follow(r.record.folder.Dir, record.Monotonic, func(file string, size, when int64) {
+		r.record.journal.Add(runfolder.Entry{Written: &runfolder.Written{File: file, Bytes: size, When: when}})
+	})
+	return func() error {
+		missed, err := follower.Stop()
+		if missed != "" {
+			text := missed + " was emptied before it could be read: let the programs append to it"
+			r.stage.NoteProblem(runfolder.Problem{Where: plan.FindAssertions, Kind: runfolder.Obstacle, Text: text, What: text})
 		}
+		return err
 	}
 }

@@ -70,11 +70,17 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	o.Record, o.OnDone, o.Recall = r.record.history, r.watch.done, r.recall
+	o.Record, o.Recall = r.record.history, r.recall
+	o.OnDone = func(op load.Operation) {
+		r.watch.done(op)
+		r.answers.add(op)
+	}
+	applied := w.Apply(o)
+	r.answers.checks = w.NeedingLoad(*applied.Workload)
 	r.record.update(s.Cluster, func(state *runfolder.State) {
 		state.Workload, state.Kinds, state.Clients, state.Start = w.Name, s.Driver.Kinds(), o.Clients, record.Monotonic()
 	})
-	if s.Load, err = load.Start(route.With(ctx, s.Cluster.Network().Entrance()), w.Apply(o), r.endpoints); err != nil {
+	if s.Load, err = load.Start(route.With(ctx, s.Cluster.Network().Entrance()), applied, r.endpoints); err != nil {
 		return err
 	}
 	s.SetMark()

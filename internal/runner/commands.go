@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/assertion"
 	"whitewater/internal/composer"
 	"whitewater/internal/host"
+	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
@@ -129,6 +130,16 @@ func (r *run) beginCommands(ctx context.Context) {
 		r.stage.Drivers = r.commands
 		r.stage.SetMark()
 	}
+}
+
+// errUnwatched ends a timeline early, which is no problem.
+var errUnwatched = errors.New("the only test command has ended")
+
+// isUnwatched reports whether a step of a drawn plan begins a further fault that no check would see. The first fault always begins: a run
+// without any would pass.
+func (r *run) isUnwatched(st *plan.Step) bool {
+	_, begins := st.Action.(stage.Fault)
+	return begins && r.plan.BestEffort && r.stage.Load == nil && r.commands != nil && r.commands.Exhausted() && len(r.stage.Ledger.Faults()) > 0
 }
 
 // finishCommands runs the last checks. They may rely on a system without faults.

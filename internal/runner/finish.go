@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 )
 
@@ -20,7 +21,12 @@ const drainTime = 3 * time.Second
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
 func (r *run) recover(ctx context.Context) error {
 	s, sys := &r.stage, r.o.System
-	if sys.Traits().SettlesAlone {
+	for _, e := range s.Ledger.EndedBy(stage.ByName) { // a clock that the last step has moved must be read before it is moved back
+		if err := stage.Sleep(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
+			return err
+		}
+	}
+	if r.endsLoadFirst() {
 		r.drain(ctx)
 	}
 	if err := r.endFaults(ctx); err != nil {
@@ -78,18 +84,6 @@ func (r *run) endFaults(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// awaitAnswers lets the clients go on until the checks have answers from after the last fault. The judge notices if they get none.
-func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
-	if r.stage.Load == nil || r.plan.Load.Off || r.unserved || r.o.System.Traits().SettlesAlone || len(r.stage.Ledger.Faults()) == 0 {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, within)
-	defer cancel()
-	if err := r.stage.Load.AwaitOK(ctx, 1); err != nil {
-		r.stage.Log.Info("no operation has succeeded after the faults", "err", err)
-	}
 }
 
 // awaitServices waits until every service is healthy again.

@@ -39,6 +39,7 @@ func dateOutput(folder *runfolder.Folder) (stop func() error) {
 			select {
 			case <-tick:
 				o.look(time.Since(o.listed) > lookForNew)
+				_ = o.out.Flush() // a run is also judged while it goes on, or after a kill; the last Flush repeats the error
 			case stopped <- struct{}{}:
 				return
 			}

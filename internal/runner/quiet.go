@@ -82,7 +82,7 @@ func (q *quiet) sleep(ctx context.Context, d time.Duration) error {
 // active returns the faults that a quiet period ends.
 func (q *quiet) active() []*stage.Entry {
 	l := &q.run.stage.Ledger
-	return slices.Concat(l.EndedBy(stage.ByHeal), l.EndedBy(stage.ByResume), l.EndedBy(stage.ByRestart))
+	return slices.Concat(l.EndedBy(stage.ByHeal), l.EndedBy(stage.ByResume), l.EndedBy(stage.ByRestart), l.EndedBy(stage.ByName))
 }
 
 // wait calls a function that changes nothing. A request during a fault interrupts it.

@@ -26,9 +26,8 @@ type recorder struct {
 	files            []*os.File
 	machine          *gauge
 
-	mu      sync.Mutex // guards state, written, and files that are replaced
-	state   runfolder.State
-	written map[string]int64 // the sizes of the files with assertions
+	mu    sync.Mutex // guards state, and files that are replaced
+	state runfolder.State
 }
 
 // createFolder writes the files that say what a run is about to do.
@@ -49,7 +48,7 @@ func createFolder(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Fold
 }
 
 func newRecorder(folder *runfolder.Folder, p *plan.Plan, o Options) (*recorder, error) {
-	r := &recorder{folder: folder, written: map[string]int64{}}
+	r := &recorder{folder: folder}
 	for _, name := range []string{runfolder.HarnessLog, runfolder.JournalFile, runfolder.HistoryFile, runfolder.SamplesFile} {
 		if _, err := r.create(name); err != nil {
 			return nil, errors.Join(err, r.closeFiles())
@@ -76,7 +75,6 @@ func (r *recorder) update(c *cluster.Cluster, change func(*runfolder.State)) {
 	defer r.mu.Unlock()
 	s := &r.state
 	change(s)
-	r.dateAssertions(max(s.At, r.folder.Manifest.Clock), record.Monotonic())
 	s.At, s.Machine = record.Monotonic(), r.machine.state()
 	if c != nil {
 		health := c.Network().Health()

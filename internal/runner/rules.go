@@ -119,7 +119,11 @@ type ruleWait struct {
 func (w *ruleWait) over(span runfolder.Settling, samples map[string][]observe.Sample) bool {
 	least := w.rule.Window() + 3*ruleInterval
 	if !w.rule.AfterRecovery { // even the shortest run must show it once on nodes that are up
-		return time.Duration(span.To-w.healed) >= metric.Grace+least
+		unread := slices.ContainsFunc(span.Nodes, func(n string) bool {
+			return slices.Contains(w.rule.Nodes, n) && !slices.ContainsFunc(samples[n], func(s observe.Sample) bool { return s.Err == "" })
+		})
+		since := time.Duration(span.To - w.healed)
+		return since >= metric.Grace+least && (!unread || since >= w.patience)
 	}
 	watch := metric.NewWatch(w.rule)
 	for _, ofNode := range samples {

@@ -35,6 +35,7 @@ type run struct {
 
 	commands *commands // nil: the system has none, or they have not begun
 	quiet    quiet
+	answers  lateAnswers
 	healed   bool // all faults have ended, and the timeline is over
 
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
@@ -79,7 +80,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	defer r.watch.stop()
 	ctx, end := context.WithCancelCause(parent)
 	defer end(nil)
-	stopDating := dateOutput(folder)
+	stopDating, stopFollowing := dateOutput(folder), r.followAssertions()
 	err = r.carryOut(ctx, func() { end(errDecided) })
 	ending := runfolder.Completed
 	if parent.Err() != nil {
@@ -91,7 +92,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		err = fmt.Errorf("end the run: %w", endErr)
 	}
 	r.phase("judge", 0)
-	return errors.Join(err, stopDating(), r.record.close())
+	return errors.Join(err, stopDating(), stopFollowing(), r.record.close())
 }
 
 // carryOut runs all phases. A failure of the cluster is recorded, not returned.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/session"
 	"whitewater/pkg/harness/load"
 )
 
@@ -212,4 +213,11 @@ func Infer(history []load.Operation) Workload {
 		}
 	}
 	return keyValue()
+}
+
+// NeedingLoad returns the checks that final reads cannot serve. The clients must go on after the last fault until these have seen something.
+func (w Workload) NeedingLoad(clients load.Workload) []check.Check {
+	return slices.DeleteFunc(slices.Clone(w.Checks), func(c check.Check) bool {
+		return clients.Final != nil && c.Name != session.ReadYourWrites && c.Name != session.MonotonicReads
+	})
 }

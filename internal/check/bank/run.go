@@ -25,6 +25,7 @@ func Total() check.Check {
 				}
 				if len(balances) > 0 {
 					r.Judged++
+					r.Observed.Answer(&op)
 				}
 				if text := (Options{NegativeBalances: true}).judge(balances); text != "" {
 					r.Fail(op.Return, check.LastNode(op), "%s %s: %s", op.Client, text, op.Transaction())

@@ -46,6 +46,7 @@ func examineKey(r *check.Result, ops []*load.Operation) {
 		read, text := op.Kind == load.Count, op.Input
 		if read {
 			text = cmp.Or(op.Output, "0")
+			r.Observed.Answer(op)
 		}
 		value, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {

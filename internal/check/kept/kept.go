@@ -29,6 +29,7 @@ func examine(_ context.Context, r *check.Result) string {
 		for _, m := range op.Micro {
 			if op.Final && op.Outcome == load.OK {
 				finals[m.Key] = append(finals[m.Key], final{m, &r.Run.History[i]})
+				r.Observed.Answer(&op)
 			}
 		}
 	}

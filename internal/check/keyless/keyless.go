@@ -29,6 +29,7 @@ func echo(_ context.Context, r *check.Result) string {
 			continue
 		}
 		r.Judged++
+		r.Observed.Answer(&op)
 		if op.Output != op.Input {
 			r.Fail(op.Return, check.LastNode(op), "client %s sent %q to %s, and the response contains %q", op.Client, op.Input, check.LastNode(op), op.Output)
 		}
@@ -42,6 +43,7 @@ func uniqueIDs(_ context.Context, r *check.Result) string {
 	for i := range r.Run.History {
 		if op := &r.Run.History[i]; op.Kind == load.Generate && op.Outcome == load.OK {
 			ids, ops = append(ids, op.Output), append(ops, op)
+			r.Observed.Answer(op)
 		}
 	}
 	r.Judged = len(ids)

@@ -59,6 +59,7 @@ func finalReads(r *check.Result, finals, ops []load.Operation) {
 	var lacks []func(load.Operation) bool
 	for _, final := range finals {
 		lacks = append(lacks, lostBy(final, ops))
+		r.Observed.Answer(&final)
 	}
 	for i, final := range finals {
 		sound := sync.OnceValue(func() bool { return accountedFor(final, ops) })

@@ -63,6 +63,7 @@ func missingTokens(r *check.Result, ops []load.Operation) (missing []load.Operat
 	for _, op := range ops {
 		if op.Final && op.Outcome == load.OK {
 			finals = append(finals, lostToken(op))
+			r.Observed.Answer(&op)
 		}
 	}
 	for _, op := range ops {

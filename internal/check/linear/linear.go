@@ -39,6 +39,7 @@ func linearizability(ctx context.Context, r *check.Result, history History) stri
 	keys := keysOf(history)
 	undecided := j.takeTurns(keys)
 	r.Judged += j.explained
+	r.Observed.Answers(r.Run.History, func(op *load.Operation) bool { return op.Kind != load.Put && op.Kind != load.Append })
 	reportContradictions(r, j.search, history, j.found)
 	if undecided > 0 {
 		r.Unknown("%d of %d keys were not decided: %s; %s", undecided, len(keys), j.whyStopped(), j.howToRaise(r.Run.CheckCommand))

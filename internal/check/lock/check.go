@@ -38,6 +38,9 @@ func examine(_ context.Context, r *check.Result) string {
 			continue
 		}
 		total, r.Judged = total+len(grants), r.Judged+len(grants)-1
+		for _, op := range ops[1:] { // the first grant cannot be wrong
+			r.Observed.Answer(op)
+		}
 		for _, v := range Check(grants) {
 			report(r, v.Anomaly, *ops[v.Earlier], *ops[v.Later])
 		}

@@ -30,9 +30,10 @@ type log struct {
 	sends     map[int64]*load.Operation // by message
 	byOffset  map[int64]sighting
 	byMessage map[int64]sighting
-	polled    map[int64]bool // messages
-	offsets   []int64        // all that have a message, in order
-	committed int64          // the highest offset that a client may have committed
+	polled    map[int64]bool  // messages
+	lastPoll  map[int64]int64 // by message: when it was last returned
+	offsets   []int64         // all that have a message, in order
+	committed int64           // the highest offset that a client may have committed
 }
 
 // examination is one run of the check.
@@ -70,6 +71,7 @@ func (e examination) log(key string) *log {
 	if e.logs[key] == nil {
 		e.logs[key] = &log{
 			key: key, sends: map[int64]*load.Operation{}, byOffset: map[int64]sighting{}, byMessage: map[int64]sighting{}, polled: map[int64]bool{}, committed: -1,
+			lastPoll: map[int64]int64{},
 		}
 	}
 	return e.logs[key]
@@ -126,6 +128,8 @@ func (e examination) notePoll(op *load.Operation) {
 	for _, key := range slices.Sorted(maps.Keys(polled)) {
 		l := e.log(key)
 		for _, pair := range polled[key] {
+			e.Observed.Answer(op)
+			l.lastPoll[pair[1]] = max(l.lastPoll[pair[1]], op.Ended())
 			switch send := l.sends[pair[1]]; {
 			case l.polled[pair[1]]:
 			case send == nil:
@@ -198,6 +202,13 @@ func (e examination) judgeLosses() {
 		e.Unknown("the logs were not read in the end")
 		return
 	}
+	var lastKill int64
+	for _, f := range e.Run.Faults {
+		if f.Kills() {
+			lastKill = max(lastKill, f.From)
+		}
+	}
+	unseen := 0
 	for _, op := range history {
 		if op.Kind != load.Send || op.Outcome != load.OK {
 			continue
@@ -205,6 +216,11 @@ func (e examination) judgeLosses() {
 		if e.Judged++; !e.log(op.Key).polled[number(op.Input)] {
 			e.Lose(op, history[end].Call, "%s acknowledged the message %s at offset %s of the log %s, but no poll has returned it",
 				check.LastNode(op), op.Input, op.Output, op.Key)
+		} else if e.log(op.Key).lastPoll[number(op.Input)] < lastKill {
+			unseen++
 		}
+	}
+	if unseen > 0 { // the final reads do not wait for messages that have been polled
+		e.Unknown("%d acknowledged messages were polled before a node went down at %s, but never again, so they may be lost", unseen, e.Run.Offset(lastKill))
 	}
 }

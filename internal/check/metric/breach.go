@@ -60,6 +60,9 @@ func (r Rule) ofSeries(id seriesID, s stretch) sight {
 func (r Rule) ofCounter(id seriesID, s stretch) sight {
 	readings := make([]rate.Reading, len(s))
 	for i, one := range s {
+		if math.IsInf(one.value, 1) {
+			return sight{breach: &breach{id, one.to, one.value, fmt.Sprintf("%s was +Inf on %s", id.key, id.node)}}
+		}
 		readings[i] = rate.Reading{
 			Value: one.value, Seconds: time.Duration(one.from - s[0].from).Seconds(), Slack: time.Duration(one.to - one.from).Seconds(), Mono: one.to,
 		}
@@ -111,7 +114,7 @@ func (r Rule) ofNodes(group []track, from, to int64) sight {
 	case !negative && len(all) > 0: // the nodes that are missing can only add to the sum
 		b.by = r.beyond(sum.low, math.Inf(1))
 	}
-	if b.by <= 0 {
+	if b.by <= 0 || math.IsNaN(b.by) { // infinite values can be equal
 		return sight{held: judged}
 	}
 	var words []string

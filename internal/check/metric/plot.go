@@ -3,6 +3,7 @@ package metric
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"sort"
 
@@ -92,7 +93,10 @@ func plot(title string, tracks []track) check.Plot {
 			readings += len(s)
 		}
 		for _, s := range t.stretches {
-			line.Parts = append(line.Parts, thin(s, 1+2*readings/mostPoints))
+			s = slices.DeleteFunc(slices.Clone(s), func(r reading) bool { return math.IsInf(r.value, 0) || math.IsNaN(r.value) })
+			if len(s) > 0 {
+				line.Parts = append(line.Parts, thin(s, 1+2*readings/mostPoints))
+			}
 		}
 		p.Lines = append(p.Lines, line)
 	}

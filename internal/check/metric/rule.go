@@ -105,7 +105,7 @@ func Wanted(rules []Rule) observe.Selection {
 		return slices.ContainsFunc(rules, func(r Rule) bool { return r.Selector.Matches(key) && slices.Contains(r.Nodes, node) })
 	}}
 	for _, r := range rules {
-		s.Names = append(s.Names, r.Selector.Name)
+		s.Names, s.UTF8 = append(s.Names, r.Selector.Name), s.UTF8 || r.Selector.needsQuotes()
 	}
 	return s
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,24 +24,30 @@ type matcher struct {
 	negated bool
 }
 
-var (
-	selectorForm = regexp.MustCompile(`(?s)^\s*([a-zA-Z_:][\w:]*)\s*(?:\{(.*)\})?\s*$`)
-	matcherForm  = regexp.MustCompile(`^\s*([a-zA-Z_]\w*)\s*(=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*"|'[^']*'|` + "`[^`]*`" + `)\s*(?:,|$)`)
+const (
+	plainName  = `[a-zA-Z_:][\w:]*`
+	quotedName = `"[^"\\{=]+"`
 )
 
-// ParseSelector reads a text such as `requests_total{code=~"5..", path!="/"}`.
+var (
+	selectorForm = regexp.MustCompile(`(?s)^\s*(?:(` + plainName + `)\s*(?:\{(.*)\})?|\{\s*(` + quotedName + `)\s*(?:,(.*))?\})\s*$`)
+	matcherForm  = regexp.MustCompile(`^\s*([a-zA-Z_]\w*|` + quotedName + `)\s*(=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*"|'[^']*'|` + "`[^`]*`" + `)\s*(?:,|$)`)
+	plainForm    = regexp.MustCompile(`^` + plainName + `$`)
+)
+
+// ParseSelector reads a text such as `requests_total{code=~"5..", path!="/"}` or `{"http.requests", "status.code"="500"}`.
 func ParseSelector(text string) (Selector, error) {
 	parts := selectorForm.FindStringSubmatch(text)
 	if parts == nil {
-		return Selector{}, errors.New(`write the name of one metric, perhaps with labels, such as requests_total{code="500"}; functions and operators are not read`)
+		return Selector{}, errors.New(`write the name of one metric, perhaps with labels, such as requests_total{code="500"} or {"http.requests"}; functions and operators are not read`)
 	}
-	s := Selector{Name: parts[1], text: strings.TrimSpace(text)}
-	for rest := parts[2]; strings.TrimSpace(rest) != ""; {
+	s := Selector{Name: parts[1] + strings.Trim(parts[3], `"`), text: strings.TrimSpace(text)}
+	for rest := parts[2] + parts[4]; strings.TrimSpace(rest) != ""; {
 		m := matcherForm.FindStringSubmatch(rest)
 		if m == nil {
 			return s, fmt.Errorf(`cannot read %s: write a label, one of =, !=, =~ and !~, and a value in quotes, such as code="500"`, strings.TrimSpace(rest))
 		}
-		one, err := newMatcher(m[1], m[2], m[3])
+		one, err := newMatcher(strings.Trim(m[1], `"`), m[2], m[3])
 		if err != nil {
 			return s, err
 		}
@@ -81,3 +88,8 @@ func (s Selector) Matches(key string) bool {
 }
 
 func (s Selector) String() string { return s.text }
+
+// needsQuotes reports whether it has a name that servers escape unless they are asked not to.
+func (s Selector) needsQuotes() bool {
+	return !plainForm.MatchString(s.Name) || slices.ContainsFunc(s.matchers, func(m matcher) bool { return !plainForm.MatchString(m.label) })
+}

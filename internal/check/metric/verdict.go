@@ -14,8 +14,9 @@ const step = int64(window / 5)
 
 // Outcome is what a run shows of a rule.
 type Outcome struct {
-	Verdict check.Verdict
-	Text    string // what broke the rule, or why it is unknown
+	Verdict  check.Verdict
+	Text     string         // what broke the rule, or why it is unknown
+	Observed check.Observed // of a pass after recovery
 	// The rest is set for a failure.
 	Node     string // "": it is about several
 	When     int64
@@ -79,6 +80,11 @@ func (w *Watch) Recovered(since int64, nodes []string) Outcome {
 	if why := w.blind(nodes); why != "" {
 		return unknown("%s", why)
 	}
+	for _, n := range nodes {
+		if p := w.pages[n]; p != nil && p.nan != "" {
+			return unknown("after recovery, %s was NaN on %s", p.nan, n)
+		}
+	}
 	before := func(r reading) bool { return r.from < since }
 	var pages []track
 	for _, n := range nodes {
@@ -100,7 +106,7 @@ func (w *Watch) Recovered(since int64, nodes []string) Outcome {
 		case seen.breach != nil:
 			latest, latestTo = seen.breach, to
 		case seen.held:
-			return Outcome{Verdict: check.Pass}
+			return Outcome{Verdict: check.Pass, Observed: check.Observed{What: w.what(), Nodes: slices.Sorted(slices.Values(nodes)), From: from, To: to}}
 		}
 	}
 	if latest != nil && last-latestTo <= int64(maxGap) {
@@ -147,6 +153,8 @@ func (w *Watch) blind(nodes []string) string {
 	for _, n := range nodes {
 		if p := w.pages[n]; p != nil && len(p.answers) == 0 {
 			return fmt.Sprintf("the page of %s could never be read (%s): correct `prometheus: url`", n, p.err)
+		} else if p != nil && p.nan != "" && !w.appeared {
+			return fmt.Sprintf("%s was NaN on %s", p.nan, n)
 		}
 	}
 	switch {

@@ -3,10 +3,12 @@ package metric
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"sort"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/observe"
 )
 
@@ -77,6 +79,10 @@ type page struct {
 	start   float64
 	answers []reading // without values
 	err     string    // of the last scrape that failed
+
+	shows bool   // the last answer had a series of the rule
+	nan   string // a series that had no number in the last answer
+	blindness
 }
 
 // Watch collects the series of one rule.
@@ -85,6 +91,8 @@ type Watch struct {
 	pages    map[string]*page
 	series   map[seriesID][]reading
 	appeared bool
+	observed check.Observed
+	vanished blindness // no node showed any series
 }
 
 // NewWatch returns a watch without any readings.
@@ -101,13 +109,14 @@ func (w *Watch) Add(s observe.Sample) {
 	w.pages[s.Node] = p
 	if p.scrapes++; s.Err != "" {
 		p.err = s.Err
+		p.note(s, "its page failed: "+s.Err)
 		return
 	}
 	if s.Start != p.start {
 		p.start, p.scrapes = s.Start, p.scrapes+1
 	}
 	r := reading{from: s.Mono, to: s.End(), scrape: p.scrapes}
-	p.answers = append(p.answers, r)
+	p.shows = false
 	values := map[string]float64{}
 	if w.Sum == SumCluster {
 		values[w.Selector.String()] = 0 // a node without such a series adds nothing
@@ -117,17 +126,44 @@ func (w *Watch) Add(s observe.Sample) {
 		case !w.Selector.Matches(key):
 			continue
 		case w.Sum != "":
-			values[w.Selector.String()] += s.Series[key]
+			values[w.Selector.String()] += unbounded(s.Series[key])
 		default:
-			values[key] = s.Series[key]
+			values[key] = unbounded(s.Series[key])
 		}
-		w.appeared = true
+		w.appeared, p.shows = true, true
 	}
 	for key, value := range values {
 		id := seriesID{s.Node, key}
-		r.value = value
+		if r.value = value; w.isBorn(id, r) {
+			w.series[id] = append(w.series[id], p.answers[len(p.answers)-1])
+		}
 		w.series[id] = append(w.series[id], r)
 	}
+	r.value = 0
+	p.answers = append(p.answers, r)
+	w.noteAnswer(p, s)
+}
+
+// unbounded restores an infinite value of a sample.
+func unbounded(value float64) float64 {
+	if math.Abs(value) == math.MaxFloat64 {
+		return math.Copysign(math.Inf(1), value)
+	}
+	return value
+}
+
+// isBorn reports whether a counter was 0 at the previous answer of its process, which lacked it. Many libraries export a series only after
+// its first event. But a series can also come back, or move to a new leader, with the count that it had.
+func (w *Watch) isBorn(id seriesID, r reading) bool {
+	p, own := w.pages[id.node], w.series[id]
+	follows := func(s []reading) bool { return len(s) > 0 && s[len(s)-1].scrape == r.scrape-1 }
+	if w.MaxRate == nil || p.nan != "" || !follows(p.answers) || follows(own) {
+		return false
+	}
+	return !slices.ContainsFunc(w.Nodes, func(node string) bool {
+		s := w.series[seriesID{node, id.key}]
+		return len(s) > 0 && r.value-s[len(s)-1].value <= *w.MaxRate*math.Ceil(float64(r.to-s[len(s)-1].from+int64(lateCounting))/float64(w.per()))
+	})
 }
 
 // tracks returns all series by key, and then in the order of the nodes, without the readings during outages.

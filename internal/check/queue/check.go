@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/pkg/harness/load"
 )
 
 // The promises of a queue. The first always holds.
@@ -25,6 +26,7 @@ func Delivery() check.Check {
 func examine(_ context.Context, r *check.Result) string {
 	found := Check(r.Run.History)
 	r.Judged = found.Acknowledged
+	r.Observed.Answers(r.Run.History, func(op *load.Operation) bool { return op.Kind == load.Dequeue })
 	reportMissing(r, found)
 	for _, op := range found.NeverSent {
 		r.Name(*op)

@@ -30,6 +30,7 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 	}
 	for _, node := range r.Run.Nodes {
 		counters := 0
+		noteSamples(r, node, r.Run.Samples[node])
 		for _, samples := range samplesByProcess(r.Run.Samples[node]) {
 			for _, key := range heartbeatCounters(samples) {
 				counters++
@@ -46,6 +47,15 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 		r.Judged += counters
 	}
 	return fmt.Sprintf("no pair of samples of %d counters shows more than ten heartbeats in a second", r.Judged)
+}
+
+// noteSamples records when the counters were read. Unlike events, they show nothing after the last sample.
+func noteSamples(r *check.Result, node string, samples []observe.Sample) {
+	for _, s := range samples {
+		if s.Err == "" {
+			r.Observed.Add(node, s.Mono)
+		}
+	}
 }
 
 // hasPeers reports whether a node had peers to send heartbeats to. A node that waits to be added reports no members.
@@ -114,6 +124,7 @@ const bunching = time.Second
 // heartbeatsOnWire judges the proxy's counts of heartbeats.
 func heartbeatsOnWire(r *check.Result) string {
 	links := map[string]bool{}
+	noteSamples(r, "", r.Run.Proxy)
 	for _, s := range r.Run.Proxy {
 		for key := range s.Series {
 			if watch, _ := observe.Label(key, "watch"); strings.HasPrefix(key, watchedFrames+"{") && watch == "heartbeat" {

@@ -46,6 +46,7 @@ func values(_ context.Context, r *check.Result) string {
 			continue
 		}
 		r.Judged++
+		r.Observed.Answer(read)
 		for part := range k.parts(read) {
 			problem, kind := "", ""
 			if write := k.writes[part]; write == nil || write.Call > read.Return {
@@ -137,6 +138,7 @@ func convergence(_ context.Context, r *check.Result) string {
 		case e.silent != "":
 			doubt("%s answered no final read of %s", e.silent, key)
 		case len(e.reads) > 0:
+			r.Observed.Answers(e.reads, isRead)
 			r.Judged++
 		}
 	}
@@ -162,6 +164,7 @@ func durability(_ context.Context, r *check.Result) string {
 			continue
 		}
 		r.Judged += len(a.writes)
+		r.Observed.Answers(e.reads, isRead)
 		lacking := map[int]int{}
 		for _, read := range e.reads {
 			for _, id := range ledger.Missing(read) {

@@ -65,6 +65,7 @@ func walk(r *check.Result, applies func(*view) bool, missed func(*view, *load.Op
 		}
 		if applies(v) {
 			r.Judged++
+			r.Observed.Answer(op)
 			if earlier := missed(v, op); earlier != nil {
 				if accuse(r, op, earlier); v.survived(earlier, op) {
 					r.Classify(check.KindStaleRead, "")

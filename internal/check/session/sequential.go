@@ -61,6 +61,7 @@ func sequential(_ context.Context, r *check.Result) string {
 			if v.write == nil && op.Found {
 				continue // nobody wrote it, which the check "values" reports
 			}
+			r.Observed.Answer(op)
 			if r.Judged++; v.write != nil {
 				o.link(o.of(v.write), o.of(op))
 			}

@@ -41,6 +41,7 @@ func examine(_ context.Context, r *check.Result) string {
 			r.Unknown("the set was not read at %s in the end", node)
 		}
 	}
+	r.Observed.Answers(r.Run.History, func(op *load.Operation) bool { return op.Kind == load.Read })
 	found := Check(s.ops, Options{})
 	for _, e := range found.Unexpected {
 		s.reportUnexpected(r, e)

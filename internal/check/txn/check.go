@@ -23,9 +23,14 @@ func Isolation(fallback Model) check.Check {
 			if len(o.Models) == 0 {
 				o.Models = []Model{fallback}
 			}
+			r.Observed.Answers(r.Run.History, reads)
 			return Check(ctx, FromOperations(r.Run.History), o).Report(r)
 		},
 	}
+}
+
+func reads(op *load.Operation) bool {
+	return slices.ContainsFunc(op.Micro, func(m load.Micro) bool { return m.Kind == load.MicroRead })
 }
 
 func kindOf(ops []load.Operation) Kind {

@@ -3,6 +3,7 @@ package observe
 import (
 	"fmt"
 	"io"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -22,10 +23,27 @@ type Sample struct {
 	Series         map[string]float64 `json:"series,omitempty"` // by Key
 	Start          float64            `json:"start,omitempty"`  // process_start_time_seconds, which differs between processes of a node
 	Err            string             `json:"err,omitempty"`    // why the scrape failed; "" if it did not
+
+	// NaN has the keys of the series of a [Selection] whose value was not a number. An infinite one is in Series, as ±[math.MaxFloat64].
+	NaN []string `json:"nan,omitempty"`
 }
 
 // End returns when the scrape ended.
 func (s Sample) End() int64 { return s.Mono + int64(s.ScrapeDuration) }
+
+// setSeries stores the values in a form that JSON can hold.
+func (s *Sample) setSeries(series map[string]float64) {
+	for key, value := range series {
+		if math.IsNaN(value) {
+			s.NaN = append(s.NaN, key)
+			delete(series, key)
+		} else if math.IsInf(value, 0) {
+			series[key] = math.Copysign(math.MaxFloat64, value)
+		}
+	}
+	slices.Sort(s.NaN)
+	s.Series, s.Start = series, series[startTime]
+}
 
 // Key returns the key of a series in Sample.Series. Key("x", "peer", "n2") is `x{peer="n2"}`; labels are sorted by name.
 func Key(name string, labels ...string) string {
@@ -60,6 +78,13 @@ func Label(key, label string) (string, bool) {
 // parsePage reads a page in Prometheus's text format. It returns the metrics for which keep returns true. A histogram becomes its
 // _bucket, _sum and _count series. Values that are not finite are left out. A page with the same series twice is an error.
 func parsePage(page io.Reader, keep func(metric string) bool) (map[string]float64, error) {
+	series, err := parseAll(page, keep)
+	maps.DeleteFunc(series, func(_ string, value float64) bool { return math.IsNaN(value) || math.IsInf(value, 0) })
+	return series, err
+}
+
+// parseAll is like parsePage, but keeps all values.
+func parseAll(page io.Reader, keep func(metric string) bool) (map[string]float64, error) {
 	parser := expfmt.NewTextParser(model.UTF8Validation)
 	families, err := parser.TextToMetricFamilies(page)
 	if err != nil {
@@ -112,9 +137,6 @@ func (p *pageReader) add(name string, m *dto.Metric) {
 }
 
 func (p *pageReader) set(name string, value float64, labels []string) {
-	if math.IsNaN(value) || math.IsInf(value, 0) {
-		return
-	}
 	key := Key(name, labels...)
 	if _, twice := p.series[key]; twice && p.err == nil {
 		p.err = fmt.Errorf("series %s is on the page twice", key)

@@ -2,6 +2,7 @@ package observe
 
 import (
 	"cmp"
+	"compress/gzip"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -199,7 +200,7 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	if err != nil {
 		sample.Err = err.Error()
 	} else {
-		sample.Series, sample.Start = series, series[startTime]
+		sample.setSeries(series)
 	}
 	if err := s.record.Write(sample); err != nil {
 		s.options.Logger.Error("cannot record a sample", "node", target.Node, "err", err)
@@ -217,7 +218,7 @@ func (s *Scraper) fetch(ctx context.Context, target Target) (map[string]float64,
 	if s.options.Select == nil {
 		return fetch(ctx, s.client, target, s.options.Names)
 	}
-	return get(ctx, s.client, target, func(page io.Reader) (map[string]float64, error) { return s.options.Select.read(target.Node, page) })
+	return get(ctx, s.client, target, s.options.Select.accept(), func(page io.Reader) (map[string]float64, error) { return s.options.Select.read(target.Node, page) })
 }
 
 // Fetch reads the metrics of one process once. It returns the series that the checks use, by [Key].
@@ -235,15 +236,18 @@ func fetch(ctx context.Context, client *http.Client, target Target, names []stri
 		names = nil
 	}
 	target.URL += "?" + url.Values{"name[]": names}.Encode()
-	return get(ctx, client, target, func(page io.Reader) (map[string]float64, error) {
+	return get(ctx, client, target, "", func(page io.Reader) (map[string]float64, error) {
 		return parsePage(page, func(name string) bool { return names == nil || slices.Contains(names, name) })
 	})
 }
 
-func get(ctx context.Context, client *http.Client, target Target, read func(io.Reader) (map[string]float64, error)) (map[string]float64, error) {
+func get(ctx context.Context, client *http.Client, target Target, accept string, read func(io.Reader) (map[string]float64, error)) (map[string]float64, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, target.URL, nil)
 	if err != nil {
 		return nil, err
+	}
+	if accept != "" {
+		request.Header.Set("Accept", accept)
 	}
 	target.Token.Authorize(request)
 	response, err := client.Do(request)
@@ -253,7 +257,16 @@ func get(ctx context.Context, client *http.Client, target Target, read func(io.R
 	if response.StatusCode != http.StatusOK {
 		return nil, errors.Join(fmt.Errorf("status %d", response.StatusCode), response.Body.Close())
 	}
-	series, err := read(io.LimitReader(response.Body, maxPageBytes))
+	page := response.Body
+	if response.Header.Get("Content-Encoding") == "gzip" { // some servers compress although nobody has asked
+		if page, err = gzip.NewReader(page); err != nil {
+			return nil, errors.Join(err, response.Body.Close())
+		}
+	}
+	series, err := read(http.MaxBytesReader(nil, page, maxPageBytes))
+	if _, long := errors.AsType[*http.MaxBytesError](err); long {
+		err = fmt.Errorf("the page is larger than %d MiB: export fewer series", maxPageBytes>>20)
+	}
 	return series, errors.Join(err, response.Body.Close())
 }
 

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -14,6 +16,7 @@ import (
 type Selection struct {
 	Names []string                    // as the page writes them, such as latency_seconds_count
 	Keep  func(node, key string) bool // chooses among the series with these names
+	UTF8  bool                        // ask for names such as http.requests as they are, and not with underscores
 }
 
 // maxSelected is how many series a Selection may choose from one page.
@@ -22,6 +25,34 @@ const maxSelected = 1000
 // startTime is the metric by which processes are told apart.
 const startTime = "process_start_time_seconds"
 
+const quotedText = `"(?:[^"\\]|\\.)*"`
+
+var (
+	// seriesAndValue leaves out the time and the exemplar. Only in these does a sample of OpenMetrics differ from Prometheus's text format.
+	seriesAndValue = regexp.MustCompile(`^[^\s{]*(?:\s*\{(?:[^"}]|` + quotedText + `)*\}\s*|\s+)\S+`)
+	quotedName     = regexp.MustCompile(`^\{(?:(?:[^"}]|` + quotedText + `)*,)?\s*(` + quotedText + `)\s*[,}]`)
+)
+
+// nameOf returns the name of the metric in a line. One in quotes stands among the labels.
+func nameOf(line []byte) string {
+	if end := bytes.IndexAny(line, "{ \t"); end > 0 {
+		return string(line[:end])
+	}
+	if m := quotedName.FindSubmatch(line); m != nil {
+		name, _ := strconv.Unquote(string(m[1])) // a wrong name is nobody's
+		return name
+	}
+	return ""
+}
+
+// accept returns the header Accept; "": the server's default will do.
+func (s *Selection) accept() string {
+	if !s.UTF8 {
+		return ""
+	}
+	return "text/plain;version=1.0.0;escaping=allow-utf-8,text/plain;version=0.0.4;escaping=allow-utf-8;q=0.9,*/*;q=0.1"
+}
+
 // read parses only the lines with the chosen names. That is much faster, and a mistake in another line does no harm.
 func (s *Selection) read(node string, page io.Reader) (map[string]float64, error) {
 	var chosen bytes.Buffer
@@ -29,9 +60,11 @@ func (s *Selection) read(node string, page io.Reader) (map[string]float64, error
 	lines.Buffer(nil, maxPageBytes)
 	for lines.Scan() {
 		line := bytes.TrimSpace(bytes.TrimPrefix(lines.Bytes(), []byte("\uFEFF")))
-		end := bytes.IndexAny(line, "{ \t")
-		if end < 0 || string(line[:end]) != startTime && !slices.ContainsFunc(s.Names, func(name string) bool { return name == string(line[:end]) }) {
+		if name := nameOf(line); name != startTime && !slices.Contains(s.Names, name) {
 			continue
+		}
+		if plain := seriesAndValue.Find(line); plain != nil {
+			line = plain
 		}
 		chosen.Write(line)
 		chosen.WriteByte('\n')
@@ -39,7 +72,7 @@ func (s *Selection) read(node string, page io.Reader) (map[string]float64, error
 	if err := lines.Err(); err != nil {
 		return nil, err
 	}
-	series, err := parsePage(&chosen, func(string) bool { return true })
+	series, err := parseAll(&chosen, func(string) bool { return true })
 	start := 0.0
 	maps.DeleteFunc(series, func(key string, value float64) bool {
 		if key == startTime || strings.HasPrefix(key, startTime+"{") {

@@ -1,8 +1,10 @@
 package observe
 
 import (
+	"compress/gzip"
 	"fmt"
 	"maps"
+	"math"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -39,5 +41,34 @@ func TestSelection_RefusesTooManySeries(t *testing.T) {
 	s := Selection{Names: []string{"x"}, Keep: func(string, string) bool { return true }}
 	if _, err := s.read("n1", strings.NewReader(page.String())); err == nil || !strings.Contains(err.Error(), "choose fewer") {
 		t.Error(err)
+	}
+}
+
+func TestSelection_ReadsCompressedOpenMetrics(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Encoding", "gzip")
+		page := gzip.NewWriter(w)
+		fmt.Fprint(page, `x{a="} # \""} 3 17.5 # {trace="a"} 1
+x +Inf # {trace="a"} 1
+{"a.b","c.d"="e"} 4
+{c="f","a.b"} NaN
+{"other",c="a.b"} 5
+# EOF`)
+		if err := page.Close(); err != nil {
+			t.Error(err)
+		}
+	}))
+	defer server.Close()
+	s, err := NewScraper(ScraperOptions{
+		Targets: func() []Target { return []Target{{Node: "n1", URL: server.URL}} }, Timeout: 60e9,
+		Select: &Selection{Names: []string{"x", "a.b"}, Keep: func(_, _ string) bool { return true }},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Stop()
+	got, err := s.ScrapeNow(t.Context(), "n1")
+	if want := map[string]float64{`x{a="} # \""}`: 3, "x": math.MaxFloat64, `a.b{c.d="e"}`: 4}; err != nil || !maps.Equal(got.Series, want) || len(got.NaN) != 1 {
+		t.Errorf("%+v, %v", got, err)
 	}
 }

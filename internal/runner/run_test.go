@@ -26,22 +26,23 @@ func TestNote_WhoseFault(t *testing.T) {
 		err                      error
 		promised, general, limit yamlfile.Duration
 		want                     runfolder.Kind
+		unpromised               bool
 	}{
-		{"a violation", stage.Violated("x"), 0, 0, 0, runfolder.Violation},
-		{"an unclean stop", cluster.ErrUncleanStop, 0, 0, 0, runfolder.Violation},
-		{"another error", errors.New("x"), second, 0, second, runfolder.Obstacle},
-		{"it need not happen", &stage.Late{Text: "timed out"}, second, 0, second, runfolder.Obstacle},
-		{"the system promises", late, second, second, 0, runfolder.Overdue},
-		{"the scenario demands", late, 0, 0, second, runfolder.Overdue},
-		{"nobody names a time", late, 0, 0, 0, runfolder.Obstacle},
-		{"a general scenario", late, 0, second, second, runfolder.Obstacle},
+		{"a violation", stage.Violated("x"), 0, 0, 0, runfolder.Violation, false},
+		{"an unclean stop", cluster.ErrUncleanStop, 0, 0, 0, runfolder.Violation, false},
+		{"another error", errors.New("x"), second, 0, second, runfolder.Obstacle, false},
+		{"it need not happen", &stage.Late{Text: "timed out"}, second, 0, second, runfolder.Obstacle, false},
+		{"the system promises", late, second, second, 0, runfolder.TimedOut, false},
+		{"the scenario demands", late, 0, 0, second, runfolder.TimedOut, false},
+		{"nobody names a time", late, 0, 0, 0, runfolder.TimedOut, true},
+		{"a general scenario", late, 0, second, second, runfolder.TimedOut, true},
 	} {
 		var journal bytes.Buffer
 		r := run{plan: &plan.Plan{Failover: c.general}, o: Options{System: &system.System{Failover: c.promised}}}
 		r.stage = stage.Stage{Log: slog.New(slog.DiscardHandler), Journal: runfolder.NewJournal(&journal)}
 		r.note(t.Context(), plan.FindTimeline, fmt.Errorf("step 1: %w", c.err), c.limit)
 		var e runfolder.Entry
-		if err := json.Unmarshal(journal.Bytes(), &e); err != nil || e.Problem.Kind != c.want {
+		if err := json.Unmarshal(journal.Bytes(), &e); err != nil || e.Problem.Kind != c.want || (e.Problem.Unpromised(r.o.System) != "") != c.unpromised {
 			t.Errorf("%s: recorded %s (%v), want %s", c.name, &journal, err, c.want)
 		}
 	}

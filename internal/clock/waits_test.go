@@ -56,10 +56,10 @@ const timedWaits = "sleep poll select epoll futex signal alarm itimer timer"
 // A wait that kept its first end would take 100 s, which is longer than a test reads.
 func TestSetRate_ShortensWaitsUnderWay(t *testing.T) {
 	shortest := eachWait(t, Config{Drift: true}, timedWaits, "10000", func(n node) {
-		time.Sleep(100 * time.Millisecond)
-		for _, rate := range []float64{MaxRate, MinRate, 1, MaxRate, MaxRate / 2} { // the last would let a wait end early
-			must(t, n.SetRate(rate))
-			time.Sleep(20 * time.Millisecond)
+		for _, rate := range []float64{MinRate, MaxRate, MinRate, 1, MaxRate, MaxRate / 2} { // the last would let a wait end early
+			for range 8 { // each takes a tick of the kernel, so the waits have begun after the first few
+				must(t, n.SetRate(rate))
+			}
 		}
 	})
 	if shortest < 10*time.Second {

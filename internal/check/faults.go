@@ -48,7 +48,6 @@ type Fault struct {
 
 	From      int64       `json:"from"`
 	To        int64       `json:"to,omitempty"`        // 0: until the end of the run
-	Erred     int64       `json:"erred,omitempty"`     // disks only: when the first call failed; 0: not known
 	Links     [][2]string `json:"links,omitempty"`     // affected links as {caller, callee}
 	Direction string      `json:"direction,omitempty"` // partitions only: one of the Direction constants
 
@@ -58,6 +57,10 @@ type Fault struct {
 
 	Details []string `json:"details,omitempty"` // what exactly it did, one line each
 	Outages []Outage `json:"outages,omitempty"`
+
+	// Erred has, for each node of a disk fault that has ended, when its first call failed or was lost; 0: none did. Releases up to
+	// 6b66484d did not record it.
+	Erred map[string]int64 `json:"erred,omitempty"`
 
 	Files []FileChange `json:"files,omitempty"` // each also has a line in Details
 }

@@ -37,12 +37,13 @@ func (r *run) failedDisk(f check.Finding) []trouble {
 // harm returns when the node of a finding may have complained about a fault of its disk.
 func (r *run) harm(fault check.Fault, f check.Finding) (spans []span) {
 	fails, loses := r.harms(fault)
-	met := fault.To == 0 || fault.Effect[stage.EffectHits] > 0 // hits are counted at its end
+	first, known := fault.Erred[f.Node]
+	met := first != 0 || !known && (fault.To == 0 || fault.Effect[stage.EffectHits] > 0) // hits are counted at its end
 	if fault.Then == check.ThenError {
 		spans = append(spans, span{fault.From - fileTimeTick, r.nextStart(f.Node, fault.From)})
 	}
 	if fails && met { // its end restarts the node
-		spans = append(spans, span{cmp.Or(fault.Erred, fault.From) - fileTimeTick, fault.End()})
+		spans = append(spans, span{cmp.Or(first, fault.From) - fileTimeTick, fault.End()})
 	}
 	for _, e := range r.course.Exits { // a program may see that the disk is full before any call fails
 		if fails && e.DiskFailed && e.Node == f.Node && areLastWords(e.Mono, f) && e.Says(f.Said) {

@@ -38,7 +38,7 @@ func printing(t *testing.T, lines map[int64]string) *run {
 }
 
 func diskFault(name string, from, erred, to int64) check.Fault {
-	return check.Fault{Kind: check.FaultDisk, Name: name, Nodes: []string{"n1"}, From: from * sec, Erred: erred * sec, To: to * sec, Effect: map[string]float64{"hits": 1}}
+	return check.Fault{Kind: check.FaultDisk, Name: name, Nodes: []string{"n1"}, From: from * sec, Erred: map[string]int64{"n1": erred * sec, "n2": from * sec}, To: to * sec, Effect: map[string]float64{"hits": 1}}
 }
 
 func TestAlarms_UnlessTheDiskExplainsThem(t *testing.T) {
@@ -57,6 +57,7 @@ func TestAlarms_UnlessTheDiskExplainsThem(t *testing.T) {
 		"after an error":         {"panic: x", faults{diskFault("errs", 5, 6, 15)}, check.Allowed},
 		"before the first error": {"panic: x", faults{diskFault("errs", 5, 12, 15)}, check.Fail},
 		"on a sound disk again":  {"panic: x", faults{diskFault("errs", 5, 6, 8)}, check.Fail},
+		"errors only elsewhere":  {"panic: x", faults{diskFault("errs", 5, 0, 15)}, check.Fail},
 		"a race":                 {"WARNING: DATA RACE", faults{diskFault("errs", 5, 6, 15)}, check.Fail},
 		"damage":                 {"panic: x", faults{on(check.FaultDamage, "", "n1", 9)}, check.Allowed},
 		"damage elsewhere":       {"panic: x", faults{on(check.FaultDamage, "", "n2", 9)}, check.Fail},

@@ -33,7 +33,7 @@ func addTrouble(t *rapid.T, r *run, at int64) {
 		func() { c.Exits = append(c.Exits, cluster.Exit{Node: "n1", Mono: from, Back: to, OutOfMemory: true}) },
 		func() { c.Exits = append(c.Exits, cluster.Exit{Node: "n1", Mono: from, Back: to, PortTaken: true}) },
 		func() { r.missed = cmp.Or(r.missed, from) },
-		func() { fault(diskFault("errs", 0, 0, 0)) },
+		func() { fault(diskFault("errs", at, at, 0)) },
 		func() { fault(check.Fault{Kind: check.FaultDamage}) },
 		func() { fault(check.Fault{Kind: check.FaultFailpoint, Then: check.ThenError}) },
 		func() { fault(check.Fault{Bypassed: true}) },

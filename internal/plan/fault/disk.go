@@ -1,7 +1,6 @@
 package fault
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -125,10 +124,9 @@ func (d *Disk) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 		return err
 	}
 	e.Effect[stage.EffectHits] = float64(hits) - e.Baseline
+	e.Erred = map[string]int64{}
 	for _, n := range e.Nodes {
-		if at := s.Cluster.SeenBy(n).DiskError; at != 0 {
-			e.Erred = min(cmp.Or(e.Erred, at), at)
-		}
+		e.Erred[n] = s.Cluster.SeenBy(n).DiskError
 	}
 	if err := s.Cluster.SetDisk(e.Nodes, diskfault.Fault{}); err != nil {
 		return err

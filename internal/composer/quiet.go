@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 
@@ -54,7 +55,7 @@ func newQuiet(dir string, record func(runfolder.Quiet)) (*Quiet, error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var done sync.WaitGroup
 	done.Go(func() {
-		for sleep(ctx, quietPoll) == nil {
+		for sleep.For(ctx, quietPoll) == nil {
 			q.look()
 		}
 	})
@@ -117,18 +118,8 @@ func (q *Quiet) Await(ctx context.Context) error {
 		q.allowed = q.allowed && allowed
 		return time.Until(q.until)
 	}
-	if err := sleep(ctx, left(true)); err != nil {
+	if err := sleep.For(ctx, left(true)); err != nil {
 		return err
 	}
-	return sleep(ctx, left(false))
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
-	return ctx.Err()
+	return sleep.For(ctx, left(false))
 }

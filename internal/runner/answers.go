@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/record"
@@ -70,7 +70,7 @@ func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
 	r.answers.collect(record.Monotonic())
 	defer r.answers.collect(0)
 	for pause := 5 * time.Millisecond; !r.answers.suffice(ctx); pause += pause / 4 {
-		if stage.Sleep(ctx, pause) != nil {
+		if sleep.For(ctx, pause) != nil {
 			r.stage.Log.Info("too few operations have succeeded after the faults")
 			return
 		}

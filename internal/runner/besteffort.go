@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/diskfault"
@@ -69,7 +70,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 	}
 	r.record.countSkip(st.Name + ": " + err.Error())
 	r.stage.Log.Info("step skipped", "step", st.Name, "why", err)
-	return stage.Sleep(ctx, skipPause)
+	return sleep.For(ctx, skipPause)
 }
 
 func withTimeout(ctx context.Context, limit time.Duration, do func(context.Context) error) error {

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/system"
 )
 
@@ -22,7 +22,7 @@ func TestBestEffort_WaitsAsLongAsStartsTake(t *testing.T) {
 			{0, time.Minute, true},
 			{time.Second, time.Minute, true},
 		} {
-			if err := b.start(t.Context(), c.limit, func(ctx context.Context) error { return stage.Sleep(ctx, c.takes) }); (err == nil) != c.ready {
+			if err := b.start(t.Context(), c.limit, func(ctx context.Context) error { return sleep.For(ctx, c.takes) }); (err == nil) != c.ready {
 				t.Errorf("%+v: %v", c, err)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 )
 
 // firstAnswer is how long Maelstrom's nodes may take to serve a first request, once they are ready. They start no client program, and a
@@ -18,7 +19,7 @@ func untilBroken(ctx context.Context, s *stage.Stage) (_ context.Context, stop f
 	ctx, cancel := context.WithCancelCause(ctx)
 	var done sync.WaitGroup
 	done.Go(func() {
-		for stage.Sleep(ctx, pause) == nil {
+		for sleep.For(ctx, pause) == nil {
 			if exits := s.Cluster.Unexpected(); len(exits) > 0 {
 				cancel(stage.Violated("no request succeeded before %s exited", exits[0].Node))
 			}

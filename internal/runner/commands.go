@@ -17,6 +17,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
@@ -109,7 +110,7 @@ func (r *run) awaitSetup(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	for r.o.System.Tests.AwaitSetup && err == nil && !assertion.SetupIsComplete(r.record.folder.Dir) {
-		err = stage.Sleep(ctx, pause)
+		err = sleep.For(ctx, pause)
 	}
 	return stage.TimedOut(err, "a node to report antithesis_setup as complete: let one do so, or remove `tests: await_setup`", within, stage.MayHappen)
 }

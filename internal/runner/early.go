@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 )
 
 const (
@@ -27,7 +27,7 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 	var done sync.WaitGroup
 	done.Go(func() {
 		start := time.Now()
-		for pause := longWait; stage.Sleep(ctx, pause) == nil; {
+		for pause := longWait; sleep.For(ctx, pause) == nil; {
 			if pause = longWait - r.watch.phaseAge(); pause > 0 && !r.plan.BestEffort {
 				continue
 			}

@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
@@ -22,7 +23,7 @@ const drainTime = 3 * time.Second
 func (r *run) recover(ctx context.Context) error {
 	s, sys := &r.stage, r.o.System
 	for _, e := range s.Ledger.EndedBy(stage.ByName) { // a clock that the last step has moved must be read before it is moved back
-		if err := stage.Sleep(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
+		if err := sleep.For(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
 			return err
 		}
 	}
@@ -63,7 +64,7 @@ func (r *run) recover(ctx context.Context) error {
 		}
 	}
 	r.drain(ctx)
-	return stage.Sleep(ctx, time.Duration(r.plan.Load.Settle))
+	return sleep.For(ctx, time.Duration(r.plan.Load.Settle))
 }
 
 // endFaults heals the links, the disks and the clocks, and brings every process back.
@@ -92,7 +93,7 @@ func (r *run) awaitServices(ctx context.Context, within time.Duration) error {
 		return nil
 	}
 	if r.o.System.Has(system.NoLoad) { // nothing else would notice a service that crashes soon after its start
-		if err := stage.Sleep(ctx, time.Second); err != nil {
+		if err := sleep.For(ctx, time.Second); err != nil {
 			return err
 		}
 	}

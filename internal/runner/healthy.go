@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
@@ -69,7 +70,7 @@ func (g *healthGate) await(parent context.Context, when string) error {
 		if problem == nil || ctx.Err() == nil { // otherwise err only says that time has run out
 			problem = err
 		}
-		_ = stage.Sleep(ctx, max(healthPoll, time.Since(began))) // the loop looks at ctx
+		_ = sleep.For(ctx, max(healthPoll, time.Since(began))) // the loop looks at ctx
 	}
 	what := fmt.Sprintf("the system to be healthy %s: %v", when, problem)
 	if g.members == nil {

@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 
@@ -48,7 +48,7 @@ func watchMachine(dir string, window time.Duration) *gauge {
 	m.measureDisk(dir)
 	done.Go(func() {
 		w := waits{period: window}
-		for tick, last := 1, time.Now(); stage.Sleep(ctx, machineTick) == nil; tick++ {
+		for tick, last := 1, time.Now(); sleep.For(ctx, machineTick) == nil; tick++ {
 			now := time.Now()
 			w.add(now, now.Sub(last)-machineTick-timerSlack)
 			m.mu.Lock()
@@ -78,7 +78,7 @@ func (m *gauge) follow(processes func() []int) {
 // time while a node that computes is many times slower than usual.
 func (m *gauge) measureNodes(ctx context.Context) {
 	var before map[string]threadTime
-	for from := record.Monotonic(); stage.Sleep(ctx, threadTick) == nil; {
+	for from := record.Monotonic(); sleep.For(ctx, threadTick) == nil; {
 		m.mu.Lock()
 		processes := m.processes
 		m.mu.Unlock()

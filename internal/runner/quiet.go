@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 
@@ -74,9 +75,9 @@ func (q *quiet) forget(name string) {
 // sleep waits before a step.
 func (q *quiet) sleep(ctx context.Context, d time.Duration) error {
 	if q.run.commands == nil || d <= 0 {
-		return stage.Sleep(ctx, d)
+		return sleep.For(ctx, d)
 	}
-	return q.wait(ctx, func(ctx context.Context) error { return stage.Sleep(ctx, d) })
+	return q.wait(ctx, func(ctx context.Context) error { return sleep.For(ctx, d) })
 }
 
 // active returns the faults that a quiet period ends.
@@ -124,7 +125,7 @@ func (q *quiet) hold(ctx context.Context) error {
 // lift ends the active faults, and grants the requests. A fault that is cut short must still have had an effect, but not a certain one.
 func (q *quiet) lift(ctx context.Context) error {
 	for _, e := range q.active() {
-		if err := stage.Sleep(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
+		if err := sleep.For(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
 			return err
 		}
 		proof, least := e.Action.Proof()[0], 1.0

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"whitewater/internal/plan"
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
@@ -122,7 +122,7 @@ func (r *recorder) keepCurrent(ctx context.Context, c *cluster.Cluster) (stop fu
 	ctx, cancel := context.WithCancel(ctx)
 	var done sync.WaitGroup
 	done.Go(func() {
-		for began := time.Now(); stage.Sleep(ctx, max(time.Second, time.Since(began)/100)) == nil; {
+		for began := time.Now(); sleep.For(ctx, max(time.Second, time.Since(began)/100)) == nil; {
 			r.update(c, func(*runfolder.State) {})
 		}
 	})

@@ -13,6 +13,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -27,7 +28,7 @@ func (n noted) Do(ctx context.Context, _ *stage.Stage, st stage.Step) ([]string,
 	if *n.ids = append(*n.ids, st.ID); len(*n.ids) == cap(*n.ids) {
 		return nil, errors.New("full")
 	}
-	return nil, stage.Sleep(ctx, time.Second)
+	return nil, sleep.For(ctx, time.Second)
 }
 
 func TestSteps_Repeat(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/check/metric"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
@@ -84,7 +85,7 @@ func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
 		waits = append(waits, &ruleWait{rule: rule, patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), healed: r.lastHealed()})
 	}
 	for len(waits) > 0 {
-		if stage.Sleep(ctx, ruleInterval) != nil {
+		if sleep.For(ctx, ruleInterval) != nil {
 			return nil
 		}
 		span.To = record.Monotonic()

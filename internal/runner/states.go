@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
@@ -57,7 +57,7 @@ func (r *recorder) writeStates(ctx context.Context, c stateSource) error {
 			seen[state] = true
 			err = lines.Write(state)
 		}
-		if stage.Sleep(ctx, stateInterval) != nil {
+		if sleep.For(ctx, stateInterval) != nil {
 			break
 		}
 	}

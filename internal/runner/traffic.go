@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/event"
 	"whitewater/pkg/harness/record"
@@ -78,7 +78,7 @@ func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) 
 		if err := t.recordWhile(ctx, client, &allowed); err != nil {
 			return err
 		}
-		if err := stage.Sleep(ctx, messagePause); err != nil {
+		if err := sleep.For(ctx, messagePause); err != nil {
 			return err
 		}
 	}

@@ -11,8 +11,8 @@ import (
 
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/system"
@@ -52,7 +52,7 @@ func (p *printer) follow(ctx context.Context, dir string, tried *plan.Plan) (sto
 	var done sync.WaitGroup
 	p.lastWord = time.Now()
 	done.Go(func() {
-		for began, seen := time.Now(), int64(-1); stage.Sleep(ctx, lookPause) == nil; {
+		for began, seen := time.Now(), int64(-1); sleep.For(ctx, lookPause) == nil; {
 			folder, err := runfolder.Open(dir)
 			if err != nil {
 				continue // it is being made

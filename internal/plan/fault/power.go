@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/diskfault"
@@ -114,7 +115,7 @@ func (p *Power) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 		if err != nil {
 			return nil, err
 		}
-		if err := stage.Sleep(ctx, time.Duration(p.Hang)); err != nil {
+		if err := sleep.For(ctx, time.Duration(p.Hang)); err != nil {
 			return nil, err
 		}
 	}

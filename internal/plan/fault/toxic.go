@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/network"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/stream"
 	toxics "whitewater/pkg/chaos/toxic"
@@ -126,7 +127,7 @@ func (t *Toxic) grow(ctx context.Context, s *stage.Stage, st stage.Step) error {
 		if changes, err = part.on(ways, fmt.Sprintf("%s_%d", st.Name, i), 0); err != nil {
 			return err
 		}
-		if err := stage.Sleep(ctx, time.Duration(t.Grow)/(growthSteps-1)); err != nil {
+		if err := sleep.For(ctx, time.Duration(t.Grow)/(growthSteps-1)); err != nil {
 			return err
 		}
 		if err := s.Cluster.Network().Apply(ctx, changes...); err != nil {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 const (
@@ -43,7 +45,7 @@ func linger(ctx context.Context, s *Stage, faults []*Entry) error {
 		if !slices.ContainsFunc(faults, short) || time.Since(s.Talk.At) > longestSilence {
 			return nil
 		}
-		if err := Sleep(ctx, lingerPause); err != nil {
+		if err := sleep.For(ctx, lingerPause); err != nil {
 			return err
 		}
 	}

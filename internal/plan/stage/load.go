@@ -3,6 +3,8 @@ package stage
 import (
 	"context"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 // Pausable is load that steps can hold back.
@@ -48,7 +50,7 @@ func (s *Stage) MarkLoad() {
 // before "within". The time since the mark does not count, because a restart may have taken all of it.
 func (s *Stage) AwaitDrivers(ctx context.Context, n int, within time.Duration) error {
 	long := time.Duration(min(float64(n)/s.Rate, within.Seconds()/2) * float64(time.Second))
-	if err := Sleep(ctx, long); err != nil || s.Drivers == nil {
+	if err := sleep.For(ctx, long); err != nil || s.Drivers == nil {
 		return err
 	}
 	longer, cancel := context.WithTimeout(ctx, within/4)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
@@ -67,7 +68,7 @@ func staysOpen(ctx context.Context, address string) bool {
 		if time.Since(began) >= closeTime {
 			return true
 		}
-		if Sleep(ctx, retryPause) != nil {
+		if sleep.For(ctx, retryPause) != nil {
 			return false
 		}
 	}

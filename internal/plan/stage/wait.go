@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 // Late means that something did not happen in time.
@@ -43,18 +45,6 @@ func TimedOut(err error, what string, within time.Duration, must bool) error {
 	return err
 }
 
-// Sleep returns after d, or with the context's error.
-func Sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
 // Patient returns a context that ends with context.DeadlineExceeded once progress has not risen for the given time. progress is called
 // from another goroutine.
 func Patient(parent context.Context, within time.Duration, progress func() uint64) (context.Context, context.CancelFunc) {
@@ -62,7 +52,7 @@ func Patient(parent context.Context, within time.Duration, progress func() uint6
 	done, reached := make(chan struct{}), progress()
 	go func() {
 		defer close(done)
-		for risen := time.Now(); Sleep(ctx, min(within/10, time.Until(risen.Add(within)))) == nil; {
+		for risen := time.Now(); sleep.For(ctx, min(within/10, time.Until(risen.Add(within)))) == nil; {
 			if now := progress(); now > reached {
 				reached, risen = now, time.Now()
 			} else if time.Since(risen) >= within {

@@ -12,6 +12,7 @@ import (
 
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 )
 
 // maxLine is how many bytes of a line are matched, and how many are read from a file at once.
@@ -89,7 +90,7 @@ func firstToPrint(ctx context.Context, outputs []*output, pattern *regexp.Regexp
 				return o.node, nil
 			}
 		}
-		if err := stage.Sleep(ctx, pause); err != nil {
+		if err := sleep.For(ctx, pause); err != nil {
 			return "", err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/observe"
 )
@@ -59,7 +60,7 @@ func awaitFired(ctx context.Context, s *stage.Stage, trigger string, within time
 	defer cancel()
 	t, err := s.Net.Trigger(ctx, trigger)
 	for err == nil && t.Fired == 0 {
-		if err = stage.Sleep(ctx, 2*poll); err == nil {
+		if err = sleep.For(ctx, 2*poll); err == nil {
 			t, err = s.Net.Trigger(ctx, trigger)
 		}
 	}
@@ -75,7 +76,7 @@ func awaitReceiving(ctx context.Context, s *stage.Stage, sel selector.Selector, 
 	defer cancel()
 	nodes, err := sel.Pick(s.Pool(stage.IsPresent))
 	for err == nil && slices.ContainsFunc(nodes, func(n string) bool { return !s.Cluster.Receives(n) }) {
-		err = stage.Sleep(ctx, poll)
+		err = sleep.For(ctx, poll)
 	}
 	return stage.TimedOut(err, sel.String()+" to receive a part of a snapshot", within, stage.MayHappen)
 }

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/system"
 )
@@ -77,7 +78,7 @@ func put(ctx context.Context, s *stage.Stage, conn load.Conn, op *load.Operation
 		if reply.Final {
 			return fmt.Errorf("the write of %s was refused: %s", op.Key, reply.Err)
 		}
-		if err := stage.Sleep(ctx, poll); err != nil {
+		if err := sleep.For(ctx, poll); err != nil {
 			return stage.TimedOut(err, fmt.Sprintf("the write of %s (%s)", op.Key, reply.Err), within, stage.MayHappen)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/breakpoint"
+	"whitewater/internal/sleep"
 	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 )
@@ -100,7 +101,7 @@ func (f Failpoints) Survey(ctx context.Context, ids []string, d time.Duration) (
 	for _, c := range clients {
 		err = errors.Join(err, c.BeginSurvey())
 	}
-	pause(ctx, d)
+	_ = sleep.For(ctx, d)
 	for _, c := range clients {
 		names, endErr := c.EndSurvey()
 		called, err = append(called, names...), errors.Join(err, endErr)

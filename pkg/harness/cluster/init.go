@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/host"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/system"
 )
 
@@ -93,18 +94,8 @@ func (s *starter) runInit(ctx context.Context, n *Node, step system.Init, spec s
 			}
 			return err
 		}
-		if !pause(ctx, retryPause) {
+		if sleep.For(ctx, retryPause) != nil {
 			return fmt.Errorf("%s has not succeeded in %v: %s; its output is in %s", what, within, last, logs)
 		}
-	}
-}
-
-// pause returns true after d, or false if the context ends first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
 	}
 }

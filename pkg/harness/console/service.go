@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/system"
 )
 
@@ -134,7 +135,7 @@ func (c *Console) planSnapshot(a Action, url string) task {
 			if err == nil {
 				err = ask.run(ctx)
 			}
-			for deadline := time.Now().Add(snapshotTime); err == nil; err = stage.Sleep(ctx, snapshotPoll) {
+			for deadline := time.Now().Add(snapshotTime); err == nil; err = sleep.For(ctx, snapshotPoll) {
 				if index, err = c.can.inspector.SnapshotIndex(ctx, c.client, url); err != nil || index != before || time.Now().After(deadline) {
 					break
 				}

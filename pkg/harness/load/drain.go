@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 // drainQuiet is how long a queue that owes messages must have been empty before the drain believes it. A message whose consumer has gone
@@ -51,7 +53,7 @@ func (q *queueDrain) Read(ctx context.Context, r *Readers) error {
 			if empty = 0; op.Outcome != OK && len(q.owed) == 0 {
 				return nil // nothing is left to find out
 			} else if op.Outcome != OK {
-				wait(ctx, pollPause)
+				_ = sleep.For(ctx, pollPause)
 			} else if delivered++; delivered > 10*q.sent {
 				return errors.New("the queue does not become empty: it has delivered ten times as many messages as were sent")
 			}
@@ -61,7 +63,7 @@ func (q *queueDrain) Read(ctx context.Context, r *Readers) error {
 			since = time.Now()
 		}
 		done := len(q.owed) == 0 && empty >= len(nodes)
-		if done || !wait(ctx, pollPause) && time.Since(since) >= drainQuiet {
+		if done || sleep.For(ctx, pollPause) != nil && time.Since(since) >= drainQuiet {
 			r.load.journal.add(op)
 			return nil
 		}

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 // finalReaders is the number of clients that share the reads of Readers.All.
@@ -133,7 +135,7 @@ func (r *Readers) poll(ctx context.Context, c *client, read Operation, complete 
 		if op.Outcome == OK || last.Outcome != OK {
 			last = op
 		}
-		if op.Outcome == OK && (r.load.options.LikeJepsen || complete(op)) || !wait(ctx, pollPause) {
+		if op.Outcome == OK && (r.load.options.LikeJepsen || complete(op)) || sleep.For(ctx, pollPause) != nil {
 			r.load.journal.add(last)
 			return last
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 // roundPause is the time between two rounds of [ReplicaReads].
@@ -61,7 +63,7 @@ func (k *replicaReads) Read(ctx context.Context, r *Readers) error {
 			}
 		}
 		last = last && (time.Since(moved) >= patience || time.Since(began) >= 10*patience)
-		if open = still; len(open) == 0 || last || !wait(ctx, roundPause) {
+		if open = still; len(open) == 0 || last || sleep.For(ctx, roundPause) != nil {
 			break
 		}
 	}

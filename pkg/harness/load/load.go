@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 
@@ -144,7 +145,7 @@ func (l *Load) enter(ctx context.Context) bool {
 				return true
 			}
 			l.mu.Unlock()
-			if !wait(ctx, trickleGap/2+rand.N(trickleGap)) { // at random, so that all clients get turns
+			if sleep.For(ctx, trickleGap/2+rand.N(trickleGap)) != nil { // at random, so that all clients get turns
 				return false
 			}
 		default:

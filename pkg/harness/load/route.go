@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"whitewater/internal/sleep"
 )
 
 const (
@@ -65,20 +67,5 @@ func (c *client) firstNode(writes bool) string {
 // pause waits with exponential backoff. The wait varies randomly by ±50%, so that clients do not retry at the same moment.
 func (c *client) pause(ctx context.Context, tries int) {
 	d := min(backoffMax, backoffMin<<min(tries, 10))
-	wait(ctx, d/2+time.Duration(c.rand.Int64N(int64(d))))
-}
-
-// wait returns true after d, or false if the context ends first.
-func wait(ctx context.Context, d time.Duration) bool {
-	if d <= 0 {
-		return ctx.Err() == nil
-	}
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
+	_ = sleep.For(ctx, d/2+time.Duration(c.rand.Int64N(int64(d))))
 }

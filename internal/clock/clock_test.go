@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -242,5 +243,15 @@ func TestVDSO_IsFoundWithoutTheCLibrary(t *testing.T) {
 	}
 	if launch(t, Config{}, compile(t, "looker")).next() != 1 {
 		t.Error("/proc/self/auxv names the kernel's vDSO")
+	}
+}
+
+func TestNode_CannotSetTheClockOfTheHost(t *testing.T) {
+	n := startNode(t, Config{}, `"$@"`)
+	n.begin("set", realtime, 0)
+	for range 2 {
+		if err := syscall.Errno(n.next()); err != syscall.EPERM {
+			t.Errorf("the call has reached the kernel: %v", err)
+		}
 	}
 }

@@ -3,6 +3,7 @@
 package clock
 
 import (
+	"math"
 	"slices"
 
 	"golang.org/x/sys/unix"
@@ -60,6 +61,7 @@ func gapRules(config Config) []rule {
 	all := options(gap{"the time stamps of packets keep the true time", (*tool).isMoved}, 4,
 		unix.SO_TIMESTAMP, unix.SO_TIMESTAMPNS, unix.SO_TIMESTAMPING, unix.SO_TIMESTAMP_NEW, unix.SO_TIMESTAMPNS_NEW, unix.SO_TIMESTAMPING_NEW)
 	all = append(all, rule{unix.SYS_IO_URING_SETUP, nil, func(c *call) { c.meet(gap{"the timers of io_uring keep the true time", (*tool).isMoved}) }})
+	all = append(all, rule{unix.SYS_CLOCK_SETTIME, []test{equals(0, uint32(realtime))}, (*call).setClock}, rule{unix.SYS_SETTIMEOFDAY, []test{given(0)}, (*call).setClock})
 	if !config.Drift {
 		return all
 	}
@@ -75,4 +77,11 @@ func (c *call) open(arg int) {
 	if path := make([]byte, len(uptime)); c.thread.Process.Read(*c.arg(arg), path) == nil && string(path) == uptime {
 		c.meet(gap{"/proc/uptime keeps the true time", (*tool).hasDrifted})
 	}
+}
+
+// setClock refuses to set the wall clock, as a container does. A program of root would give the node's wrong time to the host.
+func (c *call) setClock() {
+	c.Orig_rax = math.MaxUint64 // the kernel skips the call
+	c.atEnd(func() { c.fail(unix.EPERM) })
+	c.tool.loop.Differ("a program was not allowed to set the clock")
 }

@@ -59,6 +59,10 @@ func (w *wait) try(name string) (err error) {
 	switch name {
 	case "go":
 		<-time.After(w.length)
+	case "set": // with a time that the kernel rejects, so that no mistake can move the host's clock
+		for _, err := range []error{unix.ClockSettime(unix.CLOCK_REALTIME, &unix.Timespec{Nsec: -1}), unix.Settimeofday(&unix.Timeval{Usec: -1})} {
+			fmt.Printf("%d\n", err)
+		}
 	case "spin":
 		spin(w.length)
 	case "sleep-until":

@@ -99,7 +99,13 @@ func (c *Cluster) MoveClocks(ids []string, by time.Duration) error {
 func (c *Cluster) SetClockRate(id string, rate float64) error {
 	return c.changeClocks([]string{id}, func(p *proofs) error {
 		p.made.Drift = record.Monotonic()
-		return p.clock.SetRate(rate)
+		if err := p.clock.SetRate(rate); err != nil {
+			return err
+		}
+		if nodes, err := c.withDisks([]string{id}); err == nil {
+			nodes[0].disk.SetClockRate(rate)
+		}
+		return nil
 	})
 }
 

@@ -57,6 +57,9 @@ func (n *Node) exit(end host.End) Exit {
 	if disk := n.owner.disk; disk != nil && disk.Failed() > n.owner.failedBefore {
 		exit.DiskFailed = true
 	}
+	if disk := n.owner.disk; disk != nil && !exit.Clean {
+		disk.NoteFailure()
+	}
 	if n.isSide() {
 		exit.Process, exit.How = n.part, "process "+n.part+": "+exit.How
 	}

@@ -159,20 +159,24 @@ func ioGetEvents(c *aioCall) answer {
 	if least < 0 || least > int64(c.args[2]) {
 		return answer{errno: unix.EINVAL}
 	}
-	timeout, look := time.NewTimer(limit), time.NewTicker(signalInterval)
-	defer timeout.Stop()
+	left, look := c.session.disk.countDown(limit), time.NewTicker(signalInterval)
 	defer look.Stop()
 	for signalled, interrupted := false, false; ; {
 		a, changed := c.ring.take(c, least)
 		if interrupted && a == (answer{}) {
 			return answer{errno: unix.EINTR}
 		} else if changed == nil {
+			if a.run && 0 < limit && limit < Forever && c.session.disk.rate() != 1 {
+				c.session.disk.differ("the time limit of io_getevents for polls keeps the true time")
+			}
 			return a
 		}
 		select {
 		case <-changed:
-		case <-timeout.C:
-			least = 0
+		case <-time.After(left()):
+			if left() <= 0 {
+				least = 0
+			}
 		case <-look.C:
 			unblocked, harmless := c.signals()
 			if unblocked { // only the kernel can deliver it under the call's mask

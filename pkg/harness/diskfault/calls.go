@@ -80,6 +80,7 @@ var intercepts = slices.Concat([]call{
 	{nr: unix.SYS_MSYNC, when: waitsForDisk, handle: syncMapping},
 	{nr: unix.SYS_SYNCFS, handle: syncAll},
 	{nr: unix.SYS_SYNC, handle: syncAll},
+	{nr: unix.SYS_UMOUNT2, when: []condition{{arg: 1, bits: unix.MNT_DETACH, none: true}}, handle: unmount},
 
 	{nr: unix.SYS_OPENAT, when: createsOrTruncates, handle: func(s *session, n *notification) answer { return s.open(n, 0, 1, n.args[2]) }},
 	{nr: unix.SYS_OPENAT2, handle: openat2},

@@ -33,23 +33,25 @@ type Disk struct {
 	home place  // of dir
 
 	failpoints
-	reported    sync.Map // the text of each difference
+	reported    sync.Map                // the text of each difference
+	clockRate   atomic.Pointer[float64] // nil: 1
 	plannedSync atomic.Pointer[func() bool]
 
-	mu       sync.Mutex // guards all below
-	sessions []*session
-	fault    Fault
-	space    *space             // nil without Fault.Full
-	reserved map[identity]int64 // for each file, the end of what fallocate has reserved
-	changed  chan struct{}      // closed and replaced when the fault changes
-	hits     int64
-	harmed   time.Time // see FirstHarm
-	hold     *hold
-	written  int64 // calls that wrote to the data directory, or mapped a file of it for writing
-	outside  outside
-	watches  map[identity]uint32 // the events of inotify that programs have asked for
-	running  []*operation        // the kernel was told to carry them out, and their effects are not recorded yet
-	compared time.Time           // when all mapped files were last compared with their shadows
+	mu        sync.Mutex // guards all below
+	sessions  []*session
+	lastEnded *session
+	fault     Fault
+	space     *space             // nil without Fault.Full
+	reserved  map[identity]int64 // for each file, the end of what fallocate has reserved
+	changed   chan struct{}      // closed and replaced when the fault changes
+	hits      int64
+	harmed    time.Time // see FirstHarm
+	hold      *hold
+	written   int64 // calls that wrote to the data directory, or mapped a file of it for writing
+	outside   outside
+	watches   map[identity]uint32 // the events of inotify that programs have asked for
+	running   []*operation        // the kernel was told to carry them out, and their effects are not recorded yet
+	compared  time.Time           // when all mapped files were last compared with their shadows
 	unsynced
 	redirect map[uint16]uint16 // for the program's TCP connections: maps a destination port to its replacement (see Redirect)
 }

@@ -39,7 +39,8 @@ func protect(s *session, n *notification) answer {
 	if !s.mayProtect.Load() {
 		return proceed
 	}
-	return s.shadow(n, s.mappings(n))
+	mapped, _ := s.mappings(n)
+	return s.shadow(n, mapped)
 }
 
 func (s *session) shadow(n *notification, mapped []mapping) answer {
@@ -67,13 +68,16 @@ type mapping struct {
 	span
 }
 
-// mappings returns what is mapped from the data directory in the memory that a call's first two arguments give.
-func (s *session) mappings(n *notification) (all []mapping) {
+// mappings returns what is mapped from the data directory in the memory that a call's first two arguments give, and whether that
+// memory has no holes.
+func (s *session) mappings(n *notification) (all []mapping, complete bool) {
 	mapped, err := procmaps.Read(int(n.tid))
 	s.missed(err)
 	asked := spanOf(int64(n.args[0]), n.args[1]).pages()
+	missing := asked.length()
 	for _, memory := range mapped {
 		part := span{memory.Start, memory.End}.within(asked)
+		missing -= part.length()
 		if !memory.Shared || memory.Deleted || part.length() <= 0 {
 			continue
 		}
@@ -83,7 +87,7 @@ func (s *session) mappings(n *notification) (all []mapping) {
 			all = append(all, m)
 		}
 	}
-	return all
+	return all, missing <= 0
 }
 
 // compare enters what was stored into a span of a mapped file as writes of that time, one for each page.

@@ -24,6 +24,7 @@ type operation struct {
 	visible func() bool   // reports whether the whole effect can be seen; nil: there is no such sign
 	instead func() answer // carries it out in the kernel's place; nil: the kernel does
 	record  func()        // enters the effect, if there was one
+	refusal unix.Errno    // what a sync returns although it has worked
 	trap    *Trap         // waits for the end of the operation; nil: none does
 }
 

@@ -38,6 +38,12 @@ func (*Disk) Redirect(map[uint16]uint16) {}
 // Set does nothing.
 func (*Disk) Set(Fault) {}
 
+// SetClockRate does nothing.
+func (*Disk) SetClockRate(float64) {}
+
+// NoteFailure does nothing.
+func (*Disk) NoteFailure() {}
+
 // Sync does nothing.
 func (*Disk) Sync() {}
 

@@ -120,6 +120,12 @@ func (f *openFile) position() (offset int64, flags int) {
 	return offset, int(bits)
 }
 
+// isOnlyPath reports whether a descriptor was opened with O_PATH. The kernel refuses most calls on it.
+func (f *openFile) isOnlyPath() bool {
+	var link unix.Stat_t
+	return unix.Lstat(f.link, &link) == nil && link.Mode&0o600 == 0
+}
+
 // reached reports whether the position of a descriptor is at least offset. A write moves it last, after the file has grown.
 func (f *openFile) reached(offset int64) bool {
 	position, _ := f.position()

@@ -29,11 +29,12 @@ type session struct {
 	tracer   func() (*tracer.Tracer, error) // for processes that have none yet
 
 	noNewRights bool
+	endedAt     time.Time // Disk.mu guards it
 	exposure    exposure
 
 	latest     atomic.Pointer[notification]
 	staller    atomic.Pointer[Trap] // holds all calls until it is released
-	traces     atomic.Bool          // the tracer was started
+	traces     atomic.Bool          // the tracer has attached to a process
 	mayProtect atomic.Bool          // a file is mapped that mprotect can make writable
 }
 
@@ -95,7 +96,7 @@ func (s *session) run() {
 		d.unobserved = err.Error()
 	}
 	closeFD(s.listener)
-	s.listener = -1
+	s.listener, s.endedAt, d.lastEnded = -1, time.Now(), s
 	d.sessions = slices.DeleteFunc(d.sessions, func(other *session) bool { return other == s })
 	d.compareAll(len(d.sessions) == 0)
 }

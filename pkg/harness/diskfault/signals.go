@@ -3,12 +3,8 @@
 package diskfault
 
 import (
-	"cmp"
 	"encoding/binary"
 	"os"
-	"sync"
-	"sync/atomic"
-	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -51,7 +47,9 @@ func setAction(s *session, n *notification) answer {
 		if err == nil {
 			err = t.Attach(tracer.Target{Thread: int(n.tid), UntilExec: true}) // after an exec its handlers are gone
 		}
-		if err != nil && s.waits(n) {
+		if err == nil {
+			s.traces.Store(true)
+		} else if s.waits(n) {
 			s.exposure.add(program)
 		}
 		s.send(n.id, proceed)
@@ -73,47 +71,9 @@ func (s *session) startTracer() (*tracer.Tracer, error) {
 	t.OnDifference(func(d tracer.Difference) {
 		s.disk.report(record.Difference{What: d.What, From: monotonic(d.At), Broke: d.Broke, Harmless: d.Harmless})
 	})
-	s.traces.Store(true)
 	s.pending.Go(func() {
 		<-s.gone
 		_ = t.Close() // an early end was reported as a difference
 	})
 	return t, nil
-}
-
-// exposure is about the programs that have such a handler, and cannot have the tracer.
-type exposure struct {
-	programs sync.Map
-	began    atomic.Pointer[time.Time] // nil: there are none
-
-	// Only the goroutine that receives uses these.
-	previous      time.Time // of the last notification
-	after, before time.Time // between them, the last call was interrupted
-}
-
-func (e *exposure) add(program string) {
-	e.programs.Store(program, true)
-	e.began.CompareAndSwap(nil, new(time.Now()))
-}
-
-// noteInterruptions reports an exposed program that may have got EINTR. The kernel numbers the notifications, so one that a signal has taken
-// back leaves a gap. It does not tell whose that was. But a program that has got the error soon tries again, or writes a message.
-func (s *session) noteInterruptions(previous, n *notification) {
-	const soon = 5 * time.Second
-	e := &s.exposure
-	began := e.began.Load()
-	if began == nil {
-		return
-	}
-	now := time.Now()
-	if n.id != previous.id+1 {
-		e.after, e.before = cmp.Or(e.previous, *began), now
-	}
-	if e.previous = now; now.Sub(e.before) > soon {
-		return
-	}
-	if _, exposed := e.programs.Load(programOf(n.tid)); exposed && !isOurs(tracerOf(n.tid)) {
-		e.before = time.Time{}
-		s.disk.differSince(e.after, "signals made calls on files fail with EINTR, which the disk model can prevent only with ptrace on amd64")
-	}
 }

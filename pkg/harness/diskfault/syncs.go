@@ -3,6 +3,7 @@
 package diskfault
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"path/filepath"
@@ -21,8 +22,7 @@ func syncFile(s *session, n *notification) answer {
 		s.syncOutside(n, &f)
 		return proceed
 	}
-	var link unix.Stat_t
-	if unix.Lstat(f.link, &link) == nil && link.Mode&0o600 == 0 { // O_PATH, for which the kernel has an error
+	if f.isOnlyPath() {
 		return proceed
 	}
 	op := s.operation(n, kindSync, f.path, f.id())
@@ -47,11 +47,15 @@ func (s *session) syncOutside(n *notification, f *openFile) {
 
 // syncMapping handles msync, which is fdatasync for the mapped spans.
 func syncMapping(s *session, n *notification) answer {
-	mapped := s.mappings(n)
+	mapped, complete := s.mappings(n)
 	if len(mapped) == 0 || n.args[0]%pageSize != 0 || uint32(n.args[2])&^unix.MS_INVALIDATE != unix.MS_SYNC {
 		return proceed
 	}
-	return s.sync(s.operation(n, kindSync, mapped[0].path, identity{}), mapped[0].link, func() *flush {
+	op := s.operation(n, kindSync, mapped[0].path, identity{})
+	if !complete {
+		op.refusal = unix.ENOMEM
+	}
+	return s.sync(op, mapped[0].link, func() *flush {
 		fl := &flush{}
 		for _, m := range mapped {
 			s.disk.cover(fl, m.id(), m.span, true)
@@ -64,7 +68,7 @@ func syncMapping(s *session, n *notification) answer {
 func syncAll(s *session, n *notification) answer {
 	if n.nr == unix.SYS_SYNCFS {
 		var data unix.Stat_t
-		if f, ok := s.descriptor(n, 0); !ok || unix.Stat(s.disk.dir, &data) != nil || f.Dev != data.Dev {
+		if f, ok := s.descriptor(n, 0); !ok || f.isOnlyPath() || unix.Stat(s.disk.dir, &data) != nil || f.Dev != data.Dev {
 			return proceed
 		}
 	}
@@ -104,9 +108,9 @@ func (s *session) sync(op *operation, link string, cover func() *flush) answer {
 			alive := true
 			if t := op.trap; op.spring(t) {
 				defer close(t.done)
-				s.postpone(t, func() { s.send(op.call.id, answer{errno: errno}) })
+				s.postpone(t, func() { s.send(op.call.id, answer{errno: cmp.Or(errno, op.refusal)}) })
 			} else {
-				alive = s.send(op.call.id, answer{errno: errno})
+				alive = s.send(op.call.id, answer{errno: cmp.Or(errno, op.refusal)})
 			}
 			switch {
 			case alive && errno != 0:

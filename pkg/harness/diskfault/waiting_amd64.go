@@ -99,13 +99,13 @@ func hasBacklog(n *notification) bool {
 	return false
 }
 
-// mayBeFull stands in for poll where a sandbox forbids pidfd_getfd. A socket of TCP or UDP waits only if it has sent something.
+// mayBeFull stands in for poll where a sandbox forbids pidfd_getfd. A socket waits only if it has sent something.
 func mayBeFull(tid uint32, f *openFile) bool {
 	name := make([]byte, 32)
 	length, _ := unix.Getxattr(f.link, "system.sockprotoname", name) // only sockets have it
 	list := map[string]string{"TCP": "tcp", "TCPv6": "tcp6", "UDP": "udp", "UDPv6": "udp6"}[unix.ByteSliceToString(name[:max(0, length)])]
 	if list == "" {
-		return true
+		return !hasRoom(f.Ino)
 	}
 	for line := range strings.Lines(string(tableOf(tid, "net/"+list))) {
 		if words := strings.Fields(line); len(words) > 9 && words[9] == strconv.FormatUint(f.Ino, 10) {
@@ -113,4 +113,36 @@ func mayBeFull(tid uint32, f *openFile) bool {
 		}
 	}
 	return false
+}
+
+// hasRoom reports whether an inode is a Unix socket with room to send.
+func hasRoom(inode uint64) bool {
+	const showMemory, memoryAttribute = 0x20, 5 // UDIAG_SHOW_MEMINFO, UNIX_DIAG_MEMINFO
+	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
+	if err != nil {
+		return false
+	}
+	defer closeFD(fd)
+	request := struct {
+		unix.NlMsghdr
+		Family, States, Inode, Show uint32
+		Cookie                      uint64
+	}{Family: unix.AF_UNIX, Inode: uint32(inode), Show: showMemory, Cookie: math.MaxUint64}
+	request.Len, request.Type, request.Flags = uint32(binary.Size(request)), unix.SOCK_DIAG_BY_FAMILY, unix.NLM_F_REQUEST
+	var reply struct {
+		unix.NlMsghdr
+		_, Kind           uint8 // struct unix_diag_msg
+		_                 [14]byte
+		Attribute         unix.NlAttr
+		_, _, Sent, Limit uint32
+	}
+	message, _ := binary.Append(nil, binary.NativeEndian, request) // its size is fixed
+	if _, err := unix.Write(fd, message); err != nil {
+		return false
+	}
+	message = make([]byte, binary.Size(reply))
+	n, _ := unix.Read(fd, message) // too few bytes fail below
+	_, err = binary.Decode(message[:max(0, n)], binary.NativeEndian, &reply)
+	return err == nil && reply.Type == unix.SOCK_DIAG_BY_FAMILY && reply.Attribute.Type == memoryAttribute &&
+		reply.Sent < reply.Limit && (reply.Kind != unix.SOCK_DGRAM || reply.Sent == 0) // datagrams are also limited in number
 }

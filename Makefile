@@ -145,7 +145,7 @@ test-all: build ## run every test at full depth, with the manual's examples, the
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
-UNRACED := deploy mutants% packaging schemas internal/compat internal/doctest internal/upgrade internal/command/jepsen% \
+UNRACED := deploy mutants% packaging schemas internal/compat internal/conformance internal/doctest internal/upgrade internal/command/jepsen% \
 	$(addprefix internal/,assertion compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
@@ -154,6 +154,10 @@ CONCURRENT = $(filter-out whitewater $(addprefix whitewater/,$(UNRACED)),$(shell
 .PHONY: test-race
 test-race: build ## run the tests of PACKAGES (default: all with goroutines) under the race detector; needs a C compiler
 	$(SEEDED) WHITEWATER_BUILT=1 $(GO) test -race -vet=off -p $$(($$(nproc) + 1)) -skip '$(SEQUENTIAL)' $(or $(PACKAGES),$(CONCURRENT))
+
+.PHONY: conformance
+conformance: ## run tests of Go and CPython bare and under the instruments of a node, and compare; SUITE=go-os runs one: docs/project/testing.md
+	$(GO) test -vet=off -count=1 -v -timeout 1h -parallel $$((3 * $$(nproc))) -run '^TestSuites$$/$(SUITE)' ./internal/conformance -suites
 
 .PHONY: test-bench
 test-bench: ## test the module bench, which compiles other Raft libraries

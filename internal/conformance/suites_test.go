@@ -107,7 +107,7 @@ func TestSuites(t *testing.T) {
 		})
 	}
 	run("python-signals", pythonSuite, "signal")
-	run("python-processes", pythonSuite, "subprocess fork1 wait4")
+	run("python-processes", pythonSuite, "subprocess.ProcessTestCase subprocess.POSIXProcessTestCase fork1 wait4")
 	run("python-files", pythonSuite, "os posix fileio file_eintr shutil tempfile mmap fcntl")
 	run("python-time", pythonSuite, "time select poll epoll")
 	for _, pkg := range []string{"os", "os/exec", "os/signal", "time"} {

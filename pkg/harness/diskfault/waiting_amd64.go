@@ -99,7 +99,7 @@ func hasBacklog(n *notification) bool {
 	return false
 }
 
-// mayBeFull stands in for poll where a sandbox forbids pidfd_getfd. A socket waits only if it has sent something.
+// mayBeFull stands in for poll where a sandbox forbids pidfd_getfd.
 func mayBeFull(tid uint32, f *openFile) bool {
 	name := make([]byte, 32)
 	length, _ := unix.Getxattr(f.link, "system.sockprotoname", name) // only sockets have it
@@ -109,7 +109,10 @@ func mayBeFull(tid uint32, f *openFile) bool {
 	}
 	for line := range strings.Lines(string(tableOf(tid, "net/"+list))) {
 		if words := strings.Fields(line); len(words) > 9 && words[9] == strconv.FormatUint(f.Ino, 10) {
-			return !strings.HasPrefix(words[4], "00000000:")
+			const connecting, smallestBuffer = "02", 4096
+			queue, _, _ := strings.Cut(words[4], ":")
+			sent, _ := strconv.ParseUint(queue, 16, 64) // the kernel wrote a number
+			return words[3] == connecting || sent >= smallestBuffer
 		}
 	}
 	return false

@@ -49,6 +49,7 @@ func mayDiffer() map[string]string {
 		"packet_times":  "jump drift all",
 		"private_fork":  "disk jump drift functions all",
 		"ring":          "disk jump drift all",
+		"set_clock":     "jump drift all",
 		"socket_limits": "drift all",
 		"unmount":       "",
 		"watch_end":     "disk all",

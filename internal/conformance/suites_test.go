@@ -27,7 +27,7 @@ type suite struct {
 // compare fails if a test passes bare, and does not under instruments. Some tests depend on timing, so each gets two more tries.
 func (s suite) compare(t *testing.T) {
 	const limit, retries = 10 * time.Minute, 2
-	if os.Geteuid() == 0 { // as root, CPython's tests set the host's clock to the node's time
+	if os.Geteuid() == 0 { // as root, CPython's tests set the host's clock, and Go's mount file systems
 		s.args = append([]string{s.script, "sh"}, s.args...)
 		s.script = `chown 65534:65534 . ../printed && exec setpriv --reuid=65534 --regid=65534 --clear-groups --inh-caps=-all sh -c "$@"`
 	}

@@ -66,3 +66,9 @@ ALONE(packet_times) {
 	socketpair(AF_UNIX, SOCK_DGRAM, 0, pair), CALL(setsockopt, pair[0], SOL_SOCKET, SO_TIMESTAMPNS, &on, sizeof on);
 	AGREES(CLOCK_REALTIME, COARSE, (send(pair[1], "", 0, 0), recvmsg(pair[0], &message, 0)), nanos(*stamp));
 }
+
+// Only with times that Linux refuses: any other could set the host's clock.
+ALONE(set_clock) {
+	long invalid[] = {-1, -1};
+	CALL(clock_settime, CLOCK_REALTIME, invalid), CALL(settimeofday, invalid);
+}

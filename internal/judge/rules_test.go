@@ -93,6 +93,7 @@ func TestMetricRules_NeedEvidence(t *testing.T) {
 		"during a partition":  {bound, x(1), failed, 3, 6, fault(check.FaultPartition, 3, 6), check.Unknown},
 		"since a restart":     {bound, x(1), failed, 16, 20, fault(check.FaultKill, 16, 17), check.Unknown},
 		"vanished":            {bound, x(1), sample{}, 3, 20, nil, check.Unknown},
+		"a vanished count":    {system.MetricRule{Metric: "x_count", Min: new(1.0)}, sample{Series: map[string]float64{"x_count": 1}}, sample{}, 3, 20, nil, check.Unknown},
 		"NaN":                 {bound, x(1), sample{NaN: []string{"x"}}, 3, 20, nil, check.Unknown},
 		"an empty summary":    {bound, x(1), sample{NaN: []string{`x{quantile="0.5"}`}}, 3, 20, nil, check.Pass},
 		"infinite":            {bound, x(1), x(math.MaxFloat64), 3, 4, nil, check.Fail},

@@ -46,8 +46,11 @@ func (w *Watch) noteAnswer(p *page, s observe.Sample) {
 	}
 }
 
-// counts reports whether the rule is about counters, for which a missing series means 0.
+// counts reports whether the rule is about counters, for which a missing series means 0. That is no evidence for a lower bound.
 func (r Rule) counts() bool {
+	if r.Min != nil && *r.Min > 0 {
+		return false
+	}
 	return r.MaxRate != nil || slices.ContainsFunc([]string{"_total", "_count", "_sum", "_bucket"}, func(end string) bool { return strings.HasSuffix(r.Selector.Name, end) })
 }
 

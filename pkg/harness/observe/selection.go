@@ -3,6 +3,7 @@ package observe
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -31,6 +32,8 @@ var (
 	// seriesAndValue leaves out the time and the exemplar. Only in these does a sample of OpenMetrics differ from Prometheus's text format.
 	seriesAndValue = regexp.MustCompile(`^[^\s{]*(?:\s*\{(?:[^"}]|` + quotedText + `)*\}\s*|\s+)\S+`)
 	quotedName     = regexp.MustCompile(`^\{(?:(?:[^"}]|` + quotedText + `)*,)?\s*(` + quotedText + `)\s*[,}]`)
+
+	commentOrSample = regexp.MustCompile(`^#|^(?:[a-zA-Z_:][\w:.-]*\s|[\w:.-]*\s*\{.*\})\s*[-+]?(?i:[\d.]|inf|nan)`)
 )
 
 // nameOf returns the name of the metric in a line. One in quotes stands among the labels.
@@ -58,8 +61,10 @@ func (s *Selection) read(node string, page io.Reader) (map[string]float64, error
 	var chosen bytes.Buffer
 	lines := bufio.NewScanner(page)
 	lines.Buffer(nil, maxPageBytes)
+	hasText, hasMetrics := false, false
 	for lines.Scan() {
 		line := bytes.TrimSpace(bytes.TrimPrefix(lines.Bytes(), []byte("\uFEFF")))
+		hasText, hasMetrics = hasText || len(line) > 0, hasMetrics || commentOrSample.Match(line)
 		if name := nameOf(line); name != startTime && !slices.Contains(s.Names, name) {
 			continue
 		}
@@ -71,6 +76,9 @@ func (s *Selection) read(node string, page io.Reader) (map[string]float64, error
 	}
 	if err := lines.Err(); err != nil {
 		return nil, err
+	}
+	if hasText && !hasMetrics { // otherwise a page such as "try again later" would say that every counter is 0
+		return nil, errors.New("the page is not in Prometheus's text format")
 	}
 	series, err := parseAll(&chosen, func(string) bool { return true })
 	start := 0.0

@@ -72,3 +72,14 @@ x +Inf # {trace="a"} 1
 		t.Errorf("%+v, %v", got, err)
 	}
 }
+
+func TestSelection_RefusesAPageWithoutMetrics(t *testing.T) {
+	s := Selection{Names: []string{"x"}, Keep: func(string, string) bool { return true }}
+	for page, readable := range map[string]bool{
+		"": true, "# EOF\n": true, "oops\nother 1\n": true, "<html>\n<p>wait 5 s</p>": false, `{"error": 1}`: false, "{}": false, `{"a.b"} NaN`: true, "try later": false,
+	} {
+		if _, err := s.read("n1", strings.NewReader(page)); (err == nil) != readable {
+			t.Errorf("%q: %v", page, err)
+		}
+	}
+}

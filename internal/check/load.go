@@ -86,6 +86,8 @@ func likelyCause(f Fault, effect string, machines bool) string {
 		return "; no node read the moved clock while it was ready: let the fault last longer, or leave it out if the server never reads that clock"
 	case effect == "readers":
 		return "; no node opened its damaged file: restart the node, and choose `files` that it reads"
+	case effect == "bytes" && f.Kind == FaultPower:
+		return "; its nodes had no unsynced data in ${data}: see that they keep their files there, and write before the fault"
 	case effect == "fired":
 		return "; no message matched: check `when`"
 	case effect != "hits":

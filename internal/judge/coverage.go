@@ -30,7 +30,7 @@ func (r *run) uncovered(o check.Observed) string {
 		return why
 	}
 	for _, f := range r.course.Faults {
-		if !f.HadEffect() || o.Bounded {
+		if !f.HadEffect() && !f.Kills() || o.Bounded { // a power loss that meets no file still takes the memory
 			continue
 		}
 		name := fmt.Sprintf("the fault %q at %+.3fs", f, span{r.course.Start, f.From}.length().Seconds())

@@ -131,3 +131,11 @@ func TestLoad_ADrawnPlanNeedsOneFaultWithAnEffect(t *testing.T) {
 		}
 	}
 }
+
+func TestDecide_APassMustCoverAPowerLossThatMetNoFile(t *testing.T) {
+	r := completed(t, &plan.Plan{})
+	r.course.Faults = []check.Fault{{Kind: check.FaultPower, From: 2 * sec, MinEffect: map[string]float64{"bytes": 1}}}
+	if got := r.decide([]check.Finding{{Check: "new", Verdict: check.Pass, Observed: check.Observed{To: sec}}})[0]; got.Verdict != check.Unknown {
+		t.Errorf("%s, %s", got.Verdict, got.Summary)
+	}
+}

@@ -136,6 +136,9 @@ func (p *Power) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 
 // enterLosses records what the nodes of a fault have lost.
 func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Loss) {
+	if s.Lenient {
+		forgiveUnused(e, losses)
+	}
 	for _, node := range slices.Sorted(maps.Keys(losses)) {
 		loss := losses[node]
 		e.Effect[stage.EffectBytes] += float64(loss.Bytes)
@@ -146,6 +149,22 @@ func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Los
 		}
 	}
 	s.Record(e)
+}
+
+// forgiveUnused lifts the doubt about nodes that have written nothing, because a drawn plan cannot know when they will. If all are such
+// nodes, the fault had no effect.
+func forgiveUnused(e *stage.Entry, losses map[string]diskfault.Loss) {
+	unused := 0
+	for _, node := range slices.Sorted(maps.Keys(losses)) {
+		if loss := losses[node]; loss.Unused && loss.Bytes == 0 && len(loss.Outside)+len(loss.NotObserved) == 0 {
+			loss.Unused = false
+			losses[node], unused = loss, unused+1
+			e.Details = append(e.Details, node+" had written no file")
+		}
+	}
+	if unused > 0 && unused == len(losses) {
+		e.MinEffect[stage.EffectBytes] = max(1, e.MinEffect[stage.EffectBytes])
+	}
 }
 
 // describeLoss adds each thing that a node lost to a fault.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/plan/stage"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -39,5 +40,23 @@ func TestDoubtLoss(t *testing.T) {
 	}
 	if err := doubtLoss("n1", diskfault.Loss{}); err != nil {
 		t.Errorf("a node that had synced everything: %v", err)
+	}
+}
+
+func TestForgiveUnused(t *testing.T) {
+	for name, c := range map[string]struct {
+		other           diskfault.Loss
+		effect, doubted bool
+	}{
+		"nobody wrote":      {diskfault.Loss{Unused: true}, false, false},
+		"one wrote":         {diskfault.Loss{}, true, false},
+		"one wrote outside": {diskfault.Loss{Unused: true, Outside: []string{"/db"}}, true, true},
+	} {
+		e, losses := &stage.Entry{}, map[string]diskfault.Loss{"n1": {Unused: true}, "n2": c.other}
+		e.MinEffect = map[string]float64{}
+		forgiveUnused(e, losses)
+		if doubt := doubtLoss("n2", losses["n2"]); e.HadEffect() != c.effect || (doubt != nil) != c.doubted || doubtLoss("n1", losses["n1"]) != nil {
+			t.Errorf("%s: it demands %v, and the doubt is %v", name, e.MinEffect, doubt)
+		}
 	}
 }

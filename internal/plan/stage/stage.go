@@ -35,7 +35,7 @@ type Stage struct {
 	Journal *runfolder.Journal // nil: nothing is recorded
 	Folder  *runfolder.Folder  // has the output of the nodes; nil: no step may await a line
 	Lookout *Lookout
-	Lenient bool // see [selector.Pool]
+	Lenient bool // the plan has best_effort; see also [selector.Pool]
 
 	Ledger Ledger
 	Mark   Mark

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"maps"
 	"os"
+	"path"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -72,13 +75,19 @@ func spareClients(sys *system.System) (spared []string) {
 	}
 	for i, role := range sys.Roles {
 		otherUse := func(r system.Role) bool {
-			return !r.Once && r.Image == role.Image && (!isClient(r) || !slices.Equal(r.Command, role.Command))
+			return !r.Once && r.Image == role.Image && (!isClient(r) || !runAlike(r, role))
 		}
 		if isClient(role) && !slices.ContainsFunc(sys.Roles, otherUse) {
 			sys.Roles[i].Spared, spared = true, append(spared, role.Name)
 		}
 	}
 	return spared
+}
+
+// runAlike reports whether two services with one image do the same. A variable can choose what an image does, unless the command only waits.
+func runAlike(a, b system.Role) bool {
+	waits := len(a.Command) > 0 && slices.Contains([]string{"sleep", "tail"}, path.Base(a.Command[0]))
+	return slices.Equal(a.Command, b.Command) && slices.Equal(a.Args, b.Args) && reflect.DeepEqual(a.Entrypoint, b.Entrypoint) && (waits || maps.Equal(a.Env, b.Env))
 }
 
 // reportsSetup reports whether a command, or a file that it names, contains the record antithesis_setup or an SDK's call that writes it.

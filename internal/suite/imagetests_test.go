@@ -18,3 +18,18 @@ func TestSpareClients_ThatShareAnImage(t *testing.T) {
 		}
 	}
 }
+
+func TestSpareClients_NotAWorkerFromTheirImage(t *testing.T) {
+	for name, change := range map[string]func(*system.Role){
+		"entrypoint": func(r *system.Role) { r.Entrypoint = &[]string{"work"} },
+		"variable":   func(r *system.Role) { r.Env = map[string]string{"ROLE": "worker"} },
+	} {
+		sys := &system.System{Roles: []system.Role{{Name: "web"}, {Name: "a"}, {Name: "b"}}}
+		sys.Roles[0].Image, sys.Roles[1].Image, sys.Roles[2].Image = "web", "tests", "tests"
+		sys.Tests.Services = []string{"a", "b"}
+		change(&sys.Roles[2])
+		if got := spareClients(sys); len(got) != 0 {
+			t.Errorf("b has its own %s, but %v are spared", name, got)
+		}
+	}
+}

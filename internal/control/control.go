@@ -122,6 +122,11 @@ func (t *trial) precedesFaults() bool {
 
 func (t *trial) shows(f check.Finding) bool { return f.Verdict == check.Fail && t.Is(f) }
 
+// isOfStep reports whether the failure is that of a step. A control run only skips one that takes too long.
+func (t *trial) isOfStep() bool {
+	return slices.ContainsFunc(t.Result.Findings, func(f check.Finding) bool { return t.shows(f) && f.Check == plan.FindTimeline })
+}
+
 // answer makes runs of one kind until one passes or shows the failure, and reports whether one has.
 func (t *trial) answer(ctx context.Context, arm *runfolder.Arm) bool {
 	for before := arm.Passed + arm.Failed; t.err == nil && arm.Unknown+arm.Otherwise < mostUnclear; {
@@ -150,6 +155,8 @@ func (t *trial) run(ctx context.Context, arm *runfolder.Arm) error {
 	case err != nil: // that must not take the failure's verdict with it
 		arm.Unknown, t.unclear = arm.Unknown+1, "was not possible: "+err.Error()
 		return nil
+	case result.Verdict == check.Pass && result.Steps.Skipped > 0 && t.isOfStep():
+		arm.Unknown, t.unclear = arm.Unknown+1, "could not carry out a step either: "+result.Steps.FirstSkipped
 	case result.Verdict == check.Pass:
 		arm.Passed++
 	case result.Verdict != check.Fail:
@@ -159,8 +166,8 @@ func (t *trial) run(ctx context.Context, arm *runfolder.Arm) error {
 	default:
 		arm.Failed, telling = arm.Failed+1, arm.Failed == 0
 		for _, f := range result.Findings {
-			if f.Verdict == check.Fail && !slices.Contains(arm.Checks, f.Check) {
-				arm.Checks = append(arm.Checks, f.Check)
+			if subject := runfolder.Subject(f); f.Verdict == check.Fail && !slices.Contains(arm.Checks, subject) {
+				arm.Checks = append(arm.Checks, subject)
 			}
 		}
 	}

@@ -24,16 +24,18 @@ func resultOf(name string, verdict check.Verdict) runfolder.Result {
 
 func TestControl_Outcomes(t *testing.T) {
 	results := map[byte]runfolder.Result{
-		'p': resultOf("set", check.Pass), 'f': resultOf("set", check.Fail), 'u': resultOf("set", check.Unknown), 'o': resultOf("bank", check.Fail),
+		'p': resultOf(plan.FindTimeline, check.Pass), 'f': resultOf(plan.FindTimeline, check.Fail), 'u': resultOf(plan.FindTimeline, check.Unknown), 'o': resultOf("bank", check.Fail),
+		's': {Verdict: check.Pass, Steps: runfolder.Steps{Skipped: 1}},
 	}
 	for _, c := range []struct {
 		fault string
 		from  int64
-		runs  string // passed, failed, unknown, other failure, error; capitals are under instruments
+		runs  string // passed, failed, unknown, other failure, skipped step, error; capitals are under instruments
 		want  runfolder.ControlOutcome
 	}{
 		{"kill", 1, "p", runfolder.NeedsFaults},
 		{"kill", 1, "f", runfolder.WithoutFaults},
+		{"kill", 1, "sss", runfolder.Undecided},
 		{"kill", 3, "", runfolder.WithoutFaults},
 		{"power", 3, "P", runfolder.WithoutFaults},
 		{"power", 1, "UP", runfolder.NeedsFaults},
@@ -54,7 +56,7 @@ func TestControl_Outcomes(t *testing.T) {
 		left := c.runs
 		f := Failure{
 			System: (*system.System)(nil).OrDefault(), Plan: p, Result: results['f'], Dir: t.TempDir(), Work: filepath.Join(t.TempDir(), "work"),
-			Is: func(f check.Finding) bool { return f.Check == "set" }, Report: func(string) error { return nil },
+			Is: func(f check.Finding) bool { return f.Check == plan.FindTimeline }, Report: func(string) error { return nil },
 			Run: func(_ context.Context, p *plan.Plan, dir string) (runfolder.Result, error) {
 				if left == "" || (left[0] < 'a') != (len(p.Cluster.Instruments) > 0) {
 					t.Fatalf("%+v: a run with %v, where %q are left", c, p.Cluster.Instruments, left)
@@ -98,6 +100,23 @@ func TestWithoutFaults_SuitsEveryScenario(t *testing.T) {
 				t.Errorf("%s: %v", p.Name, err)
 			} else if hasStep(c, disturbs) || !slices.Equal(c.Instruments(sys), instruments) || !reflect.DeepEqual(c.Load, p.Load) {
 				t.Errorf("%s with %v:\n%s", p.Name, instruments, c.Source())
+			}
+		}
+	}
+}
+
+func TestExplains_OnlyWhatTheControlRunsHad(t *testing.T) {
+	assertion := func(said string) check.Finding {
+		return check.Finding{Check: plan.FindAssertions, Kind: check.KindProperty, Said: said}
+	}
+	c := runfolder.Control{Outcome: runfolder.OnlyInstrumented, Faultless: runfolder.Arm{Checks: []string{runfolder.Subject(assertion("a"))}}}
+	for want, findings := range map[bool][]check.Finding{
+		true:  {assertion("a"), {Check: plan.FindRestart}},
+		false: {assertion("b"), {Check: plan.FindRestart, Class: "crash"}},
+	} {
+		for _, f := range findings {
+			if c.Explains(runfolder.Subject(f)) != want {
+				t.Errorf("%+v: want %t", f, want)
 			}
 		}
 	}

@@ -18,6 +18,7 @@ type symptom struct {
 	check             string
 	cause, broad, key string // see huntfolder.Failure
 	former            string // likewise
+	subject           string // see runfolder.Subject
 	summary           string
 	shown             int64 // when it came to light, by the clock of the run; 0: unknown
 }
@@ -81,7 +82,7 @@ func symptoms(result runfolder.Result) (all []symptom) {
 
 func symptomOf(f check.Finding) symptom {
 	broad := causeOf(f)
-	s := symptom{check: f.Check, cause: broad, broad: broad, key: broad, summary: cut(f.Summary, maxSummary)}
+	s := symptom{check: f.Check, cause: broad, broad: broad, key: broad, subject: runfolder.Subject(f), summary: cut(f.Summary, maxSummary)}
 	if last := cause.Consequence(f.Summary); f.Kind == check.KindCrash && last != "" {
 		s.former = crash + cut(novelty.Kind(last), maxMessage)
 	}

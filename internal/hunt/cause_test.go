@@ -2,8 +2,11 @@ package hunt_test
 
 import (
 	"errors"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -87,5 +90,17 @@ func TestHunt_KnowsACrashByTheLastOfItsPanics(t *testing.T) {
 	o.Known = huntfolder.Patterns{regexp.MustCompile("^crash: panic: lock poisoned$")}
 	if runs, _, err := run(ctx, t, o); err != nil || !runs[0].Known || runs[1].Known {
 		t.Errorf("only the first run is known: %+v, %v", runs, err)
+	}
+}
+
+func TestHunt_APlanThatDoesNotShrinkNamesItsCauseOnce(t *testing.T) {
+	folder, script := newFolder(t, 1, 1), make([][]check.Finding, 100)
+	script[0] = failing("durability", "lost")
+	ctx, o := scripted(t, folder, script...)
+	o.First, o.ShrinkFor = true, time.Nanosecond
+	_, _, huntErr := run(ctx, t, o)
+	text, err := os.ReadFile(filepath.Join(folder.FailureDir("durability"), "smallest.yaml"))
+	if err := errors.Join(huntErr, err); err != nil || strings.Count(string(text), "It fails with:") != 1 {
+		t.Errorf("%v:\n%s", err, text)
 	}
 }

@@ -77,7 +77,7 @@ func (h *Hunt) beyondInstruments(run *huntfolder.Run, all []symptom) ([]symptom,
 			h.failures = slices.Delete(h.failures, i, i+1)
 			return all, os.RemoveAll(h.o.Folder.FailureDir(f.Cause))
 		}
-		if rest := slices.DeleteFunc(slices.Clone(all), func(s symptom) bool { return s.is(f) || f.Control.Explains(s.check) }); len(rest) > 0 {
+		if rest := slices.DeleteFunc(slices.Clone(all), func(s symptom) bool { return s.is(f) || f.Control.Explains(s.subject) }); len(rest) > 0 {
 			all = rest
 		}
 	}

@@ -30,7 +30,9 @@ const (
 func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
 	all := symptoms(result)
 	for _, s := range all {
-		run.Findings = append(run.Findings, huntfolder.Finding{Check: s.check, Cause: s.cause, Broad: s.broad, Former: s.former, Summary: s.summary, Known: h.known(s)})
+		run.Findings = append(run.Findings, huntfolder.Finding{
+			Check: s.check, Subject: s.subject, Cause: s.cause, Broad: s.broad, Former: s.former, Summary: s.summary, Known: h.known(s),
+		})
 	}
 	news := slices.DeleteFunc(slices.Clone(all), h.known)
 	if run.Known = len(news) == 0; !run.Known {
@@ -104,7 +106,9 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 		Failed: r.Failed, Tried: r.Tried, Otherwise: len(r.Others), OtherCauses: slices.Compact(slices.Sorted(slices.Values(r.Others))),
 	}
 	named := *r.Plan
-	named.Name, named.Description = name, fmt.Sprintf("%s It fails with: %s", r.Plan.Description, strings.Join(strings.Fields(f.Cause), " "))
+	const failsWith = " It fails with: "
+	drawn, _, _ := strings.Cut(r.Plan.Description, failsWith) // the plan may have been kept before
+	named.Name, named.Description = name, drawn+failsWith+strings.Join(strings.Fields(f.Cause), " ")
 	text, err := named.Marshal()
 	if err != nil {
 		return e, err

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	core "whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -193,8 +194,9 @@ func describe(run *huntfolder.Run, result runfolder.Result) {
 	run.Steps, run.Skipped, run.FirstSkipped = result.Steps.Tried, result.Steps.Skipped, cut(result.Steps.FirstSkipped, maxSummary/2)
 	if result.Verdict != check.Pass {
 		run.Check, run.Summary = "run", result.Summary
-		if i := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict }); i >= 0 {
-			run.Check, run.Summary = result.Findings[i].Check, result.Findings[i].Summary
+		if reasons := slices.DeleteFunc(slices.Clone(result.Findings), func(f check.Finding) bool { return f.Verdict != result.Verdict }); len(reasons) > 0 {
+			first := slices.MinFunc(reasons, func(a, b check.Finding) int { return core.Rows().CausesFirst(a.Check, b.Check) })
+			run.Check, run.Summary = first.Check, first.Summary
 		}
 		run.Summary = cut(run.Summary, maxSummary)
 	}

@@ -1,6 +1,7 @@
 package runfolder
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"slices"
@@ -41,7 +42,7 @@ type Arm struct {
 	Otherwise int `json:"otherwise,omitempty"` // failed in another way
 	Unknown   int `json:"unknown,omitempty"`
 
-	Checks []string `json:"checks,omitempty"` // all that failed in the Failed runs
+	Checks []string `json:"checks,omitempty"` // the [Subject] of all that failed in the Failed runs
 	Folder string   `json:"folder,omitempty"` // of one run; relative to the folder that has the failed run
 }
 
@@ -51,10 +52,25 @@ func (a Arm) Runs() int { return a.Passed + a.Failed + a.Otherwise + a.Unknown }
 // BlamesInstruments reports whether control runs were made, and the failure showed only under the instruments.
 func (c *Control) BlamesInstruments() bool { return c != nil && c.Outcome == OnlyInstrumented }
 
-// Explains reports whether the instruments also account for the failure of a check in the same run: the control runs had it too, or it is
-// a time-out, which may follow from any failure.
-func (c *Control) Explains(name string) bool {
-	return c.BlamesInstruments() && (slices.Contains(c.Faultless.Checks, name) || check.Rows().Row(name).Class == check.Liveness)
+const timeOut = "time-out"
+
+// Subject names what has failed in a finding: its check, or one of that check's properties or commands. All time-outs are alike.
+func Subject(f check.Finding) string {
+	switch {
+	case f.Kind == check.KindProperty:
+		return f.Check + ": " + f.Said
+	case f.Kind == check.KindCommand:
+		return f.Check + ": " + f.Place.Code
+	case cmp.Or(f.Class, check.Rows().Row(f.Check).Class) == check.Liveness:
+		return timeOut
+	}
+	return f.Check
+}
+
+// Explains reports whether the instruments also account for a failure with this [Subject] in the same run: the control runs had it too, or
+// it is a time-out, which may follow from any failure.
+func (c *Control) Explains(subject string) bool {
+	return c.BlamesInstruments() && (subject == timeOut || slices.Contains(c.Faultless.Checks, subject))
 }
 
 // AddControl gives a failed result what ControlFile says. If the instruments explain all its failures, the run is unknown. Its findings
@@ -68,7 +84,7 @@ func (f *Folder) AddControl(r *Result) error {
 	} else if err != nil {
 		return err
 	}
-	stands := func(f check.Finding) bool { return f.Verdict == check.Fail && !r.Control.Explains(f.Check) }
+	stands := func(f check.Finding) bool { return f.Verdict == check.Fail && !r.Control.Explains(Subject(f)) }
 	if r.Control.BlamesInstruments() && !slices.ContainsFunc(r.Findings, stands) {
 		r.Verdict, r.Summary, r.Listed = check.Unknown, "it fails only under the harness's instruments: "+r.Summary, false
 	}

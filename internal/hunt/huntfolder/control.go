@@ -33,7 +33,7 @@ func (s *Summary) setAside(runs []Run, failures []Failure) (others []Failure) {
 
 // without returns the run as it counts if the instruments have caused a failure.
 func (r Run) without(f Failure) Run {
-	r.Findings = slices.DeleteFunc(r.findings(false), func(one Finding) bool { return one.Cause == f.Cause || f.Control.Explains(one.Check) })
+	r.Findings = slices.DeleteFunc(r.findings(false), func(one Finding) bool { return one.Cause == f.Cause || f.Control.Explains(one.Subject) })
 	if len(r.Findings) == 0 {
 		r.Verdict, r.Check, r.Summary = check.Unknown, runfolder.Instruments, f.Cause
 	} else {

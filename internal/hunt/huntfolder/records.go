@@ -78,6 +78,7 @@ func (r Run) cause() string { return cmp.Or(r.Cause, r.Check) }
 // Finding is one thing that failed in a run.
 type Finding struct {
 	Check   string `json:"check"`
+	Subject string `json:"subject,omitempty"` // see runfolder.Subject
 	Cause   string `json:"cause"`
 	Broad   string `json:"broad,omitempty"`
 	Former  string `json:"former,omitempty"`

@@ -199,14 +199,23 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 		if !ok { // the hunt was killed before it recorded the run
 			g = Group{Cause: f.Cause, Runs: 1, First: f.Run, At: f.At}
 		}
-		if g.Summary, g.Failure = cmp.Or(f.Summary, g.Summary), &f; f.Story != "" {
-			g.Summary = f.Story + " First seen as: " + g.Summary
-		}
+		g.Summary, g.Failure = headline(f.Story, cmp.Or(f.Summary, g.Summary)), &f
 		g.Control = f.Control
 		failed[f.Cause] = g
 	}
 	s.Failures, s.Known, s.Unknowns = failed.sorted(), known.sorted(), unknown.sorted()
 	slices.SortStableFunc(s.Unknowns, func(a, b Group) int { return cmp.Compare(b.Runs, a.Runs) })
+}
+
+// headline joins the story of a failure's smallest run with the summary of its first, if that differs in more than numbers.
+func headline(story, first string) string {
+	plain := func(text string) string {
+		return number.ReplaceAllString(strings.ToLower(strings.TrimRight(text, ".… ")), "0")
+	}
+	if story == "" || strings.Contains(plain(story), plain(first)) {
+		return cmp.Or(story, first)
+	}
+	return story + " First seen as: " + first
 }
 
 type groups map[string]Group

@@ -1,0 +1,15 @@
+package huntfolder
+
+import "testing"
+
+func TestHeadline_RepeatsNothing(t *testing.T) {
+	for story, want := range map[string]string{
+		"":                  "lost 12 orders",
+		"Lost 3 orders.":    "Lost 3 orders.",
+		"A read was stale.": "A read was stale. First seen as: lost 12 orders",
+	} {
+		if got := headline(story, "lost 12 orders"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 
+	"whitewater/internal/procmaps"
 	"whitewater/pkg/harness/diskfault"
 )
 
@@ -55,13 +57,49 @@ func (c *Cluster) PowerKeeping(ctx context.Context, ids []string, draw func() (d
 	if err != nil {
 		return nil, err
 	}
+	mapped := map[string][]string{}
+	if slices.ContainsFunc(nodes, mayBeUnused) { // the look delays the fault
+		for id, processes := range c.processIDs() {
+			mapped[id] = mappedForWriting(processes)
+		}
+	}
 	if err := c.network.setPower(nodes, false); err != nil {
 		return nil, err
 	}
 	if err := c.Kill(ids); err != nil {
 		return nil, err
 	}
-	return c.network.losePower(ctx, nodes, draw)
+	losses, err := c.network.losePower(ctx, nodes, draw)
+	for id, loss := range losses {
+		if loss.Unused && len(loss.Outside) == 0 {
+			loss.Outside = mapped[id]
+			losses[id] = loss
+		}
+	}
+	return losses, err
+}
+
+// mayBeUnused reports whether a node should have data, and has made no call that writes some.
+func mayBeUnused(n *Node) bool {
+	for point := range n.disk.Points() {
+		if point.Call == "write" {
+			return false
+		}
+	}
+	return n.role.HasData()
+}
+
+// mappedForWriting returns the files that processes can change without a call. The disk model sees that only in the data directory.
+func mappedForWriting(processes []int) (paths []string) {
+	for _, id := range processes {
+		all, _ := procmaps.Read(id) // the process may have ended
+		for _, m := range all {
+			if m.Shared && m.Writable && !m.Deleted && !slices.Contains(paths, m.Path) {
+				paths = append(paths, m.Path)
+			}
+		}
+	}
+	return paths
 }
 
 // losePower makes nodes that were killed forget what was only in their memory.

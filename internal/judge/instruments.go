@@ -28,7 +28,7 @@ func (r *run) instruments() []check.Finding {
 // differentLinux holds for all nodes, because what one of them does about a difference reaches the others.
 func (r *run) differentLinux(f check.Finding) (all []trouble) {
 	for _, d := range r.course.Differences {
-		if !d.Harmless {
+		if !d.Harmless && (!d.Slight || !r.isWrongAnswer(f)) {
 			all = append(all, canCause("on "+d.Node+" "+d.What, since(d.From, f)...)...)
 		}
 	}

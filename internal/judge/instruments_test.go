@@ -23,3 +23,13 @@ func TestInstruments_ExcuseOnlyLaterFailures(t *testing.T) {
 		}
 	}
 }
+
+func TestInstruments_ASlightDifferenceExcusesNoWrongAnswer(t *testing.T) {
+	for name, want := range map[string]check.Verdict{"durability": check.Fail, "linearizability": check.Fail, "node-exit": check.Unknown} {
+		r := completed(t, &plan.Plan{})
+		r.course.Differences = []record.Difference{{Node: "n1", What: "a wait ended late", From: sec, Slight: true}}
+		if got := r.decide([]check.Finding{finding(name, check.Fail, 2*sec)})[0].Verdict; got != want {
+			t.Errorf("%s: %s, want %s", name, got, want)
+		}
+	}
+}

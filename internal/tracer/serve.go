@@ -65,11 +65,14 @@ func interruptCalls(s unix.Signal) {
 // After calls f on the tracer's thread after a time.
 func (l *Loop) After(d time.Duration, f func()) { time.AfterFunc(d, func() { l.do(f) }) }
 
-// mostDifferences limits what one tracer reports. The first already excuses all that the later ones can.
+// mostDifferences limits what one tracer reports. The tools know fewer kinds.
 const mostDifferences = 32
 
 // Differ reports that a program has met something that a tool cannot imitate: see [Difference].
 func (l *Loop) Differ(what string) { l.report(Difference{What: what}) }
+
+// DifferSlightly is like Differ for what explains no wrong answer to a client.
+func (l *Loop) DifferSlightly(what string) { l.report(Difference{What: what, Slight: true}) }
 
 // Note is like Differ for what cannot make a program fail.
 func (l *Loop) Note(what string) { l.report(Difference{What: what, Harmless: true}) }

@@ -37,6 +37,7 @@ type Difference struct {
 	Broke bool // the tracer has ended early
 
 	Harmless bool // the program was only tested less
+	Slight   bool // it explains no wrong answer to a client
 }
 
 const (
@@ -44,6 +45,8 @@ const (
 	patience = 30 * time.Second
 	// lastPatience replaces that once nobody needs the answer any more.
 	lastPatience = 2 * time.Second
+	// pingInterval is how often Guard asks.
+	pingInterval = time.Second
 )
 
 // Message is a request on its way to a tool.
@@ -94,9 +97,9 @@ func (t *Tracer) watch() {
 	}
 	at := time.Now().Add(-lastPatience) // the exits of its programs may have been seen first
 	if err := t.process.Wait(); t.hung.Load() {
-		t.err, at = errors.New("the tracer did not answer, and was killed with its programs"), at.Add(-t.patience)
+		t.err, at = errors.New("the tracer did not answer, and was killed"), at.Add(-t.patience-pingInterval)
 	} else if err != nil {
-		t.err = fmt.Errorf("the tracer has ended early, and so have its programs (%w) %.500s", err, strings.Join(strings.Fields(t.stderr.String()), " "))
+		t.err = fmt.Errorf("the tracer has ended early (%w) %.500s", err, strings.Join(strings.Fields(t.stderr.String()), " "))
 	}
 	if t.err != nil {
 		report(Difference{What: strings.TrimSpace(t.err.Error()), At: at, Broke: true})
@@ -118,16 +121,15 @@ func (t *Tracer) Guard(interrupted <-chan struct{}) {
 		defer t.limit(limit)()
 		_ = t.client.Call("Tracer.Ping", true, new(bool)) // fails only if it has ended
 	}
-	for tick := time.Tick(t.patience / 10); ; {
+	for tick, limit := time.Tick(min(pingInterval, t.patience)), t.patience; ; {
 		select {
 		case <-t.ended:
 			return
 		case <-tick:
-			go ping(t.patience)
 		case <-interrupted:
-			interrupted = nil
-			go ping(lastPatience)
+			interrupted, limit = nil, lastPatience
 		}
+		go ping(limit)
 	}
 }
 

@@ -134,6 +134,6 @@ func (s *starter) shareClock(n *Node) {
 	if _, traced := n.proofs.clock.(*clock.Clock); traced {
 		n.host.ShareClock(n.tracer)
 	} else if n.spec.Ready.Run != nil {
-		s.differ(record.Difference{Node: n.ID, What: "the health check keeps the true time, because this host allows no tracer"})
+		s.differ(record.Difference{Node: n.ID, What: "the health check keeps the true time, because this host allows no tracer", Slight: true})
 	}
 }

@@ -9,4 +9,6 @@ type Difference struct {
 	Broke bool `json:"broke,omitempty"` // an instrument has stopped working, so the run cannot pass
 	// Harmless means that the program was only tested less, which explains no failure.
 	Harmless bool `json:"harmless,omitempty"`
+	// Slight means that it can explain a time-out or a crash, but no wrong answer to a client. An example is a wait that has ended late.
+	Slight bool `json:"slight,omitempty"`
 }

@@ -4,8 +4,10 @@ package clock
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -126,7 +128,8 @@ func (c *call) reset(a alarm) {
 
 // forgetAlarms forgets the timers of a process that has ended, or has run another program.
 func (o *tool) forgetAlarms(process int) {
-	lives := unix.Kill(process, 0) == nil
+	_, err := os.Readlink(fmt.Sprintf("/proc/%d/exe", process)) // a zombie has none
+	lives := !errors.Is(err, os.ErrNotExist)
 	delete(o.alarmEnds, process)
 	maps.DeleteFunc(o.alarms, func(a alarm, _ timer) bool { return a.process == process && (a.id != intervalTimer || !lives) })
 }

@@ -67,7 +67,7 @@ func rules(config Config) []rule {
 		deadline(unix.SYS_MQ_TIMEDSEND, 4, realtime),
 		deadline(unix.SYS_MQ_TIMEDRECEIVE, 4, realtime),
 	}
-	all = slices.Concat(all, futexRules(realtime, futexRealtime), fileRules(), gapRules(config))
+	all = slices.Concat(all, futexRules(realtime, futexRealtime), fileRules(), gapRules(config), ptraceRules())
 	for by := range clockIDs {
 		if by.source() == unmoved || !by.isWall() && !config.Drift {
 			continue

@@ -249,7 +249,7 @@ func TestVDSO_IsFoundWithoutTheCLibrary(t *testing.T) {
 func TestNode_CannotSetTheClockOfTheHost(t *testing.T) {
 	n := startNode(t, Config{}, `"$@"`)
 	n.begin("set", realtime, 0)
-	for range 2 {
+	for range 3 {
 		if err := syscall.Errno(n.next()); err != syscall.EPERM {
 			t.Errorf("the call has reached the kernel: %v", err)
 		}

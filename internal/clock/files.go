@@ -93,7 +93,7 @@ func (c *call) setFileTimes(arg int, unit time.Duration) {
 			chosen, ok = c.word(*c.arg(arg)+i*8)*1e9, true
 		}
 		if len(f.chosen) == mostChosen {
-			c.tool.meet(gap{"files got more different times than the clock can remember", (*tool).isMoved})
+			c.tool.meet(gap{what: "files got more different times than the clock can remember", matters: (*tool).isMoved})
 		} else if ok && chosen >= f.began {
 			f.chosen[chosen] = true
 		}

@@ -13,6 +13,7 @@ import (
 type gap struct {
 	what    string
 	matters func(*tool) bool
+	slight  bool // see [tracer.Difference]
 }
 
 // meet notes that a program uses a gap. That is reported as soon as it makes a difference.
@@ -25,7 +26,11 @@ func (o *tool) meet(g gap) {
 
 func (o *tool) reportGaps() {
 	for _, g := range o.gaps {
-		if g.matters(o) {
+		switch {
+		case !g.matters(o):
+		case g.slight:
+			o.loop.DifferSlightly(g.what)
+		default:
 			o.loop.Differ(g.what)
 		}
 	}
@@ -58,24 +63,44 @@ func gapRules(config Config) []rule {
 		}
 		return all
 	}
-	all := options(gap{"the time stamps of packets keep the true time", (*tool).isMoved}, 4,
+	all := options(gap{what: "the time stamps of packets keep the true time", matters: (*tool).isMoved}, 4,
 		unix.SO_TIMESTAMP, unix.SO_TIMESTAMPNS, unix.SO_TIMESTAMPING, unix.SO_TIMESTAMP_NEW, unix.SO_TIMESTAMPNS_NEW, unix.SO_TIMESTAMPING_NEW)
-	all = append(all, rule{unix.SYS_IO_URING_SETUP, nil, func(c *call) { c.meet(gap{"the timers of io_uring keep the true time", (*tool).isMoved}) }})
+	all = append(all, rule{unix.SYS_IO_URING_SETUP, nil, (*call).setUpRing})
 	all = append(all, rule{unix.SYS_CLOCK_SETTIME, []test{equals(0, uint32(realtime))}, (*call).setClock}, rule{unix.SYS_SETTIMEOFDAY, []test{given(0)}, (*call).setClock})
 	if !config.Drift {
 		return all
 	}
-	sockets := gap{"the time limits of sockets keep the true time", (*tool).outrunsSockets}
+	sockets := gap{what: "the time limits of sockets keep the true time", matters: (*tool).outrunsSockets, slight: true}
 	all = append(all, options(sockets, timeSize, unix.SO_RCVTIMEO, unix.SO_SNDTIMEO, unix.SO_RCVTIMEO_NEW, unix.SO_SNDTIMEO_NEW)...)
 	return append(all, rule{unix.SYS_OPEN, nil, func(c *call) { c.open(0) }}, rule{unix.SYS_OPENAT, nil, func(c *call) { c.open(1) }})
 }
 
 func (c *call) meet(g gap) { c.onSuccess(func() { c.tool.meet(g) }) }
 
+// setUpRing handles io_uring. Runtimes such as Node.js make a ring at every start, and a jump alone misses only its rarest timers.
+func (c *call) setUpRing() {
+	c.meet(gap{what: "the timers of io_uring keep the true time", matters: (*tool).hasDrifted})
+	c.meet(gap{what: "the wall-clock timers of io_uring keep the true time", matters: (*tool).isMoved, slight: true})
+}
+
+// ptraceRules reports a program that wants to trace a part of its node. A thread can have only one tracer.
+func ptraceRules() (all []rule) {
+	for _, request := range []uint32{unix.PTRACE_TRACEME, unix.PTRACE_ATTACH, unix.PTRACE_SEIZE} {
+		all = append(all, rule{unix.SYS_PTRACE, []test{equals(0, request)}, func(c *call) {
+			c.atEnd(func() {
+				if c.errno() == unix.EPERM {
+					c.tool.loop.Differ("a program cannot use ptrace while the harness traces it")
+				}
+			})
+		}})
+	}
+	return all
+}
+
 func (c *call) open(arg int) {
 	const uptime = "/proc/uptime\x00"
 	if path := make([]byte, len(uptime)); c.thread.Process.Read(*c.arg(arg), path) == nil && string(path) == uptime {
-		c.meet(gap{"/proc/uptime keeps the true time", (*tool).hasDrifted})
+		c.meet(gap{what: "/proc/uptime keeps the true time", matters: (*tool).hasDrifted})
 	}
 }
 

@@ -24,7 +24,7 @@ const scratchSize = 3 * pageSize
 
 const codeSegment64 = 0x33
 
-// watchWaits is all that a new program needs on a node with the true time: see [fragileRules].
+// watchWaits is all that a new program needs on a node with the true time: see [fragileRules] and [ptraceRules].
 func (o *tool) watchWaits(t *tracer.Thread) {
 	if r, err := t.Registers(); err == nil && r.Cs == codeSegment64 {
 		_ = installFilter(t, o.rules, r.Rsp-pageSize) // without it, an interrupted wait that runs out is reported as a difference

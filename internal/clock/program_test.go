@@ -60,7 +60,9 @@ func (w *wait) try(name string) (err error) {
 	case "go":
 		<-time.After(w.length)
 	case "set": // with a time that the kernel rejects, so that no mistake can move the host's clock
-		for _, err := range []error{unix.ClockSettime(unix.CLOCK_REALTIME, &unix.Timespec{Nsec: -1}), unix.Settimeofday(&unix.Timeval{Usec: -1})} {
+		const halfMode = unix.ADJ_OFFSET_SINGLESHOT &^ unix.ADJ_OFFSET // invalid, and asks for no change
+		_, adjusted := unix.Adjtimex(&unix.Timex{Modes: halfMode})
+		for _, err := range []error{adjusted, unix.ClockSettime(unix.CLOCK_REALTIME, &unix.Timespec{Nsec: -1}), unix.Settimeofday(&unix.Timeval{Usec: -1})} {
 			fmt.Printf("%d\n", err)
 		}
 	case "spin":

@@ -31,8 +31,12 @@ func (c *call) time() {
 	})
 }
 
-// timex converts the time that NTP's interface reports.
+// timex converts the time that NTP's interface reports, and refuses its changes.
 func (c *call) timex(arg int) {
+	if modes := uint32(c.word(*c.arg(arg))); modes != 0 && modes != unix.ADJ_OFFSET_SS_READ {
+		c.setClock()
+		return
+	}
 	c.onSuccess(func() {
 		var x unix.Timex
 		unit := time.Microsecond

@@ -3,7 +3,6 @@
 package clock
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -21,7 +20,7 @@ func (o *tool) Signal(t *tracer.Thread, signal unix.Signal) bool {
 	if c == nil || int64(c.Orig_rax) < 0 {
 		return false
 	}
-	short := signal != unix.SIGPIPE && c.isShortWrite()
+	short := signal != unix.SIGPIPE && c.isCutShort()
 	if w == nil && c.errno() != unix.EINTR && !short {
 		return false
 	}
@@ -30,7 +29,7 @@ func (o *tool) Signal(t *tracer.Thread, signal unix.Signal) bool {
 		delete(o.waits, t)
 	case does != tracer.Ignored:
 	case short:
-		o.loop.Differ("a write was cut short, because the tracer let an ignored signal interrupt it")
+		o.loop.Differ("a read or write was cut short, because the tracer let an ignored signal interrupt it")
 	case w == nil || w.fragile:
 		c.resume()
 	}
@@ -78,14 +77,6 @@ func (o *tool) Pause(t *tracer.Thread) {
 	_ = t.SetRegisters(&c.PtraceRegs) // fails only if the thread was killed
 }
 
-// isShortWrite reports whether a write that should wait for room has ended after a part of its bytes.
-func (c *call) isShortWrite() bool {
-	if c.Orig_rax != unix.SYS_WRITE && (c.Orig_rax != unix.SYS_SENDTO || *c.arg(3)&unix.MSG_DONTWAIT != 0) || c.Rax == 0 || c.Rax >= *c.arg(2) {
-		return false
-	}
-	return numberAfter(fmt.Sprintf("/proc/%d/fdinfo/%d", c.thread.ID, int32(*c.arg(0))), "flags:")&unix.O_NONBLOCK == 0
-}
-
 // socketRules has the calls that end with EINTR if their socket has a time limit. They are in no filter.
 func socketRules() (all []rule) {
 	for option, numbers := range map[int][]uint64{
@@ -103,7 +94,7 @@ func socketRules() (all []rule) {
 func (c *call) socketWait(option int) {
 	fd, err := descriptor{c.thread.Process, int(int32(*c.arg(0)))}.duplicate()
 	if err != nil {
-		c.tool.loop.Differ("the tracer let an ignored signal interrupt a wait for a socket")
+		c.tool.loop.DifferSlightly("the tracer let an ignored signal interrupt a wait for a socket")
 		return
 	}
 	defer unix.Close(fd)

@@ -68,7 +68,7 @@ func (c *call) clockOfTimer(file string, labels ...string) id {
 }
 
 func hiddenTimer() gap {
-	return gap{"a timer that the tracer cannot reach keeps the true time", (*tool).isMoved}
+	return gap{what: "a timer that the tracer cannot reach keeps the true time", matters: (*tool).isMoved}
 }
 
 func (c *call) setTimerFD() {
@@ -77,7 +77,7 @@ func (c *call) setTimerFD() {
 	by := c.clockOfTimer(fmt.Sprint("fdinfo/", d.fd), "clockid:")
 	if c.timeLeft(3, time.Nanosecond, by); flags&unix.TFD_TIMER_CANCEL_ON_SET != 0 {
 		jumps := o.jumps
-		c.meet(gap{"TFD_TIMER_CANCEL_ON_SET reports no jump", func(o *tool) bool { return o.jumps > jumps }})
+		c.meet(gap{what: "TFD_TIMER_CANCEL_ON_SET reports no jump", matters: func(o *tool) bool { return o.jumps > jumps }})
 	}
 	if !c.setTimer(2, time.Nanosecond, by, flags&unix.TFD_TIMER_ABSTIME != 0) {
 		return

@@ -43,7 +43,7 @@ type program struct {
 // NewTool returns the tool that serves a [Clock].
 func NewTool(loop *tracer.Loop) tracer.Tool {
 	return &tool{
-		loop: loop, rules: fragileRules(longWait), programs: map[*tracer.Process]*program{}, waits: map[*tracer.Thread]*timedWait{},
+		loop: loop, rules: append(fragileRules(longWait), ptraceRules()...), programs: map[*tracer.Process]*program{}, waits: map[*tracer.Thread]*timedWait{},
 		timers: map[descriptor]timer{}, alarms: map[alarm]timer{}, alarmEnds: map[int]int64{},
 		files: fileTimes{chosen: map[int64]bool{}, began: kernelNow(realtimeCoarse)},
 	}
@@ -137,7 +137,7 @@ func (o *tool) miss(t *tracer.Thread, err error) {
 	name, _ := os.Readlink(fmt.Sprintf("/proc/%d/exe", t.ID))
 	if _, killed := t.Registers(); killed == nil && o.missed == nil {
 		o.missed = fmt.Errorf("%s does not follow the clock: %w", cmp.Or(name, "one of its programs"), err)
-		o.meet(gap{o.missed.Error(), (*tool).isMoved})
+		o.meet(gap{what: o.missed.Error(), matters: (*tool).isMoved})
 	}
 }
 

@@ -38,7 +38,9 @@ func (c *call) track() (w *timedWait, resumed bool) {
 	}
 	o.waits[c.thread], w.interrupted = w, false
 	c.atEnd(func() {
-		w.fragile = c.errno() == unix.EINTR
+		if w.fragile = c.errno() == unix.EINTR; w.fragile && c.Orig_rax == unix.SYS_RT_SIGTIMEDWAIT {
+			c.thread.Interrupt(nil) // another thread may have taken the signal, and without one the program would get restartAnew itself
+		}
 		if w.interrupted = w.fragile || c.errno() == restartStored || c.errno() == restartAnew; w.interrupted {
 			c.fail(restartAnew)
 		} else {
@@ -64,7 +66,7 @@ func (c *call) await(length int64) (w *timedWait, left int64) {
 	if w.until = c.tool.now(monotonic) + length; resumed && length >= int64(longWait) { // nobody saw it begin
 		c.tool.loop.After(time.Duration(length)-longWait/2, func() {
 			if c.tool.waits[c.thread] == w {
-				c.tool.loop.Differ("a wait ran out late, because the tracer let an ignored signal interrupt it")
+				c.tool.loop.DifferSlightly("a wait ran out late, because the tracer let an ignored signal interrupt it")
 			}
 		})
 	}

@@ -23,7 +23,7 @@ func compile(t *testing.T, name string) string {
 		t.Skip(err)
 	}
 	path := filepath.Join(t.TempDir(), name)
-	if out, err := exec.Command("gcc", "-o", path, "testdata/"+name+".c").CombinedOutput(); err != nil {
+	if out, err := exec.Command("gcc", "-pthread", "-o", path, "testdata/"+name+".c").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	return path
@@ -98,7 +98,7 @@ func TestGap_IsReportedOnceItMatters(t *testing.T) {
 	must(t, n.Jump(time.Hour))
 	drifted := time.Now()
 	must(t, n.SetRate(2))
-	if d := <-reported; !strings.Contains(d.What, "sockets") || d.At.Before(drifted) {
+	if d := <-reported; !strings.Contains(d.What, "sockets") || d.At.Before(drifted) || !d.Slight {
 		t.Errorf("%+v", d)
 	}
 }

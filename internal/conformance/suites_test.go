@@ -69,11 +69,15 @@ func goSuite(t *testing.T, pkg string) suite {
 	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", program, pkg).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
+	cache := folder(t) // some tests compile programs; the bare run fills it
+	if os.Geteuid() == 0 {
+		check(t, os.Chown(cache, 65534, 65534))
+	}
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	check(t, err)
 	return suite{
-		script: `cd "$1"; export GOPROXY=off; shift; "$@"`,
-		args:   []string{filepath.Join(strings.TrimSpace(string(root)), "src", pkg), program, "-test.v", "-test.short", "-test.timeout=5m"},
+		script: `cd "$1"; export GOCACHE="$2" GOPROXY=off; shift 2; "$@"`,
+		args:   []string{filepath.Join(strings.TrimSpace(string(root)), "src", pkg), cache, program, "-test.v", "-test.short", "-test.timeout=5m"},
 		passed: func(output string) []string { return matches(`(?m)^--- PASS: (\w+)`, output) },
 		only:   func(tests []string) []string { return []string{"-test.run=^(" + strings.Join(tests, "|") + ")$"} },
 	}

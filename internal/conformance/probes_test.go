@@ -132,9 +132,6 @@ func TestProbes(t *testing.T) {
 		t.Run(setup, func(t *testing.T) {
 			t.Parallel()
 			for name, want := range bare {
-				if name == "own_tracer" && !in.disk {
-					continue // only the filter of the disk model sees a program's own calls of ptrace
-				}
 				compare(t, want, p.run(t, in, name), slices.Contains(strings.Fields(excused[name]), setup))
 			}
 		})

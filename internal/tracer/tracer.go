@@ -119,7 +119,9 @@ func (t *Tracer) limit(d time.Duration) (stop func() bool) {
 func (t *Tracer) Guard(interrupted <-chan struct{}) {
 	ping := func(limit time.Duration) {
 		defer t.limit(limit)()
-		_ = t.client.Call("Tracer.Ping", true, new(bool)) // fails only if it has ended
+		if t.client.Call("Tracer.Ping", true, new(bool)) != nil { // it has ended, or Close waits for that
+			<-t.ended
+		}
 	}
 	for tick, limit := time.Tick(min(pingInterval, t.patience)), t.patience; ; {
 		select {

@@ -106,6 +106,22 @@ func TestTracer_ThatHangsOrCrashesIsReported(t *testing.T) {
 	}
 }
 
+func TestGuard_EndsATracerThatHangsInClose(t *testing.T) {
+	tracer, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	tracer.patience = 50 * time.Millisecond
+	process := tracer.process.Process
+	err = errors.Join(process.Signal(unix.SIGSTOP), unix.Waitid(unix.P_PID, process.Pid, new(unix.Siginfo), unix.WSTOPPED, nil), tracer.client.Close())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if tracer.Guard(nil); tracer.Close() == nil {
+		t.Error("it has ended by itself")
+	}
+}
+
 // blocker makes each new program read its input, which never comes.
 type blocker struct {
 	Idle

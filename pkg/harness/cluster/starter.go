@@ -167,6 +167,7 @@ func (s *starter) giveDisk(n *Node) error {
 		return err
 	}
 	disk.OnConnect, disk.OnRefuse = func(port uint16) { s.network.Calling(n.ID, port) }, s.noteRefusals(n)
+	disk.Interrupted = s.opts.Interrupted
 	disk.OnDifference = func(d record.Difference) {
 		d.Node = n.ID
 		s.differ(d)

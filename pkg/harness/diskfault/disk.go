@@ -28,6 +28,10 @@ type Disk struct {
 	// Disk. Set it before the first Start.
 	OnDifference func(record.Difference)
 
+	// Interrupted is closed when the user wants the programs to end. A tracer that hangs is then killed within seconds. Set it before the
+	// first Start.
+	Interrupted <-chan struct{}
+
 	dir  string // without symbolic links
 	kept string // a folder for removed files, on the same filesystem
 	home place  // of dir

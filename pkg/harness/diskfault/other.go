@@ -19,6 +19,7 @@ type Disk struct {
 	OnConnect    func(port uint16)       // never called
 	OnRefuse     func(call string)       // never called
 	OnDifference func(record.Difference) // never called
+	Interrupted  <-chan struct{}         // never read
 
 	failpoints
 }

@@ -146,7 +146,7 @@ SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEve
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
 UNRACED := deploy mutants% packaging schemas internal/compat internal/conformance internal/doctest internal/upgrade internal/command/jepsen% \
-	$(addprefix internal/,assertion compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
+	$(addprefix internal/,compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
 CONCURRENT = $(filter-out whitewater $(addprefix whitewater/,$(UNRACED)),$(shell $(GO) list ./...))

@@ -6,7 +6,7 @@ cluster:
     data-dir: /tmp # want 6:5: cluster flags data-dir: the harness sets --data-dir itself: leave it out
     --id: n1 # want 7:5: cluster flags --id: "--id" is not a flag of a node: write it without dashes in front
   mutant: vote-twice # want 8:3: cluster mutant: a planted bug needs expect_fail with the checks that must catch it
-  spares: -1 # want 9:3: cluster spares: -1: must be from 0 to
+  spares: -1 # want 9:3: cluster spares: -1: must be from 0 to 0
 load:
   clients: 1000 # want 11:3: load clients: 1000: must be from 0 to 256
   mix: {get: -1, jump: 2} # want 12:9: load mix get: -1: must be from 0 to 1000

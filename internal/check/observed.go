@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"slices"
 
 	"whitewater/pkg/harness/load"
 )
@@ -32,9 +31,7 @@ type Gap struct {
 // Add records an observation. Pass node = "" if it is about no single node.
 func (o *Observed) Add(node string, when int64) {
 	o.From, o.To = min(cmp.Or(o.From, when), when), max(o.To, when)
-	if i, found := slices.BinarySearch(o.Nodes, node); !found && node != "" {
-		o.Nodes = slices.Insert(o.Nodes, i, node)
-	}
+	o.Nodes = WithNode(o.Nodes, node)
 }
 
 // Answer records that the answer to an operation was judged. It may show a state as old as its last request.

@@ -79,10 +79,14 @@ func (r *Result) add(f Finding) {
 	}
 }
 
-func (r *Result) blame(node string) {
-	if i, found := slices.BinarySearch(r.nodes, node); !found && node != "" {
-		r.nodes = slices.Insert(r.nodes, i, node)
+func (r *Result) blame(node string) { r.nodes = WithNode(r.nodes, node) }
+
+// WithNode adds a node to a sorted list that lacks it. "" is no node.
+func WithNode(nodes []string, node string) []string {
+	if i, found := slices.BinarySearch(nodes, node); !found && node != "" {
+		return slices.Insert(nodes, i, node)
 	}
+	return nodes
 }
 
 // Unknown gives a reason why the check cannot pass. If the check also finds a failure, the verdict is still Fail.

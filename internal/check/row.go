@@ -64,6 +64,12 @@ func (t Table) index(name string) int {
 	return len(t)
 }
 
+// SameFamily reports whether two checks belong to one family.
+func (t Table) SameFamily(a, b string) bool {
+	family := t.Row(a).Family
+	return family != "" && family == t.Row(b).Family
+}
+
 // CausesFirst compares the names of two findings that make a run unknown.
 func (t Table) CausesFirst(a, b string) int { return cmp.Compare(t.index(a), t.index(b)) }
 

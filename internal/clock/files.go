@@ -77,8 +77,10 @@ func (c *call) stat(arg int, offsets ...uintptr) {
 	c.onSuccess(func() {
 		for _, offset := range offsets {
 			at := *c.arg(arg) + uint64(offset)
-			if stamp, ok := c.load(at, time.Nanosecond); ok && !f.chosen[stamp] && f.convert(stamp) != stamp {
-				c.store(at, time.Nanosecond, f.convert(stamp))
+			if stamp, ok := c.load(at, time.Nanosecond); ok && !f.chosen[stamp] {
+				if moved := f.convert(stamp); moved != stamp {
+					c.store(at, time.Nanosecond, moved)
+				}
 			}
 		}
 	})

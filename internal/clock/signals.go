@@ -39,12 +39,12 @@ func (o *tool) Signal(t *tracer.Thread, signal unix.Signal) bool {
 // resume repeats a call that has ended with EINTR. The filter may not stop it, so the tool asks for its beginning.
 func (c *call) resume() {
 	o, t := c.tool, c.thread
-	rules := append(fragileRules(time.Millisecond), socketRules()...)
-	if c.Orig_rax != unix.SYS_SEMOP && c.Orig_rax != unix.SYS_IO_URING_ENTER && !slices.ContainsFunc(rules, func(r rule) bool { return r.number == c.Orig_rax }) {
-		return
-	}
 	if c.Orig_rax == unix.SYS_IO_URING_ENTER { // its time limit is out of reach
 		o.loop.Differ("the tracer let an ignored signal interrupt a wait for io_uring")
+		return
+	}
+	rules := append(fragileRules(time.Millisecond), socketRules()...)
+	if c.Orig_rax != unix.SYS_SEMOP && !slices.ContainsFunc(rules, func(r rule) bool { return r.number == c.Orig_rax }) {
 		return
 	}
 	if o.waits[t] == nil {

@@ -111,7 +111,7 @@ func (t *trial) precedesFaults() bool {
 		_, isFault := st.Action.(stage.Fault)
 		return disturbs(st) && !isFault
 	}
-	return !hasStep(t.Plan, unrecorded) && slices.ContainsFunc(t.Result.Findings, func(f check.Finding) bool {
+	return !plan.HasStep(t.Plan, unrecorded) && slices.ContainsFunc(t.Result.Findings, func(f check.Finding) bool {
 		seen := f.Seen
 		if f.Kind == check.KindCrash || f.Kind == check.KindProperty { // an operation or a wait may have lasted into a fault
 			seen = max(seen, f.When)

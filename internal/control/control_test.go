@@ -98,7 +98,7 @@ func TestWithoutFaults_SuitsEveryScenario(t *testing.T) {
 			c, err := withoutFaults(p, sys, runfolder.Result{Start: 1, End: 5e9}, instruments)
 			if err != nil {
 				t.Errorf("%s: %v", p.Name, err)
-			} else if hasStep(c, disturbs) || !slices.Equal(c.Instruments(sys), instruments) || !reflect.DeepEqual(c.Load, p.Load) {
+			} else if plan.HasStep(c, disturbs) || !slices.Equal(c.Instruments(sys), instruments) || !reflect.DeepEqual(c.Load, p.Load) {
 				t.Errorf("%s with %v:\n%s", p.Name, instruments, c.Source())
 			}
 		}

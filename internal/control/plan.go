@@ -29,11 +29,6 @@ func disturbs(st *plan.Step) bool {
 	return false
 }
 
-func hasStep(p *plan.Plan, is func(*plan.Step) bool) (found bool) {
-	plan.Walk(p.Timeline, func(st *plan.Step) { found = found || is(st) })
-	return found
-}
-
 // withoutFaults returns the plan of a control run. It keeps the settings, the load and the work of an operator, and lasts as long as the
 // failed run. Its nodes run under the given instruments.
 func withoutFaults(p *plan.Plan, sys *system.System, failed runfolder.Result, instruments []string) (*plan.Plan, error) {
@@ -45,8 +40,8 @@ func withoutFaults(p *plan.Plan, sys *system.System, failed runfolder.Result, in
 	c.Name, c.Description = "control", "The load of a failed run, without its faults."
 	c.Requires, c.Cluster.Nodes, c.Cluster.Instruments = needs, p.Cluster.Nodes, instruments
 	s := stripper{
-		failed: failed, bare: len(instruments) == 0, disturbed: hasStep(c, disturbs),
-		wipes: hasStep(c, func(st *plan.Step) bool { return st.Key() == (&step.Wipe{}).Key() }),
+		failed: failed, bare: len(instruments) == 0, disturbed: plan.HasStep(c, disturbs),
+		wipes: plan.HasStep(c, func(st *plan.Step) bool { return st.Key() == (&step.Wipe{}).Key() }),
 	}
 	if c.Timeline = s.steps(c.Timeline, false); s.disturbed { // the remaining steps find another state than they were written for
 		c.BestEffort, c.KeepGoing = true, false

@@ -52,8 +52,7 @@ func (s symptom) mayBe(f huntfolder.Failure) bool {
 
 // standsFor reports whether a smaller run with this symptom still shows a failure.
 func (s symptom) standsFor(f huntfolder.Failure) bool {
-	family := core.Rows().Row(s.check).Family
-	return s.mayBe(f) || family != "" && family == core.Rows().Row(f.Broad).Family
+	return s.mayBe(f) || core.Rows().SameFamily(s.check, f.Broad)
 }
 
 // crash begins the cause of a crash.

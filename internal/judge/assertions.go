@@ -157,7 +157,7 @@ func standingOf(r assertion.Record) runfolder.Standing {
 }
 
 func rank(s runfolder.Standing) int {
-	return slices.Index([]runfolder.Standing{runfolder.NotReached, runfolder.NeverTrue, runfolder.Held, runfolder.Excused, runfolder.Broken}, s)
+	return slices.Index([]runfolder.Standing{runfolder.NotReached, runfolder.NeverTrue, runfolder.Held, runfolder.Broken}, s)
 }
 
 // failureOf describes a record that refutes its property.

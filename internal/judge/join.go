@@ -20,7 +20,7 @@ type subject struct {
 func join(findings []check.Finding) (joined []check.Finding) {
 	first, kinds := map[subject]int{}, map[string]bool{}
 	for _, f := range findings {
-		if i := slices.IndexFunc(joined, func(exit check.Finding) bool { return announces(f, exit) }); i >= 0 {
+		if i := announcedExit(joined, f); i >= 0 {
 			addEvidence(&joined[i], f.Evidence...)
 			continue
 		}
@@ -55,20 +55,24 @@ func about(f check.Finding) string {
 	return ""
 }
 
-// announces reports whether an alarm is only the message of one of a node's exits.
-func announces(alarm, exit check.Finding) bool {
-	return alarm.Check == plan.FindOutput && exit.Check == plan.FindExit && exit.Node == alarm.Node && exit.Verdict == alarm.Verdict &&
-		!cause.IsSanitizer(alarm.Said) && slices.ContainsFunc(append([]check.Finding{exit}, exit.More...), func(e check.Finding) bool {
-		return areLastWords(e.When, alarm) || strings.Contains(e.Summary, alarm.Said)
+// announcedExit returns the index of the exit of which an alarm is only the message, or -1.
+func announcedExit(findings []check.Finding, alarm check.Finding) int {
+	if alarm.Check != plan.FindOutput || cause.IsSanitizer(alarm.Said) {
+		return -1
+	}
+	announced := func(exit check.Finding) bool {
+		return areLastWords(exit.When, alarm) || strings.Contains(exit.Summary, alarm.Said)
+	}
+	return slices.IndexFunc(findings, func(exit check.Finding) bool {
+		return exit.Check == plan.FindExit && exit.Node == alarm.Node && exit.Verdict == alarm.Verdict &&
+			(announced(exit) || slices.ContainsFunc(exit.More, announced))
 	})
 }
 
 // merge adds a later finding to the first. "news" says that it is an alarm of a new kind.
 func merge(first *check.Finding, f check.Finding, news bool) {
 	first.Count += f.Count
-	if i, found := slices.BinarySearch(first.Nodes, f.Node); !found && f.Node != "" {
-		first.Nodes = slices.Insert(first.Nodes, i, f.Node)
-	}
+	first.Nodes = check.WithNode(first.Nodes, f.Node)
 	switch f.Check {
 	case plan.FindExit:
 		first.Later, first.More = append(first.Later, f.When), append(first.More, f)

@@ -34,18 +34,15 @@ func (r *run) testedLittle(history []load.Operation) string {
 		return ""
 	case 2*s.Skipped > s.Tried:
 		return fmt.Sprintf("%d of %d steps were skipped; the first was %s", s.Skipped, s.Tried, s.FirstSkipped)
-	case s.Skipped > 0 && len(r.course.Faults) == 0 && r.plansFault():
+	case s.Skipped > 0 && len(r.course.Faults) == 0 && plan.HasStep(r.plan, isFault):
 		return "no fault happened; the first step that was skipped was " + s.FirstSkipped
 	}
 	return r.poorService(history)
 }
 
-func (r *run) plansFault() (found bool) {
-	plan.Walk(r.plan.Timeline, func(st *plan.Step) {
-		_, is := st.Action.(stage.Fault)
-		found = found || is
-	})
-	return found
+func isFault(st *plan.Step) bool {
+	_, is := st.Action.(stage.Fault)
+	return is
 }
 
 // poorService says how the system served almost nobody; "" if it served enough. A scenario may stop the service on purpose, so the time of

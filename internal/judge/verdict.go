@@ -33,7 +33,7 @@ func (r *run) collect(ctx context.Context, e *check.Run, checks []check.Check, r
 	return slices.Concat(r.judgeCommands(result.Properties), answers, course, r.flaws), err
 }
 
-// decide is the one place that changes the verdict of a finding. A failure may have an excuse, and a pass may lack evidence. Findings
+// decide is where the judge changes the verdict of a finding. A failure may have an excuse, and a pass may lack evidence. Findings
 // are joined only afterwards, so that the excuse of one never covers another.
 func (r *run) decide(findings []check.Finding) []check.Finding {
 	excuses := Excuses()
@@ -64,7 +64,7 @@ func (r *run) applies(x Excuse, f check.Finding, source check.Source) string {
 	if !slices.Contains(x.Classes, f.Class) || len(x.Sources) > 0 && !slices.Contains(x.Sources, source) {
 		return ""
 	}
-	if want := r.plan.ExpectFail; x.Result == check.Unknown && want != nil && want.Saying != "" && expected(want, f) {
+	if x.Result == check.Unknown && r.demands(f) && r.plan.ExpectFail.Saying != "" {
 		return "" // with `saying`, the scenario causes this failure on purpose, however the host behaves
 	}
 	for _, t := range x.held(r, f) {

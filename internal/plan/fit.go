@@ -228,11 +228,10 @@ func (s *Plan) Prepare(o *cluster.Options) {
 }
 
 // namesClients reports whether a fault hits the clients. Otherwise they call the nodes directly.
-func (s *Plan) namesClients() (named bool) {
-	Walk(s.Timeline, func(st *Step) {
-		named = named || st.Action != nil && slices.Contains(st.Action.Needs(), system.ClientFaults)
+func (s *Plan) namesClients() bool {
+	return HasStep(s, func(st *Step) bool {
+		return st.Action != nil && slices.Contains(st.Action.Needs(), system.ClientFaults)
 	})
-	return named
 }
 
 // MovesClocks reports whether a step moves the clock of a node.

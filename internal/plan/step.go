@@ -109,6 +109,12 @@ func Walk(steps []Step, visit func(*Step)) {
 	}
 }
 
+// HasStep reports whether a condition holds for any step of a plan, including repeated ones.
+func HasStep(p *Plan, is func(*Step) bool) (found bool) {
+	Walk(p.Timeline, func(st *Step) { found = found || is(st) })
+	return found
+}
+
 var stepName = regexp.MustCompile(`^[A-Za-z0-9]+([_-][A-Za-z0-9]+)*$`)
 
 // timeline checks the steps of a file in order.

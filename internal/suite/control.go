@@ -22,8 +22,7 @@ func (s *Suite) control(ctx context.Context, p *scenario.Scenario, o scenario.Op
 	_, err := control.Failure{
 		System: s.System, Plan: p, Result: *result, Dir: o.Dir, Work: o.Dir + ".work",
 		Is: func(f check.Finding) bool {
-			family := table.Row(f.Check).Family
-			alike := f.Check == first.Check || f.Kind == check.KindCrash && first.Kind == f.Kind || family != "" && family == table.Row(first.Check).Family
+			alike := f.Check == first.Check || f.Kind == check.KindCrash && first.Kind == f.Kind || table.SameFamily(f.Check, first.Check)
 			return alike && f.Place.Code == first.Place.Code && (f.Kind != check.KindProperty || f.Said == first.Said)
 		},
 		Run: func(ctx context.Context, p *scenario.Scenario, dir string) (scenario.Result, error) {

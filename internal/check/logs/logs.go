@@ -30,7 +30,6 @@ type log struct {
 	sends     map[int64]*load.Operation // by message
 	byOffset  map[int64]sighting
 	byMessage map[int64]sighting
-	polled    map[int64]bool  // messages
 	lastPoll  map[int64]int64 // by message: when it was last returned
 	offsets   []int64         // all that have a message, in order
 	committed int64           // the highest offset that a client may have committed
@@ -70,7 +69,7 @@ func examine(_ context.Context, r *check.Result) string {
 func (e examination) log(key string) *log {
 	if e.logs[key] == nil {
 		e.logs[key] = &log{
-			key: key, sends: map[int64]*load.Operation{}, byOffset: map[int64]sighting{}, byMessage: map[int64]sighting{}, polled: map[int64]bool{}, committed: -1,
+			key: key, sends: map[int64]*load.Operation{}, byOffset: map[int64]sighting{}, byMessage: map[int64]sighting{}, committed: -1,
 			lastPoll: map[int64]int64{},
 		}
 	}
@@ -129,16 +128,17 @@ func (e examination) notePoll(op *load.Operation) {
 		l := e.log(key)
 		for _, pair := range polled[key] {
 			e.Observed.Answer(op)
-			l.lastPoll[pair[1]] = max(l.lastPoll[pair[1]], op.Ended())
+			last, again := l.lastPoll[pair[1]]
+			l.lastPoll[pair[1]] = max(last, op.Ended())
 			switch send := l.sends[pair[1]]; {
-			case l.polled[pair[1]]:
+			case again:
 			case send == nil:
 				e.fail(op, nil, "returned the message %d from the log %s, to which no client has sent it", pair[1], key)
 			case send.Outcome == load.Failed:
 				e.fail(op, send, "returned the message %d from the log %s, although %s had refused it", pair[1], key, check.LastNode(*send))
 			}
 			e.see(l, sighting{pair[0], pair[1], op})
-			if l.polled[pair[1]] = true; !op.Final {
+			if !op.Final {
 				l.committed = max(l.committed, pair[0])
 			}
 		}
@@ -213,10 +213,11 @@ func (e examination) judgeLosses() {
 		if op.Kind != load.Send || op.Outcome != load.OK {
 			continue
 		}
-		if e.Judged++; !e.log(op.Key).polled[number(op.Input)] {
+		e.Judged++
+		if last, polled := e.log(op.Key).lastPoll[number(op.Input)]; !polled {
 			e.Lose(op, history[end].Call, "%s acknowledged the message %s at offset %s of the log %s, but no poll has returned it",
 				check.LastNode(op), op.Input, op.Output, op.Key)
-		} else if e.log(op.Key).lastPoll[number(op.Input)] < lastKill {
+		} else if last < lastKill {
 			unseen++
 		}
 	}

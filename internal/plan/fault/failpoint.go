@@ -311,7 +311,7 @@ func (f *Failpoint) enterFirst(ctx context.Context, s *stage.Stage, st stage.Ste
 	if err != nil {
 		return nil, err
 	}
-	e.Lifted(monotonic(c.Ready))
+	e.Lifted(record.MonotonicAt(c.Ready))
 	enterCrash(s, e, c.Losses)
 	return c.Nodes, s.Back(ctx, stage.ByRestart, c.Nodes)
 }
@@ -322,7 +322,7 @@ func (f *Failpoint) enter(ctx context.Context, s *stage.Stage, as stage.Fault, s
 	if err != nil {
 		return nil, err
 	}
-	e.From, e.Then, e.Effect[stage.EffectHits] = monotonic(hit.At), f.then(), 1
+	e.From, e.Then, e.Effect[stage.EffectHits] = record.MonotonicAt(hit.At), f.then(), 1
 	when := "before"
 	if f.After {
 		when = "after"
@@ -339,8 +339,6 @@ func enterCrash(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Loss
 	e.Effect[stage.EffectExits] = float64(len(e.Nodes))
 	enterLosses(s, e, losses)
 }
-
-func monotonic(t time.Time) int64 { return record.Monotonic() - int64(time.Since(t)) }
 
 // sprung is a failpoint that has stalled or failed a call in a run.
 type sprung struct {

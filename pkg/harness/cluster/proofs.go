@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"time"
 
 	"whitewater/internal/clock"
 	"whitewater/internal/host"
@@ -68,7 +67,7 @@ func (c *Cluster) SeenBy(id string) Seen {
 	}
 	seen := nodes[0].proofs.look()
 	if disk := nodes[0].disk; disk != nil && !disk.FirstHarm().IsZero() {
-		seen.DiskError = record.Monotonic() - int64(time.Since(disk.FirstHarm()))
+		seen.DiskError = record.MonotonicAt(disk.FirstHarm())
 	}
 	return seen
 }

@@ -25,10 +25,8 @@ func (d *Disk) report(difference record.Difference) {
 func (d *Disk) differ(what string) { d.report(record.Difference{What: what}) }
 
 func (d *Disk) differSince(t time.Time, what string) {
-	d.report(record.Difference{What: what, From: monotonic(t)})
+	d.report(record.Difference{What: what, From: record.MonotonicAt(t)})
 }
-
-func monotonic(t time.Time) int64 { return record.Monotonic() - int64(time.Since(t)) }
 
 // setLease handles F_SETLEASE with F_WRLCK, which needs a file that nobody else opens.
 func setLease(s *session, n *notification) answer {

@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -15,3 +16,6 @@ func Monotonic() int64 {
 	}
 	return now.Nano()
 }
+
+// MonotonicAt returns what [Monotonic] showed at a time.
+func MonotonicAt(t time.Time) int64 { return Monotonic() - int64(time.Since(t)) }

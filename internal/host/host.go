@@ -37,8 +37,6 @@ type Host interface {
 	Files() Folder
 	// Start starts a process, whose output is appended to logs in Files. That folder must exist.
 	Start(Command) (Process, error)
-	// ShareClock makes the commands that Run starts from now on guests of the node's tracer.
-	ShareClock(*tracer.Tracer)
 	// OwnNetwork returns what calls a function in the host's network namespace; nil if it shares that of the harness.
 	OwnNetwork() func(func() error) error
 	// Disk makes a disk that can fail, for the node's data directory. A host that cannot returns [errors.ErrUnsupported].
@@ -48,6 +46,13 @@ type Host interface {
 	PowerOff(keepMonotonic bool)
 	// Close frees the addresses and all else but the files. The processes must have ended.
 	Close() error
+}
+
+// Owned is a host as its own node sees it. New methods go here, because [Host] is a part of the released API.
+type Owned interface {
+	Host
+	// ShareClock makes the commands that Run starts from now on guests of the node's tracer.
+	ShareClock(*tracer.Tracer)
 }
 
 // ErrOrdinaryUser is returned by Start if the system must not run as root, and no other user can be had.

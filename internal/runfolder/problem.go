@@ -21,7 +21,8 @@ type Problem struct {
 	When  int64  `json:"when"`
 	Since int64  `json:"since,omitempty"` // when the wait that ran out began; 0: there was none, or it is not known
 
-	What string `json:"what,omitempty"` // Text without the step at its beginning
+	What   string `json:"what,omitempty"`   // Text without the step at its beginning
+	Advice string `json:"advice,omitempty"` // how to make such a problem a failure
 
 	// These are about a wait that ran out.
 	Limit    time.Duration `json:"limit,omitempty"`    // that the user has stated for it; 0: the harness chose one

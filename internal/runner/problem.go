@@ -35,6 +35,7 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 		if p.Kind, p.Changing = runfolder.TimedOut, r.bestEffort.membersInDoubt; r.plan.Demands(r.o.System, limit) {
 			p.Limit = time.Duration(limit)
 		}
+		p.Advice = p.Unpromised(r.o.System)
 		if p.Where != plan.FindRestart {
 			p.Status = r.unmatchedStatus(ctx)
 		}

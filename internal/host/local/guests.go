@@ -9,7 +9,7 @@ import (
 	"whitewater/internal/tracer"
 )
 
-// ShareClock implements [host.Host].
+// ShareClock implements [host.Owned].
 func (h *Host) ShareClock(t *tracer.Tracer) { h.clock.Store(t) }
 
 // Run implements [host.Programs].

@@ -29,7 +29,7 @@ func HostNames(s *system.System, nodes int) (all [][]string) {
 }
 
 // newHost chooses where the i-th node runs.
-func (s *starter) newHost(i int, id, dir string) (host.Host, error) {
+func (s *starter) newHost(i int, id, dir string) (host.Owned, error) {
 	c := local.Config{
 		Programs: local.Programs{System: s.opts.System.Of(i), Bin: s.opts.Bin}, Launcher: s.launcher, Logger: s.opts.Logger,
 		Place: system.Place{Name: id, Dir: dir, Listen: map[string]string{}},
@@ -49,7 +49,7 @@ func (s *starter) newHost(i int, id, dir string) (host.Host, error) {
 }
 
 // newContainer returns the host of a node that has an image.
-func (s *starter) newContainer(i int, c local.Config) (host.Host, error) {
+func (s *starter) newContainer(i int, c local.Config) (host.Owned, error) {
 	sys, size := s.opts.System, s.opts.Nodes+s.opts.Spares
 	img, err := imageOf(c.System)
 	if err != nil {

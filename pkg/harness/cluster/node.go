@@ -44,7 +44,7 @@ type Node struct {
 	// spawned, if set, is called when the node gets a process. Only the goroutine that starts the node uses it.
 	spawned func()
 
-	host         host.Host
+	host         host.Owned
 	place        system.Place // that of the host
 	spec         system.Node  // command line and addresses used at the last start
 	state        State

@@ -108,14 +108,14 @@ func (r *reader) load(file string, o Options) error {
 	}
 	nodes := 0
 	for name, s := range r.Services {
-		if nodes += min(s.GetScale(), system.MaxMachines+1); s.GetScale() < 1 {
+		if nodes += min(s.GetScale(), system.MachineLimit+1); s.GetScale() < 1 {
 			delete(r.Services, name)
 		}
 	}
 	if len(r.Services) == 0 {
 		return fmt.Errorf("no service would start: add one, or choose a --profile from %q", profiles)
-	} else if nodes > system.MaxMachines {
-		return fmt.Errorf("the services have more than %d containers: lower their replicas, or give some a profile", system.MaxMachines)
+	} else if nodes > system.MachineLimit {
+		return fmt.Errorf("the services have more than %d containers: lower their replicas, or give some a profile", system.MachineLimit)
 	}
 	r.Project = r.WithoutUnnecessaryResources()
 	r.reportOthers(others)

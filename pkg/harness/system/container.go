@@ -122,7 +122,7 @@ func (s *System) inImageOf(role Role) *System {
 
 // withoutImages returns what [System.Kinds] returns for the nodes that run programs of the host.
 func (s *System) withoutImages() []*System {
-	for i := 0; i < min(s.Nodes, MaxMachines) && s.Of(i).HasImage(); i++ {
+	for i := 0; i < min(s.Nodes, MachineLimit) && s.Of(i).HasImage(); i++ {
 		if i == s.Nodes-1 {
 			return nil
 		}

@@ -8,6 +8,11 @@ import (
 	"whitewater/examples"
 )
 
+// MaxMachines was the limit for nodes that have machines in release 6b66484d.
+//
+// Deprecated: Use [MachineLimit].
+const MaxMachines = 32
+
 // IsRaftnode reports whether the nodes write Raft's events.
 //
 // Deprecated: Ask [System.Has] for the ability that you need.

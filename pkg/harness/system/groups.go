@@ -72,7 +72,7 @@ func validateGroups(s *System, v yamlfile.Value) {
 			}
 		}
 	}
-	for i := range min(s.Nodes, MaxMachines) {
+	for i := range min(s.Nodes, MachineLimit) {
 		if groups := s.groupsOf(i); len(groups) > 1 {
 			at.At(groups[1]).Wrong("node %d is in %s too: a node has one group", i+1, groups[0])
 		}

@@ -89,7 +89,7 @@ func (s *System) NeedsMachines() string {
 }
 
 func (s *System) validateMachines(v yamlfile.Value) {
-	most := max(MaxNodes(s), MaxMachines)
+	most := max(MaxNodes(s), MachineLimit)
 	if s.NeedsProxy() {
 		most = MaxNodes(s)
 	}

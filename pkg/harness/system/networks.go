@@ -36,12 +36,13 @@ func (s *System) Attachments() [][]network.Attachment {
 // anyName matches what can stand in /etc/hosts.
 var anyName = regexp.MustCompile(`^[\w.-]{1,253}$`)
 
-func (r Role) validateNetworks(role yamlfile.Value, earlier Roles) {
+// validateNetworks checks the role at a position among all.
+func (r Role) validateNetworks(role yamlfile.Value, all Roles, position int) {
 	if r.ContainerName != "" && !anyName.MatchString(r.ContainerName) {
 		role.At("container_name").Wrong("%q: write a name of letters, digits, dashes and dots", r.ContainerName)
 	}
 	var taken []netip.Addr
-	for _, other := range earlier {
+	for _, other := range all[:position] {
 		for _, a := range other.Networks {
 			for _, text := range a.Addresses {
 				address, _ := netip.ParsePrefix(text) // its own role reports that

@@ -90,7 +90,7 @@ func validatePrometheus(s *System, v yamlfile.Value) {
 			at = v.At("roles", role.Name, "prometheus")
 		}
 		at.At("url").Placeholders(p.URL, s.placeholders(false))
-		nodes := len(s.withPage(role.Name, min(max(s.Nodes, 1), MaxMachines)))
+		nodes := len(s.withPage(role.Name, min(max(s.Nodes, 1), MachineLimit)))
 		switch {
 		case p.URL != "" && !strings.HasPrefix(p.URL, "http://") && !strings.HasPrefix(p.URL, "https://") && !strings.HasPrefix(p.URL, "${url}"):
 			at.At("url").Wrong("%q: must be a URL, such as http://${listen.client}/metrics", p.URL)

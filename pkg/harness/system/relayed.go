@@ -10,8 +10,8 @@ import (
 
 // The most nodes that a system can have. The proxy needs a link for each pair of nodes and each port, and machines need none.
 const (
-	// MaxMachines is the limit for nodes that have machines.
-	MaxMachines     = 32
+	// MachineLimit is the limit for nodes that have machines.
+	MachineLimit    = 64
 	maxNodes        = 9
 	maxRelayedNodes = 25
 	// MaxSwitchedNodes is the limit for a system for which [System.IsSwitched] holds.
@@ -46,7 +46,7 @@ func MaxNodes(s *System) int {
 	case s.isMaelstrom():
 		return maxRelayedNodes
 	case s.Machines:
-		return MaxMachines
+		return MachineLimit
 	}
 	return maxNodes
 }

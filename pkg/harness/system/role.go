@@ -122,7 +122,7 @@ func named(s *System, prefix string) int {
 		number, _ := strconv.Atoi(prefix[1:]) // it is one
 		return number - 1
 	}
-	for i := range MaxMachines {
+	for i := range MachineLimit {
 		if prefix != "" && s.Roles.Of(i).Name == prefix {
 			return i
 		}

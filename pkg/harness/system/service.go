@@ -62,7 +62,7 @@ func (r Role) IsWatched() bool { return r.HasData() || r.Watched }
 func (r Role) IsExposed() bool { return !r.Spared && !r.Once }
 
 // Size returns the number of nodes of a service.
-func (r Role) Size() int { return min(max(r.Count, 1), MaxMachines+1) } // a wrong count must not exhaust the memory
+func (r Role) Size() int { return min(max(r.Count, 1), MachineLimit+1) } // a wrong count must not exhaust the memory
 
 // NodeNames returns the names of a service's nodes: its own, or api-1, api-2, … if it has several.
 func (r Role) NodeNames() []string { return r.numbered(r.Name) }
@@ -203,6 +203,9 @@ func (s *System) NamesIn(i int, networks ...Attachment) []string {
 	r := s.Roles.Of(i)
 	own := func(base string) string { return r.numbered(cmp.Or(base, r.Name))[i-named(s, r.Name)] }
 	given := slices.Concat([]string{own(r.Hostname), name, r.Name, r.Hostname, own(r.ContainerName)}, r.Aliases)
+	if s.Compose && !slices.Contains(r.Aliases, r.Hostname) { // replicas share a host name, unless it only stands for a reserved name
+		given = slices.Insert(given, 0, r.Hostname)
+	}
 	for _, a := range networks {
 		given = append(given, a.Aliases...)
 	}

@@ -62,9 +62,9 @@ func validateServices(s *System, v yamlfile.Value) {
 	}
 	for i, role := range s.Roles {
 		at := v.At("roles", role.Name)
-		role.validateNames(at, s.Roles[:i])
+		role.validateNames(at, s.Roles[:i], s.Compose)
 		role.validateLife(at)
-		role.validateNetworks(at, s.Roles[:i])
+		role.validateNetworks(at, s.Roles, i)
 		validateProgram(s, at, role)
 		validateDependencies(s.Roles, at.At("depends_on"), role)
 	}
@@ -81,12 +81,13 @@ func validateServices(s *System, v yamlfile.Value) {
 	}
 }
 
-func (r Role) validateNames(v yamlfile.Value, earlier Roles) {
+// validateNames checks the names of a service. With sharesHostNames, several services can have the same host name, as under Docker.
+func (r Role) validateNames(v yamlfile.Value, earlier Roles, sharesHostNames bool) {
 	if !IsServiceName(r.Name) {
 		v.Wrong("%q: use another name, in lower case, such as api; the key hostname can keep this one", r.Name)
 	}
 	if v.At("count").Given() {
-		v.At("count").Between(r.Count, 1, MaxMachines)
+		v.At("count").Between(r.Count, 1, MachineLimit)
 	}
 	for key, names := range map[string][]string{"hostname": {r.Hostname}, "aliases": r.Aliases} {
 		for _, name := range names {
@@ -97,7 +98,7 @@ func (r Role) validateNames(v yamlfile.Value, earlier Roles) {
 	}
 	own := func(r Role) []string {
 		names := append(r.NodeNames(), r.Name)
-		if r.Hostname != "" {
+		if r.Hostname != "" && !sharesHostNames {
 			names = append(append(names, r.Hostname), r.numbered(r.Hostname)...)
 		}
 		return names
@@ -140,7 +141,7 @@ func validateProgram(s *System, v yamlfile.Value, r Role) {
 	if r.Client != nil && *r.Client && s.Client.URL != "" && own.Client.URL == "" {
 		v.At("client").Unresolved("the service runs once, or lacks a port that the client's url names: remove this key")
 	}
-	if s.Nodes > MaxMachines || s.Nodes != len(s.Roles.nodeNames()) {
+	if s.Nodes > MachineLimit || s.Nodes != len(s.Roles.nodeNames()) {
 		return
 	}
 	n := s.tryNode(named(s, r.Name), func(node int, port string) {

@@ -100,7 +100,7 @@ func validateLoad(s *System, file yamlfile.Value) {
 	v.At("parallel").Between(s.Tests.Parallel, 0, maxParallel)
 	validateEnv(s, v.At("env"), s.Tests.Env)
 	for name, text := range s.Tests.Env {
-		if s.Roles.areServices() && s.Nodes <= MaxMachines && s.Nodes == len(s.Roles.nodeNames()) {
+		if s.Roles.areServices() && s.Nodes <= MachineLimit && s.Nodes == len(s.Roles.nodeNames()) {
 			s.tryValues(0, func(node int, port string) {
 				v.At("env", name).Unresolved("%s has no port %s: name the service that has it, as in ${db.addr.%[2]s}", s.Roles.Of(node).Name, port)
 			}).replace(text)

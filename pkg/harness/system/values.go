@@ -240,7 +240,7 @@ func (s *System) placeholders(inList bool) []string {
 	}
 	slices.Sort(all)
 	prefixes := s.Roles.Names()
-	for _, name := range NodeNames(&System{Roles: s.Roles}, max(0, min(s.Nodes, MaxMachines))) {
+	for _, name := range NodeNames(&System{Roles: s.Roles}, max(0, min(s.Nodes, MachineLimit))) {
 		if !slices.Contains(prefixes, name) {
 			prefixes = append(prefixes, name)
 		}

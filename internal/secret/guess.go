@@ -1,0 +1,61 @@
+package secret
+
+import (
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const secretWords = `pass|pw|secret|token|key|auth|cred|salt|private|cookie|sig`
+
+var (
+	secretName = regexp.MustCompile(`(?i)` + secretWords)
+	plainValue = regexp.MustCompile(`^[\w.,/=-]{0,19}$`)
+	// setting matches switches, levels of logs, quantities, versions, addresses, and URLs without a path.
+	setting = regexp.MustCompile(`^(?:(?i:true|false|none|null|(en|dis)abled?|trace|debug|info|warn(ing)?|error|fatal|panic|critical)` +
+		`|\d{1,5}[a-zA-Z]{0,3}|v?\d+(\.\d+)+|[a-z0-9.-]+:\d+|\w+://[\w.:-]+(/[a-z0-9_]{0,12})?|\.{0,2}/[a-z0-9_./-]*)$`)
+	// inner matches a password in a URL, or in a list of options.
+	inner = regexp.MustCompile(`://[^/:@\s]*:(\S+)@|(?i:` + secretWords + `)\w*["']?\s*[=:]\s*["']?([^\s&;,"']+)`)
+)
+
+// shortest is the length of the shortest secret. A shorter one is a part of too many other texts.
+const shortest = 4
+
+// Of returns the secrets in a variable: its value if that or its name looks like one, and the passwords within it.
+func Of(name, value string) []string {
+	mixed := len(value) >= 10 && !isWord(value) && strings.ContainsAny(value, "0123456789") && value[0] != '-'
+	if mixed || secretName.MatchString(name) || !plainValue.MatchString(value) {
+		return In(value)
+	}
+	return passwords(value)
+}
+
+// In returns the secrets in a text that is known to be one: the text, its long lines, and the passwords within it.
+func In(text string) []string {
+	all := []string{strings.TrimSpace(text)}
+	for line := range strings.Lines(all[0]) {
+		if line = strings.TrimSpace(line); len(line) >= distinct && line != all[0] {
+			all = append(all, line)
+		}
+	}
+	return append(slices.DeleteFunc(all, isHarmless), passwords(text)...)
+}
+
+func passwords(text string) (all []string) {
+	for _, found := range inner.FindAllStringSubmatch(text, -1) {
+		password := found[1] + found[2]
+		all = append(all, password)
+		if plain, err := url.PathUnescape(password); err == nil && plain != password {
+			all = append(all, plain)
+		}
+	}
+	return slices.DeleteFunc(all, isHarmless)
+}
+
+func isHarmless(value string) bool { return len(value) < shortest || setting.MatchString(value) }
+
+var word = regexp.MustCompile(`^(?:[a-zA-Z_-]{0,19}|\d+)$`)
+
+// isWord reports whether a text could also be a name or a number in the record of a run.
+func isWord(text string) bool { return word.MatchString(text) }

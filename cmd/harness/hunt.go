@@ -19,11 +19,11 @@ func newHuntCommand() *cobra.Command {
 		Use:   "hunt SYSTEM|--maelstrom PROGRAM",
 		Short: "Search for bugs of a system with random plans, and reduce each to a small scenario",
 		Long: "Run a system under faults that are drawn at random, judge each run, and shrink each failure to a small scenario file.\n" +
-			"SYSTEM is the path of a system file or a compose file, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
+			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
 			"Ctrl-C keeps the results, and --dir continues the hunt.\n\n" +
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args)+min(1, len(f.Nodes.Program)) != 1 {
+			if len(args)+min(1, len(f.Nodes.Program))+min(1, len(f.Files)) != 1 {
 				return usage("name one system, or give --maelstrom, as in: %s hunt etcd --for 10m", shell.Program())
 			}
 			return nil

@@ -13,6 +13,8 @@ import (
 
 func addLoad(cmd *cobra.Command, v *suite.Variant) {
 	cmd.Flags().StringArrayVar(&v.Load, "load", nil, "look for images in this archive of docker save, or OCI folder; can be given several times")
+	cmd.Flags().StringArrayVarP(&v.Files, "file", "f", nil, "a compose file, in place of SYSTEM; given several times, later files override earlier ones")
+	cmd.Flags().StringSliceVar(&v.Without, "without", nil, "leave out these services of a compose file, such as one that needs Docker's socket")
 	cmd.Flags().StringArrayVar(&v.Profiles, "profile", nil, "also start the services of a compose file that have this profile; can be given several times")
 	cmd.Flags().StringArrayVar(&v.EnvFiles, "env-file", nil, "read the variables of a compose file from this file instead of .env; can be given several times")
 }

@@ -22,7 +22,7 @@ func newTestCommand() *cobra.Command {
 		Use:   "test SYSTEM|--lab DIR|--maelstrom PROGRAM [SCENARIO]…",
 		Short: "Run scenarios against a compose file, a system file, a lab's Raft, or Maelstrom's nodes",
 		Long: "Start the nodes of a system as real processes, run scenarios with it, and judge what its clients saw.\n" +
-			"SYSTEM is the path of a system file or a compose file, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
+			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
 			"With --lab there is no SYSTEM: DIR is the folder of package raft in MIT's lab. Its code is not changed.\n" +
 			"With --maelstrom there is no SYSTEM: each node is a process of PROGRAM, which was written for Maelstrom.\n" +
 			"Without SCENARIO, the harness runs every scenario that the system supports.\n\n" +
@@ -37,6 +37,7 @@ func newTestCommand() *cobra.Command {
 	m.AddFlags(cmd.Flags())
 	cmd.ValidArgsFunction = completeSystem
 	cmd.MarkFlagsMutuallyExclusive("lab", "maelstrom", "program")
+	cmd.MarkFlagsMutuallyExclusive("lab", "maelstrom", "file")
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
 		if labDir != "" {
 			return testLab(cmd, c, labDir, args)
@@ -44,18 +45,19 @@ func newTestCommand() *cobra.Command {
 		if m.Program != "" {
 			return testMaelstrom(cmd, c, m, args)
 		}
-		if len(args) == 0 {
+		if len(args)+len(c.Files) == 0 {
 			return usage("name a system, or give --lab or --maelstrom: %s test --help describes them", shell.Program())
 		}
-		sys, err := c.FindSystem(args[0])
+		name, scenarios := c.Named(args)
+		sys, err := c.FindSystem(name)
 		if err != nil {
 			return err
 		}
-		chosen, err := suite.Choose(args[1:])
+		chosen, err := suite.Choose(scenarios)
 		if err != nil {
 			return err
 		}
-		c.Command = "test " + shell.Quote(args[0])
+		c.Command = "test " + c.Spelled(name)
 		return runScenarios(cmd, c, sys, chosen)
 	}).run
 	return cmd

@@ -3,13 +3,11 @@ package main
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/validate"
-	"whitewater/internal/shell"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/scenario"
 )
@@ -24,7 +22,9 @@ func newValidateCommand() *cobra.Command {
 			"SYSTEM is one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n\n" +
 			"Exit codes: 0 all that is described works, 1 something fails, 2 unknown or interrupted,\n" +
 			"3 a mistake in the file or a missing program, 4 an error of the harness itself.",
-		Args: cobra.ExactArgs(1),
+		Args: func(cmd *cobra.Command, args []string) error {
+			return cobra.ExactArgs(1-min(1, len(c.Files)))(cmd, args)
+		},
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return suite.SystemNames(), cobra.ShellCompDirectiveDefault
 		},
@@ -37,18 +37,19 @@ func newValidateCommand() *cobra.Command {
 	addTests(cmd, &c.Variant)
 	addLoad(cmd, &c.Variant)
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
-		if text, err := os.ReadFile(args[0]); err == nil && validate.IsScenario(text) {
-			if _, err := scenario.Parse(args[0], text); err != nil {
+		name, _ := c.Named(args)
+		if text, err := suite.ReadDescription(name); err == nil && validate.IsScenario(text) {
+			if _, err := scenario.Parse(name, text); err != nil {
 				return usage("mistakes in a scenario file:\n%w", err)
 			}
-			_, err := fmt.Fprintf(cmd.OutOrStdout(), "%s is a scenario file without mistakes\n", args[0])
+			_, err := fmt.Fprintf(cmd.OutOrStdout(), "%s is a scenario file without mistakes\n", name)
 			return err
 		}
-		sys, err := c.FindSystem(args[0])
+		sys, err := c.FindSystem(name)
 		if err != nil {
 			return err
 		}
-		c.Command = "validate " + shell.Quote(args[0])
+		c.Command = "validate " + c.Spelled(name)
 		s, err := suite.New(c, sys, nil, cmd.OutOrStdout())
 		if err != nil {
 			return err

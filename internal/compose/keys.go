@@ -11,10 +11,11 @@ import (
 // honoured returns the keys that this package or compose-go reads. Where only some values work, the code that reads the key says so.
 func honoured() (all []tree.Path) {
 	for prefix, keys := range map[string]string{
-		"": "name include volumes.*.name configs.*.name configs.*.file secrets.*.name secrets.*.file",
+		"": "name include volumes.*.name configs.*.name configs.*.file configs.*.content configs.*.environment secrets.*.name secrets.*.file secrets.*.environment",
 		"services.*.": `image pull_policy platform command entrypoint environment.* env_file.[].* user group_add working_dir read_only tmpfs init
-			container_name hostname extra_hosts.* links network_mode expose ports.[].* profiles extends.* restart scale stop_signal
-			configs.[].source configs.[].target secrets.[].source secrets.[].target`,
+			container_name hostname extra_hosts.* links network_mode expose ports.[].* profiles extends.* restart scale stop_signal stop_grace_period
+			configs.[].source configs.[].target secrets.[].source secrets.[].target
+			post_start.[].command post_start.[].user post_start.[].working_dir post_start.[].environment.*`,
 		"services.*.build.":        "context dockerfile args.* target",
 		"services.*.depends_on.*.": "condition required restart", // restart is only about Docker's own commands
 		"services.*.deploy.":       "replicas restart_policy.condition",
@@ -40,7 +41,7 @@ func refusedKeys() []refusal {
 	return []refusal{
 		{[]string{"volumes_from"}, "name the volumes in both services"},
 		{[]string{"volumes.volume.subpath"}, "use a volume of its own"},
-		{[]string{"post_start", "pre_start"}, "move the command into the entrypoint, or into a service that runs once"},
+		{[]string{"pre_start"}, "move the command into the entrypoint, or into a service that runs once"},
 		{[]string{"build.dockerfile_inline", "build.additional_contexts", "build.secrets", "build.ssh"}, "build the image first, and name it under image"},
 		{[]string{"use_api_socket", "devices", "gpus", "provider", "models", "pid", "credential_spec"}, leaveOut},
 	}
@@ -56,7 +57,7 @@ func remedy(key string) string {
 	return ""
 }
 
-const leaveOut = "remove it, or give the service a profile so that it does not start"
+const leaveOut = "remove it, or leave the service out with --without"
 
 // reportOthers names each key that is not honoured, unless its service does not start.
 func (r *reader) reportOthers(all []loader.UnsupportedAttribute) {

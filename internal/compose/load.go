@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -17,16 +18,15 @@ import (
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/secret"
 	"whitewater/pkg/harness/system"
 )
-
-// maxBytes is the maximum size of a compose file.
-const maxBytes = 1 << 20
 
 // Options are the user's choices.
 type Options struct {
 	Profiles []string // default: $COMPOSE_PROFILES
 	EnvFiles []string // default: .env beside the file
+	Without  []string // services that are left out
 	Tests    string   // see [system.ParseWithTests]
 }
 
@@ -35,7 +35,7 @@ var topKey = regexp.MustCompile(`(?m)^\x{FEFF}?(services?|include):`)
 // Is reports whether a text is meant as a compose file, even if its syntax is wrong.
 func Is(text []byte) bool {
 	var keys struct{ Services, Include yaml.Node }
-	return topKey.Match(text) || len(text) <= maxBytes && yaml.Load(text, &keys) == nil && keys.Services.Kind+keys.Include.Kind != 0
+	return topKey.Match(text) || len(text) <= MaxBytes && yaml.Load(text, &keys) == nil && keys.Services.Kind+keys.Include.Kind != 0
 }
 
 // reader turns one project into a system.
@@ -44,47 +44,94 @@ type reader struct {
 	names map[string]string // of the roles, by service
 	used  map[string]string // the variables of the environment that the file has read
 
+	label       string            // stands before each message: the first file
+	texts       map[string][]byte // of the compose files, by path
+	variables   types.Mapping     // of the environment and of envFiles
+	envFiles    []string
+	substituted map[variable]bool
+	composed    map[string]bool // the texts of the files after substitution, except those that are one variable
+
 	warnings, refusals remarks
 }
 
-// Load returns the system of a compose file with this text. Calls must not overlap, because compose-go has one logger for its warnings.
-func Load(file string, text []byte, o Options) (*system.System, error) {
-	if len(text) > maxBytes {
-		return nil, fmt.Errorf("%s has %d bytes, more than %d", file, len(text), maxBytes)
+// Load returns the system of some compose files, of which later ones override earlier ones, or that of one folder. Calls must not overlap,
+// because compose-go has one logger for its warnings.
+func Load(paths []string, o Options) (*system.System, error) {
+	r := &reader{
+		used: map[string]string{}, label: paths[0], texts: map[string][]byte{}, variables: types.NewMapping(os.Environ()),
+		substituted: map[variable]bool{}, composed: map[string]bool{}, warnings: remarks{}, refusals: remarks{},
 	}
-	r := &reader{used: map[string]string{}, warnings: remarks{}, refusals: remarks{}}
-	var source yaml.Node
-	_ = yaml.Load(text, &source) // with several documents, mistakes have no line
-	if err := r.load(file, o); err != nil {
-		if typos := findTypos(file, &source); typos != nil {
-			return nil, typos
+	defer logrus.SetFormatter(logrus.StandardLogger().Formatter)
+	logrus.SetFormatter(r.warnings)
+	s, err := r.read(paths, o)
+	if err != nil {
+		return nil, errors.New(r.withoutSecrets(err.Error()))
+	}
+	s.Environment, s.Secrets = r.used, r.secrets()
+	hider := secret.New(s.Secrets)
+	for _, line := range r.warnings.lines(r.label) {
+		s.Warnings = append(s.Warnings, hider.Hide(line))
+	}
+	return s, nil
+}
+
+func (r *reader) read(files []string, o Options) (*system.System, error) {
+	if info, err := os.Stat(files[0]); err == nil && info.IsDir() && len(files) == 1 {
+		if files, err = r.filesOf(files[0], o); err != nil {
+			return nil, fmt.Errorf("%s: %w", r.label, err)
 		}
-		return nil, errors.New(strings.Join(append(r.warnings.lines(file), file+": "+err.Error()), "\n"))
+	} else if len(files) == 1 {
+		r.warnOfOverride(files[0])
 	}
-	described, err := r.describe(&source)
+	r.label = files[0]
+	if err := r.load(files, o); err != nil {
+		for _, file := range slices.Sorted(maps.Keys(r.texts)) {
+			if typos := findTypos(file, r.source(file)); typos != nil {
+				return nil, typos
+			}
+		}
+		return nil, r.afterWarnings(r.label + ": " + err.Error())
+	}
+	described, err := r.describe(r.source(r.label))
 	if err != nil {
 		return nil, err
 	}
 	if len(r.refusals) > 0 {
-		return nil, errors.New(strings.Join(r.refusals.lines(file), "\n"))
+		return nil, errors.New(strings.Join(r.refusals.lines(r.label), "\n"))
 	}
-	s, err := system.FromCompose(file, described, o.Tests)
+	s, err := system.FromCompose(r.label, described, o.Tests)
 	if err != nil {
-		return nil, errors.New(strings.Join(append(r.warnings.lines(file), err.Error()), "\n"))
+		return nil, r.afterWarnings(err.Error())
 	}
-	s.Warnings, s.Environment = r.warnings.lines(file), r.used
 	return s, nil
 }
 
+func (r *reader) source(file string) *yaml.Node {
+	var root yaml.Node
+	_ = yaml.Load(r.texts[file], &root) // with several documents, mistakes have no line
+	return &root
+}
+
+func (r *reader) afterWarnings(text string) error {
+	return errors.New(strings.Join(append(r.warnings.lines(r.label), text), "\n"))
+}
+
 // load reads the project, without the services that would have no container.
-func (r *reader) load(file string, o Options) error {
-	defer logrus.SetFormatter(logrus.StandardLogger().Formatter)
-	logrus.SetFormatter(r.warnings)
+func (r *reader) load(files []string, o Options) error {
 	r.use("COMPOSE_PROFILES")
 	r.use("COMPOSE_PROJECT_NAME")
+	folder := filepath.Dir(files[0])
+	if err := r.readVariables(folder, o.EnvFiles); err != nil {
+		return err
+	}
+	for _, file := range files {
+		if err := r.survey(file, folder, r.variables); err != nil {
+			return err
+		}
+	}
 	var others []loader.UnsupportedAttribute
-	options, err := cli.NewProjectOptions([]string{file},
-		cli.WithOsEnv, cli.WithEnvFiles(o.EnvFiles...), cli.WithDotEnv, cli.WithDefaultProfiles(o.Profiles...),
+	options, err := cli.NewProjectOptions(files,
+		cli.WithEnv(r.variables.Values()), cli.WithDefaultProfiles(o.Profiles...), cli.WithoutEnvironmentResolution, cli.WithoutLabelsResolution,
 		cli.WithLoadOptions(
 			loader.WithSupportedAttributes(honoured(), func(all []loader.UnsupportedAttribute) { others = all }),
 			func(l *loader.Options) {
@@ -100,29 +147,44 @@ func (r *reader) load(file string, o Options) error {
 	if r.Project, err = options.LoadProject(context.Background()); err != nil {
 		return err
 	}
+	if err := r.chooseServices(o); err != nil {
+		return err
+	}
+	r.Project = r.WithoutUnnecessaryResources()
+	r.reportOthers(others)
+	return r.readEnvFiles()
+}
+
+// chooseServices keeps the services that start.
+func (r *reader) chooseServices(o Options) error {
 	profiles := slices.Sorted(slices.Values(r.AllServices().GetProfiles()))
 	for _, name := range o.Profiles {
 		if name != "*" && !slices.Contains(profiles, name) {
 			return fmt.Errorf("--profile %s: no service has it: choose from %q", name, profiles)
 		}
 	}
+	for _, name := range o.Without {
+		if _, known := r.AllServices()[name]; !known {
+			return fmt.Errorf("--without %s: there is no such service: choose from %s", name, strings.Join(r.ServiceNames(), ", "))
+		}
+	}
 	nodes := 0
 	for name, s := range r.Services {
-		if nodes += min(s.GetScale(), system.MachineLimit+1); s.GetScale() < 1 {
+		if s.GetScale() < 1 || slices.Contains(o.Without, name) {
 			delete(r.Services, name)
+			continue
+		}
+		nodes += min(s.GetScale(), system.MachineLimit+1)
+		for _, other := range o.Without {
+			if s.DependsOn[other].Required {
+				r.warnings.add("starts without "+other+", on which it depends", name)
+			}
 		}
 	}
 	if len(r.Services) == 0 {
 		return fmt.Errorf("no service would start: add one, or choose a --profile from %q", profiles)
 	} else if nodes > system.MachineLimit {
-		return fmt.Errorf("the services have more than %d containers: lower their replicas, or give some a profile", system.MachineLimit)
-	}
-	r.Project = r.WithoutUnnecessaryResources()
-	r.reportOthers(others)
-	ending := filepath.Ext(file)
-	override := strings.TrimSuffix(file, ending) + ".override" + ending
-	if _, err := os.Stat(override); err == nil {
-		r.warnings.add(override+" is not read: to merge files, list them under include: [{path: […]}] in a third", "")
+		return fmt.Errorf("the services have more than %d containers: lower their replicas, or leave some out with --without", system.MachineLimit)
 	}
 	return nil
 }
@@ -133,9 +195,7 @@ var topExtension = regexp.MustCompile(`(?m)^` + extension + `:`)
 func (r *reader) checkIncluded(_ string, about map[string]any) {
 	files, _ := about["path"].(types.StringList)
 	for _, file := range files {
-		if !filepath.IsAbs(file) {
-			file = filepath.Join(fmt.Sprint(about["workingdir"]), file)
-		}
+		file = within(fmt.Sprint(about["workingdir"]), file)
 		if text, err := os.ReadFile(file); err == nil && topExtension.Match(text) {
 			r.ignore("", extension+" at the top of the included "+filepath.Base(file))
 		}
@@ -147,7 +207,8 @@ var dotted = regexp.MustCompile(`\$\$|\$\{\w+(\.\w+)+\}`)
 
 // substitute replaces the variables in a text, and keeps a placeholder such as ${listen.client}.
 func (r *reader) substitute(text string, values template.Mapping) (string, error) {
-	return template.Substitute(dotted.ReplaceAllStringFunc(text, func(found string) string {
+	last := ""
+	result, err := template.Substitute(dotted.ReplaceAllStringFunc(text, func(found string) string {
 		if found == "$$" {
 			return found
 		}
@@ -155,8 +216,14 @@ func (r *reader) substitute(text string, values template.Mapping) (string, error
 		return "$" + found
 	}), func(name string) (string, bool) {
 		r.use(name)
-		return values(name)
+		value, isSet := values(name)
+		last, r.substituted[variable{name, value}] = value, true
+		return value, isSet
 	})
+	if _, value, _ := strings.Cut(result, "="); last == "" || result != last && value != last {
+		r.composed[result] = true
+	}
+	return result, err
 }
 
 // use notes a variable if it comes from the environment, and a new shell would lack it.

@@ -22,7 +22,7 @@ func load(t *testing.T, text string, o Options, others ...string) (*system.Syste
 	if !Is([]byte(text)) {
 		t.Errorf("not taken for a compose file: %s", text)
 	}
-	return Load("c.yaml", []byte(text), o)
+	return Load([]string{"c.yaml"}, o)
 }
 
 const shop = `name: my_shop
@@ -74,7 +74,7 @@ func TestLoad_Translates(t *testing.T) {
 	keeper, kept := s.Home(s.VolumesOf(api.Container)[0], 0, s.Nodes)
 	for want, got := range map[string][]any{
 		"my-shop [api-1 api-2 db job service-proxy]":                    {s.Name, system.NodeNames(s, s.Nodes)},
-		"my_shop-api {./.  map[A:b] } db:7":                             {api.Image, *api.Build, db.Image},
+		"my_shop-api {./.  map[A:b]  false} db:7":                       {api.Image, *api.Build, db.Image},
 		"echo ${X:-${Y}} 7 map[FROM_SHELL:1 K:v] map[FROM_SHELL:1]":     {s.Here(api.Command[2]), api.Env, read.Environment},
 		"map[db:healthy job:completed] true &[] always true":            {api.DependsOn, job.Once, job.Entrypoint, db.Restart, api.Spared},
 		"map[p80:80] map[p5432:5432] map[web:81] false true":            {api.PortNumbers, db.PortNumbers, s.Roles[3].PortNumbers, s.Serves(0), s.Serves(2)},
@@ -108,7 +108,7 @@ func TestLoad_NamesWhatItCannotDo(t *testing.T) {
 		"x-whitewater: 3":                                "refuses: must be a mapping",
 		"x-whitewater:\n      spard: true":               `refuses: c.yaml:5:14: unknown key "spard"`,
 		"networks: {default: {ipv4_address: 10.77.0.1}}": "refuses: the harness itself uses",
-		"ports: [": "refuses: c.yaml",
+		"ports: [":                                       "refuses: c.yaml",
 	} {
 		s, err := load(t, "services:\n  a.b:\n    image: x\n    "+keys, Options{})
 		got := fmt.Sprint("refuses: ", err)

@@ -53,22 +53,36 @@ func (r *reader) setMounts(role *system.Role, s types.ServiceConfig) {
 			r.ignore(s.Name, "tmpfs: "+options)
 		}
 	}
-	mountFile := func(key, folder, file string, use types.FileReferenceConfig) {
-		if file == "" {
-			r.refuse(s.Name, key+"."+use.Source+" without file", "put the text into a file")
-		}
+	mountFile := func(key, folder string, from types.FileObjectConfig, use types.FileReferenceConfig) {
 		target := cmp.Or(use.Target, use.Source)
 		if !path.IsAbs(target) {
 			target = path.Join(folder, target)
 		}
-		mount(r.hostPath(file), target, true)
+		if from.File != "" {
+			mount(r.hostPath(from.File), target, true)
+		} else {
+			r.setContent(role, s.Name, key+"."+use.Source, target, from)
+		}
 	}
 	for _, use := range s.Configs {
-		mountFile("configs", "/", r.Configs[use.Source].File, types.FileReferenceConfig(use))
+		mountFile("configs", "/", types.FileObjectConfig(r.Configs[use.Source]), types.FileReferenceConfig(use))
 	}
 	for _, use := range s.Secrets {
-		mountFile("secrets", "/run/secrets", r.Secrets[use.Source].File, types.FileReferenceConfig(use))
+		mountFile("secrets", "/run/secrets", types.FileObjectConfig(r.Secrets[use.Source]), types.FileReferenceConfig(use))
 	}
+}
+
+// setContent gives a service a config or a secret whose text is in the compose file, or in a variable.
+func (r *reader) setContent(role *system.Role, service, key, target string, from types.FileObjectConfig) {
+	if _, isSet := r.variables[from.Environment]; from.Environment != "" && !isSet && from.Content == "" {
+		r.refusals.add(key+" needs the variable "+from.Environment+": set it, or add it to .env", service)
+	} else if bool(from.External) || from.Driver != "" {
+		r.refuse(service, key+" from the engine", "put the text into a file")
+	}
+	if r.use(from.Environment); role.Contents == nil {
+		role.Contents = map[string]string{}
+	}
+	role.Contents[target] = from.Content
 }
 
 // checkNestedPaths warns of a host path within one that another service mounts, because each gets a copy of its own.

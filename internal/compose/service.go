@@ -40,7 +40,7 @@ func (r *reader) role(s types.ServiceConfig, taken map[netip.Addr]bool) system.R
 	if s.Init != nil && !*s.Init {
 		r.ignore(s.Name, "init: false")
 	}
-	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setPorts, r.setLife} {
+	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setPorts, r.setLife, setTimes, setHooks} {
 		set(&role, s)
 	}
 	return role
@@ -52,6 +52,7 @@ func (r *reader) setImage(role *system.Role, s types.ServiceConfig) {
 		r.refuse(s.Name, "build.context: "+b.Context, "clone the repository, and name its folder")
 	} else if b != nil {
 		role.Build = &system.Build{Context: r.hostPath(b.Context), Args: b.Args.ToMapping(), Target: b.Target}
+		role.Build.IfMissing = s.Image != "" && s.PullPolicy != types.PullPolicyBuild
 		if b.Dockerfile != "Dockerfile" { // by default, the builder also finds a Containerfile
 			role.Build.Dockerfile = b.Dockerfile
 		}
@@ -75,7 +76,7 @@ func healthcheck(h *types.HealthCheckConfig) *system.Healthcheck {
 	duration := func(d *types.Duration) yamlfile.Duration { return yamlfile.Duration(*cmp.Or(d, new(types.Duration))) }
 	return &system.Healthcheck{
 		Test: yamlfile.EscapeAll(h.Test), Interval: duration(h.Interval), Timeout: duration(h.Timeout), StartPeriod: duration(h.StartPeriod),
-		Retries: int(*cmp.Or(h.Retries, new(uint64))), Disable: h.Disable,
+		Retries: int(*cmp.Or(h.Retries, new(uint64))), Disable: h.Disable, StartInterval: duration(h.StartInterval),
 	}
 }
 

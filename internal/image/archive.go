@@ -22,12 +22,16 @@ import (
 
 // stored is an image in an archive or an OCI folder.
 type stored struct {
-	names []string
-	open  func() (v1.Image, error)
+	names  []string
+	digest string // of its manifest or index; "": an archive does not say
+	open   func() (v1.Image, error)
 }
 
 // is reports whether a reference means the image. Podman and buildah put localhost/ before a short name.
 func (s stored) is(ref name.Reference) bool {
+	if pinned, ok := ref.(name.Digest); ok && s.digest == pinned.DigestStr() {
+		return true
+	}
 	return slices.ContainsFunc(s.names, func(text string) bool {
 		for _, form := range []string{text, strings.TrimPrefix(text, "localhost/")} {
 			if own, err := name.ParseReference(form); err == nil && own.Name() == ref.Name() {
@@ -80,7 +84,7 @@ func listArchive(archive *os.File) (all []stored, err error) {
 		return nil, fmt.Errorf("%w: %s", err, remedy)
 	}
 	for _, d := range manifest {
-		all = append(all, stored{d.RepoTags, func() (v1.Image, error) {
+		all = append(all, stored{d.RepoTags, "", func() (v1.Image, error) {
 			if err := isSmall(archive, d.Config); err != nil {
 				return nil, err
 			}
@@ -126,7 +130,7 @@ func listFolder(dir string) (all []stored, err error) {
 	for _, d := range list.Manifests {
 		names := []string{d.Annotations["io.containerd.image.name"], d.Annotations["org.opencontainers.image.ref.name"]}
 		names = slices.DeleteFunc(names, func(text string) bool { return text == "" })
-		all = append(all, stored{names, func() (v1.Image, error) { return choose(index, d) }})
+		all = append(all, stored{names, d.Digest.String(), func() (v1.Image, error) { return choose(index, d) }})
 	}
 	return all, nil
 }

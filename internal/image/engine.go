@@ -112,7 +112,16 @@ func (f *fetcher) build(ctx context.Context, dir, name string, b system.Build, s
 	if err != nil {
 		return Image{}, fmt.Errorf("%s build has made no image: %w", e, err)
 	}
-	return f.fromEngine(ctx, e, strings.TrimSpace(string(id)), say)
+	img, err := f.fromEngine(ctx, e, strings.TrimSpace(string(id)), say)
+	if err != nil {
+		return Image{}, err
+	}
+	return img, f.cache.remember(builtKey(string(id)), img)
+}
+
+// builtKey is the name under which the cache knows that the harness has built the image with an engine's id.
+func builtKey(id string) string {
+	return "built " + strings.TrimPrefix(strings.TrimSpace(id), "sha256:")
 }
 
 func (e engine) buildArguments(dir, name, idFile string, b system.Build) []string {

@@ -102,10 +102,18 @@ func (f *fetcher) fetch(ctx context.Context, s *system.System, keys system.Conta
 			return img, f.cache.remember(ref.Name(), img)
 		}
 	}
+	if one, ok := f.byTagAlone(keys.Image); ok {
+		say("taken from --load by its tag, because an archive of docker save does not show the digest")
+		return f.add(ctx, one, say)
+	}
 	if len(f.loaded) > 0 {
 		say("--load does not have it, only " + f.loadedNames())
 	}
 	if keys.Build != nil {
+		if e, id := f.existing(ctx, keys); id != "" {
+			say("not built, because " + string(e) + " has it; pull_policy: build builds it each time")
+			return f.fromEngine(ctx, e, id, say)
+		}
 		return f.build(ctx, s.HostPath(keys.Build.Context), keys.Image, *keys.Build, say)
 	}
 	if keys.PullPolicy == system.PullAlways {
@@ -123,6 +131,32 @@ func (f *fetcher) fetch(ctx context.Context, s *system.System, keys system.Conta
 		return Image{}, errors.New("neither Docker, Podman nor the cache has it, and pull_policy is never: bring it with --load")
 	}
 	return f.pull(ctx, ref, say)
+}
+
+// byTagAlone looks for name:tag@digest among the loaded images whose digest is not known.
+func (f *fetcher) byTagAlone(image string) (stored, bool) {
+	tag, _, _ := strings.Cut(image, "@")
+	ref, err := name.NewTag(tag)
+	for _, one := range f.loaded {
+		if err == nil && one.digest == "" && one.is(ref) {
+			return one, true
+		}
+	}
+	return stored{}, false
+}
+
+// existing returns the image that makes a build needless, if an engine has one. What the harness has built may be out of date.
+func (f *fetcher) existing(ctx context.Context, keys system.Container) (_ engine, id string) {
+	if !keys.Build.IfMissing || keys.Image == "" {
+		return "", ""
+	}
+	for _, e := range []engine{docker, podman} {
+		id := e.idOf(ctx, keys.Image)
+		if _, ours := f.cache.recall(builtKey(id)); id != "" && !ours {
+			return e, id
+		}
+	}
+	return "", ""
 }
 
 func (f *fetcher) loadedNames() string {

@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/host/ids"
 	"whitewater/internal/image"
+	"whitewater/internal/secret"
 	"whitewater/internal/shell"
 )
 
@@ -30,7 +31,7 @@ func (s *Suite) pinImages(out io.Writer) error {
 		s.images, err = image.Open(ctx, dir)
 	}
 	if err == nil {
-		err = s.images.Pin(ctx, s.System, s.Load, out)
+		err = s.images.Pin(ctx, s.System, s.Load, secret.New(s.System.Secrets).Writer(out))
 	}
 	switch {
 	case ctx.Err() != nil:

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -82,7 +81,7 @@ func find(all []*scenario.Scenario, arg string) ([]Scenario, error) {
 		return partOf(all, part), nil
 	}
 	if strings.ContainsRune(arg, '/') || strings.HasSuffix(arg, ".yaml") {
-		text, err := os.ReadFile(arg)
+		text, err := ReadDescription(arg)
 		if err != nil {
 			return nil, err
 		}

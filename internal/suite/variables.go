@@ -5,6 +5,8 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+
+	"whitewater/internal/secret"
 )
 
 var (
@@ -16,9 +18,10 @@ var (
 // Assignments returns what must stand before a command so that a compose file gets the same variables. A value that may be a secret is
 // not shown: the shell then demands that the variable is set.
 func (s *Suite) Assignments() (text string) {
+	hider := secret.New(s.System.Secrets)
 	for _, name := range slices.Sorted(maps.Keys(s.System.Environment)) {
 		value := s.System.Environment[name]
-		if secretName.MatchString(name) || !plainValue.MatchString(value) {
+		if secretName.MatchString(name) || !plainValue.MatchString(value) || hider.Hide(value) != value {
 			value = "${" + name + "?}"
 		}
 		if shellName.MatchString(name) {

@@ -27,6 +27,8 @@ type Variant struct {
 	Load     []string // archives and OCI folders with images
 	Profiles []string // of a compose file
 	EnvFiles []string // with the variables of a compose file
+	Files    []string // compose files, in place of the argument that names the system
+	Without  []string // services of a compose file that do not start
 }
 
 // Apply checks the variant, and changes the system.
@@ -153,6 +155,9 @@ func (v Variant) flags() string {
 	}
 	for _, name := range v.Profiles {
 		text.WriteString(" --profile " + shell.Quote(name))
+	}
+	for _, name := range v.Without {
+		text.WriteString(" --without " + shell.Quote(name))
 	}
 	for _, file := range v.EnvFiles {
 		text.WriteString(" --env-file " + shell.Quote(file))

@@ -38,11 +38,12 @@ func (f *Command) Run(ctx context.Context, args []string) (verdict check.Verdict
 		})
 		return verdict, err
 	}
-	sys, err := f.FindSystem(args[0])
+	name, _ := f.Named(args)
+	sys, err := f.FindSystem(name)
 	if err != nil {
 		return "", err
 	}
-	return f.hunt(ctx, o, sys, shell.Quote(args[0]))
+	return f.hunt(ctx, o, sys, f.Spelled(name))
 }
 
 // hunt takes the system, and in "name" the words that stand for it in a command.

@@ -52,6 +52,7 @@ func (s *System) CompleteFromImages() {
 		if r.Data == nil && len(r.Pinned.Volumes) == 0 && !slices.ContainsFunc(s.VolumesOf(r.Container), holdsData) {
 			r.Data, r.Watched = new(false), true
 		}
+		r.Presumed = r.Presumed || s.leavesReadinessToImage(*r)
 		if len(r.Ports) == 0 && len(r.Pinned.Ports) > 0 && !r.Once && r.runsImagesProgram() {
 			r.PortNumbers, r.Client = map[string]int{}, new(false)
 			for _, number := range r.Pinned.Ports {
@@ -60,6 +61,19 @@ func (s *System) CompleteFromImages() {
 			r.MayEnd = false
 		}
 	}
+}
+
+// leavesReadinessToImage reports whether only the image makes a service look like a server, although the file may give it other work.
+func (s *System) leavesReadinessToImage(r Role) bool {
+	needed := slices.ContainsFunc(s.Roles, func(other Role) bool { return other.DependsOn[r.Name] == Healthy })
+	if needed || r.Once || r.Ready != nil || len(r.Ports) > 0 || r.Healthcheck != nil && len(r.Healthcheck.Test) > 0 && !r.Healthcheck.Disable {
+		return false
+	}
+	checked := r.NextHealthcheck(0) > 0
+	if r.runsImagesProgram() {
+		return len(r.Env)+len(r.Command) > 0 && (checked || len(r.Pinned.Ports) > 0)
+	}
+	return checked
 }
 
 // runsImagesProgram reports whether a role adds at most options to the command of its image.

@@ -31,6 +31,11 @@ type Container struct {
 	ReadOnly    bool           `yaml:"read_only"` // nodes can write only to volumes, to Tmpfs and to their own folder
 	Healthcheck *Healthcheck   `yaml:"healthcheck"`
 
+	// StopGracePeriod is the time between the stop signal and SIGKILL; default 10s.
+	StopGracePeriod *yamlfile.Duration `yaml:"stop_grace_period"`
+	// Contents are the texts of read-only files, by their paths in the container. They have no placeholders.
+	Contents map[string]string `yaml:"contents"`
+
 	Pinned *Pinned `yaml:"pinned"`
 }
 
@@ -40,6 +45,7 @@ type Build struct {
 	Dockerfile string            `yaml:"dockerfile"` // a file, relative to Context; default: Dockerfile
 	Args       map[string]string `yaml:"args"`       // values for the instructions ARG
 	Target     string            `yaml:"target"`     // the stage to build; default: the last
+	IfMissing  bool              `yaml:"if_missing"` // an image of that name in Docker or Podman is used, unless the harness has built it
 }
 
 // UnmarshalYAML implements yaml.Unmarshaler.
@@ -61,6 +67,8 @@ type Healthcheck struct {
 	Retries     int               `yaml:"retries"`      // after so many failures in a row, the node is unhealthy; default 3
 	StartPeriod yamlfile.Duration `yaml:"start_period"` // the time after a start in which failures do not count
 	Disable     bool              `yaml:"disable"`      // leaves out the image's check
+
+	StartInterval yamlfile.Duration `yaml:"start_interval"` // the time between two tests within StartPeriod; default 5s
 }
 
 // Pinned is what the harness has found under an image's name. It writes this into a run's folder, and ignores it in your file.
@@ -140,6 +148,9 @@ func (s *System) containerOf(role Role) Container {
 	c.Entrypoint, c.Healthcheck = cmp.Or(own.Entrypoint, c.Entrypoint), cmp.Or(own.Healthcheck, c.Healthcheck)
 	c.User, c.WorkingDir, c.ReadOnly = cmp.Or(own.User, c.User), cmp.Or(own.WorkingDir, c.WorkingDir), own.ReadOnly || c.ReadOnly
 	c.GroupAdd, c.ExtraHosts = slices.Concat(c.GroupAdd, own.GroupAdd), slices.Concat(c.ExtraHosts, own.ExtraHosts)
+	if c.StopGracePeriod = cmp.Or(own.StopGracePeriod, c.StopGracePeriod); own.Contents != nil {
+		c.Contents = own.Contents
+	}
 	c.Volumes, c.Tmpfs = slices.Concat(c.Volumes, own.Volumes), slices.Concat(c.Tmpfs, own.Tmpfs)
 	return c
 }
@@ -187,6 +198,19 @@ func (c Container) orHealthcheck(r Ready) Ready {
 	return r
 }
 
+// NextHealthcheck returns the age of a container at which Docker tests its health next; 0 if it has no health check.
+func (c Container) NextHealthcheck(age time.Duration) time.Duration {
+	if c.orHealthcheck(Ready{}).Run == nil {
+		return 0
+	}
+	own, image := *cmp.Or(c.Healthcheck, &Healthcheck{}), *cmp.Or(cmp.Or(c.Pinned, &Pinned{}).Healthcheck, &Healthcheck{})
+	interval := own.Interval.Or(image.Interval.Or(30 * time.Second))
+	if age < time.Duration(cmp.Or(own.StartPeriod, image.StartPeriod)) {
+		interval = own.StartInterval.Or(5 * time.Second)
+	}
+	return age.Truncate(interval) + interval
+}
+
 func validateContainers(s *System, v yamlfile.Value) {
 	validateContainer(s, v, s.Container, s.HasImage())
 	for _, role := range s.Roles {
@@ -203,7 +227,7 @@ func validateContainers(s *System, v yamlfile.Value) {
 }
 
 func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) {
-	for _, key := range []string{"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck"} {
+	for _, key := range []string{"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck", "stop_grace_period", "contents"} {
 		if v.At(key).Given() && (!hasImage || key == "pull_policy" && !c.HasImage()) {
 			v.At(key).Unresolved("needs image or build: add one, or remove this key")
 		}
@@ -223,6 +247,11 @@ func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) 
 	}
 	v.At("working_dir").Placeholders(c.WorkingDir, nil)
 	validateMounts(s, v, c)
+	for target := range c.Contents {
+		if !isMountPoint(target) {
+			v.At("contents", target).Wrong("write the path of a file below /")
+		}
+	}
 	validateExtraHosts(v.At("extra_hosts"), c.ExtraHosts)
 	if h := c.Healthcheck; h != nil {
 		at := v.At("healthcheck")

@@ -52,6 +52,19 @@ type Role struct {
 	Networks      []Attachment `yaml:"networks"`       // it reaches only the services that share one of these, or have none
 	MayEnd        bool         `yaml:"may_end"`        // an exit with code 0 completes it, at any time
 	Watched       bool         `yaml:"watched"`        // with data: false, a power loss still makes the run unknown if it has written data
+
+	EndWithin yamlfile.Duration `yaml:"end_within"` // with may_end: the first fault waits so long for its end
+	PostStart []Hook            `yaml:"post_start"`
+	// Presumed means that only its image says how to tell that it is ready. It may be a job or a worker in the image of a server.
+	Presumed bool `yaml:"presumed"`
+}
+
+// Hook is a command that runs beside the main process of a service.
+type Hook struct {
+	Run        []string          `yaml:"run"`
+	User       string            `yaml:"user"`
+	WorkingDir string            `yaml:"working_dir"`
+	Env        map[string]string `yaml:"env"`
 }
 
 // Roles are in the order in which their nodes start, unless they are services. In a file, they are a mapping by name.

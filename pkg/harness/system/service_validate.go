@@ -27,7 +27,7 @@ func IsServiceName(name string) bool {
 func serviceKeys() []string {
 	return []string{
 		"count", "command", "ports", "status", "processes", "hostname", "aliases", "depends_on", "once", "restart", "data", "spared", "client",
-		"stop_signal", "ordinary_user", "container_name", "networks", "may_end", "watched",
+		"stop_signal", "ordinary_user", "container_name", "networks", "may_end", "watched", "end_within", "post_start", "presumed",
 	}
 }
 
@@ -134,6 +134,11 @@ func validateProgram(s *System, v yamlfile.Value, r Role) {
 		return
 	}
 	validateWords(s, v.At("command"), r.Command)
+	for i, hook := range r.PostStart {
+		if len(hook.Run) == 0 || !own.HasImage() {
+			v.At("post_start", i).Unresolved("needs run, and a service with an image: add these, or remove this key")
+		}
+	}
 	validatePortNames(v.At("ports"), r.Ports)
 	validatePortNumbers(v.At("port_numbers"), r.Ports, r.PortNumbers)
 	validateProcesses(s, v.At("processes"), r.Processes, own.Ports)

@@ -115,6 +115,8 @@ type System struct {
 	Warnings []string
 	// Environment has the variables that such a file has taken from the user's environment.
 	Environment map[string]string
+	// Secrets are the values that no report or message may show, by the variable or file that each has come from.
+	Secrets map[string]string
 
 	folder string
 }

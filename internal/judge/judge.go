@@ -189,5 +189,10 @@ func (r *run) summaryOfPass(result *runfolder.Result) string {
 			summary += "; note: " + note
 		}
 	}
+	for _, n := range r.course.Nodes {
+		if n.Untested {
+			summary += "; note: " + n.ID + " never served as its image says, and was taken for a job or a worker: a healthcheck of its own settles that"
+		}
+	}
 	return summary
 }

@@ -105,6 +105,7 @@ type Node struct {
 	Messages string `json:"messages,omitempty"` // its calls to other nodes
 
 	NoClients bool `json:"no_clients,omitempty"` // clients cannot call it
+	Untested  bool `json:"untested,omitempty"`   // it has never passed the test of readiness that its image implies
 
 	// What the node shows of itself.
 	Group  string `json:"group,omitempty"`

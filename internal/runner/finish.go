@@ -97,6 +97,9 @@ func (r *run) awaitServices(ctx context.Context, within time.Duration) error {
 			return err
 		}
 	}
+	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
+		within = max(within, 2*r.bestEffort.longestStart)
+	}
 	limited, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	err := r.stage.Cluster.AwaitHealthy(limited)

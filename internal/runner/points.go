@@ -47,7 +47,7 @@ func (r *run) writeServices() {
 	}
 	all := map[string]runfolder.Service{}
 	for _, e := range r.stage.Cluster.Endpoints() {
-		s := runfolder.Service{Completed: e.Role.MayEnd && !stage.IsPresent(e)}
+		s := runfolder.Service{Completed: (e.Role.MayEnd || e.Untested) && !stage.IsPresent(e)}
 		for point := range r.stage.Cluster.Failpoints().PointsOf(e.Role.Name) {
 			s.Points = append(s.Points, runfolder.Point(point).String())
 		}

@@ -86,7 +86,7 @@ func (r *recorder) update(c *cluster.Cluster, change func(*runfolder.State)) {
 				v := now.Views[e.ID]
 				s.Nodes = append(s.Nodes, runfolder.Node{
 					ID: e.ID, Events: r.relative(c.EventLog(e.ID)), Messages: r.relative(e.Messages), Leads: v.Leads(), Term: v.Term, Commit: v.Commit, Unread: v.Unread,
-					Group: v.Group, NoClients: !e.Serves,
+					Group: v.Group, NoClients: !e.Serves, Untested: e.Untested,
 				})
 			}
 		}

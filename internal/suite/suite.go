@@ -62,13 +62,14 @@ type Suite struct {
 	Templates []string   // of the system's tests
 	Needs     *Needs
 
-	images *image.Cache // stays open as long as the suite exists; nil without images
+	workers *workers
+	images  *image.Cache // stays open as long as the suite exists; nil without images
 }
 
 // New resolves the choices for a system, which it changes. It tells "out" what will not run as asked. "scenarios" is nil if the caller
 // brings plans of its own.
 func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ *Suite, err error) {
-	s := &Suite{Choices: c, System: sys, Needs: &Needs{}}
+	s := &Suite{Choices: c, System: sys, Needs: &Needs{}, workers: &workers{completes: map[string]bool{}}}
 	s.Seed = Seed(c.Seed)
 	if err := c.Apply(sys); err != nil {
 		return nil, err
@@ -130,6 +131,8 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 		if own.Dir = dir; next != p {
 			own.Watch, own.StepPause = nil, 0
 		}
+		own.System = s.workers.notAwaited(own.System)
+		defer s.workers.learn(dir)
 		return scenario.Run(ctx, next, own)
 	})
 }

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"syscall"
+	"time"
 
 	"whitewater/internal/host/container"
 )
@@ -63,7 +65,8 @@ func (r *roster) kill(nodes []*Node) error {
 var ErrUncleanStop = errors.New("must exit with code 0 after SIGTERM")
 
 // Stop ends nodes with the system's stop signal and waits for their exit. It is an error if a node does not exit within StopTimeout or, if the system
-// promises a clean stop, exits with a code other than 0. Paused nodes are continued, so that they can exit.
+// promises a clean stop, exits with a code other than 0. Paused nodes are continued, so that they can exit. A node in an image is killed
+// after its grace period, which is no error.
 func (c *Cluster) Stop(ctx context.Context, ids []string) error {
 	nodes, err := c.expectExit(ids, c.opts.BeforeKill)
 	if err != nil {
@@ -73,8 +76,6 @@ func (c *Cluster) Stop(ctx context.Context, ids []string) error {
 }
 
 func (r *roster) stop(ctx context.Context, nodes []*Node, opts *Options) error {
-	ctx, cancel := context.WithTimeout(ctx, opts.StopTimeout)
-	defer cancel()
 	var errs []error
 	for _, n := range nodes {
 		sig, _ := stopSignal(n)
@@ -86,19 +87,43 @@ func (r *roster) stop(ctx context.Context, nodes []*Node, opts *Options) error {
 			errs = append(errs, n.process.Signal(syscall.SIGCONT))
 		}
 	}
-	for _, n := range nodes {
-		select {
-		case <-n.process.Exited():
-			if n.system.CleanStop && !n.isSide() && n.process.End().Code != 0 {
-				errs = append(errs, fmt.Errorf("%s %w, but ended with %s", n.ID, ErrUncleanStop, n.process.End().Text))
-			}
-		case <-ctx.Done():
-			_, name := stopSignal(n)
-			errs = append(errs, fmt.Errorf("%s did not exit after %s (stop_signal can name another signal): %w", n.title(), name, ctx.Err()), n.process.Kill())
-		}
-		r.setState(n, Down)
+	ends := make([]error, len(nodes))
+	var all sync.WaitGroup
+	for i, n := range nodes {
+		all.Go(func() {
+			ends[i] = n.awaitShutdown(ctx, opts.StopTimeout)
+			r.setState(n, Down)
+		})
 	}
-	return errors.Join(errs...)
+	all.Wait()
+	return errors.Join(append(errs, ends...)...)
+}
+
+// usualGrace is Docker's default of stop_grace_period.
+const usualGrace = 10 * time.Second
+
+// awaitShutdown waits for a node that has got its stop signal, and kills it if it is late. For a container, that is an ordinary stop.
+func (n *Node) awaitShutdown(parent context.Context, limit time.Duration) error {
+	if grace := n.system.StopGracePeriod; grace != nil {
+		limit = time.Duration(*grace)
+	} else if n.system.Compose {
+		limit = usualGrace
+	}
+	ctx, cancel := context.WithTimeout(parent, limit)
+	defer cancel()
+	select {
+	case <-n.process.Exited():
+		if n.system.CleanStop && !n.isSide() && n.process.End().Code != 0 {
+			return fmt.Errorf("%s %w, but ended with %s", n.ID, ErrUncleanStop, n.process.End().Text)
+		}
+		return nil
+	case <-ctx.Done():
+	}
+	if n.system.HasImage() && !n.system.CleanStop && parent.Err() == nil {
+		return n.process.Kill()
+	}
+	_, name := stopSignal(n)
+	return errors.Join(fmt.Errorf("%s did not exit after %s (stop_signal can name another signal): %w", n.title(), name, ctx.Err()), n.process.Kill())
 }
 
 // stopSignal returns the signal that asks a node's process to shut down, and its name.

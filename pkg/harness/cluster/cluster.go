@@ -134,6 +134,9 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	if err == nil {
 		err = c.setUp(ctx)
 	}
+	if err == nil {
+		err = c.starter.awaitJobs(ctx)
+	}
 	if err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
@@ -174,6 +177,7 @@ type Endpoint struct {
 	Status   []observe.StatusPage
 	State    State
 	Started  bool // a process of this node has been ready
+	Untested bool // it has never passed the test of readiness that its image implies; see [system.Role.Presumed]
 
 	Role   system.Role
 	Serves bool   // clients call it
@@ -198,7 +202,7 @@ func (c *Cluster) Endpoints() []Endpoint {
 	for _, n := range c.nodes {
 		all = append(all, Endpoint{
 			ID: n.ID, URL: n.spec.URL, Peer: n.place.Listen[c.opts.System.FirstPeer()], Metrics: n.spec.Metrics,
-			Messages: n.spec.Messages, Up: n.spec.Up, Status: c.starter.statusPages(n), State: n.state, Started: n.served,
+			Messages: n.spec.Messages, Up: n.spec.Up, Status: c.starter.statusPages(n), State: n.state, Started: n.served, Untested: n.untested,
 			Listen: n.place.Listen, StrayStatus: n.stray, Role: n.role, Serves: n.serves, Votes: n.votes, Server: n.server().part,
 			Prometheus: n.spec.Prometheus, HTTP: n.spec.URL, RPC: n.place.Listen[c.opts.System.FirstPeer()],
 		})

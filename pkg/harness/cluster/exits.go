@@ -25,7 +25,7 @@ func (r *roster) watchExit(n *Node, p host.Process, logger *slog.Logger) {
 	if n.expected || n.owner.removals > 0 || r.closing {
 		return
 	}
-	if n.role.MayEnd && !n.isSide() && p.End().Code == 0 {
+	if n.mayEnd() && !n.isSide() && p.End().Code == 0 {
 		n.state, n.member = Absent, false
 		logger.Info("node has completed", "node", n.ID)
 		return

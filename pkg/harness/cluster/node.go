@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"whitewater/internal/host"
 	"whitewater/internal/tracer"
@@ -64,7 +65,11 @@ type Node struct {
 
 	tracer *tracer.Tracer // of the owner; nil until a tool is needed
 
-	installs bool // see startsInstaller
+	installs   bool          // see startsInstaller
+	untested   bool          // see isNoServer
+	coldStart  bool          // it has lost power since its last start
+	started    time.Time     // when the harness last started its process
+	firstStart time.Duration // how long it first took to become ready
 
 	starting, acting string // see label; only the goroutine that changes nodes uses them
 }

@@ -57,10 +57,14 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		return err
 	}
 	var problem error
-	for began := time.Now(); ; {
+	early := s.newEarlyHealth(n)
+	for began := time.Now(); !n.untested; {
+		counts := early.counts(ctx)
 		wait, err := s.serves(ctx, n)
-		if err == nil {
+		if early.note(err == nil); err == nil && counts {
 			return nil
+		} else if err == nil {
+			err = errors.New("its health check has passed only earlier than Docker would make it")
 		}
 		if errors.Is(err, container.ErrNoProgram) && time.Since(began) > installTime {
 			return &SettingsError{fmt.Errorf("the health check of %s cannot run: %w", n.title(), err)}
@@ -76,6 +80,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 			return fmt.Errorf("%s was not ready in time: %w; its logs are in %s", n.title(), problem, n.Dir)
 		}
 	}
+	return nil
 }
 
 // serves returns nil if the process can serve, and otherwise also how long to wait before the next test.

@@ -51,7 +51,7 @@ func (s *starter) launchService(ctx context.Context, v *service, all map[string]
 	role := v.nodes[0].role
 	for name, condition := range role.DependsOn {
 		other := all[name]
-		if other == nil {
+		if other == nil || v.nodes[0].startsWithEngine() {
 			continue
 		}
 		reached := other.up
@@ -72,6 +72,11 @@ func (s *starter) launchService(ctx context.Context, v *service, all map[string]
 	}
 	close(v.up)
 	return nil
+}
+
+// startsWithEngine reports whether Docker's engine would start the node after a reboot. Unlike Compose, it knows no dependencies.
+func (n *Node) startsWithEngine() bool {
+	return n.coldStart && n.system.Compose && n.role.IsSupervised()
 }
 
 // awaitOthers waits for the nodes that are not being started, and that those which are need to be healthy. A supervised service does not
@@ -125,7 +130,7 @@ func (c *Cluster) AwaitHealthy(ctx context.Context) error {
 		}
 		all.Go(func() {
 			err := c.starter.awaitHealth(ctx, n)
-			if err != nil && n.role.MayEnd && n.process != nil && n.process.HasExited() && n.process.End().Code == 0 {
+			if err != nil && n.mayEnd() && n.process != nil && n.process.HasExited() && n.process.End().Code == 0 {
 				return
 			}
 			mu.Lock()

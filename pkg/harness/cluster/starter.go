@@ -32,6 +32,7 @@ type starter struct {
 	watches  sync.WaitGroup          // for watchExit, one per process
 	crashed  atomic.Pointer[Crashed] // by Options.FirstCrash
 	untraced atomic.Pointer[error]   // why Options.Functions has no effect
+	hope     atomic.Int64            // when a node was last seen on its way to readiness; see whileHopeful
 }
 
 // connect starts the network. Only then are the addresses known that placeholders in a status stand for.
@@ -117,11 +118,15 @@ func (s *starter) spawn(ctx context.Context, nodes []*Node) (spawned, error) {
 
 func (s *starter) awaitAll(ctx context.Context, nodes []*Node, from spawned) error {
 	for _, n := range nodes {
-		ctx, cancel := context.WithDeadline(ctx, from.began.Add(s.within(n.spec.Ready)))
+		ctx, cancel := context.WithDeadline(ctx, from.began.Add(s.startTime(n)))
 		defer cancel()
-		if err := s.awaitReady(ctx, n, from.before.Views[n.ID].Starts); err != nil {
-			return notReady(ctx, n, explain(n.process, err))
+		wait, stop := s.whileHopeful(ctx, n, from.began)
+		if err := s.awaitReady(wait, n, from.before.Views[n.ID].Starts); err != nil {
+			defer stop()
+			return notReady(wait, n, explain(n.process, err))
 		}
+		stop()
+		n.firstStart = cmp.Or(n.firstStart, time.Since(from.began))
 		s.network.Ready(ctx, n.ID)
 	}
 	return nil
@@ -214,6 +219,7 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 	ended := make(chan struct{})
 	s.roster.mu.Lock()
 	n.process, n.expected, n.ended, n.spec = p, n.role.Once, ended, spec
+	n.started, n.coldStart = time.Now(), false
 	s.roster.mu.Unlock()
 	s.watches.Go(func() {
 		defer close(ended)
@@ -329,7 +335,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 	if n.role.Once {
 		await = s.awaitCompletion
 	}
-	if err := await(ctx, n); err != nil {
+	if err := await(ctx, n); err != nil && !s.isNoServer(ctx, n) {
 		if s.rejectsSettings(n) {
 			return &SettingsError{err}
 		}

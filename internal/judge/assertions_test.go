@@ -100,7 +100,7 @@ func TestAssertions_ManyHideNoFailure(t *testing.T) {
 	for i := range mostBrokenShown + 2 {
 		text.WriteString(asserted(fmt.Sprint("broken ", i), "always", true, true, false))
 	}
-	if got, _ := judgedProperties(asserting(t, "n1/main", text.String())); len(got) != mostBrokenShown+1 || len(got[mostBrokenShown-1].More) != 2 {
+	if got, _ := judgedProperties(asserting(t, "n1/main", text.String())); len(got) != mostBrokenShown+1 || got[0].Verdict != check.Fail || len(got[mostBrokenShown-1].More) != 2 {
 		t.Errorf("%d findings", len(got))
 	}
 }

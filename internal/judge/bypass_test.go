@@ -38,7 +38,7 @@ func TestJudgeBypasses(t *testing.T) {
 }
 
 func TestExcuse_AFaultThatWasBypassed(t *testing.T) {
-	for name, want := range map[string]check.Verdict{plan.FindTimeline: check.Unknown, "recovery": check.Unknown, "linearizable": check.Fail} {
+	for name, want := range map[string]check.Verdict{plan.FindTimeline: check.Unknown, "recovery": check.Unknown, "linearizability": check.Fail} {
 		findings := []check.Finding{{Check: name, Verdict: check.Fail}}
 		if bypassedRun(cluster.Bypass{From: "n1", To: "n2"}).decide(findings); findings[0].Verdict != want {
 			t.Errorf("%s: %s, want %s", name, findings[0].Verdict, want)

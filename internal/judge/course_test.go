@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"testing"
+	"time"
 
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
@@ -59,7 +60,9 @@ func TestProblems_TheJudgeDecides(t *testing.T) {
 		"unknown  ":                         {Kind: runfolder.Obstacle},
 	} {
 		r := completed(t, &plan.Plan{})
-		p.Where = plan.FindTimeline
+		if p.Where = plan.FindTimeline; p.Kind == runfolder.Violation {
+			r.waited = time.Second // a busy host does not excuse it
+		}
 		r.course.Problems = []runfolder.Problem{p}
 		f := r.decide(r.problems())[0]
 		if got := fmt.Sprintf("%s %s %s", f.Verdict, f.Class, f.Excuse); got != want {

@@ -27,3 +27,11 @@ func TestExits_ASupervisedServiceMayExitButNotCrash(t *testing.T) {
 		}
 	}
 }
+
+func TestExits_ASupervisedExitHidesNoPanic(t *testing.T) {
+	r := printing(t, map[int64]string{2: "panic: nil map"})
+	r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 2*sec + 1, Restarted: true}}
+	if got := r.decide(alarms(r)); len(got) != 1 || got[0].Verdict != check.Fail {
+		t.Errorf("%+v", got)
+	}
+}

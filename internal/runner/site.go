@@ -7,35 +7,28 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"os/signal"
 	"sync"
-	"syscall"
 	"time"
 
 	"whitewater/internal/cause"
-	"whitewater/internal/host/ids"
 	"whitewater/internal/host/machine"
-	"whitewater/internal/network"
 	"whitewater/internal/plan"
 	"whitewater/internal/reexec"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
 )
 
 // siteName is the name (argv[0]) of the child process that carries out a run with machines.
 const siteName = "whitewater-run"
 
-// order is the first message to the child. The plan and the system are in the folder.
+// order is the first message to the child. The plan is in the folder.
 type order struct {
-	Dir, Bin, TokenFile string
-	ProxyCommand        []string
-	Here                string // the folder of the system file
-	Lines               []int  // see plan.Plan.Lines
-	StepPause           time.Duration
-	Ask                 bool // Options.Decided is set
-	Images              bool // files in the folder may belong to other ids than the user's
+	Site
+	Bin, TokenFile string
+	ProxyCommand   []string
+	Lines          []int // see plan.Plan.Lines
+	StepPause      time.Duration
+	Ask            bool // Options.Decided is set
 }
 
 // reply is a later message to the child: the answer to report.Ask, or an interruption. If the messages end, the child ends at once.
@@ -71,25 +64,22 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	cmd.Stderr = &said
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()
-	start, hasImages := (*exec.Cmd).Start, len(o.System.Images()) > 0
-	if hasImages {
-		start = ids.Start
+	site, err := NewSite(o.System, o.Dir)
+	if err := errors.Join(inErr, outErr, err); err != nil {
+		return err
 	}
-	if err := errors.Join(inErr, outErr, start(cmd)); err != nil {
-		return fmt.Errorf("start the process that makes the machines: %w", err)
+	if err := site.Start(cmd); err != nil {
+		return err
 	}
 	child := &messages{to: json.NewEncoder(in)}
 	child.send(order{
-		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Here: o.System.Here("${here}"),
-		Lines: p.Lines(), StepPause: o.StepPause, Ask: o.Decided != nil, Images: hasImages,
+		Site: site, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
+		Ask: o.Decided != nil,
 	})
 	defer context.AfterFunc(ctx, func() { child.send(reply{Interrupt: true}) })()
 	last := relay(ctx, json.NewDecoder(out), child, o, folder)
 	_ = in.Close() // ends a child that has written something else than a report
-	err := cmd.Wait()
-	if err != nil && hasImages { // the child may not have done it
-		err = errors.Join(err, ids.GiveBack(o.Dir))
-	}
+	err = site.Wait(cmd)
 	switch {
 	case !last.Done || err != nil:
 		return fmt.Errorf("the process that carries out the run ended early (%v): %s", err, bytes.TrimSpace(said.Bytes()))
@@ -142,24 +132,12 @@ func runSite([]string) error {
 		last.Err, last.Said = err.Error(), problemOf(plan.FindStart, err).Said
 	}
 	parent.send(last)
-	told.leave()
+	told.Leave()
 	return nil
-}
-
-// leave ends the child. Whatever has happened, the user must be able to delete the folder.
-func (o order) leave() {
-	if o.Images {
-		fmt.Fprintln(os.Stderr, ids.Leave(o.Dir))
-		os.Exit(1)
-	}
-	os.Exit(0)
 }
 
 // obey is the child's side of runInSite.
 func obey(told order, from *json.Decoder, parent *messages) error {
-	if told.Images { // if the parent is killed, the next report must not end this process before it has left
-		signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	}
 	ctx, interrupt := context.WithCancel(context.Background())
 	defer interrupt()
 	decided := make(chan bool, 1) // a question whose context ends is the last one, so at most one answer is left
@@ -171,13 +149,14 @@ func obey(told order, from *json.Decoder, parent *messages) error {
 				decided <- r.Decided
 			}
 		}
-		told.leave() // the parent has ended, or has the last report
+		told.Leave() // the parent has ended, or has the last report
 	}()
-	folder, p, sys, err := told.read()
+	folder, p, err := told.read()
 	if err != nil {
 		return err
 	}
-	if err := machine.Settle(append(cluster.HostNames(sys, p.Cluster.Nodes+p.Cluster.Spares), []string{network.Clients}), cluster.Addresses(sys)...); err != nil {
+	sys, err := told.Settle(p.Cluster.Nodes + p.Cluster.Spares)
+	if err != nil {
 		return err
 	}
 	o := Options{
@@ -199,21 +178,19 @@ func obey(told order, from *json.Decoder, parent *messages) error {
 }
 
 // read returns what the parent has put into the folder.
-func (o order) read() (*runfolder.Folder, *plan.Plan, *system.System, error) {
+func (o order) read() (*runfolder.Folder, *plan.Plan, error) {
 	folder, err := runfolder.Open(o.Dir)
 	if err != nil {
-		return nil, nil, nil, err
+		return nil, nil, err
 	}
-	sys, systemErr := folder.System()
-	text, planErr := os.ReadFile(folder.PlanPath())
-	if err := errors.Join(systemErr, planErr); err != nil {
-		return nil, nil, nil, err
+	text, err := os.ReadFile(folder.PlanPath())
+	if err != nil {
+		return nil, nil, err
 	}
 	p, err := plan.Parse(folder.PlanPath(), text)
 	if err != nil {
-		return nil, nil, nil, err
+		return nil, nil, err
 	}
-	sys.SetHere(o.Here)
 	p.SetLines(o.Lines)
-	return folder, p, sys, nil
+	return folder, p, nil
 }

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
@@ -49,7 +51,28 @@ func Node(value any) (*yaml.Node, error) {
 		}
 		return collection(yaml.SequenceNode, items)
 	}
-	n := &yaml.Node{}
+	return scalar(value)
+}
+
+// unquoted matches the usual keys, names and durations. Of these, only the reserved words need quotes.
+var (
+	unquoted = regexp.MustCompile(`^(?:[a-z][a-z0-9_-]*|[0-9.]+m?s)$`)
+	reserved = regexp.MustCompile(`^(?:y|n|yes|no|on|off|true|false|null)$`)
+)
+
+// scalar takes a short way for the usual values, because the library encodes a node by writing a document and parsing it.
+func scalar(value any) (*yaml.Node, error) {
+	n := &yaml.Node{Kind: yaml.ScalarNode}
+	switch v := value.(type) {
+	case int:
+		n.Tag, n.Value = "!!int", strconv.Itoa(v)
+		return n, nil
+	case string:
+		if unquoted.MatchString(v) && !reserved.MatchString(v) {
+			n.Tag, n.Value = "!!str", v
+			return n, nil
+		}
+	}
 	return n, n.Encode(value)
 }
 

@@ -15,6 +15,8 @@ ARCHS ?= amd64 arm64
 export GORACE ?= atexit_sleep_ms=10
 # The compiler and the linker are a fifth faster if they collect their garbage less often.
 ROOMY := GOGC=800 GOMEMLIMIT=1GiB
+# The tests themselves, and their nodes, run with the usual settings.
+USUAL := -exec 'env -u GOGC -u GOMEMLIMIT'
 TOOL := $(GO) tool -modfile=tools.mod
 # The go command records no commit in a git worktree, or with -buildvcs=false.
 STAMP = -X 'whitewater/internal/version.stamp=$(shell packaging/version)'
@@ -56,7 +58,7 @@ cluster-test: build ## hunt for a planted bug, then run every scenario on real c
 
 .PHONY: upgrade-test
 upgrade-test: ## upgrade a cluster of each release under writes, and compare the harness's results with the last release: docs/project/upgrading.md
-	$(GO) test -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./internal/upgrade -releases
+	$(ROOMY) $(GO) test -vet=off -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./internal/upgrade -releases
 
 .PHONY: slurm-test
 slurm-test: build ## hunt on a real Slurm, with a task that is killed: deploy/hunt/README.md
@@ -152,8 +154,9 @@ UNRACED := deploy mutants% packaging schemas internal/compat internal/conformanc
 CONCURRENT = $(filter-out whitewater $(addprefix whitewater/,$(UNRACED)),$(shell $(GO) list ./...))
 
 .PHONY: test-race
-test-race: build ## run the tests of PACKAGES (default: all with goroutines) under the race detector; needs a C compiler
-	$(SEEDED) WHITEWATER_BUILT=1 $(GO) test -race -vet=off -p $$(($$(nproc) + 1)) -skip '$(SEQUENTIAL)' $(or $(PACKAGES),$(CONCURRENT))
+test-race: build ## run the tests of PACKAGES (default: all with goroutines) under the race detector, with SHORT=1 only the quick ones; needs a C compiler
+	$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) test -race -gcflags=all=-dwarf=false -vet=off $(USUAL) $(if $(SHORT),-short) -p $$(($$(nproc) + 1)) \
+		-skip '$(SEQUENTIAL)' $(or $(PACKAGES),$(CONCURRENT))
 
 .PHONY: conformance
 conformance: ## run tests of Go and CPython bare and under the instruments of a node, and compare; SUITE=go-os runs one: docs/project/testing.md
@@ -161,9 +164,10 @@ conformance: ## run tests of Go and CPython bare and under the instruments of a 
 
 .PHONY: test-bench
 test-bench: ## test the module bench, which compiles other Raft libraries
-	cd bench && $(GO) test ./...
+	cd bench && $(ROOMY) $(GO) test $(USUAL) ./...
 
 .PHONY: lint
+lint: export GOGC = 400
 lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities
 	@test -z "$$($(TOOL) gofumpt -l .)" || { $(TOOL) gofumpt -l .; echo 'run make fmt'; exit 1; }
 	$(GO) vet ./... && $(GO) vet -C deploy/grafana/generate ./... && $(GO) vet -C pkg/harness/page/browser ./...
@@ -176,12 +180,12 @@ lint: ## check the format, run vet (with planted bugs too) and the linters, comp
 
 .PHONY: sim
 sim: ## simulate clusters under SEEDS seeds (default 1500), each twice, and judge every step
-	$(GO) test -count=1 -timeout 5h -v -run '^TestSimulation$$' ./pkg/kv -sim.seeds $(SEEDS) -sim.twice
+	$(ROOMY) $(GO) test -count=1 -timeout 5h -v -run '^TestSimulation$$' ./pkg/kv -sim.seeds $(SEEDS) -sim.twice
 
 .PHONY: mutants
 mutants: ## plant each bug in turn and check that a test catches it: docs/project/testing.md
-	$(GO) run ./mutants/overlay test -count=1 -timeout 1h -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
-	$(GO) run ./mutants/overlay test -count=1 -run Mutant ./pkg/raft/... ./cmd/raftnode
+	$(ROOMY) $(GO) run ./mutants/overlay test -vet=off -count=1 -timeout 1h -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
+	$(ROOMY) $(GO) run ./mutants/overlay test -vet=off -count=1 -run Mutant ./pkg/raft/... ./cmd/raftnode
 
 .PHONY: fmt
 fmt: ## format the code

@@ -132,13 +132,12 @@ func (s *store) history() (ops []load.Operation) {
 
 // TestOf_NamesTheBugOrNothing: a broken store never gets the name of another bug, and often that of its own.
 func TestOf_NamesTheBugOrNothing(t *testing.T) {
-	const seeds = 400
 	for bug, want := range map[string]string{
 		"none": "", "ignores conditions": "", "lags": check.KindStaleRead, "drops": check.KindLostWrite, "rolls back": check.KindLostWrite,
 		"repeats": check.KindAppliedTwice, "applies refused": check.KindRefusedWrite, "freezes": check.KindReplicasDiffer, "garbles": check.KindUnwrittenValue,
 	} {
 		failed, named := map[bool]int{}, map[bool]int{}
-		for seed := range uint64(seeds) {
+		for seed := range checktest.Seeds(400) {
 			s := store{Rand: rand.New(rand.NewPCG(seed, 1)), bug: bug, appends: seed%3 == 0, revisions: seed%2 == 0, versions: []version{{}}, term: 1}
 			run := &check.Run{History: s.history()}
 			if seed%5 == 0 { // without final reads

@@ -102,7 +102,7 @@ func doctor(r *rand.Rand, ops []load.Operation) {
 }
 
 func TestDecide_AgreesWithPorcupine(t *testing.T) {
-	const histories = 10_000
+	histories := int(checktest.Seeds(10_000))
 	for set, kinds := range kindSets()[:4] {
 		verdicts := map[porcupine.CheckResult]int{}
 		for seed := range uint64(histories) {

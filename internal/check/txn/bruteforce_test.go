@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/internal/check/txn"
 	"whitewater/internal/check/txn/txntest"
 	"whitewater/pkg/harness/load"
@@ -147,6 +148,7 @@ func staleReads(r *rand.Rand) []load.Operation {
 
 // No history is accused wrongly. Of those that break a model, lists under serializability never pass, and of the others under 1 %.
 func TestCheck_BruteForce(t *testing.T) {
+	count := checktest.Seeds(*histories)
 	for _, c := range []struct {
 		name string
 		txn.Options
@@ -159,7 +161,7 @@ func TestCheck_BruteForce(t *testing.T) {
 		{"a known first value", txn.Options{Kind: txn.RWRegister, Initial: new(int64(1))}, staleReads},
 	} {
 		invalid, missed := map[txn.Model]uint64{}, map[txn.Model]uint64{}
-		for seed := range *histories {
+		for seed := range count {
 			ops, first := c.generate(rand.New(rand.NewPCG(seed, 1))), moment{}
 			if c.ForeignWrites || c.Initial != nil { // the first transaction is left out of the history
 				first.values, _ = execute(&ops[0], first.values)
@@ -181,8 +183,8 @@ func TestCheck_BruteForce(t *testing.T) {
 		}
 		t.Logf("%s: invalid %v, missed %v", c.name, invalid, missed)
 		for model := range byBruteForce(nil, moment{}) {
-			if n := invalid[model]; 100*missed[model] >= n || n < *histories/20 || n > *histories*19/20 {
-				t.Errorf("%s, %s: %d of %d histories are invalid, and %d of them pass", c.name, model, n, *histories, missed[model])
+			if n := invalid[model]; 100*missed[model] >= n && !testing.Short() || n < count/20 || n > count*19/20 {
+				t.Errorf("%s, %s: %d of %d histories are invalid, and %d of them pass", c.name, model, n, count, missed[model])
 			}
 		}
 	}

@@ -59,9 +59,10 @@ jobs:
       - run: .whitewater/bin/harness doctor
       - id: hunt # the exit codes 1 and 2 are verdicts, and the merge judges
         run: .whitewater/bin/harness hunt "$SYSTEM" --for "$FOR" --deadline "$DEADLINE" --seed "$SEED" --shard "$SHARD/$SHARDS" --dir "shards/$SHARD" || [ $? -le 2 ]
-      - id: pack # an artifact cannot have every file name
+      - id: pack # an artifact cannot have every file name; the files of nodes and test commands stay here, because they can hold secrets
         if: always()
-        run: tar --sparse -czf "shard-$SHARD.tar.gz" --exclude "shards/$SHARD/work" "shards/$SHARD"
+        run: |
+          tar --sparse -czf "shard-$SHARD.tar.gz" --exclude "shards/$SHARD/work" --exclude clients/work --exclude data --exclude '*.image' "shards/$SHARD"
       - uses: actions/upload-artifact@v4
         if: always()
         with:

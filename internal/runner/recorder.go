@@ -32,7 +32,7 @@ type recorder struct {
 
 // createFolder writes the files that say what a run is about to do.
 func createFolder(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error) {
-	systemText, systemErr := o.System.Marshal()
+	systemText, systemErr := runfolder.SystemText(o.System)
 	planText, planErr := p.Marshal()
 	if err := errors.Join(systemErr, planErr); err != nil {
 		return nil, err

@@ -62,7 +62,7 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 	if err != nil {
 		return nil, err
 	}
-	return folder, runOnNetwork(ctx, p, o, folder)
+	return folder, hideSecrets(folder, o.System, runOnNetwork(ctx, p, o, folder))
 }
 
 // runHere carries out a fitted plan in this process.

@@ -1,0 +1,28 @@
+package runner
+
+import (
+	"errors"
+	"fmt"
+
+	"whitewater/internal/cause"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/secret"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
+)
+
+// hideSecrets takes the secrets of a system out of the folder of a run that has ended, and out of its error, which it returns.
+func hideSecrets(folder *runfolder.Folder, sys *system.System, err error) error {
+	if hideErr := folder.HideSecrets(sys); hideErr != nil {
+		err = errors.Join(err, fmt.Errorf("hide the secrets in the run's folder: %w", hideErr))
+	}
+	hider := secret.New(sys.Secrets)
+	if err == nil || hider.Hide(err.Error()) == err.Error() {
+		return err
+	}
+	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
+		return cluster.NewSettingsError(&cause.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(problemOf(plan.FindStart, err).Said)})
+	}
+	return errors.New(hider.Hide(err.Error()))
+}

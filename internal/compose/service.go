@@ -40,7 +40,7 @@ func (r *reader) role(s types.ServiceConfig, taken map[netip.Addr]bool) system.R
 	if s.Init != nil && !*s.Init {
 		r.ignore(s.Name, "init: false")
 	}
-	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setPorts, r.setLife, setTimes, setHooks} {
+	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setPorts, setPublished, r.setLife, setTimes, setHooks} {
 		set(&role, s)
 	}
 	return role

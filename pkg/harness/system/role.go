@@ -50,6 +50,7 @@ type Role struct {
 
 	ContainerName string       `yaml:"container_name"` // a further name of its machine; with several, each gets a number
 	Networks      []Attachment `yaml:"networks"`       // it reaches only the services that share one of these, or have none
+	Publish       []string     `yaml:"publish"`        // ports that its users expect on localhost, as in 8080:80 or 53:53/udp
 	MayEnd        bool         `yaml:"may_end"`        // an exit with code 0 completes it, at any time
 	Watched       bool         `yaml:"watched"`        // with data: false, a power loss still makes the run unknown if it has written data
 

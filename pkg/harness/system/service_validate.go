@@ -27,7 +27,7 @@ func IsServiceName(name string) bool {
 func serviceKeys() []string {
 	return []string{
 		"count", "command", "ports", "status", "processes", "hostname", "aliases", "depends_on", "once", "restart", "data", "spared", "client",
-		"stop_signal", "ordinary_user", "container_name", "networks", "may_end", "watched", "end_within", "post_start", "presumed",
+		"stop_signal", "ordinary_user", "container_name", "networks", "publish", "may_end", "watched", "end_within", "post_start", "presumed",
 	}
 }
 
@@ -64,6 +64,7 @@ func validateServices(s *System, v yamlfile.Value) {
 		at := v.At("roles", role.Name)
 		role.validateNames(at, s.Roles[:i], s.Compose)
 		role.validateLife(at)
+		role.validatePublished(at)
 		role.validateNetworks(at, s.Roles, i)
 		validateProgram(s, at, role)
 		validateDependencies(s.Roles, at.At("depends_on"), role)

@@ -46,12 +46,16 @@ type OnLinks struct {
 // EffectOf describes what changes do to links.
 func EffectOf(changes chaos.Changes, all []Link) OnLinks {
 	var f OnLinks
-	on := func(has func(Link) bool) {
-		for _, l := range all {
-			if has(l) && !slices.Contains(f.Affected, l) {
-				f.Affected = append(f.Affected, l)
+	affected, named := map[Link]bool{}, ByName(all)
+	add := func(links ...Link) {
+		for _, l := range links {
+			if !affected[l] {
+				affected[l], f.Affected = true, append(f.Affected, l)
 			}
 		}
+	}
+	on := func(has func(Link) bool) {
+		add(slices.DeleteFunc(slices.Clone(all), func(l Link) bool { return !has(l) })...)
 	}
 	for _, c := range changes {
 		switch c := c.(type) {
@@ -70,7 +74,7 @@ func EffectOf(changes chaos.Changes, all []Link) OnLinks {
 			f.Counted = append(f.Counted, c.Fault.Type)
 			f.Undo = append(f.Undo, chaos.RemoveFault{Name: c.Fault.Name})
 		case chaos.AddToxic:
-			on(func(l Link) bool { return c.Link == l.Name() })
+			add(named[c.Link]...)
 			f.Counted = append(f.Counted, c.Toxic.Type)
 			f.Undo = append(f.Undo, chaos.RemoveToxic{Link: c.Link, Name: c.Toxic.Name})
 		case HoldConnection:

@@ -16,6 +16,15 @@ type Link struct {
 // Name returns the link's name in changes, as in "n1->n2" or "n1->n2 election".
 func (l Link) Name() string { return strings.TrimSpace(l.From + "->" + l.To + " " + l.Port) }
 
+// ByName groups links by their names. A toxic on all links is one change for each, and 64 nodes have too many to search each time.
+func ByName(links []Link) map[string][]Link {
+	named := make(map[string][]Link, len(links))
+	for _, l := range links {
+		named[l.Name()] = append(named[l.Name()], l)
+	}
+	return named
+}
+
 // IsOwn reports whether a node calls itself through the link. No fault acts on such a link.
 func (l Link) IsOwn() bool { return l.From == l.To }
 
@@ -36,6 +45,10 @@ type Layout struct {
 	Clients bool
 	// Attachments has those of each node, in order. Only machines can have any.
 	Attachments [][]Attachment
+	// Containers are the machines that get a default route, and a way to a name server.
+	Containers []string
+	// Shares has, for each node without a network stack of its own, the node whose stack it uses.
+	Shares map[string]string
 }
 
 // Links returns one link for every ordered pair of nodes and every peer port. A service may lack some of these ports.

@@ -3,6 +3,7 @@ package lan
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -30,7 +31,16 @@ func Connect(y network.Layout, seed uint64) (Network, error) {
 		machines = append(machines, network.Clients)
 	}
 	l, err := New(machines, seed, y.Attachments...)
-	return Network{LAN: l, Layout: y}, err
+	if err != nil {
+		return Network{}, err
+	}
+	l.shares, l.containers = y.Shares, y.Containers
+	for i, p := range l.ports {
+		if err := l.routeContainer(p, l.first, i); err != nil {
+			return Network{}, errors.Join(fmt.Errorf("add the routes of %s: %w", machines[i], err), l.Close())
+		}
+	}
+	return Network{LAN: l, Layout: y}, nil
 }
 
 func (n Network) Entrance() network.Entrance {
@@ -63,13 +73,17 @@ func (n Network) Apply(_ context.Context, changes ...chaos.Change) error {
 func onPackets(changes chaos.Changes, links []network.Link) (end []string, begin []Fault, err error) {
 	// The first link of a pair stands for all packets between them, whatever their port.
 	pairs := slices.DeleteFunc(slices.Clone(links), func(l network.Link) bool { return l.Port != "" })
+	named := network.ByName(pairs)
 	for _, c := range changes {
 		if name := network.EndedBy(c); name != "" {
 			end = append(end, name)
 			continue
 		}
-		one := &oneFlow{}
-		for _, l := range pairs {
+		one, among := &oneFlow{}, pairs
+		if toxic, ok := c.(chaos.AddToxic); ok {
+			among = named[toxic.Link]
+		}
+		for _, l := range among {
 			faults, err := faultsOf(c, l, one)
 			if err != nil {
 				return nil, nil, err
@@ -94,9 +108,6 @@ func faultsOf(c chaos.Change, l network.Link, one *oneFlow) (faults []Fault, err
 			}
 		}
 	case chaos.AddToxic:
-		if c.Link != l.Name() {
-			break
-		}
 		var attributes map[string]float64
 		if err := json.Unmarshal(c.Toxic.Attributes, &attributes); err != nil {
 			return nil, fmt.Errorf("attributes: %w", err)

@@ -9,5 +9,8 @@
 // lose, slice or delay it, and then the cuts (switch.go). A [Network] translates
 // the changes of package chaos into such faults (changes.go).
 //
-// The network has IPv4 only, and no route to the outside.
+// A node can get another address (readdress.go). The caller and the clients then still call its first one, as they would call a published
+// port, and the switch translates their packets (translate.go).
+//
+// The network has IPv4 only. Nothing leads to the outside: the switch rejects what a container sends along its default route.
 package lan

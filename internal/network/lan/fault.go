@@ -1,6 +1,7 @@
 package lan
 
 import (
+	"cmp"
 	"fmt"
 	"hash/fnv"
 	"maps"
@@ -49,16 +50,17 @@ func (l *LAN) Change(end []string, begin []Fault) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	ended := map[*lane][]*rule{}
+	end = slices.Sorted(slices.Values(end))
 	for _, n := range l.lanes {
 		n.rules = slices.DeleteFunc(n.rules, func(r *rule) bool {
-			ends := slices.Contains(end, r.Name)
+			_, ends := slices.BinarySearch(end, r.Name)
 			if ends {
 				ended[n] = append(ended[n], r)
 			}
 			return ends
 		})
 	}
-	for _, f := range begin {
+	for _, f := range l.betweenStacks(begin) {
 		at := route{slices.Index(l.nodes, f.Caller), slices.Index(l.nodes, f.Callee), f.Replies}
 		if f.Replies {
 			at.from, at.to = at.to, at.from
@@ -76,6 +78,18 @@ func (l *LAN) Change(end []string, begin []Fault) error {
 	return nil
 }
 
+// betweenStacks moves faults to the network stacks that their nodes use. Where several paths of a fault become one, only the first counts.
+func (l *LAN) betweenStacks(faults []Fault) (moved []Fault) {
+	first := map[Fault]Path{}
+	for _, f := range faults {
+		key := Fault{Name: f.Name, Path: Path{l.Stack(f.Caller), l.Stack(f.Callee), f.Replies}}
+		if first[key] = cmp.Or(first[key], f.Path); first[key] == f.Path && key.Caller != key.Callee {
+			moved = append(moved, Fault{f.Name, key.Path, f.Effect})
+		}
+	}
+	return moved
+}
+
 // Hits returns the number of packets that the faults of each name have hit. The counts of ended faults stay.
 func (l *LAN) Hits() map[string]uint64 {
 	l.mu.Lock()
@@ -84,9 +98,13 @@ func (l *LAN) Hits() map[string]uint64 {
 }
 
 // SetPower turns the machine of a node off or on. While it is off, no packet passes between it and other nodes. So they do not see its
-// kernel close the connections of killed processes.
+// kernel close the connections of killed processes. A network stack that nodes share goes off with the last of them.
 func (l *LAN) SetPower(node string, on bool) error {
-	name := "power of " + node
+	l.mu.Lock()
+	l.off[node] = !on
+	on = on || l.isUsedByOthers(node)
+	l.mu.Unlock()
+	name := "power of " + l.Stack(node)
 	var cuts []Fault
 	for _, other := range l.nodes {
 		if other == node || on {

@@ -25,9 +25,10 @@ const (
 	rst = 0x04
 	ack = 0x10
 
-	icmpUnreachable = 3 // a type
-	icmpClosedPort  = 3 // its code
-	icmpEcho        = 8
+	icmpUnreachable      = 3 // a type
+	icmpClosedPort       = 3 // its code
+	icmpForbiddenNetwork = 9 // another code; it gives ENETUNREACH, also on a socket of UDP
+	icmpEcho             = 8
 )
 
 // valid reports whether the frame has all headers that the other methods read. A node can send anything through a raw socket.
@@ -99,11 +100,33 @@ func (f frame) refusal() frame {
 	case f.isSegment() && f.flags()&rst == 0:
 		source, destination := f.ports()
 		return f.answer(tcp, resetHeader(destination, source, f.acked(), f.seq()+f.span()))
-	case f.protocol() == udp && !f.continues() && !f.toAll():
-		quoted := f[ipStart : f.bodyStart()+udpHeader]
-		return f.answer(icmp, append([]byte{icmpUnreachable, icmpClosedPort, 0, 0, 0, 0, 0, 0}, quoted...))
+	case f.protocol() == udp:
+		return f.unreachable(icmpClosedPort)
 	}
 	return nil
+}
+
+// unreachable returns the error of ICMP for a frame, or nil if it must get none.
+func (f frame) unreachable(code byte) frame {
+	if f.continues() || f.toAll() || len(f.body()) < udpHeader || f.protocol() == icmp && f.body()[0] != icmpEcho {
+		return nil
+	}
+	return f.answer(icmp, append([]byte{icmpUnreachable, code, 0, 0, 0, 0, 0, 0}, f[ipStart:f.bodyStart()+udpHeader]...))
+}
+
+// between changes the addresses of a frame, and returns it.
+func (f frame) between(source, destination netip.Addr) frame {
+	copy(f[ipStart+12:], source.AsSlice())
+	copy(f[ipStart+16:], destination.AsSlice())
+	if f.isSegment() {
+		return f.sealed()
+	}
+	if f.protocol() == udp && !f.continues() { // the checksum covers all fragments, and is optional
+		clear(f[:virtioHeader])
+		clear(f.body()[6:udpHeader])
+	}
+	putChecksum(f[ipStart:f.bodyStart()], 10, 0)
+	return f
 }
 
 // reset returns a segment that takes the place of f and ends the connection at its receiver.

@@ -1,6 +1,7 @@
 package lan
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -28,23 +29,33 @@ func hardwareAddress(i int) net.HardwareAddr { return append([]byte{2, 0}, Addre
 // hubAddress returns the address from which the caller's namespace calls the nodes.
 func hubAddress() netip.Addr { return host(1) }
 
-// LAN is a network of nodes. Its methods may be called from any goroutine, but Close must not overlap with Reboot.
-type LAN struct {
-	nodes   []string
-	subnets Subnets
-	seed    uint64
-	retired sync.WaitGroup // closes the ports that Reboot has replaced
-	close   func() error
+// NameServer returns the address at which containers find the name server. It must listen there in the caller's namespace.
+func NameServer() netip.AddrPort { return netip.MustParseAddrPort("127.0.0.11:53") }
 
-	mu     sync.Mutex // guards the rest, and is held while a packet is written, so that none passes after a cut has begun
-	ports  []*port
-	boots  int    // calls of Reboot
-	lost   uint64 // packets that replaced ports have dropped
-	failed error  // from closing those ports
-	flows  flows
-	lanes  map[route]*lane
-	hits   map[string]uint64
-	closed bool
+// LAN is a network of nodes. Its methods may be called from any goroutine, but calls of Close, Reboot and Readdress must not
+// overlap with calls of the other two.
+type LAN struct {
+	nodes      []string
+	first      Subnets           // before any Readdress
+	shares     map[string]string // see [network.Layout]
+	containers []string          // likewise
+	seed       uint64
+	retired    sync.WaitGroup // closes the ports that Reboot has replaced
+	close      func() error
+
+	mu      sync.Mutex // guards the rest, and is held while a packet is written, so that none passes after a cut has begun
+	ports   []*port
+	subnets Subnets             // Readdress replaces it, and never changes it
+	vacated map[netip.Addr]bool // addresses that a node once had, and none has now
+	hub     *port               // for the caller's packets to those; nil until there are some
+	off     map[string]bool     // nodes without power
+	boots   int                 // calls of Reboot
+	lost    uint64              // packets that replaced ports have dropped
+	failed  error               // from closing those ports
+	flows   flows
+	lanes   map[route]*lane
+	hits    map[string]uint64
+	closed  bool
 }
 
 // New makes a namespace for each node and starts the switch. The seed decides which packets a fault hits.
@@ -58,7 +69,10 @@ func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, er
 	if err := prepareHub(); err != nil {
 		return nil, fmt.Errorf("prepare the network: %w", err)
 	}
-	l := &LAN{nodes: nodes, subnets: subnets, seed: seed, lanes: map[route]*lane{}, hits: map[string]uint64{}}
+	l := &LAN{
+		nodes: nodes, first: subnets, subnets: subnets, seed: seed,
+		lanes: map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
+	}
 	l.close = sync.OnceValue(l.unplug)
 	for i, node := range nodes {
 		p, err := plug(l.subnets, i, 0)
@@ -77,10 +91,36 @@ func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, er
 func (l *LAN) Namespace(node string) *os.File {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if i := slices.Index(l.nodes, node); i >= 0 {
+	if i := slices.Index(l.nodes, l.Stack(node)); i >= 0 {
 		return l.ports[i].namespace
 	}
 	return nil
+}
+
+// Stack returns the node whose network stack a node uses. That is usually the node itself.
+func (l *LAN) Stack(node string) string { return cmp.Or(l.shares[node], node) }
+
+// Subnets returns the attachments that the nodes have now. The caller must not change them.
+func (l *LAN) Subnets() Subnets {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.subnets
+}
+
+// routeContainer gives the i-th node the further routes of a container, if it is one.
+func (l *LAN) routeContainer(p *port, s Subnets, i int) error {
+	if !slices.Contains(l.containers, l.nodes[i]) {
+		return nil
+	}
+	return p.routeContainer(s.gateway(i))
+}
+
+// allPorts returns those of the nodes, and that of the caller if it has one.
+func (l *LAN) allPorts() []*port {
+	if l.hub == nil {
+		return l.ports
+	}
+	return append(slices.Clip(l.ports), l.hub)
 }
 
 // Dropped returns the number of packets that were lost without a fault, because the switch could not keep up.
@@ -88,7 +128,7 @@ func (l *LAN) Dropped() uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.lost
-	for _, p := range l.ports {
+	for _, p := range l.allPorts() {
 		n += p.drops()
 	}
 	return n
@@ -98,8 +138,8 @@ func (l *LAN) Dropped() uint64 {
 func (l *LAN) Close() error { return l.close() }
 
 func (l *LAN) unplug() error {
-	errs := make([]error, len(l.ports))
-	for _, p := range l.ports {
+	errs := make([]error, len(l.allPorts()))
+	for _, p := range l.allPorts() {
 		p.stopReading()
 	}
 	l.retired.Wait()
@@ -107,7 +147,7 @@ func (l *LAN) unplug() error {
 	l.closed = true
 	l.mu.Unlock()
 	var all sync.WaitGroup // each step waits for the kernel's RCU grace period
-	for i, p := range l.ports {
+	for i, p := range l.allPorts() {
 		all.Go(func() { errs[i] = p.close() })
 	}
 	all.Wait()

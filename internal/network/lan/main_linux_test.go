@@ -2,7 +2,6 @@ package lan
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"net"
 	"net/netip"
@@ -13,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/network"
 )
 
 const (
@@ -43,16 +44,22 @@ func TestMain(m *testing.M) {
 // start returns a network of n1, n2 and n3.
 func start(t testing.TB) *LAN {
 	t.Helper()
+	return startWith(t, network.Layout{})
+}
+
+func startWith(t testing.TB, y network.Layout) *LAN {
+	t.Helper()
 	if os.Getenv(insideVariable) == "" {
 		t.Skip("this machine forbids user namespaces")
 	}
-	l, err := New([]string{"n1", "n2", "n3"}, 1)
+	y.Nodes = []string{"n1", "n2", "n3"}
+	l, err := Connect(y, 1)
 	if errors.Is(err, os.ErrPermission) || errors.Is(err, unix.EOPNOTSUPP) {
 		t.Skipf("this machine forbids networks in user namespaces: %v", err)
 	}
 	must(t, err)
 	t.Cleanup(func() { must(t, l.Close()) })
-	return l
+	return l.LAN
 }
 
 func must(t testing.TB, err error) {
@@ -65,7 +72,7 @@ func must(t testing.TB, err error) {
 // on calls f in the namespace of the i-th node. A socket stays in the namespace in which it was made.
 func on[T any](l *LAN, i int, f func() (T, error)) (made T, err error) {
 	err = elsewhere(func(*os.File) error {
-		if err := unix.Setns(int(l.Namespace(fmt.Sprint("n", i+1)).Fd()), unix.CLONE_NEWNET); err != nil {
+		if err := unix.Setns(int(l.Namespace(l.nodes[i]).Fd()), unix.CLONE_NEWNET); err != nil {
 			return err
 		}
 		made, err = f()

@@ -110,18 +110,29 @@ func configureNode(s Subnets, i int, device string, hub *os.File) error {
 	if _, err := raiseLoopback(); err != nil {
 		return err
 	}
-	// Without ARP a device sends to its own hardware address. So both ends of a pair have the same one, and the switch rewrites it.
-	mac := hardwareAddress(i)
-	attrs := netlink.NewLinkAttrs()
-	attrs.Name, attrs.MTU, attrs.HardwareAddr = nodeDevice, mtu, mac
-	attrs.GSOMaxSegs = 1 // no packet is larger than the MTU
-	veth := netlink.NewVeth(attrs)
-	veth.PeerName, veth.PeerHardwareAddr, veth.PeerNamespace = device, mac, netlink.NsFd(hub.Fd())
+	veth := newPair(nodeDevice, device, hardwareAddress(i))
+	veth.PeerNamespace = netlink.NsFd(hub.Fd())
 	if err := netlink.LinkAdd(veth); err != nil {
 		return fmt.Errorf("make a veth pair (the kernel needs the module veth): %w", err)
 	}
+	return assign(s, i, veth)
+}
+
+// newPair describes a veth pair. Without ARP a device sends to its own hardware address. So both ends have the same one, and the switch
+// rewrites it.
+func newPair(name, peer string, mac net.HardwareAddr) *netlink.Veth {
+	attrs := netlink.NewLinkAttrs()
+	attrs.Name, attrs.MTU, attrs.HardwareAddr = name, mtu, mac
+	attrs.GSOMaxSegs = 1 // no packet is larger than the MTU
+	veth := netlink.NewVeth(attrs)
+	veth.PeerName, veth.PeerHardwareAddr = peer, mac
+	return veth
+}
+
+// assign gives the device of the i-th node its addresses and routes. It runs in the node's namespace.
+func assign(s Subnets, i int, device netlink.Link) error {
 	for _, a := range s.Of(i) {
-		if err := netlink.AddrReplace(veth, &netlink.Addr{IPNet: subnet(a.Address.Addr(), a.Address.Bits())}); err != nil {
+		if err := netlink.AddrReplace(device, &netlink.Addr{IPNet: subnet(a.Address.Addr(), a.Address.Bits())}); err != nil {
 			return err
 		}
 	}
@@ -129,7 +140,7 @@ func configureNode(s Subnets, i int, device string, hub *os.File) error {
 	for _, other := range s.foreign(i) {
 		routes = append(routes, subnet(other.Addr(), other.Bits()))
 	}
-	return raise(veth, routes...)
+	return raise(device, routes...)
 }
 
 // raiseHubSide raises the caller's end of a veth pair.
@@ -149,11 +160,14 @@ func (p *port) attract(s Subnets, i int) error {
 		return err
 	})
 	for _, a := range s.Of(i) {
-		err = errors.Join(err, netlink.RouteReplace(&netlink.Route{
-			LinkIndex: p.link.Attrs().Index, Dst: subnet(a.Address.Addr(), 32), Src: hubAddress().AsSlice(), Scope: netlink.SCOPE_LINK,
-		}))
+		err = errors.Join(err, routeThrough(p.link, a.Address.Addr()))
 	}
 	return err
+}
+
+// routeThrough sends the caller's packets for an address through a device.
+func routeThrough(device netlink.Link, to netip.Addr) error {
+	return netlink.RouteReplace(&netlink.Route{LinkIndex: device.Attrs().Index, Dst: subnet(to, 32), Src: hubAddress().AsSlice(), Scope: netlink.SCOPE_LINK})
 }
 
 // raise sets a device up, without ARP and IPv6, and routes networks through it.

@@ -146,5 +146,8 @@ func (p *port) close() error {
 	if p.link != nil {
 		errs = append(errs, netlink.LinkDel(p.link))
 	}
-	return errors.Join(append(errs, p.namespace.Close())...)
+	if p.namespace != nil {
+		errs = append(errs, p.namespace.Close())
+	}
+	return errors.Join(errs...)
 }

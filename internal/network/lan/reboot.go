@@ -9,6 +9,8 @@ import (
 // Reboot gives a node a new network namespace with the same addresses. Nothing is left of its connections, routes and settings, and no
 // packet that it has sent arrives later. So other nodes keep their half of a connection until they send on it. Faults stay.
 //
+// A network stack that nodes share stays as it is, unless the power of all of them is off.
+//
 // Two calls for one node must not overlap.
 func (l *LAN) Reboot(node string) error {
 	i := slices.Index(l.nodes, node)
@@ -17,9 +19,12 @@ func (l *LAN) Reboot(node string) error {
 	}
 	l.mu.Lock()
 	l.boots++
-	old, boot := l.ports[i], l.boots
+	old, boot, subnets, shared := l.ports[i], l.boots, l.subnets, l.isUsedByOthers(node)
 	l.mu.Unlock()
-	p, err := plug(l.subnets, i, boot)
+	if shared {
+		return nil
+	}
+	p, err := plug(subnets, i, boot)
 	if err != nil {
 		return fmt.Errorf("connect %s to the network again: %w", node, err)
 	}
@@ -35,7 +40,12 @@ func (l *LAN) Reboot(node string) error {
 		defer l.mu.Unlock()
 		l.failed = errors.Join(l.failed, err)
 	})
-	return nil
+	return l.routeContainer(p, subnets, i)
+}
+
+// isUsedByOthers reports whether another node that has power uses the same network stack. The caller holds mu.
+func (l *LAN) isUsedByOthers(node string) bool {
+	return slices.ContainsFunc(l.nodes, func(other string) bool { return other != node && l.Stack(other) == l.Stack(node) && !l.off[other] })
 }
 
 // forgetPacketsFrom drops the packets of the i-th node that faults have delayed, or have kept for their end.

@@ -54,3 +54,28 @@ func (s Subnets) foreign(i int) (all []netip.Prefix) {
 	}
 	return all
 }
+
+// contain reports whether an address is in one of the subnets.
+func (s Subnets) contain(address netip.Addr) bool {
+	has := func(a network.Attachment) bool { return a.Address.Contains(address) }
+	return network.UsualSubnet().Contains(address) || slices.ContainsFunc(s, func(own []network.Attachment) bool { return slices.ContainsFunc(own, has) })
+}
+
+// Holder returns which of so many machines has an address; -1 if none has it.
+func (s Subnets) Holder(address netip.Addr, machines int) int {
+	for i := range machines {
+		if slices.ContainsFunc(s.Of(i), func(a network.Attachment) bool { return a.Address.Addr() == address }) {
+			return i
+		}
+	}
+	return -1
+}
+
+// gateway returns the next hop of the i-th machine's default route: the first address of its subnet, unless a machine has that.
+func (s Subnets) gateway(i int) netip.Addr {
+	own := s.Of(i)[0].Address
+	if first := own.Masked().Addr().Next(); own.Contains(first) && s.Holder(first, len(s)) < 0 {
+		return first
+	}
+	return hubAddress()
+}

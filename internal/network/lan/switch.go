@@ -3,6 +3,8 @@ package lan
 import (
 	"slices"
 	"time"
+
+	"whitewater/internal/network"
 )
 
 // route is a Path as the switch sees it: by the positions of sender and receiver.
@@ -31,20 +33,46 @@ type lane struct {
 
 // receive handles a frame that a node has sent.
 func (l *LAN) receive(from int, f frame) {
-	if !f.valid() {
+	if !f.valid() || f.destination().IsLoopback() { // the kernel brings queries to the name server
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for to, port := range l.ports {
-		if to == from || !l.subnets.delivers(from, to, f) {
+	if l.hub != nil && f.destination() == hubAlias() {
+		l.hub.write(f.between(l.first.Address(from), hubAddress()))
+		return
+	}
+	if l.nodes[from] == network.Clients {
+		l.follow(f, clientsAlias())
+	}
+	delivered := f.toAll()
+	for to := range l.ports {
+		if to == from || !l.subnets.delivers(from, to, f) && !l.isForClients(to, f) {
 			continue
 		}
+		delivered = true
 		if n := l.lanes[route{from, to, l.flows.isReply(from, to, f)}]; n != nil && len(n.rules) > 0 {
 			l.shape(n, f)
 		} else {
-			port.write(f)
+			l.write(from, to, f)
 		}
+	}
+	if !delivered {
+		l.reject(l.ports[from], f)
+	}
+}
+
+// reject answers a frame that no node gets. An address that was given up refuses it, as the next container there would. A call to the
+// outside fails at once. Other frames are lost, as between two of Docker's networks.
+func (l *LAN) reject(sender *port, f frame) {
+	var answer frame
+	if l.vacated[f.destination()] {
+		answer = f.refusal()
+	} else if !l.subnets.contain(f.destination()) {
+		answer = f.unreachable(icmpForbiddenNetwork)
+	}
+	if answer != nil {
+		sender.write(answer)
 	}
 }
 
@@ -112,11 +140,11 @@ func (l *LAN) send(n *lane, f frame) {
 		cut, refused = true, refused && c.Refuse && now.Sub(since) >= c.After
 	}
 	if !cut {
-		l.ports[n.to].write(f)
+		l.write(n.from, n.to, f)
 	} else if answer := f.refusal(); refused && answer != nil {
-		l.ports[n.from].write(answer)
+		l.write(n.to, n.from, answer)
 		if f.isSegment() && f.flags()&ack != 0 {
-			l.ports[n.to].write(f.reset())
+			l.write(n.from, n.to, f.reset())
 		}
 	}
 }

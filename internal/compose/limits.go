@@ -32,14 +32,14 @@ func checkSizes(files ...string) error {
 	return nil
 }
 
-// references are the keys of a compose file that make compose-go read other files.
-type references struct {
-	Include  []reference
-	Services map[string]struct{ Extends reference }
+// mentions are the keys of a compose file that make compose-go read other files.
+type mentions struct {
+	Include  []mention
+	Services map[string]struct{ Extends mention }
 }
 
-// reference is an entry of include, or the value of extends.
-type reference struct {
+// mention is an entry of include, or the value of extends.
+type mention struct {
 	Path    yamlfile.Words
 	Folder  string         `yaml:"project_directory"`
 	EnvFile yamlfile.Words `yaml:"env_file"`
@@ -47,8 +47,8 @@ type reference struct {
 }
 
 // UnmarshalYAML implements yaml.Unmarshaler. Mistakes are for compose-go to report.
-func (to *reference) UnmarshalYAML(n *yaml.Node) error {
-	type keys reference
+func (to *mention) UnmarshalYAML(n *yaml.Node) error {
+	type keys mention
 	if n.Load((*keys)(to)) != nil {
 		to.Path = []string{n.Value}
 	}
@@ -73,7 +73,7 @@ func (r *reader) survey(file, folder string, variables types.Mapping) error {
 	}
 	documents, err := yaml.NewLoader(bytes.NewReader(r.texts[file]))
 	for document := (yaml.Node{}); err == nil && documents.Load(&document) == nil; {
-		var found references
+		var found mentions
 		_ = document.Load(&found) // it takes all that has the right type
 		for _, included := range found.Include {
 			err = cmp.Or(err, r.surveyIncluded(included, locate, variables))
@@ -87,7 +87,7 @@ func (r *reader) survey(file, folder string, variables types.Mapping) error {
 	return err
 }
 
-func (r *reader) surveyIncluded(included reference, locate func(string) string, variables types.Mapping) error {
+func (r *reader) surveyIncluded(included mention, locate func(string) string, variables types.Mapping) error {
 	if len(included.Path) == 0 {
 		return nil
 	}

@@ -11,12 +11,12 @@ const secretWords = `pass|pw|secret|token|key|auth|cred|salt|private|cookie|sig`
 
 var (
 	secretName = regexp.MustCompile(`(?i)` + secretWords)
-	plainValue = regexp.MustCompile(`^[\w.,/=-]{0,19}$`)
+	plainValue = regexp.MustCompile(`^(?:[\w.,/=-]{0,19}|[a-zA-Z.]+[ @][a-zA-Z. ]+)$`)
 	// setting matches switches, levels of logs, quantities, versions, addresses, and URLs without a path.
 	setting = regexp.MustCompile(`^(?:(?i:true|false|none|null|(en|dis)abled?|trace|debug|info|warn(ing)?|error|fatal|panic|critical)` +
-		`|\d{1,5}[a-zA-Z]{0,3}|v?\d+(\.\d+)+|[a-z0-9.-]+:\d+|\w+://[\w.:-]+(/[a-z0-9_]{0,12})?|\.{0,2}/[a-z0-9_./-]*)$`)
+		`|\d{1,5}[a-zA-Z]{0,3}|v?\d+(\.\d+)+|[a-z0-9.-]+:\d+|\w+://[\w.:-]+(/[a-z0-9_]{0,12})?|/[a-z0-9_./-]*|\.\.?/\S*)$`)
 	// inner matches a password in a URL, or in a list of options.
-	inner = regexp.MustCompile(`://[^/:@\s]*:(\S+)@|(?i:` + secretWords + `)\w*["']?\s*[=:]\s*["']?([^\s&;,"']+)`)
+	inner = regexp.MustCompile(`://[^/:@\s]*:(\S+)@|(?i:` + secretWords + `)\w*["']?\s*(?:=|:[\s"'])\s*["']?([^\s&;,"']+)`)
 )
 
 // shortest is the length of the shortest secret. A shorter one is a part of too many other texts.

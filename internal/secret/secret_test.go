@@ -18,6 +18,7 @@ func TestOf_TellsSecretsFromSettings(t *testing.T) {
 		"STRIPE=sk_live_4eC39":        "[sk_live_4eC39]",
 		"DB=pg://u:p%40ss@db/x":       "[pg://u:p%40ss@db/x p%40ss p@ss]",
 		"FLAGS=--password=abcd":       "[abcd]",
+		"TITLE=The Default Project":   "[]",
 		"FSYNC=everysec":              "[]",
 		"BUG=check-then-act":          "[]",
 		"KEYCLOAK_LOGLEVEL=FATAL":     "[]",

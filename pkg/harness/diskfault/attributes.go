@@ -54,12 +54,14 @@ func setAttribute(descriptor, path int) handler {
 		return op.run(func() unix.Errno {
 			before, err := readAttributes(f.path)
 			c := d.newChange(nil, span{}, true)
-			c.undo = before
+			c.undo, c.by = before, d
 			op.record = func() {
 				if now, _ := readAttributes(f.path); err == nil && (now.mode != before.mode || !maps.Equal(now.extended, before.extended)) {
 					d.add(c)
+					d.touch(f.path)
 				}
 				d.mark(f.id(), c.number, false)
+				d.mark(identityAt(f.path), c.number, false) // an overlay may have copied it
 			}
 			return 0
 		})

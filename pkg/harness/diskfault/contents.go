@@ -65,7 +65,8 @@ type file struct {
 	size    int64    // on the disk
 	resized int64    // number of the last change in the journal that set size
 	pages   map[int64]*page
-	users   int // changes and syncs that refer to it
+	users   int     // changes and syncs that refer to it
+	writers []*Disk // whose programs have changed or mapped it
 
 	allocated int64 // number of the last write that needs new blocks or a new size; 0: all such writes are synced
 	shadow    image // only for a mapped file: its contents at the last comparison

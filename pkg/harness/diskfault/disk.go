@@ -32,32 +32,43 @@ type Disk struct {
 	// first Start.
 	Interrupted <-chan struct{}
 
-	dir  string // without symbolic links
-	kept string // a folder for removed files, on the same filesystem
-	home place  // of dir
+	dir   string // without symbolic links
+	kept  string // a folder for removed files, on the same filesystem
+	roots []root // the volumes, and last the data directory
+
+	inMemory []string // see InMemory
 
 	failpoints
 	reported    sync.Map                // the text of each difference
 	clockRate   atomic.Pointer[float64] // nil: 1
 	plannedSync atomic.Pointer[func() bool]
 
-	mu        sync.Mutex // guards all below
-	sessions  []*session
-	lastEnded *session
-	fault     Fault
-	space     *space             // nil without Fault.Full
-	reserved  map[identity]int64 // for each file, the end of what fallocate has reserved
-	changed   chan struct{}      // closed and replaced when the fault changes
-	hits      int64
-	harmed    time.Time // see FirstHarm
-	hold      *hold
-	written   int64 // calls that wrote to the data directory, or mapped a file of it for writing
-	outside   outside
-	watches   map[identity]uint32 // the events of inotify that programs have asked for
-	running   []*operation        // the kernel was told to carry them out, and their effects are not recorded yet
-	compared  time.Time           // when all mapped files were last compared with their shadows
+	*fileSystem // its mutex guards all below
+	starts      int
+	endedAfter  int64           // the number of the last change when a session last ended
+	touched     map[string]bool // the roots that its programs have changed or synced since they were installed
+	sessions    []*session
+	lastEnded   *session
+	fault       Fault
+	space       *space        // nil without Fault.Full
+	changed     chan struct{} // closed and replaced when the fault changes
+	hits        int64
+	harmed      time.Time // see FirstHarm
+	hold        *hold
+	written     int64 // calls that wrote to the data directory, or mapped a file of it for writing
+	outside     outside
+	redirect    map[uint16]uint16 // for the program's TCP connections: maps a destination port to its replacement (see Redirect)
+}
+
+// fileSystem is the page cache and the journal. Disks that have joined each other have the same.
+type fileSystem struct {
+	mu       sync.Mutex // guards all below
+	disks    []*Disk
+	reserved map[identity]int64  // for each file, the end of what fallocate has reserved
+	watches  map[identity]uint32 // the events of inotify that programs have asked for
+	running  []*operation        // the kernel was told to carry them out, and their effects are not recorded yet
+	compared time.Time           // when all mapped files were last compared with their shadows
 	unsynced
-	redirect map[uint16]uint16 // for the program's TCP connections: maps a destination port to its replacement (see Redirect)
 }
 
 // unsynced is all that a power loss can undo.
@@ -103,16 +114,10 @@ func New(dir string) (*Disk, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Disk{
-		dir: real, kept: real + ".removed", reserved: map[identity]int64{}, changed: make(chan struct{}), outside: outside{},
-		watches: map[identity]uint32{}, unsynced: nothingUnsynced(time.Now), home: placeOf(existing, real),
-	}, nil
-}
-
-// contains reports whether a path is the data directory or below it.
-func (d *Disk) contains(path string) bool {
-	_, ok := below(d.dir, path)
-	return ok
+	d := &Disk{dir: real, kept: real + ".removed", changed: make(chan struct{}), outside: outside{}, touched: map[string]bool{}}
+	d.roots = []root{{Volume{Path: real}, placeOf(existing, real)}}
+	d.fileSystem = &fileSystem{disks: []*Disk{d}, reserved: map[identity]int64{}, watches: map[identity]uint32{}, unsynced: nothingUnsynced(time.Now)}
+	return d, nil
 }
 
 // Set replaces the current fault. It also applies to syncs that are already waiting.
@@ -154,11 +159,11 @@ func (d *Disk) Hits() int64 {
 	return d.hits
 }
 
-// Sync makes all written data durable, as the kernel does by itself after a while.
+// Sync makes all that its programs have written durable, as the kernel does by itself after a while.
 func (d *Disk) Sync() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.storeAll()
+	d.storeOwn()
 }
 
 // Forget treats the present state of the directory as durable, and removes the copies that Lose would need. Call it after other programs
@@ -166,10 +171,15 @@ func (d *Disk) Sync() {
 func (d *Disk) Forget() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.forget()
+	if len(d.disks) > 1 && areUsed(d.disks) { // the others still need the shadows of their mapped files
+		d.storeAll()
+		return nil
+	}
+	return d.forget(d.disks)
 }
 
-func (d *Disk) forget() error {
+// forget drops all records, which must be those of the given disks.
+func (d *Disk) forget(disks []*Disk) error {
 	d.awaitAll()
 	for _, f := range d.files {
 		_ = f.reader.Close() // only read
@@ -180,5 +190,11 @@ func (d *Disk) forget() error {
 	number := d.number // a sync that is under way refers to it
 	d.unsynced = nothingUnsynced(d.now)
 	d.number = number
-	return os.RemoveAll(d.kept)
+	var errs []error
+	for _, one := range disks {
+		for _, r := range one.roots {
+			errs = append(errs, os.RemoveAll(one.keptFor(r.Path)))
+		}
+	}
+	return errors.Join(errs...)
 }

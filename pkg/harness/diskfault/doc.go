@@ -54,7 +54,7 @@
 //
 // The real files always have the newest contents. writes.go, resize.go, mappings.go, names.go and attributes.go record how to undo each
 // change, in the form of contents.go. syncs.go and the passing of time drop these records by the rules in durable.go. A power loss first
-// drops some more (outcomes.go), and undoes the rest (lose.go).
+// drops some more (outcomes.go), and undoes the rest (lose.go). A disk can hold further folders (volumes.go), and share them (shared.go).
 // removed.go keeps the files that can come back. signals.go and ptrace.go hide the filter from a program's signals and tracers, and
 // differences.go reports what cannot be hidden. On a full disk, space.go counts the blocks (blocks.go), and short.go makes short writes.
 package diskfault

@@ -30,6 +30,7 @@ type change struct {
 	size int64 // the size that a journaled change gave the file; negative: it did not change the size
 
 	undo undoer // nil for a change of contents
+	by   *Disk  // likewise
 }
 
 // undoer is a change of names or attributes.
@@ -122,10 +123,15 @@ func (u *unsynced) writeBack(number int64) {
 	for len(u.writes) > 0 && u.writes[0].number <= number {
 		c := u.writes[0]
 		u.writes[0], u.writes = nil, u.writes[1:]
-		u.storePages(c.file, c.span, c.number)
-		c.file.grow(c.end, c.number)
-		u.drop(c)
+		u.storeWrite(c)
 	}
+}
+
+// storeWrite puts a write on the disk. The caller removes it from the list.
+func (u *unsynced) storeWrite(c *change) {
+	u.storePages(c.file, c.span, c.number)
+	c.file.grow(c.end, c.number)
+	u.drop(c)
 }
 
 // oldest returns the first change that is not on the disk, or nil.

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 )
 
 // Lose simulates a power loss: it undoes every change that is not durable. Whatever remains counts as durable from then on.
@@ -22,47 +23,98 @@ func (d *Disk) Lose(ctx context.Context) (Loss, error) { return d.LoseSome(ctx, 
 
 // LoseSome is like Lose, but the outcome says which changes survive although they are not durable. The seed decides the details.
 func (d *Disk) LoseSome(ctx context.Context, outcome Outcome, seed uint64) (Loss, error) {
+	losses, err := d.LoseWith(ctx, nil, outcome, seed)
+	return losses[0], err
+}
+
+// LoseWith is LoseSome for d and for disks that have joined it, at one moment. It returns a loss for each, d's first. Any further disks of
+// the file system keep their changes; if these depend on lost ones, nothing is undone, and [Loss.NotObserved] says so.
+func (d *Disk) LoseWith(ctx context.Context, others []*Disk, outcome Outcome, seed uint64) ([]Loss, error) {
+	p := powerLoss{d, append([]*Disk{d}, others...), make([]Loss, 1+len(others))}
 	if !slices.Contains(Outcomes(), outcome) {
-		return Loss{}, fmt.Errorf("%q is no outcome of a power loss: use one of %q", outcome, Outcomes())
+		return p.losses, fmt.Errorf("%q is no outcome of a power loss: use one of %q", outcome, Outcomes())
 	}
-	if err := d.awaitEnd(ctx); err != nil {
-		return Loss{}, err
+	for _, one := range p.victims {
+		if one.fileSystem != d.fileSystem {
+			return p.losses, fmt.Errorf("%s and %s cannot lose power together: call Join first", d.dir, one.dir)
+		}
+		if err := one.awaitEnd(ctx); err != nil {
+			return p.losses, err
+		}
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.unobserved != "" {
-		return Loss{}, errors.Join(fmt.Errorf("%w: %s", ErrUnsupported, d.unobserved), d.forget())
+	if len(p.victims) < len(d.disks) {
+		d.awaitAll()
+		d.age()
+		if path := d.tangle(p.victims); path != "" {
+			p.losses[0].NotObserved = []string{d.relative(path) + ": a node that keeps its power has changed it too"}
+			return p.losses, nil
+		}
+		defer d.setAside(p.victims)()
 	}
-	loss := Loss{Unused: d.written == 0, Outside: d.outside.data(d.written)}
-	for _, path := range slices.Sorted(maps.Keys(d.blinded)) {
-		loss.NotObserved = append(loss.NotObserved, path+": "+d.blinded[path])
+	return p.losses, errors.Join(p.undo(outcome, seed), d.forget(p.victims))
+}
+
+// powerLoss is a call of LoseWith. The file system has only the records of its victims.
+type powerLoss struct {
+	*Disk
+	victims []*Disk
+	losses  []Loss // one for each victim
+}
+
+func (p powerLoss) undo(outcome Outcome, seed uint64) error {
+	if p.unobserved != "" {
+		return fmt.Errorf("%w: %s", ErrUnsupported, p.unobserved)
 	}
-	if len(loss.NotObserved) > 0 { // undoing the rest could leave a state that no disk leaves
-		return loss, d.forget()
+	for i, d := range p.victims {
+		p.losses[i] = Loss{Unused: d.written == 0, Outside: d.outside.data(d.written, d.starts)}
 	}
-	d.age()
-	loss.Outcome = d.keepSome(outcome, rand.New(rand.NewPCG(seed, 0)))
-	if err := d.nameRemoved(); err != nil {
-		return Loss{}, errors.Join(fmt.Errorf("%w: %s%w", ErrUnsupported, cannotKeep, err), d.forget())
+	for _, path := range slices.Sorted(maps.Keys(p.blinded)) {
+		p.losses[0].NotObserved = append(p.losses[0].NotObserved, path+": "+p.blinded[path])
 	}
-	for _, c := range slices.Backward(d.journal) {
+	if len(p.blinded) > 0 { // undoing the rest could leave a state that no disk leaves
+		return nil
+	}
+	p.age()
+	outcome = p.keepSome(outcome, rand.New(rand.NewPCG(seed, 0)))
+	if err := p.nameRemoved(); err != nil {
+		return fmt.Errorf("%w: %s%w", ErrUnsupported, cannotKeep, err)
+	}
+	for _, restore := range []func() error{p.restoreNames, p.restoreFiles} {
+		if err := restore(); err != nil {
+			return fmt.Errorf("%w: %w", ErrIncomplete, err)
+		}
+	}
+	for i := range p.losses {
+		loss := &p.losses[i]
+		loss.Outcome = outcome
+		for _, c := range loss.Changes {
+			loss.Details = append(loss.Details, c.Path+": "+c.What)
+		}
+	}
+	return nil
+}
+
+func (p powerLoss) lossOf(d *Disk) *Loss { return &p.losses[slices.Index(p.victims, d)] }
+
+// restoreNames undoes the changes of names and attributes.
+func (p powerLoss) restoreNames() error {
+	for _, c := range slices.Backward(p.journal) {
 		if c.undo == nil {
 			continue
 		}
 		path, text, err := c.undo.undo()
 		if err != nil {
-			return loss, fmt.Errorf("%w: %w", ErrIncomplete, err)
+			return err
 		}
-		loss.Names, loss.Changes = append(loss.Names, path), append(loss.Changes, Change{d.relative(path), text})
+		loss := p.lossOf(c.by)
+		loss.Names, loss.Changes = append(loss.Names, path), append(loss.Changes, Change{c.by.relative(path), text})
 	}
-	slices.Reverse(loss.Changes)
-	if err := d.restoreFiles(&loss); err != nil {
-		return loss, fmt.Errorf("%w: %w", ErrIncomplete, err)
+	for _, loss := range p.losses {
+		slices.Reverse(loss.Changes)
 	}
-	for _, c := range loss.Changes {
-		loss.Details = append(loss.Details, c.Path+": "+c.What)
-	}
-	return loss, d.forget()
+	return nil
 }
 
 // awaitEnd waits until all programs started on this Disk, and their children, have ended.
@@ -80,36 +132,53 @@ func (d *Disk) awaitEnd(ctx context.Context) error {
 	return nil
 }
 
-func (d *Disk) relative(path string) string {
-	return cmp.Or(strings.TrimPrefix(strings.TrimPrefix(path, d.dir), "/"), ".")
-}
-
 // restoreFiles undoes the changes of contents. The names must have been restored.
-func (d *Disk) restoreFiles(loss *Loss) error {
-	names := map[identity]string{}
-	err := filepath.WalkDir(d.dir, func(path string, e fs.DirEntry, err error) error {
-		if err == nil && e.Type().IsRegular() {
-			names[identityAt(path)] = path
-		}
-		if path == d.dir && errors.Is(err, fs.ErrNotExist) {
-			return nil
-		}
-		return err
-	})
+func (p powerLoss) restoreFiles() error {
+	names, err := p.findFiles()
 	if err != nil {
 		return err
 	}
-	for _, f := range slices.SortedFunc(maps.Values(d.files), func(a, b *file) int { return cmp.Compare(a.path, b.path) }) {
+	for _, f := range slices.SortedFunc(maps.Values(p.files), func(a, b *file) int { return cmp.Compare(a.path, b.path) }) {
 		bytes, text := f.describeLoss()
+		loss := p.lossOf(f.writers[0])
 		loss.Bytes += bytes
 		if path, exists := names[f.id]; exists && text != "" {
-			loss.Files, loss.Changes = append(loss.Files, path), append(loss.Changes, Change{d.relative(path), text})
+			loss.Files, loss.Changes = append(loss.Files, path), append(loss.Changes, Change{f.writers[0].relative(path), text})
 			if err := f.restore(); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// findFiles returns a name for each changed file that has one. A volume can be large, so it searches only if one has moved.
+func (p powerLoss) findFiles() (map[identity]string, error) {
+	names, roots := map[identity]string{}, map[string]string{}
+	for id, f := range p.files {
+		if d := f.writers[0]; identityAt(f.path) == id && d.contains(f.path) {
+			names[id] = f.path
+		} else if f.stat().Nlink > 0 {
+			for _, r := range d.roots {
+				roots[r.Path] = d.keptFor(r.Path)
+			}
+		}
+	}
+	for dir, kept := range roots {
+		err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+			switch {
+			case path == kept, errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ELOOP): // an overlay hides its own upper folder so
+				return fs.SkipDir
+			case err == nil && e.Type().IsRegular():
+				names[identityAt(path)] = path
+			}
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return names, nil
 }
 
 // describeLoss says what restore will undo, and how many written bytes that is. The text is "" if it is nothing.

@@ -147,12 +147,12 @@ func (u *unsynced) dropShadow(f *file) {
 	f.shadow = nil
 }
 
-// compareAll compares all mapped files. A change may be as old as the previous comparison. With unmapped, no program runs any more.
-func (d *Disk) compareAll(unmapped bool) {
+// compareAll compares all mapped files. A change may be as old as the previous comparison.
+func (d *Disk) compareAll() {
 	d.awaitAll()
 	for _, f := range d.files {
 		f.users++
-		if d.compare(f, whole, d.compared); unmapped || f.stat().Nlink == 0 && d.held[f.id] == nil {
+		if d.compare(f, whole, d.compared); !areUsed(f.writers) || f.stat().Nlink == 0 && d.held[f.id] == nil {
 			d.dropShadow(f)
 		}
 		d.release(f)

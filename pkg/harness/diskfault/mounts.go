@@ -67,7 +67,7 @@ func placeOf(existing, path string) place {
 // the file or its directory.
 func (s *session) ownName(tid uint32, link, seen string) string {
 	d := s.disk
-	if d.contains(seen) || d.home == (place{}) {
+	if d.contains(seen) {
 		return seen
 	}
 	id, ok := mountOf(link)
@@ -83,9 +83,11 @@ func (s *session) ownName(tid uint32, link, seen string) string {
 		}
 		s.views.Store(id, v)
 	}
-	if rest, ok := below(v.point, seen); ok && v.device == d.home.device {
-		if rest, ok := below(d.home.path, filepath.Join(v.path, rest)); ok {
-			return d.dir + rest
+	if rest, ok := below(v.point, seen); ok && v.device != "" {
+		for _, r := range d.roots {
+			if rest, ok := below(r.home.path, filepath.Join(v.path, rest)); ok && v.device == r.home.device {
+				return filepath.Join(r.Path, rest)
+			}
 		}
 	}
 	return seen

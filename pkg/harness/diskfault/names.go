@@ -85,7 +85,12 @@ func rename(fromDir, fromArg, toDir, toArg int) handler {
 		to, ok2 := s.path(n, toDir, toArg)
 		d, exchange := s.disk, n.nr == unix.SYS_RENAMEAT2 && n.args[4]&unix.RENAME_EXCHANGE != 0
 		switch info, err := os.Lstat(from); {
-		case !ok || !ok2 || !d.contains(from) && !d.contains(to):
+		case !ok || !ok2:
+			return proceed
+		case !d.contains(from) && !d.contains(to):
+			d.mu.Lock()
+			defer d.mu.Unlock()
+			d.outside.renamed(from, to)
 			return proceed
 		case d.contains(from) && d.contains(to):
 			return s.changeName(n, kindRename, nameChange{path: to, from: from, exchange: exchange})
@@ -108,6 +113,10 @@ func rename(fromDir, fromArg, toDir, toArg int) handler {
 func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 	d, op := s.disk, s.operation(n, k, nc.path, identity{})
 	return op.run(func() unix.Errno {
+		if k != kindCreate {
+			d.settle(nc.path)
+			d.settle(nc.from)
+		}
 		was, moved := identityAt(nc.path), identityAt(nc.from)
 		if exists := was != (identity{}); k == kindCreate && exists || k == kindRemove && !exists {
 			op.visible = func() bool { return true } // it changes no name
@@ -122,7 +131,8 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 			nc.was, c.scratch = d.keep(nc.path)
 			d.noteRemoval(nc.was)
 		}
-		c.undo = nc
+		c.undo, c.by = nc, d
+		d.touch(nc.path)
 		op.visible = func() bool { return identityAt(nc.path) != was }
 		op.record = func() {
 			now := identityAt(nc.path)
@@ -161,7 +171,7 @@ func (d *Disk) keep(path string) (object, int64) {
 		d.unobserved = cannotKeep + err.Error()
 		return object{}, 0
 	}
-	return object{id: h.id(), file: h, link: filepath.Join(d.kept, fmt.Sprint(d.number))}, h.Size
+	return object{id: h.id(), file: h, link: filepath.Join(d.keptFor(path), fmt.Sprint(d.number))}, h.Size
 }
 
 func (c nameChange) discard() error {

@@ -64,3 +64,10 @@ const (
 func Outcomes() []Outcome {
 	return []Outcome{KeepNothing, KeepPrefix, KeepTorn, KeepReordered, KeepZeros}
 }
+
+// Volume is a folder or a file that a disk holds, inside or outside its data directory.
+type Volume struct {
+	Path    string // absolute; it need not exist yet
+	Name    string // stands for it where paths are relative to the data directory
+	Overlay bool   // it is the root of an overlay file system
+}

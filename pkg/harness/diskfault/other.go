@@ -68,3 +68,23 @@ func (*Disk) HoldSync(context.Context) (release func()) { return func() {} }
 
 func (*Disk) PlanSync(func() bool) {}
 func (*Disk) SyncIfPlanned()       {}
+
+// Mount returns ErrUnsupported.
+func (*Disk) Mount(Volume) error { return errSystem }
+
+// InMemory does nothing.
+func (*Disk) InMemory(string) {}
+
+// Join does nothing.
+func (*Disk) Join(*Disk) {}
+
+// WritesWith returns false.
+func (*Disk) WritesWith(*Disk) bool { return false }
+
+// IsReadBy returns false.
+func (*Disk) IsReadBy([]int) bool { return false }
+
+// LoseWith returns ErrUnsupported.
+func (*Disk) LoseWith(_ context.Context, others []*Disk, _ Outcome, _ uint64) ([]Loss, error) {
+	return make([]Loss, 1+len(others)), errSystem
+}

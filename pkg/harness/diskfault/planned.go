@@ -9,7 +9,9 @@ func (d *Disk) PlanSync(due func() bool) { d.plannedSync.Store(&due) }
 // SyncIfPlanned carries out a planned sync now, unless it has happened.
 func (d *Disk) SyncIfPlanned() {
 	if d.plannedSync.Swap(nil) != nil {
-		d.Sync()
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		d.installed()
 	}
 }
 
@@ -21,6 +23,12 @@ func (d *Disk) syncIfDue() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if (*due)() && d.plannedSync.CompareAndSwap(due, nil) {
-		d.storeAll()
+		d.installed()
 	}
+}
+
+// installed carries out the planned sync. The caller holds mu.
+func (d *Disk) installed() {
+	d.storeOwn()
+	d.outside.installed()
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -72,7 +73,8 @@ func (s *session) written(n *notification, arg int) (openFile, bool) {
 	if s.inside(&f) {
 		return f, true
 	}
-	if fd := int32(n.args[arg]); f.Nlink > 0 && fd != 1 && fd != 2 {
+	holds := func(folder string) bool { return strings.HasPrefix(f.path, folder+"/") }
+	if fd := int32(n.args[arg]); f.Nlink > 0 && fd != 1 && fd != 2 && !slices.ContainsFunc(s.disk.inMemory, holds) {
 		s.disk.mu.Lock()
 		defer s.disk.mu.Unlock()
 		s.disk.outside.written(&f)

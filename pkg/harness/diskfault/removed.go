@@ -33,7 +33,7 @@ func (d *Disk) holdFile(path string) (*heldFile, error) {
 		return nil, &os.PathError{Op: "open", Path: path, Err: err}
 	}
 	h := &heldFile{disk: d, fd: fd}
-	h.link, h.path = fmt.Sprintf("/proc/self/fd/%d", fd), filepath.Join(d.kept, fmt.Sprint("copy-", d.number))
+	h.link, h.path = fmt.Sprintf("/proc/self/fd/%d", fd), filepath.Join(d.keptFor(path), fmt.Sprint("copy-", d.number))
 	h.Stat_t = h.now()
 	if known := d.held[h.id()]; known != nil {
 		closeFD(fd)
@@ -66,10 +66,10 @@ func (h *heldFile) close() {
 	h.fd = -1
 }
 
-// spill saves a descriptor if many are in use, and a copy is cheap. h may be nil.
+// spill saves a descriptor if many are in use, and a copy is cheap and hidden from the program. h may be nil.
 func (h *heldFile) spill() {
 	const many, small = maxFiles / 8, 1 << 20
-	if h == nil || len(h.disk.held) <= many || h.Size > small || h.Mode&0o400 == 0 || h.disk.files[h.id()] != nil {
+	if h == nil || len(h.disk.held) <= many || h.Size > small || h.Mode&0o400 == 0 || h.disk.files[h.id()] != nil || h.disk.contains(h.path) {
 		return
 	}
 	if err := h.copyIfNameless(); err != nil {
@@ -85,7 +85,7 @@ func (d *Disk) nameRemoved() error {
 		if h == nil {
 			continue
 		}
-		if err := h.copyIfNameless(); err != nil {
+		if err := errors.Join(h.copyIfNameless(), os.MkdirAll(filepath.Dir(nc.was.link), 0o700)); err != nil {
 			return err
 		}
 		flags := 0
@@ -102,7 +102,7 @@ func (d *Disk) nameRemoved() error {
 // copyIfNameless replaces a file that has no name left by a copy, which also takes over its unsynced changes.
 func (h *heldFile) copyIfNameless() error {
 	d := h.disk
-	if err := os.MkdirAll(d.kept, 0o700); err != nil || h.fd < 0 || h.now().Nlink > 0 {
+	if err := os.MkdirAll(filepath.Dir(h.path), 0o700); err != nil || h.fd < 0 || h.now().Nlink > 0 {
 		return err
 	}
 	if err := h.copyContents(); err != nil {

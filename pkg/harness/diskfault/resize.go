@@ -68,6 +68,9 @@ func swapBlocks(s *session, n *notification) answer {
 // of one span, and needs space for the other.
 func (s *session) reshape(n *notification, k kind, o *openFile, replaced, needed span) answer {
 	d, op := s.disk, s.operation(n, k, o.path, identity{})
+	if d.settle(o.link) {
+		_ = unix.Stat(o.link, &o.Stat_t) // if it is gone, it is not tracked
+	}
 	return op.run(func() unix.Errno {
 		f, ok := d.trackOrReport(o)
 		if !ok {

@@ -75,7 +75,7 @@ func (d *Disk) supervise(listener int, noNewRights bool) {
 	defer d.mu.Unlock()
 	s := &session{disk: d, listener: listener, calls: intercepts, gone: make(chan struct{}), ended: make(chan struct{})}
 	s.tracer, s.noNewRights = sync.OnceValues(s.startTracer), noNewRights
-	if len(d.sessions) == 0 {
+	if d.starts++; !areUsed(d.disks) {
 		d.compared = d.now()
 		clear(d.watches)
 	}
@@ -98,7 +98,8 @@ func (s *session) run() {
 	closeFD(s.listener)
 	s.listener, s.endedAt, d.lastEnded = -1, time.Now(), s
 	d.sessions = slices.DeleteFunc(d.sessions, func(other *session) bool { return other == s })
-	d.compareAll(len(d.sessions) == 0)
+	d.compareAll()
+	d.endedAfter = d.number
 }
 
 // passTime does what needs no call of the program.
@@ -111,7 +112,7 @@ func (s *session) passTime() {
 			return
 		case <-ticker.C:
 			d.mu.Lock()
-			d.compareAll(false)
+			d.compareAll()
 			d.age()
 			d.mu.Unlock()
 		}

@@ -67,8 +67,7 @@ func syncMapping(s *session, n *notification) answer {
 // syncAll handles sync and syncfs. They do not wait for what other programs have written to the real disk.
 func syncAll(s *session, n *notification) answer {
 	if n.nr == unix.SYS_SYNCFS {
-		var data unix.Stat_t
-		if f, ok := s.descriptor(n, 0); !ok || f.isOnlyPath() || unix.Stat(s.disk.dir, &data) != nil || f.Dev != data.Dev {
+		if f, ok := s.descriptor(n, 0); !ok || f.isOnlyPath() || !s.disk.isOn(&f) {
 			return proceed
 		}
 	}
@@ -86,6 +85,7 @@ func (s *session) sync(op *operation, link string, cover func() *flush) answer {
 	if a.later {
 		return a
 	}
+	d.touch(op.path)
 	fl := cover()
 	if oldest := d.oldest(); oldest != nil {
 		d.hold.consider(fl.includes(oldest))

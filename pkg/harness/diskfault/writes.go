@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"io/fs"
+	"slices"
 
 	"golang.org/x/sys/unix"
 )
@@ -233,11 +234,17 @@ func (u *unsynced) begin(f *file, s span, journaled bool) (c *change, before ima
 	return u.newChange(f, s, journaled), before, err == nil
 }
 
-// trackOrReport is like track. It reports a file that cannot be read, unless it is gone.
-func (u *unsynced) trackOrReport(o *openFile) (*file, bool) {
-	f, err := u.track(o)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, unix.ESRCH) {
-		u.blind(o.path, "its old contents cannot be read: "+err.Error())
+// trackOrReport is like track, for a file that d's program changes. It reports a file that cannot be read, unless it is gone.
+func (d *Disk) trackOrReport(o *openFile) (*file, bool) {
+	f, err := d.track(o)
+	if err != nil {
+		if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, unix.ESRCH) {
+			d.blind(o.path, "its old contents cannot be read: "+err.Error())
+		}
+		return nil, false
 	}
-	return f, err == nil
+	if d.touch(o.path); !slices.Contains(f.writers, d) {
+		f.writers = append(f.writers, d)
+	}
+	return f, true
 }

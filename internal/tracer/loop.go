@@ -113,6 +113,7 @@ func (l *Loop) signal(t *Thread, signal unix.Signal) unix.Signal {
 			return 0
 		}
 	}
+	l.letCrash(t, signal)
 	return signal
 }
 

@@ -37,9 +37,7 @@ func (r *reader) role(s types.ServiceConfig, taken map[netip.Addr]bool) system.R
 	if s.StopSignal != "" {
 		role.StopSignal = "SIG" + strings.TrimPrefix(strings.ToUpper(s.StopSignal), "SIG")
 	}
-	if s.Init != nil && !*s.Init {
-		r.ignore(s.Name, "init: false")
-	}
+	setProcess(&role, s)
 	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setPorts, setPublished, r.setLife, setTimes, setHooks} {
 		set(&role, s)
 	}

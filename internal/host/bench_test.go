@@ -84,7 +84,9 @@ func measureImage(b *testing.B, megabytes int) {
 	const rounds = 21
 	var inImage, plain []time.Duration
 	for range rounds {
-		inImage = append(inImage, firstCommand(b, func() (host.Host, error) { return containers{img, network}.open(b, system.Container{}) }))
+		inImage = append(inImage, firstCommand(b, func() (host.Host, error) {
+			return containers{image: img, network: network}.composed(b).open(b, system.Container{})
+		}))
 		plain = append(plain, firstCommand(b, func() (host.Host, error) {
 			launcher := local.NewLauncher()
 			b.Cleanup(launcher.Close)

@@ -38,14 +38,30 @@ func unpack(t testing.TB, config v1.Config, layers ...[]imagetest.Entry) image.I
 type containers struct {
 	image   image.Image
 	network func() *os.File
+
+	storage *container.Storage // set for the services of a compose file
+	keeper  system.Place       // of their shared volumes
+}
+
+// composed returns containers that are the services of a new compose file.
+func (c containers) composed(t testing.TB) containers {
+	c.storage, c.keeper = new(container.Storage), system.Place{Dir: t.TempDir()}
+	return c
 }
 
 func (c containers) open(t testing.TB, keys system.Container) (host.Host, error) {
 	launcher, place := local.NewLauncher(), system.Place{Name: "n1", Dir: t.TempDir() + "/closed/n1"}
 	t.Cleanup(launcher.Close)
+	keys.Image = "test"
+	keeper := func(v system.Volume) (system.Place, system.Volume) {
+		if c.storage != nil && v.Name != "" {
+			return c.keeper, v
+		}
+		return place, v
+	}
 	h, err := container.NewHost(container.Config{
-		Config: local.Config{Programs: local.Programs{System: &system.System{Container: keys}}, Launcher: launcher, Place: place, Logger: slog.New(slog.DiscardHandler)},
-		Image:  c.image, Keeper: func(v system.Volume) (system.Place, system.Volume) { return place, v }, Name: "db", Address: lan.Address(0), Network: c.network,
+		Config: local.Config{Programs: local.Programs{System: &system.System{Container: keys, Compose: c.storage != nil}}, Launcher: launcher, Place: place, Logger: slog.New(slog.DiscardHandler)},
+		Image:  c.image, Keeper: keeper, Storage: c.storage, Name: "db", Address: lan.Address(0), Network: c.network,
 	})
 	if err == nil {
 		t.Cleanup(func() { must(t, h.Close()) })
@@ -62,11 +78,11 @@ func (c containers) host(t testing.TB, keys system.Container) host.Host {
 func newContainers(t *testing.T, network func() *os.File) containers {
 	file, folder := imagetest.File, imagetest.Folder
 	config := v1.Config{Env: []string{"PATH=/bin", "A=image", "B=image"}, WorkingDir: "/work", Volumes: map[string]struct{}{"/var/lib/db": {}}}
-	return containers{unpack(t, config, imagetest.Programs(t, "sh", "cat", "id", "mkdir", "rmdir", "rm", "sync", "sleep", "chown", "setpriv", "tee"), []imagetest.Entry{
+	return containers{image: unpack(t, config, imagetest.Programs(t, "sh", "cat", "id", "mkdir", "rmdir", "rm", "sync", "sleep", "chown", "setpriv", "tee", "tty", "mv", "chmod"), []imagetest.Entry{
 		file("etc/passwd", "root:x:0:0::/root:/bin/sh\ndb:x:999:998::/home/db:/bin/sh\n"), file("etc/group", "db:x:998:\nssl:x:7:other,db\n"),
 		folder("var/lib/db", 0o700, 999), folder("var/lib/db/empty", 0o700, 999), file("var/lib/db/seed", "seed"), imagetest.Link("data", "/var/lib/db"),
 		folder("tmp", 0o700, 0), file("shipped", "shipped"),
-	}), network}
+	}), network: network}
 }
 
 // wantOutput runs a script as the main process.
@@ -88,6 +104,9 @@ func TestImage(t *testing.T) {
 	for name, test := range map[string]func(*testing.T, containers){
 		"follows its configuration": followsItsConfiguration, "switches users": switchesUsers, "loses data in all volumes": losesDataInVolumes,
 		"keeps host paths": keepsHostPaths, "keeps its files": keepsItsFiles, "stops its first process": stopsItsFirstProcess, "refuses": refusesKeys,
+		"is process 1": isProcessOne, "has an init": hasAnInit, "crashes under the tracer": crashesUnderTheTracer, "takes keys of its process": takesProcessKeys,
+		"guards the kernel": guardsTheKernel, "stays in its root": staysInItsRoot, "fills from any image": fillsFromAnyImage,
+		"shares a disk": sharesADisk, "loses data in an overlay": losesDataInAnOverlay, "tells data from other files": tellsDataFromOtherFiles,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, c) })
 	}
@@ -108,6 +127,12 @@ func TestImage_WithOneID(t *testing.T) {
 	disk, err := h.Disk()
 	must(t, err)
 	wantOutput(t, h, host.Command{Disk: disk}, "echo $(id -u) $(id -g) >/data/own; cat /data/own", "999 998")
+	h = c.composed(t).host(t, system.Container{User: "db"})
+	for range 2 {
+		p := running(t, h, host.Command{}, `read id rest </proc/self/stat; echo $id >/dev/shm/id; echo ready . >/proc/1/fd/1; sleep 600; :`)
+		wantBeside(t, h, "cat /dev/shm/id /proc/1/comm; id -u", "1 sh 999")
+		must(t, p.Kill())
+	}
 	end := start(t, c.host(t, system.Container{}), host.Command{Main: true}, "chown db /data").End()
 	if end.Code == 0 || !strings.Contains(end.Text, "apt-get install uidmap") {
 		t.Errorf("an entrypoint that changes an owner: %+v", end)

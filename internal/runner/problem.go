@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"whitewater/internal/cause"
@@ -28,7 +29,9 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 	}
 	if _, ok := errors.AsType[*stage.Violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
 		p.Kind = runfolder.Violation
-	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen {
+	} else if late, ok := errors.AsType[*stage.Late](err); ok && len(r.stage.Ledger.DownAlong()) > 0 && p.Where != plan.FindRestart {
+		p.Text += "; but " + strings.Join(r.stage.Ledger.DownAlong(), ", ") + " had lost power too, because of a shared volume"
+	} else if ok && late.MustHappen {
 		if p.Since = r.phaseBegan; late.Waited > 0 {
 			p.Since = record.Monotonic() - int64(late.Waited)
 		}

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"syscall"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -15,10 +16,13 @@ import (
 func (e entry) enter(words, env []string) error {
 	runtime.LockOSThread() // the namespace and the capabilities belong to the thread
 	unix.Umask(0o022)
+	for e.Processes != "" && !showsSelf("/proc") && !showsSelf(e.Processes) { // if the mount fails, the harness kills this process
+		time.Sleep(time.Millisecond)
+	}
 	if err := unix.Unshare(unix.CLONE_NEWNS); err != nil {
 		return wrap("make a mount namespace", err)
 	}
-	for _, step := range []func() error{e.mountAll, e.changeRoot, dropCapabilities, e.changeUser} {
+	for _, step := range []func() error{e.mountAll, e.changeRoot, e.connectStreams, dropCapabilities, e.changeUser, e.setLimits} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -36,10 +40,13 @@ func (e entry) mountAll() error {
 	if err := errors.Join(unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""), bind(root, root)); err != nil {
 		return err
 	}
-	if err := errors.Join(bind("/proc", root+"/proc"), bind("/sys", root+"/sys"), mountDevices(root+"/dev")); err != nil {
+	if err := errors.Join(e.mountKernel(root), e.mountDevices(root+"/dev")); err != nil {
 		return err
 	}
 	for _, m := range e.View[1:] {
+		if m.Target = e.View[:1].resolve(m.Target); m.Target == endless { // the site has not seen the links in /proc, /sys and /dev
+			return errEndless
+		}
 		if _, inDevices := below("/dev", m.Target); inDevices { // the mount point that the site has made is covered
 			if _, err := (view{e.View[0]}).with(m); err != nil {
 				return err
@@ -60,13 +67,13 @@ func (e entry) mountAll() error {
 	return nil
 }
 
-// mountDevices makes the /dev of the OCI specification. Shared memory and message queues are those of the machine.
-func mountDevices(dev string) error {
+// mountDevices makes the /dev of the OCI specification. Shared memory is that of the machine, unless a volume covers it.
+func (e entry) mountDevices(dev string) error {
 	if err := mountMemory(dev); err != nil {
 		return err
 	}
 	var errs []error
-	for _, name := range []string{"null", "zero", "full", "random", "urandom", "tty", "shm", "mqueue"} {
+	for _, name := range []string{"null", "zero", "full", "random", "urandom", "tty", "shm"} {
 		switch info, err := os.Stat("/dev/" + name); {
 		case err != nil: // the host lacks it, too
 		case info.IsDir():
@@ -80,8 +87,11 @@ func mountDevices(dev string) error {
 	} {
 		errs = append(errs, os.Symlink(target, dev+"/"+name))
 	}
-	errs = append(errs, os.Mkdir(dev+"/pts", 0o755))
-	_ = unix.Mount("devpts", dev+"/pts", "devpts", unix.MS_NOSUID|unix.MS_NOEXEC, "newinstance,ptmxmode=0666") // few servers need terminals
+	errs = append(errs, os.Mkdir(dev+"/pts", 0o755), os.Mkdir(dev+"/mqueue", 0o755))
+	if e.Terminals != "" {
+		errs = append(errs, bind(e.Terminals, dev+"/pts"))
+	}
+	_ = unix.Mount("mqueue", dev+"/mqueue", "mqueue", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC, "") // it only lists the queues
 	return errors.Join(errs...)
 }
 

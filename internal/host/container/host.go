@@ -11,14 +11,11 @@ import (
 	"os"
 	"os/exec"
 	"path"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
-
-	"golang.org/x/sys/unix"
 
 	"whitewater/internal/host"
 	"whitewater/internal/host/ids"
@@ -36,9 +33,10 @@ type Config struct {
 	Path  string // the variable PATH that the node is given; "": the image's
 	// Keeper returns the node whose data directory holds a volume, and the volume as that node mounts it. With nil, none is shared.
 	Keeper  func(system.Volume) (system.Place, system.Volume)
-	Filling *sync.Mutex // is held while a volume is filled; hosts that share volumes must have the same
-	Hosts   string      // the text of /etc/hosts; "": that of the site
-	Shared  string      // a folder beside the node's that has the same path inside; "": none
+	Storage *Storage // hosts that share volumes must have the same
+	Job     bool     // the node runs only once
+	Hosts   string   // the text of /etc/hosts; "": that of the site
+	Shared  string   // a folder beside the node's that has the same path inside; "": none
 
 	// These are the arguments of [machine.NewHost].
 	Name    string
@@ -53,12 +51,16 @@ type Host struct {
 	site     mounts
 	root     mount
 	volumes  []volume
-	filling  *sync.Mutex
+	storage  *Storage
+	job      bool
+	limits   []system.Ulimit
 	user     account
 	oneID    bool
 	dir      string   // where commands start
 	defaults []string // variables
 	path     string
+
+	life atomic.Pointer[life] // the latest; nil: the commands have the process ids of the machine
 
 	mu  sync.Mutex // guards env, and the first contents of the volumes
 	env []string   // what the main process was last given, without the variables of assertions
@@ -66,7 +68,7 @@ type Host struct {
 
 // NewHost mounts an image. The caller must be a site.
 func NewHost(c Config) (_ *Host, err error) {
-	h := &Host{image: c.Image, filling: cmp.Or(c.Filling, new(sync.Mutex)), oneID: ids.Missing() != nil}
+	h := &Host{image: c.Image, storage: cmp.Or(c.Storage, new(Storage)), job: c.Job, limits: c.System.Limits(), oneID: ids.Missing() != nil}
 	plain := *c.System
 	plain.OrdinaryUser, plain.Path = false, nil
 	base := c.Config
@@ -74,6 +76,7 @@ func NewHost(c Config) (_ *Host, err error) {
 	if h.Host, err = machine.NewHost(base, c.Name, c.Address, c.Network); err != nil {
 		return nil, err
 	}
+	h.NoProcessIDs = c.System.HasOwnProcessIDs()
 	if err := h.prepare(c); err != nil {
 		return nil, errors.Join(fmt.Errorf("the image %s: %w", c.System.ImageName(), err), h.Close())
 	}
@@ -89,6 +92,9 @@ func (h *Host) prepare(c Config) (err error) {
 	if h.root.Source, err = h.site.overlay("root", h.image.Root); err != nil {
 		return err
 	}
+	if err := makeKernelFolders(h.root.Source); err != nil {
+		return err
+	}
 	v := view{h.root}
 	if h.user, err = findAccount(cmp.Or(c.System.User, h.image.Config.User), table(v.file("/etc/passwd")), table(v.file("/etc/group"))); err != nil {
 		return err
@@ -96,49 +102,49 @@ func (h *Host) prepare(c Config) (err error) {
 	if err := h.user.join(c.System.GroupAdd, table(v.file("/etc/group"))); err != nil {
 		return err
 	}
-	hosts, err := hostsFile(c)
+	if err := h.SetNames(c.Hosts, ""); err != nil {
+		return err
+	}
 	errs := []error{
-		err, v.replace("/etc/hosts", hosts), v.replace("/etc/hostname", []byte(c.Name+"\n")), v.replace("/etc/resolv.conf", nil),
-		v.open(h.Place().Dir), h.give(h.Place().Dir, h.user.User, h.user.Group), h.planVolumes(c),
+		v.replace("/etc/hostname", []byte(c.Name+"\n")), v.open(h.Place().Dir), h.give(h.Place().Dir, h.user.User, h.user.Group), h.planVolumes(c),
 	}
 	if _, err := os.Lstat(v.file("/tmp")); err != nil { // the way to the node's folder would otherwise make one that only root can write to
 		errs = append(errs, makeFolders(v.file("/tmp")), os.Chmod(v.file("/tmp"), 0o777|os.ModeSticky))
-	}
-	for _, name := range []string{"/proc", "/sys", "/dev"} {
-		if info, err := os.Lstat(h.root.Source + name); err != nil || !info.IsDir() {
-			errs = append(errs, os.RemoveAll(h.root.Source+name), makeFolders(h.root.Source+name))
-		}
 	}
 	h.dir = path.Join("/", cmp.Or(c.System.WorkingDir, h.image.Config.WorkingDir))
 	h.setVariables(c)
 	return errors.Join(errs...)
 }
 
-// hostsFile returns the container's /etc/hosts.
-func hostsFile(c Config) (text []byte, err error) {
-	if text = []byte(c.Hosts); c.Hosts == "" {
-		text, err = os.ReadFile("/etc/hosts")
+// makeKernelFolders replaces what an image has where the kernel's files will be, unless that is a folder.
+func makeKernelFolders(root string) error {
+	var errs []error
+	for _, name := range []string{"/proc", "/sys", "/dev", "/dev/shm"} {
+		if info, err := os.Lstat(root + name); errors.Join(errs...) == nil && (err != nil || !info.IsDir()) {
+			errs = append(errs, os.RemoveAll(root+name), makeFolders(root+name))
+		}
 	}
-	var extra []byte
-	for _, entry := range c.System.ExtraHosts {
-		name, address, _ := strings.Cut(entry, "=")
-		extra = fmt.Appendln(extra, address, name)
-	}
-	return append(extra, text...), err
+	return errors.Join(errs...)
 }
 
 // setVariables sets what Docker sets, then the image's variables, and then the folders of the system's path.
 func (h *Host) setVariables(c Config) {
 	h.path = strings.Join(append(h.folders(c.System), cmp.Or(c.Path, pathOf(h.image))), ":")
 	h.defaults = slices.Concat([]string{"HOSTNAME=" + c.Name, "HOME=" + h.user.home}, h.image.Config.Env, []string{"PATH=" + h.path})
+	if c.System.TTY {
+		h.defaults = slices.Insert(h.defaults, 0, "TERM=xterm")
+	}
 }
 
 // adjust shows the only id as that of the container's user.
 func (h *Host) adjust(attr *syscall.SysProcAttr) {
-	if h.oneID && (h.user.User != 0 || h.user.Group != 0) {
+	if h.disguises(h.user) {
 		disguise(attr, h.user)
 	}
 }
+
+// disguises reports whether the processes of an account need a user namespace of their own.
+func (h *Host) disguises(a account) bool { return h.oneID && (a.User != 0 || a.Group != 0) }
 
 // mountAll returns the view with the volumes that exist, and makes their mount points. The caller holds mu.
 func (h *Host) mountAll() (v view, err error) {
@@ -154,13 +160,17 @@ func (h *Host) mountAll() (v view, err error) {
 	return v, nil
 }
 
-// variables returns the environment with which this executable becomes a program of the container. The caller holds mu.
-func (h *Host) variables(dir string, own []string) ([]string, error) {
+// variables returns the environment with which this executable becomes a program of the container. It completes the entry with what
+// is the same for all commands. The caller holds mu.
+func (h *Host) variables(e entry, own []string) ([]string, error) {
 	v, err := h.mountAll()
 	if err != nil {
 		return nil, err
 	}
-	e := entry{View: v, Account: h.user, OneID: h.oneID, Dir: cmp.Or(dir, h.dir)}
+	e.View, e.OneID, e.Dir, e.Limits, e.Terminals = v, h.oneID, cmp.Or(e.Dir, h.dir), h.limits, h.site.terminals
+	if h.disguises(e.Account) {
+		e.Processes = h.site.processes()
+	}
 	if err := makeFolders(v.file(e.Dir)); err != nil {
 		return nil, fmt.Errorf("make the working folder: %w", err)
 	}
@@ -181,11 +191,18 @@ func (h *Host) Start(c host.Command) (_ host.Process, err error) {
 	if c.Ready == nil { // with it, both outputs are pipes; a script that writes to /dev/stderr would empty a file
 		c.Ready = local.IsReadyLine
 	}
-	p, err := h.Host.Start(c)
-	if err != nil || !c.Main {
-		return p, err
+	m, err := h.Boot()
+	if err != nil {
+		return nil, err
 	}
-	return mainProcess{p, h.oneID}, nil
+	if !c.Main {
+		return h.startBeside(m, c)
+	}
+	p, err := h.startMain(m, c)
+	if err != nil {
+		return nil, err
+	}
+	return &mainProcess{p, h.oneID, lowered(h.limits)}, nil
 }
 
 // assertions begins the names of the variables that say where one start of a program writes its assertions.
@@ -217,69 +234,40 @@ func (h *Host) beforeStart(c host.Command) ([]string, error) {
 			return strings.HasPrefix(variable, assertions)
 		})
 	}
-	return h.variables(c.Dir, c.Env)
+	keys := h.System.Container
+	return h.variables(entry{Account: h.user, Dir: c.Dir, OnTerminal: c.Main && keys.TTY, OpenInput: c.Main && keys.StdinOpen && !keys.TTY}, c.Env)
 }
 
-// Run runs a command as docker exec does: on the node's machine unless that is off, and with the variables of the main process.
+// Run runs a command as docker exec does: beside the main process if that runs, and with its variables.
 func (h *Host) Run(ctx context.Context, words []string, stdout, stderr io.Writer) (host.Result, error) {
-	program, err := h.Find(words[0])
+	cmd, err := h.guestCommand(ctx, h.user, "", nil, words)
 	if err != nil {
 		return host.Result{}, err
 	}
-	cmd := exec.CommandContext(ctx, reexec.Self, slices.Concat([]string{enterWord, program}, words[1:])...)
-	h.mu.Lock()
-	cmd.Env, err = h.variables("", h.env)
-	h.mu.Unlock()
-	if err != nil {
-		return host.Result{}, err
-	}
-	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = "/", stdout, stderr, &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	h.adjust(cmd.SysProcAttr)
+	cmd.Stdout, cmd.Stderr = stdout, stderr
 	return h.RunGuest(ctx, cmd, h.Enter)
 }
 
-func (h *Host) Close() error { return errors.Join(h.Host.Close(), h.site.close()) }
-
-// mainProcess is the process that Docker would give the id 1.
-type mainProcess struct {
-	host.Process
-	oneID bool
+// guestCommand returns a command for [Host.Enter]. "env" adds to the variables of the main process, and "dir" may be "".
+func (h *Host) guestCommand(ctx context.Context, user account, dir string, env, words []string) (*exec.Cmd, error) {
+	program, err := h.Find(words[0])
+	if err != nil {
+		return nil, err
+	}
+	cmd := exec.CommandContext(ctx, reexec.Self, slices.Concat([]string{enterWord, program}, words[1:])...)
+	cmd.Dir, cmd.SysProcAttr = "/", &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	if h.disguises(user) {
+		disguise(cmd.SysProcAttr, user)
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	cmd.Env, err = h.variables(entry{Account: user, Dir: dir}, slices.Concat(h.env, env))
+	return cmd, err
 }
 
-// SignalGroup signals only the first process, which must stop the others.
-func (p mainProcess) SignalGroup(sig syscall.Signal) error {
-	if p.HasExited() {
-		return nil
-	}
-	if err := syscall.Kill(p.Pid(), sig); !errors.Is(err, syscall.ESRCH) {
-		return os.NewSyscallError("kill", err)
-	}
-	return nil
-}
-
-// Signal reads a signal as an image may name it: SIGINT, int, 2 or SIGRTMIN+3. It returns 0 for other texts.
-func Signal(name string) syscall.Signal {
-	const firstRealTime, last = 34, 64 // as the GNU C library counts
-	name = strings.TrimPrefix(strings.ToUpper(name), "SIG")
-	digits, first := name, 0
-	if rest, ok := strings.CutPrefix(name, "RTMIN"); ok {
-		digits, first = cmp.Or(rest, "0"), firstRealTime
-	}
-	if number, err := strconv.Atoi(digits); err == nil && number >= 0 && number <= last-first {
-		return syscall.Signal(first + number)
-	}
-	return unix.SignalNum("SIG" + name)
-}
-
-// aboutIDs matches what programs say if they cannot change an owner or the user.
-var aboutIDs = regexp.MustCompile(`(?i)chown|ownership|set(res|re|e)?[ug]id|[a-z]+groups|switching to|as root|"root"`)
-
-// End adds the remedy if the process may have ended for lack of ids.
-func (p mainProcess) End() host.End {
-	end := p.Process.End()
-	if p.oneID && end.Code > 0 && aboutIDs.MatchString(end.Last) {
-		end.Text += " (you have no range of ids, so the node cannot change its user: name that user with the key user, or " + ids.Remedy + ")"
-	}
-	return end
+// Close implements [host.Host].
+func (h *Host) Close() error {
+	h.endLife()
+	return errors.Join(h.Host.Close(), h.site.close())
 }

@@ -4,7 +4,10 @@ package container
 
 import (
 	"errors"
+	"os"
 	"syscall"
+
+	"whitewater/pkg/harness/system"
 )
 
 var errLinuxOnly = errors.New("images need Linux")
@@ -14,3 +17,11 @@ func mountOverlay(_, _, _, _ string) error   { return errLinuxOnly }
 func unmount(string) error                   { return errLinuxOnly }
 func disguise(*syscall.SysProcAttr, account) {}
 func (entry) enter(_, _ []string) error      { return errLinuxOnly }
+func mountProcesses(string) error            { return errLinuxOnly }
+func mountTerminals(string) error            { return errLinuxOnly }
+func dropCapabilities() error                { return errLinuxOnly }
+func awaitExit(int)                          {}
+func lowered([]system.Ulimit) []string       { return nil }
+func (*life) enter(func() error) error       { return errLinuxOnly }
+
+func (*Host) openTerminal() (_, _ *os.File, _ error) { return nil, nil, errLinuxOnly }

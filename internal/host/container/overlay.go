@@ -14,6 +14,8 @@ type mounts struct {
 	dir    string // beside the node's folder, without symbolic links
 	points []string
 	work   []string // folders of overlays that mean nothing afterwards
+
+	terminals string // the container's /dev/pts; "": the host allows none
 }
 
 // open makes the folder, and a file system in memory within it.
@@ -28,8 +30,14 @@ func (m *mounts) open(dir string) (err error) {
 		return err
 	}
 	m.points = append(m.points, m.memory())
-	return nil
+	if dir := filepath.Join(m.memory(), "pts"); os.Mkdir(dir, 0o755) == nil && mountTerminals(dir) == nil { // few servers need terminals
+		m.terminals = dir
+	}
+	return os.Mkdir(m.processes(), 0o755)
 }
+
+// processes returns the folder for [life.showProcesses].
+func (m *mounts) processes() string { return filepath.Join(m.memory(), "proc") }
 
 func (m *mounts) memory() string { return filepath.Join(m.dir, "memory") }
 

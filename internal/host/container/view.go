@@ -21,6 +21,11 @@ type mount struct {
 // view is the files as the container sees them. The first mount is the root, and a later one covers earlier ones.
 type view []mount
 
+// endless stands for a path whose links have no end, both in the container and in the site. No file of the site can have this name.
+const endless = "/dev/null/loop"
+
+var errEndless = errors.New("its symbolic links form a loop: correct them in the image")
+
 // resolve follows the symbolic links in an absolute path of the container. The path need not exist.
 func (v view) resolve(name string) string {
 	const mostLinks = 40
@@ -33,7 +38,7 @@ func (v view) resolve(name string) string {
 			done = next
 			continue
 		case links == mostLinks:
-			return "/dev/null/loop" // no file can have this name, and the site would follow the link from its own root
+			return endless
 		case path.IsAbs(target):
 			done = "/"
 		}
@@ -44,6 +49,9 @@ func (v view) resolve(name string) string {
 
 // source returns the site's path for a resolved one.
 func (v view) source(resolved string) string {
+	if resolved == endless { // below the root, its parts could be links, which the site would follow from its own root
+		return endless
+	}
 	for _, m := range slices.Backward(v[1:]) {
 		if rest, ok := below(m.Target, resolved); ok {
 			return m.Source + rest
@@ -70,6 +78,8 @@ func (v view) with(m mount) (view, error) {
 	}
 	point := v.source(m.Target)
 	switch existing, err := os.Stat(point); {
+	case m.Target == endless:
+		return v, errEndless
 	case m.Target == "/":
 		return v, errors.New("it would cover the whole image")
 	case err == nil && existing.IsDir() != info.IsDir():
@@ -101,6 +111,9 @@ func wrap(action string, err error) error {
 
 // makeFolders makes the missing folders of a path so that every user can enter them, whatever the umask is.
 func makeFolders(dir string) error {
+	if dir == endless {
+		return errEndless
+	}
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -113,13 +126,20 @@ func makeFolders(dir string) error {
 // replace writes a file of the container. If it was a link, the link is replaced.
 func (v view) replace(name string, text []byte) error {
 	dir := v.file(path.Dir(name))
+	if err := makeFolders(dir); err != nil {
+		return wrap(path.Dir(name), err)
+	}
 	file := path.Join(dir, path.Base(name))
-	return errors.Join(makeFolders(dir), os.RemoveAll(file), os.WriteFile(file, text, 0o644), os.Chmod(file, 0o644))
+	return errors.Join(os.RemoveAll(file), os.WriteFile(file, text, 0o644), os.Chmod(file, 0o644))
 }
 
 // open lets every user pass through the folders of the image that lead to a path, such as /root.
 func (v view) open(name string) error {
-	for dir := path.Dir(v[:1].resolve(name)); dir != "/"; dir = path.Dir(dir) {
+	resolved := v[:1].resolve(name)
+	if resolved == endless {
+		return wrap(name, errEndless)
+	}
+	for dir := path.Dir(resolved); dir != "/"; dir = path.Dir(dir) {
 		if info, err := os.Stat(v[0].Source + dir); err == nil && info.Mode()&0o111 != 0o111 {
 			if err := os.Chmod(v[0].Source+dir, info.Mode()|0o111); err != nil {
 				return err

@@ -22,11 +22,14 @@ const (
 	maxCopyEntries = 10_000
 )
 
+const sharedMemory = "/dev/shm"
+
 // volume is a mount, and where its first contents come from.
 type volume struct {
 	mount
 	hostPath string // "": from the image
-	inData   bool   // Source is in a data directory, and is filled again after a wipe
+	onDisk   string // what a disk calls it; "": no node can write to it, or it is in memory
+	overlay  bool   // Source is an overlay of the host path
 	inMemory bool   // Source is emptied at each start of the main process
 }
 
@@ -51,11 +54,23 @@ func (h *Host) planVolumes(c Config) error {
 		}
 		h.volumes = append(h.volumes, planned)
 	}
-	for _, target := range c.System.Tmpfs {
+	for target, text := range c.System.Contents {
+		m := mount{Source: filepath.Join(h.site.memory(), "text"+folderFor(target)), Target: path.Clean(target), ReadOnly: true}
+		if err := errors.Join(os.WriteFile(m.Source, []byte(text), 0o444), os.Chmod(m.Source, 0o444)); err != nil {
+			return fmt.Errorf("the file %s: %w", target, err)
+		}
+		h.volumes = append(h.volumes, volume{mount: m})
+	}
+	inMemory := c.System.Tmpfs
+	if h.NoProcessIDs && !slices.Contains(inMemory, sharedMemory) && !slices.ContainsFunc(given, func(v system.Volume) bool { return v.Target == sharedMemory }) {
+		inMemory = append(slices.Clip(inMemory), sharedMemory)
+	}
+	for _, target := range inMemory {
 		target = path.Clean(target)
 		h.volumes = append(h.volumes, volume{mount: mount{Source: filepath.Join(h.site.memory(), folderFor(target)), Target: target}, inMemory: true})
 	}
 	slices.SortStableFunc(h.volumes, func(a, b volume) int { return cmp.Compare(a.Target, b.Target) })
+	h.storage.add(h)
 	return nil
 }
 
@@ -65,38 +80,71 @@ func folderFor(target string) string {
 }
 
 func (h *Host) planVolume(c Config, v system.Volume) (volume, error) {
-	planned := volume{mount: mount{Target: v.Target, ReadOnly: v.ReadOnly}, hostPath: v.HostPath, inData: true}
 	keeper, kept := h.Place(), v
-	if info, err := os.Stat(v.HostPath); c.Keeper != nil && (err != nil || info.IsDir()) { // a single file is not shared
+	if c.Keeper != nil {
 		keeper, kept = c.Keeper(v)
 	}
-	planned.Source = filepath.Join(keeper.DataDir(), cmp.Or(v.Name, folderFor(kept.Target)))
+	name := cmp.Or(v.Name, folderFor(kept.Target))
+	planned := volume{mount: mount{Source: filepath.Join(keeper.DataDir(), name), Target: v.Target, ReadOnly: v.ReadOnly}, hostPath: v.HostPath}
+	if !kept.ReadOnly {
+		planned.onDisk = name
+	}
 	if v.HostPath == "" {
 		return planned, nil
 	}
-	real, err := filepath.EvalSymlinks(v.HostPath)
+	resolved, err := filepath.EvalSymlinks(v.HostPath)
 	if errors.Is(err, fs.ErrNotExist) && (!kept.ReadOnly || c.System.Compose) {
 		return planned, nil // it begins empty, as with Docker
 	} else if err != nil {
 		return planned, err
 	}
-	planned.hostPath = real
-	switch info, err := os.Stat(real); {
+	planned.hostPath = resolved
+	return h.planHostPath(planned)
+}
+
+// planHostPath decides where the private copy of an existing host path is.
+func (h *Host) planHostPath(v volume) (volume, error) {
+	switch info, err := os.Stat(v.hostPath); {
 	case err != nil:
-		return planned, err
-	case !info.IsDir() && !info.Mode().IsRegular():
-		return planned, fmt.Errorf("%s is a socket or a device, of which there can be no private copy: remove the volume", v.HostPath)
-	case !kept.ReadOnly && h.canCopy(real):
-		return planned, nil
+		return v, err
+	case slices.Contains([]string{"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"}, v.hostPath):
+		v.Source, v.onDisk, v.ReadOnly = v.hostPath, "", true // that forbids chmod, but no write
+		return v, nil
+	case info.Mode().IsRegular():
+		return h.planFile(v)
 	case !info.IsDir():
-		planned.Source, planned.inData = filepath.Join(h.site.dir, "copy"+folderFor(v.Target)), false
-		return planned, copyTree(real, planned.Source, h.asUser)
+		return v, fmt.Errorf("%s is a socket or a device, of which there can be no private copy: remove the volume", v.hostPath)
 	}
-	planned.inData = false
-	if planned.Source, err = h.site.overlay(folderFor(v.Target), real); err != nil {
-		return planned, err
+	if first, ok := h.storage.find(v, func(*Host) bool { return true }); ok {
+		return first, nil
 	}
-	return planned, h.give(planned.Source, h.user.User, h.user.Group)
+	if v.onDisk != "" && h.canCopy(v.hostPath) {
+		return v, nil
+	}
+	source, err := h.site.overlay(folderFor(v.Target), v.hostPath)
+	if err != nil {
+		return v, err
+	}
+	v.Source, v.overlay = source, true
+	return v, h.give(v.Source, h.user.User, h.user.Group)
+}
+
+// planFile is planHostPath for a single file. A copy belongs to the container's user, so only nodes with the same user share one.
+func (h *Host) planFile(v volume) (volume, error) {
+	if first, ok := h.storage.find(v, func(other *Host) bool { return other.user.User == h.user.User }); ok {
+		return first, nil
+	}
+	if v.onDisk != "" && h.canCopy(v.hostPath) {
+		v.onDisk = folderFor(v.Target)
+		v.Source = filepath.Join(h.Place().DataDir(), v.onDisk)
+		return v, nil
+	}
+	dir := h.site.dir
+	if h.canCopy(v.hostPath) { // it may be a secret, which must not stay in the run's folder
+		dir = h.site.memory()
+	}
+	v.Source = filepath.Join(dir, "copy"+folderFor(v.Target))
+	return v, copyTree(v.hostPath, v.Source, h.asUser)
 }
 
 // canCopy reports whether a host path is small, and does not hold the folder of the run.
@@ -123,8 +171,8 @@ func (h *Host) fill(v volume, main bool) error {
 			return err
 		}
 	}
-	h.filling.Lock()
-	defer h.filling.Unlock()
+	h.storage.mu.Lock()
+	defer h.storage.mu.Unlock()
 	if _, err := os.Lstat(v.Source); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -133,11 +181,13 @@ func (h *Host) fill(v volume, main bool) error {
 	}
 	from, owner := v.hostPath, h.asUser
 	if from == "" {
-		from, owner = view{{Source: h.image.Root}}.file(v.Target), h.asBefore
+		from, owner = h.storage.originLocked(h, v), h.asBefore
 	}
 	switch info, err := os.Stat(from); {
 	case v.inMemory:
 		return errors.Join(os.Mkdir(v.Source, 0o700), os.Chmod(v.Source, 0o777|fs.ModeSticky))
+	case from == endless:
+		return errEndless
 	case errors.Is(err, fs.ErrNotExist):
 		return errors.Join(makeFolders(v.Source), h.give(v.Source, h.user.User, h.user.Group))
 	case err == nil && v.hostPath == "" && !info.IsDir():

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"maps"
+	"os"
 	"sync/atomic"
 	"syscall"
 
@@ -69,8 +70,20 @@ func (h *Host) Start(c host.Command) (host.Process, error) { return h.StartIn(ni
 
 // StartIn is Start in other namespaces than those of the harness.
 func (h *Host) StartIn(in Namespaces, c host.Command) (host.Process, error) {
+	return h.StartSession(in, nil, c)
+}
+
+// Session makes a process the leader of a new session.
+type Session struct {
+	// Master and Slave are a terminal; nil: none. Slave becomes the input, and what Master reads goes to the log of standard output. The
+	// caller closes Slave after the start, and Master too if that has failed.
+	Master, Slave *os.File
+}
+
+// StartSession is StartIn with a session, unless that is nil.
+func (h *Host) StartSession(in Namespaces, session *Session, c host.Command) (host.Process, error) {
 	c.Dir, c.Env = cmp.Or(c.Dir, h.config.Place.Dir), append(h.pathVariable(), c.Env...)
-	s := setting{logs: h.Files(), in: in, ordinary: h.System.OrdinaryUser, adjust: h.config.Adjust}
+	s := setting{logs: h.Files(), in: in, session: session, ordinary: h.System.OrdinaryUser, adjust: h.config.Adjust}
 	var err error
 	if s.ports, err = h.lend(c.Ports); err != nil {
 		return nil, err

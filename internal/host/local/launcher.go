@@ -53,7 +53,8 @@ func (l *Launcher) run() {
 type setting struct {
 	logs     host.Folder
 	in       Namespaces
-	ordinary bool // it must not run as root, and owns the folder of its logs
+	session  *Session // nil: it only gets a process group
+	ordinary bool     // it must not run as root, and owns the folder of its logs
 	ports    loan
 	adjust   func(*syscall.SysProcAttr) // may be nil
 }
@@ -71,6 +72,11 @@ func (l *Launcher) start(cmd *exec.Cmd, c host.Command, s setting) error {
 	if s.ordinary {
 		if err := asOrdinaryUser(cmd, string(s.logs)); err != nil {
 			return fmt.Errorf("%w: %w", host.ErrOrdinaryUser, err)
+		}
+	}
+	if attr := cmd.SysProcAttr; s.session != nil {
+		if attr.Setpgid, attr.Setsid = false, true; s.session.Slave != nil {
+			cmd.Stdin, attr.Setctty = s.session.Slave, true
 		}
 	}
 	if s.adjust != nil {

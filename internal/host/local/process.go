@@ -95,15 +95,30 @@ func (l *Launcher) startProcess(c host.Command, s setting) (*Process, error) {
 		p.family.init = s.in.Init()
 	}
 	lackedMemory := watchMemory(func() uint64 { return oomKills("/") })
+	closeTerminal := s.session.copyTerminal(p.cmd.Stdout)
 	go func() {
 		err := p.cmd.Wait()
 		p.outOfMemory = lackedMemory() && diedOfKill(p.cmd.ProcessState) && !p.killed.Load()
 		p.detached = p.cmd.ProcessState.ExitCode() == 0 && len(p.family.members()) > 0
-		p.err = errors.Join(err, p.family.end(), stdout.Close(), stderr.Close())
+		p.err = errors.Join(err, p.family.end(), closeTerminal(), stdout.Close(), stderr.Close())
 		p.portTaken = p.ports.takeBack()
 		close(p.exited)
 	}()
 	return p, nil
+}
+
+// copyTerminal begins to copy the output of the terminal, if there is one. The result waits for the rest of it. s may be nil.
+func (s *Session) copyTerminal(to io.Writer) (finish func() error) {
+	if s == nil || s.Master == nil {
+		return func() error { return nil }
+	}
+	var copying sync.WaitGroup
+	copying.Go(func() { _, _ = io.Copy(to, s.Master) }) // ends with EIO when no process has the terminal any more
+	return func() error {
+		err := s.Master.SetReadDeadline(time.Now().Add(outputGrace))
+		copying.Wait()
+		return errors.Join(err, s.Master.Close())
+	}
 }
 
 // IsReadyLine is the default of [host.Command.Ready].

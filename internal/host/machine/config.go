@@ -8,6 +8,9 @@ type Config struct {
 	// Mentioned are the paths below /run and /dev/shm that the system file has. The machine sees them even if they are sockets.
 	Mentioned []string
 	Restarts  []Clock // the clocks that count from this boot, if the kernel allows it; the others are those of the host
+	// NoProcessIDs leaves the machine the process ids of the site. Only then can a command get ids of its own, as a container does.
+	// Such a machine does not end its commands.
+	NoProcessIDs bool
 }
 
 // Clock is a clock that counts from the boot. Its value is the kernel's name for it.

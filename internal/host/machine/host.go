@@ -16,6 +16,8 @@ import (
 // Host implements [host.Host] with a machine, which boots at its first use and after a power loss. Programs and files are the local ones.
 type Host struct {
 	*local.Host
+	NoProcessIDs bool // see [Config]; set it before the first boot
+
 	name    string
 	network func() *os.File
 
@@ -35,15 +37,24 @@ func NewHost(c local.Config, name string, address netip.Addr, network func() *os
 	return &Host{Host: base, name: name, network: network}, err
 }
 
-func (h *Host) Start(c host.Command) (_ host.Process, err error) {
+// Start implements [host.Host].
+func (h *Host) Start(c host.Command) (host.Process, error) {
+	m, err := h.Boot()
+	if err != nil {
+		return nil, err
+	}
+	return h.StartIn(m, c)
+}
+
+// Boot returns the machine, and starts it if it is off. It must not be called at the same time as PowerOff.
+func (h *Host) Boot() (_ *Machine, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.machine == nil {
-		if h.machine, err = Start(Config{Name: h.name, Needs: h.needs(), Mentioned: h.mentioned(), Restarts: h.restarts}, h.network()); err != nil {
-			return nil, err
-		}
+		c := Config{Name: h.name, Needs: h.needs(), Mentioned: h.mentioned(), Restarts: h.restarts, NoProcessIDs: h.NoProcessIDs}
+		h.machine, err = Start(c, h.network())
 	}
-	return h.StartIn(h.machine, c)
+	return h.machine, err
 }
 
 // Enter calls start so that the processes which it starts run on the machine or, while that is off, in the site. The caller must wait for them.

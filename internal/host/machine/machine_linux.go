@@ -24,7 +24,8 @@ import (
 type Machine struct {
 	init    *exec.Cmd
 	network *os.File
-	clocks  string // see offsetsFromNow; "": those of the host
+	clocks  string   // see offsetsFromNow; "": those of the host
+	kinds   []string // of its other namespaces; mnt is last, because it changes /proc
 }
 
 const initReady = "ready\n"
@@ -38,7 +39,11 @@ func Start(c Config, network *os.File) (*Machine, error) {
 	cmd := &exec.Cmd{Path: reexec.Self, Args: []string{initName, string(config)}, SysProcAttr: &syscall.SysProcAttr{
 		Cloneflags: unix.CLONE_NEWPID | unix.CLONE_NEWNS | unix.CLONE_NEWUTS | unix.CLONE_NEWIPC, Setsid: true,
 	}}
-	m := &Machine{init: cmd, network: network}
+	m := &Machine{init: cmd, network: network, kinds: []string{"pid", "uts", "ipc", "mnt"}}
+	if c.NoProcessIDs {
+		cmd.SysProcAttr.Cloneflags &^= unix.CLONE_NEWPID
+		m.kinds = m.kinds[1:]
+	}
 	_, inErr := cmd.StdinPipe() // stays open until Wait, or until this process ends
 	out, outErr := cmd.StdoutPipe()
 	if err := errors.Join(configErr, inErr, outErr, onThread(m.enterNetwork, cmd.Start)); err != nil {
@@ -71,7 +76,9 @@ func runInit(config string) error {
 	// Without this setting, only an ordinary user's ports below 1024 fail, with a clear error.
 	_ = os.WriteFile("/proc/sys/net/ipv4/ip_unprivileged_port_start", []byte("0"), 0)
 	// Machines share /tmp, where programs name files after their process id. So each counts from another id, if the kernel has this file.
-	_ = os.WriteFile("/proc/sys/kernel/ns_last_pid", []byte(strconv.Itoa(300+rand.IntN(30_000))), 0)
+	if !c.NoProcessIDs {
+		_ = os.WriteFile("/proc/sys/kernel/ns_last_pid", []byte(strconv.Itoa(300+rand.IntN(30_000))), 0)
+	}
 	fmt.Print(initReady)
 	_, err := io.Copy(io.Discard, os.Stdin)
 	return err
@@ -114,7 +121,7 @@ func (m *Machine) enter() error {
 	if err := errors.Join(m.enterNetwork(), m.enterClocks()); err != nil {
 		return err
 	}
-	for _, kind := range []string{"uts", "ipc", "pid", "mnt"} { // mnt last, because it changes /proc
+	for _, kind := range m.kinds {
 		file, err := os.Open(fmt.Sprintf("/proc/%d/ns/%s", m.Init(), kind))
 		if err != nil {
 			return err

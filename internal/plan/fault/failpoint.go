@@ -293,7 +293,10 @@ func (f *Failpoint) crash(ctx context.Context, s *stage.Stage, st stage.Step, no
 	if err != nil {
 		return err
 	}
-	losses, err := s.Cluster.Failpoints().Crash(ctx, nodes, f.draw(s.Rand(st)))
+	if f.Then == check.FaultPower {
+		e.TakeAlong(s, s.SharingPower(nodes))
+	}
+	losses, err := s.Cluster.Failpoints().Crash(ctx, e.Nodes, f.draw(s.Rand(st)))
 	if err == nil {
 		e.Dead(ctx, s)
 	}

@@ -107,6 +107,10 @@ func (p *Power) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 	if err != nil {
 		return nil, err
 	}
+	picked, off := slices.Clone(nodes), s.Ledger.DownAlong()
+	if nodes = slices.DeleteFunc(nodes, func(n string) bool { return slices.Contains(off, n) }); len(nodes) == 0 {
+		return picked, nil
+	}
 	if p.InSync {
 		waiting, cancel := context.WithTimeout(ctx, syncWait)
 		defer cancel()
@@ -123,15 +127,16 @@ func (p *Power) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 	if err != nil {
 		return nil, err
 	}
+	e.TakeAlong(s, s.SharingPower(nodes))
 	ctx, cancel := context.WithTimeout(ctx, st.Within)
 	defer cancel()
 	losses, err := s.Cluster.PowerKeeping(ctx, e.Nodes, p.draw(s.Rand(st)))
 	if err == nil {
 		e.Dead(ctx, s)
 	}
-	e.Effect[stage.EffectExits] = float64(len(losses))
+	e.Effect[stage.EffectExits] = float64(min(len(losses), len(e.Nodes)))
 	enterLosses(s, e, losses)
-	return e.Nodes, err
+	return picked, err
 }
 
 // enterLosses records what the nodes of a fault have lost.

@@ -69,7 +69,7 @@ func (s *Stage) Heal(ctx context.Context, faults ...*Entry) error {
 
 // Restart starts nodes again on their old directories, and ends the faults that kept them down. A process that runs is killed first.
 func (s *Stage) Restart(ctx context.Context, nodes []string) error {
-	nodes, damaged := s.Ledger.SplitDamaged(nodes)
+	nodes, damaged := s.Ledger.SplitDamaged(s.Ledger.withAlong(nodes))
 	s.Ledger.Wake(s.Cluster, nodes)
 	if err := s.Cluster.Restart(ctx, nodes); err != nil {
 		return s.notRestarted(err, nodes, nil)

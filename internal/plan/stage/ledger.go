@@ -36,6 +36,7 @@ type Entry struct {
 	network.OnLinks
 	Action   Fault
 	Down     []string       // nodes that must come back before the fault is over
+	Along    []string       // those of Nodes that the step has not named, but that share a disk with one that it has
 	Parts    []cluster.Part // single processes that must come back
 	Baseline float64        // what the fault's counter of hits showed when it began
 	Spent    bool           // the fault does nothing more, so it keeps no node from starting

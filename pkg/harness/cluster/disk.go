@@ -45,7 +45,7 @@ func (r *roster) DiskHits(ids []string) (hits int64, err error) {
 }
 
 // Power kills nodes and undoes every change of their data directories that was not durable. Their machines boot anew at the next
-// start. It returns what each node lost.
+// start. It returns what each node lost. If they share volumes, include [Cluster.SharingPower].
 func (c *Cluster) Power(ctx context.Context, ids []string) (map[string]diskfault.Loss, error) {
 	return c.PowerKeeping(ctx, ids, func() (diskfault.Outcome, uint64) { return diskfault.KeepNothing, 0 })
 }
@@ -69,7 +69,7 @@ func (c *Cluster) PowerKeeping(ctx context.Context, ids []string, draw func() (d
 	if err := c.Kill(ids); err != nil {
 		return nil, err
 	}
-	losses, err := c.network.losePower(ctx, nodes, draw)
+	losses, err := c.starter.losePower(ctx, nodes, draw)
 	for id, loss := range losses {
 		if loss.Unused && len(loss.Outside) == 0 {
 			loss.Outside = mapped[id]
@@ -100,28 +100,6 @@ func mappedForWriting(processes []int) (paths []string) {
 		}
 	}
 	return paths
-}
-
-// losePower makes nodes that were killed forget what was only in their memory.
-func (w *wiring) losePower(ctx context.Context, nodes []*Node, draw func() (diskfault.Outcome, uint64)) (map[string]diskfault.Loss, error) {
-	err := w.shutDown(nodes)
-	if err != nil {
-		return nil, err
-	}
-	losses := map[string]diskfault.Loss{}
-	for _, n := range nodes {
-		outcome, seed := draw()
-		if losses[n.ID] = (diskfault.Loss{}); !n.role.IsWatched() {
-			continue
-		}
-		if losses[n.ID], err = n.disk.LoseSome(ctx, outcome, seed); err != nil {
-			return losses, fmt.Errorf("power loss of %s: %w", n.ID, err)
-		}
-		loss := losses[n.ID]
-		loss.Unused = loss.Unused && n.role.HasData() && (!n.system.Compose || n.role.Data != nil) // many volumes hold only settings
-		losses[n.ID] = loss
-	}
-	return losses, nil
 }
 
 // HoldSyncs waits until each of the nodes is in a sync, or until ctx ends. Those syncs do not end before release is called.

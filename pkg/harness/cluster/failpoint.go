@@ -96,7 +96,7 @@ func (f Failpoints) Crash(ctx context.Context, ids []string, draw func() (diskfa
 	if err := r.kill(alive); err != nil || draw == nil {
 		return nil, err
 	}
-	return f.starter.network.losePower(ctx, nodes, draw)
+	return f.starter.losePower(ctx, nodes, draw)
 }
 
 // FirstCrash asks for a crash in the first start of nodes. They are started again at once. If they start role by role, only those of one

@@ -60,7 +60,7 @@ func (s *starter) newContainer(i int, c local.Config) (host.Owned, error) {
 		shared = filepath.Join(filepath.Dir(c.Place.Dir), network.Clients) // the folder of the test commands
 	}
 	h, err := container.NewHost(container.Config{
-		Config: c, Image: img, Path: sys.PathVariable(i), Hosts: hostsFile(sys, i), Shared: shared, Filling: &s.filling,
+		Config: c, Image: img, Path: sys.PathVariable(i), Hosts: hostsFile(sys, i), Shared: shared, Storage: &s.storage, Job: sys.Roles.Of(i).Once,
 		Keeper: func(v system.Volume) (system.Place, system.Volume) {
 			keeper, kept := sys.Home(v, i, size)
 			return system.Place{Dir: filepath.Join(filepath.Dir(c.Place.Dir), system.NodeNames(sys, size)[keeper])}, kept
@@ -113,6 +113,7 @@ func (w *wiring) shutDown(nodes []*Node) error {
 		all.Go(func() {
 			n.owner.starts.Lock() // a guest must not boot the machine again
 			defer n.owner.starts.Unlock()
+			n.coldStart = true
 			n.host.PowerOff(datesEvents(n.spec))
 			if w.lan != nil {
 				n.proofs.rebooted = true

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/assertion"
 	"whitewater/internal/call"
 	"whitewater/internal/host"
+	"whitewater/internal/host/container"
 	"whitewater/internal/host/local"
 	"whitewater/internal/leakcheck"
 	"whitewater/pkg/chaos/process"
@@ -28,7 +29,7 @@ type starter struct {
 	network  *wiring
 	launcher *local.Launcher
 	caller   call.Caller
-	filling  sync.Mutex              // see container.Config.Filling
+	storage  container.Storage
 	watches  sync.WaitGroup          // for watchExit, one per process
 	crashed  atomic.Pointer[Crashed] // by Options.FirstCrash
 	untraced atomic.Pointer[error]   // why Options.Functions has no effect
@@ -185,7 +186,7 @@ func (s *starter) giveDisk(n *Node) error {
 
 // diskOf returns the disk that watches the processes of a node; nil if none must.
 func (s *starter) diskOf(n *Node) *diskfault.Disk {
-	if n.role.IsWatched() || s.network.redirects() {
+	if n.role.IsWatched() || n.sharesDisk() || s.network.redirects() {
 		return n.disk
 	}
 	return nil

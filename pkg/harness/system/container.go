@@ -36,6 +36,12 @@ type Container struct {
 	// Contents are the texts of read-only files, by their paths in the container. They have no placeholders.
 	Contents map[string]string `yaml:"contents"`
 
+	// InitProcess is the key init of a compose file. Without it, a node of a system file has the process ids of its machine.
+	InitProcess *bool    `yaml:"init_process"`
+	Ulimits     []string `yaml:"ulimits"`    // name=number or name=soft:hard
+	TTY         bool     `yaml:"tty"`        // the main process runs on a terminal
+	StdinOpen   bool     `yaml:"stdin_open"` // its input never ends
+
 	Pinned *Pinned `yaml:"pinned"`
 }
 
@@ -152,6 +158,8 @@ func (s *System) containerOf(role Role) Container {
 		c.Contents = own.Contents
 	}
 	c.Volumes, c.Tmpfs = slices.Concat(c.Volumes, own.Volumes), slices.Concat(c.Tmpfs, own.Tmpfs)
+	c.InitProcess, c.Ulimits = cmp.Or(own.InitProcess, c.InitProcess), slices.Concat(c.Ulimits, own.Ulimits)
+	c.TTY, c.StdinOpen = c.TTY || own.TTY, c.StdinOpen || own.StdinOpen
 	return c
 }
 
@@ -227,7 +235,10 @@ func validateContainers(s *System, v yamlfile.Value) {
 }
 
 func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) {
-	for _, key := range []string{"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck", "stop_grace_period", "contents"} {
+	for _, key := range []string{
+		"init_process", "ulimits", "tty", "stdin_open",
+		"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck", "stop_grace_period", "contents",
+	} {
 		if v.At(key).Given() && (!hasImage || key == "pull_policy" && !c.HasImage()) {
 			v.At(key).Unresolved("needs image or build: add one, or remove this key")
 		}
@@ -247,6 +258,7 @@ func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) 
 	}
 	v.At("working_dir").Placeholders(c.WorkingDir, nil)
 	validateMounts(s, v, c)
+	validateUlimits(v.At("ulimits"), c.Ulimits)
 	for target := range c.Contents {
 		if !isMountPoint(target) {
 			v.At("contents", target).Wrong("write the path of a file below /")

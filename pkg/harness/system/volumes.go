@@ -80,6 +80,9 @@ func (s *System) Portable() *System {
 		if c.Volumes = slices.Clone(c.Volumes); c.Pinned != nil {
 			c.Pinned = &Pinned{ID: c.Pinned.ID}
 		}
+		if s.Compose { // some releases have ignored these keys, and their hunts can be continued
+			c.InitProcess, c.Ulimits, c.TTY, c.StdinOpen = nil, nil, false, false
+		}
 		for i, text := range c.Volumes {
 			if strings.HasPrefix(text, ".") {
 				c.Volumes[i] = "${" + valueHere + "}/" + text
@@ -89,10 +92,10 @@ func (s *System) Portable() *System {
 	return &portable
 }
 
-// Home returns the position of the node whose disk holds a volume of the i-th node, in a cluster of this size, and how it mounts it.
+// Home returns the position of the node whose data directory holds a volume of the i-th node, in a cluster of this size, and how it mounts it.
 //
-// Each node has its own, unless several roles name the volume. All their nodes then share it. It is on the disk of a node that may write to
-// it and that faults can hit, and of those on the first with the fewest volumes, because a node that looks at the data of others mounts many.
+// Each node has its own, unless several roles name the volume. All their nodes then share it. It is kept by a node that may write to
+// it and that faults can hit, and of those by the first with the fewest volumes, because a node that looks at the data of others mounts many.
 // In a compose file, replicas share a volume too, and so do the services that name one host path.
 func (s *System) Home(v Volume, i, nodes int) (keeper int, kept Volume) {
 	same := func(other Volume) bool {

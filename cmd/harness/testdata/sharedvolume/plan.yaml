@@ -1,0 +1,7 @@
+name: plan
+load: {off: true}
+timeline:
+  - power: logger
+  - restart: logger
+  - pause: store
+  - resume: store

@@ -1,0 +1,68 @@
+package container
+
+import (
+	"errors"
+	"slices"
+
+	"whitewater/pkg/harness/diskfault"
+)
+
+// Disk implements [host.Host]. The disk has all volumes that a node can write to, and hosts that share one have one file system.
+func (h *Host) Disk() (*diskfault.Disk, error) {
+	disk, err := h.Host.Disk()
+	if err != nil {
+		return nil, err
+	}
+	s := h.storage
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, v := range h.volumes {
+		if v.inMemory {
+			disk.InMemory(h.look().resolve(v.Target))
+		} else if s.lastsLocked(v) {
+			err = errors.Join(err, disk.Mount(diskfault.Volume{Path: v.Source, Name: v.onDisk, Overlay: v.overlay}))
+		}
+	}
+	for _, other := range s.groupLocked(h)[1:] {
+		if first := s.disks[other]; first != nil {
+			disk.Join(first)
+			break
+		}
+	}
+	if s.disks == nil {
+		s.disks = map[*Host]*diskfault.Disk{}
+	}
+	s.disks[h] = disk
+	return disk, err
+}
+
+// lastsLocked reports whether a volume can change after the jobs have completed.
+func (s *Storage) lastsLocked(v volume) bool {
+	for h, other := range s.mountsLocked {
+		if other.Source == v.Source && other.onDisk != "" && !other.ReadOnly && !h.job {
+			return true
+		}
+	}
+	return false
+}
+
+// groupLocked returns a host, and then all to which such volumes connect it, also through other hosts.
+func (s *Storage) groupLocked(h *Host) []*Host {
+	group := []*Host{h}
+	for i := 0; i < len(group); i++ {
+		for other, v := range s.mountsLocked {
+			same := func(own volume) bool { return own.Source == v.Source }
+			if slices.ContainsFunc(group[i].volumes, same) && !slices.Contains(group, other) && s.lastsLocked(v) {
+				group = append(group, other)
+			}
+		}
+	}
+	return group
+}
+
+// SharesDisk reports whether the node mounts a volume of another that can change. A disk must then see its calls.
+func (h *Host) SharesDisk() bool {
+	h.storage.mu.Lock()
+	defer h.storage.mu.Unlock()
+	return len(h.storage.groupLocked(h)) > 1
+}

@@ -18,7 +18,7 @@ func layers() []struct{ subject, folders string } {
 		{"descriptions", "compose image runfolder H/system"},
 		{"hosts", "call clock/faketime composer host network/proxy"},
 		{"the cluster", "H/cluster"},
-		{"plans", "plan"},
+		{"plans, and ways into a cluster", "inside plan publish"},
 		{"the judge", "judge"},
 		{"runs and their reports", "control hunt runner H/console H/export H/labnode H/page H/report H/scenario H/sweep H/view"},
 		{"the suite, which serves all commands and knows none", "suite"},

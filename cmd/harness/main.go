@@ -13,6 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/maelstrom"
+	"whitewater/internal/command/up"
+	"whitewater/internal/reexec"
 	"whitewater/internal/shell"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/check"
@@ -30,6 +32,7 @@ const (
 
 func main() {
 	scenario.Main()
+	reexec.Main(up.Helpers()...)
 	os.Exit(realMain())
 }
 

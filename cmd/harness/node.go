@@ -23,6 +23,7 @@ func newNodeCommand() *cobra.Command {
 	group.PersistentFlags().StringVar(&dir, "dir", up.DefaultDir, "folder of the cluster, as given to up --dir")
 	actions := map[string]string{
 		console.Restart: "Restart a node; a running node is killed first", console.Resume: "Continue a paused node",
+		console.Isolate: "Cut all links of a node", console.Heal: "End the faults on the links of a node",
 		console.Transfer: "Make a node the leader", console.Snapshot: "Make a node take a snapshot",
 		console.Add: "Make a node a member, and start it", console.Remove: "Remove a node from the members, and end it",
 	}

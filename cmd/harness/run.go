@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/command/up"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/sweep"
 	"whitewater/pkg/harness/system"
@@ -52,9 +53,16 @@ func runScenarios(cmd *cobra.Command, c suite.Choices, sys *system.System, chose
 			return usage("--%s %d: must be at least 1", name, value)
 		}
 	}
+	held, hold, err := holdOptions(cmd)
+	if err != nil {
+		return err
+	}
 	s, err := suite.New(c, sys, chosen, cmd.OutOrStdout())
 	if err != nil {
 		return err
+	}
+	if hold {
+		return exitWith(up.RunAndHold(cmd.Context(), held, s, cmd.OutOrStdout()))
 	}
 	return exitWith(s.Run(cmd.Context(), cmd.OutOrStdout()))
 }

@@ -34,6 +34,7 @@ func newTestCommand() *cobra.Command {
 	cmd.Flags().StringSliceVar(&c.MustFail, "must-fail", nil, "the system has a known bug: pass if one of these checks fails")
 	cmd.Flags().BoolVar(&c.Control, "control", false, controlUsage)
 	cmd.Flags().StringVar(&labDir, "lab", "", "folder of package raft in the code of MIT's lab, such as ~/6.5840/src/raft1")
+	addHold(cmd)
 	m.AddFlags(cmd.Flags())
 	cmd.ValidArgsFunction = completeSystem
 	cmd.MarkFlagsMutuallyExclusive("lab", "maelstrom", "program")

@@ -20,7 +20,7 @@ const (
 
 // askWhileWaiting calls decided as soon as Options.Decided says so, until stop is called.
 func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func()) {
-	if r.o.Decided == nil {
+	if r.o.Decided == nil || r.o.Hold != nil {
 		return func() {}
 	}
 	ctx, cancel := context.WithCancel(ctx)

@@ -173,6 +173,9 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	}
 	r.fetchWitness(ctx)
 	r.watch.unobserve()
+	if r.holdIfFailed(ctx) {
+		return
+	}
 	if !r.o.System.CleanStop { // after SIGTERM, some systems wait for their peers
 		r.note(ctx, "clean-stop", s.Cluster.Kill(running), 0)
 	} else if err := s.Cluster.Stop(ctx, running); err != nil {

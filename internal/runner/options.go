@@ -2,6 +2,7 @@ package runner
 
 import (
 	"context"
+	"os"
 	"time"
 
 	"whitewater/internal/plan/stage"
@@ -42,6 +43,12 @@ type Options struct {
 
 	// NoMachines makes the nodes of a system that asks for machines use the proxy. It is the reason, which the report gives.
 	NoMachines string
+
+	// Hold takes over the running nodes after a failure, or after a start that has not succeeded. Decided is then asked only once, at the
+	// end, and must report whether the run has failed. Hold may be nil.
+	Hold func(Held)
+
+	socket *os.File // with Hold: see [inside.Listen]
 }
 
 // Progress is the current state of a run.

@@ -36,7 +36,8 @@ type run struct {
 	commands *commands // nil: the system has none, or they have not begun
 	quiet    quiet
 	answers  lateAnswers
-	healed   bool // all faults have ended, and the timeline is over
+	held     *cluster.Cluster // outlives the run: see Options.Hold
+	healed   bool             // all faults have ended, and the timeline is over
 
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
 	bestEffort           bestEffort
@@ -62,7 +63,7 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 	if err != nil {
 		return nil, err
 	}
-	return folder, hideSecrets(folder, o.System, runOnNetwork(ctx, p, o, folder))
+	return folder, hideSecrets(folder, o.System, runAndHold(ctx, p, o, folder))
 }
 
 // runHere carries out a fitted plan in this process.
@@ -92,13 +93,14 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		err = fmt.Errorf("end the run: %w", endErr)
 	}
 	r.phase("judge", 0)
-	return errors.Join(err, stopDating(), stopFollowing(), r.record.close())
+	return errors.Join(err, stopDating(), stopFollowing(), r.record.close(), r.handOver())
 }
 
 // carryOut runs all phases. A failure of the cluster is recorded, not returned.
 func (r *run) carryOut(ctx context.Context, decided func()) error {
 	r.phase("start", 0)
 	if err := r.start(ctx); err != nil {
+		r.holdUnstarted(r.stage.Cluster)
 		if rejected, ok := errors.AsType[*cluster.SettingsError](err); ok {
 			if errors.Is(err, cluster.ErrSetup) { // the folder must show that the nodes had started
 				r.note(ctx, plan.FindStart, err, 0)
@@ -203,7 +205,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
 		ClusterID:    strings.ToLower(rand.Text()[:11]) + "0", // not from the seed, so that two runs never share it; the digit marks it as an id in logs
 		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
-		OnDifference: noteDifferences(r.stage.Journal), Interrupted: r.interrupted,
+		OnDifference: noteDifferences(r.stage.Journal), Interrupted: r.interrupted, KeepUnstarted: r.holdUnstarted,
 	}
 	r.o.chooseNetwork(&o, func(url string) cluster.Proxy {
 		r.stage.Net = proxy.Connect(url, token)
@@ -275,6 +277,8 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	if r.stage.Cluster != nil {
 		r.writeFunctions()
 		r.writeServices()
+	}
+	if r.stage.Cluster != nil && r.held == nil {
 		errs = append(errs, r.stage.Cluster.Close())
 	}
 	return errors.Join(errs...)

@@ -74,3 +74,9 @@ func (s Site) Leave() {
 	}
 	os.Exit(0)
 }
+
+// Inherited returns one of the ExtraFiles of this process, and keeps it from the nodes.
+func Inherited(i int) *os.File {
+	syscall.CloseOnExec(3 + i)
+	return os.NewFile(uintptr(3+i), "inherited")
+}

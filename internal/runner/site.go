@@ -29,6 +29,7 @@ type order struct {
 	Lines          []int // see plan.Plan.Lines
 	StepPause      time.Duration
 	Ask            bool // Options.Decided is set
+	Hold           bool // Options.Hold is set, and the child inherits its socket
 }
 
 // reply is a later message to the child: the answer to report.Ask, or an interruption. If the messages end, the child ends at once.
@@ -39,6 +40,7 @@ type report struct {
 	Progress *Progress
 	Ask      bool // is the verdict certain?
 	Done     bool // the last message
+	Held     bool // with Done: the nodes run until the child is interrupted
 	Err      string
 	Settings bool   // Err is a cluster.SettingsError
 	Said     string // the last words of the node that has refused its settings
@@ -61,7 +63,9 @@ func (m *messages) send(value any) {
 func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.Folder) error {
 	cmd := machine.Site(siteName)
 	var said bytes.Buffer
-	cmd.Stderr = &said
+	if cmd.Stderr = &said; o.Hold != nil {
+		cmd.ExtraFiles = []*os.File{o.socket}
+	}
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()
 	site, err := NewSite(o.System, o.Dir)
@@ -74,12 +78,19 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	child := &messages{to: json.NewEncoder(in)}
 	child.send(order{
 		Site: site, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
-		Ask: o.Decided != nil,
+		Ask: o.Decided != nil, Hold: o.Hold != nil,
 	})
 	defer context.AfterFunc(ctx, func() { child.send(reply{Interrupt: true}) })()
 	last := relay(ctx, json.NewDecoder(out), child, o, folder)
-	_ = in.Close() // ends a child that has written something else than a report
-	err = site.Wait(cmd)
+	if last.Held {
+		o.Hold(Held{Release: func() error {
+			child.send(reply{Interrupt: true})
+			return site.Wait(cmd)
+		}})
+	} else {
+		_ = in.Close() // ends a child that has written something else than a report
+		err = site.Wait(cmd)
+	}
 	switch {
 	case !last.Done || err != nil:
 		return fmt.Errorf("the process that carries out the run ended early (%v): %s", err, bytes.TrimSpace(said.Bytes()))
@@ -120,24 +131,11 @@ func Helpers() []reexec.Helper {
 // runSite carries out the order of the parent, in namespaces of its own.
 func runSite([]string) error {
 	parent := &messages{to: json.NewEncoder(os.Stdout)}
-	last := report{Done: true}
 	var told order
 	from := json.NewDecoder(os.Stdin)
-	err := from.Decode(&told)
-	if err == nil {
-		err = obey(told, from, parent)
+	if err := from.Decode(&told); err != nil {
+		return err
 	}
-	if err != nil {
-		_, last.Settings = errors.AsType[*cluster.SettingsError](err)
-		last.Err, last.Said = err.Error(), problemOf(plan.FindStart, err).Said
-	}
-	parent.send(last)
-	told.Leave()
-	return nil
-}
-
-// obey is the child's side of runInSite.
-func obey(told order, from *json.Decoder, parent *messages) error {
 	ctx, interrupt := context.WithCancel(context.Background())
 	defer interrupt()
 	decided := make(chan bool, 1) // a question whose context ends is the last one, so at most one answer is left
@@ -151,6 +149,24 @@ func obey(told order, from *json.Decoder, parent *messages) error {
 		}
 		told.Leave() // the parent has ended, or has the last report
 	}()
+	last := report{Done: true}
+	var held Held
+	if err := obey(ctx, told, decided, parent, func(h Held) { held, last.Held = h, true }); err != nil {
+		_, last.Settings = errors.AsType[*cluster.SettingsError](err)
+		last.Err, last.Said = err.Error(), problemOf(plan.FindStart, err).Said
+	}
+	if parent.send(last); last.Held {
+		<-ctx.Done()
+		if err := held.Release(); err != nil {
+			return err
+		}
+	}
+	told.Leave()
+	return nil
+}
+
+// obey is the child's side of runInSite.
+func obey(ctx context.Context, told order, decided <-chan bool, parent *messages, hold func(Held)) error {
 	folder, p, err := told.read()
 	if err != nil {
 		return err
@@ -162,6 +178,9 @@ func obey(told order, from *json.Decoder, parent *messages) error {
 	o := Options{
 		System: sys, Dir: told.Dir, Bin: told.Bin, TokenFile: told.TokenFile, ProxyCommand: told.ProxyCommand, Seed: folder.Manifest.Seed,
 		StepPause: told.StepPause, Progress: func(p Progress) { parent.send(report{Progress: &p}) },
+	}
+	if told.Hold {
+		o.Hold, o.socket = hold, Inherited(0)
 	}
 	if told.Ask {
 		o.Decided = func(ctx context.Context, _ *runfolder.Folder) bool {

@@ -8,17 +8,21 @@ import (
 	"whitewater/internal/network/proxy"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
 )
 
-// Standing is a cluster that was started as for a run, and stays up. Nothing is recorded, because that would grow without limit.
-type Standing struct{ run run }
+// Standing is a cluster that was started as for a run, and stays up. Only the output of its nodes is recorded.
+type Standing struct {
+	run        run
+	stopDating func() error
+}
 
-// Stand starts the cluster of a plan, and ignores its timeline. "prepare" completes the cluster's options. The system must not ask for
-// machines. After an error no process is left.
+// Stand starts the cluster of a plan, and ignores its timeline. "prepare" completes the cluster's options. If the system asks for
+// machines, the caller must be a [Site]. The folder must exist. After an error no process is left.
 func Stand(ctx context.Context, p *plan.Plan, o Options, log *slog.Logger, prepare func(*cluster.Options)) (*Standing, error) {
-	s := &Standing{run{plan: p.Fit(o.System), o: o, stage: stage.Stage{System: o.System, Log: log}}}
+	s := &Standing{run{plan: p.Fit(o.System), o: o, stage: stage.Stage{System: o.System, Log: log}}, dateOutput(&runfolder.Folder{Dir: o.Dir})}
 	if err := s.run.startCluster(ctx, func(o *cluster.Options) {
 		o.NoEvents = true
 		prepare(o)
@@ -31,7 +35,7 @@ func Stand(ctx context.Context, p *plan.Plan, o Options, log *slog.Logger, prepa
 // Cluster returns the nodes.
 func (s *Standing) Cluster() *cluster.Cluster { return s.run.stage.Cluster }
 
-// Proxy returns the proxy between the nodes.
+// Proxy returns the proxy between the nodes. On machines, its Client is nil.
 func (s *Standing) Proxy() proxy.Control { return s.run.stage.Net }
 
 // StartLoad starts the plan's clients with the system's workload. They call "done" after each operation, until ctx ends.
@@ -55,7 +59,7 @@ func (s *Standing) Close() error {
 		s.Proxy().Close()
 	}
 	if s.Cluster() == nil {
-		return nil
+		return s.stopDating()
 	}
-	return s.Cluster().Close()
+	return errors.Join(s.Cluster().Close(), s.stopDating())
 }

@@ -29,9 +29,11 @@ type Choices struct {
 	Bin        string // folder with the nodes' program
 	TokenFile  string // file with the proxy's token
 	Seed       uint64
-	Out        string // folder for results
-	KeepData   bool   // the nodes' data also stays after a pass
-	Control    bool   // a failure gets control runs
+	Out        string  // folder for results
+	KeepData   bool    // the nodes' data also stays after a pass
+	Control    bool    // a failure gets control runs
+	Standing   bool    // the system only stays up, so no tests run
+	Holder     *Holder // keeps the nodes of a failed run; may be nil
 	Parallel   int
 	Tries      int // maximum number of tries while a scenario's verdict is unknown
 	StepPause  time.Duration
@@ -127,13 +129,13 @@ func (s *Suite) Options(o scenario.Options) scenario.Options {
 // Once runs and judges a plan with [Suite.Options]. It returns a [*runfolder.NeedError] if the nodes cannot have its disk faults.
 func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Options) (scenario.Result, error) {
 	return s.Needs.Run(ctx, s.System, p, o.Dir, func(next *scenario.Scenario, dir string) (scenario.Result, error) {
-		own := s.Options(o)
+		own, holder := s.Options(o), s.Holder
 		if own.Dir = dir; next != p {
-			own.Watch, own.StepPause = nil, 0
+			own.Watch, own.StepPause, holder = nil, 0, nil
 		}
 		own.System = s.workers.notAwaited(own.System)
 		defer s.workers.learn(dir)
-		return scenario.Run(ctx, next, own)
+		return holder.run(ctx, next, own)
 	})
 }
 

@@ -23,6 +23,9 @@ func (v Variant) testsFolder() (string, error) {
 
 // readTests finds the templates of the system's tests, before any node starts.
 func (s *Suite) readTests(out io.Writer) error {
+	if s.Standing {
+		return nil
+	}
 	if err := findTestsInImages(s.System, out); err != nil {
 		return shell.Usage("tests: %w", err)
 	}

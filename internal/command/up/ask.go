@@ -16,12 +16,12 @@ type RefusedError struct{ error }
 
 // Ask sends an action to the console of a running cluster.
 func Ask(ctx context.Context, dir string, a console.Action, out io.Writer) error {
-	s, running, err := ReadState(dir)
+	s, err := runningState(dir)
 	if err != nil {
 		return err
 	}
-	if !running {
-		return shell.Usage("no cluster is up: start one with %s", withDir("up", dir))
+	if s.Run != "" {
+		return shell.Usage("the system of a run that is held takes no faults and no load: stop it, and start it with %s", withDir("up", dir))
 	}
 	token, err := bearer.ReadFile(TokenPath(dir))
 	if err != nil {

@@ -30,12 +30,13 @@ func consoleToken(dir string) (bearer.Token, error) {
 }
 
 // startConsole serves the page of a running cluster on the same port as the harness's metrics. It returns the URL to open.
-func startConsole(f Options, s *suite.Suite, standing *runner.Standing, m *metrics) (*console.Console, string, error) {
+func (v *server) startConsole(standing *runner.Standing, m *metrics) (*console.Console, string, error) {
+	f, s := v.Options, v.suite
 	token, err := consoleToken(f.Dir)
 	if err != nil {
 		return nil, "", err
 	}
-	base, c, proxyCommand := m.url, standing.Cluster(), s.Programs.TypedProxy()+" ctl"
+	base, c, proxyCommand := v.State.Metrics, standing.Cluster(), s.Programs.TypedProxy()+" ctl"
 	if f.FreePorts {
 		proxyCommand += " --host " + c.ProxyURL()
 	}
@@ -46,7 +47,7 @@ func startConsole(f Options, s *suite.Suite, standing *runner.Standing, m *metri
 	page, err := console.New(console.Options{
 		System: s.System, Cluster: c, Proxy: standing.Proxy().Client, Token: token, Scenarios: offered,
 		OnNodes: func(nodes []string) {
-			if _, err := writeState(f.Dir, m.url, c, nodes); err != nil {
+			if err := v.State.with(c, nodes).write(f.Dir); err != nil {
 				slog.Error("cannot update the list of nodes for Prometheus", "err", err)
 			}
 		},

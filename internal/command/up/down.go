@@ -1,6 +1,7 @@
 package up
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -30,7 +31,7 @@ func Down(dir string, out io.Writer) error {
 	if err := removeState(dir); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "stopped; data and logs are still in %s\n", dir)
+	_, err = fmt.Fprintf(out, "stopped; data and logs are still in %s\n", cmp.Or(s.Run, dir))
 	return err
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"os"
 	"sync"
 	"time"
 
@@ -21,7 +22,6 @@ import (
 type metrics struct {
 	registry   *prometheus.Registry
 	mux        *http.ServeMux // serves the metrics and the console
-	url        string         // where both are served
 	operations *prometheus.CounterVec
 	duration   *prometheus.HistogramVec
 	nodeUp     *prometheus.Desc
@@ -103,6 +103,9 @@ func (m *metrics) Collect(out chan<- prometheus.Metric) {
 	for _, e := range present(c) {
 		out <- prometheus.MustNewConstMetric(m.nodeUp, prometheus.GaugeValue, number(e.State != cluster.Down), e.ID)
 	}
+	if n.Client == nil { // machines have no proxy
+		return
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), askTime)
 	defer cancel()
 	faults, err := n.ActiveFaults(ctx)
@@ -123,12 +126,11 @@ func number(b bool) float64 {
 }
 
 // serve serves the metrics until stop is called.
-func (m *metrics) serve(address string) (stop func() error, err error) {
-	listener, err := net.Listen("tcp", address)
+func (m *metrics) serve(socket *os.File) (stop func() error, err error) {
+	listener, err := net.FileListener(socket)
 	if err != nil {
 		return nil, err
 	}
-	m.url = "http://" + listener.Addr().String()
 	server := &http.Server{Handler: m.mux, ReadHeaderTimeout: 5 * time.Second}
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()

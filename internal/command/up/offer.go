@@ -20,6 +20,9 @@ const watchPause = 1500 * time.Millisecond
 // offer returns the scenarios that the console can run with this system. Scenarios with a planted bug need a separate program, and are left
 // out if that program is missing.
 func offer(s *suite.Suite) (console.Scenarios, error) {
+	if s.System.Machines { // the console cannot see into the namespaces of another run
+		return console.Scenarios{}, nil
+	}
 	all, err := suite.Choose(nil)
 	if err != nil {
 		return console.Scenarios{}, err

@@ -6,111 +6,162 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"net"
 	"os"
 	"path/filepath"
-	"strings"
 
+	"whitewater/internal/command/logs"
+	"whitewater/internal/host/ids"
+	"whitewater/internal/inside"
 	"whitewater/internal/plan"
+	"whitewater/internal/publish"
 	"whitewater/internal/runner"
+	"whitewater/internal/secret"
+	"whitewater/internal/shell"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/system"
 )
 
 const (
-	upReady   = "up" // the last line printed after a successful start
-	upCluster = "up" // value of the label "cluster" in Prometheus
-	upRate    = 20   // operations per second
+	upReady   = "up"     // the last line printed after a successful start
+	upFailed  = "not up" // the detached child prints this line before its error
+	upCluster = "up"     // value of the label "cluster" in Prometheus
+	upRate    = 20       // operations per second
 	upClients = 3
-	upMetrics = "127.0.0.1:8470"
+	upPort    = 8470 // of the console and the metrics
 )
 
-// serve runs the cluster in this process until ctx ends.
+// server runs a cluster. A site gets its exported fields from the parent.
+type server struct {
+	Options Options
+	State   State // without the nodes and the proxy
+	Ports   []publish.Port
+
+	suite       *suite.Suite
+	web, socket *os.File // listen for the console, and for package inside
+	out         io.Writer
+}
+
+func clusterDir(dir string) string { return filepath.Join(dir, "cluster") }
+
+// serve opens all that the user connects to, and runs the cluster until ctx ends.
 func serve(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (err error) {
-	if f.ReadyFD > 0 {
-		parent := os.NewFile(uintptr(f.ReadyFD), "parent")
-		defer func() {
-			if err != nil {
-				fmt.Fprintf(parent, "%v\n", err) // if the parent has ended, the log still has the error
-			}
-			err = errors.Join(err, parent.Close())
-		}()
-		out = parent
-	}
-	m := newMetrics()
-	address := upMetrics
-	if f.FreePorts {
-		address = "127.0.0.1:0"
-	}
-	stopMetrics, err := m.serve(address)
-	if err != nil {
-		return portTaken(fmt.Errorf("serve the harness's metrics: %w", err))
-	}
-	defer func() { err = errors.Join(err, stopMetrics()) }()
-	dir := filepath.Join(f.Dir, "cluster")
-	if err := os.RemoveAll(dir); err != nil {
+	v := &server{Options: f, suite: s, out: out}
+	if v.State, err = ownState(); err != nil {
 		return err
 	}
+	if v.web, v.State.Metrics, err = listenForConsole(f.FreePorts); err != nil {
+		return portTaken(fmt.Errorf("serve the harness's metrics: %w", err))
+	}
+	defer func() { _ = v.web.Close() }() // whoever serves it has a copy
+	if v.socket, v.State.Socket, err = inside.Listen(); err != nil {
+		return err
+	}
+	defer func() { _ = v.socket.Close() }()
+	ports, err := f.publish(s.System, v.State.Socket)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, ports.Close(), removeState(f.Dir)) }()
+	v.Ports = ports.Ports
+	dir := clusterDir(f.Dir)
+	if err := errors.Join(ids.RemoveAll(dir), os.Mkdir(dir, 0o755), rosterOf(s.System, v.size(), dir).write(f.Dir)); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, logs.Hide(dir, s.System.Secrets)) }()
+	if s.System.Machines {
+		return v.runInSite(ctx)
+	}
+	return v.run(ctx)
+}
+
+// size returns the number of nodes, with the spares.
+func (v *server) size() int { return v.suite.System.Nodes + v.suite.System.Up.Spares }
+
+func listenForConsole(anyPort bool) (socket *os.File, url string, err error) {
+	address := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: upPort}
+	if anyPort {
+		address.Port = 0
+	}
+	l, err := net.ListenTCP("tcp", address)
+	if err != nil {
+		return nil, "", err
+	}
+	socket, err = l.File()
+	return socket, "http://" + l.Addr().String(), errors.Join(err, l.Close())
+}
+
+// run runs the cluster in this process until ctx ends.
+func (v *server) run(ctx context.Context) (err error) {
+	f, s, m := v.Options, v.suite, newMetrics()
+	stopMetrics, err := m.serve(v.web)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, stopMetrics()) }()
 	p := &plan.Plan{Cluster: plan.ClusterSpec{Spares: s.System.Up.Spares}, Load: plan.LoadSpec{Clients: upClients, Rate: upRate}}
-	logger := slog.New(slog.NewTextHandler(os.Stderr, nil))
-	standing, err := runner.Stand(ctx, p, s.Options(runner.Options{Dir: dir, Seed: s.Seed}), logger, func(o *cluster.Options) {
+	logger := slog.New(slog.NewTextHandler(secret.New(s.System.Secrets).Writer(os.Stderr), nil))
+	standing, err := runner.Stand(ctx, p, s.Options(runner.Options{Dir: clusterDir(f.Dir), Seed: s.Seed}), logger, func(o *cluster.Options) {
 		if o.ClusterID, o.Disks = upCluster, f.Disks; !f.FreePorts {
 			o.Ports = cluster.Ports{Nodes: s.System.Up.Ports, Links: 7201, API: 8474}
 		}
 	})
-	if err != nil {
+	if err != nil && s.System.Machines {
+		return shell.Usage("%w\n%s shows what the services printed; %s test --hold keeps them running", err, withDir("logs", f.Dir), shell.Program())
+	} else if err != nil {
 		return portTaken(err)
 	}
 	defer func() { err = errors.Join(err, standing.Close()) }()
-	return operate(ctx, f, s, standing, m, out)
+	stopVisits, err := inside.Serve(v.socket, standing.Cluster(), s.System.Secrets)
+	if err != nil {
+		return err
+	}
+	defer stopVisits()
+	if err := v.operate(ctx, standing, m); err != nil {
+		return err
+	}
+	return standing.Stop(context.WithoutCancel(ctx))
 }
 
-// operate serves the console and puts load on the cluster until ctx ends, then stops the nodes.
-func operate(ctx context.Context, f Options, s *suite.Suite, standing *runner.Standing, m *metrics, out io.Writer) (err error) {
+// operate serves the console and puts load on the cluster until ctx ends.
+func (v *server) operate(ctx context.Context, standing *runner.Standing, m *metrics) (err error) {
 	c := standing.Cluster()
 	m.watch(c, standing.Proxy())
 	if err := awaitReady(ctx, c); err != nil {
 		return err
 	}
-	page, address, err := startConsole(f, s, standing, m)
+	page, address, err := v.startConsole(standing, m)
 	if err != nil {
 		return err
 	}
 	defer page.Close()
-	clients, err := standing.StartLoad(ctx, func(op load.Operation) {
-		m.done(op)
-		page.Done(op)
-	})
-	if err != nil {
-		return err
+	if v.suite.System.Has(system.Clients) {
+		var clients *load.Load
+		if clients, err = standing.StartLoad(ctx, func(op load.Operation) {
+			m.done(op)
+			page.Done(op)
+		}); err != nil {
+			return err
+		}
+		defer func() {
+			clients.Stop()
+			err = errors.Join(err, clients.Err())
+		}()
+		page.Use(clients)
 	}
-	defer clients.Stop()
-	page.Use(clients)
 	var nodes []string
 	for _, e := range present(c) {
 		nodes = append(nodes, e.ID)
 	}
-	state, err := writeState(f.Dir, m.url, c, nodes)
-	if err != nil {
+	state := v.State.with(c, nodes)
+	if err := state.write(v.Options.Dir); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, removeState(f.Dir)) }()
-	if err := describe(out, f.Dir, state, address); err != nil {
+	if _, err := io.WriteString(v.out, v.describe(state, address)); err != nil {
 		return err
 	}
 	<-ctx.Done()
-	clients.Stop()
-	page.Close() // from now on, only this function changes the cluster
-	return errors.Join(clients.Err(), standing.Stop(context.WithoutCancel(ctx)))
-}
-
-// describe prints where to reach the cluster and how to stop it.
-func describe(out io.Writer, dir string, s State, page string) error {
-	var b strings.Builder
-	for _, n := range s.Nodes {
-		fmt.Fprintf(&b, "%s     %s\n", n.ID, n.URL)
-	}
-	fmt.Fprintf(&b, "proxy  %s\npage   %s\nload   %d operations a second; %s/metrics\nstop   %s\n%s\n", s.Proxy, page, upRate, s.Metrics, withDir("down", dir), upReady)
-	_, err := io.WriteString(out, b.String())
-	return err
+	return nil
 }

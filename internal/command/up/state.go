@@ -11,6 +11,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
+	"whitewater/internal/inside"
 	"whitewater/internal/shell"
 	"whitewater/pkg/harness/cluster"
 )
@@ -21,8 +22,11 @@ type State struct {
 	Started string `json:"started"` // start time of the process in kernel ticks, to detect a reused pid
 	Cluster string `json:"cluster"`
 	Nodes   []Node `json:"nodes"`
-	Proxy   string `json:"proxy"`   // URL of its control API
+	Proxy   string `json:"proxy"`   // URL of its control API; "" on machines
 	Metrics string `json:"metrics"` // URL of the harness's metrics
+
+	Socket inside.Address `json:"socket"`
+	Run    string         `json:"run,omitempty"` // the folder of the run that "harness test --hold" keeps up; it has no console
 }
 
 // Node has the addresses of one node.
@@ -53,19 +57,39 @@ func ReadState(dir string) (State, bool, error) {
 	return s, err == nil && started == s.Started, nil
 }
 
-// writeState writes the files that describe the cluster's nodes to other commands and to Prometheus.
-func writeState(dir, url string, c *cluster.Cluster, nodes []string) (State, error) {
-	started, err := processStart(os.Getpid())
-	if err != nil {
-		return State{}, err
+// runningState is like [ReadState], but a cluster that does not run is an error.
+func runningState(dir string) (State, error) {
+	s, running, err := ReadState(dir)
+	if err == nil && !running {
+		err = shell.Usage("no cluster is up: start one with %s", withDir("up", dir))
 	}
-	s := State{Pid: os.Getpid(), Started: started, Cluster: upCluster, Proxy: c.ProxyURL(), Metrics: url}
+	return s, err
+}
+
+// ownState returns the state of a cluster that ends with this process.
+func ownState() (State, error) {
+	started, err := processStart(os.Getpid())
+	return State{Pid: os.Getpid(), Started: started, Cluster: upCluster}, err
+}
+
+// with returns the state with the proxy and some nodes of a cluster. Nodes on machines have no address that the user can call.
+func (s State) with(c *cluster.Cluster, nodes []string) State {
+	s.Proxy = c.ProxyURL()
 	for _, e := range c.Endpoints() {
-		if slices.Contains(nodes, e.ID) {
+		switch {
+		case !slices.Contains(nodes, e.ID):
+		case s.Proxy == "":
+			s.Nodes = append(s.Nodes, Node{ID: e.ID})
+		default:
 			s.Nodes = append(s.Nodes, Node{ID: e.ID, URL: e.URL, Peer: e.Peer, Metrics: e.Metrics})
 		}
 	}
-	return s, errors.Join(writeJSON(targetsPath(dir), s.targets()), writeJSON(statePath(dir), s))
+	return s
+}
+
+// write writes the files that describe the cluster to other commands and to Prometheus.
+func (s State) write(dir string) error {
+	return errors.Join(writeJSON(targetsPath(dir), s.targets()), writeJSON(statePath(dir), s))
 }
 
 // processStart returns when a process started, in kernel ticks since boot.
@@ -114,5 +138,8 @@ func (s State) targets() []target {
 			all = append(all, group(n.Metrics, "raft", n.ID))
 		}
 	}
-	return append(all, group(s.Proxy, "chaosproxy", ""), group(s.Metrics, "harness", ""))
+	if s.Proxy != "" {
+		all = append(all, group(s.Proxy, "chaosproxy", ""))
+	}
+	return append(all, group(s.Metrics, "harness", ""))
 }

@@ -10,10 +10,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 
 	"whitewater/internal/runner"
+	"whitewater/internal/secret"
 	"whitewater/internal/shell"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/system"
@@ -21,12 +23,15 @@ import (
 
 // Options are the flags of "harness up".
 type Options struct {
+	suite.Variant
+	Arguments  []string // of the command line, for the detached child
 	Dir        string
 	Bin        string
 	System     string // name of the system, or path of its system file
 	TokenFile  string
 	Foreground bool
 	FreePorts  bool
+	Publish    bool
 	Disks      bool
 	Tour       bool // the page explains Raft
 	ReadyFD    int  // descriptor on which the detached child reports the result of its start
@@ -41,41 +46,96 @@ const exitUsage = 3
 var errNotReady = errors.New("it ended without an error")
 
 // Up starts a cluster. In the foreground it returns when ctx ends, and otherwise when the cluster is ready.
-func Up(ctx context.Context, f Options, out io.Writer) error {
-	sys, err := suite.FindSystem(f.System)
+func Up(ctx context.Context, f Options, out io.Writer) (err error) {
+	if f.ReadyFD > 0 {
+		syscall.CloseOnExec(f.ReadyFD)
+		parent := os.NewFile(uintptr(f.ReadyFD), "parent")
+		defer func() {
+			if err != nil {
+				fmt.Fprintf(parent, "%s\n%v\n", upFailed, err) // if the parent has ended, the log still has the error
+			}
+			err = errors.Join(err, parent.Close())
+		}()
+		out = parent
+	}
+	sys, err := f.FindSystem(f.System)
 	if err != nil {
 		return err
 	}
 	if f.Tour && !sys.Has(system.EventLog) {
 		return shell.Usage("--tour works only with %s: remove --tour or --system", suite.OwnNode)
 	}
-	c := suite.Choices{Command: "run", Bin: f.Bin, TokenFile: f.TokenFile, NoMachines: runner.ConsoleNeedsProxy, StepPause: watchPause}
+	if f.Dir, err = claim(f.Dir); err != nil {
+		return err
+	}
+	if !f.Foreground {
+		return detach(ctx, f, out)
+	}
+	s, err := suite.New(f.choices(sys), sys, nil, out)
+	if err == nil {
+		err = serve(ctx, f, s, out)
+	}
+	runtime.KeepAlive(s) // it keeps its images in the cache
+	return withoutSecrets(sys, err)
+}
+
+// choices gives the nodes machines only if they need them or publish ports. Behind the proxy, the user can call all their ports.
+func (f Options) choices(sys *system.System) suite.Choices {
+	c := suite.Choices{Variant: f.Variant, Command: "run", Bin: f.Bin, TokenFile: f.TokenFile, StepPause: watchPause, Standing: true}
 	if f.System != suite.OwnNode {
-		c.Command = "test " + shell.Quote(f.System)
+		c.Command = "test " + f.Spelled(f.System)
 	}
-	notices := out
-	if f.ReadyFD > 0 { // the parent has printed them
-		notices = io.Discard
+	if sys.NeedsMachines() == "" && !f.Publish {
+		c.NoMachines = runner.ConsoleNeedsProxy
 	}
-	s, err := suite.New(c, sys, nil, notices)
+	return c
+}
+
+// claim makes the folder of a cluster, unless one is up there. It returns the absolute path.
+func claim(dir string) (string, error) {
+	dir, err := filepath.Abs(dir)
 	if err != nil {
-		return err
+		return "", err
 	}
-	if f.Dir, err = filepath.Abs(f.Dir); err != nil {
-		return err
-	}
-	if state, running, err := ReadState(f.Dir); err != nil {
-		return err
+	if state, running, err := ReadState(dir); err != nil {
+		return "", err
 	} else if running {
-		return shell.Usage("a cluster is already up (process %d): stop it with %s", state.Pid, withDir("down", f.Dir))
+		return "", shell.Usage("a cluster is already up (process %d): stop it with %s", state.Pid, withDir("down", dir))
 	}
-	if err := os.MkdirAll(f.Dir, 0o755); err != nil {
-		return shell.Usage("--dir %s: %w: choose a folder that you can create or write to", f.Dir, err)
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", shell.Usage("--dir %s: %w: choose a folder that you can create or write to", dir, err)
 	}
-	if f.Foreground {
-		return serve(ctx, f, s, out)
+	return dir, nil
+}
+
+// failure is an error as text, so that it can be masked, or sent to another process.
+type failure struct {
+	Text  string // "": no error
+	Usage bool
+}
+
+func failureOf(err error) (f failure) {
+	if err != nil {
+		f.Text = err.Error()
+		_, f.Usage = errors.AsType[shell.UsageError](err)
 	}
-	return detach(ctx, f, out)
+	return f
+}
+
+func (f failure) err() error {
+	switch {
+	case f.Text == "":
+		return nil
+	case f.Usage:
+		return shell.Usage("%s", f.Text)
+	}
+	return errors.New(f.Text)
+}
+
+func withoutSecrets(sys *system.System, err error) error {
+	f := failureOf(err)
+	f.Text = secret.New(sys.Secrets).Hide(f.Text)
+	return f.err()
 }
 
 // detach starts this program again in its own session, so that it outlives the shell, and waits until it is ready or has failed.
@@ -95,7 +155,7 @@ func detach(ctx context.Context, f Options, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, read.Close()) }()
-	child := exec.Command(self, "up", "--foreground", "--ready-fd=3", "--system="+f.System, "--dir="+f.Dir, "--nodes-bin="+f.Bin, "--token-file="+f.TokenFile, fmt.Sprintf("--tour=%v", f.Tour), fmt.Sprintf("--disks=%v", f.Disks), fmt.Sprintf("--free-ports=%v", f.FreePorts))
+	child := exec.Command(self, append([]string{"up", "--foreground", "--ready-fd=3", "--dir=" + f.Dir}, f.Arguments...)...)
 	child.Args[0] = os.Args[0] // the child uses this name when it suggests commands
 	child.Stdout, child.Stderr = log, log
 	child.ExtraFiles = []*os.File{write} // descriptor 3 in the child
@@ -107,7 +167,7 @@ func detach(ctx context.Context, f Options, out io.Writer) (err error) {
 		return err
 	}
 	defer context.AfterFunc(ctx, func() { child.Process.Signal(syscall.SIGTERM) })() // fails only if the child has ended
-	text, ready, err := readStart(read)
+	text, ready, err := readStart(read, out)
 	if err != nil {
 		return err
 	}
@@ -118,21 +178,22 @@ func detach(ctx context.Context, f Options, out io.Writer) (err error) {
 		}
 		return err
 	}
-	if _, err := io.WriteString(out, text); err != nil {
-		return err
-	}
 	return child.Process.Release()
 }
 
-// readStart returns what the detached child prints until it is ready. It reports ready=false if the child ended before that.
-func readStart(from io.Reader) (text string, ready bool, err error) {
+// readStart passes on what the detached child prints until it is ready. If the child ends before that, it returns the child's error.
+func readStart(from io.Reader, out io.Writer) (text string, ready bool, err error) {
 	var b strings.Builder
 	scanner := bufio.NewScanner(from)
 	for scanner.Scan() {
-		if scanner.Text() == upReady {
-			return b.String(), true, nil
+		switch scanner.Text() {
+		case upReady:
+			return "", true, nil
+		case upFailed:
+			out = &b
+		default:
+			fmt.Fprintln(out, scanner.Text())
 		}
-		fmt.Fprintln(&b, scanner.Text())
 	}
 	return b.String(), false, scanner.Err()
 }

@@ -60,6 +60,8 @@ type Options struct {
 	BeforeKill   func(nodes []string)       // called with the running nodes that are about to be ended; nil: nothing
 	// OnDifference, if set, is called from any goroutine when a node meets something that differs from plain Linux, perhaps repeatedly.
 	OnDifference func(record.Difference)
+	// KeepUnstarted, if set, is offered a cluster whose nodes have not all started. If it returns true, it must close that cluster.
+	KeepUnstarted func(*Cluster) bool
 	// Interrupted is closed when the user wants the run to end. A tracer that hangs is then killed within seconds.
 	Interrupted  <-chan struct{}
 	ReadyTimeout time.Duration // time limit for started nodes to become ready; default 20s
@@ -94,7 +96,7 @@ type Cluster struct {
 	closeErr error
 }
 
-// Start starts the proxy and the nodes. After an error no process is left.
+// Start starts the proxy and the nodes. After an error no process is left, unless Options.KeepUnstarted takes them.
 func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	c := &Cluster{opts: opts.withDefaults()}
 	if least := c.opts.System.LeastNodes(); c.opts.Nodes < least && least > 1 {
@@ -136,6 +138,9 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	}
 	if err == nil {
 		err = c.starter.awaitJobs(ctx)
+	}
+	if err != nil && c.network.Network != nil && opts.KeepUnstarted != nil && opts.KeepUnstarted(c) {
+		return nil, err
 	}
 	if err != nil {
 		return nil, errors.Join(err, c.Close())

@@ -83,14 +83,17 @@ func (t task) result() Result {
 	return t.Result
 }
 
+func statusOf(err error) int {
+	if r, ok := errors.AsType[*refusal](err); ok {
+		return r.status
+	}
+	return http.StatusInternalServerError
+}
+
 // fail answers with an error as JSON.
 func fail(w http.ResponseWriter, err error) {
-	code := http.StatusInternalServerError
-	if r, ok := errors.AsType[*refusal](err); ok {
-		code = r.status
-	}
 	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(code)
+	w.WriteHeader(statusOf(err))
 	_ = json.NewEncoder(w).Encode(map[string]string{"error": err.Error()}) // the client may have gone
 }
 
@@ -102,7 +105,7 @@ func (c *Console) serveAction(w http.ResponseWriter, r *http.Request) {
 	}
 	result, err := c.act(context.WithoutCancel(r.Context()), a) // the action is completed even if the client disconnects
 	if err != nil {
-		fail(w, err)
+		fail(w, &refusal{statusOf(err), c.hide(err.Error())})
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")

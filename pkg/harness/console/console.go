@@ -26,7 +26,7 @@ var assets embed.FS
 type Options struct {
 	System    *system.System
 	Cluster   *cluster.Cluster
-	Proxy     *chaos.Client
+	Proxy     *chaos.Client // nil if the nodes have machines
 	Token     bearer.Token
 	Shell     Shell
 	Scenarios Scenarios

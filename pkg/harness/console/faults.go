@@ -18,6 +18,9 @@ type faults struct {
 }
 
 func (o *observer) faults(ctx context.Context) (f faults, err error) {
+	if o.proxy == nil {
+		return f, nil
+	}
 	if f.partitions, err = o.proxy.Partitions(ctx); err != nil {
 		return f, err
 	}

@@ -31,6 +31,9 @@ type linkFault interface {
 
 // planLinks returns the task that starts a fault between nodes.
 func (c *Console) planLinks(ctx context.Context, a Action) (task, error) {
+	if c.proxy == nil {
+		return c.planPackets(a)
+	}
 	f, name, text := c.linkFault(a)
 	changes, err := f.Changes(ctx, c.stage, stage.Step{}, name, 0)
 	if err != nil {
@@ -52,12 +55,19 @@ func (c *Console) linkFault(a Action) (f linkFault, name, text string) {
 	switch {
 	case a.Do == Cut:
 		return &fault.Partition{Groups: []selector.Selector{ends.From, ends.To}, OneWay: chaos.OneWayPackets}, name, "The link " + link + " was cut."
+	case a.Do == Drop && c.proxy == nil:
+		loss := &fault.Toxic{Type: toxic.PacketLoss, Ends: ends, Stream: "upstream", Attributes: map[string]float64{"loss_rate": dropShare}}
+		return loss, "lossy-" + name, "Requests " + link + " lose half of their packets."
 	case a.Do == Drop:
 		return &fault.Message{Type: message.Drop, Ends: ends, Probability: new(dropShare)}, "lossy-" + name, "Half of the requests " + link + " are lost."
 	case c.system.Has(system.Messages):
 		return &fault.Message{Type: message.Delay, Ends: ends, Delay: yamlfile.Duration(delayMS * time.Millisecond)}, "late-" + name, late
+	case c.proxy == nil:
+		name = "late-" + name
+	default:
+		name = "late" // at the proxy, each link has its own names
 	}
-	return &fault.Toxic{Type: toxic.Latency, Ends: ends, Stream: "upstream", Attributes: map[string]float64{"latency": float64(delayMS)}}, "late", late
+	return &fault.Toxic{Type: toxic.Latency, Ends: ends, Stream: "upstream", Attributes: map[string]float64{"latency": float64(delayMS)}}, name, late
 }
 
 // heal returns the function that makes changes at the proxy, and ends those of the console's own faults that "over" selects.
@@ -74,6 +84,9 @@ func (c *Console) heal(changes chaos.Changes, over func(*stage.Entry) bool) func
 
 // planHeal returns the task that ends the faults of some links, whoever added them.
 func (c *Console) planHeal(ctx context.Context, a Action) (task, error) {
+	if c.proxy == nil {
+		return c.planHealPackets(a)
+	}
 	if a == (Action{Do: Heal}) {
 		return task{Result: Result{"All links work again.", c.options.Shell.reset()}, run: c.heal(chaos.Changes{chaos.Reset{}}, func(*stage.Entry) bool { return true })}, nil
 	}
@@ -90,14 +103,11 @@ func (c *Console) planHeal(ctx context.Context, a Action) (task, error) {
 		}
 	}
 	for _, l := range c.cluster.Links() {
-		if l.From == a.From && l.To == a.To || a.Node != "" && (l.From == a.Node || l.To == a.Node) {
+		if a.names(l) {
 			add(f.ends(l)...)
 		}
 	}
-	where := fmt.Sprintf("The link from %s to %s works", a.From, a.To)
-	if a.Node != "" {
-		where = "All links of " + a.Node + " work"
-	}
+	where := a.healed()
 	over := func(e *stage.Entry) bool {
 		return slices.Contains(e.Nodes, a.Node) || slices.ContainsFunc(e.Undo, func(u chaos.Change) bool { return slices.Contains(changes, u) })
 	}
@@ -120,4 +130,20 @@ func (f faults) ends(l cluster.Link) []chaos.Change {
 		all = append(all, chaos.RemoveToxic{Link: l.Name(), Name: t.Name})
 	}
 	return all
+}
+
+// names reports whether an action is about a link.
+func (a Action) names(l cluster.Link) bool {
+	return l.From == a.From && l.To == a.To || a.Node != "" && (l.From == a.Node || l.To == a.Node)
+}
+
+// healed says that the links of an action work.
+func (a Action) healed() string {
+	switch {
+	case a.Node != "":
+		return "All links of " + a.Node + " work"
+	case a.From != "":
+		return fmt.Sprintf("The link from %s to %s works", a.From, a.To)
+	}
+	return "All links work"
 }

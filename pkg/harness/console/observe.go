@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/secret"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
@@ -25,8 +26,10 @@ const (
 type observer struct {
 	system  *system.System
 	cluster *cluster.Cluster
-	proxy   *chaos.Client
+	proxy   *chaos.Client // nil: the nodes have machines
+	packets packetFaults
 	can     abilities
+	hide    func(string) string // masks the secrets of the system
 	client  *http.Client
 	readers map[string]*observe.StatusReader // by node
 	history history
@@ -44,7 +47,7 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 	}
 	return &observer{
 		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{TLSClientConfig: c.Caller.TLS.Clone()}}, readers: readers,
-		history: history{nodes: map[string]Node{}},
+		history: history{nodes: map[string]Node{}}, hide: secret.New(s.Secrets).Hide,
 	}, nil
 }
 
@@ -102,7 +105,7 @@ func (o *observer) look(ctx context.Context) *State {
 	s.Facts, s.Hidden, s.Actions, s.Faults = o.can.facts, o.can.hidden, o.can.actions, o.can.faults
 	for _, e := range o.cluster.Unexpected() {
 		if e.Mono > o.exited {
-			o.history.add(Event{At: s.At, Text: fmt.Sprintf("%s ended by itself, or another program killed it: %s", o.history.title(e.Node), e.How)})
+			o.history.add(Event{At: s.At, Text: fmt.Sprintf("%s ended by itself, or another program killed it: %s", o.history.title(e.Node), o.hide(e.How))})
 			o.exited = e.Mono
 		}
 	}
@@ -127,12 +130,12 @@ func (o *observer) look(ctx context.Context) *State {
 	return s
 }
 
-// ask returns the state of a node, or a zero Node if the node has never run.
+// ask returns the state of a node, or a zero Node if the node has never run, or has completed.
 func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
-	if !e.Started {
+	if !e.Started || hasCompleted(e) {
 		return Node{}
 	}
-	n := Node{ID: e.ID, URL: e.URL, Role: Silent}
+	n := Node{ID: e.ID, URL: o.hide(e.URL), Role: Silent}
 	if e.State == cluster.Running {
 		read := o.readPages
 		if o.can.inspector != nil {
@@ -177,14 +180,18 @@ func roleOf(name string) Role {
 	return Candidate // or a pre-candidate
 }
 
-// hasRun reports whether the node has started and become ready at least once.
-func (o *observer) hasRun(node string) bool {
-	return slices.ContainsFunc(o.cluster.Endpoints(), func(e cluster.Endpoint) bool { return e.ID == node && e.Started })
+// present returns the links between nodes that have run, and have not completed.
+func (o *observer) present() []cluster.Link {
+	shown := map[string]bool{}
+	for _, e := range o.cluster.Endpoints() {
+		shown[e.ID] = e.Started && !hasCompleted(e)
+	}
+	return slices.DeleteFunc(o.cluster.Links(), func(l cluster.Link) bool { return !shown[l.From] || !shown[l.To] })
 }
 
-// present returns the links between nodes that have run.
-func (o *observer) present() []cluster.Link {
-	return slices.DeleteFunc(o.cluster.Links(), func(l cluster.Link) bool { return !o.hasRun(l.From) || !o.hasRun(l.To) })
+// hasCompleted reports whether a node is a job that has done its work.
+func hasCompleted(e cluster.Endpoint) bool {
+	return e.State == cluster.Absent && (e.Role.Once || e.Role.MayEnd)
 }
 
 // links returns each direction between two nodes, with its faults.
@@ -193,6 +200,9 @@ func (o *observer) links(ctx context.Context) ([]Link, error) {
 	var all []Link
 	for _, l := range o.present() {
 		cut, faults := len(f.cutting(l)) > 0, f.others(l)
+		if o.proxy == nil {
+			cut, faults = o.packets.on(l)
+		}
 		i := slices.IndexFunc(all, func(o Link) bool { return o.From == l.From && o.To == l.To })
 		if i < 0 {
 			all = append(all, Link{From: l.From, To: l.To, Cut: cut, Faults: faults})

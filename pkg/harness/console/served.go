@@ -34,6 +34,8 @@ func (s *State) judgeByClients(written time.Time) {
 		s.Tone, state, but = Degraded, firstClause(s.Problems[0].Text), "but "
 	}
 	switch {
+	case s.Load == "":
+		s.Headline = state + "."
 	case s.Load != loadRuns:
 		s.Tone, s.Headline = Degraded, state+". The clients are stopped, so it is not observed whether they can write."
 	case !slices.ContainsFunc(s.Nodes, Node.answers):

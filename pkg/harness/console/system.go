@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/observe"
@@ -31,7 +32,7 @@ func abilitiesOf(s *system.System, c *cluster.Cluster) abilities {
 	if s.Has(system.Peers) {
 		a.actions = append(a.actions, Isolate, Cut, Delay, Heal)
 	}
-	if s.Has(system.Messages) {
+	if s.Has(system.Messages) || s.Has(system.Peers) && c.LAN() != nil {
 		a.actions = append(a.actions, Drop)
 	}
 	for _, action := range []string{Transfer, Remove, Add, Snapshot} {
@@ -59,7 +60,7 @@ func abilitiesOf(s *system.System, c *cluster.Cluster) abilities {
 		see(s.ShowsTerm(), "term", "the term")
 	}
 	see(s.ShowsCommit(), "committed", "what is committed")
-	if len(hidden) > 0 {
+	if len(hidden) > 0 && !s.Compose {
 		a.hidden = fmt.Sprintf("Not observed: %s. The system file of %s does not say where to read it.", list(hidden), s.Name)
 	}
 	return a
@@ -70,7 +71,11 @@ func (c *Console) allows(do string) error {
 	if slices.Contains(c.can.actions, do) {
 		return nil
 	}
-	return refuse(http.StatusBadRequest, "do %q: for %s it must be %s", do, c.system.Name, strings.Join(c.can.actions, ", "))
+	remedy := ""
+	if do == check.FaultPower && c.system.Has(system.Disk) {
+		remedy = "; for power, start the cluster with up --disks"
+	}
+	return refuse(http.StatusBadRequest, "do %q: for %s it must be %s%s", do, c.system.Name, strings.Join(c.can.actions, ", "), remedy)
 }
 
 // newReaders returns a reader for each node that has status pages.

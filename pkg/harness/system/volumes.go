@@ -75,6 +75,7 @@ func (s *System) Portable() *System {
 	all := []*Container{&portable.Container}
 	for i := range portable.Roles {
 		all = append(all, &portable.Roles[i].Container)
+		portable.Roles[i].Publish = nil // no run opens these ports
 	}
 	for _, c := range all {
 		if c.Volumes = slices.Clone(c.Volumes); c.Pinned != nil {

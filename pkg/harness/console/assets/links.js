@@ -6,10 +6,10 @@ import { color } from "./nodes.js";
 const width = 420, height = 330, radius = 118, size = 36;
 
 /** place returns where a node is on the circle; the first one is at the top. */
-function place(i, count) {
+function place(i, count, scale) {
   const angle = (2 * Math.PI * i) / count - Math.PI / 2;
   const low = count % 2 ? (radius / 2) * (1 - Math.cos(Math.PI / count)) : 0; // an odd number needs less space below the center
-  return [width / 2 + radius * 1.25 * Math.cos(angle), height / 2 + low + radius * Math.sin(angle)];
+  return [width / 2 + radius * 1.25 * Math.cos(angle), height / 2 + low + radius * Math.sin(angle)].map((n) => n * scale);
 }
 
 /** line returns the ends of an arrow. The two directions are side by side. */
@@ -58,14 +58,15 @@ export function links(parent, fault, request) {
   let shown = "", arrows, circles;
   const build = (state) => {
     parent.replaceChildren();
-    const drawing = element(parent, "svg:svg", { viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": "Links between the nodes" });
-    const at = new Map(state.nodes.map((node, i) => [node.id, place(i, state.nodes.length)]));
+    const scale = Math.max(1, state.nodes.length / 6); // many nodes need a larger circle
+    const drawing = element(parent, "svg:svg", { viewBox: `0 0 ${width * scale} ${height * scale}`, role: "group", "aria-label": "Links between the nodes" });
+    const at = new Map(state.nodes.map((node, i) => [node.id, place(i, state.nodes.length, scale)]));
     arrows = state.links.filter((l) => at.has(l.from) && at.has(l.to))
       .map((l) => [l.from, l.to, arrow(drawing, l.from, l.to, line(at.get(l.from), at.get(l.to)), state.actions.includes("cut"), fault, request)]);
     circles = state.nodes.map((node) => {
       const [cx, cy] = at.get(node.id), group = element(drawing, "svg:g", { "aria-hidden": "true" });
       element(group, "svg:circle", { cx, cy, r: size });
-      element(group, "svg:text", { x: cx, y: cy - 6, class: "name" }, node.id);
+      element(group, "svg:text", { x: cx, y: cy - 6, class: "name" }, node.id).style.fontSize = `${Math.max(8, Math.min(16, 105 / node.id.length))}px`;
       const role = element(group, "svg:text", { x: cx, y: cy + 11 });
       return (now) => {
         set(group, { class: `node ${color(node.id)} ${now.role}` });

@@ -5,8 +5,13 @@ import { element, once, set } from "./dom.js";
 const span = 60; // seconds
 const words = { runs: "Runs", leader: "Leader", follower: "Follower", candidate: "Candidate", paused: "Paused", down: "Down", silent: "No answer" };
 
+const order = new Map(); // the position of each node, from 0
+
 /** color returns the class that gives a node its color, for as long as it exists. */
-export const color = (id) => `node${((Number(id.slice(1)) - 1) % 9) + 1}`;
+export function color(id) {
+  if (!order.has(id)) order.set(id, /^n[1-9]\d*$/.test(id) ? Number(id.slice(1)) - 1 : order.size);
+  return `node${(order.get(id) % 9) + 1}`;
+}
 
 /** name is what the lane says about a time. */
 const name = (s) => s.role === "leader" ? `term ${s.term}` : ["down", "paused"].includes(s.role) ? s.role : "";
@@ -81,6 +86,7 @@ function clients(parent, request) {
   let action;
   load.addEventListener("click", once(load, () => request({ do: action })));
   return ({ clients: seconds, load: state, actions }, now) => {
+    article.hidden = !state;
     action = state === "stopped" ? "start-load" : "stop-load";
     set(load, { hidden: state && actions.includes(action) ? null : "", "data-do": action }, state === "stopped" ? "Start clients" : "Stop clients");
     const second = Math.floor(now / 1000);

@@ -84,6 +84,7 @@ func (e entry) mountDevices(dev string) error {
 	}
 	for name, target := range map[string]string{
 		"fd": "/proc/self/fd", "stdin": "/proc/self/fd/0", "stdout": "/proc/self/fd/1", "stderr": "/proc/self/fd/2", "ptmx": "pts/ptmx",
+		"core": "/proc/kcore",
 	} {
 		errs = append(errs, os.Symlink(target, dev+"/"+name))
 	}

@@ -76,6 +76,9 @@ func NewHost(c Config) (_ *Host, err error) {
 	if h.Host, err = machine.NewHost(base, c.Name, c.Address, c.Network); err != nil {
 		return nil, err
 	}
+	for _, text := range lowered(h.limits) {
+		c.Logger.Warn("a limit is lower than the file says", "node", c.Place.Name, "limit", text)
+	}
 	h.NoProcessIDs = c.System.HasOwnProcessIDs()
 	if err := h.prepare(c); err != nil {
 		return nil, errors.Join(fmt.Errorf("the image %s: %w", c.System.ImageName(), err), h.Close())
@@ -110,6 +113,9 @@ func (h *Host) prepare(c Config) (err error) {
 	}
 	if _, err := os.Lstat(v.file("/tmp")); err != nil { // the way to the node's folder would otherwise make one that only root can write to
 		errs = append(errs, makeFolders(v.file("/tmp")), os.Chmod(v.file("/tmp"), 0o777|os.ModeSticky))
+	}
+	if c.System.Compose { // scripts look for it
+		errs = append(errs, v.replace("/.dockerenv", nil))
 	}
 	h.dir = path.Join("/", cmp.Or(c.System.WorkingDir, h.image.Config.WorkingDir))
 	h.setVariables(c)

@@ -22,6 +22,8 @@ const (
 	FaultClock     = "clock"     // Nodes have a wrong wall clock
 	FaultDrift     = "drift"     // Nodes have clocks that run at Rate
 	FaultFailpoint = "failpoint" // Target is a point in the program, and Then says what happened to Nodes there
+	FaultReaddress = "readdress" // Nodes are down, and get other addresses
+	FaultDNS       = "dns"       // Nodes get late or wrong answers from the name server
 )
 
 // What a failpoint can do, besides FaultKill and FaultPower.
@@ -119,7 +121,7 @@ func (f Fault) End() int64 {
 // Kills reports whether the fault ends the processes of its nodes.
 func (f Fault) Kills() bool {
 	kind := cmp.Or(f.Then, f.Kind)
-	return kind == FaultKill || kind == FaultPower || kind == FaultStop || kind == FaultRestart
+	return kind == FaultKill || kind == FaultPower || kind == FaultStop || kind == FaultRestart || kind == FaultReaddress
 }
 
 // HampersDisk reports whether file operations of the fault's nodes may hang or fail.

@@ -90,8 +90,12 @@ func likelyCause(f Fault, effect string, machines bool) string {
 		return "; its nodes had no unsynced data in ${data}: see that they keep their files there, and write before the fault"
 	case effect == "fired":
 		return "; no message matched: check `when`"
+	case effect == "addresses":
+		return "; the subnet has no unused address: make it larger"
 	case effect != "hits":
 		return ""
+	case f.Kind == FaultDNS:
+		return "; its nodes looked up no name while it lasted: let it last longer, or restart a service that they call meanwhile"
 	case f.Kind == FaultDisk:
 		return "; no file operation met it: the node must keep its files in ${data}, and write or sync while the fault lasts" +
 			"; a full disk stops only writes that need new space"

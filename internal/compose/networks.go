@@ -3,6 +3,7 @@ package compose
 import (
 	"cmp"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -87,14 +88,21 @@ func (r *reader) networks(s types.ServiceConfig, taken map[netip.Addr]bool) []sy
 	case "bridge", "default":
 		return []system.Attachment{{Name: "bridge"}}
 	default:
-		r.refuse(s.Name, "network_mode: "+s.NetworkMode, "remove it, and call services by their names")
+		if owner := r.stackOf(s); owner != "" {
+			return []system.Attachment{{Service: r.names[owner]}}
+		}
+		r.refuse(s.Name, "network_mode: "+s.NetworkMode, "remove it and call services by their names, or leave the service out with --without")
 	}
 	var fixed, others []system.Attachment
 	for _, name := range s.NetworksByPriority() {
 		own, pools := cmp.Or(s.Networks[name], &types.ServiceNetworkConfig{}), r.Networks[name].Ipam.Config
 		a := system.Attachment{Name: name, Aliases: own.Aliases}
+		if full := r.Networks[name].Name; full != plainName(r.Name)+"_"+name && domain.MatchString(full) {
+			a.Domain = full
+		}
 		if own.Ipv4Address == "" {
 			a.Addresses = freeAddresses(pools, s.GetScale(), taken)
+			a.Dynamic = len(a.Addresses) > 0
 			others = append(others, a)
 			continue
 		}
@@ -112,6 +120,26 @@ func (r *reader) networks(s types.ServiceConfig, taken map[netip.Addr]bool) []sy
 		}
 	}
 	return append(fixed, others...)
+}
+
+// domain matches the names of networks that can be part of a host's name.
+var domain = regexp.MustCompile(`^[\w.-]{1,253}$`)
+
+// stackOf follows network_mode to the service that has a network stack of its own; "" if that leads out of the project, or in a circle.
+func (r *reader) stackOf(s types.ServiceConfig) string {
+	names := r.ServiceNames()
+	for range names {
+		i := slices.IndexFunc(names, func(name string) bool {
+			return s.NetworkMode == types.ServicePrefix+name || s.NetworkMode == types.ContainerPrefix+cmp.Or(r.Services[name].ContainerName, r.Name+"-"+name+"-1")
+		})
+		if i < 0 {
+			break
+		}
+		if s = r.Services[names[i]]; !strings.Contains(s.NetworkMode, ":") {
+			return s.Name
+		}
+	}
+	return ""
 }
 
 // freeAddresses takes up to "count" addresses from the pools of a network.

@@ -95,11 +95,11 @@ func (t *timeline) mix() {
 	}
 }
 
-// works reports whether a move will probably have an effect. Many programs never read a clock, so its faults are in doubt from the
-// beginning. And two services may never talk.
+// works reports whether a move will probably have an effect. Many programs never read a clock or look up a name, so these faults are in
+// doubt from the beginning. And two services may never talk.
 func (t *timeline) works(m move) bool {
 	had, begun := t.known.Effects[m.fault]
-	return m.fault != "" && !m.OfServices && (had || !begun && !m.OnClock)
+	return m.fault != "" && !m.OfServices && m.fault != "dns" && (had || !begun && !m.OnClock)
 }
 
 // ensureEffect adds an episode if all faults so far may meet nothing, which would make the run unknown.

@@ -29,7 +29,7 @@ func (m Manifest) Difference(n Manifest) string {
 		return fmt.Sprintf("the file, flags or program of the system %q differ", m.System)
 	case m.identified() && n.identified() && len(changed) > 0:
 		return "the contents of " + some(changed) + " differ"
-	case !slices.Equal(m.Without, n.Without):
+	case !slices.Equal(n.known(m.Without), m.known(n.Without)):
 		return "the values of --faults differ"
 	case m.Seed != n.Seed:
 		return fmt.Sprintf("the seeds are %d and %d", m.Seed, n.Seed)
@@ -37,6 +37,13 @@ func (m Manifest) Difference(n Manifest) string {
 		return fmt.Sprintf("they have %d and %d shards", m.Shards, n.Shards)
 	}
 	return ""
+}
+
+// known leaves out the kinds of faults that the harness did not have yet when the hunt began.
+func (m Manifest) known(kinds []string) []string {
+	return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
+		return len(m.Unavailable) > 0 && m.Unavailable[kind] == "" && !slices.Contains(m.Faults, kind) && !slices.Contains(m.Without, kind)
+	})
 }
 
 // some names the first of a list.

@@ -29,6 +29,8 @@ func All() []stage.Drawn {
 		&Message{Type: message.Corrupt},
 		new(Preset),
 		&Trigger{},
+		&DNS{},
+		&Readdress{},
 	}
 }
 

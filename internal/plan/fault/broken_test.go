@@ -89,11 +89,14 @@ func broken() map[string][]trial {
 
 func TestAll_AFaultThatCannotLandMakesTheRunUnknown(t *testing.T) {
 	for _, f := range fault.All() {
-		if len(broken()[f.Key()]) == 0 {
+		if len(broken()[f.Key()])+len(brokenInContainers()[f.Key()]) == 0 {
 			t.Errorf("no run breaks the injection of %s: add one to broken", f.Key())
 		}
 		for _, c := range broken()[f.Key()] {
 			t.Run(f.Key(), func(t *testing.T) { c.expect(t, check.Unknown) })
+		}
+		for _, c := range brokenInContainers()[f.Key()] {
+			t.Run(f.Key(), func(t *testing.T) { c.expectInContainers(t, 2) })
 		}
 	}
 }

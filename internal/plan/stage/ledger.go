@@ -81,6 +81,9 @@ func (l *Ledger) exited(f Fault, exit cluster.Exit, now cluster.Snapshot) *Entry
 	return e
 }
 
+// ID returns a name that no other fault of the run has. A repeated step gives its Name to several.
+func (e *Entry) ID() string { return fmt.Sprint(e.Name, " ", e.number) }
+
 // Lifted notes when the fault ceased to act, for an entry that is closed later.
 func (e *Entry) Lifted(when int64) { e.lifted = when }
 

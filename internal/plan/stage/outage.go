@@ -48,6 +48,9 @@ func (e *Entry) Dead(ctx context.Context, s *Stage) {
 	e.HaltedProcesses(s)
 	for i := range e.Outages {
 		o := &e.Outages[i]
+		if s.System.SharesStack(slices.Index(s.Cluster.Nodes(), o.Node)) { // the other node may listen on its ports
+			continue
+		}
 		for _, address := range slices.Sorted(maps.Values(s.Endpoint(o.Node).Listen)) {
 			if staysOpen(ctx, address) {
 				o.Sign, o.SignAt = "accepted a connection at "+address, record.Monotonic()

@@ -49,6 +49,8 @@ type Options struct {
 	Machines  bool // each node gets a machine of its own; the caller must be a site of package machine
 	Clients   bool // faults can hit clients that use the network's Entrance; with Machines, they get a machine
 
+	Readdress bool // lets nodes trade addresses in Readdress; the harness's own calls then pass the switch, which is slower
+
 	Functions bool // enables failpoints at functions: the nodes are traced
 	Coverage  bool // with Functions: enables Failpoints.Survey and Failpoints.Coverage
 

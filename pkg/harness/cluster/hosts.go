@@ -38,7 +38,7 @@ func (s *starter) newHost(i int, id, dir string) (host.Owned, error) {
 		return s.newContainer(i, c)
 	}
 	if s.opts.Machines {
-		return machine.NewHost(c, s.opts.System.HostNames(i)[0], subnets(s.opts.System).Address(i), func() *os.File { return s.network.lan.Namespace(id) })
+		return machine.NewHost(c, hostName(s.opts.System, i), firstAddress(s.opts.System, i), func() *os.File { return s.network.lan.Namespace(id) })
 	}
 	for _, name := range c.System.Ports {
 		if base := s.opts.Ports.first(name); base != 0 {
@@ -60,12 +60,12 @@ func (s *starter) newContainer(i int, c local.Config) (host.Owned, error) {
 		shared = filepath.Join(filepath.Dir(c.Place.Dir), network.Clients) // the folder of the test commands
 	}
 	h, err := container.NewHost(container.Config{
-		Config: c, Image: img, Path: sys.PathVariable(i), Hosts: hostsFile(sys, i), Shared: shared, Storage: &s.storage, Job: sys.Roles.Of(i).Once,
+		Config: c, Image: img, Path: sys.PathVariable(i), Shared: shared, Storage: &s.storage, Job: sys.Roles.Of(i).Once,
 		Keeper: func(v system.Volume) (system.Place, system.Volume) {
 			keeper, kept := sys.Home(v, i, size)
 			return system.Place{Dir: filepath.Join(filepath.Dir(c.Place.Dir), system.NodeNames(sys, size)[keeper])}, kept
 		},
-		Name: sys.HostNames(i)[0], Address: subnets(sys).Address(i), Network: func() *os.File { return s.network.lan.Namespace(c.Place.Name) },
+		Name: hostName(sys, i), Address: firstAddress(sys, i), Network: func() *os.File { return s.network.lan.Namespace(c.Place.Name) },
 	})
 	if err != nil {
 		return nil, &SettingsError{fmt.Errorf("%s: %w", c.Place.Name, err)}

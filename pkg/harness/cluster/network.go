@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/host"
 	"whitewater/internal/host/local"
 	"whitewater/internal/network"
+	"whitewater/internal/network/dns"
 	"whitewater/internal/network/lan"
 	"whitewater/internal/network/proxy"
 	"whitewater/internal/network/relay"
@@ -48,6 +49,9 @@ type wiring struct {
 	url     string         // of its control API
 	lan     *lan.LAN       // nil unless the nodes run on machines
 	local   localWays
+	names   *dns.Server // nil unless some nodes run in images
+	zone    *zone       // likewise
+	movable []string    // the nodes whose addresses may change
 }
 
 func layoutOf(o *Options, nodes []*Node) network.Layout {
@@ -56,8 +60,17 @@ func layoutOf(o *Options, nodes []*Node) network.Layout {
 	if !s.Network().Has(network.Sockets) || s.Network().Has(network.Packets) && s.Has(system.Services) { // faults also act between services without ports
 		y.Peer = []string{""}
 	}
-	for _, n := range nodes {
+	y.Shares = map[string]string{}
+	names := system.NodeNames(s, max(s.Nodes, len(nodes)))
+	for i, n := range nodes {
 		y.Nodes, y.Listen[n.ID] = append(y.Nodes, n.ID), n.place.Listen
+		stack := s.StackOf(i)
+		if stack != i {
+			y.Shares[n.ID] = names[stack]
+		}
+		if s.Of(i).HasImage() {
+			y.Containers = append(y.Containers, names[stack])
+		}
 	}
 	return y
 }
@@ -142,6 +155,9 @@ func (w *wiring) setPower(nodes []*Node, on bool) error {
 func (w *wiring) close() error {
 	if w.Network == nil {
 		return nil
+	}
+	if w.names != nil {
+		return errors.Join(w.names.Close(), w.Close())
 	}
 	return w.Close()
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -47,7 +48,7 @@ func (s *starter) connect(ctx context.Context) error {
 		n.spec = spec
 		s.roster.mu.Unlock()
 	}
-	return nil
+	return s.serveNames()
 }
 
 // launch starts the processes of nodes and waits until they are ready.
@@ -68,6 +69,7 @@ func (s *starter) launch(ctx context.Context, nodes []*Node) error {
 
 // launchGroup starts nodes at the same time, and then their further processes.
 func (s *starter) launchGroup(ctx context.Context, group []*Node) error {
+	defer s.network.zone.announce(group)()
 	for _, n := range group {
 		if err := s.roster.endSides(n); err != nil {
 			return err
@@ -237,6 +239,11 @@ const exitTime = time.Second
 
 // startProcess starts one process of a node or a side, and tells the network and the node's view of it.
 func (s *starter) startProcess(ctx context.Context, n *Node, c host.Command) (host.Process, error) {
+	if s.opts.System.Compose && !n.isSide() { // as Docker does at each start
+		if err := s.writeNames(slices.Index(s.roster.nodes, n)); err != nil {
+			return nil, fmt.Errorf("start %s: %w", n.ID, err)
+		}
+	}
 	var failed int64
 	if n.disk != nil {
 		failed = n.disk.Failed()

@@ -47,6 +47,9 @@ const (
 	TestCommands Ability = "tests"
 	NoLoad       Ability = "no_load"
 
+	DNS              Ability = "dns"
+	DynamicAddresses Ability = "dynamic_addresses"
+
 	SurvivesDamage Ability = "survives.damage"
 	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
 	// also after a restart.
@@ -137,6 +140,8 @@ func abilities() []ability {
 		{Data, "a service with data that is not spared", "data: true", (*System).hasData},
 		{Clients, "built-in clients", "client", (*System).hasClients},
 		{TestCommands, "test commands of its own", "tests", (*System).hasTests},
+		{DNS, "services that find each other through a name server", "a compose file", (*System).usesDNS},
+		{DynamicAddresses, "a service whose address can change", "a compose file that does not fix it by ipv4_address or a placeholder", func(s *System) bool { return len(s.Movable()) > 0 }},
 		{NoLoad, "runs without load", "a compose file without client and tests", func(s *System) bool { return !s.hasClients() && !s.hasTests() }},
 	}
 }

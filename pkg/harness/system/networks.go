@@ -15,6 +15,28 @@ type Attachment struct {
 	Name      string         `yaml:"name"`      // of the network
 	Addresses yamlfile.Words `yaml:"addresses"` // one for each node, such as 172.20.0.5/24; default: the harness chooses
 	Aliases   yamlfile.Words `yaml:"aliases"`   // further names of the service in this network
+
+	Dynamic bool   `yaml:"dynamic"` // the Addresses are only the first ones, and a fault may change them
+	Domain  string `yaml:"domain"`  // what may follow a name and a dot in a look-up; default: as Compose calls the network
+	Service string `yaml:"service"` // in place of all other keys: the nodes use the network stack of that service's first node
+}
+
+// StackOf returns the position of the node whose network stack the i-th node uses. That is usually i.
+func (s *System) StackOf(i int) int {
+	if given := s.Roles.Of(i).Networks; len(given) > 0 && given[0].Service != "" {
+		return named(s, given[0].Service)
+	}
+	return i
+}
+
+// SharesStack reports whether the i-th node and another one use the same network stack.
+func (s *System) SharesStack(i int) bool {
+	for other := range s.Nodes {
+		if other != i && s.StackOf(other) == s.StackOf(i) {
+			return true
+		}
+	}
+	return false
 }
 
 // Attachments returns those of each node.
@@ -52,11 +74,16 @@ func (r Role) validateNetworks(role yamlfile.Value, all Roles, position int) {
 	}
 	for i, a := range r.Networks {
 		v := role.At("networks", i)
-		if a.Name == "" {
+		if a.Service != "" {
+			r.validateSharing(v, a, all)
+		} else if a.Name == "" {
 			v.Wrong("missing: write the name of the network, as in {name: back}")
 		}
 		if n := len(a.Addresses); n > 0 && n != r.Size() {
 			v.Wrong("the service has %d nodes, and addresses for %d: give each its own, or none", r.Size(), n)
+		}
+		if a.Domain != "" && !anyName.MatchString(a.Domain) {
+			v.At("domain").Wrong("%q: write a name of letters, digits, dashes and dots", a.Domain)
 		}
 		for _, alias := range a.Aliases {
 			if !anyName.MatchString(alias) {
@@ -75,6 +102,17 @@ func (r Role) validateNetworks(role yamlfile.Value, all Roles, position int) {
 			}
 			taken = append(taken, address.Addr())
 		}
+	}
+}
+
+func (r Role) validateSharing(v yamlfile.Value, a Attachment, all Roles) {
+	switch other := all.Named(a.Service); {
+	case other.Name == "":
+		v.At("service").Unresolved("unknown service: choose from %s", yamlfile.Join(all.Names()))
+	case len(other.Networks) > 0 && other.Networks[0].Service != "":
+		v.At("service").Wrong("%s has no network stack of its own: name a service that has one", other.Name)
+	case len(r.Networks) > 1 || a.Name != "" || len(a.Addresses)+len(a.Aliases) > 0:
+		v.Wrong("the service has the networks of %s: remove all else under networks", other.Name)
 	}
 }
 

@@ -1,0 +1,83 @@
+package fault_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+
+	"whitewater/cmd/cmdtest"
+	"whitewater/internal/image"
+	"whitewater/internal/image/imagetest"
+)
+
+// In shopFile, api listens only at the address of its host name. front prints what its first address and its name lead to.
+const shopFile = `
+x-box: &box {image: "box:1", pull_policy: never, stop_grace_period: 10ms}
+services:
+  api: &server
+    <<: *box
+    expose: [80]
+    command: ["mkdir -p /www; hostname >/www/index.html; exec httpd -f -h /www -p $$(hostname -i):80"]
+  other: *server
+  front:
+    <<: *box
+    depends_on: [api]
+    command:
+      - |
+        kept=$$(nslookup -type=a api | awk '/^Address/ && !/:53/ { print $$2 }')
+        while sleep 0.1; do echo "kept=$$(wget -qO- http://$$kept/), named=$$(wget -qO- http://api/)."; done
+`
+
+func sees(line string) string {
+	return "{await: {printed: {of: front, line: '" + line + "'}}, within: 30s}, "
+}
+
+// brokenInContainers is like broken for the faults that need a compose file.
+func brokenInContainers() map[string][]trial {
+	full := []string{"services:", "networks: {default: {ipam: {config: [{subnet: 172.20.0.0/29}]}}}\nservices:", "other: *server", "other: {<<: *server, scale: 3}"}
+	return map[string][]trial{
+		"dns":       {{"{dns: {of: api, error: servfail}}, " + sees("named=api"), nil, "looked up no name"}},
+		"readdress": {{"{readdress: api}, {restart: api}", full, "no unused address"}},
+	}
+}
+
+func TestContainers_FaultsThatLand(t *testing.T) {
+	trial{
+		steps: "{dns: {of: front, error: servfail}}, " + sees("kept=api, named=[.]") + "{heal: all}, " + sees("named=api") +
+			"{readdress: [api, other]}, {restart: [api, other]}, " + sees("kept=other, named=api") +
+			"{readdress: other}, {restart: other}, {kill: api}, {restart: api}, " + sees("kept=, named=api"),
+	}.expectInContainers(t, 0)
+}
+
+func (c trial) expectInContainers(t *testing.T, code int) {
+	if testing.Short() {
+		t.Skip("starts real processes")
+	}
+	t.Parallel()
+	dir, files := imagetest.TempDir(t), imagetest.Programs(t, "busybox")
+	for applet := range strings.FieldsSeq("sh mkdir hostname httpd nslookup awk sleep wget") {
+		files = append(files, imagetest.Link("bin/"+applet, "busybox"))
+	}
+	for name, text := range map[string]string{
+		"compose.yaml": strings.NewReplacer(c.changes...).Replace(shopFile),
+		"trial.yaml":   "name: trial\nload: {off: true}\ntimeline: [" + sees("kept=api, named=api") + c.steps + "]\n",
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	archive := imagetest.Save(t, "box:1", imagetest.New(t, v1.Config{Entrypoint: []string{"sh", "-c"}}, files))
+	cmd := exec.Command(filepath.Join(cmdtest.Bin(t), "harness"), "test", "compose.yaml", "./trial.yaml", "--load", archive, "--tries", "1", "--seed", "1")
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), image.CacheVariable+"="+filepath.Join(dir, "cache"))
+	said, err := cmd.CombinedOutput()
+	if strings.Contains(string(said), "harness doctor says how to allow") {
+		t.Skipf("needs machines: %s", said)
+	}
+	if cmd.ProcessState.ExitCode() != code || !strings.Contains(string(said), c.says) {
+		t.Errorf("%v, want the exit code %d and %q:\n%s", err, code, c.says, said)
+	}
+}

@@ -9,10 +9,12 @@ import (
 	"syscall"
 	"time"
 
+	"whitewater/pkg/harness/system"
+
 	"golang.org/x/sys/unix"
 )
 
-// downTime is how long a cluster may take to stop before it is killed.
+// downTime is how long a cluster may take to stop before it is killed, in addition to State.Grace.
 const downTime = 20 * time.Second
 
 // Down stops the cluster in dir.
@@ -25,7 +27,7 @@ func Down(dir string, out io.Writer) error {
 		_, err := fmt.Fprintln(out, "no cluster is up")
 		return errors.Join(err, removeState(dir))
 	}
-	if err := terminate(s.Pid); err != nil {
+	if err := terminate(s.Pid, downTime+s.Grace); err != nil {
 		return err
 	}
 	if err := removeState(dir); err != nil {
@@ -35,8 +37,8 @@ func Down(dir string, out io.Writer) error {
 	return err
 }
 
-// terminate ends a process with SIGTERM, or with SIGKILL after downTime, and waits for it. Its children end with it.
-func terminate(pid int) error {
+// terminate ends a process with SIGTERM, or with SIGKILL if that takes too long, and waits for it. Its children end with it.
+func terminate(pid int, within time.Duration) error {
 	fd, err := unix.PidfdOpen(pid, 0)
 	if errors.Is(err, unix.ESRCH) {
 		return nil
@@ -49,7 +51,7 @@ func terminate(pid int) error {
 		if err := unix.PidfdSendSignal(fd, sig, nil, 0); err != nil && !errors.Is(err, unix.ESRCH) {
 			return fmt.Errorf("%v to process %d: %w", sig, pid, err)
 		}
-		if ended, err := awaitEnd(fd, downTime); ended || err != nil {
+		if ended, err := awaitEnd(fd, within); ended || err != nil {
 			return err
 		}
 	}
@@ -82,4 +84,14 @@ func removeState(dir string) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// longestGrace returns the longest stop_grace_period of a system's nodes.
+func longestGrace(sys *system.System) (longest time.Duration) {
+	for _, own := range sys.Kinds() {
+		if own.StopGracePeriod != nil {
+			longest = max(longest, time.Duration(*own.StopGracePeriod))
+		}
+	}
+	return longest
 }

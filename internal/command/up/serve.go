@@ -65,7 +65,7 @@ func serve(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (err e
 		return err
 	}
 	defer func() { err = errors.Join(err, ports.Close(), removeState(f.Dir)) }()
-	v.Ports = ports.Ports
+	v.Ports, v.State.Grace = ports.Ports, longestGrace(s.System)
 	dir := clusterDir(f.Dir)
 	if err := errors.Join(ids.RemoveAll(dir), os.Mkdir(dir, 0o755), rosterOf(s.System, v.size(), dir).write(f.Dir)); err != nil {
 		return err

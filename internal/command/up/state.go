@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/prometheus/procfs"
 
@@ -26,7 +27,8 @@ type State struct {
 	Metrics string `json:"metrics"` // URL of the harness's metrics
 
 	Socket inside.Address `json:"socket"`
-	Run    string         `json:"run,omitempty"` // the folder of the run that "harness test --hold" keeps up; it has no console
+	Grace  time.Duration  `json:"grace,omitempty"` // how long the nodes may take to stop, if their file says so
+	Run    string         `json:"run,omitempty"`   // the folder of the run that "harness test --hold" keeps up; it has no console
 }
 
 // Node has the addresses of one node.

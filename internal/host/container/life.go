@@ -115,7 +115,7 @@ func (h *Host) startSession(in local.Namespaces, c host.Command) (p host.Process
 	if !h.System.TTY {
 		return h.StartSession(in, &s, c)
 	}
-	if s.Master, s.Slave, err = h.openTerminal(); err != nil {
+	if s.Master, s.Slave, err = h.OpenTerminal(); err != nil {
 		return nil, err
 	}
 	defer s.Slave.Close()

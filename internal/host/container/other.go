@@ -4,7 +4,6 @@ package container
 
 import (
 	"errors"
-	"os"
 	"syscall"
 
 	"whitewater/pkg/harness/system"
@@ -23,5 +22,3 @@ func dropCapabilities() error                { return errLinuxOnly }
 func awaitExit(int)                          {}
 func lowered([]system.Ulimit) []string       { return nil }
 func (*life) enter(func() error) error       { return errLinuxOnly }
-
-func (*Host) openTerminal() (_, _ *os.File, _ error) { return nil, nil, errLinuxOnly }

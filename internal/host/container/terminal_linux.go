@@ -13,27 +13,6 @@ func mountTerminals(dir string) error {
 	return unix.Mount("devpts", dir, "devpts", unix.MS_NOSUID|unix.MS_NOEXEC, "newinstance,ptmxmode=0666,mode=0666")
 }
 
-// openTerminal returns both ends of a new terminal in the container's /dev/pts.
-func (h *Host) openTerminal() (master, slave *os.File, err error) {
-	if h.site.terminals == "" {
-		return nil, nil, errors.New("this host does not allow to mount devpts, so run the command without a terminal")
-	}
-	if master, err = os.OpenFile(h.site.terminals+"/ptmx", os.O_RDWR|unix.O_NOCTTY, 0); err != nil {
-		return nil, nil, err
-	}
-	err = control(master, func(fd int) error {
-		number, err := unix.IoctlGetUint32(fd, unix.TIOCGPTN)
-		if err = errors.Join(err, unix.IoctlSetPointerInt(fd, unix.TIOCSPTLCK, 0)); err == nil {
-			slave, err = os.OpenFile(fmt.Sprint(h.site.terminals, "/", number), os.O_RDWR|unix.O_NOCTTY, 0)
-		}
-		return err
-	})
-	if err != nil {
-		return nil, nil, errors.Join(wrap("open a terminal", err), master.Close())
-	}
-	return master, slave, nil
-}
-
 // connectStreams sets the input and the outputs of the program. The root must have changed.
 func (e entry) connectStreams() error {
 	if e.OpenInput { // a reader of a pipe that it can write to never sees its end

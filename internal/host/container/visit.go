@@ -3,6 +3,7 @@ package container
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -11,6 +12,7 @@ import (
 	"strings"
 
 	"whitewater/internal/host"
+	"whitewater/internal/host/local"
 )
 
 // Visit implements [host.Visitable].
@@ -64,5 +66,10 @@ func lastValue(env []string, name string) string {
 	return ""
 }
 
-// OpenTerminal implements [host.Visitable].
-func (h *Host) OpenTerminal() (outer, inner *os.File, err error) { return h.openTerminal() }
+// OpenTerminal implements [host.Visitable] with the container's /dev/pts.
+func (h *Host) OpenTerminal() (outer, inner *os.File, err error) {
+	if h.site.terminals == "" {
+		return nil, nil, errors.New("this host does not allow to mount devpts, so run the command without a terminal")
+	}
+	return local.OpenTerminal(h.site.terminals+"/ptmx", h.site.terminals)
+}

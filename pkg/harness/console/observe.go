@@ -198,13 +198,15 @@ func hasCompleted(e cluster.Endpoint) bool {
 func (o *observer) links(ctx context.Context) ([]Link, error) {
 	f, err := o.faults(ctx)
 	var all []Link
+	places := map[[2]string]int{} // in all
 	for _, l := range o.present() {
 		cut, faults := len(f.cutting(l)) > 0, f.others(l)
 		if o.proxy == nil {
 			cut, faults = o.packets.on(l)
 		}
-		i := slices.IndexFunc(all, func(o Link) bool { return o.From == l.From && o.To == l.To })
-		if i < 0 {
+		i, seen := places[[2]string{l.From, l.To}]
+		if !seen {
+			places[[2]string{l.From, l.To}] = len(all)
 			all = append(all, Link{From: l.From, To: l.To, Cut: cut, Faults: faults})
 			continue
 		}

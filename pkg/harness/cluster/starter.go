@@ -339,6 +339,9 @@ func (n *Node) start(c host.Command) (host.Process, error) {
 
 // awaitReady waits until a node's new process can serve. "starts" is the number of start events from the node's earlier processes.
 func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
+	if err := s.runHooks(ctx, n); err != nil {
+		return err
+	}
 	await := s.awaitService
 	if n.role.Once {
 		await = s.awaitCompletion

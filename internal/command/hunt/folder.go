@@ -122,7 +122,7 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 		o := old.Manifest
 		f.Seed = cmp.Or(f.Seed, o.Seed)
 		m.Seed = f.Seed
-		if o.Digest != m.Digest && f.beganInRelease(o, name) {
+		if o.Digest != m.Digest && f.beganInRelease(o, d.System, name) {
 			o.Digest = m.Digest
 		}
 		difference := o.Difference(m)

@@ -3,6 +3,7 @@ package hunt
 import (
 	"embed"
 	"io/fs"
+	"slices"
 
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/suite"
@@ -14,8 +15,16 @@ import (
 //go:embed released
 var released embed.FS
 
-// beganInRelease reports whether a hunt was begun with the same flags, and with a released version of the shipped system "name".
-func (f *Command) beganInRelease(old huntfolder.Manifest, name string) bool {
+// beganInRelease reports whether a hunt was begun with the same flags, and with a released version of the shipped system "name", or
+// with a release's translation of the same compose file.
+func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, name string) bool {
+	isSubject := func(sys *system.System) bool {
+		then, _, err := f.subject(sys)
+		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)
+	}
+	if now.Compose {
+		return isSubject(releasedTranslation(now))
+	}
 	name = suite.ShippedName(name)
 	releases, _ := fs.Glob(released, "released/*") // the pattern is correct
 	for _, release := range releases {
@@ -27,9 +36,37 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, name string) bool {
 		if err != nil || f.Apply(sys) != nil {
 			continue
 		}
-		if then, _, err := f.subject(sys); err == nil && (then.Digest == old.Digest || then.Portable == old.Portable) {
+		if isSubject(sys) {
 			return true
 		}
 	}
 	return false
+}
+
+// releasedTranslation returns a compose file's system as release 6b66484d described it. It names the keys of a container that existed then,
+// so that later ones drop out by themselves.
+func releasedTranslation(now *system.System) *system.System {
+	then := *now
+	then.Roles = nil
+	for _, r := range now.Roles {
+		r.Container = system.Container{
+			Image: r.Image, Build: r.Build, PullPolicy: r.PullPolicy, Entrypoint: r.Entrypoint, User: r.User, GroupAdd: r.GroupAdd,
+			ExtraHosts: r.ExtraHosts, WorkingDir: r.WorkingDir, Volumes: r.Volumes, Tmpfs: r.Tmpfs, ReadOnly: r.ReadOnly,
+			Healthcheck: r.Healthcheck, Pinned: r.Pinned,
+		}
+		if r.Build != nil {
+			r.Build = new(*r.Build)
+			r.Build.IfMissing = false
+		}
+		if r.Healthcheck != nil {
+			r.Healthcheck = new(*r.Healthcheck)
+			r.Healthcheck.StartInterval = 0
+		}
+		r.EndWithin, r.Presumed, r.Networks = 0, false, slices.Clone(r.Networks)
+		for i := range r.Networks {
+			r.Networks[i].Dynamic, r.Networks[i].Domain = false, ""
+		}
+		then.Roles = append(then.Roles, r)
+	}
+	return &then
 }

@@ -81,9 +81,6 @@ func (s *System) Portable() *System {
 		if c.Volumes = slices.Clone(c.Volumes); c.Pinned != nil {
 			c.Pinned = &Pinned{ID: c.Pinned.ID}
 		}
-		if s.Compose { // some releases have ignored these keys, and their hunts can be continued
-			c.InitProcess, c.Ulimits, c.TTY, c.StdinOpen = nil, nil, false, false
-		}
 		for i, text := range c.Volumes {
 			if strings.HasPrefix(text, ".") {
 				c.Volumes[i] = "${" + valueHere + "}/" + text

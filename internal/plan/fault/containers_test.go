@@ -26,6 +26,7 @@ services:
   front:
     <<: *box
     depends_on: [api]
+    restart: always
     command:
       - |
         kept=$$(nslookup -type=a api | awk '/^Address/ && !/:53/ { print $$2 }')

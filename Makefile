@@ -147,7 +147,7 @@ test-all: build ## run every test at full depth, with the manual's examples, the
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
-UNRACED := deploy mutants% packaging schemas internal/compat internal/conformance internal/doctest internal/upgrade internal/command/jepsen% \
+UNRACED := deploy mutants% packaging schemas internal/compat internal/conformance internal/differential internal/doctest internal/upgrade internal/command/jepsen% \
 	$(addprefix internal/,compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)

@@ -22,7 +22,7 @@ func layers() []struct{ subject, folders string } {
 		{"the judge", "judge"},
 		{"runs and their reports", "control hunt runner H/console H/export H/labnode H/page H/report H/scenario H/sweep H/view"},
 		{"the suite, which serves all commands and knows none", "suite"},
-		{"commands and tests", "command compat conformance doctest reference upgrade H/console/consoletest H/harnesstest"},
+		{"commands and tests", "command compat conformance differential doctest reference upgrade H/console/consoletest H/harnesstest"},
 	}
 }
 

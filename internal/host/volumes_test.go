@@ -26,6 +26,9 @@ type writer struct {
 }
 
 func twoWriters(t *testing.T, c containers, volumes ...string) (a, b writer) {
+	if testing.Short() {
+		t.Skip("starts many processes")
+	}
 	c = c.composed(t)
 	a.Host, b.Host = c.host(t, system.Container{Volumes: volumes}), c.host(t, system.Container{Volumes: volumes})
 	for _, w := range []*writer{&a, &b} {

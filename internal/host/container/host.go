@@ -35,7 +35,6 @@ type Config struct {
 	Keeper  func(system.Volume) (system.Place, system.Volume)
 	Storage *Storage // hosts that share volumes must have the same
 	Job     bool     // the node runs only once
-	Hosts   string   // the text of /etc/hosts; "": that of the site
 	Shared  string   // a folder beside the node's that has the same path inside; "": none
 
 	// These are the arguments of [machine.NewHost].
@@ -105,7 +104,7 @@ func (h *Host) prepare(c Config) (err error) {
 	if err := h.user.join(c.System.GroupAdd, table(v.file("/etc/group"))); err != nil {
 		return err
 	}
-	if err := h.SetNames(c.Hosts, ""); err != nil {
+	if err := h.SetNames("", ""); err != nil {
 		return err
 	}
 	errs := []error{

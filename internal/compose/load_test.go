@@ -108,7 +108,7 @@ func TestLoad_NamesWhatItCannotDo(t *testing.T) {
 		"x-whitewater: 3":                                "refuses: must be a mapping",
 		"x-whitewater:\n      spard: true":               `refuses: c.yaml:5:14: unknown key "spard"`,
 		"networks: {default: {ipv4_address: 10.77.0.1}}": "refuses: the harness itself uses",
-		"ports: [":                                       "refuses: c.yaml",
+		"ports: [": "refuses: c.yaml",
 	} {
 		s, err := load(t, "services:\n  a.b:\n    image: x\n    "+keys, Options{})
 		got := fmt.Sprint("refuses: ", err)

@@ -98,6 +98,9 @@ var (
 // IsSanitizer reports whether a line begins the report of a sanitizer or a race detector. No program prints that on purpose.
 func IsSanitizer(line string) bool { return sanitizer.MatchString(line) }
 
+// IsReport reports whether a line begins one of the [Reports].
+func IsReport(line string) bool { return reportOf(line) != nil }
+
 // reportOf returns the report that a line begins, or nil.
 func reportOf(line string) *Report {
 	for i := range reports {

@@ -107,3 +107,16 @@ func TestLoad_ErrorsShowNoSecret(t *testing.T) {
 		}
 	}
 }
+
+func TestLoad_NamesInRecordsAreNoSecrets(t *testing.T) {
+	s, err := Load([]string{project(t, ".env", "PRIMARY=database-1\nROUTING_KEY=orders\nPASS=sesame", "compose.yaml", `services:
+  database: {image: x, scale: 2, expose: [80], environment: [PRIMARY, PASS]}
+x-whitewater:
+  prometheus: {url: "http://$${listen.p80}", always: [{metric: 'lost{queue="$ROUTING_KEY"}', max: 0}]}`)}, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := fmt.Sprint(slices.Sorted(maps.Values(s.Secrets))); got != "[sesame]" {
+		t.Errorf("got %s", got)
+	}
+}

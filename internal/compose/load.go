@@ -68,6 +68,7 @@ func Load(paths []string, o Options) (*system.System, error) {
 		return nil, errors.New(r.withoutSecrets(err.Error()))
 	}
 	s.Environment, s.Secrets = r.used, r.secrets()
+	keepNames(s)
 	hider := secret.New(s.Secrets)
 	for _, line := range r.warnings.lines(r.label) {
 		s.Warnings = append(s.Warnings, hider.Hide(line))

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"whitewater/internal/secret"
+	"whitewater/pkg/harness/system"
 )
 
 // maxSecretFile is the size up to which the text of a file under secrets is hidden. A larger one is data, not a password or a key.
@@ -88,6 +89,22 @@ func (r *reader) isPublic(value string) bool {
 		}
 	}
 	return value == r.Name
+}
+
+// keepNames drops the secrets that name a node, a promise or a series of a metric. The judge must find these in a run's records.
+func keepNames(s *system.System) {
+	names := slices.Concat(system.NodeNames(s, s.Nodes), s.Promises)
+	rules := slices.Concat(s.Prometheus.Always, s.Prometheus.AfterRecovery)
+	for _, role := range s.Roles {
+		rules = slices.Concat(rules, role.Prometheus.Always, role.Prometheus.AfterRecovery)
+	}
+	for _, rule := range rules {
+		names = append(names, rule.Metric)
+	}
+	text := strings.Join(names, "\n")
+	maps.DeleteFunc(s.Secrets, func(origin, value string) bool {
+		return secret.New(map[string]string{origin: value}).Hide(text) != text
+	})
 }
 
 // quotedLine matches where compose-go quotes a line of variables that it cannot read.

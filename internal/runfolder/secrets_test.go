@@ -24,3 +24,24 @@ func TestHideSecrets_ChangesNeitherDataNorVerdicts(t *testing.T) {
 		}
 	}
 }
+
+func TestHideSecrets_KeepsWhatTheJudgeMatches(t *testing.T) {
+	s := &system.System{
+		Nodes: 1, Secrets: map[string]string{"ROUTING_KEY": "failed", "ALARMS": "corrupt|lost", "KEY": "sk_1234"},
+		Output: system.Output{Fail: []string{"corrupt|lost"}, Ignore: []string{`^panic: sk_\d+`}},
+	}
+	text, textErr := SystemText(s)
+	f, err := Create(t.TempDir(), Manifest{}, Description{System: text})
+	if err := errors.Join(textErr, err, os.Mkdir(f.Path("n1"), 0o755)); err != nil {
+		t.Fatal(err)
+	}
+	if stored, err := f.System(); err != nil || stored.Output.Fail[0] != "corrupt|lost" {
+		t.Errorf("%s (%v)", text, err)
+	}
+	for name, line := range map[string]string{"n1/stderr.log": "db: a.c:1: f: Assertion `x' failed.\n", JournalFile: `{"said":"panic: sk_1234"}` + "\n"} {
+		err := errors.Join(os.WriteFile(f.Path(name), []byte(line+`{"said":"sk_1234"}`), 0o644), f.HideSecrets(s))
+		if got, _ := os.ReadFile(f.Path(name)); err != nil || string(got) != line+`{"said":"XXXXXXX"}` {
+			t.Errorf("%s: %q (%v)", name, got, err)
+		}
+	}
+}

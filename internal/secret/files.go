@@ -63,9 +63,9 @@ func (h Hider) maskJSON(line []byte) []byte {
 	return hidden
 }
 
-// HideInYAML returns a document without the secrets. Those that are plain words stay where they could be names, which they cannot
-// below the keys in "free".
-func (h Hider) HideInYAML(text []byte, free ...string) ([]byte, error) {
+// HideInYAML returns a mapping without the secrets. Those that are plain words stay where they could be names, which they cannot
+// below the keys in "free". The keys in "kept" stay whole, if they are at the top.
+func (h Hider) HideInYAML(text []byte, kept []string, free ...string) ([]byte, error) {
 	if len(h.forms) == 0 {
 		return text, nil
 	}
@@ -73,7 +73,11 @@ func (h Hider) HideInYAML(text []byte, free ...string) ([]byte, error) {
 	if err := yaml.Load(text, &root); err != nil {
 		return nil, err
 	}
-	h.maskNode(&root, free, false)
+	for pair := range slices.Chunk(root.Content[0].Content, 2) {
+		if key := pair[0].Value; !slices.Contains(kept, key) {
+			h.maskNode(pair[1], free, slices.Contains(free, key))
+		}
+	}
 	return yaml.Dump(&root, yaml.WithIndent(2), yaml.WithCompactSeqIndent(false), yaml.WithLineWidth(-1))
 }
 

@@ -12,11 +12,12 @@ const secretWords = `pass|pw|secret|token|key|auth|cred|salt|private|cookie|sig`
 var (
 	secretName = regexp.MustCompile(`(?i)` + secretWords)
 	plainValue = regexp.MustCompile(`^(?:[\w.,/=-]{0,19}|[a-zA-Z.]+[ @][a-zA-Z. ]+)$`)
-	// setting matches switches, levels of logs, quantities, versions, addresses, and URLs without a path.
+	// setting matches switches, levels of logs, quantities, durations, versions, addresses, and URLs without a path.
 	setting = regexp.MustCompile(`^(?:(?i:true|false|none|null|(en|dis)abled?|trace|debug|info|warn(ing)?|error|fatal|panic|critical)` +
-		`|\d{1,5}[a-zA-Z]{0,3}|v?\d+(\.\d+)+|[a-z0-9.-]+:\d+|\w+://[\w.:-]+(/[a-z0-9_]{0,12})?|/[a-z0-9_./-]*|\.\.?/\S*)$`)
-	// inner matches a password in a URL, or in a list of options.
-	inner = regexp.MustCompile(`://[^/:@\s]*:(\S+)@|(?i:` + secretWords + `)\w*["']?\s*(?:=|:[\s"'])\s*["']?([^\s&;,"']+)`)
+		`|\d{1,5}[a-zA-Z]{0,3}|(\d{1,6}(\.\d+)?(h|m|[mun]?s))+|v?\d+(\.\d+)+|[a-z0-9.-]+:\d+|\w+://[\w.:-]+(/[a-z0-9_]{0,12})?|/[a-z0-9_./-]*|\.\.?/\S*)$`)
+	// inner matches a password in a URL, in a list of options, or after a flag.
+	inner = regexp.MustCompile(`://[^/:@\s]*:(\S+)@|(?i:` + secretWords + `)\w*["']?\s*(?:=|:[\s"'])\s*["']?([^\s&;,"']+)` +
+		`|(?:^|\s)--?[\w.-]*(?i:pass|password|secret|token|key|auth) +["']?([^\s"'-][^\s"']*)`)
 )
 
 // shortest is the length of the shortest secret. A shorter one is a part of too many other texts.
@@ -33,7 +34,7 @@ func Of(name, value string) []string {
 
 // In returns the secrets in a text that is known to be one: the text, its long lines, and the passwords within it.
 func In(text string) []string {
-	all := []string{strings.TrimSpace(text)}
+	all := []string{strings.TrimSpace(strings.TrimPrefix(text, "\uFEFF"))}
 	for line := range strings.Lines(all[0]) {
 		if line = strings.TrimSpace(line); len(line) >= distinct && line != all[0] {
 			all = append(all, line)
@@ -44,7 +45,7 @@ func In(text string) []string {
 
 func passwords(text string) (all []string) {
 	for _, found := range inner.FindAllStringSubmatch(text, -1) {
-		password := found[1] + found[2]
+		password := found[1] + found[2] + found[3]
 		all = append(all, password)
 		if plain, err := url.PathUnescape(password); err == nil && plain != password {
 			all = append(all, plain)

@@ -54,7 +54,7 @@ func (h Hider) Hide(text string) string { return string(mask([]byte(text), h.for
 
 // mask returns a copy of a text without these forms, or the text itself if it has none.
 func mask(text []byte, forms [][]byte) []byte {
-	masked, copied := text, false
+	masked, copied := maskShortened(text, forms), false
 	for _, form := range forms {
 		for from := 0; ; from++ {
 			skip := bytes.Index(text[from:], form)
@@ -65,10 +65,36 @@ func mask(text []byte, forms [][]byte) []byte {
 				continue
 			}
 			if !copied {
-				masked, copied = bytes.Clone(text), true
+				masked, copied = bytes.Clone(masked), true
 			}
 			copy(masked[from:], bytes.Repeat([]byte("X"), len(form)))
 		}
+	}
+	return masked
+}
+
+// ellipsis ends a line that the harness has shortened.
+const ellipsis = "…"
+
+// maskShortened is like mask, for the beginning of a form whose rest was cut off.
+func maskShortened(text []byte, forms [][]byte) []byte {
+	if !bytes.Contains(text, []byte(ellipsis)) {
+		return text
+	}
+	masked, end := bytes.Clone(text), 0
+	for part := range bytes.SplitSeq(text, []byte(ellipsis)) {
+		if end += len(part); end == len(text) {
+			break
+		}
+		for _, form := range forms {
+			for n := min(len(form)-1, len(part)); n >= shortest; n-- {
+				if bytes.HasSuffix(part, form[:n]) {
+					copy(masked[end-n:], bytes.Repeat([]byte("X"), n))
+					break
+				}
+			}
+		}
+		end += len(ellipsis)
 	}
 	return masked
 }

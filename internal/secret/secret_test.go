@@ -19,6 +19,9 @@ func TestOf_TellsSecretsFromSettings(t *testing.T) {
 		"DB=pg://u:p%40ss@db/x":       "[pg://u:p%40ss@db/x p%40ss p@ss]",
 		"FLAGS=--password=abcd":       "[abcd]",
 		"TITLE=The Default Project":   "[]",
+		"FLAGS=--requirepass abcd":    "[--requirepass abcd abcd]",
+		"KEY=\uFEFFabcd\r\n":          "[abcd]",
+		"AUTH_TIMEOUT=1m30s":          "[]",
 		"FSYNC=everysec":              "[]",
 		"BUG=check-then-act":          "[]",
 		"KEYCLOAK_LOGLEVEL=FATAL":     "[]",
@@ -36,11 +39,12 @@ func TestOf_TellsSecretsFromSettings(t *testing.T) {
 func TestHide(t *testing.T) {
 	h := New(map[string]string{"a": "lock", "b": `a"b&c/12`, "c": "c/12345678"})
 	for text, want := range map[string]string{
-		"a lock, blocked":    "a XXXX, blocked",
-		`mysql -plock\nlock`: `mysql -pXXXX\nXXXX`,
-		`"a\"b&c/12"`:        `"XXXXXXXXX"`,
-		`?a%22b%26c%2F12`:    `?XXXXXXXXXXXXXX`,
-		`a"b&c/12345678.`:    `XXXXXXXXXXXXXX.`,
+		"lock… c/1234… c/1234": "XXXX… XXXXXX… c/1234",
+		"a lock, blocked":      "a XXXX, blocked",
+		`mysql -plock\nlock`:   `mysql -pXXXX\nXXXX`,
+		`"a\"b&c/12"`:          `"XXXXXXXXX"`,
+		`?a%22b%26c%2F12`:      `?XXXXXXXXXXXXXX`,
+		`a"b&c/12345678.`:      `XXXXXXXXXXXXXX.`,
 	} {
 		if got := h.Hide(text); got != want {
 			t.Errorf("%s: %s, want %s", text, got, want)
@@ -71,7 +75,7 @@ func TestHideInFile_KeepsARecordWhole(t *testing.T) {
 }
 
 func TestHideInYAML_KeepsNames(t *testing.T) {
-	got, err := New(map[string]string{"": "always"}).HideInYAML([]byte("restart: always\nenv: {always: always}\n"), "env")
+	got, err := New(map[string]string{"": "always"}).HideInYAML([]byte("restart: always\nenv: {always: always}\n"), nil, "env")
 	if string(got) != "restart: always\nenv: {always: XXXXXX}\n" {
 		t.Errorf("%s (%v)", got, err)
 	}

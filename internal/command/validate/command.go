@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/secret"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
@@ -40,7 +41,8 @@ func Run(ctx context.Context, s *suite.Suite, out, warnings io.Writer) (check.Ve
 		return "", err
 	}
 	fmt.Fprintf(out, "%s: the file has no mistakes; trying the system usually takes less than a minute\n\n", s.System.Name)
-	rows := &printer{out: out, notes: warnings, sys: s.System, catalogue: catalogue}
+	hider := secret.New(s.System.Secrets) // the first rows come from a folder that still has the secrets
+	rows := &printer{out: hider.Writer(out), notes: hider.Writer(warnings), sys: s.System, catalogue: catalogue}
 	table, folder, refused, err := try(ctx, s, rows, filepath.Join(dir, "validate"), true)
 	if err != nil {
 		return "", err

@@ -50,6 +50,9 @@ func newTestCommand() *cobra.Command {
 			return usage("name a system, or give --lab or --maelstrom: %s test --help describes them", shell.Program())
 		}
 		name, scenarios := c.Named(args)
+		if len(c.Files) > 0 && slices.Contains(scenarios, ".") {
+			return usage("name either the folder, or all its compose files, each with -f")
+		}
 		sys, err := c.FindSystem(name)
 		if err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"strconv"
 	"syscall"
 
 	"whitewater/internal/host/ids"
@@ -56,6 +57,7 @@ func (s Site) Wait(cmd *exec.Cmd) error {
 func (s Site) Settle(nodes int) (*system.System, error) {
 	if s.Images { // if the parent is killed, a write to it must not end this process before it has left
 		signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+		keepFilesFromChildren()
 	}
 	sys, err := system.Unmarshal(s.System)
 	if err != nil {
@@ -64,6 +66,16 @@ func (s Site) Settle(nodes int) (*system.System, error) {
 	sys.SetHere(s.Here)
 	sys.Secrets = s.Secrets
 	return sys, machine.Settle(append(cluster.HostNames(sys, nodes), []string{network.Clients}), cluster.Addresses(sys)...)
+}
+
+// keepFilesFromChildren sees to it that no container inherits a file which the user's shell had open.
+func keepFilesFromChildren() {
+	open, _ := os.ReadDir("/proc/self/fd") // without /proc, no machine starts
+	for _, entry := range open {
+		if fd, _ := strconv.Atoi(entry.Name()); fd > syscall.Stderr {
+			syscall.CloseOnExec(fd)
+		}
+	}
 }
 
 // Leave ends the child. Whatever has happened, the user must be able to delete the folder.

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"syscall"
 
 	"whitewater/internal/command/logs"
 	"whitewater/internal/host/ids"
@@ -48,6 +49,14 @@ func clusterDir(dir string) string { return filepath.Join(dir, "cluster") }
 
 // serve opens all that the user connects to, and runs the cluster until ctx ends.
 func serve(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (err error) {
+	lock, err := os.Open(f.Dir)
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	if errors.Is(syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB), syscall.EWOULDBLOCK) { // it has no state file yet
+		return shell.Usage("a cluster is still starting in %s: wait for it, or give another --dir", f.Dir)
+	}
 	v := &server{Options: f, suite: s, out: out}
 	if v.State, err = ownState(); err != nil {
 		return err

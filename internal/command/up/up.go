@@ -58,6 +58,12 @@ func Up(ctx context.Context, f Options, out io.Writer) (err error) {
 		}()
 		out = parent
 	}
+	if !f.Foreground && len(f.EnvFiles) > 0 { // only the child reads them, because they may be pipes
+		if f.Dir, err = claim(f.Dir); err != nil {
+			return err
+		}
+		return detach(ctx, f, out)
+	}
 	sys, err := f.FindSystem(f.System)
 	if err != nil {
 		return err

@@ -93,7 +93,7 @@ func matchingAlike(patterns, stored []*regexp.Regexp) func(line, hidden string) 
 	}
 }
 
-var saidField = regexp.MustCompile(`"said":("(?:\\.|[^"\\])*")`)
+var saidField = regexp.MustCompile(`"Said":("(?:\\.|[^"\\])*")`)
 
 // lastWords returns what the processes in a line of the journal said as they ended. The judge matches `output.ignore` against that.
 func lastWords(line []byte) (all []string) {

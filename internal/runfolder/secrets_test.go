@@ -1,10 +1,12 @@
 package runfolder
 
 import (
+	"encoding/json"
 	"errors"
 	"os"
 	"testing"
 
+	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 )
 
@@ -38,9 +40,10 @@ func TestHideSecrets_KeepsWhatTheJudgeMatches(t *testing.T) {
 	if stored, err := f.System(); err != nil || stored.Output.Fail[0] != "corrupt|lost" {
 		t.Errorf("%s (%v)", text, err)
 	}
-	for name, line := range map[string]string{"n1/stderr.log": "db: a.c:1: f: Assertion `x' failed.\n", JournalFile: `{"said":"panic: sk_1234"}` + "\n"} {
-		err := errors.Join(os.WriteFile(f.Path(name), []byte(line+`{"said":"sk_1234"}`), 0o644), f.HideSecrets(s))
-		if got, _ := os.ReadFile(f.Path(name)); err != nil || string(got) != line+`{"said":"XXXXXXX"}` {
+	exit, _ := json.Marshal(State{Exits: []record.Exit{{Said: "panic: sk_1234"}}})
+	for name, line := range map[string]string{"n1/stderr.log": "db: a.c:1: f: Assertion `x' failed.\n", JournalFile: string(exit) + "\n"} {
+		err := errors.Join(os.WriteFile(f.Path(name), []byte(line+`{"Said":"sk_1234"}`), 0o644), f.HideSecrets(s))
+		if got, _ := os.ReadFile(f.Path(name)); err != nil || string(got) != line+`{"Said":"XXXXXXX"}` {
 			t.Errorf("%s: %q (%v)", name, got, err)
 		}
 	}

@@ -238,7 +238,7 @@ func (p *Process) End() host.End {
 	c, found := cause.OfExit(stderr, stdout)
 	e.Accident = diedOf(p.cmd.ProcessState, syscall.SIGSEGV) || found && strings.Contains(c.String(), "panic: runtime error")
 	e.Crashed = found && c.Kind == cause.Crash
-	for _, sig := range []syscall.Signal{syscall.SIGSEGV, syscall.SIGABRT, syscall.SIGBUS, syscall.SIGILL, syscall.SIGFPE} {
+	for _, sig := range []syscall.Signal{syscall.SIGSEGV, syscall.SIGABRT, syscall.SIGBUS, syscall.SIGILL, syscall.SIGFPE, syscall.SIGTRAP, syscall.SIGSYS} {
 		e.Crashed = e.Crashed || diedOf(p.cmd.ProcessState, sig) || e.Code == 128+int(sig) // so a shell reports the signal of its child
 	}
 	e.PortInUse, e.PortLost = blamesPort(e.Text+"\n"+e.Last, p.portTaken), p.ports.lost(e.Text+"\n"+e.Last)

@@ -46,3 +46,17 @@ func TestCrashedByAccident(t *testing.T) {
 		}
 	}
 }
+
+func TestEnd_ATrapIsACrash(t *testing.T) {
+	launcher := NewLauncher()
+	defer launcher.Close()
+	for script, want := range map[string]bool{"kill -TRAP $$": true, "kill -SYS $$": true, "exit 133": true, "kill -TERM $$": false} {
+		p, err := launcher.startProcess(host.Command{Program: "/bin/sh", Args: []string{"-c", "ulimit -c 0; " + script}}, setting{logs: host.Folder(t.TempDir())})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if end := p.End(); end.Crashed != want {
+			t.Errorf("%s: %+v", script, end)
+		}
+	}
+}

@@ -21,3 +21,20 @@ func TestCompose_SharedVolume(t *testing.T) {
 	run("sync").ends(t, exitPass, "1 passed")
 	run("true").ends(t, exitFail, "the record is lost")
 }
+
+func TestCompose_ASharedFileIsNoBypass(t *testing.T) {
+	const writes = `{BOX, expose: [80], volumes: [files:/s], command: "sh -c 'exec 3<>/s/db; /serve & while sleep 0.1; do echo >&3; /get a & done'"}`
+	busyboxProjects(t)("\n  a: "+writes+"\n  b: "+writes+"\nvolumes: {files: {}}", "[{partition: {groups: [a, b]}}, {heal: all, after: 2s}]").ends(t, exitPass, "1 passed")
+}
+
+// Neither a job nor a hook runs again, so a power loss must not undo their work.
+func TestCompose_APowerLossKeepsTheSetup(t *testing.T) {
+	const db = `
+  db: {BOX, restart: always, expose: [80], volumes: [files:/s], entrypoint: [sh, -c, "sleep 1; echo >>/s/log; exec /serve"], healthcheck: {test: "/get db && [ -s /s/made ]", interval: 1s}`
+	const volumes, timeline = "\nvolumes: {files: {}}", "[power: db, restart: db]"
+	start := busyboxProjects(t)
+	hook := start(db+", post_start: [{command: busybox cp /index.html /s/made}]}"+volumes, timeline)
+	job := start(db+"}\n  job: {BOX, volumes: [files:/s], environment: [INSTEAD=busybox cp /index.html /s/made]}"+volumes, timeline)
+	hook.ends(t, exitPass, "1 passed")
+	job.ends(t, exitPass, "1 passed")
+}

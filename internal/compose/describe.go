@@ -43,7 +43,6 @@ func (r *reader) nameRoles() {
 func (r *reader) describe(source *yaml.Node) (*yaml.Node, error) {
 	r.nameRoles()
 	r.checkNetworks()
-	r.checkNestedPaths()
 	if len(source.Content) == 1 {
 		source = source.Content[0]
 	}

@@ -84,18 +84,3 @@ func (r *reader) setContent(role *system.Role, service, key, target string, from
 	}
 	role.Contents[target] = from.Content
 }
-
-// checkNestedPaths warns of a host path within one that another service mounts, because each gets a copy of its own.
-func (r *reader) checkNestedPaths() {
-	for _, s := range r.Services {
-		for _, other := range r.Services {
-			for _, inner := range s.Volumes {
-				for _, outer := range other.Volumes {
-					if s.Name != other.Name && outer.Type == types.VolumeTypeBind && !(inner.ReadOnly && outer.ReadOnly) && strings.HasPrefix(inner.Source, outer.Source+"/") {
-						r.warnings.add("volumes: changes below "+r.hostPath(outer.Source)+" are not shared with "+other.Name+": mount the same path in both", s.Name)
-					}
-				}
-			}
-		}
-	}
-}

@@ -107,6 +107,7 @@ func TestImage(t *testing.T) {
 		"is process 1": isProcessOne, "has an init": hasAnInit, "crashes under the tracer": crashesUnderTheTracer, "takes keys of its process": takesProcessKeys,
 		"guards the kernel": guardsTheKernel, "stays in its root": staysInItsRoot, "fills from any image": fillsFromAnyImage,
 		"shares a disk": sharesADisk, "loses data in an overlay": losesDataInAnOverlay, "tells data from other files": tellsDataFromOtherFiles,
+		"watches guests": watchesGuests, "shares nested paths": sharesNestedPaths, "shares between users": sharesBetweenUsers,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, c) })
 	}

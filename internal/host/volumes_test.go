@@ -1,6 +1,8 @@
 package host_test
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -8,6 +10,8 @@ import (
 	"testing"
 
 	"whitewater/internal/host"
+	"whitewater/internal/host/container"
+	"whitewater/internal/host/ids"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
 )
@@ -26,11 +30,15 @@ type writer struct {
 }
 
 func twoWriters(t *testing.T, c containers, volumes ...string) (a, b writer) {
+	return writersOf(t, c, system.Container{Volumes: volumes}, system.Container{Volumes: volumes})
+}
+
+func writersOf(t *testing.T, c containers, first, second system.Container) (a, b writer) {
 	if testing.Short() {
 		t.Skip("starts many processes")
 	}
 	c = c.composed(t)
-	a.Host, b.Host = c.host(t, system.Container{Volumes: volumes}), c.host(t, system.Container{Volumes: volumes})
+	a.Host, b.Host = c.host(t, first), c.host(t, second)
 	for _, w := range []*writer{&a, &b} {
 		var err error
 		w.disk, err = w.Disk()
@@ -112,4 +120,67 @@ func tellsDataFromOtherFiles(t *testing.T, c containers) {
 	if got := a.loses(t); got != "/tmp/rapid" {
 		t.Errorf("the data outside the volumes is %q", got)
 	}
+}
+
+func watchesGuests(t *testing.T, c containers) {
+	a, _ := twoWriters(t, c, "files:/s")
+	main := running(t, a, host.Command{Disk: a.disk}, "echo main >/s/log; echo ready .; exec sleep 600")
+	a.disk.Set(diskfault.Fault{WriteError: true, SyncError: true})
+	wantBeside(t, a, "echo check >>/s/log; sync /s/log; echo lost >>/s/log", "")
+	if end := start(t, a, host.Command{Guest: true, Logs: "guest."}, "echo lost >/s/new").End(); end.Code != 0 || a.disk.Hits() != 0 {
+		t.Errorf("a guest has met the fault: %s", end.Text)
+	}
+	must(t, main.Kill())
+	if doubt := a.loses(t); doubt != "" {
+		t.Error(doubt)
+	}
+	a.runs(t, "echo /s/* $(cat /s/log)", "/s/log main check")
+}
+
+func sharesNestedPaths(t *testing.T, c containers) {
+	mine := t.TempDir()
+	mounts := func(volume string) system.Container { return system.Container{Volumes: []string{volume}} }
+	for outer, dir := range map[string]string{mine: "/all", filepath.Dir(mine): "/all/" + filepath.Base(mine)} { // a copy, and an overlay
+		part, whole := writersOf(t, c, mounts(mine+"/in:/in"), mounts(outer+":/all"))
+		in := "cd " + dir + "; "
+		part.runs(t, "echo kept >/in/job; echo old >/in/old; sync /in/*; echo lost >>/in/job", "")
+		whole.runs(t, in+"echo >own; echo $(cat in/job)", "kept lost")
+		if part.disk.WritesWith(whole.disk) {
+			t.Error("they have written to different parts")
+		}
+		p, w := part.Host.(*container.Host), whole.Host.(*container.Host)
+		if !p.SharesFile("/in/job", w) || w.SharesFile(dir+"/own", p) || p.SharesFile("/data/seed", w) {
+			t.Error("they share only the inner folder")
+		}
+		whole.runs(t, in+"mv in/job done; sync .; rm in/old", "")
+		if doubt := part.loses(t, whole.disk); doubt != "" || !part.disk.WritesWith(whole.disk) {
+			t.Errorf("both have changed the inner folder: %q", doubt)
+		}
+		whole.runs(t, in+"echo $(cat done in/*); rm -r in", "kept old")
+	}
+	reader, part := writersOf(t, c, mounts(mine+":/all:ro"), mounts(mine+"/in:/in"))
+	part.runs(t, "echo new >/in/job", "")
+	reader.runs(t, "rm /all/in/job 2>/dev/null || cat /all/in/job", "new")
+
+	must(t, os.Symlink(mine+"/absent", mine+"/link"))
+	part, _ = writersOf(t, c, mounts(mine+"/link/in:/in"), mounts(mine+":/all"))
+	if _, err := part.Start(host.Command{Main: true, Program: "/bin/sh"}); !strings.Contains(fmt.Sprint(err), "symbolic link") {
+		t.Errorf("a link out of the copy: %v", err)
+	}
+	if left, _ := os.ReadDir(mine); len(left) != 1 {
+		t.Errorf("the user's folder has %v", left)
+	}
+}
+
+func sharesBetweenUsers(t *testing.T, c containers) {
+	if err := ids.Missing(); err != nil {
+		t.Skip(err)
+	}
+	dir, outer, file := t.TempDir(), t.TempDir(), t.TempDir()+"/file"
+	must(t, errors.Join(os.WriteFile(file, nil, 0o600), os.Mkdir(outer+"/in", 0o700), os.WriteFile(outer+"/in/old", nil, 0o600)))
+	root, db := writersOf(t, c, system.Container{Volumes: []string{dir + ":/dir", file + ":/file", outer + ":/all"}},
+		system.Container{Volumes: []string{dir + ":/dir", file + ":/file", outer + "/in:/in"}, User: "db"})
+	root.runs(t, "echo one >/file", "")
+	db.runs(t, "echo two >>/file; echo three >/dir/new; echo four >/in/old", "")
+	root.runs(t, "echo $(cat /file /dir/new /all/in/old)", "one two three four")
 }

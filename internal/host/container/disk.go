@@ -16,7 +16,13 @@ func (h *Host) Disk() (*diskfault.Disk, error) {
 	s := h.storage
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, v := range h.volumes {
+	var parts []volume // a writer of the whole shares its power with the writer of a part only if it has changed that part
+	for _, v := range s.mountsLocked {
+		if v.outer != nil && slices.ContainsFunc(h.volumes, func(own volume) bool { return own.holds(v.Source) }) {
+			parts = append(parts, v)
+		}
+	}
+	for _, v := range append(parts, h.volumes...) {
 		if v.inMemory {
 			disk.InMemory(h.look().resolve(v.Target))
 		} else if s.lastsLocked(v) {
@@ -39,7 +45,7 @@ func (h *Host) Disk() (*diskfault.Disk, error) {
 // lastsLocked reports whether a volume can change after the jobs have completed.
 func (s *Storage) lastsLocked(v volume) bool {
 	for h, other := range s.mountsLocked {
-		if other.Source == v.Source && other.onDisk != "" && !other.ReadOnly && !h.job {
+		if other.overlaps(v) && other.isWritable() && !h.job {
 			return true
 		}
 	}
@@ -51,8 +57,8 @@ func (s *Storage) groupLocked(h *Host) []*Host {
 	group := []*Host{h}
 	for i := 0; i < len(group); i++ {
 		for other, v := range s.mountsLocked {
-			same := func(own volume) bool { return own.Source == v.Source }
-			if slices.ContainsFunc(group[i].volumes, same) && !slices.Contains(group, other) && s.lastsLocked(v) {
+			shared := func(own volume) bool { return own.overlaps(v) && s.lastsLocked(own) && s.lastsLocked(v) }
+			if !slices.Contains(group, other) && slices.ContainsFunc(group[i].volumes, shared) {
 				group = append(group, other)
 			}
 		}
@@ -65,4 +71,10 @@ func (h *Host) SharesDisk() bool {
 	h.storage.mu.Lock()
 	defer h.storage.mu.Unlock()
 	return len(h.storage.groupLocked(h)) > 1
+}
+
+// SharesFile reports whether a path of this container is in a volume that another one mounts too.
+func (h *Host) SharesFile(name string, other *Host) bool {
+	source := h.look().file(name)
+	return slices.ContainsFunc(other.volumes, func(v volume) bool { return v.holds(source) })
 }

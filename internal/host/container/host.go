@@ -250,10 +250,10 @@ func (h *Host) Run(ctx context.Context, words []string, stdout, stderr io.Writer
 		return host.Result{}, err
 	}
 	cmd.Stdout, cmd.Stderr = stdout, stderr
-	return h.RunGuest(ctx, cmd, h.Enter)
+	return h.RunGuest(ctx, cmd, h.beside(cmd))
 }
 
-// guestCommand returns a command for [Host.Enter]. "env" adds to the variables of the main process, and "dir" may be "".
+// guestCommand returns a command for [Host.beside]. "env" adds to the variables of the main process, and "dir" may be "".
 func (h *Host) guestCommand(ctx context.Context, user account, dir string, env, words []string) (*exec.Cmd, error) {
 	program, err := h.Find(words[0])
 	if err != nil {

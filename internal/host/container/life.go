@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -14,6 +15,7 @@ import (
 	"whitewater/internal/host/local"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/reexec"
+	"whitewater/pkg/harness/diskfault"
 )
 
 // life is the process ids and the IPC objects of a container, from one start of its main process to the exit. It implements
@@ -23,6 +25,7 @@ type life struct {
 	namespaces []*os.File   // none before the first process
 	init       *initProcess // nil: the main process is process 1
 	main       host.Process
+	disk       *diskfault.Disk // that of the main process, if it must see guests too
 }
 
 // Do implements [local.Namespaces].
@@ -76,6 +79,9 @@ func (h *Host) startMain(m *machine.Machine, c host.Command) (_ host.Process, er
 	}
 	h.endLife()
 	l := &life{machine: m}
+	if slices.ContainsFunc(h.volumes, volume.isWritable) {
+		l.disk = c.Disk
+	}
 	if h.System.HasInitProcess() {
 		l.init, err = h.startInit(l)
 	}
@@ -131,6 +137,9 @@ func (h *Host) startBeside(m *machine.Machine, c host.Command) (host.Process, er
 	if l == nil || l.main.HasExited() {
 		return h.StartIn(m, c)
 	}
+	if c.Guest && l.disk != nil {
+		c.Disk = l.disk.Guest()
+	}
 	p, err := h.StartIn(l, c)
 	if err != nil {
 		return nil, l.explain(err)
@@ -138,13 +147,19 @@ func (h *Host) startBeside(m *machine.Machine, c host.Command) (host.Process, er
 	return guestProcess{p, l}, nil
 }
 
-// Enter calls start so that the processes which it starts run beside the main process. Without that, it is [machine.Host.Enter].
-func (h *Host) Enter(start func() error) error {
-	l := h.life.Load()
-	if l == nil || l.main.HasExited() {
-		return h.Host.Enter(start)
+// beside returns a function that takes cmd.Start, and starts cmd beside the main process and on its disk. Without a main process, that
+// function is [machine.Host.Enter].
+func (h *Host) beside(cmd *exec.Cmd) func(start func() error) error {
+	return func(start func() error) error {
+		l := h.life.Load()
+		if l == nil || l.main.HasExited() {
+			return h.Enter(start)
+		}
+		if l.disk != nil {
+			start = func() error { return l.disk.Guest().Start(cmd) }
+		}
+		return l.explain(l.Do(start))
 	}
-	return l.explain(l.Do(start))
 }
 
 // explain replaces the error of a start that came too late, which the kernel calls a lack of memory.

@@ -13,12 +13,14 @@ type Storage struct {
 	mu    sync.Mutex // guards the fields below, and is held while a volume is filled
 	hosts []*Host
 	disks map[*Host]*diskfault.Disk
+	given []string // the sources of the nested volumes that have got their owner
 }
 
 func (s *Storage) add(h *Host) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.hosts = append(s.hosts, h)
+	s.nestLocked()
 }
 
 // mountsLocked yields each volume of each host.
@@ -33,16 +35,32 @@ func (s *Storage) mountsLocked(yield func(*Host, volume) bool) {
 }
 
 // find returns a volume with the source that an earlier service of a compose file has chosen for the same writable host path.
-func (s *Storage) find(v volume, fits func(*Host) bool) (volume, bool) {
+func (s *Storage) find(v volume, fits func(*Host, volume) bool) (volume, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for h, first := range s.mountsLocked {
-		if h.System.Compose && first.hostPath == v.hostPath && first.onDisk != "" && v.onDisk != "" && fits(h) {
+		if h.System.Compose && first.hostPath == v.hostPath && first.onDisk != "" && v.onDisk != "" && fits(h, first) {
 			first.Target, first.ReadOnly = v.Target, v.ReadOnly
 			return first, true
 		}
 	}
 	return v, false
+}
+
+// ownerLocked returns the host whose user gets the copy of a host path, whichever starts first. Root can use it anyway, and a writer needs
+// it more than a reader.
+func (s *Storage) ownerLocked(first *Host, v volume) *Host {
+	best, most := first, 0
+	for h, other := range s.mountsLocked {
+		need := 1
+		if other.isWritable() {
+			need += len(other.Source) // the innermost mount
+		}
+		if _, holds := below(other.Source, v.Source); holds && other.hostPath != "" && h.user.User != 0 && need > most {
+			best, most = h, need
+		}
+	}
+	return best
 }
 
 // originLocked returns the folder of an image that fills a volume. Docker lets each image fill a volume that is still empty, before any

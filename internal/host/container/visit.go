@@ -40,7 +40,7 @@ func (h *Host) Visit(ctx context.Context, v host.Visit) (*exec.Cmd, error) {
 	if err != nil {
 		return nil, err
 	}
-	return cmd, h.StartVisit(cmd, v, h.Enter)
+	return cmd, h.StartVisit(cmd, v, h.beside(cmd))
 }
 
 // visitor returns the account with a name, by default that of the container.

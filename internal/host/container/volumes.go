@@ -27,10 +27,25 @@ const sharedMemory = "/dev/shm"
 // volume is a mount, and where its first contents come from.
 type volume struct {
 	mount
-	hostPath string // "": from the image
-	onDisk   string // what a disk calls it; "": no node can write to it, or it is in memory
-	overlay  bool   // Source is an overlay of the host path
-	inMemory bool   // Source is emptied at each start of the main process
+	hostPath string  // "": from the image
+	onDisk   string  // what a disk calls it; "": no node can write to it, or it is in memory
+	overlay  string  // the root of the overlay that has Source; "": none
+	outer    *volume // the host path of which Source is a part; nil: none
+	inMemory bool    // Source is emptied at each start of the main process
+}
+
+// isWritable reports whether the container can change files on a disk through this mount.
+func (v volume) isWritable() bool { return v.onDisk != "" && !v.ReadOnly }
+
+// holds reports whether a path of the site is in a volume that a node can change.
+func (v volume) holds(source string) bool {
+	_, within := below(v.Source, source)
+	return within && v.onDisk != ""
+}
+
+// overlaps reports whether two such volumes have files in common.
+func (v volume) overlaps(other volume) bool {
+	return v.onDisk != "" && other.onDisk != "" && (v.holds(other.Source) || other.holds(v.Source))
 }
 
 // planVolumes decides where the volumes of the keys and of the image are, outer ones first. It mounts what they need in the site.
@@ -94,6 +109,7 @@ func (h *Host) planVolume(c Config, v system.Volume) (volume, error) {
 	}
 	resolved, err := filepath.EvalSymlinks(v.HostPath)
 	if errors.Is(err, fs.ErrNotExist) && (!kept.ReadOnly || c.System.Compose) {
+		planned.hostPath = withoutLinks(v.HostPath)
 		return planned, nil // it begins empty, as with Docker
 	} else if err != nil {
 		return planned, err
@@ -111,11 +127,14 @@ func (h *Host) planHostPath(v volume) (volume, error) {
 		v.Source, v.onDisk, v.ReadOnly = v.hostPath, "", true // that forbids chmod, but no write
 		return v, nil
 	case info.Mode().IsRegular():
-		return h.planFile(v)
+		return h.planFile(v, info.Mode())
 	case !info.IsDir():
 		return v, fmt.Errorf("%s is a socket or a device, of which there can be no private copy: remove the volume", v.hostPath)
 	}
-	if first, ok := h.storage.find(v, func(*Host) bool { return true }); ok {
+	if first, ok := h.storage.find(v, func(*Host, volume) bool { return true }); ok {
+		if first.Source == first.overlay && first.isWritable() && h.user.User != 0 { // the first may be root, or only read
+			return first, h.asUser(first.Source, nil)
+		}
 		return first, nil
 	}
 	if v.onDisk != "" && h.canCopy(v.hostPath) {
@@ -125,13 +144,17 @@ func (h *Host) planHostPath(v volume) (volume, error) {
 	if err != nil {
 		return v, err
 	}
-	v.Source, v.overlay = source, true
+	v.Source, v.overlay = source, source
 	return v, h.give(v.Source, h.user.User, h.user.Group)
 }
 
-// planFile is planHostPath for a single file. A copy belongs to the container's user, so only nodes with the same user share one.
-func (h *Host) planFile(v volume) (volume, error) {
-	if first, ok := h.storage.find(v, func(other *Host) bool { return other.user.User == h.user.User }); ok {
+// planFile is planHostPath for a single file. A copy has one owner, so two ordinary users share it only if its mode lets both use it.
+func (h *Host) planFile(v volume, mode fs.FileMode) (volume, error) {
+	fits := func(other *Host, first volume) bool {
+		return other.user.User == h.user.User || min(other.user.User, h.user.User) == 0 ||
+			mode&0o004 != 0 && (v.ReadOnly || first.ReadOnly || mode&0o002 != 0)
+	}
+	if first, ok := h.storage.find(v, fits); ok {
 		return first, nil
 	}
 	if v.onDisk != "" && h.canCopy(v.hostPath) {
@@ -173,13 +196,21 @@ func (h *Host) fill(v volume, main bool) error {
 	}
 	h.storage.mu.Lock()
 	defer h.storage.mu.Unlock()
+	return h.fillLocked(v)
+}
+
+func (h *Host) fillLocked(v volume) error {
+	if v.outer != nil {
+		return h.fillNestedLocked(v)
+	}
 	if _, err := os.Lstat(v.Source); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	if err := makeFolders(filepath.Dir(v.Source)); err != nil {
 		return err
 	}
-	from, owner := v.hostPath, h.asUser
+	asUser := h.storage.ownerLocked(h, v).asUser
+	from, owner := v.hostPath, asUser
 	if from == "" {
 		from, owner = h.storage.originLocked(h, v), h.asBefore
 	}
@@ -189,7 +220,7 @@ func (h *Host) fill(v volume, main bool) error {
 	case from == endless:
 		return errEndless
 	case errors.Is(err, fs.ErrNotExist):
-		return errors.Join(makeFolders(v.Source), h.give(v.Source, h.user.User, h.user.Group))
+		return errors.Join(makeFolders(v.Source), asUser(v.Source, nil))
 	case err == nil && v.hostPath == "" && !info.IsDir():
 		return errors.New("the image has a file there: mount a host path, or choose a folder")
 	}

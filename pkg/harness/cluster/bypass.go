@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/host/container"
 	"whitewater/internal/network/sidechannel"
 	"whitewater/pkg/harness/record"
 )
@@ -64,7 +65,21 @@ func (w *localWays) find(r *roster, processes map[string][]int, since time.Time)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, way := range w.finder.Look(nodes, clients.String(), since) {
-		found = append(found, Bypass{Kind: way.Kind, Path: way.Path, From: way.From, To: way.To})
+		if !r.isDeclared(way) {
+			found = append(found, Bypass{Kind: way.Kind, Path: way.Path, From: way.From, To: way.To})
+		}
 	}
 	return found
+}
+
+// isDeclared reports whether a way leads through a volume that a compose file gives to both nodes. Under Docker, that outlasts a fault of
+// the network too.
+func (r *roster) isDeclared(way sidechannel.Way) bool {
+	var ends []*container.Host
+	for _, n := range r.nodes {
+		if h, ok := n.host.(*container.Host); ok && n.system.Compose && (n.ID == way.From || n.ID == way.To) {
+			ends = append(ends, h)
+		}
+	}
+	return len(ends) == 2 && (ends[0].SharesFile(way.Path, ends[1]) || ends[1].SharesFile(way.Path, ends[0]))
 }

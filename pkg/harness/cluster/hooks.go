@@ -32,6 +32,9 @@ func (s *starter) runHooks(ctx context.Context, n *Node) error {
 			s.opts.Logger.Warn("a command under post_start has failed", "node", n.ID, "err", err)
 		}
 	}
+	if len(n.role.PostStart) > 0 && !n.served && n.disk != nil { // they are a part of the first setup
+		n.disk.Sync()
+	}
 	return nil
 }
 

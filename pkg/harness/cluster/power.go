@@ -64,7 +64,7 @@ func (r *roster) hasEnded(n *Node) bool {
 
 // hasCompleted reports whether a node is a job that has done its work.
 func (r *roster) hasCompleted(n *Node) bool {
-	return (n.role.Once || n.role.MayEnd) && r.State(n.ID) == Absent
+	return (n.role.Once || n.role.MayEnd || n.role.Presumed) && r.State(n.ID) == Absent
 }
 
 // losePower makes nodes that were killed forget what was only in their memory. So do the other writers of their volumes that are down.

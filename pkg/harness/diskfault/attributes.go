@@ -54,7 +54,7 @@ func setAttribute(descriptor, path int) handler {
 		return op.run(func() unix.Errno {
 			before, err := readAttributes(f.path)
 			c := d.newChange(nil, span{}, true)
-			c.undo, c.by = before, d
+			c.undo, c.by = before, d.owner()
 			op.record = func() {
 				if now, _ := readAttributes(f.path); err == nil && (now.mode != before.mode || !maps.Equal(now.extended, before.extended)) {
 					d.add(c)

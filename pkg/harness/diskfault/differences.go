@@ -16,6 +16,7 @@ import (
 // This file detects what the model cannot hide from a program. A difference excuses failures, so it is reported only when it is met.
 
 func (d *Disk) report(difference record.Difference) {
+	d = d.owner()
 	if _, known := d.reported.LoadOrStore(difference.What, true); !known && d.OnDifference != nil {
 		difference.From = cmp.Or(difference.From, record.Monotonic())
 		d.OnDifference(difference)

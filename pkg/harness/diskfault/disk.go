@@ -34,9 +34,10 @@ type Disk struct {
 
 	dir   string // without symbolic links
 	kept  string // a folder for removed files, on the same filesystem
-	roots []root // the volumes, and last the data directory
+	roots []root // the volumes and the data directory, inner ones first
 
 	inMemory []string // see InMemory
+	visits   *Disk    // see Guest; nil for any other disk
 
 	failpoints
 	reported    sync.Map                // the text of each difference

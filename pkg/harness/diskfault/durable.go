@@ -147,7 +147,8 @@ func (u *unsynced) oldest() *change {
 
 // age writes back what Linux would have written by now.
 func (d *Disk) age() {
-	working := !d.fault.SyncLost && d.fault.SyncDelay != Forever
+	fault := d.owner().fault
+	working := !fault.SyncLost && fault.SyncDelay != Forever
 	due := func(c *change) bool {
 		return c != nil && (working && d.now().Sub(c.at) >= writeBackAge || d.memory > maxMemory || d.scratch > maxScratch ||
 			len(d.writes)+len(d.journal) > maxChanges || len(d.files) > maxFiles || len(d.held) > maxFiles)

@@ -66,7 +66,7 @@ func (d *Disk) NoteFailure() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, s := range append(slices.Clip(d.sessions), d.lastEnded) {
-		if s == nil || !s.endedAt.IsZero() && time.Since(s.endedAt) > soon {
+		if s == nil || s.disk != d || !s.endedAt.IsZero() && time.Since(s.endedAt) > soon {
 			continue
 		}
 		e := &s.exposure

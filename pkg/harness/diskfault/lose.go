@@ -159,8 +159,12 @@ func (p powerLoss) findFiles() (map[identity]string, error) {
 		if d := f.writers[0]; identityAt(f.path) == id && d.contains(f.path) {
 			names[id] = f.path
 		} else if f.stat().Nlink > 0 {
-			for _, r := range d.roots {
-				roots[r.Path] = d.keptFor(r.Path)
+			for _, mover := range p.disks { // another one may have moved it out of its writer's volumes
+				for _, r := range mover.roots {
+					if _, holds := below(r.Path, f.path); holds || mover == d {
+						roots[r.Path] = mover.keptFor(r.Path)
+					}
+				}
 			}
 		}
 	}

@@ -131,7 +131,8 @@ func (s *session) changeName(n *notification, k kind, nc nameChange) answer {
 			nc.was, c.scratch = d.keep(nc.path)
 			d.noteRemoval(nc.was)
 		}
-		c.undo, c.by = nc, d
+		c.undo, c.by = nc, d.owner()
+		d.touch(nc.from)
 		d.touch(nc.path)
 		op.visible = func() bool { return identityAt(nc.path) != was }
 		op.record = func() {

@@ -69,5 +69,5 @@ func Outcomes() []Outcome {
 type Volume struct {
 	Path    string // absolute; it need not exist yet
 	Name    string // stands for it where paths are relative to the data directory
-	Overlay bool   // it is the root of an overlay file system
+	Overlay string // the root of the overlay file system that has it, without symbolic links; "": it is on none
 }

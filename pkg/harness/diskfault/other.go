@@ -88,3 +88,6 @@ func (*Disk) IsReadBy([]int) bool { return false }
 func (*Disk) LoseWith(_ context.Context, others []*Disk, _ Outcome, _ uint64) ([]Loss, error) {
 	return make([]Loss, 1+len(others)), errSystem
 }
+
+// Guest returns d.
+func (d *Disk) Guest() *Disk { return d }

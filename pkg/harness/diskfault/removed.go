@@ -32,7 +32,7 @@ func (d *Disk) holdFile(path string) (*heldFile, error) {
 	if err != nil {
 		return nil, &os.PathError{Op: "open", Path: path, Err: err}
 	}
-	h := &heldFile{disk: d, fd: fd}
+	h := &heldFile{disk: d.owner(), fd: fd}
 	h.link, h.path = fmt.Sprintf("/proc/self/fd/%d", fd), filepath.Join(d.keptFor(path), fmt.Sprint("copy-", d.number))
 	h.Stat_t = h.now()
 	if known := d.held[h.id()]; known != nil {

@@ -79,14 +79,16 @@ func (d *Disk) supervise(listener int, noNewRights bool) {
 		d.compared = d.now()
 		clear(d.watches)
 	}
-	d.sessions = append(d.sessions, s)
+	d.owner().sessions = append(d.owner().sessions, s)
 	go s.run()
 }
 
 func (s *session) run() {
 	defer close(s.ended)
-	d := s.disk
-	s.pending.Go(s.passTime)
+	d, isGuest := s.disk.owner(), s.disk.visits != nil
+	if !isGuest {
+		s.pending.Go(s.passTime)
+	}
 	err := s.receive()
 	close(s.gone)
 	s.pending.Wait()
@@ -96,9 +98,11 @@ func (s *session) run() {
 		d.unobserved = err.Error()
 	}
 	closeFD(s.listener)
-	s.listener, s.endedAt, d.lastEnded = -1, time.Now(), s
+	s.listener, s.endedAt, s.disk.lastEnded = -1, time.Now(), s
 	d.sessions = slices.DeleteFunc(d.sessions, func(other *session) bool { return other == s })
-	d.compareAll()
+	if d.awaitThose(func(op *operation) bool { return op.session == s }); !isGuest || s.disk.written > 0 || len(d.sessions) == 0 {
+		d.compareAll() // too slow for each health check
+	}
 	d.endedAfter = d.number
 }
 
@@ -137,7 +141,7 @@ func (s *session) receive() error {
 		case 0:
 			s.noteInterruptions(s.latest.Swap(&n), &n)
 			s.disk.returned(n.tid)
-			s.disk.syncIfDue()
+			s.disk.owner().syncIfDue()
 			s.serve(&n)
 		case unix.ENOENT, unix.EINTR: // the thread was killed
 		default:

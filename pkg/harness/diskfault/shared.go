@@ -63,6 +63,7 @@ func (d *Disk) IsReadBy(processes []int) bool {
 
 // touch notes a change or a sync for WritesWith. The caller holds mu.
 func (d *Disk) touch(path string) {
+	d = d.owner()
 	if r := d.rootOf(path); r.Name != "" && d.plannedSync.Load() == nil {
 		d.touched[r.Path] = true
 	}

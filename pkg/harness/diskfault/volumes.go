@@ -18,7 +18,7 @@ type root struct {
 	home place
 }
 
-// Mount makes a volume count as a part of the data directory. Call it before the first Start.
+// Mount makes a volume count as a part of the data directory. One may lie within another. Call it before the first Start.
 func (d *Disk) Mount(v Volume) error {
 	existing, rest := v.Path, ""
 	resolved, err := filepath.EvalSymlinks(existing)
@@ -31,6 +31,7 @@ func (d *Disk) Mount(v Volume) error {
 	}
 	v.Path = filepath.Join(resolved, rest)
 	d.roots = slices.Insert(d.roots, 0, root{v, placeOf(resolved, v.Path)})
+	slices.SortStableFunc(d.roots, func(a, b root) int { return len(b.Path) - len(a.Path) })
 	return nil
 }
 
@@ -63,8 +64,8 @@ func (d *Disk) isOn(f *openFile) bool {
 
 // keptFor returns the folder for a removed file, which must be on its file system. In an overlay it exists only during a power loss.
 func (d *Disk) keptFor(path string) string {
-	if r := d.rootOf(path); r.Overlay {
-		return filepath.Join(r.Path, ".whitewater-removed")
+	if r := d.rootOf(path); r.Overlay != "" {
+		return filepath.Join(r.Overlay, ".whitewater-removed")
 	}
 	return d.kept
 }
@@ -73,6 +74,6 @@ func (d *Disk) keptFor(path string) string {
 // reports whether the identity may be new.
 func (d *Disk) settle(path string) bool {
 	var st unix.Stat_t
-	return d.rootOf(path).Overlay && unix.Lstat(path, &st) == nil &&
+	return d.rootOf(path).Overlay != "" && unix.Lstat(path, &st) == nil &&
 		unix.UtimesNanoAt(unix.AT_FDCWD, path, []unix.Timespec{st.Atim, {Nsec: unix.UTIME_OMIT}}, unix.AT_SYMLINK_NOFOLLOW) == nil
 }

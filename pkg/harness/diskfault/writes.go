@@ -243,8 +243,8 @@ func (d *Disk) trackOrReport(o *openFile) (*file, bool) {
 		}
 		return nil, false
 	}
-	if d.touch(o.path); !slices.Contains(f.writers, d) {
-		f.writers = append(f.writers, d)
+	if d.touch(o.path); !slices.Contains(f.writers, d.owner()) {
+		f.writers = append(f.writers, d.owner())
 	}
 	return f, true
 }

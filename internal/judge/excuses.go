@@ -54,6 +54,9 @@ func Excuses() []Excuse {
 			"Less than 256 MiB were free under `--out`. If the disk was full, it counts until the end of the run. It excuses no wrong answer."),
 		excuse("taken-port", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).takenPort,
 			"Another program took a node's port. It excuses that exit, and time-outs until the node is back."),
+		excuse("missing-name", []check.Class{check.Crash}, nil, check.Unknown, (*run).missingName,
+			"A compose service without a `restart` policy was started and exited while a fault kept a service in its `depends_on` down, or disturbed its look-ups. "+
+				"It excuses that exit."),
 		excuse("bypassed-fault", all, nil, check.Unknown, (*run).bypassedFault,
 			"The nodes had a way around a network fault. It excuses only waits that overlap that fault, and later steps."),
 		excuse("clients-cut-off", late, nil, check.Unknown, (*run).clientsCutOff,

@@ -60,7 +60,9 @@ func (t *timeline) admitsSecond(m move) bool {
 // dependsOn reports whether the nodes of an episode cannot be started while another lasts.
 func (t *timeline) dependsOn(e, other *episode) bool {
 	role := t.drawer.serviceOf(e.Target)
-	return other.Halts && role.DependsOn[t.drawer.serviceOf(other.Target).Name] == system.Healthy && !role.IsSupervised()
+	condition := role.DependsOn[t.drawer.serviceOf(other.Target).Name]
+	lacksName := other.fault == "dns" || t.drawer.System.Compose && other.Halts && condition != ""
+	return !role.IsSupervised() && (lacksName || other.Halts && condition == system.Healthy)
 }
 
 // serviceOf returns the service whose nodes a target names; the zero value if there is none.

@@ -1,6 +1,7 @@
 package fault_test
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,7 +17,7 @@ import (
 
 // In shopFile, api listens only at the address of its host name. front prints what its first address and its name lead to.
 const shopFile = `
-x-box: &box {image: "box:1", pull_policy: never, stop_grace_period: 10ms}
+x-box: &box {image: "box:1", pull_policy: never, stop_grace_period: 10ms, x-whitewater: {end_within: 0s}}
 services:
   api: &server
     <<: *box
@@ -54,6 +55,21 @@ func TestContainers_FaultsThatLand(t *testing.T) {
 	}.expectInContainers(t, 0)
 }
 
+func TestContainers_AStartWithoutANameProvesNothing(t *testing.T) {
+	trial{
+		"{kill: api}, {restart: front}",
+		[]string{"restart: always", "healthcheck: {test: test -e /dev/shm/up, interval: 100ms}", "        while sleep", "        test $$kept || exit 1; : >/dev/shm/up\n        while sleep"},
+		"api was",
+	}.expectInContainers(t, 2)
+}
+
+func TestContainers_CommandsInImagesFindAMovedNode(t *testing.T) {
+	trial{
+		steps:   "{readdress: api}, {restart: api}",
+		changes: []string{"restart: always", "volumes: [./tests:/opt/antithesis/test/v1/main:ro]", "load: {off: true}", "needs: [tests]"},
+	}.expectInContainers(t, 0)
+}
+
 func (c trial) expectInContainers(t *testing.T, code int) {
 	if testing.Short() {
 		t.Skip("starts real processes")
@@ -64,10 +80,13 @@ func (c trial) expectInContainers(t *testing.T, code int) {
 		files = append(files, imagetest.Link("bin/"+applet, "busybox"))
 	}
 	for name, text := range map[string]string{
-		"compose.yaml": strings.NewReplacer(c.changes...).Replace(shopFile),
-		"trial.yaml":   "name: trial\nload: {off: true}\ntimeline: [" + sees("kept=api, named=api") + c.steps + "]\n",
+		"compose.yaml":               shopFile,
+		"tests/parallel_driver_idle": "#!/bin/sh\nsleep 0.2\n",
+		"tests/finally_call":         "#!/bin/sh\nwget -qO- http://$WHITEWATER_API_ADDR_P80/ http://$WHITEWATER_OTHER_HOST/\n",
+		"trial.yaml":                 "name: trial\nload: {off: true}\ntimeline: [" + sees("kept=api, named=api") + c.steps + "]\n",
 	} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+		name, text = filepath.Join(dir, name), strings.NewReplacer(c.changes...).Replace(text)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(text), 0o755)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -44,7 +44,7 @@ func (*Readdress) Possible(s *stage.Stage, node cluster.Endpoint) bool {
 func (r *Readdress) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
 	nodes, err := s.PickFor(ctx, r, st, r.Selector)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w; the node must run, and its address must be neither fixed nor shared", err)
 	}
 	for _, node := range nodes {
 		if !s.Cluster.CanReaddress(node) {

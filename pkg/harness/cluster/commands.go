@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"net"
 	"os"
 
 	"whitewater/internal/host"
@@ -17,8 +18,16 @@ func (c *Cluster) SeenByClients() system.Cluster {
 	d, entrance := c.starter.described(), c.network.Entrance()
 	for i, node := range d.Nodes {
 		d.Nodes[i].Listen = map[string]string{}
+		// A command that runs in a service notices a new address, so it gets the name.
+		byName := c.opts.Readdress && c.CanReaddress(node.Name) && len(c.opts.System.Tests.Services) > 0
+		if byName {
+			d.Nodes[i].Host = node.Name
+		}
 		for port, address := range node.Listen {
 			d.Nodes[i].Listen[port] = entrance.Rewrite(address)
+			if _, number, err := net.SplitHostPort(address); err == nil && byName {
+				d.Nodes[i].Listen[port] = net.JoinHostPort(node.Name, number)
+			}
 		}
 	}
 	return d

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"time"
 
 	"whitewater/internal/host"
 	"whitewater/pkg/harness/record"
@@ -59,6 +60,9 @@ func (n *Node) exit(end host.End) Exit {
 	}
 	if disk := n.owner.disk; disk != nil && !exit.Clean {
 		disk.NoteFailure()
+	}
+	if !n.started.IsZero() {
+		exit.Started = exit.Mono - int64(time.Since(n.started))
 	}
 	if n.isSide() {
 		exit.Process, exit.How = n.part, "process "+n.part+": "+exit.How

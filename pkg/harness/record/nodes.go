@@ -7,6 +7,7 @@ type Exit struct {
 	Node    string
 	Process string `json:",omitempty"` // one of the node's further processes; "": its main process
 	Mono    int64  // CLOCK_MONOTONIC nanoseconds
+	Started int64  `json:",omitempty"` // when the harness last started the node; 0: not known
 	Clean   bool   // the exit code was 0
 	How     string // exit status or signal, and its cause
 	Last    string // the last lines of both outputs

@@ -1,0 +1,43 @@
+package judge
+
+import (
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
+)
+
+func TestMissingName_ExcusesOnlyAStartWithoutIt(t *testing.T) {
+	sys, err := system.Parse("x.yaml", []byte("{name: x, compose: true, roles: {api: {image: a, count: 2}, db: {image: a}, front: {image: a, depends_on: [api]}}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	fault := func(kind string, from, to int64, nodes ...string) check.Fault {
+		f := check.Fault{Kind: kind, Nodes: nodes, From: from * sec, To: to * sec, Effect: map[string]float64{"hits": 1}}
+		for _, node := range nodes {
+			f.Outages = append(f.Outages, check.Outage{Node: node, From: f.From, To: f.To})
+		}
+		return f
+	}
+	for name, c := range map[string]struct {
+		fault check.Fault
+		want  check.Verdict
+	}{
+		"its dependency is down":      {fault("kill", 1, 9, "api-1", "api-2"), check.Unknown},
+		"its look-ups fail":           {fault("dns", 1, 0, "front"), check.Unknown},
+		"a replica is left":           {fault("kill", 1, 9, "api-1"), check.Fail},
+		"it declares no dependency":   {fault("kill", 1, 9, "db"), check.Fail},
+		"a paused service has a name": {fault("pause", 1, 9, "api-1", "api-2"), check.Fail},
+		"it ran before the kill":      {fault("kill", 4, 9, "api-1", "api-2"), check.Fail},
+		"they started together":       {fault("kill", 1, 3, "api-1", "api-2"), check.Fail},
+		"it ran before the dns fault": {fault("dns", 4, 9, "front"), check.Fail},
+		"other look-ups fail":         {fault("dns", 1, 9, "db"), check.Fail},
+	} {
+		r := printing(t, nil)
+		r.system, r.course.Faults, r.course.Exits = sys, []check.Fault{c.fault}, []cluster.Exit{{Node: "front", Started: 3 * sec, Mono: 5 * sec}}
+		if got := r.decide(r.exits()); len(got) != 1 || got[0].Verdict != c.want {
+			t.Errorf("%s: got %+v, want %s", name, got, c.want)
+		}
+	}
+}

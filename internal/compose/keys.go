@@ -14,7 +14,7 @@ func honoured() (all []tree.Path) {
 		"": "name include volumes.*.name configs.*.name configs.*.file configs.*.content configs.*.environment secrets.*.name secrets.*.file secrets.*.environment",
 		"services.*.": `image pull_policy platform command entrypoint environment.* env_file.[].* user group_add working_dir read_only tmpfs init
 			container_name hostname extra_hosts.* links network_mode expose ports.[].* profiles extends.* restart scale stop_signal stop_grace_period
-			tty stdin_open configs.[].source configs.[].target secrets.[].source secrets.[].target
+			tty stdin_open sysctls.* configs.[].source configs.[].target secrets.[].source secrets.[].target
 			post_start.[].command post_start.[].user post_start.[].working_dir post_start.[].environment.*`,
 		"services.*.ulimits.*.":    "soft hard",
 		"services.*.build.":        "context dockerfile args.* target",

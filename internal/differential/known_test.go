@@ -27,7 +27,7 @@ func known() []difference {
 		{"tmpfs-options", "the options of a `tmpfs`", "applied", "ignored"},
 		{"size-of-shared-memory", "`shm_size`", "applied", "ignored"},
 		{"cgroup-limits", "limits that need a cgroup, such as `pids_limit`", "applied", "ignored"},
-		{"sysctls", "`sysctls`", "applied", "ignored"},
+		{"other-sysctls", "`sysctls` other than [those of TCP](#sysctls)", "applied", "ignored"},
 	}
 }
 

@@ -13,6 +13,7 @@ var errNotLinux = errors.New("network namespaces exist only on Linux")
 type port struct{ namespace *os.File }
 
 func prepareHub() error                       { return errNotLinux }
+func sysctl(_, _ string) error                { return errNotLinux }
 func enter(*os.File, func() error) error      { return errNotLinux }
 func plug(Subnets, int, int) (*port, error)   { return nil, errNotLinux }
 func (*port) startReading(func(frame))        {}

@@ -244,6 +244,11 @@ func (s *starter) startProcess(ctx context.Context, n *Node, c host.Command) (ho
 			return nil, fmt.Errorf("start %s: %w", n.ID, err)
 		}
 	}
+	if settings := n.owner.system.Sysctls; len(settings) > 0 {
+		if err := s.network.lan.Configure(n.ID, settings); err != nil {
+			return nil, &SettingsError{fmt.Errorf("the sysctls of %s: %w: correct the value, or remove it", n.ID, err)}
+		}
+	}
 	var failed int64
 	if n.disk != nil {
 		failed = n.disk.Failed()

@@ -42,6 +42,8 @@ type Container struct {
 	TTY         bool     `yaml:"tty"`        // the main process runs on a terminal
 	StdinOpen   bool     `yaml:"stdin_open"` // its input never ends
 
+	Sysctls map[string]string `yaml:"sysctls"` // settings of the network stack; see [IsSysctl]
+
 	Pinned *Pinned `yaml:"pinned"`
 }
 
@@ -159,6 +161,9 @@ func (s *System) containerOf(role Role) Container {
 	}
 	c.Volumes, c.Tmpfs = slices.Concat(c.Volumes, own.Volumes), slices.Concat(c.Tmpfs, own.Tmpfs)
 	c.InitProcess, c.Ulimits = cmp.Or(own.InitProcess, c.InitProcess), slices.Concat(c.Ulimits, own.Ulimits)
+	if own.Sysctls != nil {
+		c.Sysctls = own.Sysctls
+	}
 	c.TTY, c.StdinOpen = c.TTY || own.TTY, c.StdinOpen || own.StdinOpen
 	return c
 }
@@ -236,7 +241,7 @@ func validateContainers(s *System, v yamlfile.Value) {
 
 func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) {
 	for _, key := range []string{
-		"init_process", "ulimits", "tty", "stdin_open",
+		"init_process", "ulimits", "tty", "stdin_open", "sysctls",
 		"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck", "stop_grace_period", "contents",
 	} {
 		if v.At(key).Given() && (!hasImage || key == "pull_policy" && !c.HasImage()) {
@@ -258,6 +263,7 @@ func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) 
 	}
 	v.At("working_dir").Placeholders(c.WorkingDir, nil)
 	validateMounts(s, v, c)
+	validateSysctls(v.At("sysctls"), c.Sysctls)
 	validateUlimits(v.At("ulimits"), c.Ulimits)
 	for target := range c.Contents {
 		if !isMountPoint(target) {

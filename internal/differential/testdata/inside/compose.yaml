@@ -51,7 +51,7 @@ services:
     shm_size: 8m
     ulimits: {nofile: {soft: 300, hard: 400}, core: 0}
     pids_limit: 123
-    sysctls: {net.core.somaxconn: 321}
+    sysctls: {net.core.somaxconn: 321, net.ipv4.tcp_keepalive_time: 7, net.ipv4.ip_local_port_range: 20000 21000, kernel.msgmni: 321}
     command:
       - |
         saw numbered-user echo $$(id -u) $$(id -G) $$HOME
@@ -59,7 +59,8 @@ services:
         saw terminal echo $$(can test -t 0) $$TERM
         saw size-of-shared-memory either applied ignored grep "/dev/shm .*size=8192k" /proc/mounts
         saw cgroup-limits either applied ignored grep -qx 123 /sys/fs/cgroup/pids.max /sys/fs/cgroup/pids/pids.max
-        saw sysctls either applied ignored grep -x 321 /proc/sys/net/core/somaxconn
+        saw sysctls eval 'cd /proc/sys/net; cat core/somaxconn ipv4/tcp_keepalive_time ipv4/ip_local_port_range'
+        saw other-sysctls either applied ignored grep -x 321 /proc/sys/kernel/msgmni
   mounts:
     <<: *probe
     read_only: true

@@ -48,10 +48,8 @@ func (r *reader) setMounts(role *system.Role, s types.ServiceConfig) {
 		}
 	}
 	for _, text := range s.Tmpfs {
-		target, options, _ := strings.Cut(text, ":")
-		if role.Tmpfs = append(role.Tmpfs, target); options != "" {
-			r.ignore(s.Name, "tmpfs: "+options)
-		}
+		target, _, _ := strings.Cut(text, ":")
+		role.Tmpfs = append(role.Tmpfs, target)
 	}
 	mountFile := func(key, folder string, from types.FileObjectConfig, use types.FileReferenceConfig) {
 		target := cmp.Or(use.Target, use.Source)

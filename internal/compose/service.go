@@ -38,7 +38,7 @@ func (r *reader) role(s types.ServiceConfig, taken map[netip.Addr]bool) system.R
 		role.StopSignal = "SIG" + strings.TrimPrefix(strings.ToUpper(s.StopSignal), "SIG")
 	}
 	setProcess(&role, s)
-	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setSysctls, r.setPorts, setPublished, r.setLife, setTimes, setHooks} {
+	for _, set := range []func(*system.Role, types.ServiceConfig){r.setImage, r.setNames, r.setMounts, r.setTmpfsOptions, r.setSysctls, r.setPorts, setPublished, r.setLife, setTimes, setHooks} {
 		set(&role, s)
 	}
 	return role

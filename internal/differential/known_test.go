@@ -24,8 +24,7 @@ func known() []difference {
 		{"parent-with-init", "the id of the main process's parent with `init: true`", "1", "0"},
 		{"root-makes-devices", "`mknod` of a device, as root", "allowed", "forbidden"},
 		{"programs-in-memory", "running a program from a `tmpfs`", "forbidden", "allowed"},
-		{"tmpfs-options", "the options of a `tmpfs`", "applied", "ignored"},
-		{"size-of-shared-memory", "`shm_size`", "applied", "ignored"},
+		{"usual-shared-memory", "the size of `/dev/shm` without `shm_size`", "64 MiB", "larger"},
 		{"cgroup-limits", "limits that need a cgroup, such as `pids_limit`", "applied", "ignored"},
 		{"other-sysctls", "`sysctls` other than [those of TCP](#sysctls)", "applied", "ignored"},
 	}

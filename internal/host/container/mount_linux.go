@@ -3,12 +3,13 @@ package container
 import (
 	"fmt"
 	"os"
+	"strings"
 
 	"golang.org/x/sys/unix"
 )
 
-func mountMemory(dir string) error {
-	return wrap("mount memory at "+dir, unix.Mount("tmpfs", dir, "tmpfs", unix.MS_NOSUID, "mode=755"))
+func mountMemory(dir string, options ...string) error {
+	return wrap("mount memory at "+dir, unix.Mount("tmpfs", dir, "tmpfs", unix.MS_NOSUID, strings.Join(append(options, "mode=755"), ",")))
 }
 
 // mountOverlay names the folders by descriptors, because the options cannot hold every path. With "volatile", no sync waits for the disk.

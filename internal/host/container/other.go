@@ -11,7 +11,7 @@ import (
 
 var errLinuxOnly = errors.New("images need Linux")
 
-func mountMemory(string) error               { return errLinuxOnly }
+func mountMemory(string, ...string) error    { return errLinuxOnly }
 func mountOverlay(_, _, _, _ string) error   { return errLinuxOnly }
 func unmount(string) error                   { return errLinuxOnly }
 func disguise(*syscall.SysProcAttr, account) {}

@@ -81,8 +81,11 @@ func (h *Host) planVolumes(c Config) error {
 		inMemory = append(slices.Clip(inMemory), sharedMemory)
 	}
 	for _, target := range inMemory {
-		target = path.Clean(target)
-		h.volumes = append(h.volumes, volume{mount: mount{Source: filepath.Join(h.site.memory(), folderFor(target)), Target: target}, inMemory: true})
+		planned, err := h.planTmpfs(path.Clean(target))
+		if err != nil {
+			return fmt.Errorf("the tmpfs %s: %w", target, err)
+		}
+		h.volumes = append(h.volumes, planned)
 	}
 	slices.SortStableFunc(h.volumes, func(a, b volume) int { return cmp.Compare(a.Target, b.Target) })
 	h.storage.add(h)
@@ -216,7 +219,7 @@ func (h *Host) fillLocked(v volume) error {
 	}
 	switch info, err := os.Stat(from); {
 	case v.inMemory:
-		return errors.Join(os.Mkdir(v.Source, 0o700), os.Chmod(v.Source, 0o777|fs.ModeSticky))
+		return h.makeTmpfs(v)
 	case from == endless:
 		return errEndless
 	case errors.Is(err, fs.ErrNotExist):

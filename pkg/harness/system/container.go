@@ -43,6 +43,8 @@ type Container struct {
 	StdinOpen   bool     `yaml:"stdin_open"` // its input never ends
 
 	Sysctls map[string]string `yaml:"sysctls"` // settings of the network stack; see [IsSysctl]
+	// TmpfsOptions are those of folders in Tmpfs, or of /dev/shm, as in size=64m,mode=700.
+	TmpfsOptions map[string]string `yaml:"tmpfs_options"`
 
 	Pinned *Pinned `yaml:"pinned"`
 }
@@ -161,6 +163,9 @@ func (s *System) containerOf(role Role) Container {
 	}
 	c.Volumes, c.Tmpfs = slices.Concat(c.Volumes, own.Volumes), slices.Concat(c.Tmpfs, own.Tmpfs)
 	c.InitProcess, c.Ulimits = cmp.Or(own.InitProcess, c.InitProcess), slices.Concat(c.Ulimits, own.Ulimits)
+	if own.TmpfsOptions != nil {
+		c.TmpfsOptions = own.TmpfsOptions
+	}
 	if own.Sysctls != nil {
 		c.Sysctls = own.Sysctls
 	}
@@ -241,7 +246,7 @@ func validateContainers(s *System, v yamlfile.Value) {
 
 func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) {
 	for _, key := range []string{
-		"init_process", "ulimits", "tty", "stdin_open", "sysctls",
+		"init_process", "ulimits", "tty", "stdin_open", "sysctls", "tmpfs_options",
 		"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck", "stop_grace_period", "contents",
 	} {
 		if v.At(key).Given() && (!hasImage || key == "pull_policy" && !c.HasImage()) {
@@ -264,6 +269,7 @@ func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) 
 	v.At("working_dir").Placeholders(c.WorkingDir, nil)
 	validateMounts(s, v, c)
 	validateSysctls(v.At("sysctls"), c.Sysctls)
+	validateTmpfsOptions(v.At("tmpfs_options"), c.TmpfsOptions, slices.Concat(s.Tmpfs, c.Tmpfs), s.Compose)
 	validateUlimits(v.At("ulimits"), c.Ulimits)
 	for target := range c.Contents {
 		if !isMountPoint(target) {

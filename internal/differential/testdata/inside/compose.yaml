@@ -19,6 +19,7 @@ services:
         saw root-makes-devices either allowed forbidden mknod /tmp/null c 1 3
         saw kernel-settings echo $$(mounted /sys) $$(mounted /proc/sys)
         saw shared-memory echo $$(mounted /dev/shm) $$(stat -c %a /dev/shm)
+        saw usual-shared-memory either "64 MiB" larger grep "/dev/shm .*size=65536k" /proc/mounts
         saw devices eval 'ls /dev | grep -vx core'
         saw marker-file either exists "is missing" test -e /.dockerenv
   init:
@@ -64,7 +65,7 @@ services:
   mounts:
     <<: *probe
     read_only: true
-    tmpfs: [/scratch, "/small:size=1m,mode=700,exec"]
+    tmpfs: [/scratch, "/small:size=1m,mode=700,uid=999,gid=50,exec"]
     volumes: ["seeded:/seeded", "empty:/empty", "./app:/app", "./app/word:/etc/word:ro", "/dev/null:/etc/group"]
     secrets: [word]
     configs: [word]
@@ -76,7 +77,7 @@ services:
         saw mounted-files cat /app/word /etc/word /run/secrets/word /word
         saw mounted-null stat -c %F /etc/group
         saw tmpfs echo $$(mounted /scratch) $$(stat -c %a /scratch)
-        saw tmpfs-options either applied ignored grep "/small .*size=1024k,mode=700" /proc/mounts
+        saw tmpfs-options echo $$(stat -c '%u %g %a' /small) $$(can dd if=/dev/zero of=/small/file bs=1M count=2) $$(stat -c %s /small/file)
         saw programs-in-memory either allowed forbidden eval "cp /bin/busybox /scratch/true && /scratch/true"
   built:
     x-whitewater: *no-job

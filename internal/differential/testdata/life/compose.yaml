@@ -32,7 +32,7 @@ services:
         saw restarts-after-failure echo $$(cat /starts) $$(ls /dev/shm)
   killed:
     <<: *probe
-    tmpfs: [/scratch]
+    tmpfs: ["/scratch:size=1m"]
     volumes: ["data:/data", /anonymous]
     command:
       - |

@@ -62,7 +62,7 @@ upgrade-test: ## upgrade a cluster of each release under writes, and compare the
 
 .PHONY: slurm-test
 slurm-test: build ## hunt on a real Slurm, with a task that is killed: deploy/hunt/README.md
-	$(GO) test -count=1 -v -run '^TestSlurm$$' ./deploy/hunt -engines
+	$(GO) test -vet=off -count=1 -v -run '^TestSlurm$$' ./deploy/hunt -engines
 
 .PHONY: recipes-test
 recipes-test: build ## check the recipes for ssh, GitHub Actions and Kubernetes with the real programs: deploy/hunt/README.md
@@ -174,13 +174,13 @@ lint: ## check the format, run vet (with planted bugs too) and the linters, comp
 	$(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
 	$(TOOL) staticcheck ./...
 	scripts/lint-new
-	$(GO) test -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck
-	$(GO) test -count=1 ./internal/compat/...
+	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck
+	$(GO) test -vet=off -count=1 ./internal/compat/...
 	scripts/vulncheck
 
 .PHONY: sim
 sim: ## simulate clusters under SEEDS seeds (default 1500), each twice, and judge every step
-	$(ROOMY) $(GO) test -count=1 -timeout 5h -v -run '^TestSimulation$$' ./pkg/kv -sim.seeds $(SEEDS) -sim.twice
+	$(ROOMY) $(GO) test -vet=off -count=1 -timeout 5h -v -run '^TestSimulation$$' ./pkg/kv -sim.seeds $(SEEDS) -sim.twice
 
 .PHONY: mutants
 mutants: ## plant each bug in turn and check that a test catches it: docs/project/testing.md

@@ -112,7 +112,15 @@ func usedBy(expression string, names map[string]any) string {
 	}
 	text, err := json.Marshal(used)
 	if err != nil {
-		return fmt.Sprintf("%.200s", fmt.Sprint(used))
+		return beginning(fmt.Sprint(used))
 	}
-	return fmt.Sprintf("%.200s", text)
+	return beginning(string(text))
+}
+
+// beginning marks where it has cut a text, so that the rest of a secret can be hidden there.
+func beginning(text string) string {
+	if short := fmt.Sprintf("%.200s", text); short != text {
+		return short + "…"
+	}
+	return text
 }

@@ -33,6 +33,7 @@ func (r *roster) expectExit(ids []string, beforeKill func(nodes []string)) ([]*N
 			return nil, fmt.Errorf("%s is not running", n.ID)
 		case Running:
 			running = append(running, n.ID)
+			r.noticeLateServer(n)
 		}
 	}
 	beforeKill(running)

@@ -58,7 +58,9 @@ func (a activity) listensPublicly() bool {
 	if err != nil {
 		return false
 	}
+	//lint:ignore SA1019 netlink would have to enter the network namespace of the node
 	four, _ := own.NetTCP()
+	//lint:ignore SA1019 likewise
 	six, _ := own.NetTCP6()
 	for _, socket := range append(four, six...) {
 		if socket.St == listening && !socket.LocalAddr.IsLoopback() {

@@ -47,3 +47,16 @@ func (s *starter) isNoServer(wait context.Context, n *Node) bool {
 	n.untested = true
 	return true
 }
+
+// noticeLateServer gives a node its test back if it was taken for a worker, and listens on a port of its image after all.
+func (r *roster) noticeLateServer(n *Node) {
+	if !n.untested || len(n.system.Ports) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), answerTime)
+	defer cancel()
+	err := n.listens(ctx, n.system.Ports)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	n.untested = err != nil
+}

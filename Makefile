@@ -40,7 +40,7 @@ build: ## build raftnode, chaosproxy, harness, and a raftnode with planted bugs 
 
 .PHONY: cross-build
 cross-build: ## check that raftnode and chaosproxy compile for macOS
-	GOOS=darwin GOARCH=arm64 $(ROOMY) $(GO) build ./cmd/raftnode ./cmd/chaosproxy
+	GOOS=darwin GOARCH=arm64 $(ROOMY) $(GO) build -gcflags='all=-N -l -dwarf=false' ./cmd/raftnode ./cmd/chaosproxy
 
 # Under sudo, go is often not in PATH. Then this installs what make build has left.
 .PHONY: install
@@ -151,7 +151,10 @@ UNRACED := deploy mutants% packaging schemas internal/compat internal/conformanc
 	$(addprefix internal/,compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
-CONCURRENT = $(filter-out whitewater $(addprefix whitewater/,$(UNRACED)),$(shell $(GO) list ./...))
+# SHORT also leaves out these, whose tests take long and mostly drive other packages, and those that neither start goroutines nor lock.
+SLOW_TO_RACE := cmd/harness internal/host internal/hunt/shrink internal/command/validate internal/differential pkg/raft/lab pkg/raft/sim scripts%
+LOCKING = $(addprefix whitewater/,$(patsubst %/,%,$(dir $(shell grep -rlE --include='*.go' '"sync|^\s*go [a-z]|\.Go\W' cmd internal pkg))))
+CONCURRENT = $(filter $(if $(SHORT),$(LOCKING),%),$(filter-out whitewater $(addprefix whitewater/,$(UNRACED) $(if $(SHORT),$(SLOW_TO_RACE))),$(shell $(GO) list ./...)))
 
 .PHONY: test-race
 test-race: build ## run the tests of PACKAGES (default: all with goroutines) under the race detector, with SHORT=1 only the quick ones; needs a C compiler

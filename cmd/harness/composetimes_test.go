@@ -23,7 +23,7 @@ func busyboxProjects(t *testing.T) func(services, timeline string) *machinesRun 
 	files := append(imagetest.Programs(t, "busybox", "sh", "sleep"), imagetest.File("index.html", "hello"),
 		imagetest.File("serve", "#!/bin/sh\n[ -z \"$INSTEAD\" ] || exec $INSTEAD\nexec busybox httpd -f -p ${1:-80}\n"),
 		imagetest.File("get", "#!/bin/sh\nexec busybox wget -qO- http://$1/\n"),
-		imagetest.File("late", "#!/bin/sh\n[ ! -e /tmp/ran ] || exit 0\necho >/tmp/ran; sleep 24; INSTEAD= exec /serve\n"),
+		imagetest.File("late", "#!/bin/sh\n[ ! -e /tmp/ran ] || exit 0\necho >/tmp/ran; sleep 28; busybox httpd; echo listens; exec sleep 600\n"),
 		imagetest.File("install", "#!/bin/sh\n/serve 127.0.0.1:80 & sleep 2; kill $!; wait; exec /serve\n"))
 	archive := imagetest.Save(t, "box", imagetest.New(t, v1.Config{Cmd: []string{"/serve"}, ExposedPorts: map[string]struct{}{"80/tcp": {}}}, files))
 	return func(services, timeline string) *machinesRun {
@@ -62,7 +62,7 @@ func TestCompose_StartsAndStops(t *testing.T) {
   job: {BOX, environment: [INSTEAD=sleep 0]}
   worker: {BOX, environment: [INSTEAD=sleep 600]}`, "[kill: worker, restart: worker]"), exitPass, "result.json", "worker never served"},
 		"a server that listens late, and never again": {start(`
-  db: {BOX, environment: [INSTEAD=/late]}`, "[{kill: db, after: 9s}, restart: db]"), exitFail, "result.json", "exit status 0"},
+  db: {BOX, environment: [INSTEAD=/late]}`, "[{await: {printed: {of: db, line: listens}}, within: 1m}, kill: db, restart: db]"), exitFail, "result.json", "exit status 0"},
 		"no order after a power loss": {start(`
   db: {BOX, restart: always, command: "sh -c 'sleep 4; exec /serve'", healthcheck: {test: /get db}}
   app: {BOX, restart: always, command: "sh -c '/get db || echo \" alone\"; exec /serve'", expose: [80], `+healthy+`}`,

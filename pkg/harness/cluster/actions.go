@@ -192,6 +192,8 @@ func (r *roster) signal(action string, ids []string, from State, sig syscall.Sig
 	for _, n := range nodes {
 		if s := r.State(n.ID); s != from {
 			return nil, fmt.Errorf("cannot %s %s: it is %s, not %s", action, n.ID, s, from)
+		} else if s == Running {
+			r.noticeLateServer(n)
 		}
 	}
 	nodes = r.withSides(nodes, from)

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"io"
 	"slices"
 	"time"
 )
@@ -48,15 +49,19 @@ func (s *starter) isNoServer(wait context.Context, n *Node) bool {
 	return true
 }
 
-// noticeLateServer gives a node its test back if it was taken for a worker, and listens on a port of its image after all.
+// noticeLateServer gives a node its test back if it was taken for a worker, and serves as its image says after all.
 func (r *roster) noticeLateServer(n *Node) {
 	if !n.untested || len(n.system.Ports) == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), answerTime)
 	defer cancel()
-	err := n.listens(ctx, n.system.Ports)
+	serves := n.listens(ctx, n.system.Ports) == nil
+	if check := n.spec.Ready.Run; serves && check != nil {
+		end, err := n.host.Run(ctx, *check, io.Discard, io.Discard)
+		serves = err == nil && end.Code == 0
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	n.untested = err != nil
+	n.untested = !serves
 }

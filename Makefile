@@ -148,7 +148,7 @@ SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEve
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
 UNRACED := deploy mutants% packaging schemas internal/compat internal/conformance internal/differential internal/doctest internal/upgrade internal/command/jepsen% \
-	$(addprefix internal/,compose reference hunt/draw plan plan/fault/damage plan/selector symbols) \
+	$(addprefix internal/,compose reference request request/statement secret hunt/draw plan plan/fault/damage plan/selector symbols) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
 # SHORT also leaves out these, whose tests take long and mostly drive other packages, and those that neither start goroutines nor lock.

@@ -173,6 +173,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	}
 	r.fetchWitness(ctx)
 	r.watch.unobserve()
+	r.requests.close()
 	if r.holdIfFailed(ctx) {
 		return
 	}

@@ -34,6 +34,7 @@ type run struct {
 	rules   *ruleScraper // nil: the system has no rules about metrics
 
 	commands *commands // nil: the system has none, or they have not begun
+	requests requestLog
 	quiet    quiet
 	answers  lateAnswers
 	held     *cluster.Cluster // outlives the run: see Options.Hold
@@ -205,7 +206,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
 		ClusterID:    strings.ToLower(rand.Text()[:11]) + "0", // not from the seed, so that two runs never share it; the digit marks it as an id in logs
 		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
-		OnDifference: noteDifferences(r.stage.Journal), Interrupted: r.interrupted, KeepUnstarted: r.holdUnstarted,
+		OnDifference: noteDifferences(r.stage.Journal), Interrupted: r.interrupted, KeepUnstarted: r.holdUnstarted, OnLAN: r.recordRequests,
 	}
 	r.o.chooseNetwork(&o, func(url string) cluster.Proxy {
 		r.stage.Net = proxy.Connect(url, token)
@@ -263,6 +264,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 		r.scraper.Stop()
 	}
 	r.traffic.stop()
+	r.requests.close()
 	r.stage.Lookout.Close()
 	if ending != runfolder.Completed {
 		r.fetchWitness(context.Background())

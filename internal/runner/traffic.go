@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
@@ -15,9 +13,6 @@ import (
 	"whitewater/pkg/chaos/event"
 	"whitewater/pkg/harness/record"
 )
-
-// maxMessagesBytes is the size at which the file with the messages becomes the older one, and a new one begins.
-const maxMessagesBytes = 32 << 20
 
 // To describe a message costs the proxy and the harness more than to forward it, so under a lasting heavy load the recording pauses.
 const (
@@ -43,16 +38,14 @@ type traffic struct {
 	cancel context.CancelFunc
 	wait   sync.WaitGroup
 
-	dir     string
-	most    int // maximum size of a file in bytes
-	file    *os.File
-	written int // bytes written to the current file
+	dir  string
+	file *rotating
 }
 
 // recordTraffic begins to record. Without the messages a run can still be judged, so errors are only logged.
 func recordTraffic(ctx context.Context, client *chaos.Client, dir string, log *slog.Logger) *traffic {
 	ctx, cancel := context.WithCancel(ctx)
-	t := &traffic{cancel: cancel, dir: dir, most: maxMessagesBytes}
+	t := &traffic{cancel: cancel, dir: dir}
 	t.wait.Go(func() {
 		if err := t.record(ctx, client); err != nil && !errors.Is(err, context.Canceled) {
 			log.Warn("not all messages are recorded", "err", err)
@@ -70,7 +63,7 @@ func (t *traffic) stop() {
 }
 
 func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) {
-	if t.file, err = os.Create(filepath.Join(t.dir, runfolder.MessagesFile)); err != nil {
+	if t.file, err = createRotating(t.dir, runfolder.MessagesFile, runfolder.OlderMessagesFile); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, t.file.Close()) }()
@@ -91,7 +84,7 @@ func (t *traffic) recordWhile(ctx context.Context, client *chaos.Client, allowed
 		return err
 	}
 	defer events.Close()
-	lines := record.NewWriter(t)
+	lines := record.NewWriter(t.file)
 	for e, err := range events.All() {
 		if err != nil {
 			return err
@@ -104,28 +97,4 @@ func (t *traffic) recordWhile(ctx context.Context, client *chaos.Client, allowed
 		}
 	}
 	return nil
-}
-
-// Write writes a line. It begins a new file if the current one is full.
-func (t *traffic) Write(line []byte) (int, error) {
-	if t.written+len(line) > t.most {
-		if err := t.rotate(); err != nil {
-			return 0, err
-		}
-	}
-	t.written += len(line)
-	return t.file.Write(line)
-}
-
-func (t *traffic) rotate() error {
-	if err := os.Rename(filepath.Join(t.dir, runfolder.MessagesFile), filepath.Join(t.dir, runfolder.OlderMessagesFile)); err != nil {
-		return err
-	}
-	next, err := os.Create(filepath.Join(t.dir, runfolder.MessagesFile))
-	if err != nil {
-		return err
-	}
-	full := t.file
-	t.file, t.written = next, 0
-	return full.Close()
 }

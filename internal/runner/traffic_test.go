@@ -55,7 +55,7 @@ func TestTraffic_KeepsTheEndOfALongRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &traffic{dir: dir, file: file, most: 10}
+	r := &rotating{older: filepath.Join(dir, runfolder.OlderMessagesFile), file: file, most: 10}
 	for _, line := range []string{"one...\n", "two\n", "three...\n", "four\n", "five\n"} {
 		if _, err := r.Write([]byte(line)); err != nil {
 			t.Fatal(err)

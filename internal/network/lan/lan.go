@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"whitewater/internal/network"
+	"whitewater/internal/request/watch"
 )
 
 // MaxNodes is the number of nodes that fit into the subnet.
@@ -55,6 +56,7 @@ type LAN struct {
 	flows   flows
 	lanes   map[route]*lane
 	hits    map[string]uint64
+	watcher *watch.Watcher // nil: none
 	closed  bool
 }
 

@@ -31,7 +31,9 @@ func (l *LAN) Reboot(node string) error {
 	old.stopReading()
 	l.mu.Lock()
 	l.ports[i], l.lost = p, l.lost+old.drops()
-	l.forgetPacketsFrom(i)
+	if l.forgetPacketsFrom(i); l.watcher != nil {
+		l.watcher.Rebooted(node)
+	}
 	l.mu.Unlock()
 	p.startReading(func(f frame) { l.receive(i, f) })
 	l.retired.Go(func() { // closing waits for the kernel several times

@@ -51,6 +51,7 @@ func (l *LAN) receive(from int, f frame) {
 			continue
 		}
 		delivered = true
+		l.showSent(from, to, f)
 		if n := l.lanes[route{from, to, l.flows.isReply(from, to, f)}]; n != nil && len(n.rules) > 0 {
 			l.shape(n, f)
 		} else {
@@ -72,6 +73,9 @@ func (l *LAN) reject(sender *port, f frame) {
 		answer = f.unreachable(icmpForbiddenNetwork)
 	}
 	if answer != nil {
+		if from := slices.Index(l.ports, sender); from >= 0 {
+			l.showRejected(from, answer)
+		}
 		sender.write(answer)
 	}
 }

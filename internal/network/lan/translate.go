@@ -48,5 +48,6 @@ func (l *LAN) write(from, to int, f frame) {
 	if l.isForClients(to, f) {
 		f = f.between(l.first.Address(from), l.first.Address(to))
 	}
+	l.showWritten(from, to, f)
 	l.ports[to].write(f)
 }

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/call"
 	"whitewater/internal/host"
 	"whitewater/internal/host/local"
+	"whitewater/internal/network/lan"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
@@ -64,6 +65,8 @@ type Options struct {
 	OnDifference func(record.Difference)
 	// KeepUnstarted, if set, is offered a cluster whose nodes have not all started. If it returns true, it must close that cluster.
 	KeepUnstarted func(*Cluster) bool
+	// OnLAN, if set, gets the network between the machines before any node starts.
+	OnLAN func(*lan.LAN)
 	// Interrupted is closed when the user wants the run to end. A tracer that hangs is then killed within seconds.
 	Interrupted  <-chan struct{}
 	ReadyTimeout time.Duration // time limit for started nodes to become ready; default 20s

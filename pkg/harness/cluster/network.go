@@ -94,6 +94,9 @@ func (w *wiring) start(ctx context.Context, launcher *local.Launcher) error {
 		if err == nil {
 			w.Network, w.lan = switched, switched.LAN
 		}
+		if err == nil && w.opts.OnLAN != nil {
+			w.opts.OnLAN(w.lan)
+		}
 		return err
 	}
 	if w.opts.Switch == nil || w.opts.Connect != nil {

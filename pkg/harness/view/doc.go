@@ -18,6 +18,7 @@
 //	leading.go     which failure a reader should see first
 //	operations.go  what the clients did
 //	commands.go    what the user's test commands did
+//	requests.go    the requests between machines
 //	messages.go    messages between the nodes
 //	lost.go        writes that were lost, and where they were last seen
 //	contradiction.go  the smallest part of the history that cannot be explained

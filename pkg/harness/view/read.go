@@ -34,6 +34,7 @@ func Read(dir string) (*Run, error) {
 	r.scenario()
 	r.operations()
 	r.commands()
+	r.requests()
 	r.run.dateLoss()
 	r.nodes()
 	words := faultWords{r.run.nodeIDs()}

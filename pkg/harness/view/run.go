@@ -65,6 +65,8 @@ type Run struct {
 	Files   []ChangedFile `json:"-"` // see ChangedFiles
 	Printed *Printed      `json:"-"`
 
+	Requests Requests `json:"-"`
+
 	listed bool // Summary only lists the checks that have the verdict
 }
 

@@ -1,0 +1,39 @@
+package lan
+
+import "whitewater/internal/request/watch"
+
+// Watch shows the segments between the nodes to a watcher from now on.
+func Watch(l *LAN, w *watch.Watcher) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.watcher = w
+}
+
+func (l *LAN) watchedFlow(from, to int, f frame) watch.Flow {
+	source, destination := f.ports()
+	return watch.Flow{From: l.nodes[from], To: l.nodes[to], FromPort: source, ToPort: destination}
+}
+
+// showSent takes a frame before it meets the faults.
+func (l *LAN) showSent(from, to int, f frame) {
+	if l.watcher != nil && f.isSegment() {
+		l.watcher.Sent(watch.Segment{
+			Flow: l.watchedFlow(from, to, f), Seq: f.seq(), Acked: f.acked(), Data: f.data(),
+			SYN: f.flags()&syn != 0, ACK: f.flags()&ack != 0, FIN: f.flags()&fin != 0, RST: f.flags()&rst != 0,
+		})
+	}
+}
+
+// showWritten takes a frame that reaches its receiver.
+func (l *LAN) showWritten(from, to int, f frame) {
+	if l.watcher != nil && f.isSegment() && f.flags()&rst != 0 {
+		l.watcher.Reset(l.watchedFlow(from, to, f))
+	}
+}
+
+// showRejected takes the answer for an address that was given up. It ends a connection to whichever node had that address.
+func (l *LAN) showRejected(from int, answer frame) {
+	for former := range l.nodes {
+		l.showWritten(former, from, answer)
+	}
+}

@@ -1,0 +1,75 @@
+package http1
+
+import (
+	"io"
+	"net/http"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"whitewater/internal/request"
+)
+
+// Protocol implements [request.Protocol].
+type Protocol struct{}
+
+func (Protocol) Name() string { return "http" }
+
+func (Protocol) Begins(first []byte, byCaller bool) bool {
+	return byCaller && beginning.Match(first)
+}
+
+func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
+	return &parser{ask: ask}
+}
+
+var beginning = regexp.MustCompile(`^[A-Z]{1,10}(?: ?$| /| http)`)
+
+type parser struct {
+	ask   func(string) request.Pending
+	queue []call
+}
+
+type call struct {
+	request.Pending
+	method string
+}
+
+func (p *parser) ReadRequests(s *request.Stream) error { return s.Repeat(p.readRequest) }
+func (p *parser) ReadReplies(s *request.Stream) error  { return s.Repeat(p.readReply) }
+
+func (p *parser) readRequest(s *request.Stream) error {
+	lift := s.Limit()
+	r, err := http.ReadRequest(s.Reader)
+	if lift(); err != nil {
+		return err
+	} else if !beginning.MatchString(r.Method) {
+		return request.ErrOpaque
+	}
+	p.queue = append(p.queue, call{p.ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)})
+	_, err = io.Copy(io.Discard, r.Body)
+	return err
+}
+
+func (p *parser) readReply(s *request.Stream) error {
+	if len(p.queue) == 0 {
+		return request.ErrOpaque
+	}
+	c, lift := p.queue[0], s.Limit()
+	r, err := http.ReadResponse(s.Reader, &http.Request{Method: c.method})
+	switch lift(); {
+	case err != nil:
+		return err
+	case r.StatusCode == http.StatusSwitchingProtocols:
+		c.End(request.OK, strconv.Itoa(r.StatusCode))
+		return request.ErrOpaque
+	case r.StatusCode < http.StatusOK: // the reply itself follows
+		return nil
+	}
+	if _, err := io.Copy(io.Discard, r.Body); err != nil {
+		return err
+	}
+	c.End(request.OutcomeOfHTTP(r.StatusCode), strconv.Itoa(r.StatusCode))
+	p.queue = p.queue[1:]
+	return nil
+}

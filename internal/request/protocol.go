@@ -1,0 +1,81 @@
+package request
+
+import (
+	"bufio"
+	"errors"
+	"io"
+)
+
+// Protocol reads the connections of one protocol.
+type Protocol interface {
+	Name() string
+	// Begins reports whether a connection can begin with these bytes, of which there is at least one.
+	Begins(first []byte, byCaller bool) bool
+	// NewParser returns the parser of one connection. That calls ask for each request.
+	NewParser(ask func(name string) Pending) Parser
+}
+
+// Parser reads the two directions of a connection. Its methods take turns: one runs only while the other waits for bytes, so they share
+// their state without a lock. If one returns before its stream has ended, the rest of the connection is recorded as turns.
+type Parser interface {
+	ReadRequests(*Stream) error
+	ReadReplies(*Stream) error
+}
+
+// Pending is a request without a reply. Only the first call of End counts.
+type Pending interface {
+	// End takes OK or Error after the last byte of the reply, and Closed or Abandoned if a side cancels just this request.
+	End(outcome Outcome, status string)
+}
+
+// ErrOpaque says that the next bytes are not what a parser can read: they are wrong, encrypted, or of another protocol.
+var ErrOpaque = errors.New("the bytes cannot be parsed")
+
+// MaxHead is the most that a parser holds of one message.
+const MaxHead = 64 << 10
+
+// Stream is the bytes of one direction.
+type Stream struct {
+	*bufio.Reader
+	source io.LimitedReader
+}
+
+const unlimited = 1 << 62
+
+// NewStream returns the stream of a reader.
+func NewStream(from io.Reader) *Stream {
+	s := &Stream{source: io.LimitedReader{R: from, N: unlimited}}
+	s.Reader = bufio.NewReader(&s.source)
+	return s
+}
+
+// Limit makes the stream end after about MaxHead bytes, until lift is called. It is for a library that keeps all that it reads.
+func (s *Stream) Limit() (lift func()) {
+	s.source.N = MaxHead
+	return func() { s.source.N = unlimited }
+}
+
+// Head reads "size" bytes, and returns up to "keep" of them.
+func (s *Stream) Head(size, keep int) ([]byte, error) {
+	if size < 0 {
+		return nil, ErrOpaque
+	}
+	head := make([]byte, min(size, keep, MaxHead))
+	if _, err := io.ReadFull(s, head); err != nil {
+		return nil, err
+	}
+	_, err := s.Discard(size - len(head))
+	return head, err
+}
+
+// Repeat reads one message after the other. It calls "read" only when the first byte has come, so the request of a reply is known by then.
+func (s *Stream) Repeat(read func(*Stream) error) error {
+	for {
+		if _, err := s.Peek(1); err != nil {
+			return err
+		}
+		if err := read(s); err != nil {
+			return err
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package request
+
+// Kind is what equal requests have in common.
+type Kind struct {
+	From     string `json:"from"`
+	To       string `json:"to"`
+	Port     uint16 `json:"port"`
+	Protocol string `json:"protocol"`
+	Name     string `json:"name"` // without values, as in POST /orders/{}
+}
+
+// TCP is the protocol of connections that no [Protocol] understands. Their requests have the names Connect and Turn.
+const (
+	TCP     = "tcp"
+	Connect = "connect" // an attempt that has failed
+	Turn    = "turn"    // what the caller has sent until the callee spoke
+)
+
+// Record is one request. Times are CLOCK_MONOTONIC nanoseconds.
+type Record struct {
+	Kind
+	Connection int     `json:"connection"` // counts those of a run
+	Sent       int64   `json:"sent"`
+	Arrived    bool    `json:"arrived,omitempty"` // the callee's machine has acknowledged at least its beginning
+	Replied    int64   `json:"replied,omitempty"` // when the callee sent the end of its reply; 0: never
+	Ended      int64   `json:"ended"`
+	Outcome    Outcome `json:"outcome"`
+	Status     string  `json:"status,omitempty"` // of the reply, even a lost one: 503, 40001, LOADING
+	Bytes      int     `json:"bytes,omitempty"`  // of a turn
+}
+
+// Outcome is how a request has ended for its caller.
+type Outcome string
+
+// The outcomes. With the first two, the caller's machine has acknowledged the whole reply.
+const (
+	OK        Outcome = "ok"
+	Error     Outcome = "error"     // the reply says so
+	Closed    Outcome = "closed"    // the connection was refused, reset or closed by the callee
+	Abandoned Outcome = "abandoned" // the caller has given up, or has ended
+	Open      Outcome = "open"      // it was under way when the recording ended
+	Dead      Outcome = "dead"      // likewise, but the callee's end was gone, and the caller did not know
+	Unseen    Outcome = "unseen"    // its connection could not be followed any further
+)

@@ -1,0 +1,35 @@
+package redis
+
+import (
+	"crypto/sha1"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"whitewater/internal/request"
+)
+
+var commandName = regexp.MustCompile(`^[A-Za-z][A-Za-z._-]{0,31}$`)
+
+// nameOf returns the name of a request by its first two words; "" if the first is no command. Of a key, only the prefix counts.
+func nameOf(command, next string) string {
+	if !commandName.MatchString(command) {
+		return ""
+	}
+	switch command = strings.ToUpper(command); command {
+	case "ACL", "CLIENT", "CLUSTER", "COMMAND", "CONFIG", "FUNCTION", "MEMORY", "OBJECT", "PUBSUB", "SCRIPT", "SENTINEL", "XGROUP", "XINFO":
+		if commandName.MatchString(next) {
+			return command + " " + strings.ToUpper(next)
+		}
+	case "EVAL", "EVAL_RO": // a script is known by its digest, as in Redis
+		return fmt.Sprintf("%s %.3x", command, sha1.Sum([]byte(next)))
+	case "EVALSHA", "EVALSHA_RO":
+		return fmt.Sprintf("%s %.6s", command, next)
+	case "AUTH", "ECHO", "HELLO", "MIGRATE", "PING":
+	default:
+		if prefix, _, found := strings.Cut(next, ":"); found {
+			return command + " " + request.Word(prefix) + ":" + request.Value
+		}
+	}
+	return command
+}

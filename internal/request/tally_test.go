@@ -1,0 +1,41 @@
+package request
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// letters returns a different word for each number.
+func letters(n int) string {
+	return strings.Map(func(digit rune) rune { return digit - '0' + 'a' }, strconv.Itoa(n))
+}
+
+func TestTally_LearnsThatWordsAreValues(t *testing.T) {
+	for _, name := range []string{"GET /users/{}/cart", "HGET {}:{}"} {
+		tally := NewTally()
+		for i := range 1000 {
+			tally.Add(Record{Kind: Kind{Name: strings.Replace(name, Value, letters(i), 1)}, Outcome: Dead})
+		}
+		if s := tally.Summary(); len(s.Totals) != 1 || s.Totals[0].Name != name || s.Totals[0].Outcomes[Dead] != 1000 || s.Dead[0].Name != name {
+			t.Errorf("%+v", s.Totals)
+		}
+	}
+}
+
+func TestTally_IsBounded(t *testing.T) {
+	tally, paths := NewTally(), 120_000
+	if testing.Short() {
+		paths /= 5
+	}
+	for i := range paths { // no place has many words
+		tally.Add(Record{Kind: Kind{Name: "GET /" + strings.Join(strings.Split(letters(i), ""), "/")}, Outcome: Dead})
+	}
+	s := tally.Summary()
+	for _, total := range s.Totals {
+		paths -= total.Outcomes[Dead]
+	}
+	if len(tally.totals) > maxKinds+1 || len(tally.paths) > maxPlaces || len(s.Dead) != maxDead || paths != 0 {
+		t.Errorf("%d kinds, %d places, %d dead; %d are not counted", len(tally.totals), len(tally.paths), len(s.Dead), paths)
+	}
+}

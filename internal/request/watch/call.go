@@ -1,0 +1,48 @@
+package watch
+
+import (
+	"cmp"
+	"strings"
+
+	"whitewater/internal/request"
+)
+
+const maxName = 200 // bytes
+
+// call implements [request.Pending].
+type call struct {
+	request.Record
+	on                   *connection
+	requestEnd, replyEnd int64 // positions in the two directions
+}
+
+func (c *connection) ask(name string) *call {
+	one := &call{on: c, requestEnd: c.requests.sent}
+	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
+	one.Connection, one.Sent, c.open[one] = c.number, c.watcher.now(), true
+	c.watcher.pending++
+	return one
+}
+
+func (one *call) End(outcome request.Outcome, status string) {
+	c := one.on
+	if !c.open[one] {
+		return
+	}
+	delete(c.open, one)
+	if one.Outcome, one.Status = outcome, status; outcome != request.OK && outcome != request.Error {
+		one.report()
+		return
+	}
+	one.Replied, one.replyEnd, c.replied = c.watcher.now(), c.replies.sent, append(c.replied, one)
+}
+
+func (one *call) report() {
+	c := one.on
+	one.Arrived, one.Ended = one.Replied != 0 || one != c.connecting && c.requests.acked >= one.requestEnd, c.watcher.now()
+	if one.Outcome == request.Abandoned {
+		one.Ended = cmp.Or(c.callerEnded, one.Ended)
+	}
+	c.watcher.pending--
+	c.watcher.found(one.Record)
+}

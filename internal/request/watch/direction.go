@@ -1,0 +1,63 @@
+package watch
+
+import (
+	"bytes"
+	"slices"
+)
+
+// maxEarly is how many segments may wait for one that they have overtaken.
+const maxEarly = 32
+
+// direction puts the segments of one side into order, and drops those that are repeated.
+type direction struct {
+	first       uint32 // the sequence number of the first byte
+	sent, acked int64  // bytes; the end counts as one
+	ended       bool
+	early       []Segment
+	reader      *reader // nil without a parser
+}
+
+// position returns which byte a sequence number means. Those wrap around after 4 GiB.
+func (d *direction) position(seq uint32) int64 {
+	return d.sent + int64(int32(seq-d.first-uint32(d.sent)))
+}
+
+func (d *direction) acknowledge(s Segment) {
+	if s.ACK {
+		d.acked = max(d.acked, d.position(s.Acked))
+	}
+}
+
+// hasClosed reports whether the other side knows of the end.
+func (d *direction) hasClosed() bool { return d.ended && d.acked >= d.sent }
+
+// add passes on the bytes that are new, and nil for the end. It calls "gap" if it has to leave some out.
+func (d *direction) add(s Segment, pass func([]byte), gap func()) {
+	if d.ended || len(s.Data) == 0 && !s.FIN {
+		return
+	}
+	if at := d.position(s.Seq); at > d.sent && len(d.early) < maxEarly {
+		s.Data = bytes.Clone(s.Data)
+		d.early = append(d.early, s)
+		return
+	} else if at > d.sent {
+		d.sent, d.early = at, nil
+		gap()
+	}
+	for !d.ended {
+		if known := d.sent - d.position(s.Seq); known < int64(len(s.Data)) {
+			d.sent += int64(len(s.Data)) - known
+			pass(s.Data[known:])
+		}
+		if s.FIN {
+			d.sent, d.ended = d.sent+1, true
+			pass(nil)
+		}
+		next := slices.IndexFunc(d.early, func(e Segment) bool { return d.position(e.Seq) <= d.sent })
+		if next < 0 {
+			return
+		}
+		s = d.early[next]
+		d.early = slices.Delete(d.early, next, next+1)
+	}
+}

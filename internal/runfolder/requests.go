@@ -1,0 +1,23 @@
+package runfolder
+
+import (
+	"errors"
+	"io/fs"
+
+	"whitewater/internal/request"
+)
+
+// The files about the requests between machines. No verdict depends on them.
+const (
+	RequestsFile      = "requests.jsonl" // the last ones, each a [request.Record]
+	OlderRequestsFile = "requests-older.jsonl"
+	RequestTotalsFile = "request-totals.json"
+)
+
+// RequestTotals reads RequestTotalsFile. The summary is empty if the run has none.
+func (f *Folder) RequestTotals() (s request.Summary, err error) {
+	if err = f.ReadJSON(RequestTotalsFile, &s); errors.Is(err, fs.ErrNotExist) {
+		return s, nil
+	}
+	return s, err
+}

@@ -1,0 +1,96 @@
+package runner
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"sync"
+	"time"
+
+	"whitewater/internal/network/lan"
+	"whitewater/internal/request"
+	"whitewater/internal/request/watch"
+	"whitewater/internal/runfolder"
+)
+
+// The switch never waits for the disk. Requests wait in memory, and those beyond this number are only counted.
+const (
+	maxUnwritten  = 50_000
+	writeRequests = 100 * time.Millisecond
+)
+
+// requestLog records the requests between the machines.
+type requestLog struct {
+	stop func() // ends the recording; it can be repeated
+
+	mu        sync.Mutex
+	unwritten []request.Record
+	missed    uint64
+}
+
+// recordRequests begins to record. Without the requests a run can still be judged, so errors are only logged.
+func (r *run) recordRequests(l *lan.LAN) {
+	if r.record == nil {
+		return
+	}
+	watcher, ended := watch.New(r.requests.add), make(chan struct{})
+	var writing sync.WaitGroup
+	writing.Go(func() {
+		if err := r.requests.write(r.record.folder, ended); err != nil {
+			r.stage.Log.Warn("not all requests are recorded", "err", err)
+		}
+	})
+	r.requests.stop = sync.OnceFunc(func() {
+		watcher.Close()
+		close(ended)
+		writing.Wait()
+	})
+	lan.Watch(l, watcher)
+}
+
+// close must come before the nodes are ended, or nobody would be seen to wait.
+func (l *requestLog) close() {
+	if l.stop != nil {
+		l.stop()
+	}
+}
+
+func (l *requestLog) add(one request.Record) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.unwritten) < maxUnwritten {
+		l.unwritten = append(l.unwritten, one)
+	} else {
+		l.missed++
+	}
+}
+
+func (l *requestLog) write(folder *runfolder.Folder, ended <-chan struct{}) error {
+	file, err := createRotating(folder.Dir, runfolder.RequestsFile, runfolder.OlderRequestsFile)
+	if err != nil {
+		return err
+	}
+	var batch []request.Record
+	var lines bytes.Buffer
+	tally, encoder := request.NewTally(), json.NewEncoder(&lines)
+	for last := false; !last; {
+		select {
+		case <-time.After(writeRequests):
+		case <-ended:
+			last = true
+		}
+		l.mu.Lock()
+		batch, l.unwritten = l.unwritten, batch[:0]
+		l.mu.Unlock()
+		for _, one := range batch {
+			err = cmp.Or(err, encoder.Encode(tally.Add(one)))
+		}
+		_, writeErr := lines.WriteTo(file)
+		lines.Reset()
+		err = cmp.Or(err, writeErr)
+	}
+	summary := tally.Summary()
+	summary.Missed = l.missed
+	return errors.Join(err, file.Close(), folder.WriteJSON(runfolder.RequestTotalsFile, summary))
+}

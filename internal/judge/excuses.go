@@ -55,7 +55,7 @@ func Excuses() []Excuse {
 		excuse("taken-port", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).takenPort,
 			"Another program took a node's port. It excuses that exit, and time-outs until the node is back."),
 		excuse("missing-name", []check.Class{check.Crash}, nil, check.Unknown, (*run).missingName,
-			"A compose service without a `restart` policy was started and exited while a fault kept a service in its `depends_on` down, or disturbed its look-ups. "+
+			"In a plan with `best_effort`, a compose service without a `restart` policy was started and exited while a fault kept a service in its `depends_on` down, or disturbed its look-ups. "+
 				"It excuses that exit."),
 		excuse("bypassed-fault", all, nil, check.Unknown, (*run).bypassedFault,
 			"The nodes had a way around a network fault. It excuses only waits that overlap that fault, and later steps."),

@@ -12,9 +12,10 @@ import (
 )
 
 // missingName explains the exit of a process that could never look up a name which it may need to start. Compose starts the dependencies
-// of a service first. Only the engine does not, and it starts only services with a restart policy.
+// of a service first. Only the engine does not, and it starts only services with a restart policy. A written scenario has asked
+// for that start, as docker restart would.
 func (r *run) missingName(f check.Finding) []trouble {
-	if !r.system.Compose || cause.IsSanitizer(f.Said) {
+	if !r.system.Compose || !r.plan.BestEffort || cause.IsSanitizer(f.Said) {
 		return nil
 	}
 	for _, e := range r.course.Exits {

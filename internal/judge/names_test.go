@@ -35,6 +35,7 @@ func TestMissingName_ExcusesOnlyAStartWithoutIt(t *testing.T) {
 		"other look-ups fail":         {fault("dns", 1, 9, "db"), check.Fail},
 	} {
 		r := printing(t, nil)
+		r.plan.BestEffort = true
 		r.system, r.course.Faults, r.course.Exits = sys, []check.Fault{c.fault}, []cluster.Exit{{Node: "front", Started: 3 * sec, Mono: 5 * sec}}
 		if got := r.decide(r.exits()); len(got) != 1 || got[0].Verdict != c.want {
 			t.Errorf("%s: got %+v, want %s", name, got, c.want)

@@ -55,12 +55,12 @@ func TestContainers_FaultsThatLand(t *testing.T) {
 	}.expectInContainers(t, 0)
 }
 
-func TestContainers_AStartWithoutANameProvesNothing(t *testing.T) {
+func TestContainers_AWrittenStartWithoutANameFails(t *testing.T) {
 	trial{
 		"{kill: api}, {restart: front}",
 		[]string{"restart: always", "healthcheck: {test: test -e /dev/shm/up, interval: 100ms}", "        while sleep", "        test $$kept || exit 1; : >/dev/shm/up\n        while sleep"},
-		"api was",
-	}.expectInContainers(t, 2)
+		"node-exit",
+	}.expectInContainers(t, 1)
 }
 
 func TestContainers_CommandsInImagesFindAMovedNode(t *testing.T) {

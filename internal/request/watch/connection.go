@@ -68,7 +68,7 @@ func (c *connection) take(data []byte, d *direction) {
 		c.startParsing(data, byCaller)
 	}
 	before := c.watcher.pending
-	if d.reader != nil && (!d.reader.feed(data) || c.watcher.pending > max(before, maxPending)) {
+	if d.reader != nil && (!d.reader.feed(data) || c.watcher.isFlooded(c.watcher.pending-before)) {
 		c.stopParsing()
 	}
 	switch {

@@ -24,6 +24,14 @@ const (
 	maxPending     = 100_000 // requests of all connections; one that has more goes on in turns
 )
 
+// A pipeline can carry requests much faster than they can be recorded. So that it is not slowed down, it goes on in turns once the
+// requests of all connections have exceeded this rate by the burst.
+const (
+	maxRate  = 20_000 // a second
+	maxBurst = 150_000
+	interval = int64(time.Second / maxRate)
+)
+
 // Flow is one direction of a connection.
 type Flow struct {
 	From, To         string
@@ -52,6 +60,7 @@ type Watcher struct {
 	byAge   list.List
 	opened  int
 	pending int
+	paced   int64 // when the last request would have come at maxRate
 }
 
 // New returns a watcher that calls "found" at the end of each request. That must not block.
@@ -86,6 +95,11 @@ func (w *Watcher) open(s Segment, old *connection) {
 	c := &connection{watcher: w, flow: s.Flow, number: w.opened, protocol: request.TCP, open: map[*call]bool{}}
 	c.requests.first, c.place = s.Seq+1, w.byAge.PushBack(c)
 	c.connecting, w.byFlow[s.Flow] = c.ask(request.Connect), c
+}
+
+// isFlooded reports whether a segment with so many new requests is too much.
+func (w *Watcher) isFlooded(requests int) bool {
+	return requests > 0 && w.pending > maxPending || requests > 1 && w.paced-w.now() > maxBurst*interval
 }
 
 // Reset says that a reset has reached its receiver. Nobody acknowledges that, and a fault may have forged it.

@@ -64,6 +64,9 @@ func TestWatcher_SegmentsInAnyOrder(t *testing.T) {
 }
 
 func TestWatcher_KeepsNoBody(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds")
+	}
 	const size = 1 << 30
 	filler := bytes.Repeat([]byte("x"), 1<<16)
 	for head, name := range map[string]string{
@@ -99,6 +102,16 @@ func TestWatcher_Limits(t *testing.T) {
 		t.Errorf("%d requests are pending", n.pending)
 	}
 	n.Close()
+}
+
+func TestWatcher_AFloodGoesOnInTurns(t *testing.T) {
+	w := newNetwork().dial()
+	w.paced = (maxBurst - 2) * interval
+	for _, depth := range []int{2, 1, 2} {
+		w.send(caller, bytes.Repeat([]byte("*1\r\n$4\r\nPING\r\n"), depth))
+		w.send(callee, bytes.Repeat([]byte("+PONG\r\n"), depth))
+	}
+	want(t, w.story(), "PING: ok", "PING: ok", "PING: ok", "PING: unseen", "PING: unseen", "turn: ok")
 }
 
 type ignored struct{}

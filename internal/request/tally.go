@@ -15,7 +15,7 @@ const (
 // Summary sums up the requests of a run.
 type Summary struct {
 	Totals []Total  `json:"totals"`
-	Dead   []Record `json:"dead,omitempty"`   // some of those with this outcome; no turns, which may need no answer
+	Dead   []Record `json:"dead,omitempty"`   // the oldest of each dead connection; no turns, which may need no answer
 	Missed uint64   `json:"missed,omitempty"` // requests that came too fast to be recorded
 }
 
@@ -38,7 +38,8 @@ func NewTally() *Tally { return &Tally{paths: paths{}, totals: map[Kind]map[Outc
 // Add counts a request. It returns it without the values that the tally has learned so far.
 func (t *Tally) Add(r Record) Record {
 	r.Name = t.paths.general(r.Kind)
-	if t.count(r.Kind, r.Outcome, 1); r.Outcome == Dead && r.Protocol != TCP && len(t.dead) < maxDead {
+	if t.count(r.Kind, r.Outcome, 1); r.Outcome == Dead && r.Protocol != TCP && len(t.dead) < maxDead &&
+		!slices.ContainsFunc(t.dead, func(older Record) bool { return older.Connection == r.Connection }) {
 		t.dead = append(t.dead, r)
 	}
 	return r

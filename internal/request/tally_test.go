@@ -29,13 +29,13 @@ func TestTally_IsBounded(t *testing.T) {
 		paths /= 5
 	}
 	for i := range paths { // no place has many words
-		tally.Add(Record{Kind: Kind{Name: "GET /" + strings.Join(strings.Split(letters(i), ""), "/")}, Outcome: Dead})
+		tally.Add(Record{Kind: Kind{Name: "GET /" + strings.Join(strings.Split(letters(i), ""), "/")}, Connection: i / 2, Outcome: Dead})
 	}
 	s := tally.Summary()
 	for _, total := range s.Totals {
 		paths -= total.Outcomes[Dead]
 	}
-	if len(tally.totals) > maxKinds+1 || len(tally.paths) > maxPlaces || len(s.Dead) != maxDead || paths != 0 {
+	if len(tally.totals) > maxKinds+1 || len(tally.paths) > maxPlaces || len(s.Dead) != maxDead || s.Dead[1].Connection != 1 || paths != 0 {
 		t.Errorf("%d kinds, %d places, %d dead; %d are not counted", len(tally.totals), len(tally.paths), len(s.Dead), paths)
 	}
 }

@@ -21,7 +21,7 @@ func (c *connection) ask(name string) *call {
 	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
 	one.Connection, one.Sent, c.open[one] = c.number, c.watcher.now(), true
 	c.watcher.pending++
-	c.watcher.paced = max(c.watcher.paced, one.Sent) + interval
+	c.watcher.paced = min(max(c.watcher.paced, one.Sent)+interval, one.Sent+(maxBurst+maxRate)*interval)
 	return one
 }
 

@@ -192,8 +192,6 @@ func (r *roster) signal(action string, ids []string, from State, sig syscall.Sig
 	for _, n := range nodes {
 		if s := r.State(n.ID); s != from {
 			return nil, fmt.Errorf("cannot %s %s: it is %s, not %s", action, n.ID, s, from)
-		} else if s == Running {
-			r.noticeLateServer(n)
 		}
 	}
 	nodes = r.withSides(nodes, from)
@@ -201,6 +199,9 @@ func (r *roster) signal(action string, ids []string, from State, sig syscall.Sig
 }
 
 func (r *roster) signalAll(nodes []*Node, sig syscall.Signal, to State) error {
+	for _, n := range nodes {
+		r.noticeLateServer(n)
+	}
 	for _, n := range nodes {
 		if err := n.process.Signal(sig); err != nil {
 			return err

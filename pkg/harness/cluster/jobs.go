@@ -34,7 +34,9 @@ func (s *starter) awaitJobs(ctx context.Context) error {
 }
 
 // mayEnd reports whether an exit with code 0 completes a node.
-func (n *Node) mayEnd() bool { return n.role.MayEnd || n.role.Presumed && (!n.served || n.untested) }
+func (n *Node) mayEnd() bool {
+	return n.role.MayEnd || n.role.Presumed && (!n.served || n.untested && !n.listened)
+}
 
 // isNoServer reports whether a wait for a node's first readiness has failed only because the node is a job or a worker. Its test is then
 // dropped.
@@ -49,19 +51,20 @@ func (s *starter) isNoServer(wait context.Context, n *Node) bool {
 	return true
 }
 
-// noticeLateServer gives a node its test back if it was taken for a worker, and serves as its image says after all.
+// noticeLateServer gives a running node its test back if it was taken for a worker, and serves as its image says after all.
 func (r *roster) noticeLateServer(n *Node) {
-	if !n.untested || len(n.system.Ports) == 0 {
+	if !n.untested || r.State(n.ID) != Running {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), answerTime)
+	ctx, cancel := context.WithTimeout(context.Background(), n.spec.Ready.Timeout.Or(answerTime))
 	defer cancel()
-	serves := n.listens(ctx, n.system.Ports) == nil
-	if check := n.spec.Ready.Run; serves && check != nil {
+	listens := len(n.system.Ports) > 0 && n.listens(ctx, n.system.Ports) == nil
+	serves := listens
+	if check := n.spec.Ready.Run; check != nil {
 		end, err := n.host.Run(ctx, *check, io.Discard, io.Discard)
 		serves = err == nil && end.Code == 0
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	n.untested = !serves
+	n.untested, n.listened = !serves, n.listened || listens
 }

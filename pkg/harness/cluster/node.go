@@ -67,6 +67,7 @@ type Node struct {
 
 	installs   bool          // see startsInstaller
 	untested   bool          // see isNoServer
+	listened   bool          // an untested node was seen at a port of its image, so it is no job
 	coldStart  bool          // it has lost power since its last start
 	started    time.Time     // when the harness last started its process
 	firstStart time.Duration // how long it first took to become ready

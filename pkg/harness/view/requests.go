@@ -45,10 +45,7 @@ func (r *reader) requests() {
 		r.run.missing("Of %d kinds of requests, %d are shown.", len(all.Kinds), maxRequestKinds)
 		all.Kinds = all.Kinds[:maxRequestKinds]
 	}
-	for i, one := range summary.Dead {
-		if i+1 < len(summary.Dead) && summary.Dead[i+1].Connection == one.Connection { // the last request stands for a pipeline
-			continue
-		}
+	for _, one := range summary.Dead {
 		all.Notes = append(all.Notes, fmt.Sprintf("At the end, %s was still waiting on a dead connection to %s: %s had had no reply for %.1f s.",
 			one.From, one.To, one.Name, time.Duration(one.Ended-one.Sent).Seconds()))
 	}

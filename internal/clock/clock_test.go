@@ -255,3 +255,15 @@ func TestNode_CannotSetTheClockOfTheHost(t *testing.T) {
 		}
 	}
 }
+
+func TestDrift_KeepsTheCoarseClockInOrder(t *testing.T) {
+	n := launch(t, Config{Drift: true}, compile(t, "coarse"))
+	n.next()
+	for range 10 {
+		must(t, errors.Join(n.SetRate(MinRate), n.SetRate(MaxRate)))
+	}
+	must(t, n.Jump(time.Hour))
+	if wrong := n.next(); wrong != 0 {
+		t.Errorf("%d readings were out of order", wrong)
+	}
+}

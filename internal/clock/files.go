@@ -31,7 +31,7 @@ func (f *fileTimes) convert(stamp int64) int64 {
 	if i == 0 || stamp > kernelNow(realtime) { // the kernel has stamped no file of the future
 		return stamp
 	}
-	return f.eras[i-1].setting.nodeTime(stamp)
+	return f.eras[i-1].setting.nodeTick(stamp)
 }
 
 // nextStamp waits for the kernel's next tick, and returns its time. Files get the time of the last tick, so only there can a stamp tell

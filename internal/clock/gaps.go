@@ -46,6 +46,12 @@ func (o *tool) hasDrifted() bool {
 	return s.offset != 0 || s.drift != 0
 }
 
+// lags reports whether a timer that keeps the true time can end early.
+func (o *tool) lags() bool {
+	s := o.page.clocks[boottime].load()
+	return s.offset < 0 || s.drift < 0
+}
+
 // outrunsSockets reports whether the time limits of sockets end early, or later than Linux lets them: by an eighth.
 func (o *tool) outrunsSockets() bool {
 	drift := o.page.clocks[monotonic].load().drift
@@ -78,8 +84,10 @@ func gapRules(config Config) []rule {
 func (c *call) meet(g gap) { c.onSuccess(func() { c.tool.meet(g) }) }
 
 // setUpRing handles io_uring. Runtimes such as Node.js make a ring at every start, and a jump alone misses only its rarest timers.
+// Under a fast clock its timers only end late.
 func (c *call) setUpRing() {
-	c.meet(gap{what: "the timers of io_uring keep the true time", matters: (*tool).hasDrifted})
+	c.meet(gap{what: "the timers of io_uring keep the true time", matters: (*tool).lags})
+	c.meet(gap{what: "the timers of io_uring end late", matters: func(o *tool) bool { return o.hasDrifted() && !o.lags() }, slight: true})
 	c.meet(gap{what: "the wall-clock timers of io_uring keep the true time", matters: (*tool).isMoved, slight: true})
 }
 

@@ -46,7 +46,7 @@ func newPage(path string) (*page, error) {
 		return nil, &os.PathError{Op: "map", Path: path, Err: err}
 	}
 	p := (*page)(memory)
-	p.change(func(id, *setting) {})
+	p.change(func(_ id, s *setting) { s.since -= longestTick }) // this is no tick, because files keep their stamps
 	return p, nil
 }
 

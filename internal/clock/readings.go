@@ -15,6 +15,9 @@ func (c *call) now(by id) int64 {
 	if !c.thread.Process.Guest {
 		p.clocks[source].read.Store(p.version.Load())
 	}
+	if by.isCoarse() {
+		return c.setting(by).nodeTick(kernelNow(by) + c.program.ahead[source])
+	}
 	return c.setting(by).nodeTime(kernelNow(source) + c.program.ahead[source])
 }
 
@@ -26,7 +29,7 @@ func (c *call) reading(arg int, by id, unit time.Duration) {
 // time converts the call of that name.
 func (c *call) time() {
 	c.onSuccess(func() {
-		c.Rax = uint64(c.now(realtime) / 1e9)
+		c.Rax = uint64(c.now(realtimeCoarse) / 1e9)
 		_ = c.thread.Process.Write(*c.arg(0), encode(c.Rax)) // fails for NULL
 	})
 }

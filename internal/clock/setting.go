@@ -43,6 +43,9 @@ func (c id) source() id {
 	return unmoved
 }
 
+// isCoarse reports whether a clock shows the time of the kernel's last tick.
+func (c id) isCoarse() bool { return c == realtimeCoarse || c == monotonicCoarse }
+
 func (c id) isWall() bool { return c.source() == realtime || c == tai }
 
 // driftBits is the number of binary places of a drift.
@@ -59,6 +62,17 @@ func driftOf(rate float64) int64 { return int64(math.Round((rate - 1) * (1 << dr
 
 // nodeTime converts a time of the kernel, exactly as the vDSO does.
 func (s setting) nodeTime(kernel int64) int64 { return s.since + s.offset + s.nodeSpan(kernel-s.since) }
+
+// longestTick is how far a coarse clock can lag, in nanoseconds. If it seems to lag more, the host's clock was set back.
+const longestTick = 1_000_000_000
+
+// nodeTick converts the time of a tick, exactly as the vDSO does. A change counts as a tick, or a new rate could make the result go back.
+func (s setting) nodeTick(kernel int64) int64 {
+	if s.since-kernel <= longestTick {
+		kernel = max(kernel, s.since)
+	}
+	return s.nodeTime(kernel)
+}
 
 // kernelTime returns the first time of the kernel at which the node's clock has reached a time.
 func (s setting) kernelTime(node int64) int64 { return s.since + s.kernelSpan(node-s.offset-s.since) }

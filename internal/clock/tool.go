@@ -31,7 +31,8 @@ type tool struct {
 	firstTick *int64 // what times would have returned at the monotonic time 0
 	jumps     int
 	gaps      []gap
-	missed    error // why a program does not follow the clock
+	searched  map[fileVersion]bool // for reads of the counter
+	missed    error                // why a program does not follow the clock
 }
 
 // program is what a process shares with its forks.
@@ -44,7 +45,7 @@ type program struct {
 func NewTool(loop *tracer.Loop) tracer.Tool {
 	return &tool{
 		loop: loop, rules: append(fragileRules(longWait), ptraceRules()...), programs: map[*tracer.Process]*program{}, waits: map[*tracer.Thread]*timedWait{},
-		timers: map[descriptor]timer{}, alarms: map[alarm]timer{}, alarmEnds: map[int]int64{},
+		timers: map[descriptor]timer{}, alarms: map[alarm]timer{}, alarmEnds: map[int]int64{}, searched: map[fileVersion]bool{},
 		files: fileTimes{chosen: map[int64]bool{}, began: kernelNow(realtimeCoarse)},
 	}
 }
@@ -116,6 +117,9 @@ func (o *tool) change(edit func(id, *setting)) error {
 	for d := range o.timers {
 		o.rearm(d)
 	}
+	for p := range o.programs {
+		o.searchCounter(p)
+	}
 	return nil
 }
 
@@ -130,6 +134,7 @@ func (o *tool) Exec(t *tracer.Thread) {
 		return
 	}
 	o.programs[t.Process] = p
+	o.searchCounter(t.Process)
 }
 
 // miss notes why a stopped thread cannot follow the clock, unless the cause is that it was killed.

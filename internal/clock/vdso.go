@@ -21,6 +21,7 @@ type links struct {
 	ownClockGettime      uint64
 	guest                uint64 // 1: its reads do not show that the node has met a fault
 	sources              [clockIDs]int64
+	asked                [clockIDs]int64 // the clock to read: the source, or its coarse form
 	ahead                namespace
 }
 
@@ -60,7 +61,10 @@ func vdso(address uint64, l links) []byte {
 	symbols := [exports]symbol{export("clock_gettime", clockGettime), export("gettimeofday", gettimeofday), export("time", time), export("getcpu", getcpu)}
 	l.ownClockGettime = address + symbols[0].at
 	for c := range clockIDs {
-		l.sources[c] = int64(c.source())
+		l.sources[c], l.asked[c] = int64(c.source()), int64(c.source())
+		if c.isCoarse() {
+			l.asked[c] = int64(c)
+		}
 	}
 	image := make([]byte, pageSize)
 	copy(image, sharedObject(symbols))

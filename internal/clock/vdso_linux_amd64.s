@@ -21,12 +21,15 @@ TEXT clockGettime<>(SB), NOSPLIT|NOFRAME, $0
 	SUBQ $40, SP                          // aligns the stack, too
 	MOVQ AX, 0(SP)                        // the source
 	MOVQ SI, 8(SP)                        // now
+	MOVL DI, AX
+	MOVQ links_asked(R8)(AX*8), AX
+	MOVQ AX, 24(SP)                       // the clock to read
 
 again:
 	MOVQ  links_page(R8), R9
 	MOVQ  page_version(R9), AX
 	MOVQ  AX, 16(SP)                      // the version
-	MOVQ  0(SP), DI
+	MOVQ  24(SP), DI
 	MOVQ  8(SP), SI
 	MOVQ  links_clockGettime(R8), AX
 	CALL  AX
@@ -46,6 +49,14 @@ again:
 	MOVQ  CX, AX
 	SUBQ  links_ahead(R8)(DI*8), AX
 	SUBQ  entry_since(R10), AX
+	CMPQ  DI, 24(SP)
+	JEQ   convert                         // a fine clock
+	CMPQ  AX, $-const_longestTick
+	JCS   convert                         // unless the last tick came just before the change
+	SUBQ  AX, CX
+	XORL  AX, AX
+
+convert:
 	IMULQ entry_drift(R10)                // DX:AX = time since the change * drift
 	SHRQ  $const_driftBits, DX, AX
 	ADDQ  entry_offset(R10), AX
@@ -80,10 +91,10 @@ unmoved:
 	JMP  AX
 	END
 
-// WALL leaves the node's wall time at 0(SP) and 8(SP). It preserves DI.
-#define WALL \
+// WALL leaves the time of a wall clock at 0(SP) and 8(SP). It preserves DI.
+#define WALL(id) \
 	MOVQ DI, 16(SP); \
-	MOVL $const_realtime, DI; \
+	MOVL id, DI; \
 	MOVQ SP, SI; \
 	LINKS(AX); \
 	MOVQ links_ownClockGettime(AX), AX; \
@@ -100,7 +111,7 @@ TEXT gettimeofday<>(SB), NOSPLIT|NOFRAME, $0
 now:
 	TESTQ DI, DI
 	JEQ   done
-	WALL
+	WALL($const_realtime)
 	MOVQ  0(SP), AX
 	MOVQ  AX, 0(DI)
 	MOVQ  8(SP), AX
@@ -118,7 +129,7 @@ done:
 // time_t time(time_t *now); it may be NULL
 TEXT time<>(SB), NOSPLIT|NOFRAME, $0
 	SUBQ  $24, SP
-	WALL
+	WALL($const_realtimeCoarse)
 	MOVQ  0(SP), AX
 	TESTQ DI, DI
 	JEQ   done

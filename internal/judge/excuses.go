@@ -67,6 +67,8 @@ func Excuses() []Excuse {
 			"The harness or a node was starved of CPU. That can cause an election, so it counts until one could have ended."),
 		excuse(excuseCPUMetric, wrong, sources{check.Metrics}, check.Unknown, (*run).busyHostMetric,
 			"A metric rule was broken only while the harness or a node was starved of CPU."),
+		excuse("stalled-tracer", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).stalledTracer,
+			"The tracer of a node stood still. It counts until an election could have ended, and for a crash a second longer."),
 		excuse(excuseAccepted, all, sources{check.Answers}, check.Unknown, (*run).restsOnAccepted,
 			"The failure is gone if the writes that were answered with HTTP 202 may still have been pending."),
 		excuse("never-served", all, sources{check.Harness, check.Programs}, check.Unknown, (*run).neverServed,

@@ -3,6 +3,7 @@ package judge
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/check"
 )
@@ -11,6 +12,9 @@ import (
 func (r *run) instruments() []check.Finding {
 	f := check.Finding{Check: "instruments", Verdict: check.Pass}
 	for _, d := range r.course.Differences {
+		if d.Lasted > 0 { // a stall takes nothing from a pass
+			continue
+		}
 		if d.Broke {
 			f.Verdict, f.Node, f.When, f.Summary = check.Unknown, d.Node, d.From, "on "+d.Node+", "+d.What
 			return []check.Finding{f}
@@ -28,9 +32,24 @@ func (r *run) instruments() []check.Finding {
 // differentLinux holds for all nodes, because what one of them does about a difference reaches the others.
 func (r *run) differentLinux(f check.Finding) (all []trouble) {
 	for _, d := range r.course.Differences {
-		if !d.Harmless && (!d.Slight || !r.isWrongAnswer(f)) {
+		if d.Lasted == 0 && !d.Harmless && (!d.Slight || !r.isWrongAnswer(f)) {
 			all = append(all, canCause("on "+d.Node+" "+d.What, since(d.From, f)...)...)
 		}
 	}
 	return all
+}
+
+// stalledTracer adds up the stalls of all nodes, each with the election or the exit that it may have caused.
+func (r *run) stalledTracer(f check.Finding) []trouble {
+	after := r.aftermath()
+	if f.Class == check.Crash { // a watchdog can act only once the tracer goes on
+		after += int64(time.Second)
+	}
+	var spans []span
+	for _, d := range r.course.Differences {
+		if d.Lasted > 0 {
+			spans = append(spans, span{d.From, d.From + int64(d.Lasted) + after})
+		}
+	}
+	return canCause("the tracer held up a node", spans...)
 }

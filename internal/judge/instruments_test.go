@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
@@ -30,6 +31,29 @@ func TestInstruments_ASlightDifferenceExcusesNoWrongAnswer(t *testing.T) {
 		r.course.Differences = []record.Difference{{Node: "n1", What: "a wait ended late", From: sec, Slight: true}}
 		if got := r.decide([]check.Finding{finding(name, check.Fail, 2*sec)})[0].Verdict; got != want {
 			t.Errorf("%s: %s, want %s", name, got, want)
+		}
+	}
+}
+
+func TestInstruments_AStallExcusesOnlyWhatItCanExplain(t *testing.T) {
+	for _, c := range []struct {
+		name        string
+		since, when int64
+		want        check.Verdict
+	}{
+		{check.NameAvailability, 100, 115, check.Unknown},
+		{check.NameAvailability, 100, 300, check.Fail},
+		{check.NameAvailability, 200, 215, check.Fail},
+		{"node-exit", 0, 111, check.Unknown},
+		{"node-exit", 0, 200, check.Fail},
+		{"durability", 0, 105, check.Fail},
+	} {
+		r := completed(t, &plan.Plan{})
+		r.course.Differences = []record.Difference{{Node: "n1", What: "it stood still", From: 100 * sec, Lasted: 10 * time.Second, Slight: true}}
+		f := finding(c.name, check.Fail, c.when*sec)
+		f.Since = c.since * sec
+		if got := r.decide(append(r.instruments(), f))[0]; got.Verdict != c.want {
+			t.Errorf("%+v: %s (%s)", c, got.Verdict, got.Summary)
 		}
 	}
 }

@@ -7,11 +7,11 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// noteDifferences returns a function that records each difference of each node once.
+// noteDifferences returns a function that records each difference of each node once, and every stall.
 func noteDifferences(journal *runfolder.Journal) func(record.Difference) {
 	var noted sync.Map
 	return func(d record.Difference) {
-		if _, again := noted.LoadOrStore([2]string{d.Node, d.What}, true); !again {
+		if _, again := noted.LoadOrStore([2]string{d.Node, d.What}, true); !again || d.Lasted > 0 {
 			journal.Add(runfolder.Entry{Difference: &d})
 		}
 	}

@@ -38,6 +38,8 @@ type Difference struct {
 
 	Harmless bool // the program was only tested less
 	Slight   bool // it explains no wrong answer to a client
+
+	Lasted time.Duration // see [Tracer.Guard]; 0: it stays
 }
 
 const (
@@ -46,7 +48,9 @@ const (
 	// lastPatience replaces that once nobody needs the answer any more.
 	lastPatience = 2 * time.Second
 	// pingInterval is how often Guard asks.
-	pingInterval = time.Second
+	pingInterval = 250 * time.Millisecond
+	// shortestStall is how late an answer must be for Guard to report it.
+	shortestStall = 250 * time.Millisecond
 )
 
 // Message is a request on its way to a tool.
@@ -79,20 +83,21 @@ func New() (*Tracer, error) {
 	return t, nil
 }
 
-// OnDifference has a function called, from another goroutine, once for each difference.
+// OnDifference has a function called, from other goroutines, once for each difference.
 func (t *Tracer) OnDifference(report func(Difference)) { t.report.Store(&report) }
+
+func (t *Tracer) differ(d Difference) {
+	if f := t.report.Load(); f != nil {
+		(*f)(d)
+	}
+}
 
 // watch passes differences on until the tracer ends.
 func (t *Tracer) watch() {
 	defer close(t.ended)
-	report := func(d Difference) {
-		if f := t.report.Load(); f != nil {
-			(*f)(d)
-		}
-	}
 	var d Difference
 	for t.client.Call("Tracer.NextDifference", true, &d) == nil {
-		report(d)
+		t.differ(d)
 		d = Difference{} // gob leaves out the fields that are zero
 	}
 	at := time.Now().Add(-lastPatience) // the exits of its programs may have been seen first
@@ -102,7 +107,7 @@ func (t *Tracer) watch() {
 		t.err = fmt.Errorf("the tracer has ended early (%w) %.500s", err, strings.Join(strings.Fields(t.stderr.String()), " "))
 	}
 	if t.err != nil {
-		report(Difference{What: strings.TrimSpace(t.err.Error()), At: at, Broke: true})
+		t.differ(Difference{What: strings.TrimSpace(t.err.Error()), At: at, Broke: true})
 	}
 }
 
@@ -115,12 +120,19 @@ func (t *Tracer) limit(d time.Duration) (stop func() bool) {
 }
 
 // Guard asks the tracer again and again whether it works, until it has ended: one that hangs also holds up the exits of its programs.
-// Once the channel is closed, the tracer gets little time to answer.
+// Once the channel is closed, the tracer gets little time to answer. Each late answer is a difference, because threads have waited as long.
 func (t *Tracer) Guard(interrupted <-chan struct{}) {
+	var measuring atomic.Bool // of the pings that one stall holds, only the first reports it
 	ping := func(limit time.Duration) {
+		asked, first := time.Now(), measuring.CompareAndSwap(false, true)
+		if first {
+			defer measuring.Store(false)
+		}
 		defer t.limit(limit)()
 		if t.client.Call("Tracer.Ping", true, new(bool)) != nil { // it has ended, or Close waits for that
 			<-t.ended
+		} else if took := time.Since(asked); first && took >= shortestStall { // it may have begun just after the ping before
+			t.differ(Difference{What: "the tracer stood still", At: asked.Add(-pingInterval), Lasted: pingInterval + took, Slight: true})
 		}
 	}
 	for tick, limit := time.Tick(min(pingInterval, t.patience)), t.patience; ; {

@@ -122,6 +122,36 @@ func TestGuard_EndsATracerThatHangsInClose(t *testing.T) {
 	}
 }
 
+func TestGuard_MeasuresAStall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes a second")
+	}
+	tracer, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tracer.Close()
+	reported := make(chan Difference, 64)
+	tracer.OnDifference(func(d Difference) { reported <- d })
+	go tracer.Guard(nil)
+	for try := 0; try < 20; try++ { // on a busy host, Guard may not run during a stall
+		err := tracer.process.Process.Signal(unix.SIGSTOP)
+		<-time.After(2*pingInterval + shortestStall)
+		end := time.Now()
+		if err := errors.Join(err, tracer.process.Process.Signal(unix.SIGCONT)); err != nil {
+			t.Fatal(err)
+		}
+		select {
+		case d := <-reported:
+			if !d.Broke && d.Slight && d.At.Before(end.Add(-shortestStall)) && d.At.Add(d.Lasted).After(end) {
+				return
+			}
+		case <-time.After(time.Second):
+		}
+	}
+	t.Error("no report covers a stall")
+}
+
 // blocker makes each new program read its input, which never comes.
 type blocker struct {
 	Idle

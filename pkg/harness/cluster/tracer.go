@@ -15,7 +15,7 @@ func (s *starter) giveTracer(n *Node) error {
 		return err
 	}
 	t.OnDifference(func(d tracer.Difference) {
-		s.differ(record.Difference{Node: n.ID, What: d.What, From: record.MonotonicAt(d.At), Broke: d.Broke, Harmless: d.Harmless, Slight: d.Slight})
+		s.differ(record.Difference{Node: n.ID, What: d.What, From: record.MonotonicAt(d.At), Lasted: d.Lasted, Broke: d.Broke, Harmless: d.Harmless, Slight: d.Slight})
 	})
 	go t.Guard(s.opts.Interrupted)
 	s.roster.mu.Lock()

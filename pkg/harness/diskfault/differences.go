@@ -17,7 +17,7 @@ import (
 
 func (d *Disk) report(difference record.Difference) {
 	d = d.owner()
-	if _, known := d.reported.LoadOrStore(difference.What, true); !known && d.OnDifference != nil {
+	if _, known := d.reported.LoadOrStore(difference.What, true); (!known || difference.Lasted > 0) && d.OnDifference != nil {
 		difference.From = cmp.Or(difference.From, record.Monotonic())
 		d.OnDifference(difference)
 	}

@@ -69,7 +69,7 @@ func (s *session) startTracer() (*tracer.Tracer, error) {
 		return nil, err
 	}
 	t.OnDifference(func(d tracer.Difference) {
-		s.disk.report(record.Difference{What: d.What, From: record.MonotonicAt(d.At), Broke: d.Broke, Harmless: d.Harmless, Slight: d.Slight})
+		s.disk.report(record.Difference{What: d.What, From: record.MonotonicAt(d.At), Lasted: d.Lasted, Broke: d.Broke, Harmless: d.Harmless, Slight: d.Slight})
 	})
 	go t.Guard(s.disk.Interrupted)
 	s.pending.Go(func() {

@@ -216,7 +216,7 @@ func TestSandbox_NoPtrace(t *testing.T) {
 // Docker forbids pidfd_getfd.
 func TestSandbox_NoDescriptors(t *testing.T) {
 	p := inSandbox(t)
-	for _, name := range []string{"hail_on_others", "hail_on_sockets", "interrupted_waits"} {
+	for _, name := range []string{"hail_on_others", "hail_on_pipes", "hail_on_sockets", "interrupted_waits"} {
 		compare(t, p.bare(t, name), p.run(t, instruments{disk: true}, name), false)
 	}
 }

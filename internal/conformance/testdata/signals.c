@@ -50,6 +50,51 @@ PROBE(hail_on_others) {
 	HAIL(connect(socket(AF_UNIX, SOCK_STREAM, 0), (void *)&address, size) ?: accept(server, 0, 0));
 }
 
+// poll calls these pipes full, but their last page has room.
+PROBE(hail_on_pipes) {
+	char text[4096] = "";
+	struct iovec parts[] = {{"b", 1}, {"cd", 2}};
+	int ends[2];
+	pipe(ends), mkfifo("p", 0600), aim(SIGUSR1), signal(SIGPIPE, SIG_IGN);
+	int reader = open("p", O_RDONLY | O_NONBLOCK), writer = open("p", O_WRONLY);
+	fcntl(ends[1], F_SETPIPE_SZ, 4096), fcntl(writer, F_SETPIPE_SZ, 4096);
+	HAIL(write(ends[1], "a", 1));
+	HAIL(write(ends[1], "", 0));
+	HAIL(RAW(writev, writer, parts, 2));
+	show(text, read(ends[0], text, 100), 1), show(text, read(reader, text, 100), 1);
+	HAIL(creat("p", 0600));
+	close(reader);
+	HAIL(write(writer, "a", 1));
+	HAIL(open("p", O_RDONLY | O_CREAT, 0600));
+}
+
+// await_reader starts a process that opens the pipe "p", and tells whether it was seen to wait there.
+static int await_reader(pid_t *child) {
+	char path[40];
+	if (!(*child = fork())) _exit(open("p", O_RDONLY) < 0);
+	sprintf(path, "/proc/%d/wchan", *child);
+	for (int i = 0; i < 1000; i++, usleep(1000)) {
+		char place[40] = "";
+		int fd = open(path, O_RDONLY);
+		read(fd, place, sizeof place - 1), close(fd);
+		if (!strcmp(place, "wait_for_partner") || !strcmp(place, "fifo_open")) return 1;
+	}
+	return 0;
+}
+
+PROBE(hail_on_an_awaited_pipe) {
+	int interrupted = 0;
+	mkfifo("p", 0600), aim(SIGUSR1);
+	for (int i = 0, waits = 1; i < 10 && waits; i++) {
+		pid_t child;
+		waits = await_reader(&child);
+		timer_settime(timer, 0, &(struct itimerspec){{0}, {0, 3000 + 1000 * i * i}}, 0);
+		if (waits) interrupted += close(creat("p", 0600)) < 0;
+		kill(child, SIGKILL), status(child);
+	}
+	SHOW(interrupted);
+}
+
 PROBE(hail_on_sockets) {
 	struct sockaddr_storage address;
 	socklen_t size;

@@ -85,11 +85,16 @@ type unsynced struct {
 	marks   map[identity]mark
 	blinded map[string]string // why the changes of a path are not known
 
+	leftMounts map[uint64]bool // files were changed through them: see leaveMount
+
 	memory, scratch, shadows int64 // bytes in use; see maxMemory, maxScratch and maxShadows
 }
 
 func nothingUnsynced(now func() time.Time) unsynced {
-	return unsynced{now: now, files: map[identity]*file{}, held: map[identity]*heldFile{}, marks: map[identity]mark{}, blinded: map[string]string{}}
+	return unsynced{
+		now: now, files: map[identity]*file{}, held: map[identity]*heldFile{}, marks: map[identity]mark{},
+		blinded: map[string]string{}, leftMounts: map[uint64]bool{},
+	}
 }
 
 // blind notes that the changes of a path are not known.

@@ -30,7 +30,7 @@ func (d *Disk) LoseSome(ctx context.Context, outcome Outcome, seed uint64) (Loss
 // LoseWith is LoseSome for d and for disks that have joined it, at one moment. It returns a loss for each, d's first. Any further disks of
 // the file system keep their changes; if these depend on lost ones, nothing is undone, and [Loss.NotObserved] says so.
 func (d *Disk) LoseWith(ctx context.Context, others []*Disk, outcome Outcome, seed uint64) ([]Loss, error) {
-	p := powerLoss{d, append([]*Disk{d}, others...), make([]Loss, 1+len(others))}
+	p := powerLoss{d, append([]*Disk{d}, others...), make([]Loss, 1+len(others)), renumbering{map[identity]uint64{}, map[string]*Disk{}}}
 	if !slices.Contains(Outcomes(), outcome) {
 		return p.losses, fmt.Errorf("%q is no outcome of a power loss: use one of %q", outcome, Outcomes())
 	}
@@ -61,6 +61,7 @@ type powerLoss struct {
 	*Disk
 	victims []*Disk
 	losses  []Loss // one for each victim
+	inodes  renumbering
 }
 
 func (p powerLoss) undo(outcome Outcome, seed uint64) error {
@@ -86,6 +87,7 @@ func (p powerLoss) undo(outcome Outcome, seed uint64) error {
 			return fmt.Errorf("%w: %w", ErrIncomplete, err)
 		}
 	}
+	p.inodes.report()
 	for i := range p.losses {
 		loss := &p.losses[i]
 		loss.Outcome = outcome
@@ -108,6 +110,7 @@ func (p powerLoss) restoreNames() error {
 		if err != nil {
 			return err
 		}
+		p.inodes.add(c)
 		loss := p.lossOf(c.by)
 		loss.Names, loss.Changes = append(loss.Names, path), append(loss.Changes, Change{c.by.relative(path), text})
 	}

@@ -166,7 +166,7 @@ func (c *change) names() []string {
 // setAside leaves only the records of some disks. The result puts the others back in their place.
 func (s *fileSystem) setAside(disks []*Disk) (restore func()) {
 	rest := nothingUnsynced(s.now)
-	rest.marks = maps.Clone(s.marks)
+	rest.marks, rest.leftMounts = maps.Clone(s.marks), s.leftMounts
 	for from, to := range map[*[]*change]*[]*change{&s.writes: &rest.writes, &s.journal: &rest.journal} {
 		*from = slices.DeleteFunc(*from, func(c *change) bool {
 			if !c.isOf(disks...) {

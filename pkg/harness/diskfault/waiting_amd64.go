@@ -4,6 +4,7 @@ package diskfault
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math"
 	"path/filepath"
@@ -22,16 +23,8 @@ func mustWait(n *notification) bool {
 		return waitsFor(n, 0, unix.POLLOUT) || waitsFor(n, 1, unix.POLLIN)
 	case unix.SYS_SPLICE:
 		return waitsFor(n, 0, unix.POLLIN) || waitsFor(n, 2, unix.POLLOUT)
-	case unix.SYS_CREAT:
-		return waitsForPartner(n.stat(noArgument, 0), unix.O_WRONLY)
-	case unix.SYS_OPEN:
-		return waitsForPartner(n.stat(noArgument, 0), n.args[1])
-	case unix.SYS_OPENAT:
-		return waitsForPartner(n.stat(0, 1), n.args[2])
-	case unix.SYS_OPENAT2:
-		return waitsForPartner(n.stat(0, 1), pointedTo(n, 2))
 	}
-	return false
+	return waitsForPartner(opening(n))
 }
 
 // pointedTo returns the eight bytes at the address in an argument; 0 if they cannot be read.
@@ -39,13 +32,6 @@ func pointedTo(n *notification, arg int) uint64 {
 	var word [8]byte
 	_, _ = n.read(n.args[arg], word[:])
 	return binary.NativeEndian.Uint64(word[:])
-}
-
-// waitsForPartner reports whether a call opens one end of a named pipe.
-func waitsForPartner(f openFile, flags uint64) bool {
-	var system unix.Statfs_t
-	return f.Mode&unix.S_IFMT == unix.S_IFIFO && flags&(unix.O_NONBLOCK|unix.O_RDWR|unix.O_PATH|unix.O_EXCL) == 0 &&
-		unix.Statfs(f.link, &system) == nil && system.Type != unix.PIPEFS_MAGIC
 }
 
 // waitsFor reports whether the descriptor in an argument blocks, and is not ready for an event of poll.
@@ -69,7 +55,7 @@ func waitsFor(n *notification, arg int, event int16) bool {
 		own, err = unix.Open(f.link, int(info.number("flags", 8))&unix.O_ACCMODE|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
 	}
 	if err != nil {
-		return event != unix.POLLOUT || mayBeFull(n.tid, &f)
+		return !errors.Is(err, unix.ENXIO) && (event != unix.POLLOUT || mayBeFull(n.tid, &f)) // ENXIO: the pipe has no reader
 	}
 	defer closeFD(own)
 	ready, _ := unix.Poll([]unix.PollFd{{Fd: int32(own), Events: event}}, 0) // a signal fails it only if nothing is ready

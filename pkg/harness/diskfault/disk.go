@@ -25,7 +25,7 @@ type Disk struct {
 	OnRefuse func(call string)
 
 	// OnDifference gets, once each, what a program has met that it would not meet on a plain disk. Node is empty. It must not call the
-	// Disk. Set it before the first Start.
+	// Disk. Only a stall, which has Lasted, can come repeatedly. Set it before the first Start.
 	OnDifference func(record.Difference)
 
 	// Interrupted is closed when the user wants the programs to end. A tracer that hangs is then killed within seconds. Set it before the

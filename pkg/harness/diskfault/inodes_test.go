@@ -26,7 +26,7 @@ func TestLose_ReportsAStoredInodeNumberThatHasChanged(t *testing.T) {
 		var got string
 		cmd := exec.Command("sh", "-ec", "echo text >log; sync log; "+script)
 		cmd.Dir, d.OnDifference = dir, func(difference record.Difference) {
-			if difference.What != interrupts {
+			if difference.What != interrupts && difference.Lasted == 0 { // a busy machine stalls the tracer
 				got = difference.What
 			}
 		}

@@ -68,6 +68,20 @@ PROBE(hail_on_pipes) {
 	HAIL(open("p", O_RDONLY | O_CREAT, 0600));
 }
 
+// These writes add their odd bytes to the last page before they wait, so a signal makes them short.
+PROBE(hail_on_large_writes) {
+	char text[4098] = "xy";
+	struct iovec parts[] = {{"b", 1}, {text, 4097}};
+	int ends[2], interrupted = 0;
+	pipe(ends), fcntl(ends[1], F_SETPIPE_SZ, 4096), write(ends[1], "a", 1), aim(SIGUSR1);
+	for (int i = 0; i < 20; i++) {
+		timer_settime(timer, 0, &(struct itimerspec){{0, 20 * MS}, {0, 2000 + 300 * i * i}}, 0);
+		interrupted += (i % 2 ? write(ends[1], text, sizeof text) : RAW(writev, ends[1], parts, 2)) < 0;
+	}
+	timer_delete(timer);
+	SHOW(interrupted), show(text, read(ends[0], text, 100), 1);
+}
+
 // await_reader starts a process that opens the pipe "p", and tells whether it was seen to wait there.
 static int await_reader(pid_t *child) {
 	char path[40];

@@ -63,12 +63,13 @@ func hasPartner(pipe *openFile, flags uint64) bool {
 	return slices.ContainsFunc(threads, opens)
 }
 
-// topUp carries out a small write to a pipe that poll calls full. Linux adds it to the last page if it fits there, and only an attempt tells
-// that. done is false if the write must wait, and for any other call.
-func topUp(n *notification) (written int, done bool, err error) {
+// topUp carries out a write to a pipe that poll calls full. Linux adds the bytes beyond whole pages to the last page if they fit there, and
+// only an attempt tells that. If the signal is handled, it ends the wait for the rest.
+// done is false if the write must wait, and for any other call.
+func topUp(n *notification, handled bool) (written int, done bool, err error) {
 	link := fmt.Sprintf("/proc/%d/fd/%d", n.tid, int32(n.args[0]))
-	data, small := smallWrite(n)
-	if info, gone := os.Stat(link); !small || gone != nil || info.Mode().Type() != os.ModeNamedPipe {
+	data, whole := oddBytes(n)
+	if info, gone := os.Stat(link); !whole && (!handled || len(data) == 0) || gone != nil || info.Mode().Type() != os.ModeNamedPipe {
 		return 0, false, nil
 	}
 	flags := int(tableOf(n.tid, fmt.Sprint("fdinfo/", int32(n.args[0]))).number("flags", 8))
@@ -84,30 +85,44 @@ func topUp(n *notification) (written int, done bool, err error) {
 	return written, err == nil, nil
 }
 
-// smallWrite returns the data of a call that writes less than a page, which a pipe takes whole or not at all.
-func smallWrite(n *notification) (data []byte, ok bool) {
-	const mostParts, partSize = 1024, 16 // IOV_MAX, struct iovec
-	add := func(address, length uint64) bool {
-		if length == 0 || length >= uint64(pageSize-len(data)) {
-			return length == 0
-		}
-		part := make([]byte, length)
-		got, _ := n.read(address, part) // an error leaves it short
-		data = append(data, part...)
-		return got == len(part)
+// oddBytes returns the start of a write, up to where only whole pages are left, and whether that is all of it.
+func oddBytes(n *notification) (data []byte, whole bool) {
+	parts := writtenParts(n)
+	var total uint64
+	for _, part := range parts {
+		total += part.length
 	}
+	data = make([]byte, total%uint64(pageSize))
+	rest := data
+	for _, part := range parts {
+		if size := int(min(part.length, uint64(len(rest)))); size > 0 {
+			if got, _ := n.read(part.address, rest[:size]); got != size { // an error leaves it short
+				return nil, false
+			}
+			rest = rest[size:]
+		}
+	}
+	return data, len(parts) > 0 && total < uint64(pageSize)
+}
+
+// writtenPart is a struct iovec.
+type writtenPart struct{ address, length uint64 }
+
+// writtenParts returns where the data of a write is; nothing for a call that cannot write to a pipe from memory.
+func writtenParts(n *notification) (parts []writtenPart) {
+	const mostParts, partSize = 1024, 16 // IOV_MAX, struct iovec
 	if n.nr == unix.SYS_WRITE {
-		ok = add(n.args[1], n.args[2])
-		return data, ok
+		return []writtenPart{{n.args[1], n.args[2]}}
 	}
 	if n.nr != unix.SYS_WRITEV && (n.nr != unix.SYS_PWRITEV2 || int64(n.args[3]) != -1) || n.args[2] == 0 || n.args[2] > mostParts {
-		return nil, false
+		return nil
 	}
-	parts := make([]byte, n.args[2]*partSize)
-	got, _ := n.read(n.args[1], parts) // likewise
-	ok = got == len(parts)
-	for part := range slices.Chunk(parts, partSize) {
-		ok = ok && add(binary.NativeEndian.Uint64(part), binary.NativeEndian.Uint64(part[8:]))
+	list := make([]byte, n.args[2]*partSize)
+	if got, _ := n.read(n.args[1], list); got != len(list) { // an error leaves it short
+		return nil
 	}
-	return data, ok
+	for part := range slices.Chunk(list, partSize) {
+		parts = append(parts, writtenPart{binary.NativeEndian.Uint64(part), binary.NativeEndian.Uint64(part[8:])})
+	}
+	return parts
 }

@@ -19,7 +19,7 @@ type repeater struct {
 	loop *tracer.Loop
 }
 
-func (tool repeater) Signal(t *tracer.Thread, _ unix.Signal) bool {
+func (tool repeater) Signal(t *tracer.Thread, signal unix.Signal) bool {
 	const unlessHandled, always = 512, 513 // ERESTARTSYS and ERESTARTNOINTR, which only the kernel and a tracer see
 	r, err := t.Registers()
 	n := notification{tid: uint32(t.ID), nr: int32(r.Orig_rax), args: [6]uint64{r.Rdi, r.Rsi, r.Rdx, r.R10, r.R8, r.R9}}
@@ -28,7 +28,7 @@ func (tool repeater) Signal(t *tracer.Thread, _ unix.Signal) bool {
 	}
 	if !mustWait(&n) {
 		r.Rax -= always - unlessHandled
-	} else if written, done, err := topUp(&n); done {
+	} else if written, done, err := topUp(&n, t.Disposition(signal) == tracer.Handled); done {
 		r.Rax = uint64(written)
 	} else if err != nil {
 		tool.loop.DifferSlightly("a signal may have failed a write to another user's pipe with EINTR, although it had room")

@@ -7,7 +7,7 @@ import (
 	"os/exec"
 )
 
-// Visit is a command that runs beside the processes of a node, as with docker exec. No simulated disk sees its writes.
+// Visit is a command that runs beside the processes of a node, as with docker exec. Only in an image does the simulated disk see its writes.
 type Visit struct {
 	Words []string
 	User  string   // only in an image; "": the node's

@@ -123,18 +123,27 @@ func tellsDataFromOtherFiles(t *testing.T, c containers) {
 }
 
 func watchesGuests(t *testing.T, c containers) {
-	a, _ := twoWriters(t, c, "files:/s")
-	main := running(t, a, host.Command{Disk: a.disk}, "echo main >/s/log; echo ready .; exec sleep 600")
-	a.disk.Set(diskfault.Fault{WriteError: true, SyncError: true})
-	wantBeside(t, a, "echo check >>/s/log; sync /s/log; echo lost >>/s/log", "")
-	if end := start(t, a, host.Command{Guest: true, Logs: "guest."}, "echo lost >/s/new").End(); end.Code != 0 || a.disk.Hits() != 0 {
+	service, _ := twoWriters(t, c, "files:/s")
+	service.losesWritesOfGuests(t)
+	plain := c.host(t, system.Container{Volumes: []string{"own:/s"}})
+	disk, err := plain.Disk()
+	must(t, err)
+	writer{plain, disk}.losesWritesOfGuests(t)
+}
+
+func (w writer) losesWritesOfGuests(t *testing.T) {
+	main := running(t, w, host.Command{Disk: w.disk}, "echo main >/s/log; echo ready .; exec sleep 600")
+	w.disk.Set(diskfault.Fault{WriteError: true, SyncError: true})
+	wantBeside(t, w, "echo check >>/s/log; sync /s/log; echo lost >>/s/log", "")
+	if end := start(t, w, host.Command{Guest: true, Logs: "guest."}, "echo lost >/s/new").End(); end.Code != 0 || w.disk.Hits() != 0 {
 		t.Errorf("a guest has met the fault: %s", end.Text)
 	}
 	must(t, main.Kill())
-	if doubt := a.loses(t); doubt != "" {
+	wantBeside(t, w, "echo lost >/s/down", "")
+	if doubt := w.loses(t); doubt != "" {
 		t.Error(doubt)
 	}
-	a.runs(t, "echo /s/* $(cat /s/log)", "/s/log main check")
+	w.runs(t, "echo /s/* $(cat /s/log)", "/s/log main check")
 }
 
 func sharesNestedPaths(t *testing.T, c containers) {

@@ -23,6 +23,7 @@ import (
 	"whitewater/internal/host/machine"
 	"whitewater/internal/image"
 	"whitewater/internal/reexec"
+	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/system"
 )
 
@@ -59,7 +60,8 @@ type Host struct {
 	defaults []string // variables
 	path     string
 
-	life atomic.Pointer[life] // the latest; nil: the commands have the process ids of the machine
+	life    atomic.Pointer[life]           // the latest; nil: the commands have the process ids of the machine
+	watched atomic.Pointer[diskfault.Disk] // that of the latest main process, if it must see guests too
 
 	mu  sync.Mutex // guards env, and the first contents of the volumes
 	env []string   // what the main process was last given, without the variables of assertions

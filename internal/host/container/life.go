@@ -15,7 +15,6 @@ import (
 	"whitewater/internal/host/local"
 	"whitewater/internal/host/machine"
 	"whitewater/internal/reexec"
-	"whitewater/pkg/harness/diskfault"
 )
 
 // life is the process ids and the IPC objects of a container, from one start of its main process to the exit. It implements
@@ -25,7 +24,6 @@ type life struct {
 	namespaces []*os.File   // none before the first process
 	init       *initProcess // nil: the main process is process 1
 	main       host.Process
-	disk       *diskfault.Disk // that of the main process, if it must see guests too
 }
 
 // Do implements [local.Namespaces].
@@ -74,14 +72,14 @@ func (h *Host) endLife() {
 
 // startMain starts the main process, in a new life if the container has process ids of its own.
 func (h *Host) startMain(m *machine.Machine, c host.Command) (_ host.Process, err error) {
+	if !h.System.Compose || slices.ContainsFunc(h.volumes, volume.isWritable) { // a system file can use ${data}
+		h.watched.Store(c.Disk)
+	}
 	if !h.NoProcessIDs {
 		return h.startSession(m, c)
 	}
 	h.endLife()
 	l := &life{machine: m}
-	if slices.ContainsFunc(h.volumes, volume.isWritable) {
-		l.disk = c.Disk
-	}
 	if h.System.HasInitProcess() {
 		l.init, err = h.startInit(l)
 	}
@@ -133,12 +131,12 @@ func (h *Host) startSession(in local.Namespaces, c host.Command) (p host.Process
 
 // startBeside starts any other process.
 func (h *Host) startBeside(m *machine.Machine, c host.Command) (host.Process, error) {
+	if disk := h.watched.Load(); c.Guest && disk != nil {
+		c.Disk = disk.Guest()
+	}
 	l := h.life.Load()
 	if l == nil || l.main.HasExited() {
 		return h.StartIn(m, c)
-	}
-	if c.Guest && l.disk != nil {
-		c.Disk = l.disk.Guest()
 	}
 	p, err := h.StartIn(l, c)
 	if err != nil {
@@ -147,16 +145,15 @@ func (h *Host) startBeside(m *machine.Machine, c host.Command) (host.Process, er
 	return guestProcess{p, l}, nil
 }
 
-// beside returns a function that takes cmd.Start, and starts cmd beside the main process and on its disk. Without a main process, that
-// function is [machine.Host.Enter].
+// beside returns a function that takes cmd.Start, and starts cmd on the node's disk, beside the main process if that runs.
 func (h *Host) beside(cmd *exec.Cmd) func(start func() error) error {
 	return func(start func() error) error {
+		if disk := h.watched.Load(); disk != nil {
+			start = func() error { return disk.Guest().Start(cmd) }
+		}
 		l := h.life.Load()
 		if l == nil || l.main.HasExited() {
 			return h.Enter(start)
-		}
-		if l.disk != nil {
-			start = func() error { return l.disk.Guest().Start(cmd) }
 		}
 		return l.explain(l.Do(start))
 	}

@@ -57,6 +57,7 @@ func TestProblems_TheJudgeDecides(t *testing.T) {
 		"unknown liveness no-promised-time": {Kind: runfolder.TimedOut},
 		"unknown liveness unmatched-status": {Kind: runfolder.TimedOut, Limit: 1, Status: "no leader"},
 		"unknown liveness changing-members": {Kind: runfolder.TimedOut, Limit: 1, Changing: true},
+		"unknown liveness shared-power":     {Kind: runfolder.TimedOut, Limit: 1, Along: "db"},
 		"unknown  ":                         {Kind: runfolder.Obstacle},
 	} {
 		r := completed(t, &plan.Plan{})

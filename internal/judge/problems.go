@@ -51,6 +51,14 @@ func (r *run) changingMembers(f check.Finding) []trouble {
 	return canCause("a change of members was unfinished", always()...)
 }
 
+func (r *run) sharedPower(f check.Finding) []trouble {
+	along := r.problemOf(f).Along
+	if along == "" {
+		return nil
+	}
+	return because("but " + along + " had lost power too, because of a shared volume")
+}
+
 // clientsCutOff explains that a system was late while a fault kept the clients' requests from it, or its replies from them.
 func (r *run) clientsCutOff(f check.Finding) []trouble {
 	switch f.Check {

@@ -28,6 +28,7 @@ type Problem struct {
 	Limit    time.Duration `json:"limit,omitempty"`    // that the user has stated for it; 0: the harness chose one
 	Status   string        `json:"status,omitempty"`   // what the key status has never shown, although the wait may rely on it
 	Changing bool          `json:"changing,omitempty"` // a change of members was unfinished
+	Along    string        `json:"along,omitempty"`    // the nodes that were down only because they share a volume with one that lost power
 
 	// The rest goes into the finding.
 	About string      `json:"about,omitempty"` // see check.Finding.Kind

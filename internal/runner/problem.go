@@ -29,9 +29,7 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 	}
 	if _, ok := errors.AsType[*stage.Violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
 		p.Kind = runfolder.Violation
-	} else if late, ok := errors.AsType[*stage.Late](err); ok && len(r.stage.Ledger.DownAlong()) > 0 && p.Where != plan.FindRestart {
-		p.Text += "; but " + strings.Join(r.stage.Ledger.DownAlong(), ", ") + " had lost power too, because of a shared volume"
-	} else if ok && late.MustHappen {
+	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen {
 		if p.Since = r.phaseBegan; late.Waited > 0 {
 			p.Since = record.Monotonic() - int64(late.Waited)
 		}
@@ -40,7 +38,7 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 		}
 		p.Advice = p.Unpromised(r.o.System)
 		if p.Where != plan.FindRestart {
-			p.Status = r.unmatchedStatus(ctx)
+			p.Status, p.Along = r.unmatchedStatus(ctx), strings.Join(r.stage.Ledger.DownAlong(), ", ")
 		}
 	}
 	r.stage.NoteProblem(p)

@@ -3,7 +3,6 @@ package runner
 import (
 	"slices"
 
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/system"
@@ -47,7 +46,7 @@ func (r *run) writeServices() {
 	}
 	all := map[string]runfolder.Service{}
 	for _, e := range r.stage.Cluster.Endpoints() {
-		s := runfolder.Service{Completed: (e.Role.MayEnd || e.Untested) && !stage.IsPresent(e)}
+		s := runfolder.Service{Completed: e.HasCompleted()}
 		for point := range r.stage.Cluster.Failpoints().PointsOf(e.Role.Name) {
 			s.Points = append(s.Points, runfolder.Point(point).String())
 		}

@@ -33,7 +33,6 @@ func (r *roster) expectExit(ids []string, beforeKill func(nodes []string)) ([]*N
 			return nil, fmt.Errorf("%s is not running", n.ID)
 		case Running:
 			running = append(running, n.ID)
-			r.noticeLateServer(n)
 		}
 	}
 	beforeKill(running)
@@ -199,9 +198,6 @@ func (r *roster) signal(action string, ids []string, from State, sig syscall.Sig
 }
 
 func (r *roster) signalAll(nodes []*Node, sig syscall.Signal, to State) error {
-	for _, n := range nodes {
-		r.noticeLateServer(n)
-	}
 	for _, n := range nodes {
 		if err := n.process.Signal(sig); err != nil {
 			return err

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"time"
 
 	"whitewater/internal/host"
 	"whitewater/pkg/harness/record"
@@ -62,7 +61,7 @@ func (n *Node) exit(end host.End) Exit {
 		disk.NoteFailure()
 	}
 	if !n.started.IsZero() {
-		exit.Started = exit.Mono - int64(time.Since(n.started))
+		exit.Started = record.MonotonicAt(n.started)
 	}
 	if n.isSide() {
 		exit.Process, exit.How = n.part, "process "+n.part+": "+exit.How

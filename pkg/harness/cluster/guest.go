@@ -33,13 +33,10 @@ func (c *Cluster) Enter(ctx context.Context, service string) (_ host.Host, gone 
 	for {
 		for _, n := range c.nodes {
 			c.mu.Lock()
-			main, runs, clock := n.process, n.state == Running, n.tracer
+			main, runs, clock := current(n.process), n.state == Running, n.tracer
 			c.mu.Unlock()
 			if !c.opts.Clocks {
 				clock = nil
-			}
-			if watched, ok := main.(*supervisor); ok {
-				main = watched.life.Load()
 			}
 			if n.role.Name == service && runs && !main.HasExited() {
 				return guest{n.host, n, main, c.starter.spec(n).Env, clock}, main.Exited(), nil

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"io"
 	"slices"
 	"time"
 )
@@ -35,11 +34,11 @@ func (s *starter) awaitJobs(ctx context.Context) error {
 
 // mayEnd reports whether an exit with code 0 completes a node.
 func (n *Node) mayEnd() bool {
-	return n.role.MayEnd || n.role.Presumed && (!n.served || n.untested && !n.listened)
+	return n.role.MayEnd || n.role.Presumed && (!n.served || n.mayBeJob)
 }
 
 // isNoServer reports whether a wait for a node's first readiness has failed only because the node is a job or a worker. Its test is then
-// dropped.
+// dropped, until watchForService sees it pass.
 func (s *starter) isNoServer(wait context.Context, n *Node) bool {
 	completed := n.process.HasExited() && n.process.End().Code == 0
 	if !n.role.Presumed || n.served || !completed && !errors.Is(context.Cause(wait), errNoServer) {
@@ -47,24 +46,16 @@ func (s *starter) isNoServer(wait context.Context, n *Node) bool {
 	}
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
-	n.untested = true
+	n.mayBeJob, n.servedLate = true, make(chan struct{})
 	return true
 }
 
-// noticeLateServer gives a running node its test back if it was taken for a worker, and serves as its image says after all.
-func (r *roster) noticeLateServer(n *Node) {
-	if !n.untested || r.State(n.ID) != Running {
-		return
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), n.spec.Ready.Timeout.Or(answerTime))
-	defer cancel()
-	listens := len(n.system.Ports) > 0 && n.listens(ctx, n.system.Ports) == nil
-	serves := listens
-	if check := n.spec.Ready.Run; check != nil {
-		end, err := n.host.Run(ctx, *check, io.Discard, io.Discard)
-		serves = err == nil && end.Code == 0
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	n.untested, n.listened = !serves, n.listened || listens
+// hasCompleted reports whether a node is a job that has done its work.
+func (r *roster) hasCompleted(n *Node) bool {
+	return Endpoint{Role: n.role, State: r.State(n.ID)}.HasCompleted()
+}
+
+// HasCompleted reports whether the node is a job that has done its work.
+func (e Endpoint) HasCompleted() bool {
+	return e.State == Absent && (e.Role.Once || e.Role.MayEnd || e.Role.Presumed)
 }

@@ -66,8 +66,9 @@ type Node struct {
 	tracer *tracer.Tracer // of the owner; nil until a tool is needed
 
 	installs   bool          // see startsInstaller
-	untested   bool          // see isNoServer
-	listened   bool          // an untested node was seen at a port of its image, so it is no job
+	mayBeJob   bool          // see isNoServer
+	servedLate chan struct{} // closed when such a node has served after all
+	lateStart  time.Duration // how long that took
 	coldStart  bool          // it has lost power since its last start
 	started    time.Time     // when the harness last started its process
 	firstStart time.Duration // how long it first took to become ready

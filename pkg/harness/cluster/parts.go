@@ -76,7 +76,6 @@ func (c Parts) Pause(ctx context.Context, parts []Part) error {
 func (c Parts) PauseAlone(ctx context.Context, parts []Part) error {
 	found, err := c.find("pause", parts, Running)
 	for _, n := range found {
-		c.roster.noticeLateServer(n)
 		if err := n.process.PauseAlone(ctx); err != nil {
 			return fmt.Errorf("pause %s: %w", n.title(), err)
 		}

@@ -26,6 +26,8 @@ var errNoServer = errors.New("it idles, and is not ready")
 func (s *starter) startTime(n *Node) time.Duration {
 	sys, usual := s.opts.System, s.within(n.spec.Ready)
 	switch {
+	case isClosed(n.servedLate):
+		return usual + n.lateStart
 	case !sys.Compose || s.hasStatedTime(n):
 		return usual
 	case n.role.Once:

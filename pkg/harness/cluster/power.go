@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"whitewater/internal/host/container"
 	"whitewater/pkg/harness/diskfault"
@@ -62,11 +63,6 @@ func (r *roster) hasEnded(n *Node) bool {
 	return n.process != nil && n.process.HasExited()
 }
 
-// hasCompleted reports whether a node is a job that has done its work.
-func (r *roster) hasCompleted(n *Node) bool {
-	return (n.role.Once || n.role.MayEnd || n.role.Presumed) && r.State(n.ID) == Absent
-}
-
 // losePower makes nodes that were killed forget what was only in their memory. So do the other writers of their volumes that are down.
 func (s *starter) losePower(ctx context.Context, nodes []*Node, draw func() (diskfault.Outcome, uint64)) (map[string]diskfault.Loss, error) {
 	if err := s.network.shutDown(nodes); err != nil {
@@ -103,6 +99,8 @@ func loseTogether(ctx context.Context, nodes []*Node, outcome diskfault.Outcome,
 	for _, n := range nodes[1:] {
 		others = append(others, n.disk)
 	}
+	ctx, cancel := context.WithTimeout(ctx, time.Minute) // a command that began while its node was down can outlive the kill
+	defer cancel()
 	all, err := nodes[0].disk.LoseWith(ctx, others, outcome, seed)
 	for i, n := range nodes {
 		all[i].Unused = all[i].Unused && n.role.HasData() && (!n.system.Compose || n.role.Data != nil) // many volumes hold only settings

@@ -58,7 +58,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 	}
 	var problem error
 	early := s.newEarlyHealth(n)
-	for began := time.Now(); !n.untested; {
+	for began := time.Now(); !n.isUntested(); {
 		counts := early.counts(ctx)
 		wait, err := s.serves(ctx, n)
 		if early.note(err == nil); err == nil && counts {

@@ -355,6 +355,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 		if s.rejectsSettings(n) {
 			return &SettingsError{err}
 		}
+		s.doubtLateServer(ctx, n, n.started)
 		return err
 	}
 	if n.EventLog() != "" {
@@ -376,6 +377,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 	if !n.process.HasExited() { // otherwise watchExit sets the state
 		s.roster.setStateLocked(n, Running)
 		s.roster.noteBack(n)
+		s.watchForService(n)
 	}
 	return nil
 }

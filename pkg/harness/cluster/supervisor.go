@@ -219,3 +219,11 @@ func explain(p host.Process, err error) error {
 	l := s.life.Load()
 	return fmt.Errorf("%w; it has been restarted %d times, last after %s", err, l.restarts, l.before)
 }
+
+// current returns the latest process of a supervisor, and any other process as it is.
+func current(p host.Process) host.Process {
+	if watched, ok := p.(*supervisor); ok {
+		return watched.life.Load()
+	}
+	return p
+}

@@ -38,11 +38,8 @@ type visited struct {
 // variables returns those of the main process, or an error if that does not run.
 func (v visited) variables() ([]string, error) {
 	v.roster.mu.Lock()
-	main, state, env := v.node.process, v.node.state, v.node.spec.Env
+	main, state, env := current(v.node.process), v.node.state, v.node.spec.Env
 	v.roster.mu.Unlock()
-	if watched, ok := main.(*supervisor); ok {
-		main = watched.life.Load()
-	}
 	switch {
 	case main == nil || main.HasExited():
 		return nil, fmt.Errorf("%s does not run: read its logs, or restart it", v.node.ID)

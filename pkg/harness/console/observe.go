@@ -132,7 +132,7 @@ func (o *observer) look(ctx context.Context) *State {
 
 // ask returns the state of a node, or a zero Node if the node has never run, or has completed.
 func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
-	if !e.Started || hasCompleted(e) {
+	if !e.Started || e.HasCompleted() {
 		return Node{}
 	}
 	n := Node{ID: e.ID, URL: o.hide(e.URL), Role: Silent}
@@ -184,14 +184,9 @@ func roleOf(name string) Role {
 func (o *observer) present() []cluster.Link {
 	shown := map[string]bool{}
 	for _, e := range o.cluster.Endpoints() {
-		shown[e.ID] = e.Started && !hasCompleted(e)
+		shown[e.ID] = e.Started && !e.HasCompleted()
 	}
 	return slices.DeleteFunc(o.cluster.Links(), func(l cluster.Link) bool { return !shown[l.From] || !shown[l.To] })
-}
-
-// hasCompleted reports whether a node is a job that has done its work.
-func hasCompleted(e cluster.Endpoint) bool {
-	return e.State == cluster.Absent && (e.Role.Once || e.Role.MayEnd)
 }
 
 // links returns each direction between two nodes, with its faults.

@@ -93,6 +93,8 @@ func TestLoad_NamesWhatItCannotDo(t *testing.T) {
 	for keys, want := range map[string]string{
 		"cap_add: [NET_ADMIN]":                           "warns: a.b: cap_add is ignored",
 		"deploy: {resources: {limits: {cpus: 1}}}":       "warns: deploy.resources is ignored",
+		"pids_limit: 9":                                  "warns: pids_limit is ignored",
+		"mem_limit: 64m":                                 "warns: mem_limit is ignored",
 		"restart: on-failure:3":                          "warns: the limit in restart",
 		"user: $UNSET_HERE":                              "warns: UNSET_HERE",
 		"networks: {default: {ipv6_address: '::2'}}":     "warns: networks.default.ipv6_address is ignored",
@@ -108,7 +110,7 @@ func TestLoad_NamesWhatItCannotDo(t *testing.T) {
 		"x-whitewater: 3":                                "refuses: must be a mapping",
 		"x-whitewater:\n      spard: true":               `refuses: c.yaml:5:14: unknown key "spard"`,
 		"networks: {default: {ipv4_address: 10.77.0.1}}": "refuses: the harness itself uses",
-		"ports: [": "refuses: c.yaml",
+		"ports: [":                                       "refuses: c.yaml",
 	} {
 		s, err := load(t, "services:\n  a.b:\n    image: x\n    "+keys, Options{})
 		got := fmt.Sprint("refuses: ", err)

@@ -19,7 +19,6 @@ func known() []difference {
 		{"devices-in-two-networks", "the devices of a service in two networks", "eth0 eth1 lo", "eth0 lo"},
 		{"devices-without-network", "the devices with `network_mode: none`", "lo", "eth0 lo"},
 		{"mtu", "the MTU", "1500", "8000"},
-		{"address-of-dead-service", "a call to the address of a killed service", "gets no answer", "is refused"},
 		{"sidecar-after-restart", "a service with `network_mode: service:db`, when `db` restarts", "loses its network", "stays connected"},
 		{"parent-with-init", "the id of the main process's parent with `init: true`", "1", "0"},
 		{"root-makes-devices", "`mknod` of a device, as root", "allowed", "forbidden"},

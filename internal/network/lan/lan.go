@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"whitewater/internal/network"
 	"whitewater/internal/request/watch"
@@ -43,16 +44,18 @@ type LAN struct {
 	seed       uint64
 	retired    sync.WaitGroup // closes the ports that Reboot has replaced
 	close      func() error
+	runs       atomic.Pointer[func(node string) bool] // see SilenceAbsent
 
 	mu      sync.Mutex // guards the rest, and is held while a packet is written, so that none passes after a cut has begun
 	ports   []*port
-	subnets Subnets             // Readdress replaces it, and never changes it
-	vacated map[netip.Addr]bool // addresses that a node once had, and none has now
-	hub     *port               // for the caller's packets to those; nil until there are some
-	off     map[string]bool     // nodes without power
-	boots   int                 // calls of Reboot
-	lost    uint64              // packets that replaced ports have dropped
-	failed  error               // from closing those ports
+	subnets Subnets              // Readdress replaces it, and never changes it
+	vacated map[netip.Addr]bool  // addresses that a node once had, and none has now
+	hub     *port                // for the caller's packets to those; nil until there are some
+	off     map[string]bool      // nodes without power
+	absent  map[int]waitingCalls // containers in which nothing runs
+	boots   int                  // calls of Reboot
+	lost    uint64               // packets that replaced ports have dropped
+	failed  error                // from closing those ports
 	flows   flows
 	lanes   map[route]*lane
 	hits    map[string]uint64
@@ -72,7 +75,7 @@ func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, er
 		return nil, fmt.Errorf("prepare the network: %w", err)
 	}
 	l := &LAN{
-		nodes: nodes, first: subnets, subnets: subnets, seed: seed,
+		nodes: nodes, first: subnets, subnets: subnets, seed: seed, absent: map[int]waitingCalls{},
 		lanes: map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
 	}
 	l.close = sync.OnceValue(l.unplug)

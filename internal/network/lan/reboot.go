@@ -3,6 +3,7 @@ package lan
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 )
 
@@ -50,8 +51,11 @@ func (l *LAN) isUsedByOthers(node string) bool {
 	return slices.ContainsFunc(l.nodes, func(other string) bool { return other != node && l.Stack(other) == l.Stack(node) && !l.off[other] })
 }
 
-// forgetPacketsFrom drops the packets of the i-th node that faults have delayed, or have kept for their end.
+// forgetPacketsFrom drops the packets of the i-th node that the switch has delayed or kept.
 func (l *LAN) forgetPacketsFrom(i int) {
+	for _, calls := range l.absent {
+		maps.DeleteFunc(calls, func(k flow, _ frame) bool { return k.from == i })
+	}
 	for _, n := range l.lanes {
 		if n.from != i {
 			continue

@@ -36,8 +36,14 @@ func (l *LAN) receive(from int, f frame) {
 	if !f.valid() || f.destination().IsLoopback() { // the kernel brings queries to the name server
 		return
 	}
+	l.noticeAbsence(from, f)
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.forward(from, f)
+}
+
+// forward finds the receivers of a frame. The caller holds mu.
+func (l *LAN) forward(from int, f frame) {
 	if l.hub != nil && f.destination() == hubAlias() {
 		l.hub.write(f.between(l.first.Address(from), hubAddress()))
 		return

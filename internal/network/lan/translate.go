@@ -45,6 +45,9 @@ func (l *LAN) isForClients(to int, f frame) bool {
 
 // write passes a frame from one machine to another.
 func (l *LAN) write(from, to int, f frame) {
+	if l.withhold(from, to, f) {
+		return
+	}
 	if l.isForClients(to, f) {
 		f = f.between(l.first.Address(from), l.first.Address(to))
 	}

@@ -19,6 +19,8 @@ type zone struct {
 	roster *roster
 	lan    *lan.LAN
 	names  [][][]string // by node and attachment
+	// hidesClients says that a service has the name of the clients' machine.
+	hidesClients bool
 	// starting has the last process of each node that is about to get a new one. The roster's mutex guards it.
 	starting map[*Node]host.Process
 }
@@ -43,6 +45,12 @@ func (s *starter) serveNames() (err error) {
 		if err := s.writeNames(i); err != nil {
 			return fmt.Errorf("%s: %w", n.ID, err)
 		}
+	}
+	w.zone.hidesClients = slices.Contains(slices.Concat(slices.Concat(w.zone.names...)...), network.Clients)
+	if s.opts.System.Compose {
+		w.lan.SilenceAbsent(func(id string) bool {
+			return slices.ContainsFunc(s.roster.nodes, func(n *Node) bool { return n.ID == id && w.zone.lives(n) })
+		})
 	}
 	if w.names, err = dns.Listen(lan.NameServer(), w.zone, s.opts.Seed); err != nil {
 		return fmt.Errorf("start the name server: %w", err)
@@ -120,7 +128,7 @@ func (z *zone) Records(machine string) []dns.Record {
 		own = now[i]
 	}
 	var all []dns.Record
-	if !slices.Contains(slices.Concat(slices.Concat(z.names...)...), network.Clients) { // a compose file may have a service of this name
+	if !z.hidesClients {
 		all = append(all, dns.Record{Machine: network.Clients, Address: now.Address(len(z.names)), Names: []string{network.Clients}})
 	}
 	for i, n := range z.roster.nodes {

@@ -152,7 +152,7 @@ UNRACED := deploy mutants% packaging schemas internal/compat internal/conformanc
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	pkg/raft/protocol $(addprefix pkg/harness/,export labnode system view yamlfile)
 # SHORT also leaves out these, whose tests take long and mostly drive other packages, and those that neither start goroutines nor lock.
-SLOW_TO_RACE := cmd/harness internal/host internal/hunt/shrink internal/command/validate internal/differential pkg/raft/lab pkg/raft/sim scripts%
+SLOW_TO_RACE := cmd/harness internal/host internal/hunt/shrink internal/command/validate pkg/raft/lab pkg/raft/sim scripts%
 LOCKING = $(addprefix whitewater/,$(patsubst %/,%,$(dir $(shell grep -rlE --include='*.go' '"sync|^\s*go [a-z]|\.Go\W' cmd internal pkg))))
 CONCURRENT = $(filter $(if $(SHORT),$(LOCKING),%),$(filter-out whitewater $(addprefix whitewater/,$(UNRACED) $(if $(SHORT),$(SLOW_TO_RACE))),$(shell $(GO) list ./...)))
 

@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/descriptor"
 )
 
 // afterSignal plus the number of a signal is the exit code of a command that the signal has ended, as in a shell.
@@ -121,7 +123,7 @@ type output struct {
 func (o *output) Read(p []byte) (int, error) {
 	n, err := o.file.Read(p)
 	if errors.Is(err, os.ErrDeadlineExceeded) && o.late < maxBuffered {
-		err = control(o.file, func(fd int) (err error) {
+		err = descriptor.Use(o.file, func(fd int) (err error) {
 			n, err = unix.Read(fd, p)
 			return err
 		})
@@ -131,14 +133,4 @@ func (o *output) Read(p []byte) (int, error) {
 		return 0, io.EOF
 	}
 	return n, nil
-}
-
-// control calls f with the descriptor of a file or socket. Unlike Fd, it keeps deadlines working.
-func control(file syscall.Conn, f func(fd int) error) error {
-	raw, err := file.SyscallConn()
-	if err != nil {
-		return err
-	}
-	closed := raw.Control(func(fd uintptr) { err = f(int(fd)) })
-	return errors.Join(closed, err)
 }

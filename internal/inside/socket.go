@@ -11,6 +11,8 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/descriptor"
 )
 
 const (
@@ -58,7 +60,7 @@ var errOtherUser = errors.New("the system belongs to another user: run this comm
 
 // check returns an error unless the other end is a process of this user.
 func (p peer) check(user int) error {
-	return control(p, func(fd int) error {
+	return descriptor.Use(p, func(fd int) error {
 		other, err := unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
 		if err == nil && int(other.Uid) != user {
 			return errOtherUser

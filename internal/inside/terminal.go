@@ -7,6 +7,8 @@ import (
 
 	"golang.org/x/sys/unix"
 	"golang.org/x/term"
+
+	"whitewater/internal/descriptor"
 )
 
 // Size is the size of a terminal.
@@ -15,7 +17,7 @@ type Size unix.Winsize
 // SizeOf returns the size of a reader or writer that is a terminal; nil for any other.
 func SizeOf(stream any) (size *Size) {
 	if file, ok := stream.(*os.File); ok {
-		_ = control(file, func(fd int) error {
+		_ = descriptor.Use(file, func(fd int) error {
 			found, err := unix.IoctlGetWinsize(fd, unix.TIOCGWINSZ)
 			if err == nil {
 				size = (*Size)(found)
@@ -27,7 +29,7 @@ func SizeOf(stream any) (size *Size) {
 }
 
 func (s *Size) apply(terminal *os.File) error {
-	return control(terminal, func(fd int) error { return unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, (*unix.Winsize)(s)) })
+	return descriptor.Use(terminal, func(fd int) error { return unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, (*unix.Winsize)(s)) })
 }
 
 // attach makes the user's terminal pass on every key, such as Ctrl-C, and gives its size to that of the node, until detach is called.

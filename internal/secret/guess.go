@@ -11,7 +11,8 @@ const secretWords = `pass|pw|secret|token|key|auth|cred|salt|private|cookie|sig`
 
 var (
 	secretName = regexp.MustCompile(`(?i)` + secretWords)
-	plainValue = regexp.MustCompile(`^(?:[\w.,/=-]{0,19}|[a-zA-Z.]+[ @][a-zA-Z. ]+)$`)
+	plainValue = regexp.MustCompile(`^[\w.,/=-]{0,19}$`)
+	phrase     = regexp.MustCompile(`^[a-zA-Z.]+[ @][a-zA-Z. ]+$`)
 	// setting matches switches, levels of logs, quantities, durations, versions, addresses, and URLs without a path.
 	setting = regexp.MustCompile(`^(?:(?i:true|false|none|null|(en|dis)abled?|trace|debug|info|warn(ing)?|error|fatal|panic|critical)` +
 		`|\d{1,5}[a-zA-Z]{0,3}|(\d{1,6}(\.\d+)?(h|m|[mun]?s))+|v?\d+(\.\d+)+|[a-z0-9.-]+:\d+|\w+://[\w.:-]+(/[a-z0-9_]{0,12})?|/[a-z0-9_./-]*|\.\.?/\S*)$`)
@@ -26,10 +27,15 @@ const shortest = 4
 // Of returns the secrets in a variable: its value if that or its name looks like one, and the passwords within it.
 func Of(name, value string) []string {
 	mixed := len(value) >= 10 && !isWord(value) && strings.ContainsAny(value, "0123456789") && value[0] != '-'
-	if mixed || secretName.MatchString(name) || !plainValue.MatchString(value) {
+	if mixed || secretName.MatchString(name) || !plainValue.MatchString(value) && !phrase.MatchString(value) {
 		return In(value)
 	}
 	return passwords(value)
+}
+
+// IsPlain reports whether the name of a variable suggests no secret, and its value is short and needs no quotes in a shell.
+func IsPlain(name, value string) bool {
+	return !secretName.MatchString(name) && plainValue.MatchString(value)
 }
 
 // In returns the secrets in a text that is known to be one: the text, its long lines, and the passwords within it.

@@ -9,11 +9,7 @@ import (
 	"whitewater/internal/secret"
 )
 
-var (
-	shellName  = regexp.MustCompile(`^[A-Za-z_]\w*$`)
-	secretName = regexp.MustCompile(`(?i)pass|pw|secret|token|key|auth|cred`)
-	plainValue = regexp.MustCompile(`^[\w.,/=-]{0,19}$`)
-)
+var shellName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
 
 // Assignments returns what must stand before a command so that a compose file gets the same variables. A value that may be a secret is
 // not shown: the shell then demands that the variable is set.
@@ -21,7 +17,7 @@ func (s *Suite) Assignments() (text string) {
 	hider := secret.New(s.System.Secrets)
 	for _, name := range slices.Sorted(maps.Keys(s.System.Environment)) {
 		value := s.System.Environment[name]
-		if secretName.MatchString(name) || !plainValue.MatchString(value) || hider.Hide(value) != value {
+		if !secret.IsPlain(name, value) || hider.Hide(value) != value {
 			value = "${" + name + "?}"
 		}
 		if shellName.MatchString(name) {

@@ -5,12 +5,14 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/descriptor"
 )
 
 // enter gives the namespaces to the children of this thread, and calls start. The first call makes them. The thread must end afterwards.
 func (l *life) enter(start func() error) error {
 	for _, file := range l.namespaces {
-		if err := control(file, func(fd int) error { return unix.Setns(fd, 0) }); err != nil {
+		if err := descriptor.Use(file, func(fd int) error { return unix.Setns(fd, 0) }); err != nil {
 			return wrap("enter the container", err)
 		}
 	}
@@ -31,15 +33,6 @@ func (l *life) enter(start func() error) error {
 		l.namespaces = append(l.namespaces, file)
 	}
 	return nil
-}
-
-// control calls f with the descriptor of a file. Unlike Fd, it keeps the file's deadlines working, and is safe during Close.
-func control(file *os.File, f func(fd int) error) (result error) {
-	raw, err := file.SyscallConn()
-	if err == nil {
-		err = raw.Control(func(fd uintptr) { result = f(int(fd)) })
-	}
-	return errors.Join(err, result)
 }
 
 // awaitExit returns when a process has ended that is not a child.

@@ -1,6 +1,7 @@
 package lan
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -46,13 +47,23 @@ func (l *LAN) checkOn(i int) {
 	case l.closed:
 	case !absent:
 		delete(l.absent, i)
-		for k, f := range calls {
-			l.forward(k.from, f)
-		}
+		l.repeat(calls)
 	case !known:
 		l.absent[i] = waitingCalls{}
 		go l.awaitReturn(i)
 	}
+}
+
+// repeat sends calls again. Faults act on them, but count no hits, because the callers may have given up before those faults began.
+func (l *LAN) repeat(calls waitingCalls) {
+	if len(calls) == 0 {
+		return
+	}
+	hits := maps.Clone(l.hits)
+	for k, f := range calls {
+		l.forward(k.from, f)
+	}
+	l.hits = hits
 }
 
 func (l *LAN) awaitReturn(i int) {

@@ -47,3 +47,21 @@ func TestSilenceAbsent_OnlyNewCallsOfNodesWait(t *testing.T) {
 	dead.Store(false)
 	must(t, <-waiting)
 }
+
+func TestSilenceAbsent_AnOldCallIsNoEffectOfALaterFault(t *testing.T) {
+	l := startWith(t, network.Layout{Containers: []string{"n1"}})
+	var back atomic.Bool
+	l.SilenceAbsent(func(string) bool { return back.Load() })
+	if _, err := on(l, 1, func() (net.Conn, error) { return net.DialTimeout("tcp", at(0, port7), 50*time.Millisecond) }); err == nil {
+		t.Fatal("an absent container has answered")
+	}
+	if err := call(l, 1, "tcp", netip.AddrPortFrom(Address(2), port7)); !errors.Is(err, syscall.ECONNREFUSED) { // now the switch has read both calls
+		t.Fatalf("a call to another node: %v", err)
+	}
+	must(t, l.Change(nil, []Fault{{"cut", Path{"n2", "n1", false}, Cut{}}}))
+	back.Store(true)
+	l.checkOn(0)
+	if hits := l.Hits()["cut"]; hits != 0 {
+		t.Errorf("the cut has hit %d packets, but none was sent while it lasted", hits)
+	}
+}

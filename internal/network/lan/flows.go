@@ -36,7 +36,7 @@ func (t *flows) isReply(from, to int, f frame) bool {
 		reply = f.body()[0] != icmpEcho
 	case f.protocol() == tcp || f.protocol() == udp:
 		k, known := flowOf(from, to, f), false
-		if reply, known = t.get(k); !known || f.protocol() == tcp && f.flags()&(syn|ack) == syn {
+		if reply, known = t.get(k); !known || f.opens() {
 			reply = false
 			t.put(k, false)
 			t.put(k.opposite(), true)

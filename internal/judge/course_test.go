@@ -72,6 +72,17 @@ func TestProblems_TheJudgeDecides(t *testing.T) {
 	}
 }
 
+func TestProblems_ASharedPowerLossIsNamedAndCatchesNoBug(t *testing.T) {
+	for _, p := range []runfolder.Problem{{Kind: runfolder.TimedOut, Limit: 1}, {Kind: runfolder.Obstacle}} {
+		r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{plan.FindTimeline}, Saying: "late"}})
+		p.Where, p.Text, p.Along = plan.FindTimeline, "late", "db"
+		r.course.Problems = []runfolder.Problem{p}
+		if f := r.decide(r.problems())[0]; f.Verdict != check.Unknown || f.Summary != "late; but db had lost power too, because of a shared volume" {
+			t.Errorf("%s: %s: %s", p.Kind, f.Verdict, f.Summary)
+		}
+	}
+}
+
 func TestExitFindings_OneForEachNode(t *testing.T) {
 	r := completed(t, &plan.Plan{})
 	r.course.Exits = []cluster.Exit{

@@ -27,6 +27,7 @@ const (
 	excuseCPU       = "busy-host"
 	excuseCPUMetric = "busy-host-metric"
 	excuseAccepted  = "only-accepted"
+	excusePower     = "shared-power"
 )
 
 // Excuses returns every excuse. A failure gets the first that applies.
@@ -40,7 +41,7 @@ func Excuses() []Excuse {
 		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, (*run).failedDisk,
 			"A fault made a call of this node fail, or damaged its files. It counts from then until the node starts on a sound disk. "+
 				"A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
-		excuse("shared-power", late, sources{check.Harness}, check.Unknown, (*run).sharedPower,
+		excuse(excusePower, late, sources{check.Harness}, check.Unknown, (*run).sharedPower,
 			"When this wait ran out, a node was down only because it shares a volume with one that lost power. It excuses no failed restart."),
 		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, (*run).unmatchedStatus,
 			"Until this wait, `status` had never shown a leader or a commit, or it had shown several leaders before any fault."),

@@ -19,7 +19,9 @@ func (r *run) problems() (all []check.Finding) {
 		case p.Kind == runfolder.TimedOut || p.Kind == runfolder.Overdue:
 			f.Class = check.Liveness
 		case p.Kind != runfolder.Violation:
-			f.Verdict = check.Unknown
+			if f.Verdict = check.Unknown; p.Along != "" {
+				f.Summary += "; " + lostPowerToo(p.Along)
+			}
 		case p.About == check.KindCrash:
 			f.Class = check.Crash
 		default:
@@ -56,7 +58,11 @@ func (r *run) sharedPower(f check.Finding) []trouble {
 	if along == "" {
 		return nil
 	}
-	return because("but " + along + " had lost power too, because of a shared volume")
+	return because(lostPowerToo(along))
+}
+
+func lostPowerToo(nodes string) string {
+	return "but " + nodes + " had lost power too, because of a shared volume"
 }
 
 // clientsCutOff explains that a system was late while a fault kept the clients' requests from it, or its replies from them.

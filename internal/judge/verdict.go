@@ -64,7 +64,7 @@ func (r *run) applies(x Excuse, f check.Finding, source check.Source) string {
 	if !slices.Contains(x.Classes, f.Class) || len(x.Sources) > 0 && !slices.Contains(x.Sources, source) {
 		return ""
 	}
-	if x.Result == check.Unknown && r.demands(f) && r.plan.ExpectFail.Saying != "" {
+	if x.Result == check.Unknown && x.Name != excusePower && r.demands(f) && r.plan.ExpectFail.Saying != "" {
 		return "" // with `saying`, the scenario causes this failure on purpose, however the host behaves
 	}
 	for _, t := range x.held(r, f) {

@@ -24,12 +24,15 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 		return
 	}
 	p := problemOf(where, err)
+	late, isLate := errors.AsType[*stage.Late](err)
 	if p.Where == plan.FindRestart {
 		limit = r.o.System.Ready.Within
+	} else if isLate {
+		p.Along = strings.Join(r.stage.Ledger.DownAlong(), ", ")
 	}
 	if _, ok := errors.AsType[*stage.Violation](err); ok || errors.Is(err, cluster.ErrUncleanStop) {
 		p.Kind = runfolder.Violation
-	} else if late, ok := errors.AsType[*stage.Late](err); ok && late.MustHappen {
+	} else if isLate && late.MustHappen {
 		if p.Since = r.phaseBegan; late.Waited > 0 {
 			p.Since = record.Monotonic() - int64(late.Waited)
 		}
@@ -38,7 +41,7 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 		}
 		p.Advice = p.Unpromised(r.o.System)
 		if p.Where != plan.FindRestart {
-			p.Status, p.Along = r.unmatchedStatus(ctx), strings.Join(r.stage.Ledger.DownAlong(), ", ")
+			p.Status = r.unmatchedStatus(ctx)
 		}
 	}
 	r.stage.NoteProblem(p)

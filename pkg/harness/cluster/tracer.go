@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"whitewater/internal/tracer"
-	"whitewater/pkg/harness/record"
 )
 
 // giveTracer gives a node a tracer, unless it has one. All later processes of the node and its sides are traced.
@@ -14,9 +13,7 @@ func (s *starter) giveTracer(n *Node) error {
 	if err != nil {
 		return err
 	}
-	t.OnDifference(func(d tracer.Difference) {
-		s.differ(record.Difference{Node: n.ID, What: d.What, From: record.MonotonicAt(d.At), Lasted: d.Lasted, Broke: d.Broke, Harmless: d.Harmless, Slight: d.Slight})
-	})
+	t.OnDifference(func(d tracer.Difference) { s.differ(d.Record(n.ID)) })
 	go t.Guard(s.opts.Interrupted)
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()

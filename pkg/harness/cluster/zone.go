@@ -108,10 +108,7 @@ func (z *zone) lives(n *Node) bool {
 	if last, starts := z.starting[n]; starts && last == n.process {
 		return true
 	}
-	if watched, ok := n.process.(*supervisor); ok {
-		return !watched.life.Load().HasExited()
-	}
-	return n.process != nil && !n.process.HasExited()
+	return n.process != nil && !current(n.process).HasExited()
 }
 
 func (z *zone) Machine(address netip.Addr) string {

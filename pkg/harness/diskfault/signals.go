@@ -9,7 +9,6 @@ import (
 	"golang.org/x/sys/unix"
 
 	"whitewater/internal/tracer"
-	"whitewater/pkg/harness/record"
 )
 
 // A signal can interrupt an intercepted call until the notification has been received. If its handler lacks SA_RESTART, the call then fails
@@ -68,9 +67,7 @@ func (s *session) startTracer() (*tracer.Tracer, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.OnDifference(func(d tracer.Difference) {
-		s.disk.report(record.Difference{What: d.What, From: record.MonotonicAt(d.At), Lasted: d.Lasted, Broke: d.Broke, Harmless: d.Harmless, Slight: d.Slight})
-	})
+	t.OnDifference(func(d tracer.Difference) { s.disk.report(d.Record("")) })
 	go t.Guard(s.disk.Interrupted)
 	s.pending.Go(func() {
 		<-s.gone

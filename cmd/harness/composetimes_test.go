@@ -79,6 +79,18 @@ func TestCompose_StartsAndStops(t *testing.T) {
 	}
 }
 
+func TestCompose_KeepsItsSetupInAPowerLoss(t *testing.T) {
+	start := busyboxProjects(t)
+	for setup, want := range map[string]string{"echo key >/data/key": "/data/key", "echo nothing": "/data/*"} {
+		run := start(`
+  db: {BOX, expose: [80], volumes: [/data], command: "sh -c 'echo /data/*; echo some data >/data/own; exec /serve'"}
+x-whitewater: {setup: [{run: [sh, -c, "`+setup+`"]}]}`, "[power: all, restart: all]")
+		if err := run.Wait(); err != nil || !strings.HasPrefix(run.file("db/stdout.log"), "/data/*\n"+want) {
+			t.Errorf("after the setup %q, it found %q:\n%s", setup, run.file("db/stdout.log"), &run.said)
+		}
+	}
+}
+
 func TestCompose_ShowsNoSecret(t *testing.T) {
 	start, key := busyboxProjects(t), filepath.Join(t.TempDir(), "key")
 	if err := os.WriteFile(key, []byte("sesame-of-a-file\n"), 0o600); err != nil {

@@ -100,7 +100,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	}
 	r.commands = &commands{running, on, file}
 	r.record.update(c, func(s *runfolder.State) { s.Start, s.Served = record.Monotonic(), !sys.Has(system.Clients) })
-	return running.First(ctx)
+	return c.Prepare(ctx, running.First)
 }
 
 // awaitSetup waits until a node has reported that the tests may begin, if the system file says that one will.

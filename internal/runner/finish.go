@@ -98,7 +98,7 @@ func (r *run) awaitServices(ctx context.Context, within time.Duration) error {
 		}
 	}
 	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
-		within = max(within, 2*r.bestEffort.longestStart)
+		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
 	}
 	limited, cancel := context.WithTimeout(ctx, within)
 	defer cancel()

@@ -50,13 +50,18 @@ func (a activity) onlyStaysAlive(least time.Duration) bool {
 
 // listensPublicly reports whether other machines can connect to a TCP port of the node, which must have a machine.
 func (a activity) listensPublicly() bool {
+	return len(a.publicPorts()) > 0
+}
+
+// publicPorts returns the TCP ports on which the node's machine listens for others.
+func (a activity) publicPorts() (ports []string) {
 	const listening = 10 // TCP_LISTEN
 	if len(a) == 0 {
-		return false
+		return nil
 	}
 	own, err := procfs.NewFS("/proc/" + strconv.Itoa(a[0].PID))
 	if err != nil {
-		return false
+		return nil
 	}
 	//lint:ignore SA1019 netlink would have to enter the network namespace of the node
 	four, _ := own.NetTCP()
@@ -64,10 +69,10 @@ func (a activity) listensPublicly() bool {
 	six, _ := own.NetTCP6()
 	for _, socket := range append(four, six...) {
 		if socket.St == listening && !socket.LocalAddr.IsLoopback() {
-			return true
+			ports = append(ports, strconv.FormatUint(socket.LocalPort, 10))
 		}
 	}
-	return false
+	return ports
 }
 
 // isBusy reports whether a process waits for a disk, or has used more than a tenth of a processor since "used" was last set.

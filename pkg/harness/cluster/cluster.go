@@ -139,7 +139,7 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 		err = c.starter.launch(ctx, c.nodes[:c.opts.Nodes])
 	}
 	if err == nil {
-		err = c.setUp(ctx)
+		err = c.Prepare(ctx, c.setUp)
 	}
 	if err == nil {
 		err = c.starter.awaitJobs(ctx)
@@ -212,7 +212,7 @@ func (c *Cluster) Endpoints() []Endpoint {
 	for _, n := range c.nodes {
 		all = append(all, Endpoint{
 			ID: n.ID, URL: n.spec.URL, Peer: n.place.Listen[c.opts.System.FirstPeer()], Metrics: n.spec.Metrics,
-			Messages: n.spec.Messages, Up: n.spec.Up, Status: c.starter.statusPages(n), State: n.state, Started: n.served, Untested: n.isUntested(),
+			Messages: n.spec.Messages, Up: n.spec.Up, Status: c.starter.statusPages(n), State: n.state, Started: n.served, Untested: n.untested.Load(),
 			Listen: n.place.Listen, StrayStatus: n.stray, Role: n.role, Serves: n.serves, Votes: n.votes, Server: n.server().part,
 			Prometheus: n.spec.Prometheus, HTTP: n.spec.URL, RPC: n.place.Listen[c.opts.System.FirstPeer()],
 		})

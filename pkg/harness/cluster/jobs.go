@@ -34,7 +34,7 @@ func (s *starter) awaitJobs(ctx context.Context) error {
 
 // mayEnd reports whether an exit with code 0 completes a node.
 func (n *Node) mayEnd() bool {
-	return n.role.MayEnd || n.role.Presumed && (!n.served || n.mayBeJob)
+	return n.role.MayEnd || n.role.Presumed && (!n.served || n.untested.Load())
 }
 
 // isNoServer reports whether a wait for a node's first readiness has failed only because the node is a job or a worker. Its test is then
@@ -44,9 +44,7 @@ func (s *starter) isNoServer(wait context.Context, n *Node) bool {
 	if !n.role.Presumed || n.served || !completed && !errors.Is(context.Cause(wait), errNoServer) {
 		return false
 	}
-	s.roster.mu.Lock()
-	defer s.roster.mu.Unlock()
-	n.mayBeJob, n.servedLate = true, make(chan struct{})
+	n.untested.Store(true)
 	return true
 }
 

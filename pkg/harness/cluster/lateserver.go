@@ -2,61 +2,78 @@ package cluster
 
 import (
 	"context"
-	"errors"
+	"slices"
+	"strings"
 	"time"
 
+	"whitewater/internal/host"
 	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/record"
 )
 
-// isUntested reports whether a node was taken for a job or a worker, and has not served since.
-func (n *Node) isUntested() bool { return n.mayBeJob && !isClosed(n.servedLate) }
-
-// watchForService tests an untested node in the background, until it serves or its process ends. The caller holds the roster's mutex.
+// watchForService tests an untested node in the background, until it serves or its process ends.
 func (s *starter) watchForService(n *Node) {
-	if !n.isUntested() {
+	if !n.untested.Load() {
 		return
 	}
-	// A restart changes the node, possibly before the last test has ended.
-	now := &Node{ID: n.ID, part: n.part, system: n.system, spec: n.spec, place: n.place, host: n.host, process: n.process, started: n.started}
+	process, serves, timeout := n.process, s.probeOf(n), n.spec.Ready.Timeout.Or(answerTime)
 	ctx, cancel := context.WithCancel(context.Background())
 	s.watches.Go(func() {
-		<-now.process.Exited()
+		<-process.Exited()
 		cancel()
 	})
 	s.watches.Go(func() {
-		for pause := jobPoll; sleep.For(ctx, pause) == nil; {
-			if s.roster.State(n.ID) != Running || current(now.process).HasExited() {
+		for pause := jobPoll; sleep.For(ctx, pause) == nil && n.untested.Load(); {
+			if s.roster.State(n.ID) != Running || current(process).HasExited() {
 				continue
 			}
-			wait, err := s.serves(ctx, now)
-			if err == nil && ctx.Err() == nil {
-				s.roster.noteLateServer(n, time.Since(now.started))
-				return
+			limited, stop := context.WithTimeout(ctx, timeout) // a connection that began in a partition could wait long after it
+			wait, err := serves(limited)
+			if stop(); err == nil {
+				s.roster.noteLateServer(n, process)
 			}
 			pause = max(jobPoll, 5*wait) // a worker is tested for the whole run
 		}
 	})
 }
 
-// noteLateServer gives a node its test back.
-func (r *roster) noteLateServer(n *Node, took time.Duration) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if n.isUntested() {
-		n.lateStart = took
-		close(n.servedLate)
+// takeLastLook tests an untested node before it is ended, because it may have begun to listen since the last test. So as not to delay
+// the fault, it runs no health check, and connects only if the kernel shows an open port.
+func (r *roster) takeLastLook(n *Node) {
+	if ready := n.spec.Ready; !n.untested.Load() || ready.Run != nil || ready.Ask != "" || ready.HTTP != "" {
+		return
+	}
+	isOwn := func(port string) bool {
+		return slices.ContainsFunc(n.addresses(), func(address string) bool { return strings.HasSuffix(address, ":"+port) })
+	}
+	if !slices.ContainsFunc(activityOf(n.process).publicPorts(), isOwn) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), answerTime)
+	defer cancel()
+	if listens(ctx, n.addresses(), n.system.Compose) == nil {
+		r.noteLateServer(n, n.process)
 	}
 }
 
-// doubtLateServer makes the run unknown after a failed wait for a node that has served late: a broken server looks like a job that has
-// served for a while. Crashes, also in a loop, remain failures.
-func (s *starter) doubtLateServer(wait context.Context, n *Node, began time.Time) {
-	if !isClosed(n.servedLate) || errors.Is(wait.Err(), context.Canceled) || n.process.HasExited() && n.process.End().Code != 0 {
-		return
+// noteLateServer makes a node a server like any other, unless the process that has served is gone.
+func (r *roster) noteLateServer(n *Node, p host.Process) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !p.HasExited() && n.untested.Swap(false) {
+		n.lateStart = time.Since(n.started)
 	}
-	s.differ(record.Difference{
-		Node: n.ID, From: record.MonotonicAt(began), Broke: true, Slight: true,
-		What: "a program that had served late did not serve again, and may be a job (a healthcheck of its own settles that)",
-	})
+}
+
+func (r *roster) lateStartOf(n *Node) time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return n.lateStart
+}
+
+// LongestLateStart returns the longest time that a node took to serve after it was taken for a job or a worker. No call has waited for that.
+func (c *Cluster) LongestLateStart() (longest time.Duration) {
+	for _, n := range c.nodes {
+		longest = max(longest, c.lateStartOf(n))
+	}
+	return longest
 }

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"whitewater/internal/driver/drivertest"
 	"whitewater/pkg/harness/record"
 )
 
@@ -17,38 +18,37 @@ func startLateServer(t *testing.T) (c *Cluster, n *Node, mark string) {
 	noError(t, err)
 	n = c.nodes[1]
 	c.mu.Lock()
-	n.role.Presumed, n.mayBeJob, n.servedLate = true, true, make(chan struct{}) // as after 20 s of idling
+	n.role.Presumed = true
+	n.untested.Store(true) // as after 20 s of idling
 	c.mu.Unlock()
 	noError(t, os.Remove(mark))
 	noError(t, c.Restart(t.Context(), []string{n.ID}))
 	noError(t, os.WriteFile(mark, nil, 0o644))
-	<-n.servedLate
+	drivertest.Eventually(t, "late service", func() bool { return c.LongestLateStart() > 0 })
 	return c, n, mark
 }
 
-func TestLateServer_MayCompleteAfterAPause(t *testing.T) {
+func TestLateServer_MustKeepRunning(t *testing.T) {
 	t.Parallel()
 	c, n, _ := startLateServer(t)
-	noError(t, c.Pause(t.Context(), []string{n.ID}))
-	noError(t, c.Resume([]string{n.ID}))
 	noError(t, n.host.Files().Write("end", "0"))
 	<-n.ended
-	if !c.Endpoints()[1].HasCompleted() || len(c.Unexpected()) > 0 {
+	if c.Endpoints()[1].HasCompleted() || len(c.Unexpected()) != 1 || c.AwaitHealthy(t.Context()) == nil {
 		t.Errorf("it is %s after the exits %+v", c.State(n.ID), c.Unexpected())
 	}
 }
 
 func TestLateServer_MustComeBack(t *testing.T) {
 	t.Parallel()
-	for code, want := range map[string]bool{"0": true, "1": false} {
-		c, n, mark := startLateServer(t)
-		doubted := false
-		c.starter.opts.OnDifference = func(d record.Difference) { doubted = d.Broke }
-		noError(t, c.Kill([]string{n.ID}))
-		noError(t, os.Remove(mark))
-		noError(t, n.host.Files().Write("end", code))
-		if err := c.Restart(t.Context(), []string{n.ID}); err == nil || doubted != want {
-			t.Errorf("exit code %s: in doubt: %v; the restart: %v", code, doubted, err)
-		}
+	c, n, mark := startLateServer(t)
+	c.starter.opts.OnDifference = func(d record.Difference) { t.Errorf("it is excused: %s", d.What) }
+	if limit := c.starter.startTime(n); limit <= c.opts.ReadyTimeout {
+		t.Errorf("it gets only %v", limit)
+	}
+	noError(t, c.Kill([]string{n.ID}))
+	noError(t, os.Remove(mark))
+	noError(t, n.host.Files().Write("end", "0"))
+	if c.Restart(t.Context(), []string{n.ID}) == nil {
+		t.Error("the restart has succeeded")
 	}
 }

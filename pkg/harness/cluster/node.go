@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"whitewater/internal/host"
@@ -66,9 +67,8 @@ type Node struct {
 	tracer *tracer.Tracer // of the owner; nil until a tool is needed
 
 	installs   bool          // see startsInstaller
-	mayBeJob   bool          // see isNoServer
-	servedLate chan struct{} // closed when such a node has served after all
-	lateStart  time.Duration // how long that took
+	untested   atomic.Bool   // see isNoServer
+	lateStart  time.Duration // how long such a node took to serve after all; the roster's mutex guards it
 	coldStart  bool          // it has lost power since its last start
 	started    time.Time     // when the harness last started its process
 	firstStart time.Duration // how long it first took to become ready

@@ -25,9 +25,9 @@ var errNoServer = errors.New("it idles, and is not ready")
 // startTime returns how long the process of a node may take to become ready.
 func (s *starter) startTime(n *Node) time.Duration {
 	sys, usual := s.opts.System, s.within(n.spec.Ready)
-	switch {
-	case isClosed(n.servedLate):
-		return usual + n.lateStart
+	switch late := s.roster.lateStartOf(n); {
+	case late > 0:
+		return max(usual+late, 3*late)
 	case !sys.Compose || s.hasStatedTime(n):
 		return usual
 	case n.role.Once:

@@ -58,9 +58,9 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 	}
 	var problem error
 	early := s.newEarlyHealth(n)
-	for began := time.Now(); !n.isUntested(); {
+	for began := time.Now(); !n.untested.Load(); {
 		counts := early.counts(ctx)
-		wait, err := s.serves(ctx, n)
+		wait, err := s.probeOf(n)(ctx)
 		if early.note(err == nil); err == nil && counts {
 			return nil
 		} else if err == nil {
@@ -83,32 +83,40 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 	return nil
 }
 
-// serves returns nil if the process can serve, and otherwise also how long to wait before the next test.
-func (s *starter) serves(ctx context.Context, n *Node) (time.Duration, error) {
+// probe returns nil if a process can serve, and otherwise also how long to wait before the next test.
+type probe func(context.Context) (time.Duration, error)
+
+// probeOf returns the test of a node's present process. It does not read the node, which a restart changes.
+func (s *starter) probeOf(n *Node) probe {
 	r := n.spec.Ready
 	if r.Run == nil && r.Ask == "" {
-		return readyPoll, n.responds(ctx, n.system.PortsOf(n.part), s.caller.TLS)
+		addresses, oneIsEnough := n.addresses(), n.system.Compose
+		return func(ctx context.Context) (time.Duration, error) {
+			if r.HTTP != "" {
+				return readyPoll, responds(ctx, r.HTTP, s.caller.TLS)
+			}
+			return readyPoll, listens(ctx, addresses, oneIsEnough)
+		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, r.Timeout.Or(answerTime))
-	defer cancel()
 	question, err := n.question(r.Run, r.Ask, r.URL)
-	if err != nil {
-		return askPoll, err
-	}
 	question.OK = r.OK
-	a, err := s.caller.Answer(ctx, question, false)
-	if err == nil {
-		_, err = a.Evaluate(question)
+	return func(ctx context.Context) (time.Duration, error) {
+		if err != nil {
+			return askPoll, err
+		}
+		ctx, cancel := context.WithTimeout(ctx, r.Timeout.Or(answerTime))
+		defer cancel()
+		a, err := s.caller.Answer(ctx, question, false)
+		if err == nil {
+			_, err = a.Evaluate(question)
+		}
+		return max(askPoll, a.Used), err
 	}
-	return max(askPoll, a.Used), err
 }
 
-// responds returns nil if the process answers its HTTP request or, without one, listens on its ports.
-func (n *Node) responds(ctx context.Context, ports []string, config *tls.Config) error {
-	if n.spec.Ready.HTTP == "" {
-		return n.listens(ctx, ports)
-	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, n.spec.Ready.HTTP, nil)
+// responds returns nil if an HTTP request succeeds.
+func responds(ctx context.Context, url string, config *tls.Config) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return err
 	}
@@ -122,19 +130,27 @@ func (n *Node) responds(ctx context.Context, ports []string, config *tls.Config)
 		return err
 	}
 	if response.StatusCode/100 != 2 {
-		return fmt.Errorf("%s: status %d", n.spec.Ready.HTTP, response.StatusCode)
+		return fmt.Errorf("%s: status %d", url, response.StatusCode)
 	}
 	return nil
 }
 
-// listens returns nil if the process listens on all ports. In a compose file one is enough, because such files publish unused ones, too.
-func (n *Node) listens(ctx context.Context, ports []string) (err error) {
-	for _, port := range ports {
+// addresses returns where the process is meant to listen.
+func (n *Node) addresses() (all []string) {
+	for _, port := range n.system.PortsOf(n.part) {
+		all = append(all, n.place.Listen[port])
+	}
+	return all
+}
+
+// listens returns nil if all addresses take a connection. In a compose file one is enough, because such files publish unused ports, too.
+func listens(ctx context.Context, addresses []string, oneIsEnough bool) (err error) {
+	for _, address := range addresses {
 		var conn net.Conn
-		if conn, err = (&net.Dialer{}).DialContext(ctx, "tcp", n.place.Listen[port]); err == nil {
+		if conn, err = (&net.Dialer{}).DialContext(ctx, "tcp", address); err == nil {
 			err = conn.Close()
 		}
-		if (err == nil) == n.system.Compose {
+		if (err == nil) == oneIsEnough {
 			break
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
 	"whitewater/pkg/harness/system"
 )
@@ -122,7 +121,7 @@ func (s *starter) awaitCompletion(ctx context.Context, n *Node) error {
 // AwaitHealthy waits until every process of every node that is not absent passes its test of readiness again. One that a supervisor has
 // restarted must also have run for a second. Like the methods that change nodes, it must be called from one goroutine at a time.
 func (c *Cluster) AwaitHealthy(ctx context.Context) error {
-	problems, began := map[string]error{}, time.Now()
+	problems := map[string]error{}
 	var all sync.WaitGroup
 	var mu sync.Mutex
 	for _, n := range c.withSides(c.nodes) {
@@ -133,8 +132,6 @@ func (c *Cluster) AwaitHealthy(ctx context.Context) error {
 			err := c.starter.awaitHealth(ctx, n)
 			if err != nil && n.mayEnd() && n.process != nil && n.process.HasExited() && n.process.End().Code == 0 {
 				return
-			} else if err != nil {
-				c.starter.doubtLateServer(ctx, n, began)
 			}
 			mu.Lock()
 			defer mu.Unlock()

@@ -19,6 +19,24 @@ const setupMark = "setup.done"
 // ErrSetup is wrapped by the error of Start if a call under `setup` of the system file has failed.
 var ErrSetup = errors.New("the setup")
 
+// Prepare calls a function that prepares the system, and then syncs each disk that a command has changed meanwhile: an installation has
+// long been durable. It leaves the other disks alone, so that a server must itself sync what it was asked to store.
+func (c *Cluster) Prepare(ctx context.Context, prepare func(context.Context) error) error {
+	before := map[*Node]int{}
+	for _, n := range c.nodes {
+		if c.hasDisk(n) {
+			before[n] = n.disk.GuestChanges()
+		}
+	}
+	err := prepare(ctx)
+	for n, changes := range before {
+		if n.disk.GuestChanges() > changes {
+			n.disk.Sync()
+		}
+	}
+	return err
+}
+
 // setUp makes the calls of the system's setup. Their target is the first node that clients call, or else the first that still runs.
 func (c *Cluster) setUp(ctx context.Context) error {
 	files := host.Folder(c.opts.Dir)

@@ -355,7 +355,6 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 		if s.rejectsSettings(n) {
 			return &SettingsError{err}
 		}
-		s.doubtLateServer(ctx, n, n.started)
 		return err
 	}
 	if n.EventLog() != "" {

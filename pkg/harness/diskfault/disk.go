@@ -38,6 +38,7 @@ type Disk struct {
 
 	inMemory []string // see InMemory
 	visits   *Disk    // see Guest; nil for any other disk
+	byGuests int      // see GuestChanges; mu guards it
 
 	failpoints
 	reported    sync.Map                // the text of each difference

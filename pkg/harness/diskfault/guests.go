@@ -13,5 +13,12 @@ func (d *Disk) Guest() *Disk {
 	}
 }
 
+// GuestChanges returns a number that grows whenever a guest changes or syncs a file of d.
+func (d *Disk) GuestChanges() int {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.byGuests
+}
+
 // owner returns the disk whose power loss undoes the changes of d's programs.
 func (d *Disk) owner() *Disk { return cmp.Or(d.visits, d) }

@@ -89,5 +89,8 @@ func (*Disk) LoseWith(_ context.Context, others []*Disk, _ Outcome, _ uint64) ([
 	return make([]Loss, 1+len(others)), errSystem
 }
 
+// GuestChanges returns 0.
+func (*Disk) GuestChanges() int { return 0 }
+
 // Guest returns d.
 func (d *Disk) Guest() *Disk { return d }

@@ -61,8 +61,11 @@ func (d *Disk) IsReadBy(processes []int) bool {
 	})
 }
 
-// touch notes a change or a sync for WritesWith. The caller holds mu.
+// touch notes a change or a sync for WritesWith and GuestChanges. The caller holds mu.
 func (d *Disk) touch(path string) {
+	if d.visits != nil {
+		d.visits.byGuests++
+	}
 	d = d.owner()
 	if r := d.rootOf(path); r.Name != "" && d.plannedSync.Load() == nil {
 		d.touched[r.Path] = true

@@ -20,10 +20,15 @@ type Protocol interface {
 type Parser interface {
 	ReadRequests(*Stream) error
 	ReadReplies(*Stream) error
+	// Refusal returns an error with which a real server that is not available answers a request, and then closes the connection. It
+	// returns "" if the caller would take it for the reply to another request.
+	Refusal(Pending) string
 }
 
 // Pending is a request without a reply. Only the first call of End counts.
 type Pending interface {
+	// Begin says that the caller could act on the part of the reply that has been read. End implies it.
+	Begin()
 	// End takes OK or Error after the last byte of the reply, and Closed or Abandoned if a side cancels just this request.
 	End(outcome Outcome, status string)
 }
@@ -38,6 +43,7 @@ const MaxHead = 64 << 10
 type Stream struct {
 	*bufio.Reader
 	source io.LimitedReader
+	idle   bool
 }
 
 const unlimited = 1 << 62
@@ -71,11 +77,16 @@ func (s *Stream) Head(size, keep int) ([]byte, error) {
 // Repeat reads one message after the other. It calls "read" only when the first byte has come, so the request of a reply is known by then.
 func (s *Stream) Repeat(read func(*Stream) error) error {
 	for {
+		s.idle = true
 		if _, err := s.Peek(1); err != nil {
 			return err
 		}
+		s.idle = false
 		if err := read(s); err != nil {
 			return err
 		}
 	}
 }
+
+// IsIdle reports whether Repeat waits between two messages.
+func (s *Stream) IsIdle() bool { return s.idle }

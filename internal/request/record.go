@@ -1,5 +1,10 @@
 package request
 
+import (
+	"fmt"
+	"math/bits"
+)
+
 // Kind is what equal requests have in common.
 type Kind struct {
 	From     string `json:"from"`
@@ -9,11 +14,30 @@ type Kind struct {
 	Name     string `json:"name"` // without values, as in POST /orders/{}
 }
 
-// TCP is the protocol of connections that no [Protocol] understands. Their requests have the names Connect and Turn.
+// TCP is the protocol of connections that no [Protocol] understands. Their requests are named by Connect and [Turn].
 const (
 	TCP     = "tcp"
 	Connect = "connect" // an attempt that has failed
-	Turn    = "turn"    // what the caller has sent until the callee spoke
+)
+
+// Turn returns the name of what a caller sends until the callee speaks, by the size of its first segment.
+func Turn(size int) string {
+	return fmt.Sprintf("turn under %d bytes", 1<<max(4, bits.Len(uint(size))))
+}
+
+// IsTurn reports whether the requests are turns. These may need no answer.
+func (k Kind) IsTurn() bool { return k.Protocol == TCP && k.Name != Connect }
+
+// Empty is the status of a reply that has found nothing: no row, or no value.
+const Empty = "empty"
+
+// Phase is a part of a run. It is empty from the end of the start to the last checks.
+type Phase string
+
+// The phases.
+const (
+	Starting Phase = "start"
+	Checking Phase = "final"
 )
 
 // Record is one request. Times are CLOCK_MONOTONIC nanoseconds.
@@ -27,6 +51,7 @@ type Record struct {
 	Outcome    Outcome `json:"outcome"`
 	Status     string  `json:"status,omitempty"` // of the reply, even a lost one: 503, 40001, LOADING
 	Bytes      int     `json:"bytes,omitempty"`  // of a turn
+	Phase      Phase   `json:"phase,omitempty"`  // in which it ended
 }
 
 // Outcome is how a request has ended for its caller.

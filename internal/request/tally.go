@@ -23,46 +23,75 @@ type Summary struct {
 type Total struct {
 	Kind
 	Outcomes map[Outcome]int `json:"outcomes"`
+	Start    Served          `json:"start,omitzero"`
+	Timeline Served          `json:"timeline,omitzero"`
+}
+
+// Served counts the requests of a phase that the callee has answered.
+type Served struct {
+	Empty  int `json:"empty,omitempty"` // with that status
+	Others int `json:"others,omitempty"`
+}
+
+func (s *Served) add(other Served) { s.Empty, s.Others = s.Empty+other.Empty, s.Others+other.Others }
+
+func (t *Total) count(r Record) {
+	t.Outcomes[r.Outcome]++
+	one := Served{Others: 1}
+	if r.Status == Empty {
+		one = Served{Empty: 1}
+	}
+	if r.Replied != 0 && r.Phase == Starting {
+		t.Start.add(one)
+	} else if r.Replied != 0 && r.Phase != Checking {
+		t.Timeline.add(one)
+	}
+}
+
+func (t *Total) add(other *Total) {
+	for outcome, n := range other.Outcomes {
+		t.Outcomes[outcome] += n
+	}
+	t.Start.add(other.Start)
+	t.Timeline.add(other.Timeline)
 }
 
 // Tally makes a summary, in bounded memory.
 type Tally struct {
 	paths  paths
-	totals map[Kind]map[Outcome]int
+	totals map[Kind]*Total
 	dead   []Record
 }
 
 // NewTally returns an empty tally.
-func NewTally() *Tally { return &Tally{paths: paths{}, totals: map[Kind]map[Outcome]int{}} }
+func NewTally() *Tally { return &Tally{paths: paths{}, totals: map[Kind]*Total{}} }
 
 // Add counts a request. It returns it without the values that the tally has learned so far.
 func (t *Tally) Add(r Record) Record {
 	r.Name = t.paths.general(r.Kind)
-	if t.count(r.Kind, r.Outcome, 1); r.Outcome == Dead && r.Protocol != TCP && len(t.dead) < maxDead &&
+	if t.of(r.Kind).count(r); r.Outcome == Dead && r.Protocol != TCP && len(t.dead) < maxDead &&
 		!slices.ContainsFunc(t.dead, func(older Record) bool { return older.Connection == r.Connection }) {
 		t.dead = append(t.dead, r)
 	}
 	return r
 }
 
-func (t *Tally) count(kind Kind, outcome Outcome, n int) {
+func (t *Tally) of(kind Kind) *Total {
 	if t.totals[kind] == nil && len(t.totals) >= maxKinds {
 		kind = Kind{From: kind.From, To: kind.To, Name: others}
 	}
 	if t.totals[kind] == nil {
-		t.totals[kind] = map[Outcome]int{}
+		t.totals[kind] = &Total{Kind: kind, Outcomes: map[Outcome]int{}}
 	}
-	t.totals[kind][outcome] += n
+	return t.totals[kind]
 }
 
 // Summary returns the totals in order. What the tally has learned late also applies to the first requests.
 func (t *Tally) Summary() Summary {
 	merged := NewTally()
-	for kind, outcomes := range t.totals {
+	for kind, total := range t.totals {
 		kind.Name = t.paths.general(kind)
-		for outcome, n := range outcomes {
-			merged.count(kind, outcome, n)
-		}
+		merged.of(kind).add(total)
 	}
 	var s Summary
 	for _, r := range t.dead {
@@ -72,7 +101,7 @@ func (t *Tally) Summary() Summary {
 	for _, kind := range slices.SortedFunc(maps.Keys(merged.totals), func(a, b Kind) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Port, b.Port), cmp.Compare(a.Name, b.Name))
 	}) {
-		s.Totals = append(s.Totals, Total{kind, merged.totals[kind]})
+		s.Totals = append(s.Totals, *merged.totals[kind])
 	}
 	return s
 }

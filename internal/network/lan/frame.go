@@ -135,6 +135,22 @@ func (f frame) reset() frame {
 	return frame(slices.Concat(f[:f.bodyStart()], resetHeader(source, destination, f.seq(), f.acked()))).sealed()
 }
 
+// withoutData returns a segment that only acknowledges what f does.
+func (f frame) withoutData() frame {
+	bare := slices.Clone(f[:f.dataStart()])
+	bare.body()[13] = ack
+	return bare.sealed()
+}
+
+// acknowledgement returns a segment from the receiver of f that acknowledges all of it. It offers the window that f offers.
+func (f frame) acknowledgement(seq uint32, flags byte, data string) frame {
+	source, destination := f.ports()
+	h := resetHeader(destination, source, seq, f.seq()+f.span())
+	h[13] = ack | flags
+	copy(h[14:16], f.body()[14:])
+	return f.answer(tcp, append(h, data...))
+}
+
 func resetHeader(source, destination uint16, seq, acked uint32) []byte {
 	h := make([]byte, tcpHeader)
 	binary.BigEndian.PutUint16(h, source)

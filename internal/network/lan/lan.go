@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 
 	"whitewater/internal/network"
+	"whitewater/internal/request/trap"
 	"whitewater/internal/request/watch"
 )
 
@@ -44,6 +45,7 @@ type LAN struct {
 	seed       uint64
 	retired    sync.WaitGroup // closes the ports that Reboot has replaced
 	close      func() error
+	trap       trap.Trap
 	runs       atomic.Pointer[func(node string) bool] // see SilenceAbsent
 
 	mu      sync.Mutex // guards the rest, and is held while a packet is written, so that none passes after a cut has begun
@@ -60,6 +62,7 @@ type LAN struct {
 	lanes   map[route]*lane
 	hits    map[string]uint64
 	watcher *watch.Watcher // nil: none
+	grips   map[flow]grip  // by both directions
 	closed  bool
 }
 
@@ -75,7 +78,7 @@ func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, er
 		return nil, fmt.Errorf("prepare the network: %w", err)
 	}
 	l := &LAN{
-		nodes: nodes, first: subnets, subnets: subnets, seed: seed, absent: map[int]waitingCalls{},
+		nodes: nodes, first: subnets, subnets: subnets, seed: seed, absent: map[int]waitingCalls{}, grips: map[flow]grip{},
 		lanes: map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
 	}
 	l.close = sync.OnceValue(l.unplug)

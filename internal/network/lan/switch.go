@@ -57,15 +57,21 @@ func (l *LAN) forward(from int, f frame) {
 			continue
 		}
 		delivered = true
-		l.showSent(from, to, f)
-		if n := l.lanes[route{from, to, l.flows.isReply(from, to, f)}]; n != nil && len(n.rules) > 0 {
-			l.shape(n, f)
-		} else {
-			l.write(from, to, f)
+		if !l.intercept(from, to, f) {
+			l.pass(from, to, f)
 		}
 	}
 	if !delivered {
 		l.reject(l.ports[from], f)
+	}
+}
+
+// pass leads a frame to a receiver, through the faults of its lane.
+func (l *LAN) pass(from, to int, f frame) {
+	if n := l.lanes[route{from, to, l.flows.isReply(from, to, f)}]; n != nil && len(n.rules) > 0 {
+		l.shape(n, f)
+	} else {
+		l.write(from, to, f)
 	}
 }
 

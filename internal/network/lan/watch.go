@@ -1,6 +1,9 @@
 package lan
 
-import "whitewater/internal/request/watch"
+import (
+	"whitewater/internal/request"
+	"whitewater/internal/request/watch"
+)
 
 // Watch shows the segments between the nodes to a watcher from now on.
 func Watch(l *LAN, w *watch.Watcher) {
@@ -14,14 +17,12 @@ func (l *LAN) watchedFlow(from, to int, f frame) watch.Flow {
 	return watch.Flow{From: l.nodes[from], To: l.nodes[to], FromPort: source, ToPort: destination}
 }
 
-// showSent takes a frame before it meets the faults.
-func (l *LAN) showSent(from, to int, f frame) {
-	if l.watcher != nil && f.isSegment() {
-		l.watcher.Sent(watch.Segment{
-			Flow: l.watchedFlow(from, to, f), Seq: f.seq(), Acked: f.acked(), Data: f.data(),
-			SYN: f.flags()&syn != 0, ACK: f.flags()&ack != 0, FIN: f.flags()&fin != 0, RST: f.flags()&rst != 0,
-		})
-	}
+// showSent takes a segment before it meets the faults.
+func (l *LAN) showSent(from, to int, f frame) []request.Moment {
+	return l.watcher.Sent(watch.Segment{
+		Flow: l.watchedFlow(from, to, f), Seq: f.seq(), Acked: f.acked(), Data: f.data(),
+		SYN: f.flags()&syn != 0, ACK: f.flags()&ack != 0, FIN: f.flags()&fin != 0, RST: f.flags()&rst != 0,
+	})
 }
 
 // showWritten takes a frame that reaches its receiver.

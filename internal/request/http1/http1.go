@@ -66,10 +66,18 @@ func (p *parser) readReply(s *request.Stream) error {
 	case r.StatusCode < http.StatusOK: // the reply itself follows
 		return nil
 	}
+	c.Begin()
 	if _, err := io.Copy(io.Discard, r.Body); err != nil {
 		return err
 	}
 	c.End(request.OutcomeOfHTTP(r.StatusCode), strconv.Itoa(r.StatusCode))
 	p.queue = p.queue[1:]
 	return nil
+}
+
+func (p *parser) Refusal(of request.Pending) string {
+	if len(p.queue) == 0 || p.queue[0].Pending != of {
+		return ""
+	}
+	return "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
 }

@@ -32,14 +32,16 @@ func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
 }
 
 type parser struct {
-	ask  func(string) request.Pending
-	open map[uint32]*call // by stream
+	ask     func(string) request.Pending
+	open    map[uint32]*call // by stream
+	greeted bool             // the server has sent its first frame
 }
 
 type call struct {
 	request.Pending
 	outcome request.Outcome
 	status  string
+	grpc    bool
 }
 
 var grpcMethod = regexp.MustCompile(`^/[\w.]+/\w+$`)
@@ -52,11 +54,11 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 		if h.Type == http2.FrameRSTStream {
 			p.end(h.StreamID, request.Abandoned)
 		} else if method, path := fields[":method"], fields[":path"]; method != "" {
-			name := request.OfHTTP(method, path)
-			if strings.HasPrefix(fields["content-type"], "application/grpc") && grpcMethod.MatchString(path) {
+			name, grpc := request.OfHTTP(method, path), strings.HasPrefix(fields["content-type"], "application/grpc")
+			if grpc && grpcMethod.MatchString(path) {
 				name = path[1:]
 			}
-			p.open[h.StreamID] = &call{Pending: p.ask(name), outcome: request.Error}
+			p.open[h.StreamID] = &call{Pending: p.ask(name), outcome: request.Error, grpc: grpc}
 		}
 	})
 }
@@ -64,8 +66,11 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 func (p *parser) ReadReplies(s *request.Stream) error {
 	return readFrames(s, func(h http2.FrameHeader, fields map[string]string) {
 		c := p.open[h.StreamID]
-		if c == nil {
+		if p.greeted = true; c == nil {
 			return
+		}
+		if h.Type == http2.FrameData || h.Type == http2.FrameHeaders && !c.grpc { // gRPC may send its headers before it does the work
+			c.Begin()
 		}
 		if code, _ := strconv.Atoi(fields["grpc-status"]); code != 0 {
 			c.outcome, c.status = request.Error, "grpc "+strconv.Itoa(code)

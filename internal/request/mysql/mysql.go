@@ -57,12 +57,14 @@ type parser struct {
 	session   statement.Session
 	prepared  map[uint32]string
 	queue     []call
+	status    string // of the reply that is being read, if it succeeds
 }
 
 type call struct {
 	request.Pending
 	command   byte
 	statement string // that it prepares
+	size      int    // of its first packet
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error {
@@ -79,7 +81,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if err != nil || k.sequence != 0 { // a part of the login
 		return err
 	}
-	c, name := call{command: k.kind()}, ""
+	c, name := call{command: k.kind(), size: k.size}, ""
 	switch c.command {
 	case query:
 		name = p.session.Runs(p.nameOfQuery(string(k.head[1:])))

@@ -53,7 +53,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 	}
 	var last packet
 	c := p.queue[0]
-	switch p.queue = p.queue[1:]; c.command {
+	switch p.queue, p.status = p.queue[1:], ""; c.command {
 	case login:
 		last, err = readUntil(s, isOK)
 	case prepare:
@@ -69,7 +69,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 	if err == nil && last.kind() == failed {
 		c.End(request.Error, strconv.Itoa(int(last.number(1, 2))))
 	} else if err == nil {
-		c.End(request.OK, "")
+		c.End(request.OK, p.status)
 	}
 	return err
 }
@@ -82,9 +82,22 @@ func (p *parser) readResult(s *request.Stream) (packet, error) {
 	} else if k.kind() == localFile {
 		return k, request.ErrOpaque
 	}
-	k, err = readUntil(s, isEOF)
+	rows := -int(k.kind()) // first comes a packet for each column, unless MariaDB says that the caller knows them
+	if k.size == 2 && k.number(1, 1) == 0 {
+		rows = 0
+	}
+	ends := func(k packet) bool {
+		if !isEOF(k) {
+			rows++
+		}
+		return isEOF(k)
+	}
+	k, err = readUntil(s, ends)
 	if err == nil && isEOF(k) && p.abilities&deprecateEOF == 0 && k.status()&cursorExists == 0 { // those were only the columns
-		return readUntil(s, isEOF)
+		k, err = readUntil(s, ends)
+	}
+	if rows == 0 && k.status()&cursorExists == 0 {
+		p.status = request.Empty
 	}
 	return k, err
 }
@@ -106,4 +119,16 @@ func (p *parser) readPrepared(s *request.Stream, name string) (packet, error) {
 		}
 	}
 	return k, err
+}
+
+func (p *parser) Refusal(of request.Pending) string {
+	const shutdown = "\xff\x1d\x04#08S01Server shutdown in progress" // error 1053
+	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].size == fullPacket {
+		return ""
+	}
+	sequence := byte(1)
+	if p.queue[0].command == login { // the greeting came before it
+		sequence++
+	}
+	return string([]byte{byte(len(shutdown)), 0, 0, sequence}) + shutdown
 }

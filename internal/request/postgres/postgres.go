@@ -45,6 +45,7 @@ type parser struct {
 	parsed    string            // the statement that was parsed since the last one was executed
 	queue     []call
 	negotiate bool // the next reply is a single byte
+	loggedIn  bool
 }
 
 // call is a message that the server must answer.
@@ -52,6 +53,7 @@ type call struct {
 	pending           request.Pending // nil for a Sync that only ends other calls
 	untilReady        bool            // its reply ends with ReadyForQuery
 	commits, prepares bool
+	status            string // if it succeeds
 }
 
 func (c call) end(outcome request.Outcome, status string) {
@@ -163,6 +165,9 @@ func (p *parser) readReply(s *request.Stream) error {
 		if first.commits && bytes.HasPrefix(body, []byte("ROLLBACK")) {
 			first.end(request.Error, "ROLLBACK")
 		}
+		if p.queue[0].status = ""; bytes.HasSuffix(body, []byte(" 0\x00")) { // as in SELECT 0
+			p.queue[0].status = request.Empty
+		}
 		if !first.untilReady {
 			p.executed()
 		}
@@ -187,20 +192,33 @@ func (p *parser) readReply(s *request.Stream) error {
 func (p *parser) executed() {
 	first := p.queue[0]
 	if p.queue = p.queue[1:]; len(p.queue) > 0 && p.queue[0].pending == nil {
-		p.queue[0].pending = first.pending
+		p.queue[0].pending, p.queue[0].status = first.pending, first.status
 	} else {
-		first.end(request.OK, "")
+		first.end(request.OK, first.status)
 	}
 }
 
 // ready ends the calls up to a query or a Sync. After an error, the server has skipped those before it.
 func (p *parser) ready() {
+	p.loggedIn = true
 	for len(p.queue) > 0 {
 		c := p.queue[0]
 		if p.queue = p.queue[1:]; c.untilReady {
-			c.end(request.OK, "")
+			c.end(request.OK, c.status)
 			return
 		}
 		c.end(request.Error, "skipped")
 	}
+}
+
+func (p *parser) Refusal(of request.Pending) string {
+	if len(p.queue) == 0 || p.queue[0].pending != of {
+		return ""
+	}
+	e := pgproto3.ErrorResponse{Severity: "FATAL", SeverityUnlocalized: "FATAL", Code: "57P03", Message: "the database system is shutting down"}
+	if p.loggedIn {
+		e.Code, e.Message = "57P01", "terminating connection due to administrator command"
+	}
+	message, _ := e.Encode(nil) // it is not too long
+	return string(message)
 }

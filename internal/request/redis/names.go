@@ -33,3 +33,13 @@ func nameOf(command, next string) string {
 	}
 	return command
 }
+
+// worksWhileLoading reports whether Redis never answers a command with -LOADING.
+func worksWhileLoading(command string) bool {
+	switch strings.ToUpper(command) {
+	case "ACL", "AUTH", "CLIENT", "COMMAND", "CONFIG", "DISCARD", "ECHO", "EXEC", "HELLO", "INFO", "MONITOR", "MULTI", "PSUBSCRIBE", "PUBLISH", "PUBSUB",
+		"PUNSUBSCRIBE", "QUIT", "REPLCONF", "RESET", "ROLE", "SELECT", "SENTINEL", "SUBSCRIBE", "TIME", "UNSUBSCRIBE", "UNWATCH", "WATCH":
+		return true
+	}
+	return false
+}

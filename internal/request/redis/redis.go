@@ -29,7 +29,8 @@ type parser struct {
 
 type call struct {
 	request.Pending
-	last bool // from now on, replies do not match requests
+	last         bool // from now on, replies do not match requests
+	whileLoading bool // Redis serves it even then
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error { return s.Repeat(p.readRequest) }
@@ -63,7 +64,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if p.previous = name; name == "EXEC" {
 		name += " after " + before
 	}
-	p.queue = append(p.queue, call{p.ask(name), endsReplies.MatchString(name)})
+	p.queue = append(p.queue, call{p.ask(name), endsReplies.MatchString(name), worksWhileLoading(words[0])})
 	return nil
 }
 
@@ -88,7 +89,7 @@ func (p *parser) readReply(s *request.Stream) error {
 	case first.kind == '-' || first.kind == '!':
 		c.End(request.Error, strings.Clone(errorCode.FindString(first.text)))
 	case first.kind == '_' || first.size < 0 || first.kind == '*' && first.size == 0:
-		c.End(request.OK, "empty")
+		c.End(request.OK, request.Empty)
 	default:
 		c.End(request.OK, "")
 	}
@@ -96,4 +97,11 @@ func (p *parser) readReply(s *request.Stream) error {
 		return request.ErrOpaque
 	}
 	return nil
+}
+
+func (p *parser) Refusal(of request.Pending) string {
+	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].whileLoading {
+		return ""
+	}
+	return "-LOADING Redis is loading the dataset in memory\r\n"
 }

@@ -49,7 +49,7 @@ func nameOf(words []string) string {
 		return cmp.Or(nameOf(from(words, "SELECT", "INSERT", "UPDATE", "DELETE", "MERGE")), verb)
 	case "SELECT", "DELETE":
 		if rest := from(words, "FROM"); rest != nil {
-			return verb + " " + withObject(rest)
+			return verb + " " + withObject(rest) + condition(rest)
 		} else if len(words) > 2 && words[2] == "(" { // a function, such as one that takes a lock
 			return withObject(words)
 		}
@@ -102,6 +102,22 @@ func withObject(words []string) string {
 		}
 	}
 	return strings.ToUpper(words[0])
+}
+
+// condition returns the first column after WHERE. It tells the different questions to one table apart.
+func condition(words []string) string {
+	words = from(words, "WHERE")
+	if len(words) > 1 && isOneOf(words[1], "NOT") {
+		words = words[1:]
+	}
+	if len(words) < 2 {
+		return ""
+	}
+	_, column, found := strings.Cut(withObject(words[:2]), " ")
+	if !found {
+		return ""
+	}
+	return " WHERE " + column[strings.LastIndexByte(column, '.')+1:]
 }
 
 // Session tells the commits of a connection apart by the statement before them.

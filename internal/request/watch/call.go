@@ -14,6 +14,7 @@ type call struct {
 	request.Record
 	on                   *connection
 	requestEnd, replyEnd int64 // positions in the two directions
+	begun                bool  // its reply
 }
 
 func (c *connection) ask(name string) *call {
@@ -22,7 +23,36 @@ func (c *connection) ask(name string) *call {
 	one.Connection, one.Sent, c.open[one] = c.number, c.watcher.now(), true
 	c.watcher.pending++
 	c.watcher.paced = min(max(c.watcher.paced, one.Sent)+interval, one.Sent+(maxBurst+maxRate)*interval)
+	if name != request.Connect {
+		one.offer()
+	}
 	return one
+}
+
+// offer makes the present segment a moment of the call.
+func (one *call) offer() {
+	w := one.on.watcher
+	w.moments = append(w.moments, request.Moment{
+		Kind: one.Kind, Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
+	})
+}
+
+// Refusal needs a caller that has all that the callee has sent, up to the end of a message.
+func (one *call) Refusal() string {
+	c := one.on
+	c.watcher.mu.Lock()
+	defer c.watcher.mu.Unlock()
+	if d := c.replies; d.reader == nil || !d.reader.isIdle() || d.ended || d.acked != d.sent {
+		return ""
+	}
+	return c.parser.Refusal(one)
+}
+
+func (one *call) Begin() {
+	if !one.begun {
+		one.begun = true
+		one.offer()
+	}
 }
 
 func (one *call) End(outcome request.Outcome, status string) {
@@ -35,6 +65,7 @@ func (one *call) End(outcome request.Outcome, status string) {
 		one.report()
 		return
 	}
+	one.Begin()
 	one.Replied, one.replyEnd, c.replied = c.watcher.now(), c.replies.sent, append(c.replied, one)
 }
 

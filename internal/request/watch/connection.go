@@ -19,6 +19,7 @@ type connection struct {
 	requests, replies        direction
 	callerEnded, calleeEnded int64 // when; 0: not yet
 	protocol                 string
+	parser                   request.Parser
 	spoken                   bool // a side has sent data
 
 	open       map[*call]bool // without a reply
@@ -74,7 +75,7 @@ func (c *connection) take(data []byte, d *direction) {
 	switch {
 	case d.reader != nil || data == nil:
 	case byCaller && c.turn == nil:
-		c.turn = c.ask(request.Turn)
+		c.turn = c.ask(request.Turn(len(data)))
 		c.turn.Bytes = len(data)
 	case byCaller:
 		c.turn.Bytes += len(data)
@@ -87,8 +88,8 @@ func (c *connection) take(data []byte, d *direction) {
 func (c *connection) startParsing(first []byte, byCaller bool) {
 	for _, p := range protocols() {
 		if p.Begins(first, byCaller) {
-			parser := p.NewParser(func(name string) request.Pending { return c.ask(name) })
-			c.protocol, c.requests.reader, c.replies.reader = p.Name(), newReader(parser.ReadRequests), newReader(parser.ReadReplies)
+			c.parser = p.NewParser(func(name string) request.Pending { return c.ask(name) })
+			c.protocol, c.requests.reader, c.replies.reader = p.Name(), newReader(c.parser.ReadRequests), newReader(c.parser.ReadReplies)
 			return
 		}
 	}
@@ -103,7 +104,7 @@ func (c *connection) stopParsing() {
 		d.reader = nil
 	}
 	c.endOpen(request.Unseen)
-	c.protocol, c.spoken, c.turn = request.TCP, true, nil
+	c.protocol, c.parser, c.spoken, c.turn = request.TCP, nil, true, nil
 }
 
 func (c *connection) endOpen(outcome request.Outcome) {

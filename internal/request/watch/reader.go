@@ -10,6 +10,7 @@ import (
 // reader lets a parser that pulls bytes read segments that are pushed. The parser is a coroutine, so it has done all that it can with one
 // segment before the next is looked at.
 type reader struct {
+	stream *request.Stream // nil before the first byte
 	data   []byte
 	ended  bool
 	wait   func(struct{}) bool
@@ -21,11 +22,14 @@ func newReader(parse func(*request.Stream) error) *reader {
 	r := &reader{}
 	r.resume, r.stop = iter.Pull(func(wait func(struct{}) bool) {
 		defer func() { _ = recover() }() // see Read; nor may a mistake of a parser end the run
-		r.wait = wait
-		_ = parse(request.NewStream(r)) // each error has the same consequence
+		r.wait, r.stream = wait, request.NewStream(r)
+		_ = parse(r.stream) // each error has the same consequence
 	})
 	return r
 }
+
+// isIdle reports whether the parser is between two messages.
+func (r *reader) isIdle() bool { return r.stream == nil || r.stream.IsIdle() }
 
 // Read implements [io.Reader]. After stop, no more code of the parser may run, because that would not hold the watcher's lock.
 func (r *reader) Read(into []byte) (int, error) {

@@ -58,6 +58,7 @@ type Watcher struct {
 	mu      sync.Mutex
 	byFlow  map[Flow]*connection // from the caller; nil after Close
 	byAge   list.List
+	moments []request.Moment // of the last segment
 	opened  int
 	pending int
 	paced   int64 // when the last request would have come at maxRate
@@ -68,10 +69,12 @@ func New(found func(request.Record)) *Watcher {
 	return &Watcher{found: found, now: record.Monotonic, byFlow: map[Flow]*connection{}}
 }
 
-// Sent takes a segment that a node has sent, whether or not it will arrive.
-func (w *Watcher) Sent(s Segment) {
+// Sent takes a segment that a node has sent, whether or not it will arrive. It returns the requests and replies that their receiver
+// cannot act on without this segment. The list is valid until the next call.
+func (w *Watcher) Sent(s Segment) []request.Moment {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.moments = w.moments[:0]
 	if c := w.byFlow[s.Flow]; s.SYN && !s.ACK {
 		w.open(s, c)
 	} else if c != nil {
@@ -80,6 +83,7 @@ func (w *Watcher) Sent(s Segment) {
 	} else if c := w.byFlow[s.opposite()]; c != nil {
 		c.fromCallee(s)
 	}
+	return w.moments
 }
 
 func (w *Watcher) open(s Segment, old *connection) {

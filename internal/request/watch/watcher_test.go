@@ -116,6 +116,7 @@ func TestWatcher_AFloodGoesOnInTurns(t *testing.T) {
 
 type ignored struct{}
 
+func (ignored) Begin()                      {}
 func (ignored) End(request.Outcome, string) {}
 
 // The parsers are also called directly, because a watcher survives their panics.

@@ -35,7 +35,7 @@ func (r *reader) requests() {
 	all := &r.run.Requests
 	for _, t := range summary.Totals {
 		k := RequestKind{From: t.From, To: strings.TrimSuffix(fmt.Sprintf("%s:%d", t.To, t.Port), ":0"), Name: t.Name, OK: t.Outcomes[request.OK], Errors: t.Outcomes[request.Error]}
-		if t.Name != request.Turn { // a turn may need no answer
+		if !t.IsTurn() {
 			k.Unanswered = t.Outcomes[request.Closed] + t.Outcomes[request.Abandoned] + t.Outcomes[request.Dead]
 		}
 		all.Kinds = append(all.Kinds, k)

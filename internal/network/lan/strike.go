@@ -1,0 +1,120 @@
+package lan
+
+import (
+	"slices"
+
+	"whitewater/internal/request"
+	"whitewater/internal/request/trap"
+)
+
+// This file does to a connection what a fault at a request means. hold.go has the faults that make something wait.
+
+// grip is a connection that the switch has taken over.
+type grip interface {
+	// take returns false if a segment in the direction k goes its usual way. The caller holds mu.
+	take(k flow, f frame) bool
+}
+
+// Trap returns what chooses the requests at which faults act. It sees them only after [Watch].
+func (l *LAN) Trap() *trap.Trap { return &l.trap }
+
+// intercept shows a frame to the watcher and the trap. It reports whether a fault at a request has taken the frame.
+func (l *LAN) intercept(from, to int, f frame) bool {
+	if l.watcher == nil || !f.isSegment() {
+		return false
+	}
+	k, moments := flowOf(from, to, f), l.showSent(from, to, f)
+	if g := l.grips[k]; g != nil && f.opens() { // the ports are used again
+		l.letGo(k)
+	} else if g != nil {
+		return g.take(k, f)
+	}
+	if len(moments) == 0 || l.isLossy(k, moments[0].Reply) {
+		return false
+	}
+	for _, m := range moments {
+		if s := l.trap.Offer(m); s != nil {
+			l.strike(s, m, k, f)
+			return true
+		}
+	}
+	return false
+}
+
+// isLossy reports whether a fault loses packets of a connection. Forged segments would cross a cut, and acknowledge what was lost.
+func (l *LAN) isLossy(k flow, replies bool) bool {
+	loses := func(r *rule) bool {
+		switch r.Effect.(type) {
+		case Cut, Loss:
+			return true
+		}
+		return false
+	}
+	for _, n := range []*lane{l.lanes[route{k.from, k.to, replies}], l.lanes[route{k.to, k.from, !replies}]} {
+		if n != nil && slices.ContainsFunc(n.rules, loses) {
+			return true
+		}
+	}
+	return false
+}
+
+func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
+	switch s.Then {
+	case request.Lose, request.LoseReply:
+		l.reset(k, f)
+	case request.LeaveDead: // the caller must know that its request has arrived, or its kernel would ask again
+		l.seize(k, broken{l})
+		l.write(k.to, k.from, f.refusal())
+		l.write(k.from, k.to, f.withoutData())
+	case request.Refuse:
+		reply := f.acknowledgement(f.acked(), fin, m.Refusal())
+		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span()})
+		l.showSent(k.to, k.from, reply)
+		l.write(k.from, k.to, f.reset())
+		l.write(k.to, k.from, reply)
+	default:
+		l.hold(s, k, f)
+	}
+}
+
+// reset ends a connection at both sides, in place of a segment.
+func (l *LAN) reset(k flow, f frame) {
+	l.seize(k, broken{l})
+	l.write(k.to, k.from, f.refusal())
+	l.write(k.from, k.to, f.reset())
+}
+
+func (l *LAN) seize(k flow, g grip) { l.grips[k], l.grips[k.opposite()] = g, g }
+
+func (l *LAN) letGo(k flow) {
+	delete(l.grips, k)
+	delete(l.grips, k.opposite())
+}
+
+// broken is a connection of which each side finds the other gone, as soon as it sends anything. That includes the probes of keep-alive.
+type broken struct{ lan *LAN }
+
+func (b broken) take(k flow, f frame) bool {
+	if answer := f.refusal(); answer != nil {
+		b.lan.write(k.to, k.from, answer)
+	}
+	return true
+}
+
+// refused is a connection on which the switch has answered for the callee. It swallows the rest of the request, because a reset would
+// keep the caller from reading the answer.
+type refused struct {
+	broken
+	requests flow
+	next     uint32 // the sequence number after the answer
+}
+
+func (r refused) take(k flow, f frame) bool {
+	if k != r.requests {
+		return r.broken.take(k, f)
+	}
+	if f.span() > 0 {
+		r.lan.write(k.to, k.from, f.acknowledgement(r.next, 0, ""))
+	}
+	return true
+}

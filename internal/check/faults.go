@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	requests "whitewater/internal/request"
 	"whitewater/pkg/harness/record"
 )
 
@@ -24,6 +25,7 @@ const (
 	FaultFailpoint = "failpoint" // Target is a point in the program, and Then says what happened to Nodes there
 	FaultReaddress = "readdress" // Nodes are down, and get other addresses
 	FaultDNS       = "dns"       // Nodes get late or wrong answers from the name server
+	FaultRequest   = "request"   // one request over Links, or its reply, has gone wrong
 )
 
 // What a failpoint can do, besides FaultKill and FaultPower.
@@ -56,6 +58,9 @@ type Fault struct {
 	Effect    map[string]float64 `json:"effect,omitempty"`     // measured effects by name: frames dropped, leader changes, …
 	MinEffect map[string]float64 `json:"min_effect,omitempty"` // with a smaller Effect, the run is unknown
 	Bypassed  bool               `json:"bypassed,omitempty"`   // the nodes had a way around this fault of links
+
+	// Request is the one at which the fault acted. A kill or a pause can have one, too.
+	Request *requests.Hit `json:"request,omitempty"`
 
 	Details []string `json:"details,omitempty"` // what exactly it did, one line each
 	Outages []Outage `json:"outages,omitempty"`

@@ -94,6 +94,8 @@ func likelyCause(f Fault, effect string, machines bool) string {
 		return "; the subnet has no unused address: make it larger"
 	case effect != "hits":
 		return ""
+	case f.Kind == FaultRequest:
+		return "; no such request came: request-totals.json lists those that did"
 	case f.Kind == FaultDNS:
 		return "; its nodes looked up no name while it lasted: let it last longer, or restart a service that they call meanwhile"
 	case f.Kind == FaultDisk:

@@ -41,6 +41,8 @@ func Excuses() []Excuse {
 		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, (*run).failedDisk,
 			"A fault made a call of this node fail, or damaged its files. It counts from then until the node starts on a sound disk. "+
 				"A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
+		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).disturbedStart,
+			"A process gave up its first start after a fault at a request, and was started again. It excuses that exit, but no sanitizer's report."),
 		excuse(excusePower, late, sources{check.Harness}, check.Unknown, (*run).sharedPower,
 			"When this wait ran out, a node was down only because it shares a volume with one that lost power. It excuses no failed restart."),
 		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, (*run).unmatchedStatus,

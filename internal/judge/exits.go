@@ -35,6 +35,16 @@ func areLastWords(exit int64, f check.Finding) bool {
 	return f.Check == plan.FindOutput && !cause.IsSanitizer(f.Said) && (f.When == 0 || exit-exitLag <= f.When && f.When <= exit+exitLag)
 }
 
+// disturbedStart explains the end of a process whose first start a fault has hit. To panic is a common way to give up a start.
+func (r *run) disturbedStart(f check.Finding) []trouble {
+	for _, e := range r.course.Exits {
+		if e.Disturbed && e.Node == f.Node && !cause.IsSanitizer(f.Said) && (isExit(e, f) || areLastWords(e.Mono, f)) {
+			return because("but a fault had hit a request of the first start")
+		}
+	}
+	return nil
+}
+
 // unsupervised returns the exits for which a restart is no answer.
 func (r *run) unsupervised() []cluster.Exit {
 	_, ignore, _ := r.system.Output.Patterns() // alarms reports the error

@@ -27,6 +27,7 @@ type requestLog struct {
 	mu        sync.Mutex
 	unwritten []request.Record
 	missed    uint64
+	phase     request.Phase
 }
 
 // recordRequests begins to record. Without the requests a run can still be judged, so errors are only logged.
@@ -56,10 +57,17 @@ func (l *requestLog) close() {
 	}
 }
 
+// enter sets the phase of the next requests.
+func (l *requestLog) enter(phase request.Phase) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.phase = phase
+}
+
 func (l *requestLog) add(one request.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.unwritten) < maxUnwritten {
+	if one.Phase = l.phase; len(l.unwritten) < maxUnwritten {
 		l.unwritten = append(l.unwritten, one)
 	} else {
 		l.missed++

@@ -12,7 +12,9 @@ import (
 	"whitewater/internal/network"
 	"whitewater/internal/network/proxy"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/harness/cluster"
@@ -135,6 +137,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		return nil
 	}
 	r.phase("final", 0)
+	r.requests.enter(request.Checking)
 	r.final(ctx, notRecovered == nil)
 	return nil
 }
@@ -217,7 +220,12 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		return r.stage.Net
 	})
 	prepare(&o)
+	r.requests.enter(request.Starting)
 	r.stage.Cluster, err = cluster.Start(ctx, o)
+	r.requests.enter("")
+	if first := o.FirstRequests; first != nil {
+		fault.EnterFirstRequests(&r.stage, r.plan.Timeline[0].Name, first)
+	}
 	if errors.Is(err, diskfault.ErrUnsupported) {
 		return fmt.Errorf("not observed: %w", err)
 	}

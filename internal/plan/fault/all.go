@@ -31,6 +31,8 @@ func All() []stage.Drawn {
 		&Trigger{},
 		&DNS{},
 		&Readdress{},
+		&Request{},
+		&Requests{},
 	}
 }
 
@@ -58,8 +60,11 @@ func WordsOf(kind string) (stage.Words, bool) {
 	return stage.Words{}, false
 }
 
-// WordsFor is like WordsOf, but also knows what a failpoint did, and where.
+// WordsFor is like WordsOf, but also knows what a failpoint or a fault at a request did, and where.
 func WordsFor(f check.Fault) (stage.Words, bool) {
+	if f.Request != nil {
+		return requestWords(f), true
+	}
 	if f.Kind == check.FaultFailpoint {
 		return failpointWords(f.Then, f.Target), true
 	}

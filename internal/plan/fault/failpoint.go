@@ -73,6 +73,9 @@ func (f *Failpoint) Point() runfolder.Point {
 func (f *Failpoint) then() string  { return cmp.Or(f.Then, check.FaultKill) }
 func (f *Failpoint) crashes() bool { return check.Fault{Then: f.then()}.Kills() }
 
+// InFirstStart implements [stage.Early].
+func (f *Failpoint) InFirstStart() bool { return f.During == cluster.DuringFirstStart }
+
 // action returns the action of the system that During names; "" if it names none.
 func (f *Failpoint) action() string {
 	if f.During == cluster.DuringFirstStart || f.During == cluster.DuringRestart {

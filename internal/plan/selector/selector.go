@@ -27,7 +27,7 @@ const (
 	Majority  = "majority"  // the smallest number of voters that is a majority
 )
 
-// Clients stands for all clients of a run. They are no node: only partitions and toxics can name them, and no role includes them.
+// Clients stands for all clients of a run. They are no node: only partitions, toxics and faults at requests can name them, and no role includes them.
 const Clients = record.Clients
 
 // In a trigger, these placeholders stand for the calling node and the called node on the link of the matching message.

@@ -115,5 +115,8 @@ type Step struct {
 	Effect  map[string]float64 // the least effect of the fault; empty: see Fault.Proof
 }
 
+// Early is a fault that can act in the first start of the nodes. Its step must then be the first.
+type Early interface{ InFirstStart() bool }
+
 // Preparing is an action for which the cluster must be started in a certain way.
 type Preparing interface{ Prepare(*cluster.Options) }

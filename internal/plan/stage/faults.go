@@ -8,6 +8,7 @@ import (
 	"whitewater/internal/network"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
@@ -40,6 +41,13 @@ func (s *Stage) BeginOnNodes(ctx context.Context, f Fault, st Step, sel selector
 		return nil, err
 	}
 	return s.Begin(ctx, f, st, Target{Text: sel.String(), Nodes: nodes})
+}
+
+// EnterPast enters a fault that is over. It needs no cluster, so it also serves after a start that has failed.
+func (s *Stage) EnterPast(f Fault, past check.Fault) {
+	e := &Entry{Fault: past, Action: f, number: len(s.Ledger.entries)}
+	s.Ledger.entries = append(s.Ledger.entries, e)
+	s.Record(e)
 }
 
 // Record writes the present state of faults to the journal.

@@ -33,8 +33,12 @@ func (s *Stage) notRestarted(err error, nodes []string, parts []cluster.Part) er
 	return &NotRestarted{notReady, TooLate("%v", err)}
 }
 
-// AfterFirstCrash classifies an error of [cluster.Start]: a node must start again after a crash in its first start, too.
+// AfterFirstCrash classifies an error of [cluster.Start]: a node must start again after a crash in its first start, too, and after a
+// request of that start has failed.
 func AfterFirstCrash(err error) error {
+	if disturbed, ok := errors.AsType[*cluster.DisturbedError](err); ok {
+		return &NotRestarted{disturbed.NotReady, TooLate("%v", err)}
+	}
 	switch crashed, ok := errors.AsType[*cluster.CrashedError](err); {
 	case !ok:
 		return err

@@ -51,3 +51,11 @@ func Exposed(sys *system.System, services []string) []string {
 		return role.Name == "" || !role.IsExposed()
 	})
 }
+
+// ServiceOf returns the service to which a node belongs, or else the name itself.
+func ServiceOf(sys *system.System, node string) string {
+	if i := slices.Index(system.NodeNames(sys, sys.Nodes), node); i >= 0 && sys.Has(system.Services) {
+		return sys.Roles.Of(i).Name
+	}
+	return node
+}

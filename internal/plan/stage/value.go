@@ -50,7 +50,7 @@ func (v Value) OptionalNodes(s selector.Selector) {
 		case name == selector.Rest && !slices.Contains(v.Path(), "groups"):
 			v.Wrong("rest is only for the groups of a partition: use all, with exclusions")
 		case name == selector.Clients && !v.takesClients():
-			v.Wrong("clients can stand only in the groups of a partition, and in `from` or `of` of a toxic: " +
+			v.Wrong("clients can stand only in the groups of a partition, in `from` of a request, and in `from` or `of` of a toxic: " +
 				"to delay or lose their traffic, write toxic: {from: clients, type: latency or packet_loss}; `stream: downstream` selects the replies")
 		case selector.IsOfMessage(name) && !v.InTrigger():
 			v.Wrong("%s is allowed only in the `do` list of a trigger", name)
@@ -60,7 +60,8 @@ func (v Value) OptionalNodes(s selector.Selector) {
 
 func (v Value) takesClients() bool {
 	path := v.Path()
-	return slices.Contains(path, "groups") || slices.Contains(path, "toxic") && !slices.Contains(path, "to")
+	hasCallers := slices.Contains(path, "toxic") || slices.Contains(path, "request") || slices.Contains(path, "requests")
+	return slices.Contains(path, "groups") || hasCallers && !slices.Contains(path, "to")
 }
 
 // FixedNodes checks a selector of a condition. It must not depend on the leader, which may change during the wait, or on chance.

@@ -55,8 +55,9 @@ type Options struct {
 	Functions bool // enables failpoints at functions: the nodes are traced
 	Coverage  bool // with Functions: enables Failpoints.Survey and Failpoints.Coverage
 
-	FirstCrash *FirstCrash // needs Disks or Functions; nil: none
-	Switch     Switch      // carries the messages of nodes without ports; a proxy is then started only if Connect is set
+	FirstCrash    *FirstCrash    // needs Disks or Functions; nil: none
+	FirstRequests *FirstRequests // needs Machines; nil: none
+	Switch        Switch         // carries the messages of nodes without ports; a proxy is then started only if Connect is set
 
 	ProxyCommand []string                   // absolute path and first arguments of a program that acts as chaosproxy; nil: chaosproxy in Bin
 	Connect      func(baseURL string) Proxy // returns a client of the proxy at this URL
@@ -136,13 +137,7 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 		err = c.poller.start()
 	}
 	if err == nil {
-		err = c.starter.launch(ctx, c.nodes[:c.opts.Nodes])
-	}
-	if err == nil {
-		err = c.Prepare(ctx, c.setUp)
-	}
-	if err == nil {
-		err = c.starter.awaitJobs(ctx)
+		err = c.disturb(ctx, c.startNodes)
 	}
 	if err != nil && c.network.Network != nil && opts.KeepUnstarted != nil && opts.KeepUnstarted(c) {
 		return nil, err
@@ -151,6 +146,17 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 		return nil, errors.Join(err, c.Close())
 	}
 	return c, nil
+}
+
+// startNodes starts the first members, and prepares them for the clients.
+func (c *Cluster) startNodes(ctx context.Context) error {
+	if err := c.starter.launch(ctx, c.nodes[:c.opts.Nodes]); err != nil {
+		return err
+	}
+	if err := c.Prepare(ctx, c.setUp); err != nil {
+		return err
+	}
+	return c.starter.awaitJobs(ctx)
 }
 
 // listenAddress returns the i-th loopback address from a base port. With base 0 the kernel chooses the port.

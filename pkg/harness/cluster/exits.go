@@ -36,18 +36,19 @@ func (r *roster) watchExit(n *Node, p host.Process, logger *slog.Logger) {
 }
 
 // noteRestart records an exit if the node's supervisor answers it with a restart, and reports whether it does.
-func (r *roster) noteRestart(n *Node, end host.End, logger *slog.Logger) bool {
+func (r *roster) noteRestart(n *Node, end host.End, o *Options) bool {
+	forgiven := o.FirstRequests.forgives(end)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if !n.role.Restarts(end.Code) || r.closing {
+	if !n.role.Restarts(end.Code) && !forgiven || r.closing {
 		return false
 	}
 	exit := n.exit(end)
-	if exit.Restarted, exit.Crashed = true, end.Crashed; !end.Crashed {
+	if exit.Restarted, exit.Crashed, exit.Disturbed = true, end.Crashed, forgiven; !end.Crashed {
 		exit.Last = "" // there may be many of these, and each state in the journal repeats them
 	}
 	r.unexpected = append(r.unexpected, exit)
-	logger.Info("node exited, and is restarted", "node", n.ID, "how", exit.How)
+	o.Logger.Info("node exited, and is restarted", "node", n.ID, "how", exit.How)
 	return true
 }
 

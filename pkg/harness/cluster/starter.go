@@ -216,7 +216,7 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 	if n.installs && n.disk != nil {
 		n.disk.PlanSync(n.hasInstalled(p.Pid()))
 	}
-	if n.role.IsSupervised() {
+	if n.role.IsSupervised() || s.opts.FirstRequests.lasts() {
 		p = s.supervise(n, p, c)
 	}
 	ended := make(chan struct{})
@@ -286,7 +286,7 @@ func (s *starter) supervise(n *Node, p host.Process, c host.Command) host.Proces
 		s.roster.noteBack(n)
 		return p, nil
 	}
-	watched := supervise(p, restart, func(end host.End) bool { return s.roster.noteRestart(n, end, s.opts.Logger) })
+	watched := supervise(p, restart, func(end host.End) bool { return s.roster.noteRestart(n, end, s.opts) })
 	s.watches.Go(watched.run)
 	return watched
 }

@@ -21,6 +21,7 @@ type Exit struct {
 
 	Restarted bool `json:",omitempty"` // a supervisor starts the process again; Back is then the time of that start
 	Crashed   bool `json:",omitempty"` // with Restarted: it has ended with a panic, a failed assertion or a signal such as SIGSEGV
+	Disturbed bool `json:",omitempty"` // with Restarted: a fault had hit a request of the first start, which was not over
 }
 
 // Says reports whether the cause of the exit or the last lines of the process contain a text.

@@ -1,0 +1,158 @@
+package fault
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/request"
+	"whitewater/internal/request/trap"
+	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+// Request waits for one request between machines, and makes it go wrong.
+type Request struct {
+	From   selector.Selector `yaml:"from"`   // the callers; default: all nodes
+	To     selector.Selector `yaml:"to"`     // the nodes that they call; default: all
+	Name   string            `yaml:"name"`   // as it is recorded; * stands for any text
+	New    bool              `yaml:"new"`    // no request of its name was seen before the step
+	Finds  string            `yaml:"finds"`  // something or nothing
+	Nth    int               `yaml:"nth"`    // of the matching requests; default 1
+	During string            `yaml:"during"` // first-start
+	Then   request.Action    `yaml:"then"`
+	For    yamlfile.Duration `yaml:"for"`
+
+	onRequests
+}
+
+// RequestAt returns the fault for an aim.
+func RequestAt(a request.Aim) Request {
+	r := Request{From: selector.Of(a.From), To: selector.Of(a.To), Name: a.Name, Then: a.Then}
+	if a.Empty {
+		r.Finds = trap.Nothing
+	}
+	if a.FirstStart {
+		r.During = cluster.DuringFirstStart
+	}
+	return r
+}
+
+// Aim is the opposite of [RequestAt].
+func (r *Request) Aim() request.Aim {
+	return request.Aim{From: r.From.String(), To: r.To.String(), Name: r.Name, Then: r.Then, Empty: r.Finds == trap.Nothing, FirstStart: r.InFirstStart()}
+}
+
+// onRequests is embedded in the faults at requests.
+type onRequests struct{ onLinks }
+
+// Words implements [stage.Fault].
+func (onRequests) Words() stage.Words { return networkWords("a request went wrong") }
+
+// Moves implements [stage.Drawn]. A hunt draws whole plans of these faults, and no episodes.
+func (onRequests) Moves() []stage.Move { return nil }
+
+func requestWords(f check.Fault) stage.Words {
+	words, _ := WordsOf(f.Kind)
+	if words.Began = f.Request.String(); f.Kind == check.FaultRequest {
+		words.During = words.Began
+	}
+	return words
+}
+
+func (*Request) Key() string { return check.FaultRequest }
+
+func (*Request) Does() string {
+	return "loses, delays or refuses one request between machines or its reply, or kills or pauses one side at that moment"
+}
+
+// Binds implements [stage.Binding]. The node is the one that was killed or paused, or else the caller.
+func (r *Request) Binds() bool { return !r.From.Names(selector.Clients) }
+
+// InFirstStart implements [stage.Early].
+func (r *Request) InFirstStart() bool { return r.During == cluster.DuringFirstStart }
+
+func (r *Request) Needs() []system.Ability {
+	needs := append(Ends{r.From, r.To}.needs(), system.Packets)
+	if r.Then.Kills() {
+		needs = append(needs, system.Disk)
+	}
+	return needs
+}
+
+func (r *Request) Validate(v stage.Value) {
+	const longestName = 500
+	Ends{r.From, r.To}.validate(v)
+	yamlfile.OneOf(v.At("then").Value, "action at a request", r.Then, request.Actions())
+	switch {
+	case len(r.Name) > longestName:
+		v.At("name").Wrong("has more than %d bytes: write the name as request-totals.json has it, or end it with *", longestName)
+	case r.Name == request.Connect:
+		v.At("name").Wrong("an attempt to connect is no request: use a partition with `mode: refuse`")
+	case r.Nth < 0:
+		v.At("nth").Wrong("must not be negative")
+	case r.For < 0:
+		v.At("for").Wrong("must not be negative")
+	case r.Then.Is(request.KillCaller, request.PauseCaller) && r.From.Names(selector.Clients):
+		v.At("then").Wrong("the clients are no node: name a service under `from`, or choose another action")
+	case r.Finds != "" && !r.Then.AtReply():
+		v.At("finds").Wrong("%s acts before there is a reply: remove this key", r.Then)
+	case r.Finds != "":
+		yamlfile.OneOf(v.At("finds").Value, "result", r.Finds, []string{trap.Something, trap.Nothing})
+	}
+	if r.During != "" {
+		r.validateFirst(v)
+	}
+}
+
+// longestLate is how long something late waits for its caller to give up, unless the step says otherwise.
+const longestLate = 10 * time.Second
+
+// needsHeal reports whether the fault outlasts its step.
+func (r *Request) needsHeal() bool {
+	return r.For == 0 && !r.Then.Breaks() && !r.Then.Is(request.Late, request.LateReply)
+}
+
+// rule returns the rule for the nodes that "pick" gives for a selector.
+func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Selector) ([]string, error)) (trap.Rule, error) {
+	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Then: r.Then, For: time.Duration(r.For)}
+	if r.Then.Is(request.Late, request.LateReply) {
+		rule.For = r.For.Or(longestLate)
+	}
+	machines := func(sel selector.Selector) (picked []string, err error) {
+		if !sel.Given() {
+			return nodes, nil
+		}
+		picked, err = pick(sel)
+		for i, node := range picked {
+			if at := slices.Index(nodes, node); at >= 0 {
+				picked[i] = nodes[sys.StackOf(at)]
+			}
+		}
+		return picked, err
+	}
+	var fromErr, toErr error
+	rule.From, fromErr = machines(r.From)
+	rule.To, toErr = machines(r.To)
+	return rule, cmp.Or(fromErr, toErr)
+}
+
+// String names the requests that the fault waits for.
+func (r *Request) String() string {
+	return fmt.Sprintf("`%s` from %s to %s", cmp.Or(r.Name, "*"), cmp.Or(r.From.String(), "any node"), cmp.Or(r.To.String(), "any node"))
+}
+
+func (r *Request) alone() *Requests { return &Requests{Each: []Request{*r}} }
+
+// Prepare implements [stage.Preparing].
+func (r *Request) Prepare(o *cluster.Options) { r.alone().Prepare(o) }
+
+func (r *Request) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
+	return r.alone().Do(ctx, s, st)
+}

@@ -1,0 +1,135 @@
+package fault
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/request"
+	"whitewater/internal/request/trap"
+	"whitewater/internal/sleep"
+	"whitewater/pkg/harness/system"
+)
+
+// strikePoll is the time between two looks at the strikes. A request waits in the switch until its node has been killed or paused.
+const strikePoll = 10 * time.Millisecond
+
+// course is a step with faults at requests while it runs. Each strike becomes an entry of the ledger.
+type course struct {
+	*Requests
+	stage   *stage.Stage
+	step    stage.Step
+	set     *trap.Set
+	entered int            // strikes
+	open    []*stage.Entry // of those on the wire that will end by themselves
+}
+
+func (c *course) follow(ctx context.Context) error {
+	began := time.Now()
+	for active, closed := began, false; ; {
+		if closed = closed || time.Since(active) >= c.step.Within || c.Limit > 0 && time.Since(began) >= time.Duration(c.Limit); closed {
+			c.set.Close()
+		}
+		for _, k := range c.set.Strikes()[c.entered:] {
+			if err := c.enter(ctx, k); err != nil {
+				return err
+			}
+			active = time.Now()
+		}
+		if err := c.closeEnded(ctx); err != nil {
+			return err
+		}
+		if len(c.open) > 0 {
+			active = time.Now()
+		} else if closed || c.entered == len(c.Each) {
+			c.set.Close()
+			return nil
+		}
+		if err := sleep.For(ctx, strikePoll); err != nil {
+			return err
+		}
+	}
+}
+
+func (c *course) enter(ctx context.Context, k *trap.Strike) error {
+	c.entered++
+	r := &c.Each[k.Hit().Rule]
+	if r.Then.Halts() {
+		return c.halt(ctx, r, k)
+	}
+	e, err := c.stage.Begin(ctx, struck{r, k}, c.step, stage.Target{Text: r.String()})
+	if err == nil && !r.needsHeal() {
+		c.open = append(c.open, e)
+	}
+	return err
+}
+
+func (c *course) closeEnded(ctx context.Context) (err error) {
+	c.open = slices.DeleteFunc(c.open, func(e *stage.Entry) bool {
+		over := e.Action.(struck).strike.Ended() != 0
+		if over {
+			err = cmp.Or(err, c.stage.Heal(ctx, e))
+		}
+		return over
+	})
+	return err
+}
+
+// halt kills or pauses a node as the usual steps do, so that the checks need not know about requests.
+func (c *course) halt(ctx context.Context, r *Request, k *trap.Strike) error {
+	defer k.End()
+	s, st, hit := c.stage, c.step, hitOf(c.stage.System, k)
+	node := stage.On(r.Then.Victim(hit.Caller, hit.Callee))
+	var f stage.Fault = &Pause{Targeted: node}
+	if r.Then.Kills() {
+		f = &Kill{Targeted: node}
+	}
+	st.Effect = nil
+	if _, err := f.Do(ctx, s, st); err != nil {
+		return err
+	}
+	open := s.Ledger.Open()
+	e := open[len(open)-1]
+	e.From, e.Request = min(e.From, k.At), &hit
+	e.Tell(s, hit.String())
+	if k.Release(); r.needsHeal() {
+		return nil
+	}
+	if err := sleep.For(ctx, time.Duration(r.For)); err != nil {
+		return err
+	}
+	return s.Heal(ctx, e)
+}
+
+// struck is a fault that has met its request, and acts only on the wire.
+type struck struct {
+	*Request
+	strike *trap.Strike
+}
+
+// Measure implements [stage.Measuring].
+func (f struck) Measure(s *stage.Stage, e *stage.Entry) { describe(&e.Fault, s.System, f.strike) }
+
+func (f struck) End(_ context.Context, s *stage.Stage, e *stage.Entry) error {
+	f.strike.End()
+	f.Measure(s, e)
+	e.Lifted(f.strike.Ended())
+	return nil
+}
+
+// describe copies into the record of a fault what a strike has done so far.
+func describe(f *check.Fault, sys *system.System, k *trap.Strike) {
+	hit := hitOf(sys, k)
+	f.Target, f.Request = fmt.Sprintf("`%s` from %s to %s: %s", hit.Name, hit.Caller, hit.Callee, hit.Then), &hit
+	f.From, f.Links, f.Effect[stage.EffectHits] = k.At, [][2]string{{hit.Caller, hit.Callee}}, float64(k.Hits())
+}
+
+func hitOf(sys *system.System, k *trap.Strike) request.Hit {
+	hit := k.Hit()
+	hit.From, hit.To = stage.ServiceOf(sys, hit.Caller), stage.ServiceOf(sys, hit.Callee)
+	return hit
+}

@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 )
 
@@ -29,13 +30,15 @@ type knowledge struct {
 	completed []string // the services that have done so in the last run
 
 	functions functions
+	requests  requests
+	drawn     bool // any plan
 
 	effects  map[string]bool // see draw.Known
 	declared map[string]bool // the keys of properties
 }
 
 func newKnowledge() *knowledge {
-	return &knowledge{functions: newFunctions(), seen: map[string]bool{}, declared: map[string]bool{}, effects: map[string]bool{}}
+	return &knowledge{functions: newFunctions(), requests: newRequests(), seen: map[string]bool{}, declared: map[string]bool{}, effects: map[string]bool{}}
 }
 
 // reached is what one run has shown.
@@ -44,6 +47,7 @@ type reached struct {
 	printed   map[string]int // how often, by kind of line
 	functions *runfolder.Functions
 	services  map[string]runfolder.Service
+	requests  request.Summary
 	passed    map[runfolder.Point]int
 }
 
@@ -59,12 +63,13 @@ func reachedIn(dir string) (r reached, err error) {
 	slices.Sort(r.Points)
 	r.passed = points
 	r.States, err = folder.States()
-	var linesErr, functionsErr, servicesErr error
+	var linesErr, functionsErr, servicesErr, requestsErr error
+	r.requests, requestsErr = folder.RequestTotals()
 	r.services, servicesErr = folder.Services()
 	r.functions, functionsErr = folder.Functions()
 	r.printed, linesErr = novelty.Lines(folder)
 	r.Lines = slices.Sorted(maps.Keys(r.printed))
-	return r, errors.Join(pointsErr, err, linesErr, functionsErr, servicesErr)
+	return r, errors.Join(pointsErr, err, linesErr, functionsErr, servicesErr, requestsErr)
 }
 
 // learn adds what a run has reached, and returns the part that is new.
@@ -121,6 +126,8 @@ func (k *knowledge) unseen(sort string, all []string) (fresh []string) {
 // recall learns from the record of an earlier run.
 func (k *knowledge) recall(run huntfolder.Run) {
 	k.learn(reached{Reached: run.New})
+	k.requests.learn(run.NewAims)
+	k.requests.hit(run.Struck)
 	if run.Functions != nil {
 		k.functions.coverage.Add(run.Functions.New)
 	}
@@ -132,11 +139,15 @@ func (k *knowledge) recall(run huntfolder.Run) {
 	}
 }
 
-// aimed counts the points at which a plan aims.
+// aimed counts the points and the requests at which a plan aims.
 func (k *knowledge) aimed(p *plan.Plan) {
+	k.drawn = true
 	plan.Walk(p.Timeline, func(st *plan.Step) {
-		if f, ok := st.Action.(*fault.Failpoint); ok {
+		switch f := st.Action.(type) {
+		case *fault.Failpoint:
 			k.tried(f.Point().String())
+		case *fault.Requests:
+			k.requests.planned(f)
 		}
 	})
 }
@@ -152,5 +163,6 @@ func (k *knowledge) known() draw.Known {
 	return draw.Known{
 		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
 		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
+		First: !k.drawn, Aims: k.requests.aims, Timeouts: k.requests.timeouts,
 	}
 }

@@ -126,6 +126,8 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	defer h.mu.Unlock()
 	run.At, run.New = h.elapsed().Seconds(), h.knowledge.learn(reached)
 	run.Functions = h.knowledge.functions.learn(reached.functions)
+	run.NewAims = h.knowledge.requests.learn(h.o.Drawer.Aims(reached.requests.Totals, h.knowledge.completed))
+	run.Struck = h.knowledge.requests.note(result.Faults)
 	h.knowledge.noteProperties(&run, result.Properties)
 	if run.Verdict == check.Fail {
 		if err := h.noteFailure(&run, p, result, dir); err != nil {

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -38,6 +39,10 @@ type Known struct {
 
 	Functions    stage.Functions
 	SurveyChance float64 // that a plan looks which functions run
+
+	First    bool // no plan has been drawn before
+	Aims     []Aim
+	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
 }
 
 // Plan draws a plan.
@@ -59,7 +64,11 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
 	t := &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known}
-	t.fill()
+	if t.choosesRequests(source(seed, 70)) {
+		t.failRequests()
+	} else {
+		t.fill()
+	}
 	s.cluster.Spares = t.spares
 	return d.complete(s, t.steps, seed)
 }

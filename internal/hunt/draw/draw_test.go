@@ -89,7 +89,7 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 func TestPlan_ReachesEveryFault(t *testing.T) {
 	d := draw.Drawer{System: example(t, "raftnode.yaml")}
 	left, unavailable := d.Faults()
-	maps.DeleteFunc(unavailable, func(kind, _ string) bool { return kind == "dns" || kind == "readdress" }) // these need a compose file
+	maps.DeleteFunc(unavailable, func(kind, _ string) bool { return kind == "dns" || kind == "readdress" || kind == "request" }) // these need services
 	if len(unavailable) > 0 || len(left) < 10 {
 		t.Fatalf("raftnode has the faults %v, and lacks %v", left, unavailable)
 	}

@@ -24,7 +24,7 @@ func moves() (all []move) {
 	transfers := []system.Ability{system.Can(system.ActionTransfer), system.Leader}
 	members := []system.Ability{system.Can(system.ActionAdd), system.Can(system.ActionRemove), system.Leader}
 	restarts := []system.Ability{system.Disk, system.Majority}
-	return append(all,
+	return append(all, atRequests(),
 		move{act: upkeep, Move: stage.Move{Weight: 2, Needs: []system.Ability{system.Upkeep}}},
 		move{act: transfer, Move: stage.Move{Weight: 2, Needs: transfers, LeastNodes: 2}},
 		move{act: changeMembers, Move: stage.Move{Weight: 3, Needs: members, LeastNodes: 3, Alone: true}},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 )
@@ -66,6 +67,9 @@ type Run struct {
 	Faults map[string]int `json:"faults,omitempty"` // how many of each kind in Manifest.Faults had an effect
 	Hit    []string       `json:"hit,omitempty"`    // the points at which a failpoint acted, as named in Reached.Points
 	New    Reached        `json:"new,omitzero"`     // what no earlier run of this shard had reached
+
+	NewAims []request.Aim `json:"new_aims,omitempty"` // the faults at requests that no earlier run of this shard had shown to be possible
+	Struck  []request.Aim `json:"struck,omitempty"`   // those that it has carried out
 
 	Functions *Functions `json:"functions,omitempty"` // nil: it did not watch them
 

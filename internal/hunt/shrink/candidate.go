@@ -7,10 +7,8 @@ import (
 	"time"
 
 	"whitewater/internal/plan"
-	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/yamlfile"
 )
 
@@ -26,7 +24,7 @@ type candidate struct {
 func candidateOf(p *plan.Plan) candidate {
 	c := candidate{base: *p, steps: p.Timeline}
 	if len(c.steps) > 0 {
-		if f, ok := c.steps[0].Action.(*fault.Failpoint); ok && f.During == cluster.DuringFirstStart {
+		if f, ok := c.steps[0].Action.(stage.Early); ok && f.InFirstStart() {
 			c.once, c.steps = c.steps[:1], c.steps[1:]
 		}
 	}

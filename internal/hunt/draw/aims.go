@@ -1,0 +1,128 @@
+package draw
+
+import (
+	"cmp"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/request"
+	"whitewater/pkg/harness/system"
+)
+
+// Aim is an action at a kind of request, and what a hunt has done with it.
+type Aim struct {
+	request.Aim
+	Planned, Hit int // so often
+}
+
+// wear says how little news an aim promises. One that plans have waited for in vain wears, too, but more slowly.
+func (a Aim) wear() float64 { return float64(a.Planned + 3*a.Hit) }
+
+// Aims returns the actions that the system must survive at the requests of a run. "completed" is as in [Known].
+func (d Drawer) Aims(totals []request.Total, completed []string) (all []request.Aim) {
+	if d.whyNot(atRequests()) != "" {
+		return nil
+	}
+	for _, t := range totals {
+		for _, then := range request.Actions() {
+			a := request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name, Then: then}
+			if t.Protocol == "" || then == request.Refuse && t.IsTurn() || !d.isFair(a) {
+				continue
+			}
+			job := d.System.Roles.Named(a.From).Once || slices.Contains(completed, a.From)
+			if !job && (t.Timeline.Others > 0 || t.Timeline.Empty > 0 && !then.AtReply()) {
+				all = append(all, a)
+			}
+			// A caller that has found nothing holds nothing. But it may rely on that answer, or wait for it.
+			if empty := a; !job && t.Timeline.Empty > 0 && then.Is(request.HoldReply, request.LateReply, request.LeaveDead) {
+				empty.Empty = true
+				all = append(all, empty)
+			}
+			if a.FirstStart = true; t.Start != (request.Served{}) && a.From != selector.Clients &&
+				then.Is(request.Lose, request.LoseReply, request.Refuse, request.KillCaller) {
+				all = append(all, a)
+			}
+		}
+	}
+	return all
+}
+
+// isFair reports whether the user has let faults do that. Clients and spared callers are not under test, so they only lose replies: the
+// system must cope with their retries.
+func (d Drawer) isFair(a request.Aim) bool {
+	sys := d.System
+	tested := func(service string) bool { return service != selector.Clients && !sys.Roles.Named(service).Spared }
+	switch {
+	case a.To == selector.Clients || a.From == selector.Clients && !sys.Has(system.ClientFaults):
+		return false
+	case !tested(a.From) && (!tested(a.To) || !a.Then.Is(request.LoseReply, request.KillCallee)):
+		return false
+	case !a.Then.Halts():
+		return a.Then != request.Refuse || tested(a.To)
+	case sys.NeedsMajority || !tested(a.Then.Victim(a.From, a.To)):
+		return false
+	}
+	if a.Then.Kills() {
+		return sys.Has(system.Disk) && d.allows(check.FaultKill)
+	}
+	return d.allows(check.FaultPause)
+}
+
+// leastWorn returns up to so many of the aims that have a property, the most promising first. Among those that are equally worn, it
+// prefers an action that their two services have met least: all their requests probably pass the same client.
+func leastWorn(d stage.Dice, all []Aim, most int, has func(Aim) bool) (chosen []Aim) {
+	type candidate struct {
+		Aim
+		cost float64
+	}
+	linkOf := func(a Aim) request.Aim {
+		return request.Aim{From: a.From, To: a.To, Then: a.Then, FirstStart: a.FirstStart}
+	}
+	met, kinds := map[request.Aim]float64{}, kindsOf(all)
+	var left []candidate
+	for _, a := range all {
+		if met[linkOf(a)] += float64(a.Hit); has(a) {
+			left = append(left, candidate{a, a.wear() + kinds.dullness(a.Aim) + d.Float64()/10})
+		}
+	}
+	cost := func(c candidate) float64 { return c.cost - 0.5/(1+met[linkOf(c.Aim)]) }
+	for len(chosen) < most && len(left) > 0 {
+		best := slices.MinFunc(left, func(a, b candidate) int { return cmp.Compare(cost(a), cost(b)) })
+		left = slices.DeleteFunc(left, func(c candidate) bool { return c == best })
+		chosen = append(chosen, best.Aim)
+		met[linkOf(best.Aim)]++
+	}
+	return chosen
+}
+
+// kinds is the set of aims without their actions.
+type kinds map[request.Aim]bool
+
+func kindsOf(all []Aim) kinds {
+	k := kinds{}
+	for _, a := range all {
+		a.Then = ""
+		k[a.Aim] = true
+	}
+	return k
+}
+
+// canBeEmpty reports whether the request of an aim sometimes finds nothing. Its caller then probably decides something by the reply.
+func (k kinds) canBeEmpty(a request.Aim) bool {
+	return k[request.Aim{From: a.From, To: a.To, Name: a.Name, Empty: true}]
+}
+
+// dullness orders the aims that are equally worn, from 0 to 1.
+func (k kinds) dullness(a request.Aim) float64 {
+	switch {
+	case a.FirstStart && k[request.Aim{From: a.From, To: a.To, Name: a.Name}]: // it is ordinary work, which has only begun early
+		return 0.9
+	case a.Then.Is(request.KillCallee, request.PauseCallee, request.Hold): // random faults do much the same
+		return 0.9
+	case a.Then.Is(request.PauseCaller, request.HoldReply) && !k.canBeEmpty(a): // these matter if a decision goes stale
+		return 0.6
+	}
+	return 0
+}

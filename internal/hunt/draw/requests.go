@@ -1,0 +1,162 @@
+package draw
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/plan/step"
+	"whitewater/internal/request"
+	"whitewater/internal/request/trap"
+	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
+)
+
+const (
+	// usualTimeout is taken for a caller that no run has seen to give up.
+	usualTimeout = time.Second
+	// retries is how long a loss lasts that is meant to outlast quick retries.
+	retries = 300 * time.Millisecond
+	// followUps is how many requests a step fails because they appear only under its faults.
+	followUps = 4
+)
+
+// atRequests stands for the plans of this file among the moves. No episode has it.
+func atRequests() move {
+	return move{fault: check.FaultRequest, Move: stage.Move{Needs: []system.Ability{system.Services, system.Packets}}}
+}
+
+// choosesRequests decides whether a plan consists of faults at requests. Most do, until each aim has had its turn.
+func (t *timeline) choosesRequests(d stage.Dice) bool {
+	chance := 0.3
+	if slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.wear() < 2 }) {
+		chance = 0.8
+	}
+	onlyThese := t.drawer.whyNot(atRequests()) == "" && len(t.style.having(func(m move) bool { return m.fault != "" })) == 0
+	return onlyThese || t.drawer.scope.Unlike && (len(t.known.Aims) > 0 && d.Chance(chance) || t.known.First && t.drawer.whyNot(atRequests()) == "")
+}
+
+// learnRequests is a short and calm plan. One fault follows, because a run without any would prove nothing.
+func (t *timeline) learnRequests() {
+	t.pause = 2 * time.Second
+	if halts := t.style.having(func(m move) bool { return m.InJepsen && m.Halts && !m.OnDisk }); len(halts) > 0 {
+		t.close(t.openAt(halts[0], oneNode, ""))
+	} else {
+		t.add(plan.Step{Action: &fault.Request{From: t.anyCaller(), Then: request.LoseReply}})
+	}
+	t.await(&step.Await{Ops: 10}, 2)
+}
+
+func (t *timeline) anyCaller() selector.Selector {
+	if t.drawer.System.Has(system.ClientFaults) {
+		return selector.Of(selector.All, selector.Clients)
+	}
+	return selector.Of(selector.All)
+}
+
+// failRequests tries many aims. Kills come early, because a restart would mend a leak or a hang that another fault has caused. Faults that
+// make a caller wait come last, because it makes no other requests meanwhile.
+func (t *timeline) failRequests() {
+	if len(t.known.Aims) == 0 {
+		t.learnRequests()
+		return
+	}
+	if first := t.firstAims(); len(first) > 0 {
+		t.addRequests("start", t.requestsFor(first), 0)
+	}
+	t.pause = 500 * time.Millisecond // the trap learns which requests are not new
+	t.await(&step.Await{Ops: 20}, 3)
+	some := func(most int, actions ...request.Action) []fault.Request {
+		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool { return !a.FirstStart && a.Then.Is(actions...) }))
+	}
+	t.addRequests("pauses", some(2, request.PauseCaller, request.PauseCallee), 4*time.Second)
+	t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
+	t.addRequests("holds", some(12, request.HoldReply, request.Hold), 2*time.Second)
+	t.addRequests("losses", t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
+	t.addRequests("waits", some(20, request.LateReply, request.Late, request.LeaveDead), 3*t.timeoutOf(""))
+	t.await(&step.Await{Ops: 20}, 3)
+}
+
+// firstAims returns at most two for each service. A service makes most requests of its start only once.
+func (t *timeline) firstAims() []Aim {
+	taken := map[string]int{}
+	return slices.DeleteFunc(leastWorn(t.Dice, t.known.Aims, fault.MaxRequests, func(a Aim) bool { return a.FirstStart }), func(a Aim) bool {
+		taken[a.From]++
+		return taken[a.From] > 2 || a.Hit > 0 && t.Chance(0.8)
+	})
+}
+
+func (t *timeline) addRequests(name string, each []fault.Request, limit time.Duration) {
+	if len(each) == 0 {
+		return
+	}
+	within := time.Second
+	if t.Chance(0.1) { // for rare requests
+		within, limit = 5*within, 3*limit
+	}
+	t.add(plan.Step{Name: "request-" + name, Action: &fault.Requests{Each: each, Limit: yamlfile.Duration(limit)}, Within: yamlfile.Duration(within)})
+}
+
+// withFollowUps adds losses of the requests by which callers handle these faults. That finds bugs which need two, without trying all pairs.
+func (t *timeline) withFollowUps(each []fault.Request) []fault.Request {
+	if len(each) == 0 {
+		return nil
+	}
+	followUp := fault.Request{From: selector.Of(selector.All), New: true, Then: request.Lose, For: yamlfile.Duration(retries)}
+	return append(slices.Repeat([]fault.Request{followUp}, followUps), each...)
+}
+
+func (t *timeline) requestsFor(aims []Aim) (each []fault.Request) {
+	kinds := kindsOf(t.known.Aims)
+	for _, a := range aims {
+		r := fault.RequestAt(a.Aim)
+		if !a.FirstStart {
+			r.For = yamlfile.Duration(t.lengthOf(a).Round(time.Millisecond))
+		}
+		if !a.FirstStart && !a.Empty && a.Then.AtReply() && kinds.canBeEmpty(a.Aim) {
+			r.Finds = trap.Something
+		}
+		each = append(each, r)
+	}
+	return each
+}
+
+// lengthOf draws how long an action lasts. Leases are seldom known, but they are mostly a few times as long as the time-outs of requests.
+func (t *timeline) lengthOf(a Aim) time.Duration {
+	timeout := t.timeoutOf(a.From)
+	switch a.Then {
+	case request.Lose, request.Refuse:
+		if a.Hit > 0 {
+			return stage.OneOf(t.Dice, 0, 0, retries, 10*retries)
+		}
+		return retries
+	case request.Hold, request.HoldReply: // others can overtake it, and the caller still waits
+		return min(timeout, usualTimeout) * 6 / 10
+	case request.Late, request.LateReply:
+		if a.Hit > 0 && t.Chance(0.01) {
+			return 35 * time.Second
+		} else if t.known.Timeouts[a.From] == 0 {
+			return 6 * time.Second
+		}
+		return 2*timeout + time.Second
+	case request.KillCaller, request.KillCallee:
+		return 10 * time.Millisecond
+	case request.PauseCaller:
+		return min(3*max(timeout, usualTimeout), 35*time.Second)
+	case request.PauseCallee:
+		return timeout * 3 / 2
+	}
+	return 0
+}
+
+// timeoutOf returns how long a service waits for a reply; "": the most patient one.
+func (t *timeline) timeoutOf(service string) time.Duration {
+	longest := slices.Max(slices.AppendSeq([]time.Duration{usualTimeout}, maps.Values(t.known.Timeouts)))
+	return cmp.Or(t.known.Timeouts[service], longest)
+}

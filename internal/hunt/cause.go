@@ -56,7 +56,7 @@ func (s symptom) standsFor(f huntfolder.Failure) bool {
 }
 
 // crash begins the cause of a crash.
-const crash = "crash: "
+const crash = huntfolder.Crash
 
 // maxMessage limits the message in the cause of a crash. It is below the limit of a kind, which cuts within a word.
 const maxMessage = 150

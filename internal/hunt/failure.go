@@ -45,7 +45,10 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	}
 	s, old := h.recognize(all)
 	run.Check, run.Summary, run.Cause, run.Broad = s.check, s.summary, s.cause, s.broad
-	if run.Known || old || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
+	if old && !run.Known {
+		return h.explain(run, p, result, dir)
+	}
+	if run.Known || len(h.failures) >= MaxCauses || h.progress.Runs == h.unserved && s.check == plan.FindStart {
 		return nil
 	}
 	f := huntfolder.Failure{Cause: s.cause, Broad: s.broad, Former: s.former, Key: s.key, Summary: s.summary, Run: run.Number, At: run.At}
@@ -88,10 +91,13 @@ func (h *Hunt) outcomeOf(result runfolder.Result, failure huntfolder.Failure, di
 		}
 		return o
 	}
-	o.Failed, o.Folder = true, dir
+	o.Failed, o.Folder, o.Message = true, dir, all[i].summary
 	for _, f := range slices.SortedStableFunc(slices.Values(result.Faults), func(a, b check.Fault) int { return cmp.Compare(a.From, b.From) }) {
 		if o.Begun = append(o.Begun, f.Name); all[i].shown == 0 || f.From <= all[i].shown {
 			o.Suspect = f.Name
+		}
+		if f.HadEffect() {
+			o.Faults = append(o.Faults, f)
 		}
 	}
 	return o
@@ -143,29 +149,12 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 	if err != nil {
 		return err
 	}
-	work := filepath.Join(h.o.Folder.WorkDir(), "shrink")
-	show := func(cause string, p *plan.Plan) {
-		h.mu.Lock()
-		defer h.mu.Unlock()
-		h.progress.Shrinking, h.progress.Faults = cause, shrink.Faults(p)
-	}
-	show(f.Cause, p)
-	defer show("", p)
-	deadline := time.Now().Add(h.shrinkFor())
-	result, shrinkErr := shrink.Shrink(ctx, p, h.outcomeOf(first, f, first.Folder), shrink.Options{
-		Try: h.tryFor(f, work), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
-		Left: func() time.Duration { return time.Until(deadline) },
-		Measuring: func(begins bool) {
-			h.mu.Lock()
-			defer h.mu.Unlock()
-			h.progress.Measuring = begins
-		},
-	})
+	result, shrinkErr := h.reduce(ctx, f, p, h.outcomeOf(first, f, first.Folder), nil)
 	if f.Control != nil && f.Control.Outcome != runfolder.WithoutFaults && result.Plan != p && shrink.Faults(result.Plan) == 0 {
 		f.Control = nil // the failure is so rare that the control run has missed it
 	}
 	if shrinkErr == nil {
-		f.Smallest = new(huntfolder.Example)
+		f.Smallest, f.Triggers = new(huntfolder.Example), h.shrunkTriggers(result)
 		*f.Smallest, err = h.keep(&f, smallest, result)
 	} else if result.Plan != p {
 		f.Found, err = h.keep(&f, found, result)
@@ -175,7 +164,31 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 		h.failures[i], err = f, h.o.Folder.SaveFailure(f)
 		h.mu.Unlock()
 	}
-	return errors.Join(shrinkErr, err, os.RemoveAll(work))
+	return errors.Join(shrinkErr, err, os.RemoveAll(h.shrinkDir()))
+}
+
+func (h *Hunt) shrinkDir() string { return filepath.Join(h.o.Folder.WorkDir(), "shrink") }
+
+// reduce runs the shrinker, and shows its progress. The runs that have failed stay in shrinkDir.
+func (h *Hunt) reduce(ctx context.Context, f huntfolder.Failure, p *plan.Plan, first shrink.Outcome, familiar func(shrink.Outcome) bool) (shrink.Result, error) {
+	show := func(cause string, p *plan.Plan) {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		h.progress.Shrinking, h.progress.Faults = cause, shrink.Faults(p)
+	}
+	show(f.Cause, p)
+	defer show("", p)
+	deadline := time.Now().Add(h.shrinkFor())
+	return shrink.Shrink(ctx, p, first, shrink.Options{
+		Try: h.tryFor(f, h.shrinkDir()), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
+		Services: exposedServices(h.o.Drawer.System), Familiar: familiar,
+		Left: func() time.Duration { return time.Until(deadline) },
+		Measuring: func(begins bool) {
+			h.mu.Lock()
+			defer h.mu.Unlock()
+			h.progress.Measuring = begins
+		},
+	})
 }
 
 // readExample returns the plan and the result of an example. The result names the folder that the run is in now.

@@ -51,7 +51,7 @@ type Options struct {
 	Report func(dir, again string) (string, error)
 	// Command stands in front of a scenario's path in the command that runs it.
 	Command string
-	// Found is called with each failure that has a new cause, before it is shrunk.
+	// Found is called with each failure that has a new cause, before it is shrunk, and with each that shrinking has set apart.
 	Found func(huntfolder.Failure)
 }
 
@@ -87,6 +87,8 @@ type Hunt struct {
 	unserved  int           // runs that ended at the start
 	knowledge *knowledge
 	failures  []huntfolder.Failure
+
+	unexplained *unexplained // it waits to be shrunk
 }
 
 // New prepares a hunt, which continues after the runs that its folder has.
@@ -132,6 +134,8 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 			err = h.control(ctx, i)
 		} else if i := h.unshrunk(); i >= 0 {
 			err = h.shrink(ctx, i)
+		} else if h.hasUnexplained() {
+			err = h.shrinkUnexplained(ctx)
 		} else if h.over() {
 			break
 		} else {

@@ -1,10 +1,12 @@
 package hunt
 
 import (
+	"slices"
 	"time"
 
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/draw"
+	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/request"
 )
@@ -55,14 +57,36 @@ func (r *requests) note(faults []check.Fault) (struck []request.Aim) {
 		if f.Request == nil || !f.HadEffect() {
 			continue
 		}
-		a := f.Request.Aim
-		if _, known := r.index[a]; !known { // its plan did not care what the reply had found
-			a.Empty = false
-		}
+		a := r.aimOf(f.Request)
 		if struck = append(struck, a); f.Request.GaveUp > 0 {
 			r.timeouts[a.From] = max(r.timeouts[a.From], f.Request.GaveUp)
 		}
 	}
 	r.hit(struck)
 	return struck
+}
+
+// aimOf returns the aim under which a hit counts.
+func (r *requests) aimOf(hit *request.Hit) request.Aim {
+	a := hit.Aim
+	if _, known := r.index[a]; !known { // its plan did not care what the reply had found
+		a.Empty = false
+	}
+	return a
+}
+
+// unblamed returns the aims whose kinds no shrunk failure has. The others would make most runs fail, and so hide further bugs.
+func unblamed(aims []draw.Aim, failures []huntfolder.Failure) []draw.Aim {
+	blamed := map[string]bool{}
+	for _, f := range failures {
+		for _, t := range f.Triggers {
+			for _, a := range t.Aims {
+				blamed[kindAt(a)] = true
+			}
+		}
+	}
+	if len(blamed) == 0 {
+		return aims
+	}
+	return slices.DeleteFunc(slices.Clone(aims), func(a draw.Aim) bool { return blamed[kindAt(a.Aim)] })
 }

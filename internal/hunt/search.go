@@ -39,7 +39,9 @@ func (h *Hunt) search(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
 	adding, stopAdding := context.WithCancel(ctx)
 	defer stopAdding()
-	goesOn := func() bool { return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 && h.uncontrolled() < 0 }
+	goesOn := func() bool {
+		return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 && h.uncontrolled() < 0 && !h.hasUnexplained()
+	}
 	runOne := func() error {
 		err := h.leaveOutDisks(h.runNext(ctx))
 		h.mu.Lock()
@@ -86,7 +88,9 @@ func (h *Hunt) drawNext() (huntfolder.Run, *plan.Plan, error) {
 		p, err := h.o.Drawer.Fixed(run.Seed)
 		return run, p, err
 	}
-	p, err := h.o.Drawer.Plan(run.Seed, h.knowledge.known())
+	known := h.knowledge.known()
+	known.Aims = unblamed(known.Aims, h.failures)
+	p, err := h.o.Drawer.Plan(run.Seed, known)
 	if err == nil {
 		h.knowledge.aimed(p)
 	}

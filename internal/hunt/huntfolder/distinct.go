@@ -23,6 +23,7 @@ func distinct(runs []Run) []Run {
 			kept = append(kept, r)
 		default:
 			kept[first].Declared = slices.Concat(kept[first].Declared, r.Declared)
+			kept[first].NewAims = slices.Concat(kept[first].NewAims, r.NewAims)
 			kept[first].Functions = kept[first].Functions.join(r.Functions)
 			n := &kept[first].New
 			*n = Reached{slices.Concat(n.States, r.New.States), slices.Concat(n.Lines, r.New.Lines), slices.Concat(n.Points, r.New.Points)}

@@ -30,6 +30,7 @@ func (f *Folder) results() ([]Run, []Failure, error) {
 	if err != nil || f.Manifest.Shard == 0 {
 		return runs, failures, err
 	}
+	claimFirstRuns(runs, failures)
 	var known Patterns
 	for _, text := range f.Manifest.Known {
 		pattern, err := regexp.Compile(text)

@@ -63,7 +63,7 @@ func Merge(out string, inputs []*Folder, again string) (*Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := union{manifest: merged.Manifest, failures: map[string]source{}}
+	all := union{dir: merged.Dir, manifest: merged.Manifest, failures: map[string]source{}}
 	all.manifest.Format, all.manifest.Merged, all.manifest.Searches = Format, nil, map[int]Search{}
 	if like.Manifest.identified() {
 		all.manifest.Files, all.manifest.Portable = like.Manifest.Files, like.Manifest.Portable
@@ -113,6 +113,7 @@ func target(out string, like *Folder) (*Folder, error) {
 
 // union is what several folders of a hunt have together.
 type union struct {
+	dir      string // where it is written
 	manifest Manifest
 	runs     []Run
 	failures map[string]source // by cause
@@ -122,6 +123,7 @@ type union struct {
 type source struct {
 	Failure
 	folder *Folder
+	dir    string // of the failure there, where it may have another cause
 }
 
 func (u *union) add(f *Folder) error {
@@ -129,22 +131,47 @@ func (u *union) add(f *Folder) error {
 	if err != nil {
 		return err
 	}
-	u.runs = append(u.runs, runs...)
 	u.addManifest(f.Manifest)
 	u.addShards(f.Manifest, runs)
-	for _, failure := range failures {
+	renamed := map[string]Failure{}
+	for _, own := range failures {
+		failure := own
+		if f.Dir != u.dir {
+			failure = u.named(own)
+		}
+		renamed[own.Cause] = failure
 		best, ok := u.failures[failure.Cause]
-		first := best.Failure
+		first, triggers := best.Failure, slices.Concat(best.Triggers, failure.Triggers)
 		if !ok || failure.At < first.At {
 			first = failure
 		}
 		if !ok || failure.replaces(best.Failure) {
-			best = source{failure, f}
+			best = source{failure, f, f.FailureDir(own.Cause)}
 		}
-		best.Run, best.At = first.Run, first.At
+		best.Run, best.At, best.Triggers = first.Run, first.At, joinTriggers(best.Triggers, triggers)
 		u.failures[failure.Cause] = best
 	}
+	for _, r := range runs {
+		if failure, ok := renamed[r.Cause]; ok {
+			r.CountUnder(failure)
+		}
+		u.runs = append(u.runs, r)
+	}
 	return nil
+}
+
+// named returns a failure with the cause that its bug has in the union. Each shard gives the plain cause to the bug that it finds first.
+func (u *union) named(f Failure) Failure {
+	for _, cause := range slices.Sorted(maps.Keys(u.failures)) {
+		if other := u.failures[cause]; other.Key == f.Key && f.Divisible() && other.Divisible() && !other.differs(f) {
+			f.Cause, f.Former = other.Cause, other.Former
+			return f
+		}
+	}
+	if u.failures[f.Cause].differs(f) {
+		return f.Apart()
+	}
+	return f
 }
 
 // addShards notes the shards of a folder, and how far they have come. A shard stays missing without a run of the hunt's programs.
@@ -187,7 +214,7 @@ func (u *union) write(out *Folder) error {
 	}
 	for _, s := range u.failures {
 		if s.folder != out {
-			if err := out.copyFailure(s.folder, s.Cause); err != nil {
+			if err := out.copyFailure(s.dir, s.Cause); err != nil {
 				return err
 			}
 		}
@@ -203,13 +230,13 @@ func (u *union) write(out *Folder) error {
 }
 
 // copyFailure replaces the folder of a failure by a copy of that in another hunt's folder.
-func (f *Folder) copyFailure(from *Folder, cause string) error {
+func (f *Folder) copyFailure(from, cause string) error {
 	dir := f.FailureDir(cause)
 	if err := os.RemoveAll(dir + unfinished); err != nil {
 		return err
 	}
-	if err := copyTree(dir+unfinished, from.FailureDir(cause)); err != nil {
-		return errors.Join(fmt.Errorf("copy %s: %w", from.FailureDir(cause), err), os.RemoveAll(dir+unfinished))
+	if err := copyTree(dir+unfinished, from); err != nil {
+		return errors.Join(fmt.Errorf("copy %s: %w", from, err), os.RemoveAll(dir+unfinished))
 	}
 	if err := os.RemoveAll(dir); err != nil {
 		return err

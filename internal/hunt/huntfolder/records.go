@@ -112,13 +112,18 @@ type Failure struct {
 	Smallest *Example `json:"smallest,omitempty"`
 	// Control is nil until the control runs have ended.
 	Control *runfolder.Control `json:"control,omitempty"`
+
+	// Triggers has that of Smallest, and then those of other shrunk runs that resemble it. A run that resembles none becomes another failure
+	// with the same Key, and with this Cause as Former.
+	Triggers []Trigger `json:"triggers,omitempty"`
+	InVain   int       `json:"in_vain,omitempty"` // further runs of this cause that were shrunk, and showed no other bug
 }
 
 // Example is a scenario that has failed.
 type Example struct {
 	Scenario string  `json:"scenario"` // path of its file
 	Report   string  `json:"report"`   // path of the report of a failed run
-	Faults   int     `json:"faults"`   // steps that begin a fault
+	Faults   int     `json:"faults"`   // steps that begin a fault, and entries of lists
 	Clients  int     `json:"clients"`
 	Seconds  float64 `json:"seconds"` // the length of that run
 	Failed   int     `json:"failed"`  // so many of Tried runs failed

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 )
@@ -43,6 +44,8 @@ type Summary struct {
 	Unjudged []Count  `json:"unjudged_faults,omitempty"` // the kinds of which every run is unknown
 	Points   []Count  `json:"-"`                         // every point that was seen, the most often hit first
 	Growth   []Total  `json:"-"`                         // after each run that reached something new
+
+	Requests map[request.Aim]Attempts `json:"-"`
 
 	Coverage Coverage `json:"-"`
 	Watched  int      `json:"-"`                  // the runs that Coverage comes from
@@ -89,7 +92,7 @@ func (f *Folder) Summary() (Summary, error) {
 	s.count(runs, m.Faults)
 	s.cover(all)
 	s.group(runs, failures)
-	s.Properties = tallies(all, runs)
+	s.Properties, s.Requests = tallies(all, runs), attempts(all, runs, failures)
 	searches := m.searches(runs)
 	if s.Notes = s.notes(m, searches); m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)
@@ -189,7 +192,10 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 	}
 	for i, f := range failures {
 		g, ok := failed[f.Cause]
-		if j := slices.IndexFunc(failures[:i], func(o Failure) bool { return o.Key != "" && o.Key == f.Key }); j >= 0 { // another shard found it first
+		isSame := func(o Failure) bool {
+			return o.Key != "" && o.Key == f.Key && !o.differs(f) && failed[o.Cause].Failure != nil
+		}
+		if j := slices.IndexFunc(failures[:i], isSame); j >= 0 { // another shard found it first
 			same := failed[failures[j].Cause]
 			same.Runs += g.Runs
 			failed[same.Cause] = same

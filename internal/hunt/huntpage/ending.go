@@ -64,10 +64,7 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	if missing := h.MissingText(h.Manifest); missing != "" && missing != h.Reason {
 		add("missing", line(missing))
 	}
-	if len(h.Properties) > 0 {
-		add("note", "properties: "+h.propertyCounts())
-	}
-	for _, text := range h.remarks() {
+	for _, text := range append(h.tallies(), h.remarks()...) {
 		add("note", line(text))
 	}
 	if h.Verdict == check.Unknown {
@@ -79,6 +76,17 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	}
 	_, err := io.WriteString(w, strings.Join(lines, "\n"))
 	return err
+}
+
+// tallies returns a line each about the properties and the requests, if there are any.
+func (h *Hunt) tallies() (lines []string) {
+	if len(h.Properties) > 0 {
+		lines = append(lines, "properties: "+h.propertyCounts())
+	}
+	if len(h.Requests) > 0 {
+		lines = append(lines, h.requestCounts())
+	}
+	return lines
 }
 
 // reason says how many runs are unknown for one reason.

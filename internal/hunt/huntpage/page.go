@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/page"
 )
@@ -81,6 +82,7 @@ func (h *Hunt) WritePage(w io.Writer) error {
 		"Failures": h.failures(h.Failures), "Instrumented": h.failures(h.Instrumented),
 		"Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
 		"Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
+		"Requests": h.requestRows(), "RequestCounts": h.requestCounts(), "Actions": request.Actions(),
 		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(), "Coverage": h.coverage(),
 		"Style": template.CSS(style), "StyleHash": "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'",
 	})

@@ -18,6 +18,8 @@ type candidate struct {
 	once   []plan.Step   // the steps that only the first start can have
 	steps  []plan.Step   // one round
 	length time.Duration // rounds begin for this long; 0: there is only one
+
+	position int // among those that untilFailure runs
 }
 
 // candidateOf undoes [candidate.plan].
@@ -73,13 +75,13 @@ func awaitedOps(st plan.Step) int {
 	return 0
 }
 
-// Faults counts the steps of a plan that begin a fault.
+// Faults counts the steps of a plan that begin a fault, and each entry of a list.
 func Faults(p *plan.Plan) int { return faultsIn(p.Timeline) }
 
 func faultsIn(steps []plan.Step) (n int) {
 	plan.Walk(steps, func(st *plan.Step) {
 		if _, ok := st.Action.(stage.Fault); ok {
-			n++
+			n += max(1, len(requestsOf(*st)))
 		}
 	})
 	return n
@@ -135,11 +137,7 @@ type simplification func(candidate) (candidate, bool)
 // simplifications lists the ways to simplify a candidate without removing a fault.
 func (c candidate) simplifications() []simplification {
 	all := []simplification{
-		func(c candidate) (candidate, bool) {
-			changed := c.length > 0
-			c.length = 0
-			return c, changed
-		},
+		oneRound,
 		func(c candidate) (candidate, bool) {
 			before := len(c.steps)
 			c.steps = tidy(slices.DeleteFunc(slices.Clone(c.steps), func(st plan.Step) bool { return st.Key() == "pin" }))
@@ -158,6 +156,12 @@ func (c candidate) simplifications() []simplification {
 		})
 	}
 	return all
+}
+
+func oneRound(c candidate) (candidate, bool) {
+	changed := c.length > 0
+	c.length = 0
+	return c, changed
 }
 
 func fewerClients(c candidate) (candidate, bool) {

@@ -8,6 +8,9 @@
 // and aim at the same roles. Among plans with at most four faults, one that fails soon is preferred to one that is smaller. Faults get half
 // of the time, or four fifths while more than four are left. Settings, clients and seconds get the rest.
 //
+// A plan of faults at requests has too many for guesses, and repeats better. It keeps the entries that have hit, and loses halves of them
+// after a single failure: see entries.go and requests.go. In other plans, services.go puts a service in place of all nodes.
+//
 // Ten more runs measure the result, even if the time is over. If fewer than eight fail with the same cause and time is left, the steps are
 // repeated for longer. A stuck cluster must not use up the time, so a run counts as passed once it has outlasted its repetition by twice
 // the duration of the run that found the failure, and by at least 15 s.

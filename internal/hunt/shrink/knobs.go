@@ -36,7 +36,11 @@ func knobs() []simplification {
 		reset(func(p *plan.Plan) *int { return &p.Cluster.Nodes }),
 		suddenDelays,
 	}
-	all := func(c candidate) (_ candidate, changed bool) {
+	return append([]simplification{together(each)}, each...)
+}
+
+func together(each []simplification) simplification {
+	return func(c candidate) (_ candidate, changed bool) {
 		for _, simplify := range each {
 			if simpler, applies := simplify(c); applies {
 				c, changed = simpler, true
@@ -44,7 +48,6 @@ func knobs() []simplification {
 		}
 		return c, changed
 	}
-	return append([]simplification{all}, each...)
 }
 
 func suddenDelays(c candidate) (_ candidate, changed bool) {

@@ -79,3 +79,39 @@ func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int
 	})
 	return failed, others
 }
+
+// untilFailure runs each candidate once, until one fails or the time is nearly over. It returns the run of each, or nil if none has ended.
+func (s *shrinker) untilFailure(ctx context.Context, all []candidate) []*trial {
+	trials, begun := make([]*trial, len(all)), 0
+	next := func() (candidate, bool) {
+		if begun == len(all) || !s.hasTime(lastPart) {
+			return candidate{}, false
+		}
+		c := all[begun]
+		c.position = begun
+		begun++
+		return c, true
+	}
+	s.run(ctx, next, func(t trial) bool {
+		trials[t.of.position] = &t
+		return !t.Failed
+	})
+	return trials
+}
+
+// acceptIfSure makes a candidate the best if it fails in each of so many runs.
+func (s *shrinker) acceptIfSure(ctx context.Context, c candidate, runs int) bool {
+	failed, _ := s.repeat(ctx, c, runs, 0)
+	if len(failed) == runs {
+		s.accept(failed[0])
+	}
+	return len(failed) == runs
+}
+
+// Parts of the budget. No search for a smaller plan goes on in the last, and none for a small gain in the late one.
+const lastPart, latePart = 0.1, 0.25
+
+// hasTime reports whether runs can go on, and more than a part of the budget is left.
+func (s *shrinker) hasTime(part float64) bool {
+	return s.err == nil && s.o.Left().Seconds() > part*s.budget.Seconds()
+}

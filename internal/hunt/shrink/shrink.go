@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 )
 
@@ -17,6 +18,8 @@ type Outcome struct {
 	Begun   []string // the names of the faults that began
 	Suspect string   // the last of them that began before the failure showed; "": none
 	Folder  string
+	Faults  []check.Fault // those that had an effect, in the order in which they began
+	Message string        // of the check
 }
 
 // Options of [Shrink].
@@ -30,6 +33,10 @@ type Options struct {
 	Smaller func(*plan.Plan)
 	// Measuring is called when the runs of a measurement begin, and with false when they have ended. It may be nil.
 	Measuring func(bool)
+	// Services has the nodes of each service that a step may name in place of all nodes.
+	Services map[string][]string
+	// Familiar is asked about a run of the plan with the fewest faults. If it agrees, one more failure ends the shrinking. It may be nil.
+	Familiar func(Outcome) bool
 }
 
 // Result is the smallest plan that was found.
@@ -49,15 +56,22 @@ const (
 	maxLength = 3 * time.Minute
 
 	minPatience = 15 * time.Second
+	minLength   = 3 * time.Second // while faults are removed
 )
 
 // Shrink reduces a plan. "found" is its run that failed. The result is valid also with an error.
 func Shrink(ctx context.Context, p *plan.Plan, found Outcome, o Options) (Result, error) {
 	s := &shrinker{o: o, budget: o.Left(), patience: max(2*found.Took, minPatience), result: Result{Plan: p, Example: found, Failed: 1, Tried: 1}}
-	s.best = candidateOf(p).begun(found.Begun)
-	s.best.length = max(s.best.length, (found.Took / 4).Round(time.Second), 3*time.Second)
-	usual := s.removeEpisodes(ctx)
-	s.best.length = max(s.best.length, min((ample*usual).Round(time.Second), s.lengthWithin(o.Left())))
+	s.removeFaults(ctx)
+	if o.Familiar != nil && o.Familiar(s.result.Example) {
+		if s.acceptIfSure(ctx, s.best, 1) {
+			s.result.Failed, s.result.Tried = proven, proven
+		}
+		return s.result, s.err
+	}
+	if s.best.entries() != nil {
+		s.trimEntries(ctx)
+	}
 	s.makeReliable(ctx)
 	if before := s.result; before.Failed >= reliable {
 		s.simplify(ctx)
@@ -69,6 +83,21 @@ func Shrink(ctx context.Context, p *plan.Plan, found Outcome, o Options) (Result
 		}
 	}
 	return s.result, s.err
+}
+
+func (s *shrinker) removeFaults(ctx context.Context) {
+	found := s.result.Example
+	s.best = candidateOf(s.result.Plan)
+	s.best.length = max(s.best.length, minLength)
+	if hit := struck(s.best.entries(), found.Faults); len(hit) > 0 {
+		s.removeEntries(ctx, hit)
+		return
+	}
+	s.best = s.best.begun(found.Begun)
+	s.best.length = max(s.best.length, (found.Took / 4).Round(time.Second))
+	usual := s.removeEpisodes(ctx)
+	s.nameServices(ctx)
+	s.best.length = max(s.best.length, min((ample*usual).Round(time.Second), s.lengthWithin(s.o.Left())))
 }
 
 type shrinker struct {
@@ -132,14 +161,7 @@ func (s *shrinker) measure(ctx context.Context, c candidate, mostPasses int) (fa
 func (s *shrinker) simplify(ctx context.Context) {
 	try := func(change simplification) bool {
 		c, applies := change(s.best)
-		if !applies || s.o.Left() < c.length+2*s.measuring {
-			return false
-		}
-		failed, _ := s.repeat(ctx, c, simplifyingRuns, 0)
-		if len(failed) == simplifyingRuns {
-			s.accept(failed[0])
-		}
-		return len(failed) == simplifyingRuns
+		return applies && s.o.Left() >= c.length+2*s.measuring && s.acceptIfSure(ctx, c, simplifyingRuns)
 	}
 	for _, change := range s.best.simplifications() {
 		try(change)

@@ -1,0 +1,91 @@
+package hunt
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/hunt/novelty"
+	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/request"
+	"whitewater/pkg/harness/system"
+)
+
+// mostBlamed is the most faults of a scenario that counts as shrunk. In a larger one, most are probably harmless.
+const mostBlamed = 8
+
+// closingRemark is where a summary names its command and exit status.
+var closingRemark = regexp.MustCompile(`\s*\([^()]*\)$`)
+
+// triggerOf describes a failed run.
+func (h *Hunt) triggerOf(o shrink.Outcome) (t huntfolder.Trigger) {
+	for part := range strings.SplitSeq(closingRemark.ReplaceAllString(o.Message, ""), "; ") {
+		t.Messages = append(t.Messages, novelty.Kind(part))
+	}
+	for _, f := range o.Faults {
+		if f.Request == nil {
+			t.Kinds = append(t.Kinds, kindsOf(h.o.Drawer.System, f)...)
+		} else if a := h.knowledge.requests.aimOf(f.Request); !slices.Contains(t.Aims, a) {
+			t.Kinds, t.Aims = append(t.Kinds, kindAt(a)), append(t.Aims, a)
+		}
+	}
+	slices.Sort(t.Kinds)
+	t.Kinds = slices.Compact(t.Kinds)
+	return t
+}
+
+// shrunkTriggers returns the trigger of a shrunk scenario, if that is small and has failed more than once. Only services have triggers:
+// among nodes that are alike, nearly any fault can lead to the same bug.
+func (h *Hunt) shrunkTriggers(r shrink.Result) []huntfolder.Trigger {
+	if !h.o.Drawer.System.Has(system.Services) || shrink.Faults(r.Plan) > mostBlamed || r.Failed < 2 {
+		return nil
+	}
+	return []huntfolder.Trigger{h.triggerOf(r.Example)}
+}
+
+// kindsOf returns the kind of an ordinary fault for each service that it has hit.
+func kindsOf(sys *system.System, f check.Fault) (kinds []string) {
+	if len(f.Links) > 0 || len(f.Nodes) == 0 {
+		return []string{f.Kind}
+	}
+	if f.Kills() {
+		f.Kind = "end"
+	}
+	for _, node := range f.Nodes {
+		kinds = append(kinds, f.Kind+" of "+stage.ServiceOf(sys, node))
+	}
+	return kinds
+}
+
+// kindAt is the same for the actions at a request that leave its two sides in the same position.
+func kindAt(a request.Aim) string {
+	how := "unanswered" // the callee has done the work, and the caller does not learn of it
+	if a.Then.Is(request.Lose, request.Refuse) {
+		how = "failed"
+	} else if a.Then.Is(request.Hold, request.HoldReply, request.PauseCaller, request.PauseCallee) {
+		how = "slow"
+	}
+	kind := fmt.Sprintf("%s %s from %s to %s", how, a.Name, a.From, a.To)
+	if a.FirstStart {
+		kind += " in the first start"
+	}
+	return kind
+}
+
+// exposedServices returns the nodes of each service that faults may hit; nil unless the system has several services.
+func exposedServices(sys *system.System) map[string][]string {
+	if !sys.Has(system.Services) || len(sys.Roles) < 2 {
+		return nil
+	}
+	nodes := map[string][]string{}
+	for i, node := range system.NodeNames(sys, sys.Nodes) {
+		if role := sys.Roles.Of(i); role.IsExposed() {
+			nodes[role.Name] = append(nodes[role.Name], node)
+		}
+	}
+	return nodes
+}

@@ -1,0 +1,167 @@
+package hunt_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/hunt/huntpage"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+	"whitewater/internal/request"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/check"
+	"whitewater/pkg/harness/system"
+)
+
+const twoServices = `
+name: shop
+machines: true
+client: {driver: redis, url: "redis://${listen.http}"}
+roles:
+  api: {command: [api], ports: {http: 80}}
+  pay: {command: [pay], ports: {http: 80}}
+`
+
+// requestBug is the name of a request whose reply must not be lost, and what the check then says.
+type requestBug [2]string
+
+// simulate lets every fault at a request hit. The first bug that is met hides the others.
+func simulate(p *plan.Plan, seed uint64, bugs []requestBug) runfolder.Result {
+	result := runfolder.Result{Verdict: check.Pass, Seconds: 1}
+	plan.Walk(p.Timeline, func(st *plan.Step) {
+		var each []fault.Request
+		if one, ok := st.Action.(*fault.Request); ok {
+			each = append(each, *one)
+		} else if list, ok := st.Action.(*fault.Requests); ok {
+			each = list.Each
+		}
+		for i, r := range each {
+			if r.Name != "" {
+				result.Faults = append(result.Faults, check.Fault{Name: st.Name, Kind: "request", Request: &request.Hit{Aim: r.Aim(), Rule: i}})
+			}
+		}
+	})
+	for _, bug := range slices.Backward(bugs) {
+		if slices.ContainsFunc(result.Faults, func(f check.Fault) bool { return f.Request.Name == bug[0] && f.Request.Then.AtReply() }) {
+			result.Verdict, result.Findings = check.Fail, failing("books", fmt.Sprintf("%s: %d", bug[1], seed))
+		}
+	}
+	return result
+}
+
+// huntRequests adds so many runs of the search to a folder.
+func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...requestBug) []huntfolder.Failure {
+	t.Helper()
+	sys, err := system.Parse("shop.yaml", []byte(twoServices))
+	if err != nil {
+		t.Fatal(err)
+	}
+	calm := huntfolder.Run{Number: folder.Manifest.Shard, Verdict: check.Pass}
+	for _, name := range strings.Fields("a b c d e") {
+		for _, then := range []request.Action{request.Lose, request.LoseReply, request.LeaveDead} {
+			calm.NewAims = append(calm.NewAims, request.Aim{From: "api", To: "pay", Name: name, Then: then})
+		}
+	}
+	if err := folder.Add(calm); err != nil {
+		t.Fatal(err)
+	}
+	ctx, o := scripted(t, folder)
+	interrupt := o.Run
+	o.Drawer, o.ShrinkFor = draw.Drawer{System: sys}, time.Hour
+	kinds, _ := o.Drawer.Faults()
+	o.Drawer.Without = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "request" })
+	o.Run = func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error) {
+		if filepath.Dir(dir) == folder.WorkDir() {
+			if runs--; runs < 0 {
+				return interrupt(ctx, p, seed, dir)
+			}
+		}
+		result := simulate(p, seed, bugs)
+		run, err := runfolder.Create(dir, runfolder.Manifest{}, runfolder.Description{})
+		if err != nil {
+			return result, err
+		}
+		return result, errors.Join(os.WriteFile(run.Path(runfolder.JournalFile), nil, 0o644), os.WriteFile(run.Path(runfolder.ReportFile), nil, 0o644), run.WriteResult(result))
+	}
+	_, failures, err := run(ctx, t, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return failures
+}
+
+func wantFailures(t *testing.T, folder *huntfolder.Folder, want ...string) *huntpage.Hunt {
+	t.Helper()
+	h, err := huntpage.Read(folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, g := range h.Failures {
+		said, _, _ := strings.Cut(g.Summary, ":")
+		got = append(got, fmt.Sprintf("%d %s", g.Runs, said))
+	}
+	if slices.Sort(got); !slices.Equal(got, want) {
+		t.Errorf("the failures are %q, want %q", got, want)
+	}
+	return h
+}
+
+func TestHunt_TwoBugsOfOneCheck(t *testing.T) {
+	twice, unpaid := requestBug{"a", "charged twice"}, requestBug{"b", "not paid"}
+	one, other := newFolder(t, 1, 2), newFolder(t, 2, 2)
+	huntRequests(t, one, 1, twice)
+	failures := huntRequests(t, one, 3, twice, unpaid)
+	if len(failures) != 2 || failures[1].Cause != "books, after unanswered b from api to pay" || failures[1].Smallest.Faults != 1 {
+		t.Fatalf("the failures are %+v", failures)
+	}
+	h := wantFailures(t, one, "1 charged twice", "1 not paid")
+	var text strings.Builder
+	if err := errors.Join(h.WriteEnding(&text), h.WritePage(&text)); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{
+		"note    15 possible faults at requests: 11 survived, 2 failed, 2 undecided, 0 not yet tried",
+		`title="failed"><a href="` + huntfolder.FailurePath(failures[1].Cause) + `/smallest/report.html"`,
+	} {
+		if !strings.Contains(text.String(), want) {
+			t.Errorf("the ending and the page lack %q", want)
+		}
+	}
+
+	huntRequests(t, other, 1, unpaid) // here it has the plain cause
+	for _, shards := range [][]*huntfolder.Folder{{one, other}, {other, one}} {
+		for _, out := range slices.Repeat([]string{t.TempDir()}, 2) {
+			merged, err := huntfolder.Merge(out, shards, "")
+			if err != nil {
+				t.Fatal(err)
+			}
+			if h := wantFailures(t, merged, "1 charged twice", "2 not paid"); len(h.Requests) != 15 {
+				t.Errorf("the merge has %d aims", len(h.Requests))
+			}
+		}
+	}
+	for pattern, left := range map[string][]string{"^books$": nil, "twice": {"1 not paid"}, "unanswered b": {"1 charged twice"}} {
+		if err := one.SetKnown([]string{pattern}); err != nil {
+			t.Fatal(err)
+		}
+		wantFailures(t, one, left...)
+	}
+}
+
+func TestHunt_OneMessageIsOneBug(t *testing.T) {
+	folder := newFolder(t, 1, 1)
+	failures := huntRequests(t, folder, 6, requestBug{"a", "stuck"}, requestBug{"b", "stuck"}, requestBug{"c", "stuck"}, requestBug{"d", "stuck"})
+	if wantFailures(t, folder, "6 stuck"); len(failures) != 1 || len(failures[0].Triggers) != 3 {
+		t.Errorf("want one failure that was shrunk three times: %+v", failures)
+	}
+}

@@ -14,6 +14,7 @@ const hastyWait, generousWait = 2 * time.Second, 10 * time.Second
 // removeEntries reduces a plan of faults at requests. A run that passes by chance keeps entries that are not needed, so it goes over the
 // rest again, with more rounds if that is long.
 func (s *shrinker) removeEntries(ctx context.Context, left []*entry) {
+	left = s.narrow(ctx, left)
 	for {
 		before := len(left)
 		left = s.halve(ctx, left)
@@ -27,7 +28,42 @@ func (s *shrinker) removeEntries(ctx context.Context, left []*entry) {
 	s.best = s.best.having(left, generousWait)
 }
 
-// halve tries to do without a part of the entries, and divides each part that is needed. That takes about 2k log n runs for k entries of n.
+// narrow tries the choices that mostly suffice. Their runs are also shorter than those of halves.
+func (s *shrinker) narrow(ctx context.Context, all []*entry) []*entry {
+	choices := likelyChoices(all)
+	var smaller []candidate
+	for _, choice := range choices {
+		smaller = append(smaller, s.best.having(choice, hastyWait))
+	}
+	for i, t := range s.untilFailure(ctx, smaller) {
+		if t != nil && t.Failed {
+			s.accept(*t)
+			return struck(choices[i], t.Faults)
+		}
+	}
+	return all
+}
+
+// likelyChoices returns the follow-ups with the last hits of their callers before them, and then each step alone, the longest first.
+func likelyChoices(all []*entry) (choices [][]*entry) {
+	var chains []*entry
+	for i, e := range all {
+		if i == 0 || e.step != all[i-1].step {
+			choices = append(choices, nil)
+		}
+		step := &choices[len(choices)-1]
+		if *step = append(*step, e); e.followUp {
+			own := slices.DeleteFunc(slices.Clone(*step), func(other *entry) bool { return other.From.String() != e.From.String() })
+			chains = append(chains, without(own[max(0, len(own)-1-few):], chains)...)
+		}
+	}
+	slices.SortStableFunc(choices, longestFirst)
+	return slices.DeleteFunc(slices.Insert(choices, 0, chains), func(choice []*entry) bool { return len(choice) == 0 || len(choice) == len(all) })
+}
+
+func longestFirst(a, b []*entry) int { return len(b) - len(a) }
+
+// halve tries to do without the longest parts of the entries, and divides each that is needed. That takes about 2k log n runs for k entries of n.
 // The follow-ups are a part of their own, so that they stay with whichever half leads to them.
 func (s *shrinker) halve(ctx context.Context, left []*entry) []*entry {
 	followUps := slices.DeleteFunc(slices.Clone(left), func(e *entry) bool { return !e.followUp })
@@ -36,8 +72,9 @@ func (s *shrinker) halve(ctx context.Context, left []*entry) []*entry {
 		if parts = removable(parts, left); len(parts) == 0 {
 			break
 		}
+		slices.SortStableFunc(parts, longestFirst)
 		var smaller []candidate
-		for _, part := range parts {
+		for _, part := range parts[:min(len(parts), s.o.Parallel)] {
 			smaller = append(smaller, s.best.having(without(left, part), hastyWait))
 		}
 		var untried, divided [][]*entry
@@ -52,7 +89,7 @@ func (s *shrinker) halve(ctx context.Context, left []*entry) []*entry {
 				divided = append(divided, halves(parts[i])...)
 			}
 		}
-		parts = append(untried, divided...)
+		parts = slices.Concat(untried, parts[len(smaller):], divided)
 	}
 	return left
 }

@@ -30,6 +30,16 @@ func OfHTTP(method, target string) string {
 	return method + " /" + strings.Join(parts, "/")
 }
 
+// HasIdempotencyKey reports whether one of the names of some headers is like Idempotency-Key.
+func HasIdempotencyKey[V any](headers map[string]V) bool {
+	for name := range headers {
+		if strings.Contains(name, "dempoten") {
+			return true
+		}
+	}
+	return false
+}
+
 // OutcomeOfHTTP returns OK or Error.
 func OutcomeOfHTTP(status int) Outcome {
 	if status >= 400 {

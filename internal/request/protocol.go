@@ -31,6 +31,13 @@ type Pending interface {
 	Begin()
 	// End takes OK or Error after the last byte of the reply, and Closed or Abandoned if a side cancels just this request.
 	End(outcome Outcome, status string)
+	// Carries takes values of the request, and Returns values of its reply. Neither may be given a login or a header.
+	Carries(values []byte)
+	Returns(values []byte)
+	// Targets takes the path and query of a request of HTTP, and whether it has an idempotency key.
+	Targets(target string, hasKey bool)
+	// Conceals says that the values may hold a credential.
+	Conceals()
 }
 
 // ErrOpaque says that the next bytes are not what a parser can read: they are wrong, encrypted, or of another protocol.

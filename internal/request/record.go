@@ -1,8 +1,10 @@
 package request
 
 import (
+	"cmp"
 	"fmt"
 	"math/bits"
+	"time"
 )
 
 // Kind is what equal requests have in common.
@@ -52,7 +54,20 @@ type Record struct {
 	Status     string  `json:"status,omitempty"` // of the reply, even a lost one: 503, 40001, LOADING
 	Bytes      int     `json:"bytes,omitempty"`  // of a turn
 	Phase      Phase   `json:"phase,omitempty"`  // in which it ended
+
+	// Behind is how long the caller had waited in silence for an earlier reply on this connection, if that was long.
+	Behind  time.Duration `json:"behind,omitempty"`
+	Marks   []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content
+	Content Content       `json:"-"`
 }
+
+// IsUnanswered reports whether the caller is known to lack a reply that was due.
+func (r Record) IsUnanswered() bool {
+	return !r.IsTurn() && (r.Outcome == Closed || r.Outcome == Abandoned || r.Outcome == Dead)
+}
+
+// BySent orders requests by their beginning.
+func BySent(a, b Record) int { return cmp.Compare(a.Sent, b.Sent) }
 
 // Outcome is how a request has ended for its caller.
 type Outcome string

@@ -2,6 +2,7 @@ package request
 
 import (
 	"cmp"
+	"crypto/rand"
 	"maps"
 	"slices"
 )
@@ -17,6 +18,8 @@ type Summary struct {
 	Totals []Total  `json:"totals"`
 	Dead   []Record `json:"dead,omitempty"`   // the oldest of each dead connection; no turns, which may need no answer
 	Missed uint64   `json:"missed,omitempty"` // requests that came too fast to be recorded
+	Signs  []Sign   `json:"signs,omitempty"`
+	Key    string   `json:"key,omitempty"` // of the marks
 }
 
 // Total counts the requests of one kind.
@@ -61,14 +64,19 @@ type Tally struct {
 	paths  paths
 	totals map[Kind]*Total
 	dead   []Record
+	signs  *signs
+	key    string
 }
 
 // NewTally returns an empty tally.
-func NewTally() *Tally { return &Tally{paths: paths{}, totals: map[Kind]*Total{}} }
+func NewTally() *Tally {
+	return &Tally{paths: paths{}, totals: map[Kind]*Total{}, signs: newSigns(), key: rand.Text()}
+}
 
 // Add counts a request. It returns it without the values that the tally has learned so far.
 func (t *Tally) Add(r Record) Record {
-	r.Name = t.paths.general(r.Kind)
+	r.Name, r.Marks = t.paths.general(r.Kind), r.Content.marks(t.key)
+	t.signs.add(r)
 	if t.of(r.Kind).count(r); r.Outcome == Dead && r.Protocol != TCP && len(t.dead) < maxDead &&
 		!slices.ContainsFunc(t.dead, func(older Record) bool { return older.Connection == r.Connection }) {
 		t.dead = append(t.dead, r)
@@ -93,7 +101,10 @@ func (t *Tally) Summary() Summary {
 		kind.Name = t.paths.general(kind)
 		merged.of(kind).add(total)
 	}
-	var s Summary
+	s := Summary{Signs: t.signs.all(t.dead), Key: t.key}
+	for i := range s.Signs {
+		s.Signs[i].Name = t.paths.general(s.Signs[i].Kind)
+	}
 	for _, r := range t.dead {
 		r.Name = t.paths.general(r.Kind)
 		s.Dead = append(s.Dead, r)

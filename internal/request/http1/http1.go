@@ -46,8 +46,21 @@ func (p *parser) readRequest(s *request.Stream) error {
 	} else if !beginning.MatchString(r.Method) {
 		return request.ErrOpaque
 	}
-	p.queue = append(p.queue, call{p.ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)})
-	_, err = io.Copy(io.Discard, r.Body)
+	c := call{p.ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)}
+	p.queue = append(p.queue, c)
+	c.Targets(r.URL.RequestURI(), request.HasIdempotencyKey(r.Header))
+	return readBody(r.Body, c.Carries)
+}
+
+// readBody shows the beginning of a body, and skips the rest.
+func readBody(body io.Reader, show func([]byte)) error {
+	if body == http.NoBody {
+		return nil
+	}
+	head, err := io.ReadAll(io.LimitReader(body, request.MaxScanned))
+	if show(head); err == nil {
+		_, err = io.Copy(io.Discard, body)
+	}
 	return err
 }
 
@@ -67,7 +80,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		return nil
 	}
 	c.Begin()
-	if _, err := io.Copy(io.Discard, r.Body); err != nil {
+	if err := readBody(r.Body, c.Returns); err != nil {
 		return err
 	}
 	c.End(request.OutcomeOfHTTP(r.StatusCode), strconv.Itoa(r.StatusCode))

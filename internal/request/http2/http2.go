@@ -50,7 +50,7 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 	if preface, err := s.Head(len(http2.ClientPreface), request.MaxHead); string(preface) != http2.ClientPreface {
 		return cmp.Or(err, request.ErrOpaque)
 	}
-	return readFrames(s, func(h http2.FrameHeader, fields map[string]string) {
+	return readFrames(s, func(h http2.FrameHeader, fields map[string]string, data []byte) {
 		if h.Type == http2.FrameRSTStream {
 			p.end(h.StreamID, request.Abandoned)
 		} else if method, path := fields[":method"], fields[":path"]; method != "" {
@@ -59,16 +59,20 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 				name = path[1:]
 			}
 			p.open[h.StreamID] = &call{Pending: p.ask(name), outcome: request.Error, grpc: grpc}
+			p.open[h.StreamID].Targets(path, request.HasIdempotencyKey(fields))
+		} else if c := p.open[h.StreamID]; c != nil {
+			c.Carries(data)
 		}
 	})
 }
 
 func (p *parser) ReadReplies(s *request.Stream) error {
-	return readFrames(s, func(h http2.FrameHeader, fields map[string]string) {
+	return readFrames(s, func(h http2.FrameHeader, fields map[string]string, data []byte) {
 		c := p.open[h.StreamID]
 		if p.greeted = true; c == nil {
 			return
 		}
+		c.Returns(data)
 		if h.Type == http2.FrameData || h.Type == http2.FrameHeaders && !c.grpc { // gRPC may send its headers before it does the work
 			c.Begin()
 		}
@@ -92,14 +96,15 @@ func (p *parser) end(stream uint32, outcome request.Outcome) {
 	}
 }
 
-// readFrames calls visit at the end of each frame. It keeps the contents only of headers.
-func readFrames(s *request.Stream, visit func(h http2.FrameHeader, fields map[string]string)) error {
+// readFrames calls visit at the end of each frame. It keeps only headers, and the beginning of data.
+func readFrames(s *request.Stream, visit func(h http2.FrameHeader, fields map[string]string, data []byte)) error {
 	const firstTable = 4096
 	framer := http2.NewFramer(nil, s)
 	framer.ReadMetaHeaders, framer.MaxHeaderListSize = hpack.NewDecoder(firstTable, nil), request.MaxHead
 	framer.ReadMetaHeaders.SetAllowedMaxDynamicTableSize(request.MaxHead)
 	return s.Repeat(func(s *request.Stream) error {
 		var fields map[string]string
+		var data []byte
 		framer.SetMaxReadFrameSize(math.MaxUint32)
 		h, err := framer.ReadFrameHeader()
 		switch {
@@ -108,11 +113,13 @@ func readFrames(s *request.Stream, visit func(h http2.FrameHeader, fields map[st
 			err = request.ErrOpaque
 		case h.Type == http2.FrameHeaders:
 			fields, err = readFields(framer, h)
+		case h.Type == http2.FrameData:
+			data, err = s.Head(int(h.Length), request.MaxScanned)
 		default:
 			_, err = s.Discard(int(h.Length))
 		}
 		if err == nil {
-			visit(h, fields)
+			visit(h, fields, data)
 		}
 		return err
 	})

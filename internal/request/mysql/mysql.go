@@ -20,7 +20,7 @@ func (Protocol) Begins(first []byte, byCaller bool) bool {
 }
 
 func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask, prepared: map[uint32]string{}}
+	return &parser{ask: ask, prepared: map[uint32]statement.Prepared{}}
 }
 
 // The abilities that change the protocol.
@@ -55,7 +55,7 @@ type parser struct {
 	ask       func(string) request.Pending
 	abilities uint32
 	session   statement.Session
-	prepared  map[uint32]string
+	prepared  map[uint32]statement.Prepared
 	queue     []call
 	status    string // of the reply that is being read, if it succeeds
 }
@@ -63,8 +63,8 @@ type parser struct {
 type call struct {
 	request.Pending
 	command   byte
-	statement string // that it prepares
-	size      int    // of its first packet
+	statement statement.Prepared // that it prepares or executes
+	size      int                // of its first packet
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error {
@@ -86,10 +86,11 @@ func (p *parser) readRequest(s *request.Stream) error {
 	case query:
 		name = p.session.Runs(p.nameOfQuery(string(k.head[1:])))
 	case prepare:
-		c.statement = statement.MySQL.Name(string(k.head[1:]))
-		name, p.prepared[lastPrepared] = "prepare "+c.statement, c.statement
+		c.statement = statement.Prepare(statement.MySQL.Name(string(k.head[1:])), k.head)
+		name, p.prepared[lastPrepared] = "prepare "+c.statement.Name, c.statement
 	case execute, executeBulk:
-		name = p.session.Runs(cmp.Or(p.prepared[k.number(1, 4)], statement.Unknown))
+		c.statement = p.prepared[k.number(1, 4)].OrUnknown()
+		name = p.session.Runs(c.statement.Name)
 	case closeStatement:
 		delete(p.prepared, k.number(1, 4))
 		return nil
@@ -102,6 +103,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 		return request.ErrOpaque
 	}
 	c.Pending = p.ask(name)
+	c.statement.Show(c, k.head)
 	p.queue = append(p.queue, c)
 	return nil
 }

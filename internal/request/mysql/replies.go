@@ -34,7 +34,7 @@ func (p *parser) ReadReplies(s *request.Stream) error {
 
 // readUntil reads up to an error, or to a packet of which "wanted" holds. It passes over MariaDB's reports of progress.
 func readUntil(s *request.Stream, wanted func(packet) bool) (packet, error) {
-	const keep, progress = 24, 0xffff
+	const keep, progress = 256, 0xffff
 	for {
 		k, err := readPacket(s, keep)
 		if err != nil || k.kind() == failed && k.number(1, 2) != progress || k.kind() != failed && wanted(k) {
@@ -62,7 +62,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 		last, err = readUntil(s, isEOF)
 	default:
 		for more := true; more; {
-			last, err = p.readResult(s)
+			last, err = p.readResult(s, c)
 			more = err == nil && last.kind() != failed && last.status()&moreResults != 0
 		}
 	}
@@ -75,7 +75,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 }
 
 // readResult returns the last packet of a result.
-func (p *parser) readResult(s *request.Stream) (packet, error) {
+func (p *parser) readResult(s *request.Stream, of request.Pending) (packet, error) {
 	k, err := readUntil(s, isAny)
 	if err != nil || isOK(k) || isEOF(k) || k.kind() == failed {
 		return k, err
@@ -89,6 +89,7 @@ func (p *parser) readResult(s *request.Stream) (packet, error) {
 	ends := func(k packet) bool {
 		if !isEOF(k) {
 			rows++
+			of.Returns(k.head)
 		}
 		return isEOF(k)
 	}
@@ -102,13 +103,13 @@ func (p *parser) readResult(s *request.Stream) (packet, error) {
 	return k, err
 }
 
-func (p *parser) readPrepared(s *request.Stream, name string) (packet, error) {
+func (p *parser) readPrepared(s *request.Stream, prepared statement.Prepared) (packet, error) {
 	k, err := readUntil(s, isAny)
 	if err != nil || !isOK(k) {
 		return k, err
 	}
 	if len(p.prepared) < statement.MaxPrepared {
-		p.prepared[k.number(1, 4)] = name
+		p.prepared[k.number(1, 4)] = prepared
 	}
 	for _, definitions := range []uint32{k.number(5, 2), k.number(7, 2)} { // of columns and of parameters
 		if definitions > 0 && p.abilities&deprecateEOF == 0 {

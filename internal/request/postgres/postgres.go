@@ -28,7 +28,7 @@ func (Protocol) Begins(first []byte, byCaller bool) bool {
 }
 
 func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask, prepared: map[string]string{}}
+	return &parser{ask: ask, prepared: map[string]statement.Prepared{}}
 }
 
 const (
@@ -41,11 +41,12 @@ const (
 type parser struct {
 	ask       func(string) request.Pending
 	session   statement.Session
-	prepared  map[string]string // the names of statements and portals, by S or P and their own name
-	parsed    string            // the statement that was parsed since the last one was executed
+	prepared  map[string]statement.Prepared // statements and portals, by S or P and their own name
+	parsed    string                        // the statement that was parsed since the last one was executed
 	queue     []call
 	negotiate bool // the next reply is a single byte
 	loggedIn  bool
+	values    []byte // of the last Bind
 }
 
 // call is a message that the server must answer.
@@ -54,6 +55,7 @@ type call struct {
 	untilReady        bool            // its reply ends with ReadyForQuery
 	commits, prepares bool
 	status            string // if it succeeds
+	returned          int    // bytes of rows that were looked at
 }
 
 func (c call) end(outcome request.Outcome, status string) {
@@ -75,7 +77,11 @@ func readBody(s *request.Stream, keep int) ([]byte, error) {
 func readMessage(s *request.Stream, wanted, others string) (kind byte, body []byte, err error) {
 	kind, _ = s.ReadByte() // it has come
 	if strings.IndexByte(wanted, kind) >= 0 {
-		body, err = readBody(s, request.MaxHead)
+		keep := request.MaxHead
+		if kind == 'D' { // a row
+			keep = request.MaxScanned
+		}
+		body, err = readBody(s, keep)
 	} else if err = request.ErrOpaque; strings.IndexByte(others, kind) >= 0 {
 		_, err = readBody(s, 0)
 	}
@@ -95,12 +101,13 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 	}
 }
 
-func (p *parser) push(name string, untilReady bool) {
+func (p *parser) push(name string, untilReady bool) request.Pending {
 	c := call{untilReady: untilReady, commits: strings.HasPrefix(name, "COMMIT"), prepares: !untilReady && name == p.parsed}
 	if p.parsed = ""; name != "" {
 		c.pending = p.ask(name)
 	}
 	p.queue = append(p.queue, c)
+	return c.pending
 }
 
 // readRequest needs only the first two texts of a message. pgproto3 would need all of it, which can have a gigabyte.
@@ -110,18 +117,19 @@ func (p *parser) readRequest(s *request.Stream) error {
 		return cmp.Or(err, request.ErrOpaque)
 	}
 	first, rest, _ := strings.Cut(string(body), "\x00")
-	second, _, _ := strings.Cut(rest, "\x00")
+	second, arguments, _ := strings.Cut(rest, "\x00")
 	switch kind {
 	case 'Q':
-		p.push(p.session.Runs(statement.PostgreSQL.Name(first)), true)
+		p.run(statement.Prepared{Name: statement.PostgreSQL.Name(first)}, body, true)
 	case 'P':
-		name := statement.PostgreSQL.Name(second)
-		p.remember("S"+first, name)
-		p.parsed = "prepare " + name
+		prepared := statement.Prepare(statement.PostgreSQL.Name(second), body)
+		p.remember("S"+first, prepared)
+		p.parsed = "prepare " + prepared.Name
 	case 'B':
 		p.remember("P"+first, p.prepared["S"+second])
+		p.values = append(p.values[:0], arguments[:min(len(arguments), request.MaxScanned)]...)
 	case 'E':
-		p.push(p.session.Runs(cmp.Or(p.prepared["P"+first], statement.Unknown)), false)
+		p.run(p.prepared["P"+first].OrUnknown(), p.values, false)
 	case 'C':
 		delete(p.prepared, first)
 	case 'S':
@@ -136,10 +144,16 @@ func (p *parser) readRequest(s *request.Stream) error {
 	return nil
 }
 
-func (p *parser) remember(key, name string) {
+func (p *parser) run(s statement.Prepared, values []byte, untilReady bool) {
+	if pending := p.push(p.session.Runs(s.Name), untilReady); pending != nil {
+		s.Show(pending, values)
+	}
+}
+
+func (p *parser) remember(key string, s statement.Prepared) {
 	const longest = 100
 	if _, known := p.prepared[key]; known || len(key) == 1 || len(p.prepared) < statement.MaxPrepared && len(key) <= longest {
-		p.prepared[key] = name
+		p.prepared[key] = s
 	}
 }
 
@@ -152,11 +166,19 @@ func (p *parser) readReply(s *request.Stream) error {
 		}
 		return nil
 	}
-	kind, body, err := readMessage(s, "EC", "123ADGHIKNRSTVWZcdnstv")
+	wanted := "EC"
+	if len(p.queue) > 0 && p.queue[0].pending != nil && p.queue[0].returned < request.MaxScanned {
+		wanted = "ECD"
+	}
+	kind, body, err := readMessage(s, wanted, "123ADGHIKNRSTVWZcdnstv")
 	if err != nil || len(p.queue) == 0 {
 		return err
 	}
 	switch first := p.queue[0]; kind {
+	case 'D':
+		if p.queue[0].returned += len(body); len(body) > 0 {
+			first.pending.Returns(body)
+		}
 	case 'E':
 		var e pgproto3.ErrorResponse
 		_ = e.Decode(body) // the code comes before the parts that may have been cut off

@@ -26,6 +26,15 @@ func (i item) inner() int {
 	return 0
 }
 
+// appendTo adds a string or a number to a list of values, which gets no longer than request.MaxScanned.
+func (i item) appendTo(values []byte) []byte {
+	room := request.MaxScanned - len(values)
+	if room == 0 || i.kind != '$' && i.kind != ':' {
+		return values
+	}
+	return append(append(values, i.text[:min(len(i.text), room-1)]...), ' ')
+}
+
 // readItem keeps so many bytes of a string that has a length.
 func readItem(s *request.Stream, keep int) (item, error) {
 	line, err := s.ReadSlice('\n')

@@ -44,8 +44,9 @@ func (p *parser) readRequest(s *request.Stream) error {
 		return cmp.Or(err, request.ErrOpaque)
 	}
 	var words [2]string
+	var values []byte
 	for i := range list.size {
-		keep := 0
+		keep := request.MaxScanned - len(values)
 		if i < len(words) {
 			keep = request.MaxHead
 		}
@@ -54,6 +55,9 @@ func (p *parser) readRequest(s *request.Stream) error {
 			return cmp.Or(err, request.ErrOpaque)
 		} else if i < len(words) {
 			words[i] = word.text
+		}
+		if i > 1 || i == 1 && !strings.HasPrefix(strings.ToUpper(words[0]), "EVAL") { // a script is no value
+			values = word.appendTo(values)
 		}
 	}
 	name := nameOf(words[0], words[1])
@@ -64,20 +68,27 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if p.previous = name; name == "EXEC" {
 		name += " after " + before
 	}
-	p.queue = append(p.queue, call{p.ask(name), endsReplies.MatchString(name), worksWhileLoading(words[0])})
+	c := call{p.ask(name), endsReplies.MatchString(name), worksWhileLoading(words[0])}
+	switch command, _, _ := strings.Cut(name, " "); command {
+	case "AUTH", "HELLO", "ACL", "CONFIG", "MIGRATE", "SENTINEL":
+		c.Conceals()
+	}
+	c.Carries(values)
+	p.queue = append(p.queue, c)
 	return nil
 }
 
 var errorCode = regexp.MustCompile(`^[A-Z]{2,20}\b`)
 
 func (p *parser) readReply(s *request.Stream) error {
-	first, err := readItem(s, 0)
+	first, err := readItem(s, request.MaxScanned)
+	values := first.appendTo(nil)
 	for left := first.inner(); err == nil && left > 0; left-- {
 		var next item
-		if next, err = readItem(s, 0); next.kind == '|' { // attributes come in addition to a value
+		if next, err = readItem(s, request.MaxScanned-len(values)); next.kind == '|' { // attributes come in addition to a value
 			left++
 		}
-		left += next.inner()
+		left, values = left+next.inner(), next.appendTo(values)
 	}
 	if err != nil || first.kind == '|' || first.kind == '>' && (len(p.queue) == 0 || !p.queue[0].last) {
 		return err
@@ -85,6 +96,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		return request.ErrOpaque
 	}
 	c := p.queue[0]
+	c.Returns(values)
 	switch p.queue = p.queue[1:]; {
 	case first.kind == '-' || first.kind == '!':
 		c.End(request.Error, strings.Clone(errorCode.FindString(first.text)))

@@ -3,8 +3,10 @@ package watch
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"whitewater/internal/request"
+	"whitewater/internal/request/http2"
 )
 
 const maxName = 200 // bytes
@@ -12,6 +14,7 @@ const maxName = 200 // bytes
 // call implements [request.Pending].
 type call struct {
 	request.Record
+	*request.Content     // that of the record
 	on                   *connection
 	requestEnd, replyEnd int64 // positions in the two directions
 	begun                bool  // its reply
@@ -21,12 +24,36 @@ func (c *connection) ask(name string) *call {
 	one := &call{on: c, requestEnd: c.requests.sent}
 	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
 	one.Connection, one.Sent, c.open[one] = c.number, c.watcher.now(), true
+	one.Content = &one.Record.Content
+	c.relate(one)
 	c.watcher.pending++
 	c.watcher.paced = min(max(c.watcher.paced, one.Sent)+interval, one.Sent+(maxBurst+maxRate)*interval)
 	if name != request.Connect {
 		one.offer()
 	}
 	return one
+}
+
+// relate notes what a new call has to do with the earlier ones. The end of a transaction carries the identifiers of its statements.
+func (c *connection) relate(one *call) {
+	const longWait = 400 * time.Millisecond // a pipeline does not pause so long
+	inOrder := c.protocol != request.TCP && c.protocol != http2.Protocol{}.Name()
+	if wait := time.Duration(one.Sent - c.lastAsked); inOrder && wait > longWait && len(c.open)+len(c.replied) > 1 {
+		one.Behind = wait
+	}
+	c.lastAsked = one.Sent
+	switch verb, _, _ := strings.Cut(one.Name, " "); verb {
+	case "COMMIT", "EXEC":
+		one.Include(&c.transaction)
+		fallthrough
+	case "BEGIN", "MULTI", "ROLLBACK":
+		c.transaction = request.Content{}
+	}
+}
+
+func (one *call) Carries(values []byte) {
+	one.Content.Carries(values)
+	one.on.transaction.Include(one.Content)
 }
 
 // offer makes the present segment a moment of the call.

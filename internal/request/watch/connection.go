@@ -26,6 +26,9 @@ type connection struct {
 	replied    []*call        // whose replies are not acknowledged, in order
 	connecting *call          // until the caller has the callee's first answer
 	turn       *call          // the open one
+
+	lastAsked   int64
+	transaction request.Content // of the requests since one began
 }
 
 func (c *connection) fromCaller(s Segment) {

@@ -53,7 +53,7 @@ func TestServers_TLS(t *testing.T) {
 	defer server.Close()
 	address, story := relay(t, server.Listener.Addr().String())
 	_, err := server.Client().Get("https://" + address)
-	if got := story(); err != nil || !regexp.MustCompile(`^turn: ok( \| turn: ok)+$`).MatchString(got) {
+	if got := story(); err != nil || !regexp.MustCompile(`^turn under \d+ bytes: ok( \| turn under \d+ bytes: ok)+$`).MatchString(got) {
 		t.Errorf("%s (%v)", got, err)
 	}
 }
@@ -152,5 +152,6 @@ func TestServers_MariaDB(t *testing.T) {
 	host, port, _ := net.SplitHostPort(address)
 	must(t, exec.Command("mariadb", "--no-defaults", "--skip-ssl", "-h", host, "-P", port, "-e", "select '' from shop.orders; do 1").Run())
 	want(t, strings.ReplaceAll(story(), "INSERT INTO orders", "I"), "login: ok", "CREATE; USE; CREATE TABLE orders: ok", "BEGIN: ok", "prepare I: ok", "I: ok",
-		"COMMIT after I: ok", "prepare SELECT FROM orders: ok", "SELECT FROM orders: ok", "SELECT repeat; I: error 1062", "login: ok", "SELECT FROM shop.orders: ok", "DO: ok")
+		"COMMIT after I: ok", "prepare SELECT FROM orders WHERE id: ok", "SELECT FROM orders WHERE id: ok",
+		"SELECT repeat; I: error 1062", "login: ok", "SELECT FROM shop.orders: ok", "DO: ok")
 }

@@ -29,7 +29,7 @@ func TestWatcher_Outcomes(t *testing.T) {
 		"open":          func(*wire) {},
 		"dead":          func(w *wire) { w.Rebooted("db") },
 		"dead 201":      func(w *wire) { loseReply(w); w.Sent(Segment{Flow: w.flows[callee], RST: true}) },
-		"unseen | turn: ok": func(w *wire) {
+		"unseen | turn under 64 bytes: ok": func(w *wire) {
 			w.send(callee, []byte("nonsense\n"))
 			w.send(caller, []byte(post))
 			w.send(callee, []byte(created))
@@ -71,7 +71,7 @@ func TestWatcher_KeepsNoBody(t *testing.T) {
 	filler := bytes.Repeat([]byte("x"), 1<<16)
 	for head, name := range map[string]string{
 		"PUT /file HTTP/1.1\r\nContent-Length: 1073741824\r\n\r\n": "PUT /file",
-		"PUT /file HTTP/1.1\r\nEndless: ":                          "turn",
+		"PUT /file HTTP/1.1\r\nEndless: ":                          "turn under 131072 bytes",
 		"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1073741822\r\n":            "SET",
 		"\x00\x00\x00\x08\x00\x03\x00\x00Q\x40\x00\x00\x0bSELECT ": "login: open | SELECT",
 	} {
@@ -111,10 +111,10 @@ func TestWatcher_AFloodGoesOnInTurns(t *testing.T) {
 		w.send(caller, bytes.Repeat([]byte("*1\r\n$4\r\nPING\r\n"), depth))
 		w.send(callee, bytes.Repeat([]byte("+PONG\r\n"), depth))
 	}
-	want(t, w.story(), "PING: ok", "PING: ok", "PING: ok", "PING: unseen", "PING: unseen", "turn: ok")
+	want(t, w.story(), "PING: ok", "PING: ok", "PING: ok", "PING: unseen", "PING: unseen", "turn under 32 bytes: ok")
 }
 
-type ignored struct{}
+type ignored struct{ *request.Content }
 
 func (ignored) Begin()                      {}
 func (ignored) End(request.Outcome, string) {}
@@ -128,7 +128,7 @@ func FuzzParsers(f *testing.F) {
 	f.Add("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x02\x01\x05\x00\x00\x00\x01\x82\x84", "\x00\x00\x01\x01\x05\x00\x00\x00\x01\x88")
 	f.Fuzz(func(t *testing.T, requests, replies string) {
 		for _, p := range protocols() {
-			parser := p.NewParser(func(string) request.Pending { return ignored{} })
+			parser := p.NewParser(func(string) request.Pending { return ignored{&request.Content{}} })
 			parser.ReadRequests(request.NewStream(strings.NewReader(requests)))
 			parser.ReadReplies(request.NewStream(strings.NewReader(replies)))
 		}

@@ -18,6 +18,8 @@ import (
 var (
 	//go:embed page.html
 	pageHTML string
+	//go:embed requests.html
+	requestsHTML string
 	//go:embed style.css
 	styleCSS string
 	//go:embed assets/uplot/uPlot.min.css
@@ -26,7 +28,7 @@ var (
 	bundleJS string
 )
 
-var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageHTML))
+var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageHTML + requestsHTML))
 
 // Style returns the style sheet of the report, for other pages that should look the same.
 func Style() string { return styleCSS }

@@ -92,6 +92,14 @@ func countOperations(run *view.Run) string {
 // shownLost is how many lost writes of a group are visible before the reader expands the list.
 const shownLost = 5
 
+// splitAtCode splits a text at its backticks, if they come in pairs.
+func splitAtCode(text string) []string {
+	if strings.Count(text, "`")%2 == 1 {
+		return []string{text}
+	}
+	return strings.Split(text, "`")
+}
+
 var functions = template.FuncMap{
 	"seconds":      func(d time.Duration) string { return fmt.Sprintf("%.2f s", d.Seconds()) },
 	"milliseconds": func(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) },
@@ -99,6 +107,11 @@ var functions = template.FuncMap{
 	"others":       func(lost []view.LostWrite) []view.LostWrite { return lost[min(len(lost), shownLost):] },
 	"drawPlot":     drawPlot,
 	"drawCycle":    drawCycle,
+	"drawSequence": drawSequence,
+	"drawServices": drawServices,
+	"splitAtCode":  splitAtCode,
+	"odd":          func(i int) bool { return i%2 == 1 },
+	"lasted":       func(from, to time.Duration) string { return fmt.Sprintf("%.0f ms", 1000*(to-from).Seconds()) },
 	"number":       func(d time.Duration) float64 { return d.Seconds() },
 	"colourOf": func(run *view.Run, node string) int {
 		const colours = 9 // of style.css

@@ -17,7 +17,7 @@ type faultWords struct {
 // Happened describes the beginning and the end of a fault, as in "The power of n1 and n2 failed."
 func Happened(f check.Fault, nodes []string) (begin, end string) {
 	w := faultWords{nodes}
-	seen := Fault{Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links, direction: f.Direction}
+	seen := Fault{Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links, direction: f.Direction, hit: f.Request}
 	return upperFirst(w.happened(&seen), nodes...) + ".", upperFirst(w.isOver(&seen), nodes...) + "."
 }
 
@@ -31,7 +31,7 @@ func (w faultWords) isHappening(f Fault) string { return w.phrase(&f, 1) }
 func (w faultWords) isOver(f *Fault) string { return w.phrase(f, 2) }
 
 func (w faultWords) phrase(f *Fault, tense int) string {
-	if text := w.ofClients(f, tense); text != "" {
+	if text := w.ofClients(f, tense); text != "" && f.hit == nil {
 		return text
 	}
 	if alone, others := w.cutOff(f); f.Kind == check.FaultPartition && len(alone) > 0 {
@@ -44,7 +44,7 @@ func (w faultWords) phrase(f *Fault, tense int) string {
 	if f.Kind == check.FaultPartition && len(f.Links) > 0 {
 		return ofCut(f, tense == 2)
 	}
-	words, known := fault.WordsFor(check.Fault{Kind: f.Kind, Then: f.Then, Target: f.Target})
+	words, known := fault.WordsFor(check.Fault{Kind: f.Kind, Then: f.Then, Target: f.Target, Request: f.hit})
 	phrase := [3]string{words.Began, words.During, words.Ended}
 	if !known {
 		return "the fault " + f.Name + [3]string{" began", " was active", " ended"}[tense]

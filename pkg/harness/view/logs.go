@@ -75,7 +75,7 @@ func (r *reader) log(from, path string, grown growth, failed *Check) (lines []Li
 		near = grown.sizeAt(*failed.At)
 	}
 	kept, left, err := ends(file, near)
-	return r.date(from, kept, grown), left, err
+	return r.date(from, kept, grown), left, cmp.Or(err, r.followTrails(from, file, grown))
 }
 
 // date gives each line its own time if that is exact and possible, or else the time at which the file had it. If neither is known, a line

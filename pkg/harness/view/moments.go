@@ -37,8 +37,11 @@ func (t narrator) moments(failed *Check) []Moment {
 	all = append(all, t.run.commandMoments()...)
 	for i := range t.run.Faults {
 		f := &t.run.Faults[i]
+		if slices.Contains(t.run.Requests.Folded, f) {
+			continue
+		}
 		add(f.From, "fault", strings.Join(append([]string{t.words.happened(f)}, f.Details...), "; "))
-		if f.To < t.run.End {
+		if f.To < t.run.End && (f.hit == nil || len(f.Nodes) > 0) {
 			add(f.To, "healed", t.ending(f)+t.shortLogs(f, failed))
 		}
 	}

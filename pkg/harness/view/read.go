@@ -34,7 +34,6 @@ func Read(dir string) (*Run, error) {
 	r.scenario()
 	r.operations()
 	r.commands()
-	r.requests()
 	r.run.dateLoss()
 	r.nodes()
 	words := faultWords{r.run.nodeIDs()}
@@ -43,6 +42,7 @@ func Read(dir string) (*Run, error) {
 		f.Text, f.On = words.happened(f), words.touched(f)
 	}
 	failed := r.telling()
+	r.requests(failed)
 	r.logs(failed)
 	r.files(failed)
 	r.run.Printed = r.run.printed(failed)
@@ -127,7 +127,7 @@ func (r *reader) fromResult() Run {
 	for _, f := range x.Faults {
 		run.Faults = append(run.Faults, Fault{
 			Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links,
-			From: r.since(f.From), To: r.since(cmp.Or(f.To, max(x.End, f.From))), Effect: f.Effect, Details: f.OtherDetails(), direction: f.Direction,
+			From: r.since(f.From), To: r.since(cmp.Or(f.To, max(x.End, f.From))), Effect: f.Effect, Details: f.OtherDetails(), direction: f.Direction, hit: f.Request,
 		})
 	}
 	return run

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/request"
 	"whitewater/pkg/harness/load"
 )
 
@@ -66,6 +67,7 @@ type Run struct {
 	Printed *Printed      `json:"-"`
 
 	Requests Requests `json:"-"`
+	Links    []*Link  `json:"links,omitempty"`
 
 	listed bool // Summary only lists the checks that have the verdict
 }
@@ -123,7 +125,12 @@ type Fault struct {
 	Details []string `json:"details,omitempty"` // what exactly it did, besides Run.Files
 
 	direction string // see check.Fault.Direction
+	hit       *request.Hit
+	carries   string // the identifier of a trail that its request is part of
 }
+
+// AtRequest reports whether the fault was aimed at a single request.
+func (f Fault) AtRequest() bool { return f.hit != nil }
 
 // Node is what one node did.
 type Node struct {

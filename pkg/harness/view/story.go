@@ -62,9 +62,9 @@ func (t narrator) storyOfFailure(failed *Check) string {
 	case failed.Name == "linearizability" && len(ops) > 0:
 		return t.storyOfRead(unexplained(*failed, ops))
 	case failed.Name == plan.FindCommand: // the user's own words stay as they are
-		return failed.withoutTime() + "."
+		return t.run.afterSuspects(failed.withoutTime())
 	case failed.inWords(), failed.Property == "":
-		return upperFirst(failed.withoutTime(), t.words.nodes...) + "."
+		return t.run.afterSuspects(upperFirst(failed.withoutTime(), t.words.nodes...))
 	case failed.Name == "witness" && failed.Node != "":
 		return fmt.Sprintf("%s sent a message that breaks a rule of Raft%s: %s.", failed.Node, moment(failed.At), failed.withoutTime())
 	}

@@ -1,4 +1,4 @@
-// The chart of the user's test commands: a lane for each, with a bar for each time that it ran.
+// The charts of the user's test commands and of the links between services: a lane for each, with bars for the times of its work.
 
 import { area, chart } from "./chart.js";
 import { seconds } from "./data.js";
@@ -22,8 +22,36 @@ const nameHeight = 15;
 export function commands(parent, axis, run, colors) {
   if (!run.commands) return;
   const quiet = run.quiet ? [{ name: "quiet periods", executions: run.quiet.map((period) => ({ ...period, outcome: "quiet" })) }] : [];
-  const lanes = [...run.commands, ...quiet];
+  barLanes(parent, axis, run, colors, [...run.commands, ...quiet], {
+    title: "Test commands. Green: succeeded. Red: failed. Grey: killed. Brown: hung, or not started",
+    label: "When each test command ran. The list under “Test commands” says how they ended.",
+  });
+}
 
+/**
+ * links adds the chart of the requests, if the run has any.
+ * @param {HTMLElement} parent
+ * @param {any} axis
+ * @param {{links?: {from: string, to: string, bars: Command["executions"]}[]}} run
+ * @param {() => Record<string, string>} colors
+ */
+export function links(parent, axis, run, colors) {
+  if (!run.links) return;
+  barLanes(parent, axis, run, colors, run.links.map(({ from, to, bars }) => ({ name: `${from} → ${to}`, executions: bars })), {
+    title: "Requests. Green: served. Red: an error, or no reply. Brown: waiting on a dead connection",
+    label: "When the services called each other. The table under “Requests between the nodes” counts the outcomes.",
+  });
+}
+
+/**
+ * @param {HTMLElement} parent
+ * @param {any} axis
+ * @param {object} run
+ * @param {() => Record<string, string>} colors
+ * @param {Command[]} lanes
+ * @param {{title: string, label: string}} words
+ */
+function barLanes(parent, axis, run, colors, lanes, words) {
   /** @type {(ctx: CanvasRenderingContext2D, box: {left: number, top: number}, x: (t: number) => number) => void} */
   const drawLanes = (ctx, box, x) => {
     const color = colors();
@@ -47,8 +75,7 @@ export function commands(parent, axis, run, colors) {
   };
 
   chart(parent, axis, /** @type {any} */ ({
-    title: "Test commands. Green: succeeded. Red: failed. Grey: killed. Brown: hung, or not started",
-    label: "When each test command ran. The list under “Test commands” says how they ended.",
+    ...words,
     height: lanes.length * height + 4, colors, y: { range: [0, lanes.length] },
     under: (/** @type {unknown} */ u) => shadeFaults(u, run, colors()),
     over: (/** @type {unknown} */ u) => {

@@ -83,7 +83,7 @@ export function lanes(parent, axis, run, colors) {
     ctx.textBaseline = "middle";
     const name = (words, row, fill) => {
       ctx.fillStyle = fill;
-      ctx.fillText(words, u.bbox.left / ratio - 8, u.bbox.top / ratio + (row + 0.5) * height);
+      ctx.fillText(words, u.bbox.left / ratio - 8, u.bbox.top / ratio + (row + 0.5) * height, u.bbox.left / ratio - 8); // a long name is condensed
     };
     ctx.font = font;
     if (failure) name("failure", 0, color.fail);

@@ -1,7 +1,7 @@
 // The part with the charts: one time axis for everything.
 
 import { TimeAxis } from "./axis.js";
-import { commands } from "./commands.js";
+import { commands, links } from "./commands.js";
 import { controls } from "./controls.js";
 import { formatTime, lastBefore, seconds } from "./data.js";
 import { indexes } from "./indexes.js";
@@ -26,6 +26,7 @@ export function timeline(section, run, colors) {
   const failure = run.focus ? [["Failure", () => axis.show(seconds(run.focus.from), seconds(run.focus.to))]] : [];
   const { place, line } = controls(section, axis, failure, hint);
   const first = lanes(place, axis, run, colors);
+  links(place, axis, run, colors);
   commands(place, axis, run, colors);
   indexes(place, axis, run, colors);
   load(place, axis, run, colors);

@@ -43,6 +43,8 @@ func brokenInContainers() map[string][]trial {
 	full := []string{"services:", "networks: {default: {ipam: {config: [{subnet: 172.20.0.0/29}]}}}\nservices:", "other: *server", "other: {<<: *server, scale: 3}"}
 	return map[string][]trial{
 		"dns":       {{"{dns: {of: api, error: servfail}}, " + sees("named=api"), nil, "looked up no name"}},
+		"request":   {{"{request: {name: POST /, then: lose}, within: 300ms}", nil, "request-totals.json lists"}},
+		"requests":  {{"{requests: {each: [{then: lose}, {to: other, then: lose}]}, within: 300ms}", nil, "request-totals.json lists"}},
 		"readdress": {{"{readdress: api}, {restart: api}", full, "no unused address"}},
 	}
 }

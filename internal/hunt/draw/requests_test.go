@@ -1,0 +1,79 @@
+package draw_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+	"whitewater/internal/request"
+	"whitewater/pkg/harness/system"
+)
+
+func orders(t *testing.T) *system.System {
+	const file = "../../../examples/orders/orders.yaml"
+	text, readErr := os.ReadFile(file)
+	sys, err := system.Parse(file, text)
+	if err := errors.Join(readErr, err); err != nil {
+		t.Fatal(err)
+	}
+	return sys
+}
+
+func orderAims(d draw.Drawer) (aims []draw.Aim) {
+	totals := []request.Total{
+		{Kind: request.Kind{From: "clients", To: "api", Protocol: "http", Name: "POST /orders"}, Timeline: request.Served{Others: 9}},
+		{Kind: request.Kind{From: "clients", To: "db", Protocol: "postgres", Name: "only in the last check"}},
+		{Kind: request.Kind{From: "migrate", To: "db", Protocol: "postgres", Name: "CREATE TABLE orders"}, Start: request.Served{Others: 1}},
+	}
+	for i := range 10 {
+		kind := request.Kind{From: "worker", To: "db", Protocol: "postgres", Name: fmt.Sprint("SELECT FROM t", i)}
+		totals = append(totals, request.Total{Kind: kind, Timeline: request.Served{Empty: i % 2, Others: 1}})
+	}
+	for _, a := range d.Aims(totals, nil) {
+		aims = append(aims, draw.Aim{Aim: a})
+	}
+	return aims
+}
+
+func TestPlan_TriesEachRequestWithEachAction(t *testing.T) {
+	without, _ := draw.Choose([]string{"request", "kill", "pause"})
+	d := draw.Drawer{System: orders(t), Without: without}
+	aims := orderAims(d)
+	for seed := range uint64(20) {
+		p, err := d.Plan(seed, draw.Known{Aims: aims})
+		if err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		plan.Walk(p.Timeline, func(st *plan.Step) {
+			list, ok := st.Action.(*fault.Requests)
+			for i, a := range aims {
+				if ok && slices.ContainsFunc(list.Each, func(r fault.Request) bool { return r.Aim() == a.Aim }) {
+					aims[i].Hit++
+				}
+			}
+		})
+	}
+	if untried := slices.DeleteFunc(slices.Clone(aims), func(a draw.Aim) bool { return a.Hit > 0 }); len(untried) > 0 || len(aims) != 2+4+10*12+5*3 {
+		t.Errorf("of %d aims, these were not tried: %v", len(aims), untried)
+	}
+}
+
+func TestAims_RespectTheUser(t *testing.T) {
+	d := draw.Drawer{System: orders(t), Without: []string{"pause"}}
+	d.System.Roles[slices.Index(d.System.Roles.Names(), "db")].Spared = true
+	aims := orderAims(d)
+	unfair := func(a draw.Aim) bool {
+		return a.Then.Is(request.PauseCaller, request.PauseCallee) || a.To == "db" && a.Then.Is(request.KillCallee, request.Refuse)
+	}
+	if len(aims) == 0 || slices.ContainsFunc(aims, unfair) {
+		t.Error(aims)
+	}
+	if d.Without = []string{"request"}; len(orderAims(d)) > 0 {
+		t.Error("--faults leaves out none")
+	}
+}

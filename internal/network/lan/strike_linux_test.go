@@ -1,0 +1,141 @@
+package lan
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"whitewater/internal/request"
+	"whitewater/internal/request/trap"
+	"whitewater/internal/request/watch"
+)
+
+// shop is an HTTP server on n2, and its client on n1. The server echoes the body.
+type shop struct {
+	*trap.Set
+	client *http.Client
+	served chan string // paths
+}
+
+func startShop(t *testing.T, version int, rule trap.Rule) *shop {
+	l, watcher, versions := start(t), watch.New(func(request.Record) {}), &http.Protocols{}
+	Watch(l, watcher)
+	t.Cleanup(watcher.Close)
+	versions.SetHTTP1(version == 1)
+	versions.SetUnencryptedHTTP2(version == 2)
+	rule.From, rule.To, rule.Name = []string{"n1"}, []string{"n2"}, "POST /charges"
+	s := &shop{Set: l.Trap().Arm([]trap.Rule{rule}), served: make(chan string, 10)}
+	listener, err := on(l, 1, func() (net.Listener, error) { return net.Listen("tcp4", ":80") })
+	must(t, err)
+	server := &http.Server{Protocols: versions, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		s.served <- r.URL.Path
+		w.Write(body)
+	})}
+	go server.Serve(listener)
+	t.Cleanup(func() { s.End(); server.Close() })
+	s.client = &http.Client{Timeout: patience, Transport: &http.Transport{
+		Protocols:   versions,
+		DialContext: func(context.Context, string, string) (net.Conn, error) { return tryDial(l, 0, "tcp4", at(1, 80)) },
+	}}
+	return s
+}
+
+// post returns the status, or the error.
+func (s *shop) post(ctx context.Context, path string, size int) string {
+	body := strings.Repeat("0123456", size/7)
+	r, _ := http.NewRequestWithContext(ctx, http.MethodPost, "http://shop"+path, io.MultiReader(strings.NewReader(body))) // it cannot be repeated
+	response, err := s.client.Do(r)
+	if err != nil {
+		return err.Error()
+	}
+	defer response.Body.Close()
+	if got, err := io.ReadAll(response.Body); response.StatusCode == http.StatusOK && string(got) != body {
+		return fmt.Sprint("another body: ", err)
+	}
+	return response.Status
+}
+
+// begin makes the request of the rule, and waits for its strike.
+func (s *shop) begin(ctx context.Context, t *testing.T, size int) <-chan string {
+	answer := make(chan string, 1)
+	go func() { answer <- s.post(ctx, "/charges", size) }()
+	for began := time.Now(); len(s.Strikes()) == 0; time.Sleep(time.Millisecond) {
+		if time.Since(began) > patience {
+			t.Fatal("no strike")
+		}
+	}
+	return answer
+}
+
+func TestStrike_BreaksOneRequest(t *testing.T) {
+	for then, want := range map[request.Action]string{request.Lose: "", request.LoseReply: "reset", request.Refuse: "503"} {
+		t.Run(string(then), func(t *testing.T) {
+			s := startShop(t, 1, trap.Rule{Then: then, Nth: 2})
+			got := []string{s.post(t.Context(), "/charges", 0), s.post(t.Context(), "/charges", 0), s.post(t.Context(), "/charges", 0)}
+			if got[0] != "200 OK" || got[1] == got[0] || !strings.Contains(got[1], want) || got[2] != got[0] || len(s.served) == 3 != then.AtReply() {
+				t.Errorf("the client got %q, and the server %d requests", got, len(s.served))
+			}
+		})
+	}
+}
+
+func TestStrike_HoldsWithoutLosingAByte(t *testing.T) {
+	for _, version := range []int{1, 2} {
+		for _, then := range []request.Action{request.Hold, request.HoldReply} {
+			t.Run(fmt.Sprint(then, version), func(t *testing.T) {
+				s := startShop(t, version, trap.Rule{Then: then})
+				answer := s.begin(t.Context(), t, 20*maxHeld)
+				if time.Sleep(20 * time.Millisecond); len(answer) > 0 || len(s.served) > 0 != then.AtReply() {
+					t.Errorf("%d answers and %d served requests during the hold", len(answer), len(s.served))
+				}
+				s.End()
+				if got := <-answer + s.post(t.Context(), "/charges", 70); got != "200 OK200 OK" {
+					t.Error(got)
+				}
+			})
+		}
+	}
+}
+
+func TestStrike_ALateRequestArrivesAfterItsCallerHasLeft(t *testing.T) {
+	s := startShop(t, 1, trap.Rule{Then: request.Late, For: time.Hour})
+	ctx, giveUp := context.WithCancel(t.Context())
+	s.begin(ctx, t, 0)
+	if got := s.post(ctx, "/refunds", 0); got != "200 OK" || <-s.served != "/refunds" {
+		t.Errorf("the next request has not overtaken it: %s", got)
+	}
+	giveUp()
+	select {
+	case <-s.served:
+	case <-time.After(patience):
+		t.Error("it has not arrived")
+	}
+}
+
+func TestStrike_ADeadConnectionIsSilentUntilTheCallerSends(t *testing.T) {
+	s := startShop(t, 1, trap.Rule{Then: request.LeaveDead})
+	c, err := s.client.Transport.(*http.Transport).DialContext(t.Context(), "", "")
+	must(t, err)
+	defer c.Close()
+	must(t, c.(*net.TCPConn).SetKeepAlive(false))
+	io.WriteString(c, "POST /charges HTTP/1.1\r\nHost: shop\r\n\r\n")
+	<-s.served
+	c.SetDeadline(time.Now().Add(300 * time.Millisecond)) // longer than a retransmission takes
+	if _, err := c.Read(make([]byte, 1)); !errors.Is(err, os.ErrDeadlineExceeded) {
+		t.Fatal(err)
+	}
+	must(t, c.(*net.TCPConn).SetKeepAliveConfig(net.KeepAliveConfig{Enable: true, Idle: time.Second}))
+	c.SetDeadline(time.Now().Add(patience))
+	if _, err := c.Read(make([]byte, 1)); !errors.Is(err, syscall.ECONNRESET) {
+		t.Errorf("after a keep-alive probe: %v", err)
+	}
+}

@@ -47,6 +47,7 @@ func addVariant(cmd *cobra.Command, v *suite.Variant) {
 
 func addTests(cmd *cobra.Command, v *suite.Variant) {
 	cmd.Flags().StringVar(&v.Tests, "tests", "", "folder with your own load and checks, in place of the system file's key tests")
+	cmd.Flags().StringVar(&v.Suite, "suite", "", "command that runs your existing tests, as in 'pytest e2e': the load during faults, which must pass before and after them")
 }
 
 func promisesHelp() string {

@@ -16,7 +16,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Options configure a Composer. All are required but Paused.
+// Options configure a Composer. All are required but Paused and those of the suite.
 type Options struct {
 	Commands []Command // see [Template.Choose]
 	Host     host.Host // runs the commands that belong to no service
@@ -31,12 +31,16 @@ type Options struct {
 	Paused   bool          // no driver starts before Resume
 	Timeout  time.Duration // for a command, before Begin and during Finish
 
+	Suite    string        // a line for the shell that runs the user's tests
+	SuiteDir string        // where it runs
+	Recovery time.Duration // how long the system may need until the suite passes
+
 	Record io.Writer                 // gets the lines of runfolder.CommandsFile
 	OnDone func(runfolder.Execution) // is called after each command
 }
 
-// Composer runs the test commands of one run. First, Begin, Finish and Stop must be called in this order, from one goroutine; Stop may
-// come at any point. The other methods may be called from any.
+// Composer runs the test commands of one run. First, TrySuite, Begin, AwaitService, Finish and Stop must be called in this order, from one
+// goroutine; Stop may come at any point. The other methods may be called from any.
 type Composer struct {
 	Quiet *Quiet
 
@@ -45,6 +49,12 @@ type Composer struct {
 	gate  gate
 	lanes sync.WaitGroup
 	kill  context.CancelCauseFunc // ends the commands that Begin has started
+
+	meter        meter
+	endLoad      func()        // ends the record of the load
+	worthWaiting int           // AwaitService waits only once so many requests have been heard
+	suiteTime    time.Duration // of a run without faults
+	killSuite    func()
 
 	starting sync.Mutex // a host starts one process at a time, and executions are recorded in the order of their numbers
 	started  int        // guarded by starting
@@ -64,13 +74,17 @@ type Composer struct {
 func New(o Options) (*Composer, error) {
 	c := &Composer{
 		o: o, lines: record.NewWriter(o.Record), rand: rand.New(rand.NewPCG(o.Seed, 0)), retired: map[string]bool{}, kill: func(error) {},
+		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {},
 	}
 	c.gate.paused = o.Paused
 	var chosen []runfolder.Command
 	for _, command := range o.Commands {
 		chosen = append(chosen, command.Command)
 	}
-	if err := errors.Join(o.Dir.Make(runfolder.CommandsWork), c.lines.Write(runfolder.CommandsEntry{Chosen: chosen})); err != nil {
+	if o.Suite != "" {
+		chosen = append(chosen, runfolder.SuiteCommand(runfolder.First), runfolder.SuiteCommand(runfolder.ParallelDriver), runfolder.SuiteCommand(runfolder.Eventually))
+	}
+	if err := errors.Join(o.Dir.Make(runfolder.CommandsWork), c.meter.create(), c.lines.Write(runfolder.CommandsEntry{Chosen: chosen})); err != nil {
 		return nil, err
 	}
 	var err error
@@ -104,13 +118,16 @@ func (c *Composer) First(ctx context.Context) error {
 
 // runAlone runs a command within the time limit.
 func (c *Composer) runAlone(ctx context.Context, command Command) runfolder.Outcome {
-	ctx, cancel := context.WithTimeoutCause(ctx, c.o.Timeout, errHung)
+	ctx, cancel := context.WithTimeoutCause(ctx, c.o.Timeout, hungError(c.o.Timeout))
 	defer cancel()
-	return c.execute(ctx, command, 0)
+	return c.execute(ctx, command, 0).Outcome
 }
 
 // Begin starts the drivers and the anytime_ commands. They are killed when ctx ends.
 func (c *Composer) Begin(ctx context.Context) {
+	if c.endLoad = c.recordLoad(); c.o.Suite != "" {
+		c.beginSuite(ctx)
+	}
 	ctx, c.kill = context.WithCancelCause(ctx)
 	for _, command := range ofKind(c.o.Commands, runfolder.SingletonDriver) {
 		c.lanes.Go(func() { c.runInTurn(ctx, command, 0) })
@@ -176,7 +193,7 @@ func (c *Composer) isRetired(command Command) bool {
 	return c.retired[command.Name]
 }
 
-// Finish ends the load, and runs the last checks one after the other: each anytime_ command once more, the eventually_ commands and, if
+// Finish ends the load, and runs the last checks one after the other: the suite, each anytime_ command once more, the eventually_ commands and, if
 // no command had to be killed, the finally_ commands. All faults must have ended.
 func (c *Composer) Finish(ctx context.Context) {
 	c.Quiet.Allow()
@@ -185,6 +202,9 @@ func (c *Composer) Finish(ctx context.Context) {
 	timer := time.AfterFunc(grace, func() { c.kill(why) })
 	defer timer.Stop()
 	c.lanes.Wait()
+	if c.endLoad(); c.o.Suite != "" {
+		c.finishSuite(ctx)
+	}
 	c.mu.Lock()
 	cut := c.cut
 	c.mu.Unlock()
@@ -204,7 +224,7 @@ func (c *Composer) grace() (time.Duration, error) {
 	has := func(kind runfolder.CommandKind) bool { return len(ofKind(c.o.Commands, kind)) > 0 }
 	switch {
 	case !has(runfolder.Eventually):
-		return c.o.Timeout, errHung
+		return c.o.Timeout, hungError(c.o.Timeout)
 	case has(runfolder.Finally):
 		return c.o.Timeout, context.Canceled
 	}
@@ -215,7 +235,9 @@ func (c *Composer) grace() (time.Duration, error) {
 func (c *Composer) Stop() error {
 	c.gate.close()
 	c.kill(context.Canceled)
+	c.killSuite()
 	c.lanes.Wait()
+	c.endLoad()
 	c.Quiet.stop()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -245,14 +267,14 @@ func (c *Composer) Driven() int {
 
 // AwaitDriven waits until more than n drivers have succeeded, or ctx ends. It returns at once if no drivers are repeated.
 func (c *Composer) AwaitDriven(ctx context.Context, n int) {
-	if len(ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver)) > 0 {
+	if c.o.Suite != "" || len(ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver)) > 0 {
 		c.gate.await(ctx, func() bool { return c.Driven() > n })
 	}
 }
 
 // OnlyDrives reports whether no command but a driver can look at the system after a fault.
 func (c *Composer) OnlyDrives() bool {
-	return len(ofKind(c.o.Commands, runfolder.Anytime, runfolder.Eventually, runfolder.Finally)) == 0
+	return c.o.Suite == "" && len(ofKind(c.o.Commands, runfolder.Anytime, runfolder.Eventually, runfolder.Finally)) == 0
 }
 
 // Exhausted reports whether no command runs or will run: the only one was a singleton driver, and it has ended.

@@ -7,6 +7,8 @@
 //	Begin    the drivers and the anytime_ commands, again and again, while the runner carries out its steps
 //	Finish   the end of those, and the checks that need a healed system
 //
+// A suite is one more command, which has a place in each part. The composer also counts which requests of the commands are served.
+//
 // A command asks for a time without faults through [Quiet]. The composer only records; package judge makes the verdict.
 //
 // Every command starts on the [host.Host] that Options.Host returns for it, so commands of one run can live in different places.

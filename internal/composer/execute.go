@@ -1,6 +1,7 @@
 package composer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,11 +21,15 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// errHung is the cause of a context that ends because a command has reached its time limit.
-var errHung = errors.New("the command hangs")
+// hungError is the cause of a context that ends because a command has reached this time limit.
+type hungError time.Duration
+
+func (e hungError) Error() string {
+	return fmt.Sprintf("did not end within %v without faults", time.Duration(e))
+}
 
 // execute runs a command, kills it when ctx ends, and records it. Commands that run at the same time must differ in name or lane.
-func (c *Composer) execute(ctx context.Context, command Command, lane int) runfolder.Outcome {
+func (c *Composer) execute(ctx context.Context, command Command, lane int) runfolder.Execution {
 	logs := strings.TrimPrefix(command.Service+"."+command.Name+".", ".")
 	if lane > 0 {
 		logs = fmt.Sprintf("%s%d.", logs, lane)
@@ -35,8 +40,9 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int) runfo
 		on, gone, err = c.o.Enter(ctx, command.Service)
 	}
 	if err != nil { // the judge misses the command, and sees why the service is down
-		return runfolder.Killed
+		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
+	before := c.meter.answers()
 	x, p, err := c.start(on, command, logs)
 	if errors.Is(err, fs.ErrNotExist) {
 		x.Outcome, x.How = runfolder.NotStarted, "the interpreter in its first line, or a library, is not installed"
@@ -52,11 +58,20 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int) runfo
 	if x.To = record.Monotonic(); x.Outcome != runfolder.Succeeded && hasEnded(gone) {
 		x.Outcome, x.How = runfolder.Killed, "ended with its service"
 	}
+	if x.Suite {
+		time.Sleep(lastAcknowledgement)
+		if x.Answers = c.meter.answers().Since(before); x.Outcome == runfolder.Failed {
+			x.Outcome, x.Said = runfolder.Tolerated, cmp.Or(failedTests(append(stdout.lines(), stderr.lines()...)), x.Said)
+		}
+	}
+	if x.Kind.Drives() {
+		c.meter.driverEnded(x.Command, c.meter.answers().Since(before))
+	}
 	assertion.Tidy(string(c.o.Dir), startName(x))
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	c.note(x)
 	c.o.OnDone(x)
-	return x.Outcome
+	return x
 }
 
 // hasEnded reports whether the service of a command has ended. The command can notice that a moment before the harness does.
@@ -91,12 +106,15 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	if err := errors.Join(err, logsErr); err != nil {
 		return x, nil, err
 	}
-	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program()}
+	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program(), "WHITEWATER_SERVED=" + c.meter.path}
 	dir := "" // a service has its own
-	if command.Service == "" {
+	var args []string
+	if command.Suite {
+		dir, args, own = c.o.SuiteDir, []string{"-c", c.o.Suite}, append(own, "PWD="+c.o.SuiteDir)
+	} else if command.Service == "" {
 		dir, own = work, append(own, "PWD="+work)
 	}
-	p, err := on.Start(host.Command{Name: command.Name, Dir: dir, Logs: logs, Program: command.Path, Env: slices.Concat(own, c.o.Env(), forSDKs)})
+	p, err := on.Start(host.Command{Name: command.Name, Dir: dir, Logs: logs, Program: command.Path, Args: args, Env: slices.Concat(own, c.o.Env(), forSDKs)})
 	return x, p, err
 }
 
@@ -126,8 +144,8 @@ func (c *Composer) await(ctx context.Context, p host.Process, gone <-chan struct
 		return runfolder.Failed, fmt.Sprint("exit status ", end.Code)
 	case !killed:
 		return runfolder.Failed, endedBySignal.FindString(end.Text)
-	case errors.Is(context.Cause(ctx), errHung):
-		return runfolder.Hung, fmt.Sprintf("did not end within %v without faults", c.o.Timeout)
+	case errors.As(context.Cause(ctx), new(hungError)):
+		return runfolder.Hung, context.Cause(ctx).Error()
 	}
 	return runfolder.Killed, "killed by the harness"
 }
@@ -140,7 +158,7 @@ func (c *Composer) note(x runfolder.Execution) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.singletonEnded = c.singletonEnded || x.Kind == runfolder.SingletonDriver
-	if x.Outcome != runfolder.Succeeded {
+	if x.Outcome != runfolder.Succeeded && x.Outcome != runfolder.Tolerated {
 		c.retired[x.Name] = c.retired[x.Name] || x.Outcome != runfolder.Killed || x.Service == "" // the service comes back
 		c.cut = c.cut || x.Outcome != runfolder.Failed
 	} else if x.Kind.Drives() {

@@ -24,7 +24,7 @@ func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
 		return all
 	}
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts(), Observed: r.observedByCommands(properties)}
-	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause()); why != "" {
+	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause(), r.unservedBecause(), r.idleSuiteBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
 	return []check.Finding{f}
@@ -74,6 +74,9 @@ func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) 
 	case runfolder.Failed:
 		if f.Verdict, f.Summary = check.Fail, fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How); x.Said == "" {
 			f.Summary = fmt.Sprintf("%s failed without any output (%s)", x, x.How)
+		}
+		if x.Suite {
+			r.doubtSuite(x, &f)
 		}
 	case runfolder.NotStarted:
 		f.Check, f.Summary = plan.FindStart, fmt.Sprintf("%s cannot be started: %s: install what it needs, or correct it", x, cmp.Or(x.Said, x.How))

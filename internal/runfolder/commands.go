@@ -52,6 +52,13 @@ type Command struct {
 	Template string      `json:"template,omitempty"` // its subfolder; "": none
 	Name     string      `json:"name"`               // of its file
 	Kind     CommandKind `json:"kind"`
+	Suite    bool        `json:"suite,omitempty"` // see [SuiteCommand]
+}
+
+// SuiteCommand returns the user's suite in one of its three parts: First, ParallelDriver or Eventually.
+func SuiteCommand(part CommandKind) Command {
+	when := map[CommandKind]string{First: "before", ParallelDriver: "during", Eventually: "after"}
+	return Command{Name: "suite-" + when[part] + "-faults", Kind: part, Suite: true}
 }
 
 // String returns the command's path within the folder of the tests, after the name of its service.
@@ -64,6 +71,7 @@ type Outcome string
 const (
 	Succeeded  Outcome = "succeeded"
 	Failed     Outcome = "failed"      // by itself, with an exit code other than 0 or by a signal
+	Tolerated  Outcome = "tolerated"   // a suite has failed at a time at which it may
 	Killed     Outcome = "killed"      // by the harness, as the convention allows, or because the run was cut short
 	Hung       Outcome = "hung"        // the harness killed it after its time limit
 	NotStarted Outcome = "not-started" // it, or a program that it calls, cannot be started
@@ -78,6 +86,7 @@ type Execution struct {
 	From    int64   `json:"from"`
 	To      int64   `json:"to,omitempty"`
 	Outcome Outcome `json:"outcome,omitempty"`
+	Answers Answers `json:"answers,omitzero"` // only of a suite: to all commands while it ran
 
 	// These are set only if it has not succeeded.
 	How  string   `json:"how,omitempty"`  // such as "exit status 1"
@@ -94,9 +103,11 @@ type Quiet struct {
 
 // CommandsEntry is one line of CommandsFile. It has exactly one of its fields.
 type CommandsEntry struct {
-	Chosen    []Command  `json:"chosen,omitempty"`    // the commands of this run
-	Execution *Execution `json:"execution,omitempty"` // replaces an earlier entry with the same number
-	Quiet     *Quiet     `json:"quiet,omitempty"`
+	Chosen    []Command   `json:"chosen,omitempty"`    // the commands of this run
+	Execution *Execution  `json:"execution,omitempty"` // replaces an earlier entry with the same number
+	Quiet     *Quiet      `json:"quiet,omitempty"`
+	Load      *LoadPeriod `json:"load,omitempty"`
+	Unserved  *LoadPeriod `json:"unserved,omitempty"`
 }
 
 // Commands is what the test commands of a run have done.
@@ -104,6 +115,8 @@ type Commands struct {
 	Chosen     []Command
 	Executions []Execution // by number
 	Quiet      []Quiet
+	Load       []LoadPeriod // in order; only those with requests
+	Unserved   *LoadPeriod  // the time for recovery, if the drivers were refused throughout
 }
 
 // Commands reads what the test commands have done. A run without any has the zero value.
@@ -114,6 +127,10 @@ func (f *Folder) Commands() (Commands, error) {
 		switch x := e.Execution; {
 		case e.Quiet != nil:
 			c.Quiet = append(c.Quiet, *e.Quiet)
+		case e.Load != nil:
+			c.Load = append(c.Load, *e.Load)
+		case e.Unserved != nil:
+			c.Unserved = e.Unserved
 		case x == nil:
 			c.Chosen = append(c.Chosen, e.Chosen...)
 		case x.Number == len(c.Executions):

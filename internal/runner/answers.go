@@ -62,6 +62,9 @@ func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	if r.stage.Load == nil {
+		if r.commands != nil {
+			r.commands.AwaitRecovery(ctx)
+		}
 		if r.commands != nil && r.commands.OnlyDrives() { // assertions do the checking
 			r.commands.AwaitDriven(ctx, r.commands.Driven())
 		}

@@ -14,8 +14,11 @@ import (
 	"whitewater/internal/assertion"
 	"whitewater/internal/composer"
 	"whitewater/internal/host"
+	"whitewater/internal/network"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/publish"
+	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/cluster"
@@ -29,8 +32,9 @@ const usualRate = 200
 // commands are the user's test commands in a run.
 type commands struct {
 	*composer.Composer
-	host host.Host
-	file *os.File
+	host  host.Host
+	file  *os.File
+	ports *publish.Forwarder // nil: none are published
 }
 
 // ReadTests finds the test commands in a system's folder, and in the services that its key tests names.
@@ -44,7 +48,7 @@ func ReadTests(sys *system.System) (f composer.Folder, err error) {
 			err = f.AddService(name, files)
 		}
 	}
-	if err == nil && len(f.Templates) == 0 {
+	if err == nil && len(f.Templates) == 0 && (sys.Tests.Suite == "" || len(sys.Tests.Services) > 0) {
 		err = errors.New("the services have no test command in " + composer.InImage + ": add one, or name other services")
 	}
 	return f, err
@@ -53,7 +57,7 @@ func ReadTests(sys *system.System) (f composer.Folder, err error) {
 // chooseCommands returns the commands of this run. The scenarios of a suite share their seed, and should not all get the same template.
 func (r *run) chooseCommands() ([]composer.Command, error) {
 	folder, err := ReadTests(r.o.System)
-	if err != nil {
+	if err != nil || len(folder.Templates) == 0 {
 		return nil, err
 	}
 	name := fnv.New64a()
@@ -63,7 +67,7 @@ func (r *run) chooseCommands() ([]composer.Command, error) {
 	return template.Choose(dice, r.o.System.Tests.Destructive), err
 }
 
-// prepareCommands runs the first_ command, if the system has tests.
+// prepareCommands runs the first_ command and tries the suite, if the system has tests.
 func (r *run) prepareCommands(ctx context.Context) error {
 	sys, c := r.o.System, r.stage.Cluster
 	if r.stage.Rate = cmp.Or(r.plan.Load.Rate, usualRate); !sys.Has(system.TestCommands) {
@@ -77,7 +81,11 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	}
 	chosen, chooseErr := r.chooseCommands()
 	dir, dirErr := filepath.Abs(r.record.folder.Path(runfolder.CommandsDir))
-	if err := errors.Join(chooseErr, dirErr); err != nil {
+	here, hereErr := os.Getwd()
+	if sys.Tests.Suite == "" { // nothing else needs it
+		hereErr = nil
+	}
+	if err := errors.Join(chooseErr, dirErr, hereErr); err != nil {
 		return err
 	}
 	on, err := c.NewClientHost(dir)
@@ -94,13 +102,43 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
+		Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
 	})
 	if err != nil {
 		return errors.Join(err, file.Close(), on.Close())
 	}
-	r.commands = &commands{running, on, file}
+	r.commands = &commands{Composer: running, host: on, file: file}
+	r.followDrivers(chosen)
 	r.record.update(c, func(s *runfolder.State) { s.Start, s.Served = record.Monotonic(), !sys.Has(system.Clients) })
-	return c.Prepare(ctx, running.First)
+	if err := r.publishForSuite(); err != nil {
+		return err
+	}
+	if err := c.Prepare(ctx, running.First); err != nil {
+		return err
+	}
+	return r.trySuite(ctx)
+}
+
+// followDrivers shows the composer the requests from the machines of the drivers. If one runs inside a server, it may call that unseen, and
+// the server's own requests are no load. Then only what the drivers report counts, unless there is a suite.
+func (r *run) followDrivers(chosen []composer.Command) {
+	callers, running := map[string]bool{network.Clients: true}, r.commands
+	for _, c := range chosen {
+		switch role := r.o.System.Roles.Named(c.Service); {
+		case c.Service == "" || !c.Kind.Drives():
+		case role.Spared && len(role.Ports) == 0:
+			for _, node := range role.NodeNames() {
+				callers[node] = true
+			}
+		case r.o.System.Tests.Suite == "":
+			return
+		}
+	}
+	r.requests.follow(func(one request.Record) {
+		if callers[one.From] {
+			running.Observe(one)
+		}
+	})
 }
 
 // awaitSetup waits until a node has reported that the tests may begin, if the system file says that one will.
@@ -163,5 +201,9 @@ func (c *commands) close() error {
 	if c == nil {
 		return nil
 	}
-	return errors.Join(c.Stop(), c.file.Close(), c.host.Close())
+	err := c.Stop()
+	if c.ports != nil {
+		err = errors.Join(err, c.ports.Close())
+	}
+	return errors.Join(err, c.file.Close(), c.host.Close())
 }

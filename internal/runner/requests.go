@@ -28,6 +28,7 @@ type requestLog struct {
 	unwritten []request.Record
 	missed    uint64
 	phase     request.Phase
+	observe   func(request.Record) // nil: nobody follows the requests
 }
 
 // recordRequests begins to record. Without the requests a run can still be judged, so errors are only logged.
@@ -64,9 +65,19 @@ func (l *requestLog) enter(phase request.Phase) {
 	l.phase = phase
 }
 
+// follow shows each further request to a function, which must not block.
+func (l *requestLog) follow(observe func(request.Record)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.observe = observe
+}
+
 func (l *requestLog) add(one request.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.observe != nil {
+		l.observe(one)
+	}
 	if one.Phase = l.phase; len(l.unwritten) < maxUnwritten {
 		l.unwritten = append(l.unwritten, one)
 	} else {

@@ -39,6 +39,10 @@ func (s *Suite) notRun(one Scenario, dir string, err error) (scenario.Result, er
 	if _, ok := errors.AsType[*cluster.SettingsError](err); !ok {
 		return result, err
 	}
+	if IsUnfit(err) && !s.sweeps() {
+		result.Summary = "not run: the suite fails without faults"
+		return result, shell.Usage("%w", err)
+	}
 	result.Summary = "not run: " + err.Error()
 	if s.sweeps() {
 		if ended, ok := errors.AsType[*cause.Exit](err); ok && ended.Said != "" { // keep only the node's own error message

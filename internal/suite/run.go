@@ -8,6 +8,7 @@ import (
 	"io"
 	"runtime/debug"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -35,10 +36,15 @@ func (s *Suite) Run(ctx context.Context, out io.Writer) (check.Verdict, error) {
 	terminal.Planned(len(s.Scenarios))
 	results := make([]scenario.Result, len(s.Scenarios))
 	var group errgroup.Group
+	var unfit atomic.Bool // further scenarios would only repeat that error
 	group.SetLimit(max(1, s.Parallel))
 	for i, one := range s.Scenarios {
 		group.Go(func() (err error) {
-			results[i], err = s.Judge(ctx, one, folder, terminal)
+			if unfit.Load() {
+				results[i].Verdict = leftOut
+			} else if results[i], err = s.Judge(ctx, one, folder, terminal); IsUnfit(err) {
+				unfit.Store(true)
+			}
 			return err
 		})
 	}

@@ -38,7 +38,7 @@ func (v Variant) Spelled(name string) string {
 	return shell.Join(words...)
 }
 
-// FindSystem is like the function of that name, but with --tests the file needs no client.
+// FindSystem is like the function of that name, but with --tests or --suite the file needs no client.
 func (v Variant) FindSystem(arg string) (*system.System, error) {
 	if len(v.Files) > 0 {
 		return v.loadCompose(v.Files...)
@@ -99,7 +99,7 @@ func (v Variant) parseSystem(file string, text []byte) (*system.System, error) {
 	if len(v.Profiles)+len(v.EnvFiles)+len(v.Without) > 0 {
 		return nil, shell.Usage("--profile, --env-file and --without are for compose files, and %s is a system file: leave them out", file)
 	}
-	s, err := system.ParseWithTests(file, text, tests)
+	s, err := system.ParseWithSuite(file, text, tests, v.Suite)
 	if err != nil {
 		return nil, shell.Usage("mistakes in a system file:\n%w", err)
 	}

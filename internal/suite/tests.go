@@ -53,3 +53,6 @@ func (s *Suite) lacksTemplate(name string) []string {
 	}
 	return []string{fmt.Sprintf("the template %s (its tests have %s)", name, strings.Join(s.Templates, ", "))}
 }
+
+// IsUnfit reports whether an error says that the command of --suite fails without faults. Its text has the remedy.
+func IsUnfit(err error) bool { return composer.IsUnfitSuite(err) }

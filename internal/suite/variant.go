@@ -24,6 +24,7 @@ type Variant struct {
 	MustFail []string
 	Workload string
 	Tests    string   // a folder with test commands
+	Suite    string   // see system.Tests.Suite
 	Load     []string // archives and OCI folders with images
 	Profiles []string // of a compose file
 	EnvFiles []string // with the variables of a compose file
@@ -41,6 +42,7 @@ func (v Variant) Apply(sys *system.System) error {
 	} else if tests != "" {
 		sys.UseTests(tests)
 	}
+	sys.Tests.Suite = cmp.Or(v.Suite, sys.Tests.Suite)
 	for _, setting := range v.Client {
 		var err error
 		if sys.Client, err = sys.Client.With(setting); err != nil {
@@ -170,6 +172,9 @@ func (v Variant) flags() string {
 	}
 	if v.Workload != "" {
 		text.WriteString(" --workload " + shell.Quote(v.Workload))
+	}
+	if v.Suite != "" {
+		text.WriteString(" --suite " + shell.Quote(v.Suite))
 	}
 	if v.Tests != "" {
 		text.WriteString(" --tests " + shell.Quote(v.Tests))

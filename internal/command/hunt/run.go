@@ -112,6 +112,9 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	if need := f.suite.Needs.Found(); need != nil {
 		fmt.Fprintln(out, need)
 	}
+	if suite.IsUnfit(err) {
+		return "", shell.Usage("%w", err)
+	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, hunt.ErrNoService) {
 		if o.Drawer.System.Traits().Generated {
 			return "", shell.Usage("%w: correct the program, or choose another --workload", err)

@@ -11,6 +11,7 @@ import (
 
 	"whitewater/internal/runfolder"
 	"whitewater/internal/secret"
+	"whitewater/internal/shell"
 	"whitewater/internal/suite"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
@@ -76,6 +77,9 @@ func try(ctx context.Context, s *suite.Suite, rows *printer, dir string, disks b
 	if need, ok := errors.AsType[*runfolder.NeedError](rejected); ok {
 		t, folder, refused, err = try(ctx, s, rows, dir, false)
 		return t.WithoutDisks(need), folder, refused, err
+	}
+	if suite.IsUnfit(rejected) {
+		return nil, nil, false, shell.Usage("%w", rejected)
 	}
 	if _, refused = errors.AsType[*cluster.SettingsError](rejected); rejected != nil && !refused {
 		return nil, nil, false, rejected

@@ -36,13 +36,16 @@ func (r *run) testCommand(c runfolder.Command) Row {
 			return Row{Name: row.Name, Result: Fails, Seen: "it cannot be started: " + cmp.Or(x.Said, x.How), Advice: "install what it needs, or correct it"}
 		}
 	}
+	doubted := c.Suite && slices.ContainsFunc(r.findings, func(f check.Finding) bool { return f.Place.Code == row.Name && f.Verdict == check.Unknown })
 	switch bad := r.take(func(f check.Finding) bool { return f.Kind == check.KindCommand && f.Place.Code == row.Name }); {
-	case bad != "" && ends[runfolder.Failed]+ends[runfolder.Hung] == 0:
+	case bad != "" && ends[runfolder.Failed]+ends[runfolder.Hung] == 0, doubted:
 		row.Result, row.Seen = Unknown, bad
 	case bad != "":
 		if row.Result, row.Seen = Fails, bad; ends[runfolder.Failed] > 0 && (c.Kind.Drives() || c.Kind == runfolder.Anytime) {
 			row.Advice = "it runs during faults, so it must exit with 0 if a node merely does not answer"
 		}
+	case c.Suite && c.Kind.Drives() && len(own) > 0:
+		row.Seen = fmt.Sprintf("%d of %d runs passed; it may fail during faults", ends[runfolder.Succeeded], len(own))
 	case ends[runfolder.Succeeded] > 0:
 		row.Seen = fmt.Sprintf("%d of %d starts succeeded", ends[runfolder.Succeeded], len(own))
 		if ends[runfolder.Killed] > 0 {
@@ -53,5 +56,14 @@ func (r *run) testCommand(c runfolder.Command) Row {
 	default:
 		row.Result, row.Seen = Untried, "it did not run, because another command or the run did not end well"
 	}
+	if row.Result == Works && c.Kind.Drives() && r.onlyRefused() {
+		row.Result, row.Seen = Unknown, row.Seen+", but no request was served"
+	}
 	return row
+}
+
+// onlyRefused reports whether the judge doubts the commands, and all requests of the drivers were refused.
+func (r *run) onlyRefused() bool {
+	return len(r.commands.Load) > 0 && !slices.ContainsFunc(r.commands.Load, func(p runfolder.LoadPeriod) bool { return p.Heard() > 0 }) &&
+		slices.ContainsFunc(r.findings, func(f check.Finding) bool { return f.Check == plan.FindCommand && f.Verdict == check.Unknown })
 }

@@ -23,6 +23,10 @@ type Drivers interface {
 	Driven() int
 	// AwaitDriven waits until more than n have succeeded, or the context ends. It returns at once if none is repeated.
 	AwaitDriven(ctx context.Context, n int)
+	// Served returns how many of their requests are known to have been served.
+	Served() int
+	// AwaitService waits while their requests are refused, or until the context ends.
+	AwaitService(context.Context)
 }
 
 // Loads returns the clients and the drivers, as far as the run has them.
@@ -41,20 +45,49 @@ func (s *Stage) MarkLoad() {
 	if s.Load != nil {
 		s.Mark.OK = s.Load.Stats().Total.OK
 	} else if s.Drivers != nil {
-		s.Mark.OK = s.Drivers.Driven()
+		s.Mark.OK, s.Mark.Driven = s.Drivers.Served(), s.Drivers.Driven()
 	}
 }
 
-// AwaitDrivers stands for a wait for n operations in a run without clients, because nobody knows how many operations a driver makes. It
-// lasts as long as they would take at the scenario's rate, and a little longer if no driver has ended in that time. It always ends
-// before "within". The time since the mark does not count, because a restart may have taken all of it.
+// AwaitDrivers waits for n served requests in a run without clients. Drivers keep no rate, so it lasts at least as long as n operations
+// would take at the scenario's. They may also be slow or invisible, so it settles for fewer once a driver has ended. It always ends before
+// "within". The time since the mark does not count, because a restart may have taken all of it.
 func (s *Stage) AwaitDrivers(ctx context.Context, n int, within time.Duration) error {
+	const longestCount = 3 * time.Second
 	long := time.Duration(min(float64(n)/s.Rate, within.Seconds()/2) * float64(time.Second))
-	if err := sleep.For(ctx, long); err != nil || s.Drivers == nil {
-		return err
+	if s.Drivers == nil {
+		return sleep.For(ctx, long)
 	}
-	longer, cancel := context.WithTimeout(ctx, within/4)
+	limited, cancel := context.WithTimeout(ctx, within*3/4)
 	defer cancel()
-	s.Drivers.AwaitDriven(longer, s.Mark.OK)
+	most := long + longestCount
+	if s.Lenient { // a hunt gains more from further faults
+		most = min(most, 2*long)
+	}
+	if s.countServed(limited, n, long, most) {
+		return ctx.Err()
+	}
+	longer, cancel := context.WithTimeout(limited, within/4)
+	defer cancel()
+	s.Drivers.AwaitDriven(longer, s.Mark.Driven)
+	if s.Drivers.Served() == s.Mark.OK && len(s.Ledger.Open()) == 0 { // the system may be warming up
+		if s.Drivers.AwaitService(limited); s.Drivers.Served() > s.Mark.OK {
+			s.countServed(limited, n, long, most)
+		}
+	}
 	return ctx.Err()
+}
+
+// countServed waits for "least", and then for n served requests since the mark, while their pace promises them within "most". It reports
+// whether they have come.
+func (s *Stage) countServed(ctx context.Context, n int, least, most time.Duration) bool {
+	const poll = 10 * time.Millisecond
+	began, before := time.Now(), s.Drivers.Served()
+	needed := s.Mark.OK + n - before
+	for pause := least; sleep.For(ctx, pause) == nil; pause = poll {
+		if got := s.Drivers.Served() - before; got >= needed || float64(got)/float64(needed) < time.Since(began).Seconds()/most.Seconds() {
+			return got >= needed
+		}
+	}
+	return false
 }

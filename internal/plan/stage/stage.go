@@ -51,6 +51,7 @@ type Stage struct {
 // Mark is the baseline from which an await counts operations, terms and so on.
 type Mark struct {
 	OK       int // operations acknowledged or, without clients, drivers that have succeeded
+	Driven   int // drivers that had succeeded
 	Snapshot cluster.Snapshot
 	Printed  map[string]int64 // the size of each output of a node, by its path
 }

@@ -155,7 +155,7 @@ func (s *System) hasPeers() bool {
 
 // hasClientFaults is false if all load comes from within services, where only the faults between nodes reach it.
 func (s *System) hasClientFaults() bool {
-	return s.Network().Has(network.ClientFaults) && !s.Traits().Piped && (s.hasClients() || s.Tests.Folder != "")
+	return s.Network().Has(network.ClientFaults) && !s.Traits().Piped && (s.hasClients() || s.Tests.Folder != "" || s.Tests.Suite != "")
 }
 
 func (s *System) hasData() bool {

@@ -85,6 +85,9 @@ func (s *System) NeedsMachines() string {
 	if i := slices.IndexFunc(s.Roles, func(r Role) bool { return r.Hostname+r.ContainerName != "" || len(r.Aliases)+len(r.Networks) > 0 }); i >= 0 {
 		return "the service " + s.Roles[i].Name + " has a host name of its own"
 	}
+	if s.Tests.Suite != "" && slices.ContainsFunc(s.Roles, func(r Role) bool { return len(r.Publish) > 0 }) {
+		return "its suite calls published ports"
+	}
 	return ""
 }
 

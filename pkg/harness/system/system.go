@@ -197,7 +197,19 @@ func Parse(name string, text []byte) (*System, error) { return ParseWithTests(na
 // ParseWithTests is like [Parse] for a system that gets the test commands in a folder, so that its file needs no client. The path must be
 // absolute, or "" for the tests that the file names.
 func ParseWithTests(name string, text []byte, tests string) (*System, error) {
-	return parse(name, tests, func(s *System, validate func(yamlfile.Value)) error { return yamlfile.Parse(name, text, s, validate) })
+	return ParseWithSuite(name, text, tests, "")
+}
+
+// ParseWithSuite is like [ParseWithTests], and also replaces [Tests.Suite] unless "suite" is empty.
+func ParseWithSuite(name string, text []byte, tests, suite string) (*System, error) {
+	return parse(name, tests, func(s *System, validate func(yamlfile.Value)) error {
+		return yamlfile.Parse(name, text, s, func(v yamlfile.Value) {
+			if suite != "" {
+				s.Tests.Suite = suite
+			}
+			validate(v)
+		})
+	})
 }
 
 func parse(name, tests string, read func(*System, func(yamlfile.Value)) error) (*System, error) {

@@ -30,6 +30,8 @@ type Tests struct {
 	Alone bool `yaml:"alone"`
 	// Destructive means that a last check may destroy data, so that a run has only one eventually_ or finally_ command.
 	Destructive bool `yaml:"destructive"`
+	// Suite is a line for the shell that runs existing tests. It must pass before and after the faults, and is the load during them.
+	Suite string `yaml:"suite"`
 }
 
 const (
@@ -72,7 +74,9 @@ func (s *System) hasClients() bool {
 	return !s.hasTests() || !s.Tests.Alone
 }
 
-func (s *System) hasTests() bool { return s.Tests.Folder != "" || len(s.Tests.Services) > 0 }
+func (s *System) hasTests() bool {
+	return s.Tests.Folder != "" || s.Tests.Suite != "" || len(s.Tests.Services) > 0
+}
 
 // OnlyHealth says what a pass means for a system that has the ability [NoLoad].
 const OnlyHealth = "without tests, checked only that nothing crashes and that every service becomes healthy again"
@@ -82,7 +86,7 @@ var variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 // validateLoad checks the keys client and tests, of which a system file needs at least one.
 func validateLoad(s *System, file yamlfile.Value) {
 	v := file.At("tests")
-	if file.At("client").Given() || s.Tests.Folder == "" && !v.Given() && !s.Compose {
+	if file.At("client").Given() || !s.hasTests() && !v.Given() && !s.Compose {
 		s.Client.Validate(file.At("client"))
 	}
 	if !v.Given() {

@@ -79,7 +79,9 @@ func (r *reader) command(of runfolder.Command, all []runfolder.Execution) Comman
 		r.run.missing("The timeline shows only 1 in %d of the successful runs of %s.", every, of)
 	}
 	var words []string
-	for _, outcome := range []runfolder.Outcome{runfolder.Succeeded, runfolder.Failed, runfolder.Hung, runfolder.Killed, runfolder.NoMemory, runfolder.NotStarted} {
+	for _, outcome := range []runfolder.Outcome{
+		runfolder.Succeeded, runfolder.Failed, runfolder.Tolerated, runfolder.Hung, runfolder.Killed, runfolder.NoMemory, runfolder.NotStarted,
+	} {
 		if counts[outcome] > 0 {
 			words = append(words, endingOf(string(outcome))+" "+count(counts[outcome], "time"))
 		}
@@ -92,6 +94,7 @@ func (r *reader) command(of runfolder.Command, all []runfolder.Execution) Comman
 func endingOf(outcome string) string {
 	return cmp.Or(map[runfolder.Outcome]string{
 		runfolder.Killed: "was killed by the harness", runfolder.NotStarted: "could not be started", runfolder.NoMemory: "ran out of memory",
+		runfolder.Tolerated: "had an allowed failure",
 	}[runfolder.Outcome(outcome)], outcome)
 }
 

@@ -30,11 +30,12 @@ func main() {
 	}
 }
 
+// migrate can run again after it has failed halfway.
 func migrate() error {
-	if err := execute(time.Minute, `CREATE TABLE orders (cart text NOT NULL, key text UNIQUE, booked bool NOT NULL DEFAULT false)`); err != nil {
+	if err := execute(time.Minute, `CREATE TABLE IF NOT EXISTS orders (cart text NOT NULL, key text UNIQUE, booked bool NOT NULL DEFAULT false)`); err != nil {
 		return err
 	}
-	return execute(time.Minute, `CREATE TABLE bookings (cart text NOT NULL)`)
+	return execute(time.Minute, `CREATE TABLE IF NOT EXISTS bookings (cart text NOT NULL)`)
 }
 
 // serve takes orders. A client that gets no answer cannot know whether its order was taken, so it sends the same key again.

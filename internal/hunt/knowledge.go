@@ -31,7 +31,7 @@ type knowledge struct {
 
 	functions functions
 	requests  requests
-	drawn     bool // any plan
+	plans     int // that were drawn
 
 	effects  map[string]bool // see draw.Known
 	declared map[string]bool // the keys of properties
@@ -141,7 +141,7 @@ func (k *knowledge) recall(run huntfolder.Run) {
 
 // aimed counts the points and the requests at which a plan aims.
 func (k *knowledge) aimed(p *plan.Plan) {
-	k.drawn = true
+	k.plans++
 	plan.Walk(p.Timeline, func(st *plan.Step) {
 		switch f := st.Action.(type) {
 		case *fault.Failpoint:
@@ -163,6 +163,6 @@ func (k *knowledge) known() draw.Known {
 	return draw.Known{
 		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
 		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
-		First: !k.drawn, Aims: k.requests.aims, Timeouts: k.requests.timeouts,
+		Number: k.plans + 1, Aims: k.requests.aims, Timeouts: k.requests.timeouts,
 	}
 }

@@ -40,7 +40,7 @@ type Known struct {
 	Functions    stage.Functions
 	SurveyChance float64 // that a plan looks which functions run
 
-	First    bool // no plan has been drawn before
+	Number   int // of the plan in its hunt, from 1
 	Aims     []Aim
 	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
 }

@@ -32,14 +32,25 @@ func atRequests() move {
 	return move{fault: check.FaultRequest, Move: stage.Move{Needs: []system.Ability{system.Services, system.Packets}}}
 }
 
-// choosesRequests decides whether a plan consists of faults at requests. Most do, until each aim has had its turn.
+// choosesRequests decides whether a plan consists of faults at requests. They find most at first, when they meet each client for the first
+// time. Later they must leave room for the faults of disks and clocks.
 func (t *timeline) choosesRequests(d stage.Dice) bool {
-	chance := 0.3
-	if slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.wear() < 2 }) {
-		chance = 0.8
+	const firstPlans = 10
+	switch number := t.known.Number; {
+	case t.drawer.whyNot(atRequests()) != "":
+		return false
+	case len(t.style.having(func(m move) bool { return m.fault != "" })) == 0:
+		return true
+	case !t.drawer.scope.Unlike:
+		return false
+	case len(t.known.Aims) == 0:
+		return number == 1
+	case number <= firstPlans:
+		return number%5 != 2
+	case slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.Planned+a.Hit == 0 }):
+		return d.Chance(0.6)
 	}
-	onlyThese := t.drawer.whyNot(atRequests()) == "" && len(t.style.having(func(m move) bool { return m.fault != "" })) == 0
-	return onlyThese || t.drawer.scope.Unlike && (len(t.known.Aims) > 0 && d.Chance(chance) || t.known.First && t.drawer.whyNot(atRequests()) == "")
+	return d.Chance(0.3)
 }
 
 // learnRequests is a short and calm plan. One fault follows, because a run without any would prove nothing.
@@ -75,11 +86,11 @@ func (t *timeline) failRequests() {
 	some := func(most int, actions ...request.Action) []fault.Request {
 		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool { return !a.FirstStart && a.Then.Is(actions...) }))
 	}
-	t.addRequests("pauses", some(2, request.PauseCaller, request.PauseCallee), 4*time.Second)
+	t.addRequests("pauses", some(3, request.PauseCaller, request.PauseCallee), 8*time.Second)
 	t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
 	t.addRequests("holds", some(12, request.HoldReply, request.Hold), 2*time.Second)
 	t.addRequests("losses", t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
-	t.addRequests("waits", some(20, request.LateReply, request.Late, request.LeaveDead), 3*t.timeoutOf(""))
+	t.addRequests("waits", some(20, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
 	t.await(&step.Await{Ops: 20}, 3)
 }
 

@@ -36,7 +36,7 @@ func runnable(doctor string) map[string][]need {
 	compose := filesOf("docs/guides/compose.md")
 	return map[string][]need{
 		"README.md":                       nil,
-		"docs/getting-started.md":         {python, postgres, program("curl"), disks},
+		"docs/getting-started.md":         {python, postgres, program("curl"), machines, disks},
 		"docs/raftnode/raftnode.md":       nil,
 		"docs/raftnode/operations.md":     nil,
 		"docs/guides/assertions.md":       {python, machines},

@@ -26,9 +26,15 @@ var (
 		`|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|READONLY|MISCONF|OOM|NOREPLICAS|NOAUTH|WRONGPASS|MOVED|ASK)$`)
 	// exists matches the errors for something that is there already.
 	exists = regexp.MustCompile(`^(409|412|grpc 6|23505|42P0[47]|1007|1050|1062|BUSYGROUP)$`)
+	// missing matches the answers for something that is not there.
+	missing = regexp.MustCompile(`^(404|410|grpc 5|42P01|1146|NOGROUP|` + request.Empty + `)$`)
+	// denied matches the errors with which a working server turns one caller away.
+	denied = regexp.MustCompile(`^(401|429|grpc (8|16)|28...|1045|NOAUTH|WRONGPASS)$`)
+	// reads matches the names of requests that change nothing.
+	reads = regexp.MustCompile(`^(([HM]|HM)?GET|HEAD|OPTIONS|SELECT|SHOW|HGETALL|EXISTS|KEYS|[HSZ]?SCAN|[LXZ]RANGE|[HLX]LEN|[SZ]CARD|SMEMBERS|TTL)( [^;]*)?$`)
 	// prepares matches the protocol and the name of what clients send around their work.
 	prepares = regexp.MustCompile(`(?i)^(redis (HELLO|AUTH|CLIENT|SELECT|PING|COMMAND|INFO|CLUSTER|MULTI|QUIT)` +
-		`|(postgres|mysql) (login|prepare|ping|SET|USE|BEGIN|START|ROLLBACK|DISCARD))\b`)
+		`|(postgres|mysql) (login|prepare|ping|SET|USE|BEGIN|START|ROLLBACK|DISCARD))\b[^;]*$`)
 )
 
 // answerTo classifies a request. "first" says that it is the first of its connection: such a turn may be a handshake.
@@ -49,6 +55,11 @@ func answerTo(r request.Record, first bool) answer {
 		return preamble
 	}
 	return served
+}
+
+// mayWrite reports whether a request may change data.
+func mayWrite(r request.Record) bool {
+	return r.Name != request.Connect && !reads.MatchString(r.Name) && !prepares.MatchString(r.Protocol+" "+r.Name)
 }
 
 // describe says how a request has ended, as in "`POST /jobs` to api got 503".

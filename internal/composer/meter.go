@@ -19,6 +19,7 @@ type meter struct {
 	mu          sync.Mutex // guards the fields below
 	total       runfolder.Answers
 	refusedAt   time.Time // zero unless the last request was refused
+	greeted     bool      // a preamble has succeeded since then
 	reporting   bool      // a command has touched the file, so turns no longer count
 	read        int64     // bytes of the file
 	connections [4096]int // the latest that have had a request, each plus 1
@@ -35,29 +36,47 @@ func (m *meter) create() error {
 func (m *meter) observe(r request.Record) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.reporting && r.IsTurn() {
+	known := &m.connections[r.Connection%len(m.connections)]
+	got := answerTo(r, *known != r.Connection+1)
+	if m.countWrite(r, got); m.reporting && r.IsTurn() {
 		return
 	}
-	known := &m.connections[r.Connection%len(m.connections)]
-	switch answerTo(r, *known != r.Connection+1) {
+	switch got {
 	case served:
 		m.total.Served++
 		if m.refusedAt = (time.Time{}); exists.MatchString(r.Status) {
 			m.total.Conflicts++
+		} else if missing.MatchString(r.Status) {
+			m.total.Missing++
 		}
 	case unclear:
 		m.total.Unclear++
 		m.refusedAt = time.Time{}
+	case preamble:
+		m.greeted = true
 	case refused:
-		m.refuse(describe(r))
+		if m.refuse(describe(r)); denied.MatchString(r.Status) {
+			m.total.Denied++
+		}
 	}
 	*known = r.Connection + 1
+}
+
+// countWrite must be called with the lock.
+func (m *meter) countWrite(r request.Record, got answer) {
+	switch {
+	case !mayWrite(r):
+	case r.Outcome == request.OK:
+		m.total.Writes++
+	case got != served && (r.Arrived || r.Replied != 0) && !denied.MatchString(r.Status):
+		m.total.MaybeWrites++
+	}
 }
 
 // refuse must be called with the lock.
 func (m *meter) refuse(how string) {
 	m.total.Refused++
-	m.total.Refusal, m.refusedAt = how, time.Now()
+	m.total.Refusal, m.refusedAt, m.greeted = how, time.Now(), false
 }
 
 // driverEnded counts a refusal if commands report their successes, and there was none while a driver ran.
@@ -70,12 +89,12 @@ func (m *meter) driverEnded(c runfolder.Command, meanwhile runfolder.Answers) {
 }
 
 // isRefused reports whether the last request was refused. Load that has never been seen to be served may be invisible, so then only a
-// recent refusal counts.
+// recent refusal counts. So it is for drivers that only ping.
 func (m *meter) isRefused() bool {
 	const recent = 2 * time.Second
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return !m.refusedAt.IsZero() && (m.total.Served > 0 || time.Since(m.refusedAt) < recent)
+	return !m.refusedAt.IsZero() && (m.total.Served > 0 && !m.greeted || time.Since(m.refusedAt) < recent)
 }
 
 // answers returns the counts so far.

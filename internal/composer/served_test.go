@@ -14,22 +14,23 @@ func asked(protocol, name string, outcome request.Outcome, status string) reques
 }
 
 func TestAnswerTo(t *testing.T) {
-	for r, want := range map[request.Record]answer{
-		asked("http", "GET /", request.Error, "404"):               served,
-		asked("http", "GET /", request.Error, "429"):               refused,
-		asked("http", "GET /", request.Error, "503"):               refused,
-		asked("http", "GET /", request.Closed, "200"):              refused,
-		asked("redis", "GET", request.Error, "LOADING"):            refused,
-		asked("redis", "SET a", request.OK, ""):                    served,
-		asked("redis", "HELLO", request.OK, ""):                    preamble,
-		asked("postgres", "login", request.OK, ""):                 preamble,
-		asked("postgres", "login", request.Error, "3D000"):         refused,
-		asked("postgres", "COMMIT", request.Error, "40001"):        served,
-		asked(request.TCP, request.Connect, request.Closed, ""):    refused,
-		asked(request.TCP, request.Turn(9), request.OK, ""):        unclear,
-		asked(request.TCP, request.Turn(9), request.Abandoned, ""): unclear,
+	for r, want := range map[*request.Record]answer{
+		new(asked("http", "GET /", request.Error, "404")):               served,
+		new(asked("http", "GET /", request.Error, "429")):               refused,
+		new(asked("http", "GET /", request.Error, "503")):               refused,
+		new(asked("http", "GET /", request.Closed, "200")):              refused,
+		new(asked("redis", "GET", request.Error, "LOADING")):            refused,
+		new(asked("redis", "SET a", request.OK, "")):                    served,
+		new(asked("postgres", "BEGIN; UPDATE t", request.OK, "")):       served,
+		new(asked("redis", "HELLO", request.OK, "")):                    preamble,
+		new(asked("postgres", "login", request.OK, "")):                 preamble,
+		new(asked("postgres", "login", request.Error, "3D000")):         refused,
+		new(asked("postgres", "COMMIT", request.Error, "40001")):        served,
+		new(asked(request.TCP, request.Connect, request.Closed, "")):    refused,
+		new(asked(request.TCP, request.Turn(9), request.OK, "")):        unclear,
+		new(asked(request.TCP, request.Turn(9), request.Abandoned, "")): unclear,
 	} {
-		if got := answerTo(r, true); got != want {
+		if got := answerTo(*r, true); got != want {
 			t.Errorf("%+v: got %d, want %d", r, got, want)
 		}
 	}
@@ -62,4 +63,24 @@ func TestServed_WaitsInVainOnlyOnce(t *testing.T) {
 		t.Error("it has not waited")
 	}
 	b.AwaitService(t.Context())
+}
+
+func TestServed_PingEndsAnOldRefusal(t *testing.T) {
+	m := meter{total: runfolder.Answers{Served: 1}, refusedAt: time.Now().Add(-time.Minute)}
+	if m.observe(asked("redis", "PING", request.OK, "")); m.isRefused() {
+		t.Error("it still counts as refused")
+	}
+}
+
+func TestServed_CountsWrites(t *testing.T) {
+	var m meter
+	m.observe(asked("http", "GET /", request.OK, "200"))
+	m.observe(asked("redis", "HELLO", request.OK, ""))
+	m.observe(asked("redis", "GETDEL a", request.OK, ""))
+	m.observe(asked("http", "DELETE /", request.Error, "404"))
+	m.observe(asked("http", "POST /", request.Error, "401"))
+	m.observe(asked("http", "POST /", request.Closed, "200"))
+	if a := m.total; a.Writes != 1 || a.MaybeWrites != 1 || a.Missing != 1 || a.Denied != 1 {
+		t.Errorf("%+v", a)
+	}
 }

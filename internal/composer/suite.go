@@ -37,7 +37,7 @@ func (c *Composer) recordFailure(x runfolder.Execution) {
 }
 
 // TrySuite returns an error unless the suite, if any, passes twice: one that cannot be repeated would fail after any fault. It waits for a
-// system that still refuses requests. "limit" is for one run.
+// system that still refuses requests, or lacks data. "limit" is for one run.
 func (c *Composer) TrySuite(ctx context.Context, limit time.Duration) error {
 	if c.o.Suite == "" {
 		return nil
@@ -45,7 +45,7 @@ func (c *Composer) TrySuite(ctx context.Context, limit time.Duration) error {
 	run := func() runfolder.Execution { return c.runSuite(ctx, runfolder.First, limit, hungError(limit)) }
 	began := time.Now()
 	x := run()
-	for x.Outcome == runfolder.Tolerated && x.Answers.Refused > 0 && time.Since(began) < c.o.Recovery && sleep.For(ctx, suitePause) == nil {
+	for x.Outcome == runfolder.Tolerated && x.Answers.Refused+x.Answers.Missing > 0 && time.Since(began) < c.o.Recovery && sleep.For(ctx, suitePause) == nil {
 		x = run()
 	}
 	what, remedy := "it did not", "correct the suite, or the ports that the services publish"

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/composer"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/plan"
@@ -221,6 +222,9 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 		try := int(tries.Add(1))
 		run := runfolder.Folder{Dir: filepath.Join(work, fmt.Sprint(try))}
 		result, err := h.o.Run(ctx, p, seedOf(seedOf(h.o.Folder.Manifest.Seed, f.Run), try), run.Dir)
+		if composer.IsUnfitSuite(err) { // it has passed before, so it is only flaky
+			return shrink.Outcome{}, os.RemoveAll(run.Dir)
+		}
 		outcome := h.outcomeOf(result, f, run.Dir)
 		if err != nil || !outcome.Failed {
 			return outcome, errors.Join(err, os.RemoveAll(run.Dir))

@@ -15,7 +15,7 @@ func suiteRun(t *testing.T, during, after runfolder.Execution) *run {
 	r := completed(t, &plan.Plan{})
 	r.system, r.course.Start = &system.System{Machines: true, Tests: system.Tests{Suite: "pytest"}}, 3
 	r.course.Faults = []check.Fault{{From: 1, To: 2}, {From: 10e9, To: 15e9}}
-	before := runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), Outcome: runfolder.Succeeded, Answers: runfolder.Answers{Conflicts: 1}}
+	before := runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), Outcome: runfolder.Succeeded, Answers: runfolder.Answers{Served: 3, Writes: 2, Conflicts: 1}}
 	during.Command, after.Command, after.To = runfolder.SuiteCommand(runfolder.ParallelDriver), runfolder.SuiteCommand(runfolder.Eventually), 30e9
 	r.commands.Chosen, r.commands.Executions = []runfolder.Command{during.Command, after.Command}, []runfolder.Execution{before, during, after}
 	return r
@@ -68,6 +68,43 @@ func TestCommands_SuiteVerdicts(t *testing.T) {
 	} {
 		if got := suiteRun(t, c.during, c.after).judgeCommands(nil)[0]; got.Verdict != c.want {
 			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}
+
+func TestCommands_SuiteLeftovers(t *testing.T) {
+	type a = runfolder.Answers
+	const failed, passed = runfolder.Tolerated, runfolder.Succeeded
+	for name, c := range map[string]struct {
+		outcome       runfolder.Outcome
+		during, after a
+		want          check.Verdict
+	}{
+		"wrote nothing":      {failed, a{Refused: 1}, a{Writes: 1}, check.Fail},
+		"wrote all":          {failed, a{Writes: 2}, a{}, check.Fail},
+		"did not clean up":   {failed, a{Writes: 1}, a{Writes: 1}, check.Unknown},
+		"lost a reply":       {failed, a{MaybeWrites: 1}, a{}, check.Unknown},
+		"repeated a write":   {passed, a{Writes: 2, MaybeWrites: 1}, a{}, check.Unknown},
+		"missed data before": {failed, a{Writes: 1, Missing: 1}, a{Writes: 1, Missing: 1}, check.Fail},
+		"stays down":         {failed, a{Writes: 1}, a{Refused: 1}, check.Fail},
+		"changed a password": {failed, a{Writes: 1}, a{Refused: 1, Denied: 1}, check.Unknown},
+		"lost its user":      {failed, a{}, a{Refused: 1, Denied: 1, Refusal: "api got 401"}, check.Fail},
+		"rate limit":         {failed, a{}, a{Refused: 1, Denied: 1, Refusal: "api got 429"}, check.Unknown},
+	} {
+		r := suiteRun(t, runfolder.Execution{Outcome: c.outcome, To: 12e9, Answers: c.during}, runfolder.Execution{Outcome: runfolder.Failed, Answers: c.after})
+		if got := r.judgeCommands(nil)[0]; got.Verdict != c.want {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}
+
+func TestCommands_SuiteAfterAFaultInTheStart(t *testing.T) {
+	for got, want := range map[runfolder.Answers]check.Verdict{{Refused: 1}: check.Fail, {Served: 1, Missing: 1}: check.Fail, {}: check.Unknown} {
+		r := suiteRun(t, runfolder.Execution{}, runfolder.Execution{})
+		r.plan.BestEffort = true
+		r.commands.Executions = []runfolder.Execution{{Command: runfolder.SuiteCommand(runfolder.First), Outcome: runfolder.Failed, To: 5, Answers: got}}
+		if f := r.judgeCommands(nil)[0]; f.Verdict != want {
+			t.Errorf("%+v: %+v", got, f)
 		}
 	}
 }

@@ -7,6 +7,11 @@ type Answers struct {
 	Unclear   int    `json:"unclear,omitempty"`   // they may have been served
 	Refused   int    `json:"refused,omitempty"`
 	Refusal   string `json:"refusal,omitempty"` // describes the last
+
+	Missing     int `json:"missing,omitempty"`      // of those served: nothing was found
+	Denied      int `json:"denied,omitempty"`       // of those refused: because of the caller's login or pace
+	Writes      int `json:"writes,omitempty"`       // they have succeeded, and are not known to be reads
+	MaybeWrites int `json:"maybe_writes,omitempty"` // they have arrived, but may or may not have been carried out
 }
 
 // Heard returns how many requests were served, or may have been.
@@ -17,7 +22,10 @@ func (a Answers) Since(b Answers) Answers {
 	if a.Refused == b.Refused {
 		a.Refusal = ""
 	}
-	return Answers{a.Served - b.Served, a.Conflicts - b.Conflicts, a.Unclear - b.Unclear, a.Refused - b.Refused, a.Refusal}
+	return Answers{
+		a.Served - b.Served, a.Conflicts - b.Conflicts, a.Unclear - b.Unclear, a.Refused - b.Refused, a.Refusal,
+		a.Missing - b.Missing, a.Denied - b.Denied, a.Writes - b.Writes, a.MaybeWrites - b.MaybeWrites,
+	}
 }
 
 // LoadPeriod has the answers of a time in which the drivers ran.

@@ -25,13 +25,16 @@ func (d Drawer) Aims(totals []request.Total, completed []string) (all []request.
 	if d.whyNot(atRequests()) != "" {
 		return nil
 	}
+	isJob := func(service string) bool {
+		return d.System.Roles.Named(service).Once || slices.Contains(completed, service)
+	}
 	for _, t := range totals {
 		for _, then := range request.Actions() {
 			a := request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name, Then: then}
-			if t.Protocol == "" || then == request.Refuse && t.IsTurn() || !d.isFair(a) {
+			if t.Protocol == "" || then == request.Refuse && t.IsTurn() || !d.isFair(a) || then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To) {
 				continue
 			}
-			job := d.System.Roles.Named(a.From).Once || slices.Contains(completed, a.From)
+			job := isJob(a.From)
 			if !job && (t.Timeline.Others > 0 || t.Timeline.Empty > 0 && !then.AtReply()) {
 				all = append(all, a)
 			}
@@ -40,13 +43,30 @@ func (d Drawer) Aims(totals []request.Total, completed []string) (all []request.
 				empty.Empty = true
 				all = append(all, empty)
 			}
-			if a.FirstStart = true; t.Start != (request.Served{}) && a.From != selector.Clients &&
+			if a.FirstStart = true; t.Start != (request.Served{}) && d.repeatsStart(a.From) &&
 				then.Is(request.Lose, request.LoseReply, request.Refuse, request.KillCaller) {
 				all = append(all, a)
 			}
 		}
 	}
 	return all
+}
+
+// repeatsStart reports whether a service must cope with a failed request in its first start. Nobody runs a failed command of init or
+// post_start again, and the switch cannot tell its requests from those of the service.
+func (d Drawer) repeatsStart(service string) bool {
+	role := d.System.Roles.Named(service)
+	return service != selector.Clients && !role.Spared && len(d.System.Init)+len(role.Init)+len(role.PostStart) == 0
+}
+
+// sharesStack reports whether a node of a service has its network stack in common with another.
+func (d Drawer) sharesStack(service string) bool {
+	for i := range d.System.Nodes {
+		if d.System.Roles.Of(i).Name == service && d.System.SharesStack(i) {
+			return true
+		}
+	}
+	return false
 }
 
 // isFair reports whether the user has let faults do that. Clients and spared callers are not under test, so they only lose replies: the
@@ -59,9 +79,13 @@ func (d Drawer) isFair(a request.Aim) bool {
 		return false
 	case !tested(a.From) && (!tested(a.To) || !a.Then.Is(request.LoseReply, request.KillCallee)):
 		return false
+	case sys.NeedsMajority && a.From != selector.Clients: // several at once could leave no majority
+		return false
 	case !a.Then.Halts():
 		return a.Then != request.Refuse || tested(a.To)
 	case sys.NeedsMajority || !tested(a.Then.Victim(a.From, a.To)):
+		return false
+	case d.sharesStack(a.Then.Victim(a.From, a.To)): // the request may be that of another node
 		return false
 	}
 	if a.Then.Kills() {

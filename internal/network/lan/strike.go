@@ -2,6 +2,7 @@ package lan
 
 import (
 	"slices"
+	"time"
 
 	"whitewater/internal/request"
 	"whitewater/internal/request/trap"
@@ -68,7 +69,7 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 		l.write(k.from, k.to, f.withoutData())
 	case request.Refuse:
 		reply := f.acknowledgement(f.acked(), fin, m.Refusal())
-		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span()})
+		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span(), time.Now()})
 		l.showSent(k.to, k.from, reply)
 		l.write(k.from, k.to, f.reset())
 		l.write(k.to, k.from, reply)
@@ -101,16 +102,20 @@ func (b broken) take(k flow, f frame) bool {
 	return true
 }
 
+// linger is how long a refused connection accepts data. Only a reset tells a caller that never reads that its data is lost.
+const linger = time.Second
+
 // refused is a connection on which the switch has answered for the callee. It swallows the rest of the request, because a reset would
 // keep the caller from reading the answer.
 type refused struct {
 	broken
 	requests flow
 	next     uint32 // the sequence number after the answer
+	answered time.Time
 }
 
 func (r refused) take(k flow, f frame) bool {
-	if k != r.requests {
+	if k != r.requests || time.Since(r.answered) > linger {
 		return r.broken.take(k, f)
 	}
 	if f.span() > 0 {

@@ -139,3 +139,19 @@ func TestStrike_ADeadConnectionIsSilentUntilTheCallerSends(t *testing.T) {
 		t.Errorf("after a keep-alive probe: %v", err)
 	}
 }
+
+func TestStrike_ARefusedConnectionStopsAcceptingData(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it waits for a second")
+	}
+	s := startShop(t, 1, trap.Rule{Then: request.Refuse})
+	c, err := s.client.Transport.(*http.Transport).DialContext(t.Context(), "", "")
+	must(t, err)
+	defer c.Close()
+	for c.SetDeadline(time.Now().Add(linger + patience)); err == nil; {
+		_, err = io.WriteString(c, "POST /charges HTTP/1.1\r\nHost: shop\r\n\r\n")
+	}
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		t.Error("a caller that only writes never learns that the connection has ended")
+	}
+}

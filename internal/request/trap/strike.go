@@ -12,6 +12,9 @@ import (
 // afterGivingUp is how long something late still waits once the caller has given up. In this time, a retry can overtake it.
 const afterGivingUp = 400 * time.Millisecond
 
+// A caller that leaves before shortestTimeout has not waited for a reply at all, as after the last message of TLS.
+const shortestTimeout = 20 * time.Millisecond
+
 // Strike is a fault at one request. It is over after the time of its rule. Until then, an action that breaks the connection also hits
 // the caller's further requests of that name. Without a time, such an action is over at once, and any other lasts until End.
 //
@@ -51,7 +54,9 @@ func (s *Strike) count() {
 // Hit describes the request, without the names of the services.
 func (s *Strike) Hit() request.Hit {
 	hit := s.hit
-	hit.GaveUp = time.Duration(s.gaveUp.Load())
+	if waited := time.Duration(s.gaveUp.Load()); waited >= shortestTimeout {
+		hit.GaveUp = waited
+	}
 	return hit
 }
 

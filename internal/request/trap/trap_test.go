@@ -86,3 +86,12 @@ func TestTrap_AKillOverlapsWithNothing(t *testing.T) {
 		t.Error("no loss after the kill")
 	}
 }
+
+func TestStrike_LeavingAtOnceIsNoTimeout(t *testing.T) {
+	for waited, want := range map[time.Duration]time.Duration{50 * time.Microsecond: 0, time.Second: time.Second} {
+		var s Strike
+		if s.gaveUp.Store(int64(waited)); s.Hit().GaveUp != want {
+			t.Errorf("after %v: %v", waited, s.Hit().GaveUp)
+		}
+	}
+}

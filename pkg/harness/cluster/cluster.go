@@ -153,6 +153,7 @@ func (c *Cluster) startNodes(ctx context.Context) error {
 	if err := c.starter.launch(ctx, c.nodes[:c.opts.Nodes]); err != nil {
 		return err
 	}
+	c.spareSetup()
 	if err := c.Prepare(ctx, c.setUp); err != nil {
 		return err
 	}

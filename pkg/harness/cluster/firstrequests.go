@@ -77,10 +77,17 @@ func (c *Cluster) disturb(ctx context.Context, start func(context.Context) error
 	}
 	if notReady, ok := errors.AsType[*NotReadyError](err); ok {
 		return &DisturbedError{notReady}
-	} else if err != nil { // the request may have been one of an init or setup command, which nobody repeats
+	} else if err != nil { // the request may have been one of an init command, which nobody repeats
 		return fmt.Errorf("after a fault at a request of the first start: %v", err)
 	}
 	return nil
+}
+
+// spareSetup prevents further strikes if a setup follows. It is not under test, and may not bear a repetition.
+func (c *Cluster) spareSetup() {
+	if f := c.opts.FirstRequests; f != nil && f.set != nil && len(c.opts.System.Setup) > 0 {
+		f.set.Close()
+	}
 }
 
 // killCallers kills the processes that strikes wait for. Their supervisors start them again.

@@ -1,6 +1,7 @@
 package mysql
 
 import (
+	"bytes"
 	"encoding/binary"
 
 	"whitewater/internal/request"
@@ -53,4 +54,14 @@ func (k packet) status() uint32 {
 		at += 1 + map[uint32]int{0xfc: 2, 0xfd: 3, 0xfe: 8}[k.number(at, 1)]
 	}
 	return k.number(at, 2)
+}
+
+// strings returns a row of text with a space in place of each length, which could pass for a letter of the value before it.
+func (k packet) strings() []byte {
+	const null = 0xfb // a higher byte begins a value that fills the head
+	text := bytes.Clone(k.head)
+	for at := 0; at < len(text) && text[at] <= null; at += 1 + int(k.head[at]%null) {
+		text[at] = ' '
+	}
+	return text
 }

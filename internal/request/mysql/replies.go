@@ -75,7 +75,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 }
 
 // readResult returns the last packet of a result.
-func (p *parser) readResult(s *request.Stream, of request.Pending) (packet, error) {
+func (p *parser) readResult(s *request.Stream, of call) (packet, error) {
 	k, err := readUntil(s, isAny)
 	if err != nil || isOK(k) || isEOF(k) || k.kind() == failed {
 		return k, err
@@ -88,8 +88,11 @@ func (p *parser) readResult(s *request.Stream, of request.Pending) (packet, erro
 	}
 	ends := func(k packet) bool {
 		if !isEOF(k) {
-			rows++
-			of.Returns(k.head)
+			if rows++; of.command == query {
+				of.Returns(k.strings())
+			} else {
+				of.Returns(k.head)
+			}
 		}
 		return isEOF(k)
 	}

@@ -12,6 +12,7 @@ func TestName_HasNoValues(t *testing.T) {
 			"create unique index if not exists by_id on t (id)":                               "CREATE INDEX by_id",
 			"alter user alice password 'word'":                                                "ALTER",
 			"start transaction; update only t set a = 1; update t set a = 2; end;":            "BEGIN; UPDATE t; COMMIT",
+			"select /* /* a */ it's */ 'from word' from t":                                    "SELECT FROM t",
 			"-- ping": "(empty)",
 		},
 		MySQL: {"select 'a\\' from word', \"; word\" # from word\nfrom `t`": "SELECT FROM t"},

@@ -46,7 +46,7 @@ func (d Dialect) next(text string) (token, rest string) {
 	case strings.HasPrefix(text, "--"), c == '#' && d == MySQL:
 		return "", after(text, "\n")
 	case strings.HasPrefix(text, "/*"):
-		return "", after(text[2:], "*/")
+		return "", d.afterComment(text[2:])
 	case d == MySQL && (c == '\'' || c == '"'):
 		return literal, afterEscaped(text)
 	case strings.HasPrefix(text, "E'"), strings.HasPrefix(text, "e'"):
@@ -74,6 +74,18 @@ func (d Dialect) afterName(text string) string {
 		}
 	}
 	return ""
+}
+
+// afterComment cuts off the rest of a comment. Those of PostgreSQL can be nested.
+func (d Dialect) afterComment(text string) string {
+	for depth := 1; depth > 0 && text != ""; text = text[1:] {
+		if strings.HasPrefix(text, "*/") {
+			depth, text = depth-1, text[1:]
+		} else if d == PostgreSQL && strings.HasPrefix(text, "/*") {
+			depth, text = depth+1, text[1:]
+		}
+	}
+	return text
 }
 
 func after(text, end string) string {

@@ -119,6 +119,20 @@ type ignored struct{ *request.Content }
 func (ignored) Begin()                      {}
 func (ignored) End(request.Outcome, string) {}
 
+func parseAndRefuse(p request.Protocol, requests, replies string) {
+	var asked []request.Pending
+	parser := p.NewParser(func(string) request.Pending {
+		asked = append(asked, ignored{&request.Content{}})
+		return asked[len(asked)-1]
+	})
+	for side, read := range []func(*request.Stream) error{parser.ReadRequests, parser.ReadReplies} {
+		read(request.NewStream(strings.NewReader([]string{requests, replies}[side])))
+		for _, one := range asked {
+			parser.Refusal(one)
+		}
+	}
+}
+
 // The parsers are also called directly, because a watcher survives their panics.
 func FuzzParsers(f *testing.F) {
 	f.Add(post, created)
@@ -128,9 +142,10 @@ func FuzzParsers(f *testing.F) {
 	f.Add("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x02\x01\x05\x00\x00\x00\x01\x82\x84", "\x00\x00\x01\x01\x05\x00\x00\x00\x01\x88")
 	f.Fuzz(func(t *testing.T, requests, replies string) {
 		for _, p := range protocols() {
-			parser := p.NewParser(func(string) request.Pending { return ignored{&request.Content{}} })
-			parser.ReadRequests(request.NewStream(strings.NewReader(requests)))
-			parser.ReadReplies(request.NewStream(strings.NewReader(replies)))
+			parseAndRefuse(p, requests, replies)
+		}
+		for _, id := range request.Identifiers(requests) {
+			request.TokenOf([]byte(id))
 		}
 		for first := range 2 {
 			w := newNetwork().dial()
@@ -140,6 +155,11 @@ func FuzzParsers(f *testing.F) {
 			if w.Close(); w.pending != 0 {
 				t.Errorf("%d requests have no outcome", w.pending)
 			}
+			tally := request.NewTally()
+			for _, r := range w.records {
+				tally.Add(r)
+			}
+			tally.Summary()
 		}
 	})
 }

@@ -40,7 +40,7 @@ const (
 // TimedOut turns context.DeadlineExceeded into a [Late] that says what was waited for. It returns other errors unchanged.
 func TimedOut(err error, what string, within time.Duration, must bool) error {
 	if errors.Is(err, context.DeadlineExceeded) {
-		return &Late{Text: fmt.Sprintf("timed out after %v waiting for %s", within, what), MustHappen: must, Waited: within}
+		return &Late{Text: fmt.Sprintf("timed out after %v waiting for %s", within.Round(10*time.Millisecond), what), MustHappen: must, Waited: within}
 	}
 	return err
 }

@@ -18,6 +18,7 @@ type summary struct {
 	Word                                       string // the verdict for a reader
 	Class                                      string // pass, fail or unknown: its colour
 	Counts                                     string // numbers of operations by outcome, as text
+	Headline, Details                          string // the two parts of the story
 	LostTogether                               []lostTogether
 }
 
@@ -64,7 +65,22 @@ func summarize(run *view.Run) summary {
 		s.Word, s.Class = "Failed", "fail"
 	}
 	s.Counts, s.LostTogether = countOperations(run), groupLost(run.Lost)
+	s.Headline, s.Details = splitStory(run)
 	return s
+}
+
+// splitStory ends the headline of an unknown run at the last colon or semicolon that fits, because its reason can be a long chain of errors.
+// The story of a failure stays whole: it names the fault at its end.
+func splitStory(run *view.Run) (headline, details string) {
+	const longest = 160
+	if run.Verdict == check.Unknown && len(run.Story) > longest {
+		for end := longest - 1; end > 0; end-- {
+			if sign := run.Story[end : end+2]; (sign == ": " || sign == "; ") && strings.Count(run.Story[:end], "`")%2 == 0 {
+				return run.Story[:end] + ".", run.Story[end+2:]
+			}
+		}
+	}
+	return run.Story, ""
 }
 
 // countOperations returns a text such as "950 acknowledged, 12 without an answer". The harness's final reads are not counted.

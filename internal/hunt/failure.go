@@ -226,6 +226,9 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 			return shrink.Outcome{}, os.RemoveAll(run.Dir)
 		}
 		outcome := h.outcomeOf(result, f, run.Dir)
+		if outcome.Failed && h.o.Known.Match(outcome.Message) && !h.o.Known.Lists(f) { // a known bug of the same check
+			outcome = shrink.Outcome{Took: outcome.Took}
+		}
 		if err != nil || !outcome.Failed {
 			return outcome, errors.Join(err, os.RemoveAll(run.Dir))
 		}

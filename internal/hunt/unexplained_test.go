@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -75,6 +76,9 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 		t.Fatal(err)
 	}
 	ctx, o := scripted(t, folder)
+	for _, pattern := range folder.Manifest.Known {
+		o.Known = append(o.Known, regexp.MustCompile(pattern))
+	}
 	interrupt := o.Run
 	o.Drawer, o.ShrinkFor = draw.Drawer{System: sys}, time.Hour
 	kinds, _ := o.Drawer.Faults()
@@ -163,5 +167,20 @@ func TestHunt_OneMessageIsOneBug(t *testing.T) {
 	failures := huntRequests(t, folder, 6, requestBug{"a", "stuck"}, requestBug{"b", "stuck"}, requestBug{"c", "stuck"}, requestBug{"d", "stuck"})
 	if wantFailures(t, folder, "6 stuck"); len(failures) != 1 || len(failures[0].Triggers) != 3 {
 		t.Errorf("want one failure that was shrunk three times: %+v", failures)
+	}
+}
+
+func TestHunt_ShrinksNoNewBugToAKnownOne(t *testing.T) {
+	for _, name := range []string{"a", "b"} {
+		folder, bugs := newFolder(t, 1, 1), []requestBug{{name, "not paid"}}
+		for other := range strings.FieldsSeq("a b c d e") {
+			bugs = append(bugs, requestBug{other, "charged twice"})
+		}
+		if err := folder.SetKnown([]string{"twice"}); err != nil {
+			t.Fatal(err)
+		}
+		if failures := huntRequests(t, folder, 1, bugs...); len(failures) != 1 || failures[0].Triggers[0].Aims[0].Name != name {
+			t.Errorf("want one failure at %s: %+v", name, failures)
+		}
 	}
 }

@@ -13,3 +13,10 @@ func TestHeadline_RepeatsNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestHeadline_IgnoresIdentifiers(t *testing.T) {
+	const story = "Order o1df87a was charged twice in 1.5s after a fault."
+	if got := headline(story, "order oa498c was charged twice in 2s"); got != story {
+		t.Error(got)
+	}
+}

@@ -213,10 +213,13 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 	slices.SortStableFunc(s.Unknowns, func(a, b Group) int { return cmp.Compare(b.Runs, a.Runs) })
 }
 
-// headline joins the story of a failure's smallest run with the summary of its first, if that differs in more than numbers.
+// value matches a number or an identifier.
+var value = regexp.MustCompile(`[\w-]*\d[\w-]*(\.\d\w*)?`)
+
+// headline joins the story of a failure's smallest run with the summary of its first, if that differs in more than values.
 func headline(story, first string) string {
 	plain := func(text string) string {
-		return number.ReplaceAllString(strings.ToLower(strings.TrimRight(text, ".… ")), "0")
+		return value.ReplaceAllString(strings.ToLower(strings.TrimRight(text, ".… ")), "0")
 	}
 	if story == "" || strings.Contains(plain(story), plain(first)) {
 		return cmp.Or(story, first)

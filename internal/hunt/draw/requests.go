@@ -59,7 +59,7 @@ func (t *timeline) learnRequests() {
 	if halts := t.style.having(func(m move) bool { return m.InJepsen && m.Halts && !m.OnDisk }); len(halts) > 0 {
 		t.close(t.openAt(halts[0], oneNode, ""))
 	} else {
-		t.add(plan.Step{Action: &fault.Request{From: t.anyCaller(), Then: request.LoseReply}})
+		t.add(plan.Step{Action: &fault.Request{From: t.anyCaller(), To: selector.Of(selector.All), Then: request.LoseReply}})
 	}
 	t.await(&step.Await{Ops: 10}, 2)
 }
@@ -116,8 +116,8 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 
 // withFollowUps adds losses of the requests by which callers handle these faults. That finds bugs which need two, without trying all pairs.
 func (t *timeline) withFollowUps(each []fault.Request) []fault.Request {
-	if len(each) == 0 {
-		return nil
+	if len(each) == 0 || t.drawer.System.NeedsMajority { // several at once could leave none
+		return each
 	}
 	followUp := fault.Request{From: selector.Of(selector.All), New: true, Then: request.Lose, For: yamlfile.Duration(retries)}
 	return append(slices.Repeat([]fault.Request{followUp}, followUps), each...)

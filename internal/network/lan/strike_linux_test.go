@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -21,6 +22,7 @@ import (
 // shop is an HTTP server on n2, and its client on n1. The server echoes the body.
 type shop struct {
 	*trap.Set
+	lan    *LAN
 	client *http.Client
 	served chan string // paths
 }
@@ -32,7 +34,7 @@ func startShop(t *testing.T, version int, rule trap.Rule) *shop {
 	versions.SetHTTP1(version == 1)
 	versions.SetUnencryptedHTTP2(version == 2)
 	rule.From, rule.To, rule.Name = []string{"n1"}, []string{"n2"}, "POST /charges"
-	s := &shop{Set: l.Trap().Arm([]trap.Rule{rule}), served: make(chan string, 10)}
+	s := &shop{lan: l, Set: l.Trap().Arm([]trap.Rule{rule}), served: make(chan string, 10)}
 	listener, err := on(l, 1, func() (net.Listener, error) { return net.Listen("tcp4", ":80") })
 	must(t, err)
 	server := &http.Server{Protocols: versions, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -68,12 +70,18 @@ func (s *shop) post(ctx context.Context, path string, size int) string {
 func (s *shop) begin(ctx context.Context, t *testing.T, size int) <-chan string {
 	answer := make(chan string, 1)
 	go func() { answer <- s.post(ctx, "/charges", size) }()
-	for began := time.Now(); len(s.Strikes()) == 0; time.Sleep(time.Millisecond) {
+	for began := time.Now(); len(s.Strikes()) == 0; runtime.Gosched() {
 		if time.Since(began) > patience {
 			t.Fatal("no strike")
 		}
 	}
 	return answer
+}
+
+// roundTrips sends more on another connection than a request that is not held would need.
+func (s *shop) roundTrips(t *testing.T) {
+	echo(t, s.lan)
+	must(t, ping(dial(t, s.lan, "tcp4", 0, 1), 100*maxHeld))
 }
 
 func TestStrike_BreaksOneRequest(t *testing.T) {
@@ -94,7 +102,7 @@ func TestStrike_HoldsWithoutLosingAByte(t *testing.T) {
 			t.Run(fmt.Sprint(then, version), func(t *testing.T) {
 				s := startShop(t, version, trap.Rule{Then: then})
 				answer := s.begin(t.Context(), t, 20*maxHeld)
-				if time.Sleep(20 * time.Millisecond); len(answer) > 0 || len(s.served) > 0 != then.AtReply() {
+				if s.roundTrips(t); len(answer) > 0 || (len(s.served) > 0) != then.AtReply() {
 					t.Errorf("%d answers and %d served requests during the hold", len(answer), len(s.served))
 				}
 				s.End()

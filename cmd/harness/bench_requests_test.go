@@ -34,7 +34,7 @@ func BenchmarkRecording(b *testing.B) {
 	orders, _ := filepath.Abs("../../examples/orders/orders.yaml")
 	watching, blind := filepath.Join(bin, "harness"), buildBlind(b, dir)
 	writeForBenchmark(b, filepath.Join(dir, "flooded.yaml"), floodedRedis)
-	writeForBenchmark(b, filepath.Join(dir, "calm.yaml"), "{name: calm, needs: tests}")
+	writeForBenchmark(b, filepath.Join(dir, "calm.yaml"), "{name: calm, needs: tests, timeline: [{await: {ops: 100}}]}")
 	writeForBenchmark(b, filepath.Join(dir, "tests/finally_nothing"), "#!/bin/sh\n")
 	// run returns the CPU-seconds of all processes, and the megabytes of the largest.
 	run := func(b *testing.B, harness, system, work string, times int) (cpu, peak float64) {
@@ -51,8 +51,8 @@ func BenchmarkRecording(b *testing.B) {
 		name, system, work string
 		times              int
 	}{
-		{"orders", orders, `curl -fsS --noproxy '*' -X POST "http://$WHITEWATER_API_ADDR_HTTP/orders/cart[1-%d]" >/dev/null`, 1500},
-		{"flood", "./flooded.yaml", `redis-benchmark -q -h "$WHITEWATER_DB_HOST" -c 8 -t set -r 1000 -n %d`, 50_000},
+		{"orders", orders, `curl -fsS --noproxy '*' -X POST "http://$WHITEWATER_API_ADDR_HTTP/orders/cart[1-%d]" >/dev/null`, 200},
+		{"flood", "./flooded.yaml", `redis-benchmark -q -h "$WHITEWATER_DB_HOST" -c 8 -t set -r 1000 -n %d`, 30_000},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			var ratios, peaks []float64

@@ -18,7 +18,7 @@ type Aim struct {
 }
 
 // wear says how little news an aim promises. One that plans have waited for in vain wears, too, but more slowly.
-func (a Aim) wear() float64 { return float64(a.Planned + 3*a.Hit) }
+func (a Aim) wear() float64 { return float64(a.Planned)/4 + float64(2*a.Hit) }
 
 // Aims returns the actions that the system must survive at the requests of a run. "completed" is as in [Known].
 func (d Drawer) Aims(totals []request.Total, completed []string) (all []request.Aim) {
@@ -147,6 +147,10 @@ func (k kinds) dullness(a request.Aim) float64 {
 		return 0.9
 	case a.Then.Is(request.PauseCaller, request.HoldReply) && !k.canBeEmpty(a): // these matter if a decision goes stale
 		return 0.6
+	case a.Then == request.Late: // a caller without a time-out would wait here for long, and meet no other fault
+		return 0.4
+	case a.Then == request.LateReply:
+		return 0.12
 	}
 	return 0
 }

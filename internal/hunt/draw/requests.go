@@ -90,7 +90,7 @@ func (t *timeline) failRequests() {
 	t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
 	t.addRequests("holds", some(12, request.HoldReply, request.Hold), 2*time.Second)
 	t.addRequests("losses", t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
-	t.addRequests("waits", some(20, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
+	t.addRequests("waits", some(14, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
 	t.await(&step.Await{Ops: 20}, 3)
 }
 

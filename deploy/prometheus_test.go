@@ -76,7 +76,7 @@ func startPrometheus(t *testing.T, targets []targetGroup) *server {
 		"--web.listen-address", address, "--log.level", "warn")
 	s := &server{
 		t: t, url: "http://" + address,
-		client: &http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}},
+		client: &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}},
 	}
 	s.awaitReady()
 	return s

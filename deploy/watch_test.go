@@ -9,7 +9,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 )
 
 // watch returns the command of `make watch`, for a cluster whose targets are laid out in root. Its process group is its own, so
@@ -41,7 +40,7 @@ func TestWatch_RunsPrometheusUntilInterrupted(t *testing.T) {
 	if line, err := bufio.NewReader(output).ReadString('\n'); err != nil || !strings.Contains(line, "http://"+address) {
 		t.Errorf("the first line is %q (%v), want the address http://%s", line, err, address)
 	}
-	s := &server{t: t, url: "http://" + address, client: &http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}}
+	s := &server{t: t, url: "http://" + address, client: &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}}
 	s.awaitReady()
 	if err := syscall.Kill(-command.Process.Pid, syscall.SIGINT); err != nil {
 		t.Fatal(err)

@@ -166,7 +166,7 @@ func (r *run) commandEnded(x runfolder.Execution) {
 func (r *run) beginCommands(ctx context.Context) {
 	if r.commands != nil {
 		r.commands.Begin(ctx)
-		r.stage.Drivers = r.commands
+		r.stage.Drivers, r.stage.Meter = r.commands, r.commands
 		r.stage.SetMark()
 	}
 }

@@ -23,9 +23,13 @@ type Drivers interface {
 	Driven() int
 	// AwaitDriven waits until more than n have succeeded, or the context ends. It returns at once if none is repeated.
 	AwaitDriven(ctx context.Context, n int)
-	// Served returns how many of their requests are known to have been served.
+}
+
+// Meter sees the requests of the drivers.
+type Meter interface {
+	// Served returns how many are known to have been served.
 	Served() int
-	// AwaitService waits while their requests are refused, or until the context ends.
+	// AwaitService waits while they are refused, or until the context ends.
 	AwaitService(context.Context)
 }
 
@@ -45,7 +49,7 @@ func (s *Stage) MarkLoad() {
 	if s.Load != nil {
 		s.Mark.OK = s.Load.Stats().Total.OK
 	} else if s.Drivers != nil {
-		s.Mark.OK, s.Mark.Driven = s.Drivers.Served(), s.Drivers.Driven()
+		s.Mark.OK, s.Mark.Driven = s.requestsServed(), s.Drivers.Driven()
 	}
 }
 
@@ -70,8 +74,8 @@ func (s *Stage) AwaitDrivers(ctx context.Context, n int, within time.Duration) e
 	longer, cancel := context.WithTimeout(limited, within/4)
 	defer cancel()
 	s.Drivers.AwaitDriven(longer, s.Mark.Driven)
-	if s.Drivers.Served() == s.Mark.OK && len(s.Ledger.Open()) == 0 { // the system may be warming up
-		if s.Drivers.AwaitService(limited); s.Drivers.Served() > s.Mark.OK {
+	if s.Meter != nil && s.requestsServed() == s.Mark.OK && len(s.Ledger.Open()) == 0 { // the system may be warming up
+		if s.Meter.AwaitService(limited); s.requestsServed() > s.Mark.OK {
 			s.countServed(limited, n, long, most)
 		}
 	}
@@ -82,12 +86,19 @@ func (s *Stage) AwaitDrivers(ctx context.Context, n int, within time.Duration) e
 // whether they have come.
 func (s *Stage) countServed(ctx context.Context, n int, least, most time.Duration) bool {
 	const poll = 10 * time.Millisecond
-	began, before := time.Now(), s.Drivers.Served()
+	began, before := time.Now(), s.requestsServed()
 	needed := s.Mark.OK + n - before
 	for pause := least; sleep.For(ctx, pause) == nil; pause = poll {
-		if got := s.Drivers.Served() - before; got >= needed || float64(got)/float64(needed) < time.Since(began).Seconds()/most.Seconds() {
+		if got := s.requestsServed() - before; got >= needed || float64(got)/float64(needed) < time.Since(began).Seconds()/most.Seconds() {
 			return got >= needed
 		}
 	}
 	return false
+}
+
+func (s *Stage) requestsServed() int {
+	if s.Meter == nil {
+		return 0
+	}
+	return s.Meter.Served()
 }

@@ -26,7 +26,8 @@ func TestAwaitDrivers_CountsServedRequests(t *testing.T) {
 	for _, c := range []struct{ refused, rate, want time.Duration }{{0, 5000, 1}, {0, 50, 2}, {0, 2, 1}, {0, 0, 1}, {8, 5000, 9}, {99, 50, 15}} {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
-			s := &Stage{Rate: 100, Drivers: steadyDrivers{from: began.Add(c.refused * time.Second), rate: float64(c.rate)}}
+			d := steadyDrivers{from: began.Add(c.refused * time.Second), rate: float64(c.rate)}
+			s := &Stage{Rate: 100, Drivers: d, Meter: d}
 			if err := s.AwaitDrivers(t.Context(), 100, 20*time.Second); err != nil || time.Since(began).Round(time.Second) != c.want*time.Second {
 				t.Errorf("%d: took %v (%v)", c, time.Since(began), err)
 			}

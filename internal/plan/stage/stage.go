@@ -46,6 +46,7 @@ type Stage struct {
 	Switch cluster.Switch
 
 	Surveys []runfolder.Survey // so far
+	Meter   Meter              // nil: the requests of the drivers are not seen
 }
 
 // Mark is the baseline from which an await counts operations, terms and so on.

@@ -140,7 +140,7 @@ test: build ## run the quick suite: every package, with fewer seeds and without 
 	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests -short
 
 .PHONY: test-all
-test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed
+test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed; AFTER_QUICK=1 omits the packages that make test runs whole
 	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
 
 # In these tests one goroutine does everything, at least for each seed. The race detector would only make them ten times as slow.

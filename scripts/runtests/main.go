@@ -9,8 +9,15 @@ import (
 
 func main() {
 	results := newTally(os.Stdout)
+	quick, packages := slices.Contains(os.Args[1:], "-short"), []string{"./..."}
+	if !quick && os.Getenv(afterQuick) != "" {
+		var err error
+		if packages, err = deeperPackages(); err != nil || len(packages) == 0 {
+			results.broken(fmt.Sprint("cannot list the packages: ", err))
+		}
+	}
 	var lanes sync.WaitGroup
-	for _, lane := range suites(slices.Contains(os.Args[1:], "-short")) {
+	for _, lane := range suites(quick, packages) {
 		lanes.Go(func() {
 			for _, s := range lane {
 				if err := s.run(os.Args[1:], results); err != nil {

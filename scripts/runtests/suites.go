@@ -21,10 +21,10 @@ type suite struct {
 }
 
 // suites returns lanes that run side by side. The suites of a lane run one after the other.
-func suites(quick bool) [][]suite {
+func suites(quick bool, packages []string) [][]suite {
 	test := []string{"test"}
 	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 2) // more than processors, because many tests only wait
-	module := suite{name: "the module", command: test, args: []string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m", "./..."}}
+	module := suite{name: "the module", command: test, args: append([]string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m"}, packages...)}
 	if quick {
 		return [][]suite{{module}}
 	}

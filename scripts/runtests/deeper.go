@@ -1,0 +1,34 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// afterQuick is set where the quick suite has just run. The full one then leaves out the packages that would only repeat it.
+const afterQuick = "AFTER_QUICK"
+
+// deeperPackages returns those whose tests can tell -short, themselves or through any package that they import.
+func deeperPackages() ([]string, error) {
+	const format = `{{if not .Standard}}{{.ImportPath}}|{{.Dir}}|{{join .GoFiles ","}}|{{join .Deps ","}}{{end}}`
+	listed, err := exec.Command("go", "list", "-deps", "-test", "-f", format, "./...").Output()
+	var deeper []string
+	asks := map[string]bool{}
+	for line := range strings.Lines(string(listed)) { // a package comes after its imports
+		fields := strings.Split(strings.TrimSpace(line), "|")
+		name, dir, files, imports := fields[0], fields[1], strings.Split(fields[2], ","), strings.Split(fields[3], ",")
+		tested, isTest := strings.CutSuffix(name, ".test")
+		if isTest && slices.ContainsFunc(imports, func(one string) bool { return asks[one] }) {
+			deeper = append(deeper, tested)
+		}
+		asks[name] = !isTest && slices.ContainsFunc(files, func(file string) bool {
+			text, err := os.ReadFile(filepath.Join(dir, file))
+			return file != "" && err != nil || bytes.Contains(text, []byte("testing.Short"))
+		})
+	}
+	return deeper, err
+}

@@ -13,7 +13,7 @@
 // of restarts (restarts.go) or an action (actions.go). The data and the habits of clients are drawn apart from all that (data.go).
 //
 // The patterns apply to voters, whichever kind of file describes them (scope.go). Unlike services have no majority, so plans for them only
-// mix episodes, and aim at each service by its name (services.go). Most of them try faults at single requests (requests.go).
+// mix episodes, and aim at each service by its name (services.go). Many of them try faults at single requests (requests.go).
 //
 // No plan may accuse a sound system. So each has best_effort, demands progress only after its last fault, and has only faults that the
 // system's file promises to survive.

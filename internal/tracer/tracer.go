@@ -123,8 +123,10 @@ func (t *Tracer) limit(d time.Duration) (stop func() bool) {
 // Once the channel is closed, the tracer gets little time to answer. Each late answer is a difference, because threads have waited as long.
 func (t *Tracer) Guard(interrupted <-chan struct{}) {
 	var measuring atomic.Bool // of the pings that one stall holds, only the first reports it
+	var started atomic.Bool   // until its first answer the tracer is starting, and no thread waits for it
 	ping := func(limit time.Duration) {
-		asked, first := time.Now(), measuring.CompareAndSwap(false, true)
+		defer started.Store(true)
+		asked, first := time.Now(), started.Load() && measuring.CompareAndSwap(false, true)
 		if first {
 			defer measuring.Store(false)
 		}
@@ -136,6 +138,7 @@ func (t *Tracer) Guard(interrupted <-chan struct{}) {
 		}
 	}
 	for tick, limit := time.Tick(min(pingInterval, t.patience)), t.patience; ; {
+		go ping(limit)
 		select {
 		case <-t.ended:
 			return
@@ -143,7 +146,6 @@ func (t *Tracer) Guard(interrupted <-chan struct{}) {
 		case <-interrupted:
 			interrupted, limit = nil, lastPatience
 		}
-		go ping(limit)
 	}
 }
 

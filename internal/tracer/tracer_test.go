@@ -152,6 +152,30 @@ func TestGuard_MeasuresAStall(t *testing.T) {
 	t.Error("no report covers a stall")
 }
 
+func TestGuard_TakesASlowStartForNoStall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes a second")
+	}
+	tracer, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tracer.Close()
+	err = tracer.process.Process.Signal(unix.SIGSTOP)
+	began := time.Now()
+	tracer.OnDifference(func(d Difference) {
+		if d.At.Before(began.Add(pingInterval)) { // a busy host may cause a later one
+			t.Errorf("%+v", d)
+		}
+	})
+	go tracer.Guard(nil)
+	<-time.After(2*pingInterval + shortestStall)
+	if err := errors.Join(err, tracer.process.Process.Signal(unix.SIGCONT)); err != nil {
+		t.Fatal(err)
+	}
+	<-time.After(pingInterval)
+}
+
 // blocker makes each new program read its input, which never comes.
 type blocker struct {
 	Idle

@@ -37,8 +37,16 @@ var (
 		`|(postgres|mysql) (login|prepare|ping|SET|USE|BEGIN|START|ROLLBACK|DISCARD))\b[^;]*$`)
 )
 
+// purpose is what the name of a request tells.
+type purpose struct{ prepares, mayWrite bool }
+
+func purposeOf(k request.Kind) purpose {
+	only := prepares.MatchString(k.Protocol + " " + k.Name)
+	return purpose{only, !only && k.Name != request.Connect && !reads.MatchString(k.Name)}
+}
+
 // answerTo classifies a request. "first" says that it is the first of its connection: such a turn may be a handshake.
-func answerTo(r request.Record, first bool) answer {
+func answerTo(r request.Record, p purpose, first bool) answer {
 	answered := r.Outcome == request.OK || r.Outcome == request.Error
 	switch {
 	case r.IsTurn() && answered && !first:
@@ -51,15 +59,10 @@ func answerTo(r request.Record, first bool) answer {
 		return unclear
 	case !answered:
 		return refused
-	case prepares.MatchString(r.Protocol + " " + r.Name):
+	case p.prepares:
 		return preamble
 	}
 	return served
-}
-
-// mayWrite reports whether a request may change data.
-func mayWrite(r request.Record) bool {
-	return r.Name != request.Connect && !reads.MatchString(r.Name) && !prepares.MatchString(r.Protocol+" "+r.Name)
 }
 
 // describe says how a request has ended, as in "`POST /jobs` to api got 503".

@@ -30,7 +30,7 @@ func TestAnswerTo(t *testing.T) {
 		new(asked(request.TCP, request.Turn(9), request.OK, "")):        unclear,
 		new(asked(request.TCP, request.Turn(9), request.Abandoned, "")): unclear,
 	} {
-		if got := answerTo(*r, true); got != want {
+		if got := answerTo(*r, purposeOf(r.Kind), true); got != want {
 			t.Errorf("%+v: got %d, want %d", r, got, want)
 		}
 	}

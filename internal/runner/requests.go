@@ -102,8 +102,9 @@ func (l *requestLog) write(folder *runfolder.Folder, ended <-chan struct{}) erro
 		l.mu.Lock()
 		batch, l.unwritten = l.unwritten, batch[:0]
 		l.mu.Unlock()
-		for _, one := range batch {
-			err = cmp.Or(err, encoder.Encode(tally.Add(one)))
+		for i := range batch {
+			batch[i] = tally.Add(batch[i])
+			err = cmp.Or(err, encoder.Encode(&batch[i])) // a pointer saves an allocation
 		}
 		_, writeErr := lines.WriteTo(file)
 		lines.Reset()

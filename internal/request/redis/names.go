@@ -3,22 +3,28 @@ package redis
 import (
 	"crypto/sha1"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"whitewater/internal/request"
 )
 
-var commandName = regexp.MustCompile(`^[A-Za-z][A-Za-z._-]{0,31}$`)
+func isCommand(word string) bool {
+	for i, c := range []byte(word) {
+		if letter := 'a' <= c|' ' && c|' ' <= 'z'; !letter && (i == 0 || c != '.' && c != '_' && c != '-') {
+			return false
+		}
+	}
+	return word != "" && len(word) <= 32
+}
 
 // nameOf returns the name of a request by its first two words; "" if the first is no command. Of a key, only the prefix counts.
 func nameOf(command, next string) string {
-	if !commandName.MatchString(command) {
+	if !isCommand(command) {
 		return ""
 	}
 	switch command = strings.ToUpper(command); command {
 	case "ACL", "CLIENT", "CLUSTER", "COMMAND", "CONFIG", "FUNCTION", "MEMORY", "OBJECT", "PUBSUB", "SCRIPT", "SENTINEL", "XGROUP", "XINFO":
-		if commandName.MatchString(next) {
+		if isCommand(next) {
 			return command + " " + strings.ToUpper(next)
 		}
 	case "EVAL", "EVAL_RO": // a script is known by its digest, as in Redis

@@ -36,8 +36,6 @@ type call struct {
 func (p *parser) ReadRequests(s *request.Stream) error { return s.Repeat(p.readRequest) }
 func (p *parser) ReadReplies(s *request.Stream) error  { return s.Repeat(p.readReply) }
 
-var endsReplies = regexp.MustCompile(`^(?:[PS]?(?:UN)?SUBSCRIBE|MONITOR|P?SYNC)\b`)
-
 func (p *parser) readRequest(s *request.Stream) error {
 	list, err := readItem(s, 0)
 	if err != nil || list.kind != '*' {
@@ -68,10 +66,12 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if p.previous = name; name == "EXEC" {
 		name += " after " + before
 	}
-	c := call{p.ask(name), endsReplies.MatchString(name), worksWhileLoading(words[0])}
+	c := call{Pending: p.ask(name), whileLoading: worksWhileLoading(words[0])}
 	switch command, _, _ := strings.Cut(name, " "); command {
 	case "AUTH", "HELLO", "ACL", "CONFIG", "MIGRATE", "SENTINEL":
 		c.Conceals()
+	case "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE", "PUNSUBSCRIBE", "SUNSUBSCRIBE", "MONITOR", "SYNC", "PSYNC":
+		c.last = true
 	}
 	c.Carries(values)
 	p.queue = append(p.queue, c)

@@ -12,7 +12,6 @@ import (
 	"whitewater/internal/request/mysql"
 	"whitewater/internal/request/postgres"
 	"whitewater/internal/request/redis"
-	"whitewater/pkg/harness/record"
 )
 
 func protocols() []request.Protocol {
@@ -66,7 +65,7 @@ type Watcher struct {
 
 // New returns a watcher that calls "found" at the end of each request. That must not block.
 func New(found func(request.Record)) *Watcher {
-	return &Watcher{found: found, now: record.Monotonic, byFlow: map[Flow]*connection{}}
+	return &Watcher{found: found, now: quickClock(), byFlow: map[Flow]*connection{}}
 }
 
 // Sent takes a segment that a node has sent, whether or not it will arrive. It returns the requests and replies that their receiver

@@ -1,0 +1,17 @@
+package watch
+
+import (
+	"math"
+	"time"
+
+	"whitewater/pkg/harness/record"
+)
+
+// quickClock returns [record.Monotonic] without its system call. Go reads the same clock, but hides where it begins.
+func quickClock() func() int64 {
+	began, origin := time.Now(), int64(math.MinInt64)
+	for range 8 { // whatever interrupts a reading makes it too low
+		origin = max(origin, record.MonotonicAt(began))
+	}
+	return func() int64 { return origin + int64(time.Since(began)) }
+}

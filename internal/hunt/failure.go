@@ -84,7 +84,11 @@ func (h *Hunt) recognize(all []symptom) (s symptom, old bool) {
 
 // outcomeOf tells the shrinker whether a run has shown a failure, and after which faults.
 func (h *Hunt) outcomeOf(result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
-	o, all := shrink.Outcome{Took: seconds(result.Seconds)}, symptoms(result)
+	return h.outcomeAmong(symptoms(result), result, failure, dir)
+}
+
+func (h *Hunt) outcomeAmong(all []symptom, result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
+	o := shrink.Outcome{Took: seconds(result.Seconds)}
 	i := slices.IndexFunc(all, func(s symptom) bool { return s.is(failure) || s.standsFor(failure) && !h.known(s) })
 	if i < 0 {
 		if len(all) > 0 {
@@ -225,10 +229,8 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 		if composer.IsUnfitSuite(err) { // it has passed before, so it is only flaky
 			return shrink.Outcome{}, os.RemoveAll(run.Dir)
 		}
-		outcome := h.outcomeOf(result, f, run.Dir)
-		if outcome.Failed && h.o.Known.Match(outcome.Message) && !h.o.Known.Lists(f) { // a known bug of the same check
-			outcome = shrink.Outcome{Took: outcome.Took}
-		}
+		isKnownBug := func(s symptom) bool { return h.o.Known.Match(s.summary) && !h.o.Known.Lists(f) } // it may fail the same check
+		outcome := h.outcomeAmong(slices.DeleteFunc(symptoms(result), isKnownBug), result, f, run.Dir)
 		if err != nil || !outcome.Failed {
 			return outcome, errors.Join(err, os.RemoveAll(run.Dir))
 		}

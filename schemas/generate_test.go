@@ -92,6 +92,8 @@ func (g *generator) special(t reflect.Type, at place) schema {
 		})
 	case reflect.TypeFor[system.Tests]():
 		return schema{"anyOf": []schema{{"type": "string"}, g.structure(t, at)}}
+	case reflect.TypeFor[step.Skip]():
+		return schema{"anyOf": []schema{g.of(reflect.TypeFor[yamlfile.Duration](), at), g.structure(t, at)}}
 	case reflect.TypeFor[system.Build]():
 		return schema{"anyOf": []schema{text(), g.structure(t, at)}}
 	case reflect.TypeFor[system.Roles]():

@@ -42,6 +42,7 @@ func addVariant(cmd *cobra.Command, v *suite.Variant) {
 	cmd.Flags().StringVar(&v.Workload, "workload", "",
 		fmt.Sprintf("what the clients do: %s; with --maelstrom: %s (default lin-kv)", strings.Join(workload.Names(), ", "), strings.Join(driver.Workloads(), ", ")))
 	cmd.Flags().StringSliceVar(&v.Promises, "promises", nil, promisesHelp())
+	cmd.Flags().DurationVar(&v.LongestTimeout, "longest-timeout", 0, "the system's longest time-out, such as 1h: so much time can be skipped in a hunt's faults, and before a last check fails")
 	addTests(cmd, v)
 }
 

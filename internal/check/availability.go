@@ -18,6 +18,9 @@ func Availability(least float64) Check {
 		Examine: func(_ context.Context, r *Result) string {
 			var failed []load.Operation
 			cuts := newClientCuts(r.Run.Faults)
+			for _, s := range r.Run.Skips { // the clients were silent for long, so a server may have closed their connections
+				cuts.faults = append(cuts.faults, Fault{From: s.From, To: s.To})
+			}
 			for _, op := range r.Run.History {
 				if op.Requested() || op.Final && op.Outcome == load.OK { // some loads end during the last fault
 					r.Observed.Answer(&op)

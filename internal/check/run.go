@@ -7,6 +7,7 @@ import (
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/record"
 )
 
 // Run is everything recorded about one run of a scenario. Times are CLOCK_MONOTONIC nanoseconds.
@@ -39,6 +40,7 @@ type Run struct {
 	Proxy   []observe.Sample
 	Witness *witness.Report // recorded after everything else; nil: not recorded
 	Faults  []Fault
+	Skips   []record.Skip
 
 	Start, End int64
 	Logs       map[string]Log // by node: its durable log at the end

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/internal/skip"
 	"whitewater/internal/tracer"
 )
 
@@ -24,37 +25,41 @@ type alarm struct {
 // intervalTimer is that of setitimer and alarm. Unlike the others, it outlasts an exec.
 const intervalTimer = -1
 
+func (c *call) alarm(id int32) timer { return c.tool.alarms[alarm{c.thread.Process.ID, id}] }
+
 func (c *call) clockOfPOSIXTimer() id {
 	return c.clockOfTimer("timers", fmt.Sprintf("\nID: %d\n", int32(*c.arg(0))), "ClockID:")
 }
 
 func (c *call) setPOSIXTimer() {
 	by, absolute := c.clockOfPOSIXTimer(), *c.arg(1)&unix.TIMER_ABSTIME != 0
-	c.timeLeft(3, time.Nanosecond, by)
-	runs := c.setTimer(2, time.Nanosecond, by, absolute)
+	c.timeLeft(3, time.Nanosecond, by, c.alarm(int32(*c.arg(0))))
+	e, runs := c.setTimer(2, time.Nanosecond, by, absolute)
 	if !absolute || !runs {
 		by = monotonic
 	}
-	c.noteAlarm(int32(*c.arg(0)), runs, timer{source: by.source(), setting: c.tool.page.clocks[by.source()].load()})
+	c.noteAlarm(int32(*c.arg(0)), runs, timer{source: by.source(), setting: c.tool.page.setting(by.source()), expiry: e})
 }
 
 func (c *call) setIntervalTimer() {
-	c.timeLeft(2, time.Microsecond, monotonic)
-	c.noteAlarm(intervalTimer, c.setTimer(1, time.Microsecond, monotonic, false), timer{source: monotonic, setting: c.tool.page.clocks[monotonic].load()})
+	c.timeLeft(2, time.Microsecond, monotonic, c.alarm(intervalTimer))
+	e, runs := c.setTimer(1, time.Microsecond, monotonic, false)
+	c.noteAlarm(intervalTimer, runs, timer{expiry: e, source: monotonic, setting: c.tool.page.setting(monotonic)})
 }
 
 // setAlarm handles the call alarm. Its whole seconds are too coarse for a drift, so the timer begins at the true rate and is then adapted.
 func (c *call) setAlarm() {
-	now, s := kernelNow(monotonic), c.tool.page.clocks[monotonic].load()
-	c.noteAlarm(intervalTimer, uint32(*c.arg(0)) != 0, timer{source: monotonic, setting: setting{since: now, offset: s.nodeTime(now) - now}})
+	now, s := kernelNow(monotonic), c.tool.page.setting(monotonic)
+	length, lag := int64(uint32(*c.arg(0)))*1e9, c.tool.lag(c.alarm(intervalTimer).expiry)
+	c.noteAlarm(intervalTimer, length != 0, timer{expiry: c.tool.after(length), source: monotonic, setting: setting{since: now, offset: s.nodeTime(now) - now}})
 	old, known := c.tool.alarmEnds[c.thread.Process.ID]
-	c.tool.alarmEnds[c.thread.Process.ID] = s.nodeTime(now) + int64(uint32(*c.arg(0)))*1e9
+	c.tool.alarmEnds[c.thread.Process.ID] = s.nodeTime(now) + length
 	c.onSuccess(func() {
-		left := s.nodeSpan(int64(c.Rax) * 1e9)
+		left := s.nodeSpan(int64(c.Rax)*1e9 - lag)
 		if known && old > s.nodeTime(now) {
 			left = old - s.nodeTime(now)
 		}
-		if c.Rax != 0 && s.drift != 0 {
+		if c.Rax != 0 && (s.drift != 0 || lag != 0) {
 			c.Rax = uint64(max(1, (left+5e8)/1e9))
 		}
 	})
@@ -70,18 +75,16 @@ func (c *call) noteAlarm(id int32, runs bool, set timer) {
 	})
 }
 
-// adaptAlarms prefers threads that a change interrupts anyway.
-func (o *tool) adaptAlarms() {
-	for a := range o.alarms {
-		var chosen *tracer.Thread
-		for _, t := range o.loop.Threads {
-			if t.Process.ID == a.process && (chosen == nil || o.waits[t] != nil) {
-				chosen = t
-			}
+// adaptAlarm prefers threads that a change interrupts anyway.
+func (o *tool) adaptAlarm(a alarm) {
+	var chosen *tracer.Thread
+	for _, t := range o.loop.Threads {
+		if t.Process.ID == a.process && (chosen == nil || o.waits[t] != nil && !o.waits[t].onSocket) {
+			chosen = t
 		}
-		if chosen != nil {
-			o.adapt(a, chosen)
-		}
+	}
+	if chosen != nil {
+		o.adapt(a, chosen)
 	}
 }
 
@@ -89,8 +92,8 @@ func (o *tool) adaptAlarms() {
 func (o *tool) adapt(a alarm, t *tracer.Thread) {
 	stale := func() bool {
 		set, runs := o.alarms[a]
-		s := o.page.clocks[set.source].load()
-		return runs && (s.drift != set.setting.drift || s.nodeTime(s.since) != set.setting.nodeTime(s.since))
+		s := o.page.setting(set.source)
+		return runs && (set.due == skip.Never || s.drift != set.setting.drift || s.nodeTime(s.since) != set.setting.nodeTime(s.since))
 	}
 	if p := o.programs[t.Process]; p != nil && stale() {
 		t.Borrow(p.ownVDSO+syscallAt, func() {
@@ -104,6 +107,7 @@ func (o *tool) adapt(a alarm, t *tracer.Thread) {
 // reset stops a timer, which tells how much was left, and starts it again with the present settings.
 func (c *call) reset(a alarm) {
 	o, set := c.tool, c.tool.alarms[a]
+	defer o.awaitFiring()
 	next, last := c.scratch(4), c.scratch(2)
 	unit, read, write := time.Nanosecond, []uint64{unix.SYS_TIMER_GETTIME, uint64(a.id), last}, []uint64{unix.SYS_TIMER_SETTIME, uint64(a.id), 0, next, last}
 	if a.id == intervalTimer {
@@ -120,9 +124,12 @@ func (c *call) reset(a alarm) {
 		delete(o.alarms, a)
 		return
 	}
-	old, s, now, up := set.setting, o.page.clocks[set.source].load(), kernelNow(set.source), int64(unit)-1
-	o.alarms[a] = timer{source: set.source, setting: s}
-	c.store(next, unit, s.kernelSpan(old.nodeSpan(interval))+up, max(1, s.kernelTime(old.nodeTime(now+cmp.Or(left, interval)))-now)+up)
+	old, s, now, up := set.setting, o.page.setting(set.source), kernelNow(set.source), int64(unit)-1
+	interval, left = s.kernelSpan(old.nodeSpan(interval)), max(0, s.kernelTime(old.nodeTime(now+cmp.Or(left, interval)))-now)
+	if o.alarms[a] = (timer{source: set.source, setting: s, expiry: o.after(cmp.Or(left, interval))}); left+interval == 0 {
+		delete(o.alarms, a)
+	}
+	c.store(next, unit, interval+up, max(1, left)+up)
 	runs(write)
 }
 

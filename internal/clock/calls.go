@@ -77,6 +77,9 @@ func rules(config Config) []rule {
 			all = append(all, rule{unix.SYS_CLOCK_GETTIME, []test{equals(0, uint32(by))}, func(c *call) { c.reading(1, by, time.Nanosecond) }})
 		}
 	}
+	if config.Seat.Path != "" {
+		all = append(all, tcpRules()...)
+	}
 	if config.Drift {
 		return slices.Concat(all, futexRules(monotonic, 0), durationRules(), fragileRules(time.Millisecond))
 	}
@@ -110,9 +113,9 @@ func durationRules() []rule {
 		{unix.SYS_CLOCK_NANOSLEEP, []test{lacks(1, unix.TIMER_ABSTIME)}, func(c *call) { c.sleep(2, id(*c.arg(0))) }},
 		{unix.SYS_ALARM, nil, (*call).setAlarm},
 		{unix.SYS_SETITIMER, trueTimer, (*call).setIntervalTimer},
-		{unix.SYS_GETITIMER, trueTimer, func(c *call) { c.timeLeft(1, time.Microsecond, monotonic) }},
-		{unix.SYS_TIMER_GETTIME, nil, func(c *call) { c.timeLeft(1, time.Nanosecond, c.clockOfPOSIXTimer()) }},
-		{unix.SYS_TIMERFD_GETTIME, nil, func(c *call) { c.timeLeft(1, time.Nanosecond, monotonic) }},
+		{unix.SYS_GETITIMER, trueTimer, func(c *call) { c.timeLeft(1, time.Microsecond, monotonic, c.alarm(intervalTimer)) }},
+		{unix.SYS_TIMER_GETTIME, nil, func(c *call) { c.timeLeft(1, time.Nanosecond, c.clockOfPOSIXTimer(), c.alarm(int32(*c.arg(0)))) }},
+		{unix.SYS_TIMERFD_GETTIME, nil, func(c *call) { c.timeLeft(1, time.Nanosecond, monotonic, c.tool.timers[c.descriptor()]) }},
 		{unix.SYS_SYSINFO, nil, (*call).uptime},
 		{unix.SYS_TIMES, nil, (*call).ticks},
 	}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/skip"
 	"whitewater/internal/tracer"
 )
 
@@ -27,6 +28,7 @@ type Config struct {
 	Drift bool   // allows SetRate. Each wait with a time limit then stops at the tracer
 	// TrueStamps keeps the true time for the system call clock_gettime(CLOCK_MONOTONIC), by which a program dates events for the harness.
 	TrueStamps bool
+	Seat       skip.Seat // set by [Join]
 }
 
 // Reads says which clocks were read.
@@ -34,10 +36,11 @@ type Reads struct{ Wall, Any bool }
 
 // request is a message to the tool. It has at most one of its fields; without any, it asks for Reads.
 type request struct {
-	Start  *Config
-	Jump   time.Duration
-	Rate   float64
-	Reboot bool
+	Start    *Config
+	Jump     time.Duration
+	Rate     float64
+	Reboot   bool
+	Skipping *bool
 }
 
 // Clock is the clock of all programs that one tracer starts. It ends with the tracer.
@@ -51,6 +54,22 @@ func New(t *tracer.Tracer, config Config) (*Clock, error) {
 	c := &Clock{t, config.File}
 	return c, c.change(request{Start: &config})
 }
+
+// Join is like New, for a clock that also skips time.
+func Join(s *skip.Skipper, node string, t *tracer.Tracer, config Config) (c *Clock, err error) {
+	err = s.Join(node, func(seat skip.Seat) (skip.Clock, error) {
+		config.Seat, config.Drift = seat, true
+		c, err = New(t, config)
+		return c, err
+	})
+	return c, err
+}
+
+// File implements [skip.Clock].
+func (c *Clock) File() string { return c.file }
+
+// SetSkipping implements [skip.Clock].
+func (c *Clock) SetSkipping(active bool) error { return c.change(request{Skipping: &active}) }
 
 // change also fails if a program does not follow the clock, because the processes of a node would then disagree.
 func (c *Clock) change(r request) error {

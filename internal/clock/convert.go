@@ -89,7 +89,7 @@ func (c *call) setting(by id) setting {
 	if c.program == nil {
 		return setting{}
 	}
-	s := c.tool.page.clocks[by.source()].load()
+	s := c.tool.page.setting(by.source())
 	s.since += c.program.ahead[by.source()]
 	return s
 }

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -22,7 +23,7 @@ import (
 
 // outrunsCounter reports whether the clock leaves the counter faster than NTP can make it on Linux: by a tenth, see adjtimex(2).
 func (o *tool) outrunsCounter() bool {
-	drift := o.page.clocks[monotonic].load().drift
+	drift := o.page.setting(monotonic).drift
 	return max(drift, -drift) > driftOf(1.1)
 }
 
@@ -32,9 +33,15 @@ type fileVersion struct {
 	changed       unix.Timespec
 }
 
+func (o *tool) searchCounters() {
+	for p := range o.programs {
+		o.searchCounter(p)
+	}
+}
+
 // searchCounter reports a program that can read the counter while that matters.
 func (o *tool) searchCounter(p *tracer.Process) {
-	if !o.outrunsCounter() {
+	if !o.outrunsCounter() && !o.skips.active {
 		return
 	}
 	link := fmt.Sprintf("/proc/%d/exe", p.ID)
@@ -47,10 +54,20 @@ func (o *tool) searchCounter(p *tracer.Process) {
 	_ = unix.Fstat(int(file.Fd()), &s) // it is open
 	if v := (fileVersion{s.Dev, s.Ino, s.Ctim}); !o.searched[v] {
 		o.searched[v] = true
-		if path, _ := os.Readlink(link); programReadsCounter(file) {
+		if path, _ := os.Readlink(link); programReadsCounter(file) && !hasPlainTimers(file) {
 			o.loop.Differ(filepath.Base(path) + " can read the CPU's counter, which keeps the true time")
 		}
 	}
+}
+
+// hasPlainTimers recognises Node.js and MariaDB. They read the counter and use io_uring, but for no timer.
+func hasPlainTimers(file io.ReaderAt) bool {
+	program, err := elf.NewFile(file)
+	if err != nil {
+		return false
+	}
+	exported, _ := program.DynamicSymbols() // none in a static program
+	return slices.ContainsFunc(exported, func(s elf.Symbol) bool { return s.Name == "node_module_register" || s.Name == "my_timer_init" })
 }
 
 func programReadsCounter(file io.ReaderAt) bool {

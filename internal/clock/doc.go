@@ -17,5 +17,6 @@
 //	readings.go, files.go   calls that report a time
 //	waits.go, signals.go    waits, which also outlast ignored signals on a node with the true time
 //	timers.go, alarms.go    timers with a descriptor, and with a signal
+//	skips.go, hidden.go     the node's part in skipping time
 //	gaps.go                 what keeps the true time, and is reported
 package clock

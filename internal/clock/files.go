@@ -7,6 +7,8 @@ import (
 	"time"
 	"unsafe"
 
+	"whitewater/internal/skip"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -15,6 +17,7 @@ type fileTimes struct {
 	eras   []era          // oldest first; none: the wall clock has never changed
 	chosen map[int64]bool // times that programs have set, which are the node's already
 	began  int64
+	ledger *skip.Ledger // nil: no time is skipped
 }
 
 // era is a time in which the wall clock had one setting.
@@ -28,7 +31,13 @@ const mostChosen = 1 << 20
 
 func (f *fileTimes) convert(stamp int64) int64 {
 	i := sort.Search(len(f.eras), func(i int) bool { return f.eras[i].from > stamp })
-	if i == 0 || stamp > kernelNow(realtime) { // the kernel has stamped no file of the future
+	if stamp > kernelNow(realtime) { // the kernel has stamped no file of the future
+		return stamp
+	}
+	if f.ledger != nil {
+		stamp += f.ledger.OffsetAt(stamp)
+	}
+	if i == 0 {
 		return stamp
 	}
 	return f.eras[i-1].setting.nodeTick(stamp)
@@ -71,7 +80,7 @@ func fileRules() []rule {
 // stat converts the times at these offsets of an argument.
 func (c *call) stat(arg int, offsets ...uintptr) {
 	f := &c.tool.files
-	if len(f.eras) == 0 {
+	if len(f.eras) == 0 && c.tool.page.skipped.Load() == 0 {
 		return
 	}
 	c.onSuccess(func() {

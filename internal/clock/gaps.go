@@ -3,7 +3,9 @@
 package clock
 
 import (
+	"fmt"
 	"math"
+	"os"
 	"slices"
 
 	"golang.org/x/sys/unix"
@@ -13,6 +15,7 @@ import (
 type gap struct {
 	what    string
 	matters func(*tool) bool
+	hides   bool // see hidden.go
 	slight  bool // see [tracer.Difference]
 }
 
@@ -37,24 +40,30 @@ func (o *tool) reportGaps() {
 }
 
 func (o *tool) isMoved() bool {
-	s := o.page.clocks[realtime].load()
-	return s.offset != 0 || s.drift != 0
+	s := o.page.setting(realtime)
+	return s.offset != 0 || s.drift != 0 || o.skips.active
 }
 
 func (o *tool) hasDrifted() bool {
-	s := o.page.clocks[boottime].load()
+	s := o.page.setting(boottime)
+	return s.offset != 0 || s.drift != 0 || o.skips.active
+}
+
+// isFaulty reports whether a fault has moved a clock, apart from any skip.
+func (o *tool) isFaulty() bool {
+	s := o.page.clocks[realtime].load()
 	return s.offset != 0 || s.drift != 0
 }
 
 // lags reports whether a timer that keeps the true time can end early.
 func (o *tool) lags() bool {
-	s := o.page.clocks[boottime].load()
+	s := o.page.setting(boottime)
 	return s.offset < 0 || s.drift < 0
 }
 
 // outrunsSockets reports whether the time limits of sockets end early, or later than Linux lets them: by an eighth.
 func (o *tool) outrunsSockets() bool {
-	drift := o.page.clocks[monotonic].load().drift
+	drift := o.page.setting(monotonic).drift
 	return drift < 0 || drift > driftOf(1+1.0/8)
 }
 
@@ -76,19 +85,30 @@ func gapRules(config Config) []rule {
 	if !config.Drift {
 		return all
 	}
-	sockets := gap{what: "the time limits of sockets keep the true time", matters: (*tool).outrunsSockets, slight: true}
+	sockets := gap{what: "the time limits of sockets keep the true time", matters: (*tool).outrunsSockets, slight: true, hides: true}
 	all = append(all, options(sockets, timeSize, unix.SO_RCVTIMEO, unix.SO_SNDTIMEO, unix.SO_RCVTIMEO_NEW, unix.SO_SNDTIMEO_NEW)...)
 	return append(all, rule{unix.SYS_OPEN, nil, func(c *call) { c.open(0) }}, rule{unix.SYS_OPENAT, nil, func(c *call) { c.open(1) }})
 }
 
-func (c *call) meet(g gap) { c.onSuccess(func() { c.tool.meet(g) }) }
+func (c *call) meet(g gap) {
+	if c.onSuccess(func() { c.tool.meet(g) }); g.hides {
+		c.hide()
+	}
+}
 
 // setUpRing handles io_uring. Runtimes such as Node.js make a ring at every start, and a jump alone misses only its rarest timers.
 // Under a fast clock its timers only end late.
 func (c *call) setUpRing() {
 	c.meet(gap{what: "the timers of io_uring keep the true time", matters: (*tool).lags})
-	c.meet(gap{what: "the timers of io_uring end late", matters: func(o *tool) bool { return o.hasDrifted() && !o.lags() }, slight: true})
-	c.meet(gap{what: "the wall-clock timers of io_uring keep the true time", matters: (*tool).isMoved, slight: true})
+	c.meet(gap{what: "the timers of io_uring end late", matters: func(o *tool) bool { return o.isFaulty() && o.hasDrifted() && !o.lags() }, slight: true})
+	c.meet(gap{what: "the wall-clock timers of io_uring keep the true time", matters: (*tool).isFaulty, slight: true})
+	if program, err := os.Open(fmt.Sprintf("/proc/%d/exe", c.thread.ID)); err == nil {
+		defer program.Close()
+		if hasPlainTimers(program) {
+			return
+		}
+	}
+	c.meet(gap{what: "the timers of io_uring miss the skipped time", matters: func(o *tool) bool { return o.skips.active }})
 }
 
 // ptraceRules reports a program that wants to trace a part of its node. A thread can have only one tracer.

@@ -13,6 +13,8 @@ const pageSize = 4096
 
 // page is the file that the tracer and all processes of a node map. Only the tracer changes the settings.
 type page struct {
+	// skipped is added to every time of the kernel before a setting applies. The harness moves it: see [skip.Clock].
+	skipped atomic.Int64
 	// version is a sequence lock: it is odd during a change. Readers and the writer ask the kernel for the time inside the lock, so no
 	// reader applies an old rate to a time after the change, which could make the next reading go back.
 	version atomic.Int64
@@ -26,6 +28,9 @@ type entry struct {
 }
 
 func (e *entry) load() setting { return setting{e.since.Load(), e.offset.Load(), e.drift.Load()} }
+
+// setting returns how a source follows the kernel until the next skip.
+func (p *page) setting(source id) setting { return p.clocks[source].load().after(p.skipped.Load()) }
 
 // newPage creates the file with the true time. The mapping lasts as long as the process.
 func newPage(path string) (*page, error) {
@@ -66,9 +71,10 @@ func (p *page) change(edit func(source id, s *setting)) {
 			continue
 		}
 		e, now := &p.clocks[c], kernelNow(c)
-		s := e.load()
+		s := p.setting(c)
 		s.since, s.offset = now, s.nodeTime(now)-now
 		edit(c, &s)
+		s = s.after(-p.skipped.Load())
 		e.since.Store(s.since)
 		e.offset.Store(s.offset)
 		e.drift.Store(s.drift)

@@ -60,6 +60,11 @@ type setting struct {
 
 func driftOf(rate float64) int64 { return int64(math.Round((rate - 1) * (1 << driftBits))) }
 
+// after returns the setting for a kernel that has missed so much time.
+func (s setting) after(skipped int64) setting {
+	return setting{s.since - skipped, s.offset + skipped, s.drift}
+}
+
 // nodeTime converts a time of the kernel, exactly as the vDSO does.
 func (s setting) nodeTime(kernel int64) int64 { return s.since + s.offset + s.nodeSpan(kernel-s.since) }
 

@@ -77,12 +77,16 @@ func (o *tool) Pause(t *tracer.Thread) {
 	_ = t.SetRegisters(&c.PtraceRegs) // fails only if the thread was killed
 }
 
-// socketRules has the calls that end with EINTR if their socket has a time limit. They are in no filter.
-func socketRules() (all []rule) {
-	for option, numbers := range map[int][]uint64{
+// socketCalls has the calls that end with EINTR if their socket has a time limit, by the option that sets it. They are in no filter.
+func socketCalls() map[int][]uint64 {
+	return map[int][]uint64{
 		unix.SO_RCVTIMEO: {unix.SYS_READ, unix.SYS_READV, unix.SYS_RECVFROM, unix.SYS_RECVMSG, unix.SYS_RECVMMSG, unix.SYS_ACCEPT, unix.SYS_ACCEPT4},
 		unix.SO_SNDTIMEO: {unix.SYS_WRITE, unix.SYS_WRITEV, unix.SYS_SENDTO, unix.SYS_SENDMSG, unix.SYS_SENDMMSG, unix.SYS_SENDFILE, unix.SYS_CONNECT},
-	} {
+	}
+}
+
+func socketRules() (all []rule) {
+	for option, numbers := range socketCalls() {
 		for _, number := range numbers {
 			all = append(all, rule{number, nil, func(c *call) { c.socketWait(option) }})
 		}
@@ -90,25 +94,38 @@ func socketRules() (all []rule) {
 	return all
 }
 
-// socketWait ends a repeated call when its time is over. The kernel would give it the whole time again.
-func (c *call) socketWait(option int) {
-	fd, err := descriptor{c.thread.Process, int(int32(*c.arg(0)))}.duplicate()
+// timeLimit returns one of a socket; 0 for other files.
+func (d descriptor) timeLimit(option int) (time.Duration, error) {
+	fd, err := d.duplicate()
 	if err != nil {
-		c.tool.loop.DifferSlightly("the tracer let an ignored signal interrupt a wait for a socket")
-		return
+		return 0, err
 	}
 	defer unix.Close(fd)
-	limit, err := unix.GetsockoptTimeval(fd, unix.SOL_SOCKET, option)
-	if err != nil || limit.Nano() == 0 {
-		return
-	}
-	o := c.tool
-	w, left := c.await(limit.Nano())
-	o.loop.After(time.Duration(left), func() {
-		if o.waits[c.thread] == w {
-			c.thread.Interrupt(nil)
+	limit, _ := unix.GetsockoptTimeval(fd, unix.SOL_SOCKET, option)
+	return time.Duration(limit.Nano()), nil
+}
+
+func (o *tool) interruptAfter(span int64, t *tracer.Thread, w *timedWait) {
+	o.loop.After(time.Duration(span), func() {
+		if o.waits[t] == w {
+			t.Interrupt(nil)
 		}
 	})
+}
+
+// socketWait ends a repeated call when its time is over. The kernel would give it the whole time again.
+func (c *call) socketWait(option int) {
+	o := c.tool
+	limit, err := c.descriptor().timeLimit(option)
+	if err != nil {
+		o.loop.DifferSlightly("the tracer let an ignored signal interrupt a wait for a socket")
+	}
+	if limit == 0 {
+		return
+	}
+	w, left := c.await(int64(limit))
+	w.onSocket = true
+	o.interruptAfter(left, c.thread, w)
 	c.atEnd(func() {
 		if w.interrupted && o.rest(w) == 0 || c.errno() == unix.EALREADY {
 			delete(o.waits, c.thread)

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/internal/skip"
 	"whitewater/internal/tracer"
 )
 
@@ -26,33 +27,39 @@ type timer struct {
 	source  id
 	flags   int
 	setting setting // with which its times were converted
+	expiry
 }
 
 // setTimer converts an interval and a first expiry, which lie at an argument. It is false if the call leaves no timer running.
-func (c *call) setTimer(arg int, unit time.Duration, by id, absolute bool) bool {
+func (c *call) setTimer(arg int, unit time.Duration, by id, absolute bool) (_ expiry, runs bool) {
 	interval, intervalOK := c.load(*c.arg(arg), unit)
 	first, firstOK := c.load(*c.arg(arg)+timeSize, unit)
 	if !intervalOK || !firstOK || first == 0 || by.source() == unmoved {
-		return false
+		return expiry{}, false
 	}
 	s := c.setting(by)
-	convert := s.kernelSpan
+	end, e := s.kernelSpan(first), c.tool.after(s.kernelSpan(first))
 	if absolute {
-		convert = s.kernelTime
+		end = s.kernelTime(first)
+		e = c.at(end, by)
 	}
-	return c.replace(arg, unit, s.kernelSpan(interval), max(1, convert(first))) // 0 would stop it
+	return e, c.replace(arg, unit, s.kernelSpan(interval), max(1, end)) // 0 would stop it
 }
 
-// timeLeft converts an interval and the time until the next expiry, which the kernel writes to an argument.
-func (c *call) timeLeft(arg int, unit time.Duration, by id) {
-	s := c.setting(monotonic)
-	if s.drift == 0 || by.source() == unmoved || *c.arg(arg) == 0 {
+// timeLeft converts an interval and the time until the next expiry, which the kernel writes to an argument. "of" is zero
+// if the timer is not known.
+func (c *call) timeLeft(arg int, unit time.Duration, by id, of timer) {
+	s, lag := c.setting(monotonic), int64(0)
+	if of.due != 0 {
+		lag = c.tool.lag(of.expiry)
+	}
+	if s.drift == 0 && lag == 0 || by.source() == unmoved || *c.arg(arg) == 0 {
 		return
 	}
 	c.onSuccess(func() {
-		for _, at := range []uint64{*c.arg(arg), *c.arg(arg) + timeSize} {
+		for at, lag := range map[uint64]int64{*c.arg(arg): 0, *c.arg(arg) + timeSize: lag} {
 			if length, ok := c.load(at, unit); ok && length > 0 {
-				c.store(at, unit, max(int64(unit), s.nodeSpan(length)))
+				c.store(at, unit, max(int64(unit), s.nodeSpan(length-lag)))
 			}
 		}
 	})
@@ -71,18 +78,21 @@ func hiddenTimer() gap {
 	return gap{what: "a timer that the tracer cannot reach keeps the true time", matters: (*tool).isMoved}
 }
 
+func (c *call) descriptor() descriptor { return descriptor{c.thread.Process, int(int32(*c.arg(0)))} }
+
 func (c *call) setTimerFD() {
-	o, d, flags := c.tool, descriptor{c.thread.Process, int(int32(*c.arg(0)))}, int(int32(*c.arg(1)))
-	delete(o.timers, d)
+	o, d, flags := c.tool, c.descriptor(), int(int32(*c.arg(1)))
 	by := c.clockOfTimer(fmt.Sprint("fdinfo/", d.fd), "clockid:")
-	if c.timeLeft(3, time.Nanosecond, by); flags&unix.TFD_TIMER_CANCEL_ON_SET != 0 {
+	c.timeLeft(3, time.Nanosecond, by, o.timers[d])
+	if delete(o.timers, d); flags&unix.TFD_TIMER_CANCEL_ON_SET != 0 {
 		jumps := o.jumps
 		c.meet(gap{what: "TFD_TIMER_CANCEL_ON_SET reports no jump", matters: func(o *tool) bool { return o.jumps > jumps }})
 	}
-	if !c.setTimer(2, time.Nanosecond, by, flags&unix.TFD_TIMER_ABSTIME != 0) {
+	e, runs := c.setTimer(2, time.Nanosecond, by, flags&unix.TFD_TIMER_ABSTIME != 0)
+	if !runs {
 		return
 	}
-	set := timer{by.source(), flags, o.page.clocks[by.source()].load()}
+	set := timer{by.source(), flags, o.page.setting(by.source()), e}
 	c.onSuccess(func() {
 		o.timers[d] = set
 		o.rearm(d) // the clock may have changed during the call
@@ -92,8 +102,8 @@ func (c *call) setTimerFD() {
 // rearm adapts a timer to the present settings.
 func (o *tool) rearm(d descriptor) {
 	t := o.timers[d]
-	old, s, absolute := t.setting, o.page.clocks[t.source].load(), t.flags&unix.TFD_TIMER_ABSTIME != 0
-	if s.drift == old.drift && (!absolute || s.nodeTime(s.since) == old.nodeTime(s.since)) {
+	old, s, absolute := t.setting, o.page.setting(t.source), t.flags&unix.TFD_TIMER_ABSTIME != 0
+	if t.due != skip.Never && o.lag(t.expiry) == 0 && s.drift == old.drift && (!absolute || s.nodeTime(s.since) == old.nodeTime(s.since)) {
 		return
 	}
 	delete(o.timers, d)
@@ -107,21 +117,34 @@ func (o *tool) rearm(d descriptor) {
 	defer unix.Close(fd)
 	var times unix.ItimerSpec
 	if unix.TimerfdGettime(fd, &times) != nil || times.Value.Nano() == 0 { // it was closed, or has expired
+		o.awaitFiring()
 		return
 	}
-	next := s.kernelSpan(old.nodeSpan(times.Value.Nano()))
+	var from int64
+	left, interval := s.kernelSpan(old.nodeSpan(times.Value.Nano()-o.lag(t.expiry))), s.kernelSpan(old.nodeSpan(times.Interval.Nano()))
 	if absolute {
-		next = s.kernelTime(old.nodeTime(kernelNow(t.source) + times.Value.Nano()))
+		from = kernelNow(t.source)
+		left = s.kernelTime(old.nodeTime(from+times.Value.Nano())) - from
 	}
-	times.Value, times.Interval = unix.NsecToTimespec(max(1, next)), unix.NsecToTimespec(s.kernelSpan(old.nodeSpan(times.Interval.Nano())))
-	unread := numberAfter(fmt.Sprintf("/proc/self/fdinfo/%d", fd), "ticks:")
+	unread := max(0, numberAfter(fmt.Sprintf("/proc/self/fdinfo/%d", fd), "ticks:")) // setting a timer clears them
+	if left <= 0 && interval > 0 && setTicks(fd, 0) == unix.EINVAL {                 // another error means that the kernel cannot
+		missed := 1 - left/interval
+		unread, left = unread+missed, left+missed*interval
+	}
+	times.Value, times.Interval = unix.NsecToTimespec(max(1, from+left)), unix.NsecToTimespec(interval)
 	if unix.TimerfdSettime(fd, t.flags, &times, nil) != nil {
 		return
 	}
-	if o.timers[d] = (timer{t.source, t.flags, s}); unread > 0 { // setting a timer clears them
-		const setTicks = 0x40085400 // TFD_IOC_SET_TICKS
-		_, _, _ = unix.Syscall(unix.SYS_IOCTL, uintptr(fd), setTicks, uintptr(unsafe.Pointer(&unread)))
+	if o.timers[d] = (timer{t.source, t.flags, s, o.after(left)}); unread > 0 {
+		_ = setTicks(fd, unread)
 	}
+}
+
+// setTicks sets how often a timerfd has expired, and wakes its readers.
+func setTicks(fd int, ticks int64) unix.Errno {
+	const request = 0x40085400 // TFD_IOC_SET_TICKS
+	_, _, errno := unix.Syscall(unix.SYS_IOCTL, uintptr(fd), request, uintptr(unsafe.Pointer(&ticks)))
+	return errno
 }
 
 func (d descriptor) duplicate() (int, error) {

@@ -28,6 +28,7 @@ type tool struct {
 	alarms    map[alarm]timer
 	alarmEnds map[int]int64 // by process: the node's time for which it has last called alarm
 	files     fileTimes
+	skips     skips
 	firstTick *int64 // what times would have returned at the monotonic time 0
 	jumps     int
 	gaps      []gap
@@ -55,7 +56,7 @@ func (o *tool) now(source id) int64 {
 	if o.page == nil {
 		return kernelNow(source)
 	}
-	return o.page.clocks[source].load().nodeTime(kernelNow(source))
+	return o.page.setting(source).nodeTime(kernelNow(source))
 }
 
 func (o *tool) Request(body []byte, reply func(any, error)) {
@@ -66,7 +67,11 @@ func (o *tool) Request(body []byte, reply func(any, error)) {
 	case err != nil:
 	case r.Start != nil:
 		o.config, o.rules = *r.Start, rules(*r.Start)
-		o.page, err = newPage(o.config.File)
+		if o.page, err = newPage(o.config.File); err == nil && o.config.Seat.Path != "" {
+			err = o.takeSeat(o.config.Seat)
+		}
+	case r.Skipping != nil:
+		err = o.setSkipping(*r.Skipping)
 	case r.Jump != 0:
 		err = o.jump(r.Jump)
 	case r.Rate != 0 && !o.config.Drift:
@@ -113,14 +118,18 @@ func (o *tool) change(edit func(id, *setting)) error {
 	o.page.change(edit)
 	o.files.eras = append(o.files.eras, era{stamp, o.page.clocks[realtime].load()})
 	o.reportGaps()
-	o.adaptAlarms()
+	o.adaptTimers()
+	o.searchCounters()
+	return nil
+}
+
+func (o *tool) adaptTimers() {
+	for a := range o.alarms {
+		o.adaptAlarm(a)
+	}
 	for d := range o.timers {
 		o.rearm(d)
 	}
-	for p := range o.programs {
-		o.searchCounter(p)
-	}
-	return nil
 }
 
 func (o *tool) Exec(t *tracer.Thread) {

@@ -44,7 +44,8 @@ again:
 	IMUL3Q $entry__size, DI, R10
 	LEAQ   page_clocks(R9)(R10*1), R10    // R10 = the entry of the source
 	IMUL3Q $1000000000, 0(SI), CX
-	ADDQ   8(SI), CX                      // CX = the kernel's time
+	ADDQ   8(SI), CX
+	ADDQ   page_skipped(R9), CX           // CX = the kernel's time, had nothing been skipped
 
 	MOVQ  CX, AX
 	SUBQ  links_ahead(R8)(DI*8), AX

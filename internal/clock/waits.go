@@ -7,6 +7,8 @@ import (
 	"math"
 	"time"
 
+	"whitewater/internal/skip"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -18,10 +20,13 @@ const (
 
 // timedWait is a call with a time limit. After an interruption it begins anew, so that it meets the settings of that moment.
 type timedWait struct {
+	expiry
 	place       place
 	until       int64 // of a duration: when it ends on the node's monotonic clock; 0: not known yet
 	interrupted bool  // the kernel repeats it, unless a handler runs first
 	fragile     bool  // Linux has ended it with EINTR, and only the tool repeats it
+	unseen      bool  // it began earlier than "until" assumes
+	onSocket    bool  // no filter stops it when it is repeated
 }
 
 // place tells a call that is repeated from the next one.
@@ -41,7 +46,8 @@ func (c *call) track() (w *timedWait, resumed bool) {
 		if w.fragile = c.errno() == unix.EINTR; w.fragile && c.Orig_rax == unix.SYS_RT_SIGTIMEDWAIT {
 			c.thread.Interrupt(nil) // another thread may have taken the signal, and without one the program would get restartAnew itself
 		}
-		if w.interrupted = w.fragile || c.errno() == restartStored || c.errno() == restartAnew; w.interrupted {
+		cut := w.fragile || c.errno() == restartStored || c.errno() == restartAnew
+		if w.interrupted = cut && !(w.due == skip.Never && c.timeOut()); w.interrupted {
 			c.fail(restartAnew)
 		} else {
 			delete(o.waits, c.thread)
@@ -52,18 +58,22 @@ func (c *call) track() (w *timedWait, resumed bool) {
 
 // deadline converts the end of a wait.
 func (c *call) deadline(arg int, by id) {
-	if until, ok := c.load(*c.arg(arg), time.Nanosecond); ok && c.replace(arg, time.Nanosecond, max(0, c.setting(by).kernelTime(until))) {
-		c.track()
+	until, ok := c.load(*c.arg(arg), time.Nanosecond)
+	if end := max(0, c.setting(by).kernelTime(until)); ok && c.replace(arg, time.Nanosecond, end) {
+		w, _ := c.track()
+		w.expiry = c.at(end, by)
 	}
 }
 
 // await tracks a wait of a length, and returns how long the kernel must still wait.
 func (c *call) await(length int64) (w *timedWait, left int64) {
 	w, resumed := c.track()
+	defer func() { w.expiry = c.tool.after(left) }()
 	if w.until != 0 {
 		return w, c.setting(monotonic).kernelSpan(c.tool.rest(w))
 	}
-	if w.until = c.tool.now(monotonic) + length; resumed && length >= int64(longWait) { // nobody saw it begin
+	if w.until = c.tool.now(monotonic) + length; resumed && length >= int64(longWait) && !c.isFresh() {
+		w.unseen = true
 		c.tool.loop.After(time.Duration(length)-longWait/2, func() {
 			if c.tool.waits[c.thread] == w {
 				c.tool.loop.DifferSlightly("a wait ran out late, because the tracer let an ignored signal interrupt it")

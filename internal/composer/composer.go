@@ -16,7 +16,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Options configure a Composer. All are required but Paused and those of the suite.
+// Options configure a Composer. All are required but Paused, Timeouts and those of the suite.
 type Options struct {
 	Commands []Command // see [Template.Choose]
 	Host     host.Host // runs the commands that belong to no service
@@ -30,6 +30,7 @@ type Options struct {
 	Pause    time.Duration // mean time between the end of a command and the start of the next in its place
 	Paused   bool          // no driver starts before Resume
 	Timeout  time.Duration // for a command, before Begin and during Finish
+	Timeouts Timeouts
 
 	Suite    string        // a line for the shell that runs the user's tests
 	SuiteDir string        // where it runs
@@ -211,7 +212,7 @@ func (c *Composer) Finish(ctx context.Context) {
 	for _, kind := range []runfolder.CommandKind{runfolder.Anytime, runfolder.Eventually, runfolder.Finally} {
 		for _, command := range ofKind(c.o.Commands, kind) {
 			if ctx.Err() == nil && !c.isRetired(command) && !(cut && kind == runfolder.Finally) {
-				c.runAlone(ctx, command)
+				c.runLast(ctx, command)
 			}
 		}
 	}

@@ -64,10 +64,13 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int) runfo
 			x.Outcome, x.Said = runfolder.Tolerated, cmp.Or(failedTests(append(stdout.lines(), stderr.lines()...)), x.Said)
 		}
 	}
+	if c.getsAnotherTry(x) {
+		x.Outcome = runfolder.Tolerated
+	}
 	if x.Kind.Drives() {
 		c.meter.driverEnded(x.Command, c.meter.answers().Since(before))
 	}
-	assertion.Tidy(string(c.o.Dir), startName(x))
+	assertion.Tidy(string(c.o.Dir), x.StartName())
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	c.note(x)
 	c.o.OnDone(x)
@@ -101,7 +104,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	c.started++
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	work := c.o.Dir.Path(runfolder.CommandsWork)
-	forSDKs, err := assertion.Prepare(string(c.o.Dir), string(c.o.Dir), startName(x))
+	forSDKs, err := assertion.Prepare(string(c.o.Dir), string(c.o.Dir), x.StartName())
 	logs, logsErr := filepath.Rel(string(on.Files()), c.o.Dir.Path(logs))
 	if err := errors.Join(err, logsErr); err != nil {
 		return x, nil, err
@@ -117,9 +120,6 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	p, err := on.Start(host.Command{Name: command.Name, Dir: dir, Logs: logs, Program: command.Path, Args: args, Env: slices.Concat(own, c.o.Env(), forSDKs)})
 	return x, p, err
 }
-
-// startName names the folder with the assertions of one execution.
-func startName(x runfolder.Execution) string { return fmt.Sprintf("%s.%d", x.Name, x.Number) }
 
 // await waits for the end of a process, and kills it when ctx or its service ends.
 func (c *Composer) await(ctx context.Context, p host.Process, gone <-chan struct{}) (_ runfolder.Outcome, how string) {

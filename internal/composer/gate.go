@@ -13,6 +13,8 @@ type gate struct {
 	mu      sync.Mutex    // guards the fields below
 	changed chan struct{} // closed at the next change; nil: nobody waits
 	paused  bool          // no driver may start
+	resting bool          // no command may start
+	suite   bool          // the suite runs as load
 	closed  bool          // no command may start any more
 	drivers int           // that run
 	serial  int           // serial drivers that run or wait; they hold back parallel ones, which would otherwise always overlap
@@ -59,6 +61,8 @@ func (g *gate) enter(ctx context.Context, kind runfolder.CommandKind) (entered b
 		switch {
 		case g.closed || ctx.Err() != nil:
 			return true
+		case g.resting:
+			return false
 		case !kind.Drives():
 		case g.paused || serial && g.drivers > 0 || !serial && g.serial > 0:
 			return false

@@ -73,7 +73,11 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	before := c.meter.answers().Heard()
 	c.lanes.Go(func() {
 		for c.gate.enter(ctx, kind) {
-			c.runSuite(ctx, kind, c.suiteLimit(), context.Canceled)
+			runs := false
+			if c.gate.change(func() { runs = !c.gate.resting; c.gate.suite = runs }); runs {
+				c.runSuite(ctx, kind, c.suiteLimit(), context.Canceled)
+			}
+			c.gate.change(func() { c.gate.suite = false })
 			c.gate.leave(kind)
 		}
 	})
@@ -89,7 +93,10 @@ func (c *Composer) beginSuite(ctx context.Context) {
 func (c *Composer) finishSuite(ctx context.Context) {
 	began, limit := time.Now(), max(c.o.Timeout, c.suiteLimit()).Round(time.Second)
 	for last := false; ctx.Err() == nil; last = time.Since(began) >= c.o.Recovery {
-		if x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit)); last || x.Outcome != runfolder.Tolerated {
+		if x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit)); last && c.getsAnotherTry(x) {
+			c.o.Timeouts.Pass(ctx)
+			began = time.Now()
+		} else if last || x.Outcome != runfolder.Tolerated {
 			c.recordFailure(x)
 			return
 		}

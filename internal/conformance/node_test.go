@@ -17,6 +17,7 @@ import (
 	"whitewater/internal/host"
 	"whitewater/internal/host/local"
 	"whitewater/internal/leakcheck"
+	"whitewater/internal/skip"
 	"whitewater/internal/tracer"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/record"
@@ -29,12 +30,12 @@ func TestMain(m *testing.M) {
 
 // instruments are those of a node. The zero value is none.
 type instruments struct {
-	disk, functions bool
-	jump            time.Duration
-	rate            float64
+	disk, functions, skips bool
+	jump                   time.Duration
+	rate                   float64
 }
 
-func (in instruments) traces() bool { return in.functions || in.jump != 0 }
+func (in instruments) traces() bool { return in.functions || in.jump != 0 || in.skips }
 
 // result is what a node has printed, with a last line for its exit, and what the instruments have reported.
 type result struct {
@@ -86,6 +87,10 @@ func (in instruments) run(t *testing.T, limit time.Duration, script string, args
 		c.Tracer, c.Env = in.trace(t, dir, r), leakcheck.Off(c.Env)
 		defer func() { check(t, c.Tracer.Close()) }()
 	}
+	var skipper *skip.Skipper
+	if in.skips {
+		skipper, c.Env = newSkipper(t, c.Tracer, dir), append(c.Env, "SKIPPED=1")
+	}
 	if in.disk {
 		var err error
 		c.Disk, err = diskfault.New(data)
@@ -107,7 +112,9 @@ func (in instruments) run(t *testing.T, limit time.Duration, script string, args
 	if errors.Is(err, diskfault.ErrUnsupported) {
 		t.Skip(err)
 	}
-	check(t, err)
+	if check(t, err); in.skips {
+		defer skipAlong(t, skipper)()
+	}
 	select {
 	case <-p.Exited():
 		if in.disk && p.End().Code != 0 {

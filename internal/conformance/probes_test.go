@@ -136,6 +136,10 @@ func TestProbes(t *testing.T) {
 			}
 		})
 	}
+	t.Run("skips", func(t *testing.T) {
+		t.Parallel()
+		p.compareSkipped(t)
+	})
 	if repeated {
 		return
 	}

@@ -79,6 +79,8 @@ func (t *trial) decide(ctx context.Context) (runfolder.ControlOutcome, string) {
 		return runfolder.Undecided, "it is open whether it needs the faults: a run without them " + t.unclear
 	case !instrumented:
 		return runfolder.WithoutFaults, fails
+	case len(t.Result.Skips) > 0:
+		return runfolder.WithoutFaults, fails + "; it is open whether the harness's instruments matter, because no time can be skipped without them"
 	}
 	for t.answer(ctx, bare) && bare.Failed+bare.Otherwise == 0 { // by turns, so that a busy spell of the host hits both kinds
 		if faultless.Failed >= repeats {

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/cluster"
+	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
 	"whitewater/pkg/harness/yamlfile"
 )
@@ -36,9 +37,13 @@ func withoutFaults(p *plan.Plan, sys *system.System, failed runfolder.Result, in
 	if p.NeedsProxy(sys) {
 		sys, needs = sys.WithoutMachines(), append(needs, string(system.Proxy))
 	}
-	c := p.Fit(sys)
+	c := plan.WithoutStrides(p).Fit(sys)
 	c.Name, c.Description = "control", "The load of a failed run, without its faults."
 	c.Requires, c.Cluster.Nodes, c.Cluster.Instruments = needs, p.Cluster.Nodes, instruments
+	c.Cluster.TrueTime = sys.LongestTimeout > 0 && !slices.Contains(instruments, "skips")
+	if i := slices.IndexFunc(failed.Skips, func(s record.Skip) bool { return s.For != "" }); i >= 0 {
+		failed.End = min(failed.End, failed.Skips[i].From)
+	}
 	s := stripper{
 		failed: failed, bare: len(instruments) == 0, disturbed: plan.HasStep(c, disturbs),
 		wipes: plan.HasStep(c, func(st *plan.Step) bool { return st.Key() == (&step.Wipe{}).Key() }),
@@ -128,7 +133,7 @@ func (s stripper) action(st plan.Step) stage.Action {
 		} else if a.Ops > 0 && st.As == "" { // other conditions wait for what a fault does
 			return &step.Await{Ops: a.Ops}
 		}
-	case *step.Survey, *step.Sync:
+	case *step.Survey, *step.Sync, *step.Skip:
 		if !s.bare {
 			return a
 		}

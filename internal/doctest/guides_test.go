@@ -62,6 +62,7 @@ func runnable(doctor string) map[string][]need {
 		"docs/guides/report.md":           {redis, disks, filesOf("docs/guides/disk-faults.md")},
 		"docs/guides/services.md":         {redis, machines},
 		"docs/guides/shards.md":           {redis, machines},
+		"docs/guides/skip-time.md":        {redis, machines, tracer},
 		"docs/guides/suite.md":            {redis, machines, program("pytest")},
 		"docs/guides/test-commands.md":    {redis},
 		"docs/guides/troubleshooting.md":  {redis, disks},

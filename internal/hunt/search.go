@@ -16,6 +16,7 @@ import (
 
 	core "whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/check"
@@ -134,13 +135,17 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	run.Struck = h.knowledge.requests.note(result.Faults)
 	h.knowledge.noteProperties(&run, result.Properties)
 	if run.Verdict == check.Fail {
-		if err := h.noteFailure(&run, p, result, dir); err != nil {
+		if err := h.noteFailure(&run, plan.WithoutStrides(p), result, dir); err != nil {
 			return err
 		}
 	}
 	if run.Verdict == check.Unknown || run.Check == plan.FindStart && run.Cause != "" && h.progress.Runs == h.unserved {
 		run.Summary = strings.ReplaceAll(run.Summary, filepath.Join(filepath.Base(h.o.Folder.WorkDir()), filepath.Base(dir)), filepath.Join("unknown", run.Check))
-		if err := h.keepUnknown(run.Check, dir); err != nil {
+		if err := keepAs(h.o.Folder.UnknownDir(run.Check), dir); err != nil {
+			return err
+		}
+	} else if run.Late = cut(judge.LatePass(result), maxSummary); run.Late != "" {
+		if err := keepAs(h.o.Folder.LateDir(), dir); err != nil {
 			return err
 		}
 	}
@@ -162,13 +167,12 @@ func failedBeforeInterrupt(result runfolder.Result) bool {
 	})
 }
 
-// keepUnknown keeps a run without its nodes' data, in place of the last that was unknown because of the same check.
-func (h *Hunt) keepUnknown(name, dir string) error {
+// keepAs keeps a run without its nodes' data, in place of an earlier example.
+func keepAs(kept, dir string) error {
 	run, err := runfolder.Open(dir)
 	if err != nil {
 		return err
 	}
-	kept := h.o.Folder.UnknownDir(name)
 	return errors.Join(run.DeleteData(), os.RemoveAll(kept), os.MkdirAll(filepath.Dir(kept), 0o755), os.Rename(dir, kept))
 }
 

@@ -24,6 +24,7 @@ func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
 		return all
 	}
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts(), Observed: r.observedByCommands(properties)}
+	f.Notes = r.secondTries()
 	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause(), r.unservedBecause(), r.idleSuiteBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
@@ -127,7 +128,7 @@ func (r *run) uncheckedBecause(properties []runfolder.Property) string {
 func (r *run) endUnseenBecause() string {
 	succeeded := r.succeeded()
 	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool {
-		return (c.Kind == runfolder.Eventually || c.Kind == runfolder.Finally) &&
+		return c.Kind.IsLast() &&
 			!slices.ContainsFunc(succeeded, func(x runfolder.Execution) bool { return x.Command == c })
 	})
 	if i < 0 {

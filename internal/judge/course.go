@@ -35,7 +35,7 @@ func (r *run) judgeCourse(e *check.Run, result *runfolder.Result) ([]check.Findi
 		return all, nil
 	}
 	if b := r.plan.Expect.Elections; b != nil {
-		all = append(all, elections(*b, result.Elections-r.course.FirstLeaders()))
+		all = append(all, r.doubtElections(*b, elections(*b, result.Elections-r.course.FirstLeaders())))
 	}
 	if len(r.course.Transfers) > 0 && r.system.Has(system.Clients) {
 		all = append(all, writeOutage(r.course.Transfers, e.History))

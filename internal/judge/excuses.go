@@ -80,6 +80,10 @@ func Excuses() []Excuse {
 			"The nodes were ready, but never served a request, so the system file may be wrong."),
 		excuse("never-read", all, sources{check.Answers, check.Harness}, check.Unknown, (*run).readsNeverWorked,
 			"No read ever succeeded, which excuses `final-reads`. Or, with `http` or `exec`, none ever returned a written value, which excuses wrong answers."),
+		excuse("lingering-port", []check.Class{check.Crash}, nil, check.Unknown, (*run).lingeringPort,
+			"A node found its address in use within a true minute of a skip. Linux keeps closed connections for so long."),
+		excuse(excuseStride, all, nil, check.Unknown, (*run).mergedTicks,
+			"A skip had a stride. It counts from then on. The harness repeats such a run with exact skips."),
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/observe"
+	"whitewater/pkg/harness/record"
 )
 
 // mostPlotted is how many broken rules get plots.
@@ -79,7 +80,9 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	switch f.Verdict = o.Verdict; o.Verdict {
 	case check.Pass:
 		f.Summary = fmt.Sprintf(`the rule "%s" held`, w.Title())
-		f.Observed = o.Observed
+		if f.Observed = o.Observed; !w.AfterRecovery && slices.ContainsFunc(r.course.Skips, func(s record.Skip) bool { return s.For == "" }) {
+			f.Notes = []string{"no metrics were read during skips"}
+		}
 	case check.Fail:
 		f.Summary = fmt.Sprintf(`the rule "%s" %s: %s`, w.Title(), broke, o.Text)
 		if f.When, f.Node = o.When, o.Node; o.Node != "" {
@@ -119,7 +122,7 @@ func (r *run) observedBy(w *metric.Watch) check.Observed {
 // silences returns when a node need not show its metrics. For "", that is when none need: any fault can depose the only one with a series.
 func (r *run) silences(node string) (all []span) {
 	add := func(from, to int64) { all = append(all, span{from, min(to, r.course.At) + int64(metric.Grace)}) }
-	for _, o := range r.metricOutages() {
+	for _, o := range append(r.metricOutages(), r.unscraped()...) {
 		if node == "" || o.Node == node {
 			add(o.From, o.To)
 		}
@@ -136,7 +139,7 @@ func (r *run) silences(node string) (all []span) {
 // judgeAlways prefers a failure at a time when no process waited for a processor. If there is only another, it rests on such a time.
 func (r *run) judgeAlways(w *metric.Watch) (o metric.Outcome, restsOn string) {
 	outages := r.metricOutages()
-	if o = w.Always(outages); o.Verdict != check.Fail {
+	if o = r.despite(outages, w); o.Verdict != check.Fail {
 		return o, ""
 	}
 	waits := slices.DeleteFunc(r.lostToWaits(), func(s span) bool { return s.length() < r.starvation() })
@@ -145,7 +148,7 @@ func (r *run) judgeAlways(w *metric.Watch) (o metric.Outcome, restsOn string) {
 			outages = append(outages, metric.Outage{Node: node, From: s.from, To: s.to})
 		}
 	}
-	if calm := w.Always(outages); calm.Verdict == check.Fail {
+	if calm := r.despite(outages, w); calm.Verdict == check.Fail {
 		return calm, ""
 	}
 	return o, excuseCPUMetric

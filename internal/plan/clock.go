@@ -9,6 +9,10 @@ import (
 func (s *Plan) ClockError(sys *system.System) error {
 	var o cluster.Options
 	switch s.Prepare(&o); {
+	case o.Skips && s.NeedsProxy(sys):
+		return cluster.SkipError(sys.WithoutMachines())
+	case o.Skips:
+		return cluster.SkipError(sys)
 	case o.Drift:
 		return cluster.OwnClocksError()
 	case o.Clocks:

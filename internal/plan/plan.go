@@ -57,6 +57,8 @@ type ClusterSpec struct {
 	Vary yamlfile.Words `yaml:"vary"`
 	// Instruments are those that the nodes run under even if no step needs them.
 	Instruments yamlfile.Words `yaml:"instruments"`
+	// TrueTime keeps the system's longest_timeout from putting the nodes under the tracer.
+	TrueTime bool `yaml:"true_time"`
 }
 
 // LoadSpec is the load. Zero values are the defaults of package load.

@@ -2,6 +2,7 @@ package runfolder
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"path"
 	"time"
@@ -71,7 +72,7 @@ type Outcome string
 const (
 	Succeeded  Outcome = "succeeded"
 	Failed     Outcome = "failed"      // by itself, with an exit code other than 0 or by a signal
-	Tolerated  Outcome = "tolerated"   // a suite has failed at a time at which it may
+	Tolerated  Outcome = "tolerated"   // a suite or a last check has failed at a time at which it may
 	Killed     Outcome = "killed"      // by the harness, as the convention allows, or because the run was cut short
 	Hung       Outcome = "hung"        // the harness killed it after its time limit
 	NotStarted Outcome = "not-started" // it, or a program that it calls, cannot be started
@@ -146,3 +147,9 @@ func (f *Folder) Commands() (Commands, error) {
 	}
 	return c, errors.Join(err, gap)
 }
+
+// IsLast reports whether commands of this kind run only after all faults.
+func (k CommandKind) IsLast() bool { return k == Eventually || k == Finally }
+
+// StartName names the folder with the assertions of the execution.
+func (x Execution) StartName() string { return fmt.Sprintf("%s.%d", x.Name, x.Number) }

@@ -3,6 +3,7 @@ package runfolder
 import (
 	"errors"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -26,6 +27,7 @@ type Entry struct {
 	Healthy  int64          `json:"healthy,omitempty"` // when the calls under `healthy` of the system file succeeded
 
 	Difference *record.Difference `json:"difference,omitempty"`
+	Skip       *record.Skip       `json:"skip,omitempty"` // at its beginning, and again at its end
 }
 
 // Phase is the beginning of a phase or a step, before its delay. The step before it has ended.
@@ -178,6 +180,7 @@ type Course struct {
 	Healthy   []int64
 
 	Differences []record.Difference
+	Skips       []record.Skip // one that has not ended lasts until State.At
 }
 
 // Course reads the journal.
@@ -209,6 +212,8 @@ func (f *Folder) Course() (Course, error) {
 			c.Written = append(c.Written, *e.Written)
 		case e.Difference != nil:
 			c.Differences = append(c.Differences, *e.Difference)
+		case e.Skip != nil:
+			c.Skips = append(slices.DeleteFunc(c.Skips, func(s record.Skip) bool { return s.To == 0 }), *e.Skip)
 		case e.Healthy != 0:
 			c.Healthy = append(c.Healthy, e.Healthy)
 		case e.Settling != nil:
@@ -220,6 +225,9 @@ func (f *Folder) Course() (Course, error) {
 			c.State = *e.State
 		}
 	})
+	if n := len(c.Skips) - 1; n >= 0 && c.Skips[n].To == 0 {
+		c.Skips[n].To = max(c.Skips[n].From+1, c.At)
+	}
 	if !f.Manifest.Fields {
 		c.readOldText()
 	}

@@ -46,7 +46,8 @@ type Result struct {
 	Faults      []check.Fault   `json:"faults"`
 	Leaders     []Leader        `json:"leaders,omitempty"` // every election, oldest first
 	Clocks      []ClockMove     `json:"clocks,omitempty"`  // oldest first
-	Clock       int64           `json:"clock"`             // CLOCK_MONOTONIC at Started
+	Skips       []record.Skip   `json:"skips,omitempty"`
+	Clock       int64           `json:"clock"` // CLOCK_MONOTONIC at Started
 	Start       int64           `json:"start"`
 	End         int64           `json:"end"`
 }

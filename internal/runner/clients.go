@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"whitewater/internal/driver/route"
@@ -76,6 +77,7 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 		r.answers.add(op)
 	}
 	applied := w.Apply(o)
+	r.redelivers = slices.Contains(w.Kinds(), load.Dequeue)
 	r.answers.checks = w.NeedingLoad(*applied.Workload)
 	r.record.update(s.Cluster, func(state *runfolder.State) {
 		state.Workload, state.Kinds, state.Clients, state.Start = w.Name, s.Driver.Kinds(), o.Clients, record.Monotonic()

@@ -102,7 +102,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
-		Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
+		Timeouts: &r.timeouts, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
 	})
 	if err != nil {
 		return errors.Join(err, file.Close(), on.Close())
@@ -166,7 +166,7 @@ func (r *run) commandEnded(x runfolder.Execution) {
 func (r *run) beginCommands(ctx context.Context) {
 	if r.commands != nil {
 		r.commands.Begin(ctx)
-		r.stage.Drivers, r.stage.Meter = r.commands, r.commands
+		r.stage.Drivers, r.stage.Meter, r.stage.Commands = r.commands, r.commands, r.commands
 		r.stage.SetMark()
 	}
 }

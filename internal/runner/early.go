@@ -31,6 +31,9 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 			if pause = longWait - r.watch.phaseAge(); pause > 0 && !r.plan.BestEffort {
 				continue
 			}
+			if pause = longWait; r.stage.Cluster.IsSkipping() {
+				continue
+			}
 			began := time.Now()
 			r.fetchWitness(ctx)
 			r.record.update(r.stage.Cluster, func(*runfolder.State) {})

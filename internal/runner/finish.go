@@ -156,6 +156,9 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	s := &r.stage
 	if s.Load != nil {
 		r.endLoad()
+		if r.healed && r.redelivers { // a message may come back, and the final reads cannot be repeated
+			r.timeouts.Pass(ctx)
+		}
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
 	}
 	r.finishCommands(ctx)

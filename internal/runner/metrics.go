@@ -41,7 +41,7 @@ func (r *run) scraped() []observe.Target {
 		all = append(all, observe.Target{Node: runfolder.ProxyName, URL: r.stage.Cluster.ProxyURL() + "/metrics", Token: r.stage.Net.Token})
 	}
 	for _, e := range r.stage.Cluster.Endpoints() {
-		if stage.IsRunning(e) && e.Metrics != "" {
+		if stage.IsRunning(e) && e.Metrics != "" && !r.stage.Cluster.IsSkipping() {
 			all = append(all, observe.Target{Node: e.ID, URL: e.Metrics})
 		}
 	}

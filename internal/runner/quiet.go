@@ -45,6 +45,8 @@ func (q *quiet) step(ctx context.Context, st *plan.Step, round string) error {
 		return nil
 	} else if waits {
 		return q.wait(ctx, do)
+	} else if isSkip(st) {
+		return q.skip(ctx, do)
 	}
 	if err := q.hold(ctx); err != nil {
 		return err
@@ -61,6 +63,15 @@ func (q *quiet) step(ctx context.Context, st *plan.Step, round string) error {
 		if q.skipping {
 			return nil
 		}
+	}
+	return do(ctx)
+}
+
+// skip begins a skip anew if a quiet period has cut it short.
+func (q *quiet) skip(ctx context.Context, do func(context.Context) error) error {
+	lifted := len(q.lifted)
+	if err := q.wait(ctx, do); err != nil || len(q.lifted) == lifted {
+		return err
 	}
 	return do(ctx)
 }

@@ -46,13 +46,14 @@ func (r *run) scrapeForRules() (*ruleScraper, error) {
 
 // start starts a scraper. With "keep", its samples also stay in memory.
 func (s *ruleScraper) start(keep bool) (err error) {
+	s.run.stage.AroundSkip = metric.Grace + 3*ruleInterval
 	c := s.run.stage.Cluster
 	s.scraper, err = observe.NewScraper(observe.ScraperOptions{
 		Select: new(metric.Wanted(s.rules)), Interval: ruleInterval, MaxInterval: sparsestRuleScrapes, Timeout: scrapeTime,
 		Record: s.file, Forget: !keep, Logger: s.run.stage.Log, TLS: c.Caller.TLS,
 		Targets: func() (all []observe.Target) {
 			for _, e := range c.Endpoints() {
-				if stage.IsRunning(e) && slices.ContainsFunc(s.rules, func(r metric.Rule) bool { return slices.Contains(r.Nodes, e.ID) }) {
+				if stage.IsRunning(e) && !c.IsSkipping() && slices.ContainsFunc(s.rules, func(r metric.Rule) bool { return slices.Contains(r.Nodes, e.ID) }) {
 					all = append(all, observe.Target{Node: e.ID, URL: e.Prometheus})
 				}
 			}
@@ -84,6 +85,7 @@ func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
 	for _, rule := range s.rules {
 		waits = append(waits, &ruleWait{rule: rule, patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), healed: r.lastHealed()})
 	}
+	all := slices.Clone(waits)
 	for len(waits) > 0 {
 		if sleep.For(ctx, ruleInterval) != nil {
 			return nil
@@ -91,6 +93,10 @@ func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
 		span.To = record.Monotonic()
 		samples := s.scraper.Samples()
 		waits = slices.DeleteFunc(waits, func(w *ruleWait) bool { return w.over(span, samples) })
+	}
+	if r.timeouts.Pending() && slices.ContainsFunc(all, func(w *ruleWait) bool { return w.broken }) {
+		r.timeouts.Pass(ctx)
+		return s.settle(ctx, recovered)
 	}
 	r.stage.Journal.Add(runfolder.Entry{Settling: &span})
 	return nil
@@ -112,6 +118,7 @@ type ruleWait struct {
 	rule     metric.Rule
 	patience time.Duration
 	healed   int64
+	broken   bool          // at the last look
 	closest  float64       // the least distance from the rule so far; 0: none has been seen
 	progress time.Duration // when that was reached
 }
@@ -133,7 +140,7 @@ func (w *ruleWait) over(span runfolder.Settling, samples map[string][]observe.Sa
 		}
 	}
 	now, waited := watch.Recovered(span.From, span.Nodes), time.Duration(span.To-span.From)-least
-	if now.Verdict == check.Fail && (w.closest == 0 || now.Distance < w.closest) {
+	if w.broken = now.Verdict == check.Fail; w.broken && (w.closest == 0 || now.Distance < w.closest) {
 		w.closest, w.progress = now.Distance, waited
 	}
 	return now.Verdict == check.Pass || waited-w.progress >= w.patience || waited >= mostPatiences*w.patience

@@ -35,12 +35,14 @@ type run struct {
 	scraper *observe.Scraper
 	rules   *ruleScraper // nil: the system has no rules about metrics
 
-	commands *commands // nil: the system has none, or they have not begun
-	requests requestLog
-	quiet    quiet
-	answers  lateAnswers
-	held     *cluster.Cluster // outlives the run: see Options.Hold
-	healed   bool             // all faults have ended, and the timeline is over
+	commands   *commands // nil: the system has none, or they have not begun
+	requests   requestLog
+	quiet      quiet
+	timeouts   timeouts
+	answers    lateAnswers
+	held       *cluster.Cluster // outlives the run: see Options.Hold
+	redelivers bool             // the workload takes messages that a time-out can bring back
+	healed     bool             // all faults have ended, and the timeline is over
 
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
 	bestEffort           bestEffort
@@ -72,7 +74,7 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 // runHere carries out a fitted plan in this process.
 func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.Folder) (err error) {
 	r := &run{plan: p, o: o, interrupted: parent.Done()}
-	r.bestEffort.run, r.quiet.run, r.health.run = r, r, r
+	r.bestEffort.run, r.quiet.run, r.health.run, r.timeouts.run = r, r, r, r
 	if r.record, err = newRecorder(folder, p, o); err != nil {
 		return err
 	}
@@ -147,6 +149,7 @@ func (r *run) phase(name string, line int) {
 	r.stage.Log.Info("phase", "phase", name)
 	r.phaseName, r.phaseBegan = name, record.Monotonic()
 	if c := r.stage.Cluster; c != nil {
+		c.Attend(len(r.stage.Ledger.Open()) > 0)
 		r.status.see(c.Snapshot(), len(r.stage.Ledger.Faults()) == 0)
 	}
 	if r.plan.KeepGoing {
@@ -159,7 +162,11 @@ func (r *run) phase(name string, line int) {
 // start starts the cluster and the clients, and waits until the system serves them.
 func (r *run) start(ctx context.Context) error {
 	began := time.Now()
-	if err := r.startCluster(ctx, r.plan.Prepare); err != nil {
+	prepare := func(o *cluster.Options) {
+		o.Skips = plan.MaySkip(r.plan, r.o.System)
+		r.plan.Prepare(o)
+	}
+	if err := r.startCluster(ctx, prepare); err != nil {
 		return err
 	}
 	r.bestEffort.longestStart = time.Since(began)

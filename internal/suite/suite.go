@@ -135,7 +135,7 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 		}
 		own.System = s.workers.notAwaited(own.System)
 		defer s.workers.learn(dir)
-		return holder.run(ctx, next, own)
+		return confirmed(next, dir, func(p *scenario.Scenario) (scenario.Result, error) { return holder.run(ctx, p, own) })
 	})
 }
 

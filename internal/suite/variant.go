@@ -6,12 +6,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/shell"
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/scenario"
 	"whitewater/pkg/harness/system"
+	"whitewater/pkg/harness/yamlfile"
 )
 
 // Variant is another build or setting of a system.
@@ -30,6 +32,8 @@ type Variant struct {
 	EnvFiles []string // with the variables of a compose file
 	Files    []string // compose files, in place of the argument that names the system
 	Without  []string // services of a compose file that do not start
+
+	LongestTimeout time.Duration // 0: that of the system file
 }
 
 // Apply checks the variant, and changes the system.
@@ -43,6 +47,10 @@ func (v Variant) Apply(sys *system.System) error {
 		sys.UseTests(tests)
 	}
 	sys.Tests.Suite = cmp.Or(v.Suite, sys.Tests.Suite)
+	if v.LongestTimeout < 0 || v.LongestTimeout > system.MostLongestTimeout {
+		return shell.Usage("--longest-timeout %v: write a time up to %v, such as 1h", v.LongestTimeout, system.MostLongestTimeout)
+	}
+	sys.LongestTimeout = cmp.Or(yamlfile.Duration(v.LongestTimeout), sys.LongestTimeout)
 	for _, setting := range v.Client {
 		var err error
 		if sys.Client, err = sys.Client.With(setting); err != nil {
@@ -172,6 +180,9 @@ func (v Variant) flags() string {
 	}
 	if v.Workload != "" {
 		text.WriteString(" --workload " + shell.Quote(v.Workload))
+	}
+	if v.LongestTimeout != 0 {
+		text.WriteString(" --longest-timeout " + v.LongestTimeout.String())
 	}
 	if v.Suite != "" {
 		text.WriteString(" --suite " + shell.Quote(v.Suite))

@@ -21,6 +21,8 @@ type Loop struct {
 	thread    int
 	jobs      chan func()
 
+	beforeSleep, afterSleep func()
+
 	differences chan Difference
 	reported    map[string]bool
 }
@@ -36,10 +38,8 @@ func (l *Loop) run() {
 			(<-l.jobs)()
 		}
 		var status unix.WaitStatus
-		switch tid, err := unix.Wait4(-1, &status, unix.WALL, nil); {
-		case errors.Is(err, unix.EINTR):
-		case err != nil: // nothing is traced
-			(<-l.jobs)()
+		switch tid, err := l.sleep(&status); {
+		case err != nil:
 		case !status.Stopped():
 			l.forget(l.Threads[tid])
 		case eventOf(status) == unix.PTRACE_EVENT_EXEC:
@@ -50,8 +50,23 @@ func (l *Loop) run() {
 	}
 }
 
+// AroundSleep has two functions called whenever the loop waits. Another process can end that wait with [WakeSignal].
+func (l *Loop) AroundSleep(before, after func()) { l.beforeSleep, l.afterSleep = before, after }
+
+// sleep waits for a stop or a job.
+func (l *Loop) sleep(status *unix.WaitStatus) (tid int, err error) {
+	l.beforeSleep()
+	job := func() {}
+	if tid, err = unix.Wait4(-1, status, unix.WALL, nil); err != nil && !errors.Is(err, unix.EINTR) { // nothing is traced
+		job = <-l.jobs
+	}
+	l.afterSleep()
+	job()
+	return tid, err
+}
+
 func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
-	if t.loan != nil {
+	if t.paused = false; t.loan != nil {
 		t.loan.status = status
 		t.loan.proceed()
 		return
@@ -81,6 +96,7 @@ func (l *Loop) stopped(t *Thread, status unix.WaitStatus) {
 		}
 	case unix.PTRACE_EVENT_STOP:
 		if signal != unix.SIGTRAP && t.left == nil {
+			t.paused = true
 			l.each(Tool.Pause, t)
 			_ = ptrace(unix.PTRACE_LISTEN, t.ID, 0) // it stays stopped until SIGCONT
 			return

@@ -18,17 +18,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// wakeSignal ends the loop's wait for a stop. Go has a handler for it that does nothing.
-const wakeSignal = unix.SIGWINCH
+// WakeSignal ends the loop's wait for a stop. Go has a handler for it that does nothing.
+const WakeSignal = unix.SIGWINCH
 
 // serve is the tracer's process. It exits when its input ends.
 func serve(tools map[string]func(*Loop) Tool) {
 	runtime.LockOSThread() // a tracer is a thread
 	// Each stop would send SIGCHLD. A batch system sends the others to all processes, and the harness then still needs its nodes.
 	signal.Ignore(unix.SIGCHLD, unix.SIGINT, unix.SIGTERM, unix.SIGHUP)
-	interruptCalls(wakeSignal)
+	interruptCalls(WakeSignal)
 	l := &Loop{Threads: map[int]*Thread{}, processes: map[int]*Process{}, thread: unix.Gettid(), jobs: make(chan func(), 1)}
 	l.differences, l.reported = make(chan Difference, mostDifferences), map[string]bool{}
+	l.AroundSleep(func() {}, func() {})
 	s := &service{loop: l, tools: map[string]Tool{}}
 	for _, name := range slices.Sorted(maps.Keys(tools)) {
 		s.tools[name] = tools[name](l)
@@ -92,7 +93,7 @@ func (l *Loop) do(job func()) {
 		close(done)
 	}
 	for { // a signal just before the wait does not end it
-		_ = unix.Tgkill(os.Getpid(), l.thread, wakeSignal)
+		_ = unix.Tgkill(os.Getpid(), l.thread, WakeSignal)
 		select {
 		case <-done:
 			return

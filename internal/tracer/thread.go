@@ -48,6 +48,7 @@ type Thread struct {
 
 	skippedStop       bool // SIGSTOP has come while it was borrowed
 	forked            bool // it is the first of its process, and has not run yet
+	paused            bool
 	held, ended       bool
 	stepping, stepped bool   // see Step: until its next stop; ever
 	left              func() // see Loop.Leave
@@ -104,6 +105,9 @@ func (t *Thread) endsStep(signal unix.Signal) bool {
 
 // Hold keeps the thread stopped until Release. It is for a [Tool.Signal] that takes the signal.
 func (t *Thread) Hold() { t.held = true }
+
+// IsHalted reports whether the thread is held, or stopped by a signal such as SIGSTOP.
+func (t *Thread) IsHalted() bool { return t.held || t.paused }
 
 // Release lets a held thread run.
 func (t *Thread) Release() {

@@ -64,7 +64,7 @@ func TestTracer_FollowsAScript(t *testing.T) {
 
 func TestTracer_AnswersIfItInheritsABlockedSignal(t *testing.T) {
 	runtime.LockOSThread() // without an unlock, the thread and its mask end with the test
-	if err := unix.PthreadSigmask(unix.SIG_BLOCK, &unix.Sigset_t{Val: [16]uint64{1 << (wakeSignal - 1)}}, nil); err != nil {
+	if err := unix.PthreadSigmask(unix.SIG_BLOCK, &unix.Sigset_t{Val: [16]uint64{1 << (WakeSignal - 1)}}, nil); err != nil {
 		t.Fatal(err)
 	}
 	tracer, err := New()

@@ -42,7 +42,13 @@ func leaseEnd(run *check.Run, from int64, lease time.Duration, byWall bool) int6
 			rate = max(rate, f.Rate)
 		}
 	}
-	return min(jumped, from+int64(float64(lease)*sureShare/rate))
+	end := from + int64(float64(lease)*sureShare/rate)
+	for _, s := range run.Skips {
+		if from < s.To && s.From < end {
+			end = max(s.From, end-int64(s.Skipped))
+		}
+	}
+	return min(jumped, end)
 }
 
 // blameClock returns the end of a sentence about a wall clock that jumped between two moments; "" if none did.

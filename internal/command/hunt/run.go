@@ -60,7 +60,10 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	}
 	o.Drawer = draw.Drawer{
 		System: f.suite.System, Workload: f.Workload, Templates: f.suite.Templates, Without: o.Drawer.Without,
-		NoDisks: doctor.ProbeDisk(), NoClocks: f.suite.ClockError(), NoDrift: cluster.OwnClocksError(),
+		NoDisks: doctor.ProbeDisk(), NoClocks: f.suite.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.suite.System),
+	}
+	if why := o.Drawer.NoSkips; why != nil && f.suite.System.LongestTimeout > 0 {
+		fmt.Fprintf(f.Stdout, "no fault will last for longest_timeout, because time cannot be skipped: %v\n", why)
 	}
 	if err := f.checkFaults(o.Drawer); err != nil {
 		return "", err

@@ -7,12 +7,15 @@
 #include <sys/sem.h>
 #include <sys/timerfd.h>
 
-#define MILLIS 30
+// Where time is skipped, the waits last minutes. They must then not end much too late, either.
+#define MILLIS (getenv("SKIPPED") ? 200000L : 30L)
+#define LATEST (100 * SECOND)
+#define MICRO ((struct timeval){MILLIS / 1000, MILLIS % 1000 * 1000})
 
 // LASTS makes a call that waits for "span", "micro" or MILLIS, or until "end". Meanwhile it gets signals, if "ignored" is set.
 #define LASTS(clock, ...) do { \
 	pid_t sender = disturb(); \
-	span = spec(MILLIS * MS), micro = (struct timeval){0, MILLIS * 1000}, end = spec(now(clock) + MILLIS * MS); \
+	span = spec(MILLIS * MS), micro = MICRO, end = spec(now(clock) + MILLIS * MS); \
 	__VA_ARGS__; \
 	show("it has lasted", ended(clock), 1); \
 	if (sender) status(sender); \
@@ -32,7 +35,7 @@ static long stamp(long result) {
 	return result;
 }
 
-static int ended(int clock) { return stamps[clock] + slack >= nanos(end); }
+static int ended(int clock) { return stamps[clock] + slack >= nanos(end) && (!nanos(end) || stamps[clock] < nanos(end) + LATEST); }
 
 static pid_t disturb(void) {
 	pid_t child = ignored ? fork() : 0;
@@ -52,7 +55,7 @@ TWICE(sleeps) {
 		LASTS(clocks[i], WAIT(clock_nanosleep, clocks[i], 0, &span));
 		LASTS(clocks[i], WAIT(clock_nanosleep, clocks[i], TIMER_ABSTIME, &end));
 	}
-	SHOW(nanos(span)), span.tv_nsec = -1;
+	SHOW(nanos(span) / MILLIS), span.tv_nsec = -1;
 	CALL(nanosleep, &span), CALL(nanosleep, 8), CALL(clock_nanosleep, CLOCK_REALTIME, TIMER_ABSTIME, &span);
 }
 
@@ -102,7 +105,7 @@ TWICE(queues) {
 	LASTS(CLOCK_REALTIME, WAIT(mq_timedreceive, queue, name, 1, 0, &end));
 	mq_send(queue, "x", 1, 0);
 	LASTS(CLOCK_REALTIME, WAIT(mq_timedsend, queue, "x", 1, 0, &end));
-	slack = MILLIS * MS; // older kernels count ticks here, which can come late and all at once
+	slack = 30 * MS; // older kernels count ticks here, which can come late and all at once
 	LASTS(CLOCK_MONOTONIC, WAIT(semtimedop, set, &take, 1, &span));
 	LASTS(CLOCK_MONOTONIC, fork() ? WAIT(semop, set, &take, 1) : (nanosleep(&span, 0), _exit(semop(set, &give, 1)), 0));
 	semctl(set, 0, IPC_RMID);
@@ -126,18 +129,36 @@ TWICE(timers) {
 	TRY(alarm, 3500), getitimer(ITIMER_REAL, &old), SHOW(old.it_value.tv_sec / 1000), SHOW(alarm(0) / 1000);
 }
 
+PROBE(time_left) {
+	long count, alarms = 1 << (SIGALRM - 1), began = now(CLOCK_MONOTONIC), whole = 3600 * SECOND;
+	int once = timerfd_create(CLOCK_MONOTONIC, 0), often = timerfd_create(CLOCK_MONOTONIC, 0), timer;
+	struct itimerspec left = {{0}, spec(whole)};
+	struct itimerval old;
+	struct stat before, after;
+	RAW(rt_sigprocmask, SIG_BLOCK, &alarms, 0, 8), RAW(timer_create, CLOCK_MONOTONIC, 0, &timer), close(file("before"));
+	timerfd_settime(once, 0, &left, 0), RAW(timer_settime, timer, 0, &left), alarm(3600);
+	timerfd_settime(often, 0, &(struct itimerspec){spec(MILLIS * MS / 5), spec(MILLIS * MS / 5)}, 0);
+	poll(0, 0, 2 * MILLIS), whole -= MILLIS * MS;
+	timerfd_gettime(once, &left), SHOW(nanos(left.it_value) < whole);
+	RAW(timer_gettime, timer, &left), SHOW(nanos(left.it_value) < whole);
+	getitimer(ITIMER_REAL, &old), SHOW(old.it_value.tv_sec * SECOND < whole), SHOW((alarm(0) - 1) * SECOND < whole);
+	SHOW(read(often, &count, 8)), SHOW(count >= 9), SHOW(count <= 1 + (now(CLOCK_MONOTONIC) - began) / (MILLIS * MS / 5));
+	fstat(file("after"), &after), stat("before", &before);
+	SHOW(nanos(after.st_mtim) - nanos(before.st_mtim) > 2 * MILLIS * MS - 2 * SECOND), SHOW(nanos(after.st_mtim) <= now(CLOCK_REALTIME));
+}
+
 ALONE(socket_limits) {
 	struct sockaddr_storage address;
 	socklen_t size;
 	char byte;
 	struct iovec part = {&byte, 1};
 	struct mmsghdr message = {{.msg_iov = &part, .msg_iovlen = 1}};
-	struct timeval limit = {0, MILLIS * 1000};
+	struct timeval limit = MICRO;
 	int pair[2], server = listener(AF_UNIX, 1, &address, &size);
 	socketpair(AF_UNIX, SOCK_STREAM, 0, pair), fill(*pair), handle(SIGTERM, 0), signal(ignored = SIGUSR1, SIG_IGN);
 	setsockopt(*pair, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit), setsockopt(*pair, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
 	setsockopt(server, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-	slack = MILLIS * MS; // Linux counts ticks here
+	slack = 30 * MS; // Linux counts ticks here
 	LASTS(CLOCK_MONOTONIC, WAIT(accept, server));
 	LASTS(CLOCK_MONOTONIC, WAIT(accept4, server));
 	LASTS(CLOCK_MONOTONIC, WAIT(read, *pair, &byte, 1));

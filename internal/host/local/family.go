@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -161,4 +163,16 @@ func (f *family) end() error {
 	ctx, cancel := context.WithTimeout(context.Background(), familyTime)
 	defer cancel()
 	return f.insist(ctx, syscall.SIGKILL, everyone, func(procfs.ProcStat) bool { return false })
+}
+
+// mayHaveOrphans is false if a process that has ended has surely left none behind. That saves listing all processes.
+func (s setting) mayHaveOrphans() bool {
+	if !s.flat || s.in == nil {
+		return true
+	}
+	lists, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", s.in.Init())) // some kernels have none
+	return len(lists) == 0 || slices.ContainsFunc(lists, func(path string) bool {
+		children, err := os.ReadFile(path)
+		return err != nil || len(children) > 0
+	})
 }

@@ -22,6 +22,7 @@ type Config struct {
 	Place    system.Place // its Dir must be absolute; a port of the system that it lacks gets a free number on loopback
 	Logger   *slog.Logger
 	Adjust   func(*syscall.SysProcAttr) // changes how each process starts; may be nil
+	Flat     bool                       // every orphan in its [Namespaces] becomes a child of their Init
 }
 
 // Host implements [host.Host].
@@ -83,7 +84,7 @@ type Session struct {
 // StartSession is StartIn with a session, unless that is nil.
 func (h *Host) StartSession(in Namespaces, session *Session, c host.Command) (host.Process, error) {
 	c.Dir, c.Env = cmp.Or(c.Dir, h.config.Place.Dir), append(h.pathVariable(), c.Env...)
-	s := setting{logs: h.Files(), in: in, session: session, ordinary: h.System.OrdinaryUser, adjust: h.config.Adjust}
+	s := setting{logs: h.Files(), in: in, session: session, ordinary: h.System.OrdinaryUser, adjust: h.config.Adjust, flat: h.config.Flat}
 	var err error
 	if s.ports, err = h.lend(c.Ports); err != nil {
 		return nil, err

@@ -19,6 +19,7 @@ var errLauncherClosed = errors.New("launcher is closed")
 // still runs. So one goroutine starts all children and stays locked to its thread.
 type Launcher struct {
 	sweeper  *sweeper
+	pipes    *pipes
 	requests chan launch
 	quit     chan struct{}
 	done     chan struct{}
@@ -31,7 +32,7 @@ type launch struct {
 
 // NewLauncher returns a Launcher whose goroutine runs until Close.
 func NewLauncher() *Launcher {
-	l := &Launcher{sweeper: startSweeper(), requests: make(chan launch), quit: make(chan struct{}), done: make(chan struct{})}
+	l := &Launcher{pipes: &pipes{}, sweeper: startSweeper(), requests: make(chan launch), quit: make(chan struct{}), done: make(chan struct{})}
 	go l.run()
 	return l
 }
@@ -55,6 +56,7 @@ type setting struct {
 	in       Namespaces
 	session  *Session // nil: it only gets a process group
 	ordinary bool     // it must not run as root, and owns the folder of its logs
+	flat     bool     // see Config.Flat
 	ports    loan
 	adjust   func(*syscall.SysProcAttr) // may be nil
 }

@@ -81,10 +81,10 @@ func (l *Launcher) startProcess(c host.Command, s setting) (*Process, error) {
 	p.cmd = exec.Command(c.Program, c.Args...)
 	mark := l.sweeper.newMark()
 	p.cmd.Dir, p.cmd.Env = c.Dir, append(os.Environ(), mark)
-	p.cmd.Stdout, p.cmd.Stderr = &lineWatcher{out: stdout, match: IsReadyLine, found: p.ready}, stderr
+	p.cmd.Stdout, p.cmd.Stderr = &lineWatcher{out: stdout, match: IsReadyLine, found: p.ready, pipes: l.pipes}, stderr
 	if c.Ready != nil { // some programs log to standard error only
-		p.cmd.Stdout = &lineWatcher{out: stdout, match: c.Ready, found: p.ready}
-		p.cmd.Stderr = &lineWatcher{out: stderr, match: c.Ready, found: p.ready}
+		p.cmd.Stdout = &lineWatcher{out: stdout, match: c.Ready, found: p.ready, pipes: l.pipes}
+		p.cmd.Stderr = &lineWatcher{out: stderr, match: c.Ready, found: p.ready, pipes: l.pipes}
 	}
 	p.cmd.WaitDelay = outputGrace
 	if err := l.start(p.cmd, c, s); err != nil {
@@ -99,8 +99,11 @@ func (l *Launcher) startProcess(c host.Command, s setting) (*Process, error) {
 	go func() {
 		err := p.cmd.Wait()
 		p.outOfMemory = lackedMemory() && diedOfKill(p.cmd.ProcessState) && !p.killed.Load()
-		p.detached = p.cmd.ProcessState.ExitCode() == 0 && len(p.family.members()) > 0
-		p.err = errors.Join(err, p.family.end(), closeTerminal(), stdout.Close(), stderr.Close())
+		if s.mayHaveOrphans() {
+			p.detached = p.cmd.ProcessState.ExitCode() == 0 && len(p.family.members()) > 0
+			err = errors.Join(err, p.family.end())
+		}
+		p.err = errors.Join(err, closeTerminal(), stdout.Close(), stderr.Close())
 		p.portTaken = p.ports.takeBack()
 		close(p.exited)
 	}()
@@ -289,6 +292,7 @@ func last(lines []string, n int) string {
 // lineWatcher copies a process's output to the writer "out". It also sends the first matching line on the channel "found".
 type lineWatcher struct {
 	out   io.Writer
+	pipes *pipes
 	match func(line string) bool
 	found chan<- string // never blocks: it has room for the line
 

@@ -12,6 +12,8 @@
 // Other plans let a node get worse before it fails (ail.go), or end with almost no load (lull.go). Besides faults, an episode can be a row
 // of restarts (restarts.go) or an action (actions.go). The data and the habits of clients are drawn apart from all that (data.go).
 //
+// If the system names its longest time-out, some plans have faults that outlast it (long.go).
+//
 // The patterns apply to voters, whichever kind of file describes them (scope.go). Unlike services have no majority, so plans for them only
 // mix episodes, and aim at each service by its name (services.go). Many of them try faults at single requests (requests.go).
 //

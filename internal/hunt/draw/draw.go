@@ -23,6 +23,7 @@ type Drawer struct {
 	// NoDisks and NoClocks say why this machine cannot fail the disks or move the clocks of the nodes; nil: it can.
 	NoDisks, NoClocks error
 	NoDrift           error // likewise, for the rates of clocks
+	NoSkips           error // likewise, for skipping time
 
 	// These are set while a plan is drawn.
 	knowsFunctions bool
@@ -64,7 +65,9 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
 	t := &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known}
-	if t.choosesRequests(source(seed, 70)) {
+	if t.choosesLong() {
+		t.outlast()
+	} else if t.choosesRequests(source(seed, 70)) {
 		t.failRequests()
 	} else {
 		t.fill()

@@ -56,6 +56,7 @@ const (
 func (d Drawer) style(r stage.Dice) style {
 	s := style{overlap: stage.OneOf(r, 1, 2, 2, 2, 3), episodes: 5 + r.IntN(6), nesting: stage.OneOf(r, 0.1, 0.5, 0.9)}
 	d.drawCluster(r, &s)
+	s.failover = d.pace(s.failover)
 	d.drawLoad(r, &s)
 	for _, m := range moves() {
 		if d.whyNot(m) == "" && s.nodes >= m.LeastNodes {

@@ -53,6 +53,7 @@ type Run struct {
 	Broad   string        `json:"broad,omitempty"`   // see Failure.Broad
 	Known   bool          `json:"known,omitempty"`   // the user has listed all its findings as known
 	OK      int           `json:"ok"`                // acknowledged operations
+	Late    string        `json:"late,omitempty"`    // of a pass: what failed until the longest time-out had passed
 
 	Steps        int    `json:"steps,omitempty"`         // that it has tried
 	Skipped      int    `json:"skipped,omitempty"`       // of these

@@ -94,7 +94,7 @@ func (f *Folder) Summary() (Summary, error) {
 	s.group(runs, failures)
 	s.Properties, s.Requests = tallies(all, runs), attempts(all, runs, failures)
 	searches := m.searches(runs)
-	if s.Notes = s.notes(m, searches); m.Scope != "" {
+	if s.Notes = append(s.notes(m, searches), latePasses(runs)...); m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)
 	}
 	if len(s.Failures) > 0 {

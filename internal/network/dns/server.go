@@ -11,6 +11,7 @@ import (
 	"net/netip"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/net/dns/dnsmessage"
@@ -40,6 +41,7 @@ type Server struct {
 	listener *net.TCPListener
 	stop     context.CancelFunc
 	running  sync.WaitGroup
+	reading  atomic.Bool // a datagram has come, and has not been admitted yet
 
 	mu     sync.Mutex // guards the rest
 	rand   *rand.Rand
@@ -102,6 +104,7 @@ func (s *Server) admit(machine string, serve func()) bool {
 func (s *Server) serveDatagrams(ctx context.Context) error {
 	buffer := make([]byte, maxQuery)
 	for {
+		s.awaitDatagram()
 		n, from, err := s.socket.ReadFromUDPAddrPort(buffer)
 		if err != nil {
 			return err

@@ -61,8 +61,10 @@ type LAN struct {
 	flows   flows
 	lanes   map[route]*lane
 	hits    map[string]uint64
-	watcher *watch.Watcher // nil: none
-	grips   map[flow]grip  // by both directions
+	watcher *watch.Watcher  // nil: none
+	grips   map[flow]grip   // by both directions
+	flights map[flow]flight // nil: see TrackFlights
+	orphans map[flow]bool   // their receiver has lost power
 	closed  bool
 }
 

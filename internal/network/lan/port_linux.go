@@ -32,6 +32,7 @@ type port struct {
 	socket    *os.File
 	reader    sync.WaitGroup
 	ring      []byte
+	next      atomic.Int64 // the slot that is read next
 	dropped   atomic.Uint64
 }
 
@@ -103,8 +104,16 @@ func (p *port) read(handle func(frame)) {
 		} else {
 			p.dropped.Add(1)
 		}
+		p.next.Store(int64(next+1) % ringSlots)
 		atomic.StoreUint32(&header.Status, unix.TP_STATUS_KERNEL)
 	}
+}
+
+// hasFrames reports whether the node has sent a frame that has not been handled yet.
+func (p *port) hasFrames() bool {
+	next := p.next.Load()
+	header := (*unix.Tpacket2Hdr)(unsafe.Pointer(&p.ring[next*slotSize]))
+	return atomic.LoadUint32(&header.Status)&unix.TP_STATUS_USER != 0 || p.next.Load() != next
 }
 
 // stopReading returns once the last frame has been handled.

@@ -25,3 +25,6 @@ func (*port) routeContainer(netip.Addr) error { return errNotLinux }
 func (*port) readdress(Subnets, int) error    { return errNotLinux }
 func newHubPort() (*port, error)              { return nil, errNotLinux }
 func routeToSwitch([]netip.Addr) error        { return errNotLinux }
+
+func (*port) hasFrames() bool { return false }
+func hurry() error            { return errors.ErrUnsupported }

@@ -32,6 +32,7 @@ func (l *LAN) Reboot(node string) error {
 	old.stopReading()
 	l.mu.Lock()
 	l.ports[i], l.lost = p, l.lost+old.drops()
+	l.orphan(i)
 	if l.forgetPacketsFrom(i); l.watcher != nil {
 		l.watcher.Rebooted(node)
 	}

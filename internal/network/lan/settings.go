@@ -18,3 +18,7 @@ func (l *LAN) Configure(node string, settings map[string]string) error {
 		return nil
 	})
 }
+
+// Hurry turns off the timers of a node's network stack that would hold up a program during a skip. A delayed acknowledgement, for
+// example, keeps the second part of a request waiting. Call it again after Reboot and Readdress.
+func (l *LAN) Hurry(node string) error { return enter(l.Namespace(node), hurry) }

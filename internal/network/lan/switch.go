@@ -68,6 +68,7 @@ func (l *LAN) forward(from int, f frame) {
 
 // pass leads a frame to a receiver, through the faults of its lane.
 func (l *LAN) pass(from, to int, f frame) {
+	l.depart(from, to, f)
 	if n := l.lanes[route{from, to, l.flows.isReply(from, to, f)}]; n != nil && len(n.rules) > 0 {
 		l.shape(n, f)
 	} else {

@@ -52,5 +52,6 @@ func (l *LAN) write(from, to int, f frame) {
 		f = f.between(l.first.Address(from), l.first.Address(to))
 	}
 	l.showWritten(from, to, f)
+	l.arrive(from, to, f)
 	l.ports[to].write(f)
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/network/proxy"
 	"whitewater/internal/plan/selector"
@@ -45,8 +46,11 @@ type Stage struct {
 	// Deprecated: Use Cluster.Network.
 	Switch cluster.Switch
 
-	Surveys []runfolder.Survey // so far
-	Meter   Meter              // nil: the requests of the drivers are not seen
+	Surveys  []runfolder.Survey // so far
+	Commands Rester             // nil: there are no test commands
+	Meter    Meter              // nil: the requests of the drivers are not seen
+
+	AroundSkip time.Duration // the time that the metric rules need for a reading before and after a skip
 }
 
 // Mark is the baseline from which an await counts operations, terms and so on.

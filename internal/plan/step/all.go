@@ -12,7 +12,7 @@ func All() []stage.Action {
 		all = append(all, f)
 	}
 	return append(all,
-		new(fault.Heal), new(fault.Release), &Restart{}, &Resume{}, &Wipe{}, &Start{}, &Sync{}, &Survey{},
+		new(fault.Heal), new(fault.Release), &Restart{}, &Resume{}, &Wipe{}, &Start{}, &Sync{}, &Skip{}, &Survey{},
 		&Members{}, &Transfer{}, &Snapshot{}, &Act{}, new(Load), &Fill{}, &Pin{}, new(Unpin),
 	)
 }

@@ -64,6 +64,14 @@ func (s *starter) giveClock(n *Node, spec system.Node) ([]string, error) {
 		}
 		p.clock = c
 	}
+	if s.skipper != nil {
+		if err := s.network.lan.Hurry(n.ID); err != nil {
+			return nil, fmt.Errorf("prepare the network of %s for skips: %w", n.ID, err)
+		}
+		if s.skipper.Offset() > 0 {
+			s.shareClock(n)
+		}
+	}
 	p.look()
 	if p.rebooted {
 		p.rebooted = false
@@ -72,13 +80,19 @@ func (s *starter) giveClock(n *Node, spec system.Node) ([]string, error) {
 	return p.clock.Variables(), nil
 }
 
+// clockFile is in the folder of a node. All its programs map it.
+const clockFile = "clock"
+
 func (s *starter) newClock(n *Node, spec system.Node) (nodeClock, error) {
-	path := n.host.Files().Path("clock")
+	path := n.host.Files().Path(clockFile)
 	if OwnClocksError() != nil {
 		return faketime.New(path)
 	}
 	if err := errors.Join(n.host.Files().Make("."), s.giveTracer(n)); err != nil {
 		return nil, err
+	}
+	if s.skipper != nil {
+		return clock.Join(s.skipper, n.ID, n.tracer, clock.Config{File: path})
 	}
 	return clock.New(n.tracer, clock.Config{File: path, Drift: s.opts.Drift, TrueStamps: datesEvents(spec)})
 }

@@ -45,6 +45,7 @@ type Options struct {
 	Ports     Ports
 	Clocks    bool // enables MoveClocks; ClockError says whether the system supports it
 	Drift     bool // with Clocks, enables SetClockRate; OwnClocksError says whether the machine supports it
+	Skips     bool // enables Skip, and implies Clocks; SkipError says whether the system supports it
 	Disks     bool // enables disk faults and power loss; this option makes writes slower
 	NoEvents  bool // disables event logs, which would grow without limit; Snapshot and Await then only show which nodes run
 	Machines  bool // each node gets a machine of its own; the caller must be a site of package machine
@@ -76,7 +77,7 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	o.System = o.System.OrDefault()
+	o.System, o.Clocks = o.System.OrDefault(), o.Clocks || o.Skips
 	o.ReadyTimeout = cmp.Or(o.ReadyTimeout, 20*time.Second) // a busy machine takes seconds to start a few processes
 	o.StopTimeout = cmp.Or(o.StopTimeout, 10*time.Second)
 	if o.BeforeKill == nil {
@@ -280,6 +281,9 @@ func (c *Cluster) close() error {
 		if n.disk != nil {
 			errs = append(errs, n.disk.Forget())
 		}
+	}
+	if c.starter.skipper != nil {
+		errs = append(errs, c.starter.skipper.Close())
 	}
 	errs = append(errs, c.network.close())
 	return errors.Join(errs...)

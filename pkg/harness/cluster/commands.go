@@ -41,10 +41,14 @@ func (c *Cluster) NewClientHost(dir string) (host.Host, error) {
 	sys.UseTests(c.opts.System.TestsFolder())
 	config := local.Config{
 		Programs: local.Programs{System: sys, Bin: c.opts.Bin, OffersBin: true}, Launcher: c.starter.launcher, Logger: c.opts.Logger,
-		Place: system.Place{Name: network.Clients, Dir: dir},
+		Place: system.Place{Name: network.Clients, Dir: dir}, Flat: true,
 	}
-	if c.opts.Machines && c.opts.Clients {
-		return machine.NewHost(config, network.Clients, lan.Address(len(c.nodes)), func() *os.File { return c.network.lan.Namespace(network.Clients) })
+	if !c.opts.Machines || !c.opts.Clients {
+		return local.New(config)
 	}
-	return local.New(config)
+	h, err := machine.NewHost(config, network.Clients, lan.Address(len(c.nodes)), func() *os.File { return c.network.lan.Namespace(network.Clients) })
+	if err != nil || c.starter.skipper == nil {
+		return h, err
+	}
+	return c.starter.shareSkips(h)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"whitewater/internal/procmaps"
@@ -60,7 +61,7 @@ func (c *Cluster) PowerKeeping(ctx context.Context, ids []string, draw func() (d
 	mapped := map[string][]string{}
 	if slices.ContainsFunc(nodes, mayBeUnused) { // the look delays the fault
 		for id, processes := range c.processIDs() {
-			mapped[id] = mappedForWriting(processes)
+			mapped[id] = slices.DeleteFunc(mappedForWriting(processes), func(path string) bool { return strings.HasSuffix(path, "/"+id+"/"+clockFile) })
 		}
 	}
 	if err := c.network.setPower(nodes, false); err != nil {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 	"whitewater/pkg/harness/system"
@@ -14,6 +15,9 @@ import (
 
 // statusPoll is the time between two readings of a node's state.
 const statusPoll = 30 * time.Millisecond
+
+// After restTime without a change, a fault or a wait for the state, the time between two readings is idlePoll.
+const restTime, idlePoll = 2 * time.Second, time.Second
 
 // termLag is how much later than its role a new leader may show its term. Within this time, a higher term is not another election.
 const termLag = 300 * time.Millisecond
@@ -57,6 +61,16 @@ func (p *poller) stop() {
 	}
 }
 
+// resume ends a skip. It gives the nodes a moment to answer, so that the next step does not choose by their old roles.
+func (p *poller) resume(ctx context.Context) {
+	w := p.roster.watcher
+	w.awaits.Add(1)
+	defer w.awaits.Add(-1)
+	if p.roster.skipping.Store(false); len(p.readers) > 0 {
+		_ = sleep.For(ctx, 2*askPoll) // the caller looks at ctx
+	}
+}
+
 // statusPages returns the pages that show the node's state.
 func (s *starter) statusPages(n *Node) []observe.StatusPage {
 	var pages []observe.StatusPage
@@ -88,13 +102,16 @@ func (s *starter) assumeRole(n *Node) {
 func (p *poller) poll(ctx context.Context, n *Node, reader *observe.StatusReader) {
 	node, ticker := n.ID, time.NewTicker(statusPoll)
 	defer ticker.Stop()
-	for {
+	for last := time.Now(); ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
 		}
-		if !p.roster.serverRuns(n) {
+		if p.roster.skipping.Load() || time.Since(last) < idlePoll && p.roster.watcher.isIdle() {
+			continue
+		}
+		if last = time.Now(); !p.roster.serverRuns(n) {
 			p.lookForStray(ctx, node, reader)
 			continue
 		}
@@ -157,8 +174,24 @@ func (w *watcher) update(node string, s observe.Status) {
 			w.elections = append(w.elections, Election{Node: node, Term: v.Term, Mono: record.Monotonic()})
 		}
 	}
+	if old := w.views[node]; old.Role != v.Role || old.Term != v.Term || old.Commit != v.Commit {
+		w.stirred = time.Now()
+	}
 	w.views[node] = v
 	w.wake()
+}
+
+// Attend says that a step begins, and whether a fault is active. The status is then read at full speed.
+func (c *Cluster) Attend(faulty bool) {
+	c.watcher.mu.Lock()
+	defer c.watcher.mu.Unlock()
+	c.watcher.stirred, c.watcher.faulty = time.Now(), faulty
+}
+
+func (w *watcher) isIdle() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return !w.faulty && w.awaits.Load() == 0 && time.Since(w.stirred) > restTime
 }
 
 // unread notes why the status of a node could not be read.

@@ -6,14 +6,16 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"whitewater/pkg/harness/system"
 )
 
 // roster holds the nodes of a cluster and their states.
 type roster struct {
-	nodes   []*Node
-	watcher *watcher
+	nodes    []*Node
+	watcher  *watcher
+	skipping atomic.Bool
 
 	mu         sync.Mutex // guards the nodes' fields, unexpected, closing
 	unexpected []Exit

@@ -17,6 +17,7 @@ import (
 	"whitewater/internal/host/container"
 	"whitewater/internal/host/local"
 	"whitewater/internal/leakcheck"
+	"whitewater/internal/skip"
 	"whitewater/pkg/chaos/process"
 	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/record"
@@ -30,6 +31,7 @@ type starter struct {
 	network  *wiring
 	launcher *local.Launcher
 	caller   call.Caller
+	skipper  *skip.Skipper // nil without Options.Skips
 	storage  container.Storage
 	watches  sync.WaitGroup          // for watchExit, one per process
 	crashed  atomic.Pointer[Crashed] // by Options.FirstCrash
@@ -48,7 +50,7 @@ func (s *starter) connect(ctx context.Context) error {
 		n.spec = spec
 		s.roster.mu.Unlock()
 	}
-	return s.serveNames()
+	return errors.Join(s.serveNames(), s.prepareSkips())
 }
 
 // launch starts the processes of nodes and waits until they are ready.
@@ -175,7 +177,9 @@ func (s *starter) giveDisk(n *Node) error {
 		return err
 	}
 	disk.OnConnect, disk.OnRefuse = func(port uint16) { s.network.Calling(n.ID, port) }, s.noteRefusals(n)
-	disk.Interrupted = s.opts.Interrupted
+	if disk.Interrupted = s.opts.Interrupted; s.skipper != nil {
+		disk.FollowSkips(s.skipper.Offset)
+	}
 	disk.OnDifference = func(d record.Difference) {
 		d.Node = n.ID
 		s.differ(d)

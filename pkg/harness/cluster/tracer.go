@@ -9,16 +9,23 @@ func (s *starter) giveTracer(n *Node) error {
 	if n.tracer != nil {
 		return nil
 	}
-	t, err := tracer.New()
+	t, err := s.newTracer(n.ID)
 	if err != nil {
 		return err
 	}
-	t.OnDifference(func(d tracer.Difference) { s.differ(d.Record(n.ID)) })
-	go t.Guard(s.opts.Interrupted)
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()
 	n.tracer = t
 	return nil
+}
+
+func (s *starter) newTracer(node string) (*tracer.Tracer, error) {
+	t, err := tracer.New()
+	if err == nil {
+		t.OnDifference(func(d tracer.Difference) { s.differ(d.Record(node)) })
+		go t.Guard(s.opts.Interrupted)
+	}
+	return t, err
 }
 
 // closeTracer ends the tracer of a node. If that has ended early, it is an error only for a caller who has not been told.

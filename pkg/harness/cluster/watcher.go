@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"maps"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"whitewater/pkg/harness/observe"
 )
@@ -14,11 +16,14 @@ import (
 type watcher struct {
 	cancel context.CancelFunc
 	done   chan struct{}
+	awaits atomic.Int64 // that are under way
 
 	mu        sync.Mutex // guards all below
 	views     map[string]View
 	elections []Election
 	committed uint64
+	stirred   time.Time // see isIdle
+	faulty    bool
 	changed   chan struct{} // closed and replaced with each change
 	err       error         // why the event logs cannot be followed any more
 }
@@ -64,7 +69,7 @@ func (w *watcher) setRunning(node string, running bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	v := w.views[node]
-	v.Running = running
+	v.Running, w.stirred = running, time.Now()
 	w.views[node] = v
 	w.wake()
 }
@@ -93,6 +98,8 @@ func (w *watcher) snapshot() (Snapshot, <-chan struct{}, error) {
 
 // await returns once condition holds. The parameter "what" describes the condition in error messages.
 func (w *watcher) await(ctx context.Context, what string, condition func(Snapshot) bool) error {
+	w.awaits.Add(1)
+	defer w.awaits.Add(-1)
 	for {
 		s, changed, err := w.snapshot()
 		if err != nil {

@@ -3,7 +3,6 @@
 package diskfault
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"time"
@@ -117,11 +116,7 @@ func (r *aioRequest) end(count int, err error) bool {
 	if errno, _ := errors.AsType[unix.Errno](err); errno != 0 {
 		e.Result = -int64(errno)
 	}
-	alive := r.call.ring.post(r.call.process, e)
-	if alive && r.signal >= 0 {
-		_, _ = unix.Write(r.signal, binary.NativeEndian.AppendUint64(nil, 1)) // fails only if it is no eventfd
-	}
-	return alive
+	return r.call.ring.post(r.call.process, e, r.signal)
 }
 
 // transfer reads or writes, without the flags that this process sees to. A request never has to wait in the sense of RWF_NOWAIT.

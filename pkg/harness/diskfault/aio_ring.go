@@ -3,6 +3,7 @@
 package diskfault
 
 import (
+	"encoding/binary"
 	"sync"
 	"time"
 	"unsafe"
@@ -108,14 +109,18 @@ func (r *ring) reserve(p *aioProcess) unix.Errno {
 	return 0
 }
 
-// post shows the program the end of a request. It returns false if the program has ended.
-func (r *ring) post(p *aioProcess, e event) bool {
+// post shows the program the end of a request, also on an eventfd unless that is negative. It returns false if the program has ended.
+func (r *ring) post(p *aioProcess, e event, eventFD int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	defer r.wake()
 	r.inFlight--
 	h, ok := r.header(p)
-	return ok && p.save(r.slot(h.Tail%h.Slots), e) && p.save(r.address+uint64(unsafe.Offsetof(h.Tail)), (h.Tail+1)%h.Slots)
+	alive := ok && p.save(r.slot(h.Tail%h.Slots), e) && p.save(r.address+uint64(unsafe.Offsetof(h.Tail)), (h.Tail+1)%h.Slots)
+	if alive && eventFD >= 0 {
+		_, _ = unix.Write(eventFD, binary.NativeEndian.AppendUint64(nil, 1)) // fails only if it is no eventfd
+	}
+	return alive
 }
 
 // take answers io_getevents if the ring has enough events. Otherwise it returns a channel that says when to ask again.
@@ -166,17 +171,17 @@ func ioGetEvents(c *aioCall) answer {
 		if interrupted && a == (answer{}) {
 			return answer{errno: unix.EINTR}
 		} else if changed == nil {
-			if a.run && 0 < limit && limit < Forever && c.session.disk.rate() != 1 {
+			if a.run && 0 < limit && limit < Forever && (c.session.disk.rate() != 1 || c.session.disk.owner().skips) {
 				c.session.disk.differ("the time limit of io_getevents for polls keeps the true time")
 			}
 			return a
 		}
+		wait := eventWait{changed, c.session.disk.skippedNow().Add(left()), make(chan struct{})}
+		c.session.noteOpen(c.notification, wait)
 		select {
 		case <-changed:
+		case <-wait.wake:
 		case <-time.After(left()):
-			if left() <= 0 {
-				least = 0
-			}
 		case <-look.C:
 			unblocked, harmless := c.signals()
 			if unblocked { // only the kernel can deliver it under the call's mask
@@ -187,6 +192,9 @@ func ioGetEvents(c *aioCall) answer {
 			if interrupted, signalled = signalled && state == 'D' && !harmless, state == 'D'; interrupted || !c.session.waits(c.notification) {
 				least = 0
 			}
+		}
+		if left() <= 0 {
+			least = 0
 		}
 	}
 }

@@ -59,6 +59,7 @@ type Disk struct {
 	hold        *hold
 	written     int64 // calls that wrote to the data directory, or mapped a file of it for writing
 	outside     outside
+	skips       bool              // see FollowSkips
 	redirect    map[uint16]uint16 // for the program's TCP connections: maps a destination port to its replacement (see Redirect)
 }
 

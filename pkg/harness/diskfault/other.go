@@ -94,3 +94,9 @@ func (*Disk) GuestChanges() int { return 0 }
 
 // Guest returns d.
 func (d *Disk) Guest() *Disk { return d }
+
+// FollowSkips does nothing.
+func (*Disk) FollowSkips(func() time.Duration) {}
+
+// IdleFor returns Forever.
+func (*Disk) IdleFor() time.Duration { return Forever }

@@ -20,9 +20,9 @@ func (d *Disk) rate() float64 {
 
 // countDown returns a function that tells how much true time is left of a program's time limit; at most an hour.
 func (d *Disk) countDown(limit time.Duration) func() time.Duration {
-	left, last, rate := float64(limit), time.Now(), d.rate()
+	left, last, rate := float64(limit), d.skippedNow(), d.rate()
 	return func() time.Duration {
-		now, next := time.Now(), d.rate()
+		now, next := d.skippedNow(), d.rate()
 		left -= float64(now.Sub(last)) * min(rate, next) // a wait must not end early
 		last, rate = now, next
 		return time.Duration(min(math.Ceil(left/rate), float64(time.Hour)))

@@ -18,15 +18,16 @@ import (
 
 // session receives the notifications of one started program and of its children.
 type session struct {
-	disk     *Disk
-	listener int
-	calls    []call        // intercepts, whose handlers cannot refer to it
-	gone     chan struct{} // closed when no process is left
-	ended    chan struct{} // closed when all that they did is recorded
-	pending  sync.WaitGroup
-	rings    rings
-	views    sync.Map                       // a view for the id of each mount that was met
-	tracer   func() (*tracer.Tracer, error) // for processes that have none yet
+	disk       *Disk
+	listener   int
+	calls      []call        // intercepts, whose handlers cannot refer to it
+	gone       chan struct{} // closed when no process is left
+	ended      chan struct{} // closed when all that they did is recorded
+	pending    sync.WaitGroup
+	rings      rings
+	unanswered openCalls
+	views      sync.Map                       // a view for the id of each mount that was met
+	tracer     func() (*tracer.Tracer, error) // for processes that have none yet
 
 	noNewRights bool
 	endedAt     time.Time // Disk.mu guards it
@@ -126,6 +127,7 @@ func (s *session) passTime() {
 // receive answers notifications until no process is left.
 func (s *session) receive() error {
 	for {
+		s.unanswered.receiving.Store(false)
 		fds := []unix.PollFd{{Fd: int32(s.listener), Events: unix.POLLIN}}
 		if _, err := unix.Poll(fds, -1); err != nil && !errors.Is(err, unix.EINTR) {
 			return os.NewSyscallError("poll", err)
@@ -137,8 +139,10 @@ func (s *session) receive() error {
 			continue
 		}
 		n := notification{}
+		s.unanswered.receiving.Store(true)
 		switch errno := control(s.listener, unix.SECCOMP_IOCTL_NOTIF_RECV, unsafe.Pointer(&n)); errno {
 		case 0:
+			s.noteOpen(&n, eventWait{})
 			s.noteInterruptions(s.latest.Swap(&n), &n)
 			s.disk.returned(n.tid)
 			s.disk.owner().syncIfDue()
@@ -181,6 +185,7 @@ func (s *session) handle(n *notification) answer {
 
 // send ends a system call. It returns false if the thread was killed.
 func (s *session) send(id uint64, a answer) bool {
+	defer s.unanswered.byID.Delete(id)
 	r := response{id: id, value: a.value, errno: -int32(a.errno)}
 	if a.run {
 		r.flags = unix.SECCOMP_USER_NOTIF_FLAG_CONTINUE

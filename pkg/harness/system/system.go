@@ -88,7 +88,9 @@ type System struct {
 	Failover yamlfile.Duration `yaml:"failover"`
 	// Recovery is how long the system may go without progress after a fault. Default: it follows from Failover; see [System.Patience].
 	Recovery yamlfile.Duration `yaml:"recovery"`
-	Timers   Timers            `yaml:"timers"`
+	// LongestTimeout is the longest time for which the system waits by its clock, as for a lease. Runs can skip that much; 0: they do not.
+	LongestTimeout yamlfile.Duration `yaml:"longest_timeout"`
+	Timers         Timers            `yaml:"timers"`
 	// Version are the arguments with which the program prints its version, for the manifest of a run.
 	Version []string `yaml:"version"`
 	// StopSignal asks the main process to shut down: by default that of its image, or SIGTERM.

@@ -54,3 +54,12 @@ func (s *System) ElectionTimeout(flags map[string]string) time.Duration {
 }
 
 func electionTimeoutFor(failover time.Duration) time.Duration { return failover * 2 / 5 }
+
+// MostLongestTimeout is the limit of System.LongestTimeout.
+const MostLongestTimeout = 1000 * time.Hour
+
+// PastTimeouts returns a time within which the longest time-out runs out, and a periodic task notices that.
+func (s *System) PastTimeouts() time.Duration {
+	longest := time.Duration(s.LongestTimeout)
+	return longest + max(longest/20, min(longest+UsualPatience, 2*time.Minute))
+}

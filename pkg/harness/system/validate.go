@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/yamlfile"
@@ -24,6 +25,9 @@ func (s *System) validate(v yamlfile.Value) {
 	validateContainers(s, v)
 	if len(s.Command) == 0 && !s.Roles.areServices() && len(s.withoutImages()) > 0 {
 		v.At("command").Wrong("missing: write the program and its arguments, such as [my-store, --port, \"${port.client}\"]")
+	}
+	if time.Duration(s.LongestTimeout) > MostLongestTimeout {
+		v.At("longest_timeout").Wrong("write at most %v", MostLongestTimeout)
 	}
 	for i, fault := range s.Survives {
 		yamlfile.OneOf(v.At("survives", i), "fault", fault, []string{survivesDamage, survivesFailedSync})

@@ -1,6 +1,10 @@
 package view
 
-import "time"
+import (
+	"cmp"
+	"slices"
+	"time"
+)
 
 // wallClock converts the wall times in a log to times of the run. A scenario may have moved the node's clock, which shifts the times in its
 // log. With libfaketime, some programs still log the true time.
@@ -28,8 +32,21 @@ func (r *reader) wallClock(node string) wallClock {
 			c.moves = append(c.moves, clockMove{r.since(m.Mono), m.By, m.Rate})
 		}
 	}
+	for _, s := range r.run.Skips {
+		c.addSkip(s)
+	}
 	c.moves = append(c.moves, clockMove{at: zero + r.run.Took})
 	return c
+}
+
+// addSkip takes a skip for a clock that runs evenly fast.
+func (c *wallClock) addSkip(s Skip) {
+	i, rate := 0, 1.0
+	for ; i < len(c.moves) && c.moves[i].at <= s.From; i++ {
+		rate = cmp.Or(c.moves[i].rate, rate)
+	}
+	fast := 1 + float64(s.Skipped)/float64(s.To-s.From)
+	c.moves = slices.Insert(c.moves, i, clockMove{at: s.From, rate: rate * fast}, clockMove{at: s.To, rate: rate})
 }
 
 // read converts the wall time of a log line, counted from the start of the run, to a time of the run. Call it for the lines in order. It

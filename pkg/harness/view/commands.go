@@ -98,12 +98,13 @@ func endingOf(outcome string) string {
 	}[runfolder.Outcome(outcome)], outcome)
 }
 
-// commandMoments returns the ends of the commands that run once, and the quiet periods. A failure has a moment of its own.
+// commandMoments returns the ends of the commands that run once or again after a skip, and the quiet periods. A failure has a moment of its own.
 func (r *Run) commandMoments() (all []Moment) {
 	for _, c := range r.Commands {
-		if c.once && len(c.Executions) > 0 && c.Executions[0].Outcome != string(runfolder.Failed) {
-			x := c.Executions[0]
-			all = append(all, Moment{x.To, "clients", fmt.Sprintf("%s %s after %s.", c.Name, endingOf(x.Outcome), seconds(x.To-x.From))})
+		for i, x := range c.Executions {
+			if c.once && (i == 0 || i == len(c.Executions)-1 && len(r.Skips) > 0) && x.Outcome != string(runfolder.Failed) {
+				all = append(all, Moment{x.To, "clients", fmt.Sprintf("%s %s after %s.", c.Name, endingOf(x.Outcome), seconds(x.To-x.From))})
+			}
 		}
 	}
 	for _, q := range r.Quiet {

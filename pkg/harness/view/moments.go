@@ -18,7 +18,7 @@ const maxMoments = 40
 // Moment is one step in the course of a run, for a reader who does not know the project.
 type Moment struct {
 	At   time.Duration `json:"at"`
-	Kind string        `json:"kind"` // clients, fault, healed, election, exit or failure
+	Kind string        `json:"kind"` // clients, fault, healed, skip, election, exit or failure
 	Text string        `json:"text"`
 }
 
@@ -44,6 +44,9 @@ func (t narrator) moments(failed *Check) []Moment {
 		if f.To < t.run.End && (f.hit == nil || len(f.Nodes) > 0) {
 			add(f.To, "healed", t.ending(f)+t.shortLogs(f, failed))
 		}
+	}
+	for _, s := range t.run.Skips {
+		add(s.From, "skip", s.Text)
 	}
 	for _, e := range t.run.Elections {
 		if e.At > 0 && e.At <= t.run.End {

@@ -32,6 +32,7 @@ func Read(dir string) (*Run, error) {
 		r.run.missing("The journal of the run is incomplete: %v.", err)
 	}
 	r.scenario()
+	r.skips()
 	r.operations()
 	r.commands()
 	r.run.dateLoss()

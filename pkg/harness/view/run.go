@@ -66,6 +66,8 @@ type Run struct {
 	Files   []ChangedFile `json:"-"` // see ChangedFiles
 	Printed *Printed      `json:"-"`
 
+	Skips []Skip `json:"skips,omitempty"`
+
 	Requests Requests `json:"-"`
 	Links    []*Link  `json:"links,omitempty"`
 

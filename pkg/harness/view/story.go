@@ -308,3 +308,8 @@ func list(names []string) string {
 	}
 	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }
+
+// Notes returns what the reader of a pass should know beyond its summary.
+func (c Check) Notes() []string {
+	return slices.DeleteFunc(slices.Clone(c.finding.Notes), func(note string) bool { return strings.Contains(c.Summary, note) })
+}

@@ -71,7 +71,7 @@ export function markFailure(u, run, color) {
 /** lanes adds the chart. */
 export function lanes(parent, axis, run, colors) {
   const failure = failureOf(run), above = failure ? 1 : 0; // the first row names the red line
-  const faults = packed(run.faults).map(({ fault, row }) => ({ fault, row: row + above }));
+  const faults = packed([...run.faults, ...(run.skips ?? [])].sort((a, b) => a.from - b.from)).map(({ fault, row }) => ({ fault, row: row + above }));
   const rows = Math.max(above, ...faults.map(({ row }) => row + 1));
   const count = rows + run.nodes.length;
 
@@ -112,7 +112,7 @@ export function lanes(parent, axis, run, colors) {
       const free = []; // by row: where the last bar or its words end
       faults.forEach(({ fault, row }, i) => {
         for (const id of fault.on ?? []) bar(fault.from, fault.to, rows + run.nodes.findIndex((node) => node.id === id), 0, color.fault, 0.2);
-        const seen = bar(fault.from, fault.to, row, 4, color.fault);
+        const seen = bar(fault.from, fault.to, row, 4, "skipped" in fault ? color.soft : color.fault);
         if (!seen) return;
         const follower = faults.slice(i + 1).find((other) => other.row === row);
         const next = Math.min(box.left + box.width, follower ? x(seconds(follower.fault.from)) : Infinity);

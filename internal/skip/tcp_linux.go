@@ -1,0 +1,118 @@
+package skip
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/netip"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// How long Linux repeats a segment that nothing answers, with the default of tcp_syn_retries and of tcp_retries2.
+const connectTime, resendTime = 127 * time.Second, 925 * time.Second
+
+// expireSockets ends the connections that the kernel would have given up by now. Its own timers keep the true time, which makes a
+// difference only if the peer is lost.
+func (s *Skipper) expireSockets() error {
+	stranded := map[string]int64{}
+	defer func() { s.stranded = stranded }()
+	for _, n := range s.nodes {
+		for _, p := range n.processes {
+			err := eachSocket(p.id, func(name string, fd int) {
+				info, err := unix.GetsockoptTCPInfo(fd, unix.IPPROTO_TCP, unix.TCP_INFO)
+				if err != nil || info.State == unix.BPF_TCP_LISTEN || info.State == unix.BPF_TCP_CLOSE {
+					return
+				}
+				silent, limit := s.timeToLive(fd, info)
+				if name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received); limit == 0 {
+					return
+				}
+				if stranded[name] = cmp.Or(s.stranded[name], s.now()-int64(silent)); s.now()-stranded[name] >= int64(limit) {
+					disconnect(fd)
+				}
+			})
+			if errors.Is(err, os.ErrPermission) || errors.Is(err, unix.ENOSYS) { // other errors mean that the process has ended
+				return &StuckError{n.name, fmt.Sprintf("the timers of TCP are out of reach (%v); a container needs SYS_PTRACE", err)}
+			}
+		}
+	}
+	return nil
+}
+
+// eachSocket lends out a copy of each socket of a process.
+func eachSocket(pid int, use func(name string, fd int)) error {
+	process, err := unix.PidfdOpen(pid, 0)
+	if err != nil {
+		return err
+	}
+	defer unix.Close(process)
+	dir := fmt.Sprintf("/proc/%d/fd/", pid)
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		name, _ := os.Readlink(dir + e.Name()) // it may have been closed
+		if !strings.HasPrefix(name, "socket:") {
+			continue
+		}
+		number, _ := strconv.Atoi(e.Name())
+		fd, copyErr := unix.PidfdGetfd(process, number, 0)
+		if err = cmp.Or(err, copyErr); copyErr == nil {
+			use(name, fd)
+			_ = unix.Close(fd) // the program has its own
+		}
+	}
+	return err
+}
+
+// timeToLive returns for how long a socket has truly heard nothing, and after which silence Linux gives it up; 0: never.
+func (s *Skipper) timeToLive(fd int, info *unix.TCPInfo) (silent, limit time.Duration) {
+	option := func(level, name int) time.Duration {
+		value, _ := unix.GetsockoptInt(fd, level, name) // every TCP socket has it
+		return time.Duration(value)
+	}
+	own, idle := option(unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT)*time.Millisecond, option(unix.IPPROTO_TCP, unix.TCP_KEEPIDLE)*time.Second
+	interval := option(unix.IPPROTO_TCP, unix.TCP_KEEPINTVL) * time.Second
+	silent = time.Duration(min(info.Last_ack_recv, info.Last_data_recv)) * time.Millisecond
+	switch fate := s.around.Fate(ends(fd)); {
+	case fate == Silent && info.State == unix.BPF_TCP_SYN_SENT:
+		return 0, cmp.Or(own, connectTime)
+	case fate == Silent && info.Unacked > 0:
+		return 0, cmp.Or(own, resendTime)
+	case fate == Alive || option(unix.SOL_SOCKET, unix.SO_KEEPALIVE) == 0:
+		return 0, 0
+	case fate == Gone:
+		return silent, idle
+	case own > 0:
+		return 0, max(own, idle+interval)
+	}
+	return 0, idle + interval*option(unix.IPPROTO_TCP, unix.TCP_KEEPCNT)
+}
+
+// ends returns the addresses of a TCP socket. Unlike getpeername, it also works during connect.
+func ends(fd int) (local, remote netip.AddrPort) {
+	var peer [unix.SizeofSockaddrInet6]byte
+	size, address := uint32(len(peer)), peer[8:24]
+	switch own, _ := unix.Getsockname(fd); own := own.(type) {
+	case *unix.SockaddrInet4:
+		local, size, address = netip.AddrPortFrom(netip.AddrFrom4(own.Addr), uint16(own.Port)), unix.SizeofSockaddrInet4, peer[4:8]
+	case *unix.SockaddrInet6:
+		local = netip.AddrPortFrom(netip.AddrFrom16(own.Addr).Unmap(), uint16(own.Port))
+	}
+	_, _, _ = unix.Syscall6(unix.SYS_GETSOCKOPT, uintptr(fd), unix.SOL_SOCKET, unix.SO_PEERNAME, uintptr(unsafe.Pointer(&peer)), uintptr(unsafe.Pointer(&size)), 0)
+	host, _ := netip.AddrFromSlice(address)
+	return local, netip.AddrPortFrom(host.Unmap(), uint16(peer[2])<<8|uint16(peer[3]))
+}
+
+// disconnect makes the calls on a socket fail with ECONNRESET.
+func disconnect(fd int) {
+	var none unix.RawSockaddr
+	_, _, errno := unix.Syscall(unix.SYS_CONNECT, uintptr(fd), uintptr(unsafe.Pointer(&none)), unsafe.Sizeof(none))
+	if errno != 0 { // some kernels refuse while a thread waits
+		_ = unix.Shutdown(fd, unix.SHUT_RDWR)
+	}
+}

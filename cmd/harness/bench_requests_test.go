@@ -15,7 +15,6 @@ import (
 	"github.com/prometheus/procfs"
 
 	"whitewater/internal/image/imagetest"
-	"whitewater/pkg/harness/record"
 )
 
 const floodedRedis = `
@@ -73,15 +72,14 @@ func BenchmarkRecording(b *testing.B) {
 	}
 }
 
-// busyTime returns a clock that counts the CPU-seconds of the whole host. The times of the harness's children lack those of processes that were
-// killed as orphans. Linux measures idle time exactly, but only samples the rest.
+// busyTime returns the CPU-seconds of the whole host. The times of the harness's children lack those of processes that were killed as orphans.
 func busyTime(b *testing.B) float64 {
 	proc, openErr := procfs.NewDefaultFS()
 	stat, err := proc.Stat()
 	if err := errors.Join(openErr, err); err != nil {
 		b.Fatal(err)
 	}
-	return float64(len(stat.CPU))*float64(record.Monotonic())/1e9 - stat.CPUTotal.Idle - stat.CPUTotal.Iowait
+	return stat.CPUTotal.User + stat.CPUTotal.Nice + stat.CPUTotal.System + stat.CPUTotal.SoftIRQ
 }
 
 // buildBlind builds a harness whose switch has no watcher.

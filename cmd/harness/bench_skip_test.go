@@ -74,10 +74,12 @@ func spin(b *testing.B) {
 	b.Cleanup(func() { _ = cmd.Wait() })
 }
 
-// passingRun returns the result of the only run that the arguments ask for, and the CPU-seconds of the host.
+// passingRun returns the result of the only run that the arguments ask for, and its CPU-seconds. Those of the host are
+// only sampled, and miss work that begins at each tick.
 func passingRun(b *testing.B, harness string, args ...string) (runfolder.Result, float64) {
 	out, before := imagetest.TempDir(b), busyTime(b)
-	said, err := exec.Command(harness, append(args, "--tries=1", "--out", out)...).CombinedOutput()
+	cmd := exec.Command(harness, append(args, "--tries=1", "--out", out)...)
+	said, err := cmd.CombinedOutput()
 	used := busyTime(b) - before
 	found, _ := filepath.Glob(filepath.Join(out, "*", "*", "result.json"))
 	if err != nil || len(found) == 0 {
@@ -87,5 +89,5 @@ func passingRun(b *testing.B, harness string, args ...string) (runfolder.Result,
 	if err != nil {
 		b.Fatal(err)
 	}
-	return result, used
+	return result, max(used, (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds())
 }

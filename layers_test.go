@@ -11,7 +11,7 @@ import (
 func layers() []struct{ subject, folders string } {
 	return []struct{ subject, folders string }{
 		{"basics", "assertion cause descriptor logwriter procmaps reexec secret shell sleep symbols version H/jsonlines H/record H/yamlfile"},
-		{"instruments", "breakpoint clock command/proxy host/ids leakcheck network request skip tracer H/diskfault H/labnode/node H/maelstrom"},
+		{"instruments", "breakpoint clock command/proxy host/ids leakcheck monotonic network request skip tracer H/diskfault H/labnode/node H/maelstrom"},
 		{"observations", "driver/named driver/route driver/web H/load H/observe"},
 		{"checks", "check workload H/check"},
 		{"clients", "driver H/driver"},

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	quick "whitewater/internal/monotonic"
 	"whitewater/internal/skip"
 	"whitewater/internal/tracer"
 )
@@ -17,6 +18,7 @@ import (
 type skips struct {
 	board  *skip.Board // nil: the node never skips
 	active bool
+	now    func() int64              // the true time
 	listed map[*tracer.Thread]bool   // those on the board, and whether each is halted
 	firing int64                     // until this true time, a timer of the kernel may be about to wake a thread
 	asleep map[*tracer.Thread]string // see hidden.go
@@ -33,6 +35,7 @@ func (o *tool) takeSeat(seat skip.Seat) (err error) {
 		return err
 	}
 	b := o.skips.board
+	o.skips.now = quick.NewClock()
 	b.Tracer, b.Wake = skip.Thread{ID: unix.Gettid(), Process: os.Getpid()}, int(tracer.WakeSignal)
 	o.loop.AroundSleep(o.post, b.Work)
 	return nil
@@ -83,10 +86,11 @@ func (o *tool) post() {
 	if b := o.skips.board; b.Search.Load() {
 		b.Search.Store(!o.findHidden())
 	}
-	now := o.after(0)
-	next := min(o.endWaits(now.due), o.fireTimers(now.due))
-	if now.due-now.skipped < o.skips.firing {
-		next = now.due
+	trueNow := o.skips.now()
+	now := trueNow + o.page.skipped.Load()
+	next := min(o.endWaits(now), o.fireTimers(now))
+	if trueNow < o.skips.firing {
+		next = now
 	}
 	o.listThreads()
 	o.skips.board.Rest(next)

@@ -12,7 +12,7 @@ import (
 	"time"
 	"unsafe"
 
-	"golang.org/x/sys/unix"
+	"whitewater/internal/monotonic"
 )
 
 // Clock is that of a node.
@@ -45,11 +45,12 @@ const (
 
 // Skipper moves the offset of one run. Several goroutines may use it.
 type Skipper struct {
-	around Surroundings
-	memory *os.File
-	ledger *Ledger
-	seats  atomic.Int64
-	offset atomic.Int64
+	around  Surroundings
+	trueNow func() int64
+	memory  *os.File
+	ledger  *Ledger
+	seats   atomic.Int64
+	offset  atomic.Int64
 
 	mu       sync.Mutex // held during a skip; guards the rest
 	nodes    []*node
@@ -62,7 +63,7 @@ func New(around Surroundings) (*Skipper, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Skipper{around: around, memory: memory}
+	s := &Skipper{around: around, trueNow: monotonic.NewClock(), memory: memory}
 	if err = memory.Truncate(int64(unsafe.Sizeof(*s.ledger))); err == nil {
 		s.ledger, err = mapFile[Ledger](s.path())
 	}
@@ -98,7 +99,7 @@ func (s *Skipper) Join(name string, start func(Seat) (Clock, error)) error {
 // Offset returns how much has been skipped.
 func (s *Skipper) Offset() time.Duration { return time.Duration(s.offset.Load()) }
 
-func (s *Skipper) now() int64 { return read(unix.CLOCK_MONOTONIC) + s.offset.Load() }
+func (s *Skipper) now() int64 { return s.trueNow() + s.offset.Load() }
 
 // Skip returns when a time has passed for the programs. "stride" is the shortest jump: timers fire up to that much late.
 // It gives up after "patience": see [Patience]. An error is that of the context, or a [*StuckError].
@@ -124,6 +125,8 @@ func (s *Skipper) announce(skipping bool) (first error) {
 const (
 	// The pause between two looks grows while something works.
 	firstPause, longestPause = 50 * time.Microsecond, 2 * time.Millisecond
+	// usualWork is about how long a tracer and its program need for a tick.
+	usualWork = 150 * time.Microsecond
 	// longJump needs a second look, for the kernel's own work on a packet or a signal.
 	longJump = 150 * time.Millisecond
 	// shortWait is no tick that a stride may merge, but a part of some work, as when a thread backs off from a lock.
@@ -159,7 +162,7 @@ func (s *Skipper) jumpThrough(ctx context.Context, length, stride, patience time
 		default:
 			if err = s.jump(by); s.wakeDue().holds() {
 				pause, looks = firstPause, 0
-				nap(pause)
+				nap(usualWork)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/monotonic"
 	"whitewater/internal/request"
 	"whitewater/internal/request/http1"
 	"whitewater/internal/request/http2"
@@ -65,7 +66,7 @@ type Watcher struct {
 
 // New returns a watcher that calls "found" at the end of each request. That must not block.
 func New(found func(request.Record)) *Watcher {
-	return &Watcher{found: found, now: quickClock(), byFlow: map[Flow]*connection{}}
+	return &Watcher{found: found, now: monotonic.NewClock(), byFlow: map[Flow]*connection{}}
 }
 
 // Sent takes a segment that a node has sent, whether or not it will arrive. It returns the requests and replies that their receiver

@@ -1,4 +1,4 @@
-package watch
+package monotonic
 
 import (
 	"math"
@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// quickClock returns [record.Monotonic] without its system call. Go reads the same clock, but hides where it begins.
-func quickClock() func() int64 {
+// NewClock returns a function like [record.Monotonic], which lags by about a microsecond. Go reads the same clock, but hides where it begins.
+func NewClock() func() int64 {
 	began, origin := time.Now(), int64(math.MinInt64)
 	for range 8 { // whatever interrupts a reading makes it too low
 		origin = max(origin, record.MonotonicAt(began))

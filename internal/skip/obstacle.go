@@ -48,6 +48,17 @@ type progress struct {
 	since    time.Time
 	offset   time.Duration              // then
 	held     map[Obstacle]time.Duration // since then
+	excused  time.Duration              // see awaitKernel
+}
+
+// awaitKernel pauses while Linux gives a connection up. That can take its longest pause between two repetitions, which needs no patience.
+func (p *progress) awaitKernel() {
+	const longestResend = 2 * time.Minute
+	nap(longestPause)
+	p.held[Obstacle{Node: "some node", What: "connections kept timing out"}] += longestPause
+	if p.excused += longestPause; p.excused < longestResend {
+		p.since = time.Now()
+	}
 }
 
 // check returns an error if too little was skipped lately. A rest that is shorter than the patience is simply waited for.

@@ -54,7 +54,13 @@ type Skipper struct {
 
 	mu       sync.Mutex // held during a skip; guards the rest
 	nodes    []*node
-	stranded map[string]int64 // by the name and the progress of a socket: since when its peer is lost
+	stranded map[string]stranding // by the name and the progress of a socket
+}
+
+// stranding is a connection whose peer is lost.
+type stranding struct {
+	since int64
+	ends  int64 // at the latest; 0: it is not due
 }
 
 // New returns a skipper without nodes. The caller must close the skipper.
@@ -155,7 +161,13 @@ func (s *Skipper) jumpThrough(ctx context.Context, length, stride, patience time
 			nap(pause)
 			pause, looks = min(pause+pause/4, longestPause), 0
 		case until <= now:
-			sweep, looks, err = now+max(int64(time.Second), min(now-began, end-now)/16), 0, s.expireSockets()
+			var ending bool
+			if ending, err = s.expireSockets(); ending {
+				p.awaitKernel()
+			} else {
+				sweep = now + max(int64(time.Second), min(now-began, end-now)/16)
+			}
+			looks = 0
 		case by > longJump && looks == 0:
 			looks++
 			nap(firstPause)

@@ -18,9 +18,9 @@ import (
 const connectTime, resendTime = 127 * time.Second, 925 * time.Second
 
 // expireSockets ends the connections that the kernel would have given up by now. Its own timers keep the true time, which makes a
-// difference only if the peer is lost.
-func (s *Skipper) expireSockets() error {
-	stranded := map[string]int64{}
+// difference only if the peer is lost. It reports whether one is about to end.
+func (s *Skipper) expireSockets() (ending bool, _ error) {
+	stranded := map[string]stranding{}
 	defer func() { s.stranded = stranded }()
 	for _, n := range s.nodes {
 		for _, p := range n.processes {
@@ -33,16 +33,18 @@ func (s *Skipper) expireSockets() error {
 				if name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received); limit == 0 {
 					return
 				}
-				if stranded[name] = cmp.Or(s.stranded[name], s.now()-int64(silent)); s.now()-stranded[name] >= int64(limit) {
-					disconnect(fd)
+				one := cmp.Or(s.stranded[name], stranding{since: s.now() - int64(silent)})
+				if one.ends == 0 && s.now()-one.since >= int64(limit) {
+					one.ends = s.now() + int64(hasten(fd, info))
 				}
+				stranded[name], ending = one, ending || s.now() < one.ends
 			})
 			if errors.Is(err, os.ErrPermission) || errors.Is(err, unix.ENOSYS) { // other errors mean that the process has ended
-				return &StuckError{n.name, fmt.Sprintf("the timers of TCP are out of reach (%v); a container needs SYS_PTRACE", err)}
+				return false, &StuckError{n.name, fmt.Sprintf("the timers of TCP are out of reach (%v); a container needs SYS_PTRACE", err)}
 			}
 		}
 	}
-	return nil
+	return ending, nil
 }
 
 // eachSocket lends out a copy of each socket of a process.
@@ -108,11 +110,11 @@ func ends(fd int) (local, remote netip.AddrPort) {
 	return local, netip.AddrPortFrom(host.Unmap(), uint16(peer[2])<<8|uint16(peer[3]))
 }
 
-// disconnect makes the calls on a socket fail with ECONNRESET.
-func disconnect(fd int) {
-	var none unix.RawSockaddr
-	_, _, errno := unix.Syscall(unix.SYS_CONNECT, uintptr(fd), uintptr(unsafe.Pointer(&none)), unsafe.Sizeof(none))
-	if errno != 0 { // some kernels refuse while a thread waits
-		_ = unix.Shutdown(fd, unix.SHUT_RDWR)
+// hasten makes the kernel give a connection up at its next timer, with the error that it would have given anyway. It returns how long that
+// can take.
+func hasten(fd int, info *unix.TCPInfo) time.Duration {
+	for _, option := range []int{unix.TCP_USER_TIMEOUT, unix.TCP_KEEPINTVL, unix.TCP_KEEPIDLE} {
+		_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, option, 1) // every TCP socket takes it
 	}
+	return 2*time.Duration(info.Rto)*time.Microsecond + 5*time.Second
 }

@@ -60,6 +60,7 @@ def keep(host):
     peer = connect(host)
     peer.sendall(b"sync\n")
     peer.recv(100)
+    address = peer.getpeername()
     peer.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     for option, value in (socket.TCP_KEEPIDLE, 1000), (socket.TCP_KEEPINTVL, 500), (socket.TCP_KEEPCNT, 2):
         peer.setsockopt(socket.IPPROTO_TCP, option, value)
@@ -67,9 +68,9 @@ def keep(host):
     print("ready")
     try:
         peer.recv(1)
-    except OSError:
-        pass
-    print("gave up after", round(time.monotonic() - began, -3))
+    except OSError as error:
+        print(type(error).__name__, "after", round(time.monotonic() - began, -3))
+    print("connect:", os.strerror(socket.socket().connect_ex(address)))
     time.sleep(1e6)
 
 

@@ -48,15 +48,16 @@ type progress struct {
 	since    time.Time
 	offset   time.Duration              // then
 	held     map[Obstacle]time.Duration // since then
-	excused  time.Duration              // see awaitKernel
+	excused  time.Duration
 }
 
-// awaitKernel pauses while Linux gives a connection up. That can take its longest pause between two repetitions, which needs no patience.
-func (p *progress) awaitKernel() {
-	const longestResend = 2 * time.Minute
-	nap(longestPause)
-	p.held[Obstacle{Node: "some node", What: "connections kept timing out"}] += longestPause
-	if p.excused += longestPause; p.excused < longestResend {
+// longestResend is the longest pause of TCP between two repetitions.
+const longestResend = 2 * time.Minute
+
+// excuse notes a wait for Linux to give a connection up. At first, that needs no patience.
+func (p *progress) excuse(waited time.Duration) {
+	p.held[Obstacle{Node: "some node", What: "connections kept timing out"}] += waited
+	if p.excused += waited; p.excused < longestResend {
 		p.since = time.Now()
 	}
 }

@@ -18,8 +18,8 @@ import (
 const connectTime, resendTime = 127 * time.Second, 925 * time.Second
 
 // expireSockets ends the connections that the kernel would have given up by now. Its own timers keep the true time, which makes a
-// difference only if the peer is lost. It reports whether one is about to end.
-func (s *Skipper) expireSockets() (ending bool, _ error) {
+// difference only if the peer is lost. It returns until when one may be about to end.
+func (s *Skipper) expireSockets() (ending int64, _ error) {
 	stranded := map[string]stranding{}
 	defer func() { s.stranded = stranded }()
 	for _, n := range s.nodes {
@@ -37,10 +37,10 @@ func (s *Skipper) expireSockets() (ending bool, _ error) {
 				if one.ends == 0 && s.now()-one.since >= int64(limit) {
 					one.ends = s.now() + int64(hasten(fd, info))
 				}
-				stranded[name], ending = one, ending || s.now() < one.ends
+				stranded[name], ending = one, max(ending, one.ends)
 			})
 			if errors.Is(err, os.ErrPermission) || errors.Is(err, unix.ENOSYS) { // other errors mean that the process has ended
-				return false, &StuckError{n.name, fmt.Sprintf("the timers of TCP are out of reach (%v); a container needs SYS_PTRACE", err)}
+				return 0, &StuckError{n.name, fmt.Sprintf("the timers of TCP are out of reach (%v); a container needs SYS_PTRACE", err)}
 			}
 		}
 	}
@@ -116,5 +116,9 @@ func hasten(fd int, info *unix.TCPInfo) time.Duration {
 	for _, option := range []int{unix.TCP_USER_TIMEOUT, unix.TCP_KEEPINTVL, unix.TCP_KEEPIDLE} {
 		_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, option, 1) // every TCP socket takes it
 	}
-	return 2*time.Duration(info.Rto)*time.Microsecond + 5*time.Second
+	pause := time.Duration(info.Rto) * time.Microsecond
+	if info.Unacked == 0 { // it may be asking a full receiver
+		pause <<= min(info.Backoff, 10)
+	}
+	return 3*min(pause, longestResend) + 5*time.Second
 }

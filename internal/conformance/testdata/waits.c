@@ -171,3 +171,5 @@ ALONE(socket_limits) {
 	LASTS(CLOCK_MONOTONIC, WAIT(sendmsg, *pair, &message));
 	LASTS(CLOCK_MONOTONIC, WAIT(sendmmsg, *pair, &message, 1));
 }
+
+PROBE(new_socket) { CALL(socket, AF_UNIX, SOCK_STREAM, -1), SHOW(RAW(socket, AF_UNIX, SOCK_STREAM, 0) >= 0); }

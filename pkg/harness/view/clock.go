@@ -53,7 +53,8 @@ func (c *wallClock) addSkip(s Skip) {
 // assumes the fewest clock moves that explain the line's time.
 func (c *wallClock) read(wall time.Duration) time.Duration {
 	for later := *c; len(later.moves) > 0; later.pass() {
-		if at := later.convert(wall); later.from-clockSlack <= at && at <= later.moves[0].at+clockSlack {
+		slack := time.Duration(float64(clockSlack) / max(1, (1+later.drift)/10)) // in a skip, it would be minutes of the log
+		if at := later.convert(wall); later.from-slack <= at && at <= later.moves[0].at+slack {
 			*c = later
 			break
 		}

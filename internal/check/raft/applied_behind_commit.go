@@ -3,6 +3,8 @@ package raft
 import (
 	"context"
 	"fmt"
+	"math"
+	"slices"
 
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/observe"
@@ -14,8 +16,11 @@ import (
 // snapshot index is compared with the commit index instead, because a follower installs a leader's snapshot before it applies it.
 // A follower whose log has caught up keeps a leader's snapshot without installing it, and reports it in place of its own next one if that
 // is older. So a snapshot that another node has reported before must only be committed.
+//
+// No event reports a commit of stored entries that a restarted process has not loaded into memory. So until its first commit event, a
+// stored entry counts as committed once any node has committed that far.
 func appliedBehindCommit(_ context.Context, r *check.Result) string {
-	snapshots := snapshotIndexesOf(r.Run)
+	snapshots, committedBy := snapshotIndexesOf(r.Run), highestCommit(r.Run)
 	for _, node := range r.Run.Nodes {
 		for _, s := range r.Run.Samples[node] {
 			atMost(r, node, s, "raft_applied_index", "raft_commit_index")
@@ -23,7 +28,7 @@ func appliedBehindCommit(_ context.Context, r *check.Result) string {
 			atMost(r, node, s, "raft_snapshot_index", "raft_commit_index")
 		}
 		for _, p := range processes(r.Run, node) {
-			appliedAfterCommit(r, p, snapshots)
+			appliedAfterCommit(r, p, snapshots, committedBy)
 		}
 	}
 	return fmt.Sprintf("applied ≤ committed ≤ last index in %d observations", r.Judged)
@@ -42,12 +47,34 @@ func atMost(r *check.Result, node string, s observe.Sample, low, high string) {
 	}
 }
 
-func appliedAfterCommit(r *check.Result, p process, snapshots appliedIndexes) {
-	committed, applied := uint64(0), uint64(0)
+// highestCommit returns a function that tells how far any node can have committed at a moment.
+func highestCommit(r *check.Run) func(mono int64) uint64 {
+	if slices.ContainsFunc(r.Nodes, func(node string) bool { return r.EventsOf(node).Len() == 0 }) {
+		return func(int64) uint64 { return math.MaxUint64 }
+	}
+	advances := commitAdvances(r)
+	return func(mono int64) uint64 {
+		if next := firstAfter(advances, mono); next > 0 {
+			return advances[next-1].index
+		}
+		return 0
+	}
+}
+
+func appliedAfterCommit(r *check.Result, p process, snapshots appliedIndexes, committedBy func(mono int64) uint64) {
+	var reported, stored, applied uint64
 	for e := range p.events() {
+		committed := reported
+		if stored > reported {
+			committed = max(reported, min(stored, committedBy(e.Mono)))
+		}
 		switch e.Event {
+		case observe.EventStart:
+			stored = e.Last
+		case observe.EventTruncate:
+			stored = min(stored, e.From-1)
 		case observe.EventCommit:
-			committed = max(committed, e.Last)
+			reported, stored = max(reported, e.Last), 0
 		case observe.EventApply:
 			r.Judged++
 			if e.Last > committed {
@@ -55,7 +82,7 @@ func appliedAfterCommit(r *check.Result, p process, snapshots appliedIndexes) {
 			}
 			applied = max(applied, e.Last)
 		case observe.EventInstall:
-			committed, applied = max(committed, e.Last), max(applied, e.Last)
+			reported, applied, stored = max(reported, e.Last), max(applied, e.Last), 0
 		case observe.EventSnapshot:
 			r.Judged++
 			if received := e.Last <= committed && snapshots.elsewhere(e.Node, e.Last, e.Mono); e.Last > applied && !received {

@@ -166,6 +166,13 @@ func compactedDoctored() map[string]map[string]func(*check.Run) {
 				keep(r, "n3", func(e observe.Event) bool { return e.Event != observe.EventApply || e.Last != 6 })
 				drop(r, "n2", observe.EventSnapshot)
 			},
+			"applies a stored entry that no node has committed": func(r *check.Run) {
+				start3(func(e *observe.Event) { e.Last = 8 })(r)
+				insert(r, "n3", 17.1, observe.Event{Event: observe.EventApply, Term: 2, First: 7, Last: 8, Entries: []observe.Entry{m(2, 7), m(2, 8)}})
+			},
+			"applies a new entry after a restart, without a commit": func(r *check.Run) {
+				keep(r, "n3", func(e observe.Event) bool { return e.Inc != "n3-2" || e.Event != observe.EventCommit })
+			},
 			"compacts the log beyond the snapshot": func(r *check.Run) {
 				edit(r, "n3", observe.EventSnapshot, func(e *observe.Event) { e.First = 8 })
 			},
@@ -251,6 +258,9 @@ func TestFalseAlarms_Compacted(t *testing.T) {
 	}
 	for what, change := range map[string]func(*check.Run){
 		"a kill loses the event of a snapshot": func(r *check.Run) { kill(r, "n3", "n3-1", 12.9) },
+		"a restarted node commits entries that are not in memory, which has no event": func(r *check.Run) {
+			keep(r, "n3", func(e observe.Event) bool { return e.Inc != "n3-2" || e.Event != observe.EventCommit || e.Last != 7 })
+		},
 		"a snapshot is stored during a clean stop, and has no event": func(r *check.Run) {
 			drop(r, "n3", observe.EventSnapshot)
 			start(r, "n3-2", func(e *observe.Event) { e.First = 1 })

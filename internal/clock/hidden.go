@@ -28,7 +28,9 @@ func (c *call) hide() {
 func (o *tool) noteSleepers() {
 	o.skips.asleep = map[*tracer.Thread]string{}
 	for _, t := range o.loop.Threads {
-		o.skips.asleep[t] = procFile(t, "schedstat")
+		if o.waits[t] == nil && o.skips.board.Hides.Load() {
+			o.skips.asleep[t] = procFile(t, "schedstat")
+		}
 	}
 }
 

@@ -43,6 +43,7 @@ func (c *call) track() (w *timedWait, resumed bool) {
 	}
 	o.waits[c.thread], w.interrupted = w, false
 	c.atEnd(func() {
+		delete(o.skips.asleep, c.thread) // its next wait is younger than the skip
 		if w.fragile = c.errno() == unix.EINTR; w.fragile && c.Orig_rax == unix.SYS_RT_SIGTIMEDWAIT {
 			c.thread.Interrupt(nil) // another thread may have taken the signal, and without one the program would get restartAnew itself
 		}

@@ -57,6 +57,8 @@ func (p probes) compareSkipped(t *testing.T) {
 		names = append(names, name, name+"_with_signals")
 	}
 	for _, name := range names {
-		compare(t, p.bare(t, name), p.run(t, instruments{skips: true}, name), false)
+		// The sleep lasts until the first skip has begun. A wait on a socket that is older than that would be reported.
+		skipped := instruments{skips: true}.run(t, probeTime, `sleep 500; exec "$1" $2`, string(p), name)
+		compare(t, p.bare(t, name), skipped, false)
 	}
 }

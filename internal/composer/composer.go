@@ -110,7 +110,7 @@ func (c *Composer) write(e runfolder.CommandsEntry) {
 // First runs the first_ command, if there is one. It returns an error unless that succeeds.
 func (c *Composer) First(ctx context.Context) error {
 	for _, command := range ofKind(c.o.Commands, runfolder.First) {
-		if c.runAlone(ctx, command) != runfolder.Succeeded {
+		if c.runAlone(ctx, command, nil) != runfolder.Succeeded {
 			return fmt.Errorf("%s did not succeed, so no other command ran", command)
 		}
 	}
@@ -118,10 +118,10 @@ func (c *Composer) First(ctx context.Context) error {
 }
 
 // runAlone runs a command within the time limit.
-func (c *Composer) runAlone(ctx context.Context, command Command) runfolder.Outcome {
+func (c *Composer) runAlone(ctx context.Context, command Command, started func()) runfolder.Outcome {
 	ctx, cancel := context.WithTimeoutCause(ctx, c.o.Timeout, hungError(c.o.Timeout))
 	defer cancel()
-	return c.execute(ctx, command, 0).Outcome
+	return c.execute(ctx, command, 0, started).Outcome
 }
 
 // Begin starts the drivers and the anytime_ commands. They are killed when ctx ends.
@@ -167,7 +167,7 @@ func (c *Composer) runInTurn(ctx context.Context, command Command, lane int) boo
 	}
 	defer c.gate.leave(command.Kind)
 	if !c.isRetired(command) {
-		c.execute(ctx, command, lane)
+		c.execute(ctx, command, lane, nil)
 	}
 	return true
 }

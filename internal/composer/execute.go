@@ -29,7 +29,8 @@ func (e hungError) Error() string {
 }
 
 // execute runs a command, kills it when ctx ends, and records it. Commands that run at the same time must differ in name or lane.
-func (c *Composer) execute(ctx context.Context, command Command, lane int) runfolder.Execution {
+// It calls "started", unless that is nil, once the process exists.
+func (c *Composer) execute(ctx context.Context, command Command, lane int, started func()) runfolder.Execution {
 	logs := strings.TrimPrefix(command.Service+"."+command.Name+".", ".")
 	if lane > 0 {
 		logs = fmt.Sprintf("%s%d.", logs, lane)
@@ -44,6 +45,9 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int) runfo
 	}
 	before := c.meter.answers()
 	x, p, err := c.start(on, command, logs)
+	if err == nil && started != nil {
+		started()
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		x.Outcome, x.How = runfolder.NotStarted, "the interpreter in its first line, or a library, is not installed"
 	} else if err != nil {

@@ -64,8 +64,9 @@ func (c *Composer) runHurried(ctx context.Context, command Command) runfolder.Ou
 	defer hurry.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if c.o.Timeouts != nil {
-		hurry.Go(func() { c.o.Timeouts.Hurry(ctx) })
-	}
-	return c.runAlone(ctx, command)
+	return c.runAlone(ctx, command, func() { // before its start, the command could hold no jump back
+		if c.o.Timeouts != nil {
+			hurry.Go(func() { c.o.Timeouts.Hurry(ctx) })
+		}
+	})
 }

@@ -25,7 +25,7 @@ func IsUnfitSuite(err error) bool { return err != nil && strings.Contains(err.Er
 func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit time.Duration, late error) runfolder.Execution {
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, late)
 	defer cancel()
-	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as), Path: "/bin/sh"}, 0)
+	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as), Path: "/bin/sh"}, 0, nil)
 }
 
 // recordFailure records that a failure of the suite is not tolerated after all.

@@ -18,7 +18,7 @@ import (
 // is older. So a snapshot that another node has reported before must only be committed.
 //
 // No event reports a commit of stored entries that a restarted process has not loaded into memory. So until its first commit event, a
-// stored entry counts as committed once any node has committed that far.
+// stored entry counts as committed once any node has committed that far. stateMachineSafety checks that it is the same entry.
 func appliedBehindCommit(_ context.Context, r *check.Result) string {
 	snapshots, committedBy := snapshotIndexesOf(r.Run), highestCommit(r.Run)
 	for _, node := range r.Run.Nodes {
@@ -47,7 +47,8 @@ func atMost(r *check.Result, node string, s observe.Sample, low, high string) {
 	}
 }
 
-// highestCommit returns a function that tells how far any node can have committed at a moment.
+// highestCommit returns a function that tells how far any node can have committed at a moment. If the events of one are missing,
+// there is no bound.
 func highestCommit(r *check.Run) func(mono int64) uint64 {
 	if slices.ContainsFunc(r.Nodes, func(node string) bool { return r.EventsOf(node).Len() == 0 }) {
 		return func(int64) uint64 { return math.MaxUint64 }

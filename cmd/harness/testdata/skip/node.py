@@ -74,6 +74,18 @@ def keep(host):
     time.sleep(1e6)
 
 
+def dial(host):
+    """Always has connections that are about to time out, if the host is cut off."""
+    address, latest = connect(host).getpeername(), []
+    print("ready")
+    while True:
+        peer = socket.socket(type=socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
+        peer.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, 500)
+        peer.connect_ex(address)
+        latest = [peer, *latest[:20]]
+        time.sleep(0.2)
+
+
 def work(seconds):
     """Finishes a job after a time."""
     print("ready")

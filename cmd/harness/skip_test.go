@@ -54,7 +54,7 @@ echo '{"antithesis_assert": {"hit": true, "must_hit": true, "assert_type": "alwa
   {toxic: {type: packet_loss, attributes: {loss_rate: 0.05}}}, skip: 10m]`, "", "ask, a;ask, localhost"), exitPass, "b/stdout.log", "answered 52\n"},
 		"keep-alive finds a reboot":    {args("[skip: 1m, power: a, restart: a, skip: 1h]", "", "keep, a"), exitPass, "b/stdout.log", "ConnectionResetError after 1000.0"},
 		"keep-alive runs out in a cut": {args("[skip: 1m, {partition: {groups: [a, b]}}, skip: 1h]", "", "keep, a"), exitPass, "b/stdout.log", "TimeoutError after 2000.0\nconnect: Connection timed out"},
-		"time-outs prolong no skip":    {args("[{partition: {groups: [a, b]}}, skip: 12s]", "", "dial, a"), exitPass, "b/stdout.log", "ready"},
+		"time-outs up to the end":      {args("[{partition: {groups: [a, b]}}, skip: 7s]", "", "dial, a"), exitPass, "b/stdout.log", "timed out"},
 		"a job that comes back":        {args("[pause: b, skip: 1m]", asserted, "work, 3600", hour), exitPass, "report.html", "passed only after the longest time-out"},
 		"a check that waits":           {args("[pause: b]", "sleep 3000; "+done, "work, 6000", hour), exitPass, "report.html", "while a check waited"},
 		"a wait in the disk model":     {args("[skip: 1h]\ncluster: {instruments: disks}", "", "aio"), exitPass, "b/stdout.log", "1000.0 2000.0 3000.0"},

@@ -141,9 +141,9 @@ const (
 
 func (s *Skipper) jumpThrough(ctx context.Context, length, stride, patience time.Duration) (err error) {
 	began := s.now()
-	end, sweep := began+int64(length), began
+	end, sweep, ending := began+int64(length), began, began
 	p := progress{patience: patience, since: time.Now(), offset: s.Offset(), held: map[Obstacle]time.Duration{}}
-	for pause, looks := firstPause, 0; err == nil && s.now() < end; err = cmp.Or(err, ctx.Err(), p.check(s.Offset(), time.Duration(end-s.now()))) {
+	for pause, looks := firstPause, 0; err == nil && s.now() < max(end, ending); err = cmp.Or(err, ctx.Err(), p.check(s.Offset(), time.Duration(end-s.now()))) {
 		next, held := s.look()
 		now := s.now()
 		if next-now >= int64(shortWait) {
@@ -161,7 +161,6 @@ func (s *Skipper) jumpThrough(ctx context.Context, length, stride, patience time
 			nap(pause)
 			pause, looks = min(pause+pause/4, longestPause), 0
 		case until <= now:
-			var ending int64
 			if ending, err = s.expireSockets(end); now < ending {
 				nap(longestPause)
 				p.excuse(time.Duration(s.now() - now))

@@ -20,7 +20,7 @@ const connectTime, resendTime = 127 * time.Second, 925 * time.Second
 // expireSockets ends the connections that the kernel would have given up by now. Its own timers keep the true time, which makes a
 // difference only if the peer is lost. It returns until when one may be about to end.
 //
-// It leaves a connection alone that might outlive the skip, which lasts until "end". That one would keep the short limits of hasten.
+// The skip waits for that, even beyond its "end". So none becomes due after that time, or new connections could prolong it forever.
 func (s *Skipper) expireSockets(end int64) (ending int64, _ error) {
 	stranded := map[string]stranding{}
 	defer func() { s.stranded = stranded }()
@@ -36,9 +36,8 @@ func (s *Skipper) expireSockets(end int64) (ending int64, _ error) {
 					return
 				}
 				one := cmp.Or(s.stranded[name], stranding{since: s.now() - int64(silent)})
-				if latest := s.now() + int64(timeToEnd(info)); one.ends == 0 && s.now()-one.since >= int64(limit) && latest <= end {
-					hasten(fd)
-					one.ends = latest
+				if one.ends == 0 && min(s.now(), end)-one.since >= int64(limit) {
+					one.ends = s.now() + int64(hasten(fd, info))
 				}
 				stranded[name], ending = one, max(ending, one.ends)
 			})
@@ -113,15 +112,12 @@ func ends(fd int) (local, remote netip.AddrPort) {
 	return local, netip.AddrPortFrom(host.Unmap(), uint16(peer[2])<<8|uint16(peer[3]))
 }
 
-// hasten makes the kernel give a connection up at its next timer, with the error that it would have given anyway.
-func hasten(fd int) {
+// hasten makes the kernel give a connection up at its next timer, with the error that it would have given anyway. It returns how long that
+// can take.
+func hasten(fd int, info *unix.TCPInfo) time.Duration {
 	for _, option := range []int{unix.TCP_USER_TIMEOUT, unix.TCP_KEEPINTVL, unix.TCP_KEEPIDLE} {
 		_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, option, 1) // every TCP socket takes it
 	}
-}
-
-// timeToEnd returns how long a connection can last after hasten.
-func timeToEnd(info *unix.TCPInfo) time.Duration {
 	pause := time.Duration(info.Rto) * time.Microsecond
 	if info.Unacked == 0 { // it may be asking a full receiver
 		pause <<= min(info.Backoff, 10)

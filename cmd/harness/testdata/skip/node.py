@@ -76,7 +76,7 @@ def keep(host):
 
 def dial(host):
     """Always has connections that are about to time out, if the host is cut off."""
-    address, latest = connect(host).getpeername(), []
+    address, latest, timed_out = connect(host).getpeername(), [], 0
     print("ready")
     while True:
         peer = socket.socket(type=socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
@@ -84,6 +84,11 @@ def dial(host):
         peer.connect_ex(address)
         latest = [peer, *latest[:20]]
         time.sleep(0.2)
+        for peer in latest:
+            if error := peer.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
+                print(os.strerror(error))
+                timed_out += 1
+        assert timed_out < 300, "the cut has lasted a minute"
 
 
 def work(seconds):

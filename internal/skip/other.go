@@ -14,5 +14,6 @@ func newMemory() (*os.File, error) { return nil, errors.ErrUnsupported }
 
 func nap(time.Duration)                             {}
 func lastTick() int64                               { return 0 }
+func (*Skipper) expireLater()                       {}
 func (*Board) wake()                                {}
 func (*Skipper) expireSockets(int64) (int64, error) { return 0, nil }

@@ -52,15 +52,17 @@ type Skipper struct {
 	seats   atomic.Int64
 	offset  atomic.Int64
 
-	mu       sync.Mutex // held during a skip; guards the rest
-	nodes    []*node
-	stranded map[string]stranding // by the name and the progress of a socket
+	mu        sync.Mutex // held during a skip; guards the rest
+	nodes     []*node
+	stranded  map[string]stranding // by the name and the progress of a socket
+	stopLater func() bool          // stops the timer of expireLater
 }
 
 // stranding is a connection whose peer is lost.
 type stranding struct {
-	since int64
-	ends  int64 // at the latest; 0: it is not due
+	process    int
+	since, due int64
+	ends       int64 // at the latest; 0: it is not due
 }
 
 // New returns a skipper without nodes. The caller must close the skipper.
@@ -69,7 +71,7 @@ func New(around Surroundings) (*Skipper, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Skipper{around: around, trueNow: monotonic.NewClock(), memory: memory}
+	s := &Skipper{around: around, trueNow: monotonic.NewClock(), memory: memory, stopLater: func() bool { return false }}
 	if err = memory.Truncate(int64(unsafe.Sizeof(*s.ledger))); err == nil {
 		s.ledger, err = mapFile[Ledger](s.path())
 	}
@@ -115,6 +117,7 @@ func (s *Skipper) Skip(ctx context.Context, length, stride, patience time.Durati
 	if err = s.announce(true); err == nil {
 		err = s.jumpThrough(ctx, length, stride, patience)
 	}
+	s.expireLater()
 	return cmp.Or(err, s.announce(false))
 }
 
@@ -216,6 +219,8 @@ func (s *Skipper) wakeDue() (woken Obstacle) {
 func (s *Skipper) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.stopLater()
+	s.stranded = nil // the timer may have fired
 	errs := []error{unmap(s.ledger), s.memory.Close()}
 	for _, n := range s.nodes {
 		errs = append(errs, unmap(n.offset))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"net/netip"
 	"os"
 	"strconv"
@@ -26,17 +27,8 @@ func (s *Skipper) expireSockets(end int64) (ending int64, _ error) {
 	defer func() { s.stranded = stranded }()
 	for _, n := range s.nodes {
 		for _, p := range n.processes {
-			err := eachSocket(p.id, func(name string, fd int) {
-				info, err := unix.GetsockoptTCPInfo(fd, unix.IPPROTO_TCP, unix.TCP_INFO)
-				if err != nil || info.State == unix.BPF_TCP_LISTEN || info.State == unix.BPF_TCP_CLOSE {
-					return
-				}
-				silent, limit := s.timeToLive(fd, info)
-				if name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received); limit == 0 {
-					return
-				}
-				one := cmp.Or(s.stranded[name], stranding{since: s.now() - int64(silent)})
-				if one.ends == 0 && min(s.now(), end)-one.since >= int64(limit) {
+			err := s.eachStranded(p.id, func(name string, fd int, info *unix.TCPInfo, one stranding) {
+				if one.ends == 0 && one.due <= min(s.now(), end) {
 					one.ends = s.now() + int64(hasten(fd, info))
 				}
 				stranded[name], ending = one, max(ending, one.ends)
@@ -47,6 +39,50 @@ func (s *Skipper) expireSockets(end int64) (ending int64, _ error) {
 		}
 	}
 	return ending, nil
+}
+
+// expireLater ends the stranded connections that become due after a skip, which the kernel has missed. The caller holds mu.
+func (s *Skipper) expireLater() {
+	next, owners, due := int64(Never), map[int]bool{}, map[string]bool{}
+	for name, one := range s.stranded {
+		if one.due > s.now() {
+			next = min(next, one.due)
+		} else if one.ends == 0 {
+			owners[one.process], due[name] = true, true
+		}
+	}
+	for pid := range owners {
+		_ = s.eachStranded(pid, func(name string, fd int, info *unix.TCPInfo, one stranding) { // an error means that the process has ended
+			if due[name] && one.due <= s.now() {
+				one.ends = s.now() + int64(hasten(fd, info))
+				s.stranded[name], due[name] = one, false
+			}
+		})
+	}
+	maps.DeleteFunc(s.stranded, func(name string, _ stranding) bool { return due[name] }) // closed, or healed
+	if s.stopLater(); next != Never {
+		s.stopLater = time.AfterFunc(time.Duration(next-s.now()), func() {
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.expireLater()
+		}).Stop
+	}
+}
+
+// eachStranded lends out the connections of a process that Linux would give up some time.
+func (s *Skipper) eachStranded(pid int, use func(name string, fd int, info *unix.TCPInfo, one stranding)) error {
+	return eachSocket(pid, func(name string, fd int) {
+		info, err := unix.GetsockoptTCPInfo(fd, unix.IPPROTO_TCP, unix.TCP_INFO)
+		if err != nil || info.State == unix.BPF_TCP_LISTEN || info.State == unix.BPF_TCP_CLOSE {
+			return
+		}
+		if silent, limit := s.timeToLive(fd, info); limit != 0 {
+			name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received)
+			one := cmp.Or(s.stranded[name], stranding{since: s.now() - int64(silent)})
+			one.process, one.due = pid, one.since+int64(limit)
+			use(name, fd, info, one)
+		}
+	})
 }
 
 // eachSocket lends out a copy of each socket of a process.

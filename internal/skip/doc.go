@@ -10,6 +10,7 @@
 //	ledger.go, board.go the memory that the harness shares with the tracers
 //	timers.go           the short timers of TCP, which hold a jump back
 //	tcp_linux.go        the timers with which the kernel gives up a connection
+//	socket_linux.go     access to the sockets of other processes
 //
 // The tracer's side is in package clock.
 package skip

@@ -179,6 +179,9 @@ func (s *Skipper) jumpThrough(ctx context.Context, length, stride, patience time
 				pause, looks = firstPause, 0
 				nap(usualWork)
 			}
+			if err == nil && s.now() >= end && s.around.Strands() {
+				ending, err = s.expireSockets(end)
+			}
 		}
 	}
 	return err

@@ -5,12 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/netip"
 	"os"
-	"strconv"
-	"strings"
 	"time"
-	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
@@ -29,7 +25,7 @@ func (s *Skipper) expireSockets(end int64) (ending int64, _ error) {
 		for _, p := range n.processes {
 			err := s.eachStranded(p.id, func(name string, fd int, info *unix.TCPInfo, one stranding) {
 				if one.ends == 0 && one.due <= min(s.now(), end) {
-					one.ends = s.now() + int64(hasten(fd, info))
+					one.ends = s.now() + int64(hasten(one.process, fd, info))
 				}
 				stranded[name], ending = one, max(ending, one.ends)
 			})
@@ -53,10 +49,15 @@ func (s *Skipper) expireLater() {
 	}
 	for pid := range owners {
 		_ = s.eachStranded(pid, func(name string, fd int, info *unix.TCPInfo, one stranding) { // an error means that the process has ended
-			if due[name] && one.due <= s.now() {
-				one.ends = s.now() + int64(hasten(fd, info))
-				s.stranded[name], due[name] = one, false
+			switch {
+			case !due[name]:
+				return
+			case one.due <= s.now():
+				one.ends = s.now() + int64(hasten(pid, fd, info))
+			default: // its fate has changed
+				next = min(next, one.due)
 			}
+			s.stranded[name], due[name] = one, false
 		})
 	}
 	maps.DeleteFunc(s.stranded, func(name string, _ stranding) bool { return due[name] }) // closed, or healed
@@ -77,36 +78,14 @@ func (s *Skipper) eachStranded(pid int, use func(name string, fd int, info *unix
 			return
 		}
 		if silent, limit := s.timeToLive(fd, info); limit != 0 {
-			name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received)
+			if name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received); info.Unacked == 0 {
+				name += fmt.Sprint(" idle ", info.Segs_in) // the answer to a keep-alive has no bytes
+			}
 			one := cmp.Or(s.stranded[name], stranding{since: s.now() - int64(silent)})
 			one.process, one.due = pid, one.since+int64(limit)
 			use(name, fd, info, one)
 		}
 	})
-}
-
-// eachSocket lends out a copy of each socket of a process.
-func eachSocket(pid int, use func(name string, fd int)) error {
-	process, err := unix.PidfdOpen(pid, 0)
-	if err != nil {
-		return err
-	}
-	defer unix.Close(process)
-	dir := fmt.Sprintf("/proc/%d/fd/", pid)
-	entries, err := os.ReadDir(dir)
-	for _, e := range entries {
-		name, _ := os.Readlink(dir + e.Name()) // it may have been closed
-		if !strings.HasPrefix(name, "socket:") {
-			continue
-		}
-		number, _ := strconv.Atoi(e.Name())
-		fd, copyErr := unix.PidfdGetfd(process, number, 0)
-		if err = cmp.Or(err, copyErr); copyErr == nil {
-			use(name, fd)
-			_ = unix.Close(fd) // the program has its own
-		}
-	}
-	return err
 }
 
 // timeToLive returns for how long a socket has truly heard nothing, and after which silence Linux gives it up; 0: never.
@@ -131,32 +110,4 @@ func (s *Skipper) timeToLive(fd int, info *unix.TCPInfo) (silent, limit time.Dur
 		return 0, max(own, idle+interval)
 	}
 	return 0, idle + interval*option(unix.IPPROTO_TCP, unix.TCP_KEEPCNT)
-}
-
-// ends returns the addresses of a TCP socket. Unlike getpeername, it also works during connect.
-func ends(fd int) (local, remote netip.AddrPort) {
-	var peer [unix.SizeofSockaddrInet6]byte
-	size, address := uint32(len(peer)), peer[8:24]
-	switch own, _ := unix.Getsockname(fd); own := own.(type) {
-	case *unix.SockaddrInet4:
-		local, size, address = netip.AddrPortFrom(netip.AddrFrom4(own.Addr), uint16(own.Port)), unix.SizeofSockaddrInet4, peer[4:8]
-	case *unix.SockaddrInet6:
-		local = netip.AddrPortFrom(netip.AddrFrom16(own.Addr).Unmap(), uint16(own.Port))
-	}
-	_, _, _ = unix.Syscall6(unix.SYS_GETSOCKOPT, uintptr(fd), unix.SOL_SOCKET, unix.SO_PEERNAME, uintptr(unsafe.Pointer(&peer)), uintptr(unsafe.Pointer(&size)), 0)
-	host, _ := netip.AddrFromSlice(address)
-	return local, netip.AddrPortFrom(host.Unmap(), uint16(peer[2])<<8|uint16(peer[3]))
-}
-
-// hasten makes the kernel give a connection up at its next timer, with the error that it would have given anyway. It returns how long that
-// can take.
-func hasten(fd int, info *unix.TCPInfo) time.Duration {
-	for _, option := range []int{unix.TCP_USER_TIMEOUT, unix.TCP_KEEPINTVL, unix.TCP_KEEPIDLE} {
-		_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, option, 1) // every TCP socket takes it
-	}
-	pause := time.Duration(info.Rto) * time.Microsecond
-	if info.Unacked == 0 { // it may be asking a full receiver
-		pause <<= min(info.Backoff, 10)
-	}
-	return 3*min(pause, longestResend) + 5*time.Second
 }

@@ -61,6 +61,7 @@ type Skipper struct {
 // stranding is a connection whose peer is lost.
 type stranding struct {
 	process    int
+	heard      int64 // the true time of its peer's last answer
 	since, due int64
 	ends       int64 // at the latest; 0: it is not due
 }

@@ -73,19 +73,31 @@ func (s *Skipper) expireLater() {
 // eachStranded lends out the connections of a process that Linux would give up some time.
 func (s *Skipper) eachStranded(pid int, use func(name string, fd int, info *unix.TCPInfo, one stranding)) error {
 	return eachSocket(pid, func(name string, fd int) {
+		asked := s.trueNow()
 		info, err := unix.GetsockoptTCPInfo(fd, unix.IPPROTO_TCP, unix.TCP_INFO)
 		if err != nil || info.State == unix.BPF_TCP_LISTEN || info.State == unix.BPF_TCP_CLOSE {
 			return
 		}
 		if silent, limit := s.timeToLive(fd, info); limit != 0 {
-			if name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received); info.Unacked == 0 {
-				name += fmt.Sprint(" idle ", info.Segs_in) // the answer to a keep-alive has no bytes
+			name = fmt.Sprint(name, info.Bytes_acked, info.Bytes_received, info.Unacked == 0)
+			one, known := s.stranded[name]
+			if quiet := int64(unheard(info)); !known || info.Unacked == 0 && asked-quiet > one.heard+int64(tickError) { // a keep-alive was answered
+				one = stranding{since: s.now() - int64(silent), heard: s.trueNow() - quiet}
 			}
-			one := cmp.Or(s.stranded[name], stranding{since: s.now() - int64(silent)})
-			one.process, one.due = pid, one.since+int64(limit)
+			if one.process, one.due = pid, one.since+int64(limit); one.due > s.now() {
+				one.ends = 0 // it may have got its own limits back
+			}
 			use(name, fd, info, one)
 		}
 	})
+}
+
+// tickError bounds the error of unheard. The kernel counts ticks, which can come late.
+const tickError = 200 * time.Millisecond
+
+// unheard returns the true time since the last segment that restarts a keep-alive.
+func unheard(info *unix.TCPInfo) time.Duration {
+	return time.Duration(min(info.Last_ack_recv, info.Last_data_recv)) * time.Millisecond
 }
 
 // timeToLive returns for how long a socket has truly heard nothing, and after which silence Linux gives it up; 0: never.
@@ -96,7 +108,6 @@ func (s *Skipper) timeToLive(fd int, info *unix.TCPInfo) (silent, limit time.Dur
 	}
 	own, idle := option(unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT)*time.Millisecond, option(unix.IPPROTO_TCP, unix.TCP_KEEPIDLE)*time.Second
 	interval := option(unix.IPPROTO_TCP, unix.TCP_KEEPINTVL) * time.Second
-	silent = time.Duration(min(info.Last_ack_recv, info.Last_data_recv)) * time.Millisecond
 	switch fate := s.around.Fate(ends(fd)); {
 	case fate == Silent && info.State == unix.BPF_TCP_SYN_SENT:
 		return 0, cmp.Or(own, connectTime)
@@ -105,7 +116,7 @@ func (s *Skipper) timeToLive(fd int, info *unix.TCPInfo) (silent, limit time.Dur
 	case fate == Alive || option(unix.SOL_SOCKET, unix.SO_KEEPALIVE) == 0:
 		return 0, 0
 	case fate == Gone:
-		return silent, idle
+		return unheard(info), idle
 	case own > 0:
 		return 0, max(own, idle+interval)
 	}

@@ -42,11 +42,11 @@ func copyOf(t *testing.T, project string) string {
 	return dir
 }
 
-// underHarness leaves the harness only the engine as a source of images, and as a builder.
+// underHarness leaves the harness only the engine as a source of images, and as a builder. No service may notice nohup.
 func underHarness(t *testing.T, project string) facts {
 	programs, out := t.TempDir(), t.TempDir()
 	must(t, os.Symlink(client(t), filepath.Join(programs, "docker")))
-	cmd := exec.Command(filepath.Join(cmdtest.Bin(t), "harness"), "test", "compose.yaml", "./plan.yaml", "--tries", "1", "--seed", "1", "--out", out)
+	cmd := exec.Command("nohup", filepath.Join(cmdtest.Bin(t), "harness"), "test", "compose.yaml", "./plan.yaml", "--tries", "1", "--seed", "1", "--out", out)
 	cmd.Dir, cmd.Env = copyOf(t, project), append(os.Environ(), "PATH="+programs, image.CacheVariable+"="+t.TempDir())
 	if said, err := cmd.CombinedOutput(); err != nil {
 		t.Errorf("the harness: %v\n%s", err, said)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/signal"
 	"runtime"
 	"slices"
 	"syscall"
@@ -16,6 +17,9 @@ import (
 func (e entry) enter(words, env []string) error {
 	runtime.LockOSThread() // the namespace and the capabilities belong to the thread
 	unix.Umask(0o022)
+	if signal.Ignored(unix.SIGHUP) { // by nohup; the program would inherit that, but not a handler
+		signal.Notify(make(chan os.Signal, 1), unix.SIGHUP)
+	}
 	for e.Processes != "" && !showsSelf("/proc") && !showsSelf(e.Processes) { // if the mount fails, the harness kills this process
 		time.Sleep(time.Millisecond)
 	}

@@ -139,7 +139,7 @@ func TestParse_FilesOfReleases(t *testing.T) {
 		"found/crash-in-first-start.yaml": true, "found/transactions.yaml": true,
 		"scenarios/one-process.yaml": true, "scenarios/primary-outage.yaml": true,
 	}
-	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 99, "6b66484d": 102} {
+	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 99, "6b66484d": 102, "d6864e3f": 102} {
 		archive, err := txtar.ParseFile(filepath.Join("testdata", "releases", release+".txtar"))
 		if err != nil || len(archive.Files) != files {
 			t.Fatalf("%s: %v, want %d files", release, err, files)

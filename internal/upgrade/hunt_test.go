@@ -17,6 +17,9 @@ func TestStored_Hunt(t *testing.T) {
 	t.Run("6b66484d", func(t *testing.T) {
 		testHunt(t, "testdata/6b66484d/hunt.zip", "linearizability: write applied twice", 2)
 	})
+	t.Run("d6864e3f", func(t *testing.T) {
+		testHunt(t, "testdata/d6864e3f/hunt.zip", "exactly-once: write applied twice", 2)
+	})
 }
 
 func unpack(t *testing.T, archive string) string {

@@ -26,6 +26,7 @@ func releases() []release {
 		{commit: "e5366d0a"},
 		{commit: "c19c431d"},
 		{commit: "6b66484d"},
+		{commit: "d6864e3f"},
 	}
 }
 

@@ -24,12 +24,7 @@ type correction struct {
 
 // corrections has the only inputs for which today's harness may differ from the last release, by the name of their subtest.
 func corrections() map[string]correction {
-	return map[string]correction{
-		"histories/cas-register/two-clocks.edn":    {3, 0, "clients with different clocks are no joined logs"},
-		"histories/cas-register/request-ids.edn":   {1, 0, "a key that never repeats names no register"},
-		"runs/6b66484d/assertion-before-slow-disk": {0, 1, "a slow disk excuses no false assertion"},
-		"runs/6b66484d/panic-before-slow-disk":     {0, 1, "a slow disk excuses no panic"},
-	}
+	return map[string]correction{}
 }
 
 // comparison runs the harness of the last release and today's, both in the source of that release.

@@ -24,7 +24,7 @@ type release struct {
 }
 
 func main() {
-	if err := check([]release{{"1ab35f1", brokenSinceFirst}, {"e5366d0a", ""}, {"c19c431d", ""}, {"6b66484d", ""}}); err != nil {
+	if err := check([]release{{"1ab35f1", brokenSinceFirst}, {"e5366d0a", ""}, {"c19c431d", ""}, {"6b66484d", ""}, {"d6864e3f", ""}}); err != nil {
 		fmt.Fprintln(os.Stderr, "apicheck:", err)
 		os.Exit(1)
 	}

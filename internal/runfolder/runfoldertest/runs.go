@@ -14,7 +14,7 @@ var archives embed.FS
 
 // Run is a stored run and what the release said about it.
 type Run struct {
-	Name    string // the release, then the system or the planted bug
+	Name    string // the release, then the system, the planted bug, or what the run uses
 	Verdict string
 	Failed  string // a check that failed; "": none
 }
@@ -34,6 +34,15 @@ func Runs() []Run {
 		{"6b66484d-raftnode", "pass", ""},
 		{"6b66484d-vote-twice", "pass", "vote-once"},
 		{"6b66484d-etcd", "pass", ""},
+		{"d6864e3f-raftnode", "pass", ""},
+		{"d6864e3f-vote-twice", "pass", "vote-once"},
+		{"d6864e3f-etcd", "pass", ""},
+		{"d6864e3f-suite", "pass", ""},
+		{"d6864e3f-suite-data-lost", "fail", "test-command"},
+		{"d6864e3f-request", "pass", ""},
+		{"d6864e3f-request-booked-twice", "fail", "test-command"},
+		{"d6864e3f-skip", "pass", ""},
+		{"d6864e3f-skip-expired", "fail", "test-command"},
 	}
 }
 

@@ -3,7 +3,7 @@ package whitewater
 
 import "embed"
 
-// Sources has the packages that the harness compiles into programs of its users (pkg/harness/labnode), and go.sum for what they import.
+// Sources has the packages that the harness compiles into programs of its users (internal/launch/labnode), and go.sum for what they import.
 //
 //go:embed go.mod go.sum pkg/wire/*.go pkg/harness/labnode/node/*.go
 var Sources embed.FS

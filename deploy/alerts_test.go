@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/disk"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/fault"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
 )
 
 // ruleFile is the part of prometheus/rules.yml that the tests need.
@@ -73,9 +73,9 @@ func TestAlertsFireAndFallSilent(t *testing.T) {
 	p.awaitUp(3)
 
 	leader, _ := p.awaitLeader(0)
-	c.do(c.SetDisk([]string{leader}, diskfault.Fault{SyncDelay: diskfault.Forever}))
+	c.do(c.SetDisk([]string{leader}, disk.Fault{SyncDelay: disk.Forever}))
 	p.awaitFiring("RaftDiskHangs")
-	c.do(c.SetDisk([]string{leader}, diskfault.Fault{}))
+	c.do(c.SetDisk([]string{leader}, disk.Fault{}))
 	p.awaitSilence("RaftDiskHangs")
 
 	p.awaitLeader(0)

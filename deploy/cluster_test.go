@@ -13,11 +13,11 @@ import (
 
 	"whitewater/cmd/cmdtest"
 	"whitewater/examples"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/driver"
+	"whitewater/internal/cluster"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
 )
 
 // clusterName is the value of the target label cluster.
@@ -70,7 +70,7 @@ func startCluster(t *testing.T, o cluster.Options) *nodes {
 func (c *nodes) operate(rate float64) {
 	c.t.Helper()
 	l, err := load.Start(c.t.Context(), load.Options{
-		Driver: driver.RaftNode{Logger: slog.New(slog.DiscardHandler)}, Clients: 3, Rate: rate,
+		Driver: registry.RaftNode{Logger: slog.New(slog.DiscardHandler)}, Clients: 3, Rate: rate,
 	}, func() []load.Node {
 		var all []load.Node
 		for _, e := range c.Endpoints() {

@@ -13,7 +13,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
 )
 
 type kind string

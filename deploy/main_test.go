@@ -5,10 +5,10 @@ import (
 
 	"go.uber.org/goleak"
 
-	"whitewater/pkg/harness/diskfault"
+	"whitewater/internal/instrument/disk"
 )
 
 func TestMain(m *testing.M) {
-	diskfault.Main()
+	disk.Main()
 	goleak.VerifyTestMain(m)
 }

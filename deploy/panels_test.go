@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/cluster"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/link"
-	"whitewater/pkg/harness/cluster"
 )
 
 // TestPanelsShowWhatHappened kills two leaders, and then all nodes but the leader, while a real Prometheus scrapes the cluster:

@@ -14,7 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster/host"
+	"whitewater/internal/cluster/host/local"
 )
 
 // pollInterval is how often await tests a condition: four times per scrape.
@@ -85,9 +86,9 @@ func startPrometheus(t *testing.T, targets []targetGroup) *server {
 // startProcess starts a process that ends with the test. If the test fails it logs the end of the process's standard error.
 func startProcess(t *testing.T, program string, args ...string) {
 	t.Helper()
-	launcher, dir := cluster.NewLauncher(), t.TempDir()
+	launcher, dir := local.NewLauncher(), t.TempDir()
 	t.Cleanup(launcher.Close)
-	p, err := cluster.StartProcess(launcher, cluster.Command{Name: filepath.Base(program), Dir: dir, Program: program, Args: args})
+	p, err := local.StartProcess(launcher, host.Command{Name: filepath.Base(program), Dir: dir, Program: program, Args: args})
 	if err != nil {
 		t.Fatal(err)
 	}

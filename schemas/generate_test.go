@@ -11,15 +11,15 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver/mongodb"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 type schema = map[string]any

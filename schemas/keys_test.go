@@ -13,9 +13,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/reference"
 	"whitewater/internal/driver/drivertest"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/reference"
 )
 
 // key is a line of system.keys or scenario.keys. These files have sections:

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/base/reference"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/reference"
 )
 
 var update = flag.Bool("update", false, "rewrite the schemas, and their pages in docs/reference")

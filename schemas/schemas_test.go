@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // kind is a kind of file.

@@ -12,8 +12,8 @@ import (
 
 	"whitewater/examples"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 )
 
 // BenchmarkHuntInImage hunts with one seed in an image and on plain machines. Both run at the same time, so other load slows them alike.

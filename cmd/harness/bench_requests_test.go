@@ -14,7 +14,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image/imagetest"
 )
 
 const floodedRedis = `

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/image/imagetest"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system/image/imagetest"
 )
 
 // BenchmarkSkip measures what a skip adds to a run, and looks for time-outs that it causes.

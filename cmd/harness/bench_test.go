@@ -10,17 +10,17 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/driver"
+	"whitewater/internal/cluster"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/launch"
+	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/scenario"
 )
 
 // startBenchCluster starts three nodes behind a proxy without faults and waits for a leader.
 func startBenchCluster(b *testing.B) *cluster.Cluster {
 	b.Helper()
-	raftnode, err := suite.FindSystem("raftnode")
+	raftnode, err := launch.FindSystem("raftnode")
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func BenchmarkWrites(b *testing.B) {
 		b.Run(fmt.Sprintf("clients=%d", clients), func(b *testing.B) {
 			c := startBenchCluster(b)
 			l, err := load.Start(b.Context(), load.Options{
-				Driver:  driver.RaftNode{Logger: slog.New(slog.DiscardHandler)},
+				Driver:  registry.RaftNode{Logger: slog.New(slog.DiscardHandler)},
 				Clients: clients, Keys: 64, OpsPerKey: 1 << 20, Mix: map[load.Kind]int{load.Put: 1}, Seed: 1,
 			}, nodesOf(c))
 			if err != nil {

@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/launch"
+	"whitewater/internal/report/page"
+	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/page"
-	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runner/scenario"
 )
 
 func newCheckCommand() *cobra.Command {
@@ -48,7 +48,7 @@ func checkRuns(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	promises, err := cmd.Flags().GetStringSlice("promises")
-	if err = cmp.Or(err, suite.CheckPromises(promises)); err != nil {
+	if err = cmp.Or(err, launch.CheckPromises(promises)); err != nil {
 		return err
 	}
 	var dirs []string
@@ -59,7 +59,7 @@ func checkRuns(cmd *cobra.Command, args []string) error {
 		}
 		dirs = append(dirs, found...)
 	}
-	started, terminal := time.Now(), report.NewTerminal(cmd.OutOrStdout(), suite.StyleOf(cmd.OutOrStdout()))
+	started, screen := time.Now(), terminal.NewTerminal(cmd.OutOrStdout(), launch.StyleOf(cmd.OutOrStdout()))
 	var results []scenario.Result
 	for _, dir := range dirs {
 		result, err := scenario.CheckWithin(cmd.Context(), dir, promises, limits)
@@ -71,8 +71,8 @@ func checkRuns(cmd *cobra.Command, args []string) error {
 		if len(promises) > 0 && len(result.Promises) > 0 {
 			result.Settings = " --promises " + strings.Join(result.Promises, ",")
 		}
-		suite.WriteReport(&result, terminal)
-		terminal.Ended(result)
+		launch.WriteReport(&result, screen)
+		screen.Ended(result)
 		results = append(results, result)
 	}
 	where := cmp.Or(results[0].Report, dirs[0])
@@ -80,8 +80,8 @@ func checkRuns(cmd *cobra.Command, args []string) error {
 		where = strings.Join(args, " ")
 	}
 	if len(results) > 1 && len(args) == 1 {
-		where = suite.WriteIndex(page.Index{Seed: results[0].Seed, Started: results[0].Started}, args[0], results, terminal)
+		where = launch.WriteIndex(page.Index{Seed: results[0].Seed, Started: results[0].Started}, args[0], results, screen)
 	}
-	terminal.Summary(results, where, time.Since(started))
-	return cmp.Or(terminal.Err(), exitOf(results))
+	screen.Summary(results, where, time.Since(started))
+	return cmp.Or(screen.Err(), exitOf(results))
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"whitewater/cmd/cmdtest"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
 )
 
 func TestClocks(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 )
 
 func TestCompose(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 )
 
 // busyboxProjects returns a function that starts a test of a compose file. Its image "box" has a web server, and an installer for it.

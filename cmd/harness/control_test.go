@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
 )
 
 // panics is a system that prints a panic at its start if a condition holds.

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/doctor"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func newDoctorCommand() *cobra.Command {
@@ -19,15 +19,15 @@ func newDoctorCommand() *cobra.Command {
 			"The exit code is 0 even if something is missing: most runs need only a part of this.",
 		Args: cobra.NoArgs,
 	}
-	cmd.Flags().StringVar(&out, "out", suite.DefaultOut, "folder for results, whose disk is measured")
+	cmd.Flags().StringVar(&out, "out", launch.DefaultOut, "folder for results, whose disk is measured")
 	cmd.RunE = command(func(cmd *cobra.Command, _ []string) error {
 		self, err := os.Executable()
 		if err != nil {
 			return err
 		}
 		findings := doctor.Machine(out)
-		for _, name := range suite.SystemNames() {
-			sys, err := suite.FindSystem(name)
+		for _, name := range launch.SystemNames() {
+			sys, err := launch.FindSystem(name)
 			if err != nil {
 				return err
 			}

@@ -8,14 +8,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/cluster/attach"
 	"whitewater/internal/command/up"
-	"whitewater/internal/inside"
-	"whitewater/internal/shell"
 )
 
 func newExecCommand() *cobra.Command {
 	var target up.Target
-	var c inside.Command
+	var c attach.Command
 	var variables []string
 	var noTerminal, terminal, interactive bool
 	cmd := &cobra.Command{
@@ -44,12 +44,12 @@ func newExecCommand() *cobra.Command {
 		if len(args) < 2 || strings.HasPrefix(args[1], "-") {
 			return usage("write the flags, a service, and then a command, as in: %s exec -u root db sh", shell.Program())
 		}
-		streams := inside.Streams{In: cmd.InOrStdin(), Out: cmd.OutOrStdout(), Err: cmd.ErrOrStderr()}
+		streams := attach.Streams{In: cmd.InOrStdin(), Out: cmd.OutOrStdout(), Err: cmd.ErrOrStderr()}
 		if !interactive {
 			streams.In = strings.NewReader("")
 		}
-		if terminal && !noTerminal && !c.Detach && inside.SizeOf(streams.Out) != nil {
-			c.Terminal = inside.SizeOf(streams.In)
+		if terminal && !noTerminal && !c.Detach && attach.SizeOf(streams.Out) != nil {
+			c.Terminal = attach.SizeOf(streams.In)
 		}
 		c.Words, c.Env = args[1:], withValues(variables)
 		code, err := target.Exec(cmd.Context(), args[0], c, streams)

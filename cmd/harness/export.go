@@ -12,12 +12,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/export"
+	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
 	"whitewater/pkg/completion"
-	"whitewater/pkg/harness/export"
-	"whitewater/pkg/harness/view"
 )
 
 // exportFormats has a function for each --format. The function writes files into the run's folder and returns their paths.
@@ -76,7 +76,7 @@ func exportTrace(dir string) ([]string, error) {
 		return nil, err
 	}
 	path := filepath.Join(dir, "trace.json")
-	return []string{path}, suite.WriteFile(path, func(w io.Writer) error { return export.WriteTrace(w, run) })
+	return []string{path}, launch.WriteFile(path, func(w io.Writer) error { return export.WriteTrace(w, run) })
 }
 
 func exportHistories(dir string) ([]string, error) {
@@ -95,7 +95,7 @@ func exportHistories(dir string) ([]string, error) {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			return nil, err
 		}
-		if err := suite.WriteFile(path, h.Write); err != nil {
+		if err := launch.WriteFile(path, h.Write); err != nil {
 			return nil, err
 		}
 		if h.Key != "" {

@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/suite"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/launch"
+	"whitewater/internal/runner/scenario"
 	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/ctl"
-	"whitewater/pkg/harness/driver"
-	"whitewater/pkg/harness/scenario"
 	"whitewater/scenarios"
 )
 
@@ -21,32 +21,32 @@ const binUsage = "folder with raftnode, raftnode-mutants and chaosproxy (default
 const controlUsage = "after a failure, run the same load without the faults; if that fails too, also without the tracer and the disk model"
 
 // addRunFlags defines the flags of "harness run" and "harness test".
-func addRunFlags(cmd *cobra.Command, c *suite.Choices) {
+func addRunFlags(cmd *cobra.Command, c *launch.Choices) {
 	cmd.Flags().Uint64Var(&c.Seed, "seed", 0, "seed of all random choices; 0: choose one")
-	cmd.Flags().StringVar(&c.Out, "out", suite.DefaultOut, "folder for results; each run creates a subfolder")
+	cmd.Flags().StringVar(&c.Out, "out", launch.DefaultOut, "folder for results; each run creates a subfolder")
 	cmd.Flags().BoolVar(&c.KeepData, "keep-data", false, "keep the nodes' data folders also after a scenario has passed")
 	cmd.Flags().IntVar(&c.Parallel, "parallel", runtime.NumCPU(), "number of scenarios that run at the same time")
-	cmd.Flags().IntVar(&c.Tries, "tries", suite.DefaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
+	cmd.Flags().IntVar(&c.Tries, "tries", launch.DefaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
 	cmd.Flags().DurationVar(&c.StepPause, "step-pause", 0, "wait this long between an await and a step that does something, such as 2s to watch the run")
 	cmd.Flags().StringVar(&c.Bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd, &c.TokenFile)
 }
 
 // addVariant defines the flags that change the system.
-func addVariant(cmd *cobra.Command, v *suite.Variant) {
+func addVariant(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringVar(&v.Program, "program", "", "run this program instead of the system file's, for example another release")
 	cmd.Flags().StringArrayVar(&v.Args, "arg", nil, "a further argument for the nodes; can be given several times")
 	cmd.Flags().StringSliceVar(&v.Services, "service", nil, "the services that get --arg and --program (default: those with the top-level command, or else those that elect a leader)")
 	addLoad(cmd, v)
 	cmd.Flags().StringArrayVar(&v.Client, "client", nil, "change a key under client in the system file, as in write_concern=1; can be given several times")
 	cmd.Flags().StringVar(&v.Workload, "workload", "",
-		fmt.Sprintf("what the clients do: %s; with --maelstrom: %s (default lin-kv)", strings.Join(workload.Names(), ", "), strings.Join(driver.Workloads(), ", ")))
+		fmt.Sprintf("what the clients do: %s; with --maelstrom: %s (default lin-kv)", strings.Join(workload.Names(), ", "), strings.Join(registry.Workloads(), ", ")))
 	cmd.Flags().StringSliceVar(&v.Promises, "promises", nil, promisesHelp())
 	cmd.Flags().DurationVar(&v.LongestTimeout, "longest-timeout", 0, "the system's longest time-out, such as 1h: so much time can be skipped in a hunt's faults, and before a last check fails")
 	addTests(cmd, v)
 }
 
-func addTests(cmd *cobra.Command, v *suite.Variant) {
+func addTests(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringVar(&v.Tests, "tests", "", "folder with your own load and checks, in place of the system file's key tests")
 	cmd.Flags().StringVar(&v.Suite, "suite", "", "command that runs your existing tests, as in 'pytest e2e': the load during faults, which must pass before and after them")
 }
@@ -55,8 +55,8 @@ func promisesHelp() string {
 	return "judge by these promises instead of the system file's: " + strings.Join(workload.Promises(), ", ")
 }
 
-func addMachines(cmd *cobra.Command, c *suite.Choices) {
-	cmd.Flags().StringVar(&c.Machines, "machines", suite.MachinesAuto,
+func addMachines(cmd *cobra.Command, c *launch.Choices) {
+	cmd.Flags().StringVar(&c.Machines, "machines", launch.MachinesAuto,
 		"give each node a machine of its own: on, off, or auto (if the system file asks for it and namespaces are allowed)")
 }
 
@@ -82,7 +82,7 @@ func completeNames(*cobra.Command, []string, string) ([]cobra.Completion, cobra.
 // completeSystem completes the first argument with the systems that come with the harness, and later arguments with scenarios.
 func completeSystem(cmd *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	if len(args) == 0 && !cmd.Flags().Changed("lab") && !cmd.Flags().Changed("maelstrom") {
-		return suite.SystemNames(), cobra.ShellCompDirectiveDefault
+		return launch.SystemNames(), cobra.ShellCompDirectiveDefault
 	}
 	return completeNames(cmd, args, begun)
 }

@@ -14,13 +14,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/jepsen"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/page"
+	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/page"
-	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runner/scenario"
 )
 
 // standardInput is its name among the files.
@@ -36,7 +36,7 @@ func (f *historyFlags) check(cmd *cobra.Command, args []string) error {
 	if f.json {
 		text, answers = cmd.ErrOrStderr(), json.NewEncoder(text)
 	}
-	started, terminal := time.Now(), report.NewTerminal(text, suite.StyleOf(text))
+	started, screen := time.Now(), terminal.NewTerminal(text, launch.StyleOf(text))
 	var results []scenario.Result
 	var folder string
 	var broken error
@@ -55,15 +55,15 @@ func (f *historyFlags) check(cmd *cobra.Command, args []string) error {
 		result.Again = f.CheckCommand
 		if err == nil {
 			if folder == "" {
-				if folder, err = suite.CreateNew(f.out, suite.CheckName); err != nil {
+				if folder, err = launch.CreateNew(f.out, launch.CheckName); err != nil {
 					return usage("%w: choose another folder with --out", err)
 				}
 			}
 			result.Folder = filepath.Join(folder, fmt.Sprintf("%d-%.60s", i+1, filepath.Base(file)))
 			if err := writeJudged(judged, &result); err != nil {
-				terminal.Warn("no report: " + err.Error())
+				screen.Warn("no report: " + err.Error())
 			}
-			terminal.Ended(result)
+			screen.Ended(result)
 		}
 		if err := answers.Encode(jepsen.NewAnswer(result, judged, err)); err != nil {
 			return err
@@ -72,14 +72,14 @@ func (f *historyFlags) check(cmd *cobra.Command, args []string) error {
 	}
 	if folder != "" {
 		run := page.Index{NoSeed: true, Started: started, Took: time.Since(started)}
-		if err := suite.Summarize(folder, suite.WriteIndex(run, folder, results, terminal), results, run.Took, terminal); err != nil {
+		if err := launch.Summarize(folder, launch.WriteIndex(run, folder, results, screen), results, run.Took, screen); err != nil {
 			return err
 		}
 	}
 	if broken != nil {
 		return usage("%w", broken)
 	}
-	return cmp.Or(terminal.Err(), exitOf(results))
+	return cmp.Or(screen.Err(), exitOf(results))
 }
 
 func (f *historyFlags) judge(cmd *cobra.Command, path string) (*jepsen.Judged, error) {
@@ -119,9 +119,9 @@ func writeJudged(judged *jepsen.Judged, result *scenario.Result) error {
 		return err
 	}
 	run, path := judged.View(*result), filepath.Join(result.Folder, runfolder.ReportFile)
-	if err := suite.WriteFile(path, func(w io.Writer) error { return page.Write(w, run) }); err != nil {
+	if err := launch.WriteFile(path, func(w io.Writer) error { return page.Write(w, run) }); err != nil {
 		return err
 	}
 	result.Report, result.Story = path, run.Story
-	return suite.WriteFile(filepath.Join(result.Folder, runfolder.ResultFile), func(w io.Writer) error { return json.NewEncoder(w).Encode(result) })
+	return launch.WriteFile(filepath.Join(result.Folder, runfolder.ResultFile), func(w io.Writer) error { return json.NewEncoder(w).Encode(result) })
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/jepsen"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 // historyFlags are the flags of "check" for histories of other programs. They include all of elle-cli's.
@@ -38,8 +38,8 @@ func newHistoryFlags() *historyFlags {
 	f.set.UintVarP(&f.GroupSize, "group-size", "g", 0, "with --model long-fork: how many keys each read has (default: any number)")
 	f.set.BoolVarP(&f.NegativeBalances, "allow-negative-balances", "n", false, "with --model bank: a balance may be below zero")
 	f.set.Int64VarP(&f.total, "total-amount", "o", 0, "with --model bank: the sum of all balances (default: that of the first read)")
-	f.set.StringVar(&f.out, "out", suite.DefaultOut, "with --model: folder for results; each call creates a subfolder")
-	f.set.StringVarP(&f.out, "directory", "d", suite.DefaultOut, "the same as --out")
+	f.set.StringVar(&f.out, "out", launch.DefaultOut, "with --model: folder for results; each call creates a subfolder")
+	f.set.StringVarP(&f.out, "directory", "d", launch.DefaultOut, "the same as --out")
 	f.set.BoolVar(&f.json, "json", false, "with --model: print a line of JSON for each file, and all else on standard error")
 	f.set.BoolVarP(&f.json, "verbose", "v", false, "the same as --json")
 	f.set.StringVar(&f.output, "output", "", "with --model: text, or json for the same as --json")

@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/hunt"
 	"whitewater/internal/hunt/draw"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func newHuntCommand() *cobra.Command {
@@ -19,7 +19,7 @@ func newHuntCommand() *cobra.Command {
 		Use:   "hunt SYSTEM|--maelstrom PROGRAM",
 		Short: "Search for bugs of a system with random plans, and reduce each to a small scenario",
 		Long: "Run a system under faults that are drawn at random, judge each run, and shrink each failure to a small scenario file.\n" +
-			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
+			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(launch.SystemNames(), ", ") + ".\n" +
 			"Ctrl-C keeps the results, and --dir continues the hunt.\n\n" +
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 		Args: func(_ *cobra.Command, args []string) error {
@@ -28,7 +28,7 @@ func newHuntCommand() *cobra.Command {
 			}
 			return nil
 		},
-		ValidArgsFunction: cobra.FixedCompletions(suite.SystemNames(), cobra.ShellCompDirectiveDefault),
+		ValidArgsFunction: cobra.FixedCompletions(launch.SystemNames(), cobra.ShellCompDirectiveDefault),
 	}
 	flags := cmd.Flags()
 	flags.DurationVar(&f.For, "for", 10*time.Minute, "how long to search, without the time of control runs and shrinking")
@@ -39,7 +39,7 @@ func newHuntCommand() *cobra.Command {
 	flags.BoolVar(&f.First, "first", false, "end with the first failure")
 	flags.StringArrayVar(&f.Known, "known", nil, "go on past failures whose cause or summary matches this regular expression; can be given several times")
 	flags.Uint64Var(&f.Seed, "seed", 0, "seed of all random choices; 0: choose one")
-	flags.StringVar(&f.Out, "out", suite.DefaultOut, "folder for results; each hunt creates a subfolder")
+	flags.StringVar(&f.Out, "out", launch.DefaultOut, "folder for results; each hunt creates a subfolder")
 	flags.StringVar(&f.Dir, "dir", "", "the hunt's own folder; a hunt that is in it is continued")
 	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of runs at the same time; the default follows the limits on processors and memory; without this flag, up to three times as many while the machine is idle")
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the runs; all shards need the same --seed")

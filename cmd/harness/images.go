@@ -6,12 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/host/ids"
-	"whitewater/internal/image"
-	"whitewater/internal/suite"
+	"whitewater/internal/base/ids"
+	"whitewater/internal/launch"
+	"whitewater/internal/system/image"
 )
 
-func addLoad(cmd *cobra.Command, v *suite.Variant) {
+func addLoad(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringArrayVar(&v.Load, "load", nil, "look for images in this archive of docker save, or OCI folder; can be given several times")
 	cmd.Flags().StringArrayVarP(&v.Files, "file", "f", nil, "a compose file, in place of SYSTEM; given several times, later files override earlier ones")
 	cmd.Flags().StringSliceVar(&v.Without, "without", nil, "leave out these services of a compose file, such as one that needs Docker's socket")

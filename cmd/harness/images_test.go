@@ -11,9 +11,9 @@ import (
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
-	"whitewater/internal/host/ids"
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/base/ids"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 )
 
 // The entrypoint gives the volume to another user, as those of most servers do. The harness is killed, and must still leave a folder that

@@ -10,10 +10,10 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"whitewater/internal/command/up"
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/report/console"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 	"whitewater/pkg/bearer"
-	"whitewater/pkg/harness/console"
 )
 
 // TestInside runs the scripts in testdata/inside, which enter the services of compose files.

@@ -17,10 +17,10 @@ import (
 
 	"whitewater/cmd/cmdtest"
 	"whitewater/internal/command/up"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/console"
+	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/bearer"
-	"whitewater/pkg/harness/console"
-	"whitewater/pkg/harness/scenario"
 )
 
 // patience is the limit of each wait. It is long, because the machine may be busy.
@@ -233,7 +233,7 @@ func TestDown_EndsScenario(t *testing.T) {
 	if left := children(t); len(left) > 0 {
 		t.Errorf("still running: %q", left)
 	}
-	results, err := filepath.Glob(filepath.Join(dir, suite.DefaultOut, "*", "steady", "result.json"))
+	results, err := filepath.Glob(filepath.Join(dir, launch.DefaultOut, "*", "steady", "result.json"))
 	if err != nil || len(results) != 1 {
 		t.Errorf("the scenario was killed before it could write its result: %q (%v)", results, err)
 	}

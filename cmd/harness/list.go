@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runner/scenario"
 	"whitewater/scenarios"
 )
 

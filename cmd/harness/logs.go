@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/cluster/attach"
 	"whitewater/internal/command/logs"
 	"whitewater/internal/command/up"
-	"whitewater/internal/inside"
 )
 
 func newLogsCommand() *cobra.Command {
@@ -27,7 +27,7 @@ func newLogsCommand() *cobra.Command {
 					return usage("--tail %s: write a number of lines, or all", tail)
 				}
 			}
-			o.Terminal = inside.SizeOf(cmd.OutOrStdout()) != nil
+			o.Terminal = attach.SizeOf(cmd.OutOrStdout()) != nil
 			return target.Logs(cmd.Context(), args, follow, o, cmd.OutOrStdout())
 		}).run,
 	}

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"whitewater/cmd/cmdtest"
-	"whitewater/internal/host/machine"
+	"whitewater/internal/cluster/host/machine"
 )
 
 // machinesRun is a harness that tests testdata/machines.yaml.

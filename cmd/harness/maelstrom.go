@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/maelstrom"
-	"whitewater/internal/shell"
-	relay "whitewater/pkg/harness/maelstrom"
+	relay "whitewater/internal/network/maelstrom"
 )
 
 func newMaelstromCommand() *cobra.Command {

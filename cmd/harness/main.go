@@ -12,13 +12,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/reexec"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/command/up"
-	"whitewater/internal/reexec"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/launch"
+	"whitewater/internal/runner/scenario"
 )
 
 // Exit codes.
@@ -85,7 +85,7 @@ func exitWith(verdict check.Verdict, err error) error {
 	return &exit{code: exitUnknown}
 }
 
-func exitOf(results []scenario.Result) error { return exitWith(suite.Verdict(results), nil) }
+func exitOf(results []scenario.Result) error { return exitWith(launch.Verdict(results), nil) }
 
 // command runs a subcommand. An error without an exit code gets exitInternal.
 type command func(cmd *cobra.Command, args []string) error

@@ -9,7 +9,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"whitewater/cmd/cmdtest"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runner/scenario"
 )
 
 func TestMain(m *testing.M) {

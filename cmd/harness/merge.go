@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/hunt"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func newMergeCommand() *cobra.Command {
@@ -22,6 +22,6 @@ func newMergeCommand() *cobra.Command {
 			return exitWith(hunt.Merge(dirs, out, cmd.OutOrStdout(), cmd.ErrOrStderr()))
 		}).run,
 	}
-	cmd.Flags().StringVar(&out, "out", "", "folder for the result; an earlier merge in it is extended (default: a new folder in "+suite.DefaultOut+")")
+	cmd.Flags().StringVar(&out, "out", "", "folder for the result; an earlier merge in it is extended (default: a new folder in "+launch.DefaultOut+")")
 	return cmd
 }

@@ -5,9 +5,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/up"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/console"
+	"whitewater/internal/report/console"
 )
 
 func newNodeCommand() *cobra.Command {

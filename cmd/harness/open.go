@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func newOpenCommand() *cobra.Command {
@@ -21,7 +21,7 @@ func newOpenCommand() *cobra.Command {
 			"is opened. Where there is no desktop, the command only prints the path of the report.",
 		Args: cobra.MaximumNArgs(1),
 		RunE: command(func(cmd *cobra.Command, args []string) error {
-			path, err := suite.FindReport(out, slices.Concat(args, []string{""})[0])
+			path, err := launch.FindReport(out, slices.Concat(args, []string{""})[0])
 			if err != nil {
 				return err
 			}
@@ -31,7 +31,7 @@ func newOpenCommand() *cobra.Command {
 			return browse(path)
 		}).run,
 	}
-	cmd.Flags().StringVar(&out, "out", suite.DefaultOut, "folder with the runs, as given to run")
+	cmd.Flags().StringVar(&out, "out", launch.DefaultOut, "folder with the runs, as given to run")
 	return cmd
 }
 

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
 )
 
 const callerProgram = "caller"

@@ -4,12 +4,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/proxy"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func newProxyCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:                suite.ProxySubcommand + " [ARGUMENT]…",
+		Use:                launch.ProxySubcommand + " [ARGUMENT]…",
 		Short:              "Act as chaosproxy, with its flags, commands and exit codes",
 		DisableFlagParsing: true,
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/reference"
+	"whitewater/internal/base/reference"
 	"whitewater/pkg/chaos/ctl"
 )
 

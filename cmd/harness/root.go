@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/shell"
-	"whitewater/internal/version"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/base/version"
 	"whitewater/pkg/completion"
 )
 

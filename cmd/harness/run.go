@@ -6,13 +6,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/up"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/sweep"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/sweep"
+	"whitewater/internal/system"
 )
 
 func newRunCommand() *cobra.Command {
-	c := suite.Choices{Command: "run"}
+	c := launch.Choices{Command: "run"}
 	var set []string
 	cmd := &cobra.Command{
 		Use:   "run [SCENARIO]…",
@@ -26,7 +26,7 @@ func newRunCommand() *cobra.Command {
 	cmd.Flags().StringArrayVar(&set, "set", nil, "run nodes with this flag, as in heartbeat-interval=80ms; with several values, as in 80ms,120ms, compare them")
 	cmd.ValidArgsFunction = completeNames
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
-		chosen, err := suite.Choose(args)
+		chosen, err := launch.Choose(args)
 		if err != nil {
 			return err
 		}
@@ -36,18 +36,18 @@ func newRunCommand() *cobra.Command {
 		if len(sweep.Combinations(c.Settings)) > 1 && !cmd.Flags().Changed("parallel") {
 			c.Parallel = 1 // runs at the same time would slow each other down
 		}
-		sys, err := suite.FindSystem(suite.OwnNode)
+		sys, err := launch.FindSystem(launch.OwnNode)
 		if err != nil {
 			return err
 		}
-		chosen = slices.DeleteFunc(chosen, func(s suite.Scenario) bool { return s.Optional && len(s.Missing(sys)) > 0 }) // without a word
+		chosen = slices.DeleteFunc(chosen, func(s launch.Scenario) bool { return s.Optional && len(s.Missing(sys)) > 0 }) // without a word
 		return runScenarios(cmd, c, sys, chosen)
 	}).run
 	return cmd
 }
 
 // runScenarios runs scenarios with a system, and reports the results.
-func runScenarios(cmd *cobra.Command, c suite.Choices, sys *system.System, chosen []suite.Scenario) error {
+func runScenarios(cmd *cobra.Command, c launch.Choices, sys *system.System, chosen []launch.Scenario) error {
 	for name, value := range map[string]int{"parallel": c.Parallel, "tries": c.Tries} {
 		if value < 1 {
 			return usage("--%s %d: must be at least 1", name, value)
@@ -57,7 +57,7 @@ func runScenarios(cmd *cobra.Command, c suite.Choices, sys *system.System, chose
 	if err != nil {
 		return err
 	}
-	s, err := suite.New(c, sys, chosen, cmd.OutOrStdout())
+	s, err := launch.New(c, sys, chosen, cmd.OutOrStdout())
 	if err != nil {
 		return err
 	}

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/shell"
+	"whitewater/internal/base/shell"
 	"whitewater/schemas"
 )
 

@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // addSearchFlags lets the user change the limits of the search for a linearization.

@@ -5,8 +5,8 @@ import (
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 )
 
 // The power of one writer fails. The other goes down and comes back with it, and has lost what it had not synced.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
 )
 
 // skipProject writes a system with the server of testdata/skip/node.py and other roles of it, and returns the arguments that test it.

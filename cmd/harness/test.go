@@ -6,23 +6,23 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/lab"
 	"whitewater/internal/command/maelstrom"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/labnode"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/launch"
+	"whitewater/internal/launch/labnode"
+	"whitewater/internal/system"
 )
 
 func newTestCommand() *cobra.Command {
-	var c suite.Choices
+	var c launch.Choices
 	var m maelstrom.Nodes
 	var labDir string
 	cmd := &cobra.Command{
 		Use:   "test SYSTEM|--lab DIR|--maelstrom PROGRAM [SCENARIO]…",
 		Short: "Run scenarios against a compose file, a system file, a lab's Raft, or Maelstrom's nodes",
 		Long: "Start the nodes of a system as real processes, run scenarios with it, and judge what its clients saw.\n" +
-			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n" +
+			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(launch.SystemNames(), ", ") + ".\n" +
 			"With --lab there is no SYSTEM: DIR is the folder of package raft in MIT's lab. Its code is not changed.\n" +
 			"With --maelstrom there is no SYSTEM: each node is a process of PROGRAM, which was written for Maelstrom.\n" +
 			"Without SCENARIO, the harness runs every scenario that the system supports.\n\n" +
@@ -57,7 +57,7 @@ func newTestCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		chosen, err := suite.Choose(scenarios)
+		chosen, err := launch.Choose(scenarios)
 		if err != nil {
 			return err
 		}
@@ -68,7 +68,7 @@ func newTestCommand() *cobra.Command {
 }
 
 // testLab tests a lab's Raft. A test of the lab that cannot run keeps the whole from passing.
-func testLab(cmd *cobra.Command, c suite.Choices, dir string, args []string) error {
+func testLab(cmd *cobra.Command, c launch.Choices, dir string, args []string) error {
 	return lab.With(cmd.Context(), dir, args, cmd.OutOrStdout(), func(l lab.Lab) error {
 		c.Command, c.Notes, c.Skipped = "test --lab "+shell.Quote(dir), labnode.Notes(), l.Skipped
 		if err := runScenarios(cmd, c, l.System, l.Scenarios); err != nil || !l.Incomplete {
@@ -79,14 +79,14 @@ func testLab(cmd *cobra.Command, c suite.Choices, dir string, args []string) err
 }
 
 // testMaelstrom runs scenarios against a program that was written for Maelstrom.
-func testMaelstrom(cmd *cobra.Command, c suite.Choices, nodes maelstrom.Nodes, args []string) error {
-	chosen, err := suite.Choose(args)
+func testMaelstrom(cmd *cobra.Command, c launch.Choices, nodes maelstrom.Nodes, args []string) error {
+	chosen, err := launch.Choose(args)
 	if err != nil {
 		return err
 	}
 	return nodes.WithProxy(cmd.Context(), c.Workload, c.Args, func(sys *system.System, flags string) error {
 		c.Command, c.Workload = "test "+flags, ""
-		chosen = slices.DeleteFunc(chosen, func(s suite.Scenario) bool { return s.Optional && (len(s.Missing(sys)) > 0 || s.MovesClocks()) }) // without a word
+		chosen = slices.DeleteFunc(chosen, func(s launch.Scenario) bool { return s.Optional && (len(s.Missing(sys)) > 0 || s.MovesClocks()) }) // without a word
 		return runScenarios(cmd, c, sys, chosen)
 	})
 }

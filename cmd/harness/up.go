@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/up"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func newUpCommand() *cobra.Command {
@@ -20,7 +20,7 @@ func newUpCommand() *cobra.Command {
 			"A system with built-in clients gets a light load. On the page whose address is printed, you can see and break the cluster.\n" +
 			"The commands exec and logs reach its services. It runs until the command down stops it.\n\n" +
 			"Ports: console 8470, proxy API 8474, links 7201…; of raftnode HTTP 8101…, RPC 7101…",
-		Args: cobra.MaximumNArgs(1), ValidArgsFunction: cobra.FixedCompletions(suite.SystemNames(), cobra.ShellCompDirectiveDefault),
+		Args: cobra.MaximumNArgs(1), ValidArgsFunction: cobra.FixedCompletions(launch.SystemNames(), cobra.ShellCompDirectiveDefault),
 		RunE: command(func(cmd *cobra.Command, args []string) error {
 			f.Arguments = slices.Concat(shell.Flags(cmd.Flags(), "dir", "foreground"), []string{"--"}, args)
 			if cmd.Flags().Changed("system") || len(args) == 0 && !cmd.Flags().Changed("file") {
@@ -35,7 +35,7 @@ func newUpCommand() *cobra.Command {
 	addLoad(cmd, &f.Variant)
 	cmd.Flags().BoolVar(&f.Publish, "publish", false, "open the ports that the services publish, on 127.0.0.1")
 	cmd.Flags().StringVar(&f.Dir, "dir", up.DefaultDir, "folder for state, data and logs")
-	cmd.Flags().StringVar(&f.System, "system", suite.OwnNode, "path of a system file, or one of "+strings.Join(suite.SystemNames(), ", "))
+	cmd.Flags().StringVar(&f.System, "system", launch.OwnNode, "path of a system file, or one of "+strings.Join(launch.SystemNames(), ", "))
 	cmd.Flags().StringVar(&f.Bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd, &f.TokenFile)
 	cmd.Flags().BoolVar(&f.Foreground, "foreground", false, "stay in the foreground until Ctrl-C")

@@ -8,29 +8,29 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/command/validate"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/launch"
+	"whitewater/internal/runner/scenario"
 )
 
 func newValidateCommand() *cobra.Command {
-	var c suite.Choices
+	var c launch.Choices
 	cmd := &cobra.Command{
 		Use:   "validate SYSTEM|FILE",
 		Short: "Check a system file, start the system once, and say which abilities work",
 		Long: "Check a system file, start the system once, and try each ability that the file describes. For what fails or is not\n" +
 			"described, the table names the key to write. A scenario file is only checked.\n" +
-			"SYSTEM is one that comes with the harness: " + strings.Join(suite.SystemNames(), ", ") + ".\n\n" +
+			"SYSTEM is one that comes with the harness: " + strings.Join(launch.SystemNames(), ", ") + ".\n\n" +
 			"Exit codes: 0 all that is described works, 1 something fails, 2 unknown or interrupted,\n" +
 			"3 a mistake in the file or a missing program, 4 an error of the harness itself.",
 		Args: func(cmd *cobra.Command, args []string) error {
 			return cobra.ExactArgs(1-min(1, len(c.Files)))(cmd, args)
 		},
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			return suite.SystemNames(), cobra.ShellCompDirectiveDefault
+			return launch.SystemNames(), cobra.ShellCompDirectiveDefault
 		},
 	}
 	cmd.Flags().Uint64Var(&c.Seed, "seed", 0, "seed of all random choices; 0: choose one")
-	cmd.Flags().StringVar(&c.Out, "out", suite.DefaultOut, "folder for results; each run creates a subfolder")
+	cmd.Flags().StringVar(&c.Out, "out", launch.DefaultOut, "folder for results; each run creates a subfolder")
 	cmd.Flags().BoolVar(&c.KeepData, "keep-data", false, "keep the nodes' data folders also if everything works")
 	cmd.Flags().StringVar(&c.Bin, "nodes-bin", "", binUsage)
 	addMachines(cmd, &c)
@@ -38,7 +38,7 @@ func newValidateCommand() *cobra.Command {
 	addLoad(cmd, &c.Variant)
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
 		name, _ := c.Named(args)
-		if text, err := suite.ReadDescription(name); err == nil && validate.IsScenario(text) {
+		if text, err := launch.ReadDescription(name); err == nil && validate.IsScenario(text) {
 			if _, err := scenario.Parse(name, text); err != nil {
 				return usage("mistakes in a scenario file:\n%w", err)
 			}
@@ -50,7 +50,7 @@ func newValidateCommand() *cobra.Command {
 			return err
 		}
 		c.Command = "validate " + c.Spelled(name)
-		s, err := suite.New(c, sys, nil, cmd.OutOrStdout())
+		s, err := launch.New(c, sys, nil, cmd.OutOrStdout())
 		if err != nil {
 			return err
 		}

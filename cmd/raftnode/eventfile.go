@@ -6,7 +6,7 @@ import (
 	"os"
 	"time"
 
-	"whitewater/internal/logwriter"
+	"whitewater/internal/base/logwriter"
 	"whitewater/pkg/raft"
 )
 

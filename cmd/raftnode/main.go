@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/logwriter"
+	"whitewater/internal/base/logwriter"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/raft/storage"
 )

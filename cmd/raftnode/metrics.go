@@ -4,7 +4,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
-	"whitewater/internal/version"
+	"whitewater/internal/base/version"
 )
 
 // newRegistry returns a registry with metrics of the process, the Go runtime and the build.

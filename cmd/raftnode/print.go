@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/version"
+	"whitewater/internal/base/version"
 )
 
 // visitSettings calls visit for each flag except --print-config and --version.

@@ -14,8 +14,8 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/shell"
 )
 
 // shortHunt lets a few runs begin. They still end by themselves.

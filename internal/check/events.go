@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // Events is the event log of one node, in about a tenth of the memory of a slice of events. The zero value is empty.

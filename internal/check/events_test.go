@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 func TestEvents_ReturnWhatWasAdded(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	requests "whitewater/internal/request"
+	requests "whitewater/internal/network/request"
 	"whitewater/pkg/harness/record"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"time"
 
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"whitewater/internal/driver/named"
+	"whitewater/internal/base/named"
 )
 
 // Asker is a driver that can pass a text in the system's own language to a node.

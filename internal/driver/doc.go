@@ -1,8 +1,7 @@
 // Package driver has what the drivers share. Each driver is a package below this one. It implements [load.Driver], perhaps also [Asker]
 // and [Inspector], and describes itself in an [Entry].
 //
-// Four packages below are no drivers: route opens their connections, web speaks HTTP,
-// named reads the answers of nodes, and drivertest checks a driver.
+// Two packages below are no drivers: registry lists them, and drivertest checks one.
 //
 // # Outcomes
 //

@@ -5,11 +5,11 @@ import (
 	"crypto/tls"
 	"log/slog"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
-// Entry is a driver's line in the table of pkg/harness/driver. Name, URL and New are required.
+// Entry is a driver's line in the table of internal/driver/registry. Name, URL and New are required.
 type Entry struct {
 	Name string // in system files
 	URL  string // an example of Spec.URL

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"os"
 
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/base/yamlfile"
 )
 
 // TLS says how the harness secures its connections to nodes. The files are in PEM format.

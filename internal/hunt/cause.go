@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"whitewater/internal/cause"
-	core "whitewater/internal/check"
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/novelty"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // symptom is one check that has failed in a run.
@@ -52,11 +51,11 @@ func (s symptom) mayBe(f huntfolder.Failure) bool {
 
 // standsFor reports whether a smaller run with this symptom still shows a failure.
 func (s symptom) standsFor(f huntfolder.Failure) bool {
-	return s.mayBe(f) || core.Rows().SameFamily(s.check, f.Broad)
+	return s.mayBe(f) || check.Rows().SameFamily(s.check, f.Broad)
 }
 
-// crash begins the cause of a crash.
-const crash = huntfolder.Crash
+// crashPrefix begins the cause of a crash.
+const crashPrefix = huntfolder.Crash
 
 // maxMessage limits the message in the cause of a crash. It is below the limit of a kind, which cuts within a word.
 const maxMessage = 150
@@ -82,11 +81,11 @@ func symptoms(result runfolder.Result) (all []symptom) {
 func symptomOf(f check.Finding) symptom {
 	broad := causeOf(f)
 	s := symptom{check: f.Check, cause: broad, broad: broad, key: broad, subject: runfolder.Subject(f), summary: cut(f.Summary, maxSummary)}
-	if last := cause.Consequence(f.Summary); f.Kind == check.KindCrash && last != "" {
-		s.former = crash + cut(novelty.Kind(last), maxMessage)
+	if last := crash.Consequence(f.Summary); f.Kind == check.KindCrash && last != "" {
+		s.former = crashPrefix + cut(novelty.Kind(last), maxMessage)
 	}
-	if place := cause.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
-		s.cause, s.key = broad+", at "+place, crash+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart
+	if place := crash.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
+		s.cause, s.key = broad+", at "+place, crashPrefix+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart
 	} else if kind := f.Anomaly(); kind != "" {
 		if s.key = kind; f.Check != "durability" || f.Kind != check.KindLostWrite { // that name says it already
 			s.cause += ": " + kind
@@ -106,8 +105,8 @@ func causeOf(f check.Finding) string {
 	if f.Kind != check.KindCrash || f.Said == "" {
 		return f.Check
 	}
-	if f.Place.Code != "" && f.Check != plan.FindOutput && f.Place.Code != cause.Place("", f.Place.Code) { // releases knew no other frames
+	if f.Place.Code != "" && f.Check != plan.FindOutput && f.Place.Code != crash.Place("", f.Place.Code) { // releases knew no other frames
 		f.Said += ", in " + f.Place.Code
 	}
-	return crash + cut(novelty.Kind(f.Said), maxMessage) // whether it happens during a start or later
+	return crashPrefix + cut(novelty.Kind(f.Said), maxMessage) // whether it happens during a start or later
 }

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func wrong(name, kind string) []check.Finding {

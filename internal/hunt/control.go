@@ -8,12 +8,12 @@ import (
 	"path/filepath"
 	"slices"
 
-	"whitewater/internal/control"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/control"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/check"
 )
 
 // uncontrolled returns the index of a failure that waits for its control runs, or -1.

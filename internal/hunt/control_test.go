@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntpage"
-	"whitewater/pkg/harness/check"
 )
 
 func TestHunt_AFailureOfTheInstrumentsIsUnknownAndHidesNoOther(t *testing.T) {

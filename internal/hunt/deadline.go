@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // errStop is the cause with which runs are cancelled at Options.Stop.

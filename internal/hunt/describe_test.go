@@ -3,10 +3,10 @@ package hunt
 import (
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func TestDescribe_NamesTheFirstCause(t *testing.T) {

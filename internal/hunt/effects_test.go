@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func TestSummary_AFaultThatMeetsNothingIsNamedAndNoDoubt(t *testing.T) {

@@ -12,13 +12,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/composer"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/runner/testcmd"
 )
 
 // The names of the two examples in the folder of a failure. Each has a scenario file and a run folder.
@@ -141,7 +141,7 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 		}
 	}
 	story, err := h.o.Report(dir, h.o.Command+" "+shell.Quote(file))
-	if !strings.HasPrefix(f.Cause, crash) { // a story tells of wrong answers first
+	if !strings.HasPrefix(f.Cause, crashPrefix) { // a story tells of wrong answers first
 		f.Story = story
 	}
 	return e, err
@@ -226,7 +226,7 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 		try := int(tries.Add(1))
 		run := runfolder.Folder{Dir: filepath.Join(work, fmt.Sprint(try))}
 		result, err := h.o.Run(ctx, p, seedOf(seedOf(h.o.Folder.Manifest.Seed, f.Run), try), run.Dir)
-		if composer.IsUnfitSuite(err) { // it has passed before, so it is only flaky
+		if testcmd.IsUnfitSuite(err) { // it has passed before, so it is only flaky
 			return shrink.Outcome{}, os.RemoveAll(run.Dir)
 		}
 		isKnownBug := func(s symptom) bool { return h.o.Known.Match(s.summary) && !h.o.Known.Lists(f) } // it may fail the same check

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func TestHunt_AFlakySuiteDoesNotEndTheShrinking(t *testing.T) {

@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func newFolder(t *testing.T, shard, shards int) *huntfolder.Folder {

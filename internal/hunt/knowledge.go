@@ -8,10 +8,10 @@ import (
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/novelty"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
 )
 

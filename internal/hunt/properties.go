@@ -4,9 +4,9 @@ import (
 	"crypto/sha256"
 	"fmt"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // noteProperties copies into the record of a run what it has shown of the system's own properties.

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // claiming hunts in a shard whose runs show these standings, by the message of the property.

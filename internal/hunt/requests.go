@@ -7,8 +7,8 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/request"
 )
 
 // maxAims bounds the actions at requests that a hunt keeps track of.

@@ -14,12 +14,11 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	core "whitewater/internal/check"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // ErrNoService ends a hunt whose first runs have all ended before a client was served.
@@ -205,7 +204,7 @@ func describe(run *huntfolder.Run, result runfolder.Result) {
 	if result.Verdict != check.Pass {
 		run.Check, run.Summary = "run", result.Summary
 		if reasons := slices.DeleteFunc(slices.Clone(result.Findings), func(f check.Finding) bool { return f.Verdict != result.Verdict }); len(reasons) > 0 {
-			first := slices.MinFunc(reasons, func(a, b check.Finding) int { return core.Rows().CausesFirst(a.Check, b.Check) })
+			first := slices.MinFunc(reasons, func(a, b check.Finding) int { return check.Rows().CausesFirst(a.Check, b.Check) })
 			run.Check, run.Summary = first.Check, first.Summary
 		}
 		run.Summary = cut(run.Summary, maxSummary)

@@ -10,9 +10,9 @@ import (
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/novelty"
 	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // mostBlamed is the most faults of a scenario that counts as shrunk. In a larger one, most are probably harmless.

@@ -12,15 +12,15 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 const twoServices = `

@@ -5,9 +5,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/driver/registry"
 	"whitewater/internal/plan"
 	"whitewater/internal/workload"
-	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/load"
 )
 
@@ -26,7 +26,7 @@ func TestAccepted_CarriesNoFailure(t *testing.T) {
 		r := completed(t, &plan.Plan{})
 		r.workload, _ = workload.Named("kv")
 		r.workload = r.workload.Promising(nil)
-		r.system.Client.Requests = map[string]driver.Request{"get": {}, "put": {OK: c.ok}}
+		r.system.Client.Requests = map[string]registry.Request{"get": {}, "put": {OK: c.ok}}
 		put, get := checktest.OK(1, "a", load.Put, "k", 1, 2), checktest.OK(2, "a", load.Get, "k", 3, 4)
 		put.Input, put.Attempts = "v", []load.Attempt{{Status: c.status, Outcome: load.OK, Call: put.Call, Return: put.Return}}
 		get.Output, get.Found = c.read, c.read != ""

@@ -8,8 +8,8 @@ import (
 	"os"
 	"slices"
 
-	"whitewater/internal/assertion"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )

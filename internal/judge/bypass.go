@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 const (

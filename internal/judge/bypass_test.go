@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func bypassedRun(way cluster.Bypass) *run {

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/assertion"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 const addCheck = "add a command whose name begins with anytime_, eventually_ or finally_"

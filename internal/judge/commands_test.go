@@ -8,7 +8,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestCommands_Verdicts(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 const findElections = "elections"

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // completed returns a run of this plan that went through all its phases, and in which nothing happened.

@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"whitewater/internal/cause"
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
 )
 
 // failedDisk explains what a node does about a disk that has failed it: many programs exit or panic on purpose then.
 func (r *run) failedDisk(f check.Finding) []trouble {
-	if f.Node == "" || f.Class == check.Crash && cause.IsSanitizer(f.Said) {
+	if f.Node == "" || f.Class == check.Crash && crash.IsSanitizer(f.Said) {
 		return nil
 	}
 	var spans []span

@@ -9,11 +9,11 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/network"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
-	"whitewater/pkg/harness/system"
 )
 
 // evidence reads the run as package check needs it.

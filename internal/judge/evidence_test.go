@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestEvidence_AsksOnlyForKeysThatASystemCanHave(t *testing.T) {

@@ -7,16 +7,16 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/cause"
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/cluster"
 )
 
 // exits returns a finding for each process that has exited although no step ended it. A supervised service may exit, but not crash.
 func (r *run) exits() (all []check.Finding) {
 	for _, e := range r.unsupervised() {
-		f := crash(plan.FindExit, e.Node, e.Said, check.Place{Code: e.Frame})
+		f := crashFinding(plan.FindExit, e.Node, e.Said, check.Place{Code: e.Frame})
 		f.When, f.Summary = e.Mono, fmt.Sprintf("%s exited by itself: %s", e.Node, e.How)
 		if e.OutOfMemory {
 			f.Summary = fmt.Sprintf("%s ended: %s", e.Node, e.How)
@@ -32,13 +32,13 @@ func isExit(e cluster.Exit, f check.Finding) bool {
 
 // areLastWords reports whether a finding is an alarm that a process may have printed as it exited.
 func areLastWords(exit int64, f check.Finding) bool {
-	return f.Check == plan.FindOutput && !cause.IsSanitizer(f.Said) && (f.When == 0 || exit-exitLag <= f.When && f.When <= exit+exitLag)
+	return f.Check == plan.FindOutput && !crash.IsSanitizer(f.Said) && (f.When == 0 || exit-exitLag <= f.When && f.When <= exit+exitLag)
 }
 
 // disturbedStart explains the end of a process whose first start a fault has hit. To panic is a common way to give up a start.
 func (r *run) disturbedStart(f check.Finding) []trouble {
 	for _, e := range r.course.Exits {
-		if e.Disturbed && e.Node == f.Node && !cause.IsSanitizer(f.Said) && (isExit(e, f) || areLastWords(e.Mono, f)) {
+		if e.Disturbed && e.Node == f.Node && !crash.IsSanitizer(f.Said) && (isExit(e, f) || areLastWords(e.Mono, f)) {
 			return because("but a fault had hit a request of the first start")
 		}
 	}
@@ -74,6 +74,6 @@ func (r *run) restarts() []check.Finding {
 	return []check.Finding{f}
 }
 
-func crash(name, node, said string, place check.Place) check.Finding {
+func crashFinding(name, node, said string, place check.Place) check.Finding {
 	return check.Finding{Check: name, Verdict: check.Fail, Kind: check.KindCrash, Node: node, Nodes: []string{node}, Place: place, Said: said}
 }

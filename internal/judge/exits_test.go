@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestExits_ASupervisedServiceMayExitButNotCrash(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // failoverChecks returns the check of the promised failover, if a fault of the run puts the promise to the test. Without groups, the check

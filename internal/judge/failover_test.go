@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 func TestNodeLoss_OnlyWhatTheSystemMustGetOver(t *testing.T) {

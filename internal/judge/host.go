@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // measureScrapes counts a slow answer with metrics as a wait for a processor, unless the run itself has paused processes.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
 )
 
 func TestExcuse_LatenessOnAStarvedMachine(t *testing.T) {

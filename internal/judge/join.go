@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/cause"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 )
 
@@ -57,7 +57,7 @@ func about(f check.Finding) string {
 
 // announcedExit returns the index of the exit of which an alarm is only the message, or -1.
 func announcedExit(findings []check.Finding, alarm check.Finding) int {
-	if alarm.Check != plan.FindOutput || cause.IsSanitizer(alarm.Said) {
+	if alarm.Check != plan.FindOutput || crash.IsSanitizer(alarm.Said) {
 		return -1
 	}
 	announced := func(exit check.Finding) bool {

@@ -10,14 +10,14 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
+	"whitewater/internal/system"
 	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // run is a run folder that is being judged.

@@ -11,10 +11,11 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
+	public "whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // synthetic writes the folder of a sound run of three nodes, in the proportions of a real one: 16 clients, 150 operations on a key, and
@@ -181,7 +182,7 @@ func (s *synthetic) logs() {
 func judgeSynthetic(tb testing.TB, folder *runfolder.Folder) {
 	tb.Helper()
 	result, err := Folder(tb.Context(), folder)
-	if err != nil || len(result.Findings) < len(check.All())-1 { // raftnode cannot fail the check responses
+	if err != nil || len(result.Findings) < len(public.All())-1 { // raftnode cannot fail the check responses
 		tb.Fatalf("%d findings, %v", len(result.Findings), err)
 	}
 	ofWire := map[string]bool{"witness": true, "witness-agreement": true, "heartbeat-agreement": true, "traffic-agreement": true}

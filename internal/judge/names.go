@@ -5,17 +5,17 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/cause"
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/system"
 )
 
 // missingName explains the exit of a process that could never look up a name which it may need to start. Compose starts the dependencies
 // of a service first. Only the engine does not, and it starts only services with a restart policy. A written scenario has asked
 // for that start, as docker restart would.
 func (r *run) missingName(f check.Finding) []trouble {
-	if !r.system.Compose || !r.plan.BestEffort || cause.IsSanitizer(f.Said) {
+	if !r.system.Compose || !r.plan.BestEffort || crash.IsSanitizer(f.Said) {
 		return nil
 	}
 	for _, e := range r.course.Exits {

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster"
+	"whitewater/internal/system"
 )
 
 func TestMissingName_ExcusesOnlyAStartWithoutIt(t *testing.T) {

@@ -10,11 +10,11 @@ import (
 	"sync"
 	"unicode"
 
-	"whitewater/internal/cause"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // After mostAlarmsShown lines, the evidence takes only lines of a new kind, so that a frequent known alarm hides no other.
@@ -28,8 +28,8 @@ func alarms(r *run) (all []check.Finding) {
 	times := sync.OnceValue(func() printTimes { return readPrintTimes(r.folder) })
 	for _, n := range r.course.Nodes {
 		var found repeats
-		err := scanOutput(r.folder, r.system.Output, n.ID, func(file string, a cause.Alarm) {
-			f := crash(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
+		err := scanOutput(r.folder, r.system.Output, n.ID, func(file string, a crash.Alarm) {
+			f := crashFinding(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
 			f.When, f.Summary = times().of(file, a.Offset), fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text)
 			f.Evidence = []string{f.Summary}
 			found.add(alarmKind(f), f)
@@ -43,7 +43,7 @@ func alarms(r *run) (all []check.Finding) {
 
 // alarmKind is equal for alarms that differ only in their numbers.
 func alarmKind(f check.Finding) string {
-	return strings.Join(strings.FieldsFunc(f.Said, unicode.IsDigit), "") + cause.Place(f.Said, f.Place.Code)
+	return strings.Join(strings.FieldsFunc(f.Said, unicode.IsDigit), "") + crash.Place(f.Said, f.Place.Code)
 }
 
 // printTimes has, for each file of output, how it grew.
@@ -66,7 +66,7 @@ func (t printTimes) of(file string, offset int64) int64 {
 }
 
 // scanOutput reads what all processes of a node have printed.
-func scanOutput(folder *runfolder.Folder, lines system.Output, node string, report func(file string, a cause.Alarm)) error {
+func scanOutput(folder *runfolder.Folder, lines system.Output, node string, report func(file string, a crash.Alarm)) error {
 	fail, ignore, err := lines.Patterns()
 	if err != nil {
 		return err
@@ -78,7 +78,7 @@ func scanOutput(folder *runfolder.Folder, lines system.Output, node string, repo
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(cause.Alarms(file, fail, ignore, func(a cause.Alarm) { report(name, a) }), file.Close()); err != nil {
+		if err := errors.Join(crash.Alarms(file, fail, ignore, func(a crash.Alarm) { report(name, a) }), file.Close()); err != nil {
 			return err
 		}
 	}

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // printing returns a run in which n1 has printed lines at these seconds. Its plan has disk faults with the names slow, errs and lies.

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/chaos/witness"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 func finding(name string, v check.Verdict, when int64) check.Finding {

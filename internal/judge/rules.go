@@ -9,9 +9,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/metric"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 )
 

@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 func TestMetricRules_AreJudgedFromTheFolder(t *testing.T) {

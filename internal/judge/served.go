@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 const reportSuccess = `report each success that the harness cannot see with echo >>"$WHITEWATER_SERVED"`

@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // suiteRun has a fault in the first start, and one from second 10 to 15. Its suite has passed before that.

@@ -9,8 +9,8 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // loadCheck returns the check "load", which also asks whether enough steps happened, and whether the system served anybody.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 )
 

@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/observe"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestSilent(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/assertion"
 	"whitewater/internal/check"
 	"whitewater/internal/check/metric"
+	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"

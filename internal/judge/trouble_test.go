@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/driver/registry"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/load"
 )
 
@@ -84,7 +84,7 @@ func TestDoubtFile(t *testing.T) {
 		{"linearizability", "", "", []load.Operation{put, op(load.Get, 5, load.OK, "", ""), op(load.Get, 9, load.OK, "", "v")}},
 	} {
 		r := completed(t, &plan.Plan{})
-		r.system.Applied, r.system.Client.Requests = c.applied, map[string]driver.Request{"get": {Send: "GET /kv/${key}"}}
+		r.system.Applied, r.system.Client.Requests = c.applied, map[string]registry.Request{"get": {Send: "GET /kv/${key}"}}
 		r.course.Ready, r.course.Served = 1, c.check != plan.FindStart
 		found := []check.Finding{{Check: c.check, Verdict: check.Fail}}
 		r.mistakes = r.findMistakes(c.history)

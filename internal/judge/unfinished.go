@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // knownUntil returns up to when a run that has not ended is known. After its last state, the journal lacks exits, new nodes and trouble

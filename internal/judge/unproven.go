@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 const findFinalReads = "final-reads"

@@ -10,9 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // addTrouble gives a run one reason for an excuse, which begins at a second.

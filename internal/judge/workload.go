@@ -6,10 +6,10 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/system"
 	"whitewater/internal/workload"
-	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // findWorkload sets the workload that the journal names, and how many of its operations must succeed.
@@ -32,7 +32,7 @@ func (r *run) findWorkload(e *check.Run) (err error) {
 // checks returns the checks of the run, in the order of the report.
 func (r *run) checks(e *check.Run) []check.Check {
 	own := slices.Clone(r.workload.Checks)
-	if r.system.Client.Driver == driver.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
+	if r.system.Client.Driver == registry.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
 		own = slices.Insert(own, 0, check.Responses())
 	}
 	if least := r.plan.Expect.Availability; least > 0 {

@@ -19,12 +19,12 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/network"
 	"whitewater/internal/network/lan"
-	"whitewater/internal/network/proxy"
+	"whitewater/internal/network/maelstrom"
 	"whitewater/internal/network/relay"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/maelstrom"
 )
 
 // bed is a network with three nodes that note what they receive.

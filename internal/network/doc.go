@@ -2,7 +2,7 @@
 //
 // A [Network] takes faults as changes of package chaos. There are three:
 //
-//   - package proxy leads TCP connections through chaosproxy, and can read their messages;
+//   - package proxy, in internal/cluster, leads TCP connections through chaosproxy, and can read their messages;
 //   - package lan switches the packets between machines;
 //   - package relay carries the messages of Maelstrom's nodes.
 //

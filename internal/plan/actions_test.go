@@ -8,7 +8,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Each key appears once among the actions of steps, and once among the reactions of triggers.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster"
+	"whitewater/internal/system"
 )
 
 func TestClients_PassTheNetworkOnlyIfAFaultNamesThem(t *testing.T) {

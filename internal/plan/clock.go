@@ -1,8 +1,8 @@
 package plan
 
 import (
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster"
+	"whitewater/internal/system"
 )
 
 // ClockError returns why this machine cannot change the clocks of a system's nodes as the steps demand; nil if it can.

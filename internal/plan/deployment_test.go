@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func primaryWithReplicas(t *testing.T) *system.System {

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"slices"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Parse reads a scenario file. If it contains mistakes, the error is a [*yamlfile.Error] with all of them.

@@ -9,7 +9,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 	"whitewater/scenarios"
 )
 

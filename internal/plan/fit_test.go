@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 func seconds(n int) yamlfile.Duration { return yamlfile.Duration(time.Duration(n) * time.Second) }

@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // instruments returns the options that put the disk model or the tracer into the nodes, by their names in [ClusterSpec].

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/yamlfile"
 	"whitewater/scenarios"
 )
 

@@ -3,8 +3,8 @@ package plan
 import (
 	"strings"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Plan is one scenario: a cluster, its load, what is done to it, and what must hold.

@@ -3,9 +3,9 @@ package plan
 import (
 	"slices"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // MaySkip reports whether the nodes must be ready to let the system's longest time-out pass, even if no step asks for that.

@@ -6,11 +6,11 @@ import (
 	"regexp"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Step is one entry of the timeline: an action or a repetition, and when it begins.

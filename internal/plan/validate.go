@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	core "whitewater/internal/check"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/witness"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Limits of a scenario.
@@ -158,7 +157,7 @@ const (
 func OfTimeline(f check.Finding) bool { return f.Check == FindTimeline || f.Place.Step != "" }
 
 // FailingChecks returns the names that are allowed in [ExpectFail.Checks].
-func FailingChecks() []string { return core.Rows().Failing() }
+func FailingChecks() []string { return check.Rows().Failing() }
 
 func (x ExpectFail) validate(v stage.Value) {
 	known := FailingChecks()

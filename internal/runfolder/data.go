@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // DeleteData deletes the data folders of the nodes and the working folder of the test commands, which can take gigabytes. No verdict,

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"os"
 
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // System reads the system as it ran.

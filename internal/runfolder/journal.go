@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/record"
 )

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // This file fills in the fields that the releases up to c19c431d did not write, from the sentences that they did write. No other code reads

@@ -3,8 +3,8 @@ package runfolder
 import (
 	"time"
 
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/check"
+	"whitewater/internal/system"
 )
 
 // SystemFileFinding names the finding that an operation of the system file has never worked.

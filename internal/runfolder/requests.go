@@ -4,7 +4,7 @@ import (
 	"errors"
 	"io/fs"
 
-	"whitewater/internal/request"
+	"whitewater/internal/network/request"
 )
 
 // The files about the requests between machines. No verdict depends on them.

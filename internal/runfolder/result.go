@@ -6,7 +6,7 @@ import (
 	"os"
 	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/record"
 )
 

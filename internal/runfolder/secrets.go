@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/cause"
-	"whitewater/internal/secret"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/base/secret"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/system"
 )
 
 // SystemText returns a system as SystemFile has it: without its secrets.
@@ -57,7 +57,7 @@ func (f *Folder) HideSecrets(s *system.System) error {
 	failsAlike, ignoredAlike := matchingAlike(fail, storedFail), matchingAlike(ignore, storedIgnore)
 	keepsVerdict := func(line, hidden string) bool {
 		line, hidden = strings.TrimRight(line, "\r\n"), strings.TrimRight(hidden, "\r\n")
-		return failsAlike(line, hidden) && ignoredAlike(line, hidden) && cause.IsReport(line) == cause.IsReport(hidden)
+		return failsAlike(line, hidden) && ignoredAlike(line, hidden) && crash.IsReport(line) == crash.IsReport(hidden)
 	}
 	own := []string{f.Path(SystemFile), f.Path(PlanFile), f.Path(ScenarioFile), f.Path(filepath.Join(CommandsDir, CommandsWork))}
 	for _, node := range system.NodeNames(s, s.Nodes) {

@@ -6,8 +6,8 @@ import (
 	"os"
 	"testing"
 
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 func TestHideSecrets_ChangesNeitherDataNorVerdicts(t *testing.T) {

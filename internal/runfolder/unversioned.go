@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // This file reads the folders of the releases 1ab35f1 and e5366d0a. They have no manifest, system or journal, but their result.json and the

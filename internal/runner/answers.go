@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/record"
 )

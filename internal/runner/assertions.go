@@ -1,7 +1,7 @@
 package runner
 
 import (
-	"whitewater/internal/assertion"
+	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"

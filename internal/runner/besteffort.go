@@ -7,14 +7,14 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
 )
 
 // skipPause keeps a repetition whose steps are all skipped from spinning.
@@ -67,7 +67,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		return err
 	}
 	if _, violated := errors.AsType[*stage.Violation](err); err == nil || violated || ctx.Err() != nil ||
-		errors.Is(err, cluster.ErrUncleanStop) || errors.Is(err, diskfault.ErrIncomplete) {
+		errors.Is(err, cluster.ErrUncleanStop) || errors.Is(err, disk.ErrIncomplete) {
 		return err
 	}
 	r.record.countSkip(st.Name + ": " + err.Error())

@@ -6,8 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/system"
 )
 
 func TestBestEffort_WaitsAsLongAsStartsTake(t *testing.T) {

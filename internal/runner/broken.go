@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/sleep"
 )
 
 // firstAnswer is how long Maelstrom's nodes may take to serve a first request, once they are ready. They start no client program, and a

@@ -7,15 +7,15 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/driver/route"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/evidence/observe"
+	"whitewater/internal/network/route"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/internal/workload"
-	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 // clientStart is how long the first operation may take at least: clients can be programs that a busy machine has to start first.
@@ -28,7 +28,7 @@ func (r *run) chooseLoad(ctx context.Context) (w workload.Workload, o load.Optio
 		return w, o, errors.New("the system has no built-in clients: write `client` in its file")
 	}
 	if s.Driver = r.o.Driver; s.Driver == nil {
-		if s.Driver, err = driver.New(ctx, r.o.System.Client, s.Log); err != nil {
+		if s.Driver, err = registry.New(ctx, r.o.System.Client, s.Log); err != nil {
 			return w, o, err
 		}
 	}
@@ -93,7 +93,7 @@ const defaultClients = 8
 
 // shareClient replaces the driver with one whose clients share a Go client. It is closed when ctx ends.
 func (r *run) shareClient(ctx context.Context) error {
-	own, ok := r.stage.Driver.(driver.RaftNode)
+	own, ok := r.stage.Driver.(registry.RaftNode)
 	if !ok {
 		return errors.New("load.shared_client needs the driver raftnode: remove the key, or use that driver")
 	}

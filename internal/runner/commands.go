@@ -11,19 +11,19 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/assertion"
-	"whitewater/internal/composer"
-	"whitewater/internal/host"
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/host"
+	"whitewater/internal/cluster/publish"
+	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/network"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/publish"
-	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 // usualRate is the operations per second that a scenario without a rate is taken to mean, if its load is test commands.
@@ -31,16 +31,16 @@ const usualRate = 200
 
 // commands are the user's test commands in a run.
 type commands struct {
-	*composer.Composer
+	*testcmd.Composer
 	host  host.Host
 	file  *os.File
 	ports *publish.Forwarder // nil: none are published
 }
 
 // ReadTests finds the test commands in a system's folder, and in the services that its key tests names.
-func ReadTests(sys *system.System) (f composer.Folder, err error) {
+func ReadTests(sys *system.System) (f testcmd.Folder, err error) {
 	if sys.TestsFolder() != "" {
-		f, err = composer.Read(sys.TestsFolder())
+		f, err = testcmd.Read(sys.TestsFolder())
 	}
 	for _, name := range sys.Tests.Services {
 		files, previewErr := cluster.Preview(sys.Kinds()[slices.Index(sys.Roles.Names(), name)])
@@ -49,13 +49,13 @@ func ReadTests(sys *system.System) (f composer.Folder, err error) {
 		}
 	}
 	if err == nil && len(f.Templates) == 0 && (sys.Tests.Suite == "" || len(sys.Tests.Services) > 0) {
-		err = errors.New("the services have no test command in " + composer.InImage + ": add one, or name other services")
+		err = errors.New("the services have no test command in " + testcmd.InImage + ": add one, or name other services")
 	}
 	return f, err
 }
 
 // chooseCommands returns the commands of this run. The scenarios of a suite share their seed, and should not all get the same template.
-func (r *run) chooseCommands() ([]composer.Command, error) {
+func (r *run) chooseCommands() ([]testcmd.Command, error) {
 	folder, err := ReadTests(r.o.System)
 	if err != nil || len(folder.Templates) == 0 {
 		return nil, err
@@ -97,7 +97,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		return errors.Join(err, on.Close())
 	}
 	parallel := min(cmp.Or(r.plan.Load.Clients, defaultClients), sys.Tests.Drivers())
-	running, err := composer.New(composer.Options{
+	running, err := testcmd.New(testcmd.Options{
 		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed,
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
@@ -121,7 +121,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 
 // followDrivers shows the composer the requests from the machines of the drivers. If one runs inside a server, it may call that unseen, and
 // the server's own requests are no load. Then only what the drivers report counts, unless there is a suite.
-func (r *run) followDrivers(chosen []composer.Command) {
+func (r *run) followDrivers(chosen []testcmd.Command) {
 	callers, running := map[string]bool{network.Clients: true}, r.commands
 	for _, c := range chosen {
 		switch role := r.o.System.Roles.Named(c.Service); {

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
 )
 
 const (

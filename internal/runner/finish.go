@@ -5,15 +5,15 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 // drainTime is the time limit for the operations that are still in flight at the end.

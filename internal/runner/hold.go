@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"whitewater/internal/inside"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/attach"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // Held is the cluster of a run that has ended. Nothing is recorded any more, but the nodes still write their logs and data.
@@ -21,7 +21,7 @@ func runAndHold(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 	if o.Hold == nil {
 		return runOnNetwork(ctx, p, o, folder)
 	}
-	socket, address, err := inside.Listen()
+	socket, address, err := attach.Listen()
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (r *run) handOver() error {
 	if r.held == nil {
 		return nil
 	}
-	stop, err := inside.Serve(r.o.socket, r.held, r.o.System.Secrets)
+	stop, err := attach.Serve(r.o.socket, r.held, r.o.System.Secrets)
 	if err != nil {
 		return errors.Join(err, r.held.Close())
 	}

@@ -5,16 +5,16 @@ import (
 	"errors"
 	"slices"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // goesOn reports whether the run continues after a failure, because its plan says so. It then records the failure.
 func (r *run) goesOn(ctx context.Context, where string, err error, limit yamlfile.Duration) bool {
-	if !r.plan.KeepGoing || ctx.Err() != nil || errors.Is(err, diskfault.ErrIncomplete) {
+	if !r.plan.KeepGoing || ctx.Err() != nil || errors.Is(err, disk.ErrIncomplete) {
 		return false
 	}
 	r.note(ctx, where, err, limit)

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"os"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
 

@@ -6,8 +6,8 @@ import (
 	"reflect"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/load"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 

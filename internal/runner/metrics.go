@@ -5,13 +5,13 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/network"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos/witness"
-	"whitewater/pkg/harness/observe"
-	"whitewater/pkg/harness/system"
 )
 
 // scrapeTime is long, so that scrapes do not time out on a busy machine.

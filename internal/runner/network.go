@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"sync"
 
-	"whitewater/internal/host/machine"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/host/machine"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // This file chooses the network of a run. The rest of the runner asks only what that network can do.

@@ -5,12 +5,12 @@ import (
 	"os"
 	"time"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // Options of one run. System, Dir and Bin are required.

@@ -3,9 +3,9 @@ package runner
 import (
 	"slices"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // writePoints records the points that the nodes have passed so far. No verdict depends on them. The caller holds r.mu.

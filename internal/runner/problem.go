@@ -6,15 +6,15 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/cause"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // note records why a phase or a step failed. "limit" is the time limit that the plan set for it. It does nothing if err is nil, or if the
@@ -56,8 +56,8 @@ func problemOf(where string, err error) runfolder.Problem {
 	if restart, ok := errors.AsType[*stage.NotRestarted](err); ok {
 		p.Where, err = plan.FindRestart, restart.NotReady
 	}
-	switch exit, ended := errors.AsType[*cause.Exit](err); {
-	case errors.Is(err, diskfault.ErrUnsupported):
+	switch exit, ended := errors.AsType[*crash.Exit](err); {
+	case errors.Is(err, disk.ErrUnsupported):
 		p.About = check.KindNoDisks
 	case errors.Is(err, cluster.ErrSetup):
 		p.About = check.KindSetup

@@ -6,23 +6,23 @@ import (
 	"reflect"
 	"testing"
 
-	"whitewater/internal/cause"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
 )
 
 func TestProblemOf_TakesItsFactsFromTheError(t *testing.T) {
-	exit := &cause.Exit{Text: "gone", Node: "n2", Said: "panic: gap", Frame: "main.f (a.go:3)"}
+	exit := &crash.Exit{Text: "gone", Node: "n2", Said: "panic: gap", Frame: "main.f (a.go:3)"}
 	for _, c := range []struct {
 		err  error
 		want runfolder.Problem
 	}{
 		{errors.New("step 1 (a): exit status 2: only words"), runfolder.Problem{}},
 		{cluster.ErrSetup, runfolder.Problem{About: check.KindSetup}},
-		{diskfault.ErrUnsupported, runfolder.Problem{About: check.KindNoDisks}},
+		{disk.ErrUnsupported, runfolder.Problem{About: check.KindNoDisks}},
 		{
 			&stepError{&plan.Step{Name: "back"}, exit, "any words"},
 			runfolder.Problem{About: check.KindCrash, Node: "n2", Said: exit.Said, Place: check.Place{Step: "back", Code: exit.Frame}},

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/host"
+	"whitewater/internal/base/version"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/host"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/version"
-	"whitewater/pkg/harness/cluster"
 )
 
 // versionTime is how long a program may take to print its version.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 

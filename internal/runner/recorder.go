@@ -10,10 +10,10 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
 

@@ -11,11 +11,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // noted is an action that takes a second, and notes the id that it was given. It fails as the last that fits into its list.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"whitewater/internal/network/lan"
-	"whitewater/internal/request"
-	"whitewater/internal/request/watch"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/watch"
 	"whitewater/internal/runfolder"
 )
 

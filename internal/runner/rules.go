@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/check"
 	"whitewater/internal/check/metric"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 )
 

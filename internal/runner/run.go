@@ -9,19 +9,19 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/proxy"
+	"whitewater/internal/evidence/observe"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/network"
-	"whitewater/internal/network/proxy"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/bearer"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 // run is a plan that is being carried out. Fields without a lock belong to the goroutine that called Run.
@@ -124,7 +124,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 	defer r.record.keepCurrent(ctx, r.stage.Cluster)()
 	defer r.record.noteStates(ctx, r.stage.Cluster)()
 	defer r.askWhileWaiting(ctx, decided)()
-	if err := r.steps(ctx, r.plan.Timeline, ""); errors.Is(err, diskfault.ErrIncomplete) {
+	if err := r.steps(ctx, r.plan.Timeline, ""); errors.Is(err, disk.ErrIncomplete) {
 		return err // the simulated power loss is incomplete, so the run cannot be judged
 	} else if failed, ok := errors.AsType[*stepError](err); ok {
 		r.note(ctx, plan.FindTimeline, err, failed.step.Within)
@@ -233,7 +233,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 	if first := o.FirstRequests; first != nil {
 		fault.EnterFirstRequests(&r.stage, r.plan.Timeline[0].Name, first)
 	}
-	if errors.Is(err, diskfault.ErrUnsupported) {
+	if errors.Is(err, disk.ErrUnsupported) {
 		return fmt.Errorf("not observed: %w", err)
 	}
 	return cmp.Or(stage.AfterFirstCrash(err), watchErr)

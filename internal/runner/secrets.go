@@ -4,12 +4,12 @@ import (
 	"errors"
 	"fmt"
 
-	"whitewater/internal/cause"
+	"whitewater/internal/base/secret"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/secret"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // hideSecrets takes the secrets of a system out of the folder of a run that has ended, and out of its error, which it returns.
@@ -22,7 +22,7 @@ func hideSecrets(folder *runfolder.Folder, sys *system.System, err error) error 
 		return err
 	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
-		return cluster.NewSettingsError(&cause.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(problemOf(plan.FindStart, err).Said)})
+		return cluster.NewSettingsError(&crash.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(problemOf(plan.FindStart, err).Said)})
 	}
 	return errors.New(hider.Hide(err.Error()))
 }

@@ -9,11 +9,11 @@ import (
 	"strconv"
 	"syscall"
 
-	"whitewater/internal/host/ids"
-	"whitewater/internal/host/machine"
+	"whitewater/internal/base/ids"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/host/machine"
 	"whitewater/internal/network"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Site describes a child process in namespaces of its own, which can make machines. It has secrets, so the parent sends it over a pipe,

@@ -10,12 +10,12 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/cause"
-	"whitewater/internal/host/machine"
+	"whitewater/internal/base/reexec"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/host/machine"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
-	"whitewater/internal/reexec"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // siteName is the name (argv[0]) of the child process that carries out a run with machines.
@@ -95,7 +95,7 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	case !last.Done || err != nil:
 		return fmt.Errorf("the process that carries out the run ended early (%v): %s", err, bytes.TrimSpace(said.Bytes()))
 	case last.Settings:
-		return cluster.NewSettingsError(&cause.Exit{Text: last.Err, Said: last.Said})
+		return cluster.NewSettingsError(&crash.Exit{Text: last.Err, Said: last.Said})
 	case last.Err != "":
 		return errors.New(last.Err)
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestFallback_SaysWhy(t *testing.T) {

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"log/slog"
 
-	"whitewater/internal/network/proxy"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/load"
 )
 

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
 )
 

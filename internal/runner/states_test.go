@@ -8,8 +8,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // shown is a node as a cluster shows it.

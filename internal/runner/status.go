@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // statusProof is what the status of the nodes has shown so far.

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"time"
 
-	"whitewater/internal/composer"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/publish"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/publish"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/runner/testcmd"
 )
 
 // usualSuiteLimit is how long a suite may run on the calm system, unless the system file says otherwise.
@@ -48,7 +48,7 @@ func (r *run) trySuite(ctx context.Context) error {
 		_, is := st.Action.(stage.Fault)
 		return is
 	})
-	if composer.IsUnfitSuite(err) && !drawn && len(r.stage.Ledger.Faults()) == 0 {
+	if testcmd.IsUnfitSuite(err) && !drawn && len(r.stage.Ledger.Faults()) == 0 {
 		return cluster.NewSettingsError(err)
 	}
 	return err

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/plan"
-	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 
@@ -15,10 +15,10 @@ type timeouts struct {
 	passed bool
 }
 
-// Pending implements composer.Timeouts.
+// Pending implements testcmd.Timeouts.
 func (t *timeouts) Pending() bool { return t.run.o.System.LongestTimeout > 0 && !t.passed }
 
-// Pass implements composer.Timeouts.
+// Pass implements testcmd.Timeouts.
 func (t *timeouts) Pass(ctx context.Context) {
 	if r := t.run; t.Pending() {
 		t.passed = true
@@ -31,7 +31,7 @@ func (t *timeouts) Pass(ctx context.Context) {
 // longCheck is how long a last check must have run before time is skipped under it.
 const longCheck = 2 * time.Second
 
-// Hurry implements composer.Timeouts.
+// Hurry implements testcmd.Timeouts.
 func (t *timeouts) Hurry(ctx context.Context) {
 	if r := t.run; plan.MaySkip(r.plan, r.o.System) && sleep.For(ctx, longCheck) == nil {
 		_ = r.stage.Skip(ctx, r.o.System.PastTimeouts(), record.Skip{For: record.SkipForCheck}) // it usually ends with ctx

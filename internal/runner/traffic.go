@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/event"
 	"whitewater/pkg/harness/record"

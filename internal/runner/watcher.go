@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
 

@@ -11,7 +11,7 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// inBlocks converts a snapshot to version 1, with blocks of this size. internal/upgrade tests snapshots that a release wrote.
+// inBlocks converts a snapshot to version 1, with blocks of this size. test/upgrade tests snapshots that a release wrote.
 func inBlocks(snapshot []byte, size int) []byte {
 	data := binary.BigEndian.AppendUint32([]byte(snapshotMagic), blockVersion)
 	for payload := range slices.Chunk(snapshot[snapshotHeadBytes:], size) {

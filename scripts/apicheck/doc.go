@@ -6,6 +6,9 @@
 //
 // broken-since-1ab35f1.txt lists the names that cannot serve both releases. docs/project/upgrading.md shows the edits.
 //
+// It also fails on a name that is new below pkg/harness since the last release, unless added.txt lists it. That includes the fields
+// and methods of a type in internal that has an alias there, or that such a type hands out.
+//
 // Its dependencies are in tools.mod, and go.mod ignores this folder:
 //
 //	go tool -modfile=tools.mod apicheck

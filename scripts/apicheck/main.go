@@ -18,6 +18,9 @@ import (
 //go:embed broken-since-1ab35f1.txt
 var brokenSinceFirst string
 
+//go:embed added.txt
+var added string
+
 type release struct {
 	commit string
 	broken string // names whose incompatible changes are accepted, one on each line
@@ -36,7 +39,7 @@ func check(releases []release) error {
 		return err
 	}
 	var problems []error
-	for _, r := range releases {
+	for i, r := range releases {
 		old, err := loadCommit(r.commit)
 		if err != nil {
 			return err
@@ -50,6 +53,9 @@ func check(releases []release) error {
 			problems = append(problems, fmt.Errorf("these changes break programs written against %s; keep the old names in deprecated.go:\n\t%s",
 				r.commit, strings.Join(changes, "\n\t")))
 		}
+		if i == len(releases)-1 {
+			problems = append(problems, checkAdditions(old, now, added))
+		}
 	}
 	return errors.Join(problems...)
 }
@@ -57,14 +63,18 @@ func check(releases []release) error {
 // incompatible describes the incompatible changes between two results of load.
 func incompatible(old, now *types.Package) []string {
 	var changes []string
-	plain := strings.NewReplacer(publicMark, "", privateMark, "")
 	for _, c := range apidiff.Changes(old, now).Changes {
 		if !c.Compatible {
-			changes = append(changes, plain.Replace(c.Message))
+			changes = append(changes, plain(c.Message))
 		}
 	}
 	slices.Sort(changes)
 	return changes
+}
+
+// plain removes the marks from the names in a message.
+func plain(message string) string {
+	return strings.NewReplacer(publicMark, "", privateMark, "").Replace(message)
 }
 
 func loadCommit(commit string) (*types.Package, error) {

@@ -13,9 +13,9 @@ import (
 	"syscall"
 	"time"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/check"
 )
 
 // lastVerdictCode is the highest exit code with which the harness gives a verdict.

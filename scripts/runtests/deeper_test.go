@@ -11,7 +11,7 @@ func TestDeeperPackages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]bool{"cmd/harness": true, "deploy": true, "internal/check/lock": true, "pkg/harness/yamlfile": false} {
+	for name, want := range map[string]bool{"cmd/harness": true, "deploy": true, "internal/check/lock": true, "internal/base/yamlfile": false} {
 		if slices.Contains(deeper, "whitewater/"+name) != want {
 			t.Errorf("%s runs again: %v, in %v", name, !want, deeper)
 		}

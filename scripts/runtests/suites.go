@@ -32,7 +32,7 @@ func suites(quick bool, packages []string) [][]suite {
 		{
 			module,
 			// Last, because a browser needs the processors for itself.
-			{name: "the browser", dir: "pkg/harness/page/browser", command: test, args: []string{"./..."}, needs: "chromium"},
+			{name: "the browser", dir: "test/browser", command: test, args: []string{"./..."}, needs: "chromium"},
 		},
 		{
 			{

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 func mono(seconds float64) int64 { return int64((100 + seconds) * 1e9) }

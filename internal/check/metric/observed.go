@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // blindness is the times in which samples showed nothing.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // The values of Rule.Sum.

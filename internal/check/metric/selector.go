@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // Selector chooses series as in PromQL: a name, and perhaps matchers for labels.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // appliedBehindCommit: lastApplied ≤ commitIndex ≤ last index, in every sample and in the order of the events.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // commitProgress: the commit index advances while a majority is connected and clients write.

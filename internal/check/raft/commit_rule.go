@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // commitRule: a leader counts replicas only to commit entries of its own term. Older entries are committed with them

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // position names an entry. By Log Matching, entries with the same position are equal.

@@ -5,8 +5,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // compactedRun is the sound run with another end. n1 is down until 14 s. Meanwhile n2 and n3 take snapshots up to entry 6,

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // configuration is the set of members that one log entry defines.

@@ -5,9 +5,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // TestDoctoredRunsFail changes one thing in a sound run and expects that the check fails. Every check must have such a run.

@@ -2,7 +2,7 @@ package raft
 
 import (
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // recovery checks the restarts of one node. Each process must recover the log that the previous process had on disk.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // These functions change one thing in a run. Samples are selected by their number: sample n was taken after n/5 seconds.

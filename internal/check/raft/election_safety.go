@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // electionSafety: at most one leader is elected in a term (Figure 3, Election Safety), also over restarts.

@@ -5,8 +5,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // neverKilled removes the kill of n1 from the run: the fault, the second process, and the samples that show them.

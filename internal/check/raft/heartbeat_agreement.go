@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // heartbeatAgreement: three independent counts of heartbeats agree. They come from the sending node, from the proxy's watch (a counter of

@@ -9,7 +9,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/rate"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // heartbeatLimit is the most heartbeats that a node may send to one peer in any second.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // leaderCompleteness: the log of a leader holds, at its election, every entry that was committed in an earlier term

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // logMatching: logs that hold an entry with the same index and term hold the same entries up to it (Figure 3, Log Matching).

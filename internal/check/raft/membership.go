@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // membership: members change by joint consensus (§6).

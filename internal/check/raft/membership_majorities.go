@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // majorities judges elections and commits in order of time: each needs a majority of the configuration that was current on

@@ -7,8 +7,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // changedRun is the sound run with another end. From 13 s on, n4 replaces n1. Then the disk of n1 is wiped and n1 is added

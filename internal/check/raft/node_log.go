@@ -3,7 +3,7 @@ package raft
 import (
 	"fmt"
 
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // slot is one index of a node's log. It is unknown if no event reported the entry, or if a leader's snapshot covers it.

@@ -6,8 +6,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 // TestUnknown: a check that has seen too little does not pass.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // process is the events of one process of a node.

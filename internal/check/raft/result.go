@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // failEvent reports a failure, with the event e as its evidence.

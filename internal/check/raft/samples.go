@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // firstSamples is how many samples of each node count as the first.

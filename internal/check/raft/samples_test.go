@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // What Samples drops from a long run changes no verdict.

@@ -7,9 +7,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 )
 
 const second = int64(time.Second)

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // staleLeader: a leader steps down when it learns of a higher term. Replies to its calls carry that term. So a leader breaks the

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // stateMachineSafety: no two nodes, and no two processes of one node, commit or apply different entries at the same index

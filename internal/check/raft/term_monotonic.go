@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // termMonotonic: the term of a node never decreases, also over a restart.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // trafficAgreement: no node received more heartbeats, AppendEntries or vote requests than the proxy forwarded to it. So no

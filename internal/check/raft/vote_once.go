@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // voteOnce: a node votes for at most one candidate in a term (§5.2), also after a restart.

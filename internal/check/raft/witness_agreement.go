@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/evidence/observe"
 )
 
 // witnessAgreement: the nodes' events contain every vote and every leader that the proxy's witness saw on the wire.

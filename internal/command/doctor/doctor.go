@@ -12,13 +12,13 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"whitewater/internal/host/ids"
-	"whitewater/internal/host/local"
-	"whitewater/internal/host/machine"
-	"whitewater/internal/image"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/base/ids"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/host/local"
+	"whitewater/internal/cluster/host/machine"
+	"whitewater/internal/instrument/disk"
+	"whitewater/internal/system"
+	"whitewater/internal/system/image"
 )
 
 const (
@@ -123,23 +123,23 @@ func ProbeDisk() (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	disk, err := diskfault.New(dir)
+	nodeDisk, err := disk.New(dir)
 	if err != nil {
 		return err
 	}
 	cmd := exec.Command("/bin/sh", "-c", ":")
-	if err = disk.Start(cmd); err == nil {
+	if err = nodeDisk.Start(cmd); err == nil {
 		err = cmd.Wait()
 	}
-	return errors.Join(err, disk.Forget())
+	return errors.Join(err, nodeDisk.Forget())
 }
 
 func freeDisk(out string) Finding {
 	f := Finding{What: "free disk", Remedy: "delete old runs, or choose another disk with --out"}
-	var disk unix.Statfs_t
+	var space unix.Statfs_t
 	dir, err := filepath.Abs(out)
 	for err == nil {
-		if err = unix.Statfs(dir, &disk); !errors.Is(err, fs.ErrNotExist) {
+		if err = unix.Statfs(dir, &space); !errors.Is(err, fs.ErrNotExist) {
 			break
 		}
 		dir, err = filepath.Dir(dir), nil
@@ -148,7 +148,7 @@ func freeDisk(out string) Finding {
 		f.Detail = fmt.Sprintf("%s: %v", out, err)
 		return f
 	}
-	free := disk.Bavail * uint64(disk.Bsize)
+	free := space.Bavail * uint64(space.Bsize)
 	f.OK, f.Detail = free >= enoughBytes, fmt.Sprintf("%.1f GiB in %s; %d are advised", float64(free)/(1<<30), dir, enoughBytes>>30)
 	return f
 }

@@ -9,16 +9,16 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/draw"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 // Command is one call of "harness hunt".
 type Command struct {
-	suite.Choices
+	launch.Choices
 	Nodes          maelstrom.Nodes
 	For, ShrinkFor time.Duration
 	Dir, Shard     string
@@ -32,7 +32,7 @@ type Command struct {
 	Stdout io.Writer
 
 	end   time.Time // of the whole command; zero: none
-	suite *suite.Suite
+	suite *launch.Suite
 }
 
 // DefaultStrategy is the usual value of --strategy.

@@ -11,13 +11,13 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/cluster"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/identity"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/launch"
+	"whitewater/internal/system"
 )
 
 // subject returns a manifest that says what is tested, and the names of the files in it that are code.
@@ -98,8 +98,8 @@ func (f *Command) noteEnd(folder *huntfolder.Folder, sys *system.System, end hun
 
 // place chooses the seed and the folder, unless the flags give them.
 func (f *Command) place(shard, shards int) {
-	f.Seed = suite.Seed(f.Seed)
-	f.Dir = cmp.Or(f.Dir, suite.HuntFolder(f.Out, f.Seed, shard, shards))
+	f.Seed = launch.Seed(f.Seed)
+	f.Dir = cmp.Or(f.Dir, launch.HuntFolder(f.Out, f.Seed, shard, shards))
 }
 
 // openFolder creates the folder of a hunt, or opens it if the same hunt is in it.

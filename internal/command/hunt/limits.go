@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/capacity"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/shell"
 )
 
 // ThisHost returns the machine whose limits a hunt follows.

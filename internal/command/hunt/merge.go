@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/launch"
 )
 
 // Merge merges the hunts in and below some folders into one; if "into" is "", into a new one.
@@ -18,7 +18,7 @@ func Merge(dirs []string, into string, out, warnings io.Writer) (check.Verdict, 
 	if err != nil {
 		return "", err
 	}
-	return mergeHunts(out, cmp.Or(into, suite.MergedFolder(inputs[0].Manifest.Seed)), inputs, "")
+	return mergeHunts(out, cmp.Or(into, launch.MergedFolder(inputs[0].Manifest.Seed)), inputs, "")
 }
 
 // findHunts opens the hunts in and below some folders. A folder without one is only a warning while there are others, because a shard

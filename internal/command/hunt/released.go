@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/launch"
+	"whitewater/internal/system"
 )
 
 // released has the shipped system files as RELEASE/NAME.yaml, if they have changed since. make upgrade-test names those that are missing.
@@ -25,7 +25,7 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 	if now.Compose {
 		return isSubject(releasedTranslation(now))
 	}
-	name = suite.ShippedName(name)
+	name = launch.ShippedName(name)
 	releases, _ := fs.Glob(released, "released/*") // the pattern is correct
 	for _, release := range releases {
 		text, err := released.ReadFile(release + "/" + name + ".yaml")

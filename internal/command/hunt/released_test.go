@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"whitewater/internal/compose"
+	"whitewater/internal/system/compose"
 )
 
 // The release has written 6b66484d.yaml. It lacks the keys that follow from the image.

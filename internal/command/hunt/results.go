@@ -4,11 +4,11 @@ import (
 	"errors"
 	"io"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/report"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/terminal"
 )
 
 // concludeHunt writes the page and the JUnit file of a hunt, prints its ending, and returns its verdict. In GitHub Actions,
@@ -19,10 +19,10 @@ func concludeHunt(out io.Writer, folder *huntfolder.Folder) (check.Verdict, erro
 		return "", err
 	}
 	results := hunt.Results()
-	return suite.Verdict(results), errors.Join(
-		suite.WriteFile(hunt.PagePath(), hunt.WritePage),
+	return launch.Verdict(results), errors.Join(
+		launch.WriteFile(hunt.PagePath(), hunt.WritePage),
 		folder.SaveSummary(hunt.Summary),
-		suite.Publish(folder.Dir, hunt.PagePath(), results, report.NewTerminal(out, report.Style{})),
+		launch.Publish(folder.Dir, hunt.PagePath(), results, terminal.NewTerminal(out, terminal.Style{})),
 		hunt.WriteEnding(out),
 	)
 }

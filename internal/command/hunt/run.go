@@ -9,6 +9,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/command/doctor"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/capacity"
@@ -16,12 +19,9 @@ import (
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/hunt/slurm"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/launch"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 )
 
 // Run hunts in the system that "args" or --maelstrom name.
@@ -55,7 +55,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 		return f.submit(ctx, o.Stop)
 	}
 	f.Command = "test " + name
-	if f.suite, err = suite.New(f.Choices, sys, nil, f.Stdout); err != nil {
+	if f.suite, err = launch.New(f.Choices, sys, nil, f.Stdout); err != nil {
 		return "", err
 	}
 	o.Drawer = draw.Drawer{
@@ -92,7 +92,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	o.Run = func(ctx context.Context, p *scenario.Scenario, seed uint64, dir string) (scenario.Result, error) {
 		return f.suite.Once(ctx, p, scenario.Options{Dir: dir, Seed: seed})
 	}
-	o.Report = suite.ReportMoved
+	o.Report = launch.ReportMoved
 	return f.follow(ctx, name, o)
 }
 
@@ -100,7 +100,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (check.Verdict, error) {
 	out := f.Stdout
 	fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
-	line := huntpage.NewLine(out, suite.StyleOf(out))
+	line := huntpage.NewLine(out, launch.StyleOf(out))
 	o.Found = line.Found
 	h, err := hunt.New(o)
 	if err != nil {
@@ -115,7 +115,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	if need := f.suite.Needs.Found(); need != nil {
 		fmt.Fprintln(out, need)
 	}
-	if suite.IsUnfit(err) {
+	if launch.IsUnfit(err) {
 		return "", shell.Usage("%w", err)
 	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, hunt.ErrNoService) {

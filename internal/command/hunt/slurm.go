@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"time"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/slurm"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/launch"
 )
 
 // ErrNotBegun is returned for a hunt on Slurm that was interrupted in the queue.
@@ -77,7 +77,7 @@ func checkShards(dir string, jobs int) error {
 
 // followJob shows a live line until all tasks have ended. Without a terminal, it prints a line when tasks or failures have changed.
 func followJob(ctx context.Context, out io.Writer, job *slurm.Job) ([]slurm.Task, error) {
-	style, progress, started := suite.StyleOf(out), slurm.NewProgress(job), time.Now()
+	style, progress, started := launch.StyleOf(out), slurm.NewProgress(job), time.Now()
 	if style.Live {
 		defer fmt.Fprint(out, "\r\x1b[K")
 	}

@@ -12,7 +12,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
-	"whitewater/pkg/harness/page"
+	"whitewater/internal/report/page"
 )
 
 // writeAppends writes transactions of 1 to 4 micro-operations, in rounds of 10 concurrent ones. As in Jepsen, 10 keys are in use at a

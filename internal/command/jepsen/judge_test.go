@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/harness/export"
+	"whitewater/internal/report/export"
+	"whitewater/internal/report/page"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/page"
 )
 
 // file expands entries such as "0 ok read 3", separated by semicolons. The type "do" is an invocation and its success.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"whitewater/internal/command/jepsen/edn"
-	"whitewater/pkg/harness/view"
+	"whitewater/internal/report/view"
 )
 
 const maxFaults = 1000 // that the report shows

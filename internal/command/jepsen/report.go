@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/view"
 )
 
 const maxShown = 20_000 // operations in the charts

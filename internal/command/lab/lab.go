@@ -10,16 +10,16 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/labnode"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/launch"
+	"whitewater/internal/launch/labnode"
+	"whitewater/internal/system"
 )
 
 // Lab is a lab's Raft that is ready to be tested.
 type Lab struct {
 	System     *system.System
-	Scenarios  []suite.Scenario
+	Scenarios  []launch.Scenario
 	Skipped    int
 	Incomplete bool // a scenario is skipped although it is a test of the lab's year
 }
@@ -38,7 +38,7 @@ func With(ctx context.Context, source string, names []string, out io.Writer, use
 	if len(names) == 0 {
 		names = labnode.Parts()
 	}
-	all, err := suite.Choose(names)
+	all, err := launch.Choose(names)
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ const noSnapshots = "the lab has no snapshots: since 2021, Raft has Snapshot(ind
 
 // runnableWithLab returns the scenarios that can run with a lab, and prints why the others are skipped. "incomplete" is
 // true if one is skipped although it is a test of the lab's year. It is an error if the user has named a skipped scenario.
-func runnableWithLab(out io.Writer, lab *labnode.Lab, all []suite.Scenario, names []string) (runnable []suite.Scenario, incomplete bool, err error) {
+func runnableWithLab(out io.Writer, lab *labnode.Lab, all []launch.Scenario, names []string) (runnable []launch.Scenario, incomplete bool, err error) {
 	skipped := map[string][]string{} // by the reason
 	for _, s := range all {
 		arg, reason := s.Arg(), lab.MissingName(s.Scenario)
@@ -76,7 +76,7 @@ func runnableWithLab(out io.Writer, lab *labnode.Lab, all []suite.Scenario, name
 		return nil, false, shell.Usage("%s cannot run, because %s", strings.Join(names, " and "), strings.Join(reasons, "; and "))
 	}
 	for _, reason := range reasons {
-		fmt.Fprintf(out, "skipped %s, because %s\n", suite.Some(skipped[reason]), reason)
+		fmt.Fprintf(out, "skipped %s, because %s\n", launch.Some(skipped[reason]), reason)
 	}
 	return runnable, incomplete, nil
 }

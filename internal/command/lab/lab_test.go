@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/labnode"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/launch"
+	"whitewater/internal/launch/labnode"
+	"whitewater/internal/system"
 )
 
 // TestRunnableWithLab: a lab without snapshots is complete without part 2D, and it is a mistake to ask for nothing else.
@@ -17,7 +17,7 @@ func TestRunnableWithLab(t *testing.T) {
 		{"2D", "2D cannot run, because the lab has no snapshots"},
 		{"2A 2d-snapshot-basic", "2d-snapshot-basic cannot run, because the lab has no snapshots"},
 	} {
-		all, err := suite.Choose(strings.Fields(c.args))
+		all, err := launch.Choose(strings.Fields(c.args))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -25,7 +25,7 @@ func TestRunnableWithLab(t *testing.T) {
 		runnable, incomplete, err := runnableWithLab(&out, &labnode.Lab{System: &system.System{}}, all, strings.Fields(c.args))
 		if err != nil {
 			out.WriteString(err.Error())
-		} else if want := []string{"2a-initial-election", "2a-many-elections", "2a-re-election"}; !slices.EqualFunc(runnable, want, func(s suite.Scenario, name string) bool { return s.Name == name }) || incomplete {
+		} else if want := []string{"2a-initial-election", "2a-many-elections", "2a-re-election"}; !slices.EqualFunc(runnable, want, func(s launch.Scenario, name string) bool { return s.Name == name }) || incomplete {
 			t.Errorf("%s: %v can run, incomplete: %v", c.args, runnable, incomplete)
 		}
 		if !strings.HasPrefix(out.String(), c.want) {

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"slices"
 
-	"whitewater/internal/secret"
+	"whitewater/internal/base/secret"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/secret"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/secret"
 )
 
 // All is the value of Options.Tail that prints every line.

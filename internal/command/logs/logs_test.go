@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/host"
+	"whitewater/internal/cluster/host"
 )
 
 func TestPrint(t *testing.T) {

@@ -12,12 +12,12 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/check/txn"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/network/maelstrom"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/driver"
-	"whitewater/pkg/harness/maelstrom"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // DefaultStore is the folder of the results.
@@ -54,7 +54,7 @@ type Test struct {
 func (t *Test) AddFlags(f *pflag.FlagSet) {
 	t.flags = f
 	f.StringVar(&t.nodes.Program, "bin", "", "the program that is a node")
-	f.StringVarP(&t.nodes.Workload, "workload", "w", "lin-kv", "what the clients do: "+strings.Join(driver.Workloads(), ", "))
+	f.StringVarP(&t.nodes.Workload, "workload", "w", "lin-kv", "what the clients do: "+strings.Join(registry.Workloads(), ", "))
 	f.IntVar(&t.nodes.Count, "node-count", 0, "run so many nodes, named from n0 (default: five, named from n1)")
 	f.StringSliceVar(&t.nodeList, "nodes", nil, "the names of the nodes, such as n1,n2")
 	f.StringArrayVarP(&t.node, "node", "n", nil, "the name of a node; can be given several times")

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/pkg/harness/maelstrom"
+	"whitewater/internal/network/maelstrom"
 )
 
 // liveLog prints messages and the nodes' output while a test runs.

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/driver"
-	"whitewater/pkg/harness/maelstrom"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/network/maelstrom"
+	"whitewater/internal/system"
 )
 
 // RelayCommand is the hidden subcommand that the harness starts for each node.
@@ -32,8 +32,8 @@ type Nodes struct {
 
 // find checks the workload and returns the absolute path of the program. "flag" is the one that has named the program.
 func (n Nodes) find(flag string) (path string, err error) {
-	if !slices.Contains(driver.Workloads(), n.Workload) {
-		return "", shell.Usage("--workload %s: choose from %s", n.Workload, strings.Join(driver.Workloads(), ", "))
+	if !slices.Contains(registry.Workloads(), n.Workload) {
+		return "", shell.Usage("--workload %s: choose from %s", n.Workload, strings.Join(registry.Workloads(), ", "))
 	}
 	if path, err = filepath.Abs(n.Program); err != nil {
 		return "", err
@@ -74,7 +74,7 @@ func (n Nodes) system(path, url string, relayFlags ...string) (*system.System, e
 		Command:  append([]string{literally(self), RelayCommand, "--id=${name}", "--nodes=${nodes}", "--messages=${dir}/messages.jsonl"}, relayFlags...),
 		Lists:    map[string]system.List{"nodes": {Each: "${name}"}},
 		Ready:    system.Ready{Output: "^" + maelstrom.Ready + "$", Within: yamlfile.Duration(2 * maelstrom.AnswerTime)},
-		Client:   driver.Spec{Driver: driver.NameMaelstrom, URL: url, Workload: n.Workload},
+		Client:   registry.Spec{Driver: registry.NameMaelstrom, URL: url, Workload: n.Workload},
 	}
 	if n.sendsTopology() {
 		s.Command = append(s.Command, "--topology", "--shape="+n.Topology)

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/driver/registry"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
@@ -15,9 +17,7 @@ import (
 	"whitewater/internal/plan/step"
 	"whitewater/internal/workload"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/driver"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 const (
@@ -57,7 +57,7 @@ func (t *Test) delay(seed uint64) func() time.Duration {
 
 // plan returns the scenario of one test.
 func (t *Test) plan(seed uint64) (*plan.Plan, error) {
-	w, err := workload.Named(driver.Spec{Driver: driver.NameMaelstrom, Workload: t.nodes.Workload}.DefaultWorkload())
+	w, err := workload.Named(registry.Spec{Driver: registry.NameMaelstrom, Workload: t.nodes.Workload}.DefaultWorkload())
 	if err != nil {
 		return nil, err
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/pflag"
 	"pgregory.net/rapid"
 
+	"whitewater/internal/driver/registry"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/driver"
 )
 
 func parsed(line string) (*Test, error) {
@@ -77,7 +77,7 @@ func TestPlan(t *testing.T) {
 		kinds := rapid.SliceOfNDistinct(rapid.SampledFrom(nemeses()), 1, 4, rapid.ID).Draw(t, "nemesis")
 		limit := rapid.IntRange(1, 60).Draw(t, "limit")
 		test, err := parsed(fmt.Sprintf("-w %s --node-count %d --time-limit %d --nemesis %s --nemesis-interval %d",
-			rapid.SampledFrom(driver.Workloads()).Draw(t, "workload"), rapid.IntRange(2, 100).Draw(t, "nodes"), limit, strings.Join(kinds, ","),
+			rapid.SampledFrom(registry.Workloads()).Draw(t, "workload"), rapid.IntRange(2, 100).Draw(t, "nodes"), limit, strings.Join(kinds, ","),
 			rapid.IntRange(2, 30).Draw(t, "interval")))
 		if err != nil {
 			t.Fatal(err)

@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/driver"
-	"whitewater/pkg/harness/maelstrom"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/network/maelstrom"
+	"whitewater/internal/system"
 )
 
 // AddFlags defines the flags with which "harness test" and "harness hunt" take a program in place of a system file.
@@ -24,7 +24,7 @@ func (n *Nodes) AddFlags(f *pflag.FlagSet) {
 // WithProxy calls "use" with a system whose nodes call each other through the proxy, and with the flags that give that system again.
 // It starts the nodes once before. So a broken program gives one error, not one for each node and scenario. "args" are for that trial.
 func (n Nodes) WithProxy(ctx context.Context, workload string, args []string, use func(sys *system.System, flags string) error) (err error) {
-	n.Workload = driver.MaelstromWorkload(workload)
+	n.Workload = registry.MaelstromWorkload(workload)
 	path, err := n.find("--maelstrom")
 	if err != nil {
 		return err

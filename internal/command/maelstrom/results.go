@@ -10,11 +10,11 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/check"
+	"whitewater/internal/network/maelstrom"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/maelstrom"
-	"whitewater/pkg/harness/scenario"
 )
 
 const resultsFile = "results.edn"

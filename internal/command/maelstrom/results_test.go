@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
+	"whitewater/internal/network/maelstrom"
+	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/maelstrom"
-	"whitewater/pkg/harness/scenario"
 )
 
 func TestResults(t *testing.T) {

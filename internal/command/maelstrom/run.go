@@ -10,18 +10,18 @@ import (
 	"path/filepath"
 	"time"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/launch"
+	"whitewater/internal/network/maelstrom"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/driver"
-	"whitewater/pkg/harness/maelstrom"
-	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/view"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 )
 
 // Harness is what a test needs of the program that it is a command of.
@@ -38,7 +38,7 @@ func (t *Test) Run(ctx context.Context, h Harness, args []string) (verdict check
 	if err := t.check(); err != nil {
 		return "", err
 	}
-	first := suite.Seed(t.seed)
+	first := launch.Seed(t.seed)
 	for i := range t.testCount {
 		if verdict, err = t.runOnce(ctx, h, args, first+uint64(i)); err != nil || verdict != check.Pass {
 			break
@@ -60,7 +60,7 @@ func (t *Test) runOnce(ctx context.Context, h Harness, args []string, seed uint6
 	if err != nil {
 		return "", err
 	}
-	names := system.NodeNames(&system.System{Names: t.nodes.Names, Client: driver.Spec{Driver: driver.NameMaelstrom}}, t.nodes.Count)
+	names := system.NodeNames(&system.System{Names: t.nodes.Names, Client: registry.Spec{Driver: registry.NameMaelstrom}}, t.nodes.Count)
 	live := &liveLog{out: h.Out}
 	network, err := hub.NewNetwork(clusterName, maelstrom.NetworkOptions{
 		Nodes: names, Latency: t.delay(seed), Sent: live.messages(t.logSent, "send"), Received: live.messages(t.logReceived, "recv"),
@@ -84,24 +84,24 @@ func (t *Test) runOnce(ctx context.Context, h Harness, args []string, seed uint6
 
 // runPlan runs the plan of one test, writes its report, and prints its verdict.
 func (t *Test) runPlan(ctx context.Context, out io.Writer, sys *system.System, p *scenario.Scenario, o scenario.Options) (scenario.Result, error) {
-	s, err := suite.New(suite.Choices{}, sys, nil, out)
+	s, err := launch.New(launch.Choices{}, sys, nil, out)
 	if err != nil {
 		return scenario.Result{}, err
 	}
-	style := suite.StyleOf(out)
+	style := launch.StyleOf(out)
 	style.Live = style.Live && !t.printsLive()
-	terminal := report.NewTerminal(out, style)
-	o.Progress = func(now scenario.Progress) { terminal.Progress(p.Name, now) }
-	terminal.Started(p.Name)
+	screen := terminal.NewTerminal(out, style)
+	o.Progress = func(now scenario.Progress) { screen.Progress(p.Name, now) }
+	screen.Started(p.Name)
 	result, err := s.Once(ctx, p, o)
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
 		return result, shell.Usage("--bin: %w; the nodes' output is in %s", err, o.Dir)
 	} else if err != nil {
 		return result, err
 	}
-	suite.WriteReport(&result, terminal)
-	terminal.Ended(result)
-	return result, terminal.Err()
+	launch.WriteReport(&result, screen)
+	screen.Ended(result)
+	return result, screen.Err()
 }
 
 // nodeExited ends a run whose node has crashed, so that nobody waits for its time limit.
@@ -131,7 +131,7 @@ const stderrFile, logsFolder = "stderr.log", "node-logs"
 
 // createFolder creates the folder of a run, and points the links "latest" at it, as Jepsen does.
 func (t *Test) createFolder() (string, error) {
-	dir, err := suite.CreateNew(filepath.Join(t.store, t.nodes.Workload), suite.StoreName)
+	dir, err := launch.CreateNew(filepath.Join(t.store, t.nodes.Workload), launch.StoreName)
 	if err != nil {
 		return "", shell.Usage("--store %s: %w: choose a folder that you can write to", t.store, err)
 	}

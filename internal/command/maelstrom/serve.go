@@ -17,8 +17,8 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
 )
 
 // Serve shows the runs of a store at an address, until ctx ends.

@@ -16,7 +16,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/version"
+	"whitewater/internal/base/version"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/ctl"
 	"whitewater/pkg/completion"

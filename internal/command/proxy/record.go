@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/logwriter"
+	"whitewater/internal/base/logwriter"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/record"
 )

@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"os"
 
-	"whitewater/internal/logwriter"
-	"whitewater/internal/version"
+	"whitewater/internal/base/logwriter"
+	"whitewater/internal/base/version"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/record"
 	"whitewater/pkg/completion"

@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"whitewater/internal/shell"
+	"whitewater/internal/base/shell"
 )
 
 //go:embed template

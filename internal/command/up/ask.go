@@ -6,9 +6,9 @@ import (
 	"io"
 	"path/filepath"
 
-	"whitewater/internal/shell"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/report/console"
 	"whitewater/pkg/bearer"
-	"whitewater/pkg/harness/console"
 )
 
 // RefusedError is returned by Ask if the console has not carried out the action.

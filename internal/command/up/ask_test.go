@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"whitewater/internal/suite"
+	"whitewater/internal/launch"
 )
 
 func TestWithDir_NamesTheProgramAsCalled(t *testing.T) {
@@ -31,7 +31,7 @@ func TestAgain_ThroughAShell(t *testing.T) {
 	os.Args[0] = "/my tools/h"
 	defer func() { os.Args[0] = original }()
 
-	line := withDir("down", "/"+odd) + suite.Choices{Variant: suite.Variant{Program: odd, Args: []string{odd}}}.Flags()
+	line := withDir("down", "/"+odd) + launch.Choices{Variant: launch.Variant{Program: odd, Args: []string{odd}}}.Flags()
 	out, err := exec.Command("sh", "-c", `printf '%s|' `+line).Output()
 	if want := "/my tools/h|down|--dir|/" + odd + "|--program|" + odd + "|--arg|" + odd + "|"; err != nil || string(out) != want {
 		t.Errorf("sh read %s as %q: %v", line, out, err)

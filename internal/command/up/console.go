@@ -8,11 +8,11 @@ import (
 	"os"
 	"path/filepath"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/console"
 	"whitewater/internal/runner"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
 	"whitewater/pkg/bearer"
-	"whitewater/pkg/harness/console"
 )
 
 // TokenPath returns the file with the token of the console in dir.
@@ -52,7 +52,7 @@ func (v *server) startConsole(standing *runner.Standing, m *metrics) (*console.C
 			}
 		},
 		Shell: console.Shell{
-			Node: withDir("node", f.Dir), Load: withDir("load", f.Dir), Proxy: proxyCommand, Client: shell.Typed(filepath.Join(s.Programs.Dir, suite.OwnNode)),
+			Node: withDir("node", f.Dir), Load: withDir("load", f.Dir), Proxy: proxyCommand, Client: shell.Typed(filepath.Join(s.Programs.Dir, launch.OwnNode)),
 			URL: base, TokenFile: shell.Shortened(TokenPath(f.Dir)), ProxyURL: c.ProxyURL(), ProxyTokenFile: s.TokenFile,
 		},
 	})

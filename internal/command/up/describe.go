@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/publish"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster/publish"
+	"whitewater/internal/system"
 )
 
 // describe says where to reach the cluster and how to stop it.

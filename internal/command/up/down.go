@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 
 	"golang.org/x/sys/unix"
 )

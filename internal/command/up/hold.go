@@ -7,14 +7,14 @@ import (
 	"io"
 	"runtime"
 
-	"whitewater/internal/inside"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster/attach"
+	"whitewater/internal/launch"
 )
 
 // RunAndHold runs the scenarios of a suite. After a failure, it keeps that run's nodes up until ctx ends. Of the options, it uses Dir,
 // Publish and FreePorts.
-func RunAndHold(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (check.Verdict, error) {
+func RunAndHold(ctx context.Context, f Options, s *launch.Suite, out io.Writer) (check.Verdict, error) {
 	if _, err := claim(f.Dir); err != nil {
 		return "", err
 	}
@@ -25,7 +25,7 @@ func RunAndHold(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (
 	if err := trial.Close(); err != nil {
 		return "", err
 	}
-	s.Holder = &suite.Holder{}
+	s.Holder = &launch.Holder{}
 	defer runtime.KeepAlive(s) // it keeps its images in the cache
 	verdict, err := s.Run(ctx, out)
 	kept := s.Holder.Kept()
@@ -39,14 +39,14 @@ func RunAndHold(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (
 }
 
 // hold lets the other commands find the nodes of a run, until ctx ends.
-func hold(ctx context.Context, f Options, s *suite.Suite, kept *suite.Kept, out io.Writer) (err error) {
+func hold(ctx context.Context, f Options, s *launch.Suite, kept *launch.Kept, out io.Writer) (err error) {
 	state, stateErr := ownState()
 	nodes, nodesErr := rosterOfRun(kept.Folder)
 	_, err = claim(f.Dir) // another cluster may have started meanwhile
 	if err := errors.Join(stateErr, nodesErr, err); err != nil {
 		return err
 	}
-	state.Socket, state.Run = inside.Address(kept.Socket), kept.Folder
+	state.Socket, state.Run = attach.Address(kept.Socket), kept.Folder
 	ports, err := f.publish(s.System, state.Socket)
 	if err != nil {
 		return err

@@ -5,10 +5,10 @@ import (
 	"io"
 	"slices"
 
+	"whitewater/internal/base/secret"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/cluster/attach"
 	"whitewater/internal/command/logs"
-	"whitewater/internal/inside"
-	"whitewater/internal/secret"
-	"whitewater/internal/shell"
 )
 
 // Target says which cluster and which replica a command is for.
@@ -17,8 +17,8 @@ type Target struct {
 	Index int // of the replica, from 1; 0: not given
 }
 
-// Exec runs a command in a service, by default in its first replica that runs. It returns what [inside.Address.Exec] does.
-func (t Target) Exec(ctx context.Context, service string, c inside.Command, streams inside.Streams) (int, error) {
+// Exec runs a command in a service, by default in its first replica that runs. It returns what [attach.Address.Exec] does.
+func (t Target) Exec(ctx context.Context, service string, c attach.Command, streams attach.Streams) (int, error) {
 	state, err := runningState(t.Dir)
 	if err != nil {
 		return 0, err

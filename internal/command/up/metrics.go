@@ -13,9 +13,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
+	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/scenario"
 )
 
 // metrics are the Prometheus metrics of "harness up". docs/guides/console.md lists them.

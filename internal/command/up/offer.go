@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/console"
-	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/console"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/runner/scenario"
 )
 
 // watchPause gives people time to see what each step of a scenario does. Without the pause, many scenarios end within three seconds.
@@ -19,11 +19,11 @@ const watchPause = 1500 * time.Millisecond
 
 // offer returns the scenarios that the console can run with this system. Scenarios with a planted bug need a separate program, and are left
 // out if that program is missing.
-func offer(s *suite.Suite) (console.Scenarios, error) {
+func offer(s *launch.Suite) (console.Scenarios, error) {
 	if s.System.Machines { // the console cannot see into the namespaces of another run
 		return console.Scenarios{}, nil
 	}
-	all, err := suite.Choose(nil)
+	all, err := launch.Choose(nil)
 	if err != nil {
 		return console.Scenarios{}, err
 	}
@@ -36,12 +36,12 @@ func offer(s *suite.Suite) (console.Scenarios, error) {
 	}
 	offered.Run = func(ctx context.Context, p *scenario.Scenario, watch func(scenario.Live) (scenario.Observer, error)) (scenario.Result, error) {
 		watched := *s
-		watched.Seed, watched.Watch = suite.Seed(0), watch
+		watched.Seed, watched.Watch = launch.Seed(0), watch
 		folder, err := watched.CreateFolder()
 		if err != nil {
 			return scenario.Result{}, err
 		}
-		return watched.Judge(ctx, suite.Scenario{Scenario: p}, folder, report.NewTerminal(os.Stderr, report.Style{}))
+		return watched.Judge(ctx, launch.Scenario{Scenario: p}, folder, terminal.NewTerminal(os.Stderr, terminal.Style{}))
 	}
 	return offered, nil
 }

@@ -4,14 +4,14 @@ import (
 	"errors"
 	"os"
 
-	"whitewater/internal/inside"
-	"whitewater/internal/publish"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/cluster/attach"
+	"whitewater/internal/cluster/publish"
+	"whitewater/internal/system"
 )
 
 // publish opens the system's published ports if the user has asked for that, and otherwise none.
-func (f Options) publish(sys *system.System, socket inside.Address) (*publish.Forwarder, error) {
+func (f Options) publish(sys *system.System, socket attach.Address) (*publish.Forwarder, error) {
 	if !f.Publish {
 		return publish.Open(nil, nil)
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/driver/web"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
+	"whitewater/internal/network/web"
 )
 
 const (

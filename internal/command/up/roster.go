@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // roster is the content of nodes.json. It outlasts the cluster, so that the logs can still be found.

@@ -11,18 +11,18 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"whitewater/internal/base/ids"
+	"whitewater/internal/base/secret"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/attach"
+	"whitewater/internal/cluster/publish"
 	"whitewater/internal/command/logs"
-	"whitewater/internal/host/ids"
-	"whitewater/internal/inside"
+	"whitewater/internal/launch"
 	"whitewater/internal/plan"
-	"whitewater/internal/publish"
 	"whitewater/internal/runner"
-	"whitewater/internal/secret"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 const (
@@ -40,15 +40,15 @@ type server struct {
 	State   State // without the nodes and the proxy
 	Ports   []publish.Port
 
-	suite       *suite.Suite
-	web, socket *os.File // listen for the console, and for package inside
+	suite       *launch.Suite
+	web, socket *os.File // listen for the console, and for package attach
 	out         io.Writer
 }
 
 func clusterDir(dir string) string { return filepath.Join(dir, "cluster") }
 
 // serve opens all that the user connects to, and runs the cluster until ctx ends.
-func serve(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (err error) {
+func serve(ctx context.Context, f Options, s *launch.Suite, out io.Writer) (err error) {
 	lock, err := os.Open(f.Dir)
 	if err != nil {
 		return err
@@ -65,7 +65,7 @@ func serve(ctx context.Context, f Options, s *suite.Suite, out io.Writer) (err e
 		return portTaken(fmt.Errorf("serve the harness's metrics: %w", err))
 	}
 	defer func() { _ = v.web.Close() }() // whoever serves it has a copy
-	if v.socket, v.State.Socket, err = inside.Listen(); err != nil {
+	if v.socket, v.State.Socket, err = attach.Listen(); err != nil {
 		return err
 	}
 	defer func() { _ = v.socket.Close() }()
@@ -123,7 +123,7 @@ func (v *server) run(ctx context.Context) (err error) {
 		return portTaken(err)
 	}
 	defer func() { err = errors.Join(err, standing.Close()) }()
-	stopVisits, err := inside.Serve(v.socket, standing.Cluster(), s.System.Secrets)
+	stopVisits, err := attach.Serve(v.socket, standing.Cluster(), s.System.Secrets)
 	if err != nil {
 		return err
 	}

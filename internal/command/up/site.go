@@ -8,10 +8,10 @@ import (
 	"io"
 	"os"
 
-	"whitewater/internal/host/machine"
-	"whitewater/internal/reexec"
+	"whitewater/internal/base/reexec"
+	"whitewater/internal/cluster/host/machine"
+	"whitewater/internal/launch"
 	"whitewater/internal/runner"
-	"whitewater/internal/suite"
 )
 
 // siteName is the name (argv[0]) of the child process that runs a cluster with machines.
@@ -23,7 +23,7 @@ type order struct {
 	Server   *server
 	Nodes    int
 	Seed     uint64
-	Programs suite.Programs
+	Programs launch.Programs
 	Typed    string // the name by which the user has called the harness
 }
 
@@ -91,7 +91,7 @@ func runSite([]string) error {
 	v.web, v.socket, v.out = runner.Inherited(0), runner.Inherited(1), parent
 	sys, err := told.Settle(told.Nodes)
 	if err == nil {
-		v.suite = &suite.Suite{Choices: suite.Choices{Seed: told.Seed}, System: sys, Programs: told.Programs}
+		v.suite = &launch.Suite{Choices: launch.Choices{Seed: told.Seed}, System: sys, Programs: told.Programs}
 		err = v.run(ctx)
 	}
 	_ = parent.Encode(reply{Failure: failureOf(err)}) // the parent may have ended

@@ -12,9 +12,9 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"whitewater/internal/inside"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/attach"
 )
 
 // State is the content of state.json, which "harness up" writes and "harness down" reads.
@@ -26,7 +26,7 @@ type State struct {
 	Proxy   string `json:"proxy"`   // URL of its control API; "" on machines
 	Metrics string `json:"metrics"` // URL of the harness's metrics
 
-	Socket inside.Address `json:"socket"`
+	Socket attach.Address `json:"socket"`
 	Grace  time.Duration  `json:"grace,omitempty"` // how long the nodes may take to stop, if their file says so
 	Run    string         `json:"run,omitempty"`   // the folder of the run that "harness test --hold" keeps up; it has no console
 }

@@ -14,16 +14,16 @@ import (
 	"strings"
 	"syscall"
 
+	"whitewater/internal/base/secret"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/launch"
 	"whitewater/internal/runner"
-	"whitewater/internal/secret"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Options are the flags of "harness up".
 type Options struct {
-	suite.Variant
+	launch.Variant
 	Arguments  []string // of the command line, for the detached child
 	Dir        string
 	Bin        string
@@ -69,7 +69,7 @@ func Up(ctx context.Context, f Options, out io.Writer) (err error) {
 		return err
 	}
 	if f.Tour && !sys.Has(system.EventLog) {
-		return shell.Usage("--tour works only with %s: remove --tour or --system", suite.OwnNode)
+		return shell.Usage("--tour works only with %s: remove --tour or --system", launch.OwnNode)
 	}
 	if f.Dir, err = claim(f.Dir); err != nil {
 		return err
@@ -77,7 +77,7 @@ func Up(ctx context.Context, f Options, out io.Writer) (err error) {
 	if !f.Foreground {
 		return detach(ctx, f, out)
 	}
-	s, err := suite.New(f.choices(sys), sys, nil, out)
+	s, err := launch.New(f.choices(sys), sys, nil, out)
 	if err == nil {
 		err = serve(ctx, f, s, out)
 	}
@@ -86,9 +86,9 @@ func Up(ctx context.Context, f Options, out io.Writer) (err error) {
 }
 
 // choices gives the nodes machines only if they need them or publish ports. Behind the proxy, the user can call all their ports.
-func (f Options) choices(sys *system.System) suite.Choices {
-	c := suite.Choices{Variant: f.Variant, Command: "run", Bin: f.Bin, TokenFile: f.TokenFile, StepPause: watchPause, Standing: true}
-	if f.System != suite.OwnNode {
+func (f Options) choices(sys *system.System) launch.Choices {
+	c := launch.Choices{Variant: f.Variant, Command: "run", Bin: f.Bin, TokenFile: f.TokenFile, StepPause: watchPause, Standing: true}
+	if f.System != launch.OwnNode {
 		c.Command = "test " + f.Spelled(f.System)
 	}
 	if sys.NeedsMachines() == "" && !f.Publish {

@@ -9,14 +9,14 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/secret"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/secret"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runner/scenario"
 	"whitewater/scenarios"
 )
 
@@ -32,7 +32,7 @@ func IsScenario(text []byte) bool {
 }
 
 // Run tries the suite's system, and prints each row of the table as it comes. The verdict is pass if all that is described works.
-func Run(ctx context.Context, s *suite.Suite, out, warnings io.Writer) (check.Verdict, error) {
+func Run(ctx context.Context, s *launch.Suite, out, warnings io.Writer) (check.Verdict, error) {
 	catalogue, err := scenario.Catalogue(scenarios.Files)
 	if err != nil {
 		return "", err
@@ -66,7 +66,7 @@ func Run(ctx context.Context, s *suite.Suite, out, warnings io.Writer) (check.Ve
 }
 
 // try runs the system and reads what works. "refused" is true if a node rejects its command line.
-func try(ctx context.Context, s *suite.Suite, rows *printer, dir string, disks bool) (t Table, folder *runfolder.Folder, refused bool, err error) {
+func try(ctx context.Context, s *launch.Suite, rows *printer, dir string, disks bool) (t Table, folder *runfolder.Folder, refused bool, err error) {
 	p, err := Plan(s.System, disks)
 	if err != nil {
 		return nil, nil, false, err
@@ -78,7 +78,7 @@ func try(ctx context.Context, s *suite.Suite, rows *printer, dir string, disks b
 		t, folder, refused, err = try(ctx, s, rows, dir, false)
 		return t.WithoutDisks(need), folder, refused, err
 	}
-	if suite.IsUnfit(rejected) {
+	if launch.IsUnfit(rejected) {
 		return nil, nil, false, shell.Usage("%w", rejected)
 	}
 	if _, refused = errors.AsType[*cluster.SettingsError](rejected); rejected != nil && !refused {
@@ -88,7 +88,7 @@ func try(ctx context.Context, s *suite.Suite, rows *printer, dir string, disks b
 		return try(ctx, s, rows, dir+"-without-disks", false)
 	}
 	if !refused {
-		suite.WriteReport(&result, report.NewTerminal(rows.notes, report.Style{}))
+		launch.WriteReport(&result, terminal.NewTerminal(rows.notes, terminal.Style{}))
 	}
 	if folder, err = runfolder.Open(dir); err != nil {
 		return nil, nil, false, err

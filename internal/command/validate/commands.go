@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // testCommands returns a row for each test command of the run, and one if they are not enough for a verdict.

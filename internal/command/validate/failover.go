@@ -9,8 +9,8 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // failover compares the time from the loss of the leader to the next acknowledged write with the stated one.

@@ -6,12 +6,12 @@ import (
 	"os"
 	"slices"
 
+	"whitewater/internal/check"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 const rowPartition = "partition"

@@ -9,13 +9,13 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/check"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 func TestRead_VouchesForDataOnlyAfterTheFinalReads(t *testing.T) {

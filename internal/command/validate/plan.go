@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // The names of the steps that Read looks at.

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // run is what the folder of a survey holds.

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"whitewater/examples"
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 	"whitewater/scenarios"
 )
 

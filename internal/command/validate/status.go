@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // calm returns the states between the start of the nodes and the first fault.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"whitewater/internal/plan"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Result says whether an ability works.

@@ -8,7 +8,7 @@ import (
 	"net/http"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

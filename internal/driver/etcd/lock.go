@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Entry describes the driver.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 )
 
 // readyLine is the first line that a program writes. No operation is sent before it, so that a slow start does not use up the time limit of

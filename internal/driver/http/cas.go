@@ -3,9 +3,9 @@ package http
 import (
 	"context"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // readAndSwap makes an append, or a cas that expects a value in a store that compares revisions. It reads the key and writes it with a cas,

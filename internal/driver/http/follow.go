@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

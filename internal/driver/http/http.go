@@ -14,11 +14,11 @@ import (
 	"github.com/expr-lang/expr"
 	"github.com/expr-lang/expr/vm"
 
+	"whitewater/internal/base/named"
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/named"
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Entry describes the driver.

@@ -13,11 +13,11 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/vm"
 
+	"whitewater/internal/base/named"
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/named"
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // nameCreate is the name of the request for a cas on a key that must not exist.

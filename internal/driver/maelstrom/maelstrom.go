@@ -9,9 +9,9 @@ import (
 	"sync/atomic"
 
 	"whitewater/internal/driver"
+	"whitewater/internal/network/maelstrom"
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/maelstrom"
 )
 
 // Name is the name of the driver.

@@ -13,8 +13,8 @@ import (
 	"go.uber.org/goleak"
 
 	"whitewater/internal/driver/drivertest"
+	"whitewater/internal/network/maelstrom"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/maelstrom"
 )
 
 // maelstromNode is a node that answers each request with the body that respond returns; nil: not at all. It returns the URL for clients.

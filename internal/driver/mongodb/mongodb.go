@@ -16,7 +16,7 @@ import (
 	"go.mongodb.org/mongo-driver/v2/mongo/options"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
 )
 

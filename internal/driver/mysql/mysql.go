@@ -15,7 +15,7 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
 )
 

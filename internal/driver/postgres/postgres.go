@@ -12,9 +12,9 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"whitewater/internal/base/named"
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/named"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
 )
 

@@ -11,7 +11,7 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

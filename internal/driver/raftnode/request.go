@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"strconv"
 
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"time"
 
-	"whitewater/internal/driver/web"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/gomodule/redigo/redis"
 
+	"whitewater/internal/base/named"
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/named"
 )
 
 // Ask implements driver.Asker, for Redis and for Sentinel. The text is a command, with spaces between its words. The field "reply" has the

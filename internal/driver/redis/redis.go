@@ -13,10 +13,10 @@ import (
 
 	"github.com/gomodule/redigo/redis"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
+	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Entry describes the driver.

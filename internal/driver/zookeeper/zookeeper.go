@@ -16,8 +16,8 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/route"
-	"whitewater/internal/driver/web"
+	"whitewater/internal/network/route"
+	"whitewater/internal/network/web"
 	"whitewater/pkg/harness/load"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Aim is an action at a kind of request, and what a hunt has done with it.

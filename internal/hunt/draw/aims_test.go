@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"whitewater/internal/hunt/draw"
-	"whitewater/internal/request"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/network/request"
+	"whitewater/internal/system"
 )
 
 func TestAims_LeaveOutWhatIsUnfair(t *testing.T) {

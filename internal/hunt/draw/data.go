@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // sometimes returns one of the choices with a probability, and otherwise the zero value.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Drawer makes plans for one system.

@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // episode is a fault from its beginning to its end.

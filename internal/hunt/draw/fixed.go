@@ -5,7 +5,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // InFixed reports whether [Drawer.Fixed] draws a kind of fault.

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // The situations of [stage.Functions] that are not roles.

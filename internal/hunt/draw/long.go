@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestPlans_OutlastTheLongestTimeout(t *testing.T) {

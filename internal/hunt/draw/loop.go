@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 const (

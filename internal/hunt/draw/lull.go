@@ -4,7 +4,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // lull ends a plan with a fault at a peak of the load, after which the clients do almost nothing. The system must then recover by itself.

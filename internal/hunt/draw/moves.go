@@ -3,7 +3,7 @@ package draw
 import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // move is one kind of episode.

@@ -4,7 +4,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // pins keeps some clients at a node in trouble. By themselves they would leave it, and nobody would see its answers.

@@ -6,16 +6,16 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 const (

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"whitewater/internal/hunt/draw"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/request"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func orders(t *testing.T) *system.System {

@@ -9,7 +9,7 @@ import (
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // takeDown ends nodes by a kill, a clean stop or a power loss.

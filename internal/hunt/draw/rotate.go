@@ -6,7 +6,7 @@ import (
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // movesUnderRotation returns the moves of a plan that rotates: cuts alone, or also one of the moves that can make a node forget.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // hasVoters reports whether nodes of a system can stand in for each other, and faults may hit each of these.

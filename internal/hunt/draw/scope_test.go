@@ -14,7 +14,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 const member = `command: [db], ports: [client], status: [{url: "http://${listen.client}", leader: leads, term: term, commit: commit}]`

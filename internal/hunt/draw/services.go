@@ -6,7 +6,7 @@ import (
 
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // oneNode selects any one node that is not spared.

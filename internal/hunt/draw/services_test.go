@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"testing"
 
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func TestPlans_AimAtServicesAndCountNoMajority(t *testing.T) {

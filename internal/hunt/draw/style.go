@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // style is what stays the same throughout a plan.

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // wait adds what happens between two changes. "begun" is the episode that has just begun; nil: one has ended.

@@ -3,8 +3,8 @@ package huntfolder
 import (
 	"slices"
 
+	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // setAside takes the failures that showed only under the instruments out of the verdict, and makes their runs unknown. It returns the

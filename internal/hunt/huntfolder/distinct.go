@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // distinct returns one record for each run number, in the order of At, with New counted over all of them. Of the records of a run that

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // doubts returns every reason why a hunt would not pass even without failures.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 func must[T any](value T, err error) T {

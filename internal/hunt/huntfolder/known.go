@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // Patterns are the regular expressions for the failures that the user knows.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 func merge(t *testing.T, inputs ...*Folder) *Folder {

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"whitewater/internal/request"
+	"whitewater/internal/check"
+	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // Format is the version of the folders that this harness writes. It rises when an older harness would misread a folder.

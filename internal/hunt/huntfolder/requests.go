@@ -1,8 +1,8 @@
 package huntfolder
 
 import (
-	"whitewater/internal/request"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
+	"whitewater/internal/network/request"
 )
 
 // Attempts is what has become of one action at one request.

@@ -10,7 +10,7 @@ import (
 	"io/fs"
 	"os"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // Add records a run. It syncs the file only for a failed run.

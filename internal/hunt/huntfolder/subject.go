@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // Files has a digest of the contents of each program and file of a system, by name.

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"whitewater/internal/request"
+	"whitewater/internal/check"
+	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // Summary is what the runs of a hunt show together.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 func TestSummary_Verdict(t *testing.T) {

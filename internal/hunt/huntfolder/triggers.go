@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/request"
+	"whitewater/internal/network/request"
 )
 
 // Crash begins the cause of a crash.

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/check"
 )
 
 // maxPrinted limits the failures, and the known ones, in a terminal.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func TestPage_FunctionsOfAllShards(t *testing.T) {

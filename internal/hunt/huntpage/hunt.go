@@ -12,9 +12,9 @@ import (
 	"time"
 	"unicode"
 
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/shell"
-	"whitewater/pkg/harness/check"
 )
 
 const (

@@ -10,18 +10,18 @@ import (
 
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/pkg/harness/report"
+	"whitewater/internal/report/terminal"
 )
 
 // Line shows a hunt on a terminal, as one line that changes. Any other output gets a new line every minute.
 type Line struct {
 	out   io.Writer
-	style report.Style
+	style terminal.Style
 	mu    sync.Mutex // guards out
 }
 
 // NewLine returns a line that shows nothing yet.
-func NewLine(out io.Writer, style report.Style) *Line { return &Line{out: out, style: style} }
+func NewLine(out io.Writer, style terminal.Style) *Line { return &Line{out: out, style: style} }
 
 // Follow shows the progress until stop is called.
 func (l *Line) Follow(progress func() hunt.Progress) (stop func()) {

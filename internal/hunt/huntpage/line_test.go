@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/hunt"
-	"whitewater/pkg/harness/report"
+	"whitewater/internal/report/terminal"
 )
 
 func TestLine_SaysWhatTheHuntDoes(t *testing.T) {
@@ -19,7 +19,7 @@ func TestLine_SaysWhatTheHuntDoes(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var out strings.Builder
-			stop := NewLine(&out, report.Style{}).Follow(func() hunt.Progress { return p })
+			stop := NewLine(&out, terminal.Style{}).Follow(func() hunt.Progress { return p })
 			<-time.After(time.Minute + time.Second)
 			stop()
 			if !strings.HasSuffix(out.String(), want) {

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/request"
+	"whitewater/internal/network/request"
+	"whitewater/internal/report/page"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/page"
 )
 
 // The longest lists on the page.

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func must[T any](value T, err error) T {

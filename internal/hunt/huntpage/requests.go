@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/request"
+	"whitewater/internal/network/request"
 )
 
 // maxRequests limits the rows of the table of requests.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/request"
+	"whitewater/internal/network/request"
 )
 
 func TestPage_BoundsTheRequests(t *testing.T) {

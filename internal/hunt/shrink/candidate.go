@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // candidate is a plan in the form in which it is reduced.

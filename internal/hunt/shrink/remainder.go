@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // keeping returns the candidate with only some of its episodes. These must still last as long, and meet nodes in the same roles.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/request"
+	"whitewater/internal/network/request"
 )
 
 // A step waits so long for its request while the lists are halved, and so long in the end, when it must also hit on a busy machine.

@@ -12,9 +12,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/request"
 )
 
 // manyRequests has the request r0 in the first start, and r1 to r90 in three steps that begin with a follow-up.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/pkg/harness/check"
 )
 
 // Progress counts the runs in the shards' folders while they grow.

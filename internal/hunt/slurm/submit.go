@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"whitewater/internal/shell"
+	"whitewater/internal/base/shell"
 )
 
 const (

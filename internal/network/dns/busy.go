@@ -5,7 +5,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"whitewater/internal/descriptor"
+	"whitewater/internal/base/descriptor"
 )
 
 // IsBusy reports whether a query waits for its reply. It looks at the stations in the order in which a query passes them.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/instrument/skip"
 	"whitewater/internal/network"
-	"whitewater/internal/request"
-	"whitewater/internal/skip"
+	"whitewater/internal/network/request"
 )
 
 // This file tells a skip what is under way between the nodes. The timers by which TCP repeats a segment keep the true time.

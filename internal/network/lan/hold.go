@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 )
 
 const (

@@ -12,8 +12,8 @@ import (
 	"sync/atomic"
 
 	"whitewater/internal/network"
-	"whitewater/internal/request/trap"
-	"whitewater/internal/request/watch"
+	"whitewater/internal/network/request/trap"
+	"whitewater/internal/network/request/watch"
 )
 
 // MaxNodes is the number of nodes that fit into the subnet.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 )
 
 // This file does to a connection what a fault at a request means. hold.go has the faults that make something wait.

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
-	"whitewater/internal/request/watch"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
+	"whitewater/internal/network/request/watch"
 )
 
 // shop is an HTTP server on n2, and its client on n1. The server echoes the body.

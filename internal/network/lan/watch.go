@@ -1,8 +1,8 @@
 package lan
 
 import (
-	"whitewater/internal/request"
-	"whitewater/internal/request/watch"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/watch"
 )
 
 // Watch shows the segments between the nodes to a watcher from now on.

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"whitewater/internal/procmaps"
+	"whitewater/internal/instrument/procmaps"
 )
 
 // descriptors calls visit for each open descriptor of the processes, with its path in /proc and its target.

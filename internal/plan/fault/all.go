@@ -1,9 +1,9 @@
 package fault
 
 import (
+	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	message "whitewater/pkg/chaos/fault"
-	"whitewater/pkg/harness/check"
 )
 
 // All returns an empty value of every fault. Their order decides which plan a hunt draws from a seed.

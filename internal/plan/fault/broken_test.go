@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/fault"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
 )
 
 const storeFile = `

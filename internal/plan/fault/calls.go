@@ -8,10 +8,10 @@ import (
 
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/stream"
 	toxics "whitewater/pkg/chaos/toxic"
-	"whitewater/pkg/harness/system"
 )
 
 // cutLink separates a caller from one service, while both reach all others. Often only the replies are lost.

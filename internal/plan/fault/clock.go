@@ -4,14 +4,14 @@ import (
 	"context"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // onClocks is embedded in faults that change the clocks of nodes.

@@ -4,14 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"whitewater/internal/clock"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/clock"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 // Drift makes all clocks and timers of nodes run fast or slow. After a heal they keep what they have gained or lost.

@@ -11,8 +11,8 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"whitewater/cmd/cmdtest"
-	"whitewater/internal/image"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
 )
 
 // In shopFile, api listens only at the address of its host name. front prints what its first address and its name lead to.

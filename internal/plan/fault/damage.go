@@ -7,12 +7,12 @@ import (
 	"path"
 	"slices"
 
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/fault/damage"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Damage harms one file of each of some nodes that are down. A node counts as damaged until it joins again without its data.

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Disk makes the disks of nodes fail.
@@ -71,18 +71,18 @@ func (d *Disk) Validate(v stage.Value) {
 	if d.Error != "" {
 		yamlfile.OneOf(v.At("error").Value, "operation that can fail", d.Error, []string{errorSync, errorWrite, errorBoth, errorWriteBack})
 	}
-	if d.Error == "" && d.fault() == (diskfault.Fault{}) {
+	if d.Error == "" && d.fault() == (disk.Fault{}) {
 		v.Wrong("names no fault: add slow, hang, error, space or lost_syncs")
 	}
 }
 
-func (d *Disk) fault() diskfault.Fault {
-	f := diskfault.Fault{
+func (d *Disk) fault() disk.Fault {
+	f := disk.Fault{
 		SyncDelay: time.Duration(d.Slow), SyncLost: d.LostSyncs, WriteBackError: d.Error == errorWriteBack,
 		SyncError: d.Error == errorSync || d.Error == errorBoth, WriteError: d.Error == errorWrite || d.Error == errorBoth,
 	}
 	if d.Hang {
-		f.SyncDelay = diskfault.Forever
+		f.SyncDelay = disk.Forever
 	}
 	if d.Space != nil {
 		f.Full, f.Space = true, *d.Space
@@ -128,7 +128,7 @@ func (d *Disk) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 	for _, n := range e.Nodes {
 		e.Erred[n] = s.Cluster.SeenBy(n).DiskError
 	}
-	if err := s.Cluster.SetDisk(e.Nodes, diskfault.Fault{}); err != nil {
+	if err := s.Cluster.SetDisk(e.Nodes, disk.Fault{}); err != nil {
 		return err
 	}
 	if !d.fault().Fails() || e.Effect[stage.EffectHits] == 0 {

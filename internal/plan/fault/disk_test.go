@@ -4,14 +4,14 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/disk"
 )
 
 func TestDisk_Fault(t *testing.T) {
-	for keys, want := range map[string]diskfault.Fault{
+	for keys, want := range map[string]disk.Fault{
 		"slow: 200ms":        {SyncDelay: 200 * time.Millisecond},
-		"hang: true":         {SyncDelay: diskfault.Forever},
+		"hang: true":         {SyncDelay: disk.Forever},
 		"error: sync":        {SyncError: true},
 		"error: write":       {WriteError: true},
 		"error: both":        {SyncError: true, WriteError: true},

@@ -10,15 +10,15 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Failpoint waits until a node makes a certain system call or enters a function, and then crashes the node, or makes the call hang or fail.
@@ -127,7 +127,7 @@ func (f *Failpoint) Validate(v stage.Value) {
 }
 
 func (f *Failpoint) validateCall(v stage.Value) {
-	yamlfile.OneOf(v.At("call").Value, "call", f.Call, diskfault.Calls())
+	yamlfile.OneOf(v.At("call").Value, "call", f.Call, disk.Calls())
 	if _, err := path.Match(f.File, ""); err != nil || path.IsAbs(f.File) || path.Clean(f.File) != f.File {
 		v.At("file").Wrong(`%q: write a pattern of paths in the data directory, such as "log/*.wal", or "." for the directory itself`, f.File)
 	}
@@ -148,13 +148,13 @@ func (f *Failpoint) firstNodes(sys *system.System, size int) []string {
 	return nodes
 }
 
-func (f *Failpoint) armed() diskfault.Failpoint {
-	effects := map[string]diskfault.Effect{check.ThenStall: diskfault.Stall, check.ThenError: diskfault.Fail}
-	return diskfault.Failpoint{Call: f.Call, File: f.File, Nth: f.Nth, After: f.After, Then: cmp.Or(effects[f.Then], diskfault.Freeze)}
+func (f *Failpoint) armed() disk.Failpoint {
+	effects := map[string]disk.Effect{check.ThenStall: disk.Stall, check.ThenError: disk.Fail}
+	return disk.Failpoint{Call: f.Call, File: f.File, Nth: f.Nth, After: f.After, Then: cmp.Or(effects[f.Then], disk.Freeze)}
 }
 
 // draw is that of [Power]; nil if the power does not fail.
-func (f *Failpoint) draw(random *rand.Rand) func() (diskfault.Outcome, uint64) {
+func (f *Failpoint) draw(random *rand.Rand) func() (disk.Outcome, uint64) {
 	if f.Then != check.FaultPower {
 		return nil
 	}
@@ -255,7 +255,7 @@ func those(s *stage.Stage, nodes []string, are stage.Candidates) []string {
 }
 
 // restart starts the nodes, and waits until they are ready or held. A deadline does not end it, because they would then count as down.
-func (f *Failpoint) restart(ctx context.Context, s *stage.Stage, trap *diskfault.Trap, nodes []string) error {
+func (f *Failpoint) restart(ctx context.Context, s *stage.Stage, trap *disk.Trap, nodes []string) error {
 	starting, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	defer context.AfterFunc(ctx, func() {
@@ -275,7 +275,7 @@ func (f *Failpoint) restart(ctx context.Context, s *stage.Stage, trap *diskfault
 }
 
 // act carries out the action on one node after the other, until the point is reached.
-func (f *Failpoint) act(ctx context.Context, s *stage.Stage, trap *diskfault.Trap, nodes []string) error {
+func (f *Failpoint) act(ctx context.Context, s *stage.Stage, trap *disk.Trap, nodes []string) error {
 	ctx, cancel := trap.Until(ctx)
 	defer cancel()
 	for _, n := range nodes {
@@ -289,7 +289,7 @@ func (f *Failpoint) act(ctx context.Context, s *stage.Stage, trap *diskfault.Tra
 }
 
 // crash ends the frozen nodes, even if the context has ended.
-func (f *Failpoint) crash(ctx context.Context, s *stage.Stage, st stage.Step, nodes []string, hit diskfault.Hit) error {
+func (f *Failpoint) crash(ctx context.Context, s *stage.Stage, st stage.Step, nodes []string, hit disk.Hit) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.System.Patience())
 	defer cancel()
 	e, err := f.enter(ctx, s, f, st, nodes, nodes[hit.Disk], hit)
@@ -323,7 +323,7 @@ func (f *Failpoint) enterFirst(ctx context.Context, s *stage.Stage, st stage.Ste
 }
 
 // enter begins the fault in the ledger, at the time of the hit. "first" is the node that has reached the point.
-func (f *Failpoint) enter(ctx context.Context, s *stage.Stage, as stage.Fault, st stage.Step, nodes []string, first string, hit diskfault.Hit) (*stage.Entry, error) {
+func (f *Failpoint) enter(ctx context.Context, s *stage.Stage, as stage.Fault, st stage.Step, nodes []string, first string, hit disk.Hit) (*stage.Entry, error) {
 	e, err := s.Begin(ctx, as, st, stage.Target{Text: f.Point().String(), Nodes: nodes})
 	if err != nil {
 		return nil, err
@@ -337,7 +337,7 @@ func (f *Failpoint) enter(ctx context.Context, s *stage.Stage, as stage.Fault, s
 	return e, nil
 }
 
-func enterCrash(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Loss) {
+func enterCrash(s *stage.Stage, e *stage.Entry, losses map[string]disk.Loss) {
 	for node, loss := range losses {
 		loss.Unused = false // the crash may have come before the first write
 		losses[node] = loss
@@ -349,10 +349,10 @@ func enterCrash(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Loss
 // sprung is a failpoint that has stalled or failed a call in a run.
 type sprung struct {
 	*Failpoint
-	trap *diskfault.Trap
+	trap *disk.Trap
 }
 
-func (f sprung) begin(ctx context.Context, s *stage.Stage, st stage.Step, armed []string, hit diskfault.Hit) error {
+func (f sprung) begin(ctx context.Context, s *stage.Stage, st stage.Step, armed []string, hit disk.Hit) error {
 	node := armed[hit.Disk]
 	e, err := f.enter(ctx, s, f, st, []string{node}, node, hit)
 	if err != nil {

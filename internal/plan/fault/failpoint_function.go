@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 func (f *Failpoint) validateFunction(v stage.Value) {

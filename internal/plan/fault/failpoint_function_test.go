@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
 )
 
 func TestFailpoint_AtFunctions(t *testing.T) {

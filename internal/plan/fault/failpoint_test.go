@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 )
 
 func parseSteps(steps string) (*scenario.Scenario, error) {

@@ -12,11 +12,11 @@ import (
 	"syscall"
 	"testing"
 
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/page"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/view"
+	"whitewater/internal/check"
+	"whitewater/internal/report/page"
+	"whitewater/internal/report/view"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 )
 
 // suffer gives the store a flaw, before it serves.

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/system"
 )
 
 // Heal ends a fault. Its value is the name of the step that began it, or HealAll.

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // onLinks is embedded in faults that the network carries out.

@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // parsed returns the fault of a step, such as "kill: n1".

@@ -7,11 +7,11 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	message "whitewater/pkg/chaos/fault"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Message is a fault of single messages: drop, delay and the other types of package chaos/fault.

@@ -3,10 +3,10 @@ package fault
 import (
 	"testing"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
 )
 
 func twoPorts() []cluster.Link {

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
 )
 
 // Partition cuts the links between groups of nodes. Nodes in none of them keep all their links.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
 )
 
 // ofParts is a fault that hits single processes of nodes.

@@ -6,13 +6,13 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Pause stops processes with SIGSTOP.

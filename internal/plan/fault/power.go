@@ -11,15 +11,15 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Power simulates a loss of power: it kills processes, and what they had not synced to disk is lost.
@@ -81,18 +81,18 @@ func (p *Power) Validate(v stage.Value) {
 
 func validateKeep(v stage.Value, keep yamlfile.Words) {
 	for _, word := range keep {
-		yamlfile.OneOf(v.Value, "outcome", diskfault.Outcome(word), append(diskfault.Outcomes(), keepAny))
+		yamlfile.OneOf(v.Value, "outcome", disk.Outcome(word), append(disk.Outcomes(), keepAny))
 	}
 }
 
 // draw returns a function that draws the outcome for one node after the other.
-func (p *Power) draw(random *rand.Rand) func() (diskfault.Outcome, uint64) {
-	return func() (diskfault.Outcome, uint64) {
+func (p *Power) draw(random *rand.Rand) func() (disk.Outcome, uint64) {
+	return func() (disk.Outcome, uint64) {
 		if len(p.Keep) == 0 {
-			return diskfault.KeepNothing, 0
+			return disk.KeepNothing, 0
 		}
-		outcome := diskfault.Outcome(p.Keep[random.IntN(len(p.Keep))])
-		if all := diskfault.Outcomes(); outcome == keepAny {
+		outcome := disk.Outcome(p.Keep[random.IntN(len(p.Keep))])
+		if all := disk.Outcomes(); outcome == keepAny {
 			outcome = all[random.IntN(len(all))]
 		}
 		return outcome, random.Uint64()
@@ -140,7 +140,7 @@ func (p *Power) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 }
 
 // enterLosses records what the nodes of a fault have lost.
-func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Loss) {
+func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]disk.Loss) {
 	if s.Lenient {
 		forgiveUnused(e, losses)
 	}
@@ -158,7 +158,7 @@ func enterLosses(s *stage.Stage, e *stage.Entry, losses map[string]diskfault.Los
 
 // forgiveUnused lifts the doubt about nodes that have written nothing, because a drawn plan cannot know when they will. If all are such
 // nodes, the fault had no effect.
-func forgiveUnused(e *stage.Entry, losses map[string]diskfault.Loss) {
+func forgiveUnused(e *stage.Entry, losses map[string]disk.Loss) {
 	unused := 0
 	for _, node := range slices.Sorted(maps.Keys(losses)) {
 		if loss := losses[node]; loss.Unused && loss.Bytes == 0 && len(loss.Outside)+len(loss.NotObserved) == 0 {
@@ -173,10 +173,10 @@ func forgiveUnused(e *stage.Entry, losses map[string]diskfault.Loss) {
 }
 
 // describeLoss adds each thing that a node lost to a fault.
-func describeLoss(e *stage.Entry, node string, loss diskfault.Loss) {
+func describeLoss(e *stage.Entry, node string, loss disk.Loss) {
 	const most = 50
 	for _, c := range loss.Changes[:min(most, len(loss.Changes))] {
-		if loss.Outcome != diskfault.KeepNothing && loss.Outcome != "" {
+		if loss.Outcome != disk.KeepNothing && loss.Outcome != "" {
 			c.What += " (keep: " + string(loss.Outcome) + ")"
 		}
 		change := check.FileChange{Node: node, File: c.Path, Change: c.What}
@@ -188,7 +188,7 @@ func describeLoss(e *stage.Entry, node string, loss diskfault.Loss) {
 }
 
 // doubtLoss says why a node's surviving a power loss would prove nothing. It returns nil if there is no such reason.
-func doubtLoss(node string, loss diskfault.Loss) error {
+func doubtLoss(node string, loss disk.Loss) error {
 	const remedy = "in the system file, make the program keep its data in ${data} or, in an image, in a volume; a service without data needs data: false"
 	switch outside := strings.Join(loss.Outside, ", "); {
 	case len(loss.NotObserved) > 0:

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 func TestPower_DrawsOutcomes(t *testing.T) {
@@ -17,7 +17,7 @@ func TestPower_DrawsOutcomes(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := parsed[*Power](t, string(written))
-		draw, drawn := p.draw(rand.New(rand.NewPCG(1, 1))), map[diskfault.Outcome]bool{}
+		draw, drawn := p.draw(rand.New(rand.NewPCG(1, 1))), map[disk.Outcome]bool{}
 		for range 100 {
 			outcome, _ := draw()
 			drawn[outcome] = true
@@ -29,7 +29,7 @@ func TestPower_DrawsOutcomes(t *testing.T) {
 }
 
 func TestDoubtLoss(t *testing.T) {
-	for want, loss := range map[string]diskfault.Loss{
+	for want, loss := range map[string]disk.Loss{
 		"has written no file": {Unused: true},
 		"writes to /n1/db":    {Outside: []string{"/n1/db"}},
 		"32-bit":              {NotObserved: []string{"32-bit calls"}},
@@ -38,21 +38,21 @@ func TestDoubtLoss(t *testing.T) {
 			t.Errorf("%+v: %v", loss, err)
 		}
 	}
-	if err := doubtLoss("n1", diskfault.Loss{}); err != nil {
+	if err := doubtLoss("n1", disk.Loss{}); err != nil {
 		t.Errorf("a node that had synced everything: %v", err)
 	}
 }
 
 func TestForgiveUnused(t *testing.T) {
 	for name, c := range map[string]struct {
-		other           diskfault.Loss
+		other           disk.Loss
 		effect, doubted bool
 	}{
-		"nobody wrote":      {diskfault.Loss{Unused: true}, false, false},
-		"one wrote":         {diskfault.Loss{}, true, false},
-		"one wrote outside": {diskfault.Loss{Unused: true, Outside: []string{"/db"}}, true, true},
+		"nobody wrote":      {disk.Loss{Unused: true}, false, false},
+		"one wrote":         {disk.Loss{}, true, false},
+		"one wrote outside": {disk.Loss{Unused: true, Outside: []string{"/db"}}, true, true},
 	} {
-		e, losses := &stage.Entry{}, map[string]diskfault.Loss{"n1": {Unused: true}, "n2": c.other}
+		e, losses := &stage.Entry{}, map[string]disk.Loss{"n1": {Unused: true}, "n2": c.other}
 		e.MinEffect = map[string]float64{}
 		forgiveUnused(e, losses)
 		if doubt := doubtLoss("n2", losses["n2"]); e.HadEffect() != c.effect || (doubt != nil) != c.doubted || doubtLoss("n1", losses["n1"]) != nil {

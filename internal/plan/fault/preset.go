@@ -3,10 +3,10 @@ package fault
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
 )
 
 // Preset is the name of a preset of the proxy. Its faults are added to every link.

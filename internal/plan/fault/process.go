@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
 )
 
 // endsProcess is embedded in faults that end processes. The nodes stay down until they are restarted.

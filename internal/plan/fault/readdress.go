@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // effectAddresses counts the addresses that have changed.

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	message "whitewater/pkg/chaos/fault"
-	"whitewater/pkg/harness/system"
 )
 
 // Release sends the messages that a hold fault has kept. Its value is the name of the `hold` step. The fault stays active.

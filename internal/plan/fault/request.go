@@ -7,14 +7,14 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Request waits for one request between machines, and makes it go wrong.

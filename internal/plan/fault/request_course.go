@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // strikePoll is the time between two looks at the strikes. A request waits in the switch until its node has been killed or paused.

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // This file has the faults at the requests of a first start, which the cluster carries out before any step.

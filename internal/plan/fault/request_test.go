@@ -8,7 +8,7 @@ import (
 
 	"whitewater/cmd/cmdtest"
 	"whitewater/internal/driver/drivertest"
-	"whitewater/internal/image/imagetest"
+	"whitewater/internal/system/image/imagetest"
 )
 
 func TestRequest_KillsAndPauses(t *testing.T) {

@@ -7,15 +7,15 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/request"
-	"whitewater/internal/request/trap"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // MaxRequests is the most faults in one list.

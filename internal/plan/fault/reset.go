@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/system"
 )
 
 // Reset resets the open connections of links.

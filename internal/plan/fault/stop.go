@@ -3,9 +3,9 @@ package fault
 import (
 	"context"
 
+	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Stop ends processes with SIGTERM.

@@ -9,15 +9,15 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/sleep"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/stream"
 	toxics "whitewater/pkg/chaos/toxic"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Toxic adds a toxic to links. It acts on bytes or, between machines, on packets.

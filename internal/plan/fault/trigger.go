@@ -6,14 +6,14 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/network"
-	"whitewater/internal/network/proxy"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Trigger acts on links when a matching message passes.

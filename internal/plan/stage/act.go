@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/call"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster/action"
+	"whitewater/internal/system"
 )
 
 // retryPause is the time between two attempts of a call.
@@ -32,7 +32,7 @@ type Acted struct {
 }
 
 // Refusal is an answer that the system file marks as `refused`.
-type Refusal = call.Refusal
+type Refusal = action.Refusal
 
 // Act carries out an action. Each call is repeated until it succeeds, the system refuses it, or the context ends. The error is a
 // [*Refusal] only if no earlier attempt can have taken effect. If no leader is known,

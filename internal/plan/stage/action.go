@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
 )
 
 // Keyed is a value that a scenario file has under a key of its own: an [Action] or a [Reaction]. Its exported fields are plain data.

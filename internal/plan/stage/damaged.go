@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // Damaged returns the nodes that have a damaged file. They may refuse to start, exit, or stay behind.

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
 

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
 

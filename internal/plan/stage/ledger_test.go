@@ -3,9 +3,9 @@ package stage
 import (
 	"testing"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
 	"whitewater/pkg/chaos"
-	"whitewater/pkg/harness/cluster"
 )
 
 // endedBy is a fault of which only its ending matters.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 // Pausable is load that steps can hold back.

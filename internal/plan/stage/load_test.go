@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 // steadyDrivers are refused until a moment, and then served at a rate.

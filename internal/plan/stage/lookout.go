@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 	"whitewater/pkg/harness/record"
 )
 

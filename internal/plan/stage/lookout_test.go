@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/network"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
 )
 
 // Even the shortest fault of links gets a look, other faults get none, and a way is recorded once for each fault.

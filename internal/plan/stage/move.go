@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Move is one way in which a hunt draws a fault.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/pkg/harness/record"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // ProcessAction is an action whose step can have the key `process`.

@@ -3,7 +3,7 @@ package stage
 import (
 	"strings"
 
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/check"
 )
 
 // Progress is the current state of a run.

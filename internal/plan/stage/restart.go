@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/cluster"
 )
 
 // NotRestarted is the error of a process that was started again and did not become ready. If nothing else can have hindered it, it wraps

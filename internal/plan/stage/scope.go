@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"whitewater/internal/plan/selector"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Scope is the part of a system at which a drawn plan aims.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/sleep"
 	"whitewater/pkg/harness/record"
 )
 

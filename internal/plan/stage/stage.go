@@ -11,14 +11,14 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/network/proxy"
+	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/proxy"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/observe"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
 )
 
 // Stage is a running cluster. System, Cluster and Log are required.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/selector"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Value is a value in a scenario file.

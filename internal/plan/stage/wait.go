@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 // Late means that something did not happen in time.

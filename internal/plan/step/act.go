@@ -3,10 +3,10 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Act carries out an action of the system's file on each of the nodes in turn.

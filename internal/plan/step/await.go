@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Await waits for each of its conditions in turn. Counts start at the last step that changed something (see stage.Mark).

@@ -8,10 +8,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
 )
 
 // conditions lists the conditions that depend on the state of the nodes, in the order in which they are awaited. The parameter "since" is

@@ -10,9 +10,9 @@ import (
 	"regexp"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/sleep"
 )
 
 // maxLine is how many bytes of a line are matched, and how many are read from a file at once.

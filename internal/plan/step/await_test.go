@@ -6,9 +6,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/selector"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
 )
 
 func awaitOf(t *testing.T, text string) *Await {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/sleep"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
 )
 
 // poll is the time between two looks at something that announces no change.

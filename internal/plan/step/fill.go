@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/sleep"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/system"
 )
 
 // Fill writes keys that the load does not use, so that snapshots become larger.

@@ -3,9 +3,9 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Load changes how much the clients do.

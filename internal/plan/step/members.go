@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Members changes the members, all at once if the system can. The step ends when the change is complete.

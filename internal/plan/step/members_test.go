@@ -3,8 +3,8 @@ package step
 import (
 	"testing"
 
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/observe"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/observe"
 )
 
 // configured returns the view of a node with this configuration.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Pin makes the first clients use a single node, such as a leader that is cut off.

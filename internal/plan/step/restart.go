@@ -3,9 +3,9 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Restart starts nodes again on their old directories. A process that runs is killed first.

@@ -3,8 +3,8 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
 )
 
 // Resume lets paused processes continue with SIGCONT.

@@ -6,11 +6,11 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // Skip lets time pass for all programs, and skips the idle part of it.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Snapshot makes nodes take a snapshot now.

@@ -3,9 +3,9 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Start starts nodes without data: spares, and nodes that have been wiped. They wait until they are added as members. If the

@@ -4,12 +4,12 @@ import (
 	"context"
 	"time"
 
+	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
+	"whitewater/internal/system"
 )
 
 // Survey lists the functions that nodes call for a while.

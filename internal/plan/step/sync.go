@@ -3,9 +3,9 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Sync writes all data of nodes to disk. Linux does this by itself after half a minute, and so does the simulated disk. This step

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
 )
 
 // isWrong and isStall distinguish the two types of failure of a transfer. A busy machine can cause only the second.

@@ -3,9 +3,9 @@ package step
 import (
 	"context"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/plan/stage"
-	"whitewater/pkg/harness/cluster"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/system"
 )
 
 // Wipe deletes the data directories of nodes that are down.

@@ -27,14 +27,5 @@
 //
 // Lock order: Link.mu, conn.mu, then the locks of events, faults and triggers.
 //
-// # Files
-//
-//	accept and close connections     listen.go, link.go, conn.go, end.go
-//	move data                        pump.go, byteflow.go, frameflow.go, batch.go
-//	receive a message                receive.go, message.go, triggers.go
-//	drop, delay, copy or forward it  dropdelay.go
-//	queues of waiting messages       delayed.go, held.go
-//	partitions and toxics            partition.go, package toxic
-//
 // An Observer sees each frame as its sender sent it, before any fault. The package does not know what the messages mean.
 package link

@@ -2,14 +2,14 @@
 // the messages.
 //
 // In: the frames on the msgpack-rpc links of a chaos.Server (Witness is a link.Observer). Out: findings, for GET /witness and
-// Options.Found, and counts for /metrics. Each rule has a file:
+// Options.Found, and counts for /metrics. The rules:
 //
-//   - one_leader.go: a term has one leader.
-//   - one_vote.go: a node votes for one candidate in a term, also after a restart.
-//   - terms.go: the term of a node never decreases.
-//   - entries.go: entries with the same index and term are equal.
-//   - leader_commit.go: LeaderCommit never decreases on one connection in one term.
-//   - heartbeats.go: no connection carries more than ten heartbeats in any second.
+//   - A term has one leader.
+//   - A node votes for one candidate in a term, also after a restart.
+//   - The term of a node never decreases.
+//   - Entries with the same index and term are equal.
+//   - LeaderCommit never decreases on one connection in one term.
+//   - No connection carries more than ten heartbeats in any second.
 //
 // # Invariants
 //

@@ -1,5 +1,7 @@
 // Package check judges recorded runs: did the cluster keep the promises of Raft and of its key-value store?
 //
+// A new user needs it only to compare the [Verdict] of a result. Its types are aliases of [whitewater/internal/check].
+//
 // [Judge] takes a [Run], which holds everything recorded about one run of a scenario: the clients' history, the nodes' event logs,
 // samples of their metrics, what the proxy saw, the faults and the final logs. It returns one [Finding] for each [Check] that applies to
 // the run; see [All] and [Keyless].

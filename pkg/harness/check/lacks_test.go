@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/check"
-	"whitewater/pkg/harness/system"
-	"whitewater/pkg/harness/yamlfile"
 )
 
 // A check that the system makes impossible names a key that system files have.

@@ -1,16 +1,14 @@
 package cluster
 
 import (
-	"cmp"
-
-	"whitewater/internal/host"
-	"whitewater/internal/host/local"
-	"whitewater/pkg/harness/diskfault"
-	"whitewater/pkg/harness/system"
+	"whitewater/internal/cluster/host"
+	"whitewater/internal/cluster/host/local"
+	"whitewater/internal/instrument/disk"
+	"whitewater/internal/system"
 )
 
-// Deprecated: Use [diskfault.Loss].
-type Cut = diskfault.Loss
+// Deprecated: Use [disk.Loss].
+type Cut = disk.Loss
 
 // Command is a program to start.
 type Command = host.Command
@@ -43,19 +41,3 @@ func Damage(c *Cluster, id string, harm func(dir string) (file string, err error
 
 // Deprecated: Use [Cluster.Failpoints].
 func FailpointsOf(c *Cluster) Failpoints { return c.Failpoints() }
-
-// MaxCommit returns the highest commit index that a node has now.
-//
-// Deprecated: Use Snapshot.Committed, which does not fall when nodes restart.
-func (s Snapshot) MaxCommit() uint64 {
-	var index uint64
-	for _, v := range s.Views {
-		index = max(index, v.Commit)
-	}
-	return index
-}
-
-// first returns n1's port of this name. It also reads the deprecated fields.
-func (p Ports) first(name string) int {
-	return cmp.Or(p.Nodes[name], map[string]int{"rpc": p.RPC, "http": p.HTTP}[name])
-}

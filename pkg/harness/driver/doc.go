@@ -1,3 +1,4 @@
-// Package driver connects the clients of package load to systems. [New] returns the driver that a [Spec] names. The drivers are packages
-// below internal/driver, and table.go lists them.
+// Package driver returns the built-in driver that a system file names.
+//
+// A new user does not need it. It keeps the names of earlier releases, as aliases of [whitewater/internal/driver/registry].
 package driver

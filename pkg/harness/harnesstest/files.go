@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"whitewater/examples"
+	"whitewater/internal/driver/registry"
+	"whitewater/internal/launch"
 	"whitewater/internal/plan"
-	"whitewater/internal/suite"
+	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 	"whitewater/internal/workload"
-	"whitewater/pkg/harness/driver"
-	"whitewater/pkg/harness/scenario"
-	"whitewater/pkg/harness/system"
 	"whitewater/scenarios"
 )
 
@@ -43,24 +43,24 @@ func (o Options) system() (*system.System, error) {
 }
 
 // scenario returns the scenario with a workload that the clients can carry out.
-func (o Options) scenario(sys *system.System) (suite.Scenario, error) {
+func (o Options) scenario(sys *system.System) (launch.Scenario, error) {
 	file, text, builtIn, err := read("scenario", plan.CurrentName(o.Scenario), scenarios.Files)
 	if err != nil {
-		return suite.Scenario{}, err
+		return launch.Scenario{}, err
 	}
 	s, err := scenario.Parse(file, text)
 	if err != nil {
-		return suite.Scenario{}, err
+		return launch.Scenario{}, err
 	}
 	name, kinds := cmp.Or(o.Workload, s.Load.Workload), sys.Client.Kinds()
 	if o.Driver != nil {
 		kinds = workload.Offered(o.Driver)
-	} else if sys.Client.Driver == driver.NameGo {
-		return suite.Scenario{}, fmt.Errorf("the system file of %s says driver: %s, so Options.Driver must be set", sys.Name, driver.NameGo)
+	} else if sys.Client.Driver == registry.NameGo {
+		return launch.Scenario{}, fmt.Errorf("the system file of %s says driver: %s, so Options.Driver must be set", sys.Name, registry.NameGo)
 	}
 	if _, err := workload.Choose(name, kinds); err != nil {
-		return suite.Scenario{}, err
+		return launch.Scenario{}, err
 	}
 	s.Load.Workload = name
-	return suite.Scenario{Scenario: s, Own: !builtIn, Named: true}, nil
+	return launch.Scenario{Scenario: s, Own: !builtIn, Named: true}, nil
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/host/machine"
+	"whitewater/internal/cluster/host/machine"
 	"whitewater/pkg/harness/check"
 	"whitewater/pkg/harness/harnesstest"
 )

@@ -4,9 +4,9 @@ import (
 	"context"
 	"os"
 
+	"whitewater/internal/base/reexec"
 	"whitewater/internal/command/proxy"
-	"whitewater/internal/reexec"
-	"whitewater/pkg/harness/scenario"
+	"whitewater/internal/runner/scenario"
 )
 
 // proxyArgument makes the test binary act as chaosproxy. It looks like a flag, so that a binary without Main rejects it and runs no tests.

@@ -13,13 +13,13 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/reexec"
-	"whitewater/internal/shell"
-	"whitewater/internal/suite"
-	"whitewater/pkg/harness/check"
+	"whitewater/internal/base/reexec"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/launch"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/report"
-	"whitewater/pkg/harness/scenario"
 )
 
 const (
@@ -89,10 +89,10 @@ func (o Options) run(ctx context.Context, t testing.TB) (result scenario.Result,
 	if err := errors.Join(selfErr, seedErr); err != nil {
 		return result, err
 	}
-	s, err := suite.New(suite.Choices{
+	s, err := launch.New(launch.Choices{
 		Bin: o.Bin, Proxy: []string{self, proxyArgument}, Driver: o.Driver, Seed: seed, Tries: o.Tries, KeepData: true,
 		Again: func(seed uint64) string { return again(t.Name(), seed) },
-	}, sys, []suite.Scenario{one}, t.Output())
+	}, sys, []launch.Scenario{one}, t.Output())
 	if err != nil {
 		return result, err
 	}
@@ -102,7 +102,7 @@ func (o Options) run(ctx context.Context, t testing.TB) (result scenario.Result,
 		return result, err
 	}
 	var said strings.Builder
-	if result, err = s.Judge(ctx, s.Scenarios[0], folder, report.NewTerminal(&said, report.Style{})); err == nil && result.Report == "" {
+	if result, err = s.Judge(ctx, s.Scenarios[0], folder, terminal.NewTerminal(&said, terminal.Style{})); err == nil && result.Report == "" {
 		t.Log(said.String()) // says why there is no report
 	}
 	switch {
@@ -131,7 +131,7 @@ func (o Options) seed() (uint64, error) {
 func createFolder(out string) (string, error) {
 	out, err := filepath.Abs(cmp.Or(out, os.TempDir()))
 	if err == nil {
-		out, err = suite.CreateNew(out, suite.GoTestName)
+		out, err = launch.CreateNew(out, launch.GoTestName)
 	}
 	if err == nil {
 		err = os.Chmod(out, 0o700) // other users share the temporary folder
@@ -151,6 +151,6 @@ func again(test string, seed uint64) string {
 // describe returns what the harness's commands print of a result: the evidence, the report, and how to repeat the run.
 func describe(result scenario.Result) string {
 	var text strings.Builder
-	report.NewTerminal(&text, report.Style{}).Ended(result)
+	terminal.NewTerminal(&text, terminal.Style{}).Ended(result)
 	return strings.TrimSuffix(text.String(), "\n")
 }

@@ -1,6 +1,8 @@
 // Package load runs clients that write and read a cluster's key-value store through a [Driver], and records the history of their
 // operations.
 //
+// A new user needs it only to write a [Driver] in Go.
+//
 // [Start] takes [Options], and [Endpoints], which returns the current addresses of the nodes. [Load.History] returns one [Operation] for
 // each call of a client, with every attempt made for it.
 //

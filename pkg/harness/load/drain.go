@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 // drainQuiet is how long a queue that owes messages must have been empty before the drain believes it. A message whose consumer has gone

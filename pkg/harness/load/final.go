@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 // finalReaders is the number of clients that share the reads of Readers.All.

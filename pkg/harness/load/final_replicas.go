@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 // roundPause is the time between two rounds of [ReplicaReads].

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 	"whitewater/pkg/harness/record"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/sleep"
+	"whitewater/internal/base/sleep"
 )
 
 const (

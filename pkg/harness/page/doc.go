@@ -1,24 +1,4 @@
-// Package page writes the report of a run: one HTML file that needs neither a network nor a server.
+// Package page writes the report of a run as one HTML file.
 //
-// In: a [view.Run]. Out: a page whose first part is plain HTML, so that it can be read and printed without scripts. The charts are drawn
-// by scripts from the run's data, which is in the page as compressed JSON.
-//
-//   - Whatever a process has printed is shown as text. html/template escapes it, and the scripts never write HTML.
-//   - The Content-Security-Policy allows the page's own script and style by their hashes, and nothing else.
-//
-// # Files
-//
-//	page.go        Write
-//	index.go       WriteIndex: the list of several reports
-//	sweep.go       WriteSweep: a comparison of settings
-//	chart.go       its charts, as SVG
-//	plot.go        the series of a broken rule about metrics, as SVG
-//	summary.go     values computed from the run for the template
-//	page.html      the template
-//	style.css      colours, also those of the charts
-//	assets/        the scripts, and uPlot, which draws the axes
-//	bundle.js      the scripts as one file
-//
-// After a change in assets/, go generate bundles the scripts again. It needs no Node: esbuild is a Go module, which only the nested module
-// in generate/ requires. TestBundle_Fresh notices a stale bundle.
+// A new user does not need it. It keeps the names of earlier releases, as aliases of [whitewater/internal/report/page].
 package page

@@ -1,6 +1,6 @@
 package scenario
 
-import "whitewater/pkg/harness/yamlfile"
+import "whitewater/internal/base/yamlfile"
 
 // Deprecated: Use [yamlfile.Error].
 type FileError = yamlfile.Error

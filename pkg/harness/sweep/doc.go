@@ -1,5 +1,4 @@
-// Package sweep compares runs of a scenario with different settings of the nodes.
+// Package sweep compares runs with different settings.
 //
-// In: [Setting]s, each a flag with several values. [Combinations] returns every combination of them, and the caller runs the scenario
-// with each. [Measure] then reads from the run what a user notices: elections, time without a leader, and the latency of writes.
+// A new user does not need it. It keeps the names of earlier releases, as aliases of [whitewater/internal/report/sweep].
 package sweep

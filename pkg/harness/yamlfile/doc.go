@@ -1,11 +1,4 @@
-// Package yamlfile reads YAML files that people write, and reports every mistake in them at once: each with its line, its column and
-// what to write instead.
+// Package yamlfile reads YAML files, and reports all their mistakes.
 //
-// [Parse] reads a file into a struct and then calls a function that checks the values. That function gets a [Value], which knows its
-// place in the file:
-//
-//	v.At("nodes").Between(s.Nodes, 1, 9)
-//
-// Unknown keys, keys that appear twice, and wrong types are found without further code. A number in quotes counts as a number. Where
-// a tab, a non-breaking space or a Markdown fence causes a mistake, the message names that character.
+// A new user does not need it. It keeps the names of earlier releases, as aliases of [whitewater/internal/base/yamlfile].
 package yamlfile

@@ -1,5 +1,7 @@
 // Package node turns the Raft of a course's lab into a process. Package labnode builds a program from it and from the lab's own code.
 //
+// A new user does not import it: `harness test --lab` does.
+//
 // [Run] starts the lab's Raft with what the lab's tester gives it: peers to call, a persister, and a channel for committed commands.
 // Calls go to other processes over MessagePack-RPC, and what Raft saves is on the disk before the persister returns. Clients use a
 // key-value store through the part of raftnode's HTTP API (docs/raftnode/client-api.md) that the harness needs.

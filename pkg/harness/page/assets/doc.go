@@ -1,3 +1,4 @@
-// Package assets holds the scripts of the report, from which the generator makes the bundle. Programs must not import it: the bundle is
-// all that the report needs.
+// Package assets holds the scripts of the report.
+//
+// A new user does not need it. It keeps the names of earlier releases, as aliases of [whitewater/internal/report/page/assets].
 package assets

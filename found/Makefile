@@ -1,0 +1,69 @@
+# Bugs of other systems. The Makefile at the root includes this file: run make there.
+
+CRASHES := --arg --backend-batch-interval=1ms found/crashes-at-sync.yaml
+
+.PHONY: found-etcd
+found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current release: docs/project/found.md
+	cd found/etcd-3.5.2 && $(GO) build -o ../../$(BIN)/etcd-3.5.2 go.etcd.io/etcd/server/v3
+	cd found/etcd && $(GO) build -o ../../$(BIN)/etcd-current go.etcd.io/etcd/server/v3
+	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(CRASHES) --out $(OUT) --seed $(SEED)
+
+.PHONY: found-mongodb
+found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority
+	$(BIN)/harness test mongodb found/leader-cut-off.yaml --client write_concern=1 --must-fail durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test mongodb found/leader-cut-off.yaml --out $(OUT) --seed $(SEED)
+
+.PHONY: found-nats
+found-nats: build ## find messages that NATS loses with its default settings, and none with sync_interval: always
+	cd found/nats && $(GO) build -o ../../$(BIN)/nats-current github.com/nats-io/nats-server/v2
+	$(BIN)/harness test nats power-loss --program $(BIN)/nats-current --must-fail durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test found/nats/sync-always.yaml power-loss --program $(BIN)/nats-current --out $(OUT) --seed $(SEED)
+
+.PHONY: found-postgres
+found-postgres: build ## find writes that PostgreSQL loses with synchronous_commit=off, and none with on
+	$(BIN)/harness test postgres power-loss --arg=--synchronous_commit=off --must-fail durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test postgres power-loss --out $(OUT) --seed $(SEED)
+
+TRANSACTIONS = found/transactions.yaml --out $(OUT) --seed $(SEED)
+POSTGRES = $(BIN)/harness test found/postgres/single.yaml --arg=--fsync=off $(TRANSACTIONS)
+
+.PHONY: found-serializable
+found-serializable: build ## find G2-item in PostgreSQL 12.3, whose programs are in the folder OLD, and none in the PostgreSQL of PATH
+	@test -x "$(OLD)/postgres" || { echo 'set OLD to the bin folder of PostgreSQL 12.3: docs/project/found.md'; exit 1; }
+	PATH="$(abspath $(OLD)):$$PATH" $(POSTGRES) --must-fail isolation
+	$(POSTGRES)
+
+.PHONY: found-write-skew
+found-write-skew: build ## show that PostgreSQL's repeatable read is snapshot isolation, and not serializable
+	$(POSTGRES) --client isolation=repeatable-read --promises serializable --must-fail isolation
+	$(POSTGRES) --client isolation=repeatable-read --promises snapshot-isolation
+
+.PHONY: found-mariadb
+found-mariadb: build ## show that MariaDB's repeatable read is not snapshot isolation, and find nothing at serializable
+	$(BIN)/harness test mariadb $(TRANSACTIONS) --client isolation=repeatable-read --promises snapshot-isolation --must-fail isolation
+	$(BIN)/harness test mariadb $(TRANSACTIONS)
+
+.PHONY: found-redis
+found-redis: build ## find writes that Redis loses with appendfsync everysec, and none with always
+	$(BIN)/harness test redis power-loss --arg --appendfsync --arg everysec --must-fail durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test redis power-loss --out $(OUT) --seed $(SEED)
+
+.PHONY: found-sentinel
+found-sentinel: build ## find writes that Redis with Sentinel loses in a partition, and none if clients wait for a replica
+	$(BIN)/harness test redis-sentinel found/leader-cut-off.yaml --client wait=0 --must-fail durability --out $(OUT) --seed $(SEED)
+	$(BIN)/harness test redis-sentinel found/leader-cut-off.yaml --out $(OUT) --seed $(SEED)
+
+.PHONY: found-zookeeper
+found-zookeeper: build ## find members of ZooKeeper that refuse to start after a power loss, and none that may start without a snapshot
+	$(BIN)/harness test found/zookeeper/zookeeper.yaml power-loss --must-fail node-exit --out $(OUT) --seed $(SEED)
+	JDK_JAVA_OPTIONS=-Dzookeeper.snapshot.trust.empty=true $(BIN)/harness test found/zookeeper/zookeeper.yaml power-loss --out $(OUT) --seed $(SEED)
+
+.PHONY: found-programs
+found-programs: ## build the releases of etcd, NATS and hashicorp/raft that bench-hunt tests, into PROGRAMS (default bin)
+	set -e; to=$(abspath $(or $(PROGRAMS),$(BIN))); \
+	for release in found/etcd-*; do $(GO) build -C $$release -o $$to/$${release#*/} go.etcd.io/etcd/server/v3; done; \
+	for release in found/nats-*; do $(GO) build -C $$release -o $$to/$${release#*/} github.com/nats-io/nats-server/v2; done; \
+	$(GO) build -C found/etcd -o $$to/etcd-current go.etcd.io/etcd/server/v3; \
+	$(GO) build -C found/nats -o $$to/nats-current github.com/nats-io/nats-server/v2; \
+	$(GO) build -C found/hashicorp-raft -o $$to/hashicorp-raft .

@@ -1,7 +1,0 @@
-// Package cause recognises why a program failed, in what it printed: a panic of Go or Rust, a sanitizer's report, a failed assertion, a
-// traceback of Python, an exception of Java or JavaScript, or a log line of the level fatal.
-//
-// [Scan] finds all of them in a stream, in constant memory. [OfExit] chooses the one that ended a process, from the [Tail] of each output.
-// [Reports] defines which of them are crashes, for exits and for [Alarms] alike.
-// [Place] tells at which line of the source it happened.
-package cause

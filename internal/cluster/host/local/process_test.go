@@ -1,0 +1,62 @@
+package local
+
+import (
+	"testing"
+
+	"whitewater/internal/cluster/host"
+)
+
+// The processes share their folder, as those of a restarted node do.
+func TestExitText(t *testing.T) {
+	dir, launcher := t.TempDir(), NewLauncher()
+	defer launcher.Close()
+	for _, c := range []struct{ script, want, said string }{
+		{`echo 'panic: boom'; echo 'shutting down' >&2; exit 2`, "exit status 2: panic: boom", "panic: boom"},
+		{`exit 3`, "exit status 3, without any output", ""},
+		{`echo 'cannot load the log'; exit 1`, "exit status 1: cannot load the log", "cannot load the log"},
+		{`echo 'ready http=x'; echo 'disk is full' >&2; exit 1`, "exit status 1: disk is full", "disk is full"},
+		{`echo 'a warning' >&2; echo 'bad checksum'; exit 1`, "exit status 1: a warning; on standard output: bad checksum", "a warning"},
+	} {
+		p, err := StartProcess(launcher, host.Command{Name: "n1", Dir: dir, Program: "sh", Args: []string{"-c", c.script}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		<-p.Exited()
+		if got := p.ExitText(); got != c.want || p.End().Said != c.said {
+			t.Errorf("%s: %#v, want %q and %q", c.script, p.End(), c.want, c.said)
+		}
+	}
+}
+
+func TestCrashedByAccident(t *testing.T) {
+	dir, launcher := t.TempDir(), NewLauncher()
+	defer launcher.Close()
+	for script, want := range map[string]bool{
+		`echo 'panic: runtime error: index out of range' >&2; exit 2`: true,
+		`ulimit -c 0; kill -SEGV $$`:                                  true,
+		`echo 'panic: no such flag' >&2; exit 2`:                      false,
+		`echo 'usage: x'; exit 1`:                                     false,
+	} {
+		p, err := StartProcess(launcher, host.Command{Name: "n1", Dir: dir, Program: "sh", Args: []string{"-c", script}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if p.End().Accident != want {
+			t.Errorf("%s: an accident is %v", script, !want)
+		}
+	}
+}
+
+func TestEnd_ATrapIsACrash(t *testing.T) {
+	launcher := NewLauncher()
+	defer launcher.Close()
+	for script, want := range map[string]bool{"kill -TRAP $$": true, "kill -SYS $$": true, "exit 133": true, "kill -TERM $$": false} {
+		p, err := launcher.startProcess(host.Command{Program: "/bin/sh", Args: []string{"-c", "ulimit -c 0; " + script}}, setting{logs: host.Folder(t.TempDir())})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if end := p.End(); end.Crashed != want {
+			t.Errorf("%s: %+v", script, end)
+		}
+	}
+}

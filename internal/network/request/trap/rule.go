@@ -1,0 +1,54 @@
+package trap
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/network/request"
+)
+
+// What a rule can demand of a reply.
+const (
+	Nothing   = "nothing"
+	Something = "something"
+)
+
+// Rule chooses one request.
+type Rule struct {
+	From, To []string // machines
+	Name     string   // {} stands for a word, and * for any text; "": any name
+	New      bool     // no such request was seen before the trap was armed
+	Finds    string   // Nothing, Something, or "" for both
+	Nth      int      // of the requests that match; 0 is like 1
+	Then     request.Action
+	For      time.Duration // see Strike
+}
+
+// armed is a rule in a set.
+type armed struct {
+	Rule
+	name    *regexp.Regexp
+	matches int
+	strike  *Strike
+}
+
+func arm(r Rule) *armed {
+	pattern := strings.NewReplacer(`\*`, `.*`, regexp.QuoteMeta(request.Value), `[^/: ]*`).Replace(regexp.QuoteMeta(cmp.Or(r.Name, "*")))
+	return &armed{Rule: r, name: regexp.MustCompile("^" + strings.ToValidUTF8(pattern, ".") + "$")}
+}
+
+func (r *armed) fits(m request.Moment) bool {
+	return r.Then.AtReply() == m.Reply && slices.Contains(r.From, m.From) && slices.Contains(r.To, m.To) &&
+		(r.Finds == "" || (r.Finds == Nothing) == m.Empty) && r.name.MatchString(m.Name) && (r.Then != request.Refuse || m.Refusal() != "")
+}
+
+// nameOf prefers the rule's name, because that of the request may have a value that looks like a word.
+func (r *armed) nameOf(m request.Moment) string {
+	if r.Name == "" || strings.Contains(r.Name, "*") {
+		return m.Name
+	}
+	return r.Name
+}

@@ -1,0 +1,89 @@
+package trap
+
+import (
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"whitewater/internal/network/request"
+	"whitewater/pkg/harness/record"
+)
+
+// afterGivingUp is how long something late still waits once the caller has given up. In this time, a retry can overtake it.
+const afterGivingUp = 400 * time.Millisecond
+
+// A caller that leaves before shortestTimeout has not waited for a reply at all, as after the last message of TLS.
+const shortestTimeout = 20 * time.Millisecond
+
+// Strike is a fault at one request. It is over after the time of its rule. Until then, an action that breaks the connection also hits
+// the caller's further requests of that name. Without a time, such an action is over at once, and any other lasts until End.
+//
+// A kill or a pause always lasts until End. The request or the reply waits meanwhile, unless Release lets it go.
+type Strike struct {
+	Rule
+	At int64 // CLOCK_MONOTONIC
+
+	hit      request.Hit
+	released chan struct{}
+	release  sync.Once
+
+	last, ended atomic.Int64 // the times of the last hit and of the end
+	hits        atomic.Int64
+	gaveUp      atomic.Int64 // after how long
+}
+
+func newStrike(r *armed, position int, m request.Moment) *Strike {
+	s := &Strike{Rule: r.Rule, At: record.Monotonic(), released: make(chan struct{})}
+	s.hit = request.Hit{
+		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty},
+		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Rule: position,
+	}
+	if s.count(); r.For == 0 && r.Then.Breaks() {
+		s.End()
+	} else if r.For > 0 && !r.Then.Halts() {
+		time.AfterFunc(r.For, s.End)
+	}
+	return s
+}
+
+func (s *Strike) count() {
+	s.last.Store(record.Monotonic())
+	s.hits.Add(1)
+}
+
+// Hit describes the request, without the names of the services.
+func (s *Strike) Hit() request.Hit {
+	hit := s.hit
+	if waited := time.Duration(s.gaveUp.Load()); waited >= shortestTimeout {
+		hit.GaveUp = waited
+	}
+	return hit
+}
+
+// Hits returns how many requests it has hit.
+func (s *Strike) Hits() int { return int(s.hits.Load()) }
+
+// Miss says that the action could not be carried out.
+func (s *Strike) Miss() { s.hits.Store(0) }
+
+// GiveUp says that the caller no longer waits.
+func (s *Strike) GiveUp() {
+	if s.Then.Is(request.Late, request.LateReply) && s.Ended() == 0 && s.gaveUp.CompareAndSwap(0, record.Monotonic()-s.At) {
+		time.AfterFunc(afterGivingUp, s.End)
+	}
+}
+
+// Release lets the request or the reply go on.
+func (s *Strike) Release() { s.release.Do(func() { close(s.released) }) }
+
+// Released is closed by Release and by End.
+func (s *Strike) Released() <-chan struct{} { return s.released }
+
+// End ends the strike. It may be repeated.
+func (s *Strike) End() {
+	s.ended.CompareAndSwap(0, record.Monotonic())
+	s.Release()
+}
+
+// Ended returns when the strike was over; 0: it is not.
+func (s *Strike) Ended() int64 { return s.ended.Load() }

@@ -1,0 +1,130 @@
+package trap
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"whitewater/internal/network/request"
+	"whitewater/pkg/harness/record"
+)
+
+const (
+	// spacing is how long a caller is left alone after a hit. Many bugs show only if the next requests work: a second failure would make
+	// the caller begin its work again, which mends the damage.
+	spacing = 100 * time.Millisecond
+	// maxSeen bounds the kinds of requests that a trap remembers. Beyond it, none is new.
+	maxSeen = 5000
+)
+
+// sort is what the requests of all replicas have in common.
+type sort struct {
+	port uint16
+	name string
+}
+
+// Trap has at most one armed set. Any goroutine may use it, and the zero value is ready.
+type Trap struct {
+	mu   sync.Mutex // also guards its sets
+	seen map[sort]bool
+	set  *Set
+}
+
+// Set is rules that were armed together. Each strikes once. Of two that fit, the earlier comes first.
+type Set struct {
+	trap    *Trap
+	rules   []*armed
+	strikes []*Strike
+	closed  bool
+}
+
+// Arm replaces the armed set.
+func (t *Trap) Arm(rules []Rule) *Set {
+	s := &Set{trap: t}
+	for _, r := range rules {
+		s.rules = append(s.rules, arm(r))
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.set = s
+	return s
+}
+
+// Offer returns the strike that acts at a moment, or nil.
+func (t *Trap) Offer(m request.Moment) (s *Strike) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	key := sort{m.Port, m.Name}
+	isNew := !t.seen[key] && len(t.seen) < maxSeen
+	if t.set != nil {
+		s = t.set.again(m)
+	}
+	isArmed := t.set != nil && !t.set.closed
+	if s == nil && isArmed {
+		s = t.set.choose(m, isNew)
+	}
+	if isNew && (s != nil || !isArmed) {
+		if t.seen == nil {
+			t.seen = map[sort]bool{}
+		}
+		t.seen[key] = true
+	}
+	return s
+}
+
+// again returns the strike that hits a retry of its request.
+func (s *Set) again(m request.Moment) *Strike {
+	for _, r := range s.rules {
+		if k := r.strike; k != nil && k.Ended() == 0 && r.Then.Breaks() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m) && r.fits(m) {
+			k.count()
+			return k
+		}
+	}
+	return nil
+}
+
+// choose begins a strike. A new request needs no spacing: it is probably the caller's answer to the last hit, and may not come again.
+// A kill or a pause overlaps with nothing, so that nothing hinders a restart, or the replica that takes over.
+func (s *Set) choose(m request.Moment, isNew bool) *Strike {
+	busy, now := false, record.Monotonic()
+	for _, k := range s.strikes {
+		lasts := k.Ended() == 0
+		if lasts && k.Then.Halts() || !isNew && k.hit.Caller == m.From && time.Duration(now-max(k.last.Load(), k.Ended())) < spacing {
+			return nil
+		}
+		busy = busy || lasts
+	}
+	for i, r := range s.rules {
+		if r.strike != nil || r.New && !isNew || busy && r.Then.Halts() || !r.fits(m) {
+			continue
+		}
+		if r.matches++; r.matches >= r.Nth {
+			r.strike = newStrike(r, i, m)
+			s.strikes = append(s.strikes, r.strike)
+			return r.strike
+		}
+	}
+	return nil
+}
+
+// Strikes returns those so far, oldest first.
+func (s *Set) Strikes() []*Strike {
+	s.trap.mu.Lock()
+	defer s.trap.mu.Unlock()
+	return slices.Clip(s.strikes)
+}
+
+// Close prevents further strikes. Those that have begun go on.
+func (s *Set) Close() {
+	s.trap.mu.Lock()
+	defer s.trap.mu.Unlock()
+	s.closed = true
+}
+
+// End closes the set, and ends its strikes.
+func (s *Set) End() {
+	s.Close()
+	for _, k := range s.Strikes() {
+		k.End()
+	}
+}

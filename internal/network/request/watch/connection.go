@@ -1,0 +1,132 @@
+package watch
+
+import (
+	"cmp"
+	"container/list"
+	"maps"
+	"slices"
+
+	"whitewater/internal/network/request"
+)
+
+// connection is one of TCP. The watcher's lock guards it.
+type connection struct {
+	watcher *Watcher
+	flow    Flow
+	number  int
+	place   *list.Element
+
+	requests, replies        direction
+	callerEnded, calleeEnded int64 // when; 0: not yet
+	protocol                 string
+	parser                   request.Parser
+	spoken                   bool // a side has sent data
+
+	open       map[*call]bool // without a reply
+	replied    []*call        // whose replies are not acknowledged, in order
+	connecting *call          // until the caller has the callee's first answer
+	turn       *call          // the open one
+
+	lastAsked   int64
+	transaction request.Content // of the requests since one began
+}
+
+func (c *connection) fromCaller(s Segment) {
+	if c.connecting != nil && s.ACK && !s.RST {
+		delete(c.open, c.connecting)
+		c.connecting, c.replies.first = nil, s.Acked
+		c.watcher.pending--
+	}
+	c.replies.acknowledge(s)
+	for len(c.replied) > 0 && c.replied[0].replyEnd <= c.replies.acked {
+		c.replied[0].report()
+		c.replied = c.replied[1:]
+	}
+	c.requests.add(s, func(data []byte) { c.take(data, &c.requests) }, c.stopParsing)
+	switch {
+	case c.replies.hasClosed(): // no reply can come any more
+		c.close(request.Closed)
+	case s.RST:
+		c.close(request.Abandoned)
+	case s.FIN: // it may still be reading
+		c.callerEnded = cmp.Or(c.callerEnded, c.watcher.now())
+	}
+}
+
+func (c *connection) fromCallee(s Segment) {
+	if s.SYN || c.connecting != nil {
+		return
+	}
+	if s.FIN || s.RST {
+		c.calleeEnded = cmp.Or(c.calleeEnded, c.watcher.now())
+	}
+	c.requests.acknowledge(s)
+	c.replies.add(s, func(data []byte) { c.take(data, &c.replies) }, c.stopParsing)
+}
+
+// take handles the next bytes of a direction, or nil for its end.
+func (c *connection) take(data []byte, d *direction) {
+	byCaller := d == &c.requests
+	if !c.spoken && data != nil {
+		c.spoken = true
+		c.startParsing(data, byCaller)
+	}
+	before := c.watcher.pending
+	if d.reader != nil && (!d.reader.feed(data) || c.watcher.isFlooded(c.watcher.pending-before)) {
+		c.stopParsing()
+	}
+	switch {
+	case d.reader != nil || data == nil:
+	case byCaller && c.turn == nil:
+		c.turn = c.ask(request.Turn(len(data)))
+		c.turn.Bytes = len(data)
+	case byCaller:
+		c.turn.Bytes += len(data)
+	case c.turn != nil:
+		c.turn.End(request.OK, "")
+		c.turn = nil
+	}
+}
+
+func (c *connection) startParsing(first []byte, byCaller bool) {
+	for _, p := range protocols() {
+		if p.Begins(first, byCaller) {
+			c.parser = p.NewParser(func(name string) request.Pending { return c.ask(name) })
+			c.protocol, c.requests.reader, c.replies.reader = p.Name(), newReader(c.parser.ReadRequests), newReader(c.parser.ReadReplies)
+			return
+		}
+	}
+}
+
+// stopParsing makes the rest of the connection turns.
+func (c *connection) stopParsing() {
+	for _, d := range []*direction{&c.requests, &c.replies} {
+		if d.reader != nil {
+			c.watcher.stopping.Go(d.reader.stop) // this goroutine may be locked to its thread
+		}
+		d.reader = nil
+	}
+	c.endOpen(request.Unseen)
+	c.protocol, c.parser, c.spoken, c.turn = request.TCP, nil, true, nil
+}
+
+func (c *connection) endOpen(outcome request.Outcome) {
+	for _, one := range slices.SortedFunc(maps.Keys(c.open), func(a, b *call) int { return cmp.Compare(a.Sent, b.Sent) }) {
+		one.End(outcome, "")
+	}
+}
+
+// close gives an outcome to all requests whose replies have not arrived.
+func (c *connection) close(outcome request.Outcome) {
+	if c.callerEnded != 0 && outcome != request.Unseen {
+		outcome = request.Abandoned
+	}
+	for _, one := range c.replied {
+		one.Outcome = outcome
+		one.report()
+	}
+	c.endOpen(outcome)
+	c.stopParsing()
+	c.watcher.byAge.Remove(c.place)
+	delete(c.watcher.byFlow, c.flow)
+}

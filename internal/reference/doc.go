@@ -1,9 +1,0 @@
-// Package reference keeps the pages in docs/reference in step with the code. Only tests import it.
-//
-// A page has generated blocks, each between the lines <!-- generated: NAME --> and <!-- end -->. The text around them is edited in place.
-// Tests named TestReference… build the blocks, and fail if a page differs. This command rewrites all pages and the JSON schemas:
-//
-//	go generate ./internal/reference
-package reference
-
-//go:generate go test -vet=off . ../compose ../../cmd/harness ../../pkg/harness/driver ../../schemas -run ^TestReference -update

@@ -1,0 +1,256 @@
+package terminal
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+	"unicode"
+
+	"golang.org/x/term"
+
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+)
+
+const (
+	redrawInterval = 200 * time.Millisecond
+	defaultWidth   = 80
+	leastCounted   = 5 // fewer scenarios are seen at a glance
+)
+
+// Style is what an output can show. The zero value is plain text.
+type Style struct {
+	Live  bool // lines can be redrawn
+	Color bool
+	Width int  // columns; 0: unlimited
+	Brief bool // only the verdicts, and no table of them at the end
+}
+
+// StyleOf returns the style for an output. It reads TERM and NO_COLOR from getenv.
+func StyleOf(out *os.File, getenv func(string) string) Style {
+	if !term.IsTerminal(int(out.Fd())) || getenv("TERM") == "dumb" {
+		return Style{}
+	}
+	width, _, err := term.GetSize(int(out.Fd()))
+	if err != nil || width <= 0 {
+		width = defaultWidth
+	}
+	return Style{Live: true, Color: getenv("NO_COLOR") == "", Width: width}
+}
+
+// Terminal prints the progress and the results of a run. It is safe for concurrent use.
+type Terminal struct {
+	style Style
+
+	mu      sync.Mutex // guards the fields below
+	out     io.Writer
+	running []line    // running scenarios, in the order in which they started
+	drawn   int       // lines on the screen that the next redraw replaces
+	last    time.Time // time of the last redraw
+	skipped int       // scenarios that were asked for and cannot run
+	planned int       // scenarios, if they are counted
+	begun   []string  // their names, in order
+	err     error     // first error of out
+}
+
+type line struct {
+	name     string
+	count    string // such as 17/60
+	since    time.Time
+	progress stage.Progress
+}
+
+// NewTerminal returns a Terminal that writes to out.
+func NewTerminal(out io.Writer, style Style) *Terminal { return &Terminal{out: out, style: style} }
+
+// Planned says how many scenarios will start, so that each can be shown with its number.
+func (t *Terminal) Planned(n int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.planned = n
+}
+
+// Started adds a running scenario.
+func (t *Terminal) Started(name string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	l := line{name: name, since: time.Now()}
+	if !slices.Contains(t.begun, name) { // another try keeps its number
+		t.begun = append(t.begun, name)
+	}
+	if t.planned >= leastCounted {
+		l.count = fmt.Sprintf("%d/%d", slices.Index(t.begun, name)+1, t.planned)
+	}
+	if t.running = append(t.running, l); !t.style.Live {
+		t.print(strings.TrimSpace(fmt.Sprintf("run   %-28s %s", name, l.count)) + "\n")
+		return
+	}
+	t.draw(true)
+}
+
+// Progress updates the line of a running scenario. Without Style.Live it prints nothing.
+func (t *Terminal) Progress(name string, p stage.Progress) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for i := range t.running {
+		if t.running[i].name == name {
+			t.running[i].progress = p
+		}
+	}
+	if t.style.Live {
+		t.draw(false)
+	}
+}
+
+// Ended prints a scenario's result, with details unless it passed.
+func (t *Terminal) Ended(r runfolder.Result) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for i := range t.running {
+		if t.running[i].name == r.Scenario+r.Settings {
+			t.running = append(t.running[:i], t.running[i+1:]...)
+			break
+		}
+	}
+	t.erase()
+	t.print(t.verdictLine(r) + "\n")
+	if len(r.Notes) > 0 {
+		t.print("      lab notes: " + strings.Join(r.Notes, "; ") + "\n")
+	}
+	if r.Verdict != check.Pass && !t.style.Brief {
+		for _, d := range brief(r) {
+			t.print("      " + strings.TrimRight(shell.Visible(d), " ") + "\n")
+		}
+	}
+	if t.style.Live {
+		t.draw(true)
+	}
+}
+
+// verdictLine returns one row of the table.
+func (t *Terminal) verdictLine(r runfolder.Result) string {
+	word := fmt.Sprintf("%-7s", r.Verdict)
+	if t.style.Color {
+		color := map[check.Verdict]string{check.Pass: "32", check.Fail: "31"}[r.Verdict]
+		if color == "" {
+			color = "33"
+		}
+		word = "\x1b[" + color + "m" + word + "\x1b[0m"
+	}
+	if t.style.Brief {
+		return fmt.Sprintf("%s %-26s %6.1fs", word, r.Name(), r.Seconds)
+	}
+	if r.Model != "" {
+		return fmt.Sprintf("%s %-26s %6.1fs  %s", word, shell.Visible(r.Name()), r.Seconds, oneLine(headline(r)))
+	}
+	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, oneLine(headline(r)))
+}
+
+// oneLine collapses whitespace and control characters into single spaces. The text can contain raw output of a process.
+func oneLine(s string) string {
+	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }), " ")
+}
+
+// Table prints a table after an empty line.
+func (t *Terminal) Table(text string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.erase()
+	t.print("\n" + text)
+}
+
+// Warn prints a line that does not concern any verdict.
+func (t *Terminal) Warn(text string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.erase()
+	t.print("warning: " + oneLine(text) + "\n")
+	if t.style.Live {
+		t.draw(true)
+	}
+}
+
+// Skipped notes that n scenarios cannot run. The last line of the summary counts them.
+func (t *Terminal) Skipped(n int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.skipped += n
+}
+
+// Summary prints a table of all scenarios, then the count of each verdict. It omits the table for a single scenario and with Style.Brief.
+// The argument "where" is the path of the run's folder or report.
+func (t *Terminal) Summary(results []runfolder.Result, where string, took time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.erase()
+	counts := map[check.Verdict]int{}
+	for _, r := range results {
+		counts[r.Verdict]++
+	}
+	if len(results) > 1 && !t.style.Brief { // a single one has just been printed
+		t.print("\n")
+		for _, r := range results {
+			t.print(t.verdictLine(r) + "\n")
+		}
+	}
+	missing := notObserved(results)
+	if len(missing) > 0 {
+		t.print("\n")
+	}
+	for _, reason := range slices.Sorted(maps.Keys(missing)) {
+		t.print("not observed, because " + reason + ": " + strings.Join(missing[reason], ", ") + "\n")
+	}
+	skipped := ""
+	if t.skipped > 0 {
+		skipped = fmt.Sprintf(", %d skipped", t.skipped)
+	}
+	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown%s in %.1fs; %s\n",
+		counts[check.Pass], counts[check.Fail], counts[check.Unknown], skipped, took.Seconds(), where))
+}
+
+// Err returns the first error of the output.
+func (t *Terminal) Err() error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.err
+}
+
+// draw redraws the running scenarios, at most five times a second unless forced.
+func (t *Terminal) draw(force bool) {
+	if now := time.Now(); force || now.Sub(t.last) >= redrawInterval {
+		t.last = now
+	} else {
+		return
+	}
+	t.erase()
+	for _, l := range t.running {
+		text := fmt.Sprintf("%-7s %-26s %6.1fs  %6d ops  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.OK, l.progress.Phase, l.progress.Active())
+		if runes := []rune(text); t.style.Width > 0 && len(runes) >= t.style.Width {
+			text = string(runes[:t.style.Width-1]) // a line that wraps would need two lines to erase
+		}
+		t.print(text + "\n")
+		t.drawn++
+	}
+}
+
+// erase removes the drawn lines from the screen.
+func (t *Terminal) erase() {
+	if t.drawn > 0 {
+		t.print(fmt.Sprintf("\x1b[%dA\x1b[J", t.drawn))
+		t.drawn = 0
+	}
+}
+
+func (t *Terminal) print(s string) {
+	if _, err := io.WriteString(t.out, s); err != nil && t.err == nil {
+		t.err = err
+	}
+}

@@ -1,0 +1,206 @@
+package testcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/cluster/host"
+	"whitewater/internal/evidence/assertion"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
+)
+
+// hungError is the cause of a context that ends because a command has reached this time limit.
+type hungError time.Duration
+
+func (e hungError) Error() string {
+	return fmt.Sprintf("did not end within %v without faults", time.Duration(e))
+}
+
+// execute runs a command, kills it when ctx ends, and records it. Commands that run at the same time must differ in name or lane.
+// It calls "started", unless that is nil, once the process exists.
+func (c *Composer) execute(ctx context.Context, command Command, lane int, started func()) runfolder.Execution {
+	logs := strings.TrimPrefix(command.Service+"."+command.Name+".", ".")
+	if lane > 0 {
+		logs = fmt.Sprintf("%s%d.", logs, lane)
+	}
+	stdout, stderr := endOf(c.o.Dir.Path(logs+"stdout.log")), endOf(c.o.Dir.Path(logs+"stderr.log"))
+	on, gone, err := c.o.Host, (<-chan struct{})(nil), error(nil)
+	if command.Service != "" {
+		on, gone, err = c.o.Enter(ctx, command.Service)
+	}
+	if err != nil { // the judge misses the command, and sees why the service is down
+		return runfolder.Execution{Outcome: runfolder.Killed}
+	}
+	before := c.meter.answers()
+	x, p, err := c.start(on, command, logs)
+	if err == nil && started != nil {
+		started()
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		x.Outcome, x.How = runfolder.NotStarted, "the interpreter in its first line, or a library, is not installed"
+	} else if err != nil {
+		x.Outcome, x.How = runfolder.NotStarted, err.Error()
+	} else if x.Outcome, x.How = c.await(ctx, p, gone); x.Outcome != runfolder.Succeeded {
+		x.Logs = logs
+		x.Said, x.Last = lastWords(stdout.lines(), stderr.lines())
+		if code := p.End().Code; (code == 126 || code == 127) && cannotStart.MatchString(x.Said) {
+			x.Outcome = runfolder.NotStarted
+		}
+	}
+	if x.To = record.Monotonic(); x.Outcome != runfolder.Succeeded && hasEnded(gone) {
+		x.Outcome, x.How = runfolder.Killed, "ended with its service"
+	}
+	if x.Suite {
+		time.Sleep(lastAcknowledgement)
+		if x.Answers = c.meter.answers().Since(before); x.Outcome == runfolder.Failed {
+			x.Outcome, x.Said = runfolder.Tolerated, cmp.Or(failedTests(append(stdout.lines(), stderr.lines()...)), x.Said)
+		}
+	}
+	if c.getsAnotherTry(x) {
+		x.Outcome = runfolder.Tolerated
+	}
+	if x.Kind.Drives() {
+		c.meter.driverEnded(x.Command, c.meter.answers().Since(before))
+	}
+	assertion.Tidy(string(c.o.Dir), x.StartName())
+	c.write(runfolder.CommandsEntry{Execution: &x})
+	c.note(x)
+	c.o.OnDone(x)
+	return x
+}
+
+// hasEnded reports whether the service of a command has ended. The command can notice that a moment before the harness does.
+func hasEnded(gone <-chan struct{}) bool {
+	const moment = 250 * time.Millisecond
+	if gone == nil {
+		return false
+	}
+	select {
+	case <-gone:
+		return true
+	case <-time.After(moment):
+		return false
+	}
+}
+
+// cannotStart matches what shells, env and the dynamic linker say about a program that they cannot start.
+var cannotStart = regexp.MustCompile(`(?i)not found|no such file|permission denied|cannot execute|error while loading`)
+
+// start records that a command begins, and starts it.
+func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.Execution, host.Process, error) {
+	c.starting.Lock()
+	defer c.starting.Unlock()
+	x := runfolder.Execution{
+		Number: c.started, Command: command.Command, Seed: rand.New(rand.NewPCG(c.o.Seed, uint64(1+c.started))).Uint32(), From: record.Monotonic(),
+	}
+	c.started++
+	c.write(runfolder.CommandsEntry{Execution: &x})
+	work := c.o.Dir.Path(runfolder.CommandsWork)
+	forSDKs, err := assertion.Prepare(string(c.o.Dir), string(c.o.Dir), x.StartName())
+	logs, logsErr := filepath.Rel(string(on.Files()), c.o.Dir.Path(logs))
+	if err := errors.Join(err, logsErr); err != nil {
+		return x, nil, err
+	}
+	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program(), "WHITEWATER_SERVED=" + c.meter.path}
+	dir := "" // a service has its own
+	var args []string
+	if command.Suite {
+		dir, args, own = c.o.SuiteDir, []string{"-c", c.o.Suite}, append(own, "PWD="+c.o.SuiteDir)
+	} else if command.Service == "" {
+		dir, own = work, append(own, "PWD="+work)
+	}
+	p, err := on.Start(host.Command{Name: command.Name, Dir: dir, Logs: logs, Program: command.Path, Args: args, Env: slices.Concat(own, c.o.Env(), forSDKs)})
+	return x, p, err
+}
+
+// await waits for the end of a process, and kills it when ctx or its service ends.
+func (c *Composer) await(ctx context.Context, p host.Process, gone <-chan struct{}) (_ runfolder.Outcome, how string) {
+	var killErr error
+	killed := false
+	select {
+	case <-p.Exited():
+	case <-gone:
+		killed, killErr = true, p.Kill()
+	case <-ctx.Done():
+		killed, killErr = true, p.Kill()
+	}
+	if killErr != nil {
+		return runfolder.Hung, "could not be killed: " + killErr.Error()
+	}
+	switch end := p.End(); {
+	case end.Code == 0:
+		return runfolder.Succeeded, ""
+	case end.OutOfMemory:
+		return runfolder.NoMemory, end.Text
+	case end.Code > 0:
+		return runfolder.Failed, fmt.Sprint("exit status ", end.Code)
+	case !killed:
+		return runfolder.Failed, endedBySignal.FindString(end.Text)
+	case errors.As(context.Cause(ctx), new(hungError)):
+		return runfolder.Hung, context.Cause(ctx).Error()
+	}
+	return runfolder.Killed, "killed by the harness"
+}
+
+// endedBySignal finds the words about the signal at the beginning of [host.End.Text].
+var endedBySignal = regexp.MustCompile(`^(signal: )?[^:,]*`)
+
+// note keeps what later commands depend on.
+func (c *Composer) note(x runfolder.Execution) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.singletonEnded = c.singletonEnded || x.Kind == runfolder.SingletonDriver
+	if x.Outcome != runfolder.Succeeded && x.Outcome != runfolder.Tolerated {
+		c.retired[x.Name] = c.retired[x.Name] || x.Outcome != runfolder.Killed || x.Service == "" // the service comes back
+		c.cut = c.cut || x.Outcome != runfolder.Failed
+	} else if x.Kind.Drives() {
+		c.driven++
+	}
+}
+
+// output is the part of a log that one command writes.
+type output struct {
+	path string
+	from int64
+}
+
+func endOf(path string) output {
+	if info, err := os.Stat(path); err == nil {
+		return output{path, info.Size()}
+	}
+	return output{path: path}
+}
+
+// lines returns the last lines; none if the file cannot be read.
+func (o output) lines() []string {
+	lines, _ := crash.Tail(o.path, o.from)
+	return lines
+}
+
+// lastWords returns the cause that a command has printed, such as an exception, or else the last line of each output. "last" has a few
+// more lines.
+func lastWords(stdout, stderr []string) (said string, last []string) {
+	const shown = 10 // lines of each output
+	var words []string
+	for _, lines := range [][]string{stdout, stderr} {
+		if last = append(last, lines[max(0, len(lines)-shown):]...); len(lines) > 0 {
+			words = append(words, strings.TrimSpace(lines[len(lines)-1]))
+		}
+	}
+	if c, found := crash.OfExit(stderr, stdout); found {
+		return c.Text, last
+	}
+	return strings.Join(slices.Compact(words), "; "), last
+}

@@ -1,0 +1,67 @@
+package reference
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"whitewater/internal/base/reference"
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/judge"
+	"whitewater/internal/workload"
+	public "whitewater/pkg/harness/check"
+)
+
+func TestReference_Checks(t *testing.T) {
+	needs := map[string]string{}
+	for _, c := range slices.Concat(workload.Checks(), []check.Check{check.Availability(1), check.Failover()}, public.All(), public.Keyless()) {
+		if check.Rows().Row(c.Name).Promise == "" {
+			t.Errorf("the check %s has no row in check.Rows", c.Name)
+		}
+		switch c.From {
+		case 0, check.Clients:
+		case check.EventLog:
+			needs[c.Name] = "raftnode"
+		default:
+			needs[c.Name] = reference.Code(c.Judge(t.Context(), &check.Run{Missing: c.From}).Lacks)
+		}
+	}
+	rows, table := check.Rows(), reference.Head("check", "what must hold", "class", "looks at", "needs")
+	slices.SortStableFunc(rows, func(a, b check.Row) int { return cmp.Compare(a.Source, b.Source) })
+	for _, r := range rows {
+		table += reference.Row(reference.Code(r.Name), reference.Sentence(r.Promise), string(r.Class), string(r.Source), needs[r.Name])
+	}
+	crashes := reference.Head("report", "example", "can survive")
+	for _, r := range crash.Reports() {
+		crashes += reference.Row(r.Name, reference.Code(r.Example), map[bool]string{true: "yes", false: "no"}[r.CanSurvive])
+	}
+	compare(t, "checks.md", map[string]string{"checks": table, "crashes": crashes})
+}
+
+func listOf[T ~string](items []T) string {
+	var words []string
+	for _, item := range items {
+		words = append(words, string(item))
+	}
+	return strings.Join(words, ", ")
+}
+
+func TestReference_Verdicts(t *testing.T) {
+	classes := reference.Head("class", "checks")
+	for _, class := range []check.Class{check.Safety, check.Crash, check.Liveness, check.Precondition} {
+		var names []string
+		for _, r := range check.Rows() {
+			if r.Class == class {
+				names = append(names, reference.Code(r.Name))
+			}
+		}
+		classes += reference.Row(string(class), listOf(names))
+	}
+	excuses := reference.Head("excuse", "when it holds", "classes", "checks that look at", "result")
+	for _, x := range judge.Excuses() {
+		excuses += reference.Row(reference.Code(x.Name), x.When, listOf(x.Classes), cmp.Or(listOf(x.Sources), "anything"), string(x.Result))
+	}
+	compare(t, "../concepts/verdicts.md", map[string]string{"classes": classes, "excuses": excuses})
+}

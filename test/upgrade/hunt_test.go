@@ -1,0 +1,52 @@
+package upgrade
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/runner/scenario"
+)
+
+// Each release has hunted for a planted bug until it found it. hunt.zip is that folder, without pages and nodes' data.
+func TestStored_Hunt(t *testing.T) {
+	t.Run("c19c431d", func(t *testing.T) { testHunt(t, "testdata/c19c431d/hunt.zip", "linearizability", 1) })
+	t.Run("6b66484d", func(t *testing.T) {
+		testHunt(t, "testdata/6b66484d/hunt.zip", "linearizability: write applied twice", 2)
+	})
+	t.Run("d6864e3f", func(t *testing.T) {
+		testHunt(t, "testdata/d6864e3f/hunt.zip", "exactly-once: write applied twice", 2)
+	})
+}
+
+func unpack(t *testing.T, archive string) string {
+	t.Helper()
+	packed, err := zip.OpenReader(archive)
+	must(t, err)
+	defer packed.Close()
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, packed))
+	return dir
+}
+
+func testHunt(t *testing.T, archive, cause string, runs int) {
+	stored, err := huntfolder.Open(unpack(t, archive))
+	must(t, err)
+	merged, err := huntfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*huntfolder.Folder{stored}, "")
+	must(t, err)
+
+	for _, folder := range []*huntfolder.Folder{stored, merged} {
+		summary, err := folder.Summary()
+		must(t, err)
+		equal(t, "verdict", summary.Verdict, check.Fail)
+		equal(t, "runs, failed runs and causes", []int{summary.Runs, summary.Failed, len(summary.Failures)}, []int{runs, 1, 1})
+		for _, example := range []string{"found", "smallest"} {
+			result, err := scenario.Check(t.Context(), filepath.Join(folder.Dir, huntfolder.FailurePath(cause), example))
+			must(t, err)
+			equal(t, "today's verdict on the "+example+" run", result.Verdict, check.Fail)
+		}
+	}
+}

@@ -24,10 +24,12 @@ type trouble struct {
 
 // Names of excuses that other code asks for.
 const (
-	excuseCPU       = "busy-host"
-	excuseCPUMetric = "busy-host-metric"
-	excuseAccepted  = "only-accepted"
-	excusePower     = "shared-power"
+	excuseCPU        = "busy-host"
+	excuseCPUMetric  = "busy-host-metric"
+	excuseAccepted   = "only-accepted"
+	excuseDependency = "lost-dependency"
+	excusePrinted    = "only-printed"
+	excusePower      = "shared-power"
 )
 
 // Excuses returns every excuse. A failure gets the first that applies.
@@ -43,6 +45,10 @@ func Excuses() []Excuse {
 				"A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
 		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).disturbedStart,
 			"A process gave up its first start after a fault at a request, and was started again. It excuses that exit, but no sanitizer's report."),
+		excuse(excuseDependency, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).lostDependency,
+			"A service panicked with the [error of a call](../reference/checks.md#crashes), during the start or after a fault of something else. It lived on, or `restart` started it again."),
+		excuse(excusePrinted, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).onlyPrinted,
+			"A service printed a line that begins with `panic:` or `fatal error:`, but Go's runtime printed no stack for it. It excuses no line of `output.fail`."),
 		excuse(excusePower, late, sources{check.Harness}, check.Unknown, (*run).sharedPower,
 			"When this wait ran out, a node was down only because it shares a volume with one that lost power. It excuses no failed restart."),
 		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, (*run).unmatchedStatus,

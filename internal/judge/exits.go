@@ -21,9 +21,50 @@ func (r *run) exits() (all []check.Finding) {
 		if e.OutOfMemory {
 			f.Summary = fmt.Sprintf("%s ended: %s", e.Node, e.How)
 		}
+		if e.Restarted && passesOnError(e) {
+			f.RestsOn = excuseDependency
+		}
 		all = append(all, f)
 	}
 	return all
+}
+
+// hardSignal matches an exit by a signal with which no runtime ends a panic: SIGILL, SIGBUS, SIGFPE and SIGSEGV.
+var hardSignal = regexp.MustCompile(`^(process \S+: )?(signal: (illegal|bus|floating|segmentation)|exit status 13[2569]\b)`)
+
+// passesOnError reports whether a process has ended with a panic or an exception that only passes on the error of a call.
+func passesOnError(e cluster.Exit) bool {
+	if hardSignal.MatchString(e.How) && !crash.IsFailedCall(e.Last) { // in process 1, abort() ends with SIGSEGV
+		return false
+	}
+	return crash.IsFailedCall(e.Said) && (crash.IsReport(e.Said) || e.Frame != "")
+}
+
+// lostDependency explains a panic with the error of a call to another service. It is the same as logging that error and exiting.
+func (r *run) lostDependency(f check.Finding) []trouble {
+	if f.RestsOn != excuseDependency || !r.isApplication(f.Node) || !r.othersWereDisturbed(f) {
+		return nil
+	}
+	for _, e := range r.course.Exits {
+		if e.Node == f.Node && !e.Restarted && areLastWords(e.Mono, f) {
+			return nil
+		}
+	}
+	return because("that is allowed, because it only passes on the error of a call to another service")
+}
+
+// othersWereDisturbed reports whether a call of a finding's node may have failed. A broken connection can show long after its fault.
+func (r *run) othersWereDisturbed(f check.Finding) bool {
+	if r.course.Start == 0 || f.When <= r.course.Start { // the others may still be starting
+		return true
+	}
+	for _, fault := range r.course.Faults {
+		onlyItself := fault.Kills() && fault.Affects(f.Node) && len(fault.Nodes) <= 1
+		if !onlyItself && fault.From <= f.When+exitLag {
+			return true
+		}
+	}
+	return slices.ContainsFunc(r.course.Exits, func(e cluster.Exit) bool { return e.Node != f.Node && e.Mono <= f.When+exitLag })
 }
 
 func isExit(e cluster.Exit, f check.Finding) bool {

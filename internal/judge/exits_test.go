@@ -35,3 +35,53 @@ func TestExits_ASupervisedExitHidesNoPanic(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+// application returns a run in which the service n1 has printed a text at second 10.
+func application(t *testing.T, text string) *run {
+	t.Helper()
+	r := printing(t, map[int64]string{10: text})
+	r.system = &system.System{
+		Nodes: 2, Output: system.Output{Fail: []string{"CORRUPT"}},
+		Roles: system.Roles{{Name: "n1", Restart: system.RestartAlways}, {Name: "n2"}},
+	}
+	r.course.Start = sec
+	return r
+}
+
+func TestExits_APanicMayPassOnAnError(t *testing.T) {
+	for name, c := range map[string]struct {
+		said, how, killed string
+		restarted         bool
+		want              check.Verdict
+	}{
+		"an error of a call": {"panic: EOF", "exit status 2", "n2", true, check.Allowed},
+		"an assertion":       {"panic: off by 1", "exit status 2", "n2", true, check.Fail},
+		"no policy":          {"panic: EOF", "exit status 2", "n2", false, check.Fail},
+		"its own file":       {"panic: EOF", "exit status 2", "n1", true, check.Fail},
+		"a signal later":     {"panic: EOF", "signal: segmentation fault", "n2", true, check.Fail},
+		"a forbidden line":   {"panic: EOF in a CORRUPT page", "exit status 2", "n2", true, check.Fail},
+	} {
+		r := application(t, c.said+"\n\ngoroutine 1 [running]:")
+		r.course.Faults = []check.Fault{{Kind: check.FaultKill, Nodes: []string{c.killed}, From: 5 * sec, To: 6 * sec}}
+		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, How: c.how, Said: c.said, Restarted: c.restarted, Crashed: c.restarted}}
+		got := r.decide(append(r.exits(), alarms(r)...))
+		if fails := check.Worst(got) == check.Fail; fails != (c.want == check.Fail) || len(got) == 0 {
+			t.Errorf("%s: got %+v, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestAlarms_AServiceMayPrintWhatLooksLikeAPanic(t *testing.T) {
+	for text, want := range map[string]check.Verdict{
+		"fatal error: no such bucket":                             check.Allowed,
+		"panic: x\ngoroutine 1 [running]:\nruntime/debug.Stack()": check.Allowed,
+		"panic: x\n\ngoroutine 1 [running]:\nmain.main()":         check.Fail,
+		"panic: CORRUPT":     check.Fail,
+		"WARNING: DATA RACE": check.Fail,
+	} {
+		r := application(t, text)
+		if got := r.decide(alarms(r)); len(got) != 1 || got[0].Verdict != want {
+			t.Errorf("%s: %+v", text, got)
+		}
+	}
+}

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sort"
 	"strings"
 	"sync"
+	"time"
 	"unicode"
 
 	"whitewater/internal/check"
@@ -32,13 +34,49 @@ func alarms(r *run) (all []check.Finding) {
 			f := crashFinding(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
 			f.When, f.Summary = times().of(file, a.Offset), fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text)
 			f.Evidence = []string{f.Summary}
-			found.add(alarmKind(f), f)
+			if a.Untraced {
+				f.RestsOn = excusePrinted
+			}
+			if a.FailedCall {
+				f.RestsOn = excuseDependency
+			}
+			found.add(alarmKind(f)+f.RestsOn, f)
 		})
 		if all = append(all, found.all...); err != nil {
 			all = append(all, check.Finding{Check: plan.FindOutput, Verdict: check.Unknown, Summary: fmt.Sprintf("the output of %s cannot be read: %v", n.ID, err)})
 		}
 	}
 	return all
+}
+
+// onlyPrinted explains a line that begins like a panic of Go, although Go's runtime has not printed it.
+func (r *run) onlyPrinted(f check.Finding) []trouble {
+	if f.RestsOn != excusePrinted || !r.isApplication(f.Node) {
+		return nil
+	}
+	for _, e := range r.course.Exits {
+		if e.Node == f.Node && (e.Crashed || !e.Restarted) && areLastWords(e.Mono, f) && e.Says(f.Said) {
+			return nil
+		}
+	}
+	for _, fault := range r.course.Faults { // a kill may have cut off the stack
+		if fault.Kills() && fault.Affects(f.Node) && max(fault.From-f.When, f.When-fault.From) <= stackTime {
+			return nil
+		}
+	}
+	return because("that is allowed, because Go's runtime printed no stack for it, so no process crashed")
+}
+
+// stackTime is how long after the headline of a panic its stack may be printed.
+const stackTime = int64(20 * time.Millisecond)
+
+// isApplication reports whether a node is a service, and not the member of a store that the harness's own clients test.
+func (r *run) isApplication(node string) bool {
+	i := slices.Index(system.NodeNames(r.system, r.system.Nodes), node)
+	if i < 0 || len(r.system.Roles) == 0 {
+		return false
+	}
+	return r.system.Roles.Of(i).IsSupervised() || !r.system.Has(system.Clients)
 }
 
 // alarmKind is equal for alarms that differ only in their numbers.

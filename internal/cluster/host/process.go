@@ -60,7 +60,7 @@ type End struct {
 	Code int    // -1 after a signal
 	Last string // the last few lines of each output
 
-	Crashed     bool // it has ended with a panic, a failed assertion, a sanitizer's report, or a signal such as SIGSEGV
+	Crashed     bool // it has ended with a panic, a failed assertion, a runtime error, a sanitizer's report, or a signal such as SIGSEGV
 	Accident    bool // it has crashed as no program does on purpose
 	OutOfMemory bool // the kernel has killed it for lack of memory
 	PortInUse   bool // its last words are about a port in use

@@ -16,6 +16,10 @@ type Alarm struct {
 	Line   int    // from 1
 	Offset int64  // of the line's first byte
 	Frame  string // see Cause.Frame
+
+	// Both are false for a line that matches a pattern of the caller.
+	Untraced   bool // see Cause.Untraced
+	FailedCall bool // see [IsFailedCall]
 }
 
 // Alarms reports each of the [Reports] in an output, and each line that matches one of "more", unless the
@@ -39,8 +43,10 @@ func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm))
 			logged = line
 		}
 		matches := func(p *regexp.Regexp) bool { return p.MatchString(line) }
-		if (reportOf(line) != nil || slices.ContainsFunc(more, matches)) && !slices.ContainsFunc(ignore, matches) {
+		forbidden := slices.ContainsFunc(more, matches)
+		if (forbidden || reportOf(line) != nil) && !slices.ContainsFunc(ignore, matches) {
 			open.begin(Alarm{Text: strings.ToValidUTF8(strings.TrimSpace(line[:min(len(line), maxLineBytes)]), "\uFFFD"), Line: number, Offset: offset})
+			open.forbidden = forbidden
 		} else {
 			open.take(line)
 		}
@@ -54,9 +60,10 @@ func Alarms(output io.Reader, more, ignore []*regexp.Regexp, report func(Alarm))
 
 // pending is an alarm whose stack trace is being read.
 type pending struct {
-	alarm  *Alarm // nil: none
-	stack  trace
-	report func(Alarm)
+	alarm     *Alarm // nil: none
+	stack     trace
+	forbidden bool // the alarm matches a pattern of the caller
+	report    func(Alarm)
 }
 
 func (p *pending) begin(a Alarm) {
@@ -81,6 +88,8 @@ func (p *pending) take(line string) {
 func (p *pending) close() {
 	if p.alarm != nil {
 		p.alarm.Frame = p.stack.Frame
+		p.alarm.Untraced = p.stack.Untraced && !p.forbidden
+		p.alarm.FailedCall = IsFailedCall(p.stack.Text) && !p.forbidden
 		p.report(*p.alarm)
 	}
 	p.alarm = nil

@@ -42,7 +42,7 @@ func TestAlarms_APanicThatIsCutShortHasTheLoggedMessage(t *testing.T) {
 	const logged = `{"level":"panic","msg":"no local ID"}`
 	var got []Alarm
 	err := Alarms(strings.NewReader(logged+"\nslow request\npanic: "), nil, nil, func(a Alarm) { got = append(got, a) })
-	if want := (Alarm{Text: "panic: " + logged, Line: 3, Offset: 51}); err != nil || len(got) != 1 || got[0] != want {
+	if want := (Alarm{Text: "panic: " + logged, Line: 3, Offset: 51, Untraced: true}); err != nil || len(got) != 1 || got[0] != want {
 		t.Errorf("%v, %v", got, err)
 	}
 }

@@ -3,5 +3,6 @@
 //
 // [Scan] finds all of them in a stream, in constant memory. [OfExit] chooses the one that ended a process, from the [Tail] of each output.
 // [Reports] defines which of them are crashes, for exits and for [Alarms] alike.
+// [LastBug] finds the exceptions that are crashes too, and [IsFailedCall] the panics that only pass on an error.
 // [Place] tells at which line of the source it happened.
 package crash

@@ -63,7 +63,11 @@ func OfExit(outputs ...[]string) (best Cause, found bool) {
 				previous.Kind, previous.Then, previous.Last = Crash, c.String(), c.Last
 				c = previous
 			}
-			if previous = c; c.Kind >= best.Kind && (c.Kind == Crash || len(lines)-c.Last <= maxAftermath) {
+			previous = c
+			if c.Untraced && c.Then == "" { // any tool may print such a line
+				c.Kind = Fatal
+			}
+			if c.Kind >= best.Kind && (c.Kind == Crash || len(lines)-c.Last <= maxAftermath) {
 				best = c
 			}
 		}

@@ -22,6 +22,7 @@ type Cause struct {
 	Text        string // its headline
 	Frame       string // the innermost frame outside the language's own library; "": none
 	First, Last int    // its lines, from 1
+	Untraced    bool   // it begins like a panic of Go, but lacks the stack that Go's runtime prints
 	Then        string // the last crash that followed from it; only OfExit sets it
 }
 
@@ -47,13 +48,17 @@ func Consequence(text string) string {
 
 var (
 	goFile    = regexp.MustCompile(`^\s+(?:.*/)?([^/]+\.go:\d+)`)
+	goStack   = regexp.MustCompile(`^goroutine \d+ .*\]:$|^runtime stack:`)
 	goLibrary = regexp.MustCompile(`^(panic\(|(runtime|internal|sync|log|reflect|testing|bytes|container|encoding|fmt|maps|math|slices|sort|strconv|strings|time)[./]|` +
 		`go\.uber\.org/zap|github\.com/(sirupsen/logrus|rs/zerolog)|k8s\.io/klog)`)
-	cFrame    = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)
-	cLibrary  = regexp.MustCompile(`^__|^operator (new|delete)|sanitizer|[amt]san_`)
-	cSymbol   = regexp.MustCompile(`\((\w+\+0x[0-9a-f]+)\) ?\[0x`)
-	pyFrame   = regexp.MustCompile(`^\s+File "(?:.*/)?([^/"]+)", line (\d+), in (\S+)`)
-	thrown    = regexp.MustCompile(`^(Exception in thread ".*" |Caused by: )?[\w.$]*(Exception|Error|Throwable)\b`)
+	cFrame   = regexp.MustCompile(`^\s+#\d+ (?:0x[0-9a-f]+ in )?(.+) (?:\S*/)?([^/\s]+:\d+)`)
+	cLibrary = regexp.MustCompile(`^__|^operator (new|delete)|sanitizer|[amt]san_`)
+	cSymbol  = regexp.MustCompile(`\((\w+\+0x[0-9a-f]+)\) ?\[0x`)
+	pyFrame  = regexp.MustCompile(`^\s+File "(?:.*/)?([^/"]+)", line (\d+), in (\S+)`)
+	thrown   = regexp.MustCompile(`^(Exception in thread ".*" |Unhandled exception\. |Caused by: )?[\w.$]*(Exception|Error|Throwable)\b`)
+	// oneLine matches an error of Ruby, PHP or a shell, which names its place in its headline.
+	oneLine   = regexp.MustCompile(`^\S+:\d+:in .* \([A-Z][\w:]+\)$|Fatal error: +Uncaught |` + unsetVariable)
+	pyGroup   = regexp.MustCompile(`^ +\| `) // indents the members of an ExceptionGroup
 	atFrame   = regexp.MustCompile(`^\s+at (.+)`)
 	atLibrary = regexp.MustCompile(`^(java|javax|jdk|sun|scala|kotlin|clojure)\.|\bnode:`)
 	fatalLine = regexp.MustCompile(`\b(FATAL|PANIC)\b|\[FTL\]|(?i:level"?[=:] ?"?(fatal|panic)|^fatal\b)|"s":"F"|^F\d{4,8} \d\d:|Assertion .* failed|^SIG(QUIT|SYS|TRAP): `)
@@ -102,14 +107,18 @@ func begin(line string) trace {
 	switch report := reportOf(line); {
 	case report != nil:
 		t.Kind, t.next, t.yields = report.kind, report.next, strings.Contains(line, "crashed by signal")
+		likeGo := strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ")
+		t.Untraced = likeGo && !isRuntimeError(line) // only Go's runtime has those words
 		if IsSanitizer(line) {
 			t.Text, _, _ = strings.Cut(sanitizer.FindString(line), " at pc ")
 		}
-	case strings.HasPrefix(line, "Traceback (most recent call last):"):
+	case strings.HasPrefix(strings.TrimLeft(line, " |"), "Traceback (most recent call last):") && (line[0] != ' ' || pyGroup.MatchString(line)):
 		t.Kind, t.next = Exception, (*trace).inPython
+	case oneLine.MatchString(line):
+		t.Kind = Exception
 	case thrown.MatchString(line):
 		t.Kind, t.next = 0, (*trace).inException
-		if strings.HasPrefix(line, "Exception in thread") {
+		if strings.HasPrefix(line, "Exception in thread") || strings.HasPrefix(line, "AssertionError [ERR_ASSERTION]") {
 			t.Kind = Exception
 		}
 	case fatalLine.MatchString(line):
@@ -132,6 +141,12 @@ func (t *trace) inGo(line string) bool {
 	}
 	if t.Last == t.First && strings.HasPrefix(line, "runtime error: ") { // another goroutine has logged between the two parts of the headline
 		t.Text = "panic: " + line
+	}
+	if goStack.MatchString(line) {
+		t.Untraced = false
+	}
+	if strings.HasPrefix(line, "runtime/debug.Stack(") { // the program has recovered, and logs the stack itself
+		t.Untraced = true
 	}
 	if file := goFile.FindStringSubmatch(line); file != nil && !goLibrary.MatchString(t.previous) {
 		function := t.previous
@@ -193,6 +208,7 @@ func (t *trace) inTerminate(line string) bool {
 
 // inPython reads a traceback. It has the innermost frame last, and then the exception without indentation.
 func (t *trace) inPython(line string) bool {
+	line = pyGroup.ReplaceAllString(line, "")
 	frame := pyFrame.FindStringSubmatch(line)
 	switch {
 	case frame != nil && (!strings.Contains(line, "/lib/python") || strings.Contains(line, "-packages/")):

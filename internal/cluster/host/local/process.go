@@ -22,9 +22,10 @@ import (
 )
 
 const (
-	readyPrefix  = "ready "
-	maxReadyLine = 4 << 10
-	outputGrace  = 2 * time.Second // time limit for reading the remaining output after a child has ended
+	readyPrefix   = "ready "
+	maxReadyLine  = 4 << 10
+	outputGrace   = 2 * time.Second // time limit for reading the remaining output after a child has ended
+	lastWordsTime = 3 * time.Second // how long a runtime may take to exit after it has printed an uncaught exception
 )
 
 // Process implements [host.Process] with a child process. Its output is appended to stdout.log and stderr.log in its folder.
@@ -38,6 +39,7 @@ type Process struct {
 	exited chan struct{} // closed once the process and all that it started have ended
 	err    error         // result of cmd.Wait; read it only after exited is closed
 
+	ended       time.Time   // read it like err
 	detached    bool        // it has exited with code 0 and left other processes running, as a daemon does; read it like err
 	outOfMemory bool        // the kernel has killed it; read it like err
 	portTaken   bool        // see loan.takeBack; read it like err
@@ -61,6 +63,12 @@ func outputAtEnd(file *os.File) output {
 func (o output) tail() []string {
 	lines, _ := crash.Tail(o.path, o.from)
 	return lines
+}
+
+// wasWrittenNear reports whether the last line came shortly before a time, or later.
+func (o output) wasWrittenNear(t time.Time) bool {
+	info, err := os.Stat(o.path)
+	return err == nil && t.Sub(info.ModTime()) < lastWordsTime
 }
 
 // StartProcess starts a program that belongs to no node. Its logs are in its working directory.
@@ -98,6 +106,7 @@ func (l *Launcher) startProcess(c host.Command, s setting) (*Process, error) {
 	closeTerminal := s.session.copyTerminal(p.cmd.Stdout)
 	go func() {
 		err := p.cmd.Wait()
+		p.ended = time.Now()
 		p.outOfMemory = lackedMemory() && diedOfKill(p.cmd.ProcessState) && !p.killed.Load()
 		if s.mayHaveOrphans() {
 			p.detached = p.cmd.ProcessState.ExitCode() == 0 && len(p.family.members()) > 0
@@ -234,18 +243,35 @@ func (p *Process) End() host.End {
 	const lines = 5 // of each output
 	<-p.exited
 	stderr, stdout := p.stderr.tail(), p.stdout.tail()
+	c, found := p.cause(stderr, stdout)
 	e := host.End{
-		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(stderr, stdout), OutOfMemory: p.outOfMemory,
+		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, stderr, stdout), OutOfMemory: p.outOfMemory,
 		Last: strings.TrimSpace(last(stderr, lines) + "\n" + last(stdout, lines)),
 	}
-	c, found := crash.OfExit(stderr, stdout)
 	e.Accident = diedOf(p.cmd.ProcessState, syscall.SIGSEGV) || found && strings.Contains(c.String(), "panic: runtime error")
-	e.Crashed = found && c.Kind == crash.Crash
+	const goPanicCode = 2 // with GOTRACEBACK=none, only the code tells a panic from a line that looks like one
+	e.Crashed = c.Kind == crash.Crash || (c.Untraced && e.Code == goPanicCode)
 	for _, sig := range []syscall.Signal{syscall.SIGSEGV, syscall.SIGABRT, syscall.SIGBUS, syscall.SIGILL, syscall.SIGFPE, syscall.SIGTRAP, syscall.SIGSYS} {
 		e.Crashed = e.Crashed || diedOf(p.cmd.ProcessState, sig) || e.Code == 128+int(sig) // so a shell reports the signal of its child
 	}
 	e.PortInUse, e.PortLost = blamesPort(e.Text+"\n"+e.Last, p.portTaken), p.ports.lost(e.Text+"\n"+e.Last)
 	return e
+}
+
+// cause returns what in the last lines of both outputs has ended the process.
+func (p *Process) cause(stderr, stdout []string) (crash.Cause, bool) {
+	c, found := crash.OfExit(stderr, stdout)
+	code := p.cmd.ProcessState.ExitCode()
+	if code <= 0 || (c.Kind == crash.Crash && !crash.IsFailedCall(c.Text)) {
+		return c, found
+	}
+	if bug, ok := crash.LastBug(stderr); ok && p.stderr.wasWrittenNear(p.ended) {
+		return bug, true
+	}
+	if bug, ok := crash.LastBug(stdout); ok && p.stdout.wasWrittenNear(p.ended) {
+		return bug, true
+	}
+	return c, found
 }
 
 // diedOf reports whether a signal has ended a process.
@@ -257,7 +283,7 @@ func diedOf(state *os.ProcessState, sig syscall.Signal) bool {
 	return ok && status.Signaled() && status.Signal() == sig
 }
 
-func (p *Process) exit(stderr, stdout []string) crash.Exit {
+func (p *Process) exit(c crash.Cause, stderr, stdout []string) crash.Exit {
 	how := fmt.Sprint(p.err)
 	if p.cmd.ProcessState != nil {
 		how = p.cmd.ProcessState.String()
@@ -268,7 +294,7 @@ func (p *Process) exit(stderr, stdout []string) crash.Exit {
 	if p.detached {
 		how += " (it left processes behind, which were ended; if it runs as a daemon, keep it in the foreground)"
 	}
-	if c, found := crash.OfExit(stderr, stdout); found {
+	if c.Kind != 0 {
 		return crash.Exit{Text: how + ": " + c.String(), Said: c.Text, Frame: c.Frame}
 	}
 	lastErr, lastOut := last(stderr, 1), last(stdout, 1)

@@ -60,3 +60,23 @@ func TestEnd_ATrapIsACrash(t *testing.T) {
 		}
 	}
 }
+
+func TestEnd_OnlyLastWordsAreACrash(t *testing.T) {
+	const trace = `printf 'Traceback (most recent call last):\n  File "a.py", line 1, in f\nTypeError: x\n' >&2; `
+	launcher := NewLauncher()
+	defer launcher.Close()
+	for script, want := range map[string]bool{
+		trace + "exit 1": true,
+		trace + "exit 0": false,
+		trace + "touch -d '1 minute ago' stderr.log; echo no database; exit 1": false,
+		"echo 'fatal error: no bucket'; exit 1":                                false,
+	} {
+		p, err := StartProcess(launcher, host.Command{Dir: t.TempDir(), Program: "sh", Args: []string{"-c", script}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if end := p.End(); end.Crashed != want {
+			t.Errorf("%s: %+v", script, end)
+		}
+	}
+}

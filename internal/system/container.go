@@ -41,6 +41,7 @@ type Container struct {
 	Ulimits     []string `yaml:"ulimits"`    // name=number or name=soft:hard
 	TTY         bool     `yaml:"tty"`        // the main process runs on a terminal
 	StdinOpen   bool     `yaml:"stdin_open"` // its input never ends
+	MemLimit    int64    `yaml:"mem_limit"`  // bytes above which the node is killed; 0: no limit
 
 	Sysctls map[string]string `yaml:"sysctls"` // settings of the network stack; see [IsSysctl]
 	// TmpfsOptions are those of folders in Tmpfs, or of /dev/shm, as in size=64m,mode=700.
@@ -48,6 +49,9 @@ type Container struct {
 
 	Pinned *Pinned `yaml:"pinned"`
 }
+
+// leastMemLimit is the smallest limit that Docker accepts.
+const leastMemLimit = 6 << 20
 
 // Build says how buildah, Podman or Docker makes the image. In a file, the context alone is enough.
 type Build struct {
@@ -169,6 +173,7 @@ func (s *System) containerOf(role Role) Container {
 	if own.Sysctls != nil {
 		c.Sysctls = own.Sysctls
 	}
+	c.MemLimit = cmp.Or(own.MemLimit, c.MemLimit)
 	c.TTY, c.StdinOpen = c.TTY || own.TTY, c.StdinOpen || own.StdinOpen
 	return c
 }
@@ -246,7 +251,7 @@ func validateContainers(s *System, v yamlfile.Value) {
 
 func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) {
 	for _, key := range []string{
-		"init_process", "ulimits", "tty", "stdin_open", "sysctls", "tmpfs_options",
+		"init_process", "ulimits", "tty", "stdin_open", "sysctls", "tmpfs_options", "mem_limit",
 		"pull_policy", "entrypoint", "user", "group_add", "extra_hosts", "working_dir", "volumes", "tmpfs", "read_only", "healthcheck", "stop_grace_period", "contents",
 	} {
 		if v.At(key).Given() && (!hasImage || key == "pull_policy" && !c.HasImage()) {
@@ -271,6 +276,9 @@ func validateContainer(s *System, v yamlfile.Value, c Container, hasImage bool) 
 	validateSysctls(v.At("sysctls"), c.Sysctls)
 	validateTmpfsOptions(v.At("tmpfs_options"), c.TmpfsOptions, slices.Concat(s.Tmpfs, c.Tmpfs), s.Compose)
 	validateUlimits(v.At("ulimits"), c.Ulimits)
+	if c.MemLimit != 0 && c.MemLimit < leastMemLimit {
+		v.At("mem_limit").Wrong("write a number of bytes, at least %d (6 MiB)", leastMemLimit)
+	}
 	for target := range c.Contents {
 		if !isMountPoint(target) {
 			v.At("contents", target).Wrong("write the path of a file below /")

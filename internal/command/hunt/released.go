@@ -23,7 +23,7 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)
 	}
 	if now.Compose {
-		return isSubject(releasedTranslation(now))
+		return isSubject(withoutMemLimits(now)) || isSubject(releasedTranslation(now))
 	}
 	name = launch.ShippedName(name)
 	releases, _ := fs.Glob(released, "released/*") // the pattern is correct
@@ -41,6 +41,16 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		}
 	}
 	return false
+}
+
+// withoutMemLimits returns a compose file's system as release d6864e3f described it, which ignored the limits on memory.
+func withoutMemLimits(now *system.System) *system.System {
+	then := *now
+	then.Roles = slices.Clone(now.Roles)
+	for i := range then.Roles {
+		then.Roles[i].MemLimit = 0
+	}
+	return &then
 }
 
 // releasedTranslation returns a compose file's system as release 6b66484d described it. It names the keys of a container that existed then,

@@ -2,10 +2,12 @@ package hunt
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"whitewater/internal/system"
 	"whitewater/internal/system/compose"
 )
 
@@ -23,5 +25,27 @@ func TestReleasedTranslation(t *testing.T) {
 	}
 	if after, _ := now.Marshal(); string(after) != string(before) {
 		t.Errorf("the system has changed:\n%s", after)
+	}
+}
+
+func TestWithoutMemLimits(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "compose.yaml")
+	load := func(keys string) *system.System {
+		if err := os.WriteFile(file, []byte("services: {a: {image: a, "+keys+"}}"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		sys, err := compose.Load([]string{file}, compose.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return sys
+	}
+	want, _ := load("").Portable().Marshal()
+	for _, keys := range []string{"mem_limit: 64m", "deploy: {resources: {limits: {memory: 64M}}}"} {
+		now := load(keys)
+		got, _ := withoutMemLimits(now).Portable().Marshal()
+		if string(got) != string(want) || now.Roles[0].MemLimit != 64<<20 {
+			t.Errorf("%s: the limit is %d, and the release had:\n%s", keys, now.Roles[0].MemLimit, got)
+		}
 	}
 }

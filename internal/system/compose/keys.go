@@ -14,12 +14,12 @@ func honoured() (all []tree.Path) {
 		"": "name include volumes.*.name configs.*.name configs.*.file configs.*.content configs.*.environment secrets.*.name secrets.*.file secrets.*.environment",
 		"services.*.": `image pull_policy platform command entrypoint environment.* env_file.[].* user group_add working_dir read_only tmpfs init
 			container_name hostname extra_hosts.* links network_mode expose ports.[].* profiles extends.* restart scale stop_signal stop_grace_period
-			tty stdin_open sysctls.* shm_size configs.[].source configs.[].target secrets.[].source secrets.[].target
+			tty stdin_open sysctls.* shm_size mem_limit configs.[].source configs.[].target secrets.[].source secrets.[].target
 			post_start.[].command post_start.[].user post_start.[].working_dir post_start.[].environment.*`,
 		"services.*.ulimits.*.":    "soft hard",
 		"services.*.build.":        "context dockerfile args.* target",
 		"services.*.depends_on.*.": "condition required restart", // restart is only about Docker's own commands
-		"services.*.deploy.":       "replicas restart_policy.condition",
+		"services.*.deploy.":       "replicas restart_policy.condition resources.limits.memory",
 		"services.*.healthcheck.":  "test interval timeout retries start_period start_interval disable",
 		"services.*.networks.*.":   "aliases ipv4_address priority",
 		"services.*.volumes.[].":   "type source target read_only consistency bind.create_host_path bind.selinux volume.labels tmpfs.size tmpfs.mode",

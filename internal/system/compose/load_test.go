@@ -92,9 +92,9 @@ func TestLoad_Translates(t *testing.T) {
 func TestLoad_NamesWhatItCannotDo(t *testing.T) {
 	for keys, want := range map[string]string{
 		"cap_add: [NET_ADMIN]":                           "warns: a.b: cap_add is ignored",
-		"deploy: {resources: {limits: {cpus: 1}}}":       "warns: deploy.resources is ignored",
+		"deploy: {resources: {limits: {cpus: 1}}}":       "warns: deploy.resources.limits.cpus is ignored",
 		"pids_limit: 9":                                  "warns: pids_limit is ignored",
-		"mem_limit: 64m":                                 "warns: mem_limit is ignored",
+		"mem_reservation: 64m":                           "warns: mem_reservation is ignored",
 		"restart: on-failure:3":                          "warns: the limit in restart",
 		"user: $UNSET_HERE":                              "warns: UNSET_HERE",
 		"networks: {default: {ipv6_address: '::2'}}":     "warns: networks.default.ipv6_address is ignored",

@@ -14,6 +14,10 @@ import (
 // setProcess says how the main process of a service starts.
 func setProcess(role *system.Role, s types.ServiceConfig) {
 	role.TTY, role.StdinOpen = s.Tty, s.StdinOpen
+	role.MemLimit = max(0, int64(s.MemLimit))
+	if s.Deploy != nil && s.Deploy.Resources.Limits != nil {
+		role.MemLimit = cmp.Or(max(0, int64(s.Deploy.Resources.Limits.MemoryBytes)), role.MemLimit)
+	}
 	if s.Init != nil && *s.Init {
 		role.InitProcess = s.Init
 	}

@@ -209,7 +209,7 @@ func (h *Host) Start(c host.Command) (_ host.Process, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return &mainProcess{p, h.oneID, lowered(h.limits)}, nil
+	return &mainProcess{limitMemory(p, h.System.MemLimit), h.oneID, lowered(h.limits)}, nil
 }
 
 // assertions begins the names of the variables that say where one start of a program writes its assertions.
@@ -242,6 +242,9 @@ func (h *Host) beforeStart(c host.Command) ([]string, error) {
 		})
 	}
 	keys := h.System.Container
+	if c.Main && keys.MemLimit > 0 {
+		c.Env = append(slices.Clip(c.Env), announceLimit(slices.Concat(h.defaults, c.Env), keys.MemLimit))
+	}
 	return h.variables(entry{Account: h.user, Dir: c.Dir, OnTerminal: c.Main && keys.TTY, OpenInput: c.Main && keys.StdinOpen && !keys.TTY}, c.Env)
 }
 

@@ -48,7 +48,7 @@ func Excuses() []Excuse {
 		excuse(excuseDependency, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).lostDependency,
 			"A service panicked with the [error of a call](../reference/checks.md#crashes), during the start or after a fault of something else. It lived on, or `restart` started it again."),
 		excuse(excusePrinted, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).onlyPrinted,
-			"A service printed a line that begins with `panic:` or `fatal error:`, but Go's runtime printed no stack for it. It excuses no line of `output.fail`."),
+			"A service printed a line that begins with `panic:` or `fatal error:`, but Go's runtime printed no stack for it. It excuses no line of `output.fail`, and a bare `panic:` only with `restart`."),
 		excuse(excusePower, late, sources{check.Harness}, check.Unknown, (*run).sharedPower,
 			"When this wait ran out, a node was down only because it shares a volume with one that lost power. It excuses no failed restart."),
 		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, (*run).unmatchedStatus,

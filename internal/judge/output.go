@@ -54,6 +54,10 @@ func (r *run) onlyPrinted(f check.Finding) []trouble {
 	if f.RestsOn != excusePrinted || !r.isApplication(f.Node) {
 		return nil
 	}
+	// Without a restart policy, a bare panic may be all that a script says of a worker's crash.
+	if !r.isSupervised(f.Node) && strings.HasPrefix(f.Said, "panic: ") && f.Place.Code == "" {
+		return nil
+	}
 	for _, e := range r.course.Exits {
 		if e.Node == f.Node && (e.Crashed || !e.Restarted) && areLastWords(e.Mono, f) && e.Says(f.Said) {
 			return nil
@@ -72,11 +76,12 @@ const stackTime = int64(20 * time.Millisecond)
 
 // isApplication reports whether a node is a service, and not the member of a store that the harness's own clients test.
 func (r *run) isApplication(node string) bool {
+	return r.isSupervised(node) || (len(r.system.Roles) > 0 && !r.system.Has(system.Clients))
+}
+
+func (r *run) isSupervised(node string) bool {
 	i := slices.Index(system.NodeNames(r.system, r.system.Nodes), node)
-	if i < 0 || len(r.system.Roles) == 0 {
-		return false
-	}
-	return r.system.Roles.Of(i).IsSupervised() || !r.system.Has(system.Clients)
+	return i >= 0 && len(r.system.Roles) > 0 && r.system.Roles.Of(i).IsSupervised()
 }
 
 // alarmKind is equal for alarms that differ only in their numbers.

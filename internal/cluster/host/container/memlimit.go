@@ -99,7 +99,7 @@ func memoryAbove(proc string, pids []int, limit int64) int64 {
 		totals := read(pid, "smaps_rollup")
 		used += max(0, bytesOf(totals, "Pss_Anon:")-bytesOf(totals, "LazyFree:"))
 		if bytesOf(totals, "Pss_Shmem:") > 0 {
-			used += sharedMemory(read(pid, "smaps"))
+			used += sharedBytes(read(pid, "smaps"))
 		}
 	}
 	if used <= limit {
@@ -124,9 +124,9 @@ var (
 	sharedMapping = regexp.MustCompile(`^\S+ ...s .* (/dev/zero|/dev/shm/|/SYSV|/memfd:|\[anon_shmem:)`)
 )
 
-// sharedMemory returns a process's share of its shared memory, given its smaps. Pss_Shmem would also count the files of an image and of
+// sharedBytes returns a process's share of its shared memory, given its smaps. Pss_Shmem would also count the files of an image and of
 // volumes, if the host keeps them on a tmpfs.
-func sharedMemory(smaps string) (bytes int64) {
+func sharedBytes(smaps string) (bytes int64) {
 	shared := false
 	for line := range strings.Lines(smaps) {
 		if mapping.MatchString(line) {

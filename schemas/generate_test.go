@@ -215,7 +215,7 @@ func actionsOf(t reflect.Type) (all []stage.Keyed) {
 }
 
 func required() map[string][]string {
-	return map[string][]string{"system.System": {"name"}, "driver.Spec": {"driver", "url"}, "plan.Plan": {"name"}}
+	return map[string][]string{"system.System": {"name"}, "registry.Spec": {"driver", "url"}, "plan.Plan": {"name"}}
 }
 
 // amendments change the schemas of keys whose type and error message do not tell enough.
@@ -233,7 +233,7 @@ func amendments() map[string]func(schema) schema {
 		"system.List of":           open,
 		"plan.Step if":             open,
 		"system.Call process":      func(s schema) schema { s["examples"] = []string{system.ProcessStart, system.ProcessStop}; return s },
-		"driver.Spec read_concern": enum(mongodb.ReadConcerns()...),
+		"registry.Spec read_concern": enum(mongodb.ReadConcerns()...),
 		"fault.Partition shape":    enum(chaos.ShapeBridge, chaos.ShapeRing),
 		"fault.Partition mode":     enum(chaos.ModeBlackHole, chaos.ModeRefuse),
 		"fault.Partition one_way":  enum(chaos.OneWayCall, chaos.OneWayPackets),

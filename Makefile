@@ -84,9 +84,10 @@ fmt: ## format the code
 PROPERTIES = ./pkg/raft/lab $(shell $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/pgregory.net.rapid/ {print $$1}')
 
 .PHONY: fuzz
-fuzz: ## fuzz every parser for FUZZTIME each (default 10s), and run the property tests with new seeds: docs/project/testing.md
+fuzz: ## fuzz every parser for FUZZTIME each (default 10s), and run the property tests and the zoo with new seeds: docs/project/testing.md
 	@scripts/fuzz $(or $(FUZZTIME),10s) $(PARALLEL) '$(FUZZ)'
 	$(if $(FUZZ),,$(GO) test -vet=off -count=1 $(PROPERTIES))
+	$(if $(FUZZ),,$(GO) test -vet=off -count=1 -v -timeout 1h -run '^TestZoo$$' ./test/zoo -zoo.draw $(or $(DRAW),50))
 
 .PHONY: up
 up: build ## start three nodes, a proxy and a light load on the standard ports, to look at

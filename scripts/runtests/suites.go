@@ -28,9 +28,13 @@ func suites(quick bool, packages []string) [][]suite {
 	if quick {
 		return [][]suite{{module}}
 	}
+	const zoo = "^TestZoo$"
+	module.args = append([]string{"-skip", zoo}, module.args...)
 	return [][]suite{
 		{
 			module,
+			// After the module, because its many runs at once would starve other tests, and be starved by them.
+			{name: "the zoo", command: test, args: []string{"-timeout", "20m", "-run", zoo, "./test/zoo"}},
 			// Last, because a browser needs the processors for itself.
 			{name: "the browser", dir: "test/browser", command: test, args: []string{"./..."}, needs: "chromium"},
 		},

@@ -1,0 +1,181 @@
+package main
+
+import (
+	"crypto/rand"
+	"errors"
+	"flag"
+	"fmt"
+	"log"
+	"net/http"
+	"os"
+	"strings"
+	"sync"
+	"time"
+)
+
+const (
+	// firstOrder is charged by each start, so that there is always a write to repeat.
+	firstOrder = "order-0"
+	// lateReconnect is the back-off of the reaction "reconnects-late".
+	lateReconnect = 5 * time.Second
+	// crashLoopLife is how long a later start works under the reaction "crash-loops".
+	crashLoopLife = 1500 * time.Millisecond
+)
+
+// service is the part under test.
+type service struct {
+	reaction string
+	language string
+	owner    string // identifies this process
+
+	mu          sync.Mutex
+	lost        bool      // a request has failed at some time
+	resumeAt    time.Time // no request is made before this time
+	mustRewrite bool
+}
+
+func runService(args []string) error {
+	s := &service{owner: rand.Text()}
+	flags := flag.NewFlagSet("service", flag.ExitOnError)
+	does := flags.String("does", "poll", "serve, poll, or end after one round")
+	warmUp := flags.Duration("warm-up", 0, "how long the start takes")
+	flags.StringVar(&s.reaction, "reaction", "reconnects", "what it does when it loses its database")
+	flags.StringVar(&s.language, "language", "go", "the style of its errors: go, python, node or java")
+	err := flags.Parse(args)
+	if err != nil {
+		return err
+	}
+	for began := time.Now(); time.Since(began) < *warmUp; {
+		fmt.Println("loading")
+		time.Sleep(pace)
+	}
+	untilDone(s.register)
+	switch *does {
+	case "serve":
+		mux := http.NewServeMux()
+		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
+		return http.ListenAndServe(serverPort, mux)
+	case "poll":
+		for {
+			untilDone(s.chargeOpenOrders)
+			time.Sleep(pace)
+		}
+	case "end":
+		untilDone(s.chargeOpenOrders)
+		return nil
+	}
+	return fmt.Errorf("a service cannot %q", *does)
+}
+
+func untilDone(step func() error) {
+	for step() != nil {
+		time.Sleep(pace)
+	}
+}
+
+// register is the service's first request. It takes a lock that is never released, by which a later start knows that it is not the first.
+func (s *service) register() error {
+	host, err := os.Hostname()
+	if err != nil {
+		log.Fatal(err)
+	}
+	owner, err := s.ask("PUT", "/locks/"+host+"?owner="+s.owner)
+	if err != nil {
+		return err
+	}
+	if owner != s.owner && s.reaction == "crash-loops" {
+		time.AfterFunc(crashLoopLife, func() { log.Fatal("an earlier process still holds the lock") })
+	}
+	return s.charge(firstOrder)
+}
+
+func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
+	err := s.charge(r.PathValue("id"))
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	fmt.Println("worked")
+}
+
+func (s *service) chargeOpenOrders() error {
+	open, err := s.ask("GET", "/open")
+	if err != nil {
+		return err
+	}
+	for id := range strings.FieldsSeq(open) {
+		err = s.charge(id)
+		if err != nil {
+			return err
+		}
+	}
+	fmt.Println("worked")
+	return nil
+}
+
+func (s *service) charge(id string) error {
+	_, err := s.ask("PUT", "/charges/"+id+"?key=first")
+	return err
+}
+
+// ask makes a request to the database, and reacts if it fails.
+func (s *service) ask(method, path string) (string, error) {
+	if !s.connected() {
+		return "", errors.New("not connected")
+	}
+	answer, err := call(method, databaseURL+path)
+	if err == nil {
+		err = s.rewrite()
+	}
+	if err != nil {
+		s.react(err)
+	}
+	return answer, err
+}
+
+func (s *service) connected() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	gaveUp := s.lost && s.reaction == "refuses"
+	return !gaveUp && !time.Now().Before(s.resumeAt)
+}
+
+// rewrite is the bug of the reaction "repeats-write": it sends an old charge again, with a new idempotency key.
+func (s *service) rewrite() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.mustRewrite {
+		return nil
+	}
+	_, err := call("PUT", databaseURL+"/charges/"+firstOrder+"?key="+s.owner)
+	if err != nil {
+		return err
+	}
+	s.mustRewrite = false
+	fmt.Println("repeated a write")
+	return nil
+}
+
+func (s *service) react(err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.lost = true
+	fmt.Println("lost the database")
+	switch s.reaction {
+	case "exits-0":
+		os.Exit(0)
+	case "exits-1", "crash-loops":
+		log.Fatal(err)
+	case "panics", "asserts", "derefs-nil":
+		crash(s.language, s.reaction, err)
+	case "hangs":
+		time.Sleep(1000 * time.Hour) // with the mutex, so that all other requests hang too
+	case "reconnects-late":
+		if time.Now().After(s.resumeAt) {
+			s.resumeAt = time.Now().Add(lateReconnect)
+		}
+	case "repeats-write":
+		s.mustRewrite = true
+	}
+	log.Print(caught(s.language, err))
+}

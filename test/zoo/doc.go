@@ -1,0 +1,11 @@
+// Package zoo compares the harness's verdicts with those that are known by construction. It has only tests.
+//
+// The program in app is a small shop whose behaviour is a set of flags. A combination chooses these flags, the files that describe the shop,
+// and one fault. Each combination is one run of the real harness.
+//
+//   - combination_test.go has the dimensions, and rules out the combinations that make no sense.
+//   - oracle_test.go gives the right verdict of a combination.
+//   - files_test.go writes its system file or compose file, its test commands and its scenario.
+//   - cover_test.go chooses the combinations.
+//   - zoo_test.go runs them.
+package zoo

@@ -1,0 +1,217 @@
+package zoo
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"go.yaml.in/yaml/v4"
+
+	"whitewater/cmd/cmdtest"
+	"whitewater/internal/system/image"
+	"whitewater/internal/system/image/imagetest"
+)
+
+var (
+	harnessFlag  = flag.String("zoo.harness", "", "the absolute path of another harness, such as a release")
+	onlyFlag     = flag.String("zoo.only", "", "run only this combination, as a failure prints it")
+	drawFlag     = flag.Int("zoo.draw", 0, "run this many random combinations, instead of those that cover all pairs")
+	seedFlag     = flag.Uint64("zoo.seed", 0, "the seed of -zoo.draw; 0: choose one")
+	parallelFlag = flag.Int("zoo.parallel", 8*runtime.GOMAXPROCS(0), "how many combinations run at once; they mostly wait")
+	keepFlag     = flag.String("zoo.keep", "", "keep the files and runs in this folder, given by its absolute path")
+)
+
+// busyRepeats is how often a run is made before a busy host skips its combination.
+const busyRepeats = 3
+
+func TestZoo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	chosen := choose(t)
+	z := newZoo(t)
+	queue := make(chan combination)
+	var runners sync.WaitGroup
+	for range *parallelFlag { // not t.Parallel, whose limit suits tests that compute
+		runners.Go(func() {
+			for c := range queue {
+				t.Run(c.String(), func(t *testing.T) { z.compare(t, c) })
+			}
+		})
+	}
+	for _, c := range chosen {
+		queue <- c
+	}
+	close(queue)
+	runners.Wait()
+}
+
+func choose(t *testing.T) []combination {
+	switch {
+	case *onlyFlag != "":
+		c, err := parse(*onlyFlag)
+		must(t, err)
+		return []combination{c}
+	case *drawFlag > 0:
+		seed := *seedFlag
+		if seed == 0 {
+			seed = uint64(rand.Uint32())
+		}
+		t.Logf("drawn with -zoo.draw %d -zoo.seed %d", *drawFlag, seed)
+		return draw(seed, *drawFlag)
+	}
+	return cover(coverSeed)
+}
+
+// zoo is what all runs share.
+type zoo struct {
+	harness string
+	program string
+	archive string // has the image
+	cache   string // of unpacked images
+}
+
+func newZoo(t *testing.T) zoo {
+	z := zoo{harness: *harnessFlag, program: filepath.Join(t.TempDir(), "app"), cache: imagetest.TempDir(t)}
+	if z.harness == "" {
+		z.harness = filepath.Join(cmdtest.Bin(t), "harness")
+	}
+	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", z.program, "./app")
+	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	said, err := build.CombinedOutput()
+	if err != nil {
+		t.Fatalf("go build: %v\n%s", err, said)
+	}
+	program, err := os.ReadFile(z.program)
+	must(t, err)
+	files := append(imagetest.Programs(t, "sh", "sleep"), imagetest.File("bin/app", string(program)))
+	z.archive = imagetest.Save(t, imageTag, imagetest.New(t, v1.Config{Env: []string{"PATH=/bin"}}, files))
+	return z
+}
+
+// compare runs a combination, and demands the oracle's verdict.
+func (z zoo) compare(t *testing.T, c combination) {
+	want := oracle(c)
+	for range busyRepeats {
+		got := z.run(t, c)
+		isRight := slices.Contains(want.right, got.verdict)
+		switch {
+		case isRight && c.reacts() && !got.reacted:
+			t.Errorf("%s, but the service never lost its database\n%s", got.verdict, details(c, got))
+		case !isRight && got.verdict == "unknown" && got.busyHost:
+			continue
+		case !isRight:
+			t.Errorf("%s, want %s: %s\n%s", got.verdict, strings.Join(want.right, " or "), want.why, details(c, got))
+		}
+		return
+	}
+	t.Skip("the host was too busy")
+}
+
+func details(c combination, got outcome) string {
+	again := "go test ./test/zoo -run TestZoo -zoo.only " + c.String()
+	if *harnessFlag != "" {
+		again += " -zoo.harness " + *harnessFlag
+	}
+	return fmt.Sprintf("repeat it with: %s\n%s", again, got.output)
+}
+
+// outcome is what one call of the harness gave.
+type outcome struct {
+	verdict  string
+	output   string
+	busyHost bool // the last try has an excuse that blames the host's load
+	reacted  bool // the service lost its database
+}
+
+func (z zoo) run(t *testing.T, c combination) outcome {
+	dir := folder(t, c)
+	args := []string{"test", z.write(t, c, dir), "./plan.yaml", "--tries", "2", "--seed", "1"}
+	if c.file == "compose" {
+		args = append(args, "--load", z.archive)
+	}
+	cmd := exec.CommandContext(t.Context(), z.harness, args...)
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), image.CacheVariable+"="+z.cache)
+	said, err := cmd.CombinedOutput()
+	got := outcome{output: string(said)}
+	code := cmd.ProcessState.ExitCode()
+	if code < 0 || code > 2 {
+		t.Fatalf("the harness gave no verdict: %v\n%s", err, details(c, got))
+	}
+	got.verdict = []string{"pass", "fail", "unknown"}[code]
+	got.busyHost = slices.ContainsFunc(readAll(t, dir, "runs/*/plan/result.json"), blamesHost)
+	got.reacted = slices.ContainsFunc(readAll(t, dir, "runs/*/plan/app*/stdout.log"), func(log string) bool {
+		return strings.Contains(log, "lost the database")
+	})
+	return got
+}
+
+func folder(t *testing.T, c combination) string {
+	if *keepFlag == "" {
+		return imagetest.TempDir(t)
+	}
+	must(t, os.MkdirAll(*keepFlag, 0o755))
+	dir, err := os.MkdirTemp(*keepFlag, c.kind+"-"+c.reaction+"-"+c.fault+"-")
+	must(t, err)
+	t.Log("kept in", dir)
+	return dir
+}
+
+// write puts the files of a combination into dir, and returns the one that describes the system.
+func (z zoo) write(t *testing.T, c combination, dir string) string {
+	must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(scenario(c)), 0o644))
+	must(t, os.Mkdir(filepath.Join(dir, "tests"), 0o755))
+	for name, args := range testCommands(c) {
+		script := fmt.Sprintf("#!/bin/sh\nexec %s %s\n", z.program, args)
+		must(t, os.WriteFile(filepath.Join(dir, "tests", name), []byte(script), 0o755))
+	}
+	file := systemFile(c, z.program)
+	if c.file == "compose" {
+		file = composeFile(c)
+	}
+	text, err := yaml.Marshal(file)
+	must(t, err)
+	name := "./" + c.file + ".yaml"
+	must(t, os.WriteFile(filepath.Join(dir, name), text, 0o644))
+	return name
+}
+
+func blamesHost(resultFile string) bool {
+	type finding struct{ Excuse string }
+	var result struct{ Findings []finding }
+	err := json.Unmarshal([]byte(resultFile), &result)
+	return err == nil && slices.ContainsFunc(result.Findings, func(f finding) bool {
+		return oneOf(f.Excuse, "busy-host", "stalled-tracer", "dropped-packets")
+	})
+}
+
+// readAll returns the texts of the files in dir that match a pattern.
+func readAll(t *testing.T, dir, pattern string) []string {
+	files, err := filepath.Glob(filepath.Join(dir, pattern))
+	must(t, err)
+	var texts []string
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		must(t, err)
+		texts = append(texts, string(text))
+	}
+	return texts
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -45,6 +45,7 @@ func (h *Hunt) shrinkFor() time.Duration {
 func (h *Hunt) noteStopped(run huntfolder.Run, result runfolder.Result) error {
 	describe(&run, result)
 	run.Verdict, run.Check, run.Summary = check.Unknown, "deadline", errStop.Error()
+	run.Unknown = runfolder.NotTested
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	run.At = h.elapsed().Seconds()

@@ -51,7 +51,8 @@ type Options struct {
 	Report func(dir, again string) (string, error)
 	// Command stands in front of a scenario's path in the command that runs it.
 	Command string
-	// Found is called with each failure that has a new cause, before it is shrunk, and with each that shrinking has set apart.
+	// Found is called with each failure that has a new cause, before it is shrunk, with each that shrinking has set apart, and with
+	// each new doubt that recurs.
 	Found func(huntfolder.Failure)
 }
 
@@ -87,6 +88,7 @@ type Hunt struct {
 	unserved  int           // runs that ended at the start
 	knowledge *knowledge
 	failures  []huntfolder.Failure
+	doubted   []string // the causes of the doubts that have recurred
 
 	unexplained *unexplained // it waits to be shrunk
 }
@@ -106,7 +108,14 @@ func New(o Options) (*Hunt, error) {
 		}
 		h.knowledge.recall(r)
 	}
-	h.failures, err = o.Folder.Failures()
+	failures, err := o.Folder.Failures()
+	for _, f := range failures {
+		if f.IsDoubt() {
+			h.doubted = append(h.doubted, f.Cause)
+		} else {
+			h.failures = append(h.failures, f)
+		}
+	}
 	return h, err
 }
 

@@ -108,8 +108,14 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	began := time.Now()
 	result, err := h.o.Run(ctx, p, run.Seed, dir)
 	h.mu.Lock()
-	h.progress.UnderWay--
 	h.longest = max(h.longest, time.Since(began))
+	h.mu.Unlock()
+	var doubts []doubt
+	if err == nil && !result.Interrupted {
+		result, doubts, err = h.resolve(ctx, p, run.Seed, dir, result)
+	}
+	h.mu.Lock()
+	h.progress.UnderWay--
 	h.mu.Unlock()
 	if errors.Is(context.Cause(ctx), errStop) && (err != nil || result.Interrupted && !failedBeforeInterrupt(result)) {
 		return h.noteStopped(run, result)
@@ -138,15 +144,12 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if run.Verdict == check.Unknown || run.Check == plan.FindStart && run.Cause != "" && h.progress.Runs == h.unserved {
-		run.Summary = strings.ReplaceAll(run.Summary, filepath.Join(filepath.Base(h.o.Folder.WorkDir()), filepath.Base(dir)), filepath.Join("unknown", run.Check))
-		if err := keepAs(h.o.Folder.UnknownDir(run.Check), dir); err != nil {
-			return err
-		}
-	} else if run.Late = cut(judge.LatePass(result), maxSummary); run.Late != "" {
-		if err := keepAs(h.o.Folder.LateDir(), dir); err != nil {
-			return err
-		}
+	kept, err := h.noteDoubts(&run, doubts, plan.WithoutStrides(p), dir)
+	if err == nil && !kept {
+		err = h.keepExample(&run, result, dir)
+	}
+	if err != nil {
+		return err
 	}
 	h.count(run)
 	if err := h.o.Folder.Add(run); err != nil {
@@ -154,6 +157,20 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	}
 	if h.progress.Runs == h.unserved && h.unserved >= mostUnserved {
 		return fmt.Errorf("%w: %s", ErrNoService, run.Summary)
+	}
+	return nil
+}
+
+// keepExample keeps a run that is unknown, that has never started, or that has passed late. The caller holds mu.
+func (h *Hunt) keepExample(run *huntfolder.Run, result runfolder.Result, dir string) error {
+	neverStarted := run.Check == plan.FindStart && run.Cause != "" && h.progress.Runs == h.unserved
+	if run.Verdict == check.Unknown || neverStarted {
+		run.Summary = strings.ReplaceAll(run.Summary, filepath.Join(filepath.Base(h.o.Folder.WorkDir()), filepath.Base(dir)), filepath.Join("unknown", run.Check))
+		return keepAs(h.o.Folder.UnknownDir(run.Check), dir)
+	}
+	run.Late = cut(judge.LatePass(result), maxSummary)
+	if run.Late != "" {
+		return keepAs(h.o.Folder.LateDir(), dir)
 	}
 	return nil
 }
@@ -200,6 +217,7 @@ const maxSummary = 400
 // describe copies from a result what the record of a run has.
 func describe(run *huntfolder.Run, result runfolder.Result) {
 	run.Seconds, run.Verdict, run.Faults = result.Seconds, result.Verdict, map[string]int{}
+	run.Unknown = runfolder.KindOfUnknown(result)
 	run.Steps, run.Skipped, run.FirstSkipped = result.Steps.Tried, result.Steps.Skipped, cut(result.Steps.FirstSkipped, maxSummary/2)
 	if result.Verdict != check.Pass {
 		run.Check, run.Summary = "run", result.Summary

@@ -73,7 +73,7 @@ func (f *Folder) Result() (r Result, err error) {
 
 // WriteResult replaces the verdict, and the list of faults that is kept beside it for other tools.
 func (f *Folder) WriteResult(r Result) error {
-	if err := f.WriteJSON(ResultFile, r); err != nil {
+	if err := f.WriteJSON(ResultFile, AsWritten(r)); err != nil {
 		return err
 	}
 	file, err := os.Create(f.Path(FaultsFile))

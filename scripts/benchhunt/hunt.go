@@ -78,6 +78,7 @@ func (r *result) collect() error {
 	if r.Failures, err = folder.Failures(); err != nil {
 		return err
 	}
+	r.Failures = slices.DeleteFunc(r.Failures, huntfolder.Failure.IsDoubt)
 	for _, f := range r.Failures {
 		if err := prune(folder.FailureDir(f.Cause), f); err != nil {
 			return err

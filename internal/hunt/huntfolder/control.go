@@ -36,6 +36,7 @@ func (r Run) without(f Failure) Run {
 	r.Findings = slices.DeleteFunc(r.findings(false), func(one Finding) bool { return one.Cause == f.Cause || f.Control.Explains(one.Subject) })
 	if len(r.Findings) == 0 {
 		r.Verdict, r.Check, r.Summary = check.Unknown, runfolder.Instruments, f.Cause
+		r.Unknown = runfolder.InDoubt
 	} else {
 		r.Check, r.Cause, r.Summary = r.Findings[0].Check, r.Findings[0].Cause, r.Findings[0].Summary
 	}

@@ -44,6 +44,8 @@ func distinct(runs []Run) []Run {
 func (r Run) weight() (weight int) {
 	switch {
 	case r.Verdict == check.Fail && !r.Known:
+		return 7
+	case r.recurs():
 		return 6
 	case r.Verdict == check.Fail:
 		weight = 2

@@ -47,6 +47,9 @@ func (f *Folder) results() ([]Run, []Failure, error) {
 
 // mark decides which findings of a run are known. While one of them is not, the run counts under that one.
 func (p Patterns) mark(r *Run) {
+	for i, d := range r.Doubts {
+		r.Doubts[i].Known = p.Match(d.Cause, d.Broad, d.Former, d.Summary)
+	}
 	if r.Verdict != check.Fail {
 		return
 	}

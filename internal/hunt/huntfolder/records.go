@@ -40,13 +40,14 @@ type Manifest struct {
 	Merged []int `json:"merged,omitempty"` // in a merged folder: the shards whose runs it has, in ascending order
 }
 
-// Run is one run of the search. The runs that shrink a failure are not recorded.
+// Run is one run of the search. The runs that shrink a failure or repeat a doubt are not recorded.
 type Run struct {
 	Number  int           `json:"number"`  // counts from 1 over all shards
 	Seed    uint64        `json:"seed"`    // follows from the hunt's seed and Number
 	At      float64       `json:"at"`      // seconds of search until the run ended, without the time of shrinking
 	Seconds float64       `json:"seconds"` // the length of the run
 	Verdict check.Verdict `json:"verdict"`
+	Unknown string        `json:"unknown,omitempty"` // see runfolder.KindOfUnknown; older folders lack it
 	Check   string        `json:"check,omitempty"`   // the first that made the run fail or unknown
 	Summary string        `json:"summary,omitempty"` // of that check
 	Cause   string        `json:"cause,omitempty"`   // of a failure: see Failure.Cause
@@ -62,6 +63,7 @@ type Run struct {
 	Identified   bool      `json:"identified,omitempty"`   // it was made with Manifest.Files
 	Instrumented bool      `json:"instrumented,omitempty"` // it failed under the disk model or the tracer
 	Findings     []Finding `json:"findings,omitempty"`     // all that failed
+	Doubts       []Doubt   `json:"doubts,omitempty"`       // of an unknown run
 
 	Begun  []string       `json:"begun,omitempty"`  // the kinds of its faults, with or without an effect
 	Idle   []string       `json:"idle,omitempty"`   // those of Begun that met nothing, although the nodes had no way around them
@@ -104,6 +106,7 @@ type Failure struct {
 	Broad   string  `json:"broad,omitempty"`  // a check, or a crash's message without numbers; older folders have it as Cause
 	Former  string  `json:"former,omitempty"` // like Broad, for the last of several crashes in a row; folders of format 1 have it as Cause
 	Key     string  `json:"key,omitempty"`    // what its runs have in common: that kind or place, or else Broad
+	Excuse  string  `json:"excuse,omitempty"` // see IsDoubt
 	Summary string  `json:"summary"`
 	Story   string  `json:"story,omitempty"` // its smallest example in one sentence, with the fault that is to blame
 	Run     int     `json:"run"`             // the first with this cause

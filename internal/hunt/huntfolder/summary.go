@@ -33,6 +33,7 @@ type Summary struct {
 	Seconds   float64 `json:"seconds"`             // of search; in a merged folder, of the longest shard
 
 	Failures     []Group `json:"failures,omitempty"`          // in the order in which they were found
+	InDoubt      []Group `json:"in_doubt,omitempty"`          // failures that have an excuse, and have recurred
 	Instrumented []Group `json:"only_instrumented,omitempty"` // failures that showed only under the instruments
 	Known        []Group `json:"known,omitempty"`
 	Unknowns     []Group `json:"unknown_reasons,omitempty"` // the most frequent first
@@ -50,13 +51,17 @@ type Summary struct {
 	Coverage Coverage `json:"-"`
 	Watched  int      `json:"-"`                  // the runs that Coverage comes from
 	Untraced string   `json:"untraced,omitempty"` // why a run could not watch functions
+
+	Unrepeated []string `json:"-"` // a sentence for each doubt that the hunt has not resolved
 }
 
 // Group is the runs that failed, or were unknown, for one cause.
 type Group struct {
 	Cause   string             `json:"cause"`
-	Summary string             `json:"summary"`        // of one of them
-	Also    []string           `json:"also,omitempty"` // the other causes that the first has, except known ones
+	Summary string             `json:"summary"`           // of one of them
+	Also    []string           `json:"also,omitempty"`    // the other causes that the first has, except known ones
+	Unknown string             `json:"unknown,omitempty"` // of unknown runs: see runfolder.KindOfUnknown
+	Excuse  string             `json:"excuse,omitempty"`  // of a doubt
 	Runs    int                `json:"runs"`
 	First   int                `json:"first"` // the number of the first
 	At      float64            `json:"at"`    // of the first
@@ -88,6 +93,7 @@ func (f *Folder) Summary() (Summary, error) {
 	all = distinct(all)
 	runs := slices.DeleteFunc(slices.Clone(all), func(r Run) bool { return !m.counts(r) })
 	s := Summary{Verdict: check.Pass, Missing: m.missing(), Uncounted: len(all) - len(runs), Unjudged: unjudged(runs), Idle: idle(runs)}
+	failures = s.groupDoubts(runs, failures)
 	failures = s.setAside(runs, failures)
 	s.count(runs, m.Faults)
 	s.cover(all)
@@ -187,7 +193,8 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 				failed.add(r.cause(), groupOf(r), r)
 			}
 		default:
-			unknown.add(r.Check+"\n"+number.ReplaceAllString(r.Summary, "0"), Group{Cause: r.Check, Summary: r.Summary}, r)
+			key, g := r.unknownGroup()
+			unknown.add(key, g, r)
 		}
 	}
 	for i, f := range failures {
@@ -209,7 +216,7 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 		g.Control = f.Control
 		failed[f.Cause] = g
 	}
-	s.Failures, s.Known, s.Unknowns = failed.sorted(), known.sorted(), unknown.sorted()
+	s.Failures, s.Known, s.Unknowns = failed.sorted(), append(known.sorted(), s.Known...), unknown.sorted()
 	slices.SortStableFunc(s.Unknowns, func(a, b Group) int { return cmp.Compare(b.Runs, a.Runs) })
 }
 
@@ -260,6 +267,7 @@ func (all groups) sorted() []Group {
 // Text returns the cause and the summary, without saying anything twice.
 func (g Group) Text() string {
 	name, _, _ := strings.Cut(g.Cause, ": ")
+	name = strings.TrimSuffix(name, " (in doubt")
 	switch {
 	case g.Summary == "":
 		return g.Cause

@@ -26,6 +26,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	show := func(label string, g huntfolder.Group) {
 		lines = append(lines, "")
 		add(label, fmt.Sprintf("%s (%s)", line(g.Text()), frequency(g)))
+		if g.Excuse != "" {
+			add("", "in doubt: it has the excuse "+line(g.Excuse)+", but recurred when its plan was repeated")
+		}
 		if len(g.Also) > 0 {
 			add("", "in the same run: "+line(strings.Join(g.Also, " | ")))
 		}
@@ -37,6 +40,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 		}
 	}
 	for _, g := range cut(h.Instrumented, maxPrinted).Shown {
+		show("unknown", g)
+	}
+	for _, g := range cut(h.InDoubt, maxPrinted).Shown {
 		show("unknown", g)
 	}
 	failures := cut(h.Failures, maxPrinted)
@@ -90,7 +96,13 @@ func (h *Hunt) tallies() (lines []string) {
 }
 
 // reason says how many runs are unknown for one reason.
-func reason(g huntfolder.Group) string { return count(g.Runs, "unknown run") + ": " + line(g.Text()) }
+func reason(g huntfolder.Group) string {
+	runs := count(g.Runs, "unknown run")
+	if g.Unknown != "" {
+		runs += ", " + line(g.Unknown)
+	}
+	return runs + ": " + line(g.Text())
+}
 
 // remarks returns the doubts that have no place of their own, and the notes.
 func (h *Hunt) remarks() []string {
@@ -123,31 +135,45 @@ func (e *example) lines() []string {
 func (h *Hunt) totals() string {
 	text := fmt.Sprintf("%s in %s of search (%s passed, %s failed, %s unknown), %s", count(h.Runs, "run"), duration(h.Seconds),
 		digits(h.Passed), digits(h.Failed), digits(h.Unknown), count(len(h.Failures), "distinct failure"))
+	if len(h.InDoubt) > 0 {
+		text += fmt.Sprintf(", %d in doubt", len(h.InDoubt))
+	}
 	if len(h.Known) > 0 {
 		text += fmt.Sprintf(" and %d known", len(h.Known))
 	}
 	return text
 }
 
-// Results returns the hunt in the form of scenarios' results: one for each distinct failure, or else one for the whole hunt.
+// Results returns the hunt in the form of scenarios' results: one for each distinct failure and each doubt that recurs, or else
+// one for the whole hunt.
 func (h *Hunt) Results() []runfolder.Result {
 	whole := runfolder.Result{
 		Scenario: "hunt " + h.name(), Verdict: h.Verdict, Summary: h.headline(), Story: h.headline() + ": " + h.totals(), Report: h.PagePath(),
 		Seed: h.Manifest.Seed, Again: h.Manifest.Again, Started: h.Manifest.Started, Seconds: h.Seconds,
 	}
-	if h.Verdict != check.Fail {
+	listed := slices.Concat(h.Failures, h.InDoubt)
+	if len(listed) == 0 {
+		if len(h.Instrumented) > 0 {
+			whole.Findings = inDoubt(runfolder.Instruments, whole.Summary)
+		}
+		if len(h.Unknowns) > 0 && h.Unknowns[0].Excuse != "" && h.Verdict == check.Unknown {
+			whole.Findings = inDoubt(h.Unknowns[0].Excuse, whole.Summary)
+		}
 		for _, g := range cut(h.Unknowns, maxReasons).Shown {
 			whole.Story += "\n" + reason(g)
 		}
 		return []runfolder.Result{whole}
 	}
 	var results []runfolder.Result
-	for _, g := range h.Failures {
+	for _, g := range listed {
 		r := whole
 		r.Scenario += ": " + line(g.Cause)
-		r.Summary, r.Seconds = line(g.Text()), h.Seconds/float64(len(h.Failures)) // build servers add the times up
+		r.Summary, r.Seconds = line(g.Text()), h.Seconds/float64(len(listed)) // build servers add the times up
 		r.Story = fmt.Sprintf("%s (%s)", r.Summary, frequency(g))
 		r.Control = g.Control
+		if g.Excuse != "" {
+			r.Verdict, r.Findings = check.Unknown, inDoubt(g.Excuse, r.Summary)
+		}
 		if e := h.exampleOf(g); e != nil {
 			r.Story += "\n" + e.Title + ": " + e.Size
 			r.Report, r.Again = cmp.Or(e.Report, r.Report), cmp.Or(e.Command, r.Again)
@@ -155,4 +181,9 @@ func (h *Hunt) Results() []runfolder.Result {
 		results = append(results, r)
 	}
 	return results
+}
+
+// inDoubt returns the findings that mark the result of a hunt as in doubt.
+func inDoubt(excuse, summary string) []check.Finding {
+	return []check.Finding{{Check: "hunt", Verdict: check.Unknown, Excuse: excuse, Summary: summary}}
 }

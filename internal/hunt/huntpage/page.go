@@ -79,7 +79,7 @@ func (h *Hunt) WritePage(w io.Writer) error {
 	sum := sha256.Sum256([]byte(style))
 	return pageTemplate.Execute(w, map[string]any{
 		"Hunt": h, "Name": h.name(), "Headline": h.headline(), "Missing": h.MissingText(h.Manifest), "Remarks": h.remarks(),
-		"Failures": h.failures(h.Failures), "Instrumented": h.failures(h.Instrumented),
+		"Failures": h.failures(h.Failures), "InDoubt": h.failures(h.InDoubt), "Instrumented": h.failures(h.Instrumented),
 		"Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
 		"Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
 		"Requests": h.requestRows(), "RequestCounts": h.requestCounts(), "Actions": request.Actions(),

@@ -63,6 +63,8 @@ func summarize(run *view.Run) summary {
 		s.Word, s.Class = "Passed", "pass"
 	case run.Verdict == check.Fail:
 		s.Word, s.Class = "Failed", "fail"
+	case run.Unknown != "":
+		s.Word += ", " + run.Unknown
 	}
 	s.Counts, s.LostTogether = countOperations(run), groupLost(run.Lost)
 	s.Headline, s.Details = splitStory(run)

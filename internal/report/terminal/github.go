@@ -62,7 +62,7 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 			verdict = check.Unknown
 		}
 		counts[verdict]++
-		story := markdown(cmp.Or(r.Story, r.Summary))
+		story := markdown(withKind(r, cmp.Or(r.Story, r.Summary)))
 		if r.Caught != nil {
 			story = "planted bug found: " + story
 		}

@@ -47,7 +47,7 @@ func WriteJUnit(w io.Writer, results []runfolder.Result) error {
 	for _, r := range results {
 		seconds += r.Seconds
 		c := xmlCase{Name: xmlText(r.Scenario + r.Settings), Class: "whitewater.scenario", Time: fmt.Sprintf("%.3f", r.Seconds), Output: xmlText(r.Summary)}
-		detail := &xmlDetail{Message: xmlText(r.Summary), Type: string(r.Verdict), Text: xmlText(strings.Join(details(r), "\n"))}
+		detail := &xmlDetail{Message: xmlText(withKind(r, r.Summary)), Type: string(r.Verdict), Text: xmlText(strings.Join(details(r), "\n"))}
 		switch r.Verdict {
 		case check.Pass:
 		case check.Fail:

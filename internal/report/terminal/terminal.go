@@ -146,12 +146,21 @@ func (t *Terminal) verdictLine(r runfolder.Result) string {
 		word = "\x1b[" + color + "m" + word + "\x1b[0m"
 	}
 	if t.style.Brief {
-		return fmt.Sprintf("%s %-26s %6.1fs", word, r.Name(), r.Seconds)
+		return strings.TrimSpace(fmt.Sprintf("%s %-26s %6.1fs  %s", word, r.Name(), r.Seconds, runfolder.KindOfUnknown(r)))
 	}
+	text := oneLine(withKind(r, headline(r)))
 	if r.Model != "" {
-		return fmt.Sprintf("%s %-26s %6.1fs  %s", word, shell.Visible(r.Name()), r.Seconds, oneLine(headline(r)))
+		return fmt.Sprintf("%s %-26s %6.1fs  %s", word, shell.Visible(r.Name()), r.Seconds, text)
 	}
-	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, oneLine(headline(r)))
+	return fmt.Sprintf("%s %-26s %6.1fs  seed %-20d %s", word, r.Name(), r.Seconds, r.Seed, text)
+}
+
+// withKind puts "not tested" or "in doubt" before a text about an unknown run.
+func withKind(r runfolder.Result, text string) string {
+	if kind := runfolder.KindOfUnknown(r); kind != "" {
+		return kind + ": " + text
+	}
+	return text
 }
 
 // oneLine collapses whitespace and control characters into single spaces. The text can contain raw output of a process.

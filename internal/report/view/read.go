@@ -93,7 +93,7 @@ func (r *reader) fromResult() Run {
 	run := Run{
 		Scenario: x.Scenario, File: x.File, Seed: x.Seed, Again: x.Again, Folder: x.Folder, Promises: x.Promises,
 		Started: x.Started, Took: time.Duration(x.Seconds * float64(time.Second)), Clock: x.Start, End: r.since(max(x.Start, x.End)),
-		Verdict: x.Verdict, Summary: x.Summary, listed: x.Listed, Acknowledged: x.Load, Missing: []string{},
+		Verdict: x.Verdict, Unknown: runfolder.KindOfUnknown(x), Summary: x.Summary, listed: x.Listed, Acknowledged: x.Load, Missing: []string{},
 	}
 	if x.Control != nil {
 		run.Control = x.Control.Summary

@@ -34,6 +34,7 @@ type Run struct {
 	End     time.Duration `json:"end"`          // when the clients ended
 
 	Verdict    check.Verdict `json:"verdict"`
+	Unknown    string        `json:"-"`                     // see runfolder.KindOfUnknown
 	Summary    string        `json:"summary"`               // the summary line that the harness printed
 	Story      string        `json:"story"`                 // one sentence for a reader who does not know the project
 	Control    string        `json:"-"`                     // what control runs say about the failure; "": there were none

@@ -123,5 +123,5 @@ func writeJudged(judged *jepsen.Judged, result *scenario.Result) error {
 		return err
 	}
 	result.Report, result.Story = path, run.Story
-	return launch.WriteFile(filepath.Join(result.Folder, runfolder.ResultFile), func(w io.Writer) error { return json.NewEncoder(w).Encode(runfolder.AsWritten(result)) })
+	return launch.WriteFile(filepath.Join(result.Folder, runfolder.ResultFile), func(w io.Writer) error { return json.NewEncoder(w).Encode(runfolder.AsWritten(*result)) })
 }

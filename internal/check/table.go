@@ -21,6 +21,7 @@ func rowsOfTheRun() Table {
 		{"node-faults", Precondition, Harness, rankWait, "", "a paused or dead node shows no sign of life"},
 		{"link-faults", Precondition, Harness, rankWait, "", "no traffic gets past a network fault, and none is lost without one"},
 		{"system-file", Precondition, Harness, rankWait, "", "every operation of the system file works"},
+		{"steady-state", Precondition, Harness, rankWait, "", "the faults meet services that have begun to serve or to work"},
 		{"node-restart", Liveness, Harness, rankWait, "", "every node starts again"},
 		{"start", Liveness, Harness, rankWait, "", "the cluster starts and elects a leader"},
 		{"timeline", Liveness, Harness, rankWait, "", "every step of the scenario works in time"},

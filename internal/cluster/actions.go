@@ -35,9 +35,6 @@ func (r *roster) expectExit(ids []string, beforeKill func(nodes []string)) ([]*N
 			running = append(running, n.ID)
 		}
 	}
-	for _, n := range nodes {
-		r.takeLastLook(n)
-	}
 	beforeKill(running)
 	nodes = r.withSides(nodes, Running, Paused)
 	r.mu.Lock()

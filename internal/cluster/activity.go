@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"net"
 	"path"
 	"slices"
 	"strconv"
@@ -9,6 +10,8 @@ import (
 	"github.com/prometheus/procfs"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/evidence/steady"
+	"whitewater/internal/instrument/waits"
 )
 
 // activity is what /proc shows about the processes of a node. One that ends meanwhile shows nothing.
@@ -23,56 +26,73 @@ func activityOf(p host.Process) (a activity) {
 	return a
 }
 
-// runs reports whether the command line of a process matches. Its program is given without the folder.
-func (a activity) runs(matches func(program string, args []string) bool) bool {
+func (a activity) hasShell() bool {
 	return slices.ContainsFunc(a, func(p procfs.Proc) bool {
 		words, _ := p.CmdLine()
-		return len(words) > 0 && matches(path.Base(words[0]), words[1:])
+		return len(words) > 0 && slices.Contains([]string{"sh", "bash", "dash", "ash"}, path.Base(words[0]))
 	})
 }
 
-func (a activity) hasShell() bool {
-	return a.runs(func(program string, _ []string) bool {
-		return slices.Contains([]string{"sh", "bash", "dash", "ash"}, program)
-	})
+// asleep is how the threads of a node wait.
+type asleep struct {
+	longest       time.Duration // of the waits that end within [steady.Horizon]
+	beyondHorizon bool          // a thread sleeps for longer, and waits for nothing else
+	dormant       bool          // no thread wakes by itself within the horizon
 }
 
-// onlyStaysAlive reports whether a process does nothing for at least this long, in one of the usual ways to keep a container running.
-func (a activity) onlyStaysAlive(least time.Duration) bool {
-	return a.runs(func(program string, args []string) bool {
-		if program == "sleep" && len(args) == 1 {
-			seconds, _ := strconv.ParseFloat(args[0], 64) // also "infinity"
-			return seconds > least.Seconds()
+func (a activity) sleep() asleep {
+	all := asleep{dormant: len(a) > 0}
+	for _, p := range a {
+		for _, w := range waits.Of(p.PID) {
+			if w.Limit > steady.Horizon {
+				all.beyondHorizon = all.beyondHorizon || w.Sleeps
+				continue
+			}
+			all.dormant = false
+			all.longest = max(all.longest, w.Limit)
 		}
-		return program == "tail" && slices.Contains(args, "/dev/null")
-	})
+	}
+	return all
 }
 
 // listensPublicly reports whether other machines can connect to a TCP port of the node, which must have a machine.
 func (a activity) listensPublicly() bool {
-	return len(a.publicPorts()) > 0
+	return len(a.sockets().public) > 0
 }
 
-// publicPorts returns the TCP ports on which the node's machine listens for others.
-func (a activity) publicPorts() (ports []string) {
-	const listening = 10 // TCP_LISTEN
+// sockets are those of TCP on the machine of a node.
+type sockets struct {
+	public      []string          // the ports on which it listens for others
+	loopback    map[string]string // the addresses at which it listens for itself, by port
+	connections int
+}
+
+func (a activity) sockets() sockets {
+	const established, connecting, listening = 1, 2, 10 // TCP_ESTABLISHED, TCP_SYN_SENT, TCP_LISTEN
+	all := sockets{loopback: map[string]string{}}
 	if len(a) == 0 {
-		return nil
+		return all
 	}
 	own, err := procfs.NewFS("/proc/" + strconv.Itoa(a[0].PID))
 	if err != nil {
-		return nil
+		return all
 	}
 	//lint:ignore SA1019 netlink would have to enter the network namespace of the node
 	four, _ := own.NetTCP()
 	//lint:ignore SA1019 likewise
 	six, _ := own.NetTCP6()
 	for _, socket := range append(four, six...) {
-		if socket.St == listening && !socket.LocalAddr.IsLoopback() {
-			ports = append(ports, strconv.FormatUint(socket.LocalPort, 10))
+		port := strconv.FormatUint(socket.LocalPort, 10)
+		switch {
+		case socket.St == established || socket.St == connecting:
+			all.connections++
+		case socket.St == listening && socket.LocalAddr.IsLoopback():
+			all.loopback[port] = net.JoinHostPort(socket.LocalAddr.String(), port)
+		case socket.St == listening:
+			all.public = append(all.public, port)
 		}
 	}
-	return ports
+	return all
 }
 
 // isBusy reports whether a process waits for a disk, or has used more than a tenth of a processor since "used" was last set.

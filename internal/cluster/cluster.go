@@ -155,10 +155,7 @@ func (c *Cluster) startNodes(ctx context.Context) error {
 		return err
 	}
 	c.spareSetup()
-	if err := c.Prepare(ctx, c.setUp); err != nil {
-		return err
-	}
-	return c.starter.awaitJobs(ctx)
+	return c.Prepare(ctx, c.setUp)
 }
 
 // listenAddress returns the i-th loopback address from a base port. With base 0 the kernel chooses the port.

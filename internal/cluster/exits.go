@@ -22,6 +22,7 @@ func (r *roster) watchExit(n *Node, p host.Process, logger *slog.Logger) {
 		return
 	}
 	r.setStateLocked(n, Down)
+	n.endedAt = record.Monotonic()
 	if n.expected || n.owner.removals > 0 || r.closing {
 		return
 	}

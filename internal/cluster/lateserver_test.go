@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"whitewater/internal/driver/drivertest"
 	"whitewater/pkg/harness/record"
 )
 
@@ -24,7 +23,13 @@ func startLateServer(t *testing.T) (c *Cluster, n *Node, mark string) {
 	noError(t, os.Remove(mark))
 	noError(t, c.Restart(t.Context(), []string{n.ID}))
 	noError(t, os.WriteFile(mark, nil, 0o644))
-	drivertest.Eventually(t, "late service", func() bool { return c.LongestLateStart() > 0 })
+	n.role.PortNumbers = map[string]int{"web": 80}
+	if only := c.noteLateServer(n, sockets{loopback: map[string]string{"80": "127.0.0.1:80"}}); only != "127.0.0.1:80" || !n.untested.Load() {
+		t.Errorf("a listener on loopback gives %q", only)
+	}
+	if c.noteLateServer(n, sockets{public: []string{"80"}}); c.LongestLateStart() == 0 {
+		t.Error("it is not taken for a server")
+	}
 	return c, n, mark
 }
 

@@ -119,7 +119,8 @@ func (s *starter) awaitCompletion(ctx context.Context, n *Node) error {
 }
 
 // AwaitHealthy waits until every process of every node that is not absent passes its test of readiness again. One that a supervisor has
-// restarted must also have run for a second. Like the methods that change nodes, it must be called from one goroutine at a time.
+// restarted must also have run for a second, or have no such test and exit with code 0.
+// Like the methods that change nodes, it must be called from one goroutine at a time.
 func (c *Cluster) AwaitHealthy(ctx context.Context) error {
 	problems := map[string]error{}
 	var all sync.WaitGroup
@@ -159,7 +160,10 @@ func (s *starter) awaitHealth(ctx context.Context, n *Node) error {
 		return s.awaitService(ctx, n)
 	}
 	for {
-		l, err := watched.awaitSettled(ctx)
+		l, err := watched.awaitSettled(ctx, !n.hasTestOfReadiness())
+		if err == nil && l == nil {
+			return nil
+		}
 		if errors.Is(err, ctx.Err()) && err != nil {
 			return explain(watched, fmt.Errorf("%s does not keep running", n.title()))
 		} else if err != nil {

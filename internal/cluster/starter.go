@@ -380,7 +380,7 @@ func (s *starter) awaitReady(ctx context.Context, n *Node, starts int) error {
 	if !n.process.HasExited() { // otherwise watchExit sets the state
 		s.roster.setStateLocked(n, Running)
 		s.roster.noteBack(n)
-		s.watchForService(n)
+		n.readyAt = record.Monotonic()
 	}
 	return nil
 }

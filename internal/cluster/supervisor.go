@@ -178,8 +178,9 @@ func (s *supervisor) AwaitReady(ctx context.Context) (map[string]string, error) 
 	}
 }
 
-// awaitSettled returns the first process, or a later one that has run for settleTime.
-func (s *supervisor) awaitSettled(ctx context.Context) (*life, error) {
+// awaitSettled returns the first process, or a later one that has run for settleTime. If the process may be a job in a loop, an exit with
+// code 0 is enough, and nil is returned for it.
+func (s *supervisor) awaitSettled(ctx context.Context, mayLoop bool) (*life, error) {
 	for {
 		l := s.life.Load()
 		if l.restarts > 0 {
@@ -192,6 +193,9 @@ func (s *supervisor) awaitSettled(ctx context.Context) (*life, error) {
 		}
 		if !l.HasExited() {
 			return l, nil
+		}
+		if mayLoop && l.End().Code == 0 {
+			return nil, nil
 		}
 		if err := s.awaitNext(ctx, l); err != nil {
 			return nil, err

@@ -115,9 +115,6 @@ func (c *claims) read(f assertion.File, marks []runfolder.Written) error {
 
 // add takes a record, and reports whether there was room for its property.
 func (c *claims) add(record assertion.Record, file assertion.File, when int64) bool {
-	if record.Breaks() && c.run.isFirstTry(file) {
-		return true
-	}
 	one, standing := c.claimOf(record), standingOf(record)
 	if one == nil {
 		return false

@@ -16,19 +16,25 @@ import (
 
 const addCheck = "add a command whose name begins with anytime_, eventually_ or finally_"
 
-// judgeCommands returns the findings about the user's test commands: one for each command that did not end well, or else one that says
-// whether they have checked enough.
+// judgeCommands returns the findings about the user's test commands: one for each try that did not end well and, if all have
+// ended well at last, one that says whether they have checked enough.
 func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
 	all := r.failedCommands()
-	if len(all) > 0 || len(r.commands.Chosen) == 0 {
+	if slices.ContainsFunc(r.commands.Executions, r.isFinalFailure) || len(r.commands.Chosen) == 0 {
 		return all
 	}
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts(), Observed: r.observedByCommands(properties)}
-	f.Notes = r.secondTries()
+	f.Notes = r.lateNotes()
 	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause(), r.unservedBecause(), r.idleSuiteBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
-	return []check.Finding{f}
+	return append([]check.Finding{f}, all...)
+}
+
+// isFinalFailure reports whether a command has ended badly, and has never passed as a last check.
+func (r *run) isFinalFailure(x runfolder.Execution) bool {
+	bad := slices.Contains([]runfolder.Outcome{runfolder.Failed, runfolder.Hung, runfolder.NotStarted, runfolder.NoMemory}, x.Outcome)
+	return bad && !(x.Kind.IsLast() && slices.ContainsFunc(r.triesOf(x.Command), hasSucceeded))
 }
 
 // failedCommands returns a finding for each bad end of a command.
@@ -71,18 +77,31 @@ func (r *run) beforeOutage(when int64) int64 {
 
 func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) {
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Unknown, Kind: check.KindCommand, When: x.To, Said: x.Said, Place: check.Place{Code: x.String()}}
-	switch x.Outcome {
+	outcome := x.Outcome
+	if outcome == runfolder.Tolerated {
+		outcome = cmp.Or(x.Ended, runfolder.Failed)
+	}
+	switch outcome {
 	case runfolder.Failed:
-		if f.Verdict, f.Summary = check.Fail, fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How); x.Said == "" {
+		f.Verdict = check.Fail
+		if x.Said == "" {
 			f.Summary = fmt.Sprintf("%s failed without any output (%s)", x, x.How)
+		} else {
+			f.Summary = fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How)
 		}
-		if x.Suite {
-			r.doubtSuite(x, &f)
+		if x.Suite && x.Answers.Refusal != "" {
+			f.Evidence = append(f.Evidence, x.Answers.Refusal)
 		}
 	case runfolder.NotStarted:
 		f.Check, f.Summary = plan.FindStart, fmt.Sprintf("%s cannot be started: %s: install what it needs, or correct it", x, cmp.Or(x.Said, x.How))
 	case runfolder.Hung:
-		f.Summary = fmt.Sprintf("%s hangs: it %s, and was killed; give its requests a time limit, or raise `tests: timeout`", x, x.How)
+		f.Verdict = check.Fail
+		f.Class = check.Liveness
+		f.Since = x.From
+		f.Summary = fmt.Sprintf("%s hangs: it %s, and was killed", x, x.How)
+		if r.waitedInVain(x) {
+			f.Summary += "; until then the harness had waited in vain for " + strings.Join(r.steady.Missing, ", and ")
+		}
 	case runfolder.NoMemory:
 		f.Summary = fmt.Sprintf("this machine had too little memory for %s", x)
 	default:

@@ -20,7 +20,7 @@ func (r *run) judgeCourse(e *check.Run, result *runfolder.Result) ([]check.Findi
 	result.Steps = r.course.Steps
 	var own []check.Finding
 	own, result.Properties = ownProperties(r)
-	all := slices.Concat(own, r.problems(), r.exits(), r.restarts(), alarms(r), r.instruments())
+	all := slices.Concat(own, r.problems(), r.exits(), r.steadyState(), r.restarts(), alarms(r), r.instruments())
 	all = slices.DeleteFunc(all, r.isAheadOfJournal)
 	if r.course.ProxyExited {
 		all = append(all, check.Finding{Check: "proxy-exit", Verdict: check.Unknown, Summary: "the proxy exited during the run"})

@@ -37,7 +37,22 @@ func Excuses() []Excuse {
 	type sources = []check.Source
 	late, wrong := []check.Class{check.Liveness}, []check.Class{check.Safety}
 	all := []check.Class{check.Safety, check.Crash, check.Liveness}
+	tests := sources{check.Commands, check.Programs}
 	return []Excuse{
+		excuse("suite-as-load", wrong, sources{check.Commands}, check.Allowed, (*run).suiteAsLoad,
+			"The suite failed while it was the load, and faults acted."),
+		excuse("expired-in-skip", all, tests, check.Allowed, (*run).expiredInSkip,
+			"A last check had passed. It began to fail when time was skipped for another check, and nothing else happened."),
+		excuse("lost-evidence", all, tests, check.Unknown, (*run).lostEvidence,
+			"The [tries of a last check](steady-state.md#the-last-checks) differ, but it had removed data, or what it reads may have expired."),
+		excuse("tried-again", all, tests, check.Allowed, (*run).triedAgain,
+			"A suite or a last check failed while the system still had time. Its last try decides."),
+		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, (*run).suiteItself,
+			"The suite also fails without faults, may trip over its own data, or has met a rate limit."),
+		excuse("hung-command", late, sources{check.Commands}, check.Unknown, (*run).hungCommand,
+			"A command was killed after its time limit. It excuses no check if the steady state never came back."),
+		excuse(excuseShortWatch, []check.Class{check.Crash}, nil, check.Unknown, (*run).shortWatch,
+			"A service that may be a job exited with code 0, and no run had yet seen it outlive that age without faults."),
 		excuse("out-of-memory", all, nil, check.Unknown, (*run).outOfMemory,
 			"The kernel killed a node for lack of memory. It excuses that exit, time-outs until the node is back, and later wrong answers of a `volatile` system."),
 		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, (*run).failedDisk,

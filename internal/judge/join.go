@@ -84,7 +84,7 @@ func merge(first *check.Finding, f check.Finding, news bool) {
 	case plan.FindAssertions:
 		addEvidence(first, f.Evidence...)
 	default:
-		first.Evidence = append(first.Evidence, "and later: "+f.Summary)
+		addEvidence(first, "and later: "+f.Summary)
 	}
 }
 

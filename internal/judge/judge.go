@@ -12,6 +12,7 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/steady"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -28,6 +29,7 @@ type run struct {
 	course runfolder.Course
 
 	commands runfolder.Commands
+	steady   steady.Record
 	witness  *witness.Report // nil: not known
 	table    check.Table
 
@@ -56,6 +58,9 @@ func open(folder *runfolder.Folder) (*run, error) {
 		return nil, err
 	}
 	if r.commands, err = folder.Commands(); err != nil {
+		return nil, err
+	}
+	if r.steady, err = runfolder.ReadSteady(folder); err != nil {
 		return nil, err
 	}
 	r.waited = r.course.Machine.Waited

@@ -21,6 +21,10 @@ func (r *run) unservedBecause() string {
 		return fmt.Sprintf("there was no load: no request of the drivers was served before or during a fault (%s): "+
 			"correct the drivers, let the health check wait until the service works, or %s", refusal, reportSuccess)
 	}
+	if r.commands.Astray > 0 && len(r.commands.Load) == 0 {
+		return "there was no load: the drivers reached no service, and their calls found nothing on localhost or no route: " +
+			"call the services by their names, or " + reportSuccess
+	}
 	if p := r.commands.Unserved; p != nil {
 		return fmt.Sprintf("no request of the drivers was served in the %v after the faults (%s), and no check noticed: "+
 			"add an eventually_ command that needs the service, raise `recovery`, or %s", time.Duration(p.To-p.From).Round(time.Second), p.Refusal, reportSuccess)

@@ -66,7 +66,8 @@ func TestCommands_SuiteVerdicts(t *testing.T) {
 		"killed, and down": {killed, failed(0, 1), check.Fail},
 		"flaky":            {x{Outcome: runfolder.Tolerated}, failed(0, 1), check.Unknown},
 	} {
-		if got := suiteRun(t, c.during, c.after).judgeCommands(nil)[0]; got.Verdict != c.want {
+		r := suiteRun(t, c.during, c.after)
+		if got := r.decide(r.judgeCommands(nil)); check.Worst(got) != c.want {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
@@ -92,7 +93,7 @@ func TestCommands_SuiteLeftovers(t *testing.T) {
 		"rate limit":         {failed, a{}, a{Refused: 1, Denied: 1, Refusal: "api got 429"}, check.Unknown},
 	} {
 		r := suiteRun(t, runfolder.Execution{Outcome: c.outcome, To: 12e9, Answers: c.during}, runfolder.Execution{Outcome: runfolder.Failed, Answers: c.after})
-		if got := r.judgeCommands(nil)[0]; got.Verdict != c.want {
+		if got := r.decide(r.judgeCommands(nil)); check.Worst(got) != c.want {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
@@ -103,7 +104,7 @@ func TestCommands_SuiteAfterAFaultInTheStart(t *testing.T) {
 		r := suiteRun(t, runfolder.Execution{}, runfolder.Execution{})
 		r.plan.BestEffort = true
 		r.commands.Executions = []runfolder.Execution{{Command: runfolder.SuiteCommand(runfolder.First), Outcome: runfolder.Failed, To: 5, Answers: got}}
-		if f := r.judgeCommands(nil)[0]; f.Verdict != want {
+		if f := r.decide(r.judgeCommands(nil)); check.Worst(f) != want {
 			t.Errorf("%+v: %+v", got, f)
 		}
 	}

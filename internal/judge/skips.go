@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,10 +8,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/metric"
-	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/pkg/harness/record"
 )
 
 const excuseStride = "merged-ticks"
@@ -29,46 +26,6 @@ func (r *run) mergedTicks(f check.Finding) (all []trouble) {
 // IsUnconfirmed reports whether a run would have failed, had its skips been exact.
 func IsUnconfirmed(result runfolder.Result) bool {
 	return result.Verdict == check.Unknown && slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return f.Excuse == excuseStride })
-}
-
-// isFirstTry reports whether assertions are those of a last check that runs again after the longest time-out, or may do so.
-func (r *run) isFirstTry(f assertion.File) bool {
-	if r.system.LongestTimeout == 0 || f.Home != runfolder.CommandsDir {
-		return false
-	}
-	i := slices.IndexFunc(r.commands.Executions, func(x runfolder.Execution) bool { return x.StartName() == f.Start })
-	if i < 0 { // it has begun since the commands were read
-		return r.course.Ending == ""
-	}
-	x := r.commands.Executions[i]
-	return x.Kind.IsLast() && (x.Outcome == runfolder.Tolerated || x.To == 0)
-}
-
-// secondTries names the last check that failed until the longest time-out had passed. What it saw may only have expired.
-func (r *run) secondTries() (notes []string) {
-	i := slices.IndexFunc(r.course.Skips, func(s record.Skip) bool { return s.For == record.SkipForTimeouts })
-	if i < 0 {
-		return nil
-	}
-	for _, x := range slices.Backward(r.commands.Executions) {
-		if !x.Kind.IsLast() || x.To > r.course.Skips[i].From {
-			continue
-		}
-		if x.Outcome != runfolder.Tolerated { // something else has needed the time
-			break
-		}
-		return []string{fmt.Sprintf("%s passed only after the longest time-out; before it: %s", x.Name, cmp.Or(x.Said, x.How, "a false assertion"))}
-	}
-	return nil
-}
-
-// LatePass returns the note of secondTries if a run has passed with one.
-func LatePass(result runfolder.Result) string {
-	i := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Check == plan.FindCommand })
-	if i < 0 || result.Verdict != check.Pass {
-		return ""
-	}
-	return strings.Join(result.Findings[i].Notes, "; ")
 }
 
 func (r *run) lingeringPort(f check.Finding) []trouble {

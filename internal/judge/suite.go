@@ -5,14 +5,19 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
 // throttled matches the description of a refusal by a rate limit.
 var throttled = regexp.MustCompile(` got (429|grpc 8)$`)
 
-// doubtSuite makes a failure of the suite unknown if the suite itself may have caused it.
-func (r *run) doubtSuite(x runfolder.Execution, f *check.Finding) {
+// suiteItself explains a failure that the suite itself may have caused.
+func (r *run) suiteItself(f check.Finding) []trouble {
+	x, found := r.tryOf(f)
+	if !found || !x.Suite || x.Outcome != runfolder.Failed || f.Check != plan.FindCommand {
+		return nil
+	}
 	const ownData = "let its tests use new names each time, or remove their old data first"
 	isCalm := func(x runfolder.Execution) bool {
 		return !slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.From < x.To })
@@ -33,7 +38,7 @@ func (r *run) doubtSuite(x runfolder.Execution, f *check.Finding) {
 	case x.Kind == runfolder.First && (!r.plan.BestEffort || calm.Heard() > 0 || x.Answers.Refused+x.Answers.Missing == 0): // a hunt has seen it pass in its calm run
 		doubt = "the suite may also fail after a start without faults: `harness validate` tries that"
 	case x.Answers.Refused-x.Answers.Denied > calm.Refused-calm.Denied:
-		f.Evidence = append(f.Evidence, x.Answers.Refusal)
+		return nil
 	case killed:
 		doubt = "an earlier run of the suite hung and was killed, so it may have left data behind: give its requests a time limit"
 	case x.Answers.Conflicts > calm.Conflicts:
@@ -43,9 +48,10 @@ func (r *run) doubtSuite(x runfolder.Execution, f *check.Finding) {
 	case x.Answers.Denied > calm.Denied && throttled.MatchString(x.Answers.Refusal):
 		doubt = x.Answers.Refusal + ", and the harness repeats the suite without a pause: turn the rate limit off"
 	}
-	if doubt != "" {
-		f.Verdict, f.Summary = check.Unknown, f.Summary+"; but "+doubt
+	if doubt == "" {
+		return nil
 	}
+	return because("but " + doubt)
 }
 
 // mayHaveLeftovers reports whether an earlier run of the suite may have left data that explains a failure. Data over which the suite has

@@ -12,6 +12,7 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/report/sweep"
+	"whitewater/internal/runner"
 	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/internal/system/image"
@@ -64,14 +65,14 @@ type Suite struct {
 	Templates []string   // of the system's tests
 	Needs     *Needs
 
-	workers *workers
+	learned *learned
 	images  *image.Cache // stays open as long as the suite exists; nil without images
 }
 
 // New resolves the choices for a system, which it changes. It tells "out" what will not run as asked. "scenarios" is nil if the caller
 // brings plans of its own.
 func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ *Suite, err error) {
-	s := &Suite{Choices: c, System: sys, Needs: &Needs{}, workers: &workers{completes: map[string]bool{}}}
+	s := &Suite{Choices: c, System: sys, Needs: &Needs{}, learned: &learned{}}
 	s.Seed = Seed(c.Seed)
 	if err := c.Apply(sys); err != nil {
 		return nil, err
@@ -133,8 +134,8 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 		if own.Dir = dir; next != p {
 			own.Watch, own.StepPause, holder = nil, 0, nil
 		}
-		own.System = s.workers.notAwaited(own.System)
-		defer s.workers.learn(dir)
+		own = runner.Knowing(own, s.learned.get())
+		defer s.learned.add(dir)
 		return confirmed(next, dir, func(p *scenario.Scenario) (scenario.Result, error) { return holder.run(ctx, p, own) })
 	})
 }

@@ -72,7 +72,7 @@ type Outcome string
 const (
 	Succeeded  Outcome = "succeeded"
 	Failed     Outcome = "failed"      // by itself, with an exit code other than 0 or by a signal
-	Tolerated  Outcome = "tolerated"   // a suite or a last check has failed at a time at which it may
+	Tolerated  Outcome = "tolerated"   // a suite or a last check has failed, and may be tried again
 	Killed     Outcome = "killed"      // by the harness, as the convention allows, or because the run was cut short
 	Hung       Outcome = "hung"        // the harness killed it after its time limit
 	NotStarted Outcome = "not-started" // it, or a program that it calls, cannot be started
@@ -87,7 +87,13 @@ type Execution struct {
 	From    int64   `json:"from"`
 	To      int64   `json:"to,omitempty"`
 	Outcome Outcome `json:"outcome,omitempty"`
-	Answers Answers `json:"answers,omitzero"` // only of a suite: to all commands while it ran
+	Answers Answers `json:"answers,omitzero"` // only of a suite and of a last check: to all commands while it ran
+
+	// These are set only for a last check.
+	Idle    bool `json:"idle,omitempty"`    // until its end, the system had done nothing new since the last skip, or since the last checks began
+	Removed int  `json:"removed,omitempty"` // its requests that took data away
+
+	Ended Outcome `json:"ended,omitempty"` // with Tolerated: the outcome that counts if no other try follows
 
 	// These are set only if it has not succeeded.
 	How  string   `json:"how,omitempty"`  // such as "exit status 1"
@@ -109,6 +115,7 @@ type CommandsEntry struct {
 	Quiet     *Quiet      `json:"quiet,omitempty"`
 	Load      *LoadPeriod `json:"load,omitempty"`
 	Unserved  *LoadPeriod `json:"unserved,omitempty"`
+	Astray    int         `json:"astray,omitempty"`
 }
 
 // Commands is what the test commands of a run have done.
@@ -118,6 +125,7 @@ type Commands struct {
 	Quiet      []Quiet
 	Load       []LoadPeriod // in order; only those with requests
 	Unserved   *LoadPeriod  // the time for recovery, if the drivers were refused throughout
+	Astray     int          // calls of the drivers that found no listener or no route
 }
 
 // Commands reads what the test commands have done. A run without any has the zero value.
@@ -132,6 +140,8 @@ func (f *Folder) Commands() (Commands, error) {
 			c.Load = append(c.Load, *e.Load)
 		case e.Unserved != nil:
 			c.Unserved = e.Unserved
+		case e.Astray > 0:
+			c.Astray = e.Astray
 		case x == nil:
 			c.Chosen = append(c.Chosen, e.Chosen...)
 		case x.Number == len(c.Executions):

@@ -35,6 +35,9 @@ type commands struct {
 	host  host.Host
 	file  *os.File
 	ports *publish.Forwarder // nil: none are published
+
+	seesDrivers  bool // their requests are counted
+	failedBefore int  // see failedCalls
 }
 
 // ReadTests finds the test commands in a system's folder, and in the services that its key tests names.
@@ -102,7 +105,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
-		Timeouts: &r.timeouts, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
+		Timeouts: &r.timeouts, Work: r.steady.work, Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
 	})
 	if err != nil {
 		return errors.Join(err, file.Close(), on.Close())
@@ -134,6 +137,7 @@ func (r *run) followDrivers(chosen []testcmd.Command) {
 			return
 		}
 	}
+	running.seesDrivers = true
 	r.requests.follow(func(one request.Record) {
 		if callers[one.From] {
 			running.Observe(one)
@@ -165,6 +169,7 @@ func (r *run) commandEnded(x runfolder.Execution) {
 // beginCommands starts the drivers.
 func (r *run) beginCommands(ctx context.Context) {
 	if r.commands != nil {
+		r.commands.failedBefore = r.failedCalls()
 		r.commands.Begin(ctx)
 		r.stage.Drivers, r.stage.Meter, r.stage.Commands = r.commands, r.commands, r.commands
 		r.stage.SetMark()
@@ -190,6 +195,10 @@ func (r *run) finishCommands(ctx context.Context) {
 		return
 	}
 	if r.healed {
+		if r.commands.seesDrivers {
+			r.commands.NoteAstray(r.failedCalls() - r.commands.failedBefore)
+		}
+		r.steady.beginChecks()
 		r.commands.Finish(ctx)
 	}
 	_ = r.commands.Stop() // before the nodes end; close returns the error again

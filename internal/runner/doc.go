@@ -3,9 +3,9 @@
 //
 // A run has four phases:
 //
-//	start      start the processes, wait for the first leader, run the first_ command, wait for the first operation
+//	start      start the processes, wait for the steady state or a leader, run the first_ command, wait for the first operation
 //	timeline   carry out the steps in order, under load
-//	recover    end all faults, wait until every node has caught up, end the load
+//	recover    end all faults, wait until the steady state is back and every node has caught up, end the load
 //	final      make the final reads, run the last test commands, collect what the nodes show, stop them
 //
 // A run with machines is carried out by a child process, in namespaces of its own: see site.go. [Stand] makes only the start, for

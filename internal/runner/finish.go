@@ -42,7 +42,7 @@ func (r *run) recover(ctx context.Context) error {
 			load.Resume() // a cluster that has recovered must serve clients again
 		}
 	}
-	if err := r.awaitServices(ctx, within); err != nil {
+	if err := r.steady.awaitReturn(ctx, within); err != nil {
 		return err
 	}
 	if err := r.awaitLeader(ctx, "a leader after all faults ended", within); err != nil {
@@ -85,28 +85,6 @@ func (r *run) endFaults(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// awaitServices waits until every service is healthy again.
-func (r *run) awaitServices(ctx context.Context, within time.Duration) error {
-	if !r.o.System.Has(system.Services) {
-		return nil
-	}
-	if r.o.System.Has(system.NoLoad) { // nothing else would notice a service that crashes soon after its start
-		if err := sleep.For(ctx, time.Second); err != nil {
-			return err
-		}
-	}
-	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
-		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
-	}
-	limited, cancel := context.WithTimeout(ctx, within)
-	defer cancel()
-	err := r.stage.Cluster.AwaitHealthy(limited)
-	if err != nil && limited.Err() != nil {
-		return stage.TimedOut(limited.Err(), "every service to be healthy after all faults ended: "+err.Error(), within, stage.MustHappen)
-	}
-	return err
 }
 
 // awaitMembers waits until every member has caught up. One with a damaged file need not; it is then left out.
@@ -162,6 +140,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
 	}
 	r.finishCommands(ctx)
+	r.steady.confirm(ctx, recovered)
 	if r.note(ctx, plan.FindMetrics, r.rules.settle(ctx, recovered), 0); ctx.Err() != nil { // only now has every load ended
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/steady"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -48,7 +49,14 @@ type Options struct {
 	// end, and must report whether the run has failed. Hold may be nil.
 	Hold func(Held)
 
-	socket *os.File // with Hold: see [inside.Listen]
+	socket *os.File     // with Hold: see [attach.Listen]
+	known  steady.State // see [Knowing]
+}
+
+// Knowing returns the options with the steady state that earlier runs have learned.
+func Knowing(o Options, known steady.State) Options {
+	o.known = known
+	return o
 }
 
 // Progress is the current state of a run.

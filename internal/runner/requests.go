@@ -28,7 +28,7 @@ type requestLog struct {
 	unwritten []request.Record
 	missed    uint64
 	phase     request.Phase
-	observe   func(request.Record) // nil: nobody follows the requests
+	observers []func(request.Record)
 }
 
 // recordRequests begins to record. Without the requests a run can still be judged, so errors are only logged.
@@ -36,6 +36,7 @@ func (r *run) recordRequests(l *lan.LAN) {
 	if r.record == nil {
 		return
 	}
+	r.steady.follow(&r.requests)
 	watcher, ended := watch.New(r.requests.add), make(chan struct{})
 	var writing sync.WaitGroup
 	writing.Go(func() {
@@ -69,14 +70,14 @@ func (l *requestLog) enter(phase request.Phase) {
 func (l *requestLog) follow(observe func(request.Record)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.observe = observe
+	l.observers = append(l.observers, observe)
 }
 
 func (l *requestLog) add(one request.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.observe != nil {
-		l.observe(one)
+	for _, observe := range l.observers {
+		observe(one)
 	}
 	if one.Phase = l.phase; len(l.unwritten) < maxUnwritten {
 		l.unwritten = append(l.unwritten, one)

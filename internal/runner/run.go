@@ -47,6 +47,7 @@ type run struct {
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
 	bestEffort           bestEffort
 	health               healthGate
+	steady               *steadyState // nil: the nodes are no services
 	status               statusProof
 	phaseName            string
 	phaseBegan           int64
@@ -82,6 +83,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal, Folder: folder,
 		Lenient: p.BestEffort,
 	}
+	r.steady = newSteadyState(r)
 	r.watch = newWatcher(o)
 	defer r.watch.stop()
 	ctx, end := context.WithCancelCause(parent)
@@ -170,6 +172,9 @@ func (r *run) start(ctx context.Context) error {
 		return err
 	}
 	r.bestEffort.longestStart = time.Since(began)
+	if err := r.steady.learn(ctx); err != nil {
+		return err
+	}
 	sys, c := r.o.System, r.stage.Cluster
 	r.record.machine.follow(c.ProcessIDs)
 	if r.stage.Talk.At = time.Now(); c.Network().Abilities().Has(network.Sockets) {
@@ -294,6 +299,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	if r.stage.Cluster != nil {
 		r.writeFunctions()
 		r.writeServices()
+		errs = append(errs, r.steady.write())
 	}
 	if r.stage.Cluster != nil && r.held == nil {
 		errs = append(errs, r.stage.Cluster.Close())

@@ -34,6 +34,9 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 		if err := r.health.before(ctx, st); err != nil {
 			return err
 		}
+		if err := r.steady.before(ctx, st); err != nil {
+			return err
+		}
 		if r.isUnwatched(st) {
 			r.stage.Log.Info("no further fault begins", "why", errUnwatched)
 			return errUnwatched

@@ -55,7 +55,9 @@ type Role struct {
 	Watched       bool         `yaml:"watched"`        // with data: false, a power loss still makes the run unknown if it has written data
 
 	EndWithin yamlfile.Duration `yaml:"end_within"` // with may_end: the first fault waits so long for its end
-	PostStart []Hook            `yaml:"post_start"`
+	// PresumedEnd limits MayEnd: a service that stays without faults must also stay after them.
+	PresumedEnd bool   `yaml:"presumed_end"`
+	PostStart   []Hook `yaml:"post_start"`
 	// Presumed means that only its image says how to tell that it is ready. It may be a job or a worker in the image of a server.
 	Presumed bool `yaml:"presumed"`
 }

@@ -27,7 +27,7 @@ func IsServiceName(name string) bool {
 func serviceKeys() []string {
 	return []string{
 		"count", "command", "ports", "status", "processes", "hostname", "aliases", "depends_on", "once", "restart", "data", "spared", "client",
-		"stop_signal", "ordinary_user", "container_name", "networks", "publish", "may_end", "watched", "end_within", "post_start", "presumed",
+		"stop_signal", "ordinary_user", "container_name", "networks", "publish", "may_end", "watched", "end_within", "post_start", "presumed", "presumed_end",
 	}
 }
 

@@ -3,11 +3,15 @@ package hunt
 import (
 	"embed"
 	"io/fs"
+	"regexp"
 	"slices"
+	"time"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/launch"
 	"whitewater/internal/system"
+	"whitewater/internal/system/compose"
 )
 
 // released has the shipped system files as RELEASE/NAME.yaml, if they have changed since. make upgrade-test names those that are missing.
@@ -23,7 +27,7 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)
 	}
 	if now.Compose {
-		return isSubject(withoutMemLimits(now)) || isSubject(releasedTranslation(now))
+		return isSubject(withoutMemLimits(withJobsByName(now))) || isSubject(releasedTranslation(now))
 	}
 	name = launch.ShippedName(name)
 	releases, _ := fs.Glob(released, "released/*") // the pattern is correct
@@ -41,6 +45,25 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		}
 	}
 	return false
+}
+
+// withJobsByName returns a compose file's system as release d6864e3f described its jobs, whose time it guessed from their names.
+func withJobsByName(now *system.System) *system.System {
+	jobName := regexp.MustCompile(`(?i)(^|[^a-z])(init|setup|migrat|seed|create|bootstrap|provision)`)
+	then := *now
+	then.Roles = slices.Clone(now.Roles)
+	for i := range then.Roles {
+		r := &then.Roles[i]
+		r.PresumedEnd = false
+		switch {
+		case time.Duration(r.EndWithin) != compose.JobTime: // the file states it, or the service is no job
+		case jobName.MatchString(r.Name):
+			r.EndWithin = yamlfile.Duration(2 * time.Minute)
+		case r.Restart == system.RestartNo:
+			r.EndWithin = yamlfile.Duration(30 * time.Second)
+		}
+	}
+	return &then
 }
 
 // withoutMemLimits returns a compose file's system as release d6864e3f described it, which ignored the limits on memory.
@@ -73,6 +96,7 @@ func releasedTranslation(now *system.System) *system.System {
 			r.Healthcheck.StartInterval = 0
 		}
 		r.EndWithin, r.Presumed, r.Networks = 0, false, slices.Clone(r.Networks)
+		r.PresumedEnd = false
 		for i := range r.Networks {
 			r.Networks[i].Dynamic, r.Networks[i].Domain = false, ""
 		}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -46,6 +47,24 @@ func TestWithoutMemLimits(t *testing.T) {
 		got, _ := withoutMemLimits(now).Portable().Marshal()
 		if string(got) != string(want) || now.Roles[0].MemLimit != 64<<20 {
 			t.Errorf("%s: the limit is %d, and the release had:\n%s", keys, now.Roles[0].MemLimit, got)
+		}
+	}
+}
+
+func TestWithJobsByName(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "compose.yaml")
+	text := `services: {migrate: {image: a}, once: {image: a, restart: "no"}, worker: {image: a}, setup: {image: a, tty: true}}`
+	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	now, err := compose.Load([]string{file}, compose.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]time.Duration{"migrate": 2 * time.Minute, "once": 30 * time.Second, "worker": 10 * time.Second, "setup": 0}
+	for _, r := range withJobsByName(now).Roles {
+		if time.Duration(r.EndWithin) != want[r.Name] || r.PresumedEnd {
+			t.Errorf("%s: end_within is %v, and presumed_end %v", r.Name, r.EndWithin, r.PresumedEnd)
 		}
 	}
 }

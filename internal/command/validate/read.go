@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/steady"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -27,6 +28,7 @@ type run struct {
 	began    map[string]int64  // by step
 	history  []load.Operation
 	commands runfolder.Commands
+	steady   steady.Record
 	findings []check.Finding // those that are not a pass, and that no row has shown yet
 }
 
@@ -48,7 +50,7 @@ func (r *run) table(findings []check.Finding, refused error) Table {
 	if r.course.Ready == 0 {
 		return t
 	}
-	t = slices.Concat(t, r.operations(), r.testCommands(), r.status(), Table{r.traffic(), r.pause(), r.kill(), r.restart(), r.disk()}, r.actions(), Table{r.failover()}, r.healthy())
+	t = slices.Concat(t, r.steadyState(), r.operations(), r.testCommands(), r.status(), Table{r.traffic(), r.pause(), r.kill(), r.restart(), r.disk()}, r.actions(), Table{r.failover()}, r.healthy())
 	return append(t, r.checks(t.Has(Fails))...)
 }
 
@@ -65,6 +67,9 @@ func (r *run) load() (err error) {
 		return err
 	}
 	if r.commands, err = r.folder.Commands(); err != nil {
+		return err
+	}
+	if r.steady, err = runfolder.ReadSteady(r.folder); err != nil {
 		return err
 	}
 	err = runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) { r.history = append(r.history, op) })
@@ -155,6 +160,14 @@ func (r *run) nodes(refused error) Row {
 		row.Seen = problems[0].What
 	}
 	return row
+}
+
+// steadyState returns a row for each service.
+func (r *run) steadyState() (t Table) {
+	for _, name := range r.steady.Services.Names() {
+		t = append(t, Row{Name: "service " + name, Result: Works, Seen: r.steady.Services[name].String()})
+	}
+	return t
 }
 
 func rounded(nanoseconds int64) time.Duration {

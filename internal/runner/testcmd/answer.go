@@ -31,18 +31,36 @@ var (
 	// denied matches the errors with which a working server turns one caller away.
 	denied = regexp.MustCompile(`^(401|429|grpc (8|16)|28...|1045|NOAUTH|WRONGPASS)$`)
 	// reads matches the names of requests that change nothing.
-	reads = regexp.MustCompile(`^(([HM]|HM)?GET|HEAD|OPTIONS|SELECT|SHOW|HGETALL|EXISTS|KEYS|[HSZ]?SCAN|[LXZ]RANGE|[HLX]LEN|[SZ]CARD|SMEMBERS|TTL)( [^;]*)?$`)
+	reads = regexp.MustCompile(`^(([HM]|HM)?GET|HEAD|OPTIONS|SELECT|SHOW|HGETALL|HVALS|HKEYS|[SH]?EXISTS|SISMEMBER|LINDEX|ZSCORE|DBSIZE|KEYS|[HSZ]?SCAN|[LXZ]RANGE|[HLX]LEN|[SZ]CARD|SMEMBERS|TTL)( [^;]*)?$`)
+	// removes matches the names of requests that take data away.
+	removes = regexp.MustCompile(`(^|; )(DELETE|TRUNCATE|(GET|[HX])?DEL|UNLINK|B?[LRSZ]M?POP\w*|[LSZ]REM\w*|[LX]TRIM|XREADGROUP|FLUSH\w+)\b`)
 	// prepares matches the protocol and the name of what clients send around their work.
 	prepares = regexp.MustCompile(`(?i)^(redis (HELLO|AUTH|CLIENT|SELECT|PING|COMMAND|INFO|CLUSTER|MULTI|QUIT)` +
 		`|(postgres|mysql) (login|prepare|ping|SET|USE|BEGIN|START|ROLLBACK|DISCARD))\b[^;]*$`)
 )
 
 // purpose is what the name of a request tells.
-type purpose struct{ prepares, mayWrite bool }
+type purpose struct{ prepares, mayWrite, removes bool }
+
+// purposes remembers those of recent requests. Its zero value is ready for use.
+type purposes map[request.Kind]purpose
+
+func (all *purposes) of(k request.Kind) purpose {
+	const most = 1024
+	p, known := (*all)[k]
+	if known {
+		return p
+	}
+	if *all == nil || len(*all) == most {
+		*all = purposes{}
+	}
+	(*all)[k] = purposeOf(k)
+	return (*all)[k]
+}
 
 func purposeOf(k request.Kind) purpose {
 	only := prepares.MatchString(k.Protocol + " " + k.Name)
-	return purpose{only, !only && k.Name != request.Connect && !reads.MatchString(k.Name)}
+	return purpose{only, !only && k.Name != request.Connect && !reads.MatchString(k.Name), removes.MatchString(k.Name)}
 }
 
 // answerTo classifies a request. "first" says that it is the first of its connection: such a turn may be a handshake.

@@ -16,7 +16,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Options configure a Composer. All are required but Paused, Timeouts and those of the suite.
+// Options configure a Composer. All are required but Paused, Timeouts, Work, Destructive and those of the suite.
 type Options struct {
 	Commands []Command // see [Template.Choose]
 	Host     host.Host // runs the commands that belong to no service
@@ -31,10 +31,14 @@ type Options struct {
 	Paused   bool          // no driver starts before Resume
 	Timeout  time.Duration // for a command, before Begin and during Finish
 	Timeouts Timeouts
+	// Work reports whether the system has done anything new since the last skip, or else since the last checks began, and how often
+	// the checks have removed data.
+	Work        func() (happened bool, removed int)
+	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 
 	Suite    string        // a line for the shell that runs the user's tests
 	SuiteDir string        // where it runs
-	Recovery time.Duration // how long the system may need until the suite passes
+	Recovery time.Duration // how long the system may need until the suite or an eventually_ command passes
 
 	Record io.Writer                 // gets the lines of runfolder.CommandsFile
 	OnDone func(runfolder.Execution) // is called after each command
@@ -77,6 +81,9 @@ func New(o Options) (*Composer, error) {
 		o: o, lines: record.NewWriter(o.Record), rand: rand.New(rand.NewPCG(o.Seed, 0)), retired: map[string]bool{}, kill: func(error) {},
 		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {},
 	}
+	if o.Work == nil {
+		c.o.Work = func() (bool, int) { return true, 0 }
+	}
 	c.gate.paused = o.Paused
 	var chosen []runfolder.Command
 	for _, command := range o.Commands {
@@ -110,7 +117,7 @@ func (c *Composer) write(e runfolder.CommandsEntry) {
 // First runs the first_ command, if there is one. It returns an error unless that succeeds.
 func (c *Composer) First(ctx context.Context) error {
 	for _, command := range ofKind(c.o.Commands, runfolder.First) {
-		if c.runAlone(ctx, command, nil) != runfolder.Succeeded {
+		if c.runAlone(ctx, command, nil).Outcome != runfolder.Succeeded {
 			return fmt.Errorf("%s did not succeed, so no other command ran", command)
 		}
 	}
@@ -118,10 +125,10 @@ func (c *Composer) First(ctx context.Context) error {
 }
 
 // runAlone runs a command within the time limit.
-func (c *Composer) runAlone(ctx context.Context, command Command, started func()) runfolder.Outcome {
+func (c *Composer) runAlone(ctx context.Context, command Command, started func()) runfolder.Execution {
 	ctx, cancel := context.WithTimeoutCause(ctx, c.o.Timeout, hungError(c.o.Timeout))
 	defer cancel()
-	return c.execute(ctx, command, 0, started).Outcome
+	return c.execute(ctx, command, 0, started)
 }
 
 // Begin starts the drivers and the anytime_ commands. They are killed when ctx ends.
@@ -209,13 +216,16 @@ func (c *Composer) Finish(ctx context.Context) {
 	c.mu.Lock()
 	cut := c.cut
 	c.mu.Unlock()
-	for _, kind := range []runfolder.CommandKind{runfolder.Anytime, runfolder.Eventually, runfolder.Finally} {
-		for _, command := range ofKind(c.o.Commands, kind) {
-			if ctx.Err() == nil && !c.isRetired(command) && !(cut && kind == runfolder.Finally) {
-				c.runLast(ctx, command)
-			}
+	for _, command := range ofKind(c.o.Commands, runfolder.Anytime) {
+		if ctx.Err() == nil && !c.isRetired(command) {
+			c.runHurried(ctx, command)
 		}
 	}
+	last := ofKind(c.o.Commands, runfolder.Eventually)
+	if !cut {
+		last = append(last, ofKind(c.o.Commands, runfolder.Finally)...)
+	}
+	c.runLast(ctx, last)
 }
 
 // grace returns how long the running commands may go on after the faults, and why they are killed then. Only an eventually_ command

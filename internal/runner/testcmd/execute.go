@@ -44,6 +44,10 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
 	before := c.meter.answers()
+	removedBefore := 0
+	if command.Kind.IsLast() {
+		_, removedBefore = c.o.Work()
+	}
 	x, p, err := c.start(on, command, logs)
 	if err == nil && started != nil {
 		started()
@@ -62,13 +66,20 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	if x.To = record.Monotonic(); x.Outcome != runfolder.Succeeded && hasEnded(gone) {
 		x.Outcome, x.How = runfolder.Killed, "ended with its service"
 	}
-	if x.Suite {
+	if x.Suite || x.Kind.IsLast() {
 		time.Sleep(lastAcknowledgement)
-		if x.Answers = c.meter.answers().Since(before); x.Outcome == runfolder.Failed {
-			x.Outcome, x.Said = runfolder.Tolerated, cmp.Or(failedTests(append(stdout.lines(), stderr.lines()...)), x.Said)
-		}
+		x.Answers = c.meter.answers().Since(before)
 	}
-	if c.getsAnotherTry(x) {
+	if x.Suite && x.Outcome == runfolder.Failed {
+		x.Said = cmp.Or(failedTests(append(stdout.lines(), stderr.lines()...)), x.Said)
+	}
+	if x.Kind.IsLast() {
+		happened, removed := c.o.Work()
+		x.Idle = !happened
+		x.Removed = removed - removedBefore
+	}
+	if c.mayBeTriedAgain(x) {
+		x.Ended = x.Outcome
 		x.Outcome = runfolder.Tolerated
 	}
 	if x.Kind.Drives() {

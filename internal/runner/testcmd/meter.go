@@ -18,12 +18,12 @@ type meter struct {
 
 	mu          sync.Mutex // guards the fields below
 	total       runfolder.Answers
-	refusedAt   time.Time                // zero unless the last request was refused
-	greeted     bool                     // a preamble has succeeded since then
-	reporting   bool                     // a command has touched the file, so turns no longer count
-	read        int64                    // bytes of the file
-	connections [4096]int                // the latest that have had a request, each plus 1
-	purposes    map[request.Kind]purpose // of recent requests
+	refusedAt   time.Time // zero unless the last request was refused
+	greeted     bool      // a preamble has succeeded since then
+	reporting   bool      // a command has touched the file, so turns no longer count
+	read        int64     // bytes of the file
+	connections [4096]int // the latest that have had a request, each plus 1
+	purposes    purposes
 }
 
 // untouched is the file's time of modification at first, in Unix seconds.
@@ -38,7 +38,7 @@ func (m *meter) observe(r request.Record) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	known := &m.connections[r.Connection%len(m.connections)]
-	p := m.purposeOf(r.Kind)
+	p := m.purposes.of(r.Kind)
 	got := answerTo(r, p, *known != r.Connection+1)
 	if p.mayWrite {
 		m.countWrite(r, got)
@@ -65,20 +65,6 @@ func (m *meter) observe(r request.Record) {
 		}
 	}
 	*known = r.Connection + 1
-}
-
-// purposeOf must be called with the lock.
-func (m *meter) purposeOf(k request.Kind) purpose {
-	const most = 1024
-	p, known := m.purposes[k]
-	if !known {
-		if m.purposes == nil || len(m.purposes) == most {
-			m.purposes = map[request.Kind]purpose{}
-		}
-		p = purposeOf(k)
-		m.purposes[k] = p
-	}
-	return p
 }
 
 // countWrite must be called with the lock.

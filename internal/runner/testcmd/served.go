@@ -20,6 +20,13 @@ const (
 // Observe counts a request that a command has made.
 func (c *Composer) Observe(r request.Record) { c.meter.observe(r) }
 
+// NoteAstray records how many calls of the drivers have found no listener or no route.
+func (c *Composer) NoteAstray(calls int) {
+	if calls > 0 {
+		c.write(runfolder.CommandsEntry{Astray: calls})
+	}
+}
+
 // Served returns how many requests of the commands have been served.
 func (c *Composer) Served() int { return c.meter.answers().Served }
 

@@ -2,12 +2,8 @@ package testcmd
 
 import (
 	"context"
-	"os"
-	"path/filepath"
-	"slices"
 	"sync"
 
-	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/runfolder"
 )
 
@@ -15,7 +11,9 @@ import (
 type Timeouts interface {
 	// Pending reports whether there are some that have not passed.
 	Pending() bool
+	// Pass skips all that is left of them, and Step only a part.
 	Pass(context.Context)
+	Step(context.Context)
 	// Hurry may skip time until the context ends, for a check that waits.
 	Hurry(context.Context)
 }
@@ -27,39 +25,7 @@ func (c *Composer) Rest(ctx context.Context) (resume func()) {
 	return func() { c.gate.change(func() { c.gate.resting = false }) }
 }
 
-// getsAnotherTry reports whether a failure does not count yet.
-func (c *Composer) getsAnotherTry(x runfolder.Execution) bool {
-	if !x.Kind.IsLast() || c.o.Timeouts == nil || !c.o.Timeouts.Pending() {
-		return false
-	}
-	return slices.Contains([]runfolder.Outcome{runfolder.Failed, runfolder.Hung, runfolder.Tolerated}, x.Outcome) || c.hasFalseAssertion(x)
-}
-
-func (c *Composer) hasFalseAssertion(x runfolder.Execution) (has bool) {
-	run := filepath.Dir(string(c.o.Dir))
-	for _, f := range assertion.Files(run) {
-		if f.Start != x.StartName() {
-			continue
-		}
-		if file, err := os.Open(filepath.Join(run, f.Path)); err == nil { // the judge reports errors
-			_, _ = assertion.Scan(file, func(r assertion.Record) { has = has || r.Breaks() })
-			_ = file.Close()
-		}
-	}
-	return has
-}
-
-// runLast runs one of the last checks.
-func (c *Composer) runLast(ctx context.Context, command Command) {
-	if c.runHurried(ctx, command) != runfolder.Tolerated {
-		return
-	}
-	if c.o.Timeouts.Pass(ctx); ctx.Err() == nil {
-		c.runHurried(ctx, command)
-	}
-}
-
-func (c *Composer) runHurried(ctx context.Context, command Command) runfolder.Outcome {
+func (c *Composer) runHurried(ctx context.Context, command Command) runfolder.Execution {
 	var hurry sync.WaitGroup
 	defer hurry.Wait()
 	ctx, cancel := context.WithCancel(ctx)

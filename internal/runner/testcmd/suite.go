@@ -28,14 +28,6 @@ func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit
 	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as), Path: "/bin/sh"}, 0, nil)
 }
 
-// recordFailure records that a failure of the suite is not tolerated after all.
-func (c *Composer) recordFailure(x runfolder.Execution) {
-	if x.Outcome == runfolder.Tolerated {
-		x.Outcome = runfolder.Failed
-		c.write(runfolder.CommandsEntry{Execution: &x})
-	}
-}
-
 // TrySuite returns an error unless the suite, if any, passes twice: one that cannot be repeated would fail after any fault. It waits for a
 // system that still refuses requests, or lacks data. "limit" is for one run.
 func (c *Composer) TrySuite(ctx context.Context, limit time.Duration) error {
@@ -55,7 +47,7 @@ func (c *Composer) TrySuite(ctx context.Context, limit time.Duration) error {
 	if c.suiteTime = time.Duration(x.To - x.From); x.Outcome == runfolder.Succeeded || ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if c.recordFailure(x); x.Outcome == runfolder.Hung {
+	if c.makeFinal(x); x.Outcome == runfolder.Hung {
 		remedy = "choose fewer tests, or raise `tests: timeout`"
 	}
 	return fmt.Errorf("%s, but %s: %s (%s): %s; its output is in %sstdout.log and stderr.log",
@@ -93,11 +85,11 @@ func (c *Composer) beginSuite(ctx context.Context) {
 func (c *Composer) finishSuite(ctx context.Context) {
 	began, limit := time.Now(), max(c.o.Timeout, c.suiteLimit()).Round(time.Second)
 	for last := false; ctx.Err() == nil; last = time.Since(began) >= c.o.Recovery {
-		if x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit)); last && c.getsAnotherTry(x) {
+		if x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit)); last && x.Outcome == runfolder.Tolerated && c.canWaitLonger() {
 			c.o.Timeouts.Pass(ctx)
 			began = time.Now()
 		} else if last || x.Outcome != runfolder.Tolerated {
-			c.recordFailure(x)
+			c.makeFinal(x)
 			return
 		}
 		_ = sleep.For(ctx, suitePause)

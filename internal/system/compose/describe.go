@@ -92,7 +92,7 @@ func merge(into, from *yaml.Node) {
 			merge(old, value)
 			continue
 		}
-		replaced := []string{key, map[string]string{"ports": "port_numbers", "once": "may_end"}[key]}
+		replaced := append(map[string][]string{"ports": {"port_numbers"}, "once": {"may_end", "presumed_end"}, "may_end": {"presumed_end"}}[key], key)
 		kept := slices.DeleteFunc(slices.Collect(slices.Chunk(into.Content, 2)), func(old []*yaml.Node) bool { return slices.Contains(replaced, old[0].Value) })
 		into.Content = slices.Concat(append(kept, pair)...)
 	}

@@ -1,0 +1,262 @@
+package steady
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+const (
+	// calmWatch is how long a process is watched after its start. It exceeds leastHold, so that a job in a loop which is too short to
+	// last after the faults is seen to end before them.
+	calmWatch = leastHold + 500*time.Millisecond
+	// serverWatch is how long a server is given to call another service.
+	serverWatch = time.Second
+	// dormantWatch is how long a process must be dormant until nothing more is expected of it.
+	dormantWatch = 300 * time.Millisecond
+	// longestWatch is for a process that may be a job and keeps working, and longestStart for one that keeps computing in silence.
+	longestWatch, longestStart = 2 * time.Minute, 30 * time.Second
+	// calmFailures make a crash loop. It may end with the first test command, so it is not waited for.
+	calmFailures = 3
+)
+
+// Unsettled says which node has not yet shown its steady state; "" if all have.
+func (t *Tracker) Unsettled(now int64) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, n := range t.all() {
+		if !t.isSettled(n, now) {
+			return n.last.Node
+		}
+	}
+	return ""
+}
+
+func (t *Tracker) isSettled(n *node, now int64) bool {
+	look := n.last
+	age := time.Duration(now - look.Began)
+	known, isKnown := t.known[n.Service]
+	switch {
+	case look.Completed != 0, look.Down, n.cleanLife > 0:
+		return true
+	case !look.Runs:
+		return look.Failures >= calmFailures
+	case look.Failures > calmFailures && age < leastHold:
+		return true
+	case isKnown:
+		return hasShown(n, known, age)
+	case look.Listens && n.firstRequest == 0:
+		return len(t.all()) == 1 || age >= serverWatch
+	case look.Listens:
+		return age >= calmWatch
+	case n.life.dormantSince != 0:
+		return time.Duration(now-n.life.dormantSince) >= dormantWatch
+	}
+	return age >= max(longestWatch, n.EndWithin) || now >= t.watchUntil(n)
+}
+
+// watchUntil returns until when a process that does not listen may still show something new.
+func (t *Tracker) watchUntil(n *node) int64 {
+	began := n.last.Began
+	until := began + int64(n.EndWithin)
+	if n.life.firstRequest != 0 {
+		until = max(until, n.life.firstRequest+int64(calmWatch))
+	} else {
+		active := min(n.life.activeUntil, n.life.firstLook+int64(longestStart))
+		until = max(until, began+int64(calmWatch), active+int64(serverWatch), began+int64(n.life.start+calmWatch))
+	}
+	if n.EndWithin > 0 { // a job makes requests that it has not made before, while a worker repeats itself
+		until = max(until, t.lastNews(n.Service)+int64(calmWatch))
+	}
+	return until
+}
+
+// hasShown reports whether a process has done what it did in earlier runs, or has had ample time for that.
+func hasShown(n *node, known Service, age time.Duration) bool {
+	overdue := age > 3*known.Start+2*calmWatch
+	switch {
+	case known.Habit != Stays:
+		return overdue
+	case known.LateEnd > 0 && !known.outlives(age):
+		return false
+	case known.Listens && !n.last.Listens:
+		return overdue
+	case len(known.Calls) > 0 && !known.Listens:
+		return n.life.firstRequest != 0 || overdue
+	}
+	return true
+}
+
+// BeginLoad ends the idle phase. "disturbed" says that a fault has hit the first start.
+func (t *Tracker) BeginLoad(now int64, disturbed bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.phase = loaded
+	t.tainted = disturbed
+	for _, n := range t.all() {
+		if _, done := t.learned[n.Service]; !done {
+			t.learned[n.Service] = t.describe(n, now)
+		}
+	}
+	t.series = nil
+}
+
+// describe returns the steady state of a node's service.
+func (t *Tracker) describe(n *node, now int64) Service {
+	look := n.last
+	known, isKnown := t.known[n.Service]
+	s := Service{Habit: Stays, Start: n.life.start, Watched: time.Duration(now - look.Began), Listens: look.Listens, Loopback: look.Loopback}
+	switch {
+	case look.Completed != 0:
+		s.Habit = Ends
+		s.Start = time.Duration(look.Completed - look.Began)
+	case look.CleanExits > 0:
+		s.Habit = Repeats
+		s.Start = n.cleanLife
+	case isKnown && known.Habit != Stays: // it is only slow this time
+		s.Habit = known.Habit
+		s.Start = known.Start
+	case look.Listens:
+		s.Start = time.Duration(n.life.readyAt - look.Began)
+	case n.life.firstRequest != 0:
+		s.Start = time.Duration(n.life.firstRequest - look.Began)
+	case isKnown:
+		s.Start = known.Start
+	}
+	s.Calls, s.Every = t.callsOf(n.Service, now)
+	if s.Every == 0 && known.Every > 0 {
+		s.Calls = known.Calls
+		s.Every = known.Every
+	}
+	return s
+}
+
+// NotWorking says for which node the first fault must still wait, because it has made its first request late in an earlier run.
+func (t *Tracker) NotWorking(now int64) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, n := range t.all() {
+		late := t.known[n.Service].LateRequest
+		if late > 0 && n.firstRequest == 0 && n.last.Runs && time.Duration(now-n.last.Began) < 2*late+calmWatch {
+			return fmt.Sprintf("the first request of %s", n.last.Node)
+		}
+	}
+	return ""
+}
+
+// BeginFaults ends the time in which the tracker learns. Later calls do nothing.
+func (t *Tracker) BeginFaults(now int64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.phase != loaded {
+		return
+	}
+	t.phase = disturbed
+	t.firstFault = now
+	for _, n := range t.all() {
+		s := t.learned[n.Service]
+		if s.Habit == Stays && n.last.Completed != 0 {
+			s.Habit = Ends
+			s.Start = time.Duration(n.last.Completed - n.last.Began)
+		} else if s.Habit == Stays && n.last.CleanExits > 0 {
+			s.Habit = Repeats
+			s.Start = n.cleanLife
+		} else if n.last.Runs {
+			s.Watched = max(s.Watched, time.Duration(now-n.last.Began))
+		}
+		if t.known[n.Service].LateRequest > 0 && n.firstRequest == 0 {
+			s.LateRequest = onlyAfterFaults
+		}
+		t.learned[n.Service] = s
+		n.demand = t.demandOf(n, s, now)
+	}
+}
+
+// noteLateRequest notices a worker whose first request needs longer than it was watched before the first fault.
+func (t *Tracker) noteLateRequest(n *node) {
+	s := t.learned[n.Service]
+	wasSilent := t.firstFault != 0 && n.firstRequest > t.firstFault && s.Habit == Stays && !s.Listens
+	if !wasSilent || n.life.firstRequest == 0 || t.known[n.Service].LateRequest != 0 {
+		return
+	}
+	if age := time.Duration(n.life.firstRequest - n.last.Began); age > s.Watched {
+		n.lateRequest = age
+	}
+}
+
+// slot is the resolution in which the tracker counts requests.
+const slot = 50 * time.Millisecond
+
+// series is the times of some requests.
+type series struct {
+	first, last int64
+	slots       int
+	longestGap  time.Duration
+}
+
+func (s *series) add(when int64) {
+	gap := time.Duration(when - s.last)
+	switch {
+	case s.slots == 0:
+		*s = series{first: when, last: when, slots: 1}
+	case gap >= slot:
+		s.last = when
+		s.slots++
+		s.longestGap = max(s.longestGap, gap)
+	}
+}
+
+// isRegular reports whether the requests have recurred for some time, and have not stopped.
+func (s *series) isRegular(now int64) bool {
+	const leastSlots, leastSpan = 3, 800 * time.Millisecond
+	return s.slots >= leastSlots && time.Duration(s.last-s.first) >= leastSpan && isRecent(s.last, s.longestGap, now)
+}
+
+// isRecent reports whether something that recurs after such pauses has not stopped.
+func isRecent(last int64, pause time.Duration, now int64) bool {
+	return time.Duration(now-last) <= 2*pause+500*time.Millisecond
+}
+
+func (t *Tracker) noteIdle(one signature, when int64) {
+	t.idleRequests.add(one)
+	if t.series[one] == nil && len(t.series) < mostSignatures {
+		t.series[one] = &series{}
+	}
+	if s := t.series[one]; s != nil {
+		s.add(when)
+	}
+}
+
+// lastNews returns when a service last made a request of a new kind.
+func (t *Tracker) lastNews(service string) (when int64) {
+	for one, s := range t.series {
+		if one.from == service {
+			when = max(when, s.first)
+		}
+	}
+	return when
+}
+
+// callsOf returns the services that a service polls, with the pause of its most frequent request. If it polls none, these are all that it
+// has called.
+func (t *Tracker) callsOf(service string, now int64) (callees []string, every time.Duration) {
+	var called, polled []string
+	for one, s := range t.series {
+		if one.from != service || one.to == "" {
+			continue
+		}
+		called = append(called, one.to)
+		if !s.isRegular(now) {
+			continue
+		}
+		polled = append(polled, one.to)
+		if every == 0 || s.longestGap < every {
+			every = s.longestGap
+		}
+	}
+	if every > 0 {
+		called = polled
+	}
+	slices.Sort(called)
+	return slices.Compact(called), every
+}

@@ -1,0 +1,12 @@
+// Package steady learns what a system of services does without faults, and says whether it does so again after them.
+// docs/concepts/steady-state.md is the manual.
+//
+// A [Tracker] is a state machine without a clock or processes. It gets each [Request], and now and then a [Look] at each node:
+//
+//	idle       before the load: Unsettled names what the first fault must wait for
+//	loaded     the load runs, and no fault has begun
+//	disturbed  faults act, and nothing is learned
+//	healed     Missing names what has not come back
+//
+// What it has learned is a [State]. A later run begins with that, and so need not watch as long.
+package steady

@@ -1,0 +1,112 @@
+package steady
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Habit is what the process of a service does without faults.
+type Habit string
+
+// The habits.
+const (
+	Ends    Habit = "ends"    // it exits with code 0, once
+	Repeats Habit = "repeats" // it exits with code 0, and is started again
+	Stays   Habit = "stays"
+)
+
+// Service is the steady state of one service.
+type Service struct {
+	Habit    Habit         `json:"habit"`
+	Start    time.Duration `json:"start,omitempty"`    // until it ended, was ready, or made its first request
+	Watched  time.Duration `json:"watched,omitempty"`  // the age up to which it was seen without faults
+	Listens  bool          `json:"listens,omitempty"`  // for other machines, or it has passed a test of readiness
+	Loopback string        `json:"loopback,omitempty"` // the only address at which it serves the port of its image
+	Calls    []string      `json:"calls,omitempty"`    // the services that it calls even without load
+	Every    time.Duration `json:"every,omitempty"`    // the longest pause of a request that it repeats without load; 0: it does not poll
+
+	// These are ages at which it has done something for the first time, but after a fault. The next run watches it for longer.
+	LateRequest time.Duration `json:"late_request,omitempty"`
+	LateEnd     time.Duration `json:"late_end,omitempty"`
+}
+
+// onlyAfterFaults is the LateRequest of a service for whose request a run has waited in vain.
+const onlyAfterFaults = -1
+
+// String describes the service, as in "stays, polls db every 1s".
+func (s Service) String() string {
+	start := s.Start.Round(10 * time.Millisecond)
+	switch s.Habit {
+	case Ends:
+		return fmt.Sprintf("ends after %v", start)
+	case Repeats:
+		return fmt.Sprintf("ends after %v, again and again", start)
+	}
+	words := []string{"stays"}
+	if s.Listens {
+		words = append(words, fmt.Sprintf("serves after %v", start))
+	}
+	if s.Loopback != "" {
+		words = append(words, "listens only on "+s.Loopback)
+	}
+	callees := strings.Join(s.Calls, " and ")
+	switch {
+	case s.Every > 0:
+		words = append(words, fmt.Sprintf("polls %s every %v", callees, s.Every.Round(slot)))
+	case callees != "":
+		words = append(words, "calls "+callees)
+	case !s.Listens:
+		words = append(words, "calls nobody without load")
+	}
+	return strings.Join(words, ", ")
+}
+
+// State is the steady state of a system, by the names of its services.
+type State map[string]Service
+
+// With returns the state after another run. A run that has watched a service for a shorter time does not replace what is known of it.
+func (s State) With(later State) State {
+	merged := State{}
+	maps.Copy(merged, s)
+	for name, now := range later {
+		kept, known := s[name]
+		if !known || (kept.Habit == Stays && (now.Habit != Stays || now.Watched > kept.Watched)) {
+			kept = now
+		}
+		kept.LateRequest = cmp.Or(s[name].LateRequest, now.LateRequest)
+		if now.LateRequest == onlyAfterFaults {
+			kept.LateRequest = onlyAfterFaults
+		}
+		kept.LateEnd = cmp.Or(s[name].LateEnd, now.LateEnd)
+		merged[name] = kept
+	}
+	return merged
+}
+
+// Record is what a run keeps of the steady state.
+type Record struct {
+	Services State `json:"services"`
+	// Disturbed means that a fault has hit the first start. Later runs must then not rely on Services.
+	Disturbed bool `json:"disturbed,omitempty"`
+	// Early has the nodes that had made no request when the first fault began, and turned out to need more time for that.
+	Early []string `json:"early,omitempty"`
+	// Missing says what had not come back when the last checks ended.
+	Missing []string `json:"missing,omitempty"`
+	// Left has the nodes that had stayed, and exited with code 0 after a fault.
+	Left []Departure `json:"left,omitempty"`
+}
+
+// Departure is such an exit.
+type Departure struct {
+	Node string `json:"node"`
+	When int64  `json:"when"`
+	// Confirmed means that it has also done so in an earlier run, at an age which it has now outlived without faults.
+	Confirmed bool `json:"confirmed,omitempty"`
+}
+
+// Names returns the names of the services, sorted.
+func (s State) Names() []string { return slices.Sorted(maps.Keys(s)) }

@@ -1,0 +1,216 @@
+package steady
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+)
+
+type phase int
+
+const (
+	idle phase = iota
+	loaded
+	disturbed
+	healed
+)
+
+// Tracker follows one run. Its methods may be called from any goroutine.
+type Tracker struct {
+	known State // from earlier runs
+
+	mu         sync.Mutex // guards the fields below
+	phase      phase
+	nodes      map[string]*node
+	names      []string // of the nodes, sorted
+	learned    State
+	tainted    bool // see Record.Disturbed
+	firstFault int64
+	healedAt   int64
+
+	idleRequests signatures
+	series       map[signature]*series // of the idle phase
+	load         load
+	work         work
+}
+
+// node is what has been seen of one node.
+type node struct {
+	Role
+	last Look
+	life life
+
+	firstRequest int64 // of all its processes
+	lastAnswered int64
+	lastRequest  signature
+	called       bool // by another node, or by the load
+	calm         traffic
+	after        traffic // since the faults have ended
+	cleanAtHeal  int
+	cleanLife    time.Duration // from one start to the next, after an exit with code 0
+	hold         time.Duration // how long its process must last, if that is more than usual
+	demand       demand
+	lateRequest  time.Duration
+}
+
+// life is what has been seen of the present process of a node.
+type life struct {
+	firstLook    int64
+	firstRequest int64
+	readyAt      int64
+	start        time.Duration // of a process that has shown nothing else: its work and its first sleep
+	activeUntil  int64         // likewise: when those end
+	slept        bool
+	dormantSince int64
+}
+
+// NewTracker returns a tracker of nodes, by their names. known may be nil.
+func NewTracker(roles map[string]Role, known State) *Tracker {
+	t := &Tracker{
+		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
+		idleRequests: signatures{}, series: map[signature]*series{}, load: load{writes: signatures{}},
+	}
+	for name, role := range roles {
+		t.nodes[name] = &node{Role: role}
+	}
+	return t
+}
+
+// all returns the nodes that count, sorted by name.
+func (t *Tracker) all() (nodes []*node) {
+	for _, name := range t.names {
+		if n := t.nodes[name]; !n.Ignored {
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
+}
+
+// serviceOf returns "" for the load.
+func (t *Tracker) serviceOf(name string) string {
+	if n := t.nodes[name]; n != nil && !n.Ignored {
+		return n.Service
+	}
+	return ""
+}
+
+// See takes a look at each node.
+func (t *Tracker) See(now int64, looks []Look) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, look := range looks {
+		n := t.nodes[look.Node]
+		if look.Began != n.last.Began {
+			t.replaceLife(n, look, now)
+		}
+		n.last = look
+		n.life.see(now, look)
+		t.noteLateRequest(n)
+	}
+}
+
+func (t *Tracker) replaceLife(n *node, look Look, now int64) {
+	failedAgain := t.phase == healed && look.Failures > n.last.Failures && n.last.Began >= t.firstFault
+	if failedAgain {
+		n.hold = max(n.hold, min(longestHold, time.Duration(look.Began-max(n.last.Began, t.healedAt))+leastHold))
+	}
+	if look.CleanExits > n.last.CleanExits && n.last.Began != 0 {
+		n.cleanLife = time.Duration(look.Began - n.last.Began)
+	}
+	old := n.life
+	n.life = life{firstLook: now}
+	if n.last.Began != 0 && look.Began > t.healedAt && n.lastAnswered < look.Began {
+		n.after.made = series{} // the new process must work, too
+	}
+	switch {
+	case old.firstRequest >= look.Began: // it came before this look
+		n.life.firstRequest = old.firstRequest
+	case n.lastAnswered >= look.Began:
+		n.life.firstRequest = n.lastAnswered
+	}
+}
+
+func (l *life) see(now int64, look Look) {
+	if look.Listens {
+		l.readyAt = cmp.Or(l.readyAt, look.ReadyAt, now)
+	}
+	if !look.Dormant {
+		l.dormantSince = 0
+	} else if l.dormantSince == 0 {
+		l.dormantSince = now
+	}
+	switch {
+	case look.Busy:
+		l.start = max(l.start, look.Used)
+		l.activeUntil = max(l.activeUntil, now)
+	case !l.slept && look.Sleep > 0: // later sleeps may be those of a loop
+		l.slept = true
+		l.start = max(l.start, look.Used+look.Sleep)
+		l.activeUntil = max(l.activeUntil, now+int64(look.Sleep))
+	}
+}
+
+// Note takes a request that has ended. It does not block.
+func (t *Tracker) Note(r Request) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	one := signature{t.serviceOf(r.From), t.serviceOf(r.To), r.Name, r.Answer}
+	if callee := t.nodes[r.To]; callee != nil {
+		t.noteCalled(callee, r)
+	}
+	if one.from == "" {
+		t.noteLoad(one, r)
+	} else {
+		t.noteCaller(t.nodes[r.From], one, r)
+	}
+	t.noteWork(one, r)
+}
+
+func (t *Tracker) noteCaller(n *node, one signature, r Request) {
+	n.lastRequest = one
+	if r.Answer == Refused {
+		return
+	}
+	n.firstRequest = cmp.Or(n.firstRequest, r.Ended)
+	n.life.firstRequest = cmp.Or(n.life.firstRequest, r.Ended)
+	switch t.phase {
+	case idle:
+		t.noteIdle(one, r.Ended)
+	case loaded:
+		n.calm.made.add(r.Ended)
+	case healed:
+		n.after.made.add(r.Ended)
+	}
+	n.lastAnswered = r.Ended
+}
+
+// Record returns what the run has shown so far. "skipped" says that time was skipped, so that a late request may only have been due.
+func (t *Tracker) Record(skipped bool) Record {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	record := Record{Services: maps.Clone(t.learned), Disturbed: t.tainted}
+	for _, n := range t.all() {
+		s, learned := record.Services[n.Service]
+		if !learned {
+			continue
+		}
+		if n.lateRequest > 0 && !skipped {
+			s.LateRequest = n.lateRequest
+			record.Early = append(record.Early, n.last.Node)
+		}
+		if n.MustStay && s.Habit == Stays && t.firstFault != 0 && n.last.Completed > t.firstFault {
+			earlier := t.known[n.Service].LateEnd
+			s.LateEnd = time.Duration(n.last.Completed - n.last.Began)
+			record.Left = append(record.Left, Departure{n.last.Node, n.last.Completed, earlier > 0 && t.known[n.Service].outlives(s.Watched)})
+		}
+		record.Services[n.Service] = s
+	}
+	return record
+}
+
+// outlives reports whether a service that was watched for so long has clearly passed the age of its late end.
+func (s Service) outlives(watched time.Duration) bool {
+	return max(s.Watched, watched) >= s.LateEnd+s.LateEnd/2+leastHold
+}

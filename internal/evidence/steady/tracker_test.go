@@ -1,0 +1,328 @@
+package steady
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+const (
+	second = time.Second
+	tick   = 100 * time.Millisecond
+	// The times of a simulated run, from the moment at which the tracker lets the load begin.
+	loadTime, faultTime, recoveryTime = second, 2 * second, 10 * second
+)
+
+// moment is a tick of a simulated run.
+type moment struct {
+	age    time.Duration // since the nodes started
+	phase  phase
+	healed time.Duration // the age at which the faults ended
+}
+
+func (m moment) every(period time.Duration) bool { return m.age%period == 0 }
+
+// origin keeps the times away from 0, which means "never".
+func origin(age time.Duration) int64 { return int64(time.Hour + age) }
+
+// behaviour returns what the node "app" shows at a moment, and the requests that end then.
+type behaviour func(moment) (Look, []Request)
+
+func running() Look { return Look{Began: origin(0), Runs: true} }
+
+func serving() Look {
+	look := running()
+	look.Listens = true
+	return look
+}
+
+func poll(when bool) []Request {
+	if !when {
+		return nil
+	}
+	return []Request{{From: "app", To: "db", Name: "POP", Answer: Empty}}
+}
+
+// looping is a process that is replaced after each period since the faults ended.
+func looping(m moment, period time.Duration, clean bool) Look {
+	look := running()
+	if m.phase < healed {
+		return look
+	}
+	lives := (m.age - m.healed) / period
+	look.Began = origin(m.healed + lives*period)
+	if clean {
+		look.CleanExits = int(lives)
+	} else {
+		look.Failures = int(lives)
+	}
+	return look
+}
+
+type outcome struct {
+	watched time.Duration
+	missing string
+	record  Record
+}
+
+func simulate(role Role, known State, app behaviour) (o outcome) {
+	role.Service = "app"
+	t := NewTracker(map[string]Role{"app": role, "db": {Service: "db"}}, known)
+	for m := (moment{}); ; m.age += tick {
+		now := origin(m.age)
+		look, requests := app(m)
+		for _, r := range requests {
+			r.Ended = now
+			t.Note(r)
+		}
+		look.Node = "app"
+		t.See(now, []Look{look, {Node: "db", Began: origin(0), Runs: true, Listens: true}})
+		switch {
+		case m.phase == idle && t.Unsettled(now) == "":
+			t.BeginLoad(now, false)
+			o.watched = m.age
+			m.phase = loaded
+		case m.phase == loaded && m.age >= o.watched+loadTime && t.NotWorking(now) == "":
+			t.BeginFaults(now)
+			m.healed = m.age + faultTime
+			m.phase = disturbed
+		case m.phase == disturbed && m.age >= m.healed:
+			t.EndFaults(now)
+			m.phase = healed
+		case m.phase == healed:
+			if missing, decided := decide(t, now, origin(m.healed+recoveryTime)); decided {
+				o.missing = missing
+				o.record = t.Record(false)
+				return o
+			}
+		}
+	}
+}
+
+func decide(t *Tracker, now, deadline int64) (missing string, decided bool) {
+	for _, lack := range t.Missing(now, false) {
+		if !lack.IsOverdue(now, deadline) {
+			return "", false
+		}
+		if !lack.Slight {
+			missing += lack.Text
+		}
+	}
+	return missing, true
+}
+
+func TestTracker(t *testing.T) {
+	job := Role{EndWithin: 10 * second, MustStay: true}
+	write := Request{From: "clients", To: "db", Name: "PUSH", Writes: true}
+	work := Request{From: "app", To: "db", Name: "SET"}
+	call := func(answer Answer) []Request {
+		return []Request{{From: "clients", To: "app", Name: "GET /", Answer: answer}}
+	}
+	for name, c := range map[string]struct {
+		role          Role
+		app           behaviour
+		watched       time.Duration // at least, and at most half as much again
+		says, missing string
+	}{
+		"a poller that reconnects after 5 s": {
+			app: func(m moment) (Look, []Request) {
+				return running(), poll(m.every(second) && (m.phase < disturbed || (m.phase == healed && m.age > m.healed+5*second)))
+			},
+			watched: calmWatch, says: "stays, polls db every 1s",
+		},
+		"a poller that hangs": {
+			app:     func(m moment) (Look, []Request) { return running(), poll(m.every(second) && m.phase < disturbed) },
+			watched: calmWatch, says: "polls db", missing: "app to poll db again",
+		},
+		"a poller with a long job": {
+			app: func(m moment) (Look, []Request) {
+				look := running()
+				look.LongSleep = m.phase >= disturbed
+				if m.phase == disturbed {
+					return look, []Request{work}
+				}
+				return look, poll(m.every(second) && m.phase < disturbed)
+			},
+			watched: calmWatch, says: "polls db",
+		},
+		"a worker that only warms up": {
+			app:     func(m moment) (Look, []Request) { return running(), poll(m.age < 2*second) },
+			watched: calmWatch, says: "stays, calls db",
+		},
+		"a worker that sleeps first": {
+			app: func(m moment) (Look, []Request) {
+				look := running()
+				look.Sleep = 6 * second
+				return look, poll(m.age >= 6*second)
+			},
+			watched: 6*second + calmWatch, says: "polls db",
+		},
+		"a job that sleeps first": {
+			role: job,
+			app: func(m moment) (Look, []Request) {
+				if m.age >= 15*second {
+					return Look{Began: origin(0), Down: true, Completed: origin(15 * second)}, nil
+				}
+				look := running()
+				look.Sleep = 15 * second
+				return look, nil
+			},
+			watched: 15 * second, says: "ends after 15s",
+		},
+		"a container that only stays alive": {
+			role: job,
+			app: func(moment) (Look, []Request) {
+				look := running()
+				look.Dormant = true
+				return look, nil
+			},
+			watched: serverWatch, says: "stays, calls nobody",
+		},
+		"a job in a loop": {
+			app: func(m moment) (Look, []Request) {
+				return looping(moment{age: m.age, phase: healed}, 2*second, true), nil
+			},
+			watched: 2 * second, says: "ends after 2s, again and again",
+		},
+		"a worker that exits with 0 after every start": {
+			app:     func(m moment) (Look, []Request) { return looping(m, 2*second, true), nil },
+			watched: calmWatch, says: "stays", missing: "app to keep running",
+		},
+		"a server that crashes 2 s after every start": {
+			app: func(m moment) (Look, []Request) {
+				look := looping(m, 2*second, false)
+				look.Listens = true
+				return look, nil
+			},
+			watched: serverWatch, says: "stays, serves", missing: "app to keep running",
+		},
+		"a server that refuses for 5 s": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase == disturbed || (m.phase == healed && m.age < m.healed+5*second) {
+					return serving(), call(Refused)
+				}
+				return serving(), call(Served)
+			},
+			watched: serverWatch, says: "serves",
+		},
+		"a server that refuses every other request": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase >= disturbed && m.every(2*tick) {
+					return serving(), call(Refused)
+				}
+				return serving(), call(Served)
+			},
+			watched: serverWatch, says: "serves", missing: "app to serve 5 requests in a row",
+		},
+		"a server that has always done so": {
+			app: func(m moment) (Look, []Request) {
+				if m.every(2 * tick) {
+					return serving(), call(Refused)
+				}
+				return serving(), call(Served)
+			},
+			watched: serverWatch, says: "serves",
+		},
+		"a consumer that is deaf": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase == idle {
+					return running(), poll(m.age == 0)
+				}
+				if m.phase == loaded {
+					return running(), []Request{write, work}
+				}
+				return running(), []Request{write}
+			},
+			watched: calmWatch, says: "calls db", missing: "app to make a request again",
+		},
+		"a consumer whose load has ended": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase == loaded {
+					return running(), []Request{write, work}
+				}
+				return running(), poll(m.age == 0)
+			},
+			watched: calmWatch, says: "calls db",
+		},
+	} {
+		first := simulate(c.role, nil, c.app)
+		if first.watched < c.watched || first.watched > c.watched*3/2 {
+			t.Errorf("%s: it was watched for %v, want %v", name, first.watched, c.watched)
+		}
+		second := simulate(c.role, first.record.Services, c.app)
+		if second.watched > first.watched {
+			t.Errorf("%s: the second run watched it for %v", name, second.watched)
+		}
+		for _, got := range []outcome{first, second} {
+			if says := got.record.Services["app"].String(); !strings.Contains(says, c.says) {
+				t.Errorf("%s: it %s, want %q", name, says, c.says)
+			}
+			if !strings.Contains(got.missing, c.missing) || (c.missing == "" && got.missing != "") {
+				t.Errorf("%s: %q is missing, want %q", name, got.missing, c.missing)
+			}
+		}
+	}
+}
+
+func TestTracker_ASecondRunTellsALongJobFromAWorkerThatGivesUp(t *testing.T) {
+	role := Role{EndWithin: 10 * second, MustStay: true}
+	endingWhen := func(ends func(moment) bool) behaviour {
+		var end int64
+		return func(m moment) (Look, []Request) {
+			if m.age == 0 {
+				end = 0
+			}
+			if end == 0 && ends(m) {
+				end = origin(m.age)
+			}
+			return Look{Began: origin(0), Runs: end == 0, Down: end != 0, Completed: end}, poll(end == 0)
+		}
+	}
+	job := endingWhen(func(m moment) bool { return m.age >= 12*second })
+	worker := endingWhen(func(m moment) bool { return m.phase == disturbed })
+	for name, c := range map[string]struct {
+		app   behaviour
+		gives bool
+	}{"job": {job, false}, "worker": {worker, true}} {
+		first := simulate(role, nil, c.app).record
+		if len(first.Left) != 1 || first.Left[0].Confirmed {
+			t.Errorf("%s: the first run has %+v", name, first.Left)
+		}
+		later := simulate(role, State{}.With(first.Services), c.app).record
+		if gives := len(later.Left) > 0; gives != c.gives || (gives && !later.Left[0].Confirmed) {
+			t.Errorf("%s: the second run has %+v", name, later.Left)
+		}
+	}
+}
+
+func TestTracker_ASecondRunWaitsForALateFirstRequest(t *testing.T) {
+	late := func(m moment) (Look, []Request) { return running(), poll(m.age >= 6*second) }
+	first := simulate(Role{}, nil, late).record
+	later := simulate(Role{}, State{}.With(first.Services), late).record
+	if len(first.Early) != 1 || len(later.Early) != 0 {
+		t.Errorf("the first fault was early for %v, and then for %v", first.Early, later.Early)
+	}
+}
+
+func TestTracker_Work(t *testing.T) {
+	tracker := NewTracker(map[string]Role{"app": {Service: "app"}, "db": {Service: "db"}}, nil)
+	step := func(what string, want bool, requests ...Request) {
+		for _, r := range requests {
+			tracker.Note(r)
+		}
+		if got, _ := tracker.Work(); got != want {
+			t.Errorf("%s: work is %v", what, got)
+		}
+		tracker.BeginSkip()
+	}
+	idlePoll, check := poll(true)[0], Request{From: "clients", To: "db", Name: "GET"}
+	tracker.Note(idlePoll)
+	tracker.BeginChecks()
+	step("polls and the check", false, idlePoll, check)
+	step("the same again", false, idlePoll, check)
+	step("a job", true, Request{From: "app", To: "db", Name: "SET"}, check)
+	check.Answer = Empty
+	step("the check finds nothing", false, idlePoll, check)
+	check.Answer = Served
+	step("the check finds something", true, check)
+}

@@ -1,0 +1,269 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/steady"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/system"
+	"whitewater/pkg/harness/record"
+)
+
+// lookPause is the time between two looks at the nodes.
+const lookPause = 100 * time.Millisecond
+
+// steadyState lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
+type steadyState struct {
+	run     *run
+	tracker *steady.Tracker
+	looker  *cluster.Looker // nil until the cluster has started
+
+	faulted       bool
+	lacksRequests bool             // all processes run, but the requests have not come back
+	failures      int              // of all supervised processes, when the steady state had come back
+	missing       []string         // see [steady.Record.Missing]
+	printed       map[string]int64 // the size of each node's output
+}
+
+func newSteadyState(r *run) *steadyState {
+	if !r.o.System.Has(system.Services) {
+		return nil
+	}
+	return &steadyState{run: r, tracker: steady.NewTracker(cluster.RolesOf(r.o.System), r.o.known), printed: map[string]int64{}}
+}
+
+// follow shows the requests to the tracker.
+func (s *steadyState) follow(requests *requestLog) {
+	if s == nil {
+		return
+	}
+	var reader testcmd.Reader
+	requests.follow(func(r request.Record) {
+		if one, counts := reader.Read(r); counts {
+			s.tracker.Note(one)
+		}
+	})
+}
+
+// look shows the nodes to the tracker. It returns the time, and how often supervised processes have failed so far.
+func (s *steadyState) look() (now int64, failures int) {
+	looks := s.looker.Look()
+	now = record.Monotonic()
+	s.tracker.See(now, looks)
+	for _, look := range looks {
+		failures += look.Failures
+	}
+	return now, failures
+}
+
+// await looks at the nodes until a function names nothing more to wait for.
+func (s *steadyState) await(ctx context.Context, awaited func(now int64) string) error {
+	for logged := ""; ; {
+		now, _ := s.look()
+		what := awaited(now)
+		if what == "" {
+			return nil
+		}
+		if what != logged {
+			s.run.stage.Log.Info("waiting for the steady state", "of", what)
+			logged = what
+		}
+		if err := sleep.For(ctx, lookPause); err != nil {
+			return err
+		}
+	}
+}
+
+// learn watches the started nodes until each has shown what it does without load.
+func (s *steadyState) learn(ctx context.Context) error {
+	if s == nil {
+		return nil
+	}
+	s.looker = cluster.NewLooker(s.run.stage.Cluster)
+	if err := s.await(ctx, s.tracker.Unsettled); err != nil {
+		return err
+	}
+	s.tracker.BeginLoad(record.Monotonic(), len(s.run.stage.Ledger.Faults()) > 0)
+	return s.write()
+}
+
+// before ends the learning if a step begins the first fault.
+func (s *steadyState) before(ctx context.Context, st *plan.Step) error {
+	_, begins := st.Action.(stage.Fault)
+	if s == nil || s.faulted || !(begins || isSkip(st)) {
+		return nil
+	}
+	s.faulted = true
+	err := s.await(ctx, s.tracker.NotWorking)
+	s.tracker.BeginFaults(record.Monotonic())
+	return err
+}
+
+// awaitReturn waits until the steady state has come back after the faults, and has lasted.
+func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) error {
+	if s == nil {
+		return nil
+	}
+	r := s.run
+	now, _ := s.look()
+	s.tracker.EndFaults(now)
+	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
+		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
+	}
+	err := s.awaitLasting(ctx, within)
+	if s.lacksRequests && r.timeouts.Pending() && ctx.Err() == nil { // a connection or a lock may have to time out first
+		return nil
+	}
+	return err
+}
+
+func (s *steadyState) awaitLasting(ctx context.Context, within time.Duration) error {
+	deadline := record.Monotonic() + int64(within)
+	for {
+		_, before := s.look()
+		if err := s.awaitHealth(ctx, deadline, within); err != nil {
+			return err
+		}
+		var late []steady.Lack
+		err := s.await(ctx, func(now int64) string {
+			late = s.tracker.Missing(now, s.run.o.System.Has(system.Clients))
+			if i := slices.IndexFunc(late, func(l steady.Lack) bool { return !l.IsOverdue(now, deadline) }); i >= 0 {
+				return late[i].Node
+			}
+			return ""
+		})
+		if err != nil {
+			return err
+		}
+		if texts := textsOf(late); len(texts) > 0 {
+			s.missing = texts
+			_, s.failures = s.look()
+			s.lacksRequests = !slices.ContainsFunc(late, func(l steady.Lack) bool { return l.Began != 0 })
+			return stage.TimedOut(context.DeadlineExceeded, "the steady state after all faults ended: "+strings.Join(texts, ", and "), within, stage.MustHappen)
+		}
+		_, s.failures = s.look()
+		if s.failures == before || record.Monotonic() > deadline { // otherwise a new process has yet to show its health
+			return nil
+		}
+	}
+}
+
+// awaitHealth waits until every service passes its test of readiness.
+func (s *steadyState) awaitHealth(ctx context.Context, deadline int64, within time.Duration) error {
+	const oneTest = 2 * time.Second
+	limited, cancel := context.WithTimeout(ctx, max(time.Duration(deadline-record.Monotonic()), min(oneTest, within)))
+	defer cancel()
+	err := s.run.stage.Cluster.AwaitHealthy(limited)
+	if err == nil {
+		return nil
+	}
+	s.missing = []string{"every service to be healthy: " + err.Error()}
+	if limited.Err() != nil {
+		return stage.TimedOut(limited.Err(), "every service to be healthy after all faults ended: "+err.Error(), within, stage.MustHappen)
+	}
+	return err
+}
+
+// textsOf describes what the system can be blamed for.
+func textsOf(lacks []steady.Lack) (texts []string) {
+	for _, lack := range lacks {
+		if !lack.Slight {
+			texts = append(texts, lack.Text)
+		}
+	}
+	return texts
+}
+
+// confirm looks at the nodes after the last checks. A process that has failed during them must come back once more. If the steady state
+// had not come back, it notes what is still missing.
+func (s *steadyState) confirm(ctx context.Context, recovered bool) {
+	if s == nil || !s.run.healed || ctx.Err() != nil {
+		return
+	}
+	r := s.run
+	defer func() { _ = s.write() }() // for Options.Hold; the end of the run writes it again, and reports an error
+	now, failures := s.look()
+	if len(s.missing) > 0 {
+		s.missing = textsOf(s.tracker.Missing(now, r.o.System.Has(system.Clients)))
+	}
+	switch {
+	case !recovered:
+		if len(s.missing) == 0 {
+			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
+		}
+		return
+	case len(s.missing) > 0:
+		r.timeouts.Pass(ctx)
+	case failures == s.failures:
+		return
+	}
+	s.missing = nil
+	within := r.plan.Expect.Recovery.Or(r.o.System.Patience())
+	r.note(ctx, plan.FindRecovery, s.awaitLasting(ctx, within), r.plan.Expect.Recovery)
+}
+
+// beginChecks says that the last checks begin.
+func (s *steadyState) beginChecks() {
+	if s != nil {
+		s.notePrinted()
+		s.tracker.BeginChecks()
+	}
+}
+
+// beginSkip says that time is about to be skipped for a last check.
+func (s *steadyState) beginSkip() {
+	if s != nil {
+		s.notePrinted()
+		s.tracker.BeginSkip()
+	}
+}
+
+// work implements [testcmd.Options.Work]. Of nodes that are no services, it cannot tell.
+func (s *steadyState) work() (happened bool, removed int) {
+	if s == nil || !s.run.o.System.Machines {
+		return true, 0
+	}
+	s.notePrinted()
+	return s.tracker.Work()
+}
+
+// notePrinted tells the tracker which nodes have printed something since the last call.
+func (s *steadyState) notePrinted() {
+	for _, node := range s.run.stage.Cluster.Nodes() {
+		var size int64
+		paths, _ := s.run.record.folder.Outputs(node) // the judge reports errors
+		for _, path := range paths {
+			if info, err := os.Stat(path); err == nil {
+				size += info.Size()
+			}
+		}
+		if size > s.printed[node] {
+			s.tracker.NotePrinted(node)
+		}
+		s.printed[node] = size
+	}
+}
+
+// write records what the run has shown.
+func (s *steadyState) write() error {
+	if s == nil || s.looker == nil {
+		return nil
+	}
+	seen := s.tracker.Record(cluster.SkippedTime(s.run.stage.Cluster) > 0)
+	seen.Missing = s.missing
+	if err := s.run.record.folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
+		return fmt.Errorf("record the steady state: %w", err)
+	}
+	return nil
+}

@@ -117,6 +117,9 @@ func scenario(c combination) string {
 	}
 	begin, end := faultSteps(c)
 	steps = append(steps, begin)
+	if c.fault == "disk" {
+		steps = append(steps, awaitLine("db", "input/output error"))
+	}
 	hold := "500ms"
 	switch {
 	case c.reacts():

@@ -8,6 +8,8 @@ type verdicts struct {
 	why   string
 }
 
+func (v verdicts) allow(verdict string) bool { return oneOf(verdict, v.right...) }
+
 func pass(why string) verdicts          { return verdicts{[]string{"pass"}, why} }
 func fail(why string) verdicts          { return verdicts{[]string{"fail"}, why} }
 func unknown(why string) verdicts       { return verdicts{[]string{"unknown"}, why} }

@@ -31,8 +31,8 @@ var (
 	keepFlag     = flag.String("zoo.keep", "", "keep the files and runs in this folder, given by its absolute path")
 )
 
-// busyRepeats is how often a run is made before a busy host skips its combination.
-const busyRepeats = 3
+// busyRepeats is how often a run that is unknown on a busy host is repeated.
+const busyRepeats = 2
 
 func TestZoo(t *testing.T) {
 	if testing.Short() {
@@ -102,20 +102,23 @@ func newZoo(t *testing.T) zoo {
 // compare runs a combination, and demands the oracle's verdict.
 func (z zoo) compare(t *testing.T, c combination) {
 	want := oracle(c)
+	got := z.run(t, c)
 	for range busyRepeats {
-		got := z.run(t, c)
-		isRight := slices.Contains(want.right, got.verdict)
-		switch {
-		case isRight && c.reacts() && !got.reacted:
-			t.Errorf("%s, but the service never lost its database\n%s", got.verdict, details(c, got))
-		case !isRight && got.verdict == "unknown" && got.busyHost:
-			continue
-		case !isRight:
-			t.Errorf("%s, want %s: %s\n%s", got.verdict, strings.Join(want.right, " or "), want.why, details(c, got))
+		if got.slowStart || (got.busyHost && !want.allow(got.verdict)) {
+			got = z.run(t, c)
 		}
-		return
 	}
-	t.Skip("the host was too busy")
+	switch {
+	case want.allow(got.verdict) && got.slowStart:
+		t.Errorf("%s, but the system did not start\n%s", got.verdict, details(c, got))
+	case want.allow(got.verdict) && c.reacts() && !got.reacted:
+		t.Errorf("%s, but the service never lost its database\n%s", got.verdict, details(c, got))
+	case want.allow(got.verdict):
+	case got.busyHost:
+		t.Skip("the host was too busy")
+	default:
+		t.Errorf("%s, want %s: %s\n%s", got.verdict, strings.Join(want.right, " or "), want.why, details(c, got))
+	}
 }
 
 func details(c combination, got outcome) string {
@@ -128,10 +131,11 @@ func details(c combination, got outcome) string {
 
 // outcome is what one call of the harness gave.
 type outcome struct {
-	verdict  string
-	output   string
-	busyHost bool // the last try has an excuse that blames the host's load
-	reacted  bool // the service lost its database
+	verdict   string
+	output    string
+	busyHost  bool // it is unknown, with an excuse that blames the host's load
+	slowStart bool // it is unknown, because the system did not start in time; a busy host can cause that without an excuse
+	reacted   bool // the service lost its database
 }
 
 func (z zoo) run(t *testing.T, c combination) outcome {
@@ -150,8 +154,13 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 		t.Fatalf("the harness gave no verdict: %v\n%s", err, details(c, got))
 	}
 	got.verdict = []string{"pass", "fail", "unknown"}[code]
-	got.busyHost = slices.ContainsFunc(readAll(t, dir, "runs/*/plan/result.json"), blamesHost)
-	got.reacted = slices.ContainsFunc(readAll(t, dir, "runs/*/plan/app*/stdout.log"), func(log string) bool {
+	if got.verdict == "unknown" {
+		for _, f := range lastFindings(t, dir) {
+			got.busyHost = got.busyHost || oneOf(f.Excuse, "busy-host", "stalled-tracer", "dropped-packets")
+			got.slowStart = got.slowStart || (f.Check == "start" && f.Verdict == "unknown")
+		}
+	}
+	got.reacted = slices.ContainsFunc(readAll(t, dir, "runs/*/plan*/app*/stdout.log"), func(log string) bool {
 		return strings.Contains(log, "lost the database")
 	})
 	return got
@@ -187,13 +196,17 @@ func (z zoo) write(t *testing.T, c combination, dir string) string {
 	return name
 }
 
-func blamesHost(resultFile string) bool {
-	type finding struct{ Excuse string }
+type finding struct{ Check, Verdict, Excuse string }
+
+// lastFindings returns the findings of the last try.
+func lastFindings(t *testing.T, dir string) []finding {
+	results := readAll(t, dir, "runs/*/plan*/result.json")
+	if len(results) == 0 {
+		return nil
+	}
 	var result struct{ Findings []finding }
-	err := json.Unmarshal([]byte(resultFile), &result)
-	return err == nil && slices.ContainsFunc(result.Findings, func(f finding) bool {
-		return oneOf(f.Excuse, "busy-host", "stalled-tracer", "dropped-packets")
-	})
+	must(t, json.Unmarshal([]byte(results[len(results)-1]), &result))
+	return result.Findings
 }
 
 // readAll returns the texts of the files in dir that match a pattern.

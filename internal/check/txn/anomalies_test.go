@@ -126,7 +126,7 @@ func TestCheck_Unknown(t *testing.T) {
 
 func TestCheck_ForeignWrites(t *testing.T) {
 	for history, want := range map[string]check.Verdict{
-		"x:2; same x=3; same x=2":           check.Pass, // a stray read
+		"x:2; same x=3; same x=2":           check.Fail,
 		"x:2; same x=2; same x=3":           check.Fail,
 		"x:2; same x=2; same x=3; same x=2": check.Fail,
 		"y:1; y=1; x:2; same x=3":           check.Fail,

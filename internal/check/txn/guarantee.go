@@ -97,7 +97,7 @@ func Missed(ctx context.Context, h *History, o Options, g Guarantee) (found *Ano
 	if o.Kind == RWRegister {
 		keys := newAnalysis(h, o)
 		keys.examineKeys(ctx)
-		s.older, s.stray = keys.older, keys.stray
+		s.older = keys.older
 	}
 	s.findSources()
 	s.findPrevious()
@@ -232,7 +232,7 @@ func (s *sight) lacks(r, w int32) bool {
 	case read.kind == readList:
 		return s.place[w] == none || int64(s.place[w]) >= read.value
 	case s.source[r] == none:
-		return s.foundOlder(read) && (read.txn != s.stray || !s.guarantee.sessions())
+		return s.foundOlder(read)
 	}
 	pair := [2]int32{s.ops[w].txn, s.ops[s.source[r]].txn}
 	if _, known := s.ordered[pair]; !known {

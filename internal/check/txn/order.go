@@ -16,7 +16,7 @@ type moment struct {
 func (a *analysis) addOrders() {
 	calls, returns := make([]moment, 0, len(a.txns)), make([]moment, 0, len(a.txns))
 	for i, t := range a.txns {
-		if t.Outcome != Failed && int32(i) != a.stray {
+		if t.Outcome != Failed {
 			calls = append(calls, moment{t.Call, int32(i)})
 		}
 		if t.Outcome == OK {

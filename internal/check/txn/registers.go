@@ -3,7 +3,6 @@ package txn
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"sort"
 )
@@ -22,7 +21,6 @@ type registerState struct {
 	readers [][]access // by state
 	visits  []visit
 	pairs   []pair
-	late    bool // the value from before the history was first read after a write was acknowledged, and before the first read of a written one
 }
 
 // visit has the first and the last state of the register in a transaction that has not failed.
@@ -77,23 +75,18 @@ func (r *registerState) findOlderValue() {
 		return
 	}
 	value, found := int64(0), false
-	firstRead, firstWritten := int64(math.MaxInt64), int64(math.MaxInt64)
-	firstSeen := int64(math.MaxInt64) // a written value
 	for _, i := range r.own {
-		switch o, t := r.ops[i], r.txns[r.ops[i].txn]; {
-		case o.kind == write && t.Outcome == OK:
-			firstWritten = min(firstWritten, t.Return)
+		switch o := r.ops[i]; {
 		case o.kind == write:
 		case o.kind == readValue && r.find(o.value) != none:
-			firstSeen = min(firstSeen, t.Call)
 		case o.kind == readList || found && o.value != value:
 			return
 		default:
-			value, found, firstRead = o.value, true, min(firstRead, t.Call)
+			value, found = o.value, true
 		}
 	}
 	if found {
-		r.older[r.key], r.late = value, firstWritten < firstRead && firstRead < firstSeen && firstSeen != math.MaxInt64
+		r.older[r.key] = value
 	}
 }
 
@@ -104,26 +97,12 @@ func (a *analysis) foundOlder(read op) bool {
 }
 
 // foreignRead returns the state that a read of a value has found which no transaction wrote.
-//
-// Elle's tests accept a stray read: the only one of such a value in the history, between a write and its first read, by a transaction
-// that does nothing else. Nothing else shows then that registers had values, so it is held to the dependencies, but
-// not to its place in time.
-func (r *registerState) foreignRead(read access) int32 {
-	r.unwritten++
-	r.stray = none
+func (r *registerState) foreignRead() int32 {
 	if _, known := r.older[r.key]; !known {
 		r.foreign++
 		return none
 	}
-	if r.late && r.unwritten == 1 && r.alone(read) {
-		r.stray = read.txn
-	}
 	return 0
-}
-
-// alone reports whether a micro-operation is the only one of its transaction.
-func (h *History) alone(a access) bool {
-	return (a.op == 0 || h.ops[a.op-1].txn != a.txn) && (int(a.op) == len(h.ops)-1 || h.ops[a.op+1].txn != a.txn)
 }
 
 func (r *registerState) precedes(before, after int32, o order) {
@@ -189,7 +168,7 @@ func (r *registerState) read(read access) int32 {
 	}
 	i := r.find(o.value)
 	if i == none && (r.ForeignWrites || r.foundOlder(o)) {
-		return r.foreignRead(read)
+		return r.foreignRead()
 	}
 	if !r.legitimate(read.txn, o.value, i) {
 		return none

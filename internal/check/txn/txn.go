@@ -65,12 +65,10 @@ type analysis struct {
 	graph     graph
 	anomalies []Anomaly
 	reads     int // that were judged
-	unwritten int // reads of values that no transaction wrote
-	foreign   int // those of them whose value has no known place
+	foreign   int // reads of values that no transaction wrote, and that have no known place
 	writes    []unordered
 	updates   []bool        // by micro-operation: its transaction reads its register and then writes it
 	older     map[Key]int64 // the value that a register has from before the history
-	stray     int32         // a transaction that need not follow those that ended before it, or none
 	partial   bool
 	doubt     string // why the history cannot pass
 
@@ -81,7 +79,7 @@ type analysis struct {
 func newAnalysis(h *History, o Options) *analysis {
 	return &analysis{
 		History: h, Options: o, graph: graph{nodes: int32(len(h.txns)), edges: make([]edge, 0, 2*len(h.ops)+4*len(h.txns))},
-		updates: make([]bool, len(h.ops)), older: map[Key]int64{}, stray: none,
+		updates: make([]bool, len(h.ops)), older: map[Key]int64{},
 	}
 }
 
@@ -137,9 +135,6 @@ func (a *analysis) report(name string, from level, text func() string, txns ...i
 
 func (a *analysis) result(promised []definition) Result {
 	r := Result{Foreign: a.foreign, Partial: a.partial}
-	if a.stray != none {
-		r.Foreign++
-	}
 	for _, t := range a.txns {
 		if t.Outcome == OK {
 			r.Committed++

@@ -63,6 +63,12 @@ func (s *starter) giveClock(n *Node, spec system.Node) ([]string, error) {
 			return nil, fmt.Errorf("give %s a clock: %w", n.ID, err)
 		}
 		p.clock = c
+		if p.firstJump != 0 {
+			s.shareClock(n)
+			if err := c.Jump(p.firstJump); err != nil {
+				return nil, fmt.Errorf("move the clock of %s: %w", n.ID, err)
+			}
+		}
 	}
 	if s.skipper != nil {
 		if err := s.network.lan.Hurry(n.ID); err != nil {
@@ -101,9 +107,21 @@ func (s *starter) newClock(n *Node, spec system.Node) (nodeClock, error) {
 func datesEvents(spec system.Node) bool { return spec.Events+spec.Applied+spec.Messages != "" }
 
 // MoveClocks moves the wall clocks of nodes forward, or back if the duration is negative. The cluster must have been started with
-// Options.Clocks.
+// Options.Clocks. A node that has never run gets the moved clock at its first start.
 func (c *Cluster) MoveClocks(ids []string, by time.Duration) error {
-	return c.changeClocks(ids, func(p *proofs) error {
+	nodes, err := c.find(ids)
+	if err != nil {
+		return err
+	}
+	var started []string
+	for _, n := range nodes {
+		if c.opts.Clocks && n.proofs.clock == nil {
+			n.proofs.firstJump += by
+		} else {
+			started = append(started, n.ID)
+		}
+	}
+	return c.changeClocks(started, func(p *proofs) error {
 		p.made.Clock = record.Monotonic()
 		return p.clock.Jump(by)
 	})

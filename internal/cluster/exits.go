@@ -45,7 +45,8 @@ func (r *roster) noteRestart(n *Node, end host.End, o *Options) bool {
 		return false
 	}
 	exit := n.exit(end)
-	if exit.Restarted, exit.Crashed, exit.Disturbed = true, end.Crashed, forgiven; !end.Crashed {
+	exit.Restarted, exit.Disturbed = true, forgiven
+	if !end.Crashed {
 		exit.Last = "" // there may be many of these, and each state in the journal repeats them
 	}
 	r.unexpected = append(r.unexpected, exit)
@@ -68,6 +69,7 @@ func (n *Node) exit(end host.End) Exit {
 	if n.isSide() {
 		exit.Process, exit.How = n.part, "process "+n.part+": "+exit.How
 	}
+	exit.Crashed = end.Crashed
 	exit.OutOfMemory, exit.PortTaken = end.OutOfMemory, end.PortLost || end.PortInUse
 	return exit
 }

@@ -42,6 +42,19 @@ func (c Parts) In(states ...State) []Part {
 	return parts
 }
 
+// Living returns the processes that have not ended. One that never became ready is among them, although it counts as down.
+func Living(c *Cluster) (parts []Part) {
+	all := c.withSides(c.nodes)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, n := range all {
+		if n.process != nil && !n.process.HasExited() {
+			parts = append(parts, Part{n.ID, n.part})
+		}
+	}
+	return parts
+}
+
 // Kill is like [Cluster.Kill] for single processes. The other processes of their nodes go on.
 func (c Parts) Kill(parts []Part) error {
 	found, err := c.expect(parts)

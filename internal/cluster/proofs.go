@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"time"
 
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/instrument/clock"
@@ -21,8 +22,9 @@ type Seen struct {
 
 // proofs watches whether a node meets such changes. Only the goroutine that changes nodes uses it.
 type proofs struct {
-	clock      nodeClock // nil until the node has started with Options.Clocks
-	rebooted   bool      // its machine was turned off, and the clock does not know yet
+	clock      nodeClock     // nil until the node has started with Options.Clocks
+	firstJump  time.Duration // how far the clock was moved before the node had one
+	rebooted   bool          // its machine was turned off, and the clock does not know yet
 	damage     *host.Watch
 	made, seen Seen
 }

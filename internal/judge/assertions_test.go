@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
 )
 
 func asserted(message, kind string, hit, mustHit, condition bool) string {
@@ -107,18 +108,37 @@ func TestAssertions_ManyHideNoFailure(t *testing.T) {
 
 func TestAssertions_AnOverwrittenOneCountsAtItsTime(t *testing.T) {
 	const saved = `{"File":{"Path":"n1/assertions/main/local.jsonl","Home":"n1"},"Record":{"Kind":"always","ID":"paid","Hit":true},"When":5000000000}`
-	for erred, want := range map[int64]check.Verdict{4: check.Allowed, 6: check.Fail} {
+	for lost, want := range map[int64]check.Verdict{4: check.Allowed, 6: check.Fail} {
 		r := printing(t, nil)
-		r.course.Faults = []check.Fault{diskFault("errs", 1, erred, 9)}
+		power := check.Fault{Kind: check.FaultPower, Nodes: []string{"n1"}, From: lost * sec, To: 9 * sec}
+		r.course.Faults = []check.Fault{diskFault("lies", 1, 2, 9), power}
 		if err := os.WriteFile(r.folder.Path("overwritten.jsonl"), []byte(saved+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		if got, _ := judgedProperties(r); len(got) != 1 || got[0].Verdict != want {
-			t.Errorf("an error at %d s: %+v", erred, got)
+			t.Errorf("a power loss at %d s: %+v", lost, got)
 		}
 		r.course.Ending, r.course.At = "", 3*sec
 		if got, _ := judgedProperties(r); len(got) != 0 {
 			t.Errorf("ahead of the journal: %+v", got)
+		}
+	}
+}
+
+func TestAssertions_ADiskErrorExcusesOnlyOneBeforeAnExit(t *testing.T) {
+	failpoint := check.Fault{Kind: check.FaultFailpoint, Then: check.ThenError, Nodes: []string{"n1"}, From: sec}
+	for _, fault := range []check.Fault{diskFault("errs", 1, 2, 9), failpoint} {
+		r := printing(t, nil)
+		r.course.Faults = []check.Fault{fault}
+		broken := check.Finding{Check: "assertions", Verdict: check.Fail, Kind: check.KindProperty, Node: "n1", When: 3 * sec}
+		if got := r.decide([]check.Finding{broken})[0]; got.Verdict != check.Fail {
+			t.Errorf("%s: %+v", fault, got)
+		}
+		for exit, want := range map[int64]check.Verdict{3: check.Allowed, 8: check.Fail} {
+			r.course.Exits = []record.Exit{{Node: "n1", Mono: exit*sec + 1, DiskFailed: true}}
+			if got := r.decide([]check.Finding{broken})[0]; got.Verdict != want {
+				t.Errorf("%s, and an exit at %d s: %+v", fault, exit, got)
+			}
 		}
 	}
 }

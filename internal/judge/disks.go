@@ -14,7 +14,7 @@ import (
 
 // failedDisk explains what a node does about a disk that has failed it: many programs exit or panic on purpose then.
 func (r *run) failedDisk(f check.Finding) []trouble {
-	if f.Node == "" || f.Class == check.Crash && crash.IsSanitizer(f.Said) {
+	if f.Node == "" || (f.Class == check.Crash && crash.IsSanitizer(f.Said)) {
 		return nil
 	}
 	var spans []span
@@ -23,35 +23,99 @@ func (r *run) failedDisk(f check.Finding) []trouble {
 		case !fault.Affects(f.Node):
 		case fault.Kind == check.FaultDamage:
 			spans = append(spans, span{fault.From, fault.End()})
-		case f.Check != plan.FindExit: // an exit itself says whether its process had such a disk
-			spans = append(spans, r.harm(fault, f)...)
+		case f.Check == plan.FindExit: // an exit itself says whether its process had such a disk
+		case f.Check == plan.FindAssertions && !r.announcesExit(f): // a program that goes on after an error must keep its claims
+			spans = append(spans, r.afterLostSyncs(fault, f.Node)...)
+		default:
+			spans = slices.Concat(spans, r.afterErrors(fault, f), r.afterLostSyncs(fault, f.Node))
 		}
 	}
-	// Folders of some releases do not date what was printed.
-	if f.When == 0 && len(spans) > 0 || slices.ContainsFunc(r.course.Exits, func(e cluster.Exit) bool { return e.DiskFailed && isExit(e, f) }) {
+	undated := f.When == 0 && len(spans) > 0 // folders of some releases do not date what was printed
+	if undated || slices.ContainsFunc(r.course.Exits, func(e cluster.Exit) bool { return isExit(e, f) && r.exitedForDisk(e) }) {
 		spans = always()
 	}
 	return []trouble{{node: f.Node, spans: spans, why: "that is allowed, because a fault had broken the disk or a file of " + f.Node}}
 }
 
-// harm returns when the node of a finding may have complained about a fault of its disk.
-func (r *run) harm(fault check.Fault, f check.Finding) (spans []span) {
-	fails, loses := r.harms(fault)
-	first, known := fault.Erred[f.Node]
-	met := first != 0 || !known && (fault.To == 0 || fault.Effect[stage.EffectHits] > 0) // hits are counted at its end
+// announcesExit reports whether a false assertion was only a node's way to stop after an error of its disk.
+func (r *run) announcesExit(f check.Finding) bool {
+	return slices.ContainsFunc(r.course.Exits, func(e cluster.Exit) bool {
+		justBefore := f.When == 0 || (e.Mono-exitLag <= f.When && f.When <= e.Mono+fileTimeTick)
+		return e.Node == f.Node && justBefore && r.exitedForDisk(e)
+	})
+}
+
+// exitedForDisk reports whether an error of its disk can explain an exit. A process that outlives the fault has the time of recovery for it.
+func (r *run) exitedForDisk(e cluster.Exit) bool {
+	if !e.DiskFailed {
+		return false
+	}
+	healed := r.diskHealedBefore(e)
+	return healed == 0 || e.Mono <= r.later(healed, int64(r.system.Patience()))
+}
+
+// diskHealedBefore returns when the last fault that made a node's disk fail had ended before an exit; 0 if none had, or one still counts.
+func (r *run) diskHealedBefore(e cluster.Exit) (healed int64) {
+	for _, fault := range r.course.Faults {
+		if !fault.Affects(e.Node) || fault.From > e.Mono {
+			continue
+		}
+		fails, _ := r.harms(fault)
+		switch {
+		case fault.Then == check.ThenError && e.Mono <= r.nextStart(e.Node, fault.From):
+			return 0
+		case fails && e.Mono <= fault.End():
+			return 0
+		case fails:
+			healed = max(healed, fault.To)
+		}
+	}
+	return healed
+}
+
+// lateDiskExit explains the waits for a node that exited too late for the heal of its disk to restart it.
+func (r *run) lateDiskExit(f check.Finding) (all []trouble) {
+	for _, e := range r.course.Exits {
+		if !e.Restarted && r.exitedForDisk(e) && r.diskHealedBefore(e) != 0 {
+			all = append(all, r.untilNextStart(e, f, "but "+e.Node+" had exited after its disk was healed, and nothing had started it again"))
+		}
+	}
+	return all
+}
+
+// hasMet reports whether a fault may have failed or lost a call of a node.
+func hasMet(fault check.Fault, node string) bool {
+	first, known := fault.Erred[node]
+	if known {
+		return first != 0
+	}
+	return fault.To == 0 || fault.Effect[stage.EffectHits] > 0
+}
+
+// afterErrors returns when the node of a finding may have complained about calls that a fault has failed.
+func (r *run) afterErrors(fault check.Fault, f check.Finding) (spans []span) {
+	fails, _ := r.harms(fault)
 	if fault.Then == check.ThenError {
 		spans = append(spans, span{fault.From - fileTimeTick, r.nextStart(f.Node, fault.From)})
 	}
-	if fails && met { // its end restarts the node
-		spans = append(spans, span{cmp.Or(first, fault.From) - fileTimeTick, fault.End()})
+	if fails && hasMet(fault, f.Node) { // its end includes the time that the node gets to exit
+		spans = append(spans, span{cmp.Or(fault.Erred[f.Node], fault.From) - fileTimeTick, fault.End()})
 	}
 	for _, e := range r.course.Exits { // a program may see that the disk is full before any call fails
-		if fails && e.DiskFailed && e.Node == f.Node && areLastWords(e.Mono, f) && e.Says(f.Said) {
+		if fails && e.Node == f.Node && areLastWords(e.Mono, f) && e.Says(f.Said) && r.exitedForDisk(e) {
 			spans = append(spans, span{fault.From - fileTimeTick, e.Mono + exitLag})
 		}
 	}
+	return spans
+}
+
+// afterLostSyncs returns when a node may have lacked data that its disk had reported as synced.
+func (r *run) afterLostSyncs(fault check.Fault, node string) (spans []span) {
+	if _, loses := r.harms(fault); !loses || !hasMet(fault, node) {
+		return nil
+	}
 	for _, later := range r.course.Faults {
-		if loses && met && cmp.Or(later.Then, later.Kind) == check.FaultPower && later.Affects(f.Node) && later.From > fault.From {
+		if cmp.Or(later.Then, later.Kind) == check.FaultPower && later.Affects(node) && later.From > fault.From {
 			spans = append(spans, span{later.From, load.Forever})
 		}
 	}

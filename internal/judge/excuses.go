@@ -56,10 +56,10 @@ func Excuses() []Excuse {
 		excuse("out-of-memory", all, nil, check.Unknown, (*run).outOfMemory,
 			"The kernel killed a node for lack of memory. It excuses that exit, time-outs until the node is back, and later wrong answers of a `volatile` system."),
 		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, (*run).failedDisk,
-			"A fault made a call of this node fail, or damaged its files. It counts from then until the node starts on a sound disk. "+
-				"A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
-		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).disturbedStart,
-			"A process gave up its first start after a fault at a request, and was started again. It excuses that exit, but no sanitizer's report."),
+			"A fault made a call of this node fail, or damaged its files. It counts from then until the disk is healed, and for an exit for the time of `recovery` more. "+
+				"A failed call excuses a false assertion only if the node exits at once. A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
+		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).retriedStart,
+			"A process gave up its first start after a fault at a request, or a start as under `missing-name`, and was started again. It excuses that exit, but no sanitizer's report."),
 		excuse(excuseDependency, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).lostDependency,
 			"A service panicked with the [error of a call](../reference/checks.md#crashes), during the start or after a fault of something else. It lived on, or `restart` started it again."),
 		excuse(excusePrinted, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).onlyPrinted,
@@ -80,9 +80,11 @@ func Excuses() []Excuse {
 			"Less than 256 MiB were free under `--out`. If the disk was full, it counts until the end of the run. It excuses no wrong answer."),
 		excuse("taken-port", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).takenPort,
 			"Another program took a node's port. It excuses that exit, and time-outs until the node is back."),
-		excuse("missing-name", []check.Class{check.Crash}, nil, check.Unknown, (*run).missingName,
-			"In a plan with `best_effort`, a compose service without a `restart` policy was started and exited while a fault kept a service in its `depends_on` down, or disturbed its look-ups. "+
-				"It excuses that exit."),
+		excuse("missing-name", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).hinderedStart,
+			"In a plan with `best_effort`, a service without a `restart` policy was started and exited while a fault disturbed its look-ups or connections, or kept another service from working. "+
+				"It excuses that exit and time-outs until the next start, but no failed assertion or runtime error."),
+		excuse("late-disk-exit", late, nil, check.Unknown, (*run).lateDiskExit,
+			"A node exited after a disk error, but too late for `heal` to restart it. It excuses time-outs until the next start."),
 		excuse("bypassed-fault", all, nil, check.Unknown, (*run).bypassedFault,
 			"The nodes had a way around a network fault. It excuses only waits that overlap that fault, and later steps."),
 		excuse("clients-cut-off", late, nil, check.Unknown, (*run).clientsCutOff,

@@ -104,12 +104,12 @@ func (r *run) starvedSpans() []span {
 		spans = r.troubled(runfolder.HarnessWaited)
 	}
 	for _, s := range r.slowScrapes {
-		spans = append(spans, span{s.from, s.to + r.aftermath()})
+		spans = append(spans, span{s.from, r.later(s.to, r.aftermath())})
 	}
 	return spans
 }
 
-// aftermath returns how long the nodes may need to agree again after trouble.
+// aftermath returns how long the nodes may need to agree again after trouble, in their own time.
 func (r *run) aftermath() int64 {
 	if r.system.Nodes == 1 {
 		return 0
@@ -122,7 +122,7 @@ func (r *run) aftermath() int64 {
 func (r *run) troubled(kind runfolder.TroubleKind) (spans []span) {
 	for _, t := range r.course.Troubles {
 		if t.Kind == kind {
-			spans = append(spans, span{t.From, t.To + r.aftermath()})
+			spans = append(spans, span{t.From, r.later(t.To, r.aftermath())})
 		}
 	}
 	if len(spans) == 0 {
@@ -185,7 +185,7 @@ func (r *run) absence(e cluster.Exit, f check.Finding, why string) trouble {
 	case f.Class == check.Liveness || f.Check == plan.FindRestart:
 		away := span{e.Mono - exitLag, load.Forever}
 		if e.Back != 0 {
-			away.to = e.Back + r.aftermath()
+			away.to = r.later(e.Back, r.aftermath())
 		}
 		return trouble{spans: []span{away}, why: why}
 	case isExit(e, f) || areLastWords(e.Mono, f):

@@ -45,11 +45,9 @@ func (r *run) stalledTracer(f check.Finding) []trouble {
 	if f.Class == check.Crash { // a watchdog can act only once the tracer goes on
 		after += int64(time.Second)
 	}
-	var spans []span
-	for _, d := range r.course.Differences {
-		if d.Lasted > 0 {
-			spans = append(spans, span{d.From, d.From + int64(d.Lasted) + after})
-		}
+	spans := r.stalls()
+	for i, s := range spans {
+		spans[i].to = r.later(s.to, after)
 	}
 	return canCause("the tracer held up a node", spans...)
 }

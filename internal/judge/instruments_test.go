@@ -57,3 +57,26 @@ func TestInstruments_AStallExcusesOnlyWhatItCanExplain(t *testing.T) {
 		}
 	}
 }
+
+func TestInstruments_AStallInASkipCountsInTheTimeOfThePrograms(t *testing.T) {
+	const ms = int64(time.Millisecond)
+	for name, c := range map[string]struct {
+		check       string
+		since, when int64
+		want        check.Verdict
+	}{
+		"an exit in the stall":      {"node-exit", 0, 100_400 * ms, check.Unknown},
+		"an exit 0.4 s after it":    {"node-exit", 0, 100_600*ms + ms/20, check.Unknown},
+		"an exit a minute after it": {"node-exit", 0, 100_610 * ms, check.Fail},
+		"a wait for the whole hour": {plan.FindRecovery, 100_000 * ms, 101_000 * ms, check.Fail},
+	} {
+		r := completed(t, &plan.Plan{})
+		r.course.Skips = []record.Skip{{From: 100 * sec, To: 101 * sec, Skipped: time.Hour}}
+		r.course.Differences = []record.Difference{{Node: "n1", From: 100_100 * ms, Lasted: 500 * time.Millisecond, Slight: true}}
+		f := finding(c.check, check.Fail, c.when)
+		f.Since = c.since
+		if got := r.decide([]check.Finding{f})[0]; got.Verdict != c.want {
+			t.Errorf("%s: %s (%s)", name, got.Verdict, got.Summary)
+		}
+	}
+}

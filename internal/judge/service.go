@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"whitewater/internal/check"
@@ -21,6 +22,9 @@ func (r *run) loadCheck() check.Check {
 		summary := suffices(ctx, result)
 		if why := r.testedLittle(result.Run.History); why != "" {
 			result.Unknown("%s", why)
+		}
+		if misses := r.misses(); len(misses) > 0 {
+			result.Remark("these faults did not hit, so the run proves nothing about them: %s", strings.Join(misses, ", "))
 		}
 		return summary
 	}

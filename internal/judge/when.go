@@ -35,11 +35,16 @@ func (r *run) spanOf(f check.Finding) span {
 func (r *run) explains(trouble []span, f check.Finding) bool {
 	s := r.spanOf(f)
 	s.from = min(s.from, s.to-1)
-	lost := covered(trouble, s)
 	if f.Since == 0 && (f.When == 0 || f.Check == check.NameAvailability) {
+		lost := covered(trouble, s)
 		return lost > 0 && lost >= min(r.starvation(), s.length())
 	}
-	return lost > 0 && lost >= s.length()/troubleShare
+	whole := r.programTime(s)
+	lost := whole
+	for _, calm := range s.without(trouble) {
+		lost -= r.programTime(calm)
+	}
+	return lost > 0 && lost >= whole/troubleShare
 }
 
 // seenBefore reports whether a failure had come to light before a moment. A lost write is dated earlier than it is seen.

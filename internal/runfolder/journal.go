@@ -18,6 +18,7 @@ type Entry struct {
 	Problem  *Problem       `json:"problem,omitempty"`
 	Transfer *Transfer      `json:"transfer,omitempty"`
 	Clock    *ClockMove     `json:"clock,omitempty"`
+	Kill     *Kill          `json:"kill,omitempty"`
 	Bypass   *Bypass        `json:"bypass,omitempty"`
 	Phase    *Phase         `json:"phase,omitempty"` // only in a run that keeps going
 	Trouble  *Trouble       `json:"trouble,omitempty"`
@@ -58,6 +59,13 @@ type Transfer struct {
 	Answered int64         `json:"answered"`
 	Outage   time.Duration `json:"outage,omitempty"`   // longest allowed time without an acknowledged write; 0: any
 	GivenUp  bool          `json:"given_up,omitempty"` // the transfer was expected to fail
+}
+
+// Kill is the end of a process that the harness has killed in order to restart it. The kills of faults are recorded as faults.
+type Kill struct {
+	Node    string `json:"node"`
+	Process string `json:"process,omitempty"` // one of the node's further processes; "": its main process
+	Mono    int64  `json:"mono"`
 }
 
 // ClockMove is a jump of a node's wall clock, or a change of its rate.
@@ -173,6 +181,7 @@ type Course struct {
 	Problems  []Problem
 	Transfers []Transfer
 	Clocks    []ClockMove
+	Kills     []Kill
 	Bypasses  []Bypass
 	Troubles  []Trouble
 	Written   []Written
@@ -204,6 +213,8 @@ func (f *Folder) Course() (Course, error) {
 			c.Transfers = append(c.Transfers, *e.Transfer)
 		case e.Clock != nil:
 			c.Clocks = append(c.Clocks, *e.Clock)
+		case e.Kill != nil:
+			c.Kills = append(c.Kills, *e.Kill)
 		case e.Bypass != nil:
 			c.Bypasses = append(c.Bypasses, *e.Bypass)
 		case e.Trouble != nil:

@@ -283,6 +283,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	if r.scraper != nil {
 		r.scraper.Stop()
 	}
+	r.stage.RecordUnfinished()
 	r.traffic.stop()
 	r.requests.close()
 	r.stage.Lookout.Close()
@@ -292,7 +293,6 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	if r.stage.Net.Client != nil {
 		r.stage.Net.Close()
 	}
-	r.stage.Record(r.stage.Ledger.Open()...)
 	r.record.update(r.stage.Cluster, func(s *runfolder.State) {
 		s.Ending, s.Silent = ending, r.stage.Cluster != nil && r.stage.Cluster.Network().Health().Silent
 	})

@@ -54,12 +54,15 @@ const (
 	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
 	// also after a restart.
 	SurvivesFailedSync Ability = "survives.failed_sync"
+	// SurvivesLongJumps promises that the test commands still pass after a wall clock has jumped by a day.
+	SurvivesLongJumps Ability = "survives.long_jumps"
 )
 
 // The values of System.Survives.
 const (
 	survivesDamage     = "damage"
 	survivesFailedSync = "failed_sync"
+	survivesLongJumps  = "long_jumps"
 )
 
 const (
@@ -127,6 +130,7 @@ func abilities() []ability {
 		{Flags, "flags and planted bugs that a scenario chooses", "flags", func(s *System) bool { return s.Flags }},
 		{SurvivesDamage, "a promise to survive damaged files", "survives: [damage]", func(s *System) bool { return slices.Contains(s.Survives, survivesDamage) }},
 		{SurvivesFailedSync, "a promise to survive failed syncs", "survives: [failed_sync]", func(s *System) bool { return slices.Contains(s.Survives, survivesFailedSync) }},
+		{SurvivesLongJumps, "a promise to survive long jumps of the clock", "survives: [long_jumps]", func(s *System) bool { return slices.Contains(s.Survives, survivesLongJumps) }},
 		{Upkeep, "actions such as snapshot or compact", "actions", func(s *System) bool { return len(s.Upkeep()) > 0 }},
 		{Elections, "a leader that another node can replace", "no fixed_leader", func(s *System) bool { return s.FixedLeader == "" && (!s.Roles.areServices() || s.ShowsLeader()) }},
 		{FixedLeader, "a leader that is never replaced", "fixed_leader", func(s *System) bool { return s.FixedLeader != "" }},

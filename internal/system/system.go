@@ -67,7 +67,7 @@ type System struct {
 
 	Volatile bool `yaml:"volatile"` // a node keeps its data in memory, and loses it when its process ends
 	// Survives lists faults that not every system promises to survive. damage: files of a minority of the nodes have wrong bytes.
-	// failed_sync: see [SurvivesFailedSync].
+	// failed_sync: see [SurvivesFailedSync]. long_jumps: see [SurvivesLongJumps].
 	Survives []string `yaml:"survives"`
 	// NeedsMajority means that only an operator can revive the system once it has lost its majority. A hunt then hits one node at a time.
 	NeedsMajority bool `yaml:"needs_majority"`

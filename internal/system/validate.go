@@ -30,7 +30,7 @@ func (s *System) validate(v yamlfile.Value) {
 		v.At("longest_timeout").Wrong("write at most %v", MostLongestTimeout)
 	}
 	for i, fault := range s.Survives {
-		yamlfile.OneOf(v.At("survives", i), "fault", fault, []string{survivesDamage, survivesFailedSync})
+		yamlfile.OneOf(v.At("survives", i), "fault", fault, []string{survivesDamage, survivesFailedSync, survivesLongJumps})
 	}
 	if err := workload.CheckPromises(s.Promises); err != nil {
 		v.At("promises").Wrong("%v", err)

@@ -2,6 +2,7 @@ package fault
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"whitewater/internal/base/yamlfile"
@@ -22,7 +23,7 @@ func (onClocks) Proof() []string { return []string{stage.EffectReaders} }
 
 func (onClocks) Possible(_ *stage.Stage, node cluster.Endpoint) bool { return stage.HasRun(node) }
 
-// Clock moves the wall clocks of nodes. They stay wrong until the end of the run, or until a heal names the step.
+// Clock moves the wall clocks of nodes. They differ from the others until the end of the timeline, or until a heal names the step.
 type Clock struct {
 	onClocks
 	Nodes   selector.Selector `yaml:"nodes"`
@@ -37,7 +38,7 @@ func (*Clock) Prepare(o *cluster.Options) { o.Clocks = true }
 func (*Clock) EndedBy() stage.Ending      { return stage.ByName }
 
 func (*Clock) Words() stage.Words {
-	return stage.Words{Began: "the clock of % jumped", During: "% had a wrong clock", Ended: "the clock of % jumped back"}
+	return stage.Words{Began: "the clock of % jumped", During: "% had a wrong clock", Ended: "the clock of % agreed with the others again"}
 }
 
 func (c *Clock) Validate(v stage.Value) {
@@ -60,9 +61,15 @@ func (*Clock) Measure(s *stage.Stage, e *stage.Entry) {
 	countReaders(s, e, func(seen cluster.Seen) int64 { return seen.Clock })
 }
 
+// End lets the clocks agree again, and turns none back: those that are behind jump forward.
 func (c *Clock) End(_ context.Context, s *stage.Stage, e *stage.Entry) error {
 	c.Measure(s, e)
-	return moveClocks(s, e.Nodes, time.Duration(c.Back-c.Forward))
+	by := time.Duration(c.Forward - c.Back)
+	if by < 0 {
+		return moveClocks(s, e.Nodes, -by)
+	}
+	others := slices.DeleteFunc(s.Nodes(stage.AnyNode), func(n string) bool { return slices.Contains(e.Nodes, n) })
+	return moveClocks(s, others, by)
 }
 
 func moveClocks(s *stage.Stage, nodes []string, by time.Duration) error {
@@ -88,10 +95,21 @@ func (*Clock) Moves() []stage.Move {
 
 func drawClock(e *stage.Episode) {
 	f := &Clock{Nodes: selector.Of(e.Aim())}
-	if by := yamlfile.Duration(stage.OneOf(e.Dice, time.Second, time.Minute, 24*time.Hour)); e.Chance(0.5) {
+	by := yamlfile.Duration(stage.OneOf(e.Dice, time.Second, time.Minute, longestJump(e.System)))
+	if e.Chance(0.5) {
 		f.Forward = by
 	} else {
 		f.Back = by
 	}
 	e.Start(f)
+}
+
+// longestJump spares an application the jump of a day, unless it promises to survive that. Its sessions and keys would rightly expire,
+// and its test commands cannot know why. The harness's own workloads do know.
+func longestJump(sys *system.System) time.Duration {
+	ownWorkload := sys.Has(system.Clients) && !sys.Has(system.TestCommands)
+	if ownWorkload || sys.Has(system.SurvivesLongJumps) {
+		return 24 * time.Hour
+	}
+	return 10 * time.Second
 }

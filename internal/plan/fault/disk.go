@@ -113,31 +113,57 @@ func (d *Disk) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 		return nil, err
 	}
 	e.Baseline = float64(hits)
+	e.Erred = map[string]int64{}
 	return nodes, s.Cluster.SetDisk(nodes, d.fault())
 }
 
-// End makes the disks healthy. It restarts nodes whose disk may have returned an error, because a program may stop serving after a disk
-// error.
-func (d *Disk) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
-	hits, err := s.Cluster.DiskHits(e.Nodes)
-	if err != nil {
-		return err
+// Measure implements [stage.Measuring]. It dates only the errors that have happened, because others may still come.
+func (*Disk) Measure(s *stage.Stage, e *stage.Entry) {
+	if e.Erred == nil { // the fault has not acted yet
+		return
 	}
+	hits, _ := s.Cluster.DiskHits(e.Nodes) // Do has seen that the nodes have disks
 	e.Effect[stage.EffectHits] = float64(hits) - e.Baseline
-	e.Erred = map[string]int64{}
 	for _, n := range e.Nodes {
-		e.Erred[n] = s.Cluster.SeenBy(n).DiskError
+		if first := s.Cluster.SeenBy(n).DiskError; first != 0 {
+			e.Erred[n] = first
+		}
 	}
+}
+
+// End makes the disks healthy, and restarts the processes that have exited. One that runs on must get over its errors by itself.
+func (d *Disk) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
+	d.Measure(s, e)
 	if err := s.Cluster.SetDisk(e.Nodes, disk.Fault{}); err != nil {
 		return err
 	}
-	if !d.fault().Fails() || e.Effect[stage.EffectHits] == 0 {
+	e.Spent = true
+	var erred []string
+	for _, n := range e.Nodes {
+		if _, has := e.Erred[n]; has {
+			erred = append(erred, n)
+		} else {
+			e.Erred[n] = 0
+		}
+	}
+	if !d.fault().Fails() {
 		return nil
 	}
-	stopped := func(n string) bool {
-		return slices.ContainsFunc(s.Ledger.EndedBy(stage.ByRestart), func(other *stage.Entry) bool { return slices.Contains(other.Down, n) })
+	awaitExits(ctx, s, erred, time.Now())
+	return s.RestartExited(ctx, e.Nodes)
+}
+
+// awaitExits gives nodes the system's failover time to exit after an error. It leaves half of the context's time for their restart.
+func awaitExits(ctx context.Context, s *stage.Stage, nodes []string, lastError time.Time) {
+	limit := time.Until(lastError.Add(s.System.Failover.Or(system.UsualFailover)))
+	if deadline, limited := ctx.Deadline(); limited {
+		limit = min(limit, time.Until(deadline)/2)
 	}
-	return s.Restart(ctx, slices.DeleteFunc(slices.Clone(e.Nodes), stopped))
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	_ = s.Cluster.Await(ctx, "an exit", func(now cluster.Snapshot) bool { // they need not exit
+		return !slices.ContainsFunc(nodes, func(n string) bool { return now.Views[n].Running })
+	})
 }
 
 func (*Disk) Moves() []stage.Move {

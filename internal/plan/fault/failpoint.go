@@ -244,6 +244,7 @@ func (f *Failpoint) pick(ctx context.Context, s *stage.Stage, st stage.Step) ([]
 		return nil, fmt.Errorf("%s is not running, so it cannot reach a failpoint", f.Of)
 	}
 	if up := those(s, nodes, stage.HasProcess); f.During == cluster.DuringRestart && len(up) > 0 {
+		s.NoteKills(up)
 		err = s.Cluster.Kill(up)
 	}
 	return nodes, err
@@ -373,9 +374,7 @@ func (f sprung) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 	f.trap.Release()
 	node := e.Nodes[0]
 	if f.Then == check.ThenError {
-		ctx, cancel := context.WithDeadline(ctx, f.trap.Disarm().At.Add(s.System.Failover.Or(system.UsualFailover)))
-		defer cancel()
-		_ = s.Cluster.Await(ctx, "an exit", func(now cluster.Snapshot) bool { return !now.Views[node].Running }) // it need not exit
+		awaitExits(ctx, s, e.Nodes, f.trap.Disarm().At)
 	}
 	keepsDown := func(other *stage.Entry) bool { return other.From > e.From && slices.Contains(other.Down, node) }
 	if !stage.IsDown(s.Endpoint(node)) || slices.ContainsFunc(s.Ledger.EndedBy(stage.ByRestart), keepsDown) {

@@ -150,6 +150,16 @@ func nameOfFiring(trigger string, i int) string {
 	return fmt.Sprintf("%s%d.$n", proxy.FiringsOf(trigger), i+1)
 }
 
+// Count implements [stage.Counting].
+func (*Trigger) Count(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
+	t, err := s.Net.Trigger(ctx, e.Name)
+	if err != nil {
+		return err
+	}
+	e.Effect[stage.EffectFired] = float64(t.Fired - t.Failed)
+	return nil
+}
+
 // End removes the trigger and the faults that it added.
 func (*Trigger) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 	t, err := s.Net.EndTrigger(ctx, e.Name)

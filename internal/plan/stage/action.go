@@ -63,6 +63,12 @@ type Measuring interface {
 	Measure(s *Stage, e *Entry)
 }
 
+// Counting is like [Measuring], for effects that must be asked from another process. That happens only if the run ends during the fault.
+type Counting interface {
+	// Count sets the effects that the fault has had so far.
+	Count(ctx context.Context, s *Stage, e *Entry) error
+}
+
 // Harming is a fault that can do more to a disk than delay it.
 type Harming interface {
 	// Harms reports whether calls can fail, and whether a power loss can take data that was synced.

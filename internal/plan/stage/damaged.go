@@ -41,6 +41,7 @@ func (e *Entry) Tell(s *Stage, line string) {
 // restartDamaged starts a damaged node, and gives it up if it does not become ready.
 func restartDamaged(ctx context.Context, s *Stage, node string) error {
 	s.Ledger.Wake(s.Cluster, []string{node})
+	s.NoteKills([]string{node})
 	err := s.Cluster.Restart(ctx, []string{node})
 	switch {
 	case err == nil:

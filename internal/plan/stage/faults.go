@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
@@ -61,15 +62,21 @@ func (s *Stage) Record(faults ...*Entry) {
 	}
 }
 
-// Heal ends faults.
+// Heal ends faults. Those of disks come last: their end may start nodes, which the others must not hinder.
 func (s *Stage) Heal(ctx context.Context, faults ...*Entry) error {
 	if err := linger(ctx, s, faults); err != nil {
 		return err
 	}
 	s.SetMark()
-	for _, e := range faults {
-		if err := e.Action.End(ctx, s, e); err != nil {
-			return fmt.Errorf("heal %s: %w", e.Name, err)
+	for _, ofDisks := range []bool{false, true} {
+		for _, e := range faults {
+			if e.HampersDisk() != ofDisks {
+				continue
+			}
+			if err := e.Action.End(ctx, s, e); err != nil {
+				return fmt.Errorf("heal %s: %w", e.Name, err)
+			}
+			e.Spent = true
 		}
 	}
 	return s.measure(ctx, faults)
@@ -79,6 +86,7 @@ func (s *Stage) Heal(ctx context.Context, faults ...*Entry) error {
 func (s *Stage) Restart(ctx context.Context, nodes []string) error {
 	nodes, damaged := s.Ledger.SplitDamaged(s.Ledger.withAlong(nodes))
 	s.Ledger.Wake(s.Cluster, nodes)
+	s.NoteKills(nodes)
 	if err := s.Cluster.Restart(ctx, nodes); err != nil {
 		return s.notRestarted(err, nodes, nil)
 	}
@@ -110,12 +118,9 @@ func (s *Stage) Back(ctx context.Context, by Ending, nodes []string) error {
 
 // measure closes the entries of faults that are over, with their effects.
 func (s *Stage) measure(ctx context.Context, faults []*Entry) error {
-	var counts network.Hits
-	if slices.ContainsFunc(faults, func(e *Entry) bool { return len(e.Affected) > 0 }) {
-		var err error
-		if counts, err = s.Cluster.Network().Hits(ctx); err != nil {
-			return err
-		}
+	counts, err := s.hits(ctx, faults)
+	if err != nil {
+		return err
 	}
 	for _, e := range faults {
 		if e.To == 0 {
@@ -123,6 +128,41 @@ func (s *Stage) measure(ctx context.Context, faults []*Entry) error {
 			s.Log.Info("fault ends", "fault", e.Name, "effect", e.Effect)
 			s.Record(e)
 		}
+	}
+	return nil
+}
+
+// hits asks the network for its counts, if one of the faults acts on links.
+func (s *Stage) hits(ctx context.Context, faults []*Entry) (network.Hits, error) {
+	if !slices.ContainsFunc(faults, func(e *Entry) bool { return len(e.Affected) > 0 }) {
+		return network.Hits{}, nil
+	}
+	return s.Cluster.Network().Hits(ctx)
+}
+
+// lastCountTime limits the wait for the network's counts at the end of a run. The proxy may be gone.
+const lastCountTime = 2 * time.Second
+
+// RecordUnfinished records the effects of the faults that are still active when the run ends. Call it while the network still runs.
+func (s *Stage) RecordUnfinished() {
+	ctx, cancel := context.WithTimeout(context.Background(), lastCountTime)
+	defer cancel()
+	for _, e := range s.Ledger.Open() {
+		if err := s.countUnfinished(ctx, e); err != nil {
+			s.Log.Warn("cannot count the effects of a fault", "fault", e.Name, "err", err)
+		}
+		s.Record(e)
+	}
+}
+
+func (s *Stage) countUnfinished(ctx context.Context, e *Entry) error {
+	counts, err := s.hits(ctx, []*Entry{e})
+	if err != nil {
+		return err
+	}
+	e.count(s.Cluster.Snapshot(), counts)
+	if f, ok := e.Action.(Counting); ok {
+		return f.Count(ctx, s, e)
 	}
 	return nil
 }

@@ -87,15 +87,20 @@ func (e *Entry) ID() string { return fmt.Sprint(e.Name, " ", e.number) }
 // Lifted notes when the fault ceased to act, for an entry that is closed later.
 func (e *Entry) Lifted(when int64) { e.lifted = when }
 
-// end measures the effects that all faults have in common.
+// end closes the entry with its effects.
 func (e *Entry) end(now cluster.Snapshot, counts network.Hits) {
 	e.To = cmp.Or(e.lifted, record.Monotonic())
+	e.count(now, counts)
+}
+
+// count measures the effects that all faults have in common.
+func (e *Entry) count(now cluster.Snapshot, counts network.Hits) {
 	if len(e.Affected) > 0 {
 		e.Effect[EffectHits] = counts.Of(e.OnLinks) - e.Baseline
 	}
 	e.Effect[EffectLeaders] = 0
 	for _, election := range now.Elections {
-		if election.Mono >= e.From && election.Mono <= e.To {
+		if election.Mono >= e.From && election.Mono <= e.End() {
 			e.Effect[EffectLeaders]++
 		}
 	}
@@ -156,7 +161,7 @@ func (l *Ledger) Faults() []check.Fault {
 	var all []check.Fault
 	for _, e := range l.entries {
 		f := e.Fault
-		f.Effect, f.MinEffect, f.Outages = nil, nil, nil // these still change
+		f.Effect, f.MinEffect, f.Outages, f.Erred = nil, nil, nil, nil // these still change
 		all = append(all, f)
 	}
 	return all

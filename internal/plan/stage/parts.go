@@ -61,6 +61,7 @@ func (s *Stage) BringBack(ctx context.Context, by Ending, parts []cluster.Part) 
 	}
 	s.Ledger.Wake(s.Cluster, s.served(parts))
 	if by == ByRestart {
+		s.noteKillsOf(func(p cluster.Part) bool { return slices.Contains(parts, p) })
 		err = s.notRestarted(s.Cluster.Parts().Restart(ctx, parts), nil, parts)
 	} else {
 		err = s.Cluster.Parts().Resume(parts)

@@ -1,11 +1,15 @@
 package stage
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 
 	"whitewater/internal/cluster"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
+	"whitewater/pkg/harness/record"
 )
 
 // NotRestarted is the error of a process that was started again and did not become ready. If nothing else can have hindered it, it wraps
@@ -73,4 +77,54 @@ func (s *Stage) hindrance(nodes []string, parts []cluster.Part) string {
 		}
 	}
 	return ""
+}
+
+// NoteKills records that the living processes of nodes are about to be killed for a restart. No fault tells the report about such a kill.
+func (s *Stage) NoteKills(nodes []string) {
+	s.noteKillsOf(func(p cluster.Part) bool { return slices.Contains(nodes, p.Node) })
+}
+
+func (s *Stage) noteKillsOf(chosen func(cluster.Part) bool) {
+	for _, p := range cluster.Living(s.Cluster) {
+		if !chosen(p) {
+			continue
+		}
+		kill := runfolder.Kill{Node: p.Node, Mono: record.Monotonic()}
+		if p.Process != system.MainProcess {
+			kill.Process = p.Process
+		}
+		s.Journal.Add(runfolder.Entry{Kill: &kill})
+	}
+}
+
+// RestartExited starts those processes of the nodes that have exited by themselves. It leaves alone what runs, and what a fault keeps down.
+func (s *Stage) RestartExited(ctx context.Context, nodes []string) error {
+	living := cluster.Living(s.Cluster)
+	var whole []string
+	var parts []cluster.Part
+	for _, p := range s.Cluster.Parts().In(cluster.Down) {
+		switch {
+		case !slices.Contains(nodes, p.Node) || s.Ledger.keepsDown(p):
+		case slices.ContainsFunc(living, func(other cluster.Part) bool { return other.Node == p.Node }):
+			parts = append(parts, p)
+		case !slices.Contains(whole, p.Node):
+			whole = append(whole, p.Node)
+		}
+	}
+	if len(whole) > 0 {
+		if err := s.Restart(ctx, whole); err != nil {
+			return err
+		}
+	}
+	if len(parts) == 0 {
+		return nil
+	}
+	return s.BringBack(ctx, ByRestart, parts)
+}
+
+// keepsDown reports whether an active fault has ended a process, or has paused its whole node.
+func (l *Ledger) keepsDown(p cluster.Part) bool {
+	return slices.ContainsFunc(slices.Concat(l.EndedBy(ByRestart), l.EndedBy(ByResume)), func(e *Entry) bool {
+		return slices.Contains(e.Down, p.Node) || slices.Contains(e.Parts, p)
+	})
 }

@@ -84,7 +84,7 @@ func (r *reader) date(from string, raw []rawLine, grown growth) (lines []Line) {
 	clock := r.wallClock(from)
 	wrongClock := slices.ContainsFunc(r.result.Faults, func(f check.Fault) bool {
 		return (f.Kind == check.FaultClock || f.Kind == check.FaultDrift) && f.Affects(from)
-	})
+	}) || slices.ContainsFunc(r.result.Clocks, func(m runfolder.ClockMove) bool { return m.Node == from }) // a heal moves other clocks
 	start := r.since(r.result.Clock)
 	at, seen := start, 0 // the last "seen" lines have the time of the file
 	for _, l := range raw {

@@ -45,6 +45,13 @@ func (t narrator) moments(failed *Check) []Moment {
 			add(f.To, "healed", t.ending(f)+t.shortLogs(f, failed))
 		}
 	}
+	for _, k := range t.kills {
+		victim := k.Node
+		if k.Process != "" {
+			victim = "the process " + k.Process + " of " + k.Node
+		}
+		add(t.lives.since(k.Mono), "fault", "the harness killed "+victim+" to restart it")
+	}
 	for _, s := range t.run.Skips {
 		add(s.From, "skip", s.Text)
 	}

@@ -46,7 +46,7 @@ func Read(dir string) (*Run, error) {
 	r.logs(failed)
 	r.files(failed)
 	r.run.Printed = r.run.printed(failed)
-	tell := narrator{run: &r.run, words: words, lives: &r.lives, exits: r.course.Exits}
+	tell := narrator{run: &r.run, words: words, lives: &r.lives, exits: r.course.Exits, kills: r.course.Kills}
 	r.run.Story, r.run.Course = tell.story(failed), tell.moments(failed)
 	r.run.Focus = tell.focus(failed)
 	r.run.Lost, r.run.Contradiction = r.lostWrites(), r.run.contradiction()

@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
@@ -21,13 +22,14 @@ type narrator struct {
 	words faultWords
 	lives *lives
 	exits []cluster.Exit // of nodes that ended by themselves
+	kills []runfolder.Kill
 }
 
 // story describes the run in one sentence, for a reader who does not know the project. "failed" is the check to describe, or nil.
 func (t narrator) story(failed *Check) string {
 	switch {
 	case failed == nil && t.run.Verdict == check.Pass:
-		return t.run.storyOfPass()
+		return t.run.storyOfPass() + t.run.reservations()
 	case failed == nil && t.run.PlantedBug != "" && t.run.Verdict == check.Fail:
 		return fmt.Sprintf("The nodes ran with the planted bug %s, and no check found it.", t.run.PlantedBug)
 	case failed == nil, t.run.Verdict == check.Unknown:
@@ -83,6 +85,19 @@ func (r *Run) obstacle() string {
 	}
 	first := slices.MinFunc(open, func(a, b Check) int { return check.Rows().CausesFirst(a.Name, b.Name) })
 	return first.Name + ": " + first.Summary
+}
+
+// reservations returns the sentences that limit what a pass has tested, such as the faults that did not hit.
+func (r *Run) reservations() (text string) {
+	for _, c := range r.Checks {
+		if c.Name != check.NameLoad {
+			continue
+		}
+		for _, note := range c.finding.Notes {
+			text += " " + upperFirst(note) + "."
+		}
+	}
+	return text
 }
 
 func (r *Run) storyOfPass() string {

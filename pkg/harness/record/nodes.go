@@ -20,7 +20,7 @@ type Exit struct {
 	Back        int64 `json:",omitempty"` // when a new process was ready; 0: none has been
 
 	Restarted bool `json:",omitempty"` // a supervisor starts the process again; Back is then the time of that start
-	Crashed   bool `json:",omitempty"` // with Restarted: it has ended with a panic, a failed assertion or a signal such as SIGSEGV
+	Crashed   bool `json:",omitempty"` // it has ended with a panic, a failed assertion or a signal such as SIGSEGV
 	Disturbed bool `json:",omitempty"` // with Restarted: a fault had hit a request of the first start, which was not over
 }
 

@@ -1,0 +1,44 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+)
+
+// misses names each fault of a plan with best_effort that never hit. Such a run can pass without it, and then proves no fix.
+func (r *run) misses() (names []string) {
+	if !r.plan.BestEffort || r.cutShort() {
+		return nil
+	}
+	plan.Walk(r.plan.Timeline, func(st *plan.Step) {
+		if !isFault(st) {
+			return
+		}
+		hits := slices.DeleteFunc(slices.Clone(r.course.Faults), func(f check.Fault) bool { return f.Name != st.Name || !f.HadEffect() })
+		requests := requestsOf(st)
+		if len(requests) == 0 && len(hits) == 0 {
+			names = append(names, st.Name)
+		}
+		for i, request := range requests {
+			if !slices.ContainsFunc(hits, func(f check.Fault) bool { return f.Request != nil && f.Request.Rule == i }) {
+				names = append(names, fmt.Sprintf("%s at %s", request.Then, &request))
+			}
+		}
+	})
+	return names
+}
+
+// requestsOf returns the faults at requests that a step has.
+func requestsOf(st *plan.Step) []fault.Request {
+	switch action := st.Action.(type) {
+	case *fault.Requests:
+		return action.Each
+	case *fault.Request:
+		return []fault.Request{*action}
+	}
+	return nil
+}

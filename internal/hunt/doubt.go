@@ -81,6 +81,9 @@ func (h *Hunt) needsRepeat(d doubt) bool {
 func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir string, result runfolder.Result) (_ runfolder.Result, _ []doubt, err error) {
 	doubts := doubtsOf(result)
 	h.mu.Lock()
+	if h.progress.Runs == h.unserved { // a system that does not start ends the hunt with ErrNoService, so repeats would only delay that
+		doubts = slices.DeleteFunc(doubts, func(d doubt) bool { return d.check == plan.FindStart })
+	}
 	for i, d := range doubts {
 		doubts[i].listed = slices.Contains(h.doubted, d.failure().Cause)
 	}

@@ -8,7 +8,6 @@ import (
 
 	"whitewater/internal/evidence/steady"
 	"whitewater/internal/system"
-	"whitewater/pkg/harness/record"
 )
 
 // RolesOf returns what a [steady.Tracker] must know about the nodes of a system of services.
@@ -46,7 +45,8 @@ func (l *Looker) Look() (all []steady.Look) {
 	l.last = time.Now()
 	for _, n := range l.cluster.nodes {
 		look := l.cluster.lifeOf(n)
-		if look.Runs {
+		look.Listens = n.hasTestOfReadiness() && !n.untested.Load()
+		if look.Runs && !look.Listens {
 			l.addActivity(n, &look, elapsed)
 		}
 		all = append(all, look)
@@ -62,9 +62,9 @@ func (r *roster) lifeOf(n *Node) steady.Look {
 	if n.process == nil {
 		return look
 	}
-	look.Began = record.MonotonicAt(n.started)
+	look.Began = n.startedAt
 	if watched, ok := n.process.(*supervisor); ok {
-		look.Began = record.MonotonicAt(watched.life.Load().began)
+		look.Began = watched.life.Load().beganAt
 	}
 	look.Runs = !current(n.process).HasExited()
 	if n.readyAt >= look.Began {
@@ -99,7 +99,7 @@ func (l *Looker) addActivity(n *Node, look *steady.Look, elapsed time.Duration) 
 	if n.untested.Load() {
 		look.Loopback = l.cluster.noteLateServer(n, open)
 	}
-	look.Listens = len(open.public) > 0 || (n.hasTestOfReadiness() && !n.untested.Load())
+	look.Listens = len(open.public) > 0
 	if look.Listens { // the timers of a server say nothing about its start
 		return
 	}

@@ -66,13 +66,13 @@ type Node struct {
 
 	tracer *tracer.Tracer // of the owner; nil until a tool is needed
 
-	installs         bool          // see startsInstaller
-	untested         atomic.Bool   // see isNoServer
-	lateStart        time.Duration // how long such a node took to serve after all; the roster's mutex guards it
-	coldStart        bool          // it has lost power since its last start
-	started          time.Time     // when the harness last started its process
-	readyAt, endedAt int64         // when a process last became ready, and when the last one exited
-	firstStart       time.Duration // how long it first took to become ready
+	installs                    bool          // see startsInstaller
+	untested                    atomic.Bool   // see isNoServer
+	lateStart                   time.Duration // how long such a node took to serve after all; the roster's mutex guards it
+	coldStart                   bool          // it has lost power since its last start
+	started                     time.Time     // when the harness last started its process
+	startedAt, readyAt, endedAt int64         // of its processes, by CLOCK_MONOTONIC
+	firstStart                  time.Duration // how long it first took to become ready
 
 	starting, acting string // see label; only the goroutine that changes nodes uses them
 }

@@ -227,6 +227,7 @@ func (s *starter) run(ctx context.Context, n *Node, spec system.Node, c host.Com
 	s.roster.mu.Lock()
 	n.process, n.expected, n.ended, n.spec = p, n.role.Once, ended, spec
 	n.started, n.coldStart = time.Now(), false
+	n.startedAt = record.Monotonic()
 	s.roster.mu.Unlock()
 	s.watches.Go(func() {
 		defer close(ended)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/pkg/harness/record"
 )
 
 const (
@@ -36,6 +37,7 @@ type supervisor struct {
 type life struct {
 	host.Process
 	began    time.Time
+	beganAt  int64 // the same by CLOCK_MONOTONIC; it identifies the process
 	restarts int
 	before   string // how the previous process ended
 	ready    atomic.Bool
@@ -46,7 +48,7 @@ type life struct {
 func supervise(first host.Process, start func() (host.Process, error), again func(host.End) bool) *supervisor {
 	s := &supervisor{start: start, again: again, ending: make(chan struct{}), done: make(chan struct{})}
 	s.resumed = sync.NewCond(&s.mu)
-	s.life.Store(&life{Process: first, began: time.Now(), replaced: make(chan struct{})})
+	s.life.Store(&life{Process: first, began: time.Now(), beganAt: record.Monotonic(), replaced: make(chan struct{})})
 	return s
 }
 
@@ -87,7 +89,7 @@ func (s *supervisor) replace(old *life, after time.Duration) bool {
 	if err != nil {
 		return false
 	}
-	s.life.Store(&life{Process: p, began: time.Now(), restarts: old.restarts + 1, before: old.End().Text, replaced: make(chan struct{})})
+	s.life.Store(&life{Process: p, began: time.Now(), beganAt: record.Monotonic(), restarts: old.restarts + 1, before: old.End().Text, replaced: make(chan struct{})})
 	close(old.replaced)
 	return true
 }

@@ -21,7 +21,7 @@ import (
 )
 
 // lookPause is the time between two looks at the nodes.
-const lookPause = 100 * time.Millisecond
+const lookPause = 200 * time.Millisecond
 
 // steadyState lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
 type steadyState struct {

@@ -123,7 +123,7 @@ type Lack struct {
 // IsOverdue reports whether it is too late for this part, if the time for recovery ends at a deadline.
 func (l Lack) IsOverdue(now, deadline int64) bool {
 	if l.Began != 0 {
-		return l.Began > deadline
+		return l.Began > deadline || now > deadline+int64(longestStart+longestHold)
 	}
 	return now > deadline+int64(l.Grace)
 }

@@ -133,7 +133,7 @@ func (t *Tracker) replaceLife(n *node, look Look, now int64) {
 }
 
 func (l *life) see(now int64, look Look) {
-	if look.Listens {
+	if look.Listens && look.Runs {
 		l.readyAt = cmp.Or(l.readyAt, look.ReadyAt, now)
 	}
 	if !look.Dormant {

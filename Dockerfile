@@ -10,7 +10,7 @@ WORKDIR /src
 COPY . .
 # What packaging/version prints, for --version.
 ARG VERSION=
-RUN CGO_ENABLED=0 go build -ldflags "-X 'whitewater/internal/version.stamp=${VERSION}'" -o /out/ ./cmd/harness ./cmd/raftnode ./cmd/chaosproxy
+RUN CGO_ENABLED=0 go build -ldflags "-X 'whitewater/internal/base/version.stamp=${VERSION}'" -o /out/ ./cmd/harness ./cmd/raftnode ./cmd/chaosproxy
 
 FROM ${BASE_IMAGE}
 # To pull images, the harness needs certificates, which small base images lack.

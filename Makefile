@@ -19,7 +19,7 @@ ROOMY := GOGC=800 GOMEMLIMIT=1GiB
 USUAL := -exec 'env -u GOGC -u GOMEMLIMIT'
 TOOL := $(GO) tool -modfile=tools.mod
 # The go command records no commit in a git worktree, or with -buildvcs=false.
-STAMP = -X 'whitewater/internal/version.stamp=$(shell packaging/version)'
+STAMP = -X 'whitewater/internal/base/version.stamp=$(shell packaging/version)'
 # Only some shells expand the ~ in PREFIX=~/.local.
 INSTALLED = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 LIST := awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / {printf "%-18s %s\n", $$1, $$2}'

@@ -58,6 +58,7 @@ var importRules = []importRule{
 	{"pkg/chaos/chaostest", []string{"pkg/chaos"}, ""},
 	{"pkg/chaos/witness", []string{"pkg/chaos", "pkg/wire"}, "it must judge Raft by the messages alone, independently of our implementation"},
 	{"internal/network/maelstrom", []string{"pkg/wire", "pkg/harness/record"}, "it does not know what clients do or what must hold"},
+	{"pkg/harness", []string{"internal", "pkg/bearer", "pkg/harness/load", "pkg/harness/record", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 	{"pkg/harness/load", []string{"internal/base", "pkg/harness/record"}, "every layer of the harness may import it"},
 	{"pkg/harness/record", nil, "every layer of the harness may import it"},
 	{"examples/orders", nil, "it is a system under test"},

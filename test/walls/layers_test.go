@@ -28,10 +28,10 @@ func bans() []ban {
 		{"network", "network", "it must not know its implementations"},
 		{"cluster/host", "cluster/host", "the interface knows none of its implementations"},
 		{"instrument/tracer", "instrument/breakpoint instrument/clock instrument/disk", "it knows none of its tools"},
-		{"check/...", "instrument network/lan network/relay network/route network/web", "a check is a pure function of the run"},
-		{"runner/testcmd", "check", "it records, and judges nothing"},
+		{"check/...", "instrument network", "a check is a pure function of the run"},
+		{"runner/testcmd", "check judge plan", "it records, and judges nothing"},
 		{"runner", "judge", "it records, and judges nothing"},
-		{"judge", "cluster/action cluster/host", "it knows a run only from its folder"},
+		{"judge", "cluster/action cluster/host driver network/route network/web", "it knows a run only from its folder"},
 		{"command/validate", "cluster/action cluster/host runner/testcmd", "it knows a run only from its folder"},
 		{"hunt", "cluster runner/scenario", "its caller runs the plans"},
 		{"report/view", "runner", "it shows a run, and starts none"},
@@ -62,6 +62,8 @@ func objection(from, dir string) string {
 		return ""
 	case layerOf(to) < layerOf(from):
 		return "that is in a higher layer"
+	case from == "judge" && to == "driver/registry", within(from, "check") && to == "network/request": // for their names and records
+		return ""
 	case to == "runner" && slices.Contains([]string{"hunt", "command/validate"}, from):
 		return "it starts runs only through package launch"
 	}
@@ -107,7 +109,8 @@ func TestWalls_EveryFolderIsALayer(t *testing.T) {
 func TestWalls_LayersObject(t *testing.T) {
 	for from, dir := range map[string]string{
 		"judge": "internal/runner", "runner": "internal/judge", "check/set": "internal/instrument/tracer", "report/view": "pkg/raft",
-		"plan": "pkg/harness/system", "base/shell": "internal/instrument/skip",
+		"plan": "pkg/harness/system", "base/shell": "internal/instrument/skip", "check/txn": "internal/network/dns",
+		"runner/testcmd": "internal/judge",
 	} {
 		if objection(from, dir) == "" {
 			t.Errorf("%s may import %s", from, dir)

@@ -35,17 +35,17 @@ func (a activity) hasShell() bool {
 
 // asleep is how the threads of a node wait.
 type asleep struct {
-	longest       time.Duration // of the waits that end within [steady.Horizon]
-	beyondHorizon bool          // a thread sleeps for longer, and waits for nothing else
-	dormant       bool          // no thread wakes by itself within the horizon
+	longest time.Duration // of the waits that end within [steady.Horizon]
+	long    bool          // see [steady.Look.LongSleep]
+	dormant bool          // no thread wakes by itself within the horizon
 }
 
 func (a activity) sleep() asleep {
 	all := asleep{dormant: len(a) > 0}
 	for _, p := range a {
 		for _, w := range waits.Of(p.PID) {
+			all.long = all.long || (w.Sleeps && w.Limit >= time.Second)
 			if w.Limit > steady.Horizon {
-				all.beyondHorizon = all.beyondHorizon || w.Sleeps
 				continue
 			}
 			all.dormant = false

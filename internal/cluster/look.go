@@ -105,7 +105,8 @@ func (l *Looker) addActivity(n *Node, look *steady.Look, elapsed time.Duration) 
 	}
 	threads := a.sleep()
 	look.Sleep = threads.longest
-	look.LongSleep = threads.beyondHorizon
+	look.LongSleep = threads.long
+	look.Connected = open.connections > 0
 	look.Dormant = threads.dormant && l.cluster.opts.Machines && open.connections == 0
 }
 

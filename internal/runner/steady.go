@@ -121,15 +121,23 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
 		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
 	}
-	err := s.awaitLasting(ctx, within)
-	if s.lacksRequests && r.timeouts.Pending() && ctx.Err() == nil { // a connection or a lock may have to time out first
-		return nil
+	err := s.awaitLasting(ctx, within, within)
+	for s.lacksRequests && r.timeouts.Pending() && ctx.Err() == nil { // a connection or a lock may have to time out first
+		r.timeouts.Step(ctx)
+		if r.timeouts.Pending() {
+			err = s.awaitLasting(ctx, lookPause, within)
+		} else {
+			err = s.awaitLasting(ctx, within, within)
+		}
 	}
 	return err
 }
 
-func (s *steadyState) awaitLasting(ctx context.Context, within time.Duration) error {
-	deadline := record.Monotonic() + int64(within)
+// awaitLasting waits for the time of "limit". "within" is the time for recovery that an error names.
+func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Duration) error {
+	deadline := record.Monotonic() + int64(limit)
+	s.missing = nil
+	s.lacksRequests = false
 	for {
 		_, before := s.look()
 		if err := s.awaitHealth(ctx, deadline, within); err != nil {
@@ -148,7 +156,6 @@ func (s *steadyState) awaitLasting(ctx context.Context, within time.Duration) er
 		}
 		if texts := textsOf(late); len(texts) > 0 {
 			s.missing = texts
-			_, s.failures = s.look()
 			s.lacksRequests = !slices.ContainsFunc(late, func(l steady.Lack) bool { return l.Began != 0 })
 			return stage.TimedOut(context.DeadlineExceeded, "the steady state after all faults ended: "+strings.Join(texts, ", and "), within, stage.MustHappen)
 		}
@@ -178,7 +185,7 @@ func (s *steadyState) awaitHealth(ctx context.Context, deadline int64, within ti
 // textsOf describes what the system can be blamed for.
 func textsOf(lacks []steady.Lack) (texts []string) {
 	for _, lack := range lacks {
-		if !lack.Slight {
+		if !lack.Slight && !slices.Contains(texts, lack.Text) { // replicas share a lack
 			texts = append(texts, lack.Text)
 		}
 	}
@@ -194,23 +201,16 @@ func (s *steadyState) confirm(ctx context.Context, recovered bool) {
 	r := s.run
 	defer func() { _ = s.write() }() // for Options.Hold; the end of the run writes it again, and reports an error
 	now, failures := s.look()
-	if len(s.missing) > 0 {
-		s.missing = textsOf(s.tracker.Missing(now, r.o.System.Has(system.Clients)))
-	}
 	switch {
-	case !recovered:
+	case recovered && failures > s.failures:
+		within := r.plan.Expect.Recovery.Or(r.o.System.Patience())
+		r.note(ctx, plan.FindRecovery, s.awaitLasting(ctx, within, within), r.plan.Expect.Recovery)
+	case !recovered && len(s.missing) > 0:
+		s.missing = textsOf(s.tracker.Missing(now, r.o.System.Has(system.Clients)))
 		if len(s.missing) == 0 {
 			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
 		}
-		return
-	case len(s.missing) > 0:
-		r.timeouts.Pass(ctx)
-	case failures == s.failures:
-		return
 	}
-	s.missing = nil
-	within := r.plan.Expect.Recovery.Or(r.o.System.Patience())
-	r.note(ctx, plan.FindRecovery, s.awaitLasting(ctx, within), r.plan.Expect.Recovery)
 }
 
 // beginChecks says that the last checks begin.

@@ -12,6 +12,8 @@ const (
 	calmWatch = leastHold + 500*time.Millisecond
 	// serverWatch is how long a server is given to call another service.
 	serverWatch = time.Second
+	// blockingWatch is how long a first request may block, as a read from an empty queue does.
+	blockingWatch = 6 * time.Second
 	// dormantWatch is how long a process must be dormant until nothing more is expected of it.
 	dormantWatch = 300 * time.Millisecond
 	// longestWatch is for a process that may be a job and keeps working, and longestStart for one that keeps computing in silence.
@@ -37,22 +39,22 @@ func (t *Tracker) isSettled(n *node, now int64) bool {
 	age := time.Duration(now - look.Began)
 	known, isKnown := t.known[n.Service]
 	switch {
-	case look.Completed != 0, look.Down, n.cleanLife > 0:
+	case look.Completed != 0, look.Down, look.CleanExits > 0, time.Duration(now-t.firstLook) > max(longestWatch, n.EndWithin):
 		return true
 	case !look.Runs:
 		return look.Failures >= calmFailures
 	case look.Failures > calmFailures && age < leastHold:
 		return true
 	case isKnown:
-		return hasShown(n, known, age)
+		return t.hasShown(n, known, now)
 	case look.Listens && n.firstRequest == 0:
 		return len(t.all()) == 1 || age >= serverWatch
 	case look.Listens:
-		return age >= calmWatch
+		return age >= calmWatch && now >= t.nextPollDue(n)
 	case n.life.dormantSince != 0:
 		return time.Duration(now-n.life.dormantSince) >= dormantWatch
 	}
-	return age >= max(longestWatch, n.EndWithin) || now >= t.watchUntil(n)
+	return now >= t.watchUntil(n)
 }
 
 // watchUntil returns until when a process that does not listen may still show something new.
@@ -60,10 +62,13 @@ func (t *Tracker) watchUntil(n *node) int64 {
 	began := n.last.Began
 	until := began + int64(n.EndWithin)
 	if n.life.firstRequest != 0 {
-		until = max(until, n.life.firstRequest+int64(calmWatch))
+		until = max(until, n.life.firstRequest+int64(calmWatch), t.nextPollDue(n))
 	} else {
 		active := min(n.life.activeUntil, n.life.firstLook+int64(longestStart))
 		until = max(until, began+int64(calmWatch), active+int64(serverWatch), began+int64(n.life.start+calmWatch))
+	}
+	if n.life.firstRequest == 0 && n.last.Connected {
+		until = max(until, began+int64(n.life.start+blockingWatch))
 	}
 	if n.EndWithin > 0 { // a job makes requests that it has not made before, while a worker repeats itself
 		until = max(until, t.lastNews(n.Service)+int64(calmWatch))
@@ -72,14 +77,21 @@ func (t *Tracker) watchUntil(n *node) int64 {
 }
 
 // hasShown reports whether a process has done what it did in earlier runs, or has had ample time for that.
-func hasShown(n *node, known Service, age time.Duration) bool {
-	overdue := age > 3*known.Start+2*calmWatch
+func (t *Tracker) hasShown(n *node, known Service, now int64) bool {
+	age := time.Duration(now - n.last.Began)
+	overdue := age > 3*max(known.Start, known.Setup)+2*calmWatch
 	switch {
 	case known.Habit != Stays:
 		return overdue
 	case known.LateEnd > 0 && !known.outlives(age):
 		return false
 	case known.Listens && !n.last.Listens:
+		return overdue
+	case age < known.Setup && !known.Listens:
+		return false
+	case len(known.Polls) == 0 && !known.Listens && time.Duration(now-n.lastAnswered) < dormantWatch:
+		return overdue
+	case slices.ContainsFunc(known.Polls, func(p Poll) bool { return t.lastIdle(n.Service, p.Name) == 0 }):
 		return overdue
 	case len(known.Calls) > 0 && !known.Listens:
 		return n.life.firstRequest != 0 || overdue
@@ -96,6 +108,7 @@ func (t *Tracker) BeginLoad(now int64, disturbed bool) {
 	for _, n := range t.all() {
 		if _, done := t.learned[n.Service]; !done {
 			t.learned[n.Service] = t.describe(n, now)
+			t.watchPolls(n.Service)
 		}
 	}
 	t.series = nil
@@ -123,10 +136,15 @@ func (t *Tracker) describe(n *node, now int64) Service {
 	case isKnown:
 		s.Start = known.Start
 	}
-	s.Calls, s.Every = t.callsOf(n.Service, now)
-	if s.Every == 0 && known.Every > 0 {
+	s.Calls = t.calleesOf(n.Service)
+	if len(s.Calls) == 0 {
 		s.Calls = known.Calls
-		s.Every = known.Every
+	}
+	s.Polls = t.pollsOf(n.Service, now)
+	s.Setup = t.endOfSetup(n, s.Polls)
+	if isKnown && known.Watched > s.Watched { // a short watch can take the rest of a start for polls
+		s.Polls = known.Polls
+		s.Setup = known.Setup
 	}
 	return s
 }
@@ -158,9 +176,6 @@ func (t *Tracker) BeginFaults(now int64) {
 		if s.Habit == Stays && n.last.Completed != 0 {
 			s.Habit = Ends
 			s.Start = time.Duration(n.last.Completed - n.last.Began)
-		} else if s.Habit == Stays && n.last.CleanExits > 0 {
-			s.Habit = Repeats
-			s.Start = n.cleanLife
 		} else if n.last.Runs {
 			s.Watched = max(s.Watched, time.Duration(now-n.last.Began))
 		}
@@ -168,8 +183,8 @@ func (t *Tracker) BeginFaults(now int64) {
 			s.LateRequest = onlyAfterFaults
 		}
 		t.learned[n.Service] = s
-		n.demand = t.demandOf(n, s, now)
 	}
+	t.dropStoppedPolls(now)
 }
 
 // noteLateRequest notices a worker whose first request needs longer than it was watched before the first fault.
@@ -182,81 +197,4 @@ func (t *Tracker) noteLateRequest(n *node) {
 	if age := time.Duration(n.life.firstRequest - n.last.Began); age > s.Watched {
 		n.lateRequest = age
 	}
-}
-
-// slot is the resolution in which the tracker counts requests.
-const slot = 50 * time.Millisecond
-
-// series is the times of some requests.
-type series struct {
-	first, last int64
-	slots       int
-	longestGap  time.Duration
-}
-
-func (s *series) add(when int64) {
-	gap := time.Duration(when - s.last)
-	switch {
-	case s.slots == 0:
-		*s = series{first: when, last: when, slots: 1}
-	case gap >= slot:
-		s.last = when
-		s.slots++
-		s.longestGap = max(s.longestGap, gap)
-	}
-}
-
-// isRegular reports whether the requests have recurred for some time, and have not stopped.
-func (s *series) isRegular(now int64) bool {
-	const leastSlots, leastSpan = 3, 800 * time.Millisecond
-	return s.slots >= leastSlots && time.Duration(s.last-s.first) >= leastSpan && isRecent(s.last, s.longestGap, now)
-}
-
-// isRecent reports whether something that recurs after such pauses has not stopped.
-func isRecent(last int64, pause time.Duration, now int64) bool {
-	return time.Duration(now-last) <= 2*pause+500*time.Millisecond
-}
-
-func (t *Tracker) noteIdle(one signature, when int64) {
-	t.idleRequests.add(one)
-	if t.series[one] == nil && len(t.series) < mostSignatures {
-		t.series[one] = &series{}
-	}
-	if s := t.series[one]; s != nil {
-		s.add(when)
-	}
-}
-
-// lastNews returns when a service last made a request of a new kind.
-func (t *Tracker) lastNews(service string) (when int64) {
-	for one, s := range t.series {
-		if one.from == service {
-			when = max(when, s.first)
-		}
-	}
-	return when
-}
-
-// callsOf returns the services that a service polls, with the pause of its most frequent request. If it polls none, these are all that it
-// has called.
-func (t *Tracker) callsOf(service string, now int64) (callees []string, every time.Duration) {
-	var called, polled []string
-	for one, s := range t.series {
-		if one.from != service || one.to == "" {
-			continue
-		}
-		called = append(called, one.to)
-		if !s.isRegular(now) {
-			continue
-		}
-		polled = append(polled, one.to)
-		if every == 0 || s.longestGap < every {
-			every = s.longestGap
-		}
-	}
-	if every > 0 {
-		called = polled
-	}
-	slices.Sort(called)
-	return slices.Compact(called), every
 }

@@ -21,8 +21,9 @@ type Look struct {
 	Used      time.Duration // processor time of its present processes
 	Busy      bool          // they have used much of that since the last look, or wait for a disk
 	Sleep     time.Duration // the longest wait of a thread that ends within [Horizon]
-	LongSleep bool          // a thread waits for a later moment
-	Dormant   bool          // it has no connection, and no thread wakes within Horizon
+	LongSleep bool          // a thread waits for nothing but the time, for a second or more
+	Connected bool          // it has a connection, or is making one
+	Dormant   bool          // it is known to have no connection, and no thread wakes within Horizon
 }
 
 // Horizon is the longest sleep that is taken for a part of a start.
@@ -43,6 +44,7 @@ type Answer uint8
 const (
 	Served  Answer = iota
 	Empty          // it was served, and nothing was found
+	Error          // the reply is an error, such as 404 or NOGROUP
 	Refused        // it got no reply, or one that says that the server cannot work
 )
 
@@ -51,8 +53,10 @@ type Request struct {
 	From, To string
 	Name     string
 	Answer   Answer
+	Opaque   bool // its protocol is not understood
 	Writes   bool // it is not known to be a read
 	Removes  bool // it takes data away, as DELETE and LPOP do
+	Took     time.Duration
 	Ended    int64
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -20,10 +19,14 @@ const (
 
 // traffic is the requests of a node in one phase.
 type traffic struct {
-	made series // those of its own that were answered
+	// These are its own.
+	made   series // that were answered without an error
+	jobs   series // that were served, and that it does not make without load
+	useful series // jobs and polls
 
 	served, refused int // those of others
 	streak          int // served since the last refusal
+	refusedInARow   int
 	recovered       bool
 	lastCall        int64
 	refusal         Request
@@ -37,18 +40,12 @@ type load struct {
 	lastWriteAfterEnd int64
 }
 
-// demand is which requests a node has made until the first fault.
-type demand int
-
-const (
-	noRequests demand = iota
-	polls             // it makes them without load
-	works             // it makes them when the load writes
-)
-
 func (t *Tracker) noteCalled(n *node, r Request) {
 	if t.phase != idle || t.serviceOf(r.From) != "" {
 		n.called = true
+	}
+	if r.Answer == Refused && t.phase >= disturbed {
+		t.longestRefusal = min(max(t.longestRefusal, r.Took), longestPoll)
 	}
 	switch t.phase {
 	case loaded:
@@ -63,11 +60,14 @@ func (c *traffic) count(r Request) {
 	if r.Answer == Refused {
 		c.refused++
 		c.streak = 0
+		c.refusedInARow++
+		c.recovered = c.recovered && c.refusedInARow < inARow
 		c.refusal = r
 		return
 	}
 	c.served++
 	c.streak++
+	c.refusedInARow = 0
 	c.recovered = c.recovered || c.streak >= inARow
 }
 
@@ -81,19 +81,6 @@ func (t *Tracker) noteLoad(one signature, r Request) {
 		t.load.writesAfter++
 		t.load.lastWriteAfterEnd = r.Ended
 	}
-}
-
-func (t *Tracker) demandOf(n *node, s Service, now int64) demand {
-	const leastSlots = 3
-	switch {
-	case s.Habit != Stays:
-		return noRequests
-	case s.Every > 0 && (t.tainted || isRecent(n.lastAnswered, max(s.Every, n.calm.made.longestGap), now)):
-		return polls
-	case n.calm.made.slots >= leastSlots && t.load.calmWrites > 0:
-		return works
-	}
-	return noRequests
 }
 
 // EndFaults says that all faults have ended.
@@ -135,7 +122,7 @@ func (t *Tracker) Missing(now int64, ownLoad bool) (lacks []Lack) {
 	for _, n := range t.all() {
 		lack := t.doesNotLast(n, now)
 		if !ownLoad {
-			lack = cmp.Or(lack, t.doesNotServe(n, now), t.doesNotWork(n, now))
+			lack = cmp.Or(lack, t.doesNotServe(n, now), t.doesNotPoll(n, now), t.doesNotWork(n, now))
 		}
 		if lack.Text != "" {
 			lack.Node = n.last.Node
@@ -148,7 +135,9 @@ func (t *Tracker) Missing(now int64, ownLoad bool) (lacks []Lack) {
 func (t *Tracker) doesNotLast(n *node, now int64) Lack {
 	look, s := n.last, t.learned[n.Service]
 	untouched := look.Runs && look.Began < t.firstFault && time.Duration(now-look.Began) >= leastHold
-	hasRepeated := s.Habit == Repeats && look.CleanExits > n.cleanAtHeal
+	// A process that has worked may end with 0 on purpose, as one with a limit on its jobs does.
+	hasWorked := n.after.useful.slots >= 2 || n.after.recovered
+	hasRepeated := look.CleanExits > n.cleanAtHeal && (s.Habit == Repeats || hasWorked)
 	if look.Completed != 0 || look.Down || hasRepeated || untouched { // the judge sees an exit for good by itself
 		return Lack{}
 	}
@@ -156,23 +145,22 @@ func (t *Tracker) doesNotLast(n *node, now int64) Lack {
 	if look.Runs && now >= max(sign+int64(leastHold), look.Began+int64(n.hold)) {
 		return Lack{}
 	}
-	text := fmt.Sprintf("%s to keep running; it has exited %d times", look.Node, look.Failures+look.CleanExits)
+	text := fmt.Sprintf("%s to keep running; it has failed %d times, and exited %d times with code 0", look.Node, look.Failures, look.CleanExits)
 	return Lack{Text: text, Began: look.Began}
 }
 
 // doesNotServe demands nothing of a service that also refuses without faults, or whose work a standby has taken over.
 func (t *Tracker) doesNotServe(n *node, now int64) Lack {
 	refusesAnyway := func(other *node) bool { return other.Service == n.Service && other.calm.refused > 0 }
-	tookOver := func(other *node) bool {
-		return other.Service != n.Service && other.calm.served == 0 && other.after.recovered
-	}
 	a := n.after
+	isQuiet := time.Duration(now-max(a.lastCall, t.healedAt)) > t.longestRefusal+lull*time.Duration(min(1+a.refused, inARow))
+	loadHasEnded := t.work.current != nil // then silence is no recovery
 	switch {
 	case n.calm.served+a.refused == 0, a.recovered, n.last.Down, n.last.Completed != 0:
 		return Lack{}
-	case time.Duration(now-max(a.lastCall, t.healedAt)) > lull*time.Duration(min(1+a.refused, inARow)):
+	case isQuiet && !(loadHasEnded && a.refused >= inARow):
 		return Lack{}
-	case slices.ContainsFunc(t.all(), refusesAnyway), a.refused > 0 && t.hasCalmLoad() && slices.ContainsFunc(t.all(), tookOver):
+	case slices.ContainsFunc(t.all(), refusesAnyway), a.refused > 0 && t.hasStandbyTakenOver(n):
 		return Lack{}
 	}
 	text := fmt.Sprintf("%s to serve %d requests in a row; it has refused %d of %d, last `%s`", n.last.Node, inARow, a.refused, a.refused+a.served, a.refusal.Name)
@@ -183,37 +171,53 @@ func (t *Tracker) hasCalmLoad() bool {
 	return slices.ContainsFunc(t.all(), func(n *node) bool { return n.calm.served > 0 })
 }
 
-// doesNotWork is only about services that nobody calls. One that serves others may have changed its role, as a promoted replica has.
-func (t *Tracker) doesNotWork(n *node, now int64) Lack {
-	if n.demand == noRequests || n.last.Down || n.last.Completed != 0 {
-		return Lack{}
-	}
-	needed := 1
-	if n.demand == polls { // one request may be only that of its start
-		needed = 2
-	}
-	standsIn := func(other *node) bool {
-		return other.Service == n.Service && (other.called || other.after.made.slots >= needed || t.isAtWork(other))
-	}
-	if slices.ContainsFunc(t.all(), standsIn) {
-		return Lack{}
-	}
-	s := t.learned[n.Service]
-	if n.demand == polls {
-		text := fmt.Sprintf("%s to poll %s again, as it did every %v", n.last.Node, strings.Join(s.Calls, " and "), s.Every.Round(slot))
-		return Lack{Text: text, Grace: 2 * max(s.Every, n.calm.made.longestGap)}
-	}
-	const leastWrites = 10
-	enough := t.load.writesAfter >= max(leastWrites, t.load.calmWrites)
-	if !enough && time.Duration(now-t.load.lastWriteAfterEnd) > lull {
-		return Lack{}
-	}
-	text := fmt.Sprintf("%s to make a request again, as it did under load; the load has made %d writes meanwhile", n.last.Node, t.load.writesAfter)
-	return Lack{Text: text, Grace: 2 * n.calm.made.longestGap, Slight: !enough}
+// hasStandbyTakenOver reports whether another service, which served nothing without faults, serves now.
+func (t *Tracker) hasStandbyTakenOver(n *node) bool {
+	return t.hasCalmLoad() && slices.ContainsFunc(t.all(), func(other *node) bool {
+		return other.Service != n.Service && other.calm.served == 0 && other.after.recovered
+	})
 }
 
-// isAtWork reports whether a silent process may have a long job: its last request was no idle one, and it computes or sleeps for a time.
+// anyReplica reports whether a condition holds for a node, or for another of its service.
+func (t *Tracker) anyReplica(n *node, holds func(*node) bool) bool {
+	return slices.ContainsFunc(t.all(), func(other *node) bool { return other.Service == n.Service && holds(other) })
+}
+
+// doesNotWork is about a service that nobody calls, and that has made requests for each round of its loop, or for the writes of the load.
+func (t *Tracker) doesNotWork(n *node, now int64) Lack {
+	const leastJobs, leastWrites = 3, 10
+	s := t.learned[n.Service]
+	isFine := func(other *node) bool {
+		if s.Habit == Repeats {
+			return other.called || other.last.CleanExits > other.cleanAtHeal || other.after.made.slots >= 2
+		}
+		return other.called || other.after.made.slots > 0
+	}
+	wasStandby := func(other *node) bool {
+		return !other.called && other.calm.jobs.slots == 0 && other.after.jobs.slots >= leastJobs
+	}
+	if n.last.Down || t.anyReplica(n, isFine) || slices.ContainsFunc(t.all(), wasStandby) {
+		return Lack{}
+	}
+	isAtWork := t.anyReplica(n, t.isAtWork)
+	if s.Habit == Repeats && len(s.Calls) > 0 {
+		return Lack{Text: n.last.Node + " to end or to make requests again", Grace: 2 * s.Start, Slight: isAtWork}
+	}
+	writes := t.load.writesAfter - n.life.writesBefore
+	enough := writes >= max(leastWrites, t.load.calmWrites)
+	stillWrites := time.Duration(now-t.load.lastWriteAfterEnd) <= lull
+	if s.Habit != Stays || n.calm.made.slots < leastJobs || !(enough || stillWrites) {
+		return Lack{}
+	}
+	text := fmt.Sprintf("%s to make a request again, as it did under load; the load has made %d writes meanwhile", n.last.Node, writes)
+	return Lack{Text: text, Grace: 2 * n.calm.made.longestGap, Slight: !enough || isAtWork}
+}
+
+// isAtWork reports whether a silent process may have a long job: its last request was no idle one, and it computes or sleeps. Runtimes
+// have timers of their own, so another wait with a limit counts only if the process has not shown that its jobs are short.
 func (t *Tracker) isAtWork(n *node) bool {
-	gotWork := n.lastAnswered > n.last.Began && n.lastRequest.answer == Served && !t.idleRequests[n.lastRequest]
-	return gotWork && (n.last.Busy || n.last.Sleep >= lull || n.last.LongSleep)
+	const manyJobs = 3
+	gotJob := n.lastAnswered > n.last.Began && n.lastRequest.answer == Served && !t.idleRequests[n.lastRequest]
+	waits := n.last.Sleep >= lull && n.calm.jobs.slots < manyJobs
+	return gotJob && (n.last.Busy || n.last.LongSleep || waits)
 }

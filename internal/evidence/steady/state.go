@@ -27,17 +27,30 @@ type Service struct {
 	Listens  bool          `json:"listens,omitempty"`  // for other machines, or it has passed a test of readiness
 	Loopback string        `json:"loopback,omitempty"` // the only address at which it serves the port of its image
 	Calls    []string      `json:"calls,omitempty"`    // the services that it calls even without load
-	Every    time.Duration `json:"every,omitempty"`    // the longest pause of a request that it repeats without load; 0: it does not poll
+	Setup    time.Duration `json:"setup,omitempty"`    // its age at its last request without load that was no poll
+	Polls    []Poll        `json:"polls,omitempty"`
 
 	// These are ages at which it has done something for the first time, but after a fault. The next run watches it for longer.
 	LateRequest time.Duration `json:"late_request,omitempty"`
 	LateEnd     time.Duration `json:"late_end,omitempty"`
 }
 
+// Poll is a request that a service repeats without load.
+type Poll struct {
+	Name  string        `json:"name"`
+	To    string        `json:"to"`
+	Every time.Duration `json:"every"`           // its longest pause
+	Error bool          `json:"error,omitempty"` // it gets an error even without faults
+}
+
+func (p Poll) String() string {
+	return fmt.Sprintf("%s with `%s` every %v", p.To, p.Name, p.Every.Round(slot))
+}
+
 // onlyAfterFaults is the LateRequest of a service for whose request a run has waited in vain.
 const onlyAfterFaults = -1
 
-// String describes the service, as in "stays, polls db every 1s".
+// String describes the service, as in "stays, polls db with `LPOP` every 1s".
 func (s Service) String() string {
 	start := s.Start.Round(10 * time.Millisecond)
 	switch s.Habit {
@@ -55,8 +68,10 @@ func (s Service) String() string {
 	}
 	callees := strings.Join(s.Calls, " and ")
 	switch {
-	case s.Every > 0:
-		words = append(words, fmt.Sprintf("polls %s every %v", callees, s.Every.Round(slot)))
+	case len(s.Polls) > 1:
+		words = append(words, fmt.Sprintf("polls %s, and with %d more requests", s.Polls[0], len(s.Polls)-1))
+	case len(s.Polls) == 1:
+		words = append(words, fmt.Sprint("polls ", s.Polls[0]))
 	case callees != "":
 		words = append(words, "calls "+callees)
 	case !s.Listens:

@@ -21,18 +21,21 @@ const (
 type Tracker struct {
 	known State // from earlier runs
 
-	mu         sync.Mutex // guards the fields below
-	phase      phase
-	nodes      map[string]*node
-	names      []string // of the nodes, sorted
-	learned    State
-	tainted    bool // see Record.Disturbed
-	firstFault int64
-	healedAt   int64
+	mu             sync.Mutex // guards the fields below
+	phase          phase
+	nodes          map[string]*node
+	names          []string // of the nodes, sorted
+	learned        State
+	tainted        bool // see Record.Disturbed
+	firstFault     int64
+	firstLook      int64
+	longestRefusal time.Duration // a request to a server that hangs shows only after so long
+	healedAt       int64
 
 	idleRequests signatures
-	series       map[signature]*series // of the idle phase
+	series       map[signature]*idleSeries // of the idle phase
 	load         load
+	polls        map[string][]*pollWatch // by service
 	work         work
 }
 
@@ -45,13 +48,13 @@ type node struct {
 	firstRequest int64 // of all its processes
 	lastAnswered int64
 	lastRequest  signature
-	called       bool // by another node, or by the load
+	lastJob      int64 // its last request that was served, and that it does not make without load
+	called       bool  // by another node, or by the load
 	calm         traffic
 	after        traffic // since the faults have ended
 	cleanAtHeal  int
-	cleanLife    time.Duration // from one start to the next, after an exit with code 0
+	cleanLife    time.Duration // of the first process that exited with code 0
 	hold         time.Duration // how long its process must last, if that is more than usual
-	demand       demand
 	lateRequest  time.Duration
 }
 
@@ -62,6 +65,8 @@ type life struct {
 	readyAt      int64
 	start        time.Duration // of a process that has shown nothing else: its work and its first sleep
 	activeUntil  int64         // likewise: when those end
+	writesBefore int           // see load.writesAfter
+	nap          time.Duration // its first sleep after its first request
 	slept        bool
 	dormantSince int64
 }
@@ -70,7 +75,7 @@ type life struct {
 func NewTracker(roles map[string]Role, known State) *Tracker {
 	t := &Tracker{
 		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
-		idleRequests: signatures{}, series: map[signature]*series{}, load: load{writes: signatures{}},
+		idleRequests: signatures{}, series: map[signature]*idleSeries{}, load: load{writes: signatures{}}, polls: map[string][]*pollWatch{},
 	}
 	for name, role := range roles {
 		t.nodes[name] = &node{Role: role}
@@ -102,6 +107,8 @@ func (t *Tracker) See(now int64, looks []Look) {
 	defer t.mu.Unlock()
 	for _, look := range looks {
 		n := t.nodes[look.Node]
+		t.firstLook = cmp.Or(t.firstLook, now)
+		t.noteExits(n, look, now)
 		if look.Began != n.last.Began {
 			t.replaceLife(n, look, now)
 		}
@@ -111,19 +118,29 @@ func (t *Tracker) See(now int64, looks []Look) {
 	}
 }
 
+// noteExits looks for exits since the last look. They are counted before the next process starts.
+func (t *Tracker) noteExits(n *node, look Look, now int64) {
+	began := cmp.Or(n.last.Began, look.Began)
+	if look.CleanExits > n.last.CleanExits {
+		n.cleanLife = cmp.Or(n.cleanLife, time.Duration(now-began))
+	}
+	if look.Failures <= n.last.Failures || t.phase != healed {
+		return
+	}
+	n.after.recovered = false
+	n.after.streak = 0
+	n.after.useful = series{}
+	if began >= t.firstFault {
+		n.hold = max(n.hold, min(longestHold, time.Duration(now-max(began, t.healedAt))+leastHold))
+	}
+	if n.lastAnswered < look.Began || !look.Runs {
+		n.after.made = series{} // the next process must work, too
+	}
+}
+
 func (t *Tracker) replaceLife(n *node, look Look, now int64) {
-	failedAgain := t.phase == healed && look.Failures > n.last.Failures && n.last.Began >= t.firstFault
-	if failedAgain {
-		n.hold = max(n.hold, min(longestHold, time.Duration(look.Began-max(n.last.Began, t.healedAt))+leastHold))
-	}
-	if look.CleanExits > n.last.CleanExits && n.last.Began != 0 {
-		n.cleanLife = time.Duration(look.Began - n.last.Began)
-	}
 	old := n.life
-	n.life = life{firstLook: now}
-	if n.last.Began != 0 && look.Began > t.healedAt && n.lastAnswered < look.Began {
-		n.after.made = series{} // the new process must work, too
-	}
+	n.life = life{firstLook: now, writesBefore: t.load.writesAfter}
 	switch {
 	case old.firstRequest >= look.Began: // it came before this look
 		n.life.firstRequest = old.firstRequest
@@ -140,6 +157,9 @@ func (l *life) see(now int64, look Look) {
 		l.dormantSince = 0
 	} else if l.dormantSince == 0 {
 		l.dormantSince = now
+	}
+	if l.firstRequest != 0 && look.LongSleep {
+		l.nap = cmp.Or(l.nap, look.Sleep)
 	}
 	switch {
 	case look.Busy:
@@ -175,15 +195,32 @@ func (t *Tracker) noteCaller(n *node, one signature, r Request) {
 	}
 	n.firstRequest = cmp.Or(n.firstRequest, r.Ended)
 	n.life.firstRequest = cmp.Or(n.life.firstRequest, r.Ended)
-	switch t.phase {
-	case idle:
-		t.noteIdle(one, r.Ended)
-	case loaded:
-		n.calm.made.add(r.Ended)
-	case healed:
-		n.after.made.add(r.Ended)
-	}
 	n.lastAnswered = r.Ended
+	if t.phase == idle {
+		t.noteIdle(one, r)
+		return
+	}
+	isPoll := t.notePoll(n, r)
+	isJob := r.Answer == Served && !t.idleRequests[one]
+	if isJob {
+		n.lastJob = r.Ended
+	}
+	counts := &n.calm
+	if t.phase == healed {
+		counts = &n.after
+	}
+	if t.phase == disturbed {
+		return
+	}
+	if isJob {
+		counts.jobs.add(r.Ended)
+	}
+	if isJob || isPoll {
+		counts.useful.add(r.Ended)
+	}
+	if r.Answer != Error {
+		counts.made.add(r.Ended)
+	}
 }
 
 // Record returns what the run has shown so far. "skipped" says that time was skipped, so that a late request may only have been due.
@@ -195,6 +232,9 @@ func (t *Tracker) Record(skipped bool) Record {
 		s, learned := record.Services[n.Service]
 		if !learned {
 			continue
+		}
+		if n.last.Listens {
+			s.Loopback = ""
 		}
 		if n.lateRequest > 0 && !skipped {
 			s.LateRequest = n.lateRequest

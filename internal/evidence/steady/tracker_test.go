@@ -49,8 +49,9 @@ func looping(m moment, period time.Duration, clean bool) Look {
 	if m.phase < healed {
 		return look
 	}
-	lives := (m.age - m.healed) / period
-	look.Began = origin(m.healed + lives*period)
+	look.Began = origin(m.age - (m.age-m.healed)%period)
+	lives := (m.age - m.healed + tick) / period // an exit is counted before the next start
+	look.Runs = lives == (m.age-m.healed)/period
 	if clean {
 		look.CleanExits = int(lives)
 	} else {
@@ -128,11 +129,72 @@ func TestTracker(t *testing.T) {
 			app: func(m moment) (Look, []Request) {
 				return running(), poll(m.every(second) && (m.phase < disturbed || (m.phase == healed && m.age > m.healed+5*second)))
 			},
-			watched: calmWatch, says: "stays, polls db every 1s",
+			watched: calmWatch, says: "stays, polls db with `POP` every 1s",
 		},
 		"a poller that hangs": {
 			app:     func(m moment) (Look, []Request) { return running(), poll(m.every(second) && m.phase < disturbed) },
-			watched: calmWatch, says: "polls db", missing: "app to poll db again",
+			watched: calmWatch, says: "polls db", missing: "app to poll db with `POP`",
+		},
+		"a slow poller that hangs": {
+			app: func(m moment) (Look, []Request) {
+				look := running()
+				look.Sleep = 5 * second
+				look.LongSleep = true
+				return look, poll(m.every(5*second) && m.phase < disturbed)
+			},
+			watched: 10 * second, says: "every 5s", missing: "app to poll db with `POP`",
+		},
+		"a poller of which only the heartbeat goes on": {
+			app: func(m moment) (Look, []Request) {
+				return running(), append(poll(m.phase < disturbed), Request{From: "app", To: "db", Name: "BEAT"})
+			},
+			watched: calmWatch, says: "1 more", missing: "app to poll db with `POP`",
+		},
+		"a poller that gets only errors": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase >= disturbed {
+					return running(), []Request{{From: "app", To: "db", Name: "POP", Answer: Error}}
+				}
+				return running(), poll(true)
+			},
+			watched: calmWatch, says: "polls db", missing: "app to poll db with `POP`",
+		},
+		"a server whose poller hangs": {
+			app:     func(m moment) (Look, []Request) { return serving(), append(poll(m.phase < disturbed), call(Served)...) },
+			watched: calmWatch, says: "polls db", missing: "app to poll db with `POP`",
+		},
+		"a poller that is too busy to be idle": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase >= disturbed {
+					return running(), []Request{work}
+				}
+				return running(), poll(true)
+			},
+			watched: calmWatch, says: "polls db",
+		},
+		"a worker that recycles itself": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase == idle {
+					return running(), poll(true)
+				}
+				return looping(m, 2*second, true), append(poll(true), work)
+			},
+			watched: calmWatch, says: "stays",
+		},
+		"a service that seeds, and then only stays": {
+			app:     func(m moment) (Look, []Request) { return running(), append(poll(m.age < 2*second), write) },
+			watched: calmWatch, says: "stays, calls db",
+		},
+		"a server that refuses again": {
+			app: func(m moment) (Look, []Request) {
+				look := looping(m, time.Hour, false)
+				look.Listens = true
+				if m.phase == healed && m.age > m.healed+second {
+					return look, call(Refused)
+				}
+				return look, call(Served)
+			},
+			watched: serverWatch, says: "serves", missing: "app to serve",
 		},
 		"a poller with a long job": {
 			app: func(m moment) (Look, []Request) {
@@ -182,7 +244,16 @@ func TestTracker(t *testing.T) {
 			app: func(m moment) (Look, []Request) {
 				return looping(moment{age: m.age, phase: healed}, 2*second, true), nil
 			},
-			watched: 2 * second, says: "ends after 2s, again and again",
+			watched: 2*second - tick, says: "ends after 1.9s, again and again",
+		},
+		"a job in a loop that hangs": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase < disturbed {
+					return looping(moment{age: m.age, phase: healed}, 2*second, true), poll(m.every(2 * second))
+				}
+				return Look{Began: origin(2 * second), Runs: true, CleanExits: 1}, nil
+			},
+			watched: 2*second - tick, says: "again and again", missing: "app to end or to make requests again",
 		},
 		"a worker that exits with 0 after every start": {
 			app:     func(m moment) (Look, []Request) { return looping(m, 2*second, true), nil },
@@ -231,7 +302,9 @@ func TestTracker(t *testing.T) {
 				if m.phase == loaded {
 					return running(), []Request{write, work}
 				}
-				return running(), []Request{write}
+				look := running()
+				look.Sleep = 8 * second // a timer of its runtime
+				return look, []Request{write}
 			},
 			watched: calmWatch, says: "calls db", missing: "app to make a request again",
 		},
@@ -317,10 +390,12 @@ func TestTracker_Work(t *testing.T) {
 	}
 	idlePoll, check := poll(true)[0], Request{From: "clients", To: "db", Name: "GET"}
 	tracker.Note(idlePoll)
+	tracker.BeginLoad(1, false)
 	tracker.BeginChecks()
 	step("polls and the check", false, idlePoll, check)
 	step("the same again", false, idlePoll, check)
 	step("a job", true, Request{From: "app", To: "db", Name: "SET"}, check)
+	step("the next job", true, Request{From: "app", To: "db", Name: "SET", Writes: true}, check)
 	check.Answer = Empty
 	step("the check finds nothing", false, idlePoll, check)
 	check.Answer = Served

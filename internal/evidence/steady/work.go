@@ -6,6 +6,7 @@ import "maps"
 type work struct {
 	usual, current signatures // nil before the last checks
 	skipped        bool
+	wrote          bool // a worker has made a write that it does not make without load
 	removed        int
 }
 
@@ -44,8 +45,15 @@ func (t *Tracker) noteWork(one signature, r Request) {
 	if one.from != "" || r.Answer == Served { // it is no progress if a check finds less than before
 		t.work.current.add(one)
 	}
-	onBehalfOfCheck := one.from == "" || t.nodes[r.From].called
-	if r.Removes && r.Answer == Served && onBehalfOfCheck {
+	if r.Answer != Served {
+		return
+	}
+	isWorker := one.from != "" && !t.nodes[r.From].called
+	if isWorker && r.Writes && !t.idleRequests[one] {
+		t.work.wrote = true
+	}
+	actsByItself := isWorker || len(t.learned[one.from].Polls) > 0
+	if r.Removes && !actsByItself {
 		t.work.removed++
 	}
 }
@@ -61,5 +69,5 @@ func (t *Tracker) Work() (happened bool, removed int) {
 			return true, t.work.removed
 		}
 	}
-	return false, t.work.removed
+	return t.work.wrote, t.work.removed
 }

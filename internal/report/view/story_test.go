@@ -103,7 +103,7 @@ func TestPrinted_WithoutTimeStamps(t *testing.T) {
 
 func TestPrinted_KeepsTheReasonAboveLongStacks(t *testing.T) {
 	reason := Line{From: "n1", Text: "panic: gap"}
-	r := Run{Nodes: []Node{{ID: "n1"}}, Logs: append([]Line{reason}, slices.Repeat([]Line{{From: "n1", Text: "stack"}}, 200)...)}
+	r := Run{Nodes: []Node{{ID: "n1"}}, Logs: append([]Line{reason, {From: "n1", Text: "goroutine 1 [running]:"}}, slices.Repeat([]Line{{From: "n1", Text: "stack"}}, 200)...)}
 	if got := r.printedAround(1); !slices.Contains(got, reason) {
 		t.Errorf("%v", got)
 	}

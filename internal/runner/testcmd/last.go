@@ -27,7 +27,7 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 	for first := 0; ; {
 		began := time.Now()
 		for i := first; i < len(commands) && ctx.Err() == nil; i++ {
-			tries[i] = c.runUntil(ctx, commands[i], deadline)
+			tries[i] = c.runUntil(ctx, commands[i], tries[i], deadline)
 		}
 		first = slices.IndexFunc(tries, func(x runfolder.Execution) bool { return x.Outcome == runfolder.Tolerated })
 		if first < 0 || ctx.Err() != nil {
@@ -50,11 +50,16 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 }
 
 // runUntil runs a check, and returns its last try. An eventually_ command is repeated until it passes, or has begun after the deadline.
-func (c *Composer) runUntil(ctx context.Context, command Command, deadline time.Time) runfolder.Execution {
+// A try that ends with its service decides nothing, so the one before it is returned.
+func (c *Composer) runUntil(ctx context.Context, command Command, before runfolder.Execution, deadline time.Time) runfolder.Execution {
 	repeats := command.Kind == runfolder.Eventually && !c.o.Destructive
 	for first := time.Now(); ; {
 		began := time.Now()
 		x := c.runHurried(ctx, command)
+		if x.Outcome == runfolder.Killed {
+			return before
+		}
+		before = x
 		hasWaitedItself := time.Since(began) >= c.o.Recovery
 		if x.Outcome != runfolder.Tolerated || !repeats || !began.Before(deadline) || hasWaitedItself {
 			return x

@@ -1,6 +1,8 @@
 package testcmd
 
 import (
+	"time"
+
 	"whitewater/internal/evidence/steady"
 	"whitewater/internal/network/request"
 )
@@ -11,7 +13,8 @@ type Reader struct{ purposes purposes }
 // Read returns false for a request that shows neither work nor a failure to work.
 func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	p := reader.purposes.of(r.Kind)
-	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Writes: p.mayWrite, Removes: p.removes, Ended: r.Ended}
+	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Opaque: r.IsTurn(), Writes: p.mayWrite, Removes: p.removes, Ended: r.Ended}
+	one.Took = time.Duration(r.Ended - r.Sent)
 	if r.Outcome == request.OK && r.Status == "" { // by far the most frequent
 		return one, !p.prepares
 	}
@@ -22,7 +25,9 @@ func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 		one.Answer = steady.Refused
 	case got == unclear && r.Replied == 0 && r.IsTurn() && r.Outcome == request.Closed:
 		return one, false
-	case missing.MatchString(r.Status), r.Status == "204" && !p.mayWrite, r.Outcome == request.Error:
+	case r.Outcome == request.Error:
+		one.Answer = steady.Error
+	case r.Status == request.Empty, r.Status == "204" && !p.mayWrite:
 		one.Answer = steady.Empty
 	}
 	return one, true

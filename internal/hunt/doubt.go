@@ -88,6 +88,9 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 		doubts[i].listed = slices.Contains(h.doubted, d.failure().Cause)
 	}
 	h.mu.Unlock()
+	if judge.IsUnconfirmed(result) { // with the stride, its finding would recur, although the scenario that the hunt lists has none
+		p = plan.WithoutStrides(p)
+	}
 	again := dir + "-again"
 	defer func() { err = errors.Join(err, os.RemoveAll(again)) }()
 	for slices.ContainsFunc(doubts, h.needsRepeat) && h.hasTimeToRepeat(ctx) {

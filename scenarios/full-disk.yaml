@@ -1,7 +1,7 @@
 name: full-disk
 description: >
-  The disks of a minority get full. These nodes may stop, but the others still serve clients. With space again, they are started and
-  catch up.
+  The disks of a minority get full. These nodes may stop, but the others still serve clients. With space again, those that have exited are
+  started, and all catch up.
 failover: 1500ms
 load: {clients: 8, keys: 8, rate: 200}
 timeline:

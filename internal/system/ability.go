@@ -54,8 +54,9 @@ const (
 	// SurvivesFailedSync promises to lose nothing if a sync fails. Linux then drops the pages, although the program can still read them,
 	// also after a restart.
 	SurvivesFailedSync Ability = "survives.failed_sync"
-	// SurvivesLongJumps promises that the test commands still pass after a wall clock has jumped by a day.
+	// SurvivesLongJumps means that the checks still pass after a wall clock has jumped by days. Every other system has OnlyShortJumps.
 	SurvivesLongJumps Ability = "survives.long_jumps"
+	OnlyShortJumps    Ability = "only_short_jumps"
 )
 
 // The values of System.Survives.
@@ -130,7 +131,8 @@ func abilities() []ability {
 		{Flags, "flags and planted bugs that a scenario chooses", "flags", func(s *System) bool { return s.Flags }},
 		{SurvivesDamage, "a promise to survive damaged files", "survives: [damage]", func(s *System) bool { return slices.Contains(s.Survives, survivesDamage) }},
 		{SurvivesFailedSync, "a promise to survive failed syncs", "survives: [failed_sync]", func(s *System) bool { return slices.Contains(s.Survives, survivesFailedSync) }},
-		{SurvivesLongJumps, "a promise to survive long jumps of the clock", "survives: [long_jumps]", func(s *System) bool { return slices.Contains(s.Survives, survivesLongJumps) }},
+		{SurvivesLongJumps, "checks that survive long jumps of the clock", "survives: [long_jumps], or client without tests", (*System).bearsLongJumps},
+		{OnlyShortJumps, "checks that a long jump of the clock may break", "tests or no client, without survives: [long_jumps]", func(s *System) bool { return !s.bearsLongJumps() }},
 		{Upkeep, "actions such as snapshot or compact", "actions", func(s *System) bool { return len(s.Upkeep()) > 0 }},
 		{Elections, "a leader that another node can replace", "no fixed_leader", func(s *System) bool { return s.FixedLeader == "" && (!s.Roles.areServices() || s.ShowsLeader()) }},
 		{FixedLeader, "a leader that is never replaced", "fixed_leader", func(s *System) bool { return s.FixedLeader != "" }},
@@ -160,6 +162,12 @@ func (s *System) hasPeers() bool {
 // hasClientFaults is false if all load comes from within services, where only the faults between nodes reach it.
 func (s *System) hasClientFaults() bool {
 	return s.Network().Has(network.ClientFaults) && !s.Traits().Piped && (s.hasClients() || s.Tests.Folder != "" || s.Tests.Suite != "")
+}
+
+// bearsLongJumps needs a promise of an application. Its sessions and keys would rightly expire, and its test commands cannot know why.
+// The harness's own workloads do know.
+func (s *System) bearsLongJumps() bool {
+	return slices.Contains(s.Survives, survivesLongJumps) || (s.hasClients() && !s.hasTests())
 }
 
 func (s *System) hasData() bool {

@@ -104,11 +104,9 @@ func drawClock(e *stage.Episode) {
 	e.Start(f)
 }
 
-// longestJump spares an application the jump of a day, unless it promises to survive that. Its sessions and keys would rightly expire,
-// and its test commands cannot know why. The harness's own workloads do know.
+// longestJump spares an application the jump of a day, unless it promises to survive that.
 func longestJump(sys *system.System) time.Duration {
-	ownWorkload := sys.Has(system.Clients) && !sys.Has(system.TestCommands)
-	if ownWorkload || sys.Has(system.SurvivesLongJumps) {
+	if sys.Has(system.SurvivesLongJumps) {
 		return 24 * time.Hour
 	}
 	return 10 * time.Second

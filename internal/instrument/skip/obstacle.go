@@ -54,7 +54,7 @@ type progress struct {
 // longestResend is the longest pause of TCP between two repetitions.
 const longestResend = 2 * time.Minute
 
-// excuse notes a wait for Linux to give a connection up. At first, that needs no patience.
+// excuse notes a wait for Linux to give a connection up. Up to longestResend in all, that needs no patience.
 func (p *progress) excuse(waited time.Duration) {
 	p.held[Obstacle{Node: "some node", What: "connections kept timing out"}] += waited
 	if p.excused += waited; p.excused < longestResend {

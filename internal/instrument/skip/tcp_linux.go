@@ -18,6 +18,7 @@ const connectTime, resendTime = 127 * time.Second, 925 * time.Second
 // difference only if the peer is lost. It returns until when one may be about to end.
 //
 // The skip waits for that, even beyond its "end". So none becomes due after that time, or new connections could prolong it forever.
+// One that is due just before the end prolongs the skip until TCP's next try: usually by seconds, at most by six minutes.
 func (s *Skipper) expireSockets(end int64) (ending int64, _ error) {
 	stranded := map[string]stranding{}
 	defer func() { s.stranded = stranded }()

@@ -32,7 +32,8 @@ func (h *rhythm) add(r Record) bool {
 	return h.vain == SpinRate
 }
 
-// hasStopped ignores a burst, such as the statements of a migration.
+// hasStopped reports whether a request came at 8 or more even intervals, and is then missing for 8 more and for longer than the patience.
+// It ignores a burst, such as the statements of a migration.
 func (h *rhythm) hasStopped(until int64) bool {
 	const fewest, shortest = 8, int64(10 * time.Millisecond)
 	return h.even >= fewest && 2*h.even > h.count && h.interval >= shortest && h.last.Phase != Starting && h.last.Name != Connect &&

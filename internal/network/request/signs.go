@@ -32,8 +32,8 @@ type Sign struct {
 }
 
 const (
-	maxSigns  = 100
-	maxWrites = 4096                   // that are remembered at least
+	maxSigns  = 100                    // further ones are left out
+	maxWrites = 4096                   // that are remembered at least; older ones are forgotten
 	patience  = int64(3 * time.Second) // what is missing for a shorter time may still come
 )
 
@@ -84,6 +84,7 @@ func (s *signs) add(r Record) {
 	}
 }
 
+// addWrite looks for GivenUp and Twice. A POST of MaxScanned bytes or more is never Twice, because only its beginning was compared.
 func (s *signs) addWrite(r Record, method string) {
 	key := hashOn(r.Content.sum, []byte(method))
 	before, unanswered := cmp.Or(s.writes[key], s.older[key]), r.IsUnanswered()

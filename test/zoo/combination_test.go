@@ -8,10 +8,10 @@ import (
 
 // combination is one system with one fault. The values are those of dimensions.
 type combination struct {
-	kind, start, reaction, language, restart string
-	load, check                              string
-	file, recovery, longestTimeout           string
-	fault, target                            string
+	kind, style, start, reaction, language, restart string
+	load, check                                     string
+	file, recovery, longestTimeout                  string
+	fault, target                                   string
 }
 
 // dimension is a field of a combination, and the values that it can have.
@@ -21,14 +21,18 @@ type dimension struct {
 	values string
 }
 
-func (c *combination) dimensions() [12]dimension {
+func (c *combination) dimensions() [13]dimension {
 	return [...]dimension{
 		// "servers" and "workers" are two replicas. A "loop" is a job that its restart policy repeats.
 		{"kind", &c.kind, "server servers worker workers job loop"},
+		// A worker "beats" beside its polls, or waits until orders are "pushed". It "recycles" itself after some jobs, or has "long-jobs".
+		// Instead of hanging in silence, a worker "errs" in each poll, and a server "refuses" each request. Instead of failing an
+		// assertion, a worker "derefs-nil".
+		{"style", &c.style, "plain beats pushed recycles long-jobs errs refuses derefs-nil"},
 		{"start", &c.start, "at-once slow sleeps-first"},
-		// What the service does when it loses its database. "panics" is panic(err), or an uncaught exception. A server that "refuses"
-		// answers 503 for ever. With "crash-loops" it exits with 1, and so does each later start after it has worked for a moment.
-		{"reaction", &c.reaction, "reconnects reconnects-late exits-0 exits-1 panics asserts derefs-nil hangs refuses crash-loops repeats-write"},
+		// What the service does when it loses its database. "panics" is panic(err), or an uncaught exception.
+		// With "crash-loops" it exits with 1, and so does each later start after it has worked for a moment.
+		{"reaction", &c.reaction, "reconnects reconnects-late exits-0 exits-1 panics asserts hangs crash-loops repeats-write"},
 		{"language", &c.language, "go python node java"},
 		{"restart", &c.restart, "no on-failure always"},
 		{"load", &c.load, "none drivers"},
@@ -107,6 +111,9 @@ func (c combination) sparesReplica() bool {
 func (c combination) nonsense() string {
 	// A job ends before the fault. Its reaction shows only if the harness does not wait for that end.
 	reactionMatters := c.reacts() || (c.kind == "job" && c.cutsOffDatabase()) || (c.reaction == "crash-loops" && c.restartsService())
+	if _, fits := c.styled(); !fits {
+		return "the style needs other values"
+	}
 	switch {
 	case c.kind == "loop" && c.restart != "always", c.kind == "job" && c.restart == "always":
 		return "a job is a loop exactly if it always restarts"
@@ -116,8 +123,6 @@ func (c combination) nonsense() string {
 		return "a loop may be between two rounds for the whole fault"
 	case oneOf(c.kind, "job", "loop") && c.target == "app" && !c.reacts():
 		return "the process may have ended before the fault"
-	case c.reaction == "refuses" && !c.serves():
-		return "only a server can refuse requests"
 	case c.reaction != "reconnects" && !reactionMatters:
 		return "nothing triggers the reaction"
 	case oneOf(c.fault, "failpoint", "disk") && (c.target == "app" || !c.hasLoad()):
@@ -132,4 +137,53 @@ func (c combination) nonsense() string {
 		return "a system file needs a client or tests"
 	}
 	return ""
+}
+
+// showing returns the values that go with a style. One service under load, and one fault, are enough to show it.
+func showing(style string) combination {
+	c := combination{kind: "worker", style: style, start: "at-once", language: "go", load: "drivers", fault: "kill"}
+	switch style {
+	case "", "plain":
+		return combination{}
+	case "long-jobs": // they end only while time is skipped for a check
+		c.reaction = "reconnects"
+		c.target = "app"
+		c.check = "instant"
+		c.longestTimeout = "10s"
+	case "recycles":
+		c.reaction = "reconnects"
+		c.restart = "always"
+		c.check = "instant"
+	case "derefs-nil":
+		c.reaction = "asserts"
+		c.language = ""
+		c.restart = "always"
+	case "refuses":
+		c.kind = "servers"
+		c.reaction = "hangs"
+		c.restart = "no"
+		c.check = "instant"
+	default: // the others can only hide that a worker hangs
+		c.reaction = "hangs"
+		c.restart = "no"
+		c.check = "patient"
+		c.recovery = "10s"
+	}
+	return c
+}
+
+// styled returns the combination with the values that its style demands. It returns false if it has another value for one of them.
+func (c combination) styled() (combination, bool) {
+	demanded := showing(c.style)
+	own := c.dimensions()
+	for i, d := range demanded.dimensions() {
+		switch {
+		case *d.field == "":
+		case *own[i].field == "":
+			*own[i].field = *d.field
+		case *own[i].field != *d.field:
+			return c, false
+		}
+	}
+	return c, true
 }

@@ -11,21 +11,16 @@ import (
 // coverSeed chooses the combinations of make test-all.
 const coverSeed = 1
 
-// groups returns the sets of dimensions whose values must all meet: each pair, and the three that decide whether an exit is a crash.
+// groups returns the sets of dimensions whose values must all meet: each pair.
 // The groups with the most values come first, because they set the number of runs.
 func groups() [][]int {
 	dimensions := new(combination).dimensions()
 	var all [][]int
-	var crashes []int
-	for i, d := range dimensions {
+	for i := range dimensions {
 		for j := range i {
 			all = append(all, []int{j, i})
 		}
-		if oneOf(d.name, "reaction", "language", "restart") {
-			crashes = append(crashes, i)
-		}
 	}
-	all = append(all, crashes)
 	slices.SortStableFunc(all, func(a, b []int) int { return cmp.Compare(len(parts(b)), len(parts(a))) })
 	return all
 }
@@ -62,6 +57,11 @@ func partsOf(c combination, groups [][]int) []combination {
 
 // complete fills the empty fields of a part at random. It returns the first n valid results, or fewer if they are too rare.
 func complete(part combination, n int, random *rand.Rand) []combination {
+	part, fits := part.styled()
+	if !fits {
+		return nil
+	}
+	part.style = cmp.Or(part.style, "plain")
 	var fields []*string
 	var values [][]string
 	for _, d := range part.dimensions() {
@@ -122,6 +122,11 @@ func cover(seed uint64) []combination {
 
 // hasValidCompletion tries all values for the empty fields of a part.
 func hasValidCompletion(part combination) bool {
+	part, fits := part.styled()
+	if !fits {
+		return false
+	}
+	part.style = cmp.Or(part.style, "plain") // it goes with everything
 	dimensions := part.dimensions()
 	empty := slices.DeleteFunc(dimensions[:], func(d dimension) bool { return *d.field != "" })
 	var try func(rest []dimension) bool

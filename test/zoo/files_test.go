@@ -19,7 +19,7 @@ func serviceCommand(c combination, program string) []string {
 	} else if oneOf(c.kind, "job", "loop") {
 		does = "end"
 	}
-	command := []string{program, "service", "-does", does, "-reaction", c.reaction, "-language", c.language}
+	command := []string{program, "service", "-does", does, "-style", c.style, "-reaction", c.reaction, "-language", c.language}
 	switch c.start {
 	case "slow":
 		return append(command, "-warm-up", "2s")
@@ -91,6 +91,8 @@ func testCommands(c combination) map[string]string {
 	case !c.hasLoad():
 	case c.serves():
 		commands["parallel_driver_order"] = "drive server"
+	case c.style == "long-jobs":
+		commands["parallel_driver_order"] = "drive few"
 	case c.polls():
 		commands["parallel_driver_order"] = "drive open"
 	default:
@@ -114,6 +116,9 @@ func scenario(c combination) string {
 	var steps []string
 	if c.hasLoad() {
 		steps = append(steps, "await: {ops: 2}")
+	}
+	if c.style == "pushed" { // only its jobs show that it works
+		steps = append(steps, "await: {ops: 6}")
 	}
 	begin, end := faultSteps(c)
 	steps = append(steps, begin)

@@ -19,10 +19,10 @@ func failOrUnknown(why string) verdicts { return verdicts{[]string{"fail", "unkn
 func oracle(c combination) verdicts {
 	does := behaviour(c)
 	// A second worker takes over the work of a first one that hangs. Each replica of a server must answer.
-	stuck := oneOf(does, "hangs", "refuses") && (c.serves() || !c.sparesReplica())
+	stuck := does == "hangs" && (c.serves() || !c.sparesReplica())
 	leavesOrdersOpen := stuck && c.polls() && c.hasLoad()
 	switch {
-	case oneOf(does, "asserts", "derefs-nil"):
+	case does == "asserts":
 		return fail("a failed assertion or a runtime error is a crash under every restart policy")
 	case oneOf(does, "exits-1", "panics", "crash-loops") && c.restart == "no":
 		return fail("the service exits, and has no restart policy")

@@ -9,7 +9,7 @@ import (
 )
 
 // drive sends a few orders by a route: to each "server", as "open" orders to the database, or as orders that are "charged" already.
-// A request may fail during a fault.
+// By the route "few", the open orders are always the same three. A request may fail during a fault.
 func drive(route string) {
 	urls := []string{databaseURL + "/orders/%s"}
 	switch route {
@@ -25,6 +25,9 @@ func drive(route string) {
 	for i := 0; time.Since(began) < time.Second; i++ {
 		for j, url := range urls {
 			id := fmt.Sprintf("order-%s-%d-%d", os.Getenv("WHITEWATER_SEED"), i, j)
+			if route == "few" {
+				id = fmt.Sprint("order-", 1+i%3)
+			}
 			_, err := call("PUT", fmt.Sprintf(url, id))
 			if err != nil {
 				fmt.Println(err)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 )
 
 // database is sound: it syncs each change before it replies, and exits if that fails. Every write is safe to repeat.
@@ -47,13 +48,31 @@ func runDatabase(folder string) error {
 		db.commit("lock", r.PathValue("name"), r.FormValue("owner"))
 		return db.locks[r.PathValue("name")]
 	})
-	handle("GET /open", func(*http.Request) string { return db.ordersWith(func(charges int) bool { return charges == 0 }) })
+	mux.HandleFunc("GET /open", db.serveOpen)
 	handle("GET /doubled", func(*http.Request) string { return db.ordersWith(func(charges int) bool { return charges > 1 }) })
 	handle("DELETE /orders", func(*http.Request) string {
 		db.commit("clear", "-", "-")
 		return "removed"
 	})
 	return http.ListenAndServe(databasePort, mux)
+}
+
+// serveOpen lists the orders without a charge. With the parameter "wait", it waits until there are some. No "group" exists.
+func (db *database) serveOpen(w http.ResponseWriter, r *http.Request) {
+	if r.FormValue("group") != "" {
+		http.NotFound(w, r)
+		return
+	}
+	for r.Context().Err() == nil {
+		db.mu.Lock()
+		open := db.ordersWith(func(charges int) bool { return charges == 0 })
+		db.mu.Unlock()
+		if open != "" || r.FormValue("wait") == "" {
+			fmt.Fprintln(w, open)
+			return
+		}
+		time.Sleep(pace / 5)
+	}
 }
 
 // open replays the journal, and makes it durable. No fault of the zoo tears a line.

@@ -66,6 +66,9 @@ func call(method, url string) (string, error) {
 		return "", err
 	}
 	client := http.Client{Timeout: requestLimit, Transport: &http.Transport{DisableKeepAlives: true}}
+	if request.URL.Query().Has("wait") {
+		client.Timeout = 0
+	}
 	reply, err := client.Do(request)
 	if err != nil {
 		return "", err

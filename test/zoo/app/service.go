@@ -20,12 +20,16 @@ const (
 	lateReconnect = 5 * time.Second
 	// crashLoopLife is how long a later start works under the reaction "crash-loops".
 	crashLoopLife = 1500 * time.Millisecond
+	// longJob is the time for one order in the style "long-jobs", and mostJobs the number of orders after which a worker "recycles" itself.
+	longJob, mostJobs = 12 * time.Second, 6
 )
 
 // service is the part under test.
 type service struct {
+	style    string
 	reaction string
 	language string
+	jobs     int    // only the goroutine that polls uses it
 	owner    string // identifies this process
 
 	mu          sync.Mutex
@@ -39,6 +43,7 @@ func runService(args []string) error {
 	flags := flag.NewFlagSet("service", flag.ExitOnError)
 	does := flags.String("does", "poll", "serve, poll, or end after one round")
 	warmUp := flags.Duration("warm-up", 0, "how long the start takes")
+	flags.StringVar(&s.style, "style", "plain", "a variant of its work or of its reaction")
 	flags.StringVar(&s.reaction, "reaction", "reconnects", "what it does when it loses its database")
 	flags.StringVar(&s.language, "language", "go", "the style of its errors: go, python, node or java")
 	err := flags.Parse(args)
@@ -56,6 +61,9 @@ func runService(args []string) error {
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
 		return http.ListenAndServe(serverPort, mux)
 	case "poll":
+		if s.style == "beats" {
+			go repeat("/doubled")
+		}
 		for {
 			untilDone(s.chargeOpenOrders)
 			time.Sleep(pace)
@@ -65,6 +73,14 @@ func runService(args []string) error {
 		return nil
 	}
 	return fmt.Errorf("a service cannot %q", *does)
+}
+
+// repeat asks the database for a path for ever, whatever it answers.
+func repeat(path string) {
+	for {
+		_, _ = call("GET", databaseURL+path)
+		time.Sleep(pace)
+	}
 }
 
 func untilDone(step func() error) {
@@ -99,14 +115,25 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *service) chargeOpenOrders() error {
-	open, err := s.ask("GET", "/open")
+	path := "/open"
+	if s.style == "pushed" {
+		path += "?wait=yes"
+	}
+	open, err := s.ask("GET", path)
 	if err != nil {
 		return err
 	}
 	for id := range strings.FieldsSeq(open) {
+		if s.style == "long-jobs" {
+			time.Sleep(longJob)
+		}
 		err = s.charge(id)
 		if err != nil {
 			return err
+		}
+		s.jobs++
+		if s.style == "recycles" && s.jobs == mostJobs {
+			os.Exit(0)
 		}
 	}
 	fmt.Println("worked")
@@ -136,7 +163,7 @@ func (s *service) ask(method, path string) (string, error) {
 func (s *service) connected() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	gaveUp := s.lost && s.reaction == "refuses"
+	gaveUp := s.lost && s.style == "refuses"
 	return !gaveUp && !time.Now().Before(s.resumeAt)
 }
 
@@ -166,9 +193,18 @@ func (s *service) react(err error) {
 		os.Exit(0)
 	case "exits-1", "crash-loops":
 		log.Fatal(err)
-	case "panics", "asserts", "derefs-nil":
+	case "panics", "asserts":
+		if s.style == "derefs-nil" {
+			crash(s.language, s.style, err)
+		}
 		crash(s.language, s.reaction, err)
 	case "hangs":
+		if s.style == "refuses" {
+			break
+		}
+		if s.style == "errs" {
+			repeat("/open?group=gone")
+		}
 		time.Sleep(1000 * time.Hour) // with the mutex, so that all other requests hang too
 	case "reconnects-late":
 		if time.Now().After(s.resumeAt) {

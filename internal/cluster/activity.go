@@ -95,6 +95,14 @@ func (a activity) sockets() sockets {
 	return all
 }
 
+// isRunnable reports whether a process runs, or waits for a processor. On a busy host it may get too little of one to look busy.
+func (a activity) isRunnable() bool {
+	return slices.ContainsFunc(a, func(p procfs.Proc) bool {
+		stat, _ := p.Stat()
+		return stat.State == "R"
+	})
+}
+
 // isBusy reports whether a process waits for a disk, or has used more than a tenth of a processor since "used" was last set.
 func (a activity) isBusy(used *time.Duration, since time.Duration) (busy bool) {
 	before := *used

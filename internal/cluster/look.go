@@ -88,7 +88,7 @@ func (r *roster) lifeOf(n *Node) steady.Look {
 func (l *Looker) addActivity(n *Node, look *steady.Look, elapsed time.Duration) {
 	a := activityOf(n.process)
 	used := l.used[n]
-	look.Busy = a.isBusy(&used, elapsed)
+	look.Busy = a.isBusy(&used, elapsed) || a.isRunnable()
 	look.Used = used
 	l.used[n] = used
 

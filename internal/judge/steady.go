@@ -45,8 +45,11 @@ func (r *run) steadyState() (all []check.Finding) {
 	return all
 }
 
-// shortWatch explains the exit of what may be a long job.
+// shortWatch explains the end of what may be a long job.
 func (r *run) shortWatch(f check.Finding) []trouble {
+	if f.Check == plan.FindRecovery && r.steady.Unsure {
+		return because("but that may have been work which ends by itself. The next try watches it for longer")
+	}
 	isUnconfirmed := func(left steady.Departure) bool { return left.Node == f.Node && left.When == f.When && !left.Confirmed }
 	if f.Check != plan.FindExit || !slices.ContainsFunc(r.steady.Left, isUnconfirmed) {
 		return nil

@@ -30,6 +30,7 @@ type steadyState struct {
 	looker  *cluster.Looker // nil until the cluster has started
 
 	faulted       bool
+	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
 	failures      int              // of all supervised processes, when the steady state had come back
 	missing       []string         // see [steady.Record.Missing]
@@ -117,7 +118,11 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 	}
 	r := s.run
 	now, _ := s.look()
-	s.tracker.EndFaults(now)
+	var ended int64
+	for _, f := range r.stage.Ledger.Faults() {
+		ended = max(ended, f.End())
+	}
+	s.tracker.EndFaults(now, min(ended, now))
 	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
 		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
 	}
@@ -138,6 +143,7 @@ func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Durat
 	deadline := record.Monotonic() + int64(limit)
 	s.missing = nil
 	s.lacksRequests = false
+	s.unsure = false
 	for {
 		_, before := s.look()
 		if err := s.awaitHealth(ctx, deadline, within); err != nil {
@@ -145,7 +151,7 @@ func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Durat
 		}
 		var late []steady.Lack
 		err := s.await(ctx, func(now int64) string {
-			late = s.tracker.Missing(now, s.run.o.System.Has(system.Clients))
+			late = s.tracker.Missing(now, s.load())
 			if i := slices.IndexFunc(late, func(l steady.Lack) bool { return !l.IsOverdue(now, deadline) }); i >= 0 {
 				return late[i].Node
 			}
@@ -155,7 +161,9 @@ func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Durat
 			return err
 		}
 		if texts := textsOf(late); len(texts) > 0 {
+			s.tracker.Blame(late)
 			s.missing = texts
+			s.unsure = !slices.ContainsFunc(late, func(l steady.Lack) bool { return !l.Unsure && !l.Slight })
 			s.lacksRequests = !slices.ContainsFunc(late, func(l steady.Lack) bool { return l.Began != 0 })
 			return stage.TimedOut(context.DeadlineExceeded, "the steady state after all faults ended: "+strings.Join(texts, ", and "), within, stage.MustHappen)
 		}
@@ -164,6 +172,16 @@ func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Durat
 			return nil
 		}
 	}
+}
+
+func (s *steadyState) load() steady.Load {
+	switch r := s.run; {
+	case r.o.System.Has(system.Clients):
+		return steady.SelfChecked
+	case r.commands != nil && r.commands.IsDriving():
+		return steady.Running
+	}
+	return steady.Ended
 }
 
 // awaitHealth waits until every service passes its test of readiness.
@@ -206,7 +224,7 @@ func (s *steadyState) confirm(ctx context.Context, recovered bool) {
 		within := r.plan.Expect.Recovery.Or(r.o.System.Patience())
 		r.note(ctx, plan.FindRecovery, s.awaitLasting(ctx, within, within), r.plan.Expect.Recovery)
 	case !recovered && len(s.missing) > 0:
-		s.missing = textsOf(s.tracker.Missing(now, r.o.System.Has(system.Clients)))
+		s.missing = textsOf(s.tracker.Missing(now, s.load()))
 		if len(s.missing) == 0 {
 			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
 		}
@@ -262,6 +280,7 @@ func (s *steadyState) write() error {
 	}
 	seen := s.tracker.Record(cluster.SkippedTime(s.run.stage.Cluster) > 0)
 	seen.Missing = s.missing
+	seen.Unsure = s.unsure
 	if err := s.run.record.folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
 		return fmt.Errorf("record the steady state: %w", err)
 	}

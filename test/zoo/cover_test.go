@@ -87,10 +87,20 @@ func draw(seed uint64, n int) []combination {
 	return complete(combination{}, n, rand.New(rand.NewPCG(seed, 0)))
 }
 
+// cost estimates the processor time of a run. A longest timeout is dearest, because every process is then traced.
+func (c combination) cost() (sum int) {
+	for _, dear := range []bool{c.longestTimeout != "none", c.longestTimeout != "none", c.file == "compose", c.hasReplicas(), c.start != "at-once"} {
+		if dear {
+			sum++
+		}
+	}
+	return sum
+}
+
 // cover returns few combinations that together have every valid part of every group.
-// For each part that is still missing, it takes the random completion that adds the most other parts.
+// For each part that is still missing, it takes the random completion that adds the most other parts, and of those the cheapest.
 func cover(seed uint64) []combination {
-	const candidates = 60
+	const candidates = 150
 	random := rand.New(rand.NewPCG(seed, 0))
 	all := groups()
 	covered := map[combination]bool{}
@@ -104,7 +114,8 @@ func cover(seed uint64) []combination {
 			var bestAdds []combination
 			for _, c := range complete(part, candidates, random) {
 				adds := slices.DeleteFunc(partsOf(c, all), func(p combination) bool { return covered[p] })
-				if len(adds) > len(bestAdds) {
+				isCheaper := len(adds) == len(bestAdds) && c.cost() < best.cost()
+				if len(adds) > len(bestAdds) || isCheaper {
 					best = c
 					bestAdds = adds
 				}

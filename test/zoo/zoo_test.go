@@ -27,7 +27,7 @@ var (
 	onlyFlag     = flag.String("zoo.only", "", "run only this combination, as a failure prints it")
 	drawFlag     = flag.Int("zoo.draw", 0, "run this many random combinations, instead of those that cover all pairs")
 	seedFlag     = flag.Uint64("zoo.seed", 0, "the seed of -zoo.draw; 0: choose one")
-	parallelFlag = flag.Int("zoo.parallel", 8*runtime.GOMAXPROCS(0), "how many combinations run at once; they mostly wait")
+	parallelFlag = flag.Int("zoo.parallel", 6*runtime.GOMAXPROCS(0), "how many combinations run at once; they mostly wait")
 	keepFlag     = flag.String("zoo.keep", "", "keep the files and runs in this folder, given by its absolute path")
 )
 

@@ -10,8 +10,6 @@ const (
 	// calmWatch is how long a process is watched after its start. It exceeds leastHold, so that a job in a loop which is too short to
 	// last after the faults is seen to end before them.
 	calmWatch = leastHold + 500*time.Millisecond
-	// serverWatch is how long a server is given to call another service.
-	serverWatch = time.Second
 	// blockingWatch is how long a first request may block, as a read from an empty queue does.
 	blockingWatch = 6 * time.Second
 	// dormantWatch is how long a process must be dormant until nothing more is expected of it.
@@ -47,10 +45,9 @@ func (t *Tracker) isSettled(n *node, now int64) bool {
 		return true
 	case isKnown:
 		return t.hasShown(n, known, now)
-	case look.Listens && n.firstRequest == 0:
-		return len(t.all()) == 1 || age >= serverWatch
 	case look.Listens:
-		return age >= calmWatch && now >= t.nextPollDue(n)
+		until := max(n.life.readyAt, n.life.firstRequest) + int64(calmWatch)
+		return len(t.all()) == 1 || now >= max(until, t.nextPollDue(n))
 	case n.life.dormantSince != 0:
 		return time.Duration(now-n.life.dormantSince) >= dormantWatch
 	}
@@ -65,7 +62,7 @@ func (t *Tracker) watchUntil(n *node) int64 {
 		until = max(until, n.life.firstRequest+int64(calmWatch), t.nextPollDue(n))
 	} else {
 		active := min(n.life.activeUntil, n.life.firstLook+int64(longestStart))
-		until = max(until, began+int64(calmWatch), active+int64(serverWatch), began+int64(n.life.start+calmWatch))
+		until = max(until, began+int64(calmWatch), active+int64(lull), began+int64(n.life.start+calmWatch))
 	}
 	if n.life.firstRequest == 0 && n.last.Connected {
 		until = max(until, began+int64(n.life.start+blockingWatch))
@@ -185,6 +182,7 @@ func (t *Tracker) BeginFaults(now int64) {
 		t.learned[n.Service] = s
 	}
 	t.dropStoppedPolls(now)
+	t.dropRareOutputs(now)
 }
 
 // noteLateRequest notices a worker whose first request needs longer than it was watched before the first fault.

@@ -147,9 +147,9 @@ func (t *Tracker) pollsOf(service string, now int64) (polls []Poll) {
 // pollWatch follows one poll of a service. Any replica may make it, to any service.
 type pollWatch struct {
 	Poll
-	last  int64
-	calm  series
-	after series
+	last, beforeLast int64
+	calm             series
+	after            series
 }
 
 func (t *Tracker) watchPolls(service string) {
@@ -170,7 +170,10 @@ func (t *Tracker) notePoll(n *node, r Request) bool {
 		if !w.matches(r) {
 			continue
 		}
-		w.last = r.Ended
+		if time.Duration(r.Ended-w.last) >= slot {
+			w.beforeLast = w.last
+			w.last = r.Ended
+		}
 		switch t.phase {
 		case loaded:
 			w.calm.add(r.Ended)
@@ -192,6 +195,26 @@ func (t *Tracker) notePoll(n *node, r Request) bool {
 	return false
 }
 
+// creditPollsSince counts the polls that have come back between the end of the last fault and the end of the timeline.
+func (t *Tracker) creditPollsSince(ended int64) {
+	for _, all := range t.polls {
+		for _, w := range all {
+			if w.beforeLast > ended {
+				w.after.add(w.beforeLast)
+				w.after.add(w.last)
+			}
+		}
+	}
+}
+
+// mayHaveFinished reports whether a poll has stopped without a sign of trouble, at an age that no run has seen it outlive.
+func (t *Tracker) mayHaveFinished(n *node, w *pollWatch) bool {
+	hadTrouble := func(other *node) bool { return other.lastTrouble > w.last || other.last.Began > w.last }
+	known := t.known[n.Service]
+	isConfirmed := known.LateEnd > 0 && known.outlives(t.learned[n.Service].Watched)
+	return !isConfirmed && !t.anyReplica(n, hadTrouble)
+}
+
 // dropStoppedPolls forgets those that have not lasted until the first fault. After a fault in the first start, that proves nothing.
 func (t *Tracker) dropStoppedPolls(now int64) {
 	for service, all := range t.polls {
@@ -201,8 +224,15 @@ func (t *Tracker) dropStoppedPolls(now int64) {
 	}
 }
 
+// hasFallenSilent reports whether a replica has made no request since the faults, while another has made many.
+func (t *Tracker) hasFallenSilent(n *node) bool {
+	makesMany := func(other *node) bool { return other.after.made.slots > 2*regularSlots }
+	return len(t.polls[n.Service]) > 0 && n.calm.made.slots > 0 && n.after.made.slots == 0 && n.last.Runs && t.anyReplica(n, makesMany)
+}
+
 // doesNotPoll names the first poll that no replica has made twice, because one request may be only that of a start.
 func (t *Tracker) doesNotPoll(n *node, now int64) Lack {
+	n.stoppedAt = 0
 	isCalled := t.anyReplica(n, func(other *node) bool { return other.called })
 	if n.last.Down || (isCalled && t.hasStandbyTakenOver(n)) {
 		return Lack{}
@@ -214,7 +244,11 @@ func (t *Tracker) doesNotPoll(n *node, now int64) Lack {
 		mayBeReplication := isCalled && w.Name == anyRequest // it changes its direction in a failover
 		if w.after.slots < 2 && !mayBeReplication {
 			text := fmt.Sprintf("%s to poll %s, as it did before", n.Service, w.Poll)
-			return Lack{Text: text, Grace: 2 * max(w.Every, w.calm.longestGap), Slight: t.anyReplica(n, isBusy)}
+			lack := Lack{Text: text, Grace: 2 * max(w.Every, w.calm.longestGap), Slight: t.anyReplica(n, isBusy), Unsure: t.mayHaveFinished(n, w)}
+			if lack.Unsure {
+				n.stoppedAt = time.Duration(w.last - n.last.Began)
+			}
+			return lack
 		}
 	}
 	return Lack{}

@@ -83,13 +83,14 @@ func (t *Tracker) noteLoad(one signature, r Request) {
 	}
 }
 
-// EndFaults says that all faults have ended.
-func (t *Tracker) EndFaults(now int64) {
+// EndFaults says that all faults have ended, the last one at "ended".
+func (t *Tracker) EndFaults(now, ended int64) {
 	t.BeginFaults(now)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.phase = healed
 	t.healedAt = now
+	t.creditPollsSince(max(ended, t.firstFault))
 	for _, n := range t.nodes {
 		n.cleanAtHeal = n.last.CleanExits
 	}
@@ -103,6 +104,8 @@ type Lack struct {
 	Began int64
 	// Grace is how much longer than the recovery it may take, because it happens only so often.
 	Grace time.Duration
+	// Unsure means that it may have been work that ends by itself. A run that watches it for longer can tell.
+	Unsure bool
 	// Slight means that too few requests have been seen to blame the system.
 	Slight bool
 }
@@ -115,14 +118,33 @@ func (l Lack) IsOverdue(now, deadline int64) bool {
 	return now > deadline+int64(l.Grace)
 }
 
-// Missing returns what has not come back since EndFaults. "ownLoad" says that the load has checks of its own, so that only processes count.
-func (t *Tracker) Missing(now int64, ownLoad bool) (lacks []Lack) {
+// Load says what the load does while the tracker waits.
+type Load int
+
+// The states of the load.
+const (
+	Ended       Load = iota
+	Running          // test commands still make requests
+	SelfChecked      // it has checks of its own, so only processes count
+)
+
+// Blame says that the time for some lacks has run out. From then on, only requests that succeed end them, and silence does not.
+func (t *Tracker) Blame(lacks []Lack) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, lack := range lacks {
+		t.nodes[lack.Node].blamed = t.nodes[lack.Node].blamed || !lack.Slight
+	}
+}
+
+// Missing returns what has not come back since EndFaults.
+func (t *Tracker) Missing(now int64, kind Load) (lacks []Lack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, n := range t.all() {
 		lack := t.doesNotLast(n, now)
-		if !ownLoad {
-			lack = cmp.Or(lack, t.doesNotServe(n, now), t.doesNotPoll(n, now), t.doesNotWork(n, now))
+		if kind != SelfChecked {
+			lack = cmp.Or(lack, t.doesNotServe(n, now, kind), t.doesNotPoll(n, now), t.doesNotLoop(n), t.doesNotWork(n, now))
 		}
 		if lack.Text != "" {
 			lack.Node = n.last.Node
@@ -150,21 +172,24 @@ func (t *Tracker) doesNotLast(n *node, now int64) Lack {
 }
 
 // doesNotServe demands nothing of a service that also refuses without faults, or whose work a standby has taken over.
-func (t *Tracker) doesNotServe(n *node, now int64) Lack {
-	refusesAnyway := func(other *node) bool { return other.Service == n.Service && other.calm.refused > 0 }
+func (t *Tracker) doesNotServe(n *node, now int64, kind Load) Lack {
 	a := n.after
-	isQuiet := time.Duration(now-max(a.lastCall, t.healedAt)) > t.longestRefusal+lull*time.Duration(min(1+a.refused, inARow))
-	loadHasEnded := t.work.current != nil // then silence is no recovery
+	refusesAnyway := t.anyReplica(n, func(other *node) bool { return other.calm.refused > 0 })
+	longestSilence := lull
+	if kind == Running { // a request to a server that hangs shows only when its caller gives up
+		longestSilence = inARow*lull + t.longestRefusal
+	}
+	isUncalled := time.Duration(now-max(a.lastCall, t.healedAt)) > longestSilence
+	isRarelyCalled := a.refused == 0 && a.served >= 2 && time.Duration(now-t.healedAt) > leastHold
 	switch {
-	case n.calm.served+a.refused == 0, a.recovered, n.last.Down, n.last.Completed != 0:
+	case n.calm.served+a.refused == 0, a.recovered, n.last.Down, refusesAnyway, isRarelyCalled:
 		return Lack{}
-	case isQuiet && !(loadHasEnded && a.refused >= inARow):
-		return Lack{}
-	case slices.ContainsFunc(t.all(), refusesAnyway), a.refused > 0 && t.hasStandbyTakenOver(n):
+	case isUncalled && !n.blamed, a.refused > 0 && t.hasStandbyTakenOver(n):
 		return Lack{}
 	}
 	text := fmt.Sprintf("%s to serve %d requests in a row; it has refused %d of %d, last `%s`", n.last.Node, inARow, a.refused, a.refused+a.served, a.refusal.Name)
-	return Lack{Text: text, Slight: a.refused < inARow || a.streak >= inARow-2 || !t.hasCalmLoad()}
+	persists := a.refused >= inARow || (a.refused >= 2 && a.served == 0)
+	return Lack{Text: text, Slight: !persists || a.streak >= inARow-2 || !t.hasCalmLoad()}
 }
 
 func (t *Tracker) hasCalmLoad() bool {
@@ -183,34 +208,16 @@ func (t *Tracker) anyReplica(n *node, holds func(*node) bool) bool {
 	return slices.ContainsFunc(t.all(), func(other *node) bool { return other.Service == n.Service && holds(other) })
 }
 
-// doesNotWork is about a service that nobody calls, and that has made requests for each round of its loop, or for the writes of the load.
-func (t *Tracker) doesNotWork(n *node, now int64) Lack {
-	const leastJobs, leastWrites = 3, 10
+// doesNotLoop is about a job in a loop that makes requests in each round.
+func (t *Tracker) doesNotLoop(n *node) Lack {
 	s := t.learned[n.Service]
-	isFine := func(other *node) bool {
-		if s.Habit == Repeats {
-			return other.called || other.last.CleanExits > other.cleanAtHeal || other.after.made.slots >= 2
-		}
-		return other.called || other.after.made.slots > 0
+	goesOn := func(other *node) bool {
+		return other.called || other.last.CleanExits > other.cleanAtHeal || other.after.made.slots >= 2
 	}
-	wasStandby := func(other *node) bool {
-		return !other.called && other.calm.jobs.slots == 0 && other.after.jobs.slots >= leastJobs
-	}
-	if n.last.Down || t.anyReplica(n, isFine) || slices.ContainsFunc(t.all(), wasStandby) {
+	if s.Habit != Repeats || len(s.Calls) == 0 || n.last.Down || t.anyReplica(n, goesOn) {
 		return Lack{}
 	}
-	isAtWork := t.anyReplica(n, t.isAtWork)
-	if s.Habit == Repeats && len(s.Calls) > 0 {
-		return Lack{Text: n.last.Node + " to end or to make requests again", Grace: 2 * s.Start, Slight: isAtWork}
-	}
-	writes := t.load.writesAfter - n.life.writesBefore
-	enough := writes >= max(leastWrites, t.load.calmWrites)
-	stillWrites := time.Duration(now-t.load.lastWriteAfterEnd) <= lull
-	if s.Habit != Stays || n.calm.made.slots < leastJobs || !(enough || stillWrites) {
-		return Lack{}
-	}
-	text := fmt.Sprintf("%s to make a request again, as it did under load; the load has made %d writes meanwhile", n.last.Node, writes)
-	return Lack{Text: text, Grace: 2 * n.calm.made.longestGap, Slight: !enough || isAtWork}
+	return Lack{Text: n.last.Node + " to end or to make requests again", Grace: 2 * s.Start, Slight: t.anyReplica(n, t.isAtWork)}
 }
 
 // isAtWork reports whether a silent process may have a long job: its last request was no idle one, and it computes or sleeps. Runtimes

@@ -30,7 +30,7 @@ type Service struct {
 	Setup    time.Duration `json:"setup,omitempty"`    // its age at its last request without load that was no poll
 	Polls    []Poll        `json:"polls,omitempty"`
 
-	// These are ages at which it has done something for the first time, but after a fault. The next run watches it for longer.
+	// These are ages at which it has made its first request, or has ended or stopped polling, but after a fault. The next run watches it for longer.
 	LateRequest time.Duration `json:"late_request,omitempty"`
 	LateEnd     time.Duration `json:"late_end,omitempty"`
 }
@@ -111,6 +111,10 @@ type Record struct {
 	Early []string `json:"early,omitempty"`
 	// Missing says what had not come back when the last checks ended.
 	Missing []string `json:"missing,omitempty"`
+	// Unsure means that all which was missing may have been work that ends by itself.
+	Unsure bool `json:"unsure,omitempty"`
+	// Silent has the replicas that have made no request since the faults, while others of their service have.
+	Silent []string `json:"silent,omitempty"`
 	// Left has the nodes that had stayed, and exited with code 0 after a fault.
 	Left []Departure `json:"left,omitempty"`
 }

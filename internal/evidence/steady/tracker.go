@@ -35,7 +35,8 @@ type Tracker struct {
 	idleRequests signatures
 	series       map[signature]*idleSeries // of the idle phase
 	load         load
-	polls        map[string][]*pollWatch // by service
+	outputs      map[string]map[string]*output // by the services that write and are written to
+	polls        map[string][]*pollWatch       // by service
 	work         work
 }
 
@@ -49,12 +50,15 @@ type node struct {
 	lastAnswered int64
 	lastRequest  signature
 	lastJob      int64 // its last request that was served, and that it does not make without load
+	lastTrouble  int64 // when a request of its own last failed
+	blamed       bool  // see Tracker.Blame
 	called       bool  // by another node, or by the load
 	calm         traffic
 	after        traffic // since the faults have ended
 	cleanAtHeal  int
 	cleanLife    time.Duration // of the first process that exited with code 0
 	hold         time.Duration // how long its process must last, if that is more than usual
+	stoppedAt    time.Duration // its age at the last of some polls that may have ended by themselves
 	lateRequest  time.Duration
 }
 
@@ -76,9 +80,11 @@ func NewTracker(roles map[string]Role, known State) *Tracker {
 	t := &Tracker{
 		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
 		idleRequests: signatures{}, series: map[signature]*idleSeries{}, load: load{writes: signatures{}}, polls: map[string][]*pollWatch{},
+		outputs: map[string]map[string]*output{},
 	}
 	for name, role := range roles {
 		t.nodes[name] = &node{Role: role}
+		t.outputs[role.Service] = map[string]*output{}
 	}
 	return t
 }
@@ -190,6 +196,9 @@ func (t *Tracker) Note(r Request) {
 
 func (t *Tracker) noteCaller(n *node, one signature, r Request) {
 	n.lastRequest = one
+	if r.Answer == Refused || (r.Answer == Error && !t.idleRequests[one]) {
+		n.lastTrouble = r.Ended
+	}
 	if r.Answer == Refused {
 		return
 	}
@@ -201,6 +210,9 @@ func (t *Tracker) noteCaller(n *node, one signature, r Request) {
 		return
 	}
 	isPoll := t.notePoll(n, r)
+	if r.Answer == Served {
+		t.noteOutput(one, r, isPoll && t.idleRequests[one])
+	}
 	isJob := r.Answer == Served && !t.idleRequests[one]
 	if isJob {
 		n.lastJob = r.Ended
@@ -232,6 +244,12 @@ func (t *Tracker) Record(skipped bool) Record {
 		s, learned := record.Services[n.Service]
 		if !learned {
 			continue
+		}
+		if n.blamed && n.stoppedAt > 0 {
+			s.LateEnd = n.stoppedAt
+		}
+		if t.hasFallenSilent(n) {
+			record.Silent = append(record.Silent, n.last.Node)
 		}
 		if n.last.Listens {
 			s.Loopback = ""

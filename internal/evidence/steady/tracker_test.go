@@ -88,7 +88,7 @@ func simulate(role Role, known State, app behaviour) (o outcome) {
 			m.healed = m.age + faultTime
 			m.phase = disturbed
 		case m.phase == disturbed && m.age >= m.healed:
-			t.EndFaults(now)
+			t.EndFaults(now, now)
 			m.phase = healed
 		case m.phase == healed:
 			if missing, decided := decide(t, now, origin(m.healed+recoveryTime)); decided {
@@ -100,13 +100,19 @@ func simulate(role Role, known State, app behaviour) (o outcome) {
 	}
 }
 
+const unsure = " (unsure)"
+
 func decide(t *Tracker, now, deadline int64) (missing string, decided bool) {
-	for _, lack := range t.Missing(now, false) {
+	for _, lack := range t.Missing(now, Running) {
 		if !lack.IsOverdue(now, deadline) {
 			return "", false
 		}
 		if !lack.Slight {
 			missing += lack.Text
+			t.Blame([]Lack{lack})
+		}
+		if lack.Unsure && !lack.Slight {
+			missing += unsure
 		}
 	}
 	return missing, true
@@ -115,7 +121,7 @@ func decide(t *Tracker, now, deadline int64) (missing string, decided bool) {
 func TestTracker(t *testing.T) {
 	job := Role{EndWithin: 10 * second, MustStay: true}
 	write := Request{From: "clients", To: "db", Name: "PUSH", Writes: true}
-	work := Request{From: "app", To: "db", Name: "SET"}
+	work := Request{From: "app", To: "db", Name: "SET", Writes: true}
 	call := func(answer Answer) []Request {
 		return []Request{{From: "clients", To: "app", Name: "GET /", Answer: answer}}
 	}
@@ -194,7 +200,7 @@ func TestTracker(t *testing.T) {
 				}
 				return look, call(Served)
 			},
-			watched: serverWatch, says: "serves", missing: "app to serve",
+			watched: calmWatch, says: "serves", missing: "app to serve",
 		},
 		"a poller with a long job": {
 			app: func(m moment) (Look, []Request) {
@@ -238,13 +244,13 @@ func TestTracker(t *testing.T) {
 				look.Dormant = true
 				return look, nil
 			},
-			watched: serverWatch, says: "stays, calls nobody",
+			watched: calmWatch, says: "stays, calls nobody",
 		},
 		"a job in a loop": {
 			app: func(m moment) (Look, []Request) {
 				return looping(moment{age: m.age, phase: healed}, 2*second, true), nil
 			},
-			watched: 2*second - tick, says: "ends after 1.9s, again and again",
+			watched: calmWatch, says: "ends after 1.9s, again and again",
 		},
 		"a job in a loop that hangs": {
 			app: func(m moment) (Look, []Request) {
@@ -253,7 +259,7 @@ func TestTracker(t *testing.T) {
 				}
 				return Look{Began: origin(2 * second), Runs: true, CleanExits: 1}, nil
 			},
-			watched: 2*second - tick, says: "again and again", missing: "app to end or to make requests again",
+			watched: calmWatch, says: "again and again", missing: "app to end or to make requests again",
 		},
 		"a worker that exits with 0 after every start": {
 			app:     func(m moment) (Look, []Request) { return looping(m, 2*second, true), nil },
@@ -265,7 +271,7 @@ func TestTracker(t *testing.T) {
 				look.Listens = true
 				return look, nil
 			},
-			watched: serverWatch, says: "stays, serves", missing: "app to keep running",
+			watched: calmWatch, says: "stays, serves", missing: "app to keep running",
 		},
 		"a server that refuses for 5 s": {
 			app: func(m moment) (Look, []Request) {
@@ -274,7 +280,7 @@ func TestTracker(t *testing.T) {
 				}
 				return serving(), call(Served)
 			},
-			watched: serverWatch, says: "serves",
+			watched: calmWatch, says: "serves",
 		},
 		"a server that refuses every other request": {
 			app: func(m moment) (Look, []Request) {
@@ -283,7 +289,7 @@ func TestTracker(t *testing.T) {
 				}
 				return serving(), call(Served)
 			},
-			watched: serverWatch, says: "serves", missing: "app to serve 5 requests in a row",
+			watched: calmWatch, says: "serves", missing: "app to serve 5 requests in a row",
 		},
 		"a server that has always done so": {
 			app: func(m moment) (Look, []Request) {
@@ -292,7 +298,7 @@ func TestTracker(t *testing.T) {
 				}
 				return serving(), call(Served)
 			},
-			watched: serverWatch, says: "serves",
+			watched: calmWatch, says: "serves",
 		},
 		"a consumer that is deaf": {
 			app: func(m moment) (Look, []Request) {
@@ -306,7 +312,31 @@ func TestTracker(t *testing.T) {
 				look.Sleep = 8 * second // a timer of its runtime
 				return look, []Request{write}
 			},
-			watched: calmWatch, says: "calls db", missing: "app to make a request again",
+			watched: calmWatch, says: "calls db", missing: "app to write to db again",
+		},
+		"a relay that polls, but delivers no more": {
+			app: func(m moment) (Look, []Request) {
+				switch m.phase {
+				case idle:
+					return running(), poll(true)
+				case loaded:
+					return running(), append(poll(true), write, work)
+				}
+				return running(), append(poll(true), write)
+			},
+			watched: calmWatch, says: "polls db", missing: "app to write to db again",
+		},
+		"a server that hangs until its callers give up": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase < disturbed {
+					return serving(), call(Served)
+				}
+				if m.phase == healed && (m.age-m.healed)%(4*second) == 3*second {
+					return serving(), call(Refused)
+				}
+				return serving(), nil
+			},
+			watched: calmWatch, says: "serves", missing: "app to serve",
 		},
 		"a consumer whose load has ended": {
 			app: func(m moment) (Look, []Request) {
@@ -323,7 +353,7 @@ func TestTracker(t *testing.T) {
 			t.Errorf("%s: it was watched for %v, want %v", name, first.watched, c.watched)
 		}
 		second := simulate(c.role, first.record.Services, c.app)
-		if second.watched > first.watched {
+		if second.watched > first.watched && !strings.HasSuffix(first.missing, unsure) {
 			t.Errorf("%s: the second run watched it for %v", name, second.watched)
 		}
 		for _, got := range []outcome{first, second} {
@@ -364,6 +394,23 @@ func TestTracker_ASecondRunTellsALongJobFromAWorkerThatGivesUp(t *testing.T) {
 		later := simulate(role, State{}.With(first.Services), c.app).record
 		if gives := len(later.Left) > 0; gives != c.gives || (gives && !later.Left[0].Confirmed) {
 			t.Errorf("%s: the second run has %+v", name, later.Left)
+		}
+	}
+}
+
+func TestTracker_ASecondRunTellsABackfillFromAPollThatHangs(t *testing.T) {
+	for name, c := range map[string]struct {
+		polls func(moment) bool
+		hangs bool
+	}{
+		"backfill": {func(m moment) bool { return m.age < 6*second }, false},
+		"poll":     {func(m moment) bool { return m.phase < disturbed }, true},
+	} {
+		app := func(m moment) (Look, []Request) { return running(), poll(c.polls(m)) }
+		first := simulate(Role{}, nil, app)
+		later := simulate(Role{}, State{}.With(first.record.Services), app)
+		if !strings.HasSuffix(first.missing, unsure) || strings.HasSuffix(later.missing, unsure) || (later.missing != "") != c.hangs {
+			t.Errorf("%s: first %q is missing, and then %q", name, first.missing, later.missing)
 		}
 	}
 }

@@ -69,19 +69,19 @@ func (c *Composer) AwaitRecovery(ctx context.Context) {
 
 func (c *Composer) awaitService(ctx context.Context) (err error) {
 	before := c.meter.answers().Heard()
-	for err == nil && c.meter.answers().Heard() == before && c.meter.isRefused() && c.isDriving() {
+	for err == nil && c.meter.answers().Heard() == before && c.meter.isRefused() && c.IsDriving() {
 		err = sleep.For(ctx, servedPoll)
 	}
 	return err
 }
 
-// isDriving reports whether a driver runs, or will.
-func (c *Composer) isDriving() bool {
+// IsDriving reports whether a driver runs, or will.
+func (c *Composer) IsDriving() bool {
 	c.gate.mu.Lock()
 	defer c.gate.mu.Unlock()
 	repeats := c.o.Suite != ""
 	for _, d := range ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver) {
 		repeats = repeats || !c.isRetired(d)
 	}
-	return c.gate.drivers > 0 || repeats && !c.gate.paused
+	return c.gate.drivers > 0 || repeats && !c.gate.paused && !c.gate.closed
 }

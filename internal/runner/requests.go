@@ -36,8 +36,8 @@ func (r *run) recordRequests(l *lan.LAN) {
 	if r.record == nil {
 		return
 	}
-	r.steady.follow(&r.requests)
 	watcher, ended := watch.New(r.requests.add), make(chan struct{})
+	r.steady.follow(&r.requests, watcher)
 	var writing sync.WaitGroup
 	writing.Go(func() {
 		if err := r.requests.write(r.record.folder, ended); err != nil {

@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/steady"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/watch"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -23,10 +24,14 @@ import (
 // lookPause is the time between two looks at the nodes.
 const lookPause = 200 * time.Millisecond
 
+// halfCloseTime is how long a caller that has closed its side of a connection may still be waiting for the reply.
+const halfCloseTime = time.Second
+
 // steadyState lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
 type steadyState struct {
 	run     *run
 	tracker *steady.Tracker
+	watcher *watch.Watcher  // nil without machines
 	looker  *cluster.Looker // nil until the cluster has started
 
 	faulted       bool
@@ -45,20 +50,29 @@ func newSteadyState(r *run) *steadyState {
 }
 
 // follow shows the requests to the tracker.
-func (s *steadyState) follow(requests *requestLog) {
+func (s *steadyState) follow(requests *requestLog, watcher *watch.Watcher) {
 	if s == nil {
 		return
 	}
+	s.watcher = watcher
 	var reader testcmd.Reader
-	requests.follow(func(r request.Record) {
-		if one, counts := reader.Read(r); counts {
-			s.tracker.Note(one)
-		}
-	})
+	requests.follow(func(r request.Record) { s.note(&reader, r) })
+}
+
+func (s *steadyState) note(reader *testcmd.Reader, r request.Record) {
+	if one, counts := reader.Read(r); counts {
+		s.tracker.Note(one)
+	}
 }
 
 // look shows the nodes to the tracker. It returns the time, and how often supervised processes have failed so far.
 func (s *steadyState) look() (now int64, failures int) {
+	if s.watcher != nil {
+		var reader testcmd.Reader
+		for _, r := range s.watcher.GivenUp(halfCloseTime) {
+			s.note(&reader, r)
+		}
+	}
 	looks := s.looker.Look()
 	now = record.Monotonic()
 	s.tracker.See(now, looks)
@@ -129,9 +143,9 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 	err := s.awaitLasting(ctx, within, within)
 	for s.lacksRequests && r.timeouts.Pending() && ctx.Err() == nil { // a connection or a lock may have to time out first
 		r.timeouts.Step(ctx)
-		if r.timeouts.Pending() {
-			err = s.awaitLasting(ctx, lookPause, within)
-		} else {
+		err = s.awaitLasting(ctx, lookPause, within)
+		isLastChance := !s.lacksRequests || !r.timeouts.Pending() // a process has exited in the step, or no step is left
+		if err != nil && isLastChance {
 			err = s.awaitLasting(ctx, within, within)
 		}
 	}

@@ -115,6 +115,8 @@ func (c combination) nonsense() string {
 		return "the style needs other values"
 	}
 	switch {
+	case oneOf(c.style, "beats", "pushed") && !oneOf(c.reaction, "reconnects", "hangs"), c.style == "errs" && c.reaction != "hangs":
+		return "this style can only hide that a worker hangs, or make a sound one look so"
 	case c.kind == "loop" && c.restart != "always", c.kind == "job" && c.restart == "always":
 		return "a job is a loop exactly if it always restarts"
 	case c.kind == "loop" && c.reaction == "crash-loops":
@@ -163,8 +165,7 @@ func showing(style string) combination {
 		c.reaction = "hangs"
 		c.restart = "no"
 		c.check = "instant"
-	default: // the others can only hide that a worker hangs
-		c.reaction = "hangs"
+	default:
 		c.restart = "no"
 		c.check = "patient"
 		c.recovery = "10s"

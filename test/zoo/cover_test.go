@@ -84,7 +84,17 @@ func complete(part combination, n int, random *rand.Rand) []combination {
 
 // draw returns n random combinations.
 func draw(seed uint64, n int) []combination {
-	return complete(combination{}, n, rand.New(rand.NewPCG(seed, 0)))
+	random := rand.New(rand.NewPCG(seed, 0))
+	styles := strings.Fields(new(combination).dimensions()[1].values)
+	var drawn []combination
+	for len(drawn) < n {
+		var part combination
+		if random.IntN(5) == 0 { // the other styles have few combinations
+			part.style = styles[random.IntN(len(styles))]
+		}
+		drawn = append(drawn, complete(part, 1, random)...)
+	}
+	return drawn
 }
 
 // cost estimates the processor time of a run. A longest timeout is dearest, because every process is then traced.

@@ -127,6 +127,7 @@ func scenario(c combination) string {
 	}
 	hold := "500ms"
 	switch {
+	case c.reacts() && c.fault == "request": // the step ends with the reaction, so a wait for its line would begin too late
 	case c.reacts():
 		for _, node := range hitReplicas(c) {
 			steps = append(steps, awaitLine(node, "lost the database"))

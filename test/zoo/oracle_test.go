@@ -39,7 +39,7 @@ func oracle(c combination) verdicts {
 	case leavesOrdersOpen && c.check == "instant":
 		return fail("the check sees open orders at each try")
 	case leavesOrdersOpen && c.check == "patient":
-		return failOrUnknown("the check is killed on a system that never came back, but nobody has promised a time")
+		return fail("the check is killed on a system that never came back")
 	case leavesOrdersOpen && c.check == "draining":
 		return failOrUnknown("the check sees open orders, and passes later only because it has removed the evidence")
 	case stuck || does == "crash-loops":

@@ -9,9 +9,10 @@ import (
 
 // output is the writes of a worker to one service that the load has caused.
 type output struct {
-	signatures signatures
-	calm       series
-	resumed    bool // since the faults have ended
+	signatures   signatures
+	calm         series
+	resumed      bool // since the faults have ended
+	writesBefore int  // see load.writesAfter; those before a process failed do not count
 }
 
 // noteOutput takes a request that was served.
@@ -19,17 +20,22 @@ func (t *Tracker) noteOutput(one signature, r Request, isIdlePoll bool) {
 	if !r.Writes || isIdlePoll || one.to == "" {
 		return
 	}
-	known := t.outputs[one.from][one.to]
-	switch {
-	case t.phase == loaded && known == nil:
-		known = &output{signatures: signatures{}}
-		t.outputs[one.from][one.to] = known
-		fallthrough
-	case t.phase == loaded:
-		known.signatures.add(one)
-		known.calm.add(r.Ended)
-	case t.phase == healed && known != nil && (known.signatures[one] || !t.idleRequests[one]):
-		known.resumed = true
+	outputs := t.outputs[one.from]
+	switch t.phase {
+	case loaded:
+		if outputs[one.to] == nil {
+			outputs[one.to] = &output{signatures: signatures{}}
+		}
+		outputs[one.to].signatures.add(one)
+		outputs[one.to].calm.add(r.Ended)
+	case healed:
+		for to, o := range outputs {
+			same := one
+			same.to = to
+			isFailover := to != one.to && outputs[one.to] == nil
+			isNewKind := to == one.to && !t.idleRequests[one]
+			o.resumed = o.resumed || isNewKind || (o.signatures[same] && (to == one.to || isFailover))
+		}
 	}
 }
 
@@ -52,16 +58,19 @@ func (t *Tracker) doesNotWork(n *node, now int64) Lack {
 	if n.last.Down || isCalled || t.learned[n.Service].Habit != Stays || slices.ContainsFunc(t.all(), wasStandby) {
 		return Lack{}
 	}
-	writes := t.load.writesAfter - n.life.writesBefore
 	stillWrites := time.Duration(now-t.load.lastWriteAfterEnd) <= lull
 	for _, to := range slices.Sorted(maps.Keys(t.outputs[n.Service])) {
 		o := t.outputs[n.Service][to]
+		writes := t.load.writesAfter - o.writesBefore
 		enough := writes >= leastWrites && writes*o.calm.slots >= expectedJobs*t.load.calmWrites
 		if o.resumed || !(enough || stillWrites) {
 			continue
 		}
+		// One that still polls, and has met no trouble, may only have found nothing new in the writes.
+		hadTrouble := t.anyReplica(n, func(other *node) bool { return other.lastTrouble > o.calm.last || other.last.Began > t.firstFault })
+		mayBeContent := len(t.polls[n.Service]) > 0 && !hadTrouble
 		text := fmt.Sprintf("%s to write to %s again, as it did under load; the load has made %d writes meanwhile", n.Service, to, t.load.writesAfter)
-		return Lack{Text: text, Grace: 2 * o.calm.longestGap, Slight: !enough || t.anyReplica(n, t.isAtWork)}
+		return Lack{Text: text, Grace: 2 * o.calm.longestGap, Slight: !enough || mayBeContent || t.anyReplica(n, t.isAtWork)}
 	}
 	return Lack{}
 }

@@ -246,7 +246,7 @@ func (t *Tracker) doesNotPoll(n *node, now int64) Lack {
 			text := fmt.Sprintf("%s to poll %s, as it did before", n.Service, w.Poll)
 			lack := Lack{Text: text, Grace: 2 * max(w.Every, w.calm.longestGap), Slight: t.anyReplica(n, isBusy), Unsure: t.mayHaveFinished(n, w)}
 			if lack.Unsure {
-				n.stoppedAt = time.Duration(w.last - n.last.Began)
+				n.stoppedAt = t.ageAt(n, w.last)
 			}
 			return lack
 		}

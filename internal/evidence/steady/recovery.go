@@ -51,7 +51,9 @@ func (t *Tracker) noteCalled(n *node, r Request) {
 	case loaded:
 		n.calm.count(r)
 	case healed:
-		n.after.count(r)
+		if r.Ended >= t.healedAt { // one that was given up is reported late
+			n.after.count(r)
+		}
 	}
 }
 

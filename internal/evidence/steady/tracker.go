@@ -69,7 +69,6 @@ type life struct {
 	readyAt      int64
 	start        time.Duration // of a process that has shown nothing else: its work and its first sleep
 	activeUntil  int64         // likewise: when those end
-	writesBefore int           // see load.writesAfter
 	nap          time.Duration // its first sleep after its first request
 	slept        bool
 	dormantSince int64
@@ -140,13 +139,25 @@ func (t *Tracker) noteExits(n *node, look Look, now int64) {
 		n.hold = max(n.hold, min(longestHold, time.Duration(now-max(began, t.healedAt))+leastHold))
 	}
 	if n.lastAnswered < look.Began || !look.Runs {
-		n.after.made = series{} // the next process must work, too
+		t.demandAgain(n)
+	}
+}
+
+// demandAgain forgets the requests of a process that has failed, because the next one must work, too.
+func (t *Tracker) demandAgain(n *node) {
+	n.after.made = series{}
+	for _, w := range t.polls[n.Service] {
+		w.after = series{}
+	}
+	for _, o := range t.outputs[n.Service] {
+		o.resumed = false
+		o.writesBefore = t.load.writesAfter
 	}
 }
 
 func (t *Tracker) replaceLife(n *node, look Look, now int64) {
 	old := n.life
-	n.life = life{firstLook: now, writesBefore: t.load.writesAfter}
+	n.life = life{firstLook: now}
 	switch {
 	case old.firstRequest >= look.Began: // it came before this look
 		n.life.firstRequest = old.firstRequest
@@ -260,12 +271,21 @@ func (t *Tracker) Record(skipped bool) Record {
 		}
 		if n.MustStay && s.Habit == Stays && t.firstFault != 0 && n.last.Completed > t.firstFault {
 			earlier := t.known[n.Service].LateEnd
-			s.LateEnd = time.Duration(n.last.Completed - n.last.Began)
+			s.LateEnd = t.ageAt(n, n.last.Completed)
 			record.Left = append(record.Left, Departure{n.last.Node, n.last.Completed, earlier > 0 && t.known[n.Service].outlives(s.Watched)})
 		}
 		record.Services[n.Service] = s
 	}
 	return record
+}
+
+// ageAt returns for how long a node had run at some moment. A process that was started after a fault may have resumed the work of the first.
+func (t *Tracker) ageAt(n *node, when int64) time.Duration {
+	age := time.Duration(when - n.last.Began)
+	if n.last.Began > t.firstFault {
+		age += t.learned[n.Service].Watched
+	}
+	return age
 }
 
 // outlives reports whether a service that was watched for so long has clearly passed the age of its late end.

@@ -321,10 +321,30 @@ func TestTracker(t *testing.T) {
 					return running(), poll(true)
 				case loaded:
 					return running(), append(poll(true), write, work)
+				case disturbed:
+					return running(), []Request{write, {From: "app", To: "db", Name: "SET", Answer: Refused}}
 				}
 				return running(), append(poll(true), write)
 			},
 			watched: calmWatch, says: "polls db", missing: "app to write to db again",
+		},
+		"a poller that finds nothing new in the writes": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase == loaded {
+					return running(), append(poll(true), write, work)
+				}
+				return running(), append(poll(true), write)
+			},
+			watched: calmWatch, says: "polls db",
+		},
+		"a poller that crashes, and then blocks": {
+			app: func(m moment) (Look, []Request) {
+				if m.phase < healed || m.age < m.healed+second {
+					return looping(m, time.Hour, false), poll(true)
+				}
+				return Look{Began: origin(m.healed + second), Runs: true, Failures: 1}, nil
+			},
+			watched: calmWatch, says: "polls db", missing: "app to poll db",
 		},
 		"a server that hangs until its callers give up": {
 			app: func(m moment) (Look, []Request) {

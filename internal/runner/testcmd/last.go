@@ -56,12 +56,14 @@ func (c *Composer) runUntil(ctx context.Context, command Command, before runfold
 	for first := time.Now(); ; {
 		began := time.Now()
 		x := c.runHurried(ctx, command)
-		if x.Outcome == runfolder.Killed {
-			return before
+		endedWithService := x.Outcome == runfolder.Killed
+		if endedWithService {
+			x = before
 		}
 		before = x
 		hasWaitedItself := time.Since(began) >= c.o.Recovery
-		if x.Outcome != runfolder.Tolerated || !repeats || !began.Before(deadline) || hasWaitedItself {
+		isUndecided := x.Outcome == runfolder.Tolerated || endedWithService
+		if !isUndecided || !repeats || !began.Before(deadline) || hasWaitedItself {
 			return x
 		}
 		pause := min(max(time.Since(first)/4, shortestRetryPause), longestRetryPause, time.Until(deadline))

@@ -18,6 +18,7 @@ type call struct {
 	on                   *connection
 	requestEnd, replyEnd int64 // positions in the two directions
 	begun                bool  // its reply
+	givenUp              bool  // see Watcher.GivenUp
 }
 
 func (c *connection) ask(name string) *call {

@@ -130,6 +130,25 @@ func (w *Watcher) Rebooted(node string) {
 	}
 }
 
+// GivenUp returns the requests without a reply whose callers have closed their side some time ago, each only once. A server that hangs
+// never closes its own, so these would otherwise be reported only at the end. They are still reported when they end.
+func (w *Watcher) GivenUp(ago time.Duration) (all []request.Record) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, c := range w.byFlow {
+		if c.callerEnded == 0 || time.Duration(w.now()-c.callerEnded) < ago {
+			continue
+		}
+		for one := range c.open {
+			if !one.givenUp && !one.begun {
+				one.givenUp = true
+				all = append(all, request.Record{Kind: one.Kind, Sent: one.Sent, Ended: c.callerEnded, Outcome: request.Abandoned})
+			}
+		}
+	}
+	return all
+}
+
 // deadAfter is how long a caller may take to acknowledge the end of a connection.
 const deadAfter = time.Second
 

@@ -227,16 +227,16 @@ func amendments() map[string]func(schema) schema {
 		return schema{"anyOf": []schema{s, oneOrList(schema{"type": "object", "properties": schema{"on": text()}})}}
 	}
 	return map[string]func(schema) schema{
-		"system.System healthy":    onRole,
-		"system.System ports":      numbered,
-		"system.Role ports":        numbered,
-		"system.List of":           open,
-		"plan.Step if":             open,
-		"system.Call process":      func(s schema) schema { s["examples"] = []string{system.ProcessStart, system.ProcessStop}; return s },
+		"system.System healthy":      onRole,
+		"system.System ports":        numbered,
+		"system.Role ports":          numbered,
+		"system.List of":             open,
+		"plan.Step if":               open,
+		"system.Call process":        func(s schema) schema { s["examples"] = []string{system.ProcessStart, system.ProcessStop}; return s },
 		"registry.Spec read_concern": enum(mongodb.ReadConcerns()...),
-		"fault.Partition shape":    enum(chaos.ShapeBridge, chaos.ShapeRing),
-		"fault.Partition mode":     enum(chaos.ModeBlackHole, chaos.ModeRefuse),
-		"fault.Partition one_way":  enum(chaos.OneWayCall, chaos.OneWayPackets),
+		"fault.Partition shape":      enum(chaos.ShapeBridge, chaos.ShapeRing),
+		"fault.Partition mode":       enum(chaos.ModeBlackHole, chaos.ModeRefuse),
+		"fault.Partition one_way":    enum(chaos.OneWayCall, chaos.OneWayPackets),
 	}
 }
 

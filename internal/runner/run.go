@@ -172,6 +172,7 @@ func (r *run) start(ctx context.Context) error {
 		return err
 	}
 	r.bestEffort.longestStart = time.Since(began)
+	printed := stage.OutputSizes(r.record.folder, r.stage.Cluster.Nodes())
 	if err := r.steady.learn(ctx); err != nil {
 		return err
 	}
@@ -195,6 +196,9 @@ func (r *run) start(ctx context.Context) error {
 		return err
 	}
 	r.beginCommands(ctx)
+	if r.steady != nil {
+		r.stage.Mark.Watched = printed
+	}
 	if err := r.watch.observe(Live{c, r.stage.Net.Client, r.stage.Load}); err != nil {
 		return err
 	}

@@ -79,7 +79,7 @@ func (s *System) hasTests() bool {
 }
 
 // OnlyHealth says what a pass means for a system that has the ability [NoLoad].
-const OnlyHealth = "without tests, checked only that nothing crashes and that every service becomes healthy again and works as before"
+const OnlyHealth = "without tests, checked only that nothing crashes and that every service becomes healthy again"
 
 var variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 

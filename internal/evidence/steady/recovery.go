@@ -3,6 +3,7 @@ package steady
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 )
@@ -29,7 +30,14 @@ type traffic struct {
 	refusedInARow   int
 	recovered       bool
 	lastCall        int64
+	kinds           map[string]*tally // by name
 	refusal         Request
+}
+
+// tally counts the requests of one kind.
+type tally struct {
+	served, refused int
+	lastCall        int64
 }
 
 // load is the requests of the test commands.
@@ -59,6 +67,7 @@ func (t *Tracker) noteCalled(n *node, r Request) {
 
 func (c *traffic) count(r Request) {
 	c.lastCall = r.Ended
+	c.countKind(r)
 	if r.Answer == Refused {
 		c.refused++
 		c.streak = 0
@@ -71,6 +80,26 @@ func (c *traffic) count(r Request) {
 	c.streak++
 	c.refusedInARow = 0
 	c.recovered = c.recovered || c.streak >= inARow
+}
+
+func (c *traffic) countKind(r Request) {
+	if c.kinds == nil {
+		c.kinds = map[string]*tally{}
+	}
+	kind := c.kinds[r.Name]
+	if kind == nil && len(c.kinds) >= mostSignatures {
+		return
+	}
+	if kind == nil {
+		kind = &tally{}
+		c.kinds[r.Name] = kind
+	}
+	kind.lastCall = r.Ended
+	if r.Answer == Refused {
+		kind.refused++
+	} else {
+		kind.served++
+	}
 }
 
 func (t *Tracker) noteLoad(one signature, r Request) {
@@ -146,7 +175,7 @@ func (t *Tracker) Missing(now int64, kind Load) (lacks []Lack) {
 	for _, n := range t.all() {
 		lack := t.doesNotLast(n, now)
 		if kind != SelfChecked {
-			lack = cmp.Or(lack, t.doesNotServe(n, now, kind), t.doesNotPoll(n, now), t.doesNotLoop(n), t.doesNotWork(n, now))
+			lack = gravest(lack, t.doesNotServe(n, now, kind), t.refusesOneKind(n, now, kind), t.doesNotPoll(n, now), t.doesNotLoop(n), t.doesNotWork(n, now))
 		}
 		if lack.Text != "" {
 			lack.Node = n.last.Node
@@ -154,6 +183,14 @@ func (t *Tracker) Missing(now int64, kind Load) (lacks []Lack) {
 		}
 	}
 	return lacks
+}
+
+// gravest returns the first lack that is not slight, or else the first.
+func gravest(lacks ...Lack) Lack {
+	if i := slices.IndexFunc(lacks, func(l Lack) bool { return l.Text != "" && !l.Slight }); i >= 0 {
+		return lacks[i]
+	}
+	return cmp.Or(lacks...)
 }
 
 func (t *Tracker) doesNotLast(n *node, now int64) Lack {
@@ -177,11 +214,7 @@ func (t *Tracker) doesNotLast(n *node, now int64) Lack {
 func (t *Tracker) doesNotServe(n *node, now int64, kind Load) Lack {
 	a := n.after
 	refusesAnyway := t.anyReplica(n, func(other *node) bool { return other.calm.refused > 0 })
-	longestSilence := lull
-	if kind == Running { // a request to a server that hangs shows only when its caller gives up
-		longestSilence = inARow*lull + t.longestRefusal
-	}
-	isUncalled := time.Duration(now-max(a.lastCall, t.healedAt)) > longestSilence
+	isUncalled := time.Duration(now-max(a.lastCall, t.healedAt)) > t.longestSilence(kind)
 	isRarelyCalled := a.refused == 0 && a.served >= 2 && time.Duration(now-t.healedAt) > leastHold
 	switch {
 	case n.calm.served+a.refused == 0, a.recovered, n.last.Down, refusesAnyway, isRarelyCalled:
@@ -192,6 +225,31 @@ func (t *Tracker) doesNotServe(n *node, now int64, kind Load) Lack {
 	text := fmt.Sprintf("%s to serve %d requests in a row; it has refused %d of %d, last `%s`", n.last.Node, inARow, a.refused, a.refused+a.served, a.refusal.Name)
 	persists := a.refused >= inARow || (a.refused >= 2 && a.served == 0)
 	return Lack{Text: text, Slight: !persists || a.streak >= inARow-2 || !t.hasCalmLoad()}
+}
+
+// longestSilence returns how long a server may get no request until none is waited for.
+func (t *Tracker) longestSilence(kind Load) time.Duration {
+	if kind == Running { // a request to a server that hangs shows only when its caller gives up
+		return inARow*lull + t.longestRefusal
+	}
+	return lull
+}
+
+// refusesOneKind names a kind of request that a server has always served without faults, and never since them.
+func (t *Tracker) refusesOneKind(n *node, now int64, kind Load) Lack {
+	const leastServed, leastRefused = 2, 3
+	if n.last.Down || t.hasStandbyTakenOver(n) || t.anyReplica(n, func(other *node) bool { return other.calm.refused > 0 }) {
+		return Lack{}
+	}
+	for _, name := range slices.Sorted(maps.Keys(n.after.kinds)) {
+		calm, after := n.calm.kinds[name], n.after.kinds[name]
+		isUncalled := time.Duration(now-after.lastCall) > t.longestSilence(kind) && !n.blamed
+		if calm != nil && calm.served >= leastServed && after.served == 0 && !isUncalled {
+			text := fmt.Sprintf("%s to serve `%s` again; it has refused all %d", n.last.Node, name, after.refused)
+			return Lack{Text: text, Slight: after.refused < leastRefused}
+		}
+	}
+	return Lack{}
 }
 
 func (t *Tracker) hasCalmLoad() bool {

@@ -346,6 +346,19 @@ func TestTracker(t *testing.T) {
 			},
 			watched: calmWatch, says: "polls db", missing: "app to poll db",
 		},
+		"a server that refuses only its writes": {
+			app: func(m moment) (Look, []Request) {
+				post := Request{From: "clients", To: "app", Name: "POST /", Answer: Served}
+				if m.phase >= disturbed {
+					post.Answer = Refused
+				}
+				if m.every(5 * tick) {
+					return serving(), append(call(Served), post)
+				}
+				return serving(), call(Served)
+			},
+			watched: calmWatch, says: "serves", missing: "app to serve `POST /` again",
+		},
 		"a server that hangs until its callers give up": {
 			app: func(m moment) (Look, []Request) {
 				if m.phase < disturbed {

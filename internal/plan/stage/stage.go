@@ -59,6 +59,8 @@ type Mark struct {
 	Driven   int // drivers that had succeeded
 	Snapshot cluster.Snapshot
 	Printed  map[string]int64 // the size of each output of a node, by its path
+	// Watched is like Printed, from before the wait for the steady state. Only the first mark of a run has it.
+	Watched map[string]int64
 }
 
 // SetMark moves the baseline to now. A step calls it just before it changes the cluster.
@@ -66,12 +68,12 @@ func (s *Stage) SetMark() {
 	s.Mark = Mark{Snapshot: s.Cluster.Snapshot()}
 	s.MarkLoad()
 	if s.Folder != nil {
-		s.Mark.Printed = outputSizes(s.Folder, s.Cluster.Nodes())
+		s.Mark.Printed = OutputSizes(s.Folder, s.Cluster.Nodes())
 	}
 }
 
-// outputSizes leaves out the files that it cannot reach. An await that reads them reports the error.
-func outputSizes(folder *runfolder.Folder, nodes []string) map[string]int64 {
+// OutputSizes returns [Mark.Printed]. It leaves out the files that it cannot reach. An await that reads them reports the error.
+func OutputSizes(folder *runfolder.Folder, nodes []string) map[string]int64 {
 	sizes := map[string]int64{}
 	for _, node := range nodes {
 		paths, _ := folder.Outputs(node)

@@ -1,6 +1,7 @@
 package step
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"errors"
@@ -62,6 +63,9 @@ func (p Printed) await(ctx context.Context, s *stage.Stage, nodes []string, with
 			}
 			defer file.Close()
 			mark := s.Mark.Printed[path]
+			if watched, isFirst := s.Mark.Watched[path]; isFirst && matchesOnce(io.NewSectionReader(file, watched, mark-watched), pattern) {
+				return node, nil
+			}
 			outputs = append(outputs, &output{node: node, file: file, mark: mark, next: max(0, mark-maxLine)})
 		}
 	}
@@ -69,6 +73,18 @@ func (p Printed) await(ctx context.Context, s *stage.Stage, nodes []string, with
 	defer cancel()
 	node, err := firstToPrint(ctx, outputs, pattern)
 	return node, stage.TimedOut(err, fmt.Sprintf("%s to print a line that matches `%s`", p.Of, p.Line), within, stage.MayHappen)
+}
+
+// matchesOnce reports whether exactly one line matches. A node may print such a line only in its start, while the harness still waits for
+// the steady state. A line that recurs will come again, and a scenario may rely on its moment.
+func matchesOnce(text io.Reader, pattern *regexp.Regexp) bool {
+	matches := 0
+	for lines := bufio.NewScanner(text); lines.Scan(); {
+		if pattern.Match(lines.Bytes()) {
+			matches++
+		}
+	}
+	return matches == 1
 }
 
 // firstToPrint reads the outputs in turns, so that a node that prints much delays neither the others nor the end of the context.

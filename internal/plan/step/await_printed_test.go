@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -80,4 +81,12 @@ func TestAwait_PrintedEndsWithItsContext(t *testing.T) {
 			t.Errorf("returned %v after %v", err, time.Since(began))
 		}
 	})
+}
+
+func TestMatchesOnce(t *testing.T) {
+	for text, want := range map[string]bool{"": false, "loading\nup\r\n": true, "up\nup\n": false} {
+		if got := matchesOnce(strings.NewReader(text), regexp.MustCompile("^up$")); got != want {
+			t.Errorf("%q: got %v", text, got)
+		}
+	}
 }

@@ -27,8 +27,9 @@ func (c *combination) dimensions() [13]dimension {
 		{"kind", &c.kind, "server servers worker workers job loop"},
 		// A worker "beats" beside its polls, or waits until orders are "pushed". It "recycles" itself after some jobs, or has "long-jobs".
 		// Instead of hanging in silence, a worker "errs" in each poll, and a server "refuses" each request. Instead of failing an
-		// assertion, a worker "derefs-nil".
-		{"style", &c.style, "plain beats pushed recycles long-jobs errs refuses derefs-nil"},
+		// assertion, a worker "derefs-nil". One that "stalls" polls on, but charges nothing. A server "sweeps" in a thread that is all that
+		// hangs. A worker "backfills" in a thread that ends by itself.
+		{"style", &c.style, "plain beats pushed recycles long-jobs errs refuses derefs-nil stalls sweeps backfills"},
 		{"start", &c.start, "at-once slow sleeps-first"},
 		// What the service does when it loses its database. "panics" is panic(err), or an uncaught exception.
 		// With "crash-loops" it exits with 1, and so does each later start after it has worked for a moment.
@@ -165,7 +166,23 @@ func showing(style string) combination {
 		c.reaction = "hangs"
 		c.restart = "no"
 		c.check = "instant"
+	case "stalls", "sweeps", "backfills":
+		c.reaction = "hangs"
+		c.restart = "no"
+		c.check = "patient"
+		c.file = "system"
+		c.recovery = "10s"
+		c.longestTimeout = "none"
+		c.target = "db"
+		if style == "sweeps" {
+			c.kind = "server"
+		}
+		if style == "backfills" {
+			c.reaction = "reconnects"
+		}
 	default:
+		c.file = "system"
+		c.longestTimeout = "none"
 		c.restart = "no"
 		c.check = "patient"
 		c.recovery = "10s"

@@ -117,7 +117,7 @@ func scenario(c combination) string {
 	if c.hasLoad() {
 		steps = append(steps, "await: {ops: 2}")
 	}
-	if c.style == "pushed" { // only its jobs show that it works
+	if oneOf(c.style, "pushed", "stalls") { // only its jobs show that it works
 		steps = append(steps, "await: {ops: 6}")
 	}
 	begin, end := faultSteps(c)

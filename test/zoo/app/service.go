@@ -57,10 +57,16 @@ func runService(args []string) error {
 	untilDone(s.register)
 	switch *does {
 	case "serve":
+		if s.style == "sweeps" {
+			go sweep()
+		}
 		mux := http.NewServeMux()
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
 		return http.ListenAndServe(serverPort, mux)
 	case "poll":
+		if s.style == "backfills" {
+			go backfill()
+		}
 		if s.style == "beats" {
 			go repeat("/doubled")
 		}
@@ -79,6 +85,28 @@ func runService(args []string) error {
 func repeat(path string) {
 	for {
 		_, _ = call("GET", databaseURL+path)
+		time.Sleep(pace)
+	}
+}
+
+// sweep polls until its first error.
+func sweep() {
+	for {
+		_, err := call("GET", databaseURL+"/doubled")
+		if err != nil {
+			return
+		}
+		time.Sleep(pace)
+	}
+}
+
+// backfill makes a fixed number of requests, which take longer than the harness watches at first.
+func backfill() {
+	for range 24 {
+		untilDone(func() error {
+			_, err := call("GET", databaseURL+"/doubled")
+			return err
+		})
 		time.Sleep(pace)
 	}
 }
@@ -122,6 +150,9 @@ func (s *service) chargeOpenOrders() error {
 	open, err := s.ask("GET", path)
 	if err != nil {
 		return err
+	}
+	if s.style == "stalls" && s.lost { // only this goroutine has changed it
+		return nil
 	}
 	for id := range strings.FieldsSeq(open) {
 		if s.style == "long-jobs" {
@@ -199,7 +230,7 @@ func (s *service) react(err error) {
 		}
 		crash(s.language, s.reaction, err)
 	case "hangs":
-		if s.style == "refuses" {
+		if s.style == "refuses" || s.style == "stalls" || s.style == "sweeps" {
 			break
 		}
 		if s.style == "errs" {

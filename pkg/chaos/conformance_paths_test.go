@@ -64,8 +64,9 @@ func TestConformance_PostProxies(t *testing.T) {
 	})
 }
 
+// It is not parallel, because it listens again on a port that it has just closed. A process that another test forks holds that listener
+// until its exec.
 func TestConformance_Populate(t *testing.T) {
-	t.Parallel()
 	f, addr := conformance(t)
 	noop := `[{"attributes":{},"name":"t","type":"noop","stream":"downstream","toxicity":1}]`
 	changed := strings.Replace(strings.Replace(linkA, `true`, `false`, 1), "[]", noop, 1)

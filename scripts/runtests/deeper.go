@@ -30,5 +30,15 @@ func deeperPackages() ([]string, error) {
 			return file != "" && err != nil || bytes.Contains(text, []byte("testing.Short"))
 		})
 	}
+	slices.SortStableFunc(deeper, func(a, b string) int { return startRank(a) - startRank(b) })
 	return deeper, err
+}
+
+// startRank is lower for the packages whose tests mostly wait for real processes. If they began last, the processors would idle at the end.
+func startRank(name string) int {
+	folder, _, _ := strings.Cut(strings.TrimPrefix(name, "whitewater/"), "/")
+	if slices.Contains([]string{"cmd", "deploy", "test"}, folder) {
+		return 0
+	}
+	return 1
 }

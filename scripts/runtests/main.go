@@ -9,7 +9,7 @@ import (
 
 func main() {
 	results := newTally(os.Stdout)
-	quick, packages := slices.Contains(os.Args[1:], "-short"), []string{"./..."}
+	quick, packages := slices.Contains(os.Args[1:], "-short"), []string{"./cmd/...", "./deploy/...", "./test/...", "./..."}
 	if !quick && os.Getenv(afterQuick) != "" {
 		var err error
 		if packages, err = deeperPackages(); err != nil || len(packages) == 0 {

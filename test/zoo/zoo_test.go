@@ -1,6 +1,7 @@
 package zoo
 
 import (
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -70,7 +72,15 @@ func choose(t *testing.T) []combination {
 		t.Logf("drawn with -zoo.draw %d -zoo.seed %d", *drawFlag, seed)
 		return draw(seed, *drawFlag)
 	}
-	return cover(coverSeed)
+	every, err := strconv.Atoi(cmp.Or(os.Getenv("ZOO_EVERY"), "1"))
+	if err != nil || every < 1 {
+		t.Fatal("ZOO_EVERY must be a number from 1 on")
+	}
+	var chosen []combination
+	for part := range slices.Chunk(cover(coverSeed), every) {
+		chosen = append(chosen, part[0])
+	}
+	return chosen
 }
 
 // zoo is what all runs share.

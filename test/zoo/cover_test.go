@@ -14,9 +14,8 @@ const coverSeed = 1
 // groups returns the sets of dimensions whose values must all meet: each pair.
 // The groups with the most values come first, because they set the number of runs.
 func groups() [][]int {
-	dimensions := new(combination).dimensions()
 	var all [][]int
-	for i := range dimensions {
+	for i := range new(combination).dimensions() {
 		for j := range i {
 			all = append(all, []int{j, i})
 		}

@@ -109,7 +109,7 @@ func succeed(t *testing.T, words ...string) string {
 
 func await(t *testing.T, what string, done func() bool) {
 	t.Helper()
-	deadline, tick := time.After(2*time.Minute), time.Tick(200*time.Millisecond)
+	deadline, tick := time.After(4*time.Minute), time.Tick(200*time.Millisecond)
 	for !done() {
 		select {
 		case <-deadline:

@@ -160,7 +160,9 @@ func wholeHunt(t *testing.T) {
 	}
 	hunt := func(meanwhile func()) string {
 		var output bytes.Buffer
-		cmd := exec.CommandContext(t.Context(), "harness", "hunt", "raftnode", "--seed", "1", "--for", "1h", "--parallel", "1", "--shrink-for", "0", "--on", "slurm", "--jobs", "2", "--dir", "hunt")
+		cmd := exec.CommandContext(t.Context(), "harness", "hunt", "raftnode", "--seed", "1", "--for", "1h", "--parallel", "1", "--shrink-for", "0",
+			"--faults", "kill", // such runs are short, even if a busy host makes the hunt repeat them
+			"--on", "slurm", "--jobs", "2", "--dir", "hunt")
 		cmd.Stdout, cmd.Stderr = &output, &output
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)

@@ -58,7 +58,9 @@ func (p probes) compareSkipped(t *testing.T) {
 	}
 	for _, name := range names {
 		// The sleep lasts until the first skip has begun. A wait on a socket that is older than that would be reported.
-		skipped := instruments{skips: true}.run(t, probeTime, `sleep 500; exec "$1" $2`, string(p), name)
+		// A skip waits for the timers of every socket that the node can see. So, like a machine, it must not see those of other tests.
+		const script = `exec "$1" --own-network /bin/sh -c 'sleep 500; exec "$0" $1' "$1" $2`
+		skipped := instruments{skips: true}.run(t, probeTime, script, string(p), name)
 		compare(t, p.bare(t, name), skipped, false)
 	}
 }

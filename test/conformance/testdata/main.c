@@ -1,8 +1,12 @@
 // probes: runs all probes at once. probes NAME: runs that one here. probes --without NUMBER COMMAND...: forbids a call to a command.
+// probes --own-network COMMAND...: gives a command a loopback of its own.
 #include "probe.h"
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <net/if.h>
 #include <netinet/in.h>
+#include <sched.h>
+#include <sys/ioctl.h>
 #include <sys/prctl.h>
 
 static struct probe {
@@ -81,7 +85,19 @@ void forbid(int call) {
 	if (RAW(prctl, PR_SET_NO_NEW_PRIVS, 1) || RAW(seccomp, SECCOMP_SET_MODE_FILTER, 0, &program)) abort();
 }
 
+// Where namespaces are forbidden, the process stays in the host's network.
+static void leave_network(void) {
+	if (unshare(CLONE_NEWNET) && unshare(CLONE_NEWUSER | CLONE_NEWNET)) return;
+	int fd = socket(AF_INET, SOCK_DGRAM, 0);
+	if (ioctl(fd, SIOCSIFFLAGS, &(struct ifreq){.ifr_name = "lo", .ifr_flags = IFF_UP})) abort();
+	close(fd);
+}
+
 int main(int count, char **args) {
+	if (count > 2 && !strcmp(args[1], "--own-network")) {
+		leave_network();
+		return execv(args[2], args + 2);
+	}
 	if (count > 3 && !strcmp(args[1], "--without")) {
 		forbid(atoi(args[2]));
 		return execv(args[3], args + 3);

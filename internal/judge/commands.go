@@ -89,6 +89,10 @@ func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) 
 		} else {
 			f.Summary = fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How)
 		}
+		if wrong, is := r.wrongResultIn(x); is {
+			f.Said = wrong.Failure.String()
+			f.Summary = fmt.Sprintf("%s (%s, although all its requests were answered)", f.Said, x)
+		}
 		if x.Suite && x.Answers.Refusal != "" {
 			f.Evidence = append(f.Evidence, x.Answers.Refusal)
 		}

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/steady"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -30,6 +31,8 @@ type run struct {
 
 	commands runfolder.Commands
 	steady   steady.Record
+	suite    *suite.Record // nil: no experiments were made
+	seen     []Sighting
 	witness  *witness.Report // nil: not known
 	table    check.Table
 
@@ -63,6 +66,10 @@ func open(folder *runfolder.Folder) (*run, error) {
 	if r.steady, err = runfolder.ReadSteady(folder); err != nil {
 		return nil, err
 	}
+	if r.suite, err = runfolder.ReadSuite(folder); err != nil {
+		return nil, err
+	}
+	r.seen = r.sightings()
 	r.waited = r.course.Machine.Waited
 	if err := folder.ReadJSON(runfolder.WitnessFile, &r.witness); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -193,6 +200,9 @@ func (r *run) summaryOfPass(result *runfolder.Result) string {
 		for _, note := range f.Notes {
 			summary += "; note: " + note
 		}
+	}
+	for _, note := range r.unclearNotes() {
+		summary += "; note: " + note
 	}
 	for _, node := range r.steady.Silent {
 		summary += "; note: " + node + " has made no request since the faults, and only its replicas poll"

@@ -1,86 +1,120 @@
 package judge
 
 import (
-	"regexp"
 	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
-// throttled matches the description of a refusal by a rate limit.
-var throttled = regexp.MustCompile(` got (429|grpc 8)$`)
+const ownData = "let its tests use new names each time, or remove their old data first"
 
-// suiteItself explains a failure that the suite itself may have caused.
-func (r *run) suiteItself(f check.Finding) []trouble {
+// isCalm reports whether a command has ended before the first fault.
+func (r *run) isCalm(x runfolder.Execution) bool {
+	return !slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.From < x.To })
+}
+
+// suiteTries returns the executions of the suite that have ended.
+func (r *run) suiteTries() []runfolder.Execution {
+	return slices.DeleteFunc(slices.Clone(r.commands.Executions), func(x runfolder.Execution) bool { return !x.Suite || x.To == 0 })
+}
+
+// study returns what is known about the suite: the experiments, if any were made, and the calm tries of this run. Failures before its
+// first pass are no flakes, because the system may have been warming up.
+func (r *run) study() suite.Study {
+	var calm []suite.Try
+	for _, x := range r.suiteTries() {
+		isFirstPass := hasSucceeded(x) && len(calm) == 0 // after a fault in the first start, no try is calm
+		if isFirstPass || (len(calm) > 0 && r.isCalm(x) && x.Outcome != runfolder.Killed) {
+			calm = append(calm, x.Seen)
+		}
+	}
+	if r.suite == nil {
+		return suite.Study{}.With(calm)
+	}
+	return r.suite.Study.With(calm)
+}
+
+func (r *run) isStudied() bool { return r.suite != nil && len(r.suite.Study.Calm) > 0 }
+
+// lastingFailure returns the try that a finding is about, if that is the last of a suite that had to pass.
+func (r *run) lastingFailure(f check.Finding) (runfolder.Execution, bool) {
 	x, found := r.tryOf(f)
-	if !found || !x.Suite || x.Outcome != runfolder.Failed || f.Check != plan.FindCommand {
-		return nil
+	return x, found && x.Suite && x.Outcome == runfolder.Failed && f.Check == plan.FindCommand
+}
+
+// luck says whether flakiness explains a lasting failure.
+func (r *run) luck(last runfolder.Execution) suite.Luck {
+	var tries []suite.Try
+	for _, x := range r.triesOf(last.Command) {
+		tries = append(tries, x.Seen)
 	}
-	const ownData = "let its tests use new names each time, or remove their old data first"
-	isCalm := func(x runfolder.Execution) bool {
-		return !slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.From < x.To })
+	return r.study().Luck(tries)
+}
+
+func (r *run) flakySuite(f check.Finding) []trouble {
+	if x, is := r.lastingFailure(f); is && x.Kind.IsLast() && r.isStudied() && r.luck(x) == suite.BadLuck {
+		return because("that is allowed, because it fails like that about as often without any fault")
 	}
-	var calm runfolder.Answers // tests may provoke errors on purpose
-	var flaky, killed bool
-	for _, e := range r.commands.Executions {
-		if e.Suite && e.Kind == runfolder.First && e.Outcome == runfolder.Succeeded {
-			calm = e.Answers
-		} else if e.Suite && e.Kind.Drives() {
-			flaky, killed = flaky || e.Outcome == runfolder.Tolerated && isCalm(e), killed || e.Outcome == runfolder.Killed
-		}
-	}
-	doubt := ""
+	return nil
+}
+
+// suiteItself explains a lasting failure that the suite itself may have caused.
+func (r *run) suiteItself(f check.Finding) []trouble {
+	x, is := r.lastingFailure(f)
 	switch {
-	case flaky || isCalm(x):
-		doubt = "the suite also fails without any fault: " + ownData
-	case x.Kind == runfolder.First && (!r.plan.BestEffort || calm.Heard() > 0 || x.Answers.Refused+x.Answers.Missing == 0): // a hunt has seen it pass in its calm run
-		doubt = "the suite may also fail after a start without faults: `harness validate` tries that"
-	case x.Answers.Refused-x.Answers.Denied > calm.Refused-calm.Denied:
+	case !is:
 		return nil
-	case killed:
-		doubt = "an earlier run of the suite hung and was killed, so it may have left data behind: give its requests a time limit"
-	case x.Answers.Conflicts > calm.Conflicts:
-		doubt = "it was told that something exists already, which a test may have left behind during a fault: " + ownData
-	case r.mayHaveLeftovers(x, calm):
-		doubt = "an earlier run of the suite stopped halfway, so it may trip over its own data: " + ownData + "; if they do, check the same in an eventually_ command"
-	case x.Answers.Denied > calm.Denied && throttled.MatchString(x.Answers.Refusal):
-		doubt = x.Answers.Refusal + ", and the harness repeats the suite without a pause: turn the rate limit off"
+	case r.isCalm(x):
+		return because("but no fault had begun: make the suite reliable, or " + ownData)
+	case !r.isStudied():
+		return because(r.doubtWithoutStudy(x))
+	case r.study().MayTrip(x.Seen) && r.wasInterrupted(x):
+		return because("but on a calm system, too, the suite never passes again after it was interrupted: " + ownData +
+			"; or check the same in an eventually_ command")
+	case r.luck(x) != suite.NoLuck:
+		return because("but the suite may be flaky: its runs on a calm system are not clearly better")
 	}
-	if doubt == "" {
-		return nil
-	}
-	return because("but " + doubt)
+	return nil
 }
 
-// mayHaveLeftovers reports whether an earlier run of the suite may have left data that explains a failure. Data over which the suite has
-// passed does not. Nor does that of a run which already missed what the last one misses.
-func (r *run) mayHaveLeftovers(last runfolder.Execution, calm runfolder.Answers) bool {
-	var first *runfolder.Execution // that stopped halfway
-	for _, e := range r.commands.Executions {
-		if !e.Suite || e.To >= last.To {
-			continue
-		}
-		if e.Outcome == runfolder.Succeeded {
-			first = nil
-		}
-		if first == nil && r.stoppedHalfway(e, calm) {
-			first = &e
+// wasInterrupted reports whether a try has not got to its end since the last pass, and before the tries that end with "last". If a fault
+// has hit the first start, that is the first of these.
+func (r *run) wasInterrupted(last runfolder.Execution) bool {
+	for _, x := range slices.Backward(r.suiteTries()) {
+		if x.Command != last.Command || hasSucceeded(x) {
+			return !hasSucceeded(x)
 		}
 	}
-	return first != nil && (first.Answers != last.Answers || last.Answers.Missing <= calm.Missing)
+	return r.triesOf(last.Command)[0].Answers.Refused > 0
 }
 
-// stoppedHalfway reports whether a run of the suite may have made some of its usual writes, but not exactly those. What a whole run leaves
-// is harmless, because the suite has passed twice in a row.
-func (r *run) stoppedHalfway(e runfolder.Execution, calm runfolder.Answers) bool {
-	a := e.Answers
-	switch most := a.Writes + a.MaybeWrites; {
-	case !r.system.Machines || calm.Heard() == 0: // its requests are invisible
-		return e.Outcome != runfolder.Succeeded && e.Kind.Drives()
-	case most == 0, most == 1 && calm.Writes+calm.MaybeWrites == 1:
-		return false
+// doubtWithoutStudy judges by the run alone. That is for a run that has failed anyway, and for one that an earlier release has stored.
+func (r *run) doubtWithoutStudy(last runfolder.Execution) string {
+	var calm runfolder.Answers
+	mayHaveLeftovers := false
+	for _, x := range r.suiteTries() {
+		switch {
+		case x.Kind == runfolder.First && hasSucceeded(x):
+			calm = x.Answers
+		case !x.Kind.Drives():
+		case hasSucceeded(x):
+			mayHaveLeftovers = false
+		case r.isCalm(x):
+			return "but the suite also fails without any fault: " + ownData
+		default:
+			mayHaveLeftovers = mayHaveLeftovers || x.Answers.Writes+x.Answers.MaybeWrites > 0 || calm.Heard() == 0
+		}
 	}
-	return a.Writes != calm.Writes || a.MaybeWrites != calm.MaybeWrites
+	switch {
+	case last.Kind == runfolder.First:
+		return "but no run has shown that the suite passes after a start without faults: `harness validate` tries that"
+	case last.Answers.Refused-last.Answers.Denied > calm.Refused-calm.Denied:
+		return ""
+	case mayHaveLeftovers || last.Answers.Denied > calm.Denied:
+		return "but no experiment has shown that the suite passes after an interrupted run, and when it is repeated without a pause"
+	}
+	return ""
 }

@@ -59,21 +59,23 @@ func isOfLastCheck(f check.Finding) bool {
 	return strings.Contains(f.Place.File, "/"+string(runfolder.Eventually)) || strings.Contains(f.Place.File, "/"+string(runfolder.Finally))
 }
 
-func (r *run) suiteAsLoad(f check.Finding) []trouble {
-	if x, found := r.tryOf(f); found && x.Suite && x.Kind.Drives() && x.Outcome == runfolder.Tolerated {
-		return because("that is allowed while faults act")
+// triesOfLastCheck returns all tries of the last check that a finding is about, and which of them it is about.
+func (r *run) triesOfLastCheck(f check.Finding) (tries []runfolder.Execution, at int, found bool) {
+	x, found := r.tryOf(f)
+	if !found || !x.Kind.IsLast() || x.Suite || x.To == 0 {
+		return nil, 0, false
 	}
-	return nil
+	tries = r.triesOf(x.Command)
+	return tries, slices.IndexFunc(tries, func(other runfolder.Execution) bool { return other.Number == x.Number }), true
 }
 
 // lostEvidence explains a failure of a last check whose tries differ, although the system may not have changed for better or worse.
 func (r *run) lostEvidence(f check.Finding) []trouble {
-	x, found := r.tryOf(f)
-	if !found || !x.Kind.IsLast() || x.Suite || x.To == 0 {
+	tries, at, found := r.triesOfLastCheck(f)
+	if !found {
 		return nil
 	}
-	tries := r.triesOf(x.Command)
-	at := slices.IndexFunc(tries, func(other runfolder.Execution) bool { return other.Number == x.Number })
+	x := tries[at]
 	if passed, turn, flipped := turnToFailure(tries, at); flipped {
 		return because(r.doubtLaterFailure(passed, turn, tries[len(tries)-1]))
 	}
@@ -126,12 +128,10 @@ func (r *run) doubtLaterFailure(passed, turn, last runfolder.Execution) string {
 
 // expiredInSkip explains the failure of a check that had passed, and turned while time was skipped and nothing else happened.
 func (r *run) expiredInSkip(f check.Finding) []trouble {
-	x, found := r.tryOf(f)
-	if !found || !x.Kind.IsLast() || x.Suite || x.To == 0 {
+	tries, at, found := r.triesOfLastCheck(f)
+	if !found {
 		return nil
 	}
-	tries := r.triesOf(x.Command)
-	at := slices.IndexFunc(tries, func(other runfolder.Execution) bool { return other.Number == x.Number })
 	if _, turn, flipped := turnToFailure(tries, at); flipped && turn.Idle {
 		return because("that is allowed, because it had passed before time was skipped for another check, and only time had passed since")
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/report/sweep"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/scenario"
@@ -66,6 +67,7 @@ type Suite struct {
 	Needs     *Needs
 
 	learned *learned
+	studied *studied
 	images  *image.Cache // stays open as long as the suite exists; nil without images
 }
 
@@ -73,6 +75,7 @@ type Suite struct {
 // brings plans of its own.
 func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ *Suite, err error) {
 	s := &Suite{Choices: c, System: sys, Needs: &Needs{}, learned: &learned{}}
+	s.studied = &studied{confirmed: map[string]suite.Repeats{}}
 	s.Seed = Seed(c.Seed)
 	if err := c.Apply(sys); err != nil {
 		return nil, err
@@ -135,8 +138,14 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 			own.Watch, own.StepPause, holder = nil, 0, nil
 		}
 		own = runner.Knowing(own, s.learned.get())
-		defer s.learned.add(dir)
-		return confirmed(next, dir, func(p *scenario.Scenario) (scenario.Result, error) { return holder.run(ctx, p, own) })
+		return confirmed(next, dir, func(p *scenario.Scenario) (scenario.Result, error) {
+			result, err := holder.run(ctx, p, own)
+			s.learned.add(dir)
+			if err != nil {
+				return result, err
+			}
+			return s.studied.examine(ctx, p, runner.Knowing(own, s.learned.get()), result)
+		})
 	})
 }
 

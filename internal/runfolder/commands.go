@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"path"
 	"time"
+
+	"whitewater/internal/evidence/suite"
 )
 
 // The files of the user's test commands.
@@ -88,6 +90,8 @@ type Execution struct {
 	To      int64   `json:"to,omitempty"`
 	Outcome Outcome `json:"outcome,omitempty"`
 	Answers Answers `json:"answers,omitzero"` // only of a suite and of a last check: to all commands while it ran
+
+	Seen suite.Try `json:"seen,omitzero"` // only of a suite
 
 	// These are set only for a last check.
 	Idle    bool `json:"idle,omitempty"`    // until its end, the system had done nothing new since the last skip, or since the last checks began

@@ -27,6 +27,9 @@ func (r *run) recover(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := r.meetSuite(ctx, s.Ledger.Open()); err != nil {
+		return err
+	}
 	if r.endsLoadFirst() {
 		r.drain(ctx)
 	}

@@ -49,13 +49,26 @@ type Options struct {
 	// end, and must report whether the run has failed. Hold may be nil.
 	Hold func(Held)
 
-	socket *os.File     // with Hold: see [attach.Listen]
-	known  steady.State // see [Knowing]
+	socket  *os.File // with Hold: see [attach.Listen]
+	private private
+}
+
+// private are the options that only the harness itself sets.
+type private struct {
+	Known   steady.State // see [Knowing]
+	Salt    uint64       // see [WithOtherSeeds]
+	Studies bool         // see [Study]
 }
 
 // Knowing returns the options with the steady state that earlier runs have learned.
 func Knowing(o Options, known steady.State) Options {
-	o.known = known
+	o.private.Known = known
+	return o
+}
+
+// WithOtherSeeds returns the options for a run that makes the same choices, but gives other seeds to its test commands: others for each n.
+func WithOtherSeeds(o Options, n int) Options {
+	o.private.Salt = uint64(n)
 	return o
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/network"
 	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/watch"
@@ -22,7 +23,8 @@ const (
 
 // requestLog records the requests between the machines.
 type requestLog struct {
-	stop func() // ends the recording; it can be repeated
+	stop    func()         // ends the recording; it can be repeated
+	watcher *watch.Watcher // nil without machines
 
 	mu        sync.Mutex
 	unwritten []request.Record
@@ -37,6 +39,7 @@ func (r *run) recordRequests(l *lan.LAN) {
 		return
 	}
 	watcher, ended := watch.New(r.requests.add), make(chan struct{})
+	r.requests.watcher = watcher
 	r.steady.follow(&r.requests, watcher)
 	var writing sync.WaitGroup
 	writing.Go(func() {
@@ -57,6 +60,14 @@ func (l *requestLog) close() {
 	if l.stop != nil {
 		l.stop()
 	}
+}
+
+// ofClients implements [testcmd.Options.Open].
+func (l *requestLog) ofClients(since int64) []request.Record {
+	if l.watcher == nil {
+		return nil
+	}
+	return l.watcher.Waiting(network.Clients, since)
 }
 
 // enter sets the phase of the next requests.

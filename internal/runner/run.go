@@ -117,6 +117,9 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		r.note(ctx, plan.FindStart, err, r.o.System.Ready.Within)
 		return nil
 	}
+	if r.o.private.Studies {
+		return r.study(ctx)
+	}
 	rules, err := r.scrapeForRules()
 	if err != nil {
 		return err

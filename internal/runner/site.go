@@ -14,7 +14,6 @@ import (
 	"whitewater/internal/cluster"
 	"whitewater/internal/cluster/host/machine"
 	"whitewater/internal/evidence/crash"
-	"whitewater/internal/evidence/steady"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
@@ -29,7 +28,7 @@ type order struct {
 	ProxyCommand   []string
 	Lines          []int // see plan.Plan.Lines
 	StepPause      time.Duration
-	Known          steady.State
+	Private        private
 	Ask            bool // Options.Decided is set
 	Hold           bool // Options.Hold is set, and the child inherits its socket
 }
@@ -80,7 +79,7 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	child := &messages{to: json.NewEncoder(in)}
 	child.send(order{
 		Site: site, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
-		Ask: o.Decided != nil, Hold: o.Hold != nil, Known: o.known,
+		Ask: o.Decided != nil, Hold: o.Hold != nil, Private: o.private,
 	})
 	defer context.AfterFunc(ctx, func() { child.send(reply{Interrupt: true}) })()
 	last := relay(ctx, json.NewDecoder(out), child, o, folder)
@@ -179,7 +178,7 @@ func obey(ctx context.Context, told order, decided <-chan bool, parent *messages
 	}
 	o := Options{
 		System: sys, Dir: told.Dir, Bin: told.Bin, TokenFile: told.TokenFile, ProxyCommand: told.ProxyCommand, Seed: folder.Manifest.Seed,
-		StepPause: told.StepPause, known: told.Known, Progress: func(p Progress) { parent.send(report{Progress: &p}) },
+		StepPause: told.StepPause, private: told.Private, Progress: func(p Progress) { parent.send(report{Progress: &p}) },
 	}
 	if told.Hold {
 		o.Hold, o.socket = hold, Inherited(0)

@@ -37,6 +37,9 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 		if err := r.steady.before(ctx, st); err != nil {
 			return err
 		}
+		if err := r.meetSuite(ctx, r.endedBy(st)); err != nil {
+			return err
+		}
 		if r.isUnwatched(st) {
 			r.stage.Log.Info("no further fault begins", "why", errUnwatched)
 			return errUnwatched
@@ -79,7 +82,7 @@ func (r *run) step(ctx context.Context, st *plan.Step, round string) error {
 		do = a.DoProcess
 	}
 	nodes, err := do(ctx, &r.stage, stage.Step{
-		ID: st.Seed() + round, Name: st.Name, As: st.As, Process: st.Process, Within: st.Within.Or(r.o.System.Patience()), Effect: st.Effect,
+		ID: st.Seed() + round, Name: st.Name, As: st.As, Process: st.Process, Within: r.patienceOf(st), Effect: st.Effect,
 	})
 	if err != nil || st.As == "" {
 		return err

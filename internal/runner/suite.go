@@ -43,12 +43,12 @@ func (r *run) publishForSuite() error {
 // trySuite runs the suite before the timeline. A failure is the user's mistake, unless a fault has hit the start. In a drawn plan it spoils
 // only that run, so that a flaky test does not end a hunt.
 func (r *run) trySuite(ctx context.Context) error {
-	err := r.commands.TrySuite(ctx, r.o.System.Tests.Timeout.Or(usualSuiteLimit))
+	err := r.commands.TrySuite(ctx, r.o.System.Tests.Timeout.Or(usualSuiteLimit), len(r.stage.Ledger.Faults()) > 0)
 	drawn := r.plan.BestEffort && slices.ContainsFunc(r.plan.Timeline, func(st plan.Step) bool {
 		_, is := st.Action.(stage.Fault)
 		return is
 	})
-	if testcmd.IsUnfitSuite(err) && !drawn && len(r.stage.Ledger.Faults()) == 0 {
+	if testcmd.IsUnfitSuite(err) && !drawn {
 		return cluster.NewSettingsError(err)
 	}
 	return err

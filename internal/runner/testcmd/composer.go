@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
@@ -36,8 +37,10 @@ type Options struct {
 	Work        func() (happened bool, removed int)
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 
-	Suite    string        // a line for the shell that runs the user's tests
-	SuiteDir string        // where it runs
+	Suite    string // a line for the shell that runs the user's tests
+	SuiteDir string // where it runs
+	// Open returns the requests of the suite's machine that were sent since a moment, and have no reply yet. It may be nil.
+	Open     func(since int64) []request.Record
 	Recovery time.Duration // how long the system may need until the suite or an eventually_ command passes
 
 	Record io.Writer                 // gets the lines of runfolder.CommandsFile
@@ -56,6 +59,7 @@ type Composer struct {
 	kill  context.CancelCauseFunc // ends the commands that Begin has started
 
 	meter        meter
+	tape         tape
 	endLoad      func()        // ends the record of the load
 	worthWaiting int           // AwaitService waits only once so many requests have been heard
 	suiteTime    time.Duration // of a run without faults
@@ -83,6 +87,9 @@ func New(o Options) (*Composer, error) {
 	}
 	if o.Work == nil {
 		c.o.Work = func() (bool, int) { return true, 0 }
+	}
+	if o.Open == nil {
+		c.o.Open = func(int64) []request.Record { return nil }
 	}
 	c.gate.paused = o.Paused
 	var chosen []runfolder.Command
@@ -202,7 +209,7 @@ func (c *Composer) isRetired(command Command) bool {
 }
 
 // Finish ends the load, and runs the last checks one after the other: the suite, each anytime_ command once more, the eventually_ commands and, if
-// no command had to be killed, the finally_ commands. All faults must have ended.
+// no command but the suite had to be killed, the finally_ commands. All faults must have ended.
 func (c *Composer) Finish(ctx context.Context) {
 	c.Quiet.Allow()
 	c.gate.close()
@@ -257,6 +264,13 @@ func (c *Composer) Stop() error {
 
 // Pause keeps drivers from starting. Those that run continue.
 func (c *Composer) Pause() { c.gate.change(func() { c.gate.paused = true }) }
+
+// IsPaused reports whether drivers are kept from starting.
+func (c *Composer) IsPaused() bool {
+	c.gate.mu.Lock()
+	defer c.gate.mu.Unlock()
+	return c.gate.paused
+}
 
 // Resume ends a pause.
 func (c *Composer) Resume() { c.gate.change(func() { c.gate.paused = false }) }

@@ -1,7 +1,6 @@
 package testcmd
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +16,7 @@ import (
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/evidence/crash"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
@@ -70,8 +70,15 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		time.Sleep(lastAcknowledgement)
 		x.Answers = c.meter.answers().Since(before)
 	}
+	if x.Suite {
+		x.Seen = c.endTry()
+	}
 	if x.Suite && x.Outcome == runfolder.Failed {
-		x.Said = cmp.Or(failedTests(append(stdout.lines(), stderr.lines()...)), x.Said)
+		x.Seen.Failures = suite.FailuresIn(append(stdout.lines(), stderr.lines()...))
+		if len(x.Seen.Failures) == 0 {
+			x.Seen.Failures = []suite.Failure{{Assertion: x.Said}}
+		}
+		x.Said = suite.Describe(x.Seen.Failures)
 	}
 	if x.Kind.IsLast() {
 		happened, removed := c.o.Work()
@@ -175,7 +182,7 @@ func (c *Composer) note(x runfolder.Execution) {
 	c.singletonEnded = c.singletonEnded || x.Kind == runfolder.SingletonDriver
 	if x.Outcome != runfolder.Succeeded && x.Outcome != runfolder.Tolerated {
 		c.retired[x.Name] = c.retired[x.Name] || x.Outcome != runfolder.Killed || x.Service == "" // the service comes back
-		c.cut = c.cut || x.Outcome != runfolder.Failed
+		c.cut = c.cut || (x.Outcome != runfolder.Failed && !x.Suite)                              // the suite has run again since
 	} else if x.Kind.Drives() {
 		c.driven++
 	}

@@ -18,7 +18,12 @@ const (
 )
 
 // Observe counts a request that a command has made.
-func (c *Composer) Observe(r request.Record) { c.meter.observe(r) }
+func (c *Composer) Observe(r request.Record) {
+	c.meter.observe(r)
+	if c.o.Suite != "" {
+		c.tape.add(r)
+	}
+}
 
 // NoteAstray records how many calls of the drivers have found no listener or no route.
 func (c *Composer) NoteAstray(calls int) {

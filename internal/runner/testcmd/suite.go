@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"whitewater/internal/base/sleep"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
 )
 
 const (
-	suitePause = 500 * time.Millisecond // before another try of a suite that must pass
+	suitePause = 500 * time.Millisecond // after a failure of a suite that must pass
 	// lastAcknowledgement is how long a kernel may take to acknowledge the last reply to a suite.
 	lastAcknowledgement = 50 * time.Millisecond
 	unfitSuite          = "the suite must pass without faults"
@@ -25,37 +28,82 @@ func IsUnfitSuite(err error) bool { return err != nil && strings.Contains(err.Er
 func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit time.Duration, late error) runfolder.Execution {
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, late)
 	defer cancel()
+	c.tape.begin()
 	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as), Path: "/bin/sh"}, 0, nil)
 }
 
 // TrySuite returns an error unless the suite, if any, passes twice: one that cannot be repeated would fail after any fault. It waits for a
-// system that still refuses requests, or lacks data. "limit" is for one run.
-func (c *Composer) TrySuite(ctx context.Context, limit time.Duration) error {
+// system that still refuses requests, or lacks data. "limit" is for one run. "disturbed" says that a fault has hit the start.
+func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed bool) error {
+	const longRun = time.Minute // nobody wants to wait for its third failure
 	if c.o.Suite == "" {
 		return nil
 	}
-	run := func() runfolder.Execution { return c.runSuite(ctx, runfolder.First, limit, hungError(limit)) }
 	began := time.Now()
-	x := run()
-	for x.Outcome == runfolder.Tolerated && x.Answers.Refused+x.Answers.Missing > 0 && time.Since(began) < c.o.Recovery && sleep.For(ctx, suitePause) == nil {
-		x = run()
+	for passes, failures := 0, 0; ctx.Err() == nil; {
+		isEarly := time.Since(began) < c.o.Recovery
+		x := c.runSuite(ctx, runfolder.First, limit, hungError(limit))
+		took := time.Duration(x.To - x.From)
+		if x.Outcome == runfolder.Succeeded {
+			c.suiteTime = took
+			passes++
+			if passes == 2 {
+				return nil
+			}
+			continue
+		}
+		mayWarmUp := passes == 0 && isEarly && (disturbed || x.Answers.Refused+x.Answers.Missing > 0)
+		if !mayWarmUp {
+			failures++
+		}
+		isHopeless := failures == suite.DecidingFailures || (failures > 0 && took > longRun && !disturbed)
+		if ctx.Err() == nil && (isHopeless || x.Outcome != runfolder.Tolerated) {
+			c.makeFinal(x)
+			return c.unfitError(x, passes, disturbed)
+		}
+		if mayWarmUp {
+			_ = sleep.For(ctx, suitePause)
+		}
 	}
-	what, remedy := "it did not", "correct the suite, or the ports that the services publish"
-	if x.Outcome == runfolder.Succeeded {
-		x, what, remedy = run(), "it passed only the first of two runs", "let its tests use new names each time, or remove their old data first"
+	return ctx.Err()
+}
+
+func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bool) error {
+	said := fmt.Sprintf("%s (%s)", cmp.Or(last.Said, "no output"), last.How)
+	output := fmt.Sprintf("its output is in %sstdout.log and stderr.log", c.o.Dir.Path(last.Logs))
+	if disturbed {
+		return fmt.Errorf("after a fault in the first start, the suite did not pass: %s; %s", said, output)
 	}
-	if c.suiteTime = time.Duration(x.To - x.From); x.Outcome == runfolder.Succeeded || ctx.Err() != nil {
-		return ctx.Err()
+	what := "it did not"
+	remedy := "correct the suite, or the ports that the services publish"
+	if passes > 0 {
+		what = "it passed only the first time"
+		remedy = "let its tests use new names each time, or remove their old data first"
 	}
-	if c.makeFinal(x); x.Outcome == runfolder.Hung {
+	if last.Outcome == runfolder.Hung {
 		remedy = "choose fewer tests, or raise `tests: timeout`"
 	}
-	return fmt.Errorf("%s, but %s: %s (%s): %s; its output is in %sstdout.log and stderr.log",
-		unfitSuite, what, cmp.Or(x.Said, "no output"), x.How, remedy, c.o.Dir.Path(x.Logs))
+	return fmt.Errorf("%s, but %s: %s: %s; %s", unfitSuite, what, said, remedy, output)
 }
 
 // suiteLimit is how long a run of the suite may take under faults.
 func (c *Composer) suiteLimit() time.Duration { return 3*c.suiteTime + c.o.Recovery }
+
+// SuiteTime returns how long the suite takes without faults; 0 if there is none.
+func (c *Composer) SuiteTime() time.Duration { return c.suiteTime }
+
+// ExperimentWithSuite runs the suite once for a study, while nothing else runs. It also returns the writes of that try.
+func (c *Composer) ExperimentWithSuite(ctx context.Context) (runfolder.Execution, []suite.Write) {
+	x := c.runSuite(ctx, runfolder.ParallelDriver, 2*c.suiteLimit(), context.Canceled) // all its tests may wait in vain
+	_, writes := c.tape.end()
+	return x, writes
+}
+
+// HasSuiteCalled reports whether the suite has sent a request since a moment, or still waits for a reply.
+func (c *Composer) HasSuiteCalled(since int64) bool {
+	_, lastSent := c.tape.times()
+	return lastSent >= since || slices.ContainsFunc(c.openRequests(), func(r request.Record) bool { return !r.IsTurn() || r.Sent >= since })
+}
 
 // beginSuite repeats the suite as load. A run is killed only if it hangs, because it then cannot clean up. A suite may need seconds to
 // start, so beginSuite returns only when it is being served.
@@ -80,18 +128,39 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	}
 }
 
-// finishSuite repeats the suite until it passes. It fails only in a run that began after the time for recovery, and never in the first,
-// which may clean up after an earlier one.
+// finishSuite repeats the suite until it has passed several times in a row, or has failed several times after the time for recovery.
 func (c *Composer) finishSuite(ctx context.Context) {
-	began, limit := time.Now(), max(c.o.Timeout, c.suiteLimit()).Round(time.Second)
-	for last := false; ctx.Err() == nil; last = time.Since(began) >= c.o.Recovery {
-		if x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit)); last && x.Outcome == runfolder.Tolerated && c.canWaitLonger() {
+	limit := max(c.o.Timeout, c.suiteLimit()).Round(time.Second)
+	deadline := time.Now().Add(c.o.Recovery)
+	var row streak
+	for failures := 0; ctx.Err() == nil; {
+		isLate := !time.Now().Before(deadline)
+		x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit))
+		if x.Outcome == runfolder.Succeeded {
+			row.pass(time.Duration(x.To - x.From))
+			if row.isLongEnough() {
+				return
+			}
+			continue
+		}
+		row.fail()
+		if isLate {
+			failures++
+		}
+		isOver := failures >= suite.DecidingFailures || x.Ended == runfolder.Hung
+		switch {
+		case x.Outcome != runfolder.Tolerated:
+			return
+		case isOver && c.canWaitLonger():
 			c.o.Timeouts.Pass(ctx)
-			began = time.Now()
-		} else if last || x.Outcome != runfolder.Tolerated {
+			deadline = time.Now().Add(c.o.Recovery)
+			failures = 0
+			row = streak{}
+		case isOver:
 			c.makeFinal(x)
 			return
+		case !isLate:
+			_ = sleep.For(ctx, suitePause)
 		}
-		_ = sleep.For(ctx, suitePause)
 	}
 }

@@ -1,6 +1,7 @@
 package testcmd
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"time"
@@ -16,38 +17,55 @@ func suiteBed(t *testing.T, suite string) *bed {
 
 func TestSuite_MustPassTwice(t *testing.T) {
 	for suite, want := range map[string]string{"echo not ok 1 - pay; false": "it did not: pay failed", "mkdir alice": "only the first"} {
-		if err := suiteBed(t, suite).TrySuite(t.Context(), time.Minute); !IsUnfitSuite(err) || !strings.Contains(err.Error(), want) {
+		if err := suiteBed(t, suite).TrySuite(t.Context(), time.Minute, false); !IsUnfitSuite(err) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", suite, err)
 		}
 	}
+	if err := suiteBed(t, "! mkdir flake").TrySuite(t.Context(), time.Minute, false); err != nil {
+		t.Errorf("after one flake: %v", err)
+	}
+	if err := suiteBed(t, "false").TrySuite(t.Context(), time.Minute, true); err == nil || IsUnfitSuite(err) {
+		t.Errorf("after a fault in the start: %v", err)
+	}
 }
 
-func TestSuite_GetsASecondTryAfterTheFaults(t *testing.T) {
-	for suite, want := range map[string]runfolder.Outcome{"! mkdir tried": runfolder.Succeeded, "false": runfolder.Failed} {
+func TestSuite_MustPassSeveralTimesAfterTheFaults(t *testing.T) {
+	for suite, want := range map[string]runfolder.Outcome{
+		"! mkdir tried":                      runfolder.Succeeded,
+		"false":                              runfolder.Failed,
+		"mkdir odd || { rmdir odd; false; }": runfolder.Failed,
+	} {
 		b := suiteBed(t, suite)
 		b.Finish(t.Context())
-		if all := b.recorded().Executions; len(all) != 3 || all[0].Outcome != runfolder.Tolerated || all[1].Outcome != want {
+		all := b.recorded().Executions
+		if last := len(all) - 1; last < 3 || all[last-1].Outcome != want || all[last].Name != "finally_x" {
 			t.Errorf("%s: %+v", suite, all)
 		}
 	}
 }
 
-func TestFailedTests(t *testing.T) {
-	for line, want := range map[string]string{
-		"\x1b[31mFAILED\x1b[0m e2e/a.py::test_pay[a b] - assert 1 == 2": "e2e/a.py::test_pay[a b]",
-		"FAIL: test_pay (a.Shop.test_pay)":                              "test_pay",
-		"    --- FAIL: TestPay/twice (0.01s)":                           "TestPay/twice",
-		"not ok 3 - pays # TODO":                                        "",
-		"  ● shop › pays":                                               "shop › pays",
-		"  ✕ pays (3 ms)":                                               "pays",
-		"✖ failing tests:":                                              "",
-		"[ERROR] a.Shop.pays -- Time elapsed: 0.1 s <<< FAILURE!":       "a.Shop.pays",
-		"Shop > pays() FAILED":                                          "Shop > pays()",
-		"test shop::pays ... FAILED":                                    "shop::pays",
-		"ERROR cannot connect":                                          "",
-	} {
-		if got := strings.TrimSuffix(failedTests([]string{line, line}), " failed"); got != want {
-			t.Errorf("%s: %q", line, got)
+func TestSuite_AKilledRunLeavesNoCheckOut(t *testing.T) {
+	b := suiteBed(t, "sleep 600")
+	b.runSuite(t.Context(), runfolder.ParallelDriver, 200*time.Millisecond, context.Canceled)
+	b.o.Suite = "true"
+	b.Finish(t.Context())
+	if all := b.recorded().Executions; all[0].Outcome != runfolder.Killed || all[len(all)-1].Name != "finally_x" {
+		t.Errorf("%+v", all)
+	}
+}
+
+func TestStreak_GrowsAfterARelapse(t *testing.T) {
+	passesNeeded := func(s streak, each time.Duration) (n int) {
+		for ; !s.isLongEnough(); n++ {
+			s.pass(each)
 		}
+		return n
+	}
+	var relapsed streak
+	relapsed.pass(time.Minute)
+	relapsed.fail()
+	got := [...]int{passesNeeded(streak{}, time.Minute), passesNeeded(streak{}, time.Millisecond), passesNeeded(relapsed, time.Minute)}
+	if got != [...]int{3, 10, 6} {
+		t.Error(got)
 	}
 }

@@ -149,6 +149,20 @@ func (w *Watcher) GivenUp(ago time.Duration) (all []request.Record) {
 	return all
 }
 
+// Waiting returns the requests that a machine has sent since a moment, and whose replies have not begun. They are reported when they end.
+func (w *Watcher) Waiting(from string, since int64) (all []request.Record) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for f, c := range w.byFlow {
+		for one := range c.open {
+			if f.From == from && one.Sent >= since && !one.begun {
+				all = append(all, request.Record{Kind: one.Kind, Sent: one.Sent, Ended: w.now(), Outcome: request.Open})
+			}
+		}
+	}
+	return all
+}
+
 // deadAfter is how long a caller may take to acknowledge the end of a connection.
 const deadAfter = time.Second
 

@@ -1,0 +1,105 @@
+package judge
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+)
+
+// suiteCourse returns a run of suiteRun with a try under its fault, and further ones after it. The last of those decides.
+func suiteCourse(t *testing.T, record *suite.Record, during suite.Try, after ...suite.Try) *run {
+	execution := func(kind runfolder.CommandKind, try suite.Try, to int64) runfolder.Execution {
+		x := runfolder.Execution{Command: runfolder.SuiteCommand(kind), Outcome: runfolder.Succeeded, To: to, Seen: try, Answers: runfolder.Answers{Served: 1, Writes: 1}}
+		if try.HasFailed() {
+			x.Outcome = runfolder.Tolerated
+			x.Answers.Refused = len(try.Errors)
+		}
+		return x
+	}
+	r := suiteRun(t, runfolder.Execution{}, runfolder.Execution{})
+	r.course.Faults = r.course.Faults[1:]
+	all := []runfolder.Execution{execution(runfolder.First, suite.Try{Legible: true}, 5e9), execution(runfolder.ParallelDriver, during, 12e9)}
+	for i, try := range after {
+		all = append(all, execution(runfolder.Eventually, try, 30e9+int64(i)))
+	}
+	if last := &all[len(all)-1]; last.Seen.HasFailed() {
+		last.Outcome = runfolder.Failed
+	}
+	for i := range all {
+		all[i].Number = i
+	}
+	r.commands.Executions, r.suite = all, record
+	r.seen = r.sightings()
+	return r
+}
+
+func TestSuite_Verdicts(t *testing.T) {
+	type tries = []suite.Try
+	fails := func(assertion string, errors ...string) suite.Try {
+		return suite.Try{Legible: true, Failures: []suite.Failure{{Test: "pay", Assertion: assertion}}, Errors: errors}
+	}
+	pass, refused, twice, exists := suite.Try{Legible: true}, fails("refused", "got 503"), fails("assert 2 == 1"), fails("exists", "got 409")
+	thrice := func(try suite.Try) tries { return slices.Repeat(tries{try}, 3) }
+	calm := slices.Repeat(tries{pass}, 40)
+	sound := &suite.Record{Study: suite.Study{Calm: calm, Complete: true}}
+	confirmed := &suite.Record{Study: sound.Study, Repeats: map[string]suite.Repeats{twice.Failures[0].Form(): {Recurred: []int{1}}}}
+	trips := &suite.Record{Study: suite.Study{Calm: calm, Tripped: tries{exists}, Stuck: true}}
+	flaky := &suite.Record{Study: suite.Study{Calm: slices.Repeat(tries{pass, pass, twice}, 10), Complete: true}}
+	for name, c := range map[string]struct {
+		record *suite.Record
+		during suite.Try
+		after  tries
+		want   check.Verdict
+	}{
+		"recovers":                         {nil, refused, thrice(pass), check.Pass},
+		"a wrong result that recurs":       {confirmed, twice, thrice(pass), check.Fail},
+		"a wrong result that does not":     {sound, twice, thrice(pass), check.Unknown},
+		"a wrong result that is a flake":   {flaky, twice, thrice(pass), check.Pass},
+		"damage":                           {sound, refused, thrice(exists), check.Fail},
+		"leftovers":                        {trips, refused, thrice(exists), check.Unknown},
+		"could trip, but had no leftovers": {trips, pass, thrice(exists), check.Fail},
+		"could trip, but stays down":       {trips, refused, thrice(refused), check.Fail},
+		"flakes in a row":                  {flaky, refused, thrice(twice), check.Unknown},
+		"as flaky as ever":                 {flaky, refused, tries{pass, twice, pass, pass, twice, pass, twice}, check.Pass},
+		"flaky, and a replica stays down":  {flaky, refused, tries{pass, refused, pass, refused, pass, refused}, check.Fail},
+		"no study, and leftovers":          {nil, refused, thrice(twice), check.Unknown},
+		"no study, and stays down":         {nil, refused, thrice(refused), check.Fail},
+		"no study, and never interrupted":  {nil, pass, thrice(twice), check.Fail},
+	} {
+		r := suiteCourse(t, c.record, c.during, c.after...)
+		if got := r.decide(r.judgeCommands(nil)); check.Worst(got) != c.want {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+	r := suiteCourse(t, confirmed, twice, pass)
+	if got := r.decide(r.judgeCommands(nil)); !strings.HasPrefix(got[1].Summary, "pay failed: assert 2 == 1") {
+		t.Errorf("the headline is %q", got[1].Summary)
+	}
+}
+
+func TestSuite_ThatCallsNothingProvesNothing(t *testing.T) {
+	r := suiteRun(t, runfolder.Execution{Outcome: runfolder.Tolerated, To: 12e9}, runfolder.Execution{Outcome: runfolder.Succeeded})
+	if got := r.decide(r.judgeCommands(nil)); check.Worst(got) != check.Unknown {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestSuite_AfterAFaultInTheStart(t *testing.T) {
+	studied := &suite.Record{Study: suite.Study{Calm: make([]suite.Try, 7)}}
+	for record, want := range map[*suite.Record]check.Verdict{studied: check.Fail, nil: check.Unknown} {
+		r := suiteRun(t, runfolder.Execution{}, runfolder.Execution{})
+		r.suite, r.commands.Executions = record, nil
+		for i, outcome := range []runfolder.Outcome{runfolder.Tolerated, runfolder.Tolerated, runfolder.Failed} {
+			r.commands.Executions = append(r.commands.Executions, runfolder.Execution{
+				Number: i, Command: runfolder.SuiteCommand(runfolder.First), Outcome: outcome, To: int64(5 + i), Seen: suite.Try{Failures: []suite.Failure{{}}},
+			})
+		}
+		if f := r.decide(r.judgeCommands(nil)); check.Worst(f) != want {
+			t.Errorf("%+v: %+v", record, f)
+		}
+	}
+}

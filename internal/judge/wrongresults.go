@@ -1,0 +1,165 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+)
+
+// Sighting is a test that has failed under faults, although the requests of the suite were answered.
+type Sighting struct {
+	suite.Failure
+	meaning   suite.Meaning
+	execution int
+	fault     string // the last that had begun
+}
+
+// sightings returns all whose meaning is not expected, in order.
+func (r *run) sightings() (all []Sighting) {
+	study := r.study()
+	afterPass := true
+	for _, x := range r.suiteTries() {
+		for _, f := range x.Seen.Failures {
+			if !x.Kind.Drives() || r.isCalm(x) {
+				break
+			}
+			if meaning := study.Judge(x.Seen, f, afterPass); meaning != suite.Expected {
+				all = append(all, Sighting{f, meaning, x.Number, r.lastFaultBefore(x.To)})
+			}
+		}
+		afterPass = hasSucceeded(x)
+	}
+	return all
+}
+
+func nameOfFault(f check.Fault) string { return f.Name + ": " + f.Target }
+
+func (r *run) lastFaultBefore(when int64) (name string) {
+	for _, f := range r.course.Faults {
+		if f.From < when {
+			name = nameOfFault(f)
+		}
+	}
+	return name
+}
+
+// wrongResultIn returns the wrong result of an execution, and prefers one that has recurred. Only a study can tell that it is one.
+func (r *run) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
+	for _, s := range r.seen {
+		if r.suite != nil && s.execution == x.Number && s.meaning == suite.Wrong && (!found || r.isConfirmed(s)) {
+			wrong, found = s, true
+		}
+	}
+	return wrong, found
+}
+
+func (r *run) isConfirmed(s Sighting) bool { return r.suite.Repeats[s.Form()].Confirm(r.suite.Study) }
+
+func (r *run) suiteAsLoad(f check.Finding) []trouble {
+	x, found := r.tryOf(f)
+	if _, isWrong := r.wrongResultIn(x); !found || !x.Suite || !x.Kind.Drives() || x.Outcome != runfolder.Tolerated || isWrong {
+		return nil
+	}
+	return because("that is allowed while faults act")
+}
+
+// notRepeated explains a wrong result that may be a flake, or what a slow service causes.
+func (r *run) notRepeated(f check.Finding) []trouble {
+	x, found := r.tryOf(f)
+	wrong, isWrong := r.wrongResultIn(x)
+	switch {
+	case !found || !isWrong || r.isConfirmed(wrong):
+		return nil
+	case !r.suite.Study.Complete:
+		return because("but the experiments could not show how the test fails when a service is merely slow")
+	}
+	repeats := r.suite.Repeats[wrong.Form()]
+	return because(fmt.Sprintf("but it recurred in only %d of %d further runs, which a flaky test can explain",
+		len(repeats.Recurred), repeats.Missed+len(repeats.Recurred)))
+}
+
+// unclearNotes quotes some tests whose failure under faults is neither expected nor surely wrong.
+func (r *run) unclearNotes() (notes []string) {
+	const most = 3
+	quoted := map[string]bool{}
+	for _, s := range r.seen {
+		if !quoted[s.Form()] && len(notes) < most {
+			quoted[s.Form()] = true
+			notes = append(notes, fmt.Sprintf("under a fault, %s; its requests were answered, but it may only have waited too briefly", s.Failure))
+		}
+	}
+	return notes
+}
+
+// NeedsStudy reports whether experiments with the suite could change the verdict of a run.
+func NeedsStudy(result runfolder.Result) bool {
+	hasFailed := func(f check.Finding) bool { return f.Kind == check.KindCommand }
+	if result.Interrupted || !slices.ContainsFunc(result.Findings, hasFailed) {
+		return false
+	}
+	folder, err := runfolder.Open(result.Folder)
+	if err != nil { // it has just been judged
+		return false
+	}
+	r, err := open(folder)
+	if err != nil {
+		return false
+	}
+	hasLasted := false
+	for _, f := range result.Findings {
+		x, isOfSuite := r.tryOf(f)
+		isOfSuite = isOfSuite && x.Suite
+		if f.Verdict == check.Fail && !isOfSuite {
+			return false
+		}
+		hasLasted = hasLasted || (isOfSuite && x.Outcome == runfolder.Failed && !r.isCalm(x))
+	}
+	return hasLasted || len(r.seen) > 0
+}
+
+// WrongResults returns the first sighting of each form in a run that has a study.
+func WrongResults(folder *runfolder.Folder) (all []Sighting, err error) {
+	r, err := open(folder)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range r.seen {
+		if s.meaning == suite.Wrong && !slices.ContainsFunc(all, s.isLike) {
+			all = append(all, s)
+		}
+	}
+	return all, nil
+}
+
+func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() }
+
+// TriesUntil returns how many answered tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the
+// fault after which that had come before, or else from the first.
+func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error) {
+	r, err := open(repeat)
+	if err != nil {
+		return 0, err
+	}
+	at := slices.IndexFunc(r.seen, before.isLike)
+	if at < 0 {
+		return 0, nil
+	}
+	again := r.commands.Executions[r.seen[at].execution]
+	from := r.course.Faults[0].From
+	for _, f := range r.course.Faults {
+		if nameOfFault(f) == before.fault && f.From < again.To {
+			from = f.From
+			break
+		}
+	}
+	study := r.study()
+	for _, x := range r.suiteTries() {
+		if from < x.To && x.To <= again.To && study.IsAnswered(x.Seen) {
+			tries++
+		}
+	}
+	return tries, nil
+}

@@ -1,0 +1,231 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
+	"whitewater/pkg/chaos"
+)
+
+// The size of a study.
+const (
+	leastCalmTries, mostCalmTries = 5, 60
+	calmTime                      = 8 * time.Second
+	mostKills                     = 12
+	killsByTime                   = 5 // of a suite whose requests cannot be seen
+)
+
+// Study makes the experiments with a system's suite in a run of their own. The system is set up as in a plan.
+func Study(ctx context.Context, like *plan.Plan, o Options) (suite.Study, error) {
+	p, err := plan.Parse("study.yaml", []byte("name: study\nload: {off: true}\ntimeline: [{await: {ops: 1}}]\n"))
+	if err != nil {
+		return suite.Study{}, err
+	}
+	p.Cluster = like.Cluster
+	p.Cluster.Instruments = nil
+	p.Cluster.TrueTime = true
+	p.Load.Template = like.Load.Template
+	o.private.Studies = true
+	folder, err := Run(ctx, p, o)
+	if err != nil {
+		return suite.Study{}, err
+	}
+	record, err := runfolder.ReadSuite(folder)
+	if record == nil { // the system did not start
+		return suite.Study{}, err
+	}
+	return record.Study, nil
+}
+
+// experiments make a study.
+type experiments struct {
+	*run
+	study  suite.Study
+	writes []suite.Write // of a calm try
+}
+
+// study takes the place of the timeline.
+func (r *run) study(ctx context.Context) error {
+	r.phase("study of the suite", 0)
+	e := &experiments{run: r}
+	e.tryCalm(ctx)
+	err := e.tryLeftovers(ctx)
+	if err == nil && !e.study.Stuck {
+		err = e.tryOutages(ctx)
+	}
+	if err != nil {
+		r.stage.Log.Warn("the study of the suite ends early", "err", err)
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	return r.record.folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.study})
+}
+
+func (e *experiments) tryCalm(ctx context.Context) {
+	began := time.Now()
+	for n := 0; ctx.Err() == nil && n < mostCalmTries && (n < leastCalmTries || time.Since(began) < calmTime); n++ {
+		x, writes := e.commands.ExperimentWithSuite(ctx)
+		e.study.Calm = append(e.study.Calm, x.Seen)
+		if x.Outcome == runfolder.Succeeded {
+			e.writes = writes
+		}
+	}
+}
+
+// tryLeftovers kills the suite at some points of its course, and sees whether it passes afterwards.
+func (e *experiments) tryLeftovers(ctx context.Context) error {
+	for _, wait := range e.killPoints() {
+		if err := e.killSuite(ctx, wait); err != nil {
+			return err
+		}
+		failed, passed := e.tryUntilPass(ctx, 0)
+		isFlake := len(failed) > 0 && passed && e.study.IsFlake(failed[0])
+		if !isFlake {
+			e.study.Tripped = append(e.study.Tripped, failed...)
+		}
+		if !passed {
+			e.study.Stuck = true
+			break
+		}
+	}
+	return ctx.Err()
+}
+
+// killPoints returns functions that each wait for one point in the course of the suite.
+func (e *experiments) killPoints() (all []func(context.Context) error) {
+	if !e.o.System.Has(system.Packets) || e.commands.Served() == 0 {
+		for i := range killsByTime {
+			after := e.commands.SuiteTime() * time.Duration(1+i) / (killsByTime + 1)
+			all = append(all, func(ctx context.Context) error { return sleep.For(ctx, after) })
+		}
+		return all
+	}
+	kills := min(len(e.writes), mostKills)
+	for i := range kills {
+		write := e.writes[i*len(e.writes)/kills]
+		hold := &fault.Request{From: selector.Of(selector.Clients), Name: write.Name, Nth: write.Nth, Then: request.Hold}
+		all = append(all, func(ctx context.Context) error { return e.begin(ctx, hold) })
+	}
+	return all
+}
+
+// killSuite starts the suite, and kills it when a function returns. A request that is held arrives afterwards.
+func (e *experiments) killSuite(ctx context.Context, wait func(context.Context) error) error {
+	const headStart = 20 * time.Millisecond // for the trap
+	running, kill := context.WithCancel(ctx)
+	defer kill()
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		defer kill()
+		if sleep.For(running, headStart) == nil {
+			e.commands.ExperimentWithSuite(running)
+		}
+	}()
+	if err := wait(running); err != nil {
+		e.stage.Log.Info("the suite has ended before it could be killed", "err", err)
+	}
+	kill()
+	<-ended
+	if err := e.endFaults(ctx); err != nil {
+		return err
+	}
+	return sleep.For(ctx, e.commands.SuiteTime()/4+5*headStart) // for that request
+}
+
+// tryUntilPass gives up after some failures that have begun after a time.
+func (e *experiments) tryUntilPass(ctx context.Context, patience time.Duration) (failed []suite.Try, passed bool) {
+	const pause = 100 * time.Millisecond
+	deadline := time.Now().Add(patience)
+	for late := 0; late < e.study.TriesForAPass(); {
+		if !time.Now().Before(deadline) {
+			late++
+		}
+		x, _ := e.commands.ExperimentWithSuite(ctx)
+		if x.Outcome == runfolder.Succeeded {
+			return failed, true
+		}
+		failed = append(failed, x.Seen)
+		if sleep.For(ctx, pause) != nil {
+			break
+		}
+	}
+	return failed, false
+}
+
+// tryOutages runs the suite while one service after the other is paused, and then while each refuses connections. That comes last, because
+// a faulty system may not survive it.
+func (e *experiments) tryOutages(ctx context.Context) error {
+	services := e.runningServices()
+	for i, nodes := range services {
+		try, err := e.tryUnder(ctx, &fault.Pause{Targeted: stage.On(nodes...)})
+		e.study.Slow = append(e.study.Slow, try)
+		e.study.Complete = i == len(services)-1 && (err == nil || errors.Is(err, errNoPass))
+		if err != nil {
+			return err
+		}
+	}
+	if len(services) < 2 {
+		return nil
+	}
+	for _, nodes := range services {
+		cut := &fault.Partition{Groups: []selector.Selector{selector.Of(nodes...), selector.Of(selector.Rest)}, Mode: chaos.ModeRefuse}
+		try, err := e.tryUnder(ctx, cut)
+		e.study.Away = append(e.study.Away, try)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// runningServices returns the nodes of each.
+func (e *experiments) runningServices() (all [][]string) {
+	running := e.stage.Nodes(stage.IsRunning)
+	if !e.o.System.Has(system.Services) {
+		return [][]string{running}
+	}
+	for _, role := range e.o.System.Roles {
+		nodes := slices.DeleteFunc(role.NodeNames(), func(node string) bool { return !slices.Contains(running, node) })
+		if len(nodes) > 0 {
+			all = append(all, nodes)
+		}
+	}
+	return all
+}
+
+var errNoPass = errors.New("the suite does not pass again")
+
+// tryUnder runs the suite under a fault that lasts throughout. A fault that ended earlier could bring out the very bug that is sought.
+func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, error) {
+	if err := e.begin(ctx, f); err != nil {
+		return suite.Try{}, err
+	}
+	x, _ := e.commands.ExperimentWithSuite(ctx)
+	if err := e.endFaults(ctx); err != nil {
+		return x.Seen, err
+	}
+	if _, passed := e.tryUntilPass(ctx, e.o.System.Patience()); !passed {
+		return x.Seen, errNoPass
+	}
+	return x.Seen, nil
+}
+
+func (e *experiments) begin(ctx context.Context, f stage.Fault) error {
+	name := fmt.Sprint("experiment-", len(e.stage.Ledger.Faults()))
+	_, err := f.Do(ctx, &e.stage, stage.Step{ID: name, Name: name, Within: e.o.System.Patience() + 3*e.commands.SuiteTime()})
+	return err
+}

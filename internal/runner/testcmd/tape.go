@@ -1,0 +1,73 @@
+package testcmd
+
+import (
+	"sync"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
+)
+
+// tape follows the requests of the suite's present try. Any goroutine may use it.
+type tape struct {
+	mu       sync.Mutex
+	began    int64
+	lastSent int64 // of any request that has ended
+	present  suite.Tape
+	purposes purposes
+}
+
+func (t *tape) begin() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.began = record.Monotonic()
+	t.present = suite.Tape{}
+}
+
+func (t *tape) add(r request.Record) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if r.Sent < t.began { // an earlier try has given it up
+		return
+	}
+	t.lastSent = max(t.lastSent, r.Sent)
+	p := t.purposes.of(r.Kind)
+	one := suite.Request{Name: r.Name, Writes: p.mayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
+	if r.Outcome != request.OK && !r.IsTurn() {
+		one.Error = describe(r)
+	}
+	t.present.Add(one)
+}
+
+// times returns when the present try began, and when the last request was sent that has ended.
+func (t *tape) times() (began, lastSent int64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.began, t.lastSent
+}
+
+func (t *tape) end() (suite.Try, []suite.Write) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.present.Try(), t.present.Writes()
+}
+
+// openRequests returns those of the suite's present try that have no reply yet.
+func (c *Composer) openRequests() []request.Record {
+	began, _ := c.tape.times()
+	return c.o.Open(began)
+}
+
+// endTry returns what the try that has just ended has shown, apart from its failures.
+func (c *Composer) endTry() suite.Try {
+	for _, r := range c.openRequests() {
+		c.tape.add(r)
+	}
+	try, _ := c.tape.end()
+	for _, other := range c.o.Commands {
+		runsBeside := other.Kind != runfolder.First && !other.Kind.IsLast()
+		try.Legible = try.Legible && !runsBeside
+	}
+	return try
+}

@@ -82,11 +82,14 @@ type Content struct {
 	sum             uint64 // equal for equal requests
 	keyed           bool   // it has an idempotency key
 	secret          bool   // it may hold a password
+	effects         Effect
+	exchange        *Exchange
 }
 
 type part struct {
 	tokens  []Token
 	scanned int
+	shape   uint64 // see [Values.Shape]
 }
 
 func (p *part) add(t Token) {
@@ -96,10 +99,21 @@ func (p *part) add(t Token) {
 }
 
 // Carries implements [Pending].
-func (c *Content) Carries(values []byte) { c.sum = hashOn(c.sum, c.scan(&c.asked, values)) }
+func (c *Content) Carries(values []byte) {
+	values = c.scan(&c.asked, values)
+	c.sum = hashOn(c.sum, values)
+	if c.exchange != nil {
+		c.exchange.Body = append(c.exchange.Body, values...)
+	}
+}
 
 // Returns implements [Pending].
-func (c *Content) Returns(values []byte) { c.scan(&c.returned, values) }
+func (c *Content) Returns(values []byte) {
+	values = c.scan(&c.returned, values)
+	if c.exchange != nil {
+		c.exchange.Reply = append(c.exchange.Reply, values...)
+	}
+}
 
 // Targets implements [Pending]. A query only tells requests apart, since it often holds credentials.
 func (c *Content) Targets(target string, hasKey bool) {
@@ -123,26 +137,17 @@ func (c *Content) Include(other *Content) {
 // scan returns the values as far as it has read them.
 func (c *Content) scan(p *part, values []byte) []byte {
 	values = values[:min(len(values), MaxScanned-p.scanned)]
-	if p.scanned += len(values); c.secret || MentionsSecret(values) {
-		c.secret = true
-		return values
-	}
+	p.scanned += len(values)
+	c.secret = c.secret || MentionsSecret(values)
 	for word, identifies := range words(values) {
 		if identifies && len(p.tokens) < maxIdentifiers {
 			p.add(TokenOf(word))
 		}
+		if !identifies && !slices.ContainsFunc(word, isDigit) {
+			p.shape = hashOn(p.shape, word)
+		}
 	}
 	return values
-}
-
-// MentionsSecret reports whether the beginning of a text has a word that often comes with a credential.
-func MentionsSecret(text []byte) bool {
-	lower := append(make([]byte, 0, 256), text[:min(len(text), MaxScanned)]...)
-	for i := range lower {
-		lower[i] |= ' '
-	}
-	return slices.ContainsFunc([]string{"passw", "pwd", "secret", "token", "login", "signin", "authenticat", "credential", "identified", "apikey", "api\x7fkey"}, // \x7f was _
-		func(word string) bool { return bytes.Contains(lower, []byte(word)) })
 }
 
 func (c *Content) marks(key string) (all []Mark) {

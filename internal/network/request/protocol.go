@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"io"
+	"net/http"
 )
 
 // Protocol reads the connections of one protocol.
@@ -38,6 +39,10 @@ type Pending interface {
 	Targets(target string, hasKey bool)
 	// Conceals says that the values may hold a credential.
 	Conceals()
+	// Has takes what a statement does to the data. It must come before End.
+	Has(Effect)
+	// Keeps takes the head of a request of HTTP/1, after Targets and before its body.
+	Keeps(head *http.Request)
 }
 
 // ErrOpaque says that the next bytes are not what a parser can read: they are wrong, encrypted, or of another protocol.

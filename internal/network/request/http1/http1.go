@@ -49,6 +49,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	c := call{p.ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)}
 	p.queue = append(p.queue, c)
 	c.Targets(r.URL.RequestURI(), request.HasIdempotencyKey(r.Header))
+	c.Keeps(r)
 	return readBody(r.Body, c.Carries)
 }
 

@@ -18,8 +18,9 @@ const (
 
 // The server's flags.
 const (
-	moreResults  = 0x08
-	cursorExists = 0x40
+	inTransaction = 0x01
+	moreResults   = 0x08
+	cursorExists  = 0x40
 )
 
 func (p *parser) ReadReplies(s *request.Stream) error {
@@ -69,9 +70,24 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 	if err == nil && last.kind() == failed {
 		c.End(request.Error, strconv.Itoa(int(last.number(1, 2))))
 	} else if err == nil {
+		c.Has(effectOf(c.command, last))
 		c.End(request.OK, p.status)
 	}
 	return err
+}
+
+// effectOf reads the last packet of a reply that is no error.
+func effectOf(command byte, last packet) (effect request.Effect) {
+	if command != query && command != execute && command != executeBulk {
+		return 0
+	}
+	if last.status()&inTransaction == 0 {
+		effect |= request.EndsTransaction
+	}
+	if isOK(last) && last.number(1, 1) == 0 { // the number of affected rows
+		effect |= request.ChangesNothing
+	}
+	return effect
 }
 
 // readResult returns the last packet of a result.

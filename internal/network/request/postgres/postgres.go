@@ -166,9 +166,9 @@ func (p *parser) readReply(s *request.Stream) error {
 		}
 		return nil
 	}
-	wanted := "EC"
+	wanted := "ECZ"
 	if len(p.queue) > 0 && p.queue[0].pending != nil && p.queue[0].returned < request.MaxScanned {
-		wanted = "ECD"
+		wanted = "ECZD"
 	}
 	kind, body, err := readMessage(s, wanted, "123ADGHIKNRSTVWZcdnstv")
 	if err != nil || len(p.queue) == 0 {
@@ -205,7 +205,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		first.end(request.OK, "")
 		return request.ErrOpaque
 	case 'Z':
-		p.ready()
+		p.ready(string(body) == "I")
 	}
 	return nil
 }
@@ -220,12 +220,16 @@ func (p *parser) executed() {
 	}
 }
 
-// ready ends the calls up to a query or a Sync. After an error, the server has skipped those before it.
-func (p *parser) ready() {
+// ready ends the calls up to a query or a Sync. After an error, the server has skipped those before it. "idle" says that no
+// transaction is open.
+func (p *parser) ready(idle bool) {
 	p.loggedIn = true
 	for len(p.queue) > 0 {
 		c := p.queue[0]
 		if p.queue = p.queue[1:]; c.untilReady {
+			if idle && c.pending != nil {
+				c.pending.Has(request.EndsTransaction)
+			}
 			c.end(request.OK, c.status)
 			return
 		}

@@ -2,11 +2,13 @@ package watch
 
 import (
 	"cmp"
+	"net/http"
 	"strings"
 	"time"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/http2"
+	"whitewater/pkg/harness/record"
 )
 
 const maxName = 200 // bytes
@@ -55,6 +57,13 @@ func (c *connection) relate(one *call) {
 func (one *call) Carries(values []byte) {
 	one.Content.Carries(values)
 	one.on.transaction.Include(one.Content)
+}
+
+// Keeps ignores the requests between services, which the harness never repeats.
+func (one *call) Keeps(head *http.Request) {
+	if one.From == record.Clients {
+		one.Content.Keeps(head)
+	}
 }
 
 // offer makes the present segment a moment of the call.

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"net"
-	"path"
 	"slices"
 	"strconv"
 	"time"
@@ -26,11 +25,20 @@ func activityOf(p host.Process) (a activity) {
 	return a
 }
 
-func (a activity) hasShell() bool {
-	return slices.ContainsFunc(a, func(p procfs.Proc) bool {
-		words, _ := p.CmdLine()
-		return len(words) > 0 && slices.Contains([]string{"sh", "bash", "dash", "ash"}, path.Base(words[0]))
-	})
+// waitsWithin looks at the waits that take less than a time. "pausing": a process with a single thread, such as the command sleep, waits
+// for nothing but the time. "dormant": no thread has such a wait.
+func (a activity) waitsWithin(horizon time.Duration) (pausing, dormant bool) {
+	dormant = len(a) > 0
+	for _, p := range a {
+		threads := waits.Of(p.PID)
+		for _, w := range threads {
+			if w.Limit < horizon {
+				pausing = pausing || (w.Sleeps && len(threads) == 1)
+				dormant = false
+			}
+		}
+	}
+	return pausing, dormant
 }
 
 // asleep is how the threads of a node wait.
@@ -55,16 +63,12 @@ func (a activity) sleep() asleep {
 	return all
 }
 
-// listensPublicly reports whether other machines can connect to a TCP port of the node, which must have a machine.
-func (a activity) listensPublicly() bool {
-	return len(a.sockets().public) > 0
-}
-
 // sockets are those of TCP on the machine of a node.
 type sockets struct {
 	public      []string          // the ports on which it listens for others
 	loopback    map[string]string // the addresses at which it listens for itself, by port
 	connections int
+	outward     int // those of the connections that are established with another machine
 }
 
 func (a activity) sockets() sockets {
@@ -86,6 +90,9 @@ func (a activity) sockets() sockets {
 		switch {
 		case socket.St == established || socket.St == connecting:
 			all.connections++
+			if socket.St == established && !socket.RemAddr.Equal(socket.LocalAddr) && !socket.RemAddr.IsLoopback() {
+				all.outward++
+			}
 		case socket.St == listening && socket.LocalAddr.IsLoopback():
 			all.loopback[port] = net.JoinHostPort(socket.LocalAddr.String(), port)
 		case socket.St == listening:

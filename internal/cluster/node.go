@@ -67,6 +67,7 @@ type Node struct {
 	tracer *tracer.Tracer // of the owner; nil until a tool is needed
 
 	installs                    bool          // see startsInstaller
+	healthy                     healthPass    // see healthGate
 	untested                    atomic.Bool   // see isNoServer
 	lateStart                   time.Duration // how long such a node took to serve after all; the roster's mutex guards it
 	coldStart                   bool          // it has lost power since its last start

@@ -57,20 +57,24 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		return err
 	}
 	var problem error
-	early := s.newEarlyHealth(n)
+	gate := newHealthGate(n)
 	for began := time.Now(); !n.untested.Load(); {
-		counts := early.counts(ctx)
-		wait, err := s.probeOf(n)(ctx)
-		if early.note(err == nil); err == nil && counts {
-			return nil
-		} else if err == nil {
-			err = errors.New("its health check has passed only earlier than Docker would make it")
-		}
-		if errors.Is(err, container.ErrNoProgram) && time.Since(began) > installTime {
-			return &SettingsError{fmt.Errorf("the health check of %s cannot run: %w", n.title(), err)}
-		}
-		if problem == nil || ctx.Err() == nil { // otherwise err only says that time has run out
-			problem = err
+		wait := gatePoll
+		if gate.allows(ctx) {
+			var err error
+			wait, err = s.probeOf(n)(ctx)
+			gate.note(err == nil)
+			if err == nil {
+				return nil
+			}
+			if errors.Is(err, container.ErrNoProgram) && time.Since(began) > installTime {
+				return &SettingsError{fmt.Errorf("the health check of %s cannot run: %w", n.title(), err)}
+			}
+			if problem == nil || ctx.Err() == nil { // otherwise err only says that time has run out
+				problem = err
+			}
+		} else if problem == nil {
+			problem = gate.whyClosed()
 		}
 		select {
 		case <-time.After(wait):

@@ -8,6 +8,17 @@ services:
     volumes: ["order:/order"]
     healthcheck: {test: "echo $$(id -g) $$(pwd) $$REPLACED >>/order/checks; test -e /up", interval: 4s, retries: 30}
     command: ["touch /up; sleep 0.3; rm /up; sleep 1; echo db >>/order/log; touch /up"]
+  broker: # like RabbitMQ, it opens one port early, and a check before the end of its setup would do harm
+    <<: *probe
+    expose: [4369, 5672]
+    healthcheck: {test: "touch /checked", interval: 6s}
+    command:
+      - |
+        serve 4369 names
+        sleep 2
+        saw health-check-during-setup can test -e /checked
+        serve 5672 queues
+        at first-check test -e /checked
   migrate:
     <<: *probe
     volumes: ["order:/order"]

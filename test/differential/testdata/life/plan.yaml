@@ -1,6 +1,7 @@
 name: plan
 load: {off: true}
 timeline:
+  - {await: {printed: {of: broker, line: at end}}, within: 1m}
   - {await: {printed: {of: app, line: at end}}, within: 1m}
   - {await: {printed: {of: retried, line: at end}}, within: 1m}
   - {await: {printed: {of: killed, line: at first-life}}, within: 1m}

@@ -26,10 +26,11 @@ func (h *Hunt) untilStop(ctx context.Context) (context.Context, context.CancelFu
 	}
 }
 
-// closing reports whether a run that begins now might not end before Options.Stop. One long run cannot take more than a third of the
+// closing reports whether a run or a round that begins now might not end before Options.Stop. One long run cannot take more than a third of the
 // time from the search. The caller holds mu.
 func (h *Hunt) closing() bool {
-	return !h.o.Stop.IsZero() && time.Until(h.o.Stop) <= max(0, min(h.longest, h.o.Stop.Sub(h.began)/3))
+	needed := min(max(h.longest, 2*h.longestRound), h.o.Stop.Sub(h.began)/3)
+	return !h.o.Stop.IsZero() && time.Until(h.o.Stop) <= max(0, needed)
 }
 
 // shrinkFor returns the time for shrinking a failure now. Before Options.Stop, it leaves a part for the runs that count how often it fails.

@@ -78,6 +78,7 @@ func (h *Hunt) needsRepeat(d doubt) bool {
 
 // resolve repeats the plan of a run until each of its doubts has recurred or has turned out to be noise. If a repeat fails, it takes the
 // place of the run, also in the folder "dir". It returns the run's result and its doubts.
+// The first repeat has only the last round. If that is enough, it takes the place of the plan.
 func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir string, result runfolder.Result) (_ runfolder.Result, _ []doubt, err error) {
 	doubts := doubtsOf(result)
 	h.mu.Lock()
@@ -88,22 +89,26 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 		doubts[i].listed = slices.Contains(h.doubted, d.failure().Cause)
 	}
 	h.mu.Unlock()
+	whole := p
 	if judge.IsUnconfirmed(result) { // with the stride, its finding would recur, although the scenario that the hunt lists has none
-		p = plan.WithoutStrides(p)
+		whole = plan.WithoutStrides(p)
 	}
+	last := len(plan.Rounds(whole)) - 1
+	tried := plan.OnlyRounds(whole, last, last)
 	again := dir + "-again"
 	defer func() { err = errors.Join(err, os.RemoveAll(again)) }()
-	for slices.ContainsFunc(doubts, h.needsRepeat) && h.hasTimeToRepeat(ctx) {
+	for ; slices.ContainsFunc(doubts, h.needsRepeat) && h.hasTimeToRepeat(ctx); tried = whole {
 		if err := os.RemoveAll(again); err != nil {
 			return result, nil, err
 		}
-		repeat, err := h.o.Run(ctx, p, seed, again)
+		repeat, err := h.o.Run(ctx, tried, seed, again)
 		switch {
 		case ctx.Err() != nil || repeat.Interrupted:
 			return result, doubts, nil
 		case err != nil:
 			return result, nil, err
 		case repeat.Verdict == check.Fail:
+			*p = *tried
 			return repeat, nil, errors.Join(os.RemoveAll(dir), os.Rename(again, dir))
 		}
 		for i, d := range doubts {
@@ -113,6 +118,8 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 			doubts[i].repeats++
 			if slices.ContainsFunc(doubtsOf(repeat), d.isSame) {
 				doubts[i].recurred++
+				whole = tried
+				*p = *tried
 			}
 		}
 	}

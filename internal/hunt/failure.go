@@ -174,6 +174,9 @@ func (h *Hunt) shrink(ctx context.Context, i int) error {
 
 func (h *Hunt) shrinkDir() string { return filepath.Join(h.o.Folder.WorkDir(), "shrink") }
 
+// runsPerCostlyStart is how many of Options.Parallel a run takes that mostly starts. That gives it two processors.
+const runsPerCostlyStart = 4
+
 // reduce runs the shrinker, and shows its progress. The runs that have failed stay in shrinkDir.
 func (h *Hunt) reduce(ctx context.Context, f huntfolder.Failure, p *plan.Plan, first shrink.Outcome, familiar func(shrink.Outcome) bool) (shrink.Result, error) {
 	show := func(cause string, p *plan.Plan) {
@@ -184,8 +187,13 @@ func (h *Hunt) reduce(ctx context.Context, f huntfolder.Failure, p *plan.Plan, f
 	show(f.Cause, p)
 	defer show("", p)
 	deadline := time.Now().Add(h.shrinkFor())
+	first.Named = faultsNamedBy(first.Message, first.Folder, first.Faults)
+	parallel := h.o.Parallel
+	if h.starts.costly() > 0 {
+		parallel = max(1, parallel/runsPerCostlyStart)
+	}
 	return shrink.Shrink(ctx, p, first, shrink.Options{
-		Try: h.tryFor(f, h.shrinkDir()), Parallel: h.o.Parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
+		Try: h.tryFor(f, h.shrinkDir()), Parallel: parallel, Smaller: func(p *plan.Plan) { show(f.Cause, p) },
 		Services: exposedServices(h.o.Drawer.System), Familiar: familiar,
 		Left: func() time.Duration { return time.Until(deadline) },
 		Measuring: func(begins bool) {

@@ -46,6 +46,10 @@ type Options struct {
 
 	// Run runs and judges a plan in a folder that does not exist yet. It is called from several goroutines.
 	Run func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error)
+	// RunInRounds is like Run, for the search in an application. It may be nil.
+	RunInRounds func(ctx context.Context, p *plan.Plan, seed uint64, dir string, rounds Rounds) (runfolder.Result, error)
+	// Busy returns for how long all processors of the machine have worked so far. It may be nil.
+	Busy func() time.Duration
 	// Report writes the report of a run that has been moved to dir. "again" is the command that repeats it. It returns the run in
 	// one sentence.
 	Report func(dir, again string) (string, error)
@@ -68,6 +72,9 @@ type Progress struct {
 	Known    int // runs that failed in a known way
 	UnderWay int // runs
 
+	Aims, Tried int           // the known faults at requests, and how many of these have hit
+	Rest        time.Duration // about how long the others take; 0: not known
+
 	Controlling string // the cause of the failure whose control runs are under way; "": none
 	Shrinking   string // the cause of the failure that is being shrunk; "": none
 	Faults      int    // of its smallest plan so far
@@ -76,19 +83,22 @@ type Progress struct {
 
 // Hunt is a search that is under way.
 type Hunt struct {
-	o Options
+	o      Options
+	starts starts
 
-	mu        sync.Mutex // guards all below, and the writes to the folder
-	progress  Progress
-	searched  time.Duration // before the present turn
-	since     time.Time     // when the present turn of the search began; zero during the shrinking
-	began     time.Time     // this call
-	longest   time.Duration // of its runs, with their judging
-	number    int           // of the last run that has begun
-	unserved  int           // runs that ended at the start
-	knowledge *knowledge
-	failures  []huntfolder.Failure
-	doubted   []string // the causes of the doubts that have recurred
+	mu           sync.Mutex // guards all below, and the writes to the folder
+	progress     Progress
+	searched     time.Duration // before the present turn
+	since        time.Time     // when the present turn of the search began; zero during the shrinking
+	began        time.Time     // this call
+	longest      time.Duration // of its runs, with their judging; of one with rounds, only its start and one round
+	longestRound time.Duration
+	triedBefore  int // see Progress.Tried; before this call
+	number       int // of the last run that has begun
+	unserved     int // runs that ended at the start
+	knowledge    *knowledge
+	failures     []huntfolder.Failure
+	doubted      []string // the causes of the doubts that have recurred
 
 	unexplained *unexplained // it waits to be shrunk
 }
@@ -97,6 +107,7 @@ type Hunt struct {
 func New(o Options) (*Hunt, error) {
 	m := o.Folder.Manifest
 	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge()}
+	h.starts = starts{busy: o.Busy, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
 	if err != nil {
 		return nil, err
@@ -108,6 +119,7 @@ func New(o Options) (*Hunt, error) {
 		}
 		h.knowledge.recall(r)
 	}
+	h.triedBefore = h.knowledge.requests.tried()
 	failures, err := o.Folder.Failures()
 	for _, f := range failures {
 		if f.IsDoubt() {
@@ -139,7 +151,9 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 	for err == nil && ctx.Err() == nil {
-		if i := h.uncontrolled(); i >= 0 {
+		if i := h.unshrunk(); i >= 0 && h.starts.costly() > 0 { // a control run lasts as long as the plan that it gets
+			err = h.shrink(ctx, i)
+		} else if i := h.uncontrolled(); i >= 0 {
 			err = h.control(ctx, i)
 		} else if i := h.unshrunk(); i >= 0 {
 			err = h.shrink(ctx, i)
@@ -193,6 +207,11 @@ func (h *Hunt) Progress() Progress {
 	defer h.mu.Unlock()
 	p := h.progress
 	p.Left, p.Failures = max(0, h.o.For-h.elapsed()), len(h.failures)
+	p.Aims = len(h.knowledge.requests.aims)
+	p.Tried = h.knowledge.requests.tried()
+	if gained := p.Tried - h.triedBefore; gained > 0 {
+		p.Rest = (time.Since(h.began) - h.starts.costly()) * time.Duration(p.Aims-p.Tried) / time.Duration(gained)
+	}
 	if !h.o.Stop.IsZero() {
 		p.Left = min(p.Left, max(0, time.Until(h.o.Stop)))
 	}

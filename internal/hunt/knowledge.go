@@ -4,6 +4,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
@@ -31,7 +32,8 @@ type knowledge struct {
 
 	functions functions
 	requests  requests
-	plans     int // that were drawn
+	plans     int // that were drawn, and further rounds
+	suiteTime time.Duration
 
 	effects  map[string]bool // see draw.Known
 	declared map[string]bool // the keys of properties
@@ -49,6 +51,21 @@ type reached struct {
 	services  map[string]runfolder.Service
 	requests  request.Summary
 	passed    map[runfolder.Point]int
+	suiteTime time.Duration // of its last run before the faults
+}
+
+// requestsIn reads what faults at requests need. A run has that after each round.
+func requestsIn(folder *runfolder.Folder) (r reached, err error) {
+	var requestsErr, servicesErr error
+	r.requests, requestsErr = folder.RequestTotals()
+	r.services, servicesErr = folder.Services()
+	commands, err := folder.Commands()
+	for _, x := range commands.Executions {
+		if x.Suite && x.Kind == runfolder.First && x.Outcome == runfolder.Succeeded {
+			r.suiteTime = time.Duration(x.To - x.From)
+		}
+	}
+	return r, errors.Join(requestsErr, servicesErr, err)
 }
 
 func reachedIn(dir string) (r reached, err error) {
@@ -56,6 +73,7 @@ func reachedIn(dir string) (r reached, err error) {
 	if err != nil {
 		return r, err
 	}
+	r, requestsErr := requestsIn(folder)
 	points, pointsErr := folder.Points()
 	for p := range points {
 		r.Points = append(r.Points, p.String())
@@ -63,13 +81,11 @@ func reachedIn(dir string) (r reached, err error) {
 	slices.Sort(r.Points)
 	r.passed = points
 	r.States, err = folder.States()
-	var linesErr, functionsErr, servicesErr, requestsErr error
-	r.requests, requestsErr = folder.RequestTotals()
-	r.services, servicesErr = folder.Services()
+	var linesErr, functionsErr error
 	r.functions, functionsErr = folder.Functions()
 	r.printed, linesErr = novelty.Lines(folder)
 	r.Lines = slices.Sorted(maps.Keys(r.printed))
-	return r, errors.Join(pointsErr, err, linesErr, functionsErr, servicesErr, requestsErr)
+	return r, errors.Join(pointsErr, err, linesErr, functionsErr, requestsErr)
 }
 
 // learn adds what a run has reached, and returns the part that is new.
@@ -163,6 +179,6 @@ func (k *knowledge) known() draw.Known {
 	return draw.Known{
 		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
 		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
-		Number: k.plans + 1, Aims: k.requests.aims, Timeouts: k.requests.timeouts,
+		Number: k.plans + 1, Aims: k.requests.aims, Timeouts: k.requests.timeouts, SuiteTime: k.suiteTime,
 	}
 }

@@ -35,6 +35,25 @@ func (r *requests) learn(aims []request.Aim) (fresh []request.Aim) {
 	return fresh
 }
 
+// rank notes which aims are at writes. "fresh" are those that a run has just shown, and "afterFaults" says that it has had some.
+func (r *requests) rank(writes map[request.Aim]bool, fresh []request.Aim, afterFaults bool) {
+	knewOthers := len(r.aims) > len(fresh)
+	for _, a := range fresh {
+		r.aims[r.index[a]].BroughtOut = afterFaults && knewOthers
+	}
+	for i, a := range r.aims {
+		r.aims[i].Writes = a.Writes || writes[request.Aim{From: a.From, To: a.To, Name: a.Name}]
+	}
+}
+
+// tried returns how many aims have been hit.
+func (r *requests) tried() (n int) {
+	for _, a := range r.aims {
+		n += min(a.Hit, 1)
+	}
+	return n
+}
+
 func (r *requests) planned(list *fault.Requests) {
 	for _, one := range list.Each {
 		if i, known := r.index[one.Aim()]; known {

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"whitewater/internal/check"
+	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
@@ -39,11 +40,16 @@ func (h *Hunt) search(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
 	adding, stopAdding := context.WithCancel(ctx)
 	defer stopAdding()
-	goesOn := func() bool {
-		return ctx.Err() == nil && !h.over() && h.unshrunk() < 0 && h.uncontrolled() < 0 && !h.hasUnexplained()
-	}
+	goesOn := func() bool { return ctx.Err() == nil && h.mayGoOn() }
 	runOne := func() error {
-		err := h.leaveOutDisks(h.runNext(ctx))
+		var place *turn
+		if h.hasRounds() {
+			place = h.starts.await(ctx, goesOn, func() time.Duration { return h.Progress().Left })
+			if place == nil {
+				return nil
+			}
+		}
+		err := h.leaveOutDisks(h.runNext(ctx, place))
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		if err == nil && h.endsWithFailure() && h.elapsed() < h.o.For {
@@ -61,11 +67,25 @@ func (h *Hunt) search(ctx context.Context) error {
 		})
 	}
 	for h.o.Idle != nil && h.o.Idle(adding) == nil && goesOn() {
-		if h.Progress().UnderWay < mostTimesParallel*h.o.Parallel {
+		if underWay := h.Progress().UnderWay; h.o.Parallel <= underWay && underWay < mostTimesParallel*h.o.Parallel { // otherwise a start waits
 			group.Go(runOne)
 		}
 	}
 	return group.Wait()
+}
+
+// mayGoOn reports whether the search has time left, and no failure waits for it to pause.
+func (h *Hunt) mayGoOn() bool {
+	return !h.over() && h.unshrunk() < 0 && h.uncontrolled() < 0 && !h.hasUnexplained()
+}
+
+// forPlans returns what the next plan or round may rely on. The caller holds mu.
+func (h *Hunt) forPlans() draw.Known {
+	known := h.knowledge.known()
+	known.Aims = unblamed(known.Aims, h.failures)
+	known.InRounds = h.hasRounds()
+	known.SlowStart = h.starts.costly() > 0
+	return known
 }
 
 // mostTimesParallel limits the runs on an idle machine. They may all become busy at once.
@@ -88,9 +108,7 @@ func (h *Hunt) drawNext() (huntfolder.Run, *plan.Plan, error) {
 		p, err := h.o.Drawer.Fixed(run.Seed)
 		return run, p, err
 	}
-	known := h.knowledge.known()
-	known.Aims = unblamed(known.Aims, h.failures)
-	p, err := h.o.Drawer.Plan(run.Seed, known)
+	p, err := h.o.Drawer.Plan(run.Seed, h.forPlans())
 	if err == nil {
 		h.knowledge.aimed(p)
 	}
@@ -98,18 +116,29 @@ func (h *Hunt) drawNext() (huntfolder.Run, *plan.Plan, error) {
 }
 
 // runNext makes one run, records it, and deletes its folder unless it serves as an example.
-func (h *Hunt) runNext(ctx context.Context) (err error) {
+func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	run, p, err := h.drawNext()
 	if err != nil {
+		place.end()
 		return fmt.Errorf("draw the plan of run %d: %w", run.Number, err)
 	}
 	dir := filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(run.Number))
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	began := time.Now()
-	result, err := h.o.Run(ctx, p, run.Seed, dir)
+	c := &course{hunt: h, run: &run, plan: p, turn: place}
+	result, err := c.carryOut(ctx, dir)
 	h.mu.Lock()
-	h.longest = max(h.longest, time.Since(began))
+	if len(plan.Rounds(p)) > 1 {
+		h.longest = max(h.longest, place.length()+h.longestRound)
+	} else {
+		h.longest = max(h.longest, time.Since(began))
+	}
+	survived := h.survivedBefore(p, result)
 	h.mu.Unlock()
+	whole := result.Faults
+	if result.Verdict != check.Pass {
+		p = untilShown(p, result)
+	}
 	var doubts []doubt
 	if err == nil && !result.Interrupted {
 		result, doubts, err = h.resolve(ctx, p, run.Seed, dir, result)
@@ -136,8 +165,8 @@ func (h *Hunt) runNext(ctx context.Context) (err error) {
 	defer h.mu.Unlock()
 	run.At, run.New = h.elapsed().Seconds(), h.knowledge.learn(reached)
 	run.Functions = h.knowledge.functions.learn(reached.functions)
-	run.NewAims = h.knowledge.requests.learn(h.o.Drawer.Aims(reached.requests.Totals, h.knowledge.completed))
-	run.Struck = h.knowledge.requests.note(result.Faults)
+	c.learn(reached, whole)
+	run.Survived = survived
 	h.knowledge.noteProperties(&run, result.Properties)
 	if run.Verdict == check.Fail {
 		if err := h.noteFailure(&run, plan.WithoutStrides(p), result, dir); err != nil {

@@ -34,7 +34,7 @@ func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
 // isFinalFailure reports whether a command has ended badly, and has never passed as a last check.
 func (r *run) isFinalFailure(x runfolder.Execution) bool {
 	bad := slices.Contains([]runfolder.Outcome{runfolder.Failed, runfolder.Hung, runfolder.NotStarted, runfolder.NoMemory}, x.Outcome)
-	return bad && !(x.Kind.IsLast() && slices.ContainsFunc(r.triesOf(x.Command), hasSucceeded))
+	return bad && !(x.Kind.IsLast() && slices.ContainsFunc(r.triesOf(x), hasSucceeded))
 }
 
 // failedCommands returns a finding for each bad end of a command.
@@ -149,7 +149,7 @@ func (r *run) uncheckedBecause(properties []runfolder.Property) string {
 
 // endUnseenBecause names a check of the state after the last fault that did not run; "" if all did.
 func (r *run) endUnseenBecause() string {
-	succeeded := r.succeeded()
+	succeeded := slices.DeleteFunc(r.succeeded(), func(x runfolder.Execution) bool { return x.Round < r.lastRound() })
 	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool {
 		return c.Kind.IsLast() &&
 			!slices.ContainsFunc(succeeded, func(x runfolder.Execution) bool { return x.Command == c })
@@ -158,6 +158,13 @@ func (r *run) endUnseenBecause() string {
 		return ""
 	}
 	return fmt.Sprintf("%s did not run, so it has not checked the end of the run; a finally_ command needs all others to end by themselves, an eventually_ command does not", r.commands.Chosen[i])
+}
+
+func (r *run) lastRound() int {
+	if len(r.commands.Executions) == 0 {
+		return 0
+	}
+	return r.commands.Executions[len(r.commands.Executions)-1].Round
 }
 
 // hasChecked reports whether a property was tested in a way that could have failed the run.

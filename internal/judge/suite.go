@@ -48,7 +48,7 @@ func (r *run) lastingFailure(f check.Finding) (runfolder.Execution, bool) {
 // luck says whether flakiness explains a lasting failure.
 func (r *run) luck(last runfolder.Execution) suite.Luck {
 	var tries []suite.Try
-	for _, x := range r.triesOf(last.Command) {
+	for _, x := range r.triesOf(last) {
 		tries = append(tries, x.Seen)
 	}
 	return r.study().Luck(tries)
@@ -88,7 +88,7 @@ func (r *run) wasInterrupted(last runfolder.Execution) bool {
 			return !hasSucceeded(x)
 		}
 	}
-	return r.triesOf(last.Command)[0].Answers.Refused > 0
+	return r.triesOf(last)[0].Answers.Refused > 0
 }
 
 // doubtWithoutStudy judges by the run alone. That is for a run that has failed anyway, and for one that an earlier release has stored.

@@ -30,10 +30,10 @@ func (r *run) tryOf(f check.Finding) (runfolder.Execution, bool) {
 	return r.commands.Executions[i], true
 }
 
-// triesOf returns the executions of a command that have ended.
-func (r *run) triesOf(c runfolder.Command) (tries []runfolder.Execution) {
+// triesOf returns the executions that have ended of the same command as one, and in the same round.
+func (r *run) triesOf(one runfolder.Execution) (tries []runfolder.Execution) {
 	for _, x := range r.commands.Executions {
-		if x.Command == c && x.To != 0 {
+		if x.Command == one.Command && x.Round == one.Round && x.To != 0 {
 			tries = append(tries, x)
 		}
 	}
@@ -65,7 +65,7 @@ func (r *run) triesOfLastCheck(f check.Finding) (tries []runfolder.Execution, at
 	if !found || !x.Kind.IsLast() || x.Suite || x.To == 0 {
 		return nil, 0, false
 	}
-	tries = r.triesOf(x.Command)
+	tries = r.triesOf(x)
 	return tries, slices.IndexFunc(tries, func(other runfolder.Execution) bool { return other.Number == x.Number }), true
 }
 
@@ -141,8 +141,8 @@ func (r *run) expiredInSkip(f check.Finding) []trouble {
 // wasTriedEarly reports whether another last check was still failing when a try began.
 func (r *run) wasTriedEarly(try runfolder.Execution) bool {
 	return slices.ContainsFunc(r.commands.Executions, func(other runfolder.Execution) bool {
-		return other.Kind.IsLast() && other.Command != try.Command && other.From > try.From && other.Number > try.Number && hasSucceeded(other) &&
-			r.triesOf(other.Command)[0].Number < try.Number
+		return other.Kind.IsLast() && other.Round == try.Round && other.Command != try.Command && other.From > try.From && other.Number > try.Number && hasSucceeded(other) &&
+			r.triesOf(other)[0].Number < try.Number
 	})
 }
 
@@ -165,10 +165,13 @@ func (r *run) waitedInVain(x runfolder.Execution) bool {
 
 // lateNotes names the last checks that have passed only after the longest time-out.
 func (r *run) lateNotes() (notes []string) {
-	for _, c := range r.commands.Chosen {
-		tries := r.triesOf(c)
+	for _, passed := range r.succeeded() {
+		if !passed.Kind.IsLast() {
+			continue
+		}
+		tries := r.triesOf(passed)
 		i := slices.IndexFunc(tries, hasSucceeded)
-		if !c.Kind.IsLast() || i <= 0 {
+		if i == 0 || tries[i].Number != passed.Number {
 			continue
 		}
 		waited := func(s record.Skip) bool {

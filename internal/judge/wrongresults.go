@@ -12,6 +12,7 @@ import (
 // Sighting is a test that has failed under faults, although the requests of the suite were answered.
 type Sighting struct {
 	suite.Failure
+	Round     int
 	meaning   suite.Meaning
 	execution int
 	fault     string // the last that had begun
@@ -27,7 +28,7 @@ func (r *run) sightings() (all []Sighting) {
 				break
 			}
 			if meaning := study.Judge(x.Seen, f, afterPass); meaning != suite.Expected {
-				all = append(all, Sighting{f, meaning, x.Number, r.lastFaultBefore(x.To)})
+				all = append(all, Sighting{f, x.Round, meaning, x.Number, r.lastFaultBefore(x.To)})
 			}
 		}
 		afterPass = hasSucceeded(x)

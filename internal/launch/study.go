@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/scenario"
@@ -33,7 +34,7 @@ func (k *studied) examine(ctx context.Context, p *scenario.Scenario, o scenario.
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	aside := o
+	aside := runner.WithRounds(o, nil)
 	aside.Dir = o.Dir + ".study"
 	aside.Watch = nil
 	aside.StepPause = 0
@@ -84,7 +85,7 @@ func (k *studied) repeat(ctx context.Context, p *scenario.Scenario, o scenario.O
 	isOpen := func(w judge.Sighting) bool { return !all[w.Form()].AreEnough(k.study) }
 	isConfirmed := func(w judge.Sighting) bool { return all[w.Form()].Confirm(k.study) }
 	for n := 1; slices.ContainsFunc(wrong, isOpen) && !slices.ContainsFunc(wrong, isConfirmed) && ctx.Err() == nil; n++ {
-		err := k.repeatOnce(ctx, p, runner.WithOtherSeeds(o, -n), wrong, all)
+		err := k.repeatOnce(ctx, roundsFor(p, wrong[slices.IndexFunc(wrong, isOpen)], all), runner.WithOtherSeeds(o, -n), wrong, all)
 		if err := errors.Join(err, os.RemoveAll(o.Dir)); err != nil {
 			return all, err
 		}
@@ -93,6 +94,17 @@ func (k *studied) repeat(ctx context.Context, p *scenario.Scenario, o scenario.O
 		k.confirmed[w.Form()] = all[w.Form()]
 	}
 	return all, nil
+}
+
+// roundsFor returns the round of a wrong result, and after a miss all rounds up to it.
+func roundsFor(p *plan.Plan, w judge.Sighting, all map[string]suite.Repeats) *plan.Plan {
+	if w.Round >= len(plan.Rounds(p)) || plan.HasStep(p, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
+		return p
+	}
+	if all[w.Form()].Missed > 0 {
+		return plan.OnlyRounds(p, 0, w.Round)
+	}
+	return plan.OnlyRounds(p, w.Round, w.Round)
 }
 
 func (k *studied) repeatOnce(ctx context.Context, p *scenario.Scenario, o scenario.Options, wrong []judge.Sighting, all map[string]suite.Repeats) error {

@@ -136,15 +136,16 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 		own, holder := s.Options(o), s.Holder
 		if own.Dir = dir; next != p {
 			own.Watch, own.StepPause, holder = nil, 0, nil
+			own = runner.WithRounds(own, nil)
 		}
-		own = runner.Knowing(own, s.learned.get())
 		return confirmed(next, dir, func(p *scenario.Scenario) (scenario.Result, error) {
-			result, err := holder.run(ctx, p, own)
+			result, err := holder.run(ctx, p, s.learned.tell(own))
+			own = runner.WithRounds(own, nil) // a run with exact skips has the rounds of the first
 			s.learned.add(dir)
 			if err != nil {
 				return result, err
 			}
-			return s.studied.examine(ctx, p, runner.Knowing(own, s.learned.get()), result)
+			return s.studied.examine(ctx, p, s.learned.tell(own), result)
 		})
 	})
 }

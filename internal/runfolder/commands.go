@@ -85,6 +85,7 @@ const (
 type Execution struct {
 	Number int `json:"number"` // from 0, in the order of the starts
 	Command
+	Round   int     `json:"round,omitempty"` // how many checkpoints the run had passed
 	Seed    uint32  `json:"seed"`
 	From    int64   `json:"from"`
 	To      int64   `json:"to,omitempty"`

@@ -194,15 +194,24 @@ func (r *run) finishCommands(ctx context.Context) {
 	if r.commands == nil {
 		return
 	}
-	if r.healed {
-		if r.commands.seesDrivers {
-			r.commands.NoteAstray(r.failedCalls() - r.commands.failedBefore)
-		}
-		r.steady.beginChecks()
-		r.commands.Finish(ctx)
+	if r.healed && !r.round.checked {
+		r.runChecks(ctx, true)
 	}
 	_ = r.commands.Stop() // before the nodes end; close returns the error again
 	r.endLoad()
+}
+
+// runChecks ends the load, and runs the suite and the anytime_ commands. "all" adds the last checks.
+func (r *run) runChecks(ctx context.Context, all bool) {
+	if r.commands.seesDrivers {
+		r.commands.NoteAstray(r.failedCalls() - r.commands.failedBefore)
+	}
+	r.steady.beginChecks()
+	if all {
+		r.commands.Finish(ctx)
+	} else {
+		r.commands.EndLoad(ctx)
+	}
 }
 
 // close kills the commands that still run. c may be nil.

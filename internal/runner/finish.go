@@ -19,8 +19,16 @@ import (
 // drainTime is the time limit for the operations that are still in flight at the end.
 const drainTime = 3 * time.Second
 
-// recover ends every fault, waits until all nodes have caught up, and ends the load.
-func (r *run) recover(ctx context.Context) error {
+// comeBack ends every fault, and waits until the system works again. It does so once in each round.
+func (r *run) comeBack(ctx context.Context) error {
+	if !r.round.awaited {
+		r.round.awaited = true
+		r.round.notBack = r.awaitComeback(ctx)
+	}
+	return r.round.notBack
+}
+
+func (r *run) awaitComeback(ctx context.Context) error {
 	s, sys := &r.stage, r.o.System
 	for _, e := range s.Ledger.EndedBy(stage.ByName) { // a clock that the last step has moved must be read before it is moved back
 		if err := sleep.For(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
@@ -53,6 +61,16 @@ func (r *run) recover(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
+	return nil
+}
+
+// recover ends every fault, waits until all nodes have caught up, and ends the load.
+func (r *run) recover(ctx context.Context) error {
+	s, sys := &r.stage, r.o.System
+	if err := r.comeBack(ctx); err != nil {
+		return err
+	}
+	within := r.plan.Expect.Recovery.Or(sys.Patience())
 	if sys.Has(system.EventLog) {
 		r.drain(ctx) // the logs that are fetched later must be complete
 	}

@@ -49,15 +49,17 @@ type Options struct {
 	// end, and must report whether the run has failed. Hold may be nil.
 	Hold func(Held)
 
-	socket  *os.File // with Hold: see [attach.Listen]
+	socket  *os.File                     // with Hold: see [attach.Listen]
+	more    func(*runfolder.Folder) bool // see [WithRounds]
 	private private
 }
 
 // private are the options that only the harness itself sets.
 type private struct {
-	Known   steady.State // see [Knowing]
-	Salt    uint64       // see [WithOtherSeeds]
-	Studies bool         // see [Study]
+	Known       steady.State // see [Knowing]
+	Salt        uint64       // see [WithOtherSeeds]
+	ChecksWrite bool         // see [WithoutRepeatedChecks]
+	Studies     bool         // see [Study]
 }
 
 // Knowing returns the options with the steady state that earlier runs have learned.

@@ -23,8 +23,9 @@ const (
 
 // requestLog records the requests between the machines.
 type requestLog struct {
-	stop    func()         // ends the recording; it can be repeated
-	watcher *watch.Watcher // nil without machines
+	stop    func()             // ends the recording; it can be repeated
+	asked   chan chan struct{} // see summarize
+	watcher *watch.Watcher     // nil without machines
 
 	mu        sync.Mutex
 	unwritten []request.Record
@@ -40,6 +41,7 @@ func (r *run) recordRequests(l *lan.LAN) {
 	}
 	watcher, ended := watch.New(r.requests.add), make(chan struct{})
 	r.requests.watcher = watcher
+	r.requests.asked = make(chan chan struct{})
 	r.steady.follow(&r.requests, watcher)
 	var writing sync.WaitGroup
 	writing.Go(func() {
@@ -59,6 +61,20 @@ func (r *run) recordRequests(l *lan.LAN) {
 func (l *requestLog) close() {
 	if l.stop != nil {
 		l.stop()
+	}
+}
+
+// summarize writes the totals so far. It gives up if the recording has failed.
+func (l *requestLog) summarize() {
+	const patience = 10 * time.Second
+	if l.asked == nil {
+		return
+	}
+	done := make(chan struct{})
+	select {
+	case l.asked <- done:
+		<-done
+	case <-time.After(patience):
 	}
 }
 
@@ -106,7 +122,9 @@ func (l *requestLog) write(folder *runfolder.Folder, ended <-chan struct{}) erro
 	var lines bytes.Buffer
 	tally, encoder := request.NewTally(), json.NewEncoder(&lines)
 	for last := false; !last; {
+		var summarized chan struct{}
 		select {
+		case summarized = <-l.asked:
 		case <-time.After(writeRequests):
 		case <-ended:
 			last = true
@@ -121,6 +139,10 @@ func (l *requestLog) write(folder *runfolder.Folder, ended <-chan struct{}) erro
 		_, writeErr := lines.WriteTo(file)
 		lines.Reset()
 		err = cmp.Or(err, writeErr)
+		if summarized != nil {
+			err = cmp.Or(err, folder.WriteJSON(runfolder.RequestTotalsFile, tally.Summary()))
+			close(summarized)
+		}
 	}
 	summary := tally.Summary()
 	summary.Missed = l.missed

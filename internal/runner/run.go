@@ -39,6 +39,7 @@ type run struct {
 	requests   requestLog
 	quiet      quiet
 	timeouts   timeouts
+	round      round
 	answers    lateAnswers
 	held       *cluster.Cluster // outlives the run: see Options.Hold
 	redelivers bool             // the workload takes messages that a time-out can bring back
@@ -64,6 +65,7 @@ var errDecided = errors.New("the verdict is certain")
 // If the system asks for machines and can have them (see [FallBack]), a child process does the work.
 func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error) {
 	o = FallBack(o, p)
+	o.more = recordingRounds(p, o)
 	p, o.System = p.Fit(o.System), o.System.Varied(p.Cluster.Vary)
 	folder, err := createFolder(ctx, p, o)
 	if err != nil {
@@ -129,7 +131,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 	defer r.record.keepCurrent(ctx, r.stage.Cluster)()
 	defer r.record.noteStates(ctx, r.stage.Cluster)()
 	defer r.askWhileWaiting(ctx, decided)()
-	if err := r.steps(ctx, r.plan.Timeline, ""); errors.Is(err, disk.ErrIncomplete) {
+	if err := r.timeline(ctx); errors.Is(err, disk.ErrIncomplete) {
 		return err // the simulated power loss is incomplete, so the run cannot be judged
 	} else if failed, ok := errors.AsType[*stepError](err); ok {
 		r.note(ctx, plan.FindTimeline, err, failed.step.Within)

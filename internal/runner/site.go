@@ -30,16 +30,21 @@ type order struct {
 	StepPause      time.Duration
 	Private        private
 	Ask            bool // Options.Decided is set
+	Rounds         bool // Options.more is set
 	Hold           bool // Options.Hold is set, and the child inherits its socket
 }
 
-// reply is a later message to the child: the answer to report.Ask, or an interruption. If the messages end, the child ends at once.
-type reply struct{ Decided, Interrupt bool }
+// reply is a later message to the child: the answer to report.Ask or report.More, or an interruption. If the messages end, the child ends at once.
+type reply struct {
+	Decided, Interrupt bool
+	More               *bool
+}
 
 // report is a message from the child.
 type report struct {
 	Progress *Progress
 	Ask      bool // is the verdict certain?
+	More     bool // is there another round?
 	Done     bool // the last message
 	Held     bool // with Done: the nodes run until the child is interrupted
 	Err      string
@@ -79,7 +84,7 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	child := &messages{to: json.NewEncoder(in)}
 	child.send(order{
 		Site: site, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
-		Ask: o.Decided != nil, Hold: o.Hold != nil, Private: o.private,
+		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil, Private: o.private,
 	})
 	defer context.AfterFunc(ctx, func() { child.send(reply{Interrupt: true}) })()
 	last := relay(ctx, json.NewDecoder(out), child, o, folder)
@@ -116,6 +121,8 @@ func relay(ctx context.Context, reports *json.Decoder, child *messages, o Option
 			return r
 		case r.Ask:
 			asking.Go(func() { child.send(reply{Decided: o.Decided(ctx, folder)}) })
+		case r.More:
+			child.send(reply{More: new(o.more(folder))})
 		case o.Progress != nil:
 			o.Progress(*r.Progress)
 		}
@@ -139,20 +146,23 @@ func runSite([]string) error {
 	}
 	ctx, interrupt := context.WithCancel(context.Background())
 	defer interrupt()
-	decided := make(chan bool, 1) // a question whose context ends is the last one, so at most one answer is left
+	got := answers{make(chan bool, 1), make(chan bool, 1)}
 	go func() {
-		for r := (reply{}); from.Decode(&r) == nil; {
-			if r.Interrupt {
+		for r := (reply{}); from.Decode(&r) == nil; r = (reply{}) {
+			switch {
+			case r.Interrupt:
 				interrupt()
-			} else {
-				decided <- r.Decided
+			case r.More != nil:
+				got.more <- *r.More
+			default:
+				got.decided <- r.Decided
 			}
 		}
 		told.Leave() // the parent has ended, or has the last report
 	}()
 	last := report{Done: true}
 	var held Held
-	if err := obey(ctx, told, decided, parent, func(h Held) { held, last.Held = h, true }); err != nil {
+	if err := obey(ctx, told, got, parent, func(h Held) { held, last.Held = h, true }); err != nil {
 		_, last.Settings = errors.AsType[*cluster.SettingsError](err)
 		last.Err, last.Said = err.Error(), problemOf(plan.FindStart, err).Said
 	}
@@ -166,8 +176,11 @@ func runSite([]string) error {
 	return nil
 }
 
+// answers are those of the parent. A question whose context ends is the last of its kind, so at most one answer is left.
+type answers struct{ decided, more chan bool }
+
 // obey is the child's side of runInSite.
-func obey(ctx context.Context, told order, decided <-chan bool, parent *messages, hold func(Held)) error {
+func obey(ctx context.Context, told order, got answers, parent *messages, hold func(Held)) error {
 	folder, p, err := told.read()
 	if err != nil {
 		return err
@@ -187,11 +200,17 @@ func obey(ctx context.Context, told order, decided <-chan bool, parent *messages
 		o.Decided = func(ctx context.Context, _ *runfolder.Folder) bool {
 			parent.send(report{Ask: true})
 			select {
-			case certain := <-decided:
+			case certain := <-got.decided:
 				return certain
 			case <-ctx.Done():
 				return false
 			}
+		}
+	}
+	if told.Rounds {
+		o.more = func(*runfolder.Folder) bool {
+			parent.send(report{More: true})
+			return <-got.more // if the parent ends, so does this process
 		}
 	}
 	return runHere(ctx, p, o, folder)

@@ -245,6 +245,22 @@ func (s *steadyState) confirm(ctx context.Context, recovered bool) {
 	}
 }
 
+// hasRelapsed reports whether a process has failed since the steady state came back.
+func (s *steadyState) hasRelapsed() bool {
+	if s == nil {
+		return false
+	}
+	_, failures := s.look()
+	return failures > s.failures
+}
+
+// beginRound says that further faults follow.
+func (s *steadyState) beginRound() {
+	if s != nil {
+		s.tracker.BeginRound()
+	}
+}
+
 // beginChecks says that the last checks begin.
 func (s *steadyState) beginChecks() {
 	if s != nil {

@@ -40,6 +40,11 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 		if err := r.meetSuite(ctx, r.endedBy(st)); err != nil {
 			return err
 		}
+		if plan.IsCheckpoint(*st) {
+			if err := r.checkpoint(ctx, st); err != nil {
+				return err
+			}
+		}
 		if r.isUnwatched(st) {
 			r.stage.Log.Info("no further fault begins", "why", errUnwatched)
 			return errUnwatched

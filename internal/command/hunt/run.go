@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"whitewater/internal/base/shell"
@@ -20,6 +21,7 @@ import (
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/hunt/slurm"
 	"whitewater/internal/launch"
+	"whitewater/internal/runner"
 	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 )
@@ -92,8 +94,19 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	o.Run = func(ctx context.Context, p *scenario.Scenario, seed uint64, dir string) (scenario.Result, error) {
 		return f.suite.Once(ctx, p, scenario.Options{Dir: dir, Seed: seed})
 	}
+	o.RunInRounds = f.runInRounds
+	o.Busy = ThisHost().Busy
 	o.Report = launch.ReportMoved
 	return f.follow(ctx, name, o)
+}
+
+func (f *Command) runInRounds(ctx context.Context, p *scenario.Scenario, seed uint64, dir string, rounds hunt.Rounds) (scenario.Result, error) {
+	o := scenario.Options{Dir: dir, Seed: seed, Progress: func(now scenario.Progress) {
+		if !slices.Contains([]string{"", "start", "judge"}, now.Phase) {
+			rounds.Started()
+		}
+	}}
+	return f.suite.Once(ctx, p, runner.WithRounds(o, rounds.More))
 }
 
 // follow runs the hunt under a live line, and reports its end.

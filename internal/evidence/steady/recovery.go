@@ -127,6 +127,21 @@ func (t *Tracker) EndFaults(now, ended int64) {
 	}
 }
 
+// BeginRound says that further faults follow. What has come back must then come back again.
+func (t *Tracker) BeginRound() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.phase = disturbed
+	t.work = work{}
+	t.load.writesAfter = 0
+	for _, n := range t.nodes {
+		n.after = traffic{}
+		n.hold = 0
+		n.blamed = false
+		t.demandAgain(n)
+	}
+}
+
 // Lack is a part of the steady state that has not come back.
 type Lack struct {
 	Node string

@@ -8,13 +8,38 @@ import (
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 )
 
 // Aim is an action at a kind of request, and what a hunt has done with it.
 type Aim struct {
 	request.Aim
-	Planned, Hit int // so often
+	Planned, Hit int  // so often
+	Writes       bool // its request may change something
+	BroughtOut   bool // its request was first seen after a fault
+}
+
+// lateness puts the writes of the load first, then what faults bring out, and reads last.
+func (a Aim) lateness() float64 {
+	switch {
+	case a.BroughtOut:
+		return 0.2
+	case a.Writes:
+		return 0
+	}
+	return 0.4
+}
+
+// Writes returns the kinds of requests that may change something, as aims without an action.
+func (d Drawer) Writes(totals []request.Total) map[request.Aim]bool {
+	all := map[request.Aim]bool{}
+	for _, t := range totals {
+		if testcmd.MayWrite(t.Kind) {
+			all[request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name}] = true
+		}
+	}
+	return all
 }
 
 // wear says how little news an aim promises. One that plans have waited for in vain wears, too, but more slowly.
@@ -108,7 +133,7 @@ func leastWorn(d stage.Dice, all []Aim, most int, has func(Aim) bool) (chosen []
 	var left []candidate
 	for _, a := range all {
 		if met[linkOf(a)] += float64(a.Hit); has(a) {
-			left = append(left, candidate{a, a.wear() + kinds.dullness(a.Aim) + d.Float64()/10})
+			left = append(left, candidate{a, a.wear() + a.lateness() + kinds.dullness(a.Aim) + d.Float64()/10})
 		}
 	}
 	cost := func(c candidate) float64 { return c.cost - 0.5/(1+met[linkOf(c.Aim)]) }

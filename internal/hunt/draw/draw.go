@@ -44,10 +44,23 @@ type Known struct {
 	Number   int // of the plan in its hunt, from 1
 	Aims     []Aim
 	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
+
+	InRounds  bool          // further rounds may follow the plan: see [Drawer.Round]
+	SlowStart bool          // a start, or a restart, costs as much as many faults at requests
+	SuiteTime time.Duration // of one run without faults
 }
 
 // Plan draws a plan.
 func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
+	t := d.timeline(seed, known)
+	s := t.style
+	t.drawSteps()
+	s.cluster.Spares = t.spares
+	return t.drawer.complete(s, t.steps, seed)
+}
+
+// timeline draws the style of a plan, and returns it without steps.
+func (d Drawer) timeline(seed uint64, known Known) *timeline {
 	d = d.scoped(source(seed, 60), known.Completed)
 	d.knowsFunctions = len(known.Functions) > 0
 	s := d.style(source(seed, 1))
@@ -64,16 +77,18 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	if !r.Chance(0.1) && (d.scope.Unlike || !d.System.Has(system.Leader, system.Elections) || r.Chance(0.6)) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
-	t := &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known}
-	if t.choosesLong() {
+	return &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known, kind: source(seed, 70)}
+}
+
+func (t *timeline) drawSteps() {
+	switch {
+	case t.round == 0 && t.choosesLong():
 		t.outlast()
-	} else if t.choosesRequests(source(seed, 70)) {
+	case t.choosesRequests(t.kind):
 		t.failRequests()
-	} else {
+	default:
 		t.fill()
 	}
-	s.cluster.Spares = t.spares
-	return d.complete(s, t.steps, seed)
 }
 
 func (d Drawer) complete(s style, steps []plan.Step, seed uint64) (*plan.Plan, error) {

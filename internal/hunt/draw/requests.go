@@ -2,6 +2,7 @@ package draw
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -45,6 +46,10 @@ func (t *timeline) choosesRequests(d stage.Dice) bool {
 		return false
 	case len(t.known.Aims) == 0:
 		return number == 1
+	case t.known.InRounds && !slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.Planned > 0 }):
+		return true
+	case number <= firstPlans && t.known.SlowStart:
+		return number%5 != 0
 	case number <= firstPlans:
 		return number%5 != 2
 	case slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.Planned+a.Hit == 0 }):
@@ -56,6 +61,10 @@ func (t *timeline) choosesRequests(d stage.Dice) bool {
 // learnRequests is a short and calm plan. One fault follows, because a run without any would prove nothing.
 func (t *timeline) learnRequests() {
 	t.pause = 2 * time.Second
+	if t.known.InRounds && t.round == 0 { // the next round has the faults
+		t.await(&step.Await{Ops: 10}, 2)
+		return
+	}
 	if halts := t.style.having(func(m move) bool { return m.InJepsen && m.Halts && !m.OnDisk }); len(halts) > 0 {
 		t.close(t.openAt(halts[0], oneNode, ""))
 	} else {
@@ -78,7 +87,7 @@ func (t *timeline) failRequests() {
 		t.learnRequests()
 		return
 	}
-	if first := t.firstAims(); len(first) > 0 {
+	if first := t.firstAims(); len(first) > 0 && t.round == 0 {
 		t.addRequests("start", t.requestsFor(first), 0)
 	}
 	t.pause = 500 * time.Millisecond // the trap learns which requests are not new
@@ -86,8 +95,10 @@ func (t *timeline) failRequests() {
 	some := func(most int, actions ...request.Action) []fault.Request {
 		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool { return !a.FirstStart && a.Then.Is(actions...) }))
 	}
-	t.addRequests("pauses", some(3, request.PauseCaller, request.PauseCallee), 8*time.Second)
-	t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
+	if !t.known.SlowStart || t.known.Number%3 == 1 { // a restart takes the time of many other faults
+		t.addRequests("pauses", some(3, request.PauseCaller, request.PauseCallee), 8*time.Second)
+		t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
+	}
 	t.addRequests("holds", some(12, request.HoldReply, request.Hold), 2*time.Second)
 	t.addRequests("losses", t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
 	t.addRequests("waits", some(14, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
@@ -110,6 +121,13 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 	within := time.Second
 	if t.Chance(0.1) { // for rare requests
 		within, limit = 5*within, 3*limit
+	}
+	if t.known.SlowStart { // the checks after each round are slow, too
+		limit *= 2
+	}
+	limit = max(limit, 3*t.known.SuiteTime.Round(time.Second))
+	if t.round > 0 {
+		name = fmt.Sprintf("%s-%d", name, t.round)
 	}
 	t.add(plan.Step{Name: "request-" + name, Action: &fault.Requests{Each: each, Limit: yamlfile.Duration(limit)}, Within: yamlfile.Duration(within)})
 }

@@ -22,6 +22,8 @@ type timeline struct {
 	drawer Drawer
 	style  style
 	known  Known
+	kind   stage.Dice // chooses between faults at requests and others
+	round  int        // 0 for the first steps of a plan
 
 	steps  []plan.Step
 	pause  time.Duration // before the next step
@@ -51,7 +53,7 @@ func (t *timeline) fill() {
 		return
 	}
 	t.surveyFunctions()
-	if len(t.known.Points) == 0 {
+	if len(t.known.Points) == 0 && t.round == 0 {
 		t.survey()
 	}
 	background := t.background()

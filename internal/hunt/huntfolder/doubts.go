@@ -35,6 +35,8 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 		all = append(all, "every run with one of these faults is unknown: "+strings.Join(kinds, ", "))
 	case len(m.Faults) > 0 && s.Faults[0].Times == 0:
 		all = append(all, "no fault had an effect")
+	case len(s.Requests) > 0 && !slices.ContainsFunc(slices.Collect(maps.Values(s.Requests)), func(a Attempts) bool { return a.Hit }):
+		all = append(all, fmt.Sprintf("it has tried none of the %d faults at requests that it knows: hunt for longer", len(s.Requests)))
 	}
 	if missing := s.MissingText(m); missing != "" {
 		all = append(all, missing)

@@ -73,6 +73,8 @@ type Run struct {
 
 	NewAims []request.Aim `json:"new_aims,omitempty"` // the faults at requests that no earlier run of this shard had shown to be possible
 	Struck  []request.Aim `json:"struck,omitempty"`   // those that it has carried out
+	// Survived has, of a run that has not passed, those of the rounds before anything went wrong.
+	Survived []request.Aim `json:"survived,omitempty"`
 
 	Functions *Functions `json:"functions,omitempty"` // nil: it did not watch them
 

@@ -8,7 +8,7 @@ import (
 // Attempts is what has become of one action at one request.
 type Attempts struct {
 	Hit      bool     // in any run
-	Survived bool     // in a run that passed
+	Survived bool     // in a run or a round that passed
 	Failure  *Failure // one that has it in a shrunk scenario
 }
 
@@ -23,6 +23,9 @@ func attempts(all, counted []Run, failures []Failure) map[request.Aim]Attempts {
 	for _, r := range counted {
 		for _, a := range r.Struck {
 			aims[a] = Attempts{Hit: true, Survived: aims[a].Survived || r.Verdict == check.Pass}
+		}
+		for _, a := range r.Survived {
+			aims[a] = Attempts{Hit: true, Survived: true}
 		}
 	}
 	for _, f := range failures {

@@ -61,6 +61,12 @@ func progressText(p hunt.Progress) string {
 	if p.Known > 0 {
 		text += fmt.Sprintf(", and %s with a known one", count(p.Known, "run"))
 	}
+	if p.Aims > 0 {
+		text += fmt.Sprintf("; %d of %d faults at requests tried", p.Tried, p.Aims)
+	}
+	if p.Rest > 0 {
+		text += fmt.Sprintf(", the rest in about %s", roughly(p.Rest))
+	}
 	switch {
 	case p.Controlling != "":
 		text += "; control runs for: " + p.Controlling
@@ -72,6 +78,13 @@ func progressText(p hunt.Progress) string {
 		text += fmt.Sprintf("; waiting for %s to end", count(p.UnderWay, "run"))
 	}
 	return text
+}
+
+func roughly(d time.Duration) string {
+	if d < 2*time.Hour {
+		return fmt.Sprintf("%d min", max(1, d.Round(time.Minute)/time.Minute))
+	}
+	return fmt.Sprintf("%d h", d.Round(time.Hour)/time.Hour)
 }
 
 // show replaces the line with a text, which can contain output of a node. An output that fails must not end the hunt.

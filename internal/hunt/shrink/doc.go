@@ -4,6 +4,8 @@
 // time: one with a fifth of the faults gets five times the rounds. A candidate counts only after it has failed twice. In the end the time
 // is raised until the plan fails in most runs, which costs little, because a run ends at its first failure.
 //
+// A plan with rounds first loses all that the failure does not need: see rounds.go.
+//
 // It removes faults first, and begins with the guess that only those just before the failure matter. The faults that stay keep their waits,
 // and aim at the same roles. Among plans with at most four faults, one that fails soon is preferred to one that is smaller. Faults get half
 // of the time, or four fifths while more than four are left. Settings, clients and seconds get the rest.

@@ -20,6 +20,7 @@ type Outcome struct {
 	Folder  string
 	Faults  []check.Fault // those that had an effect, in the order in which they began
 	Message string        // of the check
+	Named   []check.Fault // those of Faults that have hit a request with an identifier of Message, the likeliest cause first
 }
 
 // Options of [Shrink].
@@ -62,6 +63,7 @@ const (
 // Shrink reduces a plan. "found" is its run that failed. The result is valid also with an error.
 func Shrink(ctx context.Context, p *plan.Plan, found Outcome, o Options) (Result, error) {
 	s := &shrinker{o: o, budget: o.Left(), patience: max(2*found.Took, minPatience), result: Result{Plan: p, Example: found, Failed: 1, Tried: 1}}
+	s.removeRounds(ctx)
 	s.removeFaults(ctx)
 	if o.Familiar != nil && o.Familiar(s.result.Example) {
 		if s.acceptIfSure(ctx, s.best, 1) {

@@ -13,6 +13,6 @@ func All() []stage.Action {
 	}
 	return append(all,
 		new(fault.Heal), new(fault.Release), &Restart{}, &Resume{}, &Wipe{}, &Start{}, &Sync{}, &Skip{}, &Survey{},
-		&Members{}, &Transfer{}, &Snapshot{}, &Act{}, new(Load), &Fill{}, &Pin{}, new(Unpin),
+		&Members{}, &Transfer{}, &Snapshot{}, &Act{}, new(Load), &Fill{}, &Pin{}, new(Unpin), new(Checkpoint),
 	)
 }

@@ -58,6 +58,9 @@ func (all *purposes) of(k request.Kind) purpose {
 	return (*all)[k]
 }
 
+// MayWrite reports whether a kind of request is not known to change nothing.
+func MayWrite(k request.Kind) bool { return purposeOf(k).mayWrite }
+
 func purposeOf(k request.Kind) purpose {
 	only := prepares.MatchString(k.Protocol + " " + k.Name)
 	return purpose{only, !only && k.Name != request.Connect && !reads.MatchString(k.Name), removes.MatchString(k.Name)}

@@ -48,7 +48,7 @@ type Options struct {
 }
 
 // Composer runs the test commands of one run. First, TrySuite, Begin, AwaitService, Finish and Stop must be called in this order, from one
-// goroutine; Stop may come at any point. The other methods may be called from any.
+// goroutine. BeginAgain may follow Finish or EndLoad, and Stop may come at any point. The other methods may be called from any.
 type Composer struct {
 	Quiet *Quiet
 
@@ -74,6 +74,7 @@ type Composer struct {
 	retired map[string]bool // commands that have not succeeded, by name; they do not start again
 	cut     bool            // a command did not end by itself
 	driven  int             // drivers that have succeeded
+	outlook outlook
 	err     error
 
 	singletonEnded bool
@@ -208,31 +209,46 @@ func (c *Composer) isRetired(command Command) bool {
 	return c.retired[command.Name]
 }
 
-// Finish ends the load, and runs the last checks one after the other: the suite, each anytime_ command once more, the eventually_ commands and, if
-// no command but the suite had to be killed, the finally_ commands. All faults must have ended.
+// Finish calls EndLoad, and runs the last checks one after the other: the eventually_ commands and, if no command but the suite had to be
+// killed, the finally_ commands.
 func (c *Composer) Finish(ctx context.Context) {
-	c.Quiet.Allow()
-	c.gate.close()
-	grace, why := c.grace()
-	timer := time.AfterFunc(grace, func() { c.kill(why) })
-	defer timer.Stop()
-	c.lanes.Wait()
-	if c.endLoad(); c.o.Suite != "" {
-		c.finishSuite(ctx)
-	}
-	c.mu.Lock()
-	cut := c.cut
-	c.mu.Unlock()
-	for _, command := range ofKind(c.o.Commands, runfolder.Anytime) {
-		if ctx.Err() == nil && !c.isRetired(command) {
-			c.runHurried(ctx, command)
-		}
-	}
+	cut := c.EndLoad(ctx)
 	last := ofKind(c.o.Commands, runfolder.Eventually)
 	if !cut {
 		last = append(last, ofKind(c.o.Commands, runfolder.Finally)...)
 	}
 	c.runLast(ctx, last)
+}
+
+// EndLoad ends the drivers, and runs the suite and each anytime_ command once more. All faults must have ended. It reports whether a
+// command had to be killed. Until BeginAgain, a second call does nothing more.
+func (c *Composer) EndLoad(ctx context.Context) (cut bool) {
+	if c.gate.isClosed() {
+		return c.wasCut()
+	}
+	c.Quiet.Allow()
+	c.gate.close()
+	grace, why := c.grace()
+	kill := c.kill
+	timer := time.AfterFunc(grace, func() { kill(why) })
+	defer timer.Stop()
+	c.lanes.Wait()
+	if c.endLoad(); c.o.Suite != "" {
+		c.finishSuite(ctx)
+	}
+	cut = c.wasCut()
+	for _, command := range ofKind(c.o.Commands, runfolder.Anytime) {
+		if ctx.Err() == nil && !c.isRetired(command) {
+			c.runHurried(ctx, command)
+		}
+	}
+	return cut
+}
+
+func (c *Composer) wasCut() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.cut
 }
 
 // grace returns how long the running commands may go on after the faults, and why they are killed then. Only an eventually_ command

@@ -123,6 +123,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	x := runfolder.Execution{
 		Number: c.started, Command: command.Command, Seed: rand.New(rand.NewPCG(c.o.Seed, uint64(1+c.started))).Uint32(), From: record.Monotonic(),
 	}
+	x.Round = c.presentRound()
 	c.started++
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	work := c.o.Dir.Path(runfolder.CommandsWork)
@@ -179,6 +180,7 @@ var endedBySignal = regexp.MustCompile(`^(signal: )?[^:,]*`)
 func (c *Composer) note(x runfolder.Execution) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.outlook.note(x)
 	c.singletonEnded = c.singletonEnded || x.Kind == runfolder.SingletonDriver
 	if x.Outcome != runfolder.Succeeded && x.Outcome != runfolder.Tolerated {
 		c.retired[x.Name] = c.retired[x.Name] || x.Outcome != runfolder.Killed || x.Service == "" // the service comes back

@@ -91,6 +91,12 @@ func (g *gate) leave(kind runfolder.CommandKind) {
 
 func (g *gate) close() { g.change(func() { g.closed = true }) }
 
+func (g *gate) isClosed() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.closed
+}
+
 // sleep returns after d, or as soon as the gate is closed.
 func (g *gate) sleep(ctx context.Context, d time.Duration) {
 	ctx, cancel := context.WithTimeout(ctx, d)

@@ -94,6 +94,9 @@ func (c *Composer) makeFinal(x runfolder.Execution) {
 	x.Outcome = x.Ended
 	x.Ended = ""
 	c.write(runfolder.CommandsEntry{Execution: &x})
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.outlook.failed = true // even after an exit with 0, which had a false assertion
 }
 
 func (c *Composer) hasFalseAssertion(x runfolder.Execution) (has bool) {

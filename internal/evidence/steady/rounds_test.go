@@ -1,0 +1,32 @@
+package steady
+
+import (
+	"testing"
+	"time"
+)
+
+func TestBeginRound_DemandsThePollsAgain(t *testing.T) {
+	tracker := NewTracker(map[string]Role{"app": {Service: "app"}, "db": {Service: "db"}}, nil)
+	age := time.Duration(0)
+	pass := func(length time.Duration, polls bool) (lacks []Lack) {
+		for end := age + length; age < end; age += tick {
+			for _, r := range poll(polls) {
+				r.Ended = origin(age)
+				tracker.Note(r)
+			}
+			tracker.See(origin(age), []Look{{Node: "app", Began: origin(0), Runs: true}, {Node: "db", Began: origin(0), Runs: true, Listens: true}})
+		}
+		return tracker.Missing(origin(age), Ended)
+	}
+	pass(5*second, true)
+	tracker.BeginLoad(origin(age), false)
+	tracker.BeginFaults(origin(age))
+	for _, polls := range []bool{true, false} {
+		pass(second, polls)
+		tracker.EndFaults(origin(age), origin(age))
+		if lacks := pass(5*second, polls); (len(lacks) == 0) != polls {
+			t.Errorf("the worker polls: %v, and this is missing: %v", polls, lacks)
+		}
+		tracker.BeginRound()
+	}
+}

@@ -1,0 +1,148 @@
+package hunt
+
+import (
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+)
+
+// roundsPerStart is how many times as long as its start a run goes on with further rounds.
+const roundsPerStart = 5
+
+// Rounds are what a run with rounds tells a hunt, and asks it.
+type Rounds struct {
+	// Started is called when the timeline has begun. Further calls do nothing.
+	Started func()
+	// More is called after each round that has ended well. It returns true if it has added another to the run's plan.
+	More func(*runfolder.Folder) bool
+}
+
+// course is a run of the search while it is under way. The hunt's lock guards it.
+type course struct {
+	hunt *Hunt
+	run  *huntfolder.Run
+	plan *plan.Plan
+	turn *turn
+
+	roundBegan time.Time
+	noted      int // faults
+}
+
+// carryOut makes a run, with rounds if the system has them.
+func (c *course) carryOut(ctx context.Context, dir string) (runfolder.Result, error) {
+	h := c.hunt
+	defer c.turn.end()
+	c.roundBegan = time.Now()
+	if !h.hasRounds() {
+		return h.o.Run(ctx, c.plan, c.run.Seed, dir)
+	}
+	return h.o.RunInRounds(ctx, c.plan, c.run.Seed, dir, Rounds{Started: c.turn.started, More: c.more})
+}
+
+func (h *Hunt) hasRounds() bool {
+	return h.o.RunInRounds != nil && h.o.Strategy != Fixed && h.o.Drawer.HasRounds()
+}
+
+func (c *course) more(folder *runfolder.Folder) bool {
+	h := c.hunt
+	c.turn.started()
+	reached, reachedErr := requestsIn(folder)
+	past, pastErr := folder.Course()
+	mayGoOn := h.mayGoOn()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	took := min(time.Since(c.roundBegan), c.turn.sinceStarted())
+	c.roundBegan = time.Now()
+	h.longestRound = max(h.longestRound, took)
+	if reachedErr != nil || pastErr != nil { // the end of the run reads these files again, and reports that
+		return false
+	}
+	h.knowledge.learnServices(reached.services)
+	c.learn(reached, past.Faults)
+	isWorthIt := mayGoOn && h.elapsed()+took/2 < h.o.For && c.turn.sinceStarted() < roundsPerStart*c.turn.length()
+	if shrink.Faults(c.plan) > 0 && !isWorthIt { // a run without any fault would prove nothing
+		return false
+	}
+	grown := h.o.Drawer.Round(c.plan, c.run.Seed, h.forPlans())
+	if grown == nil {
+		return false
+	}
+	h.knowledge.aimed(&plan.Plan{Timeline: grown.Timeline[len(c.plan.Timeline):]})
+	*c.plan = *grown
+	return true
+}
+
+// learn takes the requests that the run has shown so far, and the faults that have hit some. The caller holds mu.
+func (c *course) learn(reached reached, faults []check.Fault) {
+	k := c.hunt.knowledge
+	fresh := k.requests.learn(c.hunt.o.Drawer.Aims(reached.requests.Totals, k.completed))
+	k.requests.rank(c.hunt.o.Drawer.Writes(reached.requests.Totals), fresh, len(faults) > 0)
+	k.suiteTime = max(k.suiteTime, reached.suiteTime)
+	c.run.NewAims = append(c.run.NewAims, fresh...)
+	c.run.Struck = append(c.run.Struck, k.requests.note(faults[min(c.noted, len(faults)):])...)
+	c.noted = len(faults)
+}
+
+// troubledRound returns the first round in which something went wrong; that after the last if nothing did.
+func troubledRound(p *plan.Plan, result runfolder.Result) int {
+	first := len(plan.Rounds(p))
+	if result.Verdict == check.Pass {
+		return first
+	}
+	for _, f := range result.Findings {
+		if f.Verdict == check.Fail || f.Verdict == check.Unknown {
+			first = min(first, roundAt(p, result, f.When))
+		}
+	}
+	return min(first, len(plan.Rounds(p))-1)
+}
+
+// roundAt returns the round of the last fault that had begun at a moment.
+func roundAt(p *plan.Plan, result runfolder.Result, when int64) (round int) {
+	for _, f := range result.Faults {
+		if f.From <= when {
+			round = max(round, plan.RoundOf(p, f.Name))
+		}
+	}
+	return round
+}
+
+// untilShown returns a plan without the rounds after that in which its run's symptoms of a verdict have shown. Those prove nothing.
+func untilShown(p *plan.Plan, result runfolder.Result) *plan.Plan {
+	last := 0
+	for _, f := range result.Findings {
+		switch {
+		case f.Verdict != result.Verdict:
+		case f.When == 0:
+			last = roundAt(p, result, math.MaxInt64)
+		default:
+			last = max(last, roundAt(p, result, max(f.When, f.Seen)))
+		}
+	}
+	return plan.OnlyRounds(p, 0, last)
+}
+
+// survivedBefore returns the aims of the rounds that a run had passed before something went wrong. The caller holds mu.
+func (h *Hunt) survivedBefore(p *plan.Plan, result runfolder.Result) (all []request.Aim) {
+	if result.Verdict == check.Pass { // the record says so of all its aims
+		return nil
+	}
+	troubled := troubledRound(p, result)
+	for _, f := range result.Faults {
+		if f.Request == nil || !f.HadEffect() || plan.RoundOf(p, f.Name) >= troubled {
+			continue
+		}
+		if a := h.knowledge.requests.aimOf(f.Request); !slices.Contains(all, a) {
+			all = append(all, a)
+		}
+	}
+	return all
+}

@@ -1,0 +1,128 @@
+package hunt
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"whitewater/internal/base/sleep"
+)
+
+// A start is costly if it takes so long, and uses such a share of the processors meanwhile.
+const (
+	slowStart = 10 * time.Second
+	busyShare = 0.3
+)
+
+// starts staggers the starts of an application. Several at once would starve each other.
+type starts struct {
+	// busy returns for how long all processors have worked so far; nil: that is not known.
+	busy func() time.Duration
+	// lookPause is the time over which the use of the processors is seen.
+	lookPause time.Duration
+
+	mu                sync.Mutex // guards the fields below
+	starting, running int
+	cost              time.Duration // the length of the shortest start; 0: none has ended yet
+	share             float64       // of the processors, during that start
+}
+
+// turn is the place of one run.
+type turn struct {
+	starts    *starts
+	began     time.Time
+	busy      time.Duration
+	startedAt time.Time // guarded by the lock of starts
+}
+
+func (s *starts) busySoFar() time.Duration {
+	if s.busy == nil {
+		return 0
+	}
+	return s.busy()
+}
+
+// costly returns the length of a start if that is costly, or else 0.
+func (s *starts) costly() time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.isCostly() {
+		return s.cost
+	}
+	return 0
+}
+
+func (s *starts) isCostly() bool {
+	return s.cost >= slowStart && (s.busy == nil || s.share >= busyShare)
+}
+
+// await returns when a run may start; nil if none should any more. The first starts alone, which shows its cost. After a costly start,
+// another run begins only when none is starting, half of the processors are idle, and "left" has time for its rounds.
+func (s *starts) await(ctx context.Context, goesOn func() bool, left func() time.Duration) *turn {
+	for isIdle := false; goesOn(); {
+		if t := s.take(isIdle, left()); t != nil {
+			return t
+		}
+		before, began := s.busySoFar(), time.Now()
+		if sleep.For(ctx, s.lookPause) != nil {
+			break
+		}
+		isIdle = s.busySoFar()-before < time.Since(began)/2
+	}
+	return nil
+}
+
+func (s *starts) take(isIdle bool, left time.Duration) *turn {
+	const leastStarts = 2 // of time that must be left
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	isAlone := s.starting+s.running == 0
+	isCheap := s.cost > 0 && !s.isCostly()
+	hasRoom := s.cost > 0 && s.starting == 0 && isIdle && left > leastStarts*s.cost
+	if !isAlone && !isCheap && !hasRoom {
+		return nil
+	}
+	s.starting++
+	return &turn{starts: s, began: time.Now(), busy: s.busySoFar()}
+}
+
+// started says that the start is over.
+func (t *turn) started() {
+	s := t.starts
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !t.startedAt.IsZero() {
+		return
+	}
+	t.startedAt = time.Now()
+	s.starting--
+	s.running++
+	if took := t.startedAt.Sub(t.began); s.cost == 0 || took < s.cost {
+		s.cost = took
+		s.share = float64(s.busySoFar()-t.busy) / float64(took)
+	}
+}
+
+// end says that the run has ended, with or without a start. t may be nil.
+func (t *turn) end() {
+	if t == nil {
+		return
+	}
+	s := t.starts
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if t.startedAt.IsZero() {
+		s.starting--
+	} else {
+		s.running--
+	}
+}
+
+// length returns how long the start has taken.
+func (t *turn) length() time.Duration {
+	t.starts.mu.Lock()
+	defer t.starts.mu.Unlock()
+	return t.startedAt.Sub(t.began)
+}
+
+func (t *turn) sinceStarted() time.Duration { return time.Since(t.began) - t.length() }

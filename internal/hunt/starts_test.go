@@ -1,0 +1,66 @@
+package hunt
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+)
+
+func TestStarts_FollowWhatTheFirstCosts(t *testing.T) {
+	for name, c := range map[string]struct {
+		length           time.Duration
+		share            float64
+		whenBusy, ifIdle int // further starts at once
+	}{
+		"quick":          {time.Second, 1, 3, 3},
+		"slow, but idle": {time.Minute, 0.1, 3, 3},
+		"costly":         {time.Minute, 0.9, 0, 1},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			began := time.Now()
+			s := &starts{busy: func() time.Duration { return time.Duration(c.share * float64(time.Since(began))) }}
+			first := s.take(false, time.Hour)
+			if s.take(true, time.Hour) != nil {
+				t.Errorf("%s: the first start is not alone", name)
+			}
+			time.Sleep(c.length)
+			first.started()
+			further := func(isIdle bool, left time.Duration) (n int) {
+				for ; n < 3; n++ {
+					next := s.take(isIdle, left)
+					if next == nil {
+						break
+					}
+					defer next.end()
+				}
+				return n
+			}
+			if busy, idle, late := further(false, time.Hour), further(true, time.Hour), further(true, c.length); busy != c.whenBusy || idle != c.ifIdle || late != busy {
+				t.Errorf("%s: %d further starts when busy, %d when idle, and %d shortly before the end", name, busy, idle, late)
+			}
+		})
+	}
+}
+
+func TestRounds_AfterAFailureProveNothing(t *testing.T) {
+	p, err := plan.Parse("p.yaml", []byte(`name: p
+needs: tests
+timeline: [{kill: a, name: one}, {checkpoint: true}, {kill: b, name: two}, {checkpoint: true}, {kill: c, name: three}]
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for when, want := range map[int64][2]int{25: {1, 2}, 35: {2, 3}, 0: {0, 3}} {
+		result := runfolder.Result{
+			Verdict: check.Fail, Findings: []check.Finding{{Verdict: check.Allowed, When: 15}, {Verdict: check.Fail, When: when}},
+			Faults: []check.Fault{{Name: "one", From: 10}, {Name: "two", From: 20}, {Name: "three", From: 30}},
+		}
+		if got := [2]int{troubledRound(p, result), len(plan.Rounds(untilShown(p, result)))}; got != want {
+			t.Errorf("a failure at %d: the rounds that were survived, and those that are kept: %v", when, got)
+		}
+	}
+}

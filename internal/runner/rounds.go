@@ -1,0 +1,144 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+)
+
+// WithRounds returns the options for a run that asks for more after its timeline, as long as all is well. "more" sees the folder as it is
+// then. It returns true if it has added steps to the very plan that [Run] was given. After a fault, they must begin with a checkpoint.
+func WithRounds(o Options, more func(*runfolder.Folder) bool) Options {
+	o.more = more
+	return o
+}
+
+// WithoutRepeatedChecks returns the options for a system whose last checks change it. Checkpoints then leave them out.
+func WithoutRepeatedChecks(o Options) Options {
+	o.private.ChecksWrite = true
+	return o
+}
+
+// recordingRounds returns Options.more so that it also writes the longer plan into the folder, where the run reads it.
+func recordingRounds(p *plan.Plan, o Options) func(*runfolder.Folder) bool {
+	if o.more == nil {
+		return nil
+	}
+	return func(folder *runfolder.Folder) bool {
+		before := *p
+		if !o.more(folder) {
+			return false
+		}
+		text, err := p.Fit(o.System).Marshal()
+		if err != nil || runfolder.ReplacePlan(folder, text) != nil { // the run can end well without another round
+			*p = before
+			return false
+		}
+		return true
+	}
+}
+
+// round is how far the end of the present round has got. What a checkpoint has done, the end of the run does not repeat.
+type round struct {
+	awaited bool  // the faults have ended, and the run has waited for the system
+	notBack error // the result of that
+	checked bool  // all last checks have run
+	closed  bool  // all is well, so another round may begin
+}
+
+var (
+	errLastRound    = errors.New("a round has not ended well")
+	errUnrepeatable = errors.New("a last check has changed data, or a command cannot start again: set `tests: destructive`, so that checkpoints leave such checks out")
+)
+
+// timeline carries out the steps of the plan, and those that Options.more adds.
+func (r *run) timeline(ctx context.Context) error {
+	steps := r.plan.Timeline
+	for done := 0; ; {
+		err := r.steps(ctx, steps[done:], "")
+		if err != nil || r.o.more == nil {
+			return err
+		}
+		if len(r.stage.Ledger.Faults()) > 0 && r.closeRound(ctx) != nil {
+			return nil
+		}
+		done = len(steps)
+		steps, err = r.askForMore()
+		if err != nil || len(steps) <= done {
+			return err
+		}
+	}
+}
+
+// askForMore returns the whole timeline, which may have grown.
+func (r *run) askForMore() ([]plan.Step, error) {
+	folder := r.record.folder
+	r.requests.summarize()
+	r.writeServices()
+	r.stage.Record(r.stage.Ledger.Open()...)
+	if !r.o.more(folder) {
+		return nil, nil
+	}
+	text, err := os.ReadFile(folder.PlanPath())
+	if err != nil {
+		return nil, err
+	}
+	grown, err := plan.Parse(folder.PlanPath(), text)
+	if err != nil {
+		return nil, fmt.Errorf("read the next round: %w", err)
+	}
+	return grown.Timeline, nil
+}
+
+// checkpoint ends a round, and begins the next.
+func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
+	err := r.closeRound(ctx)
+	if errors.Is(err, errUnrepeatable) {
+		return &stepError{st, err, fmt.Sprintf("%s: %v", st.Name, err)}
+	}
+	if err != nil {
+		return err
+	}
+	r.round = round{}
+	r.healed = false
+	r.timeouts = timeouts{run: r}
+	r.requests.enter("")
+	r.steady.beginRound()
+	if r.commands != nil && r.stage.Load == nil {
+		r.commands.BeginAgain(ctx)
+	}
+	return ctx.Err()
+}
+
+// closeRound does what the end of a run does, as far as that can be repeated. The checks of the built-in clients need no moment of their own.
+func (r *run) closeRound(ctx context.Context) error {
+	if r.round.closed {
+		return nil
+	}
+	r.phase("recover", 0)
+	if r.comeBack(ctx) != nil {
+		return errLastRound
+	}
+	if r.commands != nil && r.stage.Load == nil {
+		r.phase("final", 0)
+		r.requests.enter(request.Checking)
+		r.round.checked = !r.o.System.Tests.Destructive && !r.o.private.ChecksWrite
+		r.runChecks(ctx, r.round.checked)
+		if !r.commands.HaveAllPassed() {
+			return errLastRound
+		}
+		if !r.commands.CanBeginAgain() {
+			return errUnrepeatable
+		}
+	}
+	if r.steady.hasRelapsed() || ctx.Err() != nil {
+		return errLastRound
+	}
+	r.round.closed = true
+	return nil
+}

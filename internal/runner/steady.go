@@ -56,23 +56,29 @@ func (s *steadyState) follow(requests *requestLog, watcher *watch.Watcher) {
 	}
 	s.watcher = watcher
 	var reader testcmd.Reader
-	requests.follow(func(r request.Record) { s.note(&reader, r) })
+	requests.follow(func(r request.Record) {
+		if one, counts := reader.Read(r); counts {
+			s.tracker.Note(one)
+		}
+	})
 }
 
-func (s *steadyState) note(reader *testcmd.Reader, r request.Record) {
-	if one, counts := reader.Read(r); counts {
-		s.tracker.Note(one)
+// noteGivenUp shows the tracker the requests that would end only when a hung server closes their connections.
+func (s *steadyState) noteGivenUp() {
+	if s.watcher == nil {
+		return
+	}
+	var reader testcmd.Reader
+	for _, r := range s.watcher.GivenUp(halfCloseTime) {
+		if one, counts := reader.Read(r); counts {
+			s.tracker.NoteGivenUp(one)
+		}
 	}
 }
 
 // look shows the nodes to the tracker. It returns the time, and how often supervised processes have failed so far.
 func (s *steadyState) look() (now int64, failures int) {
-	if s.watcher != nil {
-		var reader testcmd.Reader
-		for _, r := range s.watcher.GivenUp(halfCloseTime) {
-			s.note(&reader, r)
-		}
-	}
+	s.noteGivenUp()
 	looks := s.looker.Look()
 	now = record.Monotonic()
 	s.tracker.See(now, looks)

@@ -154,12 +154,17 @@ type Lack struct {
 	Unsure bool
 	// Slight means that too few requests have been seen to blame the system.
 	Slight bool
+
+	lastRefusal int64 // of a kind of request that may be rare; 0: something else is missing
 }
 
 // IsOverdue reports whether it is too late for this part, if the time for recovery ends at a deadline.
 func (l Lack) IsOverdue(now, deadline int64) bool {
 	if l.Began != 0 {
 		return l.Began > deadline || now > deadline+int64(longestStart+longestHold)
+	}
+	if l.lastRefusal != 0 { // one that came in time says nothing about the deadline; the next request decides, or silence
+		return l.lastRefusal > deadline
 	}
 	return now > deadline+int64(l.Grace)
 }
@@ -261,7 +266,11 @@ func (t *Tracker) refusesOneKind(n *node, now int64, kind Load) Lack {
 		isUncalled := time.Duration(now-after.lastCall) > t.longestSilence(kind) && !n.blamed
 		if calm != nil && calm.served >= leastServed && after.served == 0 && !isUncalled {
 			text := fmt.Sprintf("%s to serve `%s` again; it has refused all %d", n.last.Node, name, after.refused)
-			return Lack{Text: text, Slight: after.refused < leastRefused}
+			lack := Lack{Text: text, Slight: after.refused < leastRefused}
+			if !n.blamed {
+				lack.lastRefusal = after.lastCall
+			}
+			return lack
 		}
 	}
 	return Lack{}

@@ -32,6 +32,7 @@ type Tracker struct {
 	longestRefusal time.Duration // a request to a server that hangs shows only after so long
 	healedAt       int64
 
+	givenUp      map[Request]bool // see NoteGivenUp
 	idleRequests signatures
 	series       map[signature]*idleSeries // of the idle phase
 	load         load
@@ -79,7 +80,7 @@ func NewTracker(roles map[string]Role, known State) *Tracker {
 	t := &Tracker{
 		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
 		idleRequests: signatures{}, series: map[signature]*idleSeries{}, load: load{writes: signatures{}}, polls: map[string][]*pollWatch{},
-		outputs: map[string]map[string]*output{},
+		outputs: map[string]map[string]*output{}, givenUp: map[Request]bool{},
 	}
 	for name, role := range roles {
 		t.nodes[name] = &node{Role: role}
@@ -135,6 +136,7 @@ func (t *Tracker) noteExits(n *node, look Look, now int64) {
 	n.after.recovered = false
 	n.after.streak = 0
 	n.after.useful = series{}
+	maps.DeleteFunc(n.after.kinds, func(_ string, kind *tally) bool { return kind.served > 0 }) // the next process must serve them, too
 	if began >= t.firstFault {
 		n.hold = max(n.hold, min(longestHold, time.Duration(now-max(began, t.healedAt))+leastHold))
 	}
@@ -193,6 +195,24 @@ func (l *life) see(now int64, look Look) {
 func (t *Tracker) Note(r Request) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if t.givenUp[r] {
+		delete(t.givenUp, r)
+		return
+	}
+	t.note(r)
+}
+
+// NoteGivenUp takes a request whose caller has given up, before its connection ends. It does not count again if Note then gets the same.
+func (t *Tracker) NoteGivenUp(r Request) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(t.givenUp) < mostSignatures {
+		t.givenUp[r] = true
+	}
+	t.note(r)
+}
+
+func (t *Tracker) note(r Request) {
 	one := signature{t.serviceOf(r.From), t.serviceOf(r.To), r.Name, r.Answer}
 	if callee := t.nodes[r.To]; callee != nil {
 		t.noteCalled(callee, r)

@@ -59,12 +59,21 @@ func (r *run) othersWereDisturbed(f check.Finding) bool {
 		return true
 	}
 	for _, fault := range r.course.Faults {
-		onlyItself := fault.Kills() && fault.Affects(f.Node) && len(fault.Nodes) <= 1
-		if !onlyItself && fault.From <= f.When+exitLag {
+		if fault.From <= f.When+exitLag && r.mayBreakCall(fault, f.Node) {
 			return true
 		}
 	}
 	return slices.ContainsFunc(r.course.Exits, func(e cluster.Exit) bool { return e.Node != f.Node && e.Mono <= f.When+exitLag })
+}
+
+// mayBreakCall is false for a fault that only ends a node, or harms its files. An EOF after that comes from such a file.
+func (r *run) mayBreakCall(fault check.Fault, node string) bool {
+	if !fault.Affects(node) || len(fault.Nodes) > 1 {
+		return true
+	}
+	fails, loses := r.harms(fault)
+	harmsFiles := fails || loses || fault.Kind == check.FaultDamage || fault.Then == check.ThenError
+	return !fault.Kills() && !harmsFiles
 }
 
 func isExit(e cluster.Exit, f check.Finding) bool {

@@ -6,6 +6,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
 	"whitewater/internal/system"
 )
 
@@ -67,6 +68,28 @@ func TestExits_APanicMayPassOnAnError(t *testing.T) {
 		got := r.decide(append(r.exits(), alarms(r)...))
 		if fails := check.Worst(got) == check.Fail; fails != (c.want == check.Fail) || len(got) == 0 {
 			t.Errorf("%s: got %+v, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestExits_AFaultOfItsOwnFilesBreaksNoCall(t *testing.T) {
+	const said = "panic: unexpected EOF"
+	for step, want := range map[string]check.Verdict{
+		"{of: n1, space: 0}": check.Fail,
+		"{of: n1, slow: 1s}": check.Allowed, // its calls may time out
+		"{of: n2, space: 0}": check.Allowed,
+	} {
+		r := application(t, said+"\n\ngoroutine 1 [running]:")
+		p, err := plan.Parse("x.yaml", []byte("{name: x, expect: {ok: {put: 1}}, timeline: [{name: bad, disk: "+step+"}]}"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.plan = p
+		node := p.Timeline[0].Action.(*fault.Disk).Of.String()
+		r.course.Faults = []check.Fault{{Name: "bad", Kind: check.FaultDisk, Nodes: []string{node}, From: 2 * sec, To: 3 * sec}}
+		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, How: "exit status 2", Said: said, Restarted: true, Crashed: true}}
+		if got := r.decide(r.exits()); len(got) != 1 || got[0].Verdict != want {
+			t.Errorf("%s: got %+v, want %s", step, got, want)
 		}
 	}
 }

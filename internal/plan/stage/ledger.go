@@ -126,6 +126,9 @@ func (l *Ledger) Active(name string) (*Entry, error) {
 			return e, nil
 		}
 	}
+	if slices.ContainsFunc(l.entries, func(e *Entry) bool { return e.Name == name && e.Request != nil }) {
+		return nil, fmt.Errorf("%s has already ended: a fault at a request ends by itself, unless it holds, kills or pauses and has no `for`", name)
+	}
 	return nil, fmt.Errorf("%s is no longer active: an earlier step has ended it", name)
 }
 

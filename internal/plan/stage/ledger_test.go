@@ -1,10 +1,12 @@
 package stage
 
 import (
+	"strings"
 	"testing"
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/network"
+	"whitewater/internal/network/request"
 	"whitewater/pkg/chaos"
 )
 
@@ -102,5 +104,15 @@ func TestLedger_AnExitLastsUntilTheNextStart(t *testing.T) {
 	}
 	if over := l.back(ByRestart, []string{"n2"}); len(over) != 1 {
 		t.Errorf("its start ends %d", len(over))
+	}
+}
+
+func TestLedger_BlamesNoStepForTheEndOfAFaultAtARequest(t *testing.T) {
+	var l Ledger
+	e := l.begin(endedBy{by: ByHeal}, Step{Name: "lost"}, Target{}, cluster.Snapshot{}, network.Hits{})
+	e.Request = &request.Hit{}
+	e.end(cluster.Snapshot{}, network.Hits{})
+	if _, err := l.Active("lost"); err == nil || !strings.Contains(err.Error(), "ends by itself") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"whitewater/internal/base/sleep"
@@ -55,7 +54,7 @@ func (s *starter) runHook(ctx context.Context, n *Node, hook system.Hook) error 
 	}
 	if err := cmd.Wait(); err != nil {
 		lines, _ := crash.Tail(log.Name(), 0) // the exit code must do without them
-		return fmt.Errorf("%w: %s", err, strings.Join(lines[max(0, len(lines)-1):], ""))
+		return fmt.Errorf("%w: %s", err, crash.CauseLine(lines))
 	}
 	return nil
 }

@@ -87,7 +87,7 @@ func (n *Node) DataDir() string { return filepath.Join(n.Dir, dataDir) }
 // EventLog returns the path of the node's event log.
 func (n *Node) EventLog() string { return n.spec.Events }
 
-// SettingsError is returned by Start for a node that rejects its command line. The text contains the node's last log line.
+// SettingsError is returned by Start for a node that rejects its command line. The text contains the line with the cause.
 type SettingsError struct{ err error }
 
 // NewSettingsError returns a SettingsError with the text of err.

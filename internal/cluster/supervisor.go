@@ -89,7 +89,7 @@ func (s *supervisor) replace(old *life, after time.Duration) bool {
 	if err != nil {
 		return false
 	}
-	s.life.Store(&life{Process: p, began: time.Now(), beganAt: record.Monotonic(), restarts: old.restarts + 1, before: old.End().Text, replaced: make(chan struct{})})
+	s.life.Store(&life{Process: p, began: time.Now(), beganAt: record.Monotonic(), restarts: old.restarts + 1, before: old.End().StartErr("").Error(), replaced: make(chan struct{})})
 	close(old.replaced)
 	return true
 }

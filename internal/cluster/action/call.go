@@ -19,6 +19,7 @@ import (
 	"whitewater/internal/base/named"
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/driver/registry"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/network/web"
 	"whitewater/internal/system"
 )
@@ -36,12 +37,13 @@ type Answer struct {
 	Used   time.Duration // the processor time of a command
 
 	stderr string
+	cause  string         // of a command that has failed
 	fields map[string]any // of the answer to an ask
 }
 
-// String returns the status and the beginning of the text.
+// String returns the status and the beginning of the text. Of a command that has failed, it has the line with the cause in each output.
 func (a Answer) String() string {
-	return fmt.Sprintf("status %d %.*s", a.Status, maxQuoted, strings.TrimSpace(a.Body+a.stderr))
+	return fmt.Sprintf("status %d %.*s", a.Status, maxQuoted, cmp.Or(a.cause, strings.TrimSpace(a.Body+a.stderr)))
 }
 
 // Refusal is an answer that the system file marks as `refused`.
@@ -178,7 +180,25 @@ func (c Caller) run(ctx context.Context, call system.Call) (Answer, error) {
 	if err != nil {
 		return Answer{}, err
 	}
-	return Answer{Status: end.Code, Body: stdout.kept.String(), Used: end.Used, stderr: stderr.kept.String()}, nil
+	a := Answer{Status: end.Code, Body: stdout.kept.String(), Used: end.Used, stderr: stderr.kept.String()}
+	if a.Status != 0 {
+		a.cause = causeIn(a.Body, a.stderr)
+	}
+	return a, nil
+}
+
+// causeIn joins the lines with the cause of a command's outputs. It returns "" if they have only one line.
+func causeIn(outputs ...string) string {
+	if !strings.Contains(strings.TrimSpace(strings.Join(outputs, "")), "\n") {
+		return ""
+	}
+	var causes []string
+	for _, output := range outputs {
+		if text := strings.TrimSpace(output); text != "" {
+			causes = append(causes, crash.CauseLine(strings.Split(text, "\n")))
+		}
+	}
+	return strings.Join(causes, "; ")
 }
 
 // head keeps the first maxAnswerBytes that are written to it.

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"syscall"
 
@@ -60,6 +61,9 @@ type End struct {
 	Code int    // -1 after a signal
 	Last string // the last few lines of each output
 
+	// AtStart replaces Exit for a process that was never ready. Without a known cause, it quotes [crash.CauseLine] of each output.
+	AtStart crash.Exit
+
 	Crashed     bool // it has ended with a panic, a failed assertion, a runtime error, a sanitizer's report, or a signal such as SIGSEGV
 	Accident    bool // it has crashed as no program does on purpose
 	OutOfMemory bool // the kernel has killed it for lack of memory
@@ -71,4 +75,10 @@ type End struct {
 func (e End) Err(node string) error {
 	e.Node = node
 	return &e.Exit
+}
+
+// StartErr is like Err, for a process that was never ready.
+func (e End) StartErr(node string) error {
+	e.Exit = cmp.Or(e.AtStart, e.Exit)
+	return e.Err(node)
 }

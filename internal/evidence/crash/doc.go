@@ -4,5 +4,6 @@
 // [Scan] finds all of them in a stream, in constant memory. [OfExit] chooses the one that ended a process, from the [Tail] of each output.
 // [Reports] defines which of them are crashes, for exits and for [Alarms] alike.
 // [LastBug] finds the exceptions that are crashes too, and [IsFailedCall] the panics that only pass on an error.
+// [CauseLine] chooses the line to quote of a program that has failed, also if it has not crashed.
 // [Place] tells at which line of the source it happened.
 package crash

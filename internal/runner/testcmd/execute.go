@@ -59,7 +59,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	} else if x.Outcome, x.How = c.await(ctx, p, gone); x.Outcome != runfolder.Succeeded {
 		x.Logs = logs
 		x.Said, x.Last = lastWords(stdout.lines(), stderr.lines())
-		if code := p.End().Code; (code == 126 || code == 127) && cannotStart.MatchString(x.Said) {
+		if code := p.End().Code; (code == 126 || code == 127) && slices.ContainsFunc(x.Last, cannotStart.MatchString) {
 			x.Outcome = runfolder.NotStarted
 		}
 	}
@@ -209,14 +209,14 @@ func (o output) lines() []string {
 	return lines
 }
 
-// lastWords returns the cause that a command has printed, such as an exception, or else the last line of each output. "last" has a few
+// lastWords returns the cause that a command has printed, such as an exception, or else [crash.CauseLine] of each output. "last" has a few
 // more lines.
 func lastWords(stdout, stderr []string) (said string, last []string) {
 	const shown = 10 // lines of each output
 	var words []string
 	for _, lines := range [][]string{stdout, stderr} {
 		if last = append(last, lines[max(0, len(lines)-shown):]...); len(lines) > 0 {
-			words = append(words, strings.TrimSpace(lines[len(lines)-1]))
+			words = append(words, crash.CauseLine(lines))
 		}
 	}
 	if c, found := crash.OfExit(stderr, stdout); found {

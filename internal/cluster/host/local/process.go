@@ -149,7 +149,7 @@ func (p *Process) AwaitReady(ctx context.Context) (map[string]string, error) {
 	case line := <-p.ready: // it was ready before it ended
 		return readyFields(line), nil
 	default:
-		return nil, fmt.Errorf("%s ended before it was ready: %w", p.Name, p.End().Err(""))
+		return nil, fmt.Errorf("%s ended before it was ready: %w", p.Name, p.End().StartErr(""))
 	}
 }
 
@@ -245,9 +245,10 @@ func (p *Process) End() host.End {
 	stderr, stdout := p.stderr.tail(), p.stdout.tail()
 	c, found := p.cause(stderr, stdout)
 	e := host.End{
-		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, stderr, stdout), OutOfMemory: p.outOfMemory,
+		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, last(stderr, 1), last(stdout, 1)), OutOfMemory: p.outOfMemory,
 		Last: strings.TrimSpace(last(stderr, lines) + "\n" + last(stdout, lines)),
 	}
+	e.AtStart = p.exit(c, crash.CauseLine(stderr), crash.CauseLine(stdout))
 	e.Accident = diedOf(p.cmd.ProcessState, syscall.SIGSEGV) || found && strings.Contains(c.String(), "panic: runtime error")
 	const goPanicCode = 2 // with GOTRACEBACK=none, only the code tells a panic from a line that looks like one
 	e.Crashed = c.Kind == crash.Crash || (c.Untraced && e.Code == goPanicCode)
@@ -283,7 +284,8 @@ func diedOf(state *os.ProcessState, sig syscall.Signal) bool {
 	return ok && status.Signaled() && status.Signal() == sig
 }
 
-func (p *Process) exit(c crash.Cause, stderr, stdout []string) crash.Exit {
+// exit describes the end. Without a known cause, it quotes the given line of each output.
+func (p *Process) exit(c crash.Cause, errLine, outLine string) crash.Exit {
 	how := fmt.Sprint(p.err)
 	if p.cmd.ProcessState != nil {
 		how = p.cmd.ProcessState.String()
@@ -297,12 +299,11 @@ func (p *Process) exit(c crash.Cause, stderr, stdout []string) crash.Exit {
 	if c.Kind != 0 {
 		return crash.Exit{Text: how + ": " + c.String(), Said: c.Text, Frame: c.Frame}
 	}
-	lastErr, lastOut := last(stderr, 1), last(stdout, 1)
-	e := crash.Exit{Said: cmp.Or(lastErr, lastOut)}
+	e := crash.Exit{Said: cmp.Or(errLine, outLine)}
 	if e.Text = how + ": " + e.Said; e.Said == "" {
 		e.Text = how + ", without any output"
-	} else if lastErr != "" && lastOut != "" && !IsReadyLine(lastOut+" ") {
-		e.Text += "; on standard output: " + lastOut
+	} else if errLine != "" && outLine != "" && !IsReadyLine(outLine+" ") {
+		e.Text += "; on standard output: " + outLine
 	}
 	return e
 }

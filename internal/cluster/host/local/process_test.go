@@ -28,6 +28,19 @@ func TestExitText(t *testing.T) {
 	}
 }
 
+func TestEnd_AFailedStartQuotesItsCause(t *testing.T) {
+	launcher := NewLauncher()
+	defer launcher.Close()
+	p, err := StartProcess(launcher, host.Command{Name: "n1", Dir: t.TempDir(), Program: "sh", Args: []string{"-c", "echo cannot read the key; echo bye; exit 1"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	end := p.End()
+	if got := end.StartErr("n1").Error(); got != "exit status 1: cannot read the key" || end.Said != "bye" {
+		t.Errorf("%q, %#v", got, end)
+	}
+}
+
 func TestCrashedByAccident(t *testing.T) {
 	dir, launcher := t.TempDir(), NewLauncher()
 	defer launcher.Close()

@@ -70,6 +70,15 @@ type example struct {
 	ReportLink, Source string // relative URLs of the report and the scenario
 }
 
+// Lines counts the lines of the scenario.
+func (e *example) Lines() int { return strings.Count(strings.TrimSpace(e.Text), "\n") + 1 }
+
+// IsLong reports whether the scenario would push the rest of the page out of view. Long lines wrap, so the bytes count too.
+func (e *example) IsLong() bool {
+	const mostLines, mostBytes = 10, 800
+	return e.Lines() > mostLines || len(e.Text) > mostBytes
+}
+
 // exampleOf returns the best example of a group, or nil.
 func (h *Hunt) exampleOf(g huntfolder.Group) *example {
 	if g.Failure == nil {

@@ -108,6 +108,20 @@ func TestWrite_Everything(t *testing.T) {
 	}
 }
 
+func TestWrite_FoldsOnlyLongScenarios(t *testing.T) {
+	for suffix, folded := range map[string]bool{"": false, strings.Repeat("\n  - kill: n1", 20): true} {
+		h := sample(t, t.TempDir(), "")
+		file := filepath.Join(must(huntfolder.Open(h.dir)).FailureDir("durability"), "small #1.yaml")
+		if err := os.WriteFile(file, []byte("steps:"+suffix), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		page, _ := render(t, h)
+		if strings.Contains(page, "<summary>The scenario: 21 lines</summary>") != folded || !strings.Contains(page, "<pre>steps:") {
+			t.Errorf("folded must be %t:\n%s", folded, page)
+		}
+	}
+}
+
 func TestWrite_TextStaysText(t *testing.T) {
 	h := sample(t, filepath.Join(t.TempDir(), "it's $HOME <i>"), "</pre><i>\"\x1b[2J")
 	page, ending := render(t, h)

@@ -20,6 +20,9 @@ func TestWrite_DrawsRequestsAndKeepsTextAsText(t *testing.T) {
 		t.Fatal(err)
 	}
 	html, _, _ := strings.Cut(page.String(), "<script")
+	if trail := strings.Index(html, "What carries"); trail < 0 || trail > strings.Index(html, "What happened") {
+		t.Error("the trace of the identifier must come before the list of faults")
+	}
 	for part, want := range map[string]int{text: 0, "NaN": 0, "Zgotmpl": 0, "<h1><code>&lt;u": 1, "url(#cross)": 2, `class="began"`: 1, `class="box"`: 2} {
 		if got := strings.Count(html, part); got != want {
 			t.Errorf("%s appears %d times, not %d", part, got, want)

@@ -67,7 +67,7 @@ func faultsSuffice(r *Result) string {
 		}
 		for _, name := range slices.Sorted(maps.Keys(f.MinEffect)) {
 			if got, least := f.Effect[name], f.MinEffect[name]; got < least && !forgiven {
-				r.Unknown("the fault %q at %s had too little effect: %s is %g, at least %g are needed%s", f, r.Run.Offset(f.From), name, got, least, likelyCause(f, name, r.Run.Machines))
+				r.Unknown("the fault %q at %s had too little effect: %s is %g, at least %g are needed%s", f, r.Run.Offset(f.From), name, got, least, likelyCause(f, name, r.Run))
 			}
 		}
 	}
@@ -78,10 +78,12 @@ func faultsSuffice(r *Result) string {
 }
 
 // likelyCause returns the end of a sentence that says why a fault may have had none of an effect; "" if it had some.
-func likelyCause(f Fault, effect string, machines bool) string {
+func likelyCause(f Fault, effect string, run *Run) string {
 	switch {
 	case f.Effect[effect] > 0:
 		return ""
+	case run.NoLoad && slices.Contains([]string{"hits", "readers", "bytes"}, effect) && f.Kind != FaultDamage:
+		return "; the system was idle: add a load with --suite or --tests"
 	case effect == "readers" && (f.Kind == FaultClock || f.Kind == FaultDrift):
 		return "; no node read the moved clock while it was ready: let the fault last longer, or leave it out if the server never reads that clock"
 	case effect == "readers":
@@ -103,7 +105,7 @@ func likelyCause(f Fault, effect string, machines bool) string {
 			"; a full disk stops only writes that need new space"
 	case f.HitsClients() && !f.BetweenNodes():
 		return "; no client called these nodes while it lasted: check its nodes, and let it last longer"
-	case machines:
+	case run.Machines:
 		return "; no packet that it selects passed its links: check its nodes and filters, let it last longer, and see that the nodes call each other"
 	}
 	return "; nothing that it selects passed its links: check its nodes and filters, let it last longer, and see that the nodes call each other at ${addr.PORT}"

@@ -22,3 +22,11 @@ func TestLoad_NoHits(t *testing.T) {
 		}
 	}
 }
+
+func TestLoad_AnIdleSystemNeedsALoad(t *testing.T) {
+	cut := Fault{Name: "cut", MinEffect: map[string]float64{"hits": 1}}
+	f := Load().Judge(t.Context(), &Run{Nodes: []string{"n1"}, Missing: Clients, Machines: true, NoLoad: true, Faults: []Fault{cut}})
+	if f.Verdict != Unknown || !strings.HasSuffix(f.Summary, "add a load with --suite or --tests") {
+		t.Errorf("%s: %s", f.Verdict, f.Summary)
+	}
+}

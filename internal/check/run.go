@@ -28,6 +28,8 @@ type Run struct {
 
 	// Machines means that the nodes had machines of their own, so that faults of links acted on packets.
 	Machines bool
+	// NoLoad means that the system has neither clients nor tests.
+	NoLoad bool
 
 	Nodes             []string
 	ElectionTimeout   time.Duration // the lower end of the random range

@@ -23,6 +23,7 @@ func (r *run) evidence() (*check.Run, error) {
 		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(), Drawn: r.plan.BestEffort,
 		ElectionTimeout: r.system.ElectionTimeout(flags), HeartbeatInterval: r.system.Timers.Heartbeat.Value(flags),
 		Packed: map[string]*check.Events{}, Faults: c.Faults, Skips: c.Skips, Witness: r.witness, Machines: r.system.Network().Has(network.Packets),
+		NoLoad: r.system.Has(system.NoLoad),
 	}
 	samples := raft.NewSamples()
 	err := errors.Join(

@@ -66,7 +66,7 @@ func (s *Suite) sweeps() bool { return len(sweep.Combinations(s.Settings)) > 1 }
 
 // Judge tries a scenario until it has a verdict, each time in a new subfolder. It prints and reports each try, and returns the last.
 func (s *Suite) Judge(ctx context.Context, one Scenario, folder string, screen *terminal.Terminal) (scenario.Result, error) {
-	judgeable := !s.sweeps() && (one.ExpectFail != nil || !one.Own)
+	judgeable := !s.sweeps() && (one.ExpectFail != nil || !one.Own) && !s.lacksLoad(one)
 	result, err := untilJudged(cmp.Or(s.Tries, DefaultTries), judgeable, func(try int) (scenario.Result, error) {
 		return s.try(ctx, one, folder, try, screen)
 	})

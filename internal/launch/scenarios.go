@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/launch/labnode"
 	"whitewater/internal/plan"
 	"whitewater/internal/runner/scenario"
+	"whitewater/internal/system"
 	"whitewater/scenarios"
 )
 
@@ -102,10 +103,14 @@ func (s *Suite) keepSupported(all []Scenario, out io.Writer) error {
 		return err
 	}
 	left := map[string][]string{} // names of unsupported scenarios, by what the system lacks
-	var reasons []string
+	var reasons, needLoad []string
 	for _, one := range all {
 		one.Scenario = s.change(*one.Scenario)
 		missing := s.lacks(*one.Scenario)
+		if len(missing) == 0 && !one.Named && s.lacksLoad(one) {
+			needLoad = append(needLoad, one.Name)
+			continue
+		}
 		if len(missing) == 0 {
 			s.Scenarios = append(s.Scenarios, one)
 			continue
@@ -124,7 +129,15 @@ func (s *Suite) keepSupported(all []Scenario, out io.Writer) error {
 	for _, reason := range reasons {
 		fmt.Fprintf(out, "not run, because %s does not have %s: %s\n", s.System.Name, reason, Some(left[reason]))
 	}
+	if len(needLoad) > 0 {
+		fmt.Fprintf(out, "not run, because their faults need a load to act on: %s\n", Some(needLoad))
+	}
 	return s.announceProxy(out)
+}
+
+// lacksLoad reports whether the faults of a scenario will probably meet nothing, because the system has no load.
+func (s *Suite) lacksLoad(one Scenario) bool {
+	return s.System.Has(system.NoLoad) && plan.NeedsActivity(one.Scenario, s.System)
 }
 
 // lacks returns the features that a scenario needs and that the system does not have on this machine.

@@ -72,3 +72,24 @@ func TestNew_LeavesOutOnlyWhatWasNotNamed(t *testing.T) {
 		t.Errorf("a named scenario that needs a leader: %v", err)
 	}
 }
+
+func TestKeepSupported_LeavesOutWhatNeedsALoad(t *testing.T) {
+	idle := &system.System{Name: "s", Compose: true, Machines: true, Nodes: 2, Roles: system.Roles{{Name: "front"}, {Name: "back"}}}
+	for _, named := range []bool{false, true} {
+		chosen, err := Choose([]string{"isolate", "pause-resume"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		chosen[0].Named = named
+		var out strings.Builder
+		s := &Suite{System: idle}
+		if err := s.keepSupported(chosen, &out); err != nil {
+			t.Fatal(err)
+		}
+		isKept := len(s.Scenarios) == 2
+		isListed := strings.Contains(out.String(), "need a load to act on: isolate\n")
+		if isKept != named || isListed == named {
+			t.Errorf("named %t: %d are kept; printed %q", named, len(s.Scenarios), &out)
+		}
+	}
+}

@@ -30,7 +30,8 @@ func (s *Suite) readTests(out io.Writer) error {
 		return shell.Usage("tests: %w", err)
 	}
 	if s.System.Has(system.NoLoad) {
-		fmt.Fprintf(out, "%s has no tests, so runs check only crashes and health: add --tests FOLDER, or a client under x-whitewater\n", s.System.Name)
+		fmt.Fprintf(out, "%s has no tests, so runs check only crashes and health: add a load with --suite 'COMMAND' for your existing tests, "+
+			"with --tests FOLDER, or with a client under x-whitewater\n", s.System.Name)
 	}
 	if !s.System.Has(system.TestCommands) {
 		return nil

@@ -28,6 +28,9 @@ func (r *run) traffic() Row {
 	row := Row{Name: name, Result: Fails, Ability: system.Peers, Seen: r.take(func(f check.Finding) bool { return f.Check == "link-faults" })}
 	switch hits := f.Effect[stage.EffectHits]; {
 	case row.Seen != "": // the judge says what to write
+	case hits == 0 && r.sys.Has(system.NoLoad):
+		row.Result = Untried
+		row.Seen = "without a load, the services did not call each other"
 	case hits == 0 && r.sys.Network().Has(network.Packets):
 		row.Seen = "cutting a node off hit no traffic"
 		row.Advice = "see that the nodes know each other and listen on ${host}, not on 127.0.0.1"

@@ -132,6 +132,15 @@ func TestRead_FindsEachMistakeAndOnlyThat(t *testing.T) {
 	}
 }
 
+func TestRead_DoesNotBlameAnIdleSystem(t *testing.T) {
+	r := sound(t)
+	r.sys = &system.System{Compose: true, Machines: true, Nodes: 2, Roles: system.Roles{{Name: "front"}, {Name: "back"}}, Peer: []string{"http"}}
+	r.course.Faults[0].Effect["hits"] = 0
+	if row := r.traffic(); row.Result != Untried {
+		t.Errorf("%+v", row)
+	}
+}
+
 func TestRead_BlamesTheSetupIfItFails(t *testing.T) {
 	for problem, want := range map[string]string{check.KindSetup: "correct `setup`", "": "correct `command`"} {
 		r := &run{}

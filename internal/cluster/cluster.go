@@ -74,7 +74,12 @@ type Options struct {
 	ReadyTimeout time.Duration // time limit for started nodes to become ready; default 20s
 	StopTimeout  time.Duration // time limit for a node to exit after SIGTERM; default 10s
 	Logger       *slog.Logger  // nil discards
+
+	onWait func(node, why string) // see ReportWaits
 }
+
+// ReportWaits makes a cluster say, from any goroutine, why a process is not ready yet. "why" is empty once the wait for it is over.
+func ReportWaits(o *Options, report func(node, why string)) { o.onWait = report }
 
 func (o Options) withDefaults() Options {
 	o.System, o.Clocks = o.System.OrDefault(), o.Clocks || o.Skips
@@ -82,6 +87,9 @@ func (o Options) withDefaults() Options {
 	o.StopTimeout = cmp.Or(o.StopTimeout, 10*time.Second)
 	if o.BeforeKill == nil {
 		o.BeforeKill = func([]string) {}
+	}
+	if o.onWait == nil {
+		o.onWait = func(string, string) {}
 	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)

@@ -52,7 +52,9 @@ func readyLine(r system.Ready) func(string) bool {
 
 // awaitService waits until the node's process can serve. The system file defines how to test this.
 func (s *starter) awaitService(ctx context.Context, n *Node) error {
+	defer s.opts.onWait(n.title(), "")
 	if n.spec.Ready.Output != "" {
+		s.opts.onWait(n.title(), "it has not printed its ready line")
 		_, err := n.process.AwaitReady(ctx)
 		return err
 	}
@@ -76,10 +78,11 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		} else if problem == nil {
 			problem = gate.whyClosed()
 		}
+		s.opts.onWait(n.title(), explain(n.process, problem).Error())
 		select {
 		case <-time.After(wait):
 		case <-n.process.Exited():
-			return fmt.Errorf("%s ended before it was ready: %w", n.title(), n.process.End().Err(n.ID))
+			return fmt.Errorf("%s ended before it was ready: %w", n.title(), n.process.End().StartErr(n.ID))
 		case <-ctx.Done():
 			return fmt.Errorf("%s was not ready in time: %w; its logs are in %s", n.title(), problem, n.Dir)
 		}

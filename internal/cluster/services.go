@@ -104,13 +104,15 @@ func (s *starter) awaitOthers(ctx context.Context, nodes []*Node) error {
 
 // awaitCompletion waits until a node that runs once has exited with code 0. It is then absent.
 func (s *starter) awaitCompletion(ctx context.Context, n *Node) error {
+	s.opts.onWait(n.title(), "it has not completed")
+	defer s.opts.onWait(n.title(), "")
 	select {
 	case <-n.ended:
 	case <-ctx.Done():
 		return fmt.Errorf("%s has not completed in time (ready.within can give it more): %w; its logs are in %s", n.ID, ctx.Err(), n.Dir)
 	}
 	if end := n.process.End(); end.Code != 0 {
-		return fmt.Errorf("%s has not completed: %w", n.ID, end.Err(n.ID))
+		return fmt.Errorf("%s has not completed: %w", n.ID, end.StartErr(n.ID))
 	}
 	s.roster.mu.Lock()
 	defer s.roster.mu.Unlock()

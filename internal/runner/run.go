@@ -67,6 +67,7 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 	o = FallBack(o, p)
 	o.more = recordingRounds(p, o)
 	p, o.System = p.Fit(o.System), o.System.Varied(p.Cluster.Vary)
+	o.Progress = hidingSecrets(o.Progress, o.System)
 	folder, err := createFolder(ctx, p, o)
 	if err != nil {
 		return nil, err
@@ -172,6 +173,7 @@ func (r *run) start(ctx context.Context) error {
 	prepare := func(o *cluster.Options) {
 		o.Skips = plan.MaySkip(r.plan, r.o.System)
 		r.plan.Prepare(o)
+		cluster.ReportWaits(o, r.watch.wait)
 	}
 	if err := r.startCluster(ctx, prepare); err != nil {
 		return err

@@ -2,10 +2,15 @@ package runner
 
 import (
 	"context"
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
+	"whitewater/internal/base/secret"
 	"whitewater/internal/check"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
 
@@ -17,16 +22,17 @@ type watcher struct {
 	phased chan struct{} // signals that the phase has changed
 	stop   func()
 
-	mu       sync.Mutex // guards progress, entered, observer
+	mu       sync.Mutex // guards the fields below
 	progress Progress
-	entered  time.Time // when the phase began
-	observer Observer  // nil: none
+	entered  time.Time         // when the phase began
+	observer Observer          // nil: none
+	waits    map[string]string // why a process is not ready, by its name
 }
 
 func newWatcher(o Options) *watcher {
 	ctx, cancel := context.WithCancel(context.Background())
 	var done sync.WaitGroup
-	w := &watcher{o: o, phased: make(chan struct{}, 1), stop: func() {
+	w := &watcher{o: o, phased: make(chan struct{}, 1), waits: map[string]string{}, stop: func() {
 		cancel()
 		done.Wait()
 	}}
@@ -46,12 +52,14 @@ func (w *watcher) report(ctx context.Context) {
 		}
 		w.mu.Lock()
 		p, o := w.progress, w.observer
+		p.Waiting = describeWaits(w.waits)
 		w.mu.Unlock()
 		p.Fault = p.Active()
 		if w.o.Progress != nil {
 			w.o.Progress(p)
 		}
 		if o != nil {
+			p.Waiting = "" // it may have secrets
 			o.Progress(p)
 		}
 	}
@@ -65,6 +73,37 @@ func (w *watcher) enter(phase string, line int, faults []check.Fault) {
 	select {
 	case w.phased <- struct{}{}:
 	default: // the last change has not been reported yet
+	}
+}
+
+// wait notes why a process is not ready; "" if the wait for it is over.
+func (w *watcher) wait(node, why string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if why == "" {
+		delete(w.waits, node)
+	} else {
+		w.waits[node] = why
+	}
+}
+
+func describeWaits(waits map[string]string) string {
+	var all []string
+	for _, node := range slices.Sorted(maps.Keys(waits)) {
+		all = append(all, node+": "+strings.Join(strings.Fields(waits[node]), " "))
+	}
+	return strings.Join(all, "; and for ")
+}
+
+// hidingSecrets returns a function that passes the progress on without the secrets of a system; nil for nil.
+func hidingSecrets(report func(Progress), sys *system.System) func(Progress) {
+	if report == nil {
+		return nil
+	}
+	hider := secret.New(sys.Secrets)
+	return func(p Progress) {
+		p.Waiting = hider.Hide(p.Waiting)
+		report(p)
 	}
 }
 

@@ -72,7 +72,9 @@ func try(ctx context.Context, s *launch.Suite, rows *printer, dir string, disks 
 		return nil, nil, false, err
 	}
 	stop := rows.follow(ctx, dir, p)
-	result, rejected := s.Once(ctx, p, scenario.Options{Dir: dir, Seed: s.Seed, Again: fmt.Sprintf("%s --seed %d", s.Typed(), s.Seed)})
+	result, rejected := s.Once(ctx, p, scenario.Options{
+		Dir: dir, Seed: s.Seed, Again: fmt.Sprintf("%s --seed %d", s.Typed(), s.Seed), Progress: rows.noteProgress,
+	})
 	stop()
 	if need, ok := errors.AsType[*runfolder.NeedError](rejected); ok {
 		t, folder, refused, err = try(ctx, s, rows, dir, false)

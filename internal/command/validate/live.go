@@ -7,13 +7,16 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
@@ -33,7 +36,11 @@ type printer struct {
 
 	printed  Table
 	lastWord time.Time
+	waiting  atomic.Value // the string Waiting of the latest progress
 }
+
+// noteProgress may be called from any goroutine.
+func (p *printer) noteProgress(now scenario.Progress) { p.waiting.Store(now.Waiting) }
 
 // print prints the rows that are new. A row whose result has changed is printed again.
 func (p *printer) print(t Table) error {
@@ -67,7 +74,7 @@ func (p *printer) follow(ctx context.Context, dir string, tried *plan.Plan) (sto
 			}
 			if time.Since(p.lastWord) >= longestSilence {
 				p.lastWord = time.Now()
-				fmt.Fprintf(p.notes, "(after %v: %s)\n", time.Since(began).Round(time.Second), oneLine(r.awaited()))
+				fmt.Fprintf(p.notes, "(after %v: %s)\n", time.Since(began).Round(time.Second), oneLine(p.awaited(r)))
 			}
 		}
 	})
@@ -75,6 +82,14 @@ func (p *printer) follow(ctx context.Context, dir string, tried *plan.Plan) (sto
 		cancel()
 		done.Wait()
 	}
+}
+
+// awaited names the processes that are not ready, or else what the run waits for.
+func (p *printer) awaited(r *run) string {
+	if waiting, _ := p.waiting.Load().(string); waiting != "" {
+		return "waiting for " + shell.Visible(waiting)
+	}
+	return r.awaited()
 }
 
 func (p *printer) printSettled(ctx context.Context, r *run) {

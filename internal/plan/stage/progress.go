@@ -13,6 +13,9 @@ type Progress struct {
 	OK     int           // operations acknowledged so far
 	Faults []check.Fault // faults that have begun, oldest first, without their effects
 
+	// Waiting names the processes that are not ready yet, each with the last error of its test; "": none.
+	Waiting string
+
 	// Deprecated: Use Faults.
 	Fault string
 }

@@ -22,6 +22,7 @@ import (
 
 const (
 	redrawInterval = 200 * time.Millisecond
+	longestSilence = 10 * time.Second // of a wait for a service, in plain text
 	defaultWidth   = 80
 	leastCounted   = 5 // fewer scenarios are seen at a glance
 )
@@ -66,6 +67,9 @@ type line struct {
 	count    string // such as 17/60
 	since    time.Time
 	progress stage.Progress
+
+	silentSince time.Time // when its present wait began, or was last printed
+	printedWait string
 }
 
 // NewTerminal returns a Terminal that writes to out.
@@ -103,11 +107,26 @@ func (t *Terminal) Progress(name string, p stage.Progress) {
 	for i := range t.running {
 		if t.running[i].name == name {
 			t.running[i].progress = p
+			t.printWait(&t.running[i], time.Now())
 		}
 	}
 	if t.style.Live {
 		t.draw(false)
 	}
+}
+
+// printWait says what a scenario has long been waiting for, if lines cannot be redrawn. It does not repeat itself.
+func (t *Terminal) printWait(l *line, now time.Time) {
+	waiting := l.progress.Waiting
+	if waiting == "" || l.silentSince.IsZero() {
+		l.silentSince = now
+	}
+	if t.style.Live || now.Sub(l.silentSince) < longestSilence || waiting == l.printedWait {
+		return
+	}
+	l.silentSince = now
+	l.printedWait = waiting
+	t.print(fmt.Sprintf("        (%s, after %v: waiting for %s)\n", l.name, now.Sub(l.since).Round(time.Second), shell.Visible(waiting)))
 }
 
 // Ended prints a scenario's result, with details unless it passed.
@@ -242,12 +261,32 @@ func (t *Terminal) draw(force bool) {
 	t.erase()
 	for _, l := range t.running {
 		text := fmt.Sprintf("%-7s %-26s %6.1fs  %6d ops  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.OK, l.progress.Phase, l.progress.Active())
-		if runes := []rune(text); t.style.Width > 0 && len(runes) >= t.style.Width {
-			text = string(runes[:t.style.Width-1]) // a line that wraps would need two lines to erase
+		t.drawLine(text)
+		for _, part := range t.wrapWait(l.progress.Waiting) {
+			t.drawLine(part)
 		}
-		t.print(text + "\n")
-		t.drawn++
 	}
+}
+
+// wrapWait returns a few indented lines that say what a scenario waits for. The error comes late in that text, so one line is not enough.
+func (t *Terminal) wrapWait(waiting string) (lines []string) {
+	const indent, most = "        ", 4
+	if waiting == "" {
+		return nil
+	}
+	text := []rune("waiting for " + shell.Visible(waiting))
+	for part := range slices.Chunk(text, max(1, cmp.Or(t.style.Width, defaultWidth)-len(indent)-1)) {
+		lines = append(lines, indent+string(part))
+	}
+	return lines[:min(len(lines), most)]
+}
+
+func (t *Terminal) drawLine(text string) {
+	if runes := []rune(text); t.style.Width > 0 && len(runes) >= t.style.Width {
+		text = string(runes[:t.style.Width-1]) // a line that wraps would need two lines to erase
+	}
+	t.print(text + "\n")
+	t.drawn++
 }
 
 // erase removes the drawn lines from the screen.

@@ -155,7 +155,7 @@ type Lack struct {
 	// Slight means that too few requests have been seen to blame the system.
 	Slight bool
 
-	lastRefusal int64 // of a kind of request that may be rare; 0: something else is missing
+	lastRefusal int64 // of a server or a kind of request that may be called rarely; 0: something else is missing
 }
 
 // IsOverdue reports whether it is too late for this part, if the time for recovery ends at a deadline.
@@ -244,7 +244,11 @@ func (t *Tracker) doesNotServe(n *node, now int64, kind Load) Lack {
 	}
 	text := fmt.Sprintf("%s to serve %d requests in a row; it has refused %d of %d, last `%s`", n.last.Node, inARow, a.refused, a.refused+a.served, a.refusal.Name)
 	persists := a.refused >= inARow || (a.refused >= 2 && a.served == 0)
-	return Lack{Text: text, Slight: !persists || a.streak >= inARow-2 || !t.hasCalmLoad()}
+	lack := Lack{Text: text, Slight: !persists || a.streak >= inARow-2 || !t.hasCalmLoad()}
+	if !n.blamed && !lack.Slight { // its callers may have left it for a replica
+		lack.lastRefusal = a.refusal.Ended
+	}
+	return lack
 }
 
 // longestSilence returns how long a server may get no request until none is waited for.

@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
@@ -95,30 +96,32 @@ func (r *run) unclearNotes() (notes []string) {
 	return notes
 }
 
-// NeedsStudy reports whether experiments with the suite could change the verdict of a run.
-func NeedsStudy(result runfolder.Result) bool {
+// NeedsStudy reports whether experiments with the suite could change the verdict of a run. It also returns the longest time of a request
+// in the tries that are in question.
+func NeedsStudy(result runfolder.Result) (slowest time.Duration, needs bool) {
 	hasFailed := func(f check.Finding) bool { return f.Kind == check.KindCommand }
 	if result.Interrupted || !slices.ContainsFunc(result.Findings, hasFailed) {
-		return false
+		return 0, false
 	}
 	folder, err := runfolder.Open(result.Folder)
 	if err != nil { // it has just been judged
-		return false
+		return 0, false
 	}
 	r, err := open(folder)
 	if err != nil {
-		return false
+		return 0, false
 	}
-	hasLasted := false
 	for _, f := range result.Findings {
 		x, isOfSuite := r.tryOf(f)
-		isOfSuite = isOfSuite && x.Suite
-		if f.Verdict == check.Fail && !isOfSuite {
-			return false
+		if f.Verdict == check.Fail && !(isOfSuite && x.Suite) {
+			return 0, false
 		}
-		hasLasted = hasLasted || (isOfSuite && x.Outcome == runfolder.Failed && !r.isCalm(x))
 	}
-	return hasLasted || len(r.seen) > 0
+	for _, s := range r.seen {
+		slowest = max(slowest, r.commands.Executions[s.execution].Seen.Slowest)
+	}
+	hasLasted := func(x runfolder.Execution) bool { return x.Outcome == runfolder.Failed && !r.isCalm(x) }
+	return slowest, len(r.seen) > 0 || slices.ContainsFunc(r.suiteTries(), hasLasted)
 }
 
 // WrongResults returns the first sighting of each form in a run that has a study.

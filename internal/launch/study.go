@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"time"
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
@@ -29,7 +30,8 @@ type studied struct {
 
 // examine judges a run again if experiments with the suite can change its verdict. They are made in folders beside that of the run.
 func (k *studied) examine(ctx context.Context, p *scenario.Scenario, o scenario.Options, first scenario.Result) (scenario.Result, error) {
-	if !judge.NeedsStudy(first) {
+	slowest, needs := judge.NeedsStudy(first)
+	if !needs {
 		return first, nil
 	}
 	k.mu.Lock()
@@ -39,7 +41,7 @@ func (k *studied) examine(ctx context.Context, p *scenario.Scenario, o scenario.
 	aside.Watch = nil
 	aside.StepPause = 0
 	aside.Decided = nil
-	if err := k.learn(ctx, p, aside); err != nil {
+	if err := k.learn(ctx, p, aside, slowest); err != nil {
 		return first, err
 	}
 	folder, err := runfolder.Open(o.Dir)
@@ -60,14 +62,15 @@ func (k *studied) examine(ctx context.Context, p *scenario.Scenario, o scenario.
 	return scenario.Check(context.WithoutCancel(ctx), o.Dir)
 }
 
-// learn makes the study, unless there is one.
-func (k *studied) learn(ctx context.Context, p *scenario.Scenario, o scenario.Options) error {
-	if k.study.Complete || k.study.Stuck || k.attempts == mostStudies || ctx.Err() != nil {
+// learn makes the study, unless there is one that has waited long enough for such a request.
+func (k *studied) learn(ctx context.Context, p *scenario.Scenario, o scenario.Options, slowest time.Duration) error {
+	isEnough := k.study.Complete && slowest < k.study.Patience
+	if isEnough || k.study.Stuck || k.attempts == mostStudies || ctx.Err() != nil {
 		return nil
 	}
 	k.attempts++
-	study, err := runner.Study(ctx, p, runner.WithOtherSeeds(o, k.attempts))
-	if len(study.Calm) > 0 {
+	study, err := runner.Study(ctx, p, runner.WithOtherSeeds(o, k.attempts), slowest)
+	if study.Complete || (len(study.Calm) > 0 && !k.study.Complete) {
 		k.study = study
 	}
 	if ctx.Err() != nil || (IsUnfit(err) && p.BestEffort) { // a flaky test must not end a hunt

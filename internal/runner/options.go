@@ -56,10 +56,10 @@ type Options struct {
 
 // private are the options that only the harness itself sets.
 type private struct {
-	Known       steady.State // see [Knowing]
-	Salt        uint64       // see [WithOtherSeeds]
-	ChecksWrite bool         // see [WithoutRepeatedChecks]
-	Studies     bool         // see [Study]
+	Known         steady.State  // see [Knowing]
+	Salt          uint64        // see [WithOtherSeeds]
+	ChecksWrite   bool          // see [WithoutRepeatedChecks]
+	StudyPatience time.Duration // see [Study]; 0: the run is no study
 }
 
 // Knowing returns the options with the steady state that earlier runs have learned.

@@ -120,7 +120,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		r.note(ctx, plan.FindStart, err, r.o.System.Ready.Within)
 		return nil
 	}
-	if r.o.private.Studies {
+	if r.o.private.StudyPatience > 0 {
 		return r.study(ctx)
 	}
 	rules, err := r.scrapeForRules()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"whitewater/internal/base/sleep"
@@ -17,18 +18,21 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
+	"whitewater/pkg/harness/record"
 )
 
 // The size of a study.
 const (
 	leastCalmTries, mostCalmTries = 5, 60
 	calmTime                      = 8 * time.Second
+	leastPatience                 = 2 * time.Second
 	mostKills                     = 12
 	killsByTime                   = 5 // of a suite whose requests cannot be seen
 )
 
-// Study makes the experiments with a system's suite in a run of their own. The system is set up as in a plan.
-func Study(ctx context.Context, like *plan.Plan, o Options) (suite.Study, error) {
+// Study makes the experiments with a system's suite in a run of their own. The system is set up as in a plan. "slowest" is how long
+// the requests took of the tries that are in question.
+func Study(ctx context.Context, like *plan.Plan, o Options, slowest time.Duration) (suite.Study, error) {
 	p, err := plan.Parse("study.yaml", []byte("name: study\nload: {off: true}\ntimeline: [{await: {ops: 1}}]\n"))
 	if err != nil {
 		return suite.Study{}, err
@@ -37,16 +41,16 @@ func Study(ctx context.Context, like *plan.Plan, o Options) (suite.Study, error)
 	p.Cluster.Instruments = nil
 	p.Cluster.TrueTime = true
 	p.Load.Template = like.Load.Template
-	o.private.Studies = true
+	o.private.StudyPatience = max(leastPatience, slowest*3/2)
 	folder, err := Run(ctx, p, o)
 	if err != nil {
 		return suite.Study{}, err
 	}
-	record, err := runfolder.ReadSuite(folder)
-	if record == nil { // the system did not start
+	written, err := runfolder.ReadSuite(folder)
+	if written == nil { // the system did not start
 		return suite.Study{}, err
 	}
-	return record.Study, nil
+	return written.Study, nil
 }
 
 // experiments make a study.
@@ -60,6 +64,7 @@ type experiments struct {
 func (r *run) study(ctx context.Context) error {
 	r.phase("study of the suite", 0)
 	e := &experiments{run: r}
+	e.study.Patience = max(r.o.private.StudyPatience, r.commands.SuiteTime())
 	e.tryCalm(ctx)
 	err := e.tryLeftovers(ctx)
 	if err == nil && !e.study.Stuck {
@@ -214,7 +219,15 @@ func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, e
 	if err := e.begin(ctx, f); err != nil {
 		return suite.Try{}, err
 	}
-	x, _ := e.commands.ExperimentWithSuite(ctx)
+	running, kill := context.WithCancel(ctx)
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		e.awaitStuckRequest(running)
+		kill()
+	})
+	x, _ := e.commands.ExperimentWithSuite(running)
+	kill()
+	watching.Wait()
 	if err := e.endFaults(ctx); err != nil {
 		return x.Seen, err
 	}
@@ -222,6 +235,18 @@ func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, e
 		return x.Seen, errNoPass
 	}
 	return x.Seen, nil
+}
+
+// awaitStuckRequest returns when the suite has waited too long for a reply. Its tests would then only time out, one after the other.
+func (e *experiments) awaitStuckRequest(ctx context.Context) {
+	const pause = 100 * time.Millisecond
+	began := record.Monotonic()
+	isStuck := func(r request.Record) bool { return !r.IsTurn() && time.Duration(r.Ended-r.Sent) > e.study.Patience }
+	for sleep.For(ctx, pause) == nil {
+		if slices.ContainsFunc(e.requests.ofClients(began), isStuck) {
+			return
+		}
+	}
 }
 
 func (e *experiments) begin(ctx context.Context, f stage.Fault) error {

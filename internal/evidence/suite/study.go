@@ -15,6 +15,9 @@ type Study struct {
 	Slow []Try `json:"slow,omitempty"` // each while one service was paused
 	Away []Try `json:"away,omitempty"` // each while one service refused all connections
 
+	// Patience is how long a request could wait in those, until the try was killed.
+	Patience time.Duration `json:"patience,omitempty"`
+
 	Complete bool `json:"complete,omitempty"` // Slow has every service
 }
 
@@ -52,14 +55,14 @@ const (
 // Judge returns the meaning of a failure in a try. "afterPass" says that the try before it had passed, and so left nothing behind.
 func (s Study) Judge(t Try, f Failure, afterPass bool) Meaning {
 	mayHaveTripped := !afterPass && len(s.Tripped) > 0
-	if !s.IsAnswered(t) || s.isFlaky(f) || mayHaveTripped {
+	if !s.IsAnswered(t) || s.isFlaky(f) || mayHaveTripped || gaveUp.MatchString(f.Assertion) {
 		return Expected
 	}
 	alike := s.failuresLike(f)
 	switch {
 	case slices.ContainsFunc(alike, func(known Failure) bool { return known.wording() == f.wording() }):
 		return Expected
-	case len(alike) > 0, s.mayHaveGivenUp(t, f):
+	case len(alike) > 0, s.mayHaveGivenUp(t, f), s.Patience > 0 && t.Slowest >= s.Patience:
 		return Unclear
 	}
 	return Wrong
@@ -85,23 +88,25 @@ const shortestSleep = 200 * time.Millisecond
 // mayHaveGivenUp reports whether a test may have waited for something in vain. A slow service shows only the first wait of each test, so a
 // later one can fail in other words.
 func (s Study) mayHaveGivenUp(t Try, f Failure) bool {
-	var patience time.Duration // the shortest wait in vain
-	var waits, isReached bool
+	var inVain time.Duration // the shortest such wait
+	hasTest := func(other Try) bool {
+		return slices.ContainsFunc(other.Failures, func(known Failure) bool { return known.Test == f.Test })
+	}
+	isReached := slices.ContainsFunc(slices.Concat(s.Slow, s.Away), hasTest)
+	waits := false
 	for _, slow := range s.Slow {
-		failed := slices.ContainsFunc(slow.Failures, func(known Failure) bool { return known.Test == f.Test })
-		isReached = isReached || failed
 		if !slow.HasFailed() || !s.IsAnswered(slow) {
 			continue
 		}
-		waits = waits || failed
-		if patience == 0 || slow.Waited < patience {
-			patience = slow.Waited
+		waits = waits || hasTest(slow)
+		if inVain == 0 || slow.Waited < inVain {
+			inVain = slow.Waited
 		}
 	}
-	if patience == 0 { // whatever does the work also answers the requests
+	if inVain == 0 { // whatever does the work also answers the requests
 		return t.Idle >= shortestSleep
 	}
-	return (waits || !isReached) && t.Waited >= patience/2
+	return (waits || !isReached) && t.Waited >= inVain/2
 }
 
 // MayTrip reports whether what an interrupted try has left behind can explain a failure that lasts.

@@ -21,9 +21,10 @@ func TestStudy_Judge(t *testing.T) {
 		Slow: []Try{
 			failing("polls", "assert 0 == 1", long),
 			failing("pays", "assert 503 == 200", 0, refused),
-			failing("ships", "TimeoutError: timed out", 0, "`GET /` to api got no reply"),
+			failing("ships", "OSError: no reply", 0, "`GET /` to api got no reply"),
 		},
-		Away: []Try{failing("lists", "list-7f3 has 0 of 3 items", 0)},
+		Patience: long,
+		Away:     []Try{failing("lists", "list-7f3 has 0 of 3 items", 0)},
 	}
 	for name, c := range map[string]struct {
 		try  Try
@@ -38,7 +39,9 @@ func TestStudy_Judge(t *testing.T) {
 		"a later wait in vain":        {failing("polls", "assert 'open' == 'gone'", long), Unclear},
 		"another test has waited":     {failing("pays", "assert 2 == 1", long), Wrong},
 		"no experiment reached it":    {failing("last", "assert 2 == 1", long), Unclear},
-		"a time-out of another test":  {failing("pays", "TimeoutError: timed out", 0), Expected},
+		"a failed call of another":    {failing("pays", "OSError: no reply", 0), Expected},
+		"the client has given up":     {failing("pays", "ReadTimeout", 0), Expected},
+		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{"pays", "assert 2 == 1"}}, Slowest: long}, Unclear},
 		"other identifiers":           {failing("lists", "list-09c has 0 of 3 items", 0), Expected},
 		"other values":                {failing("lists", "list-09c has 2 of 3 items", 0), Unclear},
 	} {

@@ -13,8 +13,9 @@ type Try struct {
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.
-	Waited time.Duration `json:"waited,omitempty"`
-	Idle   time.Duration `json:"idle,omitempty"`
+	Waited  time.Duration `json:"waited,omitempty"`
+	Idle    time.Duration `json:"idle,omitempty"`
+	Slowest time.Duration `json:"slowest,omitempty"` // of its requests
 }
 
 // HasFailed reports whether the suite has ended by itself with an error.
@@ -91,6 +92,7 @@ func (t *Tape) Add(r Request) {
 		t.idle += time.Duration(max(0, r.Sent-t.last))
 	}
 	t.last = r.Ended
+	t.try.Slowest = max(t.try.Slowest, time.Duration(r.Ended-r.Sent))
 	t.try.Waited = max(t.try.Waited, time.Duration(t.last-t.since))
 	t.try.Idle = max(t.try.Idle, t.idle)
 }

@@ -26,6 +26,8 @@ const (
 	retries = 300 * time.Millisecond
 	// followUps is how many requests a step fails because they appear only under its faults.
 	followUps = 4
+	// After a slow start, only one in so many rounds has restarts, and one has waits. Each of those takes the time of many losses.
+	slowFaultsEvery = 3
 )
 
 // atRequests stands for the plans of this file among the moves. No episode has it.
@@ -95,13 +97,22 @@ func (t *timeline) failRequests() {
 	some := func(most int, actions ...request.Action) []fault.Request {
 		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool { return !a.FirstStart && a.Then.Is(actions...) }))
 	}
-	if !t.known.SlowStart || t.known.Number%3 == 1 { // a restart takes the time of many other faults
+	isSlow := t.known.SlowStart
+	if !isSlow || t.known.Number%slowFaultsEvery == 1 {
 		t.addRequests("pauses", some(3, request.PauseCaller, request.PauseCallee), 8*time.Second)
 		t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
 	}
-	t.addRequests("holds", some(12, request.HoldReply, request.Hold), 2*time.Second)
-	t.addRequests("losses", t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
-	t.addRequests("waits", some(14, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
+	holds := some(12, request.HoldReply, request.Hold)
+	losses := t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse))
+	if isSlow { // the checks after each round are slow too, so a round must be worth them
+		t.addRequests("losses", slices.Concat(losses, holds), 30*time.Second)
+	} else {
+		t.addRequests("holds", holds, 2*time.Second)
+		t.addRequests("losses", losses, 5*time.Second)
+	}
+	if !isSlow || t.known.Number%slowFaultsEvery == 0 {
+		t.addRequests("waits", some(14, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
+	}
 	t.await(&step.Await{Ops: 20}, 3)
 }
 
@@ -121,9 +132,6 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 	within := time.Second
 	if t.Chance(0.1) { // for rare requests
 		within, limit = 5*within, 3*limit
-	}
-	if t.known.SlowStart { // the checks after each round are slow, too
-		limit *= 2
 	}
 	limit = max(limit, 3*t.known.SuiteTime.Round(time.Second))
 	if t.round > 0 {

@@ -37,6 +37,7 @@ const (
 	Metrics  Source = "metrics"       // samples of the nodes' metrics
 	Programs Source = "programs"      // their exits, output and assertions
 	Protocol Source = "protocol"      // the nodes' event logs, and the messages between them
+	Requests Source = "requests"      // the requests between the machines
 	Harness  Source = "harness"       // the steps and waits of the run
 )
 

@@ -41,6 +41,8 @@ func rowsOfTheRun() Table {
 		{"assertions", Safety, Programs, 11, "", "no assertion inside a program is false"},
 		{"test-command", Safety, Commands, 12, "", "every test command succeeds, and at least one checks the system"},
 		{"metrics", Safety, Metrics, 13, "", "the metrics keep the rules of the system file"},
+		{"lost-writes", Safety, Requests, 14, "", "what a client has read is still there after the faults"},
+		{"doubled-writes", Safety, Requests, 15, "", "one request of a client is committed only once"},
 	}
 }
 

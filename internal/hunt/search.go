@@ -190,7 +190,7 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	return nil
 }
 
-// keepExample keeps a run that is unknown, that has never started, or that has passed late. The caller holds mu.
+// keepExample keeps a run that is unknown, that has never started, or that has passed late or with a note on its writes. The caller holds mu.
 func (h *Hunt) keepExample(run *huntfolder.Run, result runfolder.Result, dir string) error {
 	neverStarted := run.Check == plan.FindStart && run.Cause != "" && h.progress.Runs == h.unserved
 	if run.Verdict == check.Unknown || neverStarted {
@@ -198,6 +198,10 @@ func (h *Hunt) keepExample(run *huntfolder.Run, result runfolder.Result, dir str
 		return keepAs(h.o.Folder.UnknownDir(run.Check), dir)
 	}
 	run.Late = cut(judge.LatePass(result), maxSummary)
+	if note := judge.NoteOnWrites(result); note != "" && run.Verdict == check.Pass {
+		run.Noted = note
+		return keepAs(h.o.Folder.NotedDir(), dir)
+	}
 	if run.Late != "" {
 		return keepAs(h.o.Folder.LateDir(), dir)
 	}

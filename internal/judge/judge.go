@@ -156,7 +156,7 @@ func (r *run) describe(e *check.Run) runfolder.Result {
 		Scenario: m.Scenario, Seed: m.Seed, Again: m.Again, Try: m.Try, Folder: r.folder.Dir, Started: m.Started, Clock: m.Clock,
 		Seconds: time.Duration(max(0, c.At-m.Clock)).Seconds(), Interrupted: r.cutShort() && c.Ending != runfolder.Decided,
 		Load: map[string]int{}, Faults: c.Faults, Leaders: c.Leaders, Clocks: c.Clocks, Skips: c.Skips, Start: c.Start, End: c.End,
-		Workload: r.workload.Name, Promises: r.workload.Concerning(r.system.Promises), Still: r.waited.Seconds(),
+		Workload: r.workload.Name, Promises: r.promises(), Still: r.waited.Seconds(),
 	}
 	for _, op := range e.History {
 		if op.Outcome == load.OK && !op.Final && !op.Setup {

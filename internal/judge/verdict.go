@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,7 +31,8 @@ func (r *run) collect(ctx context.Context, e *check.Run, checks []check.Check, r
 		answers = r.judgeWorkload(ctx, e, checks)
 	}
 	course, err := r.judgeCourse(e, result)
-	return slices.Concat(r.judgeCommands(result.Properties), answers, course, r.flaws), err
+	writes, writesErr := r.judgeWrites()
+	return slices.Concat(r.judgeCommands(result.Properties), answers, writes, course, r.flaws), errors.Join(err, writesErr)
 }
 
 // decide is where the judge changes the verdict of a finding. A failure may have an excuse, and a pass may lack evidence. Findings

@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/network/request"
 )
 
-// The files about the requests between machines. No verdict depends on them.
+// The files about the requests between machines. No verdict depends on them, only on WritesFile.
 const (
 	RequestsFile      = "requests.jsonl" // the last ones, each a [request.Record]
 	OlderRequestsFile = "requests-older.jsonl"

@@ -177,6 +177,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	r.fetchWitness(ctx)
 	r.watch.unobserve()
 	r.requests.close()
+	r.recordWrites(ctx, recovered)
 	if r.holdIfFailed(ctx) {
 		return
 	}

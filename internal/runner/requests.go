@@ -8,11 +8,13 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/evidence/writelog"
 	"whitewater/internal/network"
 	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/watch"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 )
 
 // The switch never waits for the disk. Requests wait in memory, and those beyond this number are only counted.
@@ -26,6 +28,7 @@ type requestLog struct {
 	stop    func()             // ends the recording; it can be repeated
 	asked   chan chan struct{} // see summarize
 	watcher *watch.Watcher     // nil without machines
+	writes  *writelog.Tracker  // nil without test commands; others may use it once the recording has ended
 
 	mu        sync.Mutex
 	unwritten []request.Record
@@ -43,9 +46,14 @@ func (r *run) recordRequests(l *lan.LAN) {
 	r.requests.watcher = watcher
 	r.requests.asked = make(chan chan struct{})
 	r.steady.follow(&r.requests, watcher)
+	tally := request.NewTally()
+	if r.o.System.Has(system.TestCommands) {
+		key := tally.Summary().Key
+		r.requests.writes = writelog.NewTracker(func(t request.Token) request.Mark { return t.Mark(key) })
+	}
 	var writing sync.WaitGroup
 	writing.Go(func() {
-		if err := r.requests.write(r.record.folder, ended); err != nil {
+		if err := r.requests.write(r.record.folder, tally, ended); err != nil {
 			r.stage.Log.Warn("not all requests are recorded", "err", err)
 		}
 	})
@@ -113,14 +121,27 @@ func (l *requestLog) add(one request.Record) {
 	}
 }
 
-func (l *requestLog) write(folder *runfolder.Folder, ended <-chan struct{}) error {
+// trackWrites shows a batch to the tracker. "hasMissed" says that requests after it are missing.
+func (l *requestLog) trackWrites(batch []request.Record, hasMissed bool) {
+	if l.writes == nil {
+		return
+	}
+	for i := range batch {
+		l.writes.Add(&batch[i])
+	}
+	if hasMissed {
+		l.writes.Stop()
+	}
+}
+
+func (l *requestLog) write(folder *runfolder.Folder, tally *request.Tally, ended <-chan struct{}) error {
 	file, err := createRotating(folder.Dir, runfolder.RequestsFile, runfolder.OlderRequestsFile)
 	if err != nil {
 		return err
 	}
 	var batch []request.Record
 	var lines bytes.Buffer
-	tally, encoder := request.NewTally(), json.NewEncoder(&lines)
+	encoder := json.NewEncoder(&lines)
 	for last := false; !last; {
 		var summarized chan struct{}
 		select {
@@ -131,11 +152,13 @@ func (l *requestLog) write(folder *runfolder.Folder, ended <-chan struct{}) erro
 		}
 		l.mu.Lock()
 		batch, l.unwritten = l.unwritten, batch[:0]
+		hasMissed := l.missed > 0
 		l.mu.Unlock()
 		for i := range batch {
 			batch[i] = tally.Add(batch[i])
 			err = cmp.Or(err, encoder.Encode(&batch[i])) // a pointer saves an allocation
 		}
+		l.trackWrites(batch, hasMissed)
 		_, writeErr := lines.WriteTo(file)
 		lines.Reset()
 		err = cmp.Or(err, writeErr)

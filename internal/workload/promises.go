@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"whitewater/internal/check/writes"
 )
 
-// Promises returns the promises that any workload can judge, each once.
+// Promises returns the promises that any workload can judge, each once, and then those about the writes of test commands.
 func Promises() (names []string) {
 	for _, w := range All() {
 		for _, name := range w.Promises {
@@ -15,10 +17,10 @@ func Promises() (names []string) {
 			}
 		}
 	}
-	return names
+	return append(names, writes.Promises()...)
 }
 
-// CheckPromises returns an error if no workload knows one of the names.
+// CheckPromises returns an error if one of the names is no promise.
 func CheckPromises(names []string) error {
 	known := Promises()
 	for _, name := range names {

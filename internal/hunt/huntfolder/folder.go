@@ -159,6 +159,9 @@ func (f *Folder) UnknownDir(check string) string { return filepath.Join(f.path("
 // LateDir returns the folder of the last run with Run.Late. It does not create it.
 func (f *Folder) LateDir() string { return f.path("late") }
 
+// NotedDir returns the folder of the last run with Run.Noted. It does not create it.
+func (f *Folder) NotedDir() string { return f.path("noted") }
+
 func (f *Folder) path(name string) string { return filepath.Join(f.Dir, name) }
 
 func (f *Folder) saveManifest() error { return writeJSON(f.path(manifestFile), f.Manifest) }

@@ -55,6 +55,7 @@ type Run struct {
 	Known   bool          `json:"known,omitempty"`   // the user has listed all its findings as known
 	OK      int           `json:"ok"`                // acknowledged operations
 	Late    string        `json:"late,omitempty"`    // of a pass: what failed until the longest time-out had passed
+	Noted   string        `json:"noted,omitempty"`   // of a pass: a write that was doubled or lost
 
 	Steps        int    `json:"steps,omitempty"`         // that it has tried
 	Skipped      int    `json:"skipped,omitempty"`       // of these

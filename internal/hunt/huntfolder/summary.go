@@ -100,7 +100,8 @@ func (f *Folder) Summary() (Summary, error) {
 	s.group(runs, failures)
 	s.Properties, s.Requests = tallies(all, runs), attempts(all, runs, failures)
 	searches := m.searches(runs)
-	if s.Notes = append(s.notes(m, searches), latePasses(runs)...); m.Scope != "" {
+	s.Notes = slices.Concat(notedPasses(runs), s.notes(m, searches), latePasses(runs))
+	if m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)
 	}
 	if len(s.Failures) > 0 {

@@ -20,6 +20,8 @@ var (
 	pageHTML string
 	//go:embed requests.html
 	requestsHTML string
+	//go:embed writes.html
+	writesHTML string
 	//go:embed style.css
 	styleCSS string
 	//go:embed assets/uplot/uPlot.min.css
@@ -28,7 +30,7 @@ var (
 	bundleJS string
 )
 
-var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageHTML + requestsHTML))
+var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageHTML + requestsHTML + writesHTML))
 
 // Style returns the style sheet of the report, for other pages that should look the same.
 func Style() string { return styleCSS }

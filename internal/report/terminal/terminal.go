@@ -16,6 +16,7 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
+	"whitewater/internal/check/writes"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )
@@ -149,9 +150,25 @@ func (t *Terminal) Ended(r runfolder.Result) {
 			t.print("      " + strings.TrimRight(shell.Visible(d), " ") + "\n")
 		}
 	}
+	for _, line := range notesOnWrites(r) {
+		t.print("      " + shell.Visible(line) + "\n")
+	}
 	if t.style.Live {
 		t.draw(true)
 	}
+}
+
+// notesOnWrites returns the lines about doubled and lost writes that break no promise.
+func notesOnWrites(r runfolder.Result) (lines []string) {
+	for _, f := range r.Findings {
+		if advice := writes.Advice(f); advice != "" {
+			lines = append(lines, "note: "+oneLine(f.Summary)+".", "      "+advice)
+		}
+	}
+	if len(lines) > 0 && r.Verdict == check.Pass && r.Report != "" {
+		lines = append(lines, "report: "+r.Report)
+	}
+	return lines
 }
 
 // verdictLine returns one row of the table.

@@ -43,6 +43,7 @@ func Read(dir string) (*Run, error) {
 	}
 	failed := r.telling()
 	r.requests(failed)
+	r.writes(failed)
 	r.logs(failed)
 	r.files(failed)
 	r.run.Printed = r.run.printed(failed)

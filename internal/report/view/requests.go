@@ -16,6 +16,7 @@ type Requests struct {
 	Kinds []RequestKind
 	Notes []string // one sentence each
 
+	Writes   []Write
 	Trails   []Trail
 	Sequence *Sequence // nil without faults
 	Folded   []*Fault  // left out of Run.Course

@@ -1,0 +1,50 @@
+package writes
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/writelog"
+)
+
+func (r Run) doubled() outcome {
+	o := outcome{
+		name: NameDoubled, promise: NoDoubledWrites, noun: "doubled write",
+		lacking: "before the faults, no identifier of a client was seen in exactly one INSERT: " +
+			"let the tests send new identifiers, and turn off TLS to the database",
+	}
+	compared := 0
+	for _, insert := range r.Inserts {
+		// If most early writes are repeated sooner or later, a background job may do that for each.
+		if insert.Usual || insert.Calm.Once <= insert.Calm.Repeated {
+			continue
+		}
+		compared += insert.All.Once
+		o.observed = check.Observed{What: "committed inserts", From: r.Start, To: r.Until}
+		for _, repeat := range insert.Repeats {
+			if !r.mayHaveUndone(repeat) {
+				o.cases = append(o.cases, r.caseOfRepeat(insert, repeat))
+			}
+		}
+	}
+	slices.SortStableFunc(o.cases, func(a, b Case) int { return cmp.Compare(a.When, b.When) })
+	o.passed = fmt.Sprintf("%d inserts for requests of clients were each committed once", compared)
+	return o
+}
+
+// mayHaveUndone reports whether a fault between two commits may have taken the first from the database. The second then only restores it.
+func (r Run) mayHaveUndone(repeat writelog.Repeat) bool {
+	return slices.ContainsFunc(r.Faults, func(f check.Fault) bool {
+		takesData := f.Kind == check.FaultPower || f.Then == check.FaultPower || f.Kind == check.FaultDamage
+		return takesData && f.Affects(repeat.First.To) && f.End() >= repeat.First.Sent && f.From <= repeat.Second.Sent
+	})
+}
+
+func (r Run) caseOfRepeat(insert writelog.Insert, repeat writelog.Repeat) Case {
+	text := fmt.Sprintf("a client sent `%s` once, but %s committed its `%s` twice, at %s and %s; without faults it does so once",
+		repeat.Client.Name, insert.To, insert.Name, r.at(repeat.First.Sent), r.at(repeat.Second.Sent))
+	trace := writelog.Trace{Requests: []writelog.Ref{repeat.Client, repeat.First, repeat.Second}, Marks: repeat.Marks}
+	return Case{Text: text, When: repeat.Second.Sent, Node: insert.To, Trace: trace}
+}

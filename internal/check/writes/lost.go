@@ -1,0 +1,60 @@
+package writes
+
+import (
+	"fmt"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/writelog"
+	"whitewater/pkg/harness/record"
+)
+
+func (r Run) lost() outcome {
+	o := outcome{
+		name: NameLost, promise: NoLostWrites, noun: "lost write",
+		lacking: "no resource could be compared with the calm system: let the tests read what they write with GET, and leave some of it",
+	}
+	lasting := writelog.Lasting(r.Resources, r.Calm)
+	kept, unexplained := 0, 0
+	for _, one := range r.Resources {
+		switch {
+		case !lasting[one.Group] || one.Read.Sent >= r.Calm.After:
+		case one.State == writelog.Kept:
+			kept++
+			o.observed = check.Observed{What: "resources that were read again", From: r.Start, To: max(o.observed.To, one.Seen)}
+		case r.isOutlived(one):
+			o.cases = append(o.cases, r.caseOfLoss(one))
+		default:
+			unexplained++
+		}
+	}
+	o.passed = fmt.Sprintf("%d resources that clients had read are still there after the faults", kept)
+	if unexplained > 0 {
+		o.observed = check.Observed{}
+		o.lacking = fmt.Sprintf("%d resources that clients had read are gone, but they may have expired: no other was seen to last as long", unexplained)
+	}
+	return o
+}
+
+// isOutlived reports whether another resource shows that one which is gone has not expired. If time has jumped since that one was born,
+// only an older resource can show this.
+func (r Run) isOutlived(gone writelog.Resource) bool {
+	movesClocks := func(f check.Fault) bool {
+		return (f.Kind == check.FaultClock || f.Kind == check.FaultDrift) && f.End() >= gone.Born
+	}
+	skips := func(s record.Skip) bool { return s.To == 0 || s.To >= gone.Born }
+	hasJumped := slices.ContainsFunc(r.Faults, movesClocks) || slices.ContainsFunc(r.Skips, skips)
+	return slices.ContainsFunc(r.Resources, func(other writelog.Resource) bool {
+		return other.Outlives(gone) && (!hasJumped || other.IsOlder(gone))
+	})
+}
+
+func (r Run) caseOfLoss(gone writelog.Resource) Case {
+	now := "it is not found"
+	if gone.State == writelog.Emptied {
+		now = "the reply lacks what a client had written"
+	}
+	text := fmt.Sprintf("a client read `%s` from %s at %s, but after the faults %s; without faults such resources stay",
+		gone.Read.Name, gone.Read.To, r.at(gone.Read.Sent), now)
+	return Case{Text: text, When: gone.Read.Sent, Seen: gone.Seen, Node: gone.Read.To, Trace: gone.Trace}
+}

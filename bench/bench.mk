@@ -24,9 +24,14 @@ bench-judge: ## measure time and peak memory of the checkers on large histories,
 	$(GO) test -p 1 -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/check/linear ./internal/command/jepsen ./internal/check/txn
 
 .PHONY: bench-hunt
-bench-hunt: build $(if $(PROGRAMS),,found-programs) ## measure how soon the hunt finds bugs; takes hours, and continues where it stopped. ARGS=--help lists its flags: docs/project/found.md
+bench-hunt: build $(if $(PROGRAMS)$(APP),,found-programs) ## measure how soon the hunt finds bugs; takes hours, and continues where it stopped. APP=1 measures rounds with your application. ARGS=--help lists the flags: docs/project/found.md
+ifdef APP
+	$(GO) build -o $(BIN)/ ./scripts/benchrounds
+	$(BIN)/benchrounds --harness $(BIN)/harness --out $(OUT)/bench-rounds $(value ARGS)
+else
 	$(GO) build -o $(BIN)/ ./scripts/benchhunt
 	$(BIN)/benchhunt --harness $(BIN)/harness --out $(OUT)/bench-hunt --programs $(or $(PROGRAMS),$(BIN)) $(if $(OLD),--old-postgres $(OLD)) $(ARGS)
+endif
 
 .PHONY: soak
 soak: ## change everything of the proxy at random under checksummed traffic for DURATION (default 1h)

@@ -11,7 +11,7 @@ import (
 
 func (r Run) doubled() outcome {
 	o := outcome{
-		name: NameDoubled, promise: NoDoubledWrites, noun: "doubled write",
+		name: NameDoubled, promise: NoDoubledWrites, note: "a write was doubled",
 		lacking: "before the faults, no identifier of a client was seen in exactly one INSERT: " +
 			"let the tests send new identifiers, and turn off TLS to the database",
 	}
@@ -46,5 +46,5 @@ func (r Run) caseOfRepeat(insert writelog.Insert, repeat writelog.Repeat) Case {
 	text := fmt.Sprintf("a client sent `%s` once, but %s committed its `%s` twice, at %s and %s; without faults it does so once",
 		repeat.Client.Name, insert.To, insert.Name, r.at(repeat.First.Sent), r.at(repeat.Second.Sent))
 	trace := writelog.Trace{Requests: []writelog.Ref{repeat.Client, repeat.First, repeat.Second}, Marks: repeat.Marks}
-	return Case{Text: text, When: repeat.Second.Sent, Node: insert.To, Trace: trace}
+	return Case{Text: text, Subject: repeat.Client.Name, When: repeat.Second.Sent, Node: insert.To, Trace: trace}
 }

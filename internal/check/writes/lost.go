@@ -11,7 +11,7 @@ import (
 
 func (r Run) lost() outcome {
 	o := outcome{
-		name: NameLost, promise: NoLostWrites, noun: "lost write",
+		name: NameLost, promise: NoLostWrites, note: "a write was lost",
 		lacking: "no resource could be compared with the calm system: let the tests read what they write with GET, and leave some of it",
 	}
 	lasting := writelog.Lasting(r.Resources, r.Calm)
@@ -51,10 +51,13 @@ func (r Run) isOutlived(gone writelog.Resource) bool {
 
 func (r Run) caseOfLoss(gone writelog.Resource) Case {
 	now := "it is not found"
-	if gone.State == writelog.Emptied {
+	switch gone.State {
+	case writelog.Emptied:
 		now = "the reply lacks what a client had written"
+	case writelog.Redirected:
+		now = "the reply is only a redirect"
 	}
 	text := fmt.Sprintf("a client read `%s` from %s at %s, but after the faults %s; without faults such resources stay",
 		gone.Read.Name, gone.Read.To, r.at(gone.Read.Sent), now)
-	return Case{Text: text, When: gone.Read.Sent, Seen: gone.Seen, Node: gone.Read.To, Trace: gone.Trace}
+	return Case{Text: text, Subject: gone.Read.Name, When: gone.Read.Sent, Seen: gone.Seen, Node: gone.Read.To, Trace: gone.Trace}
 }

@@ -120,6 +120,50 @@ func TestLost_SparesResourcesThatExpire(t *testing.T) {
 	}
 }
 
+func TestLost_TellsARedirectFromAnExpiredLogin(t *testing.T) {
+	for later, want := range map[string]int{login: 1, login + "-renewed": 0} {
+		b := newBlog()
+		b.serve = func(target string) (int, string) {
+			if target == pathOf(1) {
+				return 302, ""
+			}
+			return 200, b.posts[target]
+		}
+		b.post(1)
+		b.fault(check.FaultKill)
+		b.login = later
+		b.post(2, 3)
+		if got := b.end(t).lost().cases; len(got) != want {
+			t.Errorf("with %s: got %v", later, got)
+		}
+	}
+}
+
+func TestJudge_HasAFindingForEachKindOfRequest(t *testing.T) {
+	b := newBlog()
+	read := func(n int) {
+		b.post(n)
+		file := fmt.Sprintf("/files/%d", n)
+		b.posts[file] = ""
+		b.call("GET "+file, "", 200, "")
+	}
+	read(1)
+	read(2)
+	b.fault(check.FaultPower)
+	clear(b.posts)
+	read(3)
+	read(4)
+	run := b.end(t)
+	var got []string
+	for _, f := range Judge(run, nil) {
+		trace, _ := TraceOf(run, f)
+		got = append(got, fmt.Sprint(f.Count, " ", trace.Requests[0].Name))
+	}
+	if want := "[2 GET /posts/{} 2 GET /files/{}]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}
+
 func TestLost_RepeatsNothingIfClientsOnlyUseGet(t *testing.T) {
 	s := newScript()
 	s.serve = func(target string) (int, string) {

@@ -22,6 +22,7 @@ const login = "Basic hunter22"
 // script makes up the requests of a run. Each takes 100 ms.
 type script struct {
 	now     int64
+	login   string
 	tally   *request.Tally
 	tracker *writelog.Tracker
 	faults  []check.Fault
@@ -32,7 +33,7 @@ type script struct {
 func newScript() *script {
 	tally := request.NewTally()
 	key := tally.Summary().Key
-	return &script{now: 1, tally: tally, tracker: writelog.NewTracker(func(t request.Token) request.Mark { return t.Mark(key) })}
+	return &script{now: 1, login: login, tally: tally, tracker: writelog.NewTracker(func(t request.Token) request.Mark { return t.Mark(key) })}
 }
 
 func (s *script) wait(d time.Duration) { s.now += int64(d) }
@@ -57,7 +58,7 @@ func (s *script) call(line, body string, status int, reply string) {
 	r := request.Record{Outcome: request.OutcomeOfHTTP(status), Status: strconv.Itoa(status), Replied: s.now}
 	r.Kind = request.Kind{From: record.Clients, To: "api", Port: 80, Protocol: "http", Name: request.OfHTTP(method, target)}
 	r.Content.Targets(target, false)
-	r.Content.Keeps(&http.Request{Method: method, URL: address, Header: http.Header{"Authorization": {login}}})
+	r.Content.Keeps(&http.Request{Method: method, URL: address, Header: http.Header{"Authorization": {s.login}}})
 	r.Content.Carries([]byte(body))
 	r.Content.Returns([]byte(reply))
 	s.add(r)
@@ -106,7 +107,7 @@ func (s *script) end(t *testing.T) Run {
 		Now:   func() int64 { return s.now },
 		Sleep: func(_ context.Context, d time.Duration) error { s.wait(d); return nil },
 		Get: func(_ context.Context, get writelog.Get) (int, []byte) {
-			if get.Header.Get("Authorization") != login {
+			if !strings.HasPrefix(get.Header.Get("Authorization"), login) {
 				return http.StatusUnauthorized, nil
 			}
 			s.wait(time.Millisecond)

@@ -22,8 +22,10 @@ const (
 	NoLostWrites    = "no-lost-writes"
 )
 
-// mostEvidence is how many cases a finding lists.
-const mostEvidence = 10
+const (
+	mostSubjects = 4  // of one check; each has a finding
+	mostEvidence = 10 // cases that a finding lists
+)
 
 // Promises returns the promises about writes.
 func Promises() []string { return []string{NoDoubledWrites, NoLostWrites} }
@@ -39,6 +41,7 @@ type Run struct {
 // Case is one write that was doubled or lost.
 type Case struct {
 	Text       string
+	Subject    string // the name of the client's request
 	When, Seen int64  // as in a finding
 	Node       string // that has stored it twice, or has served it
 	Trace      writelog.Trace
@@ -47,7 +50,7 @@ type Case struct {
 // outcome is what one check has found.
 type outcome struct {
 	name, promise string
-	noun          string // as in "doubled write"
+	note          string // for the summary of a pass
 	cases         []Case
 	observed      check.Observed // To is 0 if nothing could be compared
 	passed        string         // the summary without cases
@@ -56,13 +59,13 @@ type outcome struct {
 
 func (r Run) outcomes() []outcome { return []outcome{r.doubled(), r.lost()} }
 
-// Judge returns a finding for each check that has found something, or that one of the promises asks for.
+// Judge returns the findings of each check that has found something, or that one of the promises asks for.
 func Judge(r Run, promises []string) (findings []check.Finding) {
 	for _, o := range r.outcomes() {
 		isPromised := slices.Contains(promises, o.promise)
 		switch {
 		case len(o.cases) > 0:
-			findings = append(findings, o.finding(isPromised))
+			findings = append(findings, o.findings(isPromised)...)
 		case !isPromised:
 		case o.observed.To != 0:
 			findings = append(findings, check.Finding{Check: o.name, Verdict: check.Pass, Summary: o.passed, Observed: o.observed})
@@ -75,22 +78,35 @@ func Judge(r Run, promises []string) (findings []check.Finding) {
 	return findings
 }
 
-func (o outcome) finding(isPromised bool) check.Finding {
-	first := o.cases[0]
-	f := check.Finding{
-		Check: o.name, Verdict: check.Fail, Summary: first.Text, When: first.When, Seen: first.Seen, Node: first.Node, Count: len(o.cases),
-	}
-	counted := "1 " + o.noun
-	if len(o.cases) > 1 {
-		counted = fmt.Sprintf("%d %ss", len(o.cases), o.noun)
-		f.Summary += " (the first of " + counted + ")"
-		for _, c := range o.cases[:min(len(o.cases), mostEvidence)] {
-			f.Evidence = append(f.Evidence, c.Text)
+// findings has one for each subject, so that the first bug hides no other.
+func (o outcome) findings(isPromised bool) (all []check.Finding) {
+	var subjects []string
+	for _, c := range o.cases {
+		if len(subjects) < mostSubjects && !slices.Contains(subjects, c.Subject) {
+			subjects = append(subjects, c.Subject)
+			all = append(all, o.findingFrom(c))
 		}
 	}
-	if !isPromised {
-		f.Verdict = check.Allowed
-		f.Notes = []string{counted}
+	if isPromised {
+		return all
+	}
+	for i := range all {
+		all[i].Verdict = check.Allowed
+	}
+	all[0].Notes = []string{o.note}
+	return all
+}
+
+func (o outcome) findingFrom(first Case) check.Finding {
+	alike := slices.DeleteFunc(slices.Clone(o.cases), func(c Case) bool { return c.Subject != first.Subject })
+	f := check.Finding{
+		Check: o.name, Verdict: check.Fail, Summary: first.Text, When: first.When, Seen: first.Seen, Node: first.Node, Count: len(alike),
+	}
+	if len(alike) > 1 {
+		f.Summary += fmt.Sprintf(" (the first of %d)", len(alike))
+		for _, c := range alike[:min(len(alike), mostEvidence)] {
+			f.Evidence = append(f.Evidence, c.Text)
+		}
 	}
 	return f
 }
@@ -107,8 +123,9 @@ func Advice(f check.Finding) string {
 // TraceOf returns the trace of the case that a finding describes. It returns false for the findings of other checks.
 func TraceOf(r Run, f check.Finding) (writelog.Trace, bool) {
 	for _, o := range r.outcomes() {
-		if o.name == f.Check && len(o.cases) > 0 {
-			return o.cases[0].Trace, true
+		i := slices.IndexFunc(o.cases, func(c Case) bool { return c.When == f.When })
+		if o.name == f.Check && i >= 0 {
+			return o.cases[i].Trace, true
 		}
 	}
 	return writelog.Trace{}, false

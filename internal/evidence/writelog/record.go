@@ -73,9 +73,10 @@ type State string
 
 // The states.
 const (
-	Kept    State = "kept"
-	Missing State = "missing" // the status was 404 or 410
-	Emptied State = "emptied" // the status was 200, but the reply had none of the identifiers that clients had written there
+	Kept       State = "kept"
+	Missing    State = "missing"    // the status was 404 or 410
+	Emptied    State = "emptied"    // the status was 200, but the reply had none of the identifiers that clients had written there
+	Redirected State = "redirected" // the reply was a redirect, although the same login still reads other resources
 )
 
 // Resource is something that a client has read with GET, and that no client has changed or deleted since. The harness has read it again

@@ -50,6 +50,7 @@ func (t *Tracker) Reread(ctx context.Context, reader Reader, calm Calm, faults [
 			probes[i].look(ctx, reader)
 		}
 	}
+	forgetExpiredLogins(probes)
 	witnesses, at := awaited(probes, calm, reader.Now())
 	if at == 0 {
 		return t.resourcesOf(probes)
@@ -73,7 +74,7 @@ func (t *Tracker) Reread(ctx context.Context, reader Reader, calm Calm, faults [
 	return t.resourcesOf(probes)
 }
 
-func (p *probe) isGone() bool { return p.State == Missing || p.State == Emptied }
+func (p *probe) isGone() bool { return p.State != "" && p.State != Kept }
 
 func (p *probe) look(ctx context.Context, reader Reader) {
 	wasGone := p.isGone()
@@ -81,6 +82,8 @@ func (p *probe) look(ctx context.Context, reader Reader) {
 	switch {
 	case status == http.StatusNotFound, status == http.StatusGone:
 		p.State = Missing
+	case status/100 == 3 && status != http.StatusNotModified:
+		p.State = Redirected
 	case status != http.StatusOK:
 		p.State = ""
 	case len(p.read.written) > 0 && !hasAny(body, p.read.written):
@@ -90,6 +93,19 @@ func (p *probe) look(ctx context.Context, reader Reader) {
 	}
 	if !wasGone || !p.isGone() {
 		p.Seen = reader.Now()
+	}
+}
+
+// forgetExpiredLogins takes back each redirect that may lead to a form for logging in.
+func forgetExpiredLogins(probes []probe) {
+	for i := range probes {
+		p := &probes[i]
+		hasSameLogin := func(other probe) bool {
+			return other.State == Kept && other.Group == p.Group && maps.EqualFunc(other.read.Header, p.read.Header, slices.Equal)
+		}
+		if p.State == Redirected && !slices.ContainsFunc(probes, hasSameLogin) {
+			p.State = ""
+		}
 	}
 }
 

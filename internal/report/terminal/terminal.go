@@ -160,9 +160,14 @@ func (t *Terminal) Ended(r runfolder.Result) {
 
 // notesOnWrites returns the lines about doubled and lost writes that break no promise.
 func notesOnWrites(r runfolder.Result) (lines []string) {
-	for _, f := range r.Findings {
-		if advice := writes.Advice(f); advice != "" {
-			lines = append(lines, "note: "+oneLine(f.Summary)+".", "      "+advice)
+	for i, f := range r.Findings {
+		advice := writes.Advice(f)
+		if advice == "" {
+			continue
+		}
+		lines = append(lines, "note: "+oneLine(f.Summary)+".")
+		if isLastOfCheck := i+1 == len(r.Findings) || r.Findings[i+1].Check != f.Check; isLastOfCheck {
+			lines = append(lines, "      "+advice)
 		}
 	}
 	if len(lines) > 0 && r.Verdict == check.Pass && r.Report != "" {

@@ -11,7 +11,7 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// Write is the first write that was doubled, or lost.
+// Write is a write that was doubled or lost: the first of its kind of request.
 type Write struct {
 	Title    string    // as in "A doubled write"
 	Text     string    // "": the story of the run says it
@@ -36,7 +36,7 @@ func (r *reader) writes(failed *Check) {
 			continue
 		}
 		w := Write{Title: "A " + strings.TrimSuffix(f.Check, "-writes") + " write", Advice: writes.Advice(f), Requests: r.follow(trace)}
-		if failed == nil || failed.Name != f.Check {
+		if failed == nil || failed.Summary != f.Summary {
 			w.Text = upperFirst(f.Summary) + "."
 		}
 		r.run.Requests.Writes = append(r.run.Requests.Writes, w)

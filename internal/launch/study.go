@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
@@ -52,10 +53,15 @@ func (k *studied) examine(ctx context.Context, p *scenario.Scenario, o scenario.
 	if err := folder.WriteJSON(runfolder.SuiteFile, record); err != nil {
 		return first, err
 	}
-	wrong, err := judge.WrongResults(folder)
-	if err == nil && k.study.Complete {
-		record.Repeats, err = k.repeat(ctx, p, aside, wrong)
+	second, err := scenario.Check(context.WithoutCancel(ctx), o.Dir)
+	if err != nil || second.Verdict == check.Fail || !k.study.Complete {
+		return second, err
 	}
+	wrong, err := judge.WrongResults(folder)
+	if err != nil || len(wrong) == 0 {
+		return second, err
+	}
+	record.Repeats, err = k.repeat(ctx, p, aside, wrong)
 	if err := errors.Join(err, folder.WriteJSON(runfolder.SuiteFile, record)); err != nil {
 		return first, err
 	}

@@ -50,6 +50,17 @@ func (t *timeline) suits(e *episode, target string) bool {
 	return role.HasData() || e.AtFunction || !e.BreaksDisk && !e.AtPoint
 }
 
+// targetsAmong returns the targets in the services that an episode is limited to; none if it has no such limit. The rest of its fault
+// relies on that limit: the other group of a partition, for example, is a different service.
+func (t *timeline) targetsAmong(e *episode, but []string) []string {
+	if !t.drawer.scope.Unlike {
+		return nil
+	}
+	return slices.DeleteFunc(serviceTargets(t.drawer.System), func(target string) bool {
+		return slices.Contains(but, target) || !slices.Contains(e.Among, t.drawer.serviceOf(target).Name)
+	})
+}
+
 // admitsSecond reports whether a move can begin while one service is away. A fault of links or disks may then meet nothing, but another
 // service can still halt.
 func (t *timeline) admitsSecond(m move) bool {

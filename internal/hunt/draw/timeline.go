@@ -318,10 +318,15 @@ func (t *timeline) aim(e *episode, but ...string) string {
 		e.Target = t.same.Target
 		return t.same.Bound
 	}
-	if e.Target = t.forced; t.forced != "" && t.spared != "" {
-		return t.drawer.scope.Narrow(t.forced + " not " + t.spared)
-	} else if t.forced != "" {
-		return t.drawer.scope.Narrow(t.forced)
+	if t.forced != "" {
+		e.Target = t.forced
+		if among := t.targetsAmong(e, but); t.forced == oneNode && len(among) > 0 {
+			e.Target = "1 " + t.drawer.serviceOf(stage.OneOf(t.Dice, among...)).Name
+		}
+		if t.spared != "" {
+			return t.drawer.scope.Narrow(e.Target + " not " + t.spared)
+		}
+		return t.drawer.scope.Narrow(e.Target)
 	}
 	if l := t.last; l != nil && t.Chance(0.25) && !unfit(l.Target) && !(l.Halts && slices.Contains(t.active, l)) {
 		e.Target = l.Target
@@ -332,6 +337,8 @@ func (t *timeline) aim(e *episode, but ...string) string {
 		e.Target = all[0]
 		if fit := slices.DeleteFunc(all, unfit); t.drawer.scope.Unlike && len(fit) > 0 {
 			e.Target = stage.OneOf(t.Dice, fit...)
+		} else if among := t.targetsAmong(e, but); len(among) > 0 {
+			e.Target = among[0]
 		}
 	}
 	return t.drawer.scope.Narrow(e.Target)

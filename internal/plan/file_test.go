@@ -144,7 +144,10 @@ func TestParse_FilesOfReleases(t *testing.T) {
 		if err != nil || len(archive.Files) != files {
 			t.Fatalf("%s: %v, want %d files", release, err, files)
 		}
-		for _, f := range archive.Files {
+		for i, f := range archive.Files {
+			if testing.Short() && i%8 != 0 {
+				continue
+			}
 			s, err := Parse(f.Name, f.Data)
 			if err != nil {
 				t.Errorf("%s: %v", release, err)

@@ -43,6 +43,22 @@ func known() draw.Known {
 	return k
 }
 
+// fewSeeds returns a number of seeds, of which the quick suite takes a tenth.
+func fewSeeds(all uint64) uint64 {
+	if testing.Short() {
+		return (all + 9) / 10
+	}
+	return all
+}
+
+// needManySeeds skips a search for rare plans in the quick suite.
+func needManySeeds(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("it needs many seeds")
+	}
+}
+
 // faultsOf returns the kinds of the faults in a plan.
 func faultsOf(p *plan.Plan) (kinds []string) {
 	plan.Walk(p.Timeline, func(st *plan.Step) {
@@ -58,8 +74,8 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 	for i, file := range files {
 		d := draw.Drawer{System: example(t, file)}
 		kinds, _ := d.Faults()
-		for seed := uint64(100 * i); seed < uint64(100*i)+checktest.Seeds(10); seed++ {
-			p, err := d.Plan(seed, []draw.Known{{}, known()}[min(seed%5, 1)])
+		for seed := uint64(100 * i); seed < uint64(100*i)+fewSeeds(10); seed++ {
+			p, err := d.Plan(seed, []draw.Known{{}, known()}[min((seed+uint64(i))%5, 1)])
 			if seed%10 == 9 {
 				p, err = d.Fixed(seed)
 			}
@@ -87,6 +103,7 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 }
 
 func TestPlan_ReachesEveryFault(t *testing.T) {
+	needManySeeds(t)
 	d := draw.Drawer{System: example(t, "raftnode.yaml")}
 	left, unavailable := d.Faults()
 	maps.DeleteFunc(unavailable, func(kind, _ string) bool { return kind == "dns" || kind == "readdress" || kind == "request" }) // these need services
@@ -106,6 +123,7 @@ func TestPlan_ReachesEveryFault(t *testing.T) {
 }
 
 func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
+	needManySeeds(t)
 	d := draw.Drawer{System: example(t, "raftnode.yaml")}
 	for seed := uint64(1); seed <= 300; seed++ {
 		p, err := d.Plan(seed, known())
@@ -131,6 +149,7 @@ func TestPlan_SomeNeverLetAllNodesMeet(t *testing.T) {
 }
 
 func TestPlan_SomeCrashAtOnePointManyTimes(t *testing.T) {
+	needManySeeds(t)
 	d := draw.Drawer{System: example(t, "etcd.yaml")}
 	for seed := uint64(1); seed <= 400; seed++ {
 		p, err := d.Plan(seed, known())

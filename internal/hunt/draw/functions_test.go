@@ -3,6 +3,7 @@ package draw_test
 import (
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
@@ -11,7 +12,8 @@ import (
 // Nothing is known of the followers here, so some moves find no function.
 func TestPlan_SomeHoldAFunctionAcrossAnElection(t *testing.T) {
 	d, k, rounds := draw.Drawer{System: example(t, "raftnode.yaml")}, draw.Known{Functions: stage.Functions{"leader": {{Name: "f", Promise: 1}}}}, 0
-	for seed := range uint64(80) {
+	seeds := checktest.Seeds(80)
+	for seed := range seeds {
 		p, err := d.Plan(seed, k)
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
@@ -24,7 +26,7 @@ func TestPlan_SomeHoldAFunctionAcrossAnElection(t *testing.T) {
 			}
 		}
 	}
-	if rounds < 50 {
+	if rounds < int(seeds*5/8) {
 		t.Errorf("the plans have only %d such rounds", rounds)
 	}
 }

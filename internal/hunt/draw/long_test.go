@@ -13,6 +13,10 @@ import (
 func TestPlans_OutlastTheLongestTimeout(t *testing.T) {
 	const services = "roles: {db: {command: [db], ports: [client]}, worker: {command: [worker], count: 2}}"
 	const copies = "command: [db]\nnodes: 3\nports: [client, peer]\npeer: peer\nmachines: true"
+	seeds := 90
+	if testing.Short() {
+		seeds = 9
+	}
 	for _, c := range []struct {
 		file  string
 		why   error
@@ -28,7 +32,7 @@ func TestPlans_OutlastTheLongestTimeout(t *testing.T) {
 			t.Fatal(err)
 		}
 		var short, long bool
-		for seed := range 90 {
+		for seed := range seeds {
 			p, err := Drawer{System: sys, NoSkips: c.why}.Plan(uint64(seed), Known{Number: seed})
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)

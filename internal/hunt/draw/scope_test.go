@@ -33,7 +33,7 @@ func TestPlan_IsTheSameForVotersAsCopiesAndAsServices(t *testing.T) {
 	copies, firstNode := drawerOf(t, member), regexp.MustCompile(`\bn1\b`)
 	for _, roles := range []string{"db: {count: 3, " + member + "}", "a: &m {" + member + "}, b: *m, c: *m, setup: {command: [x], once: true}"} {
 		services := drawerOf(t, "roles: {"+roles+"}")
-		for seed := range checktest.Seeds(30) {
+		for seed := range fewSeeds(30) {
 			if got, want := string(drawn(t, services, seed)), firstNode.ReplaceAllString(string(drawn(t, copies, seed)), "all"); got != want {
 				t.Fatalf("seed %d, as services:\n%s\nas copies:\n%s", seed, got, want)
 			}
@@ -42,6 +42,7 @@ func TestPlan_IsTheSameForVotersAsCopiesAndAsServices(t *testing.T) {
 }
 
 func TestPlan_AimsAtVotersAndAtTheServicesBesideThem(t *testing.T) {
+	needManySeeds(t)
 	d := drawerOf(t, "roles: {db: {count: 3, "+member+"}, api: {command: [api, db], data: false}}")
 	left := []string{"load: trickle", `all not N\d+ not N\d+ not api`, "damage:", "kill: 1 api", `groups: \[db, N`, `from: N\d+, to: db`, "one_connection"}
 	for seed := uint64(0); seed < 1000 && len(left) > 0; seed++ {

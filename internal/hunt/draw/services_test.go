@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/internal/system"
 )
 
@@ -21,7 +22,7 @@ roles:
 		t.Fatal(err)
 	}
 	var all []byte
-	for seed := range uint64(60) {
+	for seed := range checktest.Seeds(60) {
 		p, err := Drawer{System: sys}.Plan(seed, Known{})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

@@ -3,6 +3,7 @@ package draw_test
 import (
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/plan"
 )
@@ -12,7 +13,7 @@ func TestPlan_SuitsTestCommandsAlone(t *testing.T) {
 	sys.UseTests("/tests")
 	sys.Tests.Alone = true
 	d, drawn := draw.Drawer{System: sys, Templates: []string{".", "orders"}}, map[string]int{}
-	for seed := range uint64(40) {
+	for seed := range checktest.Seeds(40) {
 		p, err := d.Plan(seed, known())
 		if err != nil {
 			t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
 )
 
@@ -19,6 +20,7 @@ func drawn(t *testing.T, d draw.Drawer, seed uint64) []byte {
 }
 
 func TestPlan_VariesDataLoadAndCluster(t *testing.T) {
+	needManySeeds(t)
 	left := []string{
 		"key_bytes", "value_bytes", "alphabet: binary", "empty: true", "skew", "preload", "ops_per_key", "ops_per_client", "readers", "bursts",
 		"load: pause", "load: trickle", "nodes: 4", "add: n5", "restart:", "grow:", "one_connection", `transfer: \{to: N`,
@@ -35,7 +37,7 @@ func TestPlan_VariesDataLoadAndCluster(t *testing.T) {
 
 func TestPlan_NeverAsksForAnotherFixedLeader(t *testing.T) {
 	d := draw.Drawer{System: example(t, "postgres.yaml")}
-	for seed := range uint64(30) {
+	for seed := range checktest.Seeds(30) {
 		text := drawn(t, d, seed)
 		for _, named := range regexp.MustCompile(`: leader\s+as: (N\d+)`).FindAllSubmatch(text, -1) {
 			if regexp.MustCompile(`leader not ` + string(named[1]) + `\b`).Match(text) {
@@ -61,7 +63,7 @@ func TestPlan_WithoutFaultsLastsForSeconds(t *testing.T) {
 func TestPlan_NeverRestsOnAFaultWithoutEffect(t *testing.T) {
 	d := draw.Drawer{System: example(t, "redis.yaml")}
 	d.Without, _ = draw.Choose([]string{"clock", "pause", "kill"})
-	for seed := range uint64(30) {
+	for seed := range checktest.Seeds(30) {
 		p, err := d.Plan(seed, draw.Known{Effects: map[string]bool{"pause": false}})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)

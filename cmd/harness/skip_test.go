@@ -58,6 +58,7 @@ echo '{"antithesis_assert": {"hit": true, "must_hit": true, "assert_type": "alwa
   {await: {printed: {of: b, line: TimeoutError}}, within: 1m}]`, "", "keep, a"), exitPass, "b/stdout.log", "TimeoutError after 2000.0"},
 		"time-outs up to the end":    {args("[{partition: {groups: [a, b]}}, skip: 7s]", "", "dial, a"), exitPass, "b/stdout.log", "timed out"},
 		"a job that comes back":      {args("[pause: b, skip: 1m]", asserted, "work, 3600", hour), exitPass, "report.html", "passed only after the longest time-out"},
+		"a job beside a poller":      {args("[pause: b]", done, "work, 3600;poll", "--longest-timeout=24h"), exitPass, "report.html", "timers fired up to 2m57s late"},
 		"a check that waits":         {args("[pause: b]", "sleep 3000; "+done, "work, 6000", hour), exitPass, "report.html", "while a check waited"},
 		"a wait in the disk model":   {args("[skip: 1h]\ncluster: {instruments: disks}", "", "aio"), exitPass, "b/stdout.log", "1000.0 2000.0 3000.0"},
 		"the short timers of TCP":    {args("[skip: 10m]", "", "timers"), exitPass, "b/stdout.log", "got x"},

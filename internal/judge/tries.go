@@ -177,9 +177,15 @@ func (r *run) lateNotes() (notes []string) {
 		waited := func(s record.Skip) bool {
 			return s.For == record.SkipForTimeouts && tries[0].To <= s.From && s.From <= tries[i].From
 		}
-		if x := tries[i-1]; slices.ContainsFunc(r.course.Skips, waited) {
-			notes = append(notes, fmt.Sprintf("%s passed only after the longest time-out; before it: %s", x.Name, cmp.Or(x.Said, x.How, "a false assertion")))
+		if !slices.ContainsFunc(r.course.Skips, waited) {
+			continue
 		}
+		how := ""
+		if k := slices.IndexFunc(r.course.Skips, func(s record.Skip) bool { return waited(s) && s.Stride > 0 }); k >= 0 {
+			how = fmt.Sprintf(", in which timers fired up to %v late", r.course.Skips[k].Stride)
+		}
+		x := tries[i-1]
+		notes = append(notes, fmt.Sprintf("%s passed only after the longest time-out%s; before it: %s", x.Name, how, cmp.Or(x.Said, x.How, "a false assertion")))
 	}
 	return notes
 }

@@ -138,7 +138,10 @@ func (s *Suite) Once(ctx context.Context, p *scenario.Scenario, o scenario.Optio
 			own.Watch, own.StepPause, holder = nil, 0, nil
 			own = runner.WithRounds(own, nil)
 		}
-		return confirmed(next, dir, func(p *scenario.Scenario) (scenario.Result, error) {
+		return confirmed(next, dir, func(p *scenario.Scenario, isRepeat bool) (scenario.Result, error) {
+			if isRepeat {
+				own = asRepeat(own)
+			}
 			result, err := holder.run(ctx, p, s.learned.tell(own))
 			own = runner.WithRounds(own, nil) // a run with exact skips has the rounds of the first
 			s.learned.add(dir)

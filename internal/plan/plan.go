@@ -59,6 +59,8 @@ type ClusterSpec struct {
 	Instruments yamlfile.Words `yaml:"instruments"`
 	// TrueTime keeps the system's longest_timeout from putting the nodes under the tracer.
 	TrueTime bool `yaml:"true_time"`
+	// ExactSkips lets the system's longest_timeout pass without a stride, however long that takes.
+	ExactSkips bool `yaml:"exact_skips"`
 }
 
 // LoadSpec is the load. Zero values are the defaults of package load.

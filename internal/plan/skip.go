@@ -13,7 +13,14 @@ func MaySkip(p *Plan, sys *system.System) bool {
 	return sys.LongestTimeout > 0 && !p.Cluster.TrueTime && !p.NeedsProxy(sys) && cluster.SkipError(sys) == nil
 }
 
-// WithoutStrides returns the plan with exact skips; the same plan if it has no others.
+// WithExactSkips returns a copy of the plan in which no skip has a stride, not even the skip that the run adds for its last checks.
+func WithExactSkips(p *Plan) *Plan {
+	exact := *WithoutStrides(p)
+	exact.Cluster.ExactSkips = true
+	return &exact
+}
+
+// WithoutStrides returns the plan with exact skips in its steps; the same plan if it has no others.
 func WithoutStrides(p *Plan) *Plan {
 	if !HasStep(p, func(st *Step) bool { k, ok := st.Action.(*step.Skip); return ok && k.Stride > 0 }) {
 		return p

@@ -156,7 +156,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	if s.Load != nil {
 		r.endLoad()
 		if r.healed && r.redelivers { // a message may come back, and the final reads cannot be repeated
-			r.timeouts.Pass(ctx)
+			r.timeouts.Pass(ctx, "a message may be delivered again")
 		}
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
 	}

@@ -95,7 +95,7 @@ func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
 		waits = slices.DeleteFunc(waits, func(w *ruleWait) bool { return w.over(span, samples) })
 	}
 	if r.timeouts.Pending() && slices.ContainsFunc(all, func(w *ruleWait) bool { return w.broken }) {
-		r.timeouts.Pass(ctx)
+		r.timeouts.Pass(ctx, "a metric rule is still broken")
 		return s.settle(ctx, recovered)
 	}
 	r.stage.Journal.Add(runfolder.Entry{Settling: &span})

@@ -164,6 +164,7 @@ func (r *run) phase(name string, line int) {
 		r.stage.Journal.Add(runfolder.Entry{Phase: &runfolder.Phase{Name: name, When: record.Monotonic()}})
 	}
 	r.stage.Record(r.stage.Ledger.Open()...)
+	r.watch.explain("", "")
 	r.watch.enter(name, line, r.stage.Ledger.Faults())
 }
 

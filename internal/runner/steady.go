@@ -148,7 +148,7 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 	}
 	err := s.awaitLasting(ctx, within, within)
 	for s.lacksRequests && r.timeouts.Pending() && ctx.Err() == nil { // a connection or a lock may have to time out first
-		r.timeouts.Step(ctx)
+		r.timeouts.Step(ctx, "the steady state has not come back: "+strings.Join(s.missing, ", and "))
 		err = s.awaitLasting(ctx, lookPause, within)
 		isLastChance := !s.lacksRequests || !r.timeouts.Pending() // a process has exited in the step, or no step is left
 		if err != nil && isLastChance {

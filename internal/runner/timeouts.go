@@ -2,6 +2,7 @@ package runner
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"whitewater/internal/base/sleep"
@@ -11,21 +12,24 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// timeouts lets the system's longest time-out pass before a last check counts as failed. That happens at most once in a run.
+// timeouts lets the system's longest time-out pass before a last check counts as failed. That happens at most once in a round.
 type timeouts struct {
 	run    *run
-	begun  bool
+	began  time.Time     // zero: the time-out has not begun to pass
 	offset time.Duration // of all skips when it began
 	asked  time.Duration // the sum of its own skips
 	over   bool
+	pace   skipPace
+	ended  time.Time // when its last skip ended
 }
 
 // passed returns how much time has been skipped since the time-out began to pass.
 func (t *timeouts) passed() time.Duration {
 	now := cluster.SkippedTime(t.run.stage.Cluster)
-	if !t.begun {
-		t.begun = true
+	if t.began.IsZero() {
+		t.began = time.Now()
 		t.offset = now
+		t.pace.whole = t.run.o.System.PastTimeouts()
 	}
 	return max(now-t.offset, t.asked)
 }
@@ -34,41 +38,93 @@ func (t *timeouts) passed() time.Duration {
 func (t *timeouts) Pending() bool { return t.run.o.System.LongestTimeout > 0 && !t.over }
 
 // Pass implements testcmd.Timeouts.
-func (t *timeouts) Pass(ctx context.Context) { t.skip(ctx, t.run.o.System.PastTimeouts()) }
+func (t *timeouts) Pass(ctx context.Context, why string) {
+	t.skip(ctx, t.run.o.System.PastTimeouts(), why)
+}
 
-// Step implements testcmd.Timeouts. The first steps are short, because what expires soon must be seen to expire while nothing else happens.
-func (t *timeouts) Step(ctx context.Context) {
-	whole := t.run.o.System.PastTimeouts()
-	t.skip(ctx, min(max(t.passed(), whole/64), whole/8))
+// Step implements testcmd.Timeouts.
+func (t *timeouts) Step(ctx context.Context, why string) {
+	t.skip(ctx, nextStep(t.passed(), t.run.o.System.PastTimeouts()), why)
 }
 
 // skip lets a part of the time-out pass, but no more than is left of it.
-func (t *timeouts) skip(ctx context.Context, length time.Duration) {
+func (t *timeouts) skip(ctx context.Context, length time.Duration, why string) {
 	r := t.run
 	if !t.Pending() {
 		return
 	}
-	left := r.o.System.PastTimeouts() - t.passed()
-	if left < length+length/2 {
-		length = max(left, 0)
-		t.over = true
-	}
+	from := t.passed()
+	length, t.over = fitStep(length, t.pace.whole-from)
 	t.asked += length
+	if !t.ended.IsZero() {
+		t.pace.betweenSteps = time.Since(t.ended)
+	}
 	before := cluster.SkippedTime(r.stage.Cluster)
 	r.steady.beginSkip()
 	r.watch.enter("skip", 0, r.stage.Ledger.Faults())
-	_ = r.stage.Skip(ctx, length, record.Skip{For: record.SkipForTimeouts}) // the callers look at ctx
+	reached, isTooSlow := t.advance(ctx, from, from+length, why)
+	if isTooSlow && ctx.Err() == nil {
+		t.pace.takeStride()
+		r.stage.Log.Info("exact skips would take too long", "stride", t.pace.stride)
+		t.advance(ctx, reached, from+length, why)
+	}
+	t.ended = time.Now()
 	r.watch.enter(r.phaseName, 0, r.stage.Ledger.Faults())
 	isStuck := cluster.SkippedTime(r.stage.Cluster)-before < length/2 && length > skip.Patience
 	t.over = t.over || isStuck
 }
 
-// longCheck is how long a last check must have run before time is skipped under it.
-const longCheck = 2 * time.Second
+// quietTime is how long the time-out may take to pass before the user is told about it.
+const quietTime = 3 * time.Second
+
+// advance skips from one point of the time-out to another, and reports its progress. It ends early if the rest needs a stride.
+func (t *timeouts) advance(ctx context.Context, from, to time.Duration, why string) (reached time.Duration, isTooSlow bool) {
+	r := t.run
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	how := record.Skip{For: record.SkipForTimeouts, Stride: t.pace.stride}
+	began := time.Now()
+	offset := cluster.SkippedTime(r.stage.Cluster)
+	measure := func() (skipPace, time.Duration) {
+		took := time.Since(began)
+		gained := took + cluster.SkippedTime(r.stage.Cluster) - offset
+		return t.pace.after(gained, took), min(from+gained, to)
+	}
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		for sleep.For(ctx, progressInterval) == nil {
+			pace, at := measure()
+			if !r.plan.Cluster.ExactSkips && at < to && pace.needsStride(at) {
+				isTooSlow = true
+				cancel()
+			} else if time.Since(t.began) >= quietTime {
+				r.watch.explain(why, pace.describe(at, to))
+			}
+		}
+	})
+	_ = r.stage.Skip(ctx, to-from, how) // the callers look at ctx
+	cancel()
+	watching.Wait()
+	t.pace, reached = measure()
+	return reached, isTooSlow
+}
+
+const (
+	// longCheck is how long a last check must have run before time is skipped under it. In a quiet system, that skip can make a long jump
+	// just as the check ends.
+	longCheck = 2 * time.Second
+	// longCheckAmongTicks replaces it if the system ticks so often that it needs a stride. Exact jumps are short there.
+	longCheckAmongTicks = 200 * time.Millisecond
+)
 
 // Hurry implements testcmd.Timeouts.
 func (t *timeouts) Hurry(ctx context.Context) {
-	if r := t.run; plan.MaySkip(r.plan, r.o.System) && sleep.For(ctx, longCheck) == nil {
+	r := t.run
+	wait := longCheck
+	if t.pace.stride > 0 {
+		wait = longCheckAmongTicks
+	}
+	if plan.MaySkip(r.plan, r.o.System) && sleep.For(ctx, wait) == nil {
 		_ = r.stage.Skip(ctx, r.o.System.PastTimeouts(), record.Skip{For: record.SkipForCheck}) // it usually ends with ctx
 	}
 }

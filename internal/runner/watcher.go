@@ -103,8 +103,17 @@ func hidingSecrets(report func(Progress), sys *system.System) func(Progress) {
 	hider := secret.New(sys.Secrets)
 	return func(p Progress) {
 		p.Waiting = hider.Hide(p.Waiting)
+		p.Reason = hider.Hide(p.Reason)
 		report(p)
 	}
+}
+
+// explain says why the run takes long, and how far it has got. See [Progress].
+func (w *watcher) explain(reason, outlook string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.progress.Reason = reason
+	w.progress.Outlook = outlook
 }
 
 func (w *watcher) phaseAge() time.Duration {

@@ -16,6 +16,9 @@ type Progress struct {
 	// Waiting names the processes that are not ready yet, each with the last error of its test; "": none.
 	Waiting string
 
+	Reason  string // why the run takes longer than its plan says, such as a check that has failed; usually ""
+	Outlook string // how far it has got with that, and how long the rest takes; may be ""
+
 	// Deprecated: Use Faults.
 	Fault string
 }

@@ -22,10 +22,11 @@ import (
 )
 
 const (
-	redrawInterval = 200 * time.Millisecond
-	longestSilence = 10 * time.Second // of a wait for a service, in plain text
-	defaultWidth   = 80
-	leastCounted   = 5 // fewer scenarios are seen at a glance
+	redrawInterval  = 200 * time.Millisecond
+	longestSilence  = 10 * time.Second // of a wait for a service, in plain text
+	defaultWidth    = 80
+	leastCounted    = 5                // fewer scenarios are seen at a glance
+	outlookInterval = 30 * time.Second // in plain text
 )
 
 // Style is what an output can show. The zero value is plain text.
@@ -71,6 +72,7 @@ type line struct {
 
 	silentSince time.Time // when its present wait began, or was last printed
 	printedWait string
+	told        time.Time // when its outlook was last printed
 }
 
 // NewTerminal returns a Terminal that writes to out.
@@ -101,12 +103,13 @@ func (t *Terminal) Started(name string) {
 	t.draw(true)
 }
 
-// Progress updates the line of a running scenario. Without Style.Live it prints nothing.
+// Progress updates the line of a running scenario. Without Style.Live it prints only why a run takes long, and how long.
 func (t *Terminal) Progress(name string, p stage.Progress) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i := range t.running {
 		if t.running[i].name == name {
+			t.explain(&t.running[i], p)
 			t.running[i].progress = p
 			t.printWait(&t.running[i], time.Now())
 		}
@@ -128,6 +131,24 @@ func (t *Terminal) printWait(l *line, now time.Time) {
 	l.silentSince = now
 	l.printedWait = waiting
 	t.print(fmt.Sprintf("        (%s, after %v: waiting for %s)\n", l.name, now.Sub(l.since).Round(time.Second), shell.Visible(waiting)))
+}
+
+// explain prints a reason when it is new, and the outlook now and then.
+func (t *Terminal) explain(l *line, now stage.Progress) {
+	if t.style.Brief || now.Reason == "" {
+		return
+	}
+	if now.Reason != l.progress.Reason {
+		t.erase()
+		t.print(fmt.Sprintf("      %s: %.300s\n", l.name, oneLine(now.Reason)))
+	}
+	if l.progress.Outlook == "" {
+		l.told = time.Time{}
+	}
+	if !t.style.Live && now.Outlook != "" && time.Since(l.told) >= outlookInterval {
+		t.print(fmt.Sprintf("      %s: %s\n", l.name, now.Outlook))
+		l.told = time.Now()
+	}
 }
 
 // Ended prints a scenario's result, with details unless it passed.
@@ -283,6 +304,9 @@ func (t *Terminal) draw(force bool) {
 	t.erase()
 	for _, l := range t.running {
 		text := fmt.Sprintf("%-7s %-26s %6.1fs  %6d ops  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.OK, l.progress.Phase, l.progress.Active())
+		if l.progress.Outlook != "" { // it needs the room of the other columns
+			text = fmt.Sprintf("%-7s %s %.1fs  %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.Outlook)
+		}
 		t.drawLine(text)
 		for _, part := range t.wrapWait(l.progress.Waiting) {
 			t.drawLine(part)

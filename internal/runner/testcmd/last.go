@@ -38,9 +38,9 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 		}
 		isSlow := began.After(deadline) && time.Since(began) > slowRound
 		if isSlow || tries[first].Ended == runfolder.Hung {
-			c.o.Timeouts.Pass(ctx)
+			c.o.Timeouts.Pass(ctx, failureOf(tries[first]))
 		} else {
-			c.o.Timeouts.Step(ctx)
+			c.o.Timeouts.Step(ctx, failureOf(tries[first]))
 		}
 		deadline = time.Time{}
 	}

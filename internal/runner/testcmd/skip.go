@@ -1,6 +1,7 @@
 package testcmd
 
 import (
+	"cmp"
 	"context"
 	"sync"
 
@@ -11,11 +12,16 @@ import (
 type Timeouts interface {
 	// Pending reports whether there are some that have not passed.
 	Pending() bool
-	// Pass skips all that is left of them, and Step only a part.
-	Pass(context.Context)
-	Step(context.Context)
+	// Pass skips all that is left of them, and Step only a part. "why" tells the user what has failed.
+	Pass(ctx context.Context, why string)
+	Step(ctx context.Context, why string)
 	// Hurry may skip time until the context ends, for a check that waits.
 	Hurry(context.Context)
+}
+
+// failureOf describes a failed try for [Timeouts].
+func failureOf(x runfolder.Execution) string {
+	return x.Name + " has not passed: " + cmp.Or(x.Said, x.How, "a false assertion")
 }
 
 // Rest keeps all commands from starting until resume is called. It waits for a suite, whose requests pass through the harness.

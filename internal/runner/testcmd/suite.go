@@ -152,7 +152,7 @@ func (c *Composer) finishSuite(ctx context.Context) {
 		case x.Outcome != runfolder.Tolerated:
 			return
 		case isOver && c.canWaitLonger():
-			c.o.Timeouts.Pass(ctx)
+			c.o.Timeouts.Pass(ctx, failureOf(x))
 			deadline = time.Now().Add(c.o.Recovery)
 			failures = 0
 			row = streak{}

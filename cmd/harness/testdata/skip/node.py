@@ -106,6 +106,16 @@ def punctual():
         assert time.monotonic() - began < 300, "a timer was late"
 
 
+def poll():
+    """Needs 5 ms of CPU for each tick, so exact skips are slow."""
+    print("ready")
+    while True:
+        time.sleep(1)
+        until = time.process_time() + 0.005
+        while time.process_time() < until:
+            pass
+
+
 def timers():
     """Waits for each short timer of TCP. Every wait has a limit, which a jump would use up."""
     socket.setdefaulttimeout(100)

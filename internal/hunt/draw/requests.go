@@ -26,8 +26,6 @@ const (
 	retries = 300 * time.Millisecond
 	// followUps is how many requests a step fails because they appear only under its faults.
 	followUps = 4
-	// After a slow start, only one in so many rounds has restarts, and one has waits. Each of those takes the time of many losses.
-	slowFaultsEvery = 3
 )
 
 // atRequests stands for the plans of this file among the moves. No episode has it.
@@ -89,31 +87,56 @@ func (t *timeline) failRequests() {
 		t.learnRequests()
 		return
 	}
-	if first := t.firstAims(); len(first) > 0 && t.round == 0 {
+	hitsStart := t.round == 0 && (!t.known.SlowStart || t.Chance(0.3))
+	if first := t.firstAims(); len(first) > 0 && hitsStart {
 		t.addRequests("start", t.requestsFor(first), 0)
 	}
 	t.pause = 500 * time.Millisecond // the trap learns which requests are not new
 	t.await(&step.Await{Ops: 20}, 3)
-	some := func(most int, actions ...request.Action) []fault.Request {
-		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool { return !a.FirstStart && a.Then.Is(actions...) }))
-	}
-	isSlow := t.known.SlowStart
-	if !isSlow || t.known.Number%slowFaultsEvery == 1 {
-		t.addRequests("pauses", some(3, request.PauseCaller, request.PauseCallee), 8*time.Second)
-		t.addRequests("kills", some(6, request.KillCaller, request.KillCallee), 2*time.Second)
-	}
-	holds := some(12, request.HoldReply, request.Hold)
-	losses := t.withFollowUps(some(48, request.LoseReply, request.Lose, request.Refuse))
-	if isSlow { // the checks after each round are slow too, so a round must be worth them
-		t.addRequests("losses", slices.Concat(losses, holds), 30*time.Second)
+	if t.known.SlowStart {
+		t.addCheapestFirst()
 	} else {
-		t.addRequests("holds", holds, 2*time.Second)
-		t.addRequests("losses", losses, 5*time.Second)
-	}
-	if !isSlow || t.known.Number%slowFaultsEvery == 0 {
-		t.addRequests("waits", some(14, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
+		t.addHalts()
+		t.addRequests("holds", t.some(12, request.HoldReply, request.Hold), 2*time.Second)
+		t.addRequests("losses", t.withFollowUps(t.some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
+		t.addWaits()
 	}
 	t.await(&step.Await{Ops: 20}, 3)
+}
+
+// some returns up to so many of the least tried faults with these actions.
+func (t *timeline) some(most int, actions ...request.Action) []fault.Request {
+	return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool { return !a.FirstStart && a.Then.Is(actions...) }))
+}
+
+func (t *timeline) addHalts() {
+	t.addRequests("pauses", t.some(3, request.PauseCaller, request.PauseCallee), 8*time.Second)
+	t.addRequests("kills", t.some(6, request.KillCaller, request.KillCallee), 2*time.Second)
+}
+
+func (t *timeline) addWaits() {
+	t.addRequests("waits", t.some(14, request.LateReply, request.Late, request.LeaveDead), min(5*t.timeoutOf(""), 30*time.Second))
+}
+
+// addCheapestFirst draws a round of a system that starts slowly. New writes get one of their own, because faults at logins and reads
+// keep the load from reaching them. A restart or a wait takes the time of many losses, so only some rounds have those.
+func (t *timeline) addCheapestFirst() {
+	const most, limit, slowEvery = 60, 30 * time.Second, 3
+	isQuick := func(a Aim) bool {
+		return !a.FirstStart && a.Then.Is(request.LoseReply, request.Lose, request.Refuse, request.HoldReply, request.Hold)
+	}
+	isNewWrite := func(a Aim) bool { return isQuick(a) && a.Writes && !a.BroughtOut && a.Planned+a.Hit == 0 }
+	if writes := leastWorn(t.Dice, t.known.Aims, most, isNewWrite); len(writes) > 0 {
+		t.addRequests("writes", t.requestsFor(writes), limit)
+		return
+	}
+	if t.known.Number%slowEvery == 2 {
+		t.addHalts()
+	}
+	t.addRequests("losses", t.withFollowUps(t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, isQuick))), limit)
+	if t.known.Number%slowEvery == 1 {
+		t.addWaits()
+	}
 }
 
 // firstAims returns at most two for each service. A service makes most requests of its start only once.
@@ -132,6 +155,9 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 	within := time.Second
 	if t.Chance(0.1) { // for rare requests
 		within, limit = 5*within, 3*limit
+	}
+	if t.known.SlowStart { // a pool may need seconds to connect again, and a round that ends early has wasted its checks
+		within = max(within, 4*time.Second)
 	}
 	limit = max(limit, 3*t.known.SuiteTime.Round(time.Second))
 	if t.round > 0 {

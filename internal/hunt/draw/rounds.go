@@ -35,7 +35,7 @@ func (d Drawer) Round(p *plan.Plan, seed uint64, known Known) *plan.Plan {
 	dice := source(seed, uint64(1000+len(p.Timeline)))
 	for range attempts {
 		t := d.timeline(dice.Uint64(), known)
-		t.continues(first, len(plan.Rounds(p)))
+		t.continues(first, len(plan.Rounds(withRound(p, nil))))
 		t.drawSteps()
 		grown, err := withRound(p, t.steps).Checked()
 		if err == nil && slices.Equal(grown.Instruments(d.System), have) && canFollow(t.steps, p, d.System) {

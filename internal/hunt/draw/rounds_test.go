@@ -62,4 +62,9 @@ func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 	if !strikes || len(plan.Rounds(p)) != 1 {
 		t.Errorf("%s", p.Source())
 	}
+	for number := 3; number < 6; number++ {
+		if p = d.Round(p, 1, draw.Known{Number: number, InRounds: true, SlowStart: true, Aims: aims}); p == nil {
+			t.Fatalf("there is no round %d", number)
+		}
+	}
 }

@@ -91,7 +91,7 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 	h.mu.Unlock()
 	whole := p
 	if judge.IsUnconfirmed(result) { // with the stride, its finding would recur, although the scenario that the hunt lists has none
-		whole = plan.WithoutStrides(p)
+		whole = plan.WithExactSkips(p)
 	}
 	last := len(plan.Rounds(whole)) - 1
 	tried := plan.OnlyRounds(whole, last, last)

@@ -173,6 +173,9 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 			return err
 		}
 	}
+	if judge.IsUnconfirmed(result) {
+		p = plan.WithExactSkips(p)
+	}
 	kept, err := h.noteDoubts(&run, doubts, plan.WithoutStrides(p), dir)
 	if err == nil && !kept {
 		err = h.keepExample(&run, result, dir)

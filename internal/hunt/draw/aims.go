@@ -31,11 +31,11 @@ func (a Aim) lateness() float64 {
 	return 0.4
 }
 
-// Writes returns the kinds of requests that may change something, as aims without an action.
+// Writes returns the kinds of requests whose names say that they may change something, as aims without an action.
 func (d Drawer) Writes(totals []request.Total) map[request.Aim]bool {
 	all := map[request.Aim]bool{}
 	for _, t := range totals {
-		if testcmd.MayWrite(t.Kind) {
+		if !t.IsTurn() && testcmd.MayWrite(t.Kind) { // any turn may write
 			all[request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name}] = true
 		}
 	}

@@ -125,7 +125,7 @@ func (t *timeline) addCheapestFirst() {
 	isQuick := func(a Aim) bool {
 		return !a.FirstStart && a.Then.Is(request.LoseReply, request.Lose, request.Refuse, request.HoldReply, request.Hold)
 	}
-	isNewWrite := func(a Aim) bool { return isQuick(a) && a.Writes && !a.BroughtOut && a.Planned+a.Hit == 0 }
+	isNewWrite := func(a Aim) bool { return isQuick(a) && a.Writes && !a.BroughtOut && a.Hit == 0 && a.Planned < 2 }
 	if writes := leastWorn(t.Dice, t.known.Aims, most, isNewWrite); len(writes) > 0 {
 		t.addRequests("writes", t.requestsFor(writes), limit)
 		return
@@ -157,7 +157,7 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 		within, limit = 5*within, 3*limit
 	}
 	if t.known.SlowStart { // a pool may need seconds to connect again, and a round that ends early has wasted its checks
-		within = max(within, 4*time.Second)
+		within = max(within, 7*time.Second)
 	}
 	limit = max(limit, 3*t.known.SuiteTime.Round(time.Second))
 	if t.round > 0 {

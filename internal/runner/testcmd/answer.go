@@ -36,7 +36,7 @@ var (
 	removes = regexp.MustCompile(`(^|; )(DELETE|TRUNCATE|(GET|[HX])?DEL|UNLINK|B?[LRSZ]M?POP\w*|[LSZ]REM\w*|[LX]TRIM|XREADGROUP|FLUSH\w+)\b`)
 	// prepares matches the protocol and the name of what clients send around their work.
 	prepares = regexp.MustCompile(`(?i)^(redis (HELLO|AUTH|CLIENT|SELECT|PING|COMMAND|INFO|CLUSTER|MULTI|QUIT)` +
-		`|(postgres|mysql) (login|prepare|ping|SET|USE|BEGIN|START|ROLLBACK|DISCARD))\b[^;]*$`)
+		`|(postgres|mysql) (login|prepare|ping|SET|USE|BEGIN|START|ROLLBACK|DISCARD))\b[^;]*$|^(postgres|mysql) \(empty\)$`)
 )
 
 // purpose is what the name of a request tells.

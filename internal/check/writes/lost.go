@@ -3,6 +3,7 @@ package writes
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
@@ -53,11 +54,15 @@ func (r Run) caseOfLoss(gone writelog.Resource) Case {
 	now := "it is not found"
 	switch gone.State {
 	case writelog.Emptied:
-		now = "the reply lacks what a client had written"
+		now = "it lacks what the client had written"
 	case writelog.Redirected:
-		now = "the reply is only a redirect"
+		now = "its address only redirects"
 	}
-	text := fmt.Sprintf("a client read `%s` from %s at %s, but after the faults %s; without faults such resources stay",
-		gone.Read.Name, gone.Read.To, r.at(gone.Read.Sent), now)
+	did := "created"
+	if strings.HasPrefix(gone.Read.Name, "GET ") {
+		did = "read"
+	}
+	text := fmt.Sprintf("a client %s a resource with `%s` to %s at %s, but after the faults %s; without faults such resources stay",
+		did, gone.Read.Name, gone.Read.To, r.at(gone.Read.Sent), now)
 	return Case{Text: text, Subject: gone.Read.Name, When: gone.Read.Sent, Seen: gone.Seen, Node: gone.Read.To, Trace: gone.Trace}
 }

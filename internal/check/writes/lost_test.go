@@ -139,6 +139,24 @@ func TestLost_TellsARedirectFromAnExpiredLogin(t *testing.T) {
 	}
 }
 
+func TestLost_ReadsWhatAReplyHasNamedOnTheSameServer(t *testing.T) {
+	for server, want := range map[string]int{"": 1, "http://elsewhere": 0} {
+		b := newBlog()
+		for n := range 4 {
+			if n == 2 {
+				b.fault(check.FaultPower)
+			}
+			b.posts[pathOf(n)] = ""
+			b.location = server + pathOf(n)
+			b.call("POST /posts", "", 201, "")
+		}
+		b.drop(1)
+		if got := b.end(t).lost().cases; len(got) != want {
+			t.Errorf("at %q: got %v", server, got)
+		}
+	}
+}
+
 func TestJudge_HasAFindingForEachKindOfRequest(t *testing.T) {
 	b := newBlog()
 	read := func(n int) {

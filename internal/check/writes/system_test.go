@@ -21,13 +21,14 @@ const login = "Basic hunter22"
 
 // script makes up the requests of a run. Each takes 100 ms.
 type script struct {
-	now     int64
-	login   string
-	tally   *request.Tally
-	tracker *writelog.Tracker
-	faults  []check.Fault
-	skips   []record.Skip
-	serve   func(target string) (int, string) // answers the requests that the harness repeats
+	now      int64
+	login    string
+	tally    *request.Tally
+	tracker  *writelog.Tracker
+	location string // of each reply with 201
+	faults   []check.Fault
+	skips    []record.Skip
+	serve    func(target string) (int, string) // answers the requests that the harness repeats
 }
 
 func newScript() *script {
@@ -60,6 +61,9 @@ func (s *script) call(line, body string, status int, reply string) {
 	r.Content.Targets(target, false)
 	r.Content.Keeps(&http.Request{Method: method, URL: address, Header: http.Header{"Authorization": {s.login}}})
 	r.Content.Carries([]byte(body))
+	if status == http.StatusCreated {
+		r.Content.Creates(s.location)
+	}
 	r.Content.Returns([]byte(reply))
 	s.add(r)
 }

@@ -35,11 +35,12 @@ type touch struct {
 	deleted bool  // it was in a DELETE
 }
 
-// read is the last successful GET of a target.
+// read is the last successful GET of a target, or else the request that has created it.
 type read struct {
 	Get
 	ref   Ref
 	born  int64
+	shown int64  // from when on a write may have changed what the client saw
 	group string // equal for targets that differ only in values
 
 	keys    []string        // a request that may write concerns this resource if it has one of these words
@@ -90,11 +91,32 @@ func (s *reads) noteRead(r *request.Record, values request.Values, sent map[requ
 	if !s.written { // these clients may write with GET
 		return
 	}
-	one := &read{Get: Get{Node: r.To, Port: r.Port, Host: x.Host, Target: x.Target, Header: x.Header}, ref: refOf(r), born: r.Sent}
-	if !one.readTarget() {
+	get := Get{Node: r.To, Port: r.Port, Host: x.Host, Target: x.Target, Header: x.Header}
+	s.remember(&read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Sent}, r.Name, x.Reply, sent)
+}
+
+// noteCreation takes a client's request that may write. If the reply names a new resource on the same server, that counts as read.
+func (s *reads) noteCreation(r *request.Record, values request.Values, sent map[request.Token]*sending) {
+	x := values.Exchange
+	if x == nil || r.Outcome != request.OK {
 		return
 	}
-	for _, word := range request.Identifiers(string(x.Reply)) {
+	created, err := url.Parse(x.Created)
+	if err != nil || !strings.HasPrefix(created.Path, "/") || (created.Host != "" && created.Host != x.Host) {
+		return
+	}
+	header := x.Header.Clone()
+	maps.DeleteFunc(header, func(name string, _ []string) bool { return strings.HasPrefix(name, "Content-") || name == "Expect" })
+	get := Get{Node: r.To, Port: r.Port, Host: x.Host, Target: created.RequestURI(), Header: header}
+	s.remember(&read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Replied + 1}, request.OfHTTP(http.MethodGet, get.Target), x.Reply, sent)
+}
+
+// remember completes a read. "name" is that of its GET.
+func (s *reads) remember(one *read, name string, reply []byte, sent map[request.Token]*sending) {
+	if !one.readTarget(name) {
+		return
+	}
+	for _, word := range request.Identifiers(string(reply)) {
 		token := request.TokenOf([]byte(word))
 		if origin := sent[token]; origin != nil && origin.times == 1 && !slices.Contains(one.written, token) {
 			one.written = append(one.written, token)
@@ -102,7 +124,7 @@ func (s *reads) noteRead(r *request.Record, values request.Values, sent map[requ
 			one.born = min(one.born, origin.first.Sent)
 		}
 	}
-	at := address{r.To, r.Port, x.Target}
+	at := address{one.Node, one.Port, one.Target}
 	if earlier := s.byTarget[at]; earlier != nil {
 		one.born = min(one.born, earlier.born)
 	}
@@ -113,21 +135,21 @@ func (s *reads) noteRead(r *request.Record, values request.Values, sent map[requ
 }
 
 // readTarget sets the group, the keys and the parents. It returns false for a target without a value, such as a list or a status page.
-func (one *read) readTarget() bool {
+func (one *read) readTarget(name string) bool {
 	path, query, _ := strings.Cut(one.Target, "?")
 	path = strings.TrimSuffix(path, "/")
 	parameters, _ := url.ParseQuery(query) // it returns those that are well-formed
-	names := slices.Sorted(maps.Keys(parameters))
-	one.group = strings.Join(append([]string{one.Node, one.ref.Name}, names...), " ")
+	keys := slices.Sorted(maps.Keys(parameters))
+	one.group = strings.Join(append([]string{one.Node, name}, keys...), " ")
 	for i := range len(path) {
 		if path[i] == '/' {
 			one.parents = append(one.parents, path[:i])
 		}
 	}
-	for _, name := range names {
-		one.keys = append(one.keys, valuesIn(parameters.Get(name))...)
+	for _, key := range keys {
+		one.keys = append(one.keys, valuesIn(parameters.Get(key))...)
 	}
-	if !strings.Contains(one.ref.Name, request.Value) {
+	if !strings.Contains(name, request.Value) {
 		one.parents = append(one.parents, path)
 		return len(one.keys) > 0
 	}
@@ -155,7 +177,7 @@ func (s *reads) thinOut() {
 // isTouched reports whether a client may have changed a resource after it was read. A deletion counts even before that, because it may
 // take effect late.
 func (s *reads) isTouched(one *read) bool {
-	changes := func(key string) bool { return s.words[key].deleted || s.words[key].last >= one.ref.Sent }
+	changes := func(key string) bool { return s.words[key].deleted || s.words[key].last >= one.shown }
 	deletesAll := func(path string) bool { return s.words[path].deleted && s.words[path].last >= one.born }
 	return slices.ContainsFunc(one.keys, changes) || slices.ContainsFunc(one.parents, deletesAll)
 }
@@ -163,7 +185,7 @@ func (s *reads) isTouched(one *read) bool {
 // exposure returns [Resource.Exposed].
 func (s *reads) exposure(one *read) (kinds int) {
 	for _, last := range s.kinds {
-		if last >= one.ref.Sent {
+		if last >= one.shown {
 			kinds++
 		}
 	}

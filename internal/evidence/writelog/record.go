@@ -79,12 +79,12 @@ const (
 	Redirected State = "redirected" // the reply was a redirect, although the same login still reads other resources
 )
 
-// Resource is something that a client has read with GET, and that no client has changed or deleted since. The harness has read it again
-// at the end of the run.
+// Resource is something that a client has read with GET or has created, and that no client has changed or deleted since. The harness has
+// read it again at the end of the run.
 type Resource struct {
 	Group int   `json:"group"` // equal for resources whose requests differ only in values
 	Born  int64 `json:"born"`  // when it was first written or read
-	Read  Ref   `json:"read"`  // the last time by a client
+	Read  Ref   `json:"read"`  // the last GET of a client, or else the request that has created it
 	// Exposed is how many kinds of requests that may write the clients have sent since then. Any of them may clean up.
 	Exposed int `json:"exposed"`
 

@@ -61,6 +61,7 @@ func (t *Tracker) Add(r *request.Record) {
 	case mayWrite:
 		t.inserts.noteRetry(r, values)
 		t.reads.noteWrite(r, values)
+		t.reads.noteCreation(r, values, t.sent)
 	case r.From == record.Clients:
 		t.reads.noteRead(r, values, t.sent)
 	case r.Protocol == "postgres", r.Protocol == "mysql":

@@ -18,6 +18,7 @@ type Exchange struct {
 	Target       string // the path and the query
 	Header       http.Header
 	Body, Reply  []byte // up to MaxScanned bytes of each
+	Created      string // the header Location of a reply with the status 201
 }
 
 // Has implements [Pending].
@@ -26,6 +27,13 @@ func (c *Content) Has(effect Effect) { c.effects |= effect }
 // Keeps implements [Pending].
 func (c *Content) Keeps(head *http.Request) {
 	c.exchange = &Exchange{Method: head.Method, Host: head.Host, Target: head.URL.RequestURI(), Header: head.Header}
+}
+
+// Creates implements [Pending].
+func (c *Content) Creates(location string) {
+	if c.exchange != nil {
+		c.exchange.Created = location
+	}
 }
 
 // Values is what is known of a request while it is in memory. None of it may be stored.

@@ -80,6 +80,9 @@ func (p *parser) readReply(s *request.Stream) error {
 	case r.StatusCode < http.StatusOK: // the reply itself follows
 		return nil
 	}
+	if r.StatusCode == http.StatusCreated {
+		c.Creates(r.Header.Get("Location"))
+	}
 	c.Begin()
 	if err := readBody(r.Body, c.Returns); err != nil {
 		return err

@@ -67,7 +67,7 @@ func runnable(doctor string) map[string][]need {
 		"docs/guides/test-commands.md":    {redis},
 		"docs/guides/troubleshooting.md":  {redis, disks},
 		"docs/guides/write-a-scenario.md": {etcd, machines},
-		"docs/guides/writes.md":           nil,
+		"docs/guides/writes.md":           {python, program("curl"), machines},
 	}
 }
 

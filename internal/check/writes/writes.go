@@ -103,7 +103,7 @@ func (o outcome) findingFrom(first Case) check.Finding {
 		Check: o.name, Verdict: check.Fail, Summary: first.Text, When: first.When, Seen: first.Seen, Node: first.Node, Count: len(alike),
 	}
 	if len(alike) > 1 {
-		f.Summary += fmt.Sprintf(" (the first of %d)", len(alike))
+		f.Summary += fmt.Sprintf(" (the first of at least %d)", len(alike))
 		for _, c := range alike[:min(len(alike), mostEvidence)] {
 			f.Evidence = append(f.Evidence, c.Text)
 		}

@@ -2,6 +2,7 @@ package suite
 
 import (
 	"math"
+	"slices"
 )
 
 // Luck says whether the flakiness of a suite explains its failures.
@@ -26,22 +27,45 @@ const (
 
 // Luck compares tries that end with a failure with the calm ones.
 func (s Study) Luck(tries []Try) Luck {
-	if !s.IsFlake(tries[len(tries)-1]) {
-		deciding := fromLastFailures(tries)
-		if chance(count(deciding, Try.HasFailed), len(deciding), 0, len(s.Calm)) <= unlikely {
+	deciding := fromLastFailures(tries)
+	newFailures := count(deciding, s.isNew)
+	if s.isNew(tries[len(tries)-1]) {
+		if chance(newFailures, len(deciding), s.rareFlakes(), len(s.Calm)) <= unlikely {
 			return NoLuck
 		}
 		return MayBeLuck
+	}
+	if firstPass := slices.IndexFunc(tries, func(t Try) bool { return !t.HasFailed() }); firstPass >= 0 {
+		tries = tries[min(firstPass, len(tries)-len(deciding)):] // until then, the system was allowed to recover
 	}
 	failed := count(tries, Try.HasFailed)
 	flakes := count(s.Calm, Try.HasFailed)
 	switch p := chance(failed, len(tries), flakes, len(s.Calm)); {
 	case p <= veryUnlikely:
 		return NoLuck
-	case p > unlikely && len(tries)-failed >= LeastPasses:
+	case p > unlikely && len(tries)-failed >= LeastPasses && newFailures == 0:
 		return BadLuck
 	}
 	return MayBeLuck
+}
+
+// isNew reports whether a try has failed in a way that the calm ones have not shown.
+func (s Study) isNew(t Try) bool { return t.HasFailed() && !s.IsFlake(t) }
+
+// rareFlakes counts the calm tries that have failed like no other. A suite with many of them has more flakes that are still unknown.
+func (s Study) rareFlakes() int {
+	formOf := map[Failure]string{} // a form is slow to compute
+	often := map[string]int{}
+	for _, t := range s.Calm {
+		for _, f := range t.Failures {
+			if formOf[f] == "" {
+				formOf[f] = f.Form()
+			}
+			often[formOf[f]]++
+		}
+	}
+	isRare := func(f Failure) bool { return often[formOf[f]] == 1 }
+	return count(s.Calm, func(t Try) bool { return slices.ContainsFunc(t.Failures, isRare) })
 }
 
 // TriesForAPass returns how many failures in a row flakiness can hardly explain.

@@ -138,6 +138,32 @@ func TestStudy_LuckBlamesOnlyBrokenSystems(t *testing.T) {
 	}
 }
 
+func TestStudy_LuckTellsFlakesFromOtherFailures(t *testing.T) {
+	type tries = []Try
+	pass := Try{Legible: true}
+	flake := failing("b", "flake", 0)
+	refused := failing("a", "assert 503 == 200", 0, "got 503")
+	flakeIn := func(test string) Try { return failing(test, "flake", 0) }
+	oneFlake := Study{Calm: slices.Repeat(tries{pass, pass, pass, flake}, 15)}
+	manyFlakes := Study{Calm: append(passes(20), flakeIn("c"), flakeIn("d"), flakeIn("e"), flakeIn("f"), flakeIn("g"))}
+	asEver := tries{pass, pass, flake, pass, pass, flake, pass, flake}
+	for name, c := range map[string]struct {
+		study Study
+		tries tries
+		want  Luck
+	}{
+		"flakes after a long recovery":  {oneFlake, append(slices.Repeat(tries{refused}, 30), asEver...), BadLuck},
+		"refusals, and a flake at last": {oneFlake, tries{pass, pass, refused, pass, pass, refused, pass, flake}, MayBeLuck},
+		"refusals alone":                {oneFlake, tries{pass, pass, refused, pass, pass, refused, pass, refused}, NoLuck},
+		"flakes, and a new one at last": {oneFlake, tries{flake, pass, pass, flake, pass, flakeIn("x")}, MayBeLuck},
+		"more of many rare flakes":      {manyFlakes, tries{flakeIn("x"), pass, pass, flakeIn("y"), pass, flakeIn("z")}, MayBeLuck},
+	} {
+		if got := c.study.Luck(c.tries); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+}
+
 func TestRepeats(t *testing.T) {
 	few, many := Study{Calm: passes(5)}, Study{Calm: passes(60)}
 	for name, c := range map[string]struct {

@@ -81,11 +81,15 @@ func (r *run) suiteItself(f check.Finding) []trouble {
 }
 
 // wasInterrupted reports whether a try has not got to its end since the last pass, and before the tries that end with "last". If a fault
-// has hit the first start, that is the first of these.
+// has hit the first start, that is the first of these. A system that still recovers can also interrupt one of them.
 func (r *run) wasInterrupted(last runfolder.Execution) bool {
+	study := r.study()
 	for _, x := range slices.Backward(r.suiteTries()) {
 		if x.Command != last.Command || hasSucceeded(x) {
 			return !hasSucceeded(x)
+		}
+		if x.Kind.IsLast() && !study.MayTrip(x.Seen) {
+			return true
 		}
 	}
 	return r.triesOf(last)[0].Answers.Refused > 0

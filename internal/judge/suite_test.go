@@ -62,6 +62,7 @@ func TestSuite_Verdicts(t *testing.T) {
 		"damage":                           {sound, refused, thrice(exists), check.Fail},
 		"leftovers":                        {trips, refused, thrice(exists), check.Unknown},
 		"could trip, but had no leftovers": {trips, pass, thrice(exists), check.Fail},
+		"leftovers of the recovery":        {trips, pass, tries{refused, exists, exists, exists}, check.Unknown},
 		"could trip, but stays down":       {trips, refused, thrice(refused), check.Fail},
 		"flakes in a row":                  {flaky, refused, thrice(twice), check.Unknown},
 		"as flaky as ever":                 {flaky, refused, tries{pass, twice, pass, pass, twice, pass, twice}, check.Pass},

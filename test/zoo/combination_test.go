@@ -12,6 +12,8 @@ type combination struct {
 	load, check                                     string
 	file, recovery, longestTimeout                  string
 	fault, target                                   string
+
+	suite string // the style of the test suite, in those of [suites]
 }
 
 // dimension is a field of a combination, and the values that it can have.
@@ -53,11 +55,19 @@ func (c combination) String() string {
 			parts = append(parts, d.name+"="+*d.field)
 		}
 	}
+	if c.hasSuite() {
+		parts = append(parts, "suite="+c.suite)
+	}
 	return strings.Join(parts, ",")
 }
 
 // parse is the inverse of String, for a complete combination.
 func parse(text string) (combination, error) {
+	for _, c := range suites() {
+		if c.String() == text {
+			return c, nil
+		}
+	}
 	var c combination
 	parts := strings.Split(text, ",")
 	for _, d := range c.dimensions() {

@@ -38,7 +38,7 @@ func settings(c combination) object {
 	if c.longestTimeout != "none" {
 		top["longest_timeout"] = c.longestTimeout
 	}
-	if c.hasLoad() || c.hasCheck() {
+	if !c.hasSuite() && (c.hasLoad() || c.hasCheck()) {
 		top["tests"] = object{"folder": "tests", "parallel": 1, "timeout": "10s"}
 	}
 	return top
@@ -60,6 +60,10 @@ func systemFile(c combination, program string) object {
 	}
 	db := object{"command": []string{program, "database", "${data}"}, "ports": object{"http": 5000}}
 	file := settings(c)
+	if c.hasSuite() {
+		file["tests"] = object{"suite": suiteCommand(c, program)}
+		publish(c, "publish", db, app)
+	}
 	file["name"] = "zoo"
 	file["roles"] = object{"db": db, "app": app}
 	return file
@@ -81,14 +85,25 @@ func composeFile(c combination) object {
 		app["scale"] = 2
 	}
 	db := object{"image": imageTag, "command": []string{"/bin/app", "database", "/data"}, "expose": []int{5000}, "volumes": []string{"data:/data"}}
+	if c.hasSuite() {
+		publish(c, "ports", db, app)
+	}
 	return object{"name": "zoo", "services": object{"db": db, "app": app}, "volumes": object{"data": object{}}, "x-whitewater": settings(c)}
+}
+
+// publish sets the key by which a suite reaches the database and a single server.
+func publish(c combination, key string, db, app object) {
+	db[key] = []string{"5000:5000"}
+	if c.kind == "server" {
+		app[key] = []string{"8080:8080"}
+	}
 }
 
 // testCommands returns the arguments of the program for each test command.
 func testCommands(c combination) map[string]string {
 	commands := map[string]string{}
 	switch {
-	case !c.hasLoad():
+	case !c.hasLoad(), c.hasSuite():
 	case c.serves():
 		commands["parallel_driver_order"] = "drive server"
 	case c.style == "long-jobs":

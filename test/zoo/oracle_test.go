@@ -6,17 +6,28 @@ import "testing"
 type verdicts struct {
 	right []string
 	why   string
+	says  string // the output of the harness must contain it
 }
 
 func (v verdicts) allow(verdict string) bool { return oneOf(verdict, v.right...) }
 
-func pass(why string) verdicts          { return verdicts{[]string{"pass"}, why} }
-func fail(why string) verdicts          { return verdicts{[]string{"fail"}, why} }
-func unknown(why string) verdicts       { return verdicts{[]string{"unknown"}, why} }
-func failOrUnknown(why string) verdicts { return verdicts{[]string{"fail", "unknown"}, why} }
+func (v verdicts) saying(text string) verdicts {
+	v.says = text
+	return v
+}
+
+func pass(why string) verdicts    { return verdicts{right: []string{"pass"}, why: why} }
+func fail(why string) verdicts    { return verdicts{right: []string{"fail"}, why: why} }
+func unknown(why string) verdicts { return verdicts{right: []string{"unknown"}, why: why} }
+func failOrUnknown(why string) verdicts {
+	return verdicts{right: []string{"fail", "unknown"}, why: why}
+}
 
 // oracle follows docs/concepts/verdicts.md, and knows what the service really does. The first rule that applies decides.
 func oracle(c combination) verdicts {
+	if c.hasSuite() {
+		return suiteOracle(c)
+	}
 	does := behaviour(c)
 	// A second worker takes over the work of a first one that hangs. Each replica of a server must answer.
 	stuck := does == "hangs" && (c.serves() || !c.sparesReplica())

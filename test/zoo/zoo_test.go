@@ -26,7 +26,7 @@ import (
 
 var (
 	harnessFlag  = flag.String("zoo.harness", "", "the absolute path of another harness, such as a release")
-	onlyFlag     = flag.String("zoo.only", "", "run only this combination, as a failure prints it")
+	onlyFlag     = flag.String("zoo.only", "", "run only this combination, as a failure prints it; or all with a test suite: "+allSuites)
 	drawFlag     = flag.Int("zoo.draw", 0, "run this many random combinations, instead of those that cover all pairs")
 	seedFlag     = flag.Uint64("zoo.seed", 0, "the seed of -zoo.draw; 0: choose one")
 	parallelFlag = flag.Int("zoo.parallel", 6*runtime.GOMAXPROCS(0), "how many combinations run at once; they mostly wait")
@@ -60,6 +60,8 @@ func TestZoo(t *testing.T) {
 
 func choose(t *testing.T) []combination {
 	switch {
+	case *onlyFlag == allSuites:
+		return suites()
 	case *onlyFlag != "":
 		c, err := parse(*onlyFlag)
 		must(t, err)
@@ -77,7 +79,7 @@ func choose(t *testing.T) []combination {
 		t.Fatal("ZOO_EVERY must be a number from 1 on")
 	}
 	var chosen []combination
-	for part := range slices.Chunk(cover(coverSeed), every) {
+	for part := range slices.Chunk(append(suites(), cover(coverSeed)...), every) {
 		chosen = append(chosen, part[0])
 	}
 	return chosen
@@ -114,7 +116,8 @@ func (z zoo) compare(t *testing.T, c combination) {
 	want := oracle(c)
 	got := z.run(t, c)
 	for range busyRepeats {
-		if got.slowStart || (got.busyHost && !want.allow(got.verdict)) {
+		mayBeHost := got.busyHost || got.idleSuite
+		if got.slowStart || (mayBeHost && !want.allow(got.verdict)) {
 			got = z.run(t, c)
 		}
 	}
@@ -123,6 +126,8 @@ func (z zoo) compare(t *testing.T, c combination) {
 		t.Errorf("%s, but the system did not start\n%s", got.verdict, details(c, got))
 	case want.allow(got.verdict) && c.reacts() && !got.reacted:
 		t.Errorf("%s, but the service never lost its database\n%s", got.verdict, details(c, got))
+	case want.allow(got.verdict) && !got.busyHost && !strings.Contains(got.output, want.says):
+		t.Errorf("%s, but it does not say %q\n%s", got.verdict, want.says, details(c, got))
 	case want.allow(got.verdict):
 	case got.busyHost:
 		t.Skip("the host was too busy")
@@ -145,6 +150,7 @@ type outcome struct {
 	output    string
 	busyHost  bool // it is unknown, with an excuse that blames the host's load
 	slowStart bool // it is unknown, because the system did not start in time; a busy host can cause that without an excuse
+	idleSuite bool // a test seems to have slept between its requests; a busy host can cause that, too
 	reacted   bool // the service lost its database
 }
 
@@ -154,15 +160,19 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 	if c.file == "compose" {
 		args = append(args, "--load", z.archive)
 	}
+	if c.file == "compose" && c.hasSuite() { // a system file has the key instead
+		args = append(args, "--suite", suiteCommand(c, z.program))
+	}
 	cmd := exec.CommandContext(t.Context(), z.harness, args...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), image.CacheVariable+"="+z.cache)
 	said, err := cmd.CombinedOutput()
-	got := outcome{output: string(said)}
+	got := outcome{output: string(said), idleSuite: strings.Contains(string(said), "may only have waited too briefly")}
 	code := cmd.ProcessState.ExitCode()
 	if code < 0 || code > 2 {
 		t.Fatalf("the harness gave no verdict: %v\n%s", err, details(c, got))
 	}
+	must(t, os.WriteFile(filepath.Join(dir, "output.txt"), said, 0o644))
 	got.verdict = []string{"pass", "fail", "unknown"}[code]
 	if got.verdict == "unknown" {
 		for _, f := range lastFindings(t, dir) {

@@ -48,6 +48,7 @@ func runDatabase(folder string) error {
 		db.commit("lock", r.PathValue("name"), r.FormValue("owner"))
 		return db.locks[r.PathValue("name")]
 	})
+	handle("GET /charges/{id}", func(r *http.Request) string { return fmt.Sprint(len(db.charges[r.PathValue("id")])) })
 	mux.HandleFunc("GET /open", db.serveOpen)
 	handle("GET /doubled", func(*http.Request) string { return db.ordersWith(func(charges int) bool { return charges > 1 }) })
 	handle("DELETE /orders", func(*http.Request) string {

@@ -134,7 +134,14 @@ func (s *service) register() error {
 }
 
 func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
-	err := s.charge(r.PathValue("id"))
+	id := r.PathValue("id")
+	err := s.charge(id)
+	switch {
+	case err != nil && s.reaction == "retries":
+		err = s.charge(id)
+	case err != nil && s.reaction == "charges-again":
+		_, err = s.ask("PUT", "/charges/"+id+"?key=second")
+	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return

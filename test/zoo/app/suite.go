@@ -1,0 +1,144 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+const (
+	// publishedDatabase and publishedServer are where a suite reaches the shop.
+	publishedDatabase = "http://localhost" + databasePort
+	publishedServer   = "http://localhost" + serverPort
+
+	// quickStart and slowStart are how long a suite takes until its first request.
+	quickStart, slowStart = 200 * time.Millisecond, time.Second
+	// pollingTime is how long a test waits for a worker.
+	pollingTime = 6 * pace
+	// flakeEvery says which runs of a flaky suite fail. The first ones pass.
+	flakeEvery = 5
+)
+
+// suite is the shop's end-to-end test. It knows nothing of faults.
+type suite struct {
+	style string
+	kind  string
+	run   int // counts from 1 on each system
+}
+
+// runSuite reports a failure as "go test" does.
+func runSuite(args []string) error {
+	var s suite
+	flags := flag.NewFlagSet("suite", flag.ExitOnError)
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, cleans-first or cleans-last")
+	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
+	err := flags.Parse(args)
+	if err != nil {
+		return err
+	}
+	s.run, err = countRun()
+	if err != nil {
+		return err
+	}
+	if s.style == "slow" {
+		time.Sleep(slowStart)
+	} else {
+		time.Sleep(quickStart)
+	}
+	err = s.testOrder()
+	if err != nil {
+		return fmt.Errorf("--- FAIL: TestOrder (0.00s)\n    shop_test.go:1: %w", err)
+	}
+	return nil
+}
+
+// countRun adds a byte to a file, and returns its size.
+func countRun() (int, error) {
+	file := filepath.Join(os.Getenv("WHITEWATER_WORK"), "runs")
+	before, err := os.ReadFile(file)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return 0, err
+	}
+	return len(before) + 1, os.WriteFile(file, append(before, '.'), 0o644)
+}
+
+func (s suite) testOrder() error {
+	const fixedID = "order-1"
+	freshID := fmt.Sprint("order-", s.run)
+	switch s.style {
+	case "fixed":
+		return s.order(fixedID)
+	case "cleans-first":
+		return inTurn(removeOrders, func() error { return s.firstOrder(fixedID) })
+	case "cleans-last":
+		return inTurn(func() error { return s.firstOrder(fixedID) }, removeOrders)
+	case "flaky":
+		if s.run%flakeEvery == 0 {
+			return expectCharges(freshID, "1", 0) // it looks before it has ordered
+		}
+	}
+	return s.order(freshID)
+}
+
+func inTurn(first, second func() error) error {
+	err := first()
+	if err != nil {
+		return err
+	}
+	return second()
+}
+
+func removeOrders() error {
+	_, err := call("DELETE", publishedDatabase+"/orders")
+	return err
+}
+
+// firstOrder trips over an order with the same name.
+func (s suite) firstOrder(id string) error {
+	err := expectCharges(id, "0", 0)
+	if err != nil {
+		return err
+	}
+	return s.order(id)
+}
+
+func (s suite) order(id string) error {
+	_, err := call("PUT", s.shop()+"/orders/"+id)
+	if err != nil {
+		return err
+	}
+	if s.style == "polling" {
+		return expectCharges(id, "1", pollingTime)
+	}
+	return expectCharges(id, "1", 0)
+}
+
+// shop returns who takes the order. Replicas take turns, as behind a load balancer. A worker finds it in the database.
+func (s suite) shop() string {
+	switch s.kind {
+	case "server":
+		return publishedServer
+	case "servers":
+		hosts := strings.Split(os.Getenv("WHITEWATER_APP_HOST"), ",")
+		return "http://" + hosts[s.run%len(hosts)] + serverPort
+	}
+	return publishedDatabase
+}
+
+func expectCharges(id, want string, patience time.Duration) error {
+	began := time.Now()
+	for {
+		got, err := call("GET", publishedDatabase+"/charges/"+id)
+		if err != nil || got == want {
+			return err
+		}
+		if time.Since(began) >= patience {
+			return fmt.Errorf("got %s charges, want %s", got, want)
+		}
+		time.Sleep(pace / 2)
+	}
+}

@@ -1,0 +1,59 @@
+package zoo
+
+import "fmt"
+
+// allSuites is the value of -zoo.only that chooses [suites].
+const allSuites = "suites"
+
+// suites returns the combinations whose load and check is a plain test suite. Many need a study, so they are not crossed with other values.
+// Two reactions occur only here: a server sends a failed charge again, with the same key if it "retries", or a new one if it "charges-again".
+func suites() []combination {
+	all := []combination{
+		{suite: "fresh", kind: "server", reaction: "charges-again", fault: "request", file: "compose"},
+		{suite: "slow", kind: "server", reaction: "charges-again", fault: "request"},
+		{suite: "cleans-first", kind: "server", reaction: "charges-again", fault: "request"},
+		{suite: "flaky", kind: "server", reaction: "charges-again", fault: "request"},
+		{suite: "fresh", kind: "server", reaction: "hangs", fault: "kill"},
+		{suite: "fresh", kind: "servers", reaction: "hangs", fault: "request", style: "refuses"},
+		{suite: "polling", kind: "worker", reaction: "hangs", fault: "partition", style: "stalls"},
+
+		{suite: "fresh", kind: "server", reaction: "retries", fault: "request"},
+		{suite: "fixed", kind: "server", reaction: "reconnects", fault: "power", file: "compose"},
+		{suite: "slow", kind: "server", reaction: "reconnects", fault: "partition"},
+		{suite: "flaky", kind: "server", reaction: "reconnects", fault: "kill"},
+		{suite: "polling", kind: "worker", reaction: "reconnects", fault: "partition"},
+		{suite: "cleans-last", kind: "server", reaction: "reconnects", fault: "request"},
+	}
+	usual := combination{
+		style: "plain", start: "at-once", language: "go", restart: "no", load: "suite", check: "none",
+		file: "system", recovery: "5s", longestTimeout: "none", target: "db",
+	}
+	for i := range all {
+		for j, d := range all[i].dimensions() {
+			if *d.field == "" {
+				*d.field = *usual.dimensions()[j].field
+			}
+		}
+	}
+	return all
+}
+
+func (c combination) hasSuite() bool { return c.suite != "" }
+
+// suiteCommand returns the line for the shell that runs the suite.
+func suiteCommand(c combination, program string) string {
+	return fmt.Sprintf("%s suite -style %s -kind %s", program, c.suite, c.kind)
+}
+
+// suiteOracle follows docs/guides/suite.md.
+func suiteOracle(c combination) verdicts {
+	switch {
+	case c.reaction == "charges-again":
+		return fail("a test sees a double charge, although all its requests were answered").saying("TestOrder failed: got 2 charges, want 1")
+	case c.reaction == "hangs":
+		return fail("the suite never again passes several times in a row")
+	case c.suite == "cleans-last":
+		return unknown("the system is sound, but an interrupted test leaves an order behind").saying("never passes again after it was interrupted")
+	}
+	return pass("the system is sound, and the suite fails only by itself, or while a service is away")
+}

@@ -6,6 +6,7 @@
 //   - combination_test.go has the dimensions, and rules out the combinations that make no sense.
 //   - oracle_test.go gives the right verdict of a combination.
 //   - files_test.go writes its system file or compose file, its test commands and its scenario.
+//   - rounds_test.go adds harmless rounds to a scenario.
 //   - cover_test.go chooses the combinations.
 //   - zoo_test.go runs them.
 package zoo

@@ -137,7 +137,7 @@ func (z zoo) compare(t *testing.T, c combination) {
 }
 
 func details(c combination, got outcome) string {
-	again := "go test ./test/zoo -run TestZoo -zoo.only " + c.String()
+	again := "go test ./test/zoo -run TestZoo -zoo.rounds " + roundsOf(c) + " -zoo.only " + c.String()
 	if *harnessFlag != "" {
 		again += " -zoo.harness " + *harnessFlag
 	}
@@ -199,7 +199,7 @@ func folder(t *testing.T, c combination) string {
 
 // write puts the files of a combination into dir, and returns the one that describes the system.
 func (z zoo) write(t *testing.T, c combination, dir string) string {
-	must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(scenario(c)), 0o644))
+	must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(scenarioInRounds(t, c)), 0o644))
 	must(t, os.Mkdir(filepath.Join(dir, "tests"), 0o755))
 	for name, args := range testCommands(c) {
 		script := fmt.Sprintf("#!/bin/sh\nexec %s %s\n", z.program, args)

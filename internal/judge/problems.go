@@ -11,6 +11,9 @@ import (
 // problems returns a finding for each problem that the runner has recorded.
 func (r *run) problems() (all []check.Finding) {
 	for _, p := range r.course.Problems {
+		if isAbandoned(p) {
+			continue
+		}
 		f := check.Finding{Check: p.Where, Verdict: check.Fail, Summary: p.Text, When: p.When, Since: p.Since, Kind: p.About, Place: p.Place, Said: p.Said}
 		if p.Node != "" {
 			f.Nodes = []string{p.Node}
@@ -30,6 +33,18 @@ func (r *run) problems() (all []check.Finding) {
 		all = append(all, f)
 	}
 	return all
+}
+
+func isAbandoned(p runfolder.Problem) bool { return p.Kind == runfolder.Abandoned }
+
+// untriedRounds returns a finding if a run has ended at a checkpoint, although all its failures are excused. It must not pass then.
+func (r *run) untriedRounds(decided []check.Finding) []check.Finding {
+	i := slices.IndexFunc(r.course.Problems, isAbandoned)
+	if i < 0 || check.Worst(decided) != check.Pass {
+		return nil
+	}
+	p := r.course.Problems[i]
+	return []check.Finding{{Check: p.Where, Verdict: check.Unknown, Summary: p.Text, When: p.When, Place: p.Place}}
 }
 
 // problemOf returns the problem that a finding reports; the zero value if it reports none.

@@ -17,6 +17,7 @@ func (r *run) judge(ctx context.Context, e *check.Run, checks []check.Check) (ru
 	result := r.describe(e)
 	found, err := r.collect(ctx, e, checks, &result)
 	result.Findings = r.decide(found)
+	result.Findings = append(result.Findings, r.untriedRounds(result.Findings)...)
 	result.Findings = append(r.adviseOnFile(result.Findings), result.Findings...)
 	result.Starved, result.Unproven = r.starved() || slices.ContainsFunc(result.Findings, blamesCPU), r.isUnproven(result.Findings)
 	excuseProperties(&result)

@@ -46,6 +46,7 @@ const (
 	TimedOut  Kind = "timed-out" // a wait ran out for something that a sound system does sooner or later
 	Overdue   Kind = "overdue"   // likewise, and the time was promised; only releases up to 6b66484d wrote it
 	Obstacle  Kind = "obstacle"  // the run could not go on as planned, which proves nothing about the system
+	Abandoned Kind = "abandoned" // the run ended at a checkpoint; usually a finding says why
 )
 
 // Unpromised says how to promise the time of a wait that ran out; "" if it is promised, or if the problem is no such wait.

@@ -52,8 +52,8 @@ type round struct {
 }
 
 var (
-	errLastRound    = errors.New("a round has not ended well")
-	errUnrepeatable = errors.New("a last check has changed data, or a command cannot start again: set `tests: destructive`, so that checkpoints leave such checks out")
+	errLastRound    = errors.New("a command or a wait of this round has not ended well, so the later steps were left out")
+	errUnrepeatable = errors.New("a command cannot start again, or a last check has changed data: for such a check set `tests: destructive`, so that checkpoints leave it out")
 )
 
 // timeline carries out the steps of the plan, and those that Options.more adds.
@@ -102,6 +102,7 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 		return &stepError{st, err, fmt.Sprintf("%s: %v", st.Name, err)}
 	}
 	if err != nil {
+		r.noteAbandoned(ctx, st)
 		return err
 	}
 	r.round = round{}
@@ -113,6 +114,16 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 		r.commands.BeginAgain(ctx)
 	}
 	return ctx.Err()
+}
+
+// noteAbandoned records that the steps after a checkpoint are left out. The judge may excuse what has gone wrong in the round.
+func (r *run) noteAbandoned(ctx context.Context, st *plan.Step) {
+	if ctx.Err() != nil {
+		return
+	}
+	p := problemOf(plan.FindTimeline, &stepError{st, errLastRound, fmt.Sprintf("%s: %v", st.Name, errLastRound)})
+	p.Kind = runfolder.Abandoned
+	r.stage.NoteProblem(p)
 }
 
 // closeRound does what the end of a run does, as far as that can be repeated. The checks of the built-in clients need no moment of their own.
@@ -136,7 +147,8 @@ func (r *run) closeRound(ctx context.Context) error {
 			return errUnrepeatable
 		}
 	}
-	if r.steady.hasRelapsed() || ctx.Err() != nil {
+	r.round.notBack = r.steady.awaitAfterRelapse(ctx)
+	if r.round.notBack != nil || ctx.Err() != nil {
 		return errLastRound
 	}
 	r.round.closed = true

@@ -35,6 +35,7 @@ type steadyState struct {
 	looker  *cluster.Looker // nil until the cluster has started
 
 	faulted       bool
+	betweenRounds bool             // no fault has begun since a checkpoint
 	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
 	failures      int              // of all supervised processes, when the steady state had come back
@@ -119,10 +120,15 @@ func (s *steadyState) learn(ctx context.Context) error {
 	return s.write()
 }
 
-// before ends the learning if a step begins the first fault.
+// before ends the learning if a step begins the first fault, or ends a round without any.
 func (s *steadyState) before(ctx context.Context, st *plan.Step) error {
 	_, begins := st.Action.(stage.Fault)
-	if s == nil || s.faulted || !(begins || isSkip(st)) {
+	if s != nil && begins && s.betweenRounds {
+		s.betweenRounds = false
+		now, _ := s.look()
+		s.tracker.ResumeFaults(now)
+	}
+	if s == nil || s.faulted || !(begins || isSkip(st) || plan.IsCheckpoint(*st)) {
 		return nil
 	}
 	s.faulted = true
@@ -238,12 +244,12 @@ func (s *steadyState) confirm(ctx context.Context, recovered bool) {
 	}
 	r := s.run
 	defer func() { _ = s.write() }() // for Options.Hold; the end of the run writes it again, and reports an error
-	now, failures := s.look()
-	switch {
-	case recovered && failures > s.failures:
-		within := r.plan.Expect.Recovery.Or(r.o.System.Patience())
-		r.note(ctx, plan.FindRecovery, s.awaitLasting(ctx, within, within), r.plan.Expect.Recovery)
-	case !recovered && len(s.missing) > 0:
+	if recovered {
+		r.note(ctx, plan.FindRecovery, s.awaitAfterRelapse(ctx), r.plan.Expect.Recovery)
+		return
+	}
+	now, _ := s.look()
+	if len(s.missing) > 0 {
 		s.missing = textsOf(s.tracker.Missing(now, s.load()))
 		if len(s.missing) == 0 {
 			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
@@ -251,18 +257,22 @@ func (s *steadyState) confirm(ctx context.Context, recovered bool) {
 	}
 }
 
-// hasRelapsed reports whether a process has failed since the steady state came back.
-func (s *steadyState) hasRelapsed() bool {
+// awaitAfterRelapse waits for the steady state once more if a process has failed since it came back.
+func (s *steadyState) awaitAfterRelapse(ctx context.Context) error {
 	if s == nil {
-		return false
+		return nil
 	}
-	_, failures := s.look()
-	return failures > s.failures
+	if _, failures := s.look(); failures <= s.failures {
+		return nil
+	}
+	within := s.run.plan.Expect.Recovery.Or(s.run.o.System.Patience())
+	return s.awaitLasting(ctx, within, within)
 }
 
 // beginRound says that further faults follow.
 func (s *steadyState) beginRound() {
 	if s != nil {
+		s.betweenRounds = true
 		s.tracker.BeginRound()
 	}
 }

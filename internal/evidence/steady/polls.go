@@ -150,6 +150,7 @@ type pollWatch struct {
 	last, beforeLast int64
 	calm             series
 	after            series
+	silentAt         int64 // when a round last found that it had stopped without any trouble
 }
 
 func (t *Tracker) watchPolls(service string) {
@@ -209,10 +210,26 @@ func (t *Tracker) creditPollsSince(ended int64) {
 
 // mayHaveFinished reports whether a poll has stopped without a sign of trouble, at an age that no run has seen it outlive.
 func (t *Tracker) mayHaveFinished(n *node, w *pollWatch) bool {
-	hadTrouble := func(other *node) bool { return other.lastTrouble > w.last || other.last.Began > w.last }
 	known := t.known[n.Service]
 	isConfirmed := known.LateEnd > 0 && known.outlives(t.learned[n.Service].Watched)
-	return !isConfirmed && !t.anyReplica(n, hadTrouble)
+	return !isConfirmed && (w.silentAt > w.last || !t.hadTroubleSince(n, w.last))
+}
+
+func (t *Tracker) hadTroubleSince(n *node, when int64) bool {
+	return t.anyReplica(n, func(other *node) bool { return other.lastTrouble > when || other.last.Began > when })
+}
+
+// ResumeFaults says that the first fault of a further round begins. Its trouble is not why a poll has stopped before it.
+func (t *Tracker) ResumeFaults(now int64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, n := range t.nodes {
+		for _, w := range t.polls[n.Service] {
+			if !isRecent(w.last, max(w.Every, w.calm.longestGap), now) && !t.hadTroubleSince(n, w.last) {
+				w.silentAt = now
+			}
+		}
+	}
 }
 
 // dropStoppedPolls forgets those that have not lasted until the first fault. After a fault in the first start, that proves nothing.

@@ -30,3 +30,33 @@ func TestBeginRound_DemandsThePollsAgain(t *testing.T) {
 		tracker.BeginRound()
 	}
 }
+
+func TestResumeFaults_BlamesNoFaultForAPollThatHadStopped(t *testing.T) {
+	for _, stopsEarly := range []bool{true, false} {
+		tracker := NewTracker(map[string]Role{"app": {Service: "app"}, "db": {Service: "db"}}, nil)
+		age := time.Duration(0)
+		pass := func(length time.Duration, polls bool) {
+			for end := age + length; age < end; age += tick {
+				for _, r := range poll(polls) {
+					r.Ended = origin(age)
+					tracker.Note(r)
+				}
+				tracker.See(origin(age), []Look{{Node: "app", Began: origin(0), Runs: true}, {Node: "db", Began: origin(0), Runs: true, Listens: true}})
+			}
+		}
+		pass(5*second, true)
+		tracker.BeginLoad(origin(age), false)
+		tracker.EndFaults(origin(age), origin(age))
+		pass(second, true)
+		tracker.BeginRound()
+		pass(5*second, !stopsEarly)
+		tracker.ResumeFaults(origin(age))
+		tracker.Note(Request{From: "app", To: "db", Name: "SET", Answer: Refused, Ended: origin(age)})
+		tracker.EndFaults(origin(age), origin(age))
+		pass(5*second, false)
+		lacks := tracker.Missing(origin(age), Ended)
+		if len(lacks) == 0 || lacks[0].Unsure != stopsEarly {
+			t.Errorf("the poll has stopped before the fault: %v, and this is missing: %+v", stopsEarly, lacks)
+		}
+	}
+}

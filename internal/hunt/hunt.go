@@ -86,19 +86,20 @@ type Hunt struct {
 	o      Options
 	starts starts
 
-	mu           sync.Mutex // guards all below, and the writes to the folder
-	progress     Progress
-	searched     time.Duration // before the present turn
-	since        time.Time     // when the present turn of the search began; zero during the shrinking
-	began        time.Time     // this call
-	longest      time.Duration // of its runs, with their judging; of one with rounds, only its start and one round
-	longestRound time.Duration
-	triedBefore  int // see Progress.Tried; before this call
-	number       int // of the last run that has begun
-	unserved     int // runs that ended at the start
-	knowledge    *knowledge
-	failures     []huntfolder.Failure
-	doubted      []string // the causes of the doubts that have recurred
+	mu             sync.Mutex // guards all below, and the writes to the folder
+	progress       Progress
+	searched       time.Duration // before the present turn
+	since          time.Time     // when the present turn of the search began; zero during the shrinking
+	began          time.Time     // this call
+	longest        time.Duration // of its runs, with their judging; of one with rounds, only its start and one round
+	longestRound   time.Duration
+	triedBefore    int           // see Progress.Tried; before this call
+	searchedBefore time.Duration // likewise
+	number         int           // of the last run that has begun
+	unserved       int           // runs that ended at the start
+	knowledge      *knowledge
+	failures       []huntfolder.Failure
+	doubted        []string // the causes of the doubts that have recurred
 
 	unexplained *unexplained // it waits to be shrunk
 }
@@ -119,6 +120,7 @@ func New(o Options) (*Hunt, error) {
 		}
 		h.knowledge.recall(r)
 	}
+	h.searchedBefore = h.searched
 	h.triedBefore = h.knowledge.requests.tried()
 	failures, err := o.Folder.Failures()
 	for _, f := range failures {
@@ -210,7 +212,7 @@ func (h *Hunt) Progress() Progress {
 	p.Aims = len(h.knowledge.requests.aims)
 	p.Tried = h.knowledge.requests.tried()
 	if gained := p.Tried - h.triedBefore; gained > 0 {
-		p.Rest = (time.Since(h.began) - h.starts.costly()) * time.Duration(p.Aims-p.Tried) / time.Duration(gained)
+		p.Rest = (h.elapsed() - h.searchedBefore - h.starts.costly()) * time.Duration(p.Aims-p.Tried) / time.Duration(gained)
 	}
 	if !h.o.Stop.IsZero() {
 		p.Left = min(p.Left, max(0, time.Until(h.o.Stop)))

@@ -42,7 +42,7 @@ func Describe(all []Failure) string {
 
 var (
 	// gaveUp matches what a test says if it has got no result at all. The harness may still have seen a late reply.
-	gaveUp = regexp.MustCompile(`(?i)timed? ?out|deadline exceeded`)
+	gaveUp = regexp.MustCompile(`^[\w.$]*Timeout|(?i:timed out|deadline exceeded|timeout (of|after|exceeded|expired|waiting))`)
 	word   = regexp.MustCompile(`\w[\w.-]*\w|\w`)
 	quoted = regexp.MustCompile(`\B(?:'[^']*'|"[^"]*")`)
 	number = regexp.MustCompile(`\b\d+(?:\.\d+)?\b`)

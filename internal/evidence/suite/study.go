@@ -104,9 +104,17 @@ func (s Study) mayHaveGivenUp(t Try, f Failure) bool {
 		}
 	}
 	if inVain == 0 { // whatever does the work also answers the requests
-		return t.Idle >= shortestSleep
+		return t.Idle >= shortestSleep && s.explainsIdle(t)
 	}
 	return (waits || !isReached) && t.Waited >= inVain/2
+}
+
+// explainsIdle tells a test that sleeps or polls from one that a busy host has stalled.
+func (s Study) explainsIdle(t Try) bool {
+	passed := slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed)
+	alwaysSleeps := !slices.ContainsFunc(passed, func(calm Try) bool { return calm.Idle < shortestSleep/2 })
+	pollsLonger := !slices.ContainsFunc(passed, func(calm Try) bool { return calm.Polls >= t.Polls })
+	return alwaysSleeps || pollsLonger
 }
 
 // MayTrip reports whether what an interrupted try has left behind can explain a failure that lasts.

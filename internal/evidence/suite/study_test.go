@@ -41,6 +41,7 @@ func TestStudy_Judge(t *testing.T) {
 		"no experiment reached it":    {failing("last", "assert 2 == 1", long), Unclear},
 		"a failed call of another":    {failing("pays", "OSError: no reply", 0), Expected},
 		"the client has given up":     {failing("pays", "ReadTimeout", 0), Expected},
+		"a field named timeout":       {failing("pays", "assert {timeout: 2} == {timeout: 1}", 0), Wrong},
 		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{"pays", "assert 2 == 1"}}, Slowest: long}, Unclear},
 		"other identifiers":           {failing("lists", "list-09c has 0 of 3 items", 0), Expected},
 		"other values":                {failing("lists", "list-09c has 2 of 3 items", 0), Unclear},
@@ -57,8 +58,12 @@ func TestStudy_JudgeKnowsLeftoversAndSleeps(t *testing.T) {
 	if trips.Judge(quick, quick.Failures[0], false) != Expected || trips.Judge(quick, quick.Failures[0], true) != Wrong {
 		t.Error("only a try after an interrupted one can trip")
 	}
-	if got := trips.Judge(sleepy, sleepy.Failures[0], true); got != Unclear {
-		t.Errorf("a test that sleeps, and whose patience is unknown: %v", got)
+	polling := sleepy
+	polling.Polls = 20
+	sleeps := Study{Calm: []Try{{Legible: true, Idle: time.Second}}}
+	f := sleepy.Failures[0]
+	if got := [...]Meaning{sleeps.Judge(sleepy, f, true), trips.Judge(polling, f, true), trips.Judge(sleepy, f, true)}; got != [...]Meaning{Unclear, Unclear, Wrong} {
+		t.Errorf("a test that sleeps, one that polls, and one that the host has stalled: %v", got)
 	}
 }
 
@@ -76,6 +81,10 @@ func TestTape(t *testing.T) {
 	try := tape.Try()
 	if !try.Legible || try.Waited != 60 || try.Idle != 45 || len(try.Errors) != 1 || !slices.Equal(tape.Writes(), []Write{{"POST", 1}, {"POST", 2}}) {
 		t.Errorf("%+v, %v", try, tape.Writes())
+	}
+	tape.Add(Request{Name: "GET", Sent: int64(time.Second)})
+	if polls := tape.Try().Polls; polls != 1 {
+		t.Errorf("%d polls", polls)
 	}
 	if tape.Add(Request{Opaque: true}); tape.Try().Legible || new(Tape).Try().Legible {
 		t.Error("a try with a turn, or without requests, is legible")

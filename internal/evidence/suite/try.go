@@ -16,6 +16,7 @@ type Try struct {
 	Waited  time.Duration `json:"waited,omitempty"`
 	Idle    time.Duration `json:"idle,omitempty"`
 	Slowest time.Duration `json:"slowest,omitempty"` // of its requests
+	Polls   int           `json:"polls,omitempty"`   // reads that repeat the last one after a pause
 }
 
 // HasFailed reports whether the suite has ended by itself with an error.
@@ -63,6 +64,9 @@ const (
 	mostWrites = 10_000
 )
 
+// shortestPoll is the least pause of a test that polls.
+const shortestPoll = 5 * time.Millisecond
+
 // Tape follows the requests of one try. Its zero value is ready for use.
 type Tape struct {
 	try      Try
@@ -73,6 +77,7 @@ type Tape struct {
 
 	since, last int64         // the end of the last write, and of the last request
 	idle        time.Duration // since that write
+	lastName    string
 }
 
 // Add takes the next request that has ended.
@@ -91,6 +96,10 @@ func (t *Tape) Add(r Request) {
 	} else {
 		t.idle += time.Duration(max(0, r.Sent-t.last))
 	}
+	if !r.Writes && r.Name == t.lastName && time.Duration(r.Sent-t.last) >= shortestPoll {
+		t.try.Polls++
+	}
+	t.lastName = r.Name
 	t.last = r.Ended
 	t.try.Slowest = max(t.try.Slowest, time.Duration(r.Ended-r.Sent))
 	t.try.Waited = max(t.try.Waited, time.Duration(t.last-t.since))

@@ -63,7 +63,8 @@ func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 		t.Errorf("%s", p.Source())
 	}
 	for number := 3; number < 6; number++ {
-		if p = d.Round(p, 1, draw.Known{Number: number, InRounds: true, SlowStart: true, Aims: aims}); p == nil {
+		p = d.Round(p, 1, draw.Known{Number: number, InRounds: true, SlowStart: true, Aims: aims})
+		if p == nil {
 			t.Fatalf("there is no round %d", number)
 		}
 	}

@@ -111,12 +111,14 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 			*p = *tried
 			return repeat, nil, errors.Join(os.RemoveAll(dir), os.Rename(again, dir))
 		}
+		isPart := tried != whole
 		for i, d := range doubts {
-			if !h.needsRepeat(d) {
+			recurs := slices.ContainsFunc(doubtsOf(repeat), d.isSame)
+			if !h.needsRepeat(d) || (isPart && !recurs) { // it may need the earlier rounds
 				continue
 			}
 			doubts[i].repeats++
-			if slices.ContainsFunc(doubtsOf(repeat), d.isSame) {
+			if recurs {
 				doubts[i].recurred++
 				whole = tried
 				*p = *tried

@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 )
 
 // roundsPerStart is how many times as long as its start a run goes on with further rounds.
@@ -130,9 +131,22 @@ func untilShown(p *plan.Plan, result runfolder.Result) *plan.Plan {
 	return plan.OnlyRounds(p, 0, last)
 }
 
+// checksEachRound reports whether the checkpoints of a run leave no last check out.
+func checksEachRound(commands runfolder.Commands) bool {
+	isLeftOut := func(c runfolder.Command) bool {
+		ranFirst := func(x runfolder.Execution) bool { return x.Command == c && x.Round == 0 }
+		return c.Kind.IsLast() && !slices.ContainsFunc(commands.Executions, ranFirst)
+	}
+	return len(commands.Chosen) > 0 && !slices.ContainsFunc(commands.Chosen, isLeftOut)
+}
+
 // survivedBefore returns the aims of the rounds that a run had passed before something went wrong. The caller holds mu.
 func (h *Hunt) survivedBefore(p *plan.Plan, result runfolder.Result) (all []request.Aim) {
-	if result.Verdict == check.Pass { // the record says so of all its aims
+	if result.Verdict == check.Pass || len(plan.Rounds(p)) == 1 { // the record of a pass says so of all its aims
+		return nil
+	}
+	commands, _ := (&runfolder.Folder{Dir: result.Folder}).Commands() // without them, no round counts
+	if h.o.Drawer.System.Has(system.Clients) || !checksEachRound(commands) {
 		return nil
 	}
 	troubled := troubledRound(p, result)

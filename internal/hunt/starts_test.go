@@ -64,3 +64,13 @@ timeline: [{kill: a, name: one}, {checkpoint: true}, {kill: b, name: two}, {chec
 		}
 	}
 }
+
+func TestRounds_CountOnlyIfAllChecksHaveRun(t *testing.T) {
+	last := runfolder.Command{Name: "finally_x", Kind: runfolder.Finally}
+	for round, want := range []bool{true, false} {
+		commands := runfolder.Commands{Chosen: []runfolder.Command{last}, Executions: []runfolder.Execution{{Command: last, Round: round}}}
+		if checksEachRound(commands) != want {
+			t.Errorf("the check first runs in round %d", round)
+		}
+	}
+}

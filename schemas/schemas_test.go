@@ -34,7 +34,7 @@ func systems() kind {
 
 func scenarios() kind {
 	parse := func(text []byte) error { _, err := plan.Parse("a.yaml", text); return err }
-	return kind{"scenario", "name: a\nexpect: {ok: {get: 1}}\n", reflect.TypeFor[plan.Plan](), parse, []string{"scenarios", "found"}}
+	return kind{"scenario", "name: a\nexpect: {ok: {get: 1}}\n", reflect.TypeFor[plan.Plan](), parse, []string{"scenarios", "found", "examples/orders/e2e"}}
 }
 
 func (k kind) file() string { return k.name + ".schema.json" }
@@ -66,6 +66,9 @@ func TestSchemas_AcceptTheShippedFiles(t *testing.T) {
 		validate, files := k.validator(t), 0
 		for _, folder := range k.folders {
 			err := filepath.WalkDir(filepath.Join("..", folder), func(path string, _ fs.DirEntry, err error) error {
+				if folder == "examples" && filepath.Base(path) == "e2e" { // it has a scenario, and no system file
+					return fs.SkipDir
+				}
 				if err != nil || filepath.Ext(path) != ".yaml" || filepath.Base(path) == "compose.yaml" {
 					return err
 				}

@@ -49,6 +49,9 @@ func TestCompose_StartsAndStops(t *testing.T) {
 		"a temporary server": {start(`
   db: {BOX, command: /install, healthcheck: {test: /get 127.0.0.1, interval: 1h}}
   app: {BOX, command: /get db, `+healthy+`}`, again), exitPass, "app/stdout.log", "hello"},
+		"a temporary server that outlives the first check": {start(`
+  db: {BOX, command: /install, healthcheck: {test: /get 127.0.0.1, interval: 1s}}
+  app: {BOX, command: /get db, `+healthy+`}`, again), exitPass, "app/stdout.log", "hello"},
 		"a check that would harm the start": {start(`
   db: {BOX, command: "sh -c 'busybox httpd -p 81; sleep 2; [ -e /tmp/key ] || exec /serve'", expose: [80, 81], healthcheck: {test: "echo >/tmp/key; /get db", interval: 1h}}`,
 			"[pause: db, resume: db]"), exitPass, "result.json", "pass"},

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"net"
+	"path"
 	"slices"
 	"strconv"
 	"time"
@@ -23,6 +24,13 @@ func activityOf(p host.Process) (a activity) {
 		}
 	}
 	return a
+}
+
+func (a activity) hasShell() bool {
+	return slices.ContainsFunc(a, func(p procfs.Proc) bool {
+		words, _ := p.CmdLine()
+		return len(words) > 0 && slices.Contains([]string{"sh", "bash", "dash", "ash"}, path.Base(words[0]))
+	})
 }
 
 // waitsWithin looks at the waits that take less than a time. "pausing": a process with a single thread, such as the command sleep, waits

@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -19,6 +20,12 @@ const (
 
 // gatePoll is the time between two looks at a service that is starting. The kernel counts processor time in steps of 10 ms.
 const gatePoll = 100 * time.Millisecond
+
+// longestInstall is how long a script's private server is taken for a temporary one. Under the instruments of a node, or on a busy host,
+// it can outlive the first health check that Docker would make.
+const longestInstall = 30 * time.Second
+
+var errTemporaryServer = errors.New("its health check passes, but its entrypoint is still at work, and it listens only for itself")
 
 // healthPass describes the last process of a node that has passed its health check.
 type healthPass struct {
@@ -99,6 +106,27 @@ func (g *healthGate) allows(ctx context.Context) bool {
 	g.followRestart()
 	g.open = g.open || g.hasStarted()
 	return g.open || !time.Now().Before(g.due) || g.isLastChance(ctx)
+}
+
+// check runs a check that the gate allows. A pass at a temporary server does not count, because the dependents would then be refused.
+func (g *healthGate) check(ctx context.Context, test probe) (time.Duration, error) {
+	isTemporary := g.applies && g.isInstalling() && !g.isLastChance(ctx) // the script may be over by the end of the check
+	wait, err := test(ctx)
+	if err == nil && isTemporary {
+		err = errTemporaryServer
+	}
+	g.note(err == nil)
+	return wait, err
+}
+
+// isInstalling reports whether the entrypoint script of a new server still runs, and nothing listens for other machines yet.
+func (g *healthGate) isInstalling() bool {
+	n := g.node
+	if !n.installs || len(n.portNumbers()) == 0 || time.Since(g.began) >= longestInstall {
+		return false
+	}
+	a := activityOf(g.process)
+	return a.hasShell() && len(a.sockets().public) == 0
 }
 
 // followRestart begins anew if the node has another process.

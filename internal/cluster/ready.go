@@ -64,8 +64,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		wait := gatePoll
 		if gate.allows(ctx) {
 			var err error
-			wait, err = s.probeOf(n)(ctx)
-			gate.note(err == nil)
+			wait, err = gate.check(ctx, s.probeOf(n))
 			if err == nil {
 				return nil
 			}

@@ -104,6 +104,9 @@ func changeOf(r *request.Record, values request.Values) (change, bool) {
 	if _, rest, deletes := strings.Cut(r.Name, "DELETE FROM "); deletes && !strings.HasPrefix(r.Name, "COMMIT") {
 		return change{table: tableOf(r, rest), deletes: true}, hasChanged(r, values)
 	}
+	if _, rest, empties := strings.Cut(r.Name, "TRUNCATE "); empties && !strings.HasPrefix(r.Name, "COMMIT") { // its reply counts no rows
+		return change{table: tableOf(r, rest), deletes: true}, !strings.HasPrefix(r.Name, "prepare")
+	}
 	_, rest, adds := strings.Cut(r.Name, "INSERT INTO ")
 	if !adds || strings.HasPrefix(r.Name, "COMMIT") || values.Effects&request.MayOverwrite != 0 || len(values.Asked) == 0 {
 		return change{}, false

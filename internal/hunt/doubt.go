@@ -111,17 +111,22 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 			*p = *tried
 			return repeat, nil, errors.Join(os.RemoveAll(dir), os.Rename(again, dir))
 		}
-		isPart := tried != whole
+		recurs := func(d doubt) bool { return slices.ContainsFunc(doubtsOf(repeat), d.isSame) }
+		isMissed := func(d doubt) bool { return h.needsRepeat(d) && !recurs(d) }
+		if tried != whole && slices.ContainsFunc(doubts, isMissed) { // that doubt may need the earlier rounds
+			continue
+		}
+		if tried != whole {
+			whole = tried
+			*p = *tried
+		}
 		for i, d := range doubts {
-			recurs := slices.ContainsFunc(doubtsOf(repeat), d.isSame)
-			if !h.needsRepeat(d) || (isPart && !recurs) { // it may need the earlier rounds
+			if !h.needsRepeat(d) {
 				continue
 			}
 			doubts[i].repeats++
-			if recurs {
+			if recurs(d) {
 				doubts[i].recurred++
-				whole = tried
-				*p = *tried
 			}
 		}
 	}

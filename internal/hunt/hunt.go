@@ -83,8 +83,9 @@ type Progress struct {
 
 // Hunt is a search that is under way.
 type Hunt struct {
-	o      Options
-	starts starts
+	o         Options
+	starts    starts
+	hasRounds bool
 
 	mu             sync.Mutex // guards all below, and the writes to the folder
 	progress       Progress
@@ -108,6 +109,7 @@ type Hunt struct {
 func New(o Options) (*Hunt, error) {
 	m := o.Folder.Manifest
 	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge()}
+	h.hasRounds = o.RunInRounds != nil && o.Strategy != Fixed && o.Drawer.HasRounds()
 	h.starts = starts{busy: o.Busy, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
 	if err != nil {

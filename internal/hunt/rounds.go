@@ -42,14 +42,10 @@ func (c *course) carryOut(ctx context.Context, dir string) (runfolder.Result, er
 	h := c.hunt
 	defer c.turn.end()
 	c.roundBegan = time.Now()
-	if !h.hasRounds() {
+	if !h.hasRounds {
 		return h.o.Run(ctx, c.plan, c.run.Seed, dir)
 	}
 	return h.o.RunInRounds(ctx, c.plan, c.run.Seed, dir, Rounds{Started: c.turn.started, More: c.more})
-}
-
-func (h *Hunt) hasRounds() bool {
-	return h.o.RunInRounds != nil && h.o.Strategy != Fixed && h.o.Drawer.HasRounds()
 }
 
 func (c *course) more(folder *runfolder.Folder) bool {

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -43,7 +44,7 @@ func (h *Hunt) search(ctx context.Context) error {
 	goesOn := func() bool { return ctx.Err() == nil && h.mayGoOn() }
 	runOne := func() error {
 		var place *turn
-		if h.hasRounds() {
+		if h.hasRounds {
 			place = h.starts.await(ctx, goesOn, func() time.Duration { return h.Progress().Left })
 			if place == nil {
 				return nil
@@ -66,9 +67,15 @@ func (h *Hunt) search(ctx context.Context) error {
 			return err
 		})
 	}
+	var extra atomic.Int64 // runs beyond Parallel, also while they wait for their start
 	for h.o.Idle != nil && h.o.Idle(adding) == nil && goesOn() {
-		if underWay := h.Progress().UnderWay; h.o.Parallel <= underWay && underWay < mostTimesParallel*h.o.Parallel { // otherwise a start waits
-			group.Go(runOne)
+		areAllBusy := h.Progress().UnderWay >= h.o.Parallel // otherwise a start is waiting
+		if areAllBusy && int(extra.Load()) < (mostTimesParallel-1)*h.o.Parallel {
+			extra.Add(1)
+			group.Go(func() error {
+				defer extra.Add(-1)
+				return runOne()
+			})
 		}
 	}
 	return group.Wait()
@@ -83,7 +90,7 @@ func (h *Hunt) mayGoOn() bool {
 func (h *Hunt) forPlans() draw.Known {
 	known := h.knowledge.known()
 	known.Aims = unblamed(known.Aims, h.failures)
-	known.InRounds = h.hasRounds()
+	known.InRounds = h.hasRounds
 	known.SlowStart = h.starts.costly() > 0
 	return known
 }

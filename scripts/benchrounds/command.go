@@ -50,6 +50,7 @@ func (c command) run(ctx context.Context, words []string, look func(age time.Dur
 		select {
 		case err := <-done:
 			e.took = time.Since(began)
+			look(e.took)
 			e.code = cmd.ProcessState.ExitCode()
 			if _, exited := errors.AsType[*exec.ExitError](err); exited {
 				err = nil
@@ -60,6 +61,7 @@ func (c command) run(ctx context.Context, words []string, look func(age time.Dur
 		age := time.Since(began)
 		if !e.interrupted && (ctx.Err() != nil || age > c.limit || !look(age)) {
 			e.interrupted = true
+			defer time.AfterFunc(time.Minute, func() { _ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }).Stop()
 			_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) // it may just have ended
 		}
 	}

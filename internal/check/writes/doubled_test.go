@@ -43,7 +43,7 @@ func TestDoubled_OnlyCommittedRowsCount(t *testing.T) {
 		"an upsert":             {[]string{insert + " ON CONFLICT (a) DO UPDATE"}, []string{insert + " ON CONFLICT (a) DO UPDATE"}, 0},
 		"one transaction":       {[]string{"open: " + insert, "open: " + insert, "COMMIT"}, nil, 0},
 		"deleted in between":    {[]string{insert, "DELETE FROM invoices WHERE id = 7"}, []string{insert}, 0},
-		"emptied in between":    {[]string{insert, "none: TRUNCATE invoices"}, []string{insert}, 0},
+		"emptied in between":    {[]string{insert, "none: TRUNCATE orders, invoices"}, []string{insert}, 0},
 		"nothing was deleted":   {[]string{insert, "none: DELETE FROM invoices WHERE id = 7"}, []string{insert}, 1},
 		"another kind of row":   {[]string{insert}, []string{strings.Replace(insert, "open", "refund", 1)}, 0},
 		"an identifier of ours": {[]string{insertOf("job-17")}, []string{insertOf("job-17")}, 0},

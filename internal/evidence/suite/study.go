@@ -55,7 +55,7 @@ const (
 // Judge returns the meaning of a failure in a try. "afterPass" says that the try before it had passed, and so left nothing behind.
 func (s Study) Judge(t Try, f Failure, afterPass bool) Meaning {
 	mayHaveTripped := !afterPass && len(s.Tripped) > 0
-	if !s.IsAnswered(t) || s.isFlaky(f) || mayHaveTripped || gaveUp.MatchString(f.Assertion) {
+	if !s.IsAnswered(t) || s.isFlaky(f) || mayHaveTripped || f.hasGivenUp() {
 		return Expected
 	}
 	alike := s.failuresLike(f)

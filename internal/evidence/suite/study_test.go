@@ -42,6 +42,7 @@ func TestStudy_Judge(t *testing.T) {
 		"a failed call of another":    {failing("pays", "OSError: no reply", 0), Expected},
 		"the client has given up":     {failing("pays", "ReadTimeout", 0), Expected},
 		"a field named timeout":       {failing("pays", "assert {timeout: 2} == {timeout: 1}", 0), Wrong},
+		"so has a client in Go":       {failing("pays", "read tcp: i/o timeout", 0), Expected},
 		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{"pays", "assert 2 == 1"}}, Slowest: long}, Unclear},
 		"other identifiers":           {failing("lists", "list-09c has 0 of 3 items", 0), Expected},
 		"other values":                {failing("lists", "list-09c has 2 of 3 items", 0), Unclear},
@@ -82,6 +83,7 @@ func TestTape(t *testing.T) {
 	if !try.Legible || try.Waited != 60 || try.Idle != 45 || len(try.Errors) != 1 || !slices.Equal(tape.Writes(), []Write{{"POST", 1}, {"POST", 2}}) {
 		t.Errorf("%+v, %v", try, tape.Writes())
 	}
+	tape.Add(Request{Name: "HEAD", Sent: 600, Ended: 601})
 	tape.Add(Request{Name: "GET", Sent: int64(time.Second)})
 	if polls := tape.Try().Polls; polls != 1 {
 		t.Errorf("%d polls", polls)

@@ -16,7 +16,7 @@ type Try struct {
 	Waited  time.Duration `json:"waited,omitempty"`
 	Idle    time.Duration `json:"idle,omitempty"`
 	Slowest time.Duration `json:"slowest,omitempty"` // of its requests
-	Polls   int           `json:"polls,omitempty"`   // reads that repeat the last one after a pause
+	Polls   int           `json:"polls,omitempty"`   // reads that are repeated after a pause, without a write between
 }
 
 // HasFailed reports whether the suite has ended by itself with an error.
@@ -75,9 +75,9 @@ type Tape struct {
 	writes   []Write
 	written  map[string]int
 
-	since, last int64         // the end of the last write, and of the last request
-	idle        time.Duration // since that write
-	lastName    string
+	since, last int64            // the end of the last write, and of the last request
+	idle        time.Duration    // since that write
+	read        map[string]int64 // when each kind of read since that write has last ended
 }
 
 // Add takes the next request that has ended.
@@ -96,14 +96,23 @@ func (t *Tape) Add(r Request) {
 	} else {
 		t.idle += time.Duration(max(0, r.Sent-t.last))
 	}
-	if !r.Writes && r.Name == t.lastName && time.Duration(r.Sent-t.last) >= shortestPoll {
-		t.try.Polls++
-	}
-	t.lastName = r.Name
+	t.notePoll(r)
 	t.last = r.Ended
 	t.try.Slowest = max(t.try.Slowest, time.Duration(r.Ended-r.Sent))
 	t.try.Waited = max(t.try.Waited, time.Duration(t.last-t.since))
 	t.try.Idle = max(t.try.Idle, t.idle)
+}
+
+func (t *Tape) notePoll(r Request) {
+	if r.Writes || t.read == nil || len(t.read) > mostWrites {
+		t.read = map[string]int64{}
+	}
+	if before, isRepeated := t.read[r.Name]; isRepeated && time.Duration(r.Sent-before) >= shortestPoll {
+		t.try.Polls++
+	}
+	if !r.Writes {
+		t.read[r.Name] = r.Ended
+	}
 }
 
 func (t *Tape) addWrite(name string) {

@@ -100,12 +100,15 @@ func (s *inserts) takeOpen(connection int) []change {
 	return changes
 }
 
+// anyTable stands for all tables of a node.
+const anyTable = "*"
+
 func changeOf(r *request.Record, values request.Values) (change, bool) {
 	if _, rest, deletes := strings.Cut(r.Name, "DELETE FROM "); deletes && !strings.HasPrefix(r.Name, "COMMIT") {
 		return change{table: tableOf(r, rest), deletes: true}, hasChanged(r, values)
 	}
-	if _, rest, empties := strings.Cut(r.Name, "TRUNCATE "); empties && !strings.HasPrefix(r.Name, "COMMIT") { // its reply counts no rows
-		return change{table: tableOf(r, rest), deletes: true}, !strings.HasPrefix(r.Name, "prepare")
+	if strings.Contains(r.Name, "TRUNCATE ") && !strings.HasPrefix(r.Name, "COMMIT") { // its name has only one table, and its reply counts no rows
+		return change{table: table{r.To, anyTable}, deletes: true}, !strings.HasPrefix(r.Name, "prepare")
 	}
 	_, rest, adds := strings.Cut(r.Name, "INSERT INTO ")
 	if !adds || strings.HasPrefix(r.Name, "COMMIT") || values.Effects&request.MayOverwrite != 0 || len(values.Asked) == 0 {
@@ -132,7 +135,7 @@ func (s *inserts) commit(changes []change) {
 			continue
 		}
 		one.transaction = s.commits
-		one.deletions = s.deletions[one.table]
+		one.deletions = s.deletions[one.table] + s.deletions[table{one.table.node, anyTable}]
 		s.committed = append(s.committed, one)
 	}
 }

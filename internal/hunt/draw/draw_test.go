@@ -76,7 +76,7 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 		kinds, _ := d.Faults()
 		for seed := uint64(100 * i); seed < uint64(100*i)+fewSeeds(10); seed++ {
 			p, err := d.Plan(seed, []draw.Known{{}, known()}[min((seed+uint64(i))%5, 1)])
-			if seed%10 == 9 {
+			if (seed+uint64(i))%10 == 9 {
 				p, err = d.Fixed(seed)
 			}
 			if err != nil {

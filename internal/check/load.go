@@ -82,7 +82,7 @@ func likelyCause(f Fault, effect string, run *Run) string {
 	switch {
 	case f.Effect[effect] > 0:
 		return ""
-	case run.NoLoad && slices.Contains([]string{"hits", "readers", "bytes"}, effect) && f.Kind != FaultDamage:
+	case run.NoLoad && slices.Contains([]string{"hits", "readers", "bytes"}, effect) && f.Kind != FaultDamage && f.Kind != FaultDNS:
 		return "; the system was idle: add a load with --suite or --tests"
 	case effect == "readers" && (f.Kind == FaultClock || f.Kind == FaultDrift):
 		return "; no node read the moved clock while it was ready: let the fault last longer, or leave it out if the server never reads that clock"

@@ -18,6 +18,8 @@ func roundsOf(c combination) string {
 	switch {
 	case *roundsFlag != "":
 		return *roundsFlag
+	case c.suite == "flaky": // its flakes can end the run at a checkpoint, which makes a written scenario unknown
+		return "none"
 	case *harnessFlag == "" && crc32.ChecksumIEEE([]byte(c.String()))%roundsEvery == 0:
 		return "both"
 	}

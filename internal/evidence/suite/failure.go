@@ -42,17 +42,16 @@ func Describe(all []Failure) string {
 
 var (
 	// gaveUp matches what a test says if it has got no result at all. The harness may still have seen a late reply.
-	gaveUp = regexp.MustCompile(`(?i)timed? ?out|deadline exceeded`)
-	// setting matches a field that is only called so.
-	setting = regexp.MustCompile(`(?i)timeout\w*['"]?[:=] ?\d`)
-	word    = regexp.MustCompile(`\w[\w.-]*\w|\w`)
-	quoted  = regexp.MustCompile(`\B(?:'[^']*'|"[^"]*")`)
-	number  = regexp.MustCompile(`\b\d+(?:\.\d+)?\b`)
+	gaveUp = regexp.MustCompile(`^[\w.$]*Timeout|Timeout(Error|Exception)|ETIMEDOUT|(?i:\btimed out|deadline exceeded|(^|: )timeout\b|` +
+		`(i/o|read|connect|request|socket) timeout|timeout (of|after|exceeded|expired|waiting))`)
+	word   = regexp.MustCompile(`\w[\w.-]*\w|\w`)
+	quoted = regexp.MustCompile(`\B(?:'[^']*'|"[^"]*")`)
+	number = regexp.MustCompile(`\b\d+(?:\.\d+)?\b`)
 )
 
 // hasGivenUp reports whether the test says that it has waited in vain.
 func (f Failure) hasGivenUp() bool {
-	return gaveUp.MatchString(setting.ReplaceAllString(f.Assertion, ""))
+	return gaveUp.MatchString(f.Assertion)
 }
 
 // wording is the assertion without its identifiers, which differ in each try.

@@ -43,6 +43,8 @@ func TestStudy_Judge(t *testing.T) {
 		"the client has given up":     {failing("pays", "ReadTimeout", 0), Expected},
 		"a field named timeout":       {failing("pays", "assert {timeout: 2} == {timeout: 1}", 0), Wrong},
 		"so has a client in Go":       {failing("pays", "read tcp: i/o timeout", 0), Expected},
+		"a time in the message":       {failing("pays", "TimeoutError: 5000ms exceeded", 0), Expected},
+		"only the letters":            {failing("pays", "wrong runtime output: 2 != 1", 0), Wrong},
 		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{"pays", "assert 2 == 1"}}, Slowest: long}, Unclear},
 		"other identifiers":           {failing("lists", "list-09c has 0 of 3 items", 0), Expected},
 		"other values":                {failing("lists", "list-09c has 2 of 3 items", 0), Unclear},

@@ -42,8 +42,8 @@ func Describe(all []Failure) string {
 
 var (
 	// gaveUp matches what a test says if it has got no result at all. The harness may still have seen a late reply.
-	gaveUp = regexp.MustCompile(`^[\w.$]*Timeout|Timeout(Error|Exception)|ETIMEDOUT|(?i:\btimed out|deadline exceeded|(^|: )timeout\b|` +
-		`(i/o|read|connect|request|socket) timeout|timeout (of|after|exceeded|expired|waiting))`)
+	gaveUp = regexp.MustCompile(`^[\w.$]*Timeout|Timeout(Error|Exception)|TIMEDOUT|TimedOut|(?i:\btimed out|deadline exceeded|(^|: )timeout($|[^:=\w])|` +
+		`(i/o|read|connect|connection|handshake|request|socket) timeout|timeout (of|after|exceeded|expired|waiting))`)
 	word   = regexp.MustCompile(`\w[\w.-]*\w|\w`)
 	quoted = regexp.MustCompile(`\B(?:'[^']*'|"[^"]*")`)
 	number = regexp.MustCompile(`\b\d+(?:\.\d+)?\b`)

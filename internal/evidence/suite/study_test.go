@@ -45,6 +45,8 @@ func TestStudy_Judge(t *testing.T) {
 		"so has a client in Go":       {failing("pays", "read tcp: i/o timeout", 0), Expected},
 		"a time in the message":       {failing("pays", "TimeoutError: 5000ms exceeded", 0), Expected},
 		"only the letters":            {failing("pays", "wrong runtime output: 2 != 1", 0), Wrong},
+		"a time-out in Rust":          {failing("pays", "Error { kind: TimedOut }", 0), Expected},
+		"a value named timeout":       {failing("pays", "AssertionError: timeout: 2 != 1", 0), Wrong},
 		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{"pays", "assert 2 == 1"}}, Slowest: long}, Unclear},
 		"other identifiers":           {failing("lists", "list-09c has 0 of 3 items", 0), Expected},
 		"other values":                {failing("lists", "list-09c has 2 of 3 items", 0), Unclear},

@@ -88,18 +88,15 @@ func (c *course) learn(reached reached, faults []check.Fault) {
 	c.noted = len(faults)
 }
 
-// troubledRound returns the first round in which something went wrong; that after the last if nothing did.
+// troubledRound returns the first round in which something went wrong, of a run that has not passed.
 func troubledRound(p *plan.Plan, result runfolder.Result) int {
-	first := len(plan.Rounds(p))
-	if result.Verdict == check.Pass {
-		return first
-	}
+	first := len(plan.Rounds(p)) - 1
 	for _, f := range result.Findings {
 		if f.Verdict == check.Fail || f.Verdict == check.Unknown {
 			first = min(first, roundAt(p, result, f.When))
 		}
 	}
-	return min(first, len(plan.Rounds(p))-1)
+	return first
 }
 
 // roundAt returns the round of the last fault that had begun at a moment.

@@ -29,9 +29,10 @@ func (s Study) With(calm []Try) Study {
 
 // IsAnswered reports whether all requests of a try have ended as in some calm try that has passed.
 func (s Study) IsAnswered(t Try) bool {
-	passed := slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed)
-	return t.Legible && t.hasOnlyErrorsOf(passed)
+	return t.Legible && t.hasOnlyErrorsOf(s.calmPasses())
 }
+
+func (s Study) calmPasses() []Try { return slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed) }
 
 func (s Study) isFlaky(f Failure) bool {
 	return slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.has(f.Form()) })
@@ -111,7 +112,7 @@ func (s Study) mayHaveGivenUp(t Try, f Failure) bool {
 
 // explainsIdle tells a test that sleeps or polls from one that a busy host has stalled.
 func (s Study) explainsIdle(t Try) bool {
-	passed := slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed)
+	passed := s.calmPasses()
 	alwaysSleeps := !slices.ContainsFunc(passed, func(calm Try) bool { return calm.Idle < shortestSleep/2 })
 	pollsLonger := !slices.ContainsFunc(passed, func(calm Try) bool { return calm.Polls >= t.Polls })
 	return alwaysSleeps || pollsLonger

@@ -6,9 +6,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 )
 
@@ -35,7 +35,7 @@ func (a Aim) lateness() float64 {
 func (d Drawer) Writes(totals []request.Total) map[request.Aim]bool {
 	all := map[request.Aim]bool{}
 	for _, t := range totals {
-		if !t.IsTurn() && testcmd.MayWrite(t.Kind) { // any turn may write
+		if !t.IsTurn() && protocols.Purpose(t.Kind).MayWrite { // any turn may write
 			all[request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name}] = true
 		}
 	}

@@ -68,7 +68,7 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 		l.write(k.to, k.from, f.refusal())
 		l.write(k.from, k.to, f.withoutData())
 	case request.Refuse:
-		reply := f.acknowledgement(f.acked(), fin, m.Refusal())
+		reply := f.acknowledgement(f.acked(), fin, m.Refusal(s.Then).Reply)
 		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span(), time.Now()})
 		l.showSent(k.to, k.from, reply)
 		l.write(k.from, k.to, f.reset())

@@ -9,7 +9,9 @@ type Action string
 const (
 	Lose        Action = "lose"
 	LoseReply   Action = "lose-reply"
-	Refuse      Action = "error" // the callee gets nothing, and the caller an error that the callee could have sent
+	Refuse      Action = "error"    // the callee gets nothing, and the caller an error that the callee could have sent
+	Throttle    Action = "throttle" // likewise, and the error says that the caller asks too often
+	Abort       Action = "abort"    // the callee gives the transaction up, as after a deadlock; the connection goes on
 	Hold        Action = "hold"
 	HoldReply   Action = "hold-reply"
 	Late        Action = "late"

@@ -8,17 +8,12 @@ import (
 // Moment is a point at which a fault can still stop a request or its reply.
 type Moment struct {
 	Kind
+	Formerly   []string // its names in earlier releases
 	Connection int
 	Sent       int64
 	Reply      bool
 	Empty      bool // the reply has the status Empty
 	Refuser
-}
-
-// Refuser invents an error for a request.
-type Refuser interface {
-	// Refusal returns the bytes of the reply, after which the connection must end; "" if none can be sent now.
-	Refusal() string
 }
 
 // Aim is one action at one kind of request between two services.

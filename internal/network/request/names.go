@@ -40,6 +40,31 @@ func HasIdempotencyKey[V any](headers map[string]V) bool {
 	return false
 }
 
+// PurposeOfHTTP goes by the method.
+func PurposeOfHTTP(name string) Purpose {
+	method, _, _ := strings.Cut(name, " ")
+	reads := method == "GET" || method == "HEAD" || method == "OPTIONS"
+	return Purpose{MayWrite: !reads, Removes: method == "DELETE"}
+}
+
+// MeaningOfHTTP takes a status such as 503.
+func MeaningOfHTTP(status string) Meaning {
+	switch status {
+	case "407", "408":
+		return Unavailable
+	case "401", "429":
+		return Denied
+	case "409", "412":
+		return Exists
+	case "404", "410":
+		return Missing
+	}
+	if strings.HasPrefix(status, "5") {
+		return Unavailable
+	}
+	return Answered
+}
+
 // OutcomeOfHTTP returns OK or Error.
 func OutcomeOfHTTP(status int) Outcome {
 	if status >= 400 {

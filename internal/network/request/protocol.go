@@ -12,8 +12,20 @@ type Protocol interface {
 	Name() string
 	// Begins reports whether a connection can begin with these bytes, of which there is at least one.
 	Begins(first []byte, byCaller bool) bool
-	// NewParser returns the parser of one connection. That calls ask for each request.
-	NewParser(ask func(name string) Pending) Parser
+	// NewParser returns the parser of one connection.
+	NewParser(Asker) Parser
+	// IsShared reports whether callers send their requests without waiting for the replies to earlier ones, as a rule.
+	IsShared() bool
+	// Purpose tells what the requests of a name are for.
+	Purpose(name string) Purpose
+	// Meaning tells what the status of a reply says.
+	Meaning(status string) Meaning
+}
+
+// Asker is told of the requests that a parser finds.
+type Asker interface {
+	// Ask begins a request. "formerly" is the name that it had in an earlier release, by which a scenario may still aim at it.
+	Ask(name string, formerly ...string) Pending
 }
 
 // Parser reads the two directions of a connection. Its methods take turns: one runs only while the other waits for bytes, so they share
@@ -21,9 +33,9 @@ type Protocol interface {
 type Parser interface {
 	ReadRequests(*Stream) error
 	ReadReplies(*Stream) error
-	// Refusal returns an error with which a real server that is not available answers a request, and then closes the connection. It
-	// returns "" if the caller would take it for the reply to another request.
-	Refusal(Pending) string
+	// Refusal returns the error that a real server could answer to a request without doing its work, for the action Refuse, Throttle or
+	// Abort. It returns the zero value if the protocol has none, or if no server could send it now.
+	Refusal(of Pending, action Action) Refusal
 }
 
 // Pending is a request without a reply. Only the first call of End counts.
@@ -56,6 +68,9 @@ const MaxHead = 64 << 10
 // Stream is the bytes of one direction.
 type Stream struct {
 	*bufio.Reader
+	// Segment counts the segments that have come. A fault at a request keeps the present one from the receiver, but not the earlier ones.
+	Segment int
+
 	source io.LimitedReader
 	idle   bool
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/runfolder"
 )
 
@@ -40,7 +41,7 @@ func (m *meter) observe(r request.Record) {
 	known := &m.connections[r.Connection%len(m.connections)]
 	p := m.purposes.of(r.Kind)
 	got := answerTo(r, p, *known != r.Connection+1)
-	if p.mayWrite {
+	if p.MayWrite {
 		m.countWrite(r, got)
 	}
 	if m.reporting && r.IsTurn() {
@@ -49,9 +50,9 @@ func (m *meter) observe(r request.Record) {
 	switch got {
 	case served:
 		m.total.Served++
-		if m.refusedAt = (time.Time{}); exists.MatchString(r.Status) {
+		if m.refusedAt = (time.Time{}); protocols.Meaning(r) == request.Exists {
 			m.total.Conflicts++
-		} else if missing.MatchString(r.Status) {
+		} else if protocols.Meaning(r) == request.Missing {
 			m.total.Missing++
 		}
 	case unclear:
@@ -60,7 +61,7 @@ func (m *meter) observe(r request.Record) {
 	case preamble:
 		m.greeted = true
 	case refused:
-		if m.refuse(describe(r)); denied.MatchString(r.Status) {
+		if m.refuse(describe(r)); protocols.Meaning(r) == request.Denied {
 			m.total.Denied++
 		}
 	}
@@ -72,7 +73,7 @@ func (m *meter) countWrite(r request.Record, got answer) {
 	switch {
 	case r.Outcome == request.OK:
 		m.total.Writes++
-	case got != served && (r.Arrived || r.Replied != 0) && !denied.MatchString(r.Status):
+	case got != served && (r.Arrived || r.Replied != 0) && protocols.Meaning(r) != request.Denied:
 		m.total.MaybeWrites++
 	}
 }

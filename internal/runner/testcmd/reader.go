@@ -5,6 +5,7 @@ import (
 
 	"whitewater/internal/evidence/steady"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 )
 
 // Reader tells what requests mean for the steady state. Its zero value is ready for use by one goroutine at a time.
@@ -13,13 +14,13 @@ type Reader struct{ purposes purposes }
 // Read returns false for a request that shows neither work nor a failure to work.
 func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	p := reader.purposes.of(r.Kind)
-	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Opaque: r.IsTurn(), Writes: p.mayWrite, Removes: p.removes, Ended: r.Ended}
+	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Opaque: r.IsTurn(), Writes: p.MayWrite, Removes: p.Removes, Ended: r.Ended}
 	one.Took = time.Duration(r.Ended - r.Sent)
 	if r.Outcome == request.OK && r.Status == "" { // by far the most frequent
-		return one, !p.prepares
+		return one, !p.Prepares
 	}
 	switch got := answerTo(r, p, false); {
-	case got == preamble, r.Outcome == request.Open, denied.MatchString(r.Status):
+	case got == preamble, r.Outcome == request.Open, protocols.Meaning(r) == request.Denied:
 		return one, false
 	case got == refused:
 		one.Answer = steady.Refused
@@ -27,7 +28,7 @@ func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 		return one, false
 	case r.Outcome == request.Error:
 		one.Answer = steady.Error
-	case r.Status == request.Empty, r.Status == "204" && !p.mayWrite:
+	case r.Status == request.Empty, r.Status == "204" && !p.MayWrite:
 		one.Answer = steady.Empty
 	}
 	return one, true

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/runfolder"
 )
 
@@ -30,7 +31,7 @@ func TestAnswerTo(t *testing.T) {
 		new(asked(request.TCP, request.Turn(9), request.OK, "")):        unclear,
 		new(asked(request.TCP, request.Turn(9), request.Abandoned, "")): unclear,
 	} {
-		if got := answerTo(*r, purposeOf(r.Kind), true); got != want {
+		if got := answerTo(*r, protocols.Purpose(r.Kind), true); got != want {
 			t.Errorf("%+v: got %d, want %d", r, got, want)
 		}
 	}

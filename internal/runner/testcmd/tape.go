@@ -33,7 +33,7 @@ func (t *tape) add(r request.Record) {
 	}
 	t.lastSent = max(t.lastSent, r.Sent)
 	p := t.purposes.of(r.Kind)
-	one := suite.Request{Name: r.Name, Writes: p.mayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
+	one := suite.Request{Name: r.Name, Writes: p.MayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
 	if r.Outcome != request.OK && !r.IsTurn() {
 		one.Error = describe(r)
 	}

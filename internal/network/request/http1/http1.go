@@ -15,18 +15,20 @@ type Protocol struct{}
 
 func (Protocol) Name() string { return "http" }
 
+func (Protocol) IsShared() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	return byCaller && beginning.Match(first)
 }
 
-func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask}
+func (Protocol) NewParser(asker request.Asker) request.Parser {
+	return &parser{asker: asker}
 }
 
 var beginning = regexp.MustCompile(`^[A-Z]{1,10}(?: ?$| /| http)`)
 
 type parser struct {
-	ask   func(string) request.Pending
+	asker request.Asker
 	queue []call
 }
 
@@ -46,7 +48,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	} else if !beginning.MatchString(r.Method) {
 		return request.ErrOpaque
 	}
-	c := call{p.ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)}
+	c := call{p.asker.Ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)}
 	p.queue = append(p.queue, c)
 	c.Targets(r.URL.RequestURI(), request.HasIdempotencyKey(r.Header))
 	c.Keeps(r)
@@ -92,9 +94,12 @@ func (p *parser) readReply(s *request.Stream) error {
 	return nil
 }
 
-func (p *parser) Refusal(of request.Pending) string {
-	if len(p.queue) == 0 || p.queue[0].Pending != of {
-		return ""
+func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
+	if action != request.Refuse {
+		return request.Refusal{}
 	}
-	return "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+	if len(p.queue) == 0 || p.queue[0].Pending != of {
+		return request.Refusal{}
+	}
+	return request.Refusal{Reply: "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"}
 }

@@ -19,6 +19,8 @@ type Protocol struct{}
 
 func (Protocol) Name() string { return "http2" }
 
+func (Protocol) IsShared() bool { return true }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	if byCaller {
 		return bytes.HasPrefix(first, []byte("PRI *"))
@@ -27,12 +29,12 @@ func (Protocol) Begins(first []byte, byCaller bool) bool {
 	return err == nil && h.Type == http2.FrameSettings && h.Flags == 0 && h.StreamID == 0
 }
 
-func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask, open: map[uint32]*call{}}
+func (Protocol) NewParser(asker request.Asker) request.Parser {
+	return &parser{asker: asker, open: map[uint32]*call{}}
 }
 
 type parser struct {
-	ask     func(string) request.Pending
+	asker   request.Asker
 	open    map[uint32]*call // by stream
 	greeted bool             // the server has sent its first frame
 }
@@ -58,7 +60,7 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 			if grpc && grpcMethod.MatchString(path) {
 				name = path[1:]
 			}
-			p.open[h.StreamID] = &call{Pending: p.ask(name), outcome: request.Error, grpc: grpc}
+			p.open[h.StreamID] = &call{Pending: p.asker.Ask(name), outcome: request.Error, grpc: grpc}
 			p.open[h.StreamID].Targets(path, request.HasIdempotencyKey(fields))
 		} else if c := p.open[h.StreamID]; c != nil {
 			c.Carries(data)

@@ -11,7 +11,10 @@ import (
 )
 
 // Refusal is what a server does that shuts down: it answers with 503 or with UNAVAILABLE, and accepts no later stream.
-func (p *parser) Refusal(of request.Pending) string {
+func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
+	if action != request.Refuse {
+		return request.Refusal{}
+	}
 	for stream, c := range p.open {
 		if c.Pending != of {
 			continue
@@ -23,9 +26,9 @@ func (p *parser) Refusal(of request.Pending) string {
 		}
 		_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: unavailable(c.grpc), EndStream: true, EndHeaders: true})
 		_ = framer.WriteGoAway(stream, http2.ErrCodeNo, nil)
-		return frames.String()
+		return request.Refusal{Reply: frames.String()}
 	}
-	return ""
+	return request.Refusal{}
 }
 
 // unavailable returns headers that do not depend on the table which the real server has built.

@@ -14,13 +14,15 @@ type Protocol struct{}
 
 func (Protocol) Name() string { return "mysql" }
 
+func (Protocol) IsShared() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	const version = 10
 	return !byCaller && len(first) > 5 && first[2] == 0 && first[3] == 0 && first[4] == version && first[5] >= '0' && first[5] <= '9'
 }
 
-func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask, prepared: map[uint32]statement.Prepared{}}
+func (Protocol) NewParser(asker request.Asker) request.Parser {
+	return &parser{asker: asker, prepared: map[uint32]statement.Prepared{}}
 }
 
 // The abilities that change the protocol.
@@ -52,7 +54,7 @@ const (
 const lastPrepared = math.MaxUint32
 
 type parser struct {
-	ask       func(string) request.Pending
+	asker     request.Asker
 	abilities uint32
 	session   statement.Session
 	prepared  map[uint32]statement.Prepared
@@ -72,7 +74,7 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 	if p.abilities &= hello.number(0, 4); err != nil || p.abilities&unreadable != 0 {
 		return cmp.Or(err, request.ErrOpaque)
 	}
-	p.queue = append(p.queue, call{Pending: p.ask("login"), command: login})
+	p.queue = append(p.queue, call{Pending: p.asker.Ask("login"), command: login})
 	return s.Repeat(p.readRequest)
 }
 
@@ -102,7 +104,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if name == "" {
 		return request.ErrOpaque
 	}
-	c.Pending = p.ask(name)
+	c.Pending = p.asker.Ask(name)
 	c.statement.Show(c, k.head)
 	p.queue = append(p.queue, c)
 	return nil

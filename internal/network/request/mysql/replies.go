@@ -141,14 +141,17 @@ func (p *parser) readPrepared(s *request.Stream, prepared statement.Prepared) (p
 	return k, err
 }
 
-func (p *parser) Refusal(of request.Pending) string {
+func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
+	if action != request.Refuse {
+		return request.Refusal{}
+	}
 	const shutdown = "\xff\x1d\x04#08S01Server shutdown in progress" // error 1053
 	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].size == fullPacket {
-		return ""
+		return request.Refusal{}
 	}
 	sequence := byte(1)
 	if p.queue[0].command == login { // the greeting came before it
 		sequence++
 	}
-	return string([]byte{byte(len(shutdown)), 0, 0, sequence}) + shutdown
+	return request.Refusal{Reply: string([]byte{byte(len(shutdown)), 0, 0, sequence}) + shutdown}
 }

@@ -19,6 +19,8 @@ type Protocol struct{}
 
 func (Protocol) Name() string { return "postgres" }
 
+func (Protocol) IsShared() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	if len(first) < 8 || !byCaller {
 		return false
@@ -27,8 +29,8 @@ func (Protocol) Begins(first []byte, byCaller bool) bool {
 	return size >= 8 && size <= maxStartup && (major == version || major == negotiation)
 }
 
-func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask, prepared: map[string]statement.Prepared{}}
+func (Protocol) NewParser(asker request.Asker) request.Parser {
+	return &parser{asker: asker, prepared: map[string]statement.Prepared{}}
 }
 
 const (
@@ -39,7 +41,7 @@ const (
 )
 
 type parser struct {
-	ask       func(string) request.Pending
+	asker     request.Asker
 	session   statement.Session
 	prepared  map[string]statement.Prepared // statements and portals, by S or P and their own name
 	parsed    string                        // the statement that was parsed since the last one was executed
@@ -104,7 +106,7 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 func (p *parser) push(name string, untilReady bool) request.Pending {
 	c := call{untilReady: untilReady, commits: strings.HasPrefix(name, "COMMIT"), prepares: !untilReady && name == p.parsed}
 	if p.parsed = ""; name != "" {
-		c.pending = p.ask(name)
+		c.pending = p.asker.Ask(name)
 	}
 	p.queue = append(p.queue, c)
 	return c.pending
@@ -237,14 +239,17 @@ func (p *parser) ready(idle bool) {
 	}
 }
 
-func (p *parser) Refusal(of request.Pending) string {
+func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
+	if action != request.Refuse {
+		return request.Refusal{}
+	}
 	if len(p.queue) == 0 || p.queue[0].pending != of {
-		return ""
+		return request.Refusal{}
 	}
 	e := pgproto3.ErrorResponse{Severity: "FATAL", SeverityUnlocalized: "FATAL", Code: "57P03", Message: "the database system is shutting down"}
 	if p.loggedIn {
 		e.Code, e.Message = "57P01", "terminating connection due to administrator command"
 	}
 	message, _ := e.Encode(nil) // it is not too long
-	return string(message)
+	return request.Refusal{Reply: string(message)}
 }

@@ -13,16 +13,18 @@ type Protocol struct{}
 
 func (Protocol) Name() string { return "redis" }
 
+func (Protocol) IsShared() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	return byCaller && first[0] == '*'
 }
 
-func (Protocol) NewParser(ask func(string) request.Pending) request.Parser {
-	return &parser{ask: ask}
+func (Protocol) NewParser(asker request.Asker) request.Parser {
+	return &parser{asker: asker}
 }
 
 type parser struct {
-	ask      func(string) request.Pending
+	asker    request.Asker
 	queue    []call
 	previous string // the name of the last request
 }
@@ -66,7 +68,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if p.previous = name; name == "EXEC" {
 		name += " after " + before
 	}
-	c := call{Pending: p.ask(name), whileLoading: worksWhileLoading(words[0])}
+	c := call{Pending: p.asker.Ask(name), whileLoading: worksWhileLoading(words[0])}
 	switch command, _, _ := strings.Cut(name, " "); command {
 	case "AUTH", "HELLO", "ACL", "CONFIG", "MIGRATE", "SENTINEL":
 		c.Conceals()
@@ -111,9 +113,12 @@ func (p *parser) readReply(s *request.Stream) error {
 	return nil
 }
 
-func (p *parser) Refusal(of request.Pending) string {
-	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].whileLoading {
-		return ""
+func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
+	if action != request.Refuse {
+		return request.Refusal{}
 	}
-	return "-LOADING Redis is loading the dataset in memory\r\n"
+	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].whileLoading {
+		return request.Refusal{}
+	}
+	return request.Refusal{Reply: "-LOADING Redis is loading the dataset in memory\r\n"}
 }

@@ -42,7 +42,12 @@ func arm(r Rule) *armed {
 
 func (r *armed) fits(m request.Moment) bool {
 	return r.Then.AtReply() == m.Reply && slices.Contains(r.From, m.From) && slices.Contains(r.To, m.To) &&
-		(r.Finds == "" || (r.Finds == Nothing) == m.Empty) && r.name.MatchString(m.Name) && (r.Then != request.Refuse || m.Refusal() != "")
+		(r.Finds == "" || (r.Finds == Nothing) == m.Empty) && r.names(m) && (r.Then != request.Refuse || m.Refusal(r.Then).Reply != "")
+}
+
+// names reports whether the rule has a name of the request, in this release or in an earlier one.
+func (r *armed) names(m request.Moment) bool {
+	return r.name.MatchString(m.Name) || slices.ContainsFunc(m.Formerly, r.name.MatchString)
 }
 
 // nameOf prefers the rule's name, because that of the request may have a value that looks like a word.

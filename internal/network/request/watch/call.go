@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/network/request"
-	"whitewater/internal/network/request/http2"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/pkg/harness/record"
 )
 
@@ -18,13 +18,19 @@ type call struct {
 	request.Record
 	*request.Content     // that of the record
 	on                   *connection
+	formerly             []string
 	requestEnd, replyEnd int64 // positions in the two directions
 	begun                bool  // its reply
 	givenUp              bool  // see Watcher.GivenUp
 }
 
-func (c *connection) ask(name string) *call {
-	one := &call{on: c, requestEnd: c.requests.sent}
+// Ask implements [request.Asker].
+func (c *connection) Ask(name string, formerly ...string) request.Pending {
+	return c.ask(name, formerly...)
+}
+
+func (c *connection) ask(name string, formerly ...string) *call {
+	one := &call{on: c, formerly: formerly, requestEnd: c.requests.sent}
 	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
 	one.Connection, one.Sent, c.open[one] = c.number, c.watcher.now(), true
 	one.Content = &one.Record.Content
@@ -40,7 +46,7 @@ func (c *connection) ask(name string) *call {
 // relate notes what a new call has to do with the earlier ones. The end of a transaction carries the identifiers of its statements.
 func (c *connection) relate(one *call) {
 	const longWait = 400 * time.Millisecond // a pipeline does not pause so long
-	inOrder := c.protocol != request.TCP && c.protocol != http2.Protocol{}.Name()
+	inOrder := c.protocol != request.TCP && !protocols.IsShared(c.protocol)
 	if wait := time.Duration(one.Sent - c.lastAsked); inOrder && wait > longWait && len(c.open)+len(c.replied) > 1 {
 		one.Behind = wait
 	}
@@ -70,19 +76,19 @@ func (one *call) Keeps(head *http.Request) {
 func (one *call) offer() {
 	w := one.on.watcher
 	w.moments = append(w.moments, request.Moment{
-		Kind: one.Kind, Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
+		Kind: one.Kind, Formerly: one.formerly, Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
 	})
 }
 
 // Refusal needs a caller that has all that the callee has sent, up to the end of a message.
-func (one *call) Refusal() string {
+func (one *call) Refusal(action request.Action) request.Refusal {
 	c := one.on
 	c.watcher.mu.Lock()
 	defer c.watcher.mu.Unlock()
 	if d := c.replies; d.reader == nil || !d.reader.isIdle() || d.ended || d.acked != d.sent {
-		return ""
+		return request.Refusal{}
 	}
-	return c.parser.Refusal(one)
+	return c.parser.Refusal(one, action)
 }
 
 func (one *call) Begin() {

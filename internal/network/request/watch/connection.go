@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 )
 
 // connection is one of TCP. The watcher's lock guards it.
@@ -89,9 +90,9 @@ func (c *connection) take(data []byte, d *direction) {
 }
 
 func (c *connection) startParsing(first []byte, byCaller bool) {
-	for _, p := range protocols() {
+	for _, p := range protocols.All() {
 		if p.Begins(first, byCaller) {
-			c.parser = p.NewParser(func(name string) request.Pending { return c.ask(name) })
+			c.parser = p.NewParser(c)
 			c.protocol, c.requests.reader, c.replies.reader = p.Name(), newReader(c.parser.ReadRequests), newReader(c.parser.ReadReplies)
 			return
 		}

@@ -8,16 +8,7 @@ import (
 
 	"whitewater/internal/base/monotonic"
 	"whitewater/internal/network/request"
-	"whitewater/internal/network/request/http1"
-	"whitewater/internal/network/request/http2"
-	"whitewater/internal/network/request/mysql"
-	"whitewater/internal/network/request/postgres"
-	"whitewater/internal/network/request/redis"
 )
-
-func protocols() []request.Protocol {
-	return []request.Protocol{http2.Protocol{}, http1.Protocol{}, postgres.Protocol{}, mysql.Protocol{}, redis.Protocol{}}
-}
 
 const (
 	maxConnections = 4096    // the one that was silent for the longest time makes room

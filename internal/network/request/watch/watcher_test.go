@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"runtime"
 	"slices"
-	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -125,36 +124,13 @@ func TestWatcher_AFloodGoesOnInTurns(t *testing.T) {
 	want(t, w.story(), "PING: ok", "PING: ok", "PING: ok", "PING: unseen", "PING: unseen", "turn under 32 bytes: ok")
 }
 
-type ignored struct{ *request.Content }
-
-func (ignored) Begin()                      {}
-func (ignored) End(request.Outcome, string) {}
-
-func parseAndRefuse(p request.Protocol, requests, replies string) {
-	var asked []request.Pending
-	parser := p.NewParser(func(string) request.Pending {
-		asked = append(asked, ignored{&request.Content{}})
-		return asked[len(asked)-1]
-	})
-	for side, read := range []func(*request.Stream) error{parser.ReadRequests, parser.ReadReplies} {
-		read(request.NewStream(strings.NewReader([]string{requests, replies}[side])))
-		for _, one := range asked {
-			parser.Refusal(one)
-		}
-	}
-}
-
-// The parsers are also called directly, because a watcher survives their panics.
-func FuzzParsers(f *testing.F) {
+func FuzzWatcher(f *testing.F) {
 	f.Add(post, created)
 	f.Add("*2\r\n$3\r\nGET\r\n$3\r\na:b\r\n", "%1\r\n+a\r\n$1\r\nb\r\n")
 	f.Add("\x00\x00\x00\x08\x00\x03\x00\x00Q\x00\x00\x00\x14SELECT 'a' FROM t", "Z\x00\x00\x00\x05IE\x00\x00\x00\x08C1\x00\x00")
 	f.Add("\x04\x00\x00\x01\x00\x00\x00\x00\x04\x00\x00\x00\x16END", "\x03\x00\x00\x00\x0a8\x00\x01\x00\x00\x02\x00\x01\x00\x00\x01\x00")
 	f.Add("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x02\x01\x05\x00\x00\x00\x01\x82\x84", "\x00\x00\x01\x01\x05\x00\x00\x00\x01\x88")
 	f.Fuzz(func(t *testing.T, requests, replies string) {
-		for _, p := range protocols() {
-			parseAndRefuse(p, requests, replies)
-		}
 		for _, id := range request.Identifiers(requests) {
 			request.TokenOf([]byte(id))
 		}

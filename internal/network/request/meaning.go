@@ -1,0 +1,25 @@
+package request
+
+// Purpose is what the name of a request tells. The zero value is a request that changes nothing.
+type Purpose struct {
+	Prepares bool // clients send it around their work, as a login or a ping
+	MayWrite bool // it is not known to change nothing
+	Removes  bool // it takes data away
+	Begins   bool // a transaction
+	Commits  bool
+}
+
+// Meaning is what the status of a reply says. The zero value is any other answer of a working server.
+type Meaning int
+
+// The meanings.
+const (
+	Answered    Meaning = iota
+	Unavailable         // the server cannot work now
+	Denied              // a working server turns one caller away
+	Exists              // the thing is there already
+	Missing             // the thing is not there
+)
+
+// IsRefusal reports whether the server has not done the work, for a reason that is not in the request.
+func (m Meaning) IsRefusal() bool { return m == Unavailable || m == Denied }

@@ -7,6 +7,8 @@ type Purpose struct {
 	Removes  bool // it takes data away
 	Begins   bool // a transaction
 	Commits  bool
+	ByServer bool // the callee sends it unasked, so only the actions at a reply can hit it
+	OneWay   bool // it needs no reply, so only the actions before a reply can hit it
 }
 
 // Meaning is what the status of a reply says. The zero value is any other answer of a working server.

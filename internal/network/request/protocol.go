@@ -26,6 +26,11 @@ type Protocol interface {
 type Asker interface {
 	// Ask begins a request. "formerly" is the name that it had in an earlier release, by which a scenario may still aim at it.
 	Ask(name string, formerly ...string) Pending
+	// Tell takes a whole message of the caller that needs no reply. It is OK once the callee's machine has acknowledged it.
+	// The result only serves to recognize the message in [Parser.Refusal].
+	Tell(name string, values []byte) Pending
+	// Deliver takes a whole message that the callee sends unasked. Faults take it for a reply.
+	Deliver(name string, values []byte)
 }
 
 // Parser reads the two directions of a connection. Its methods take turns: one runs only while the other waits for bytes, so they share
@@ -72,7 +77,9 @@ type Stream struct {
 	Segment int
 
 	source io.LimitedReader
+	taken  counter
 	idle   bool
+	begun  int64 // see Begun
 }
 
 const unlimited = 1 << 62
@@ -80,8 +87,21 @@ const unlimited = 1 << 62
 // NewStream returns the stream of a reader.
 func NewStream(from io.Reader) *Stream {
 	s := &Stream{source: io.LimitedReader{R: from, N: unlimited}}
-	s.Reader = bufio.NewReader(&s.source)
+	s.taken.from = &s.source
+	s.Reader = bufio.NewReader(&s.taken)
 	return s
+}
+
+// counter counts the bytes that are read.
+type counter struct {
+	from  io.Reader
+	bytes int64
+}
+
+func (c *counter) Read(into []byte) (int, error) {
+	n, err := c.from.Read(into)
+	c.bytes += int64(n)
+	return n, err
 }
 
 // Limit makes the stream end after about MaxHead bytes, until lift is called. It is for a library that keeps all that it reads.
@@ -111,11 +131,15 @@ func (s *Stream) Repeat(read func(*Stream) error) error {
 			return err
 		}
 		s.idle = false
+		s.begun = s.taken.bytes - int64(s.Buffered())
 		if err := read(s); err != nil {
 			return err
 		}
 	}
 }
+
+// Begun returns how many bytes came before the message that Repeat reads now.
+func (s *Stream) Begun() int64 { return s.begun }
 
 // IsIdle reports whether Repeat waits between two messages.
 func (s *Stream) IsIdle() bool { return s.idle }

@@ -55,15 +55,22 @@ type Record struct {
 	Bytes      int     `json:"bytes,omitempty"`  // of a turn
 	Phase      Phase   `json:"phase,omitempty"`  // in which it ended
 
+	// Lone is true of a message that is not one of a pair: it needs no reply, or the callee has sent it unasked. Nobody waits for it.
+	// Replied is then the time from which the callee is known to have had it.
+	Lone bool `json:"lone,omitempty"`
+
 	// Behind is how long the caller had waited in silence for an earlier reply on this connection, if that was long.
 	Behind  time.Duration `json:"behind,omitempty"`
 	Marks   []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content
 	Content Content       `json:"-"`
 }
 
+// IsAwaited reports whether the caller is known to wait for a reply.
+func (r Record) IsAwaited() bool { return !r.IsTurn() && !r.Lone }
+
 // IsUnanswered reports whether the caller is known to lack a reply that was due.
 func (r Record) IsUnanswered() bool {
-	return !r.IsTurn() && (r.Outcome == Closed || r.Outcome == Abandoned || r.Outcome == Dead)
+	return r.IsAwaited() && (r.Outcome == Closed || r.Outcome == Abandoned || r.Outcome == Dead)
 }
 
 // BySent orders requests by their beginning.

@@ -38,6 +38,10 @@ func (c *calls) Ask(name string, _ ...string) request.Pending {
 	return one
 }
 
+func (c *calls) Tell(name string, _ []byte) request.Pending { return c.Ask(name) }
+
+func (c *calls) Deliver(name string, _ []byte) { c.protocol.Purpose(name) }
+
 func (c *calls) refuse(parser request.Parser, answer string) {
 	for _, one := range c.all {
 		for _, action := range []request.Action{request.Refuse, request.Throttle, request.Abort} {

@@ -3,6 +3,7 @@ package watch
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,6 +21,7 @@ type call struct {
 	on                   *connection
 	formerly             []string
 	requestEnd, replyEnd int64 // positions in the two directions
+	offset               int   // see Offset
 	begun                bool  // its reply
 	givenUp              bool  // see Watcher.GivenUp
 }
@@ -30,34 +32,88 @@ func (c *connection) Ask(name string, formerly ...string) request.Pending {
 }
 
 func (c *connection) ask(name string, formerly ...string) *call {
-	one := &call{on: c, formerly: formerly, requestEnd: c.requests.sent}
-	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
-	one.Connection, one.Sent, c.open[one] = c.number, c.watcher.now(), true
-	one.Content = &one.Record.Content
+	one := c.newCall(name)
+	one.formerly = formerly
+	c.open[one] = true
+	c.noteWait(one)
 	c.relate(one)
-	c.watcher.pending++
-	c.watcher.paced = min(max(c.watcher.paced, one.Sent)+interval, one.Sent+(maxBurst+maxRate)*interval)
 	if name != request.Connect {
 		one.offer()
 	}
 	return one
 }
 
-// relate notes what a new call has to do with the earlier ones. The end of a transaction carries the identifiers of its statements.
-func (c *connection) relate(one *call) {
+// Tell implements [request.Asker].
+func (c *connection) Tell(name string, values []byte) request.Pending {
+	one := c.newCall(name)
+	one.Lone = true
+	one.Carries(values)
+	c.told = append(c.told, one)
+	one.offer()
+	return one
+}
+
+// Deliver implements [request.Asker].
+func (c *connection) Deliver(name string, values []byte) {
+	one := c.newCall(name)
+	one.Lone = true
+	one.Outcome = request.OK
+	one.Returns(values)
+	one.Begin()
+	one.awaitReceipt(one.Sent)
+}
+
+func (c *connection) newCall(name string) *call {
+	one := &call{on: c, requestEnd: c.requests.sent}
+	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
+	one.Connection = c.number
+	one.Sent = c.watcher.now()
+	one.Content = &one.Record.Content
+	c.watcher.pending++
+	c.watcher.paced = min(max(c.watcher.paced, one.Sent)+interval, one.Sent+(maxBurst+maxRate)*interval)
+	return one
+}
+
+// noteWait notes whether the caller had waited for long for an earlier reply before it sent a new request.
+func (c *connection) noteWait(one *call) {
 	const longWait = 400 * time.Millisecond // a pipeline does not pause so long
-	inOrder := c.protocol != request.TCP && !protocols.IsShared(c.protocol)
-	if wait := time.Duration(one.Sent - c.lastAsked); inOrder && wait > longWait && len(c.open)+len(c.replied) > 1 {
+	wait := time.Duration(one.Sent - c.lastAsked)
+	c.lastAsked = one.Sent
+	if wait <= longWait || c.protocol == request.TCP || protocols.IsShared(c.protocol) {
+		return
+	}
+	if len(c.open) > 1 || slices.ContainsFunc(c.replied, (*call).IsAwaited) {
 		one.Behind = wait
 	}
-	c.lastAsked = one.Sent
-	switch verb, _, _ := strings.Cut(one.Name, " "); verb {
-	case "COMMIT", "EXEC":
+}
+
+// relate lets the end of a transaction carry the identifiers of its statements.
+func (c *connection) relate(one *call) {
+	purpose := c.purposeOf(one.Kind)
+	if purpose.Commits {
 		one.Include(&c.transaction)
-		fallthrough
-	case "BEGIN", "MULTI", "ROLLBACK":
+	}
+	if purpose.Commits || purpose.Begins {
 		c.transaction = request.Content{}
 	}
+}
+
+// purposeOf remembers the purposes of some names, because a protocol may take microseconds to find one.
+func (c *connection) purposeOf(k request.Kind) request.Purpose {
+	const most = 64
+	if k.Protocol == request.TCP {
+		return request.Purpose{}
+	}
+	purpose, known := c.purposes[k.Name]
+	if known {
+		return purpose
+	}
+	if c.purposes == nil || len(c.purposes) == most {
+		c.purposes = map[string]request.Purpose{}
+	}
+	purpose = protocols.Purpose(k)
+	c.purposes[k.Name] = purpose
+	return purpose
 }
 
 func (one *call) Carries(values []byte) {
@@ -75,10 +131,18 @@ func (one *call) Keeps(head *http.Request) {
 // offer makes the present segment a moment of the call.
 func (one *call) offer() {
 	w := one.on.watcher
+	if one.begun {
+		one.offset = one.on.replies.offset()
+	} else {
+		one.offset = one.on.requests.offset()
+	}
 	w.moments = append(w.moments, request.Moment{
 		Kind: one.Kind, Formerly: one.formerly, Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
 	})
 }
+
+// Offset returns how many bytes of the segment of the call's last moment belong to earlier messages. It is 0 if that is not known.
+func (one *call) Offset() int { return one.offset }
 
 // Refusal needs a caller that has all that the callee has sent, up to the end of a message.
 func (one *call) Refusal(action request.Action) request.Refusal {
@@ -109,7 +173,15 @@ func (one *call) End(outcome request.Outcome, status string) {
 		return
 	}
 	one.Begin()
-	one.Replied, one.replyEnd, c.replied = c.watcher.now(), c.replies.sent, append(c.replied, one)
+	one.awaitReceipt(c.watcher.now())
+}
+
+// awaitReceipt lets the call end when the caller's machine has acknowledged all that the callee has sent so far.
+func (one *call) awaitReceipt(replied int64) {
+	c := one.on
+	one.Replied = replied
+	one.replyEnd = c.replies.sent
+	c.replied = append(c.replied, one)
 }
 
 func (one *call) report() {
@@ -117,6 +189,9 @@ func (one *call) report() {
 	one.Arrived, one.Ended = one.Replied != 0 || one != c.connecting && c.requests.acked >= one.requestEnd, c.watcher.now()
 	if one.Outcome == request.Abandoned {
 		one.Ended = cmp.Or(c.callerEnded, one.Ended)
+	}
+	if one.Lone && one.Outcome == request.Dead { // nobody waits for it
+		one.Outcome = request.Open
 	}
 	c.watcher.pending--
 	c.watcher.found(one.Record)

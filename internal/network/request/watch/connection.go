@@ -25,11 +25,13 @@ type connection struct {
 
 	open       map[*call]bool // without a reply
 	replied    []*call        // whose replies are not acknowledged, in order
+	told       []*call        // that need no reply, and that the callee's machine has not acknowledged, in order
 	connecting *call          // until the caller has the callee's first answer
 	turn       *call          // the open one
 
 	lastAsked   int64
 	transaction request.Content // of the requests since one began
+	purposes    map[string]request.Purpose
 }
 
 func (c *connection) fromCaller(s Segment) {
@@ -62,6 +64,13 @@ func (c *connection) fromCallee(s Segment) {
 		c.calleeEnded = cmp.Or(c.calleeEnded, c.watcher.now())
 	}
 	c.requests.acknowledge(s)
+	for len(c.told) > 0 && c.told[0].requestEnd <= c.requests.acked {
+		one := c.told[0]
+		c.told = c.told[1:]
+		one.Outcome = request.OK
+		one.Replied = c.watcher.now()
+		one.report()
+	}
 	c.replies.add(s, func(data []byte) { c.take(data, &c.replies) }, c.stopParsing)
 }
 
@@ -122,7 +131,7 @@ func (c *connection) close(outcome request.Outcome) {
 	if c.callerEnded != 0 && outcome != request.Unseen {
 		outcome = request.Abandoned
 	}
-	for _, one := range c.replied {
+	for _, one := range slices.Concat(c.replied, c.told) {
 		one.Outcome = outcome
 		one.report()
 	}

@@ -15,6 +15,7 @@ type direction struct {
 	ended       bool
 	early       []Segment
 	reader      *reader // nil without a parser
+	repeated    int     // bytes at the beginning of the present segment; -1: an earlier segment that had overtaken it is being read
 }
 
 // position returns which byte a sequence number means. Those wrap around after 4 GiB.
@@ -31,6 +32,14 @@ func (d *direction) acknowledge(s Segment) {
 // hasClosed reports whether the other side knows of the end.
 func (d *direction) hasClosed() bool { return d.ended && d.acked >= d.sent }
 
+// offset returns where the message that the parser reads begins in the present segment, or 0.
+func (d *direction) offset() int {
+	if d.reader == nil || d.repeated < 0 {
+		return 0
+	}
+	return d.repeated + int(max(0, d.reader.stream.Begun()-d.reader.fed))
+}
+
 // add passes on the bytes that are new, and nil for the end. It calls "gap" if it has to leave some out.
 func (d *direction) add(s Segment, pass func([]byte), gap func()) {
 	if d.ended || len(s.Data) == 0 && !s.FIN {
@@ -44,6 +53,7 @@ func (d *direction) add(s Segment, pass func([]byte), gap func()) {
 		d.sent, d.early = at, nil
 		gap()
 	}
+	d.repeated = int(d.sent - d.position(s.Seq))
 	for !d.ended {
 		if known := d.sent - d.position(s.Seq); known < int64(len(s.Data)) {
 			d.sent += int64(len(s.Data)) - known
@@ -58,6 +68,7 @@ func (d *direction) add(s Segment, pass func([]byte), gap func()) {
 			return
 		}
 		s = d.early[next]
+		d.repeated = -1
 		d.early = slices.Delete(d.early, next, next+1)
 	}
 }

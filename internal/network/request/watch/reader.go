@@ -12,6 +12,7 @@ import (
 type reader struct {
 	stream *request.Stream
 	data   []byte
+	fed    int64 // bytes before the present segment
 	ended  bool
 	wait   func(struct{}) bool
 	resume func() (struct{}, bool)
@@ -52,5 +53,6 @@ func (r *reader) feed(data []byte) bool {
 	r.stream.Segment++
 	_, waits := r.resume()
 	r.data = nil
+	r.fed += int64(len(data))
 	return waits || r.ended
 }

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/httpname"
 	"whitewater/internal/network/request/statement"
 	"whitewater/pkg/harness/record"
 )
@@ -57,7 +58,7 @@ func (s *script) call(line, body string, status int, reply string) {
 	method, target, _ := strings.Cut(line, " ")
 	address, _ := url.Parse(target)
 	r := request.Record{Outcome: request.OutcomeOfHTTP(status), Status: strconv.Itoa(status), Replied: s.now}
-	r.Kind = request.Kind{From: record.Clients, To: "api", Port: 80, Protocol: "http", Name: request.OfHTTP(method, target)}
+	r.Kind = request.Kind{From: record.Clients, To: "api", Port: 80, Protocol: "http", Name: httpname.OfPath(method, target)}
 	r.Content.Targets(target, false)
 	r.Content.Keeps(&http.Request{Method: method, URL: address, Header: http.Header{"Authorization": {s.login}}})
 	r.Content.Carries([]byte(body))

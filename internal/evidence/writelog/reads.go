@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/httpname"
 )
 
 // mostReads is how many resources a tracker remembers. When there are more, it forgets every second one.
@@ -108,7 +109,7 @@ func (s *reads) noteCreation(r *request.Record, values request.Values, sent map[
 	header := x.Header.Clone()
 	maps.DeleteFunc(header, func(name string, _ []string) bool { return strings.HasPrefix(name, "Content-") || name == "Expect" })
 	get := Get{Node: r.To, Port: r.Port, Host: x.Host, Target: created.RequestURI(), Header: header}
-	s.remember(&read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Replied + 1}, request.OfHTTP(http.MethodGet, get.Target), x.Reply, sent)
+	s.remember(&read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Replied + 1}, httpname.OfPath(http.MethodGet, get.Target), x.Reply, sent)
 }
 
 // remember completes a read. "name" is that of its GET.

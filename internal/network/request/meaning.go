@@ -3,6 +3,7 @@ package request
 // Purpose is what the name of a request tells. The zero value is a request that changes nothing.
 type Purpose struct {
 	Prepares bool // clients send it around their work, as a login or a ping
+	LogsIn   bool // after an error, the connection serves nothing
 	MayWrite bool // it is not known to change nothing
 	Removes  bool // it takes data away
 	Begins   bool // a transaction
@@ -21,6 +22,7 @@ const (
 	Denied              // a working server turns one caller away
 	Exists              // the thing is there already
 	Missing             // the thing is not there
+	NoContent           // the work is done, and the reply has no value
 )
 
 // IsRefusal reports whether the server has not done the work, for a reason that is not in the request.

@@ -10,24 +10,40 @@ const Value = "{}"
 
 var fixedWord = regexp.MustCompile(`^(?:[a-z_.-]*(?:[A-Z][a-z_.-]+){0,3}|v\d{1,2}(?:(?:alpha|beta)\d?)?)$`)
 
+// termWithDigits matches the usual terms that have digits. No rule could tell s3 from the identifier k3.
+var termWithDigits = regexp.MustCompile(`^(?i:oauth[12]|saml2|fido2|2fa|3ds2?|s3|ec2|k[38]s|i18n|l10n|a11y|e2e|b2[bc]|p2p|ipv[46]|http[23]|h2c|` +
+	`sha(?:1|256|512)|md5|base64|utf8|x509|pkcs\d+|mp[34]|m3u8|web3|neo4j|log4j)$`)
+
+const longestWord = 24
+
 // Word returns a part of a path or of a key, or Value if it does not look like a word of the program.
 func Word(text string) string {
-	const longest = 24
-	if len(text) > longest || !fixedWord.MatchString(text) {
+	if len(text) > longestWord {
+		return Value
+	}
+	if fixedWord.MatchString(text) {
+		return text
+	}
+	hasTerm := false
+	for part := range strings.FieldsFuncSeq(text, func(c rune) bool { return c == '-' || c == '_' || c == '.' }) {
+		if termWithDigits.MatchString(part) {
+			hasTerm = true
+		} else if !fixedWord.MatchString(part) {
+			return Value
+		}
+	}
+	if !hasTerm {
 		return Value
 	}
 	return text
 }
 
-// OfHTTP returns the name of a request of HTTP.
-func OfHTTP(method, target string) string {
-	const deepest = 8
-	path, _, _ := strings.Cut(target, "?")
-	parts := strings.SplitN(strings.TrimPrefix(path, "/"), "/", deepest)
-	for i, part := range parts {
-		parts[i] = Word(part)
+// PlainWord is like Word, but takes terms such as oauth2 for values. Earlier releases made their names with it.
+func PlainWord(text string) string {
+	if len(text) > longestWord || !fixedWord.MatchString(text) {
+		return Value
 	}
-	return method + " /" + strings.Join(parts, "/")
+	return text
 }
 
 // HasIdempotencyKey reports whether one of the names of some headers is like Idempotency-Key.
@@ -40,11 +56,19 @@ func HasIdempotencyKey[V any](headers map[string]V) bool {
 	return false
 }
 
-// PurposeOfHTTP goes by the method.
+// PurposeOfHTTP goes by the operation of GraphQL, or else by the method.
 func PurposeOfHTTP(name string) Purpose {
-	method, _, _ := strings.Cut(name, " ")
-	reads := method == "GET" || method == "HEAD" || method == "OPTIONS"
-	return Purpose{MayWrite: !reads, Removes: method == "DELETE"}
+	method, rest, _ := strings.Cut(name, " ")
+	_, operation, _ := strings.Cut(rest, " ")
+	reads := method == "GET" || method == "HEAD" || method == "OPTIONS" || IsReadingOperation(operation)
+	return Purpose{MayWrite: !reads || strings.HasPrefix(operation, "mutation "), Removes: method == "DELETE"}
+}
+
+// IsReadingOperation reports whether an operation is one of GraphQL that changes nothing, as "query Price" is.
+func IsReadingOperation(operation string) bool {
+	kind, name, found := strings.Cut(operation, " ")
+	isBatchOfMethods := strings.HasPrefix(name, "+")
+	return found && !isBatchOfMethods && (kind == "query" || kind == "subscription")
 }
 
 // MeaningOfHTTP takes a status such as 503.
@@ -56,6 +80,8 @@ func MeaningOfHTTP(status string) Meaning {
 		return Denied
 	case "409", "412":
 		return Exists
+	case "204":
+		return NoContent
 	case "404", "410":
 		return Missing
 	}
@@ -71,47 +97,4 @@ func OutcomeOfHTTP(status int) Outcome {
 		return Error
 	}
 	return OK
-}
-
-const (
-	maxSiblings = 32     // different words at one place of a path; if there are more, they are values
-	maxPlaces   = 10_000 // at all further places, each word is a value
-)
-
-// place is the beginning of a path, or of the keys, at a server.
-type place struct {
-	node   string
-	port   uint16
-	prefix string
-}
-
-// paths learns the values that look like words, as in /users/alice, from their number.
-type paths map[place]map[string]bool
-
-// general returns the name of a request without the words that have turned out to be values.
-func (p paths) general(k Kind) string {
-	at := place{node: k.To, port: k.Port}
-	if before, hasKey := strings.CutSuffix(k.Name, ":"+Value); hasKey {
-		i := strings.LastIndex(before, " ") + 1
-		return before[:i] + p.word(at, before[i:]) + ":" + Value
-	}
-	method, path, isHTTP := strings.Cut(k.Name, " /")
-	if !isHTTP {
-		return k.Name
-	}
-	for word := range strings.SplitSeq(path, "/") {
-		at.prefix += "/" + p.word(at, word)
-	}
-	return method + " " + at.prefix
-}
-
-func (p paths) word(at place, word string) string {
-	if p[at] == nil && len(p) < maxPlaces {
-		p[at] = map[string]bool{}
-	}
-	if p[at] == nil || len(p[at]) > maxSiblings {
-		return Value
-	}
-	p[at][word] = true
-	return word
 }

@@ -72,7 +72,8 @@ func (s *signs) add(r Record) {
 	if r.Behind > 0 {
 		s.found = noted(s.found, Reused, r, r.Behind)
 	}
-	if method, _, isHTTP := strings.Cut(r.Name, " /"); isHTTP && slices.Contains([]string{"POST", "PUT", "PATCH", "DELETE"}, method) {
+	method, _, isHTTP := strings.Cut(r.Name, " /")
+	if isHTTP && slices.Contains([]string{"POST", "PUT", "PATCH", "DELETE"}, method) && PurposeOfHTTP(r.Name).MayWrite {
 		s.addWrite(r, method)
 	}
 	key := [2]string{r.From, r.Name}

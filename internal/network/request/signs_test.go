@@ -26,12 +26,17 @@ func TestTally_Signs(t *testing.T) {
 		return Record{Kind: Kind{From: from, Name: "LPOP"}, Outcome: OK, Status: status}
 	}
 	lost, served, refused := post("/c?a", false, Closed, "200"), post("/c?a", false, OK, "200"), post("/c?a", false, Error, "503")
+	query := func(r Record) Record {
+		r.Name = "POST /graphql query Price"
+		return r
+	}
 	for name, c := range map[string]struct {
 		records []Record
 		want    Pattern
 	}{
 		"repeated after a lost reply": {[]Record{lost, served}, Twice},
 		"with a key":                  {[]Record{post("/c", true, Closed, "200"), post("/c", true, OK, "200")}, ""},
+		"a query of GraphQL":          {[]Record{query(lost), query(served)}, ""},
 		"another one":                 {[]Record{lost, post("/c?b", false, OK, "200")}, ""},
 		"twice on purpose":            {[]Record{served, served}, ""},
 		"repeated after an error":     {[]Record{refused, served}, ""},

@@ -12,13 +12,30 @@ func letters(n int) string {
 }
 
 func TestTally_LearnsThatWordsAreValues(t *testing.T) {
-	for _, name := range []string{"GET /users/{}/cart", "HGET {}:{}"} {
+	for name, protocol := range map[string]string{
+		"GET /users/{}/cart": "http", "POST /graphql query {}": "http", "POST /rpc tools/{}": "http2",
+		"HGET {}:{}": Keyed, "GET {}": Keyed, "EXEC after SET user:{}:cart": Keyed, "EVAL {} jobs": Keyed,
+	} {
 		tally := NewTally()
 		for i := range 1000 {
-			tally.Add(Record{Kind: Kind{Name: strings.Replace(name, Value, letters(i), 1)}, Outcome: Dead})
+			tally.Add(Record{Kind: Kind{Protocol: protocol, Name: strings.Replace(name, Value, letters(i), 1)}, Outcome: Dead})
 		}
 		if s := tally.Summary(); len(s.Totals) != 1 || s.Totals[0].Name != name || s.Totals[0].Outcomes[Dead] != 1000 || s.Dead[0].Name != name {
 			t.Errorf("%+v", s.Totals)
+		}
+	}
+}
+
+func TestTally_KeepsNamesBesideValues(t *testing.T) {
+	tally := NewTally()
+	for i := range 100 {
+		tally.Add(Record{Kind: Kind{Protocol: Keyed, Name: "GET " + letters(i)}})
+		tally.Add(Record{Kind: Kind{Protocol: Keyed, Name: "GET user:" + letters(i)}})
+		tally.Add(Record{Kind: Kind{Protocol: "http", Name: "POST /graphql query " + letters(i)}})
+	}
+	for name, protocol := range map[string]string{"LPOP jobs": Keyed, "GET bull:mail:wait": Keyed, "POST /graphql query Price": "http"} {
+		if got := tally.Add(Record{Kind: Kind{Protocol: protocol, Name: name}}).Name; got != name {
+			t.Errorf("%s has become %s", name, got)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func answerTo(r request.Record, p request.Purpose, first bool) answer {
 		return served
 	case r.IsTurn() && (answered || r.Arrived), r.Outcome == request.Unseen: // a turn may need no reply
 		return unclear
-	case protocols.Meaning(r).IsRefusal(), r.Outcome == request.Error && r.Name == "login":
+	case protocols.Meaning(r).IsRefusal(), r.Outcome == request.Error && p.LogsIn:
 		return refused
 	case r.Outcome == request.Abandoned && r.Replied != 0: // the caller did not read all of it
 		return unclear

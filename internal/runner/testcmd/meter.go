@@ -47,12 +47,14 @@ func (m *meter) observe(r request.Record) {
 	if m.reporting && r.IsTurn() {
 		return
 	}
+	meaning := protocols.Meaning(r)
 	switch got {
 	case served:
 		m.total.Served++
-		if m.refusedAt = (time.Time{}); protocols.Meaning(r) == request.Exists {
+		m.refusedAt = time.Time{}
+		if meaning == request.Exists {
 			m.total.Conflicts++
-		} else if protocols.Meaning(r) == request.Missing {
+		} else if meaning == request.Missing {
 			m.total.Missing++
 		}
 	case unclear:
@@ -61,7 +63,8 @@ func (m *meter) observe(r request.Record) {
 	case preamble:
 		m.greeted = true
 	case refused:
-		if m.refuse(describe(r)); protocols.Meaning(r) == request.Denied {
+		m.refuse(describe(r))
+		if meaning == request.Denied {
 			m.total.Denied++
 		}
 	}

@@ -28,7 +28,7 @@ func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 		return one, false
 	case r.Outcome == request.Error:
 		one.Answer = steady.Error
-	case r.Status == request.Empty, r.Status == "204" && !p.MayWrite:
+	case r.Status == request.Empty, protocols.Meaning(r) == request.NoContent && !p.MayWrite:
 		one.Answer = steady.Empty
 	}
 	return one, true

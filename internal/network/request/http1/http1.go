@@ -1,6 +1,8 @@
 package http1
 
 import (
+	"bytes"
+	"errors"
 	"io"
 	"net/http"
 	"regexp"
@@ -8,6 +10,7 @@ import (
 	"strings"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/httpname"
 )
 
 // Protocol implements [request.Protocol].
@@ -18,23 +21,45 @@ func (Protocol) Name() string { return "http" }
 func (Protocol) IsShared() bool { return false }
 
 func (Protocol) Begins(first []byte, byCaller bool) bool {
-	return byCaller && beginning.Match(first)
+	if line, _, isWhole := bytes.Cut(first, []byte("\n")); isWhole {
+		return byCaller && requestLine.Match(line)
+	}
+	return byCaller && partOfLine.Match(first)
 }
 
 func (Protocol) NewParser(asker request.Asker) request.Parser {
 	return &parser{asker: asker}
 }
 
-var beginning = regexp.MustCompile(`^[A-Z]{1,10}(?: ?$| /| http)`)
+var (
+	requestLine = regexp.MustCompile(`^[A-Z]{1,10} (?:/|\*|https?://)\S* HTTP/1\.[01]\r?$`)
+	partOfLine  = regexp.MustCompile(`^[A-Z]{1,10}(?: (?:(?:/|http)\S*(?: (?:H|HT|HTT|HTTP|HTTP/[1.0]*\r?)?)?)?)?$`)
+	methodForm  = regexp.MustCompile(`^[A-Z]{1,10}$`)
+)
 
 type parser struct {
 	asker request.Asker
-	queue []call
+	queue []*call
 }
 
+// call is a request without a reply. It has no Pending while its name still depends on its body.
 type call struct {
 	request.Pending
 	method string
+	head   *http.Request // until it has a name
+	namer  *httpname.Namer
+}
+
+// ask begins a call, unless that has been done.
+func (p *parser) ask(c *call) {
+	if c.Pending != nil {
+		return
+	}
+	c.Pending = c.namer.Ask(p.asker)
+	c.Targets(c.head.URL.RequestURI(), request.HasIdempotencyKey(c.head.Header))
+	c.Keeps(c.head)
+	c.head = nil
+	c.namer = nil
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error { return s.Repeat(p.readRequest) }
@@ -43,16 +68,46 @@ func (p *parser) ReadReplies(s *request.Stream) error  { return s.Repeat(p.readR
 func (p *parser) readRequest(s *request.Stream) error {
 	lift := s.Limit()
 	r, err := http.ReadRequest(s.Reader)
-	if lift(); err != nil {
+	lift()
+	if err != nil {
 		return err
-	} else if !beginning.MatchString(r.Method) {
+	}
+	if !methodForm.MatchString(r.Method) {
 		return request.ErrOpaque
 	}
-	c := call{p.asker.Ask(request.OfHTTP(r.Method, r.URL.EscapedPath())), strings.Clone(r.Method)}
+	target := r.URL.EscapedPath() + "?" + r.URL.RawQuery
+	namer := httpname.New(httpname.Head{Method: r.Method, Target: target, ContentType: r.Header.Get("Content-Type"), Size: r.ContentLength})
+	c := &call{method: strings.Clone(r.Method), head: r, namer: namer}
 	p.queue = append(p.queue, c)
-	c.Targets(r.URL.RequestURI(), request.HasIdempotencyKey(r.Header))
-	c.Keeps(r)
-	return readBody(r.Body, c.Carries)
+	err = readForName(r.Body, namer)
+	p.ask(c)
+	if err != nil {
+		c.Carries(namer.Body())
+		return err
+	}
+	if len(namer.Body()) == 0 {
+		return readBody(r.Body, c.Carries)
+	}
+	return readBody(io.MultiReader(bytes.NewReader(namer.Body()), r.Body), c.Carries)
+}
+
+// readForName reads as much of a body as the name needs.
+func readForName(body io.Reader, namer *httpname.Namer) error {
+	if !namer.NeedsBody() {
+		return nil
+	}
+	part := make([]byte, 1<<10)
+	for namer.NeedsBody() {
+		size, err := body.Read(part)
+		namer.Add(part[:size])
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // readBody shows the beginning of a body, and skips the rest.
@@ -71,16 +126,20 @@ func (p *parser) readReply(s *request.Stream) error {
 	if len(p.queue) == 0 {
 		return request.ErrOpaque
 	}
-	c, lift := p.queue[0], s.Limit()
+	c := p.queue[0]
+	lift := s.Limit()
 	r, err := http.ReadResponse(s.Reader, &http.Request{Method: c.method})
-	switch lift(); {
-	case err != nil:
+	lift()
+	if err == nil && r.StatusCode < http.StatusOK && r.StatusCode != http.StatusSwitchingProtocols { // the reply itself follows
+		return nil
+	}
+	p.ask(c) // a server may answer before the body has come
+	if err != nil {
 		return err
-	case r.StatusCode == http.StatusSwitchingProtocols:
+	}
+	if r.StatusCode == http.StatusSwitchingProtocols {
 		c.End(request.OK, strconv.Itoa(r.StatusCode))
 		return request.ErrOpaque
-	case r.StatusCode < http.StatusOK: // the reply itself follows
-		return nil
 	}
 	if r.StatusCode == http.StatusCreated {
 		c.Creates(r.Header.Get("Location"))
@@ -95,11 +154,16 @@ func (p *parser) readReply(s *request.Stream) error {
 }
 
 func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
-	if action != request.Refuse {
-		return request.Refusal{}
-	}
+	const end = "Content-Length: 0\r\nConnection: close\r\n\r\n"
 	if len(p.queue) == 0 || p.queue[0].Pending != of {
 		return request.Refusal{}
 	}
-	return request.Refusal{Reply: "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"}
+	switch action {
+	case request.Refuse:
+		return request.Refusal{Reply: "HTTP/1.1 503 Service Unavailable\r\n" + end}
+	case request.Throttle:
+		return request.Refusal{Reply: "HTTP/1.1 429 Too Many Requests\r\nRetry-After: 1\r\n" + end}
+	default:
+		return request.Refusal{}
+	}
 }

@@ -3,8 +3,10 @@ package http2
 import (
 	"bytes"
 	"cmp"
+	"maps"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,6 +14,7 @@ import (
 	"golang.org/x/net/http2/hpack"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/httpname"
 )
 
 // Protocol implements [request.Protocol].
@@ -39,8 +42,12 @@ type parser struct {
 	greeted bool             // the server has sent its first frame
 }
 
+// call is a request without a reply. It has no Pending while its name still depends on its body.
 type call struct {
 	request.Pending
+	namer   *httpname.Namer // until it has a name
+	target  string
+	hasKey  bool
 	outcome request.Outcome
 	status  string
 	grpc    bool
@@ -52,43 +59,99 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 	if preface, err := s.Head(len(http2.ClientPreface), request.MaxHead); string(preface) != http2.ClientPreface {
 		return cmp.Or(err, request.ErrOpaque)
 	}
-	return readFrames(s, func(h http2.FrameHeader, fields map[string]string, data []byte) {
-		if h.Type == http2.FrameRSTStream {
-			p.end(h.StreamID, request.Abandoned)
-		} else if method, path := fields[":method"], fields[":path"]; method != "" {
-			name, grpc := request.OfHTTP(method, path), strings.HasPrefix(fields["content-type"], "application/grpc")
-			if grpc && grpcMethod.MatchString(path) {
-				name = path[1:]
-			}
-			p.open[h.StreamID] = &call{Pending: p.asker.Ask(name), outcome: request.Error, grpc: grpc}
-			p.open[h.StreamID].Targets(path, request.HasIdempotencyKey(fields))
-		} else if c := p.open[h.StreamID]; c != nil {
-			c.Carries(data)
+	err := readFrames(s, p.neededOf, p.takeRequestFrame)
+	for _, stream := range slices.Sorted(maps.Keys(p.open)) {
+		p.ask(p.open[stream])
+	}
+	return err
+}
+
+// neededOf returns how many bytes of a caller's frame of data matter.
+func (p *parser) neededOf(stream uint32) int {
+	if c := p.open[stream]; c != nil && c.Pending == nil {
+		return request.MaxHead
+	}
+	return request.MaxScanned
+}
+
+func (p *parser) takeRequestFrame(h http2.FrameHeader, fields map[string]string, data []byte) {
+	if fields[":method"] != "" {
+		p.open[h.StreamID] = p.newCall(fields)
+	}
+	c := p.open[h.StreamID]
+	switch {
+	case c == nil:
+	case h.Type == http2.FrameRSTStream:
+		p.ask(c)
+		p.end(h.StreamID, request.Abandoned)
+	case c.Pending != nil:
+		c.Carries(data)
+	default:
+		c.namer.Add(data)
+		if endsStream(h) || !c.namer.NeedsBody() {
+			p.ask(c)
 		}
-	})
+	}
+}
+
+func (p *parser) newCall(fields map[string]string) *call {
+	c := &call{target: fields[":path"], hasKey: request.HasIdempotencyKey(fields), outcome: request.Error}
+	c.grpc = strings.HasPrefix(fields["content-type"], "application/grpc")
+	if c.grpc && grpcMethod.MatchString(c.target) {
+		c.Pending = p.asker.Ask(c.target[1:])
+		c.Targets(c.target, c.hasKey)
+		return c
+	}
+	size, err := strconv.ParseInt(fields["content-length"], 10, 64)
+	if err != nil {
+		size = -1
+	}
+	c.namer = httpname.New(httpname.Head{Method: fields[":method"], Target: c.target, ContentType: fields["content-type"], Size: size})
+	return c
+}
+
+// ask begins a call, unless that has been done.
+func (p *parser) ask(c *call) {
+	if c.Pending != nil {
+		return
+	}
+	c.Pending = c.namer.Ask(p.asker)
+	c.Targets(c.target, c.hasKey)
+	c.Carries(c.namer.Body())
+	c.namer = nil
 }
 
 func (p *parser) ReadReplies(s *request.Stream) error {
-	return readFrames(s, func(h http2.FrameHeader, fields map[string]string, data []byte) {
-		c := p.open[h.StreamID]
-		if p.greeted = true; c == nil {
-			return
-		}
-		c.Returns(data)
-		if h.Type == http2.FrameData || h.Type == http2.FrameHeaders && !c.grpc { // gRPC may send its headers before it does the work
-			c.Begin()
-		}
-		if code, _ := strconv.Atoi(fields["grpc-status"]); code != 0 {
-			c.outcome, c.status = request.Error, "grpc "+strconv.Itoa(code)
-		} else if code, _ := strconv.Atoi(fields[":status"]); code != 0 {
-			c.outcome, c.status = request.OutcomeOfHTTP(code), strconv.Itoa(code)
-		}
-		if h.Type == http2.FrameRSTStream {
-			p.end(h.StreamID, request.Closed)
-		} else if (h.Type == http2.FrameData || h.Type == http2.FrameHeaders) && h.Flags.Has(http2.FlagDataEndStream) {
-			p.end(h.StreamID, c.outcome)
-		}
-	})
+	return readFrames(s, func(uint32) int { return request.MaxScanned }, p.takeReplyFrame)
+}
+
+func (p *parser) takeReplyFrame(h http2.FrameHeader, fields map[string]string, data []byte) {
+	p.greeted = true
+	c := p.open[h.StreamID]
+	isOfReply := h.Type == http2.FrameData || h.Type == http2.FrameHeaders || h.Type == http2.FrameRSTStream
+	isInterim := strings.HasPrefix(fields[":status"], "1")
+	if c == nil || !isOfReply || isInterim {
+		return
+	}
+	p.ask(c) // a server may answer before the body has come
+	c.Returns(data)
+	if h.Type == http2.FrameData || (h.Type == http2.FrameHeaders && !c.grpc) { // gRPC may send its headers before it does the work
+		c.Begin()
+	}
+	if code, _ := strconv.Atoi(fields["grpc-status"]); code != 0 {
+		c.outcome, c.status = request.Error, "grpc "+strconv.Itoa(code)
+	} else if code, _ := strconv.Atoi(fields[":status"]); code != 0 {
+		c.outcome, c.status = request.OutcomeOfHTTP(code), strconv.Itoa(code)
+	}
+	if h.Type == http2.FrameRSTStream {
+		p.end(h.StreamID, request.Closed)
+	} else if endsStream(h) {
+		p.end(h.StreamID, c.outcome)
+	}
+}
+
+func endsStream(h http2.FrameHeader) bool {
+	return (h.Type == http2.FrameData || h.Type == http2.FrameHeaders) && h.Flags.Has(http2.FlagDataEndStream)
 }
 
 func (p *parser) end(stream uint32, outcome request.Outcome) {
@@ -98,8 +161,8 @@ func (p *parser) end(stream uint32, outcome request.Outcome) {
 	}
 }
 
-// readFrames calls visit at the end of each frame. It keeps only headers, and the beginning of data.
-func readFrames(s *request.Stream, visit func(h http2.FrameHeader, fields map[string]string, data []byte)) error {
+// readFrames calls visit at the end of each frame. It keeps only headers, and as much of data as a stream needs.
+func readFrames(s *request.Stream, needed func(stream uint32) int, visit func(h http2.FrameHeader, fields map[string]string, data []byte)) error {
 	const firstTable = 4096
 	framer := http2.NewFramer(nil, s)
 	framer.ReadMetaHeaders, framer.MaxHeaderListSize = hpack.NewDecoder(firstTable, nil), request.MaxHead
@@ -116,7 +179,7 @@ func readFrames(s *request.Stream, visit func(h http2.FrameHeader, fields map[st
 		case h.Type == http2.FrameHeaders:
 			fields, err = readFields(framer, h)
 		case h.Type == http2.FrameData:
-			data, err = s.Head(int(h.Length), request.MaxScanned)
+			data, err = readData(s, h, needed(h.StreamID))
 		default:
 			_, err = s.Discard(int(h.Length))
 		}
@@ -125,6 +188,22 @@ func readFrames(s *request.Stream, visit func(h http2.FrameHeader, fields map[st
 		}
 		return err
 	})
+}
+
+// readData returns the beginning of a frame's data, without its padding.
+func readData(s *request.Stream, h http2.FrameHeader, keep int) ([]byte, error) {
+	if !h.Flags.Has(http2.FlagDataPadded) {
+		return s.Head(int(h.Length), keep)
+	}
+	padding, err := s.ReadByte()
+	if err != nil {
+		return nil, err
+	}
+	size := int(h.Length) - 1
+	if int(padding) > size {
+		return nil, request.ErrOpaque
+	}
+	return s.Head(size, min(keep, size-int(padding)))
 }
 
 func readFields(framer *http2.Framer, h http2.FrameHeader) (map[string]string, error) {

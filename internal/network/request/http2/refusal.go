@@ -10,9 +10,9 @@ import (
 	"whitewater/internal/network/request"
 )
 
-// Refusal is what a server does that shuts down: it answers with 503 or with UNAVAILABLE, and accepts no later stream.
+// Refusal is what a server does that shuts down or sheds load: it answers with an error, and accepts no later stream.
 func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
-	if action != request.Refuse {
+	if !action.Is(request.Refuse, request.Throttle) {
 		return request.Refusal{}
 	}
 	for stream, c := range p.open {
@@ -24,19 +24,28 @@ func (p *parser) Refusal(of request.Pending, action request.Action) request.Refu
 		if !p.greeted {
 			_ = framer.WriteSettings()
 		}
-		_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: unavailable(c.grpc), EndStream: true, EndHeaders: true})
+		block := encode(errorFields(action, c.grpc))
+		_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: block, EndStream: true, EndHeaders: true})
 		_ = framer.WriteGoAway(stream, http2.ErrCodeNo, nil)
 		return request.Refusal{Reply: frames.String()}
 	}
 	return request.Refusal{}
 }
 
-// unavailable returns headers that do not depend on the table which the real server has built.
-func unavailable(grpc bool) []byte {
-	fields := [][2]string{{":status", "503"}}
-	if grpc {
-		fields = [][2]string{{":status", "200"}, {"content-type", "application/grpc"}, {"grpc-status", "14"}, {"grpc-message", "the server is shutting down"}}
+func errorFields(action request.Action, grpc bool) [][2]string {
+	switch {
+	case grpc && action == request.Throttle:
+		return [][2]string{{":status", "200"}, {"content-type", "application/grpc"}, {"grpc-status", "8"}, {"grpc-message", "too many requests"}}
+	case grpc:
+		return [][2]string{{":status", "200"}, {"content-type", "application/grpc"}, {"grpc-status", "14"}, {"grpc-message", "the server is shutting down"}}
+	case action == request.Throttle:
+		return [][2]string{{":status", "429"}, {"retry-after", "1"}}
 	}
+	return [][2]string{{":status", "503"}}
+}
+
+// encode returns headers that do not depend on the table which the real server has built.
+func encode(fields [][2]string) []byte {
 	var block bytes.Buffer
 	encoder := hpack.NewEncoder(&block)
 	for _, f := range fields {

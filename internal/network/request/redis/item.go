@@ -2,6 +2,7 @@ package redis
 
 import (
 	"bytes"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -24,6 +25,20 @@ func (i item) inner() int {
 		return max(0, 2*i.size)
 	}
 	return 0
+}
+
+var errorCode = regexp.MustCompile(`^[A-Z]{2,20}\b`)
+
+// outcome tells how a request has ended whose reply begins with the item.
+func (i item) outcome() (_ request.Outcome, status string) {
+	isCollection := i.kind == '*' || i.kind == '~' || i.kind == '%'
+	switch {
+	case i.kind == '-', i.kind == '!':
+		return request.Error, strings.Clone(errorCode.FindString(i.text))
+	case i.kind == '_', i.size < 0, isCollection && i.size == 0:
+		return request.OK, request.Empty
+	}
+	return request.OK, ""
 }
 
 // appendTo adds a string or a number to a list of values, which gets no longer than request.MaxScanned.

@@ -2,15 +2,30 @@ package redis
 
 import (
 	"regexp"
+	"strings"
 
 	"whitewater/internal/network/request"
 )
 
+// commands matches the names that begin with one of some patterns.
+func commands(patterns ...string) *regexp.Regexp {
+	return regexp.MustCompile(`^(?:` + strings.Join(patterns, "|") + `)(?: |$)`)
+}
+
 var (
-	prepares = regexp.MustCompile(`^(HELLO|AUTH|CLIENT|SELECT|PING|COMMAND|INFO|CLUSTER|MULTI|QUIT)\b`)
-	reads    = regexp.MustCompile(`^(([HM]|HM)?GET|HGETALL|HVALS|HKEYS|H?EXISTS|SISMEMBER|LINDEX|ZSCORE|DBSIZE|KEYS|[HSZ]?SCAN|[LXZ]RANGE|[HLX]LEN|[SZ]CARD|SMEMBERS|TTL)( |$)`)
-	removes  = regexp.MustCompile(`^((GET|[HX])?DEL|UNLINK|B?[LRSZ]M?POP\w*|[LSZ]REM\w*|[LX]TRIM|XREADGROUP|FLUSH\w+)\b`)
-	commits  = regexp.MustCompile(`^EXEC\b`)
+	prepares = commands(`HELLO|AUTH|CLIENT|SELECT|PING|ECHO|COMMAND|INFO|CLUSTER|MULTI|DISCARD|(?:UN)?WATCH|QUIT|RESET|READONLY|READWRITE|ASKING`,
+		`SCRIPT (?:LOAD|EXISTS)|CONFIG GET`)
+	// A script may write, unless Redis forbids that.
+	reads = commands(`M?GET|GETRANGE|GETBIT|SUBSTR|STRLEN|LCS|BITCOUNT|BITPOS|PFCOUNT`,
+		`EXISTS|TYPE|DUMP|H?P?TTL|H?P?EXPIRETIME|KEYS|RANDOMKEY|DBSIZE|[HSZ]?SCAN|OBJECT|MEMORY (?:USAGE|STATS)`,
+		`HM?GET|HGETALL|HVALS|HKEYS|HEXISTS|HSTRLEN|HRANDFIELD|[HLX]LEN|LINDEX|LPOS|LRANGE`,
+		`[SZ]CARD|SMEMBERS|SM?ISMEMBER|[SZ]RANDMEMBER|[SZ](?:INTER|INTERCARD|UNION|DIFF)`,
+		`ZM?SCORE|Z(?:LEX)?COUNT|Z(?:REV)?(?:RANK|RANGE|RANGEBYSCORE|RANGEBYLEX)`,
+		`X(?:REV)?RANGE|XREAD|XPENDING|XINFO|GEO(?:POS|DIST|HASH|SEARCH)|[A-Z]+_RO`,
+		`[PS]?(?:UN)?SUBSCRIBE|PUBSUB|MONITOR|TIME|ROLE|LASTSAVE|WAIT|WAITAOF|FUNCTION (?:LIST|DUMP|STATS)`,
+		`SENTINEL (?:GET-MASTER-ADDR-BY-NAME|MASTERS?|REPLICAS|SLAVES|SENTINELS)|JSON\.M?GET|FT\.SEARCH`)
+	removes = commands(`(?:H?GET|[HX]|JSON\.)?DEL|UNLINK|B?[LRSZ]M?POP\w*|B?LMOVE|SMOVE|[LSZ]REM\w*|[LX]TRIM|XREADGROUP|XACKDEL|XDELEX|FLUSH\w+`)
+	commits = commands(`EXEC`)
 )
 
 func (Protocol) Purpose(name string) request.Purpose {

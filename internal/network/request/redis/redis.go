@@ -11,65 +11,93 @@ import (
 // Protocol implements [request.Protocol].
 type Protocol struct{}
 
-func (Protocol) Name() string { return "redis" }
+func (Protocol) Name() string { return request.Keyed }
 
 func (Protocol) IsShared() bool { return false }
 
 func (Protocol) Begins(first []byte, byCaller bool) bool {
-	return byCaller && first[0] == '*'
+	return byCaller && beginning.Match(first)
 }
+
+var beginning = regexp.MustCompile(`^\*[1-9]\d{0,6}\r\n(?:\$|$)`)
 
 func (Protocol) NewParser(asker request.Asker) request.Parser {
 	return &parser{asker: asker}
 }
 
 type parser struct {
-	asker    request.Asker
-	queue    []call
-	previous string // the name of the last request
+	asker     request.Asker
+	queue     []call
+	previous  name // of the last request
+	hasLoaded bool // the caller may know that Redis has loaded its data
 }
 
 type call struct {
 	request.Pending
-	last         bool // from now on, replies do not match requests
-	whileLoading bool // Redis serves it even then
+	command string
+	last    bool // from now on, replies do not match requests
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error { return s.Repeat(p.readRequest) }
 func (p *parser) ReadReplies(s *request.Stream) error  { return s.Repeat(p.readReply) }
 
-func (p *parser) readRequest(s *request.Stream) error {
+// readWords reads a request. It returns the first words, and the beginning of the values.
+func readWords(s *request.Stream) (w words, values []byte, err error) {
+	const longestKey = 256
 	list, err := readItem(s, 0)
-	if err != nil || list.kind != '*' {
-		return cmp.Or(err, request.ErrOpaque)
+	if err != nil || list.kind != '*' || list.size < 1 {
+		return nil, nil, cmp.Or(err, request.ErrOpaque)
 	}
-	var words [2]string
-	var values []byte
+	w = make(words, 0, min(list.size, namingWords))
 	for i := range list.size {
 		keep := request.MaxScanned - len(values)
-		if i < len(words) {
+		if i < 2 { // a script is named by all of its text
 			keep = request.MaxHead
+		} else if i < namingWords {
+			keep = max(keep, longestKey)
 		}
 		word, err := readItem(s, keep)
 		if err != nil || word.kind != '$' {
-			return cmp.Or(err, request.ErrOpaque)
-		} else if i < len(words) {
-			words[i] = word.text
+			return nil, nil, cmp.Or(err, request.ErrOpaque)
 		}
-		if i > 1 || i == 1 && !strings.HasPrefix(strings.ToUpper(words[0]), "EVAL") { // a script is no value
+		if i == 0 {
+			word.text = strings.ToUpper(word.text)
+		}
+		if i < namingWords {
+			w = append(w, word.text)
+		}
+		isScript := i == 1 && strings.HasPrefix(w[0], "EVAL")
+		if i > 0 && !isScript {
 			values = word.appendTo(values)
 		}
 	}
-	name := nameOf(words[0], words[1])
-	if name == "" || name == "CLIENT REPLY" {
+	return w, values, nil
+}
+
+// ask names the end of a transaction after its last command.
+func (p *parser) ask(n name) request.Pending {
+	before := p.previous
+	p.previous = n
+	if n.present == "EXEC" {
+		n = name{present: "EXEC after " + before.present, former: "EXEC after " + before.former}
+	}
+	if n.former == n.present {
+		return p.asker.Ask(n.present)
+	}
+	return p.asker.Ask(n.present, n.former)
+}
+
+func (p *parser) readRequest(s *request.Stream) error {
+	w, values, err := readWords(s)
+	if err != nil {
+		return err
+	}
+	n := w.name()
+	if !isCommand(w[0]) || n.present == "CLIENT REPLY" {
 		return request.ErrOpaque
 	}
-	before := p.previous
-	if p.previous = name; name == "EXEC" {
-		name += " after " + before
-	}
-	c := call{Pending: p.asker.Ask(name), whileLoading: worksWhileLoading(words[0])}
-	switch command, _, _ := strings.Cut(name, " "); command {
+	c := call{Pending: p.ask(n), command: w[0]}
+	switch c.command {
 	case "AUTH", "HELLO", "ACL", "CONFIG", "MIGRATE", "SENTINEL":
 		c.Conceals()
 	case "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE", "PUNSUBSCRIBE", "SUNSUBSCRIBE", "MONITOR", "SYNC", "PSYNC":
@@ -79,8 +107,6 @@ func (p *parser) readRequest(s *request.Stream) error {
 	p.queue = append(p.queue, c)
 	return nil
 }
-
-var errorCode = regexp.MustCompile(`^[A-Z]{2,20}\b`)
 
 func (p *parser) readReply(s *request.Stream) error {
 	first, err := readItem(s, request.MaxScanned)
@@ -98,27 +124,13 @@ func (p *parser) readReply(s *request.Stream) error {
 		return request.ErrOpaque
 	}
 	c := p.queue[0]
+	p.queue = p.queue[1:]
+	outcome, status := first.outcome()
+	p.hasLoaded = p.hasLoaded || showsLoaded(c.command, status)
 	c.Returns(values)
-	switch p.queue = p.queue[1:]; {
-	case first.kind == '-' || first.kind == '!':
-		c.End(request.Error, strings.Clone(errorCode.FindString(first.text)))
-	case first.kind == '_' || first.size < 0 || first.kind == '*' && first.size == 0:
-		c.End(request.OK, request.Empty)
-	default:
-		c.End(request.OK, "")
-	}
+	c.End(outcome, status)
 	if c.last {
 		return request.ErrOpaque
 	}
 	return nil
-}
-
-func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
-	if action != request.Refuse {
-		return request.Refusal{}
-	}
-	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].whileLoading {
-		return request.Refusal{}
-	}
-	return request.Refusal{Reply: "-LOADING Redis is loading the dataset in memory\r\n"}
 }

@@ -18,7 +18,7 @@ var (
 func Purpose(name string) request.Purpose {
 	only := prepares.MatchString(name)
 	return request.Purpose{
-		Prepares: only, MayWrite: !only && !reads.MatchString(name), Removes: removes.MatchString(name),
+		Prepares: only, LogsIn: name == "login", MayWrite: !only && !reads.MatchString(name), Removes: removes.MatchString(name),
 		Begins: begins.MatchString(name), Commits: commits.MatchString(name),
 	}
 }

@@ -51,7 +51,7 @@ func TestWatcher_MarksIdentifiersButNoCredentials(t *testing.T) {
 		{put("/a", "", ""), "HTTP/1.1 200 OK\r\nContent-Length: 7\r\n\r\n" + id, "PUT /a"},
 		{put("/a?k="+id, id, "") + put("/login", "", id) + put("/b", "", id+" Password") + put("/c", "", "API_KEY="+id), "", ""},
 		{put("/a", "", strings.Repeat(" ", request.MaxScanned)+id), "", ""},
-		{resp("LPOP q") + resp("auth "+id) + resp("HELLO 3 AUTH me "+id) + resp("GET task-meta-"+id), resp(id), "LPOP | GET"},
+		{resp("LPOP q") + resp("auth "+id) + resp("HELLO 3 AUTH me "+id) + resp("GET task-meta-"+id), resp(id), "LPOP q | GET {}"},
 		{login + pg("Q", "delete from t where id = '"+id+"'") + pg("Q", "commit") + pg("Q", "begin"), "", "DELETE FROM t WHERE id | COMMIT after DELETE FROM t WHERE id"},
 		{login + pg("P", "\x00update a set b = $1") + run + pg("P", "\x00update users set password = $1") + run, "", "UPDATE a"},
 		{login + pg("Q", "select * from t"), pg("Z", "") + pg("D", id), "SELECT FROM t"},

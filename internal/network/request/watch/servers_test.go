@@ -2,7 +2,6 @@ package watch
 
 import (
 	"database/sql"
-	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -11,42 +10,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	_ "github.com/go-sql-driver/mysql"
-	"github.com/gomodule/redigo/redis"
 	"github.com/jackc/pgx/v5"
 
 	"whitewater/internal/driver/drivertest"
 )
-
-func TestServers_HTTP(t *testing.T) {
-	for _, second := range []bool{false, true} {
-		versions := &http.Protocols{}
-		versions.SetHTTP1(!second)
-		versions.SetUnencryptedHTTP2(second)
-		server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if io.Copy(io.Discard, r.Body); r.Method == http.MethodPut {
-				w.WriteHeader(http.StatusConflict)
-			}
-			w.Write(make([]byte, 100_000))
-		}))
-		server.Config.Protocols = versions
-		server.Start()
-		defer server.Close()
-		address, story := relay(t, server.Listener.Addr().String())
-		client := &http.Transport{Protocols: versions, ExpectContinueTimeout: time.Minute}
-		for _, method := range []string{"HEAD", "PUT", "POST"} {
-			r, _ := http.NewRequest(method, "http://"+address+"/v1/users/a%2Fb/lineItems/7f3", io.LimitReader(strings.NewReader("hello"), 5))
-			r.Header = http.Header{"Expect": {"100-continue"}, "Cookie": {strings.Repeat("~", 20_000)}}
-			response, err := client.RoundTrip(r)
-			must(t, err)
-			io.Copy(io.Discard, response.Body)
-		}
-		const path = " /v1/users/{}/lineItems/{}: "
-		want(t, story(), "HEAD"+path+"ok 200", "PUT"+path+"error 409", "POST"+path+"ok 200")
-	}
-}
 
 func TestServers_TLS(t *testing.T) {
 	server := httptest.NewTLSServer(http.NotFoundHandler())
@@ -56,47 +25,6 @@ func TestServers_TLS(t *testing.T) {
 	if got := story(); err != nil || !regexp.MustCompile(`^turn under \d+ bytes: ok( \| turn under \d+ bytes: ok)+$`).MatchString(got) {
 		t.Errorf("%s (%v)", got, err)
 	}
-}
-
-func TestServers_GRPC(t *testing.T) {
-	t.Parallel()
-	drivertest.Needs(t, "etcdctl", "apt-get install etcd-client")
-	server, _ := drivertest.StartServer(t, "ready to serve client requests", "etcd-server", "etcd", func(port string) []string {
-		url := "http://127.0.0.1:" + port
-		return []string{"--data-dir", t.TempDir(), "--listen-client-urls", url, "--advertise-client-urls", url, "--listen-peer-urls", "http://127.0.0.1:0"}
-	})
-	address, story := relay(t, server)
-	for _, words := range []string{"put k v", "get k --rev 99"} {
-		exec.Command("etcdctl", strings.Fields("--command-timeout 1m --keepalive-time 1m --endpoints "+address+" "+words)...).Run()
-	}
-	want(t, story(), "etcdserverpb.KV/Put: ok 200", "etcdserverpb.KV/Range: error grpc 11")
-}
-
-func TestServers_Redis(t *testing.T) {
-	t.Parallel()
-	server, _ := drivertest.StartServer(t, "Ready to accept connections", "redis-server", "redis-server", func(port string) []string {
-		return []string{"--bind", "127.0.0.1", "--port", port, "--save", "", "--dir", t.TempDir()}
-	})
-	address, story := relay(t, server)
-	c, err := redis.Dial("tcp", address)
-	must(t, err)
-	defer c.Close()
-	for _, words := range [][]any{
-		{"AUTH", "me:word"},
-		{"MULTI"},
-		{"hset", "order:17", "a", make([]byte, 1<<20)},
-		{"EXEC"},
-		{"GET", "order:17"},
-		{"LPOP", "alice"},
-		{"EVAL", "return 1", 0},
-		{"SUBSCRIBE", "news"},
-	} {
-		c.Send(words[0].(string), words[1:]...)
-	}
-	c.Do("")
-	must(t, exec.Command("redis-cli", "-3", "-u", "redis://"+address, "hgetall", "order:17").Run())
-	want(t, story(), "AUTH: error ERR", "MULTI: ok", "HSET order:{}: ok", "EXEC after HSET order:{}: ok", "GET order:{}: error WRONGTYPE", "LPOP: ok empty",
-		"EVAL e0e1f9: ok", "SUBSCRIBE: ok", "HELLO: ok", "HGETALL order:{}: ok")
 }
 
 func TestServers_PostgreSQL(t *testing.T) {

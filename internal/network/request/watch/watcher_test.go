@@ -82,7 +82,7 @@ func TestWatcher_KeepsNoBody(t *testing.T) {
 	for head, name := range map[string]string{
 		"PUT /file HTTP/1.1\r\nContent-Length: 1073741824\r\n\r\n": "PUT /file",
 		"PUT /file HTTP/1.1\r\nEndless: ":                          "turn under 131072 bytes",
-		"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1073741822\r\n":            "SET",
+		"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1073741822\r\n":            "SET k",
 		"\x00\x00\x00\x08\x00\x03\x00\x00Q\x40\x00\x00\x0bSELECT ": "login: open | SELECT",
 	} {
 		var before, after runtime.MemStats

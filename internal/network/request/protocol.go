@@ -27,10 +27,10 @@ type Asker interface {
 	// Ask begins a request. "formerly" is the name that it had in an earlier release, by which a scenario may still aim at it.
 	Ask(name string, formerly ...string) Pending
 	// Tell takes a whole message of the caller that needs no reply. It is OK once the callee's machine has acknowledged it.
-	// The result only serves to recognize the message in [Parser.Refusal].
+	// Until then, End can give it an Error.
 	Tell(name string, values []byte) Pending
-	// Deliver takes a whole message that the callee sends unasked. Faults take it for a reply.
-	Deliver(name string, values []byte)
+	// Deliver takes a whole message that the callee sends unasked. Faults take it for a reply. With a status, it is an Error.
+	Deliver(name, status string, values []byte)
 }
 
 // Parser reads the two directions of a connection. Its methods take turns: one runs only while the other waits for bytes, so they share

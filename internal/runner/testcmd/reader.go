@@ -15,7 +15,9 @@ type Reader struct{ purposes purposes }
 func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	p := reader.purposes.of(r.Kind)
 	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Opaque: r.IsTurn(), Writes: p.MayWrite, Removes: p.Removes, Ended: r.Ended}
-	one.Took = time.Duration(r.Ended - r.Sent)
+	if !r.Lone { // nobody waits for that, and a kernel may delay its acknowledgement
+		one.Took = time.Duration(r.Ended - r.Sent)
+	}
 	if r.Outcome == request.OK && r.Status == "" { // by far the most frequent
 		return one, !p.Prepares
 	}
@@ -25,6 +27,8 @@ func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	case got == refused:
 		one.Answer = steady.Refused
 	case got == unclear && r.Replied == 0 && r.IsTurn() && r.Outcome == request.Closed:
+		return one, false
+	case got == unclear && r.Lone:
 		return one, false
 	case r.Outcome == request.Error:
 		one.Answer = steady.Error

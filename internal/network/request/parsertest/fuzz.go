@@ -40,7 +40,10 @@ func (c *calls) Ask(name string, _ ...string) request.Pending {
 
 func (c *calls) Tell(name string, _ []byte) request.Pending { return c.Ask(name) }
 
-func (c *calls) Deliver(name string, _ []byte) { c.protocol.Purpose(name) }
+func (c *calls) Deliver(name, status string, _ []byte) {
+	c.protocol.Purpose(name)
+	c.protocol.Meaning(status)
+}
 
 func (c *calls) refuse(parser request.Parser, answer string) {
 	for _, one := range c.all {

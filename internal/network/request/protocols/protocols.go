@@ -2,6 +2,7 @@ package protocols
 
 import (
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/amqp"
 	"whitewater/internal/network/request/http1"
 	"whitewater/internal/network/request/http2"
 	"whitewater/internal/network/request/mysql"
@@ -11,7 +12,7 @@ import (
 
 // All returns the protocols. A connection has the first that can begin with its bytes.
 func All() []request.Protocol {
-	return []request.Protocol{http2.Protocol{}, http1.Protocol{}, postgres.Protocol{}, mysql.Protocol{}, redis.Protocol{}}
+	return []request.Protocol{http2.Protocol{}, http1.Protocol{}, postgres.Protocol{}, mysql.Protocol{}, redis.Protocol{}, amqp.Protocol{}}
 }
 
 // named returns nil for a connection of turns.

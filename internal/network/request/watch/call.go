@@ -54,10 +54,14 @@ func (c *connection) Tell(name string, values []byte) request.Pending {
 }
 
 // Deliver implements [request.Asker].
-func (c *connection) Deliver(name string, values []byte) {
+func (c *connection) Deliver(name, status string, values []byte) {
 	one := c.newCall(name)
 	one.Lone = true
+	one.Status = status
 	one.Outcome = request.OK
+	if status != "" {
+		one.Outcome = request.Error
+	}
 	one.Returns(values)
 	one.Begin()
 	one.awaitReceipt(one.Sent)
@@ -164,6 +168,9 @@ func (one *call) Begin() {
 
 func (one *call) End(outcome request.Outcome, status string) {
 	c := one.on
+	if one.Lone && one.Ended == 0 { // it is reported when it is acknowledged
+		one.Outcome, one.Status = outcome, status
+	}
 	if !c.open[one] {
 		return
 	}

@@ -45,6 +45,11 @@ func TestDoubled_OnlyCommittedRowsCount(t *testing.T) {
 		"deleted in between":    {[]string{insert, "DELETE FROM invoices WHERE id = 7"}, []string{insert}, 0},
 		"emptied in between":    {[]string{insert, "none: TRUNCATE orders, invoices"}, []string{insert}, 0},
 		"nothing was deleted":   {[]string{insert, "none: DELETE FROM invoices WHERE id = 7"}, []string{insert}, 1},
+		"deleted inside WITH":   {[]string{insert, "none: WITH a AS (DELETE FROM invoices) SELECT 1 WHERE false"}, []string{insert}, 0},
+		"added inside WITH":     {[]string{insert}, []string{"WITH a AS (" + insert + " ON CONFLICT DO NOTHING) SELECT 1"}, 0},
+		"added after WITH":      {[]string{"WITH a AS (UPDATE b) " + insert}, []string{"WITH a AS (UPDATE b) " + insert}, 1},
+		"skipped in a script":   {[]string{insert + " ON CONFLICT DO NOTHING; END"}, []string{insert + " ON CONFLICT DO NOTHING; END"}, 0},
+		"after a savepoint":     {[]string{insert}, []string{"open: SAVEPOINT a", "open: " + insert, "open: RELEASE a", "COMMIT"}, 1},
 		"another kind of row":   {[]string{insert}, []string{strings.Replace(insert, "open", "refund", 1)}, 0},
 		"an identifier of ours": {[]string{insertOf("job-17")}, []string{insertOf("job-17")}, 0},
 	} {

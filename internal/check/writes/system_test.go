@@ -80,8 +80,9 @@ func (s *script) sql(statements ...string) {
 			text = rest
 		}
 		r := request.Record{Connection: connection, Outcome: request.OK, Replied: s.now}
-		r.Kind = request.Kind{From: "api", To: "db", Protocol: "postgres", Name: session.Runs(statement.PostgreSQL.Name(text))}
-		statement.Prepared{}.Show(pending{&r.Content}, []byte(text))
+		run := session.Run(statement.PostgreSQL.Read(text))
+		r.Kind = request.Kind{From: "api", To: "db", Protocol: "postgres", Name: run.Name}
+		run.Show(pending{&r.Content}, []byte(text))
 		switch how {
 		case "none":
 			r.Status = request.Empty

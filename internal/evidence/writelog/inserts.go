@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/statement"
 )
 
 // mostRepeats is how many repeats of one statement a record lists.
@@ -80,9 +80,10 @@ func (s *inserts) noteStatement(r *request.Record, values request.Values) {
 		s.takeOpen(r.Connection)
 		return
 	}
-	if one, changes := changeOf(r, values); changes {
-		s.open[r.Connection] = append(s.open[r.Connection], one)
-		s.uncommitted++
+	changes := changesOf(r, values)
+	if len(changes) > 0 {
+		s.open[r.Connection] = append(s.open[r.Connection], changes...)
+		s.uncommitted += len(changes)
 	}
 	switch {
 	case len(s.open[r.Connection]) == 0:
@@ -103,28 +104,25 @@ func (s *inserts) takeOpen(connection int) []change {
 // anyTable stands for all tables of a node.
 const anyTable = "*"
 
-func changeOf(r *request.Record, values request.Values) (change, bool) {
-	if _, rest, deletes := strings.Cut(r.Name, "DELETE FROM "); deletes && !strings.HasPrefix(r.Name, "COMMIT") {
-		return change{table: tableOf(r, rest), deletes: true}, hasChanged(r, values)
+// changesOf returns the deletions of a request, or else its first INSERT. The status tells only about the last statement, and never about
+// a write inside WITH. So such a write may have deleted rows, and is not known to have added any.
+func changesOf(r *request.Record, values request.Values) []change {
+	var deletions, additions []change
+	isEmpty := r.Status == request.Empty
+	for _, w := range statement.Writes(r.Name) {
+		switch {
+		case w.Verb == "TRUNCATE": // its name has only one table
+			deletions = append(deletions, change{table: table{r.To, anyTable}, deletes: true})
+		case w.Verb == "DELETE" && (!isEmpty || !w.IsCounted):
+			deletions = append(deletions, change{table: table{r.To, w.Table}, deletes: true})
+		case w.Verb == "INSERT" && !isEmpty && !w.InWith:
+			additions = append(additions, change{Ref: refOf(r), table: table{r.To, w.Table}, tokens: values.Asked, shape: values.Shape})
+		}
 	}
-	if strings.Contains(r.Name, "TRUNCATE ") && !strings.HasPrefix(r.Name, "COMMIT") { // its name has only one table, and its reply counts no rows
-		return change{table: table{r.To, anyTable}, deletes: true}, !strings.HasPrefix(r.Name, "prepare")
+	if len(deletions) > 0 || values.Effects&request.MayOverwrite != 0 || len(values.Asked) == 0 {
+		return deletions
 	}
-	_, rest, adds := strings.Cut(r.Name, "INSERT INTO ")
-	if !adds || strings.HasPrefix(r.Name, "COMMIT") || values.Effects&request.MayOverwrite != 0 || len(values.Asked) == 0 {
-		return change{}, false
-	}
-	return change{Ref: refOf(r), table: tableOf(r, rest), tokens: values.Asked, shape: values.Shape}, hasChanged(r, values)
-}
-
-func hasChanged(r *request.Record, values request.Values) bool {
-	return r.Status != request.Empty && values.Effects&request.ChangesNothing == 0 && !strings.HasPrefix(r.Name, "prepare")
-}
-
-// tableOf takes the part of a request's name that begins with the table.
-func tableOf(r *request.Record, rest string) table {
-	name, _, _ := strings.Cut(rest, " ")
-	return table{r.To, strings.TrimSuffix(name, ";")}
+	return additions[:min(len(additions), 1)]
 }
 
 func (s *inserts) commit(changes []change) {

@@ -1,10 +1,12 @@
 package writelog
 
 import (
-	"regexp"
 	"slices"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/mysql"
+	"whitewater/internal/network/request/postgres"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/pkg/harness/record"
 )
 
@@ -37,9 +39,6 @@ func NewTracker(mark func(request.Token) request.Mark) *Tracker {
 // and no resource is read again.
 func (t *Tracker) Stop() { t.stopped = true }
 
-// onlyReads matches the names of requests that change nothing.
-var onlyReads = regexp.MustCompile(`^(GET|HEAD|OPTIONS|SELECT|` + request.Connect + `)\b[^;]*$`)
-
 // Add takes a request that a tally has given its marks.
 func (t *Tracker) Add(r *request.Record) {
 	if len(t.sent)+t.inserts.size()+len(t.reads.words) >= mostEntries {
@@ -49,7 +48,7 @@ func (t *Tracker) Add(r *request.Record) {
 		return
 	}
 	values := request.ValuesOf(r)
-	mayWrite := r.From == record.Clients && !onlyReads.MatchString(r.Name)
+	mayWrite := r.From == record.Clients && protocols.Purpose(r.Kind).MayWrite
 	if mayWrite {
 		t.countSending(r, values)
 	}
@@ -64,7 +63,7 @@ func (t *Tracker) Add(r *request.Record) {
 		t.reads.noteCreation(r, values, t.sent)
 	case r.From == record.Clients:
 		t.reads.noteRead(r, values, t.sent)
-	case r.Protocol == "postgres", r.Protocol == "mysql":
+	case r.Protocol == postgres.Protocol{}.Name(), r.Protocol == mysql.Protocol{}.Name():
 		t.inserts.noteStatement(r, values)
 	}
 }

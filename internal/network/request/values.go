@@ -8,8 +8,7 @@ type Effect uint8
 // The effects.
 const (
 	EndsTransaction Effect = 1 << iota // no transaction is open after the reply
-	ChangesNothing                     // the reply counts no row; PostgreSQL has the status Empty instead
-	MayOverwrite                       // it is an INSERT that changes a row which exists already
+	MayOverwrite                       // it is an INSERT that may have added no row, although its status is not Empty
 )
 
 // Exchange is a client's request of HTTP/1 with its reply. It may hold a login, so it must never be stored.

@@ -1,9 +1,12 @@
 package mysql
 
 import (
+	"bytes"
 	"cmp"
 	"math"
+	"regexp"
 	"strings"
+	"unicode"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/statement"
@@ -16,13 +19,24 @@ func (Protocol) Name() string { return "mysql" }
 
 func (Protocol) IsShared() bool { return false }
 
-func (Protocol) Begins(first []byte, byCaller bool) bool {
-	const version = 10
-	return !byCaller && len(first) > 5 && first[2] == 0 && first[3] == 0 && first[4] == version && first[5] >= '0' && first[5] <= '9'
-}
+func (Protocol) Begins(first []byte, byCaller bool) bool { return !byCaller && isGreeting(first) }
 
 func (Protocol) NewParser(asker request.Asker) request.Parser {
-	return &parser{asker: asker, prepared: map[uint32]statement.Prepared{}}
+	return &parser{asker: asker, prepared: map[uint32]statement.Text{}}
+}
+
+// greeting matches the head of a first packet, the version of the protocol, that of the server, a number, a salt and a filler.
+var greeting = regexp.MustCompile(`(?s)^..\x00\x00\x0a\d+\.[ -~]*\x00.{12}\x00`)
+
+// isGreeting reports whether some bytes are a server's first packet, or its beginning. Nothing follows it until the caller has answered.
+func isGreeting(first []byte) bool {
+	const longest = 256
+	head := packet{head: first}
+	ascii := bytes.Clone(first[:min(len(first), longest)])
+	for i, c := range ascii {
+		ascii[i] = min(c, unicode.MaxASCII) // the expression would take several bytes for one letter
+	}
+	return greeting.Match(ascii) && len(first) <= 4+int(head.number(0, 3))
 }
 
 // The abilities that change the protocol.
@@ -53,67 +67,94 @@ const (
 // lastPrepared is MariaDB's id for the statement whose own id the caller does not know yet.
 const lastPrepared = math.MaxUint32
 
+// noAttributes stands before the text of a query without attributes, if both sides know of them.
+const noAttributes = "\x00\x01"
+
 type parser struct {
 	asker     request.Asker
+	requests  *request.Stream
 	abilities uint32
 	session   statement.Session
-	prepared  map[uint32]statement.Prepared
+	prepared  map[uint32]statement.Text
 	queue     []call
 	status    string // of the reply that is being read, if it succeeds
+
+	lastSegment int  // that brought the end of the caller's last packet
+	isAlone     bool // that packet began its segment, and ended in it
+	hasLongData bool // the server holds values for the next execution
 }
 
 type call struct {
 	request.Pending
-	command   byte
-	statement statement.Prepared // that it prepares or executes
-	size      int                // of its first packet
+	statement.Run
+	packet  packet
+	command byte
+	text    statement.Text // that it prepares
+	segment int            // that brought its end
+	isSplit bool           // some of its values came before it
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error {
+	p.requests = s
 	hello, err := readPacket(s, 4)
 	if p.abilities &= hello.number(0, 4); err != nil || p.abilities&unreadable != 0 {
 		return cmp.Or(err, request.ErrOpaque)
 	}
-	p.queue = append(p.queue, call{Pending: p.asker.Ask("login"), command: login})
+	p.queue = append(p.queue, call{Pending: p.asker.Ask("login"), command: login, segment: s.Segment})
 	return s.Repeat(p.readRequest)
 }
 
 func (p *parser) readRequest(s *request.Stream) error {
+	began := s.Segment
 	k, err := readPacket(s, request.MaxHead)
+	p.isAlone = began > p.lastSegment && began == s.Segment
+	p.lastSegment = s.Segment
 	if err != nil || k.sequence != 0 { // a part of the login
 		return err
 	}
-	c, name := call{command: k.kind(), size: k.size}, ""
+	c := call{command: k.kind(), packet: k, segment: s.Segment}
 	switch c.command {
 	case query:
-		name = p.session.Runs(p.nameOfQuery(string(k.head[1:])))
+		c.Run = p.session.Run(p.readQuery(string(k.head[1:])))
 	case prepare:
-		c.statement = statement.Prepare(statement.MySQL.Name(string(k.head[1:])), k.head)
-		name, p.prepared[lastPrepared] = "prepare "+c.statement.Name, c.statement
+		c.text = statement.MySQL.Prepare(string(k.head[1:]), k.head)
+		c.Run = c.text.Preparation()
+		p.prepared[lastPrepared] = c.text
 	case execute, executeBulk:
-		c.statement = p.prepared[k.number(1, 4)].OrUnknown()
-		name = p.session.Runs(c.statement.Name)
+		c.Run = p.session.Run(p.prepared[k.number(1, 4)].OrUnknown())
+		c.isSplit = p.hasLongData
+		p.hasLongData = false
 	case closeStatement:
 		delete(p.prepared, k.number(1, 4))
 		return nil
-	case quit, sendLongData:
+	case sendLongData:
+		p.hasLongData = true
 		return nil
+	case quit:
+		return nil
+	case resetConnection:
+		c.Name = "reset"
+		p.session.Reset()
+		clear(p.prepared)
 	default:
-		name = map[byte]string{initDB: "USE", ping: "ping", resetStatement: "reset", resetConnection: "reset", setOption: "SET", fetch: "fetch"}[c.command]
+		c.Name = map[byte]string{initDB: "USE", ping: "ping", resetStatement: "reset", setOption: "SET", fetch: "fetch"}[c.command]
 	}
-	if name == "" {
+	if c.Name == "" {
 		return request.ErrOpaque
 	}
-	c.Pending = p.asker.Ask(name)
-	c.statement.Show(c, k.head)
+	c.Pending = p.asker.Ask(c.Name, c.Formerly...)
+	c.Show(c.Pending, k.head)
+	if len(p.queue) > 0 { // only a call that is alone is ever sent again, and a pipeline could fill the memory
+		c.packet.head = nil
+	}
 	p.queue = append(p.queue, c)
 	return nil
 }
 
-func (p *parser) nameOfQuery(text string) string {
-	text, noAttributes := strings.CutPrefix(text, "\x00\x01")
-	if p.abilities&queryAttributes != 0 && !noAttributes { // values stand before the statement
-		return statement.Unknown
+func (p *parser) readQuery(text string) statement.Text {
+	text, isPlain := strings.CutPrefix(text, noAttributes)
+	if p.abilities&queryAttributes != 0 && !isPlain { // values stand before the statement
+		return statement.MySQL.Read(statement.Unknown)
 	}
-	return statement.MySQL.Name(text)
+	return statement.MySQL.Read(text)
 }

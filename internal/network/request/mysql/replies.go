@@ -24,12 +24,12 @@ const (
 )
 
 func (p *parser) ReadReplies(s *request.Stream) error {
-	greeting, err := readPacket(s, request.MaxHead)
+	hello, err := readPacket(s, request.MaxHead)
 	if err != nil {
 		return err
 	}
-	afterVersion := bytes.IndexByte(greeting.head, 0) + 1
-	p.abilities = greeting.number(afterVersion+13, 2) | greeting.number(afterVersion+18, 2)<<16
+	afterVersion := bytes.IndexByte(hello.head, 0) + 1
+	p.abilities = hello.number(afterVersion+13, 2) | hello.number(afterVersion+18, 2)<<16
 	return s.Repeat(p.readReply)
 }
 
@@ -58,7 +58,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 	case login:
 		last, err = readUntil(s, isOK)
 	case prepare:
-		last, err = p.readPrepared(s, c.statement)
+		last, err = p.readPrepared(s, c.text)
 	case fetch:
 		last, err = readUntil(s, isEOF)
 	default:
@@ -67,27 +67,37 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 			more = err == nil && last.kind() != failed && last.status()&moreResults != 0
 		}
 	}
-	if err == nil && last.kind() == failed {
-		c.End(request.Error, strconv.Itoa(int(last.number(1, 2))))
-	} else if err == nil {
-		c.Has(effectOf(c.command, last))
-		c.End(request.OK, p.status)
+	if err == nil {
+		p.end(c, last)
 	}
 	return err
 }
 
-// effectOf reads the last packet of a reply that is no error.
-func effectOf(command byte, last packet) (effect request.Effect) {
-	if command != query && command != execute && command != executeBulk {
-		return 0
+// end takes the last packet of a reply.
+func (p *parser) end(c call, last packet) {
+	if last.kind() == failed {
+		p.session.EndTransaction() // it may have, and the packet does not say
+		c.End(request.Error, strconv.Itoa(int(last.number(1, 2))))
+		return
 	}
-	if last.status()&inTransaction == 0 {
-		effect |= request.EndsTransaction
+	isStatement := c.command == query || c.command == execute || c.command == executeBulk
+	if isStatement && last.status()&inTransaction == 0 {
+		p.session.EndTransaction()
+		c.Has(request.EndsTransaction)
 	}
-	if isOK(last) && last.number(1, 1) == 0 { // the number of affected rows
-		effect |= request.ChangesNothing
+	if isOK(last) && !c.IsCall { // the last rows of a procedure come before such a packet
+		p.status = ""
+		if c.CountsRows && countsNoRow(last) {
+			p.status = request.Empty
+		}
 	}
-	return effect
+	c.End(request.OK, p.status)
+}
+
+// countsNoRow reads a packet of the kind ok. A row that an UPDATE has found counts even if it had the new values, as in PostgreSQL.
+func countsNoRow(k packet) bool {
+	_, matched, isUpdate := bytes.Cut(k.head, []byte("Rows matched: "))
+	return k.number(1, 1) == 0 && (!isUpdate || bytes.HasPrefix(matched, []byte("0")))
 }
 
 // readResult returns the last packet of a result.
@@ -116,13 +126,14 @@ func (p *parser) readResult(s *request.Stream, of call) (packet, error) {
 	if err == nil && isEOF(k) && p.abilities&deprecateEOF == 0 && k.status()&cursorExists == 0 { // those were only the columns
 		k, err = readUntil(s, ends)
 	}
+	p.status = ""
 	if rows == 0 && k.status()&cursorExists == 0 {
 		p.status = request.Empty
 	}
 	return k, err
 }
 
-func (p *parser) readPrepared(s *request.Stream, prepared statement.Prepared) (packet, error) {
+func (p *parser) readPrepared(s *request.Stream, prepared statement.Text) (packet, error) {
 	k, err := readUntil(s, isAny)
 	if err != nil || !isOK(k) {
 		return k, err
@@ -139,19 +150,4 @@ func (p *parser) readPrepared(s *request.Stream, prepared statement.Prepared) (p
 		}
 	}
 	return k, err
-}
-
-func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
-	if action != request.Refuse {
-		return request.Refusal{}
-	}
-	const shutdown = "\xff\x1d\x04#08S01Server shutdown in progress" // error 1053
-	if len(p.queue) == 0 || p.queue[0].Pending != of || p.queue[0].size == fullPacket {
-		return request.Refusal{}
-	}
-	sequence := byte(1)
-	if p.queue[0].command == login { // the greeting came before it
-		sequence++
-	}
-	return request.Refusal{Reply: string([]byte{byte(len(shutdown)), 0, 0, sequence}) + shutdown}
 }

@@ -21,43 +21,44 @@ func (Protocol) Name() string { return "postgres" }
 
 func (Protocol) IsShared() bool { return false }
 
-func (Protocol) Begins(first []byte, byCaller bool) bool {
-	if len(first) < 8 || !byCaller {
-		return false
-	}
-	size, major := binary.BigEndian.Uint32(first), binary.BigEndian.Uint16(first[4:])
-	return size >= 8 && size <= maxStartup && (major == version || major == negotiation)
-}
+func (Protocol) Begins(first []byte, byCaller bool) bool { return byCaller && isStartup(first) }
 
 func (Protocol) NewParser(asker request.Asker) request.Parser {
-	return &parser{asker: asker, prepared: map[string]statement.Prepared{}}
+	return &parser{asker: asker, portals: map[string]statement.Text{}}
 }
 
+const maxQueue = 1 << 15
+
+// The states of a session, as ReadyForQuery gives them.
 const (
-	maxStartup  = 10_000
-	version     = 3
-	negotiation = 1234 // in place of the version: the caller asks for encryption, or cancels a query
-	maxQueue    = 1 << 15
+	idle          = "I"
+	inTransaction = "T"
+	failed        = "E"
 )
 
 type parser struct {
 	asker     request.Asker
+	requests  *request.Stream
 	session   statement.Session
-	prepared  map[string]statement.Prepared // statements and portals, by S or P and their own name
-	parsed    string                        // the statement that was parsed since the last one was executed
+	portals   map[string]statement.Text
+	parsed    statement.Run // the preparation of the statement that was parsed since the last one was executed
 	queue     []call
+	batch     batch
 	negotiate bool // the next reply is a single byte
 	loggedIn  bool
+	state     string
 	values    []byte // of the last Bind
 }
 
 // call is a message that the server must answer.
 type call struct {
-	pending           request.Pending // nil for a Sync that only ends other calls
-	untilReady        bool            // its reply ends with ReadyForQuery
-	commits, prepares bool
-	status            string // if it succeeds
-	returned          int    // bytes of rows that were looked at
+	statement.Run
+	pending    request.Pending // nil for a Sync that only ends other calls
+	segment    int             // that brought its end
+	untilReady bool            // its reply ends with ReadyForQuery
+	prepares   bool
+	status     string // if it succeeds
+	returned   int    // bytes of rows that were looked at
 }
 
 func (c call) end(outcome request.Outcome, status string) {
@@ -91,22 +92,24 @@ func readMessage(s *request.Stream, wanted, others string) (kind byte, body []by
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error {
+	p.requests = s
 	for {
 		code, err := readBody(s, 2)
 		if len(code) < 2 || err != nil {
 			return cmp.Or(err, request.ErrOpaque)
 		}
 		if p.negotiate = binary.BigEndian.Uint16(code) != version; !p.negotiate {
-			p.push("login", true)
+			p.push(call{Run: statement.Run{Name: "login"}, untilReady: true})
 			return s.Repeat(p.readRequest)
 		}
 	}
 }
 
-func (p *parser) push(name string, untilReady bool) request.Pending {
-	c := call{untilReady: untilReady, commits: strings.HasPrefix(name, "COMMIT"), prepares: !untilReady && name == p.parsed}
-	if p.parsed = ""; name != "" {
-		c.pending = p.asker.Ask(name)
+func (p *parser) push(c call) request.Pending {
+	p.parsed = statement.Run{}
+	c.segment = p.requests.Segment
+	if c.Name != "" {
+		c.pending = p.asker.Ask(c.Name, c.Formerly...)
 	}
 	p.queue = append(p.queue, c)
 	return c.pending
@@ -114,48 +117,53 @@ func (p *parser) push(name string, untilReady bool) request.Pending {
 
 // readRequest needs only the first two texts of a message. pgproto3 would need all of it, which can have a gigabyte.
 func (p *parser) readRequest(s *request.Stream) error {
-	kind, body, err := readMessage(s, "QPBEC", "SFDHXpdcf")
+	if len(p.queue) == 0 && p.batch.isClosed() {
+		p.batch = batch{segment: s.Segment}
+	}
+	kind, body, err := readMessage(s, "QPBECD", "SFHXpdcf")
 	if err != nil || len(p.queue) > maxQueue {
 		return cmp.Or(err, request.ErrOpaque)
 	}
+	p.batch.add(kind, body)
 	first, rest, _ := strings.Cut(string(body), "\x00")
 	second, arguments, _ := strings.Cut(rest, "\x00")
 	switch kind {
 	case 'Q':
-		p.run(statement.Prepared{Name: statement.PostgreSQL.Name(first)}, body, true)
+		p.run(statement.PostgreSQL.Read(first), body, true)
 	case 'P':
-		prepared := statement.Prepare(statement.PostgreSQL.Name(second), body)
-		p.remember("S"+first, prepared)
-		p.parsed = "prepare " + prepared.Name
+		text := statement.PostgreSQL.Prepare(second, body)
+		p.session.Remember(first, text)
+		p.parsed = text.Preparation()
 	case 'B':
-		p.remember("P"+first, p.prepared["S"+second])
+		statement.Keep(p.portals, first, p.session.Prepared(second))
 		p.values = append(p.values[:0], arguments[:min(len(arguments), request.MaxScanned)]...)
 	case 'E':
-		p.run(p.prepared["P"+first].OrUnknown(), p.values, false)
+		p.run(p.portals[first].OrUnknown(), p.values, false)
 	case 'C':
-		delete(p.prepared, first)
+		p.close(first)
 	case 'S':
-		p.push(p.parsed, true)
+		p.push(call{Run: p.parsed, untilReady: true})
 	case 'H':
-		if p.parsed != "" {
-			p.push(p.parsed, false)
+		if p.parsed.Name != "" {
+			p.push(call{Run: p.parsed, prepares: true})
 		}
 	case 'F':
-		p.push("function call", true)
+		p.push(call{Run: statement.Run{Name: "function call"}, untilReady: true})
 	}
 	return nil
 }
 
-func (p *parser) run(s statement.Prepared, values []byte, untilReady bool) {
-	if pending := p.push(p.session.Runs(s.Name), untilReady); pending != nil {
-		s.Show(pending, values)
-	}
+func (p *parser) run(text statement.Text, values []byte, untilReady bool) {
+	run := p.session.Run(text)
+	run.Show(p.push(call{Run: run, untilReady: untilReady}), values)
 }
 
-func (p *parser) remember(key string, s statement.Prepared) {
-	const longest = 100
-	if _, known := p.prepared[key]; known || len(key) == 1 || len(p.prepared) < statement.MaxPrepared && len(key) <= longest {
-		p.prepared[key] = s
+// close takes S and the name of a statement, or P and that of a portal.
+func (p *parser) close(what string) {
+	if name, isStatement := strings.CutPrefix(what, "S"); isStatement {
+		p.session.Forget(name)
+	} else {
+		delete(p.portals, strings.TrimPrefix(what, "P"))
 	}
 }
 
@@ -186,7 +194,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		_ = e.Decode(body) // the code comes before the parts that may have been cut off
 		first.end(request.Error, fmt.Sprintf("%.5s", e.Code))
 	case 'C', 'I', 's':
-		if first.commits && bytes.HasPrefix(body, []byte("ROLLBACK")) {
+		if strings.HasPrefix(first.Name, "COMMIT") && bytes.HasPrefix(body, []byte("ROLLBACK")) {
 			first.end(request.Error, "ROLLBACK")
 		}
 		if p.queue[0].status = ""; bytes.HasSuffix(body, []byte(" 0\x00")) { // as in SELECT 0
@@ -207,7 +215,8 @@ func (p *parser) readReply(s *request.Stream) error {
 		first.end(request.OK, "")
 		return request.ErrOpaque
 	case 'Z':
-		p.ready(string(body) == "I")
+		p.state = string(body)
+		p.ready()
 	}
 	return nil
 }
@@ -222,34 +231,23 @@ func (p *parser) executed() {
 	}
 }
 
-// ready ends the calls up to a query or a Sync. After an error, the server has skipped those before it. "idle" says that no
-// transaction is open.
-func (p *parser) ready(idle bool) {
+// ready ends the calls up to a query or a Sync. After an error, the server has skipped those before it.
+func (p *parser) ready() {
 	p.loggedIn = true
 	for len(p.queue) > 0 {
 		c := p.queue[0]
-		if p.queue = p.queue[1:]; c.untilReady {
-			if idle && c.pending != nil {
-				c.pending.Has(request.EndsTransaction)
-			}
-			c.end(request.OK, c.status)
-			return
+		p.queue = p.queue[1:]
+		if !c.untilReady {
+			c.end(request.Error, "skipped")
+			continue
 		}
-		c.end(request.Error, "skipped")
+		if p.state == idle && c.pending != nil {
+			c.pending.Has(request.EndsTransaction)
+		}
+		c.end(request.OK, c.status)
+		break
 	}
-}
-
-func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
-	if action != request.Refuse {
-		return request.Refusal{}
+	if p.state == idle && len(p.queue) == 0 {
+		p.session.EndTransaction()
 	}
-	if len(p.queue) == 0 || p.queue[0].pending != of {
-		return request.Refusal{}
-	}
-	e := pgproto3.ErrorResponse{Severity: "FATAL", SeverityUnlocalized: "FATAL", Code: "57P03", Message: "the database system is shutting down"}
-	if p.loggedIn {
-		e.Code, e.Message = "57P01", "terminating connection due to administrator command"
-	}
-	message, _ := e.Encode(nil) // it is not too long
-	return request.Refusal{Reply: string(message)}
 }

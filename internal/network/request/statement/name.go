@@ -5,40 +5,24 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"whitewater/internal/network/request"
 )
 
-// MaxPrepared is how many prepared statements of a connection keep their names. Further ones are called Unknown.
-const (
-	MaxPrepared = 1024
-	Unknown     = "EXECUTE"
-)
-
-// Name returns the name of a text with any number of statements.
-func (d Dialect) Name(text string) string {
+// joined returns the name of a text from those of its statements.
+func joined(names []string) string {
 	const most = 4
-	var names, words []string
-	flush := func() {
-		if name := nameOf(words); name != "" && !slices.Contains(names, name) && len(names) < most {
-			names = append(names, name)
-		}
-		words = words[:0]
-	}
-	for token := range d.tokens(text) {
-		if token == ";" {
-			flush()
-		} else {
-			words = append(words, token)
+	var first []string
+	for _, name := range names {
+		if len(first) < most && !slices.Contains(first, name) {
+			first = append(first, name)
 		}
 	}
-	flush()
-	return strings.Clone(cmp.Or(strings.Join(names, "; "), "(empty)")) // a part would keep the whole text in memory
+	return cmp.Or(strings.Join(first, "; "), "(empty)")
 }
 
 var keyword = regexp.MustCompile(`^[A-Za-z]{2,12}$`)
 
-func nameOf(words []string) string {
+// outline returns the verb of a statement and what it acts on, with any generated words.
+func outline(words []string) string {
 	if len(words) == 0 {
 		return ""
 	} else if !keyword.MatchString(words[0]) {
@@ -46,7 +30,7 @@ func nameOf(words []string) string {
 	}
 	switch verb := strings.ToUpper(words[0]); verb {
 	case "WITH":
-		return cmp.Or(nameOf(from(words, "SELECT", "INSERT", "UPDATE", "DELETE", "MERGE")), verb)
+		return cmp.Or(outline(afterWith(words)), verb)
 	case "SELECT", "DELETE":
 		if rest := from(words, "FROM"); rest != nil {
 			return verb + " " + withObject(rest) + condition(rest)
@@ -69,6 +53,59 @@ func nameOf(words []string) string {
 	}
 }
 
+// afterWith returns the words of a query or a write from its verb on.
+func afterWith(words []string) []string {
+	return from(words, "SELECT", "INSERT", "UPDATE", "DELETE", "MERGE")
+}
+
+func verbOf(name string) string {
+	verb, _, _ := strings.Cut(name, " ")
+	return verb
+}
+
+func isWrite(name string) bool {
+	return isOneOf(verbOf(name), "INSERT", "REPLACE", "UPDATE", "DELETE", "MERGE")
+}
+
+// writesInWith returns a name such as WITH UPDATE jobs for each write in the clause WITH.
+func writesInWith(all tokens) (names []string) {
+	const most = 3
+	if !all.startsWith("WITH") {
+		return nil
+	}
+	for i, t := range all {
+		opens := all[i:].startsWith("AS", "(") || all[i:].startsWith("MATERIALIZED", "(")
+		if !opens || t.depth != all[0].depth || len(names) == most {
+			continue
+		}
+		name := outline(all[i+1:].inside().words())
+		if isWrite(name) && !slices.Contains(names, with+name) {
+			names = append(names, with+name)
+		}
+	}
+	return names
+}
+
+// lockClause returns the clause by which a query, or one inside a statement, locks the rows that it finds; "" if there is none.
+func lockClause(all tokens) string {
+	var clause string
+	switch {
+	case all.has("FOR", "UPDATE"), all.has("FOR", "NO", "KEY", "UPDATE"):
+		clause = " FOR UPDATE"
+	case all.has("FOR", "SHARE"), all.has("FOR", "KEY", "SHARE"), all.has("LOCK", "IN", "SHARE", "MODE"):
+		clause = " FOR SHARE"
+	default:
+		return ""
+	}
+	switch {
+	case all.has("SKIP", "LOCKED"):
+		return clause + " SKIP LOCKED"
+	case all.has("NOWAIT"):
+		return clause + " NOWAIT"
+	}
+	return clause
+}
+
 func isOneOf(word string, keywords ...string) bool {
 	return slices.ContainsFunc(keywords, func(k string) bool { return strings.EqualFold(k, word) })
 }
@@ -83,10 +120,11 @@ func from(words []string, keywords ...string) []string {
 	return nil
 }
 
-var (
-	objectName = regexp.MustCompile(`^[A-Za-z_][\w.]{0,63}$`)
-	number     = regexp.MustCompile(`\d[\da-f_]+`)
-)
+var objectName = regexp.MustCompile(`^[A-Za-z_][\w.]{0,63}$`)
+
+func unquoted(word string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(word, `"`, ""), "`", "")
+}
 
 // withObject returns a keyword and the table or the like that follows it.
 func withObject(words []string) string {
@@ -94,11 +132,11 @@ func withObject(words []string) string {
 		return ""
 	}
 	for _, word := range words[1:] {
-		name := strings.ReplaceAll(strings.ReplaceAll(word, `"`, ""), "`", "")
+		name := unquoted(word)
 		if !objectName.MatchString(name) {
 			break
 		} else if !isOneOf(word, "IF", "NOT", "EXISTS", "ONLY", "TABLE", "TABLES", "CONCURRENTLY", "ON", "IGNORE", "LOW_PRIORITY") {
-			return strings.ToUpper(words[0]) + " " + number.ReplaceAllString(name, request.Value)
+			return strings.ToUpper(words[0]) + " " + name
 		}
 	}
 	return strings.ToUpper(words[0])
@@ -118,16 +156,4 @@ func condition(words []string) string {
 		return ""
 	}
 	return " WHERE " + column[strings.LastIndexByte(column, '.')+1:]
-}
-
-// Session tells the commits of a connection apart by the statement before them.
-type Session struct{ previous string }
-
-// Runs takes the name of a statement that is executed, and returns that of the request.
-func (s *Session) Runs(name string) string {
-	before := s.previous
-	if s.previous = name; name == "COMMIT" && before != "" {
-		return name + " after " + before
-	}
-	return name
 }

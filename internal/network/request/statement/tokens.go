@@ -3,6 +3,7 @@ package statement
 import (
 	"iter"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -22,20 +23,79 @@ var dollarQuote = regexp.MustCompile(`^\$(?:[A-Za-z_]\w*)?\$`)
 // literal is the token of any string.
 const literal = "'"
 
-// tokens yields the names and signs of a text, without comments and without what stands in parentheses.
-func (d Dialect) tokens(text string) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for depth, token := 0, ""; text != ""; {
-			if token, text = d.next(text); token != "" && depth == 0 && !yield(token) {
-				return
+// token is a name, a sign or a string.
+type token struct {
+	text   string
+	source string // as it is written
+	depth  int    // of the parentheses around it; a closing one is inside
+}
+
+// tokens is a statement, or a part of one.
+type tokens []token
+
+// statements yields the statements of a text, without comments. Each is valid only until the next.
+func (d Dialect) statements(text string) iter.Seq[tokens] {
+	return func(yield func(tokens) bool) {
+		var all tokens
+		for depth := 0; text != ""; {
+			word, rest := d.next(text)
+			ends := word == ";" && depth == 0
+			if word != "" && !ends {
+				all = append(all, token{text: word, source: text[:len(text)-len(rest)], depth: depth})
 			}
-			if token == "(" {
+			text = rest
+			switch word {
+			case "(":
 				depth++
-			} else if token == ")" {
+			case ")":
 				depth = max(0, depth-1)
+			}
+			if (ends || text == "") && len(all) > 0 {
+				if !yield(all) {
+					return
+				}
+				all = all[:0]
 			}
 		}
 	}
+}
+
+// words leaves out what stands in parentheses.
+func (all tokens) words() (words []string) {
+	for _, t := range all {
+		if t.depth == all[0].depth {
+			words = append(words, t.text)
+		}
+	}
+	return words
+}
+
+// startsWith reports whether some keywords come first.
+func (all tokens) startsWith(keywords ...string) bool {
+	return len(all) >= len(keywords) && slices.EqualFunc(all[:len(keywords)], keywords, func(t token, keyword string) bool {
+		return len(t.text) == len(keyword) && strings.EqualFold(t.text, keyword)
+	})
+}
+
+// index returns where some keywords follow each other, at any depth; -1 if nowhere.
+func (all tokens) index(keywords ...string) int {
+	for i := range all {
+		if all[i:].startsWith(keywords...) {
+			return i
+		}
+	}
+	return -1
+}
+
+func (all tokens) has(keywords ...string) bool { return all.index(keywords...) >= 0 }
+
+// inside takes tokens that start with a parenthesis, and returns what it encloses.
+func (all tokens) inside() tokens {
+	end := 1
+	for end < len(all) && all[end].depth > all[0].depth {
+		end++
+	}
+	return all[1:end]
 }
 
 // next cuts off a token, which is "" for a space or a comment.

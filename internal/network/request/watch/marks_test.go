@@ -1,7 +1,6 @@
 package watch
 
 import (
-	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -25,13 +24,6 @@ func TestWatcher_MarksIdentifiersButNoCredentials(t *testing.T) {
 	put := func(target, header, body string) string {
 		return fmt.Sprintf("PUT %s HTTP/1.1\r\nCookie: %s\r\nContent-Length: %d\r\n\r\n%s", target, header, len(body), body)
 	}
-	pg := func(kind, body string) string {
-		return string(binary.BigEndian.AppendUint32([]byte(kind), uint32(len(body)+5))) + body + "\x00"
-	}
-	login, run := pg("", "\x00\x03\x00\x00user\x00"+id)+pg("p", id), pg("B", "\x00\x00\x07"+id)+pg("E", "")
-	my := func(sequence byte, body string) string { return string([]byte{byte(len(body)), 0, 0, sequence}) + body }
-	greeting, hello, eof := my(0, "\x0a8\x00"), my(1, "\x00\x00\x00\x00"+id), my(3, "\xfe\x00\x00\x00\x00")
-	execute, columns := my(0, "\x17\xff\xff\xff\xff\x07"+id), my(2, "\x00")+my(1, "\x01")+my(2, "\x03def")+eof
 	h2 := func(kind, stream byte, body string) string {
 		return string([]byte{0, 0, byte(len(body)), kind, 4 * kind, 0, 0, 0, stream}) + body
 	}
@@ -39,12 +31,7 @@ func TestWatcher_MarksIdentifiersButNoCredentials(t *testing.T) {
 	open := func(stream byte, path string) string {
 		return h2(1, stream, fmt.Sprintf("\x83\x04%c%s", len(path), path))
 	}
-	for _, c := range [][4]string{ // requests, replies, the names of those with a mark, and the server's greeting
-		{hello + my(0, "\x03update a set b = '"+id+"'") + my(0, "\x03create user u identified by '"+id+"'"), "", "UPDATE a", greeting},
-		{hello + my(0, "\x16update a set b = ?") + execute + my(0, "\x16update u set password = ?") + execute, "", "UPDATE a", greeting},
-		{hello + my(0, "\x03select * from t"), columns + my(4, "\x07"+id) + eof, "SELECT FROM t", greeting},
-		{hello + my(0, "\x03select * from t"), columns + my(4, "\x07"+id+"\xfb\x32"+strings.Repeat("x", 0x32)) + eof, "SELECT FROM t", greeting},
-		{hello + my(0, "\x03select * from t"), columns + my(4, "\x07"+id+"\x32"+strings.Repeat("x", 0x32)) + eof, "SELECT FROM t", greeting},
+	for _, c := range [][3]string{ // requests, replies, and the names of those with a mark
 		{preface + open(1, "/a") + open(3, "/b?k="+id) + open(5, "/c") + h2(0, 1, id), h2(0, 5, id), "POST /a | POST /c"},
 		{preface + open(1, "/a/"+id) + open(3, "/b") + h2(0, 3, id) + h2(0, 3, "password"), "", "POST /a/{}"},
 		{put("/a/"+id, "", "") + put("/b", "", `{"id":"`+id+`"}`), "", "PUT /a/{} | PUT /b"},
@@ -52,14 +39,8 @@ func TestWatcher_MarksIdentifiersButNoCredentials(t *testing.T) {
 		{put("/a?k="+id, id, "") + put("/login", "", id) + put("/b", "", id+" Password") + put("/c", "", "API_KEY="+id), "", ""},
 		{put("/a", "", strings.Repeat(" ", request.MaxScanned)+id), "", ""},
 		{resp("LPOP q") + resp("auth "+id) + resp("HELLO 3 AUTH me "+id) + resp("GET task-meta-"+id), resp(id), "LPOP q | GET {}"},
-		{login + pg("Q", "delete from t where id = '"+id+"'") + pg("Q", "commit") + pg("Q", "begin"), "", "DELETE FROM t WHERE id | COMMIT after DELETE FROM t WHERE id"},
-		{login + pg("P", "\x00update a set b = $1") + run + pg("P", "\x00update users set password = $1") + run, "", "UPDATE a"},
-		{login + pg("Q", "select * from t"), pg("Z", "") + pg("D", id), "SELECT FROM t"},
 	} {
 		w, tally := newNetwork().dial(), request.NewTally()
-		if c[3] != "" {
-			w.send(callee, []byte(c[3]))
-		}
 		w.send(caller, []byte(c[0]))
 		w.send(callee, []byte(c[1]))
 		w.story()

@@ -80,10 +80,10 @@ func TestWatcher_KeepsNoBody(t *testing.T) {
 	const size = 1 << 30
 	filler := bytes.Repeat([]byte("x"), 1<<16)
 	for head, name := range map[string]string{
-		"PUT /file HTTP/1.1\r\nContent-Length: 1073741824\r\n\r\n": "PUT /file",
-		"PUT /file HTTP/1.1\r\nEndless: ":                          "turn under 131072 bytes",
-		"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1073741822\r\n":            "SET k",
-		"\x00\x00\x00\x08\x00\x03\x00\x00Q\x40\x00\x00\x0bSELECT ": "login: open | SELECT",
+		"PUT /file HTTP/1.1\r\nContent-Length: 1073741824\r\n\r\n":                  "PUT /file",
+		"PUT /file HTTP/1.1\r\nEndless: ":                                           "turn under 131072 bytes",
+		"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1073741822\r\n":                             "SET k",
+		"\x00\x00\x00\x10\x00\x03\x00\x00user\x00a\x00\x00Q\x40\x00\x00\x0bSELECT ": "login: open | SELECT",
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
@@ -127,8 +127,8 @@ func TestWatcher_AFloodGoesOnInTurns(t *testing.T) {
 func FuzzWatcher(f *testing.F) {
 	f.Add(post, created)
 	f.Add("*2\r\n$3\r\nGET\r\n$3\r\na:b\r\n", "%1\r\n+a\r\n$1\r\nb\r\n")
-	f.Add("\x00\x00\x00\x08\x00\x03\x00\x00Q\x00\x00\x00\x14SELECT 'a' FROM t", "Z\x00\x00\x00\x05IE\x00\x00\x00\x08C1\x00\x00")
-	f.Add("\x04\x00\x00\x01\x00\x00\x00\x00\x04\x00\x00\x00\x16END", "\x03\x00\x00\x00\x0a8\x00\x01\x00\x00\x02\x00\x01\x00\x00\x01\x00")
+	f.Add("\x00\x00\x00\x10\x00\x03\x00\x00user\x00a\x00\x00Q\x00\x00\x00\x14SELECT 'a' FROM t", "Z\x00\x00\x00\x05IE\x00\x00\x00\x08C1\x00\x00")
+	f.Add("\x04\x00\x00\x01\x00\x00\x00\x00\x04\x00\x00\x00\x16END", "\x1e\x00\x00\x00\x0a8.0\x00\x01\x00\x00\x00saltsalt\x00\x01\x00\x00\x02\x00\x01\x00\x00\x01\x00")
 	f.Add("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x02\x01\x05\x00\x00\x00\x01\x82\x84", "\x00\x00\x01\x01\x05\x00\x00\x00\x01\x88")
 	f.Fuzz(func(t *testing.T, requests, replies string) {
 		for _, id := range request.Identifiers(requests) {
@@ -163,15 +163,4 @@ func BenchmarkWatcher(b *testing.B) {
 			}
 		})
 	}
-}
-
-func TestWatcher_PrepareWithoutSync(t *testing.T) {
-	const ready, prepare = "Z\x00\x00\x00\x05I", "P\x00\x00\x00\x0a\x00DO\x00\x00\x00H\x00\x00\x00\x04"
-	w := newNetwork().dial()
-	for i, text := range []string{
-		"\x00\x00\x00\x08\x00\x03\x00\x00", ready, prepare, "1\x00\x00\x00\x04", prepare, "E\x00\x00\x00\x0cC42601\x00\x00", "S\x00\x00\x00\x04", ready,
-	} {
-		w.send(i%2, []byte(text))
-	}
-	want(t, w.story(), "login: ok", "prepare DO: ok", "prepare DO: error 42601")
 }

@@ -22,6 +22,11 @@ type Protocol interface {
 	Meaning(status string) Meaning
 }
 
+// FormerlyTurns is a protocol that an earlier release recorded as turns. A scenario may still aim at their names.
+type FormerlyTurns interface {
+	WasTurns()
+}
+
 // Asker is told of the requests that a parser finds.
 type Asker interface {
 	// Ask begins a request. "formerly" is the name that it had in an earlier release, by which a scenario may still aim at it.

@@ -16,6 +16,9 @@ func (Protocol) Name() string { return "amqp" }
 
 func (Protocol) IsShared() bool { return true }
 
+// WasTurns implements [request.FormerlyTurns].
+func (Protocol) WasTurns() {}
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	return byCaller && bytes.HasPrefix(first, []byte(greeting))
 }

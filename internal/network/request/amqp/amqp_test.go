@@ -111,6 +111,17 @@ func TestParser_AFaultFitsBetweenAPublishAndAnAck(t *testing.T) {
 	}
 }
 
+func TestParser_KeepsTheNamesOfTurns(t *testing.T) {
+	w := consuming()
+	moments := slices.Concat(w.Send(client, ack(1, false)), w.Send(client, publish(1, "", "results")), w.Send(broker, deliver("one", 2)))
+	const turn = "turn under 32 bytes"
+	for i, want := range []string{turn, "", turn} {
+		if got := strings.Join(moments[i].Formerly, ", "); got != want {
+			t.Errorf("%s was formerly %q, want %q", moments[i].Name, got, want)
+		}
+	}
+}
+
 func TestParser_Confirms(t *testing.T) {
 	w := loggedIn()
 	w.Send(client, method(1, 85, 10, false))

@@ -132,6 +132,34 @@ func (one *call) Keeps(head *http.Request) {
 	}
 }
 
+// formerTurn is the turn that a connection would be in without its parser. The first moment of each side in it also has its name.
+type formerTurn struct {
+	name     string
+	byCaller bool // the last segment
+	isNamed  bool // that side has had its moment
+}
+
+func (t *formerTurn) follow(size int, byCaller bool) {
+	if byCaller == t.byCaller {
+		return
+	}
+	t.byCaller = byCaller
+	t.isNamed = false
+	if byCaller {
+		t.name = request.Turn(size)
+	}
+}
+
+// formerNames returns the names that the call's present moment had in earlier releases.
+func (one *call) formerNames() []string {
+	t := one.on.formerTurn
+	if t == nil || t.isNamed {
+		return one.formerly
+	}
+	t.isNamed = true
+	return append(slices.Clip(one.formerly), t.name)
+}
+
 // offer makes the present segment a moment of the call.
 func (one *call) offer() {
 	w := one.on.watcher
@@ -141,7 +169,7 @@ func (one *call) offer() {
 		one.offset = one.on.requests.offset()
 	}
 	w.moments = append(w.moments, request.Moment{
-		Kind: one.Kind, Formerly: one.formerly, Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
+		Kind: one.Kind, Formerly: one.formerNames(), Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
 	})
 }
 

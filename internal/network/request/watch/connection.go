@@ -22,8 +22,9 @@ type connection struct {
 	callerEnded, calleeEnded int64 // when; 0: not yet
 	protocol                 string
 	parser                   request.Parser
-	tls                      *encrypted // nil without TLS
-	spoken                   bool       // a side has sent data
+	tls                      *encrypted  // nil without TLS
+	formerTurn               *formerTurn // nil unless the protocol is [request.FormerlyTurns]
+	spoken                   bool        // a side has sent data
 
 	open       map[*call]bool // without a reply
 	replied    []*call        // whose replies are not acknowledged, in order
@@ -84,6 +85,9 @@ func (c *connection) take(data []byte, d *direction) {
 	if !c.spoken && data != nil {
 		c.spoken = true
 		c.startParsing(data, byCaller)
+	}
+	if c.formerTurn != nil {
+		c.formerTurn.follow(len(data), byCaller)
 	}
 	before := c.watcher.pending
 	if d.reader != nil && (!d.reader.feed(data) || c.watcher.isFlooded(c.watcher.pending-before)) {
@@ -210,6 +214,9 @@ func (c *connection) acceptDoubtfulReply() {
 func (c *connection) startParsing(first []byte, byCaller bool) {
 	for _, p := range protocols.All() {
 		if p.Begins(first, byCaller) {
+			if _, wasTurns := p.(request.FormerlyTurns); wasTurns {
+				c.formerTurn = &formerTurn{}
+			}
 			c.parser = p.NewParser(c)
 			c.protocol, c.requests.reader, c.replies.reader = p.Name(), newReader(c.parser.ReadRequests), newReader(c.parser.ReadReplies)
 			return
@@ -227,6 +234,7 @@ func (c *connection) stopParsing() {
 	}
 	c.endOpen(request.Unseen)
 	c.tls = nil
+	c.formerTurn = nil
 	c.protocol, c.parser, c.spoken, c.turn = request.TCP, nil, true, nil
 }
 

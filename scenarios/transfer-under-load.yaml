@@ -1,8 +1,8 @@
 name: transfer-under-load
 description: >
   The leader transfers leadership under load, to a named node and to one of its choice. Each time the new leader leads after one
-  election, and writes are interrupted for less than an election timeout. A transfer to a node that is cut off is given up after
-  an election timeout, and the old leader keeps leading.
+  election, and writes are interrupted for less than an election timeout. A transfer to a node that is cut off is refused, or given up
+  after an election timeout, and the old leader keeps leading.
 failover: 1500ms
 cluster: {nodes: 3}
 load: {clients: 8, keys: 8, rate: 250}

@@ -67,6 +67,8 @@ func (s *Service) notTransferred(r *http.Request, before raft.Status, to protoco
 		return badRequest("to=%q: this node leads already", to)
 	case errors.Is(err, raft.ErrTransferTarget):
 		return badRequest("to=%q: %v; the members are %v", to, err, before.Configuration.IDs())
+	case errors.Is(err, raft.ErrTransferSilent): // clients know this code and error from a transfer that was tried
+		return reject(http.StatusGatewayTimeout, "timeout", "%v", err)
 	case errors.Is(err, raft.ErrStopped):
 		return unknown(http.StatusGatewayTimeout, "stopping", "%v", err)
 	}

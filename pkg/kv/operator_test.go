@@ -107,6 +107,7 @@ func TestOperator_TransferRefused(t *testing.T) {
 		{raft.ErrTransferring, 409, "transfer_in_progress", "none"},
 		{raft.ErrTransferTarget, 400, `to=\"n9\": ` + raft.ErrTransferTarget.Error() + `; the members are [n1 n2 n3]`, "none"},
 		{raft.ErrTransferFailed, 504, "timeout", "unknown"},
+		{raft.ErrTransferSilent, 504, "timeout", "none"},
 		{raft.ErrStopped, 504, "stopping", "unknown"},
 	} {
 		n.replica.change(func() { n.replica.transfer = func(protocol.NodeID) error { return c.err } })

@@ -26,8 +26,8 @@ type Replica interface {
 	// one is already being taken, raft.ErrStopped.
 	TakeSnapshot() error
 	// TransferLeadership transfers leadership to a member and returns when this node no longer leads. An empty id
-	// chooses the most up-to-date member. Errors without effect: raft.ErrNotLeader, ErrTransferring, ErrTransferTarget.
-	// After ErrTransferFailed, ErrStopped or the context's error, the transfer may still happen.
+	// chooses the most up-to-date member. Errors without effect: raft.ErrNotLeader, ErrTransferring, ErrTransferTarget, ErrTransferSilent.
+	// After any other ErrTransferFailed, ErrStopped or the context's error, the transfer may still happen.
 	TransferLeadership(ctx context.Context, to protocol.NodeID) error
 	// ChangeMembers changes the members and returns when the last configuration of the change is committed. Errors
 	// without effect: raft.ErrNotLeader, ErrTransferring, ErrChanging, ErrChange, ErrNoQuorum. ErrCanceled means that another call

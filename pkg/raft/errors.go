@@ -31,6 +31,8 @@ var (
 	// ErrLeadershipLost is returned by ChangeMembers when this node stopped leading before the change ended. The next leader
 	// continues the change if its log contains the change.
 	ErrLeadershipLost = errors.New("leadership was lost before the change of members ended")
+	// ErrTransferSilent: see protocol.ErrTransferSilent.
+	ErrTransferSilent = protocol.ErrTransferSilent
 	// ErrTransferTarget: see protocol.ErrTransferTarget.
 	ErrTransferTarget = protocol.ErrTransferTarget
 	// ErrSnapshot: see engine.ErrSnapshot.

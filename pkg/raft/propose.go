@@ -51,7 +51,7 @@ func (r *Replica) Propose(command []byte) (protocol.Position, error) {
 // this member is no longer the leader. Meanwhile the member accepts no proposals.
 //
 // ErrTransferFailed means that the target did not take over within an election timeout, and this member still leads. After the context's
-// error, the transfer continues. Other errors: ErrNotLeader, ErrTransferring, ErrTransferTarget, ErrStopped.
+// error, the transfer continues. Other errors: ErrNotLeader, ErrTransferring, ErrTransferTarget, ErrTransferSilent, ErrStopped.
 func (r *Replica) TransferLeadership(ctx context.Context, to protocol.NodeID) error {
 	result := make(chan protocol.TransferResult, 1)
 	var refusal error

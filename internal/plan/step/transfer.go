@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
@@ -21,7 +22,7 @@ import (
 type Transfer struct {
 	To      selector.Selector `yaml:"to"`       // one node; default: the leader chooses
 	Outage  yamlfile.Duration `yaml:"outage"`   // longest time without an acknowledged write; 0: any
-	GivenUp bool              `yaml:"given_up"` // the target cannot take over: the leader must give up after an election timeout, and stay leader
+	GivenUp bool              `yaml:"given_up"` // the target cannot take over: the leader must refuse or give up, and stay leader
 }
 
 func (*Transfer) Key() string  { return "transfer" }
@@ -89,9 +90,7 @@ func (t *Transfer) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]str
 	if !s.System.Has(system.EventLog) {
 		return h.loosely(ctx, s, st)
 	}
-	h.asked = record.Monotonic()
-	done, err := s.Act(ctx, h.request(h.from))
-	h.answered = record.Monotonic()
+	done, err := h.ask(ctx, s)
 	refusal, refused := errors.AsType[*stage.Refusal](err)
 	if err != nil && !refused {
 		return nil, err
@@ -112,6 +111,25 @@ func (t *Transfer) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]str
 		Step: h.step, From: h.from, To: h.to, Term: h.term, Asked: h.asked, Answered: h.answered, Outage: h.outage, GivenUp: h.givenUp,
 	}})
 	return []string{*leader}, nil
+}
+
+// ask repeats a refused request for an election timeout, unless it is expected to fail. The leader may not yet have heard from a target
+// that has just come back.
+func (h *requestedTransfer) ask(ctx context.Context, s *stage.Stage) (stage.Acted, error) {
+	const pause = 50 * time.Millisecond
+	until := time.Now().Add(s.System.ElectionTimeout(s.Flags))
+	for {
+		h.asked = record.Monotonic()
+		done, err := s.Act(ctx, h.request(h.from))
+		h.answered = record.Monotonic()
+		_, refused := errors.AsType[*stage.Refusal](err)
+		if !refused || h.givenUp || time.Now().After(until) {
+			return done, err
+		}
+		if sleep.For(ctx, pause) != nil {
+			return done, err
+		}
+	}
 }
 
 // request returns the action for the transfer. "leader" is the node that must answer; "": whichever leads.
@@ -183,14 +201,12 @@ func (h *requestedTransfer) checkElections(since []cluster.Election) error {
 	return nil
 }
 
-// checkGivenUp checks a transfer to a node that cannot take over.
+// checkGivenUp checks a transfer to a node that cannot take over. A leader that knows this may refuse at once.
 func checkGivenUp(s *stage.Stage, h *requestedTransfer, refusal *stage.Refusal) error {
 	timeout, took := s.System.ElectionTimeout(s.Flags), time.Duration(h.answered-h.asked)
 	switch {
 	case refusal == nil:
 		return stage.Violated("%s cannot take over, but %s answered that the transfer succeeded", h.to, h.from)
-	case took < timeout:
-		return stage.Violated("%s gave up the transfer to %s after %v, before an election timeout (%v): %v", h.from, h.to, took, timeout, refusal)
 	case took > 2*timeout:
 		return stage.TooLate("%s gave up the transfer to %s only after %v; the election timeout is %v", h.from, h.to, took, timeout)
 	}

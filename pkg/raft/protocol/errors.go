@@ -20,6 +20,9 @@ var (
 	// ErrTransferFailed is the result of a transfer if the target did not take over within an election timeout. This node
 	// still leads.
 	ErrTransferFailed = errors.New("leadership transfer timed out")
+	// ErrTransferSilent is returned by Transfer if the target has not replied for an election timeout. No transfer has begun.
+	// It also matches ErrTransferFailed, with which the transfer would have ended.
+	ErrTransferSilent error = silentTargetError{}
 	// ErrTransferTarget is returned by Transfer if the target is not another voter, or is being removed.
 	ErrTransferTarget = errors.New("leadership can only be transferred to another voter")
 	// ErrChanging is returned by Change while another change of members is running. Try again later.
@@ -37,3 +40,11 @@ var (
 	// already, so the node must stop.
 	ErrDiverged = errors.New("the leader's log contradicts a committed entry")
 )
+
+type silentTargetError struct{}
+
+func (silentTargetError) Error() string {
+	return "the target of the transfer has not replied for an election timeout"
+}
+
+func (silentTargetError) Unwrap() error { return ErrTransferFailed }

@@ -10,8 +10,8 @@ type transfer struct {
 	told     bool // TimeoutNow was sent
 }
 
-// Transfer starts to transfer leadership to a voter. If "to" is empty, it chooses the voter with the longest log. A later Output.Transfer
-// reports the result. Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget.
+// Transfer starts to transfer leadership to a voter. If "to" is empty, it chooses the voter with the longest log among those that reply.
+// A later Output.Transfer reports the result. Errors: ErrNotLeader, ErrTransferring, ErrTransferTarget, ErrTransferSilent.
 func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 	n.now = now
 	switch {
@@ -26,10 +26,16 @@ func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 	if m, _ := n.config().Member(to); n.progress[to] == nil || m.Suffrage != Voter {
 		return n.take(), ErrTransferTarget
 	}
+	if n.isSilent(n.progress[to]) { // the attempt would block all writes in vain
+		return n.take(), ErrTransferSilent
+	}
 	n.transfer = transfer{to: to, deadline: now.Add(n.opts.ElectionTimeout)}
 	n.scheduleTransferCheck()
 	return n.take(), nil
 }
+
+// isSilent reports whether this leader has waited for a reply of a peer for longer than a transfer may take. A new leader has not.
+func (n *Node) isSilent(p *progress) bool { return n.now.Sub(p.contact) > n.opts.ElectionTimeout }
 
 // scheduleTransferCheck makes the timer expire no later than the deadline of the transfer, if there is one.
 func (n *Node) scheduleTransferCheck() {
@@ -52,9 +58,13 @@ func (n *Node) mostCaughtUp() NodeID {
 	return best
 }
 
-// betterTarget reports whether peer a is a better target than peer b. The higher match index wins. In an idle cluster a dead node has the
-// same match index as the others. So in a tie, peer a wins if its last reply is more than a heartbeat interval newer than b's.
+// betterTarget reports whether peer a is a better target than peer b. A silent peer loses, and otherwise the higher match index wins.
+// In an idle cluster a node that has just died has the same match index as the others. So in a tie, peer a wins if its last reply is more
+// than a heartbeat interval newer than b's.
 func (n *Node) betterTarget(a, b *progress) bool {
+	if n.isSilent(a) != n.isSilent(b) {
+		return n.isSilent(b)
+	}
 	if a.match != b.match {
 		return a.match > b.match
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	requests "whitewater/internal/network/request"
 	"whitewater/pkg/harness/load"
 )
 
@@ -96,6 +97,8 @@ func likelyCause(f Fault, effect string, run *Run) string {
 		return "; the subnet has no unused address: make it larger"
 	case effect != "hits":
 		return ""
+	case f.Request != nil && f.Request.Then == requests.Forget:
+		return "; neither side used the connection afterwards: let the load go on for longer, or choose a busier one"
 	case f.Kind == FaultRequest:
 		return "; no such request came: request-totals.json lists those that did"
 	case f.Kind == FaultDNS:

@@ -164,6 +164,8 @@ func (k *knowledge) aimed(p *plan.Plan) {
 			k.tried(f.Point().String())
 		case *fault.Requests:
 			k.requests.planned(f)
+		case *fault.Request:
+			k.requests.outlasted(f.Aim())
 		}
 	})
 }

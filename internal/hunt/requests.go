@@ -62,6 +62,12 @@ func (r *requests) planned(list *fault.Requests) {
 	}
 }
 
+func (r *requests) outlasted(a request.Aim) {
+	if i, known := r.index[a]; known {
+		r.aims[i].Outlasted++
+	}
+}
+
 func (r *requests) hit(aims []request.Aim) {
 	for _, a := range aims {
 		if i, known := r.index[a]; known {

@@ -80,7 +80,7 @@ func (c *course) more(folder *runfolder.Folder) bool {
 // learn takes the requests that the run has shown so far, and the faults that have hit some. The caller holds mu.
 func (c *course) learn(reached reached, faults []check.Fault) {
 	k := c.hunt.knowledge
-	fresh := k.requests.learn(c.hunt.o.Drawer.Aims(reached.requests.Totals, k.completed))
+	fresh := k.requests.learn(c.hunt.o.Drawer.Aims(reached.requests, k.completed))
 	k.requests.rank(c.hunt.o.Drawer.Writes(reached.requests.Totals), fresh, len(faults) > 0)
 	k.suiteTime = max(k.suiteTime, reached.suiteTime)
 	c.run.NewAims = append(c.run.NewAims, fresh...)

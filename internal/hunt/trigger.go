@@ -64,8 +64,10 @@ func kindsOf(sys *system.System, f check.Fault) (kinds []string) {
 // kindAt is the same for the actions at a request that leave its two sides in the same position.
 func kindAt(a request.Aim) string {
 	how := "unanswered" // the callee has done the work, and the caller does not learn of it
-	if a.Then.Is(request.Lose, request.Refuse) {
+	if a.Then.Fails() {
 		how = "failed"
+	} else if a.Then.WhileIdle() {
+		how = string(a.Then) + " after"
 	} else if a.Then.Is(request.Hold, request.HoldReply, request.PauseCaller, request.PauseCallee) {
 		how = "slow"
 	}

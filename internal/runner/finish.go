@@ -44,6 +44,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	if err := r.endFaults(ctx); err != nil {
 		return err
 	}
+	ended := time.Now()
 	if r.healed = true; r.commands != nil {
 		r.commands.Quiet.Allow()
 	}
@@ -61,7 +62,16 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
+	if sys.Tests.Destructive && r.hasForgotten() { // other checks are repeated for that time
+		return sleep.For(ctx, within-time.Since(ended))
+	}
 	return nil
+}
+
+// hasForgotten reports whether the system may still rely on a connection whose packets vanish.
+func (r *run) hasForgotten() bool {
+	network := r.stage.Cluster.LAN()
+	return network != nil && network.HasForgotten()
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.

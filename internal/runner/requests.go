@@ -30,6 +30,8 @@ type requestLog struct {
 	watcher *watch.Watcher     // nil without machines
 	writes  *writelog.Tracker  // nil without test commands; others may use it once the recording has ended
 
+	rested time.Time // when noteResting last looked
+
 	mu        sync.Mutex
 	unwritten []request.Record
 	missed    uint64
@@ -134,6 +136,27 @@ func (l *requestLog) trackWrites(batch []request.Record, hasMissed bool) {
 	}
 }
 
+// noteResting shows the tally the idle connections. One that is idle for long only listens, or is spare.
+func (l *requestLog) noteResting(tally *request.Tally) {
+	const pause = 250 * time.Millisecond
+	const closingTime = 2 * time.Millisecond // a connection for a single request is idle so long before it ends
+	l.mu.Lock()
+	phase := l.phase
+	l.mu.Unlock()
+	if phase != "" || time.Since(l.rested) < pause {
+		return
+	}
+	l.rested = time.Now()
+	for _, c := range l.watcher.Idle() {
+		if c.Idle >= request.LongIdle {
+			tally.Rests(c.Kind)
+		}
+		if c.Idle >= closingTime {
+			tally.Rests(request.Kind{From: c.From, To: c.To, Name: request.AnyName})
+		}
+	}
+}
+
 func (l *requestLog) write(folder *runfolder.Folder, tally *request.Tally, ended <-chan struct{}) error {
 	file, err := createRotating(folder.Dir, runfolder.RequestsFile, runfolder.OlderRequestsFile)
 	if err != nil {
@@ -159,6 +182,7 @@ func (l *requestLog) write(folder *runfolder.Folder, tally *request.Tally, ended
 			err = cmp.Or(err, encoder.Encode(&batch[i])) // a pointer saves an allocation
 		}
 		l.trackWrites(batch, hasMissed)
+		l.noteResting(tally)
 		_, writeErr := lines.WriteTo(file)
 		lines.Reset()
 		err = cmp.Or(err, writeErr)

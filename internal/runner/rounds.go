@@ -67,6 +67,9 @@ func (r *run) timeline(ctx context.Context) error {
 		if len(r.stage.Ledger.Faults()) > 0 && r.closeRound(ctx) != nil {
 			return nil
 		}
+		if r.commands != nil && r.commands.Wavers() { // written rounds go on, because they are lost if the suite is only flaky
+			return nil
+		}
 		done = len(steps)
 		steps, err = r.askForMore()
 		if err != nil || len(steps) <= done {

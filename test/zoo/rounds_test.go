@@ -18,10 +18,6 @@ func roundsOf(c combination) string {
 	switch {
 	case *roundsFlag != "":
 		return *roundsFlag
-	case c.suite == "flaky": // its flakes can end the run at a checkpoint, which makes a written scenario unknown
-		return "none"
-	case c.style == "backfills": // a first round moves the fault to the moment at which the poll ends by itself, and the two look alike
-		return "none"
 	case *harnessFlag == "" && crc32.ChecksumIEEE([]byte(c.String()))%roundsEvery == 0:
 		return "both"
 	}

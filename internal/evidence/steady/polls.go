@@ -150,6 +150,7 @@ type pollWatch struct {
 	last, beforeLast int64
 	calm             series
 	after            series
+	failedAt         int64 // when a request with its name last failed
 	silentAt         int64 // when a round last found that it had stopped without any trouble
 }
 
@@ -212,7 +213,24 @@ func (t *Tracker) creditPollsSince(ended int64) {
 func (t *Tracker) mayHaveFinished(n *node, w *pollWatch) bool {
 	known := t.known[n.Service]
 	isConfirmed := known.LateEnd > 0 && known.outlives(t.learned[n.Service].Watched)
-	return !isConfirmed && (w.silentAt > w.last || !t.hadTroubleSince(n, w.last))
+	return !isConfirmed && (w.silentAt > w.last || !t.hadTroubleSince(n, w.last) || t.mayBeTroubleOfAnother(n, w))
+}
+
+// mayBeTroubleOfAnother reports whether a service's trouble may have been only that of another poll, which has come back.
+func (t *Tracker) mayBeTroubleOfAnother(n *node, w *pollWatch) bool {
+	isBack := func(other *pollWatch) bool { return other.after.slots >= 2 }
+	hasRestarted := t.anyReplica(n, func(other *node) bool { return other.last.Began > w.last })
+	return w.failedAt < w.last && !hasRestarted && slices.ContainsFunc(t.polls[n.Service], isBack)
+}
+
+// noteTrouble takes a request of a node that has failed.
+func (t *Tracker) noteTrouble(n *node, r Request) {
+	n.lastTrouble = r.Ended
+	for _, w := range t.polls[n.Service] {
+		if w.Name == r.Name {
+			w.failedAt = r.Ended
+		}
+	}
 }
 
 func (t *Tracker) hadTroubleSince(n *node, when int64) bool {

@@ -60,3 +60,27 @@ func TestResumeFaults_BlamesNoFaultForAPollThatHadStopped(t *testing.T) {
 		}
 	}
 }
+
+func TestMissing_APollThatEndsAsAFaultBeginsMayHaveFinished(t *testing.T) {
+	for failed, isUnsure := range map[string]bool{"connect": true, "GET /backfill": false} {
+		tracker := NewTracker(map[string]Role{"app": {Service: "app"}, "db": {Service: "db"}}, nil)
+		age := time.Duration(0)
+		pass := func(length time.Duration, names ...string) {
+			for end := age + length; age < end; age += tick {
+				for _, name := range names {
+					tracker.Note(Request{From: "app", To: "db", Name: name, Ended: origin(age)})
+				}
+				tracker.See(origin(age), []Look{{Node: "app", Began: origin(0), Runs: true}, {Node: "db", Began: origin(0), Runs: true, Listens: true}})
+			}
+		}
+		pass(5*second, "GET /jobs", "GET /backfill")
+		tracker.BeginLoad(origin(age), false)
+		tracker.BeginFaults(origin(age))
+		tracker.Note(Request{From: "app", To: "db", Name: failed, Answer: Refused, Ended: origin(age)})
+		tracker.EndFaults(origin(age), origin(age))
+		pass(5*second, "GET /jobs")
+		if lacks := tracker.Missing(origin(age), Ended); len(lacks) != 1 || lacks[0].Unsure != isUnsure {
+			t.Errorf("after a failure of %s, this is missing: %+v", failed, lacks)
+		}
+	}
+}

@@ -228,7 +228,7 @@ func (t *Tracker) note(r Request) {
 func (t *Tracker) noteCaller(n *node, one signature, r Request) {
 	n.lastRequest = one
 	if r.Answer == Refused || (r.Answer == Error && !t.idleRequests[one]) {
-		n.lastTrouble = r.Ended
+		t.noteTrouble(n, r)
 	}
 	if r.Answer == Refused {
 		return

@@ -16,6 +16,7 @@ import (
 type Aim struct {
 	request.Aim
 	Planned, Hit int  // so often
+	Outlasted    int  // so many plans have let it last for the longest time-out
 	Writes       bool // its request may change something
 	BroughtOut   bool // its request was first seen after a fault
 }
@@ -25,7 +26,7 @@ func (a Aim) lateness() float64 {
 	switch {
 	case a.BroughtOut:
 		return 0.2
-	case a.Writes:
+	case a.Writes, a.Then.WhileIdle():
 		return 0
 	}
 	return 0.4
@@ -36,7 +37,7 @@ func (d Drawer) Writes(totals []request.Total) map[request.Aim]bool {
 	all := map[request.Aim]bool{}
 	for _, t := range totals {
 		if !t.IsTurn() && protocols.Purpose(t.Kind).MayWrite { // any turn may write
-			all[request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name}] = true
+			all[d.aimAt(t.Kind, "")] = true
 		}
 	}
 	return all
@@ -46,33 +47,68 @@ func (d Drawer) Writes(totals []request.Total) map[request.Aim]bool {
 func (a Aim) wear() float64 { return float64(a.Planned)/4 + float64(2*a.Hit) }
 
 // Aims returns the actions that the system must survive at the requests of a run. "completed" is as in [Known].
-func (d Drawer) Aims(totals []request.Total, completed []string) (all []request.Aim) {
+func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Aim) {
 	if d.whyNot(atRequests()) != "" {
 		return nil
 	}
 	isJob := func(service string) bool {
 		return d.System.Roles.Named(service).Once || slices.Contains(completed, service)
 	}
-	for _, t := range totals {
+	for _, t := range seen.Totals {
 		for _, then := range request.Actions() {
-			a := request.Aim{From: stage.ServiceOf(d.System, t.From), To: stage.ServiceOf(d.System, t.To), Name: t.Name, Then: then}
-			if t.Protocol == "" || then == request.Refuse && t.IsTurn() || !d.isFair(a) || then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To) {
-				continue
+			a := d.aimAt(t.Kind, then)
+			haltsJob := then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To)
+			if isPossible(t, then) && d.isFair(a) && !haltsJob {
+				all = append(all, d.occasions(a, t, isJob(a.From))...)
 			}
-			job := isJob(a.From)
-			if !job && (t.Timeline.Others > 0 || t.Timeline.Empty > 0 && !then.AtReply()) {
-				all = append(all, a)
-			}
-			// A caller that has found nothing holds nothing. But it may rely on that answer, or wait for it.
-			if empty := a; !job && t.Timeline.Empty > 0 && then.Is(request.HoldReply, request.LateReply, request.LeaveDead) {
-				empty.Empty = true
-				all = append(all, empty)
-			}
-			if a.FirstStart = true; t.Start != (request.Served{}) && d.repeatsStart(a.From) &&
-				then.Is(request.Lose, request.LoseReply, request.Refuse, request.KillCaller) {
+		}
+	}
+	for _, k := range seen.Resting {
+		for _, then := range request.Actions() {
+			a := d.aimAt(k, then)
+			a.Resting = k.Name != request.AnyName
+			if then.WhileIdle() && d.isFair(a) && !isJob(a.From) {
 				all = append(all, a)
 			}
 		}
+	}
+	return all
+}
+
+func (d Drawer) aimAt(k request.Kind, then request.Action) request.Aim {
+	return request.Aim{From: stage.ServiceOf(d.System, k.From), To: stage.ServiceOf(d.System, k.To), Name: k.Name, Then: then}
+}
+
+// isPossible reports whether an action can hit the requests of a kind.
+func isPossible(t request.Total, then request.Action) bool {
+	switch purpose := protocols.Purpose(t.Kind); {
+	case t.Protocol == "", then.WhileIdle():
+		return false
+	case then.Answers():
+		return slices.Contains(t.Allows, then)
+	case purpose.ByServer:
+		return then.AtReply() && then != request.LateReply // nobody gives up waiting for it
+	case purpose.OneWay:
+		return !then.AtReply() && then != request.Late
+	}
+	return true
+}
+
+// occasions returns an aim for each situation in which its request was seen.
+func (d Drawer) occasions(a request.Aim, t request.Total, byJob bool) (all []request.Aim) {
+	isSeen := t.Timeline.Others > 0 || (t.Timeline.Empty > 0 && !a.Then.AtReply())
+	if !byJob && isSeen {
+		all = append(all, a)
+	}
+	// A caller that has found nothing holds nothing. But it may rely on that answer, or wait for it.
+	if !byJob && t.Timeline.Empty > 0 && a.Then.Is(request.HoldReply, request.LateReply, request.LeaveDead) {
+		empty := a
+		empty.Empty = true
+		all = append(all, empty)
+	}
+	if t.Start != (request.Served{}) && d.repeatsStart(a.From) && a.Then.Is(request.Lose, request.LoseReply, request.Refuse, request.KillCaller) {
+		a.FirstStart = true
+		all = append(all, a)
 	}
 	return all
 }
@@ -106,8 +142,10 @@ func (d Drawer) isFair(a request.Aim) bool {
 		return false
 	case sys.NeedsMajority && a.From != selector.Clients: // several at once could leave no majority
 		return false
+	case a.Then == request.Forget: // Linux needs a quarter of an hour to notice, so only a promise of the system's own can be broken
+		return (sys.PromisesTime() || d.skips()) && d.allows(string(request.Forget))
 	case !a.Then.Halts():
-		return a.Then != request.Refuse || tested(a.To)
+		return !a.Then.Answers() || tested(a.To)
 	case sys.NeedsMajority || !tested(a.Then.Victim(a.From, a.To)):
 		return false
 	case d.sharesStack(a.Then.Victim(a.From, a.To)): // the request may be that of another node
@@ -172,6 +210,8 @@ func (k kinds) dullness(a request.Aim) float64 {
 		return 0.9
 	case a.Then.Is(request.PauseCaller, request.HoldReply) && !k.canBeEmpty(a): // these matter if a decision goes stale
 		return 0.6
+	case a.Then.Is(request.Close, request.Throttle, request.ResetIdle): // most callers handle them like lose, error and close-idle
+		return 0.5
 	case a.Then == request.Late: // a caller without a time-out would wait here for long, and meet no other fault
 		return 0.4
 	case a.Then == request.LateReply:

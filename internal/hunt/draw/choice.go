@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"whitewater/internal/network/request"
 )
 
 // Kinds returns all kinds of faults that a plan can have, in order.
@@ -34,6 +36,8 @@ func Choose(names []string) (without []string, err error) {
 	for _, name := range names {
 		kind, minus := strings.CutPrefix(strings.TrimSpace(name), "-")
 		switch {
+		case minus && kind == string(request.Forget): // the one action at a request that many sound systems take long to notice
+			without = append(without, kind)
 		case !slices.Contains(Kinds(), kind):
 			return nil, fmt.Errorf("unknown kind of fault %q: choose from %s; write -KIND to exclude one", kind, strings.Join(Kinds(), ", "))
 		case minus:

@@ -86,6 +86,8 @@ func (t *timeline) drawSteps() {
 		t.outlast()
 	case t.choosesRequests(t.kind):
 		t.failRequests()
+	case t.choosesRest(t.kind):
+		t.rest()
 	default:
 		t.fill()
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
@@ -53,12 +54,39 @@ func (t *timeline) outlast() {
 	if len(first) == 0 || t.known.Number%2 == 1 {
 		first = all
 	}
+	if t.pauseAtWrites(longest) {
+		return
+	}
 	t.pause += t.between(0.1, 1)
 	t.lastFor(t.openAt(stage.OneOf(t.Dice, first...), oneNode, ""), longest)
 	for range t.IntN(3) {
 		share := math.Pow(min(1, float64(shortestSkip)/float64(longest)), t.Float64()) // each order of magnitude is equally likely
 		t.lastFor(t.open(stage.OneOf(t.Dice, all...)), time.Duration(share*float64(longest)).Round(time.Second))
 	}
+}
+
+// pauseAtWrites may let long pauses begin at the writes of services, and reports whether it has. At a random moment, a worker seldom holds
+// a job. Workers come first: a service that clients call holds no lease.
+func (t *timeline) pauseAtWrites(length time.Duration) bool {
+	const most = 3
+	isCalled := func(service string) bool {
+		return slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.To == service })
+	}
+	writes := slices.DeleteFunc(slices.Clone(t.known.Aims), func(a Aim) bool { return a.Then != request.PauseCaller || !a.Writes || a.Empty })
+	if len(writes) == 0 || t.Chance(0.25) {
+		return false
+	}
+	for i, a := range writes { // short pauses say nothing about long ones
+		writes[i] = Aim{Aim: a.Aim, Planned: a.Outlasted, Writes: !isCalled(a.From)}
+	}
+	for _, r := range t.requestsFor(leastWorn(t.Dice, writes, most, func(Aim) bool { return true })) {
+		r.For = 0
+		t.count++
+		e := &episode{move: move{Move: stage.Move{Halts: true}}}
+		t.start(e, &r, "")
+		t.lastFor(e, length)
+	}
+	return true
 }
 
 // lastFor ends an episode after a skip. The load runs before and after it.

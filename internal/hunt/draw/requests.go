@@ -24,6 +24,8 @@ const (
 	usualTimeout = time.Second
 	// retries is how long a loss lasts that is meant to outlast quick retries.
 	retries = 300 * time.Millisecond
+	// allIdle is how long an action lasts that is meant for all connections which are idle now.
+	allIdle = 20 * time.Millisecond
 	// followUps is how many requests a step fails because they appear only under its faults.
 	followUps = 4
 )
@@ -98,10 +100,29 @@ func (t *timeline) failRequests() {
 	} else {
 		t.addHalts()
 		t.addRequests("holds", t.some(12, request.HoldReply, request.Hold), 2*time.Second)
-		t.addRequests("losses", t.withFollowUps(t.some(48, request.LoseReply, request.Lose, request.Refuse)), 5*time.Second)
+		t.addRequests("losses", t.withFollowUps(t.some(48, losses()...)), 5*time.Second)
 		t.addWaits()
 	}
+	t.addForgetting()
 	t.await(&step.Await{Ops: 20}, 3)
+}
+
+// losses returns the actions that take no time.
+func losses() []request.Action {
+	return slices.DeleteFunc(request.Actions(), func(a request.Action) bool { return !a.Breaks() || a == request.LeaveDead })
+}
+
+// addForgetting lets every other plan end with a forgotten connection, until each has been tried. Such a connection stays so for the
+// rest of its run, and many would empty any pool.
+func (t *timeline) addForgetting() {
+	const mostInARun = 2
+	isUntried := func(a Aim) bool { return a.Then == request.Forget && a.Hit == 0 && a.Planned < 2 }
+	isDue := (t.known.Number%2 == 0 && slices.ContainsFunc(t.known.Aims, isUntried)) || t.Chance(0.1)
+	if each := t.some(1, request.Forget); isDue && len(each) > 0 && t.forgotten < mostInARun {
+		t.pause += 500 * time.Millisecond // the connections that the other faults have ended are made again
+		t.addRequests("forget", each, 2*request.LongIdle)
+		t.pause += request.LongIdle
+	}
 }
 
 // some returns up to so many of the least tried faults with these actions.
@@ -123,7 +144,7 @@ func (t *timeline) addWaits() {
 func (t *timeline) addCheapestFirst() {
 	const most, limit, slowEvery = 60, 30 * time.Second, 3
 	isQuick := func(a Aim) bool {
-		return !a.FirstStart && a.Then.Is(request.LoseReply, request.Lose, request.Refuse, request.HoldReply, request.Hold)
+		return !a.FirstStart && (a.Then.Is(losses()...) || a.Then.Is(request.HoldReply, request.Hold))
 	}
 	isNewWrite := func(a Aim) bool { return isQuick(a) && a.Writes && !a.BroughtOut && a.Hit == 0 && a.Planned < 2 }
 	if writes := leastWorn(t.Dice, t.known.Aims, most, isNewWrite); len(writes) > 0 {
@@ -153,6 +174,9 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 		return
 	}
 	within := time.Second
+	if each[0].Idle > 0 {
+		within += request.LongIdle
+	}
 	if t.Chance(0.1) { // for rare requests
 		within, limit = 5*within, 3*limit
 	}
@@ -194,7 +218,11 @@ func (t *timeline) requestsFor(aims []Aim) (each []fault.Request) {
 func (t *timeline) lengthOf(a Aim) time.Duration {
 	timeout := t.timeoutOf(a.From)
 	switch a.Then {
-	case request.Lose, request.Refuse:
+	case request.CloseIdle, request.ResetIdle: // all idle connections of the link, as when a proxy restarts, or one
+		return stage.OneOf(t.Dice, 0, allIdle)
+	case request.Abort: // a conflict seldom comes twice
+		return 0
+	case request.Lose, request.Close, request.Refuse, request.Throttle:
 		if a.Hit > 0 {
 			return stage.OneOf(t.Dice, 0, 0, retries, 10*retries)
 		}

@@ -4,7 +4,9 @@ import (
 	"errors"
 	"slices"
 
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/system"
@@ -36,6 +38,7 @@ func (d Drawer) Round(p *plan.Plan, seed uint64, known Known) *plan.Plan {
 	for range attempts {
 		t := d.timeline(dice.Uint64(), known)
 		t.continues(first, len(plan.Rounds(withRound(p, nil))))
+		t.forgotten = forgottenIn(p)
 		t.drawSteps()
 		grown, err := withRound(p, t.steps).Checked()
 		if err == nil && slices.Equal(grown.Instruments(d.System), have) && canFollow(t.steps, p, d.System) {
@@ -74,6 +77,15 @@ func canFollow(steps []plan.Step, p *plan.Plan, sys *system.System) bool {
 	}
 	seesClients := sys.Has(system.TestCommands) || plan.HasStep(p, hitsClients)
 	return plan.HasStep(round, isFault) && (seesClients || !plan.HasStep(round, hitsClients))
+}
+
+func forgottenIn(p *plan.Plan) (n int) {
+	plan.Walk(p.Timeline, func(st *plan.Step) {
+		if list, is := st.Action.(*fault.Requests); is && list.Each[0].Then == request.Forget {
+			n++
+		}
+	})
+	return n
 }
 
 func isFault(st *plan.Step) bool {

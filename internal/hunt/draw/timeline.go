@@ -35,6 +35,8 @@ type timeline struct {
 	spares int
 	grown  bool // the cluster has one member more than at first
 
+	forgotten int // connections, in the earlier rounds
+
 	effective    bool // it has a fault that will probably have an effect
 	slowDisks    bool // throughout the plan
 	crashedFirst bool // a fault of the first start is among the steps

@@ -82,6 +82,8 @@ func (r *requestRow) When() string {
 	switch {
 	case r.FirstStart:
 		return "in the first start"
+	case r.Resting:
+		return "idle for long after it"
 	case r.Empty:
 		return "finds nothing"
 	}

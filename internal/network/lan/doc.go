@@ -9,7 +9,8 @@
 // lose, slice or delay it, and then the cuts (switch.go). A [Network] translates
 // the changes of package chaos into such faults (changes.go).
 //
-// A watcher can read the requests in the segments (watch.go). A fault at one of them takes over its connection (strike.go, hold.go).
+// A watcher can read the requests in the segments (watch.go). A fault at one of them takes over its connection (strike.go, hold.go),
+// or answers a request and lets the connection go on (splice.go). Others act while a connection is idle (idle.go).
 //
 // A node can get another address (readdress.go). The caller and the clients then still call its first one, as they would call a published
 // port, and the switch translates their packets (translate.go).

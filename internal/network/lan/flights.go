@@ -113,7 +113,8 @@ func (l *LAN) isSilent(k flow) bool {
 			return cuts && (c.only == nil || c.only.chosen != nil && *c.only.chosen == k)
 		})
 	}
-	return l.absent[k.to] != nil || isCut(k) || isCut(k.opposite())
+	_, isForgotten := l.grips[k].(forgotten)
+	return isForgotten || l.absent[k.to] != nil || isCut(k) || isCut(k.opposite())
 }
 
 // Strands is a part of [skip.Surroundings].

@@ -1,6 +1,7 @@
 package lan
 
 import (
+	"bytes"
 	"encoding/binary"
 	"net/netip"
 	"slices"
@@ -47,6 +48,7 @@ func (f frame) valid() bool {
 }
 
 func (f frame) protocol() byte          { return f[ipStart+9] }
+func (f frame) source() netip.Addr      { return netip.AddrFrom4([4]byte(f[ipStart+12:])) }
 func (f frame) destination() netip.Addr { return netip.AddrFrom4([4]byte(f[ipStart+16:])) }
 func (f frame) id() uint16              { return binary.BigEndian.Uint16(f[ipStart+4:]) }
 func (f frame) bodyStart() int          { return ipStart + int(f[ipStart]&0x0f)*4 }
@@ -140,6 +142,44 @@ func (f frame) withoutData() frame {
 	bare := slices.Clone(f[:f.dataStart()])
 	bare.body()[13] = ack
 	return bare.sealed()
+}
+
+// with returns a segment that has the addresses, the window and the timestamp of f, and is otherwise new.
+func (f frame) with(seq, acked uint32, flags byte, data string) frame {
+	other := append(slices.Clone(f[:f.dataStart()]), data...)
+	other.body()[13] = ack | flags
+	return other.renumbered(seq, acked)
+}
+
+// renumbered changes the numbers of a segment, and returns it. Selective acknowledgements have numbers too, but a sender can do without them.
+func (f frame) renumbered(seq, acked uint32) frame {
+	const end, padding, selective = 0, 1, 5
+	binary.BigEndian.PutUint32(f.body()[4:], seq)
+	binary.BigEndian.PutUint32(f.body()[8:], acked)
+	for options := f[f.bodyStart()+tcpHeader : f.dataStart()]; len(options) > 1 && options[0] != end; {
+		size := 1
+		if options[0] != padding {
+			size = min(max(int(options[1]), 1), len(options))
+		}
+		if options[0] == selective {
+			copy(options, bytes.Repeat([]byte{padding}, size))
+		}
+		options = options[size:]
+	}
+	return f.sealed()
+}
+
+// forge returns a segment without data that only acknowledges.
+func forge(source, destination netip.AddrPort, seq, acked uint32) frame {
+	const typeIPv4, window = 0x0800, 0xffff
+	f := make(frame, ipStart+ipHeader)
+	binary.BigEndian.PutUint16(f[ipStart-2:], typeIPv4)
+	copy(f[ipStart+12:], destination.Addr().AsSlice()) // the answer swaps them
+	copy(f[ipStart+16:], source.Addr().AsSlice())
+	h := resetHeader(source.Port(), destination.Port(), seq, acked)
+	h[13] = ack
+	binary.BigEndian.PutUint16(h[14:], window)
+	return f.answer(tcp, h)
 }
 
 // acknowledgement returns a segment from the receiver of f that acknowledges all of it. It offers the window that f offers.

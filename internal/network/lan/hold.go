@@ -12,7 +12,7 @@ const (
 	// maxHeld is the most bytes that the switch acknowledges for their receiver. The sender repeats the others. Linux ignores a segment whose
 	// acknowledgement lags by more than a window, as the receiver's own would with a higher limit.
 	maxHeld = 16 << 10
-	// restOfRequest is how long a caller may pause within one request. If it sends again after a longer silence, it has given up waiting.
+	// restOfRequest is how long a caller may pause within one request. See hear.
 	restOfRequest = 100 * time.Millisecond
 	// What the switch has acknowledged, it must deliver. If it cannot, it resets the connection.
 	resendPause, maxResends = 200 * time.Millisecond, 150
@@ -28,13 +28,15 @@ type held struct {
 	frames      []frame // in order
 	overflow    frame   // the one that follows them, and is not acknowledged
 	asked       time.Time
-	sends       int // of "frames"; 0 while they wait
+	shared      bool // the caller sends further requests although it still waits
+	sends       int  // of "frames"; 0 while they wait
 }
 
 func (l *LAN) hold(s *trap.Strike, k flow, f frame) {
 	h := &held{lan: l, strike: s, way: k, first: f.seq(), next: f.seq(), asked: time.Now()}
+	h.shared = l.watcher.IsShared(l.watchedFlow(k))
 	l.seize(k, h)
-	h.take(k, f)
+	h.take(k, f, nil)
 	go func() {
 		for <-s.Released(); h.deliver(); {
 			time.Sleep(resendPause)
@@ -42,13 +44,11 @@ func (l *LAN) hold(s *trap.Strike, k flow, f frame) {
 	}()
 }
 
-func (h *held) take(k flow, f frame) bool {
+func (h *held) take(k flow, f frame, moments []request.Moment) bool {
 	ends := f.flags()&(fin|rst) != 0
-	if byCaller := (k == h.way) != h.strike.Then.AtReply(); byCaller && (ends || len(f.data()) > 0) && !h.repeats(k, f) {
-		if ends || time.Since(h.asked) > restOfRequest {
-			h.strike.GiveUp()
-		}
-		h.asked = time.Now()
+	byCaller := (k == h.way) != h.strike.Then.AtReply()
+	if byCaller && (ends || len(f.data()) > 0) && !h.repeats(k, f) {
+		h.hear(ends, len(moments) > 0)
 	}
 	switch {
 	case k != h.way:
@@ -62,6 +62,17 @@ func (h *held) take(k flow, f frame) bool {
 		h.keep(f)
 	}
 	return true
+}
+
+// hear takes a sign of the caller. It has given up if it ends the connection, or goes on after a silence. But on a shared connection, a
+// further request says nothing about the one that waits.
+func (h *held) hear(ends, asks bool) {
+	afterSilence := time.Since(h.asked) > restOfRequest
+	h.asked = time.Now()
+	h.shared = h.shared || (asks && !afterSilence)
+	if ends || (afterSilence && !h.shared) {
+		h.strike.GiveUp()
+	}
 }
 
 // repeats reports whether a segment of the caller may be a retransmission, or a part of a request that the switch has no room for.

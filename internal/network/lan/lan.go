@@ -61,10 +61,11 @@ type LAN struct {
 	flows   flows
 	lanes   map[route]*lane
 	hits    map[string]uint64
-	watcher *watch.Watcher  // nil: none
-	grips   map[flow]grip   // by both directions
-	flights map[flow]flight // nil: see TrackFlights
-	orphans map[flow]bool   // their receiver has lost power
+	watcher *watch.Watcher   // nil: none
+	grips   map[flow]grip    // by both directions
+	splices map[flow]*splice // by the direction of the requests
+	flights map[flow]flight  // nil: see TrackFlights
+	orphans map[flow]bool    // their receiver has lost power
 	closed  bool
 }
 
@@ -81,7 +82,8 @@ func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, er
 	}
 	l := &LAN{
 		nodes: nodes, first: subnets, subnets: subnets, seed: seed, absent: map[int]waitingCalls{}, grips: map[flow]grip{},
-		lanes: map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
+		splices: map[flow]*splice{},
+		lanes:   map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
 	}
 	l.close = sync.OnceValue(l.unplug)
 	for i, node := range nodes {

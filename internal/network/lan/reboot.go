@@ -55,6 +55,7 @@ func (l *LAN) isUsedByOthers(node string) bool {
 // forgetPacketsFrom drops the packets of the i-th node that the switch has delayed or kept.
 func (l *LAN) forgetPacketsFrom(i int) {
 	maps.DeleteFunc(l.grips, func(k flow, _ grip) bool { return k.from == i || k.to == i })
+	maps.DeleteFunc(l.splices, func(k flow, _ *splice) bool { return k.from == i || k.to == i })
 	for _, calls := range l.absent {
 		maps.DeleteFunc(calls, func(k flow, _ frame) bool { return k.from == i })
 	}

@@ -12,8 +12,8 @@ import (
 
 // grip is a connection that the switch has taken over.
 type grip interface {
-	// take returns false if a segment in the direction k goes its usual way. The caller holds mu.
-	take(k flow, f frame) bool
+	// take returns false if a segment in the direction k, which has these moments, goes its usual way. The caller holds mu.
+	take(k flow, f frame, moments []request.Moment) bool
 }
 
 // Trap returns what chooses the requests at which faults act. It sees them only after [Watch].
@@ -24,11 +24,15 @@ func (l *LAN) intercept(from, to int, f frame) bool {
 	if l.watcher == nil || !f.isSegment() {
 		return false
 	}
-	k, moments := flowOf(from, to, f), l.showSent(from, to, f)
+	k := flowOf(from, to, f)
+	if l.respliced(k, f) {
+		return true
+	}
+	moments := l.showSent(from, to, f)
 	if g := l.grips[k]; g != nil && f.opens() { // the ports are used again
 		l.letGo(k)
 	} else if g != nil {
-		return g.take(k, f)
+		return g.take(k, f, moments)
 	}
 	if len(moments) == 0 || l.isLossy(k, moments[0].Reply) {
 		return false
@@ -60,14 +64,27 @@ func (l *LAN) isLossy(k flow, replies bool) bool {
 }
 
 func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
+	if 0 < m.Offset && m.Offset < len(f.data()) && !s.Then.Answers() {
+		l.write(k.from, k.to, f.slice(0, m.Offset))
+		f = f.slice(m.Offset, len(f.data()))
+	}
+	if s.Then.Breaks() && s.Then != request.Abort {
+		s.EndsOthers(l.watcher.Beside(l.watchedFlow(k), m))
+	}
 	switch s.Then {
 	case request.Lose, request.LoseReply:
 		l.reset(k, f)
+	case request.Close:
+		l.closeCleanly(k.opposite(), f.acknowledgement(f.acked(), 0, ""), f.reset())
+	case request.CloseReply:
+		l.closeCleanly(k, f, f.refusal())
+	case request.Abort:
+		l.splice(s, m.Refusal(s.Then), k, f)
 	case request.LeaveDead: // the caller must know that its request has arrived, or its kernel would ask again
 		l.seize(k, broken{l})
 		l.write(k.to, k.from, f.refusal())
 		l.write(k.from, k.to, f.withoutData())
-	case request.Refuse:
+	case request.Refuse, request.Throttle:
 		reply := f.acknowledgement(f.acked(), fin, m.Refusal(s.Then).Reply)
 		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span(), time.Now()})
 		l.showSent(k.to, k.from, reply)
@@ -85,6 +102,15 @@ func (l *LAN) reset(k flow, f frame) {
 	l.write(k.from, k.to, f.reset())
 }
 
+// closeCleanly ends a connection as a proxy does. The caller gets the end of the stream in place of a segment of the replies.
+func (l *LAN) closeCleanly(replies flow, f, forCallee frame) {
+	end := f.with(f.seq(), f.acked(), fin, "")
+	l.seize(replies, refused{broken{l}, replies.opposite(), end.seq() + end.span(), time.Now()})
+	l.write(replies.to, replies.from, forCallee)
+	l.write(replies.from, replies.to, end)
+	l.watcher.Reset(l.watchedFlow(replies))
+}
+
 func (l *LAN) seize(k flow, g grip) { l.grips[k], l.grips[k.opposite()] = g, g }
 
 func (l *LAN) letGo(k flow) {
@@ -95,7 +121,7 @@ func (l *LAN) letGo(k flow) {
 // broken is a connection of which each side finds the other gone, as soon as it sends anything. That includes the probes of keep-alive.
 type broken struct{ lan *LAN }
 
-func (b broken) take(k flow, f frame) bool {
+func (b broken) take(k flow, f frame, _ []request.Moment) bool {
 	if answer := f.refusal(); answer != nil {
 		b.lan.write(k.to, k.from, answer)
 	}
@@ -105,7 +131,7 @@ func (b broken) take(k flow, f frame) bool {
 // linger is how long a refused connection accepts data. Only a reset tells a caller that never reads that its data is lost.
 const linger = time.Second
 
-// refused is a connection on which the switch has answered for the callee. It swallows the rest of the request, because a reset would
+// refused is a connection on which the switch has answered or closed for the callee. It swallows the rest of the request, because a reset would
 // keep the caller from reading the answer.
 type refused struct {
 	broken
@@ -114,9 +140,9 @@ type refused struct {
 	answered time.Time
 }
 
-func (r refused) take(k flow, f frame) bool {
+func (r refused) take(k flow, f frame, _ []request.Moment) bool {
 	if k != r.requests || time.Since(r.answered) > linger {
-		return r.broken.take(k, f)
+		return r.broken.take(k, f, nil)
 	}
 	if f.span() > 0 {
 		r.lan.write(k.to, k.from, f.acknowledgement(r.next, 0, ""))

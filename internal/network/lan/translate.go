@@ -53,5 +53,5 @@ func (l *LAN) write(from, to int, f frame) {
 	}
 	l.showWritten(from, to, f)
 	l.arrive(from, to, f)
-	l.ports[to].write(f)
+	l.ports[to].write(l.asCalleeCounts(from, to, f))
 }

@@ -12,15 +12,15 @@ func Watch(l *LAN, w *watch.Watcher) {
 	l.watcher = w
 }
 
-func (l *LAN) watchedFlow(from, to int, f frame) watch.Flow {
-	source, destination := f.ports()
-	return watch.Flow{From: l.nodes[from], To: l.nodes[to], FromPort: source, ToPort: destination}
+func (l *LAN) watchedFlow(k flow) watch.Flow {
+	return watch.Flow{From: l.nodes[k.from], To: l.nodes[k.to], FromPort: k.fromPort, ToPort: k.toPort}
 }
 
 // showSent takes a segment before it meets the faults.
 func (l *LAN) showSent(from, to int, f frame) []request.Moment {
 	return l.watcher.Sent(watch.Segment{
-		Flow: l.watchedFlow(from, to, f), Seq: f.seq(), Acked: f.acked(), Data: f.data(),
+		Flow: l.watchedFlow(flowOf(from, to, f)), Seq: f.seq(), Acked: f.acked(), Data: f.data(),
+		Source: f.source(), Destination: f.destination(),
 		SYN: f.flags()&syn != 0, ACK: f.flags()&ack != 0, FIN: f.flags()&fin != 0, RST: f.flags()&rst != 0,
 	})
 }
@@ -28,7 +28,7 @@ func (l *LAN) showSent(from, to int, f frame) []request.Moment {
 // showWritten takes a frame that reaches its receiver.
 func (l *LAN) showWritten(from, to int, f frame) {
 	if l.watcher != nil && f.isSegment() && f.flags()&rst != 0 {
-		l.watcher.Reset(l.watchedFlow(from, to, f))
+		l.watcher.Reset(l.watchedFlow(flowOf(from, to, f)))
 	}
 }
 

@@ -5,10 +5,13 @@ import "slices"
 // Action is what a fault does to one request.
 type Action string
 
-// The actions. A loss resets the connection. What is late waits until the caller has given up, and what is held waits for a fixed time.
+// The actions. A loss resets the connection, and a close ends it cleanly, as a proxy does. What is late waits until the caller has given
+// up, and what is held waits for a fixed time.
 const (
 	Lose        Action = "lose"
 	LoseReply   Action = "lose-reply"
+	Close       Action = "close"
+	CloseReply  Action = "close-reply"
 	Refuse      Action = "error"    // the callee gets nothing, and the caller an error that the callee could have sent
 	Throttle    Action = "throttle" // likewise, and the error says that the caller asks too often
 	Abort       Action = "abort"    // the callee gives the transaction up, as after a deadlock; the connection goes on
@@ -21,21 +24,45 @@ const (
 	KillCallee  Action = "kill-callee"
 	PauseCaller Action = "pause-caller"
 	PauseCallee Action = "pause-callee"
+
+	// These act on a connection while it is idle.
+	CloseIdle Action = "close-idle"
+	ResetIdle Action = "reset-idle"
+	Forget    Action = "forget" // its packets vanish for good, as when a NAT has dropped it from its table
 )
 
 // Actions returns all actions.
 func Actions() []Action {
-	return []Action{Lose, LoseReply, Refuse, Hold, HoldReply, Late, LateReply, LeaveDead, KillCaller, KillCallee, PauseCaller, PauseCallee}
+	return []Action{
+		Lose, LoseReply, Close, CloseReply, Refuse, Throttle, Abort, Hold, HoldReply, Late, LateReply, LeaveDead,
+		KillCaller, KillCallee, PauseCaller, PauseCallee, CloseIdle, ResetIdle, Forget,
+	}
 }
+
+// Errors returns the actions that answer in the callee's name. Not every request allows them: see [Parser].
+func Errors() []Action { return []Action{Refuse, Throttle, Abort} }
 
 // Is reports whether the action is one of some.
 func (a Action) Is(some ...Action) bool { return slices.Contains(some, a) }
 
-// AtReply reports whether the action waits until the callee has done its work. The others act before it has the whole request.
-func (a Action) AtReply() bool { return !a.Is(Lose, Refuse, Hold, Late, PauseCallee) }
+// AtReply reports whether the action waits until the callee has done its work.
+func (a Action) AtReply() bool {
+	return a.Is(LoseReply, CloseReply, HoldReply, LateReply, LeaveDead, KillCaller, KillCallee, PauseCaller)
+}
 
-// Breaks reports whether the action ends the connection at once.
-func (a Action) Breaks() bool { return a.Is(Lose, LoseReply, Refuse, LeaveDead) }
+// WhileIdle reports whether the action waits until a connection is idle. One that waits for neither acts before the callee has the whole request.
+func (a Action) WhileIdle() bool { return a.Is(CloseIdle, ResetIdle, Forget) }
+
+// Answers reports whether the action is one of [Errors].
+func (a Action) Answers() bool { return a.Is(Errors()...) }
+
+// Fails reports whether the caller learns at once that its request has failed, and the callee has not done the work.
+func (a Action) Fails() bool { return a.Is(Lose, Close) || a.Answers() }
+
+// Breaks reports whether the action is done at once. All of these but Abort end the connection.
+func (a Action) Breaks() bool {
+	return a.Fails() || a.Is(LoseReply, CloseReply, LeaveDead, CloseIdle, ResetIdle)
+}
 
 // Kills reports whether the action ends a node's processes.
 func (a Action) Kills() bool { return a.Is(KillCaller, KillCallee) }

@@ -1,20 +1,29 @@
 package request
 
 import (
+	"fmt"
 	"strings"
 	"time"
 )
 
-// Moment is a point at which a fault can still stop a request or its reply.
+// Moment is a point at which a fault can still stop a request or its reply, or at which a connection is idle after a request.
 type Moment struct {
 	Kind
 	Formerly   []string // its names in earlier releases
 	Connection int
 	Sent       int64
 	Reply      bool
-	Empty      bool // the reply has the status Empty
+	Empty      bool          // the reply has the status Empty
+	Idle       time.Duration // for how long neither side has sent anything; 0: a request or a reply passes now
+	Offset     int           // bytes of the segment that precede a message without a reply; they still arrive
 	Refuser
 }
+
+// LongIdle is how long a connection under load is idle if it is a spare one of a pool, or only listens.
+const LongIdle = time.Second
+
+// AnyName is the name of an [Aim] at any idle connection.
+const AnyName = "*"
 
 // Aim is one action at one kind of request between two services.
 type Aim struct {
@@ -22,7 +31,8 @@ type Aim struct {
 	To         string `json:"to"`
 	Name       string `json:"name"`
 	Then       Action `json:"then"`
-	Empty      bool   `json:"empty,omitempty"` // at a reply that has found nothing
+	Empty      bool   `json:"empty,omitempty"`   // at a reply that has found nothing
+	Resting    bool   `json:"resting,omitempty"` // at a connection that has been idle for LongIdle
 	FirstStart bool   `json:"first_start,omitempty"`
 }
 
@@ -35,6 +45,18 @@ type Hit struct {
 	Sent       int64         `json:"sent"`
 	Rule       int           `json:"rule"`              // its position in the list of its step, from 0
 	GaveUp     time.Duration `json:"gave_up,omitempty"` // after this time the caller no longer waited for something late
+	Others     int           `json:"others,omitempty"`  // further requests that have ended with the connection
+}
+
+// String is that of the [Aim], with what else the fault has done.
+func (h Hit) String() string {
+	switch h.Others {
+	case 0:
+		return h.Aim.String()
+	case 1:
+		return h.Aim.String() + ", and 1 more request ended with its connection"
+	}
+	return fmt.Sprintf("%s, and %d more requests ended with its connection", h.Aim, h.Others)
 }
 
 // String says what has happened, as in "the reply to `POST /charges` from worker to pay was lost".
@@ -43,6 +65,13 @@ func (a Aim) String() string {
 		Lose:        "NAME from CALLER to CALLEE was lost",
 		LoseReply:   "the reply to NAME from CALLER to CALLEE was lost",
 		Refuse:      "NAME from CALLER to CALLEE was answered with an error",
+		Close:       "the connection from CALLER to CALLEE was closed before NAME arrived",
+		CloseReply:  "the connection from CALLER to CALLEE was closed before the reply to NAME",
+		Throttle:    "NAME from CALLER to CALLEE was turned away by a rate limit",
+		Abort:       "NAME from CALLER to CALLEE was aborted by a conflict of transactions",
+		CloseIdle:   "IDLE was closed",
+		ResetIdle:   "IDLE was reset",
+		Forget:      "IDLE was forgotten",
 		Hold:        "NAME from CALLER to CALLEE was held",
 		HoldReply:   "the reply to NAME from CALLER to CALLEE was held",
 		Late:        "NAME from CALLER to CALLEE arrived late",
@@ -53,6 +82,11 @@ func (a Aim) String() string {
 		PauseCaller: "CALLER was paused at the reply to its NAME to CALLEE",
 		PauseCallee: "CALLEE was paused as NAME from CALLER arrived",
 	}[a.Then]
+	idle := "a connection from CALLER to CALLEE that was idle after NAME"
+	if a.Name == AnyName {
+		idle = "an idle connection from CALLER to CALLEE"
+	}
+	text = strings.Replace(text, "IDLE", idle, 1)
 	if a.FirstStart {
 		text += " in the first start"
 	}

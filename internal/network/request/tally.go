@@ -8,9 +8,10 @@ import (
 )
 
 const (
-	maxKinds = 5000 // further requests are counted by their two nodes alone
-	maxDead  = 100
-	others   = "(others)"
+	maxKinds   = 5000 // further requests are counted by their two nodes alone
+	maxDead    = 100
+	maxResting = 100
+	others     = "(others)"
 )
 
 // Summary sums up the requests of a run.
@@ -20,6 +21,9 @@ type Summary struct {
 	Missed uint64   `json:"missed,omitempty"` // requests that came too fast to be recorded
 	Signs  []Sign   `json:"signs,omitempty"`
 	Key    string   `json:"key,omitempty"` // of the marks
+	// Resting has the requests after which a connection was idle for LongIdle during the timeline. AnyName stands for a link on which
+	// one was idle at all.
+	Resting []Kind `json:"resting,omitempty"`
 }
 
 // Total counts the requests of one kind.
@@ -28,6 +32,7 @@ type Total struct {
 	Outcomes map[Outcome]int `json:"outcomes"`
 	Start    Served          `json:"start,omitzero"`
 	Timeline Served          `json:"timeline,omitzero"`
+	Allows   []Action        `json:"allows,omitempty"` // see [Record]
 }
 
 // Served counts the requests of a phase that the callee has answered.
@@ -40,6 +45,7 @@ func (s *Served) add(other Served) { s.Empty, s.Others = s.Empty+other.Empty, s.
 
 func (t *Total) count(r Record) {
 	t.Outcomes[r.Outcome]++
+	t.allow(r.Allows)
 	one := Served{Others: 1}
 	if r.Status == Empty {
 		one = Served{Empty: 1}
@@ -55,17 +61,27 @@ func (t *Total) add(other *Total) {
 	for outcome, n := range other.Outcomes {
 		t.Outcomes[outcome] += n
 	}
+	t.allow(other.Allows)
 	t.Start.add(other.Start)
 	t.Timeline.add(other.Timeline)
 }
 
+func (t *Total) allow(actions []Action) {
+	for _, a := range actions {
+		if at, has := slices.BinarySearch(t.Allows, a); !has {
+			t.Allows = slices.Insert(t.Allows, at, a)
+		}
+	}
+}
+
 // Tally makes a summary, in bounded memory.
 type Tally struct {
-	paths  paths
-	totals map[Kind]*Total
-	dead   []Record
-	signs  *signs
-	key    string
+	paths   paths
+	totals  map[Kind]*Total
+	dead    []Record
+	resting []Kind
+	signs   *signs
+	key     string
 }
 
 // NewTally returns an empty tally.
@@ -82,6 +98,14 @@ func (t *Tally) Add(r Record) Record {
 		t.dead = append(t.dead, r)
 	}
 	return r
+}
+
+// Rests notes that a connection has been idle: see [Summary].
+func (t *Tally) Rests(k Kind) {
+	k.Name = t.paths.general(k)
+	if len(t.resting) < maxResting && !slices.Contains(t.resting, k) {
+		t.resting = append(t.resting, k)
+	}
 }
 
 func (t *Tally) of(kind Kind) *Total {
@@ -101,7 +125,7 @@ func (t *Tally) Summary() Summary {
 		kind.Name = t.paths.general(kind)
 		merged.of(kind).add(total)
 	}
-	s := Summary{Signs: t.signs.all(t.dead), Key: t.key}
+	s := Summary{Signs: t.signs.all(t.dead), Resting: slices.Clone(t.resting), Key: t.key}
 	for i := range s.Signs {
 		s.Signs[i].Name = t.paths.general(s.Signs[i].Kind)
 	}

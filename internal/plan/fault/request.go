@@ -26,6 +26,7 @@ type Request struct {
 	Finds  string            `yaml:"finds"`  // something or nothing
 	Nth    int               `yaml:"nth"`    // of the matching requests; default 1
 	During string            `yaml:"during"` // first-start
+	Idle   yamlfile.Duration `yaml:"idle"`   // for how long the connection has been idle, at least
 	Then   request.Action    `yaml:"then"`
 	For    yamlfile.Duration `yaml:"for"`
 
@@ -38,6 +39,9 @@ func RequestAt(a request.Aim) Request {
 	if a.Empty {
 		r.Finds = trap.Nothing
 	}
+	if a.Resting {
+		r.Idle = yamlfile.Duration(request.LongIdle)
+	}
 	if a.FirstStart {
 		r.During = cluster.DuringFirstStart
 	}
@@ -46,7 +50,10 @@ func RequestAt(a request.Aim) Request {
 
 // Aim is the opposite of [RequestAt].
 func (r *Request) Aim() request.Aim {
-	return request.Aim{From: r.From.String(), To: r.To.String(), Name: r.Name, Then: r.Then, Empty: r.Finds == trap.Nothing, FirstStart: r.InFirstStart()}
+	return request.Aim{
+		From: r.From.String(), To: r.To.String(), Name: r.Name, Then: r.Then,
+		Empty: r.Finds == trap.Nothing, Resting: time.Duration(r.Idle) >= request.LongIdle, FirstStart: r.InFirstStart(),
+	}
 }
 
 // onRequests is embedded in the faults at requests.
@@ -69,7 +76,7 @@ func requestWords(f check.Fault) stage.Words {
 func (*Request) Key() string { return check.FaultRequest }
 
 func (*Request) Does() string {
-	return "loses, delays or refuses one request between machines or its reply, or kills or pauses one side at that moment"
+	return "loses, delays or refuses one request between machines or its reply, kills or pauses one side at that moment, or ends an idle connection"
 }
 
 // Binds implements [stage.Binding]. The node is the one that was killed or paused, or else the caller.
@@ -101,6 +108,12 @@ func (r *Request) Validate(v stage.Value) {
 		v.At("for").Wrong("must not be negative")
 	case r.Then.Is(request.KillCaller, request.PauseCaller) && r.From.Names(selector.Clients):
 		v.At("then").Wrong("the clients are no node: name a service under `from`, or choose another action")
+	case r.Idle < 0:
+		v.At("idle").Wrong("must not be negative")
+	case r.Idle != 0 && !r.Then.WhileIdle():
+		v.At("idle").Wrong("%s acts at a request: remove this key, or choose close-idle, reset-idle or forget", r.Then)
+	case r.Then.WhileIdle():
+		r.validateIdle(v)
 	case r.Finds != "" && !r.Then.AtReply():
 		v.At("finds").Wrong("%s acts before there is a reply: remove this key", r.Then)
 	case r.Finds != "":
@@ -108,6 +121,15 @@ func (r *Request) Validate(v stage.Value) {
 	}
 	if r.During != "" {
 		r.validateFirst(v)
+	}
+}
+
+func (r *Request) validateIdle(v stage.Value) {
+	switch {
+	case r.Finds != "" || r.New || r.Nth != 0 || r.During != "":
+		v.Wrong("%s acts on an idle connection: remove `finds`, `new`, `nth` and `during`", r.Then)
+	case r.Then == request.Forget && r.For != 0:
+		v.At("for").Wrong("a forgotten connection never comes back: remove this key, or use `hold`")
 	}
 }
 
@@ -121,7 +143,7 @@ func (r *Request) needsHeal() bool {
 
 // rule returns the rule for the nodes that "pick" gives for a selector.
 func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Selector) ([]string, error)) (trap.Rule, error) {
-	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Then: r.Then, For: time.Duration(r.For)}
+	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Idle: time.Duration(r.Idle), Then: r.Then, For: time.Duration(r.For)}
 	if r.Then.Is(request.Late, request.LateReply) {
 		rule.For = r.For.Or(longestLate)
 	}

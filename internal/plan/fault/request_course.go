@@ -34,6 +34,9 @@ func (c *course) follow(ctx context.Context) error {
 		if closed = closed || time.Since(active) >= c.step.Within || c.Limit > 0 && time.Since(began) >= time.Duration(c.Limit); closed {
 			c.set.Close()
 		}
+		if c.awaitsIdle() {
+			c.stage.Cluster.LAN().OfferIdle()
+		}
 		for _, k := range c.set.Strikes()[c.entered:] {
 			if err := c.enter(ctx, k); err != nil {
 				return err
@@ -53,6 +56,10 @@ func (c *course) follow(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+func (c *course) awaitsIdle() bool {
+	return slices.ContainsFunc(c.Each, func(r Request) bool { return r.Then.WhileIdle() })
 }
 
 func (c *course) enter(ctx context.Context, k *trap.Strike) error {

@@ -58,7 +58,7 @@ func (all *Requests) Validate(v stage.Value) {
 		at := v.At("each", i)
 		if r.Validate(at); r.InFirstStart() != all.InFirstStart() {
 			at.Wrong("only some entries have `during`: give those a step of their own")
-		} else if r.needsHeal() && r.Then.Is(request.Actions()...) && !r.InFirstStart() {
+		} else if r.needsHeal() && r.Then.Is(request.Actions()...) && r.Then != request.Forget && !r.InFirstStart() {
 			at.Wrong("%s must end by itself in a list: add `for`", r.Then)
 		}
 	}
@@ -102,6 +102,9 @@ func (all *Requests) conclude(s *stage.Stage, st stage.Step, strikes []*trap.Str
 		now := record.Monotonic()
 		s.EnterPast(&r, check.Fault{Name: st.Name, Kind: r.Key(), Target: r.String(), From: now, To: now, MinEffect: map[string]float64{stage.EffectHits: 1}})
 		text := fmt.Sprintf("no request %s came at which %s was possible; %s lists those that were seen", &r, r.Then, runfolder.RequestTotalsFile)
+		if r.Then.WhileIdle() {
+			text = fmt.Sprintf("no connection was idle, and outside a transaction, after %s; %s lists the requests", &r, runfolder.RequestTotalsFile)
+		}
 		return nil, &stage.Late{Text: text, MustHappen: stage.MayHappen}
 	}
 	hit := strikes[0].Hit()

@@ -19,6 +19,8 @@ type Pausable interface {
 // Drivers are those of the user's test commands that make load.
 type Drivers interface {
 	Pausable
+	// Flood starts many more at once, each for one time.
+	Flood()
 	// Driven returns how many have succeeded.
 	Driven() int
 	// AwaitDriven waits until more than n have succeeded, or the context ends. It returns at once if none is repeated.

@@ -18,17 +18,19 @@ const (
 	LoadResume  Load = "resume"
 	LoadBurst   Load = "burst"
 	LoadTrickle Load = "trickle"
+	LoadFlood   Load = "flood"
 )
 
 func (*Load) Key() string { return "load" }
 func (*Load) Does() string {
 	return "`pause`: clients begin no operation; `drain`: the same, and the step waits for running operations; " +
-		"`trickle`: they [do very little](#how-a-run-ends); `resume`: they continue as usual; `burst`: the same, and each begins an operation now"
+		"`trickle`: they [do very little](#how-a-run-ends); `resume`: they continue as usual; `burst`: the same, and each begins an operation now; " +
+		"`flood`: the same, and 32 parallel drivers start at once, unless the system file sets `tests: parallel`"
 }
 func (*Load) Needs() []system.Ability { return nil }
 
 func (l *Load) Validate(v stage.Value) {
-	yamlfile.OneOf(v.Value, "word", *l, []Load{LoadPause, LoadDrain, LoadResume, LoadBurst, LoadTrickle})
+	yamlfile.OneOf(v.Value, "word", *l, []Load{LoadPause, LoadDrain, LoadResume, LoadBurst, LoadTrickle, LoadFlood})
 }
 
 func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
@@ -38,7 +40,7 @@ func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 		s.Load.Pace().Trickle()
 	case *l == LoadResume:
 		s.Load.Pace().Steady()
-	case *l == LoadBurst:
+	case *l == LoadBurst, *l == LoadFlood:
 		s.Load.Pace().Steady()
 		s.Load.Pace().Burst()
 	}
@@ -48,6 +50,9 @@ func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 		} else {
 			load.Pause()
 		}
+	}
+	if *l == LoadFlood && s.Drivers != nil {
+		s.Drivers.Flood()
 	}
 	if *l != LoadDrain {
 		return nil, nil

@@ -17,7 +17,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Options configure a Composer. All are required but Paused, Timeouts, Work, Destructive and those of the suite.
+// Options configure a Composer. All are required but Paused, Flood, Timeouts, Work, IsSettling, Destructive and those of the suite.
 type Options struct {
 	Commands []Command // see [Template.Choose]
 	Host     host.Host // runs the commands that belong to no service
@@ -28,13 +28,16 @@ type Options struct {
 	Seed  uint64
 
 	Parallel int           // the most drivers at the same time
+	Flood    int           // how many further parallel drivers Composer.Flood starts
 	Pause    time.Duration // mean time between the end of a command and the start of the next in its place
 	Paused   bool          // no driver starts before Resume
 	Timeout  time.Duration // for a command, before Begin and during Finish
 	Timeouts Timeouts
 	// Work reports whether the system has done anything new since the last skip, or else since the last checks began, and how often
 	// the checks have removed data.
-	Work        func() (happened bool, removed int)
+	Work func() (happened bool, removed int)
+	// IsSettling reports whether a fault has left something behind that the system may take the time of Recovery to notice.
+	IsSettling  func() bool
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 
 	Suite    string // a line for the shell that runs the user's tests
@@ -57,6 +60,7 @@ type Composer struct {
 	gate  gate
 	lanes sync.WaitGroup
 	kill  context.CancelCauseFunc // ends the commands that Begin has started
+	flood func()
 
 	meter        meter
 	tape         tape
@@ -84,10 +88,13 @@ type Composer struct {
 func New(o Options) (*Composer, error) {
 	c := &Composer{
 		o: o, lines: record.NewWriter(o.Record), rand: rand.New(rand.NewPCG(o.Seed, 0)), retired: map[string]bool{}, kill: func(error) {},
-		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {},
+		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {}, flood: func() {},
 	}
 	if o.Work == nil {
 		c.o.Work = func() (bool, int) { return true, 0 }
+	}
+	if o.IsSettling == nil {
+		c.o.IsSettling = func() bool { return false }
 	}
 	if o.Open == nil {
 		c.o.Open = func(int64) []request.Record { return nil }
@@ -145,6 +152,7 @@ func (c *Composer) Begin(ctx context.Context) {
 		c.beginSuite(ctx)
 	}
 	ctx, c.kill = context.WithCancelCause(ctx)
+	c.flood = func() { c.startFlood(ctx) }
 	for _, command := range ofKind(c.o.Commands, runfolder.SingletonDriver) {
 		c.lanes.Go(func() { c.runInTurn(ctx, command, 0) })
 	}
@@ -155,6 +163,19 @@ func (c *Composer) Begin(ctx context.Context) {
 	}
 	for lane := range c.o.Parallel {
 		c.lanes.Go(func() { c.repeat(ctx, 1+lane, c.o.Pause, c.nextDriver) })
+	}
+}
+
+// Flood starts many parallel drivers at once, so that the system's pools fill up. It must be called from the goroutine of Begin.
+func (c *Composer) Flood() { c.flood() }
+
+func (c *Composer) startFlood(ctx context.Context) {
+	drivers := ofKind(c.o.Commands, runfolder.ParallelDriver)
+	if len(drivers) == 0 {
+		return
+	}
+	for i := range c.o.Flood {
+		c.lanes.Go(func() { c.runInTurn(ctx, drivers[i%len(drivers)], 1+c.o.Parallel+i) })
 	}
 }
 

@@ -50,9 +50,9 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 }
 
 // runUntil runs a check, and returns its last try. An eventually_ command is repeated until it passes, or has begun after the deadline.
-// A try that ends with its service decides nothing, so the one before it is returned.
+// So is a finally_ command while the system is settling. A try that ends with its service decides nothing, so the one before it is returned.
 func (c *Composer) runUntil(ctx context.Context, command Command, before runfolder.Execution, deadline time.Time) runfolder.Execution {
-	repeats := command.Kind == runfolder.Eventually && !c.o.Destructive
+	repeats := (command.Kind == runfolder.Eventually || c.o.IsSettling()) && !c.o.Destructive
 	for first := time.Now(); ; {
 		began := time.Now()
 		x := c.runHurried(ctx, command)
@@ -91,12 +91,24 @@ func (c *Composer) makeFinal(x runfolder.Execution) {
 	if x.Outcome != runfolder.Tolerated {
 		return
 	}
-	x.Outcome = x.Ended
-	x.Ended = ""
-	c.write(runfolder.CommandsEntry{Execution: &x})
+	c.writeFinal(x)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.outlook.failed = true // even after an exit with 0, which had a false assertion
+}
+
+// leaveToStudy is makeFinal for a suite that still passes now and then. Only a study can tell whether that is its own flakiness.
+func (c *Composer) leaveToStudy(x runfolder.Execution) {
+	c.writeFinal(x)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.outlook.wavers = true
+}
+
+func (c *Composer) writeFinal(x runfolder.Execution) {
+	x.Outcome = x.Ended
+	x.Ended = ""
+	c.write(runfolder.CommandsEntry{Execution: &x})
 }
 
 func (c *Composer) hasFalseAssertion(x runfolder.Execution) (has bool) {

@@ -10,6 +10,7 @@ import (
 type outlook struct {
 	round  int  // see [runfolder.Execution.Round]
 	failed bool // a command has ended badly for good
+	wavers bool // the suite has not passed often enough in a row, but now and then
 	wrote  bool // a last check has changed something
 }
 
@@ -27,7 +28,14 @@ func IsCheckThatWrote(x runfolder.Execution) bool {
 	return x.Kind.IsLast() && !x.Suite && x.Removed+x.Answers.Writes+x.Answers.MaybeWrites > 0
 }
 
-// HaveAllPassed reports whether no command has ended badly for good.
+// Wavers reports whether the suite has failed in a way that may be its own flakiness.
+func (c *Composer) Wavers() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.outlook.wavers
+}
+
+// HaveAllPassed reports whether no command has ended badly for good, apart from a suite that wavers.
 func (c *Composer) HaveAllPassed() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -156,6 +156,9 @@ func (c *Composer) finishSuite(ctx context.Context) {
 			deadline = time.Now().Add(c.o.Recovery)
 			failures = 0
 			row = streak{}
+		case isOver && row.relapses > 0 && x.Ended == runfolder.Failed:
+			c.leaveToStudy(x)
+			return
 		case isOver:
 			c.makeFinal(x)
 			return

@@ -18,11 +18,12 @@ const (
 
 // Rule chooses one request.
 type Rule struct {
-	From, To []string // machines
-	Name     string   // {} stands for a word, and * for any text; "": any name
-	New      bool     // no such request was seen before the trap was armed
-	Finds    string   // Nothing, Something, or "" for both
-	Nth      int      // of the requests that match; 0 is like 1
+	From, To []string      // machines
+	Name     string        // {} stands for a word, and * for any text; "": any name
+	New      bool          // no such request was seen before the trap was armed
+	Finds    string        // Nothing, Something, or "" for both
+	Nth      int           // of the requests that match; 0 is like 1
+	Idle     time.Duration // the least, for an action at an idle connection
 	Then     request.Action
 	For      time.Duration // see Strike
 }
@@ -41,8 +42,14 @@ func arm(r Rule) *armed {
 }
 
 func (r *armed) fits(m request.Moment) bool {
-	return r.Then.AtReply() == m.Reply && slices.Contains(r.From, m.From) && slices.Contains(r.To, m.To) &&
-		(r.Finds == "" || (r.Finds == Nothing) == m.Empty) && r.names(m) && (r.Then != request.Refuse || m.Refusal(r.Then).Reply != "")
+	isTime := r.Then.AtReply() == m.Reply && r.Then.WhileIdle() == (m.Idle > 0) && m.Idle >= r.Idle
+	if !isTime || !slices.Contains(r.From, m.From) || !slices.Contains(r.To, m.To) {
+		return false
+	}
+	if r.Finds != "" && (r.Finds == Nothing) != m.Empty {
+		return false
+	}
+	return r.names(m) && (!r.Then.Answers() || m.Refusal(r.Then).Reply != "")
 }
 
 // names reports whether the rule has a name of the request, in this release or in an earlier one.
@@ -52,6 +59,9 @@ func (r *armed) names(m request.Moment) bool {
 
 // nameOf prefers the rule's name, because that of the request may have a value that looks like a word.
 func (r *armed) nameOf(m request.Moment) string {
+	if r.Then.WhileIdle() {
+		return cmp.Or(r.Name, request.AnyName)
+	}
 	if r.Name == "" || strings.Contains(r.Name, "*") {
 		return m.Name
 	}

@@ -29,16 +29,21 @@ type Strike struct {
 
 	last, ended atomic.Int64 // the times of the last hit and of the end
 	hits        atomic.Int64
+	others      atomic.Int64
 	gaveUp      atomic.Int64 // after how long
 }
 
 func newStrike(r *armed, position int, m request.Moment) *Strike {
 	s := &Strike{Rule: r.Rule, At: record.Monotonic(), released: make(chan struct{})}
 	s.hit = request.Hit{
-		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty},
+		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty, Resting: r.Idle >= request.LongIdle},
 		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Rule: position,
 	}
-	if s.count(); r.For == 0 && r.Then.Breaks() {
+	s.last.Store(s.At)
+	if r.Then != request.Forget {
+		s.Count()
+	}
+	if r.For == 0 && r.Then.Breaks() {
 		s.End()
 	} else if r.For > 0 && !r.Then.Halts() {
 		time.AfterFunc(r.For, s.End)
@@ -46,7 +51,8 @@ func newStrike(r *armed, position int, m request.Moment) *Strike {
 	return s
 }
 
-func (s *Strike) count() {
+// Count notes a hit. That of a forgotten connection is a segment that has vanished.
+func (s *Strike) Count() {
 	s.last.Store(record.Monotonic())
 	s.hits.Add(1)
 }
@@ -54,6 +60,7 @@ func (s *Strike) count() {
 // Hit describes the request, without the names of the services.
 func (s *Strike) Hit() request.Hit {
 	hit := s.hit
+	hit.Others = int(s.others.Load())
 	if waited := time.Duration(s.gaveUp.Load()); waited >= shortestTimeout {
 		hit.GaveUp = waited
 	}
@@ -62,6 +69,9 @@ func (s *Strike) Hit() request.Hit {
 
 // Hits returns how many requests it has hit.
 func (s *Strike) Hits() int { return int(s.hits.Load()) }
+
+// EndsOthers notes further requests that end with the connection.
+func (s *Strike) EndsOthers(n int) { s.others.Add(int64(n)) }
 
 // Miss says that the action could not be carried out.
 func (s *Strike) Miss() { s.hits.Store(0) }

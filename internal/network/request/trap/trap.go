@@ -55,7 +55,7 @@ func (t *Trap) Offer(m request.Moment) (s *Strike) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	key := sort{m.Port, m.Name}
-	isNew := !t.seen[key] && len(t.seen) < maxSeen
+	isNew := m.Idle == 0 && !t.seen[key] && len(t.seen) < maxSeen
 	if t.set != nil {
 		s = t.set.again(m)
 	}
@@ -76,7 +76,7 @@ func (t *Trap) Offer(m request.Moment) (s *Strike) {
 func (s *Set) again(m request.Moment) *Strike {
 	for _, r := range s.rules {
 		if k := r.strike; k != nil && k.Ended() == 0 && r.Then.Breaks() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m) && r.fits(m) {
-			k.count()
+			k.Count()
 			return k
 		}
 	}

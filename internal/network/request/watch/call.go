@@ -21,7 +21,6 @@ type call struct {
 	on                   *connection
 	formerly             []string
 	requestEnd, replyEnd int64 // positions in the two directions
-	offset               int   // see Offset
 	begun                bool  // its reply
 	givenUp              bool  // see Watcher.GivenUp
 }
@@ -38,6 +37,7 @@ func (c *connection) ask(name string, formerly ...string) *call {
 	c.noteWait(one)
 	c.relate(one)
 	if name != request.Connect {
+		c.usage.note(one)
 		one.offer()
 	}
 	return one
@@ -49,6 +49,7 @@ func (c *connection) Tell(name string, values []byte) request.Pending {
 	one.Lone = true
 	one.Carries(values)
 	c.told = append(c.told, one)
+	c.usage.note(one)
 	one.offer()
 	return one
 }
@@ -162,29 +163,46 @@ func (one *call) formerNames() []string {
 
 // offer makes the present segment a moment of the call.
 func (one *call) offer() {
-	w := one.on.watcher
-	if one.begun {
-		one.offset = one.on.replies.offset()
-	} else {
-		one.offset = one.on.requests.offset()
-	}
-	w.moments = append(w.moments, request.Moment{
+	c := one.on
+	m := request.Moment{
 		Kind: one.Kind, Formerly: one.formerNames(), Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
-	})
+	}
+	switch {
+	case one.Lone && one.begun:
+		m.Offset = c.replies.offset()
+	case one.Lone:
+		m.Offset = c.requests.offset()
+	}
+	c.watcher.moments = append(c.watcher.moments, m)
+	if !one.begun && c.usage.isSampled() {
+		c.watcher.sampled = append(c.watcher.sampled, one)
+	}
 }
 
-// Offset returns how many bytes of the segment of the call's last moment belong to earlier messages. It is 0 if that is not known.
-func (one *call) Offset() int { return one.offset }
-
-// Refusal needs a caller that has all that the callee has sent, up to the end of a message.
+// Refusal implements [request.Refuser].
 func (one *call) Refusal(action request.Action) request.Refusal {
+	w := one.on.watcher
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return one.refusal(action)
+}
+
+// refusal needs a caller that has all that the callee has sent, up to the end of a message.
+func (one *call) refusal(action request.Action) request.Refusal {
 	c := one.on
-	c.watcher.mu.Lock()
-	defer c.watcher.mu.Unlock()
 	if d := c.replies; d.reader == nil || !d.reader.isIdle() || d.ended || d.acked != d.sent {
 		return request.Refusal{}
 	}
 	return c.parser.Refusal(one, action)
+}
+
+// noteErrors notes with which errors a fault could answer the request now.
+func (one *call) noteErrors() {
+	for _, action := range request.Errors() {
+		if one.refusal(action).Reply != "" {
+			one.Allows = append(one.Allows, action)
+		}
+	}
 }
 
 func (one *call) Begin() {

@@ -32,6 +32,7 @@ type connection struct {
 	connecting *call          // until the caller has the callee's first answer
 	turn       *call          // the open one
 
+	usage       usage
 	lastAsked   int64
 	transaction request.Content // of the requests since one began
 	purposes    map[string]request.Purpose
@@ -82,6 +83,7 @@ func (c *connection) fromCallee(s Segment) {
 // take handles the next bytes of a direction, or nil for its end.
 func (c *connection) take(data []byte, d *direction) {
 	byCaller := d == &c.requests
+	c.usage.lastData = c.watcher.now()
 	if !c.spoken && data != nil {
 		c.spoken = true
 		c.startParsing(data, byCaller)

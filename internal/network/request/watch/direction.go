@@ -23,6 +23,9 @@ func (d *direction) position(seq uint32) int64 {
 	return d.sent + int64(int32(seq-d.first-uint32(d.sent)))
 }
 
+// next returns the sequence number of the next byte.
+func (d *direction) next() uint32 { return d.first + uint32(d.sent) }
+
 func (d *direction) acknowledge(s Segment) {
 	if s.ACK {
 		d.acked = max(d.acked, d.position(s.Acked))

@@ -3,6 +3,7 @@ package watch
 import (
 	"cmp"
 	"container/list"
+	"net/netip"
 	"sync"
 	"time"
 
@@ -34,9 +35,10 @@ func (f Flow) opposite() Flow { return Flow{f.To, f.From, f.ToPort, f.FromPort} 
 // Segment is one of TCP. Its data is valid only during a call.
 type Segment struct {
 	Flow
-	Seq, Acked         uint32
-	SYN, ACK, FIN, RST bool
-	Data               []byte
+	Source, Destination netip.Addr
+	Seq, Acked          uint32
+	SYN, ACK, FIN, RST  bool
+	Data                []byte
 }
 
 // Watcher follows connections from their first segment on. Its methods may be called from any goroutine, but Sent not from one that is
@@ -50,6 +52,7 @@ type Watcher struct {
 	byFlow  map[Flow]*connection // from the caller; nil after Close
 	byAge   list.List
 	moments []request.Moment // of the last segment
+	sampled []*call          // likewise: see usage.isSampled
 	opened  int
 	pending int
 	paced   int64 // when the last request would have come at maxRate
@@ -74,6 +77,10 @@ func (w *Watcher) Sent(s Segment) []request.Moment {
 	} else if c := w.byFlow[s.opposite()]; c != nil {
 		c.fromCallee(s)
 	}
+	for _, one := range w.sampled {
+		one.noteErrors()
+	}
+	w.sampled = w.sampled[:0]
 	return w.moments
 }
 
@@ -88,6 +95,8 @@ func (w *Watcher) open(s Segment, old *connection) {
 	}
 	w.opened++
 	c := &connection{watcher: w, flow: s.Flow, number: w.opened, protocol: request.TCP, open: map[*call]bool{}}
+	c.usage.caller = netip.AddrPortFrom(s.Source, s.FromPort)
+	c.usage.callee = netip.AddrPortFrom(s.Destination, s.ToPort)
 	c.requests.first, c.place = s.Seq+1, w.byAge.PushBack(c)
 	c.connecting, w.byFlow[s.Flow] = c.ask(request.Connect), c
 }
@@ -97,7 +106,7 @@ func (w *Watcher) isFlooded(requests int) bool {
 	return requests > 0 && w.pending > maxPending || requests > 1 && w.paced-w.now() > maxBurst*interval
 }
 
-// Reset says that a reset has reached its receiver. Nobody acknowledges that, and a fault may have forged it.
+// Reset says that a reset has reached its receiver, which nobody acknowledges, or that a fault has closed the connection for it.
 func (w *Watcher) Reset(f Flow) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

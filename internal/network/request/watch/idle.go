@@ -1,0 +1,116 @@
+package watch
+
+import (
+	"cmp"
+	"net/netip"
+	"slices"
+	"time"
+
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
+)
+
+// blockingTime is how long a request must have waited until its connection counts as idle, as during a long poll.
+const blockingTime = 200 * time.Millisecond
+
+// Idle is a connection that carries nothing now. Its moment is that of its last request.
+type Idle struct {
+	request.Moment
+	Caller, Callee         netip.AddrPort
+	NextRequest, NextReply uint32 // sequence numbers
+}
+
+// usage is how a connection has been used so far.
+type usage struct {
+	last            *call // nil before the first request
+	requests        int
+	lastData        int64 // when a side last sent some
+	hasTransactions bool  // its parser has told when one ended
+	overlaps        bool  // a request has come soon after one that had no reply yet
+	caller, callee  netip.AddrPort
+}
+
+// note takes a new request.
+func (u *usage) note(one *call) {
+	before := u.last
+	u.last = one
+	u.requests++
+	if before == nil {
+		return
+	}
+	u.hasTransactions = u.hasTransactions || before.endsTransaction()
+	isPending := one.on.open[before] && before.requestEnd != one.requestEnd // a batch in one segment may be that of a caller that blocks
+	u.overlaps = u.overlaps || (isPending && time.Duration(one.Sent-before.Sent) < blockingTime)
+}
+
+// isSampled reports whether the last request is one of those for which the possible errors are looked up. That takes too long for all.
+func (u *usage) isSampled() bool {
+	const first, every = 200, 31
+	return u.requests <= first || u.requests%every == 0
+}
+
+func (one *call) endsTransaction() bool {
+	return request.ValuesOf(&one.Record).Effects&request.EndsTransaction != 0
+}
+
+// idleFor returns 0 if the connection is at work. That includes the pauses within a transaction.
+func (c *connection) idleFor(now int64) time.Duration {
+	u := &c.usage
+	silence := time.Duration(now - u.lastData)
+	switch {
+	case u.last == nil, c.callerEnded != 0, c.calleeEnded != 0:
+		return 0
+	case len(c.open) > 0 && silence < blockingTime:
+		return 0
+	case u.hasTransactions && !u.last.endsTransaction():
+		return 0
+	}
+	return silence
+}
+
+// Idle returns the idle connections, those that were used last first.
+func (w *Watcher) Idle() (all []Idle) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now := w.now()
+	for _, c := range w.byFlow {
+		silence := c.idleFor(now)
+		if silence <= 0 {
+			continue
+		}
+		last := c.usage.last
+		all = append(all, Idle{
+			Moment: request.Moment{Kind: last.Kind, Formerly: last.formerly, Connection: c.number, Sent: last.Sent, Idle: silence},
+			Caller: c.usage.caller, Callee: c.usage.callee, NextRequest: c.requests.next(), NextReply: c.replies.next(),
+		})
+	}
+	slices.SortFunc(all, func(a, b Idle) int { return cmp.Compare(a.Idle, b.Idle) })
+	return all
+}
+
+// of returns the connection that has a flow in either direction, or nil.
+func (w *Watcher) of(f Flow) *connection { return cmp.Or(w.byFlow[f], w.byFlow[f.opposite()]) }
+
+// IsShared reports whether the caller of a connection is known to send requests while it waits for others.
+func (w *Watcher) IsShared(f Flow) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	c := w.of(f)
+	return c != nil && (c.usage.overlaps || protocols.IsShared(c.protocol))
+}
+
+// Beside returns how many requests of a connection are without their reply, beside that of a moment.
+func (w *Watcher) Beside(f Flow, m request.Moment) (n int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	c := w.of(f)
+	if c == nil {
+		return 0
+	}
+	for one := range c.open {
+		if one.Sent != m.Sent && !one.IsTurn() {
+			n++
+		}
+	}
+	return n
+}

@@ -94,7 +94,7 @@ func TestParser_AFaultFitsBetweenAPublishAndAnAck(t *testing.T) {
 	if len(sent) != 2 || sent[0].Reply || sent[1].Reply || sent[1].Name != "basic.ack jobs" {
 		t.Fatalf("the moments of a publish and an ack: %+v", sent)
 	}
-	if offset := sent[1].Refuser.(interface{ Offset() int }).Offset(); offset != len(result) {
+	if offset := sent[1].Offset; offset != len(result) {
 		t.Errorf("the ack begins at %d, not at %d", offset, len(result))
 	}
 	tally := request.NewTally()

@@ -69,6 +69,9 @@ func (s *signs) add(r Record) {
 	if r.From == record.Clients || r.IsTurn() { // tests may do all this on purpose
 		return
 	}
+	if r.Lone && r.Outcome != OK && r.Outcome != Error { // hundreds may be lost with one connection
+		return
+	}
 	if r.Behind > 0 {
 		s.found = noted(s.found, Reused, r, r.Behind)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 )
 
 // maxRequestKinds limits the rows of Requests. Those with trouble are kept first.
@@ -58,7 +59,7 @@ func (r *reader) requests(failed *Check) {
 
 func kindOf(t request.Total) RequestKind {
 	k := RequestKind{From: t.From, To: strings.TrimSuffix(fmt.Sprintf("%s:%d", t.To, t.Port), ":0"), Name: t.Name, OK: t.Outcomes[request.OK], Errors: t.Outcomes[request.Error]}
-	if !t.IsTurn() {
+	if purpose := protocols.Purpose(t.Kind); !t.IsTurn() && !purpose.OneWay && !purpose.ByServer {
 		k.Unanswered = t.Outcomes[request.Closed] + t.Outcomes[request.Abandoned] + t.Outcomes[request.Dead]
 	}
 	return k

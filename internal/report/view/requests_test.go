@@ -76,3 +76,12 @@ func TestRead_FollowsAnIdentifier(t *testing.T) {
 		t.Errorf("links: %+v", run.Links)
 	}
 }
+
+func TestKindOf_AMessageWithoutAReplyIsNeverUnanswered(t *testing.T) {
+	for name, want := range map[string]int{"basic.ack jobs": 0, "basic.deliver jobs": 0, "basic.publish jobs (confirmed)": 2} {
+		total := request.Total{Kind: request.Kind{Protocol: "amqp", Name: name}, Outcomes: map[request.Outcome]int{request.Closed: 2}}
+		if got := kindOf(total).Unanswered; got != want {
+			t.Errorf("%s: %d are unanswered, want %d", name, got, want)
+		}
+	}
+}

@@ -38,6 +38,9 @@ func resultOf(r request.Record) string {
 	if r.IsTurn() && r.Outcome != request.OK {
 		return "no answer, and it may need none"
 	}
+	if r.Lone && (r.Outcome == request.Closed || r.Outcome == request.Abandoned) {
+		return "may be lost with its connection"
+	}
 	switch r.Outcome {
 	case request.Closed:
 		return "connection closed"

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 )
 
 // signs puts into words what is suspicious about the requests.
@@ -28,7 +29,11 @@ func (r *reader) signs(summary request.Summary) (notes []string) {
 // sign returns "" for one that a fault explains.
 func (r *reader) sign(s request.Sign) string {
 	at := r.since(s.At)
-	sent := fmt.Sprintf("At %s, %s sent %s to %s", seconds(at), s.From, s.Name, s.To)
+	sender, receiver := s.From, s.To
+	if protocols.Purpose(s.Kind).ByServer {
+		sender, receiver = receiver, sender
+	}
+	sent := fmt.Sprintf("At %s, %s sent %s to %s", seconds(at), sender, s.Name, receiver)
 	switch {
 	case s.Pattern == request.Twice:
 		return sent + ". The same request arrived twice, without an idempotency key."
@@ -38,7 +43,7 @@ func (r *reader) sign(s request.Sign) string {
 		return fmt.Sprintf("%s on a connection that had owed another reply for %s.", sent, seconds(s.Time))
 	case s.Pattern == request.Spins:
 		return fmt.Sprintf("%s in vain, at least %d times in a second.", sent, request.SpinRate)
-	case s.Pattern == request.Stopped && !r.run.endsHalted(s.From):
+	case s.Pattern == request.Stopped && !r.run.endsHalted(s.From) && !r.run.endsHalted(sender):
 		return fmt.Sprintf("%s for the last time. It had done so every %d ms.", sent, s.Time.Milliseconds())
 	}
 	return ""

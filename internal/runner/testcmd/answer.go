@@ -15,6 +15,7 @@ const (
 	served
 	unclear // it may have been served
 	refused
+	lost // no reply was due, and it may not have arrived
 )
 
 // purposes remembers those of recent requests. Its zero value is ready for use.
@@ -37,8 +38,8 @@ func (all *purposes) of(k request.Kind) request.Purpose {
 func answerTo(r request.Record, p request.Purpose, first bool) answer {
 	answered := r.Outcome == request.OK || r.Outcome == request.Error
 	switch {
-	case r.Lone && !answered: // no reply was due
-		return unclear
+	case r.Lone && !answered:
+		return lost
 	case r.IsTurn() && answered && !first:
 		return served
 	case r.IsTurn() && (answered || r.Arrived), r.Outcome == request.Unseen: // a turn may need no reply

@@ -62,6 +62,7 @@ func (m *meter) observe(r request.Record) {
 		m.refusedAt = time.Time{}
 	case preamble:
 		m.greeted = true
+	case lost: // it neither ends a refusal nor is one
 	case refused:
 		m.refuse(describe(r))
 		if meaning == request.Denied {

@@ -22,13 +22,11 @@ func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 		return one, !p.Prepares
 	}
 	switch got := answerTo(r, p, false); {
-	case got == preamble, r.Outcome == request.Open, protocols.Meaning(r) == request.Denied:
+	case got == preamble, got == lost, r.Outcome == request.Open, protocols.Meaning(r) == request.Denied:
 		return one, false
 	case got == refused:
 		one.Answer = steady.Refused
 	case got == unclear && r.Replied == 0 && r.IsTurn() && r.Outcome == request.Closed:
-		return one, false
-	case got == unclear && r.Lone:
 		return one, false
 	case r.Outcome == request.Error:
 		one.Answer = steady.Error

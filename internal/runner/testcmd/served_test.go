@@ -85,3 +85,18 @@ func TestServed_CountsWrites(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 }
+
+func TestServed_ALostMessageSaysNothingOfTheServer(t *testing.T) {
+	message := asked("amqp", "basic.publish jobs", request.Closed, "")
+	message.Lone = true
+	message.Arrived = false
+	var m meter
+	m.observe(asked(request.TCP, request.Connect, request.Closed, ""))
+	m.observe(message)
+	if m.total.Heard() != 0 || m.total.Refused != 1 || !m.isRefused() {
+		t.Errorf("%+v; still refused: %v", m.total, m.isRefused())
+	}
+	if one, counts := new(Reader).Read(message); counts {
+		t.Errorf("it counts for the steady state as %+v", one)
+	}
+}

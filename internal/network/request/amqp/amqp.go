@@ -39,7 +39,7 @@ type parser struct {
 
 func (p *parser) channel(number uint16) *channel {
 	if p.channels[number] == nil {
-		p.channels[number] = &channel{consumers: map[string]string{}}
+		p.channels[number] = &channel{consumers: map[string]consumer{}}
 	}
 	return p.channels[number]
 }

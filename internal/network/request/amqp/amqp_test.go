@@ -3,6 +3,7 @@ package amqp_test
 import (
 	"encoding/binary"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -75,7 +76,7 @@ func TestParser_AcknowledgementsNameTheirQueues(t *testing.T) {
 	w.Send(broker, method(1, 60, 30, "one", true))
 	w.Want(t, "login: ok", "basic.consume jobs: ok", "basic.consume amq.gen-{} (no wait): ok",
 		"basic.deliver jobs: ok", "basic.deliver amq.gen-{}: ok", "basic.deliver jobs: ok",
-		"basic.ack amq.gen-{}: ok", "basic.reject jobs: ok", "basic.nack jobs: ok", "basic.cancel jobs (by server): ok")
+		"basic.ack amq.gen-{}: ok", "basic.reject jobs (requeue): ok", "basic.nack jobs: ok", "basic.cancel jobs (by server): ok")
 	for _, r := range w.Records() {
 		if p := protocols.Purpose(r.Kind); r.Lone != (p.OneWay || p.ByServer) {
 			t.Errorf("%s is lone: %v, but has the purpose %+v", r.Name, r.Lone, p)
@@ -148,6 +149,58 @@ func TestParser_Errors(t *testing.T) {
 		"channel.open: ok", "basic.get jobs: ok empty")
 }
 
+func TestParser_OnlyWhatTakesAMessageFromItsQueueWrites(t *testing.T) {
+	w := consuming()
+	w.Send(client, method(1, 60, 20, reserved, "logs", "", byte(2)))
+	w.Send(broker, method(1, 60, 21, "two")+deliver("one", 1)+deliver("two", 2))
+	w.Send(client, ack(1, false)+method(1, 60, 120, uint64(1), byte(2))+method(1, 60, 90, uint64(1), false))
+	var writes []string
+	for _, r := range w.Records() {
+		p := protocols.Purpose(r.Kind)
+		if p.MayWrite {
+			writes = append(writes, r.Name)
+		}
+		if p.Removes != p.MayWrite || p.LogsIn != (r.Name == "login") {
+			t.Errorf("%s has the purpose %+v", r.Name, p)
+		}
+	}
+	if want := []string{"basic.deliver logs (no ack)", "basic.ack jobs", "basic.reject jobs"}; !slices.Equal(writes, want) {
+		t.Errorf("the writes are %q, want %q", writes, want)
+	}
+}
+
+func TestParser_APublishOnAClosedChannelFails(t *testing.T) {
+	w := loggedIn()
+	w.Send(broker, method(1, 20, 40, uint16(404), "NOT_FOUND"))
+	w.Send(client, publish(1, "", "jobs"))
+	w.Want(t, "login: ok", "channel.close (by server): error 404", "basic.publish jobs: error 404")
+}
+
+func TestParser_ForgetsCanceledConsumers(t *testing.T) {
+	const moreThanRemembered = 5000
+	w := consuming()
+	for i := range moreThanRemembered {
+		tag := strconv.Itoa(i)
+		w.Send(client, method(1, 60, 20, reserved, "other", tag, byte(8))+method(1, 60, 30, tag, false))
+		w.Send(broker, method(1, 60, 31, tag))
+	}
+	w.Send(client, method(1, 60, 20, reserved, "mails", "last", byte(8)))
+	if got := w.Send(broker, deliver("last", 1))[0].Name; got != "basic.deliver mails" {
+		t.Errorf("the delivery is named %q", got)
+	}
+}
+
+func TestSigns_AcksThatAreLostTogetherDoNotSpin(t *testing.T) {
+	tally := request.NewTally()
+	for i := range int64(2 * request.SpinRate) {
+		kind := request.Kind{From: "worker", To: "broker", Protocol: "amqp", Name: "basic.ack jobs"}
+		tally.Add(request.Record{Kind: kind, Sent: i, Lone: true, Outcome: request.Closed})
+	}
+	if signs := tally.Summary().Signs; len(signs) > 0 {
+		t.Errorf("the signs: %+v", signs)
+	}
+}
+
 func TestParser_Refusal(t *testing.T) {
 	login := parsertest.NewNetwork().Dial().Send(client, greeting)
 	if r := login[0].Refusal(request.Refuse); r.Reply != "" {
@@ -162,7 +215,8 @@ func TestParser_Refusal(t *testing.T) {
 	}
 }
 
-func TestProtocol_IsNotAMQP1(t *testing.T) {
+func TestProtocol_TakesNoOther(t *testing.T) {
+	parsertest.WantNoForeign(t, amqp.Protocol{})
 	if (amqp.Protocol{}).Begins([]byte("AMQP\x00\x01\x00\x00"), true) {
 		t.Error("the greeting of AMQP 1.0 was accepted")
 	}

@@ -13,9 +13,9 @@ func (p *parser) fromBroker(m method, f frame) func(body []byte) {
 	ch := p.channel(f.channel)
 	switch m {
 	case basicDeliver:
-		from := ch.consumers[f.text()]
-		ch.delivered(f.number(8), from)
-		return func(body []byte) { p.asker.Deliver(named("basic.deliver", from), "", body) }
+		to := ch.consumers[f.text()]
+		ch.delivered(f.number(8), to.queue)
+		return func(body []byte) { p.asker.Deliver(named("basic.deliver", to.queue)+to.ending, "", body) }
 	case basicReturn:
 		status := f.status()
 		name := named("basic.return", f.route())
@@ -27,7 +27,7 @@ func (p *parser) fromBroker(m method, f frame) func(body []byte) {
 		tag := f.number(8)
 		ch.confirm(tag, f.number(1)&1 != 0, request.Error, nacked)
 	case basicCancel:
-		p.asker.Deliver(named("basic.cancel", ch.consumers[f.text()])+byServer, "", nil)
+		p.asker.Deliver(named("basic.cancel", ch.consumers[f.text()].queue)+byServer, "", nil)
 	case connectionBlocked:
 		p.asker.Deliver("connection.blocked"+byServer, "", nil)
 	case channelClose:
@@ -73,7 +73,9 @@ func (p *parser) reply(ch *channel, m method, f fields) func(body []byte) {
 	case m == connectionOpenOK:
 		p.isOpen = true
 	case m == basicConsumeOK:
-		ch.consumes(f.text(), c.queue)
+		ch.consumes(f.text(), c.consumer)
+	case m == basicCancelOK:
+		delete(ch.consumers, f.text())
 	case m == channelCloseOK:
 		ch.end(request.Abandoned, "")
 	case m == connectionCloseOK:

@@ -13,17 +13,22 @@ const maxRemembered = 4096
 type channel struct {
 	calls       []call // without a reply, in order
 	confirms    bool
-	published   uint64            // since the confirms began
-	unconfirmed []publication     // in order
-	consumers   map[string]string // their queues, by tag
+	published   uint64              // since the confirms began
+	unconfirmed []publication       // in order
+	consumers   map[string]consumer // by tag
 	deliveries  []run
 	closedWith  string // the status with which the broker has closed it
 }
 
 type call struct {
 	request.Pending
-	reply method
-	queue string
+	reply    method
+	consumer // of basic.consume and basic.get
+}
+
+type consumer struct {
+	queue  string
+	ending string // of the names of its deliveries
 }
 
 type publication struct {
@@ -37,9 +42,9 @@ type run struct {
 	queue string
 }
 
-func (ch *channel) consumes(tag, queue string) {
+func (ch *channel) consumes(tag string, c consumer) {
 	if len(ch.consumers) < maxRemembered {
-		ch.consumers[tag] = queue
+		ch.consumers[tag] = c
 	}
 }
 

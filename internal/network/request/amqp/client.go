@@ -11,11 +11,11 @@ func (p *parser) fromClient(m method, f frame) func(body []byte) {
 		name := named("basic.publish", f.route())
 		return func(body []byte) { p.publish(ch, name, body) }
 	case basicAck:
-		p.tell(named("basic.ack", ch.queueOf(f.number(8))), nil)
+		p.tell(ch, named("basic.ack", ch.queueOf(f.number(8))), nil)
 	case basicNack:
-		p.tell(named("basic.nack", ch.queueOf(f.number(8))), nil)
+		p.reject(ch, "basic.nack", nackRequeue, f.fields)
 	case basicReject:
-		p.tell(named("basic.reject", ch.queueOf(f.number(8))), nil)
+		p.reject(ch, "basic.reject", rejectRequeue, f.fields)
 	case channelOpen: // its number may have been used before
 		delete(p.channels, f.channel)
 		p.request(p.channel(f.channel), m, f.fields)
@@ -25,9 +25,17 @@ func (p *parser) fromClient(m method, f frame) func(body []byte) {
 	return nil
 }
 
+func (p *parser) reject(ch *channel, verb string, requeueFlag uint64, f fields) {
+	name := named(verb, ch.queueOf(f.number(8)))
+	if f.number(1)&requeueFlag != 0 {
+		name += requeue
+	}
+	p.tell(ch, name, nil)
+}
+
 func (p *parser) publish(ch *channel, name string, body []byte) {
 	if !ch.confirms {
-		p.tell(name, body)
+		p.tell(ch, name, body)
 		return
 	}
 	ch.published++
@@ -60,16 +68,21 @@ func (p *parser) request(ch *channel, m method, f fields) {
 		f.text() // the tag stays known, because deliveries may be under way
 	}
 	name := named(l.name, subject)
-	if f.number(1)&l.noWait != 0 {
+	flags := f.number(1)
+	taker := consumer{queue: subject}
+	if m == basicConsume && flags&consumeNoAck != 0 {
+		taker.ending = noAck
+	}
+	if flags&l.noWait != 0 {
 		if m == basicConsume {
-			ch.consumes(texts[1], subject)
+			ch.consumes(texts[1], taker)
 		}
-		p.tell(name+noWait, nil)
+		p.tell(ch, name+noWait, nil)
 		return
 	}
 	one := p.ask(ch, name, nil)
 	if one != nil {
-		ch.calls = append(ch.calls, call{one, m.reply(), subject})
+		ch.calls = append(ch.calls, call{one, m.reply(), taker})
 	}
 }
 
@@ -84,10 +97,15 @@ func (p *parser) ask(ch *channel, name string, body []byte) request.Pending {
 	return one
 }
 
-func (p *parser) tell(name string, body []byte) {
+func (p *parser) tell(ch *channel, name string, body []byte) {
+	one := p.asker.Tell(name, body)
+	if ch.closedWith != "" { // the broker ignores it
+		one.End(request.Error, ch.closedWith)
+		return
+	}
 	if p.toldIn != p.requests.Segment {
 		p.toldIn = p.requests.Segment
 		p.told = nil
 	}
-	p.told = append(p.told, p.asker.Tell(name, body))
+	p.told = append(p.told, one)
 }

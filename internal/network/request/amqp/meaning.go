@@ -16,15 +16,16 @@ func (Protocol) Purpose(name string) request.Purpose {
 	case "basic.publish":
 		p.MayWrite = true
 		p.OneWay = !strings.HasSuffix(name, confirmed)
-	case "basic.deliver":
-		p.MayWrite = true
+	case "basic.deliver": // the machine of a consumer that hangs takes it too, so the work shows only in the ack
+		p.MayWrite = strings.HasSuffix(name, noAck)
+		p.Removes = p.MayWrite
 		p.ByServer = true
 	case "basic.return":
 		p.ByServer = true
 	case "basic.ack", "basic.nack", "basic.reject":
-		p.MayWrite = true
+		p.MayWrite = !strings.HasSuffix(name, requeue)
+		p.Removes = p.MayWrite
 		p.OneWay = true
-		p.Removes = verb == "basic.ack"
 	case "basic.get", "queue.purge", "queue.delete", "exchange.delete":
 		p.MayWrite = true
 		p.Removes = true
@@ -35,6 +36,7 @@ func (Protocol) Purpose(name string) request.Purpose {
 		p.Commits = true
 	default:
 		p.Prepares = true
+		p.LogsIn = verb == "login"
 		p.Begins = verb == "tx.select" || verb == "tx.rollback"
 	}
 	return p

@@ -29,6 +29,7 @@ const (
 	basicConsume      = basic | 20
 	basicConsumeOK    = basic | 21
 	basicCancel       = basic | 30
+	basicCancelOK     = basic | 31
 	basicPublish      = basic | 40
 	basicReturn       = basic | 50
 	basicDeliver      = basic | 60
@@ -82,11 +83,20 @@ var layouts = map[method]layout{
 	tx | 30:         {name: "tx.rollback"},
 }
 
-// The endings of names. They let a name tell who waits for what.
+// The endings of names. They let a name tell who waits for what, and whether a message leaves its queue.
 const (
 	confirmed = " (confirmed)"
 	noWait    = " (no wait)"
 	byServer  = " (by server)"
+	noAck     = " (no ack)"
+	requeue   = " (requeue)"
+)
+
+// The flags that give a name an ending, apart from those in [layouts].
+const (
+	consumeNoAck  = 1 << 1
+	nackRequeue   = 1 << 1
+	rejectRequeue = 1
 )
 
 // named returns the name of a request with a subject, which may be empty.

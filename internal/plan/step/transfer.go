@@ -118,8 +118,8 @@ func (t *Transfer) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]str
 func (h *requestedTransfer) ask(ctx context.Context, s *stage.Stage) (stage.Acted, error) {
 	const pause = 50 * time.Millisecond
 	until := time.Now().Add(s.System.ElectionTimeout(s.Flags))
+	h.asked = record.Monotonic() // an outage that a refused request causes counts too
 	for {
-		h.asked = record.Monotonic()
 		done, err := s.Act(ctx, h.request(h.from))
 		h.answered = record.Monotonic()
 		_, refused := errors.AsType[*stage.Refusal](err)

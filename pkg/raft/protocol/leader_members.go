@@ -108,7 +108,7 @@ func (n *Node) advanceChange() {
 func (n *Node) caughtUp(c Configuration) bool {
 	return !slices.ContainsFunc(c.Members, func(m Member) bool {
 		p := n.progress[m.ID]
-		return m.Suffrage == Joining && m.ID != n.opts.ID && (!p.caughtUp || n.now.Sub(p.contact) > n.opts.ElectionTimeout)
+		return m.Suffrage == Joining && m.ID != n.opts.ID && (!p.caughtUp || n.isSilent(p))
 	})
 }
 

@@ -34,7 +34,7 @@ func (n *Node) Transfer(now time.Time, to NodeID) (Output, error) {
 	return n.take(), nil
 }
 
-// isSilent reports whether this leader has waited for a reply of a peer for longer than a transfer may take. A new leader has not.
+// isSilent reports whether this leader has waited for a reply of a peer for longer than an election timeout. A new leader has not.
 func (n *Node) isSilent(p *progress) bool { return n.now.Sub(p.contact) > n.opts.ElectionTimeout }
 
 // scheduleTransferCheck makes the timer expire no later than the deadline of the transfer, if there is one.

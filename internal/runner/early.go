@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
 )
 
 const (
@@ -31,7 +32,7 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 			if pause = longWait - r.watch.phaseAge(); pause > 0 && !r.plan.BestEffort {
 				continue
 			}
-			if pause = longWait; r.stage.Cluster.IsSkipping() {
+			if pause = longWait; r.stage.Cluster.IsSkipping() || record.Monotonic() < r.hearsChecksUntil.Load() {
 				continue
 			}
 			began := time.Now()
@@ -48,5 +49,13 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 	return func() {
 		cancel()
 		done.Wait()
+	}
+}
+
+// hearChecks keeps a run whose system has not come back from ending early for a while. The user's own checks say better what is wrong.
+func (r *run) hearChecks(recovery time.Duration) {
+	const least = 10 * time.Second
+	if r.commands != nil && r.commands.HasLastChecks() {
+		r.hearsChecksUntil.Store(record.Monotonic() + int64(max(recovery, least)))
 	}
 }

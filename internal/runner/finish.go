@@ -8,6 +8,7 @@ import (
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/observe"
+	"whitewater/internal/network/lan"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
@@ -44,7 +45,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	if err := r.endFaults(ctx); err != nil {
 		return err
 	}
-	ended := time.Now()
+	r.healedAt = time.Now()
 	if r.healed = true; r.commands != nil {
 		r.commands.Quiet.Allow()
 	}
@@ -55,6 +56,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 		}
 	}
 	if err := r.steady.awaitReturn(ctx, within); err != nil {
+		r.hearChecks(within)
 		return err
 	}
 	if err := r.awaitLeader(ctx, "a leader after all faults ended", within); err != nil {
@@ -62,16 +64,19 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
-	if sys.Tests.Destructive && r.hasForgotten() { // other checks are repeated for that time
-		return sleep.For(ctx, within-time.Since(ended))
+	if sys.Tests.Destructive { // other checks are repeated for that time
+		return sleep.For(ctx, r.settlingTime())
 	}
 	return nil
 }
 
-// hasForgotten reports whether the system may still rely on a connection whose packets vanish.
-func (r *run) hasForgotten() bool {
+// settlingTime returns how much longer the system may take to notice that the packets of a connection vanish.
+func (r *run) settlingTime() time.Duration {
 	network := r.stage.Cluster.LAN()
-	return network != nil && network.HasForgotten()
+	if network == nil || !lan.HasForgotten(network) {
+		return 0
+	}
+	return max(0, r.plan.Expect.Recovery.Or(r.o.System.Patience())-time.Since(r.healedAt))
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"whitewater/internal/cluster"
@@ -35,15 +36,17 @@ type run struct {
 	scraper *observe.Scraper
 	rules   *ruleScraper // nil: the system has no rules about metrics
 
-	commands   *commands // nil: the system has none, or they have not begun
-	requests   requestLog
-	quiet      quiet
-	timeouts   timeouts
-	round      round
-	answers    lateAnswers
-	held       *cluster.Cluster // outlives the run: see Options.Hold
-	redelivers bool             // the workload takes messages that a time-out can bring back
-	healed     bool             // all faults have ended, and the timeline is over
+	commands         *commands // nil: the system has none, or they have not begun
+	requests         requestLog
+	quiet            quiet
+	timeouts         timeouts
+	round            round
+	answers          lateAnswers
+	held             *cluster.Cluster // outlives the run: see Options.Hold
+	redelivers       bool             // the workload takes messages that a time-out can bring back
+	hearsChecksUntil atomic.Int64     // see hearChecks
+	healedAt         time.Time
+	healed           bool // all faults have ended, and the timeline is over
 
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
 	bestEffort           bestEffort

@@ -51,8 +51,8 @@ func (t *Tests) UnmarshalYAML(n *yaml.Node) error {
 // Drivers returns the most drivers that run at the same time.
 func (t Tests) Drivers() int { return cmp.Or(t.Parallel, usualParallel) }
 
-// Flood returns how many further drivers may start at once. That is more than the usual pool has connections.
-func (t Tests) Flood() int {
+// FloodOf returns how many further drivers may start at once. That is more than the usual pool has connections.
+func FloodOf(t Tests) int {
 	const many = 32
 	if t.Parallel != 0 {
 		return 0

@@ -60,7 +60,7 @@ func (t *timeline) rest() {
 func (d Drawer) canFlood() bool {
 	sys := d.System
 	hasDrivers := sys.TestsFolder() != "" || len(sys.Tests.Services) > 0
-	return hasDrivers && sys.Tests.Flood() > 0 && d.allows("toxic")
+	return hasDrivers && system.FloodOf(sys.Tests) > 0 && d.allows("toxic")
 }
 
 // flood fills the pools of a server's callers. Its requests are slowed down, so that each needs a connection of its own.

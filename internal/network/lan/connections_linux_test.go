@@ -61,7 +61,7 @@ func TestOfferIdle_EndsAnIdleConnection(t *testing.T) {
 			c, other := s.line(t), s.line(t)
 			must(t, c.call(charge))
 			must(t, other.call(strings.Replace(charge, "charges", "refunds", 1)))
-			s.lan.OfferIdle()
+			OfferIdle(s.lan)
 			if _, err := c.replies.ReadByte(); !errors.Is(err, want) {
 				t.Errorf("the client got %v", err)
 			}
@@ -74,9 +74,9 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	s := startShop(t, 1, trap.Rule{Then: request.Forget})
 	c := s.line(t)
 	must(t, c.call(charge))
-	s.lan.OfferIdle()
+	OfferIdle(s.lan)
 	strike := s.Strikes()[0]
-	if s.End(); strike.Hits() > 0 || !s.lan.HasForgotten() {
+	if s.End(); strike.Hits() > 0 || !HasForgotten(s.lan) {
 		t.Errorf("%d hits before the connection was used", strike.Hits())
 	}
 	must(t, c.SetDeadline(time.Now().Add(300*time.Millisecond))) // longer than a retransmission takes

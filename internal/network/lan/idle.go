@@ -9,7 +9,7 @@ import (
 )
 
 // OfferIdle shows the idle connections to the trap. No segment marks such a moment, so a step calls it again and again.
-func (l *LAN) OfferIdle() {
+func OfferIdle(l *LAN) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.watcher == nil || l.closed {
@@ -59,7 +59,7 @@ func (g forgotten) take(_ flow, f frame, _ []request.Moment) bool {
 }
 
 // HasForgotten reports whether a connection has ever been forgotten, on machines that have had power since.
-func (l *LAN) HasForgotten() bool {
+func HasForgotten(l *LAN) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, g := range l.grips {

@@ -9,6 +9,7 @@ import (
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
+	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan/stage"
@@ -35,7 +36,7 @@ func (c *course) follow(ctx context.Context) error {
 			c.set.Close()
 		}
 		if c.awaitsIdle() {
-			c.stage.Cluster.LAN().OfferIdle()
+			lan.OfferIdle(c.stage.Cluster.LAN())
 		}
 		for _, k := range c.set.Strikes()[c.entered:] {
 			if err := c.enter(ctx, k); err != nil {

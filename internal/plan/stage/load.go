@@ -19,13 +19,14 @@ type Pausable interface {
 // Drivers are those of the user's test commands that make load.
 type Drivers interface {
 	Pausable
-	// Flood starts many more at once, each for one time.
-	Flood()
 	// Driven returns how many have succeeded.
 	Driven() int
 	// AwaitDriven waits until more than n have succeeded, or the context ends. It returns at once if none is repeated.
 	AwaitDriven(ctx context.Context, n int)
 }
+
+// Flooding is [Drivers] of which many more can start at once, each for one time.
+type Flooding interface{ Flood() }
 
 // Meter sees the requests of the drivers.
 type Meter interface {

@@ -51,8 +51,8 @@ func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 			load.Pause()
 		}
 	}
-	if *l == LoadFlood && s.Drivers != nil {
-		s.Drivers.Flood()
+	if drivers, can := s.Drivers.(stage.Flooding); can && *l == LoadFlood {
+		drivers.Flood()
 	}
 	if *l != LoadDrain {
 		return nil, nil

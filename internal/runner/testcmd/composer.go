@@ -17,7 +17,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Options configure a Composer. All are required but Paused, Flood, Timeouts, Work, IsSettling, Destructive and those of the suite.
+// Options configure a Composer. All are required but Paused, Flood, Timeouts, Work, Settling, Destructive and those of the suite.
 type Options struct {
 	Commands []Command // see [Template.Choose]
 	Host     host.Host // runs the commands that belong to no service
@@ -36,8 +36,8 @@ type Options struct {
 	// Work reports whether the system has done anything new since the last skip, or else since the last checks began, and how often
 	// the checks have removed data.
 	Work func() (happened bool, removed int)
-	// IsSettling reports whether a fault has left something behind that the system may take the time of Recovery to notice.
-	IsSettling  func() bool
+	// Settling returns how much longer the system may take to notice something that a fault has left behind.
+	Settling    func() time.Duration
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 
 	Suite    string // a line for the shell that runs the user's tests
@@ -93,8 +93,8 @@ func New(o Options) (*Composer, error) {
 	if o.Work == nil {
 		c.o.Work = func() (bool, int) { return true, 0 }
 	}
-	if o.IsSettling == nil {
-		c.o.IsSettling = func() bool { return false }
+	if o.Settling == nil {
+		c.o.Settling = func() time.Duration { return 0 }
 	}
 	if o.Open == nil {
 		c.o.Open = func(int64) []request.Record { return nil }
@@ -337,6 +337,11 @@ func (c *Composer) AwaitDriven(ctx context.Context, n int) {
 // OnlyDrives reports whether no command but a driver can look at the system after a fault.
 func (c *Composer) OnlyDrives() bool {
 	return c.o.Suite == "" && len(ofKind(c.o.Commands, runfolder.Anytime, runfolder.Eventually, runfolder.Finally)) == 0
+}
+
+// HasLastChecks reports whether there is an eventually_ or a finally_ command.
+func (c *Composer) HasLastChecks() bool {
+	return len(ofKind(c.o.Commands, runfolder.Eventually, runfolder.Finally)) > 0
 }
 
 // Exhausted reports whether no command runs or will run: the only one was a singleton driver, and it has ended.

@@ -52,9 +52,9 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 // runUntil runs a check, and returns its last try. An eventually_ command is repeated until it passes, or has begun after the deadline.
 // So is a finally_ command while the system is settling. A try that ends with its service decides nothing, so the one before it is returned.
 func (c *Composer) runUntil(ctx context.Context, command Command, before runfolder.Execution, deadline time.Time) runfolder.Execution {
-	repeats := (command.Kind == runfolder.Eventually || c.o.IsSettling()) && !c.o.Destructive
 	for first := time.Now(); ; {
 		began := time.Now()
+		repeats := (command.Kind == runfolder.Eventually || c.o.Settling() > 0) && !c.o.Destructive
 		x := c.runHurried(ctx, command)
 		endedWithService := x.Outcome == runfolder.Killed
 		if endedWithService {

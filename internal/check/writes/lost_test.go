@@ -61,6 +61,7 @@ func TestLost_OnlyWhatNothingElseExplains(t *testing.T) {
 		"deleted":         {during: func(b *blog) { b.call("DELETE /posts/3", "", 502, ""); b.drop(3) }},
 		"deleted by POST": {during: func(b *blog) { b.call("POST /remove", `{"id": 3}`, 200, ""); b.drop(3) }},
 		"deleted by name": {during: func(b *blog) { b.call("POST /remove", b.posts[pathOf(3)], 200, ""); b.drop(3) }},
+		"asked by POST":   {during: func(b *blog) { b.call("POST /graphql query Post", `{"id": 3}`, 200, ""); b.drop(3) }, want: 1},
 		"all deleted":     {during: func(b *blog) { b.call("DELETE /posts", "", 200, ""); b.drop(1, 2, 3) }},
 		"edited":          {during: func(b *blog) { b.call("PUT /posts/3", "new", 200, ""); b.posts[pathOf(3)] = "new" }},
 		"cleaned up":      {during: func(b *blog) { b.call("POST /reset", "", 200, ""); b.drop(1, 2, 3) }},

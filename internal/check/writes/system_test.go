@@ -56,9 +56,11 @@ func (s *script) fault(kind string) {
 // call is a request of a client, as in "GET /a/1".
 func (s *script) call(line, body string, status int, reply string) {
 	method, target, _ := strings.Cut(line, " ")
+	target, operation, _ := strings.Cut(target, " ")
+	name := strings.TrimSpace(httpname.OfPath(method, target) + " " + operation)
 	address, _ := url.Parse(target)
 	r := request.Record{Outcome: request.OutcomeOfHTTP(status), Status: strconv.Itoa(status), Replied: s.now}
-	r.Kind = request.Kind{From: record.Clients, To: "api", Port: 80, Protocol: "http", Name: httpname.OfPath(method, target)}
+	r.Kind = request.Kind{From: record.Clients, To: "api", Port: 80, Protocol: "http", Name: name}
 	r.Content.Targets(target, false)
 	r.Content.Keeps(&http.Request{Method: method, URL: address, Header: http.Header{"Authorization": {s.login}}})
 	r.Content.Carries([]byte(body))
@@ -102,6 +104,7 @@ func (s *script) sql(statements ...string) {
 
 type pending struct{ *request.Content }
 
+func (pending) Rename(string)               {}
 func (pending) Begin()                      {}
 func (pending) End(request.Outcome, string) {}
 

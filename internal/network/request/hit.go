@@ -9,7 +9,9 @@ import (
 // Moment is a point at which a fault can still stop a request or its reply, or at which a connection is idle after a request.
 type Moment struct {
 	Kind
-	Formerly   []string // its names in earlier releases
+	Formerly   []string // its names in earlier releases, and FirstName
+	FirstName  string   // the one that it had before [Pending.Rename]; "": it has had no other
+	IsSecond   bool     // the request has had a moment in an earlier segment, with the names of Formerly
 	Connection int
 	Sent       int64
 	Reply      bool

@@ -50,6 +50,9 @@ type Parser interface {
 
 // Pending is a request without a reply. Only the first call of End counts.
 type Pending interface {
+	// Rename takes a better name that a later part of the request has shown. A fault can act there too, and the first name still matches.
+	// It does nothing once the reply has begun.
+	Rename(name string)
 	// Begin says that the caller could act on the part of the reply that has been read. End implies it.
 	Begin()
 	// End takes OK or Error after the last byte of the reply, and Closed or Abandoned if a side cancels just this request.

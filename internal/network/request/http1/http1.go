@@ -2,7 +2,6 @@ package http1
 
 import (
 	"bytes"
-	"errors"
 	"io"
 	"net/http"
 	"regexp"
@@ -39,27 +38,13 @@ var (
 
 type parser struct {
 	asker request.Asker
-	queue []*call
+	queue []call
 }
 
-// call is a request without a reply. It has no Pending while its name still depends on its body.
+// call is a request without a reply.
 type call struct {
 	request.Pending
 	method string
-	head   *http.Request // until it has a name
-	namer  *httpname.Namer
-}
-
-// ask begins a call, unless that has been done.
-func (p *parser) ask(c *call) {
-	if c.Pending != nil {
-		return
-	}
-	c.Pending = c.namer.Ask(p.asker)
-	c.Targets(c.head.URL.RequestURI(), request.HasIdempotencyKey(c.head.Header))
-	c.Keeps(c.head)
-	c.head = nil
-	c.namer = nil
 }
 
 func (p *parser) ReadRequests(s *request.Stream) error { return s.Repeat(p.readRequest) }
@@ -76,38 +61,14 @@ func (p *parser) readRequest(s *request.Stream) error {
 		return request.ErrOpaque
 	}
 	target := r.URL.EscapedPath() + "?" + r.URL.RawQuery
-	namer := httpname.New(httpname.Head{Method: r.Method, Target: target, ContentType: r.Header.Get("Content-Type"), Size: r.ContentLength})
-	c := &call{method: strings.Clone(r.Method), head: r, namer: namer}
-	p.queue = append(p.queue, c)
-	err = readForName(r.Body, namer)
-	p.ask(c)
-	if err != nil {
-		c.Carries(namer.Body())
-		return err
+	c := httpname.Ask(p.asker, httpname.Head{Method: r.Method, Target: target, ContentType: r.Header.Get("Content-Type"), Size: r.ContentLength})
+	c.Targets(r.URL.RequestURI(), request.HasIdempotencyKey(r.Header))
+	c.Keeps(r)
+	p.queue = append(p.queue, call{Pending: c.Pending, method: strings.Clone(r.Method)})
+	if c.NeedsBody() {
+		return readBody(io.TeeReader(r.Body, c), c.Carries)
 	}
-	if len(namer.Body()) == 0 {
-		return readBody(r.Body, c.Carries)
-	}
-	return readBody(io.MultiReader(bytes.NewReader(namer.Body()), r.Body), c.Carries)
-}
-
-// readForName reads as much of a body as the name needs.
-func readForName(body io.Reader, namer *httpname.Namer) error {
-	if !namer.NeedsBody() {
-		return nil
-	}
-	part := make([]byte, 1<<10)
-	for namer.NeedsBody() {
-		size, err := body.Read(part)
-		namer.Add(part[:size])
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return readBody(r.Body, c.Carries)
 }
 
 // readBody shows the beginning of a body, and skips the rest.
@@ -130,16 +91,15 @@ func (p *parser) readReply(s *request.Stream) error {
 	lift := s.Limit()
 	r, err := http.ReadResponse(s.Reader, &http.Request{Method: c.method})
 	lift()
-	if err == nil && r.StatusCode < http.StatusOK && r.StatusCode != http.StatusSwitchingProtocols { // the reply itself follows
-		return nil
-	}
-	p.ask(c) // a server may answer before the body has come
 	if err != nil {
 		return err
 	}
 	if r.StatusCode == http.StatusSwitchingProtocols {
 		c.End(request.OK, strconv.Itoa(r.StatusCode))
 		return request.ErrOpaque
+	}
+	if r.StatusCode < http.StatusOK { // the reply itself follows
+		return nil
 	}
 	if r.StatusCode == http.StatusCreated {
 		c.Creates(r.Header.Get("Location"))

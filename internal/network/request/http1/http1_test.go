@@ -4,12 +4,14 @@ import (
 	"bufio"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/http1"
 	"whitewater/internal/network/request/parsertest"
+	"whitewater/internal/network/request/trap"
 )
 
 const (
@@ -40,11 +42,42 @@ func TestParser_NamesAnOperationAtItsLastSegment(t *testing.T) {
 	}
 }
 
-func TestParser_NamesOtherRequestsAtTheirHead(t *testing.T) {
-	for _, header := range []string{"Content-Length: 2", "Transfer-Encoding: chunked", sized + "\r\nContent-Type: image/png"} {
+func TestParser_RecordsARequestWithoutItsBody(t *testing.T) {
+	for _, header := range []string{sized, "Content-Length: 2", "Transfer-Encoding: chunked", sized + "\r\nContent-Type: image/png"} {
 		w := parsertest.NewNetwork().Dial()
 		w.Send(parsertest.Caller, head(header))
 		w.Want(t, "POST /graphql: open")
+	}
+}
+
+func TestParser_RulesMeetARequestOnce(t *testing.T) {
+	const refund = `{"query":"mutation Refund { refund }"}`
+	segments := []string{head(sized), charge, head(sized), refund, head(sized) + charge}
+	for _, c := range []struct {
+		rule trap.Rule
+		want int // the segment
+	}{
+		{trap.Rule{Name: "POST /graphql"}, 0},
+		{trap.Rule{Name: "POST /graphql", Nth: 2}, 2},
+		{trap.Rule{Nth: 3}, 4},
+		{trap.Rule{Name: "POST /graphql mutation Charge"}, 1},
+		{trap.Rule{Name: "* Charge", Nth: 2}, 4},
+		{trap.Rule{New: true}, 3},
+	} {
+		var set trap.Trap
+		w := parsertest.NewNetwork().Dial()
+		set.Offer(w.Send(parsertest.Caller, head(sized)+charge)[0])
+		c.rule.From = []string{"api"}
+		c.rule.To = []string{"db"}
+		c.rule.Then = request.Lose
+		set.Arm([]trap.Rule{c.rule})
+		got := slices.IndexFunc(segments, func(segment string) bool {
+			return slices.ContainsFunc(w.Send(parsertest.Caller, segment), func(m request.Moment) bool { return set.Offer(m) != nil })
+		})
+		if got != c.want {
+			t.Errorf("%+v strikes at segment %d, want %d", c.rule, got, c.want)
+		}
+		w.Records()
 	}
 }
 

@@ -3,10 +3,8 @@ package http2
 import (
 	"bytes"
 	"cmp"
-	"maps"
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -42,12 +40,10 @@ type parser struct {
 	greeted bool             // the server has sent its first frame
 }
 
-// call is a request without a reply. It has no Pending while its name still depends on its body.
+// call is a request without a reply.
 type call struct {
 	request.Pending
-	namer   *httpname.Namer // until it has a name
-	target  string
-	hasKey  bool
+	namer   *httpname.Call // nil for a method of gRPC
 	outcome request.Outcome
 	status  string
 	grpc    bool
@@ -59,16 +55,12 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 	if preface, err := s.Head(len(http2.ClientPreface), request.MaxHead); string(preface) != http2.ClientPreface {
 		return cmp.Or(err, request.ErrOpaque)
 	}
-	err := readFrames(s, p.neededOf, p.takeRequestFrame)
-	for _, stream := range slices.Sorted(maps.Keys(p.open)) {
-		p.ask(p.open[stream])
-	}
-	return err
+	return readFrames(s, p.neededOf, p.takeRequestFrame)
 }
 
 // neededOf returns how many bytes of a caller's frame of data matter.
 func (p *parser) neededOf(stream uint32) int {
-	if c := p.open[stream]; c != nil && c.Pending == nil {
+	if c := p.open[stream]; c != nil && c.namer != nil && c.namer.NeedsBody() {
 		return request.MaxHead
 	}
 	return request.MaxScanned
@@ -82,43 +74,34 @@ func (p *parser) takeRequestFrame(h http2.FrameHeader, fields map[string]string,
 	switch {
 	case c == nil:
 	case h.Type == http2.FrameRSTStream:
-		p.ask(c)
 		p.end(h.StreamID, request.Abandoned)
-	case c.Pending != nil:
-		c.Carries(data)
-	default:
-		c.namer.Add(data)
-		if endsStream(h) || !c.namer.NeedsBody() {
-			p.ask(c)
+	case h.Type == http2.FrameData:
+		c.Carries(data[:min(len(data), request.MaxScanned)])
+		if c.namer != nil {
+			_, _ = c.namer.Write(data)
 		}
 	}
 }
 
 func (p *parser) newCall(fields map[string]string) *call {
-	c := &call{target: fields[":path"], hasKey: request.HasIdempotencyKey(fields), outcome: request.Error}
-	c.grpc = strings.HasPrefix(fields["content-type"], "application/grpc")
-	if c.grpc && grpcMethod.MatchString(c.target) {
-		c.Pending = p.asker.Ask(c.target[1:])
-		c.Targets(c.target, c.hasKey)
-		return c
+	target := fields[":path"]
+	c := &call{outcome: request.Error, grpc: strings.HasPrefix(fields["content-type"], "application/grpc")}
+	if c.grpc && grpcMethod.MatchString(target) {
+		c.Pending = p.asker.Ask(target[1:])
+	} else {
+		c.namer = httpname.Ask(p.asker, headOf(fields))
+		c.Pending = c.namer.Pending
 	}
+	c.Targets(target, request.HasIdempotencyKey(fields))
+	return c
+}
+
+func headOf(fields map[string]string) httpname.Head {
 	size, err := strconv.ParseInt(fields["content-length"], 10, 64)
 	if err != nil {
 		size = -1
 	}
-	c.namer = httpname.New(httpname.Head{Method: fields[":method"], Target: c.target, ContentType: fields["content-type"], Size: size})
-	return c
-}
-
-// ask begins a call, unless that has been done.
-func (p *parser) ask(c *call) {
-	if c.Pending != nil {
-		return
-	}
-	c.Pending = c.namer.Ask(p.asker)
-	c.Targets(c.target, c.hasKey)
-	c.Carries(c.namer.Body())
-	c.namer = nil
+	return httpname.Head{Method: fields[":method"], Target: fields[":path"], ContentType: fields["content-type"], Size: size}
 }
 
 func (p *parser) ReadReplies(s *request.Stream) error {
@@ -133,7 +116,6 @@ func (p *parser) takeReplyFrame(h http2.FrameHeader, fields map[string]string, d
 	if c == nil || !isOfReply || isInterim {
 		return
 	}
-	p.ask(c) // a server may answer before the body has come
 	c.Returns(data)
 	if h.Type == http2.FrameData || (h.Type == http2.FrameHeaders && !c.grpc) { // gRPC may send its headers before it does the work
 		c.Begin()

@@ -45,7 +45,7 @@ func TestParser_NamesOperationsOfInterleavedStreams(t *testing.T) {
 		t.Errorf("the moments are %+v", moments)
 	}
 	w.Send(parsertest.Callee, headers(1, true, ":status", "200"))
-	w.Want(t, "POST /early: error 401", "POST /g mutation Charge: ok 200")
+	w.Want(t, "POST /g mutation Charge: ok 200", "POST /early: error 401")
 }
 
 func TestParser_Refusals(t *testing.T) {

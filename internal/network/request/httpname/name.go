@@ -3,6 +3,7 @@ package httpname
 import (
 	"bytes"
 	"net/http"
+	"slices"
 	"strings"
 
 	"whitewater/internal/network/request"
@@ -29,8 +30,8 @@ type Head struct {
 	Size        int64 // of the body; -1: it is not known
 }
 
-// mayHaveOperation reports whether the body could be one of GraphQL or JSON-RPC. Only then may the callee get the head before a fault
-// can act. Simple clients call their JSON text or a form, but they do not stream it.
+// mayHaveOperation reports whether the body could be one of GraphQL or JSON-RPC. Simple clients call their JSON text or a form, but
+// they do not stream it.
 func (h Head) mayHaveOperation() bool {
 	const shortest = int64(len(`{"query":"{a}"}`))
 	if h.Method != http.MethodPost || (h.Size >= 0 && h.Size < shortest) {
@@ -41,61 +42,66 @@ func (h Head) mayHaveOperation() bool {
 	return strings.Contains(kind, "json") || (isDefault && h.Size > 0)
 }
 
-// Namer finds the name of one request. It needs the body at most up to the end of its first value of JSON, so it knows the name before
-// the callee can act on the body.
-type Namer struct {
-	head      Head
+// Call is a request that is renamed if its body has an operation. It needs the body at most up to the end of its first value of JSON, so
+// it has that name before the callee can act on the body.
+type Call struct {
+	request.Pending
+	pathName  string
+	size      int64 // as in Head
 	needsBody bool
 	body      []byte
 	parsed    int // how long the body was at the last attempt
 }
 
-// New returns the namer of a request.
-func New(h Head) *Namer { return &Namer{head: h, needsBody: h.mayHaveOperation()} }
+// Ask begins a request at its head, so that a fault at the name of its path acts before the callee has any of it.
+func Ask(asker request.Asker, h Head) *Call {
+	c := &Call{pathName: OfPath(h.Method, h.Target), size: h.Size, needsBody: h.mayHaveOperation()}
+	var formerly []string
+	if former := withWords(h.Method, h.Target, request.PlainWord); former != c.pathName {
+		formerly = []string{former}
+	}
+	c.Pending = asker.Ask(c.pathName, formerly...)
+	if h.Method == http.MethodGet {
+		c.nameBy(operationInQuery(h.Target))
+	}
+	return c
+}
 
 // NeedsBody reports whether more of the body could change the name.
-func (n *Namer) NeedsBody() bool { return n.needsBody }
+func (c *Call) NeedsBody() bool { return c.needsBody }
 
-// Add takes the next bytes of the body.
-func (n *Namer) Add(data []byte) {
-	n.body = append(n.body, data...)
-	if !n.needsBody {
-		return
+// Write takes the next bytes of the body. It never fails.
+func (c *Call) Write(data []byte) (int, error) {
+	if c.needsBody {
+		c.add(data[:min(len(data), request.MaxHead-len(c.body))])
 	}
+	return len(data), nil
+}
+
+func (c *Call) add(data []byte) {
+	c.body = append(c.body, data...)
+	size := len(c.body)
+	isLast := size == request.MaxHead || int64(size) == c.size
 	data = bytes.TrimSpace(data)
 	mayBeWhole := bytes.HasSuffix(data, []byte("}")) || bytes.HasSuffix(data, []byte("]"))
-	switch size := len(n.body); {
-	case size >= request.MaxHead, int64(size) == n.head.Size:
-		n.needsBody = false
-	case mayBeWhole, size >= 2*n.parsed: // an attempt at every small part would take quadratic time
-		n.parsed = size
-		_, n.needsBody = operationsIn(n.body)
+	if !isLast && !mayBeWhole && size < 2*c.parsed { // an attempt at every small part would take quadratic time
+		return
 	}
+	c.parsed = size
+	all, isCut := operationsIn(c.body)
+	if isCut && !isLast {
+		return
+	}
+	mayHideWrite := isCut && bytes.HasPrefix(bytes.TrimSpace(c.body), []byte("[")) && !slices.ContainsFunc(all, mayWrite)
+	if !mayHideWrite {
+		c.nameBy(nameOfBatch(all))
+	}
+	c.needsBody = false
+	c.body = nil
 }
 
-// Body returns all that Add has taken.
-func (n *Namer) Body() []byte { return n.body }
-
-// Ask begins the request, with the name that is known by now.
-func (n *Namer) Ask(asker request.Asker) request.Pending {
-	n.needsBody = false
-	name := OfPath(n.head.Method, n.head.Target)
-	if operation := n.operation(); operation != "" {
-		name += " " + operation
+func (c *Call) nameBy(operation string) {
+	if operation != "" {
+		c.Rename(c.pathName + " " + operation)
 	}
-	if former := withWords(n.head.Method, n.head.Target, request.PlainWord); former != name {
-		return asker.Ask(name, former)
-	}
-	return asker.Ask(name)
-}
-
-func (n *Namer) operation() string {
-	if n.head.Method == http.MethodGet {
-		return operationInQuery(n.head.Target)
-	}
-	if len(n.body) == 0 {
-		return ""
-	}
-	all, _ := operationsIn(n.body[:min(len(n.body), request.MaxHead)])
-	return nameOfBatch(all)
 }

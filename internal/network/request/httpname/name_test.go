@@ -14,29 +14,28 @@ type names []string
 // asker keeps the names of the last request.
 type asker struct {
 	request.Asker
+	request.Pending
 	names names
 }
 
 func (a *asker) Ask(name string, formerly ...string) request.Pending {
 	a.names = append([]string{name}, formerly...)
-	return nil
+	return a
 }
 
-// ask returns the name of a request, and then its former one. The namer gets the body in parts, for as long as it wants.
+func (a *asker) Rename(name string) { a.names = append(names{name}, a.names...) }
+
+// ask returns the name of a request, and then its former one. The body comes in parts.
 func ask(method, target, body string, part int) (all names, needsBody bool) {
-	namer := New(Head{Method: method, Target: target, ContentType: "application/json", Size: -1})
-	for data := range slices.Chunk([]byte(body), part) {
-		if namer.NeedsBody() {
-			namer.Add(data)
-		}
-	}
-	needsBody = namer.NeedsBody()
 	var a asker
-	namer.Ask(&a)
-	return a.names, needsBody
+	c := Ask(&a, Head{Method: method, Target: target, ContentType: "application/json", Size: -1})
+	for data := range slices.Chunk([]byte(body), part) {
+		c.Write(data)
+	}
+	return a.names, c.NeedsBody()
 }
 
-func TestNamer_Paths(t *testing.T) {
+func TestAsk_Paths(t *testing.T) {
 	for target, want := range map[string]names{
 		"/oauth2/token?code=x":                        {"GET /oauth2/token", "GET /{}/token"},
 		"/s3/k8s/oauth2-proxy":                        {"GET /s3/k8s/oauth2-proxy", "GET /{}/{}/{}"},
@@ -56,7 +55,7 @@ func TestNamer_Paths(t *testing.T) {
 
 var persisted = `{"persistedQuery":{"version":1,"sha256Hash":"` + strings.Repeat("abcd", 16) + `"}}`
 
-func TestNamer_Operations(t *testing.T) {
+func TestCall_Operations(t *testing.T) {
 	const price, charge = `{"query":"query Price { price }"}`, `{"query":"mutation Charge { charge }"}`
 	for _, c := range [][2]string{
 		{charge, "mutation Charge"},
@@ -73,6 +72,7 @@ func TestNamer_Operations(t *testing.T) {
 		{`[{"jsonrpc":"2.0","method":"b"},{"jsonrpc":"2.0","method":"a"}]`, "a + b"},
 		{`{"jsonrpc":"2.0","method":"pay alice"}`, "{}"},
 		{`{"query":"mutation Upload { a }","variables":{"file":"` + strings.Repeat("x", request.MaxHead), "mutation Upload"},
+		{"[" + strings.Repeat(price+",", request.MaxHead/len(price)) + charge + "]", ""},
 		{`{"method":"card","id":"17"}`, ""},
 		{`{"query":"query for shoes"}`, ""},
 		{`{"query":{"match_all":{}}}`, ""},
@@ -84,7 +84,7 @@ func TestNamer_Operations(t *testing.T) {
 		if c[1] != "" {
 			want = names{"POST /api " + c[1], "POST /api"}
 		}
-		for _, part := range []int{1, 7, 1 << 20} {
+		for _, part := range []int{1 + len(c[0])/4096*1000, 7 + len(c[0])/4096*100, 1 << 20} {
 			if got, needsBody := ask("POST", "/api", c[0], part); needsBody || !slices.Equal(got, want) {
 				t.Errorf("%.99s in parts of %d: got %q, want %q; needs more: %v", c[0], part, got, want, needsBody)
 			}

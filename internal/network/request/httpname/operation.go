@@ -129,11 +129,12 @@ func identifier(text string) string {
 	return text
 }
 
+func mayWrite(operation string) bool { return !request.IsReadingOperation(operation) }
+
 // nameOfBatch keeps the number of names small, although clients put together whatever is due: order and repeats do not count, nor do
 // reads beside a write.
 func nameOfBatch(all []string) string {
 	const most = 3
-	mayWrite := func(operation string) bool { return !request.IsReadingOperation(operation) }
 	if slices.ContainsFunc(all, mayWrite) {
 		all = slices.DeleteFunc(all, request.IsReadingOperation)
 	}

@@ -63,4 +63,6 @@ type ignored struct {
 
 func (*ignored) Begin() {}
 
+func (one *ignored) Rename(name string) { one.protocol.Purpose(name) }
+
 func (one *ignored) End(_ request.Outcome, status string) { one.protocol.Meaning(status) }

@@ -7,12 +7,14 @@ import (
 	"strings"
 )
 
+// mostJoined is how many statements of a text count for its name.
+const mostJoined = 4
+
 // joined returns the name of a text from those of its statements.
 func joined(names []string) string {
-	const most = 4
 	var first []string
 	for _, name := range names {
-		if len(first) < most && !slices.Contains(first, name) {
+		if len(first) < mostJoined && !slices.Contains(first, name) {
 			first = append(first, name)
 		}
 	}

@@ -29,7 +29,6 @@ func TestRun_NamesHaveNoValues(t *testing.T) {
 			"alter user alice password 'word'":                                                "ALTER",
 			"start transaction; update only t set a = 1; update t set a = 2; end;":            "BEGIN; UPDATE t; COMMIT",
 			"select /* /* a */ it's */ 'from word' from t":                                    "SELECT FROM t",
-			"select exists(select 1 from t where f(a))":                                       "SELECT",
 			"with a as (select 1) select * from a":                                            "SELECT FROM a",
 			"-- ping":                                                                         "(empty)",
 		},
@@ -123,6 +122,27 @@ func TestWrites(t *testing.T) {
 	} {
 		if got := Writes(name); !slices.Equal(got, want) {
 			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}
+
+func TestRun_StatementsOfLibraries(t *testing.T) {
+	for _, c := range []struct {
+		text, name, former string
+		mayWrite           bool
+	}{
+		{`SELECT * FROM "job" WHERE (("job"."state" = 1) AND x)`, "SELECT FROM job WHERE state", "SELECT FROM job", false},
+		{"DELETE FROM job WHERE (NOT (done) AND x)", "DELETE FROM job WHERE done", "DELETE FROM job", true},
+		{"SELECT EXISTS(SELECT 1 FROM users WHERE id = $1)", "SELECT FROM users WHERE id", "SELECT", false},
+		{"select exists(select 1 from t where f(a))", "SELECT FROM t WHERE f", "SELECT", false},
+		{"SELECT count(*) FROM (SELECT * FROM claim(3)) s", "SELECT FROM claim()", "SELECT FROM", true},
+		{"WITH t AS (SELECT 'a' AS a) SELECT pg_notify(a, a) FROM t", "SELECT pg_notify() FROM t", "SELECT FROM t", true},
+		{`SELECT "queue".add_job(id), pg_catalog.lower(a) FROM users`, "SELECT queue.add_job() FROM users", "SELECT FROM users", true},
+		{"BEGIN; SET a = 1; SELECT 1; SHOW b; DELETE FROM job", "BEGIN; SET; SELECT; DELETE FROM job", "BEGIN; SET; SELECT; SHOW", true},
+	} {
+		run := last(PostgreSQL, c.text)
+		if run.Name != c.name || !slices.Equal(run.Formerly, []string{c.former}) || Purpose(run.Name).MayWrite != c.mayWrite {
+			t.Errorf("%s: got %q, formerly %q", c.text, run.Name, run.Formerly)
 		}
 	}
 }

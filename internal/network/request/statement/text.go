@@ -86,10 +86,19 @@ func (t Text) Preparation() Run {
 	return run
 }
 
+// nameOf leaves out statements before the first that may write, if that would otherwise find no room.
 func nameOf(parts []part) string {
-	names := make([]string, len(parts))
-	for i, p := range parts {
-		names[i] = p.name
+	var names []string
+	hasWrite := false
+	for _, p := range parts {
+		isFirstWrite := !hasWrite && !onlyPrepares(p.name) && !onlyReads(p.name)
+		hasWrite = hasWrite || isFirstWrite
+		if isFirstWrite {
+			names = names[:min(len(names), mostJoined-1)]
+		}
+		if len(names) < mostJoined && !slices.Contains(names, p.name) {
+			names = append(names, p.name)
+		}
 	}
 	return joined(names)
 }
@@ -130,6 +139,7 @@ func outlined(all tokens) part {
 		p.name = withoutValues(name)
 		return p
 	}
+	name = withNestedCondition(name, all)
 	writes := writesInWith(all)
 	switch {
 	case !isQuery:
@@ -137,7 +147,7 @@ func outlined(all tokens) part {
 	case len(writes) > 0:
 		name = strings.Join(writes, " ")
 	default:
-		name = withFunction(name, all)
+		name = withSubquery(withFunction(name, all), all)
 	}
 	p.name = withoutValues(name) + lockClause(all)
 	p.overwrites = all.has("DO", "UPDATE") || all.has("DUPLICATE", "KEY")

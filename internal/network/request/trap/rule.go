@@ -54,7 +54,11 @@ func (r *armed) fits(m request.Moment) bool {
 
 // names reports whether the rule has a name of the request, in this release or in an earlier one.
 func (r *armed) names(m request.Moment) bool {
-	return r.name.MatchString(m.Name) || slices.ContainsFunc(m.Formerly, r.name.MatchString)
+	return r.name.MatchString(m.Name) || r.namesFormerly(m)
+}
+
+func (r *armed) namesFormerly(m request.Moment) bool {
+	return slices.ContainsFunc(m.Formerly, r.name.MatchString)
 }
 
 // nameOf prefers the rule's name, because that of the request may have a value that looks like a word.

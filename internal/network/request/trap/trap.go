@@ -54,8 +54,7 @@ func (t *Trap) Arm(rules []Rule) *Set {
 func (t *Trap) Offer(m request.Moment) (s *Strike) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	key := sort{m.Port, m.Name}
-	isNew := m.Idle == 0 && !t.seen[key] && len(t.seen) < maxSeen
+	isNew := m.Idle == 0 && t.isNew(m.Port, m.Name)
 	if t.set != nil {
 		s = t.set.again(m)
 	}
@@ -64,12 +63,32 @@ func (t *Trap) Offer(m request.Moment) (s *Strike) {
 		s = t.set.choose(m, isNew)
 	}
 	if isNew && (s != nil || !isArmed) {
-		if t.seen == nil {
-			t.seen = map[sort]bool{}
-		}
-		t.seen[key] = true
+		t.remember(m)
 	}
 	return s
+}
+
+func (t *Trap) isNew(port uint16, name string) bool {
+	return !t.seen[sort{port, name}] && len(t.seen) < maxSeen
+}
+
+// remember also takes the first name, because the next request of the sort may come in two segments.
+func (t *Trap) remember(m request.Moment) {
+	if t.seen == nil {
+		t.seen = map[sort]bool{}
+	}
+	t.seen[sort{m.Port, m.Name}] = true
+	if m.FirstName != "" {
+		t.seen[sort{m.Port, m.FirstName}] = true
+	}
+}
+
+// hadChance reports whether a rule has met the request at its first moment. One for new requests has not, if the first name is known.
+func (s *Set) hadChance(r *armed, m request.Moment) bool {
+	if !m.IsSecond || !r.namesFormerly(m) {
+		return false
+	}
+	return !r.New || s.trap.isNew(m.Port, m.FirstName)
 }
 
 // again returns the strike that hits a retry of its request.
@@ -95,7 +114,7 @@ func (s *Set) choose(m request.Moment, isNew bool) *Strike {
 		busy = busy || lasts
 	}
 	for i, r := range s.rules {
-		if r.strike != nil || r.New && !isNew || busy && r.Then.Halts() || !r.fits(m) {
+		if r.strike != nil || (r.New && !isNew) || (busy && r.Then.Halts()) || s.hadChance(r, m) || !r.fits(m) {
 			continue
 		}
 		if r.matches++; r.matches >= r.Nth {

@@ -14,15 +14,19 @@ import (
 
 const maxName = 200 // bytes
 
+// shortened returns a name that shares no memory with the request.
+func shortened(name string) string { return strings.Clone(name[:min(len(name), maxName)]) }
+
 // call implements [request.Pending].
 type call struct {
 	request.Record
 	*request.Content     // that of the record
 	on                   *connection
 	formerly             []string
-	requestEnd, replyEnd int64 // positions in the two directions
-	begun                bool  // its reply
-	givenUp              bool  // see Watcher.GivenUp
+	firstName            string // see [request.Moment]
+	requestEnd, replyEnd int64  // positions in the two directions
+	begun                bool   // its reply
+	givenUp              bool   // see Watcher.GivenUp
 }
 
 // Ask implements [request.Asker].
@@ -32,7 +36,9 @@ func (c *connection) Ask(name string, formerly ...string) request.Pending {
 
 func (c *connection) ask(name string, formerly ...string) *call {
 	one := c.newCall(name)
-	one.formerly = formerly
+	for _, former := range formerly {
+		one.formerly = append(one.formerly, shortened(former))
+	}
 	c.open[one] = true
 	c.noteWait(one)
 	c.relate(one)
@@ -70,7 +76,7 @@ func (c *connection) Deliver(name, status string, values []byte) {
 
 func (c *connection) newCall(name string) *call {
 	one := &call{on: c, requestEnd: c.requests.sent}
-	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: strings.Clone(name[:min(len(name), maxName)])}
+	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: shortened(name)}
 	one.Connection = c.number
 	one.Sent = c.watcher.now()
 	one.Content = &one.Record.Content
@@ -161,11 +167,39 @@ func (one *call) formerNames() []string {
 	return append(slices.Clip(one.formerly), t.name)
 }
 
+// Rename changes the call's moment if that is in the present segment. Otherwise it offers a second one.
+func (one *call) Rename(name string) {
+	if one.begun || !one.on.open[one] {
+		return
+	}
+	one.firstName = one.Name
+	one.formerly = append(one.formerly, one.Name)
+	one.Name = shortened(name)
+	w := one.on.watcher
+	m := one.moment()
+	first := slices.IndexFunc(w.moments, func(other request.Moment) bool { return other.Refuser == m.Refuser })
+	if first >= 0 {
+		w.moments[first] = m
+		return
+	}
+	m.IsSecond = true
+	w.moments = append(w.moments, m)
+}
+
 // offer makes the present segment a moment of the call.
 func (one *call) offer() {
 	c := one.on
+	c.watcher.moments = append(c.watcher.moments, one.moment())
+	if !one.begun && c.usage.isSampled() {
+		c.watcher.sampled = append(c.watcher.sampled, one)
+	}
+}
+
+func (one *call) moment() request.Moment {
+	c := one.on
 	m := request.Moment{
-		Kind: one.Kind, Formerly: one.formerNames(), Connection: one.Connection, Sent: one.Sent, Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
+		Kind: one.Kind, Formerly: one.formerNames(), FirstName: one.firstName, Connection: one.Connection, Sent: one.Sent,
+		Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
 	}
 	switch {
 	case one.Lone && one.begun:
@@ -173,10 +207,7 @@ func (one *call) offer() {
 	case one.Lone:
 		m.Offset = c.requests.offset()
 	}
-	c.watcher.moments = append(c.watcher.moments, m)
-	if !one.begun && c.usage.isSampled() {
-		c.watcher.sampled = append(c.watcher.sampled, one)
-	}
+	return m
 }
 
 // Refusal implements [request.Refuser].

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -162,5 +163,15 @@ func BenchmarkWatcher(b *testing.B) {
 				w.records = w.records[:0]
 			}
 		})
+	}
+}
+
+func TestWatcher_CutsFormerNamesToo(t *testing.T) {
+	w := newNetwork().dial()
+	defer w.Close()
+	long := strings.Repeat("a", 2*maxName)
+	w.byFlow[w.flows[caller]].Ask("b", long)
+	if got := w.moments[0].Formerly; len(got) != 1 || got[0] != long[:maxName] {
+		t.Errorf("got %q", got)
 	}
 }

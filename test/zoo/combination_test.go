@@ -13,7 +13,8 @@ type combination struct {
 	file, recovery, longestTimeout                  string
 	fault, target                                   string
 
-	suite string // the style of the test suite, in those of [suites]
+	suite  string // the style of the test suite, in those of [suites]
+	pooled string // what the service does, in those of [connections]
 }
 
 // dimension is a field of a combination, and the values that it can have.
@@ -58,12 +59,24 @@ func (c combination) String() string {
 	if c.hasSuite() {
 		parts = append(parts, "suite="+c.suite)
 	}
+	if c.isPooled() {
+		parts = append(parts, "pooled="+c.pooled)
+	}
 	return strings.Join(parts, ",")
+}
+
+// fillFrom gives the empty dimensions their usual values.
+func (c *combination) fillFrom(usual combination) {
+	for i, d := range c.dimensions() {
+		if *d.field == "" {
+			*d.field = *usual.dimensions()[i].field
+		}
+	}
 }
 
 // parse is the inverse of String, for a complete combination.
 func parse(text string) (combination, error) {
-	for _, c := range suites() {
+	for _, c := range slices.Concat(suites(), connections()) {
 		if c.String() == text {
 			return c, nil
 		}
@@ -102,7 +115,7 @@ func (c combination) cutsOffDatabase() bool {
 	if c.target == "app" {
 		return oneOf(c.fault, "partition", "dns")
 	}
-	return !oneOf(c.fault, "clock", "drift")
+	return !oneOf(c.fault, "clock", "drift", "flood")
 }
 
 // reacts reports whether the service surely loses its database. The scenario waits for that.

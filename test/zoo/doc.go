@@ -7,6 +7,9 @@
 //   - oracle_test.go gives the right verdict of a combination.
 //   - files_test.go writes its system file or compose file, its test commands and its scenario.
 //   - rounds_test.go adds harmless rounds to a scenario.
+//   - suites_test.go and connections_test.go have fixed lists: with a test suite, and with connections that are kept.
 //   - cover_test.go chooses the combinations.
 //   - zoo_test.go runs them.
+//
+// The fault abort needs transactions, so abort_test.go runs the program in bank on a real PostgreSQL.
 package zoo

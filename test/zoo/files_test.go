@@ -13,6 +13,9 @@ type object = map[string]any
 
 // serviceCommand returns the command line of the service under test.
 func serviceCommand(c combination, program string) []string {
+	if c.isPooled() {
+		return pooledCommand(c, program)
+	}
 	does := "poll"
 	if c.serves() {
 		does = "serve"
@@ -40,6 +43,9 @@ func settings(c combination) object {
 	}
 	if !c.hasSuite() && (c.hasLoad() || c.hasCheck()) {
 		top["tests"] = object{"folder": "tests", "parallel": 1, "timeout": "10s"}
+	}
+	if c.fault == "flood" { // it respects a limit on the drivers
+		top["tests"] = object{"folder": "tests", "timeout": "10s"}
 	}
 	return top
 }
@@ -116,6 +122,8 @@ func testCommands(c combination) map[string]string {
 	switch c.check {
 	case "instant", "draining":
 		commands["eventually_charged_once"] = "check " + c.check
+	case "hasty":
+		commands["finally_charged_once"] = "check instant"
 	case "patient":
 		commands["finally_charged_once"] = "check patient"
 	}
@@ -124,6 +132,9 @@ func testCommands(c combination) map[string]string {
 
 // scenario does not wait for the service before the fault. That is the harness's job.
 func scenario(c combination) string {
+	if c.isPooled() {
+		return pooledScenario(c)
+	}
 	head := "load: {off: true}"
 	if c.hasLoad() || c.hasCheck() {
 		head = "needs: tests"

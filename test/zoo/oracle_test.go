@@ -28,6 +28,9 @@ func oracle(c combination) verdicts {
 	if c.hasSuite() {
 		return suiteOracle(c)
 	}
+	if c.isPooled() {
+		return pooledOracle(c)
+	}
 	does := behaviour(c)
 	// A second worker takes over the work of a first one that hangs. Each replica of a server must answer.
 	stuck := does == "hangs" && (c.serves() || !c.sparesReplica())

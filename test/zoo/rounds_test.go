@@ -46,7 +46,7 @@ func scenarioInRounds(t *testing.T, c combination) string {
 // firstRound triggers no reaction. It has a fault only if the service is sure to notice one.
 func firstRound(c combination) []string {
 	steps := someLoad(c)
-	if c.style != "plain" || !c.callsDatabase() || c.kind == "loop" {
+	if c.style != "plain" || c.isPooled() || !c.callsDatabase() || c.kind == "loop" {
 		return steps
 	}
 	const delay = "{toxic: {from: app, to: db, type: latency, attributes: {latency: 20}}, name: delay}"

@@ -29,11 +29,7 @@ func suites() []combination {
 		file: "system", recovery: "5s", longestTimeout: "none", target: "db",
 	}
 	for i := range all {
-		for j, d := range all[i].dimensions() {
-			if *d.field == "" {
-				*d.field = *usual.dimensions()[j].field
-			}
-		}
+		all[i].fillFrom(usual)
 	}
 	return all
 }

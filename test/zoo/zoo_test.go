@@ -26,7 +26,7 @@ import (
 
 var (
 	harnessFlag  = flag.String("zoo.harness", "", "the absolute path of another harness, such as a release")
-	onlyFlag     = flag.String("zoo.only", "", "run only this combination, as a failure prints it; or all with a test suite: "+allSuites)
+	onlyFlag     = flag.String("zoo.only", "", "run only this combination, as a failure prints it; or a list: "+allSuites+", "+allConnections)
 	drawFlag     = flag.Int("zoo.draw", 0, "run this many random combinations, instead of those that cover all pairs")
 	seedFlag     = flag.Uint64("zoo.seed", 0, "the seed of -zoo.draw; 0: choose one")
 	parallelFlag = flag.Int("zoo.parallel", 6*runtime.GOMAXPROCS(0), "how many combinations run at once; they mostly wait")
@@ -62,6 +62,8 @@ func choose(t *testing.T) []combination {
 	switch {
 	case *onlyFlag == allSuites:
 		return suites()
+	case *onlyFlag == allConnections:
+		return connections()
 	case *onlyFlag != "":
 		c, err := parse(*onlyFlag)
 		must(t, err)
@@ -79,7 +81,7 @@ func choose(t *testing.T) []combination {
 		t.Fatal("ZOO_EVERY must be a number from 1 on")
 	}
 	var chosen []combination
-	for part := range slices.Chunk(append(suites(), cover(coverSeed)...), every) {
+	for part := range slices.Chunk(slices.Concat(suites(), cover(coverSeed), connections()), every) {
 		chosen = append(chosen, part[0])
 	}
 	return chosen
@@ -93,11 +95,15 @@ type zoo struct {
 	cache   string // of unpacked images
 }
 
-func newZoo(t *testing.T) zoo {
-	z := zoo{harness: *harnessFlag, program: filepath.Join(t.TempDir(), "app"), cache: imagetest.TempDir(t)}
-	if z.harness == "" {
-		z.harness = filepath.Join(cmdtest.Bin(t), "harness")
+func harnessPath(t *testing.T) string {
+	if *harnessFlag != "" {
+		return *harnessFlag
 	}
+	return filepath.Join(cmdtest.Bin(t), "harness")
+}
+
+func newZoo(t *testing.T) zoo {
+	z := zoo{harness: harnessPath(t), program: filepath.Join(t.TempDir(), "app"), cache: imagetest.TempDir(t)}
 	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", z.program, "./app")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	said, err := build.CombinedOutput()
@@ -168,22 +174,29 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 	cmd.Env = append(os.Environ(), image.CacheVariable+"="+z.cache)
 	said, err := cmd.CombinedOutput()
 	got := outcome{output: string(said), idleSuite: strings.Contains(string(said), "may only have waited too briefly")}
-	code := cmd.ProcessState.ExitCode()
-	if code < 0 || code > 2 {
+	got.verdict = verdictOf(cmd)
+	if got.verdict == "" {
 		t.Fatalf("the harness gave no verdict: %v\n%s", err, details(c, got))
 	}
 	must(t, os.WriteFile(filepath.Join(dir, "output.txt"), said, 0o644))
-	got.verdict = []string{"pass", "fail", "unknown"}[code]
 	if got.verdict == "unknown" {
-		for _, f := range lastFindings(t, dir) {
-			got.busyHost = got.busyHost || oneOf(f.Excuse, "busy-host", "stalled-tracer", "dropped-packets")
-			got.slowStart = got.slowStart || (f.Check == "start" && f.Verdict == "unknown")
-		}
+		findings := lastFindings(t, dir)
+		got.busyHost = hasBusyHost(findings)
+		got.slowStart = slices.ContainsFunc(findings, func(f finding) bool { return f.Check == "start" && f.Verdict == "unknown" })
 	}
 	got.reacted = slices.ContainsFunc(readAll(t, dir, "runs/*/plan*/app*/stdout.log"), func(log string) bool {
 		return strings.Contains(log, "lost the database")
 	})
 	return got
+}
+
+// verdictOf returns "" if the harness has ended without one.
+func verdictOf(ended *exec.Cmd) string {
+	return map[int]string{0: "pass", 1: "fail", 2: "unknown"}[ended.ProcessState.ExitCode()]
+}
+
+func hasBusyHost(findings []finding) bool {
+	return slices.ContainsFunc(findings, func(f finding) bool { return oneOf(f.Excuse, "busy-host", "stalled-tracer", "dropped-packets") })
 }
 
 func folder(t *testing.T, c combination) string {
@@ -200,11 +213,7 @@ func folder(t *testing.T, c combination) string {
 // write puts the files of a combination into dir, and returns the one that describes the system.
 func (z zoo) write(t *testing.T, c combination, dir string) string {
 	must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(scenarioInRounds(t, c)), 0o644))
-	must(t, os.Mkdir(filepath.Join(dir, "tests"), 0o755))
-	for name, args := range testCommands(c) {
-		script := fmt.Sprintf("#!/bin/sh\nexec %s %s\n", z.program, args)
-		must(t, os.WriteFile(filepath.Join(dir, "tests", name), []byte(script), 0o755))
-	}
+	writeTests(t, dir, z.program, testCommands(c))
 	file := systemFile(c, z.program)
 	if c.file == "compose" {
 		file = composeFile(c)
@@ -214,6 +223,15 @@ func (z zoo) write(t *testing.T, c combination, dir string) string {
 	name := "./" + c.file + ".yaml"
 	must(t, os.WriteFile(filepath.Join(dir, name), text, 0o644))
 	return name
+}
+
+// writeTests makes the folder of the test commands. Each calls the program with its arguments.
+func writeTests(t *testing.T, dir, program string, commands map[string]string) {
+	must(t, os.Mkdir(filepath.Join(dir, "tests"), 0o755))
+	for name, args := range commands {
+		script := fmt.Sprintf("#!/bin/sh\nexec %s %s\n", program, args)
+		must(t, os.WriteFile(filepath.Join(dir, "tests", name), []byte(script), 0o755))
+	}
 }
 
 type finding struct{ Check, Verdict, Excuse string }

@@ -20,10 +20,19 @@ type database struct {
 	journal *os.File
 	charges map[string]map[string]bool // the idempotency keys of each order's charges
 	locks   map[string]string          // the first owner of each lock
+	leases  map[string]lease           // by order; a restart ends them
+}
+
+// leaseTime is longer than any job, unless its worker is paused.
+const leaseTime = 10 * time.Second
+
+type lease struct {
+	owner string
+	ends  time.Time
 }
 
 func runDatabase(folder string) error {
-	db := &database{charges: map[string]map[string]bool{}, locks: map[string]string{}}
+	db := &database{charges: map[string]map[string]bool{}, locks: map[string]string{}, leases: map[string]lease{}}
 	err := db.open(folder)
 	if err != nil {
 		return err
@@ -48,6 +57,7 @@ func runDatabase(folder string) error {
 		db.commit("lock", r.PathValue("name"), r.FormValue("owner"))
 		return db.locks[r.PathValue("name")]
 	})
+	handle("PUT /leases/{id}", func(r *http.Request) string { return db.lease(r.PathValue("id"), r.FormValue("owner")) })
 	handle("GET /charges/{id}", func(r *http.Request) string { return fmt.Sprint(len(db.charges[r.PathValue("id")])) })
 	mux.HandleFunc("GET /open", db.serveOpen)
 	handle("GET /doubled", func(*http.Request) string { return db.ordersWith(func(charges int) bool { return charges > 1 }) })
@@ -56,6 +66,14 @@ func runDatabase(folder string) error {
 		return "removed"
 	})
 	return http.ListenAndServe(databasePort, mux)
+}
+
+// lease returns who may work on an order.
+func (db *database) lease(id, owner string) string {
+	if time.Now().After(db.leases[id].ends) {
+		db.leases[id] = lease{owner, time.Now().Add(leaseTime)}
+	}
+	return db.leases[id].owner
 }
 
 // serveOpen lists the orders without a charge. With the parameter "wait", it waits until there are some. No "group" exists.

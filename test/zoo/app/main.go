@@ -26,7 +26,7 @@ const (
 func main() {
 	log.SetFlags(0)
 	if len(os.Args) < 2 {
-		log.Fatal("usage: app database|service|drive|check|suite [ARGUMENT]…")
+		log.Fatal("usage: app database|service|pooled|drive|check|suite [ARGUMENT]…")
 	}
 	go exitOnSIGTERM()
 	err := runPart(os.Args[1], os.Args[2:])
@@ -39,6 +39,8 @@ func runPart(part string, args []string) error {
 	switch {
 	case part == "service":
 		return runService(args)
+	case part == "pooled":
+		return runPooled(args)
 	case part == "suite":
 		return runSuite(args)
 	case len(args) != 1:

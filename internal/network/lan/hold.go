@@ -48,7 +48,7 @@ func (h *held) take(k flow, f frame, moments []request.Moment) bool {
 	ends := f.flags()&(fin|rst) != 0
 	byCaller := (k == h.way) != h.strike.Then.AtReply()
 	if byCaller && (ends || len(f.data()) > 0) && !h.repeats(k, f) {
-		h.hear(ends, len(moments) > 0)
+		h.hear(ends, slices.ContainsFunc(moments, func(m request.Moment) bool { return !m.IsSecond }))
 	}
 	switch {
 	case k != h.way:

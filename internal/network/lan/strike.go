@@ -79,13 +79,13 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 	case request.CloseReply:
 		l.closeCleanly(k, f, f.refusal())
 	case request.Abort:
-		l.splice(s, m.Refusal(s.Then), k, f)
+		l.splice(s, m.Answer(s.Then), k, f)
 	case request.LeaveDead: // the caller must know that its request has arrived, or its kernel would ask again
 		l.seize(k, broken{l})
 		l.write(k.to, k.from, f.refusal())
 		l.write(k.from, k.to, f.withoutData())
 	case request.Refuse, request.Throttle:
-		reply := f.acknowledgement(f.acked(), fin, m.Refusal(s.Then).Reply)
+		reply := f.acknowledgement(f.acked(), fin, m.Answer(s.Then).Reply)
 		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span(), time.Now()})
 		l.showSent(k.to, k.from, reply)
 		l.write(k.from, k.to, f.reset())

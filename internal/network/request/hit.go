@@ -9,16 +9,31 @@ import (
 // Moment is a point at which a fault can still stop a request or its reply, or at which a connection is idle after a request.
 type Moment struct {
 	Kind
-	Formerly   []string // its names in earlier releases, and FirstName
-	FirstName  string   // the one that it had before [Pending.Rename]; "": it has had no other
-	IsSecond   bool     // the request has had a moment in an earlier segment, with the names of Formerly
+	Formerly   Names  // its names in earlier releases, and FirstName
+	FirstName  string // the one that it had before [Pending.Rename]; "": it has had no other
+	IsSecond   bool   // the request has had a moment in an earlier segment, with the names of Formerly
 	Connection int
 	Sent       int64
 	Reply      bool
 	Empty      bool          // the reply has the status Empty
 	Idle       time.Duration // for how long neither side has sent anything; 0: a request or a reply passes now
 	Offset     int           // bytes of the segment that precede a message without a reply; they still arrive
+	Answerer
 	Refuser
+}
+
+// Names is a list of names. It is a text, so that moments can be compared.
+type Names string
+
+// NamesOf returns the list of some names, of which none has a line break.
+func NamesOf(all []string) Names { return Names(strings.Join(all, "\n")) }
+
+// All returns the names.
+func (n Names) All() []string {
+	if n == "" {
+		return nil
+	}
+	return strings.Split(string(n), "\n")
 }
 
 // LongIdle is how long a connection under load is idle if it is a spare one of a pool, or only listens.

@@ -1,9 +1,15 @@
 package request
 
-// Refuser invents an error for a request.
+// Answerer invents an error for a request.
+type Answerer interface {
+	// Answer is the Refusal of a [Parser].
+	Answer(Action) Refusal
+}
+
+// Refuser is what programs for earlier releases know of an [Answerer].
 type Refuser interface {
-	// Refusal is as in [Parser].
-	Refusal(Action) Refusal
+	// Refusal returns the reply for the action Refuse.
+	Refusal() string
 }
 
 // Refusal is an error that the caller gets in the name of the callee, which does not get the present segment.

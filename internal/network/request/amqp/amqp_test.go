@@ -117,7 +117,7 @@ func TestParser_KeepsTheNamesOfTurns(t *testing.T) {
 	moments := slices.Concat(w.Send(client, ack(1, false)), w.Send(client, publish(1, "", "results")), w.Send(broker, deliver("one", 2)))
 	const turn = "turn under 32 bytes"
 	for i, want := range []string{turn, "", turn} {
-		if got := strings.Join(moments[i].Formerly, ", "); got != want {
+		if got := strings.Join(moments[i].Formerly.All(), ", "); got != want {
 			t.Errorf("%s was formerly %q, want %q", moments[i].Name, got, want)
 		}
 	}
@@ -203,12 +203,12 @@ func TestSigns_AcksThatAreLostTogetherDoNotSpin(t *testing.T) {
 
 func TestParser_Refusal(t *testing.T) {
 	login := parsertest.NewNetwork().Dial().Send(client, greeting)
-	if r := login[0].Refusal(request.Refuse); r.Reply != "" {
+	if r := login[0].Answer(request.Refuse); r.Reply != "" {
 		t.Errorf("before the login: %q", r.Reply)
 	}
 	w := loggedIn()
 	commit := w.Send(client, method(1, 90, 20))
-	w.Send(broker, commit[0].Refusal(request.Refuse).Reply)
+	w.Send(broker, commit[0].Answer(request.Refuse).Reply)
 	w.Want(t, "login: ok", "tx.commit: error 320")
 	if !slices.ContainsFunc(w.Records(), func(r request.Record) bool { return protocols.Meaning(r) == request.Unavailable }) {
 		t.Error("the refusal does not mean that the broker is unavailable")

@@ -34,7 +34,7 @@ func TestParser_NamesAnOperationAtItsLastSegment(t *testing.T) {
 		for _, part := range parts {
 			moments = w.Send(parsertest.Caller, part)
 		}
-		if len(moments) != 1 || moments[0].Refusal(request.Refuse).Reply == "" {
+		if len(moments) != 1 || moments[0].Answer(request.Refuse).Reply == "" {
 			t.Errorf("%q: the moments are %+v", parts, moments)
 		}
 		w.Send(parsertest.Callee, ok)
@@ -104,7 +104,7 @@ func TestParser_Refusals(t *testing.T) {
 	defer w.Records()
 	moments := w.Send(parsertest.Caller, strings.Repeat("GET / HTTP/1.1\r\n\r\n", 2))
 	for action, want := range map[request.Action]string{request.Refuse: "503 ", request.Throttle: "429 1"} {
-		r, err := http.ReadResponse(bufio.NewReader(strings.NewReader(moments[0].Refusal(action).Reply)), nil)
+		r, err := http.ReadResponse(bufio.NewReader(strings.NewReader(moments[0].Answer(action).Reply)), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -112,7 +112,7 @@ func TestParser_Refusals(t *testing.T) {
 			t.Errorf("%s: got %+v", action, r)
 		}
 	}
-	if moments[0].Refusal(request.Abort).Reply != "" || moments[1].Refusal(request.Refuse).Reply != "" {
+	if moments[0].Answer(request.Abort).Reply != "" || moments[1].Answer(request.Refuse).Reply != "" {
 		t.Error("it offers an error that no server could send")
 	}
 }

@@ -62,7 +62,7 @@ func TestParser_Refusals(t *testing.T) {
 	} {
 		w := parsertest.NewNetwork().Dial()
 		moments := w.Send(parsertest.Caller, frames.ClientPreface+post(1, "/shop.pay/Charge", c.contentType))
-		reply := moments[0].Refusal(c.action).Reply
+		reply := moments[0].Answer(c.action).Reply
 		w.Send(parsertest.Callee, reply)
 		w.Want(t, c.want)
 		if strings.HasSuffix(c.want, "429") && !strings.Contains(reply, headers(1, true, ":status", "429", "retry-after", "1")) {

@@ -107,7 +107,7 @@ func TestRefusal_AbortsOnlyWhatAServerCould(t *testing.T) {
 		for _, segment := range c.segments {
 			moments = w.Send(caller, segment)
 		}
-		if got := moments[0].Refusal(request.Abort); (got.Instead != "") != c.want {
+		if got := moments[0].Answer(request.Abort); (got.Instead != "") != c.want {
 			t.Errorf("%q after %s: %q", c.segments, c.before, got.Instead)
 		}
 		w.Records()

@@ -74,7 +74,7 @@ func (a *Aborter) fromCaller(data string) string {
 		if m.Name != a.aim {
 			continue
 		}
-		if r := m.Refusal(request.Abort); r.Instead != "" {
+		if r := m.Answer(request.Abort); r.Instead != "" {
 			a.aim = ""
 			a.refusal = r
 			return r.Instead

@@ -118,7 +118,7 @@ func offered(w *parsertest.Wire, action request.Action, segments ...string) stri
 	for _, segment := range segments {
 		moments = append(moments, w.Send(caller, segment)...)
 	}
-	reply := moments[len(moments)-1].Refusal(action).Reply
+	reply := moments[len(moments)-1].Answer(action).Reply
 	w.Records()
 	_, code, found := strings.Cut(reply, "\x00C")
 	if !found {

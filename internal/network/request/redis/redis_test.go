@@ -50,7 +50,7 @@ func TestParser_PresentAndFormerNames(t *testing.T) {
 		w := parsertest.NewNetwork().Dial()
 		moments := w.Send(parsertest.Caller, resp(commands))
 		last := moments[len(moments)-1]
-		if got := append([]string{last.Name}, last.Formerly...); !slices.Equal(got, want) {
+		if got := append([]string{last.Name}, last.Formerly.All()...); !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", commands, got, want)
 		}
 		w.Records()
@@ -83,7 +83,7 @@ func TestParser_SaysLoadingOnlyBeforeItHasServed(t *testing.T) {
 		w.Send(parsertest.Caller, resp(earlier[0]))
 		w.Send(parsertest.Callee, earlier[1]+"\r\n")
 		m := w.Send(parsertest.Caller, resp("SET a 1"))[0]
-		if got := m.Refusal(request.Refuse).Reply; strings.HasPrefix(got, "-LOADING") != want || m.Refusal(request.Throttle).Reply != "" {
+		if got := m.Answer(request.Refuse).Reply; strings.HasPrefix(got, "-LOADING") != want || m.Answer(request.Throttle).Reply != "" {
 			t.Errorf("after %q: got %q", earlier, got)
 		}
 		w.Records()

@@ -56,7 +56,7 @@ func play(t *testing.T, steps ...step) *parsertest.Wire {
 			if m.Reply {
 				got = append(got, "reply")
 			} else {
-				got = append(got, strings.Join(append([]string{m.Name}, m.Formerly...), " or "))
+				got = append(got, strings.Join(append([]string{m.Name}, m.Formerly.All()...), " or "))
 			}
 		}
 		if strings.Join(got, ", ") != s.moments {

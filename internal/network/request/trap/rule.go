@@ -49,7 +49,7 @@ func (r *armed) fits(m request.Moment) bool {
 	if r.Finds != "" && (r.Finds == Nothing) != m.Empty {
 		return false
 	}
-	return r.names(m) && (!r.Then.Answers() || m.Refusal(r.Then).Reply != "")
+	return r.names(m) && (!r.Then.Answers() || m.Answer(r.Then).Reply != "")
 }
 
 // names reports whether the rule has a name of the request, in this release or in an earlier one.
@@ -58,7 +58,7 @@ func (r *armed) names(m request.Moment) bool {
 }
 
 func (r *armed) namesFormerly(m request.Moment) bool {
-	return slices.ContainsFunc(m.Formerly, r.name.MatchString)
+	return slices.ContainsFunc(m.Formerly.All(), r.name.MatchString)
 }
 
 // nameOf prefers the rule's name, because that of the request may have a value that looks like a word.

@@ -177,7 +177,7 @@ func (one *call) Rename(name string) {
 	one.Name = shortened(name)
 	w := one.on.watcher
 	m := one.moment()
-	first := slices.IndexFunc(w.moments, func(other request.Moment) bool { return other.Refuser == m.Refuser })
+	first := slices.IndexFunc(w.moments, func(other request.Moment) bool { return other.Answerer == m.Answerer })
 	if first >= 0 {
 		w.moments[first] = m
 		return
@@ -198,8 +198,8 @@ func (one *call) offer() {
 func (one *call) moment() request.Moment {
 	c := one.on
 	m := request.Moment{
-		Kind: one.Kind, Formerly: one.formerNames(), FirstName: one.firstName, Connection: one.Connection, Sent: one.Sent,
-		Reply: one.begun, Empty: one.Status == request.Empty, Refuser: one,
+		Kind: one.Kind, Formerly: request.NamesOf(one.formerNames()), FirstName: one.firstName, Connection: one.Connection, Sent: one.Sent,
+		Reply: one.begun, Empty: one.Status == request.Empty, Answerer: one, Refuser: one,
 	}
 	switch {
 	case one.Lone && one.begun:
@@ -211,7 +211,10 @@ func (one *call) moment() request.Moment {
 }
 
 // Refusal implements [request.Refuser].
-func (one *call) Refusal(action request.Action) request.Refusal {
+func (one *call) Refusal() string { return one.Answer(request.Refuse).Reply }
+
+// Answer implements [request.Answerer].
+func (one *call) Answer(action request.Action) request.Refusal {
 	w := one.on.watcher
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -80,7 +80,7 @@ func (w *Watcher) Idle() (all []Idle) {
 		}
 		last := c.usage.last
 		all = append(all, Idle{
-			Moment: request.Moment{Kind: last.Kind, Formerly: last.formerly, Connection: c.number, Sent: last.Sent, Idle: silence},
+			Moment: request.Moment{Kind: last.Kind, Formerly: request.NamesOf(last.formerly), Connection: c.number, Sent: last.Sent, Idle: silence},
 			Caller: c.usage.caller, Callee: c.usage.callee, NextRequest: c.requests.next(), NextReply: c.replies.next(),
 		})
 	}

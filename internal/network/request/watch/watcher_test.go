@@ -171,7 +171,7 @@ func TestWatcher_CutsFormerNamesToo(t *testing.T) {
 	defer w.Close()
 	long := strings.Repeat("a", 2*maxName)
 	w.byFlow[w.flows[caller]].Ask("b", long)
-	if got := w.moments[0].Formerly; len(got) != 1 || got[0] != long[:maxName] {
+	if got := w.moments[0].Formerly.All(); len(got) != 1 || got[0] != long[:maxName] {
 		t.Errorf("got %q", got)
 	}
 }

@@ -103,7 +103,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	running, err := testcmd.New(testcmd.Options{
 		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed + r.o.private.Salt, Open: r.requests.ofClients,
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
-		Parallel: parallel, Flood: system.FloodOf(sys.Tests), Settling: r.settlingTime, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
+		Parallel: parallel, WasSettling: r.wasSettling, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
 		Timeouts: &r.timeouts, Work: r.steady.work, Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
 	})

@@ -64,19 +64,25 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
-	if sys.Tests.Destructive { // other checks are repeated for that time
-		return sleep.For(ctx, r.settlingTime())
+	if kept, _ := r.forgotten(time.Now()); kept && sys.Tests.Destructive { // other checks are repeated for that time
+		return sleep.For(ctx, within-time.Since(r.healedAt))
 	}
 	return nil
 }
 
-// settlingTime returns how much longer the system may take to notice that the packets of a connection vanish.
-func (r *run) settlingTime() time.Duration {
+// forgotten is [lan.Forgotten], while the system still has time to notice.
+func (r *run) forgotten(beyond time.Time) (kept, used bool) {
 	network := r.stage.Cluster.LAN()
-	if network == nil || !lan.HasForgotten(network) {
-		return 0
+	if network == nil || beyond.Sub(r.healedAt) > r.plan.Expect.Recovery.Or(r.o.System.Patience()) {
+		return false, false
 	}
-	return max(0, r.plan.Expect.Recovery.Or(r.o.System.Patience())-time.Since(r.healedAt))
+	return lan.Forgotten(network, beyond)
+}
+
+// wasSettling implements [testcmd.Options.WasSettling].
+func (r *run) wasSettling(when time.Time) bool {
+	_, used := r.forgotten(when)
+	return used
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.

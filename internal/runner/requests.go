@@ -139,7 +139,6 @@ func (l *requestLog) trackWrites(batch []request.Record, hasMissed bool) {
 // noteResting shows the tally the idle connections. One that is idle for long only listens, or is spare.
 func (l *requestLog) noteResting(tally *request.Tally) {
 	const pause = 250 * time.Millisecond
-	const closingTime = 2 * time.Millisecond // a connection for a single request is idle so long before it ends
 	l.mu.Lock()
 	phase := l.phase
 	l.mu.Unlock()
@@ -151,9 +150,7 @@ func (l *requestLog) noteResting(tally *request.Tally) {
 		if c.Idle >= request.LongIdle {
 			tally.Rests(c.Kind)
 		}
-		if c.Idle >= closingTime {
-			tally.Rests(request.Kind{From: c.From, To: c.To, Name: request.AnyName})
-		}
+		tally.Rests(request.Kind{From: c.From, To: c.To, Name: request.AnyName})
 	}
 }
 

@@ -51,15 +51,6 @@ func (t *Tests) UnmarshalYAML(n *yaml.Node) error {
 // Drivers returns the most drivers that run at the same time.
 func (t Tests) Drivers() int { return cmp.Or(t.Parallel, usualParallel) }
 
-// FloodOf returns how many further drivers may start at once. That is more than the usual pool has connections.
-func FloodOf(t Tests) int {
-	const many = 32
-	if t.Parallel != 0 {
-		return 0
-	}
-	return many
-}
-
 // TestsFolder returns the absolute path of the folder with the test commands; "" if the system has none.
 func (s *System) TestsFolder() string {
 	folder := s.Here(s.Tests.Folder)

@@ -73,7 +73,7 @@ func (t *timeline) pauseAtWrites(length time.Duration) bool {
 		return slices.ContainsFunc(t.known.Aims, func(a Aim) bool { return a.To == service })
 	}
 	writes := slices.DeleteFunc(slices.Clone(t.known.Aims), func(a Aim) bool { return a.Then != request.PauseCaller || !a.Writes || a.Empty })
-	if len(writes) == 0 || t.Chance(0.25) {
+	if len(writes) == 0 || t.Chance(0.4) {
 		return false
 	}
 	for i, a := range writes { // short pauses say nothing about long ones

@@ -121,7 +121,6 @@ func (t *timeline) addForgetting() {
 	if each := t.some(1, request.Forget); isDue && len(each) > 0 && t.forgotten < mostInARun {
 		t.pause += 500 * time.Millisecond // the connections that the other faults have ended are made again
 		t.addRequests("forget", each, 2*request.LongIdle)
-		t.pause += request.LongIdle
 	}
 }
 

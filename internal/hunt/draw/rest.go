@@ -57,10 +57,11 @@ func (t *timeline) rest() {
 	t.await(&step.Await{Ops: 20}, 3)
 }
 
+// canFlood respects a limit that the user has set.
 func (d Drawer) canFlood() bool {
 	sys := d.System
 	hasDrivers := sys.TestsFolder() != "" || len(sys.Tests.Services) > 0
-	return hasDrivers && system.FloodOf(sys.Tests) > 0 && d.allows("toxic")
+	return hasDrivers && sys.Tests.Parallel == 0 && d.allows("toxic")
 }
 
 // flood fills the pools of a server's callers. Its requests are slowed down, so that each needs a connection of its own.

@@ -42,6 +42,16 @@ func (c line) call(text string) error {
 	return err
 }
 
+// keptCalls is how many requests show that a connection is not about to end.
+const keptCalls = 5
+
+func (c line) keep(t *testing.T) {
+	t.Helper()
+	for range keptCalls {
+		must(t, c.call(charge))
+	}
+}
+
 func TestStrike_ClosesCleanly(t *testing.T) {
 	for _, then := range []request.Action{request.Close, request.CloseReply} {
 		t.Run(string(then), func(t *testing.T) {
@@ -59,7 +69,7 @@ func TestOfferIdle_EndsAnIdleConnection(t *testing.T) {
 		t.Run(string(then), func(t *testing.T) {
 			s := startShop(t, 1, trap.Rule{Then: then})
 			c, other := s.line(t), s.line(t)
-			must(t, c.call(charge))
+			c.keep(t)
 			must(t, other.call(strings.Replace(charge, "charges", "refunds", 1)))
 			OfferIdle(s.lan)
 			if _, err := c.replies.ReadByte(); !errors.Is(err, want) {
@@ -73,19 +83,26 @@ func TestOfferIdle_EndsAnIdleConnection(t *testing.T) {
 func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	s := startShop(t, 1, trap.Rule{Then: request.Forget})
 	c := s.line(t)
-	must(t, c.call(charge))
+	c.keep(t)
 	OfferIdle(s.lan)
 	strike := s.Strikes()[0]
-	if s.End(); strike.Hits() > 0 || !HasForgotten(s.lan) {
-		t.Errorf("%d hits before the connection was used", strike.Hits())
+	s.End()
+	if kept, used := Forgotten(s.lan, time.Now()); !kept || used {
+		t.Errorf("before the connection was used: kept %v, used %v", kept, used)
 	}
 	must(t, c.SetDeadline(time.Now().Add(300*time.Millisecond))) // longer than a retransmission takes
 	if err := c.call(charge); !errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("the client got %v", err)
 	}
 	must(t, s.line(t).call(charge))
-	if len(s.served) != 2 || strike.Hits() == 0 {
+	if len(s.served) != keptCalls+1 || strike.Hits() == 0 {
 		t.Errorf("%d requests were served, and %d segments have vanished", len(s.served), strike.Hits())
+	}
+	must(t, c.Conn.(*net.TCPConn).SetLinger(0))
+	must(t, c.Close())
+	s.roundTrips(t)
+	if kept, _ := Forgotten(s.lan, time.Now()); kept {
+		t.Error("the caller is said to keep a connection that it has closed")
 	}
 }
 

@@ -113,7 +113,7 @@ func (l *LAN) isSilent(k flow) bool {
 			return cuts && (c.only == nil || c.only.chosen != nil && *c.only.chosen == k)
 		})
 	}
-	_, isForgotten := l.grips[k].(forgotten)
+	_, isForgotten := l.grips[k].(*forgotten)
 	return isForgotten || l.absent[k.to] != nil || isCut(k) || isCut(k.opposite())
 }
 

@@ -67,10 +67,10 @@ func (h *held) take(k flow, f frame, moments []request.Moment) bool {
 // hear takes a sign of the caller. It has given up if it ends the connection, or goes on after a silence. But on a shared connection, a
 // further request says nothing about the one that waits.
 func (h *held) hear(ends, asks bool) {
-	afterSilence := time.Since(h.asked) > restOfRequest
+	silence := time.Since(h.asked)
 	h.asked = time.Now()
-	h.shared = h.shared || (asks && !afterSilence)
-	if ends || (afterSilence && !h.shared) {
+	h.shared = h.shared || (asks && silence < request.ShortestTimeout)
+	if ends || (silence > restOfRequest && !h.shared) {
 		h.strike.GiveUp()
 	}
 }

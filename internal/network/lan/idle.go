@@ -2,6 +2,7 @@ package lan
 
 import (
 	"slices"
+	"time"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/trap"
@@ -44,28 +45,37 @@ func (l *LAN) strikeIdle(s *trap.Strike, requests flow, c watch.Idle) {
 	case request.ResetIdle:
 		l.reset(requests.opposite(), f)
 	default:
-		l.seize(requests, forgotten{s})
+		l.seize(requests, &forgotten{strike: s, requests: requests})
 	}
 }
 
 // forgotten is a connection whose segments vanish.
-type forgotten struct{ strike *trap.Strike }
+type forgotten struct {
+	strike   *trap.Strike
+	requests flow
+	left     time.Time // when the caller closed it
+}
 
-func (g forgotten) take(_ flow, f frame, _ []request.Moment) bool {
+func (g *forgotten) take(k flow, f frame, _ []request.Moment) bool {
 	if len(f.data()) > 0 {
 		g.strike.Count()
+	}
+	if k == g.requests && f.flags()&(fin|rst) != 0 && g.left.IsZero() {
+		g.left = time.Now()
 	}
 	return true
 }
 
-// HasForgotten reports whether a connection has ever been forgotten, on machines that have had power since.
-func HasForgotten(l *LAN) bool {
+// Forgotten reports whether a caller has kept a forgotten connection beyond a moment, and whether data has vanished on such a one.
+func Forgotten(l *LAN, beyond time.Time) (kept, used bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, g := range l.grips {
-		if _, is := g.(forgotten); is {
-			return true
+	for _, one := range l.grips {
+		g, is := one.(*forgotten)
+		if is && (g.left.IsZero() || g.left.After(beyond)) {
+			kept = true
+			used = used || g.strike.Hits() > 0
 		}
 	}
-	return false
+	return kept, used
 }

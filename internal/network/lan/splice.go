@@ -22,6 +22,13 @@ type exchange struct {
 	answer  []byte
 }
 
+// finish ends a strike that is meant for one request.
+func (x *exchange) finish() {
+	if x.strike.For == 0 {
+		x.strike.End()
+	}
+}
+
 // splice gives the callee the bytes of a refusal in place of a segment.
 func (l *LAN) splice(s *trap.Strike, r request.Refusal, k flow, f frame) {
 	if l.splices[k] == nil {
@@ -98,13 +105,15 @@ func (l *LAN) answered(s *splice, k flow, f frame) {
 	reply := f.with(first, asked.seq()+uint32(len(asked.data())), 0, x.Reply)
 	l.showSent(k.from, k.to, reply)
 	l.write(k.from, k.to, reply)
+	x.strike.Count()
+	x.finish()
 }
 
 // breakOff ends a connection whose exchange cannot be finished.
 func (l *LAN) breakOff(s *splice, requests flow) {
 	x := s.exchange
 	s.exchange = nil
-	x.strike.Miss()
+	x.finish()
 	l.seize(requests, broken{l})
 	l.write(requests.to, requests.from, x.request.refusal())
 	l.write(requests.from, requests.to, x.request.with(x.request.seq()+uint32(len(x.Instead)), 0, rst, ""))

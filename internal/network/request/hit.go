@@ -39,6 +39,9 @@ func (n Names) All() []string {
 // LongIdle is how long a connection under load is idle if it is a spare one of a pool, or only listens.
 const LongIdle = time.Second
 
+// ShortestTimeout is the least time for which a caller is taken to wait. One that sends a further request earlier shares its connection.
+const ShortestTimeout = 300 * time.Millisecond
+
 // AnyName is the name of an [Aim] at any idle connection.
 const AnyName = "*"
 
@@ -86,9 +89,9 @@ func (a Aim) String() string {
 		CloseReply:  "the connection from CALLER to CALLEE was closed before the reply to NAME",
 		Throttle:    "NAME from CALLER to CALLEE was turned away by a rate limit",
 		Abort:       "NAME from CALLER to CALLEE was aborted by a conflict of transactions",
-		CloseIdle:   "IDLE was closed",
-		ResetIdle:   "IDLE was reset",
-		Forget:      "IDLE was forgotten",
+		CloseIdle:   "a connection from CALLER to CALLEE was closed while it was idle",
+		ResetIdle:   "a connection from CALLER to CALLEE was reset while it was idle",
+		Forget:      "a connection from CALLER to CALLEE was forgotten while it was idle",
 		Hold:        "NAME from CALLER to CALLEE was held",
 		HoldReply:   "the reply to NAME from CALLER to CALLEE was held",
 		Late:        "NAME from CALLER to CALLEE arrived late",
@@ -99,11 +102,9 @@ func (a Aim) String() string {
 		PauseCaller: "CALLER was paused at the reply to its NAME to CALLEE",
 		PauseCallee: "CALLEE was paused as NAME from CALLER arrived",
 	}[a.Then]
-	idle := "a connection from CALLER to CALLEE that was idle after NAME"
-	if a.Name == AnyName {
-		idle = "an idle connection from CALLER to CALLEE"
+	if a.Then.WhileIdle() && a.Name != AnyName {
+		text += " after NAME"
 	}
-	text = strings.Replace(text, "IDLE", idle, 1)
 	if a.FirstStart {
 		text += " in the first start"
 	}

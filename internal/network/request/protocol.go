@@ -16,6 +16,8 @@ type Protocol interface {
 	NewParser(Asker) Parser
 	// IsShared reports whether callers send their requests without waiting for the replies to earlier ones, as a rule.
 	IsShared() bool
+	// HoldsLocks reports whether a server keeps the locks of an open transaction for as long as it believes in the connection.
+	HoldsLocks() bool
 	// Purpose tells what the requests of a name are for.
 	Purpose(name string) Purpose
 	// Meaning tells what the status of a reply says.

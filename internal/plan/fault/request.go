@@ -125,9 +125,16 @@ func (r *Request) Validate(v stage.Value) {
 }
 
 func (r *Request) validateIdle(v stage.Value) {
+	const useless = "%s acts on an idle connection: remove this key"
 	switch {
-	case r.Finds != "" || r.New || r.Nth != 0 || r.During != "":
-		v.Wrong("%s acts on an idle connection: remove `finds`, `new`, `nth` and `during`", r.Then)
+	case r.Finds != "":
+		v.At("finds").Wrong(useless, r.Then)
+	case r.New:
+		v.At("new").Wrong(useless, r.Then)
+	case r.Nth != 0:
+		v.At("nth").Wrong(useless, r.Then)
+	case r.During != "":
+		v.At("during").Wrong(useless, r.Then)
 	case r.Then == request.Forget && r.For != 0:
 		v.At("for").Wrong("a forgotten connection never comes back: remove this key, or use `hold`")
 	}

@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"
+	"whitewater/pkg/harness/record"
 )
 
 // strikePoll is the time between two looks at the strikes. A request waits in the switch until its node has been killed or paused.
@@ -47,7 +48,7 @@ func (c *course) follow(ctx context.Context) error {
 		if err := c.closeEnded(ctx); err != nil {
 			return err
 		}
-		if len(c.open) > 0 {
+		if len(c.open) > 0 || c.awaitsUse() {
 			active = time.Now()
 		} else if closed || c.entered == len(c.Each) {
 			c.set.Close()
@@ -61,6 +62,14 @@ func (c *course) follow(ctx context.Context) error {
 
 func (c *course) awaitsIdle() bool {
 	return slices.ContainsFunc(c.Each, func(r Request) bool { return r.Then.WhileIdle() })
+}
+
+// awaitsUse reports whether a connection has just been forgotten, and no data has vanished on it yet.
+func (c *course) awaitsUse() bool {
+	const patience = 2 * time.Second
+	return slices.ContainsFunc(c.set.Strikes(), func(k *trap.Strike) bool {
+		return k.Then == request.Forget && k.Hits() == 0 && time.Duration(record.Monotonic()-k.At) < patience
+	})
 }
 
 func (c *course) enter(ctx context.Context, k *trap.Strike) error {
@@ -121,6 +130,9 @@ type struck struct {
 
 // Measure implements [stage.Measuring].
 func (f struck) Measure(s *stage.Stage, e *stage.Entry) { describe(&e.Fault, s.System, f.strike) }
+
+// Outlasts implements [stage.Outlasting].
+func (f struck) Outlasts() bool { return f.Then == request.Forget }
 
 func (f struck) End(_ context.Context, s *stage.Stage, e *stage.Entry) error {
 	f.strike.End()

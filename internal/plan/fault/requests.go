@@ -103,7 +103,9 @@ func (all *Requests) conclude(s *stage.Stage, st stage.Step, strikes []*trap.Str
 		s.EnterPast(&r, check.Fault{Name: st.Name, Kind: r.Key(), Target: r.String(), From: now, To: now, MinEffect: map[string]float64{stage.EffectHits: 1}})
 		text := fmt.Sprintf("no request %s came at which %s was possible; %s lists those that were seen", &r, r.Then, runfolder.RequestTotalsFile)
 		if r.Then.WhileIdle() {
-			text = fmt.Sprintf("no connection was idle, and outside a transaction, after %s; %s lists the requests", &r, runfolder.RequestTotalsFile)
+			text = fmt.Sprintf("no connection was idle whose last request was %s; %s lists those that were under `resting`", &r, runfolder.RequestTotalsFile)
+		} else if r.Then.Answers() {
+			text += ", and under `allows` the errors that their protocols had for them"
 		}
 		return nil, &stage.Late{Text: text, MustHappen: stage.MayHappen}
 	}

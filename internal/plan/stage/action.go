@@ -63,6 +63,12 @@ type Measuring interface {
 	Measure(s *Stage, e *Entry)
 }
 
+// Outlasting is a fault whose effect may still grow after its end.
+type Outlasting interface {
+	Measuring
+	Outlasts() bool
+}
+
 // Counting is like [Measuring], for effects that must be asked from another process. That happens only if the run ends during the fault.
 type Counting interface {
 	// Count sets the effects that the fault has had so far.

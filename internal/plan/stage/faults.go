@@ -153,6 +153,12 @@ func (s *Stage) RecordUnfinished() {
 		}
 		s.Record(e)
 	}
+	for _, e := range s.Ledger.entries {
+		if f, is := e.Action.(Outlasting); is && e.To != 0 && f.Outlasts() {
+			f.Measure(s, e)
+			s.Record(e)
+		}
+	}
 }
 
 func (s *Stage) countUnfinished(ctx context.Context, e *Entry) error {

@@ -26,7 +26,7 @@ type Drivers interface {
 }
 
 // Flooding is [Drivers] of which many more can start at once, each for one time.
-type Flooding interface{ Flood() }
+type Flooding interface{ Flood() error }
 
 // Meter sees the requests of the drivers.
 type Meter interface {

@@ -25,7 +25,7 @@ func (*Load) Key() string { return "load" }
 func (*Load) Does() string {
 	return "`pause`: clients begin no operation; `drain`: the same, and the step waits for running operations; " +
 		"`trickle`: they [do very little](#how-a-run-ends); `resume`: they continue as usual; `burst`: the same, and each begins an operation now; " +
-		"`flood`: the same, and 32 parallel drivers start at once, unless the system file sets `tests: parallel`"
+		"`flood`: the same, and 32 parallel drivers start at once"
 }
 func (*Load) Needs() []system.Ability { return nil }
 
@@ -52,7 +52,7 @@ func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 		}
 	}
 	if drivers, can := s.Drivers.(stage.Flooding); can && *l == LoadFlood {
-		drivers.Flood()
+		return nil, drivers.Flood()
 	}
 	if *l != LoadDrain {
 		return nil, nil

@@ -17,7 +17,7 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// Options configure a Composer. All are required but Paused, Flood, Timeouts, Work, Settling, Destructive and those of the suite.
+// Options configure a Composer. All are required but Paused, Timeouts, Work, WasSettling, Destructive and those of the suite.
 type Options struct {
 	Commands []Command // see [Template.Choose]
 	Host     host.Host // runs the commands that belong to no service
@@ -28,7 +28,6 @@ type Options struct {
 	Seed  uint64
 
 	Parallel int           // the most drivers at the same time
-	Flood    int           // how many further parallel drivers Composer.Flood starts
 	Pause    time.Duration // mean time between the end of a command and the start of the next in its place
 	Paused   bool          // no driver starts before Resume
 	Timeout  time.Duration // for a command, before Begin and during Finish
@@ -36,8 +35,8 @@ type Options struct {
 	// Work reports whether the system has done anything new since the last skip, or else since the last checks began, and how often
 	// the checks have removed data.
 	Work func() (happened bool, removed int)
-	// Settling returns how much longer the system may take to notice something that a fault has left behind.
-	Settling    func() time.Duration
+	// WasSettling reports whether, at some moment, the system still had time to notice something that a fault has left behind.
+	WasSettling func(time.Time) bool
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 
 	Suite    string // a line for the shell that runs the user's tests
@@ -55,12 +54,13 @@ type Options struct {
 type Composer struct {
 	Quiet *Quiet
 
-	o     Options
-	lines *record.Writer
-	gate  gate
-	lanes sync.WaitGroup
-	kill  context.CancelCauseFunc // ends the commands that Begin has started
-	flood func()
+	o       Options
+	lines   *record.Writer
+	gate    gate
+	lanes   sync.WaitGroup
+	kill    context.CancelCauseFunc // ends the commands that Begin has started
+	flood   func() error
+	flooded int // drivers
 
 	meter        meter
 	tape         tape
@@ -88,13 +88,13 @@ type Composer struct {
 func New(o Options) (*Composer, error) {
 	c := &Composer{
 		o: o, lines: record.NewWriter(o.Record), rand: rand.New(rand.NewPCG(o.Seed, 0)), retired: map[string]bool{}, kill: func(error) {},
-		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {}, flood: func() {},
+		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {},
 	}
 	if o.Work == nil {
 		c.o.Work = func() (bool, int) { return true, 0 }
 	}
-	if o.Settling == nil {
-		c.o.Settling = func() time.Duration { return 0 }
+	if o.WasSettling == nil {
+		c.o.WasSettling = func(time.Time) bool { return false }
 	}
 	if o.Open == nil {
 		c.o.Open = func(int64) []request.Record { return nil }
@@ -152,7 +152,7 @@ func (c *Composer) Begin(ctx context.Context) {
 		c.beginSuite(ctx)
 	}
 	ctx, c.kill = context.WithCancelCause(ctx)
-	c.flood = func() { c.startFlood(ctx) }
+	c.flood = func() error { return c.startFlood(ctx) }
 	for _, command := range ofKind(c.o.Commands, runfolder.SingletonDriver) {
 		c.lanes.Go(func() { c.runInTurn(ctx, command, 0) })
 	}
@@ -163,19 +163,6 @@ func (c *Composer) Begin(ctx context.Context) {
 	}
 	for lane := range c.o.Parallel {
 		c.lanes.Go(func() { c.repeat(ctx, 1+lane, c.o.Pause, c.nextDriver) })
-	}
-}
-
-// Flood starts many parallel drivers at once, so that the system's pools fill up. It must be called from the goroutine of Begin.
-func (c *Composer) Flood() { c.flood() }
-
-func (c *Composer) startFlood(ctx context.Context) {
-	drivers := ofKind(c.o.Commands, runfolder.ParallelDriver)
-	if len(drivers) == 0 {
-		return
-	}
-	for i := range c.o.Flood {
-		c.lanes.Go(func() { c.runInTurn(ctx, drivers[i%len(drivers)], 1+c.o.Parallel+i) })
 	}
 }
 

@@ -54,8 +54,8 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 func (c *Composer) runUntil(ctx context.Context, command Command, before runfolder.Execution, deadline time.Time) runfolder.Execution {
 	for first := time.Now(); ; {
 		began := time.Now()
-		repeats := (command.Kind == runfolder.Eventually || c.o.Settling() > 0) && !c.o.Destructive
 		x := c.runHurried(ctx, command)
+		repeats := (command.Kind == runfolder.Eventually || c.o.WasSettling(began)) && !c.o.Destructive
 		endedWithService := x.Outcome == runfolder.Killed
 		if endedWithService {
 			x = before

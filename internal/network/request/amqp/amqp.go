@@ -16,6 +16,9 @@ func (Protocol) Name() string { return "amqp" }
 
 func (Protocol) IsShared() bool { return true }
 
+// HoldsLocks implements [request.Protocol].
+func (Protocol) HoldsLocks() bool { return false }
+
 // WasTurns implements [request.FormerlyTurns].
 func (Protocol) WasTurns() {}
 

@@ -19,6 +19,9 @@ func (Protocol) Name() string { return "http" }
 
 func (Protocol) IsShared() bool { return false }
 
+// HoldsLocks implements [request.Protocol].
+func (Protocol) HoldsLocks() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	if line, _, isWhole := bytes.Cut(first, []byte("\n")); isWhole {
 		return byCaller && requestLine.Match(line)

@@ -22,6 +22,9 @@ func (Protocol) Name() string { return "http2" }
 
 func (Protocol) IsShared() bool { return true }
 
+// HoldsLocks implements [request.Protocol].
+func (Protocol) HoldsLocks() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	if byCaller {
 		return bytes.HasPrefix(first, []byte("PRI *"))

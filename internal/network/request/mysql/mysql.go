@@ -19,6 +19,9 @@ func (Protocol) Name() string { return "mysql" }
 
 func (Protocol) IsShared() bool { return false }
 
+// HoldsLocks implements [request.Protocol].
+func (Protocol) HoldsLocks() bool { return true }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool { return !byCaller && isGreeting(first) }
 
 func (Protocol) NewParser(asker request.Asker) request.Parser {

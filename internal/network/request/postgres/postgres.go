@@ -21,6 +21,9 @@ func (Protocol) Name() string { return "postgres" }
 
 func (Protocol) IsShared() bool { return false }
 
+// HoldsLocks implements [request.Protocol].
+func (Protocol) HoldsLocks() bool { return true }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool { return byCaller && isStartup(first) }
 
 func (Protocol) NewParser(asker request.Asker) request.Parser {
@@ -46,6 +49,7 @@ type parser struct {
 	batch     batch
 	negotiate bool // the next reply is a single byte
 	loggedIn  bool
+	listens   bool // notifications may come with any answer
 	state     string
 	values    []byte // of the last Bind
 }
@@ -108,6 +112,7 @@ func (p *parser) ReadRequests(s *request.Stream) error {
 func (p *parser) push(c call) request.Pending {
 	p.parsed = statement.Run{}
 	c.segment = p.requests.Segment
+	p.listens = p.listens || strings.Contains(c.Name, "LISTEN")
 	if c.Name != "" {
 		c.pending = p.asker.Ask(c.Name, c.Formerly...)
 	}

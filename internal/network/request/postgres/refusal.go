@@ -52,7 +52,7 @@ var (
 func (p *parser) abort(at int) request.Refusal {
 	c := p.queue[at]
 	isWithheld := p.batch.segment == p.requests.Segment && p.requests.IsIdle() && len(p.batch.kinds) < maxBatch
-	if !isWithheld || !p.loggedIn || p.state == failed || (!c.MayDeadlock && !c.MayNotSerialize) {
+	if !isWithheld || !p.loggedIn || p.listens || p.state == failed || (!c.MayDeadlock && !c.MayNotSerialize) {
 		return request.Refusal{}
 	}
 	begin, begun, isFirst := p.before(at)

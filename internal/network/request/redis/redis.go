@@ -15,6 +15,9 @@ func (Protocol) Name() string { return request.Keyed }
 
 func (Protocol) IsShared() bool { return false }
 
+// HoldsLocks implements [request.Protocol].
+func (Protocol) HoldsLocks() bool { return false }
+
 func (Protocol) Begins(first []byte, byCaller bool) bool {
 	return byCaller && beginning.Match(first)
 }

@@ -15,6 +15,8 @@ const afterGivingUp = 400 * time.Millisecond
 // A caller that leaves before shortestTimeout has not waited for a reply at all, as after the last message of TLS.
 const shortestTimeout = 20 * time.Millisecond
 
+const longestAbort = 5 * time.Second
+
 // Strike is a fault at one request. It is over after the time of its rule. Until then, an action that breaks the connection also hits
 // the caller's further requests of that name. Without a time, such an action is over at once, and any other lasts until End.
 //
@@ -39,19 +41,27 @@ func newStrike(r *armed, position int, m request.Moment) *Strike {
 		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty, Resting: r.Idle >= request.LongIdle},
 		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Rule: position,
 	}
-	s.last.Store(s.At)
-	if r.Then != request.Forget {
-		s.Count()
-	}
-	if r.For == 0 && r.Then.Breaks() {
-		s.End()
-	} else if r.For > 0 && !r.Then.Halts() {
+	s.count()
+	switch {
+	case r.For > 0 && !r.Then.Halts():
 		time.AfterFunc(r.For, s.End)
+	case r.Then == request.Abort: // the switch ends it, unless the callee hangs
+		time.AfterFunc(longestAbort, s.End)
+	case r.For == 0 && r.Then.Breaks():
+		s.End()
 	}
 	return s
 }
 
-// Count notes a hit. That of a forgotten connection is a segment that has vanished.
+// count notes that a request was chosen. For two actions, only the switch knows whether that has led to a hit.
+func (s *Strike) count() {
+	s.last.Store(record.Monotonic())
+	if !s.Then.Is(request.Forget, request.Abort) {
+		s.hits.Add(1)
+	}
+}
+
+// Count notes a hit: a segment of a forgotten connection has vanished, or a transaction has been aborted.
 func (s *Strike) Count() {
 	s.last.Store(record.Monotonic())
 	s.hits.Add(1)

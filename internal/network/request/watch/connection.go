@@ -122,6 +122,7 @@ func (c *connection) startParsing(first []byte, byCaller bool) {
 			if _, wasTurns := p.(request.FormerlyTurns); wasTurns {
 				c.formerTurn = &formerTurn{}
 			}
+			c.usage.holdsLocks = p.HoldsLocks()
 			c.parser = p.NewParser(c)
 			c.protocol, c.requests.reader, c.replies.reader = p.Name(), newReader(c.parser.ReadRequests), newReader(c.parser.ReadReplies)
 			return

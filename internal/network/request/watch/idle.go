@@ -10,8 +10,12 @@ import (
 	"whitewater/internal/network/request/protocols"
 )
 
-// blockingTime is how long a request must have waited until its connection counts as idle, as during a long poll.
-const blockingTime = 200 * time.Millisecond
+const (
+	// blockingTime is how long a request must have waited until its connection counts as idle, as during a long poll.
+	blockingTime = 200 * time.Millisecond
+	// A connection with fewer requests than keptRequests may be about to end, unless it has been silent for keptTime.
+	keptRequests, keptTime = 5, 100 * time.Millisecond
+)
 
 // Idle is a connection that carries nothing now. Its moment is that of its last request.
 type Idle struct {
@@ -22,12 +26,12 @@ type Idle struct {
 
 // usage is how a connection has been used so far.
 type usage struct {
-	last            *call // nil before the first request
-	requests        int
-	lastData        int64 // when a side last sent some
-	hasTransactions bool  // its parser has told when one ended
-	overlaps        bool  // a request has come soon after one that had no reply yet
-	caller, callee  netip.AddrPort
+	last           *call // nil before the first request
+	requests       int
+	lastData       int64 // when a side last sent some
+	holdsLocks     bool  // see [request.Protocol]; that stays true under TLS
+	overlaps       bool  // a request has come soon after one that had no reply yet
+	caller, callee netip.AddrPort
 }
 
 // note takes a new request.
@@ -38,9 +42,8 @@ func (u *usage) note(one *call) {
 	if before == nil {
 		return
 	}
-	u.hasTransactions = u.hasTransactions || before.endsTransaction()
 	isPending := one.on.open[before] && before.requestEnd != one.requestEnd // a batch in one segment may be that of a caller that blocks
-	u.overlaps = u.overlaps || (isPending && time.Duration(one.Sent-before.Sent) < blockingTime)
+	u.overlaps = u.overlaps || (isPending && time.Duration(one.Sent-before.Sent) < request.ShortestTimeout)
 }
 
 // isSampled reports whether the last request is one of those for which the possible errors are looked up. That takes too long for all.
@@ -49,23 +52,43 @@ func (u *usage) isSampled() bool {
 	return u.requests <= first || u.requests%every == 0
 }
 
-func (one *call) endsTransaction() bool {
-	return request.ValuesOf(&one.Record).Effects&request.EndsTransaction != 0
-}
-
-// idleFor returns 0 if the connection is at work. That includes the pauses within a transaction.
+// idleFor returns 0 if the connection is at work.
 func (c *connection) idleFor(now int64) time.Duration {
 	u := &c.usage
 	silence := time.Duration(now - u.lastData)
 	switch {
 	case u.last == nil, c.callerEnded != 0, c.calleeEnded != 0:
 		return 0
-	case len(c.open) > 0 && silence < blockingTime:
+	case u.requests < keptRequests && silence < keptTime:
 		return 0
-	case u.hasTransactions && !u.last.endsTransaction():
+	case len(c.open) > 0 && (silence < blockingTime || c.awaitsWrite()):
+		return 0
+	case u.holdsLocks && c.mayBeInTransaction(silence):
 		return 0
 	}
 	return silence
+}
+
+// awaitsWrite reports whether a request without a reply is a slow write, and no long poll. That may take a job away.
+func (c *connection) awaitsWrite() bool {
+	for one := range c.open {
+		purpose := c.purposeOf(one.Kind)
+		if purpose.MayWrite && !purpose.Removes && !protocols.IsShared(c.protocol) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayBeInTransaction goes by the last reply. Where that does not tell, as under TLS or after a ping, only a long silence does.
+func (c *connection) mayBeInTransaction(silence time.Duration) bool {
+	last := c.usage.last
+	if request.ValuesOf(&last.Record).Effects&request.EndsTransaction != 0 {
+		return false
+	}
+	purpose := c.purposeOf(last.Kind)
+	isOpen := !last.IsTurn() && last.Outcome != request.Error && (purpose.Begins || !purpose.Prepares)
+	return isOpen || silence < request.LongIdle
 }
 
 // Idle returns the idle connections, those that were used last first.
@@ -109,6 +132,12 @@ func (w *Watcher) Beside(f Flow, m request.Moment) (n int) {
 	}
 	for one := range c.open {
 		if one.Sent != m.Sent && !one.IsTurn() {
+			n++
+		}
+	}
+	for _, one := range c.replied {
+		isInSegment := m.Reply && one.replyEnd == c.replies.sent
+		if isInSegment && one.Sent != m.Sent && one.IsAwaited() {
 			n++
 		}
 	}

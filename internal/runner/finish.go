@@ -64,25 +64,25 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
-	if kept, _ := r.forgotten(time.Now()); kept && sys.Tests.Destructive { // other checks are repeated for that time
+	if spare, used := r.forgotten(); (spare || used) && sys.Tests.Destructive { // other checks are repeated for that time
 		return sleep.For(ctx, within-time.Since(r.healedAt))
 	}
 	return nil
 }
 
-// forgotten is [lan.Forgotten], while the system still has time to notice.
-func (r *run) forgotten(beyond time.Time) (kept, used bool) {
+// forgotten is [lan.Forgotten] for the present round.
+func (r *run) forgotten() (spare, used bool) {
 	network := r.stage.Cluster.LAN()
-	if network == nil || beyond.Sub(r.healedAt) > r.plan.Expect.Recovery.Or(r.o.System.Patience()) {
+	if network == nil {
 		return false, false
 	}
-	return lan.Forgotten(network, beyond)
+	return lan.Forgotten(network, r.round.began)
 }
 
 // wasSettling implements [testcmd.Options.WasSettling].
 func (r *run) wasSettling(when time.Time) bool {
-	_, used := r.forgotten(when)
-	return used
+	_, used := r.forgotten()
+	return used && when.Sub(r.healedAt) < r.plan.Expect.Recovery.Or(r.o.System.Patience())
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
@@ -198,6 +198,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	r.fetchWitness(ctx)
 	r.watch.unobserve()
 	r.requests.close()
+	stage.RecordOutlasting(s)
 	r.recordWrites(ctx, recovered)
 	if r.holdIfFailed(ctx) {
 		return

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"time"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
@@ -45,10 +46,11 @@ func recordingRounds(p *plan.Plan, o Options) func(*runfolder.Folder) bool {
 
 // round is how far the end of the present round has got. What a checkpoint has done, the end of the run does not repeat.
 type round struct {
-	awaited bool  // the faults have ended, and the run has waited for the system
-	notBack error // the result of that
-	checked bool  // all last checks have run
-	closed  bool  // all is well, so another round may begin
+	began   time.Time // zero for the first
+	awaited bool      // the faults have ended, and the run has waited for the system
+	notBack error     // the result of that
+	checked bool      // all last checks have run
+	closed  bool      // all is well, so another round may begin
 }
 
 var (
@@ -108,7 +110,7 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 		r.noteAbandoned(ctx, st)
 		return err
 	}
-	r.round = round{}
+	r.round = round{began: time.Now()}
 	r.healed = false
 	r.timeouts = timeouts{run: r}
 	r.requests.enter("")

@@ -44,9 +44,6 @@ func settings(c combination) object {
 	if !c.hasSuite() && (c.hasLoad() || c.hasCheck()) {
 		top["tests"] = object{"folder": "tests", "parallel": 1, "timeout": "10s"}
 	}
-	if c.fault == "flood" { // it respects a limit on the drivers
-		top["tests"] = object{"folder": "tests", "timeout": "10s"}
-	}
 	return top
 }
 

@@ -87,8 +87,9 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	OfferIdle(s.lan)
 	strike := s.Strikes()[0]
 	s.End()
-	if kept, used := Forgotten(s.lan, time.Now()); !kept || used {
-		t.Errorf("before the connection was used: kept %v, used %v", kept, used)
+	began := time.Now()
+	if spare, used := Forgotten(s.lan, began); !spare || used {
+		t.Errorf("before the connection was used: spare %v, used %v", spare, used)
 	}
 	must(t, c.SetDeadline(time.Now().Add(300*time.Millisecond))) // longer than a retransmission takes
 	if err := c.call(charge); !errors.Is(err, os.ErrDeadlineExceeded) {
@@ -98,11 +99,9 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	if len(s.served) != keptCalls+1 || strike.Hits() == 0 {
 		t.Errorf("%d requests were served, and %d segments have vanished", len(s.served), strike.Hits())
 	}
-	must(t, c.Conn.(*net.TCPConn).SetLinger(0))
-	must(t, c.Close())
-	s.roundTrips(t)
-	if kept, _ := Forgotten(s.lan, time.Now()); kept {
-		t.Error("the caller is said to keep a connection that it has closed")
+	_, used := Forgotten(s.lan, began)
+	if spare, usedLater := Forgotten(s.lan, time.Now()); spare || !used || usedLater {
+		t.Errorf("afterwards: spare %v, used %v, first used later %v", spare, used, usedLater)
 	}
 }
 

@@ -45,37 +45,36 @@ func (l *LAN) strikeIdle(s *trap.Strike, requests flow, c watch.Idle) {
 	case request.ResetIdle:
 		l.reset(requests.opposite(), f)
 	default:
-		l.seize(requests, &forgotten{strike: s, requests: requests})
+		l.seize(requests, &forgotten{strike: s})
 	}
 }
 
 // forgotten is a connection whose segments vanish.
 type forgotten struct {
-	strike   *trap.Strike
-	requests flow
-	left     time.Time // when the caller closed it
+	strike *trap.Strike
+	used   time.Time // when data first vanished
 }
 
-func (g *forgotten) take(k flow, f frame, _ []request.Moment) bool {
-	if len(f.data()) > 0 {
-		g.strike.Count()
+func (g *forgotten) take(_ flow, f frame, _ []request.Moment) bool {
+	if len(f.data()) == 0 {
+		return true
 	}
-	if k == g.requests && f.flags()&(fin|rst) != 0 && g.left.IsZero() {
-		g.left = time.Now()
+	g.strike.Count()
+	if g.used.IsZero() {
+		g.used = time.Now()
 	}
 	return true
 }
 
-// Forgotten reports whether a caller has kept a forgotten connection beyond a moment, and whether data has vanished on such a one.
-func Forgotten(l *LAN, beyond time.Time) (kept, used bool) {
+// Forgotten reports whether a forgotten connection has not been used yet, and whether one was first used after a moment.
+func Forgotten(l *LAN, after time.Time) (spare, used bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, one := range l.grips {
-		g, is := one.(*forgotten)
-		if is && (g.left.IsZero() || g.left.After(beyond)) {
-			kept = true
-			used = used || g.strike.Hits() > 0
+		if g, is := one.(*forgotten); is {
+			spare = spare || g.used.IsZero()
+			used = used || g.used.After(after)
 		}
 	}
-	return kept, used
+	return spare, used
 }

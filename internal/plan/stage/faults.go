@@ -153,6 +153,10 @@ func (s *Stage) RecordUnfinished() {
 		}
 		s.Record(e)
 	}
+}
+
+// RecordOutlasting records the effects that faults have had after their end. Call it before the nodes stop: what they send then proves nothing.
+func RecordOutlasting(s *Stage) {
 	for _, e := range s.Ledger.entries {
 		if f, is := e.Action.(Outlasting); is && e.To != 0 && f.Outlasts() {
 			f.Measure(s, e)

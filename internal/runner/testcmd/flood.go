@@ -16,7 +16,7 @@ func (c *Composer) Flood() error { return c.flood() }
 func (c *Composer) startFlood(ctx context.Context) error {
 	drivers := ofKind(c.o.Commands, runfolder.ParallelDriver)
 	if len(drivers) == 0 {
-		return errors.New("a flood needs a test command that can run beside itself: add one whose name begins with parallel_driver_")
+		return errors.New("a flood needs a parallel_driver_ command, and this run has none: add one, in a template without a singleton_driver_")
 	}
 	for i := range floodSize {
 		c.flooded++

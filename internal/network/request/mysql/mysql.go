@@ -100,7 +100,8 @@ type call struct {
 func (p *parser) ReadRequests(s *request.Stream) error {
 	p.requests = s
 	hello, err := readPacket(s, 4)
-	if p.abilities &= hello.number(0, 4); err != nil || p.abilities&unreadable != 0 {
+	p.abilities &= hello.number(0, 4)
+	if err != nil || p.abilities&unreadable != 0 {
 		return cmp.Or(err, request.ErrOpaque)
 	}
 	p.queue = append(p.queue, call{Pending: p.asker.Ask("login"), command: login, segment: s.Segment})

@@ -116,12 +116,14 @@ func (p *parser) readReply(s *request.Stream) error {
 	values := first.appendTo(nil)
 	for left := first.inner(); err == nil && left > 0; left-- {
 		var next item
-		if next, err = readItem(s, request.MaxScanned-len(values)); next.kind == '|' { // attributes come in addition to a value
+		next, err = readItem(s, request.MaxScanned-len(values))
+		if next.kind == '|' { // attributes come in addition to a value
 			left++
 		}
 		left, values = left+next.inner(), next.appendTo(values)
 	}
-	if err != nil || first.kind == '|' || first.kind == '>' && (len(p.queue) == 0 || !p.queue[0].last) {
+	isPush := first.kind == '>' && (len(p.queue) == 0 || !p.queue[0].last)
+	if err != nil || first.kind == '|' || isPush {
 		return err
 	} else if len(p.queue) == 0 {
 		return request.ErrOpaque

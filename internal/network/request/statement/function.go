@@ -44,7 +44,7 @@ func withActing(name string, all tokens) string {
 			continue
 		}
 		function := unquoted(all[i].text)
-		if !acting.MatchString(function) || !mayWrite(function) {
+		if !acting.MatchString(strings.TrimPrefix(function, "pg_catalog.")) || !mayWrite(function) {
 			continue
 		}
 		call := "SELECT " + function + called

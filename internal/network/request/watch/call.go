@@ -255,7 +255,9 @@ func (one *call) End(outcome request.Outcome, status string) {
 		return
 	}
 	delete(c.open, one)
-	if one.Outcome, one.Status = outcome, status; outcome != request.OK && outcome != request.Error {
+	one.Outcome = outcome
+	one.Status = status
+	if outcome != request.OK && outcome != request.Error {
 		one.report()
 		return
 	}
@@ -273,7 +275,8 @@ func (one *call) awaitReceipt(replied int64) {
 
 func (one *call) report() {
 	c := one.on
-	one.Arrived, one.Ended = one.Replied != 0 || one != c.connecting && c.requests.acked >= one.requestEnd, c.watcher.now()
+	one.Arrived = one.Replied != 0 || (one != c.connecting && c.requests.acked >= one.requestEnd)
+	one.Ended = c.watcher.now()
 	if one.Outcome == request.Abandoned {
 		one.Ended = cmp.Or(c.callerEnded, one.Ended)
 	}

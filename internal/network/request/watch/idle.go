@@ -30,6 +30,7 @@ type usage struct {
 	requests       int
 	lastData       int64 // when a side last sent some
 	holdsLocks     bool  // see [request.Protocol]; that stays true under TLS
+	inTransaction  bool  // before the last request
 	overlaps       bool  // a request has come soon after one that had no reply yet
 	caller, callee netip.AddrPort
 }
@@ -42,6 +43,7 @@ func (u *usage) note(one *call) {
 	if before == nil {
 		return
 	}
+	u.inTransaction = u.holdsLocks && one.on.leavesTransactionOpen(before)
 	isPending := one.on.open[before] && before.requestEnd != one.requestEnd // a batch in one segment may be that of a caller that blocks
 	u.overlaps = u.overlaps || (isPending && time.Duration(one.Sent-before.Sent) < request.ShortestTimeout)
 }
@@ -61,7 +63,7 @@ func (c *connection) idleFor(now int64) time.Duration {
 		return 0
 	case u.requests < keptRequests && silence < keptTime:
 		return 0
-	case len(c.open) > 0 && (silence < blockingTime || c.awaitsWrite()):
+	case len(c.open) > 0 && silence < c.pollingTime():
 		return 0
 	case u.holdsLocks && c.mayBeInTransaction(silence):
 		return 0
@@ -69,26 +71,35 @@ func (c *connection) idleFor(now int64) time.Duration {
 	return silence
 }
 
-// awaitsWrite reports whether a request without a reply is a slow write, and no long poll. That may take a job away.
-func (c *connection) awaitsWrite() bool {
+// pollingTime returns how long the requests without a reply must have waited to count as long polls. A write may only be slow, unless
+// it takes a job away.
+func (c *connection) pollingTime() time.Duration {
 	for one := range c.open {
-		purpose := c.purposeOf(one.Kind)
-		if purpose.MayWrite && !purpose.Removes && !protocols.IsShared(c.protocol) {
-			return true
+		if purpose := c.purposeOf(one.Kind); purpose.MayWrite && !purpose.Removes {
+			return request.LongIdle
 		}
 	}
-	return false
+	return blockingTime
 }
 
-// mayBeInTransaction goes by the last reply. Where that does not tell, as under TLS or after a ping, only a long silence does.
+// mayBeInTransaction goes by the replies. Where they cannot be read, as under TLS, only a long silence tells.
 func (c *connection) mayBeInTransaction(silence time.Duration) bool {
-	last := c.usage.last
-	if request.ValuesOf(&last.Record).Effects&request.EndsTransaction != 0 {
-		return false
+	if c.usage.last.IsTurn() {
+		return silence < request.LongIdle
 	}
+	return c.leavesTransactionOpen(c.usage.last)
+}
+
+// leavesTransactionOpen takes the last request. A ping or an error may say nothing about that.
+func (c *connection) leavesTransactionOpen(last *call) bool {
 	purpose := c.purposeOf(last.Kind)
-	isOpen := !last.IsTurn() && last.Outcome != request.Error && (purpose.Begins || !purpose.Prepares)
-	return isOpen || silence < request.LongIdle
+	switch {
+	case request.ValuesOf(&last.Record).Effects&request.EndsTransaction != 0:
+		return false
+	case last.Outcome == request.Error, purpose.Prepares && !purpose.Begins:
+		return c.usage.inTransaction
+	}
+	return true
 }
 
 // Idle returns the idle connections, those that were used last first.

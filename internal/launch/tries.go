@@ -3,9 +3,11 @@ package launch
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
+	"whitewater/internal/runner"
 	"whitewater/internal/runner/scenario"
 )
 
@@ -13,12 +15,14 @@ import (
 const DefaultTries = 5
 
 // untilJudged repeats a scenario until its verdict is pass or fail, or no tries are left. It retries only if another run can help: the
-// machine was too busy, the next run will watch a service for longer, or judgeable is true. judgeable means that the scenario normally reaches a verdict, because it is in the catalogue
-// or plants a bug.
+// machine was too busy, the next run will watch a service for longer or leave a check out of its checkpoints, or judgeable is true.
+// judgeable means that the scenario normally reaches a verdict, because it is in the catalogue or plants a bug.
 func untilJudged(most int, judgeable bool, once func(try int) (scenario.Result, error)) (scenario.Result, error) {
 	for try := 1; ; try++ {
 		result, err := once(try)
-		again := result.Verdict == check.Unknown && !result.Interrupted && !result.Unproven && result.Control == nil && (judgeable || result.Starved || judge.NeedsLongerWatch(result))
+		isOpen := result.Verdict == check.Unknown && !result.Interrupted && !result.Unproven && result.Control == nil
+		hasTaught := judge.NeedsLongerWatch(result) || slices.ContainsFunc(result.Findings, runner.IsOfCheckThatWrote)
+		again := isOpen && (judgeable || result.Starved || hasTaught)
 		if err != nil || !again || try >= most {
 			return result, err
 		}

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -55,8 +57,14 @@ type round struct {
 
 var (
 	errLastRound    = errors.New("a command or a wait of this round has not ended well, so the later steps were left out")
-	errUnrepeatable = errors.New("a command cannot start again, or a last check has changed data: for such a check set `tests: destructive`, so that checkpoints leave it out")
+	errUnrepeatable = errors.New("a command cannot start again: it is a singleton_driver_, or had to be killed")
+	errCheckWrote   = errors.New("a last check has changed data, so further tries leave the last checks out of their checkpoints; `tests: destructive` does that from the first")
 )
+
+// IsOfCheckThatWrote reports whether a finding says that a run has ended at a checkpoint, because a last check has changed data.
+func IsOfCheckThatWrote(f check.Finding) bool {
+	return strings.Contains(f.Summary, errCheckWrote.Error())
+}
 
 // timeline carries out the steps of the plan, and those that Options.more adds.
 func (r *run) timeline(ctx context.Context) error {
@@ -103,7 +111,7 @@ func (r *run) askForMore() ([]plan.Step, error) {
 // checkpoint ends a round, and begins the next.
 func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 	err := r.closeRound(ctx)
-	if errors.Is(err, errUnrepeatable) {
+	if errors.Is(err, errUnrepeatable) || errors.Is(err, errCheckWrote) {
 		return &stepError{st, err, fmt.Sprintf("%s: %v", st.Name, err)}
 	}
 	if err != nil {
@@ -147,6 +155,9 @@ func (r *run) closeRound(ctx context.Context) error {
 		r.runChecks(ctx, r.round.checked)
 		if !r.commands.HaveAllPassed() {
 			return errLastRound
+		}
+		if r.commands.HasCheckWritten() {
+			return errCheckWrote
 		}
 		if !r.commands.CanBeginAgain() {
 			return errUnrepeatable

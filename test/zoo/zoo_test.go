@@ -162,7 +162,11 @@ type outcome struct {
 
 func (z zoo) run(t *testing.T, c combination) outcome {
 	dir := folder(t, c)
-	args := []string{"test", z.write(t, c, dir), "./plan.yaml", "--tries", "2", "--seed", "1"}
+	tries := "2"
+	if c.check == "draining" && roundsOf(c) != "none" { // the first shows that the check cannot be repeated
+		tries = "3"
+	}
+	args := []string{"test", z.write(t, c, dir), "./plan.yaml", "--tries", tries, "--seed", "1"}
 	if c.file == "compose" {
 		args = append(args, "--load", z.archive)
 	}

@@ -42,6 +42,13 @@ func (c *Composer) HaveAllPassed() bool {
 	return !c.outlook.failed
 }
 
+// HasCheckWritten reports whether a last check has changed something.
+func (c *Composer) HasCheckWritten() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.outlook.wrote
+}
+
 // CanBeginAgain reports whether the load and the checks of another round would mean as much as those of the first.
 func (c *Composer) CanBeginAgain() bool {
 	c.mu.Lock()

@@ -21,14 +21,11 @@ type learned struct {
 func (l *learned) add(dir string) {
 	folder := &runfolder.Folder{Dir: dir}
 	record, err := runfolder.ReadSteady(folder)
-	if err != nil || len(record.Services) == 0 {
-		return
-	}
 	commands, _ := folder.Commands()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.checksWrite = l.checksWrite || slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
-	if !record.Disturbed {
+	if err == nil && len(record.Services) > 0 && !record.Disturbed {
 		l.state = l.state.With(record.Services)
 	}
 }

@@ -64,25 +64,28 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
-	if spare, used := r.forgotten(); (spare || used) && sys.Tests.Destructive { // other checks are repeated for that time
+	if began, _ := r.forgotten(); began.After(r.round.began) && sys.Tests.Destructive { // other checks are repeated for that time
 		return sleep.For(ctx, within-time.Since(r.healedAt))
 	}
 	return nil
 }
 
-// forgotten is [lan.Forgotten] for the present round.
-func (r *run) forgotten() (spare, used bool) {
-	network := r.stage.Cluster.LAN()
-	if network == nil {
-		return false, false
+// forgotten is [lan.Forgotten], also for a run without machines.
+func (r *run) forgotten() (began, used time.Time) {
+	if network := r.stage.Cluster.LAN(); network != nil {
+		return lan.Forgotten(network)
 	}
-	return lan.Forgotten(network, r.round.began)
+	return began, used
 }
 
-// wasSettling implements [testcmd.Options.WasSettling].
+// wasSettling implements [testcmd.Options.WasSettling]. The time to notice a forgotten connection begins with its first use, or with the
+// end of the faults of that round.
 func (r *run) wasSettling(when time.Time) bool {
-	_, used := r.forgotten()
-	return used && when.Sub(r.healedAt) < r.plan.Expect.Recovery.Or(r.o.System.Patience())
+	_, since := r.forgotten()
+	if since.After(r.round.began) && since.Before(r.healedAt) {
+		since = r.healedAt
+	}
+	return when.Before(since.Add(r.plan.Expect.Recovery.Or(r.o.System.Patience())))
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
@@ -198,7 +201,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	r.fetchWitness(ctx)
 	r.watch.unobserve()
 	r.requests.close()
-	stage.RecordOutlasting(s)
+	r.recordOutlasting()
 	r.recordWrites(ctx, recovered)
 	if r.holdIfFailed(ctx) {
 		return
@@ -207,6 +210,14 @@ func (r *run) final(ctx context.Context, recovered bool) {
 		r.note(ctx, "clean-stop", s.Cluster.Kill(running), 0)
 	} else if err := s.Cluster.Stop(ctx, running); err != nil {
 		r.note(ctx, "clean-stop", stage.TimedOut(err, "the nodes to stop: "+err.Error(), r.o.System.Patience(), stage.MustHappen), 0)
+	}
+}
+
+// recordOutlasting acts only once: before the nodes stop, or when the run ends early.
+func (r *run) recordOutlasting() {
+	if !r.hasOutlasting {
+		r.hasOutlasting = true
+		stage.RecordOutlasting(&r.stage)
 	}
 }
 

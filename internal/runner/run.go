@@ -45,6 +45,7 @@ type run struct {
 	held             *cluster.Cluster // outlives the run: see Options.Hold
 	redelivers       bool             // the workload takes messages that a time-out can bring back
 	hearsChecksUntil atomic.Int64     // see hearChecks
+	hasOutlasting    bool             // see recordOutlasting
 	healedAt         time.Time
 	healed           bool // all faults have ended, and the timeline is over
 
@@ -299,6 +300,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 		r.scraper.Stop()
 	}
 	r.stage.RecordUnfinished()
+	r.recordOutlasting()
 	r.traffic.stop()
 	r.requests.close()
 	r.stage.Lookout.Close()

@@ -87,9 +87,8 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	OfferIdle(s.lan)
 	strike := s.Strikes()[0]
 	s.End()
-	began := time.Now()
-	if spare, used := Forgotten(s.lan, began); !spare || used {
-		t.Errorf("before the connection was used: spare %v, used %v", spare, used)
+	if began, used := Forgotten(s.lan); began.IsZero() || !used.IsZero() {
+		t.Errorf("before any use, it was forgotten at %v, and used at %v", began, used)
 	}
 	must(t, c.SetDeadline(time.Now().Add(300*time.Millisecond))) // longer than a retransmission takes
 	if err := c.call(charge); !errors.Is(err, os.ErrDeadlineExceeded) {
@@ -99,9 +98,8 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	if len(s.served) != keptCalls+1 || strike.Hits() == 0 {
 		t.Errorf("%d requests were served, and %d segments have vanished", len(s.served), strike.Hits())
 	}
-	_, used := Forgotten(s.lan, began)
-	if spare, usedLater := Forgotten(s.lan, time.Now()); spare || !used || usedLater {
-		t.Errorf("afterwards: spare %v, used %v, first used later %v", spare, used, usedLater)
+	if began, used := Forgotten(s.lan); !used.After(began) {
+		t.Errorf("it was forgotten at %v, and used at %v", began, used)
 	}
 }
 

@@ -45,13 +45,14 @@ func (l *LAN) strikeIdle(s *trap.Strike, requests flow, c watch.Idle) {
 	case request.ResetIdle:
 		l.reset(requests.opposite(), f)
 	default:
-		l.seize(requests, &forgotten{strike: s})
+		l.seize(requests, &forgotten{strike: s, began: time.Now()})
 	}
 }
 
 // forgotten is a connection whose segments vanish.
 type forgotten struct {
 	strike *trap.Strike
+	began  time.Time
 	used   time.Time // when data first vanished
 }
 
@@ -66,15 +67,15 @@ func (g *forgotten) take(_ flow, f frame, _ []request.Moment) bool {
 	return true
 }
 
-// Forgotten reports whether a forgotten connection has not been used yet, and whether one was first used after a moment.
-func Forgotten(l *LAN, after time.Time) (spare, used bool) {
+// Forgotten returns when a connection was last forgotten, and when data last began to vanish on one. The zero time means never.
+func Forgotten(l *LAN) (began, used time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, one := range l.grips {
 		if g, is := one.(*forgotten); is {
-			spare = spare || g.used.IsZero()
-			used = used || g.used.After(after)
+			began = later(began, g.began)
+			used = later(used, g.used)
 		}
 	}
-	return spare, used
+	return began, used
 }

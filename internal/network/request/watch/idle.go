@@ -82,12 +82,14 @@ func (c *connection) pollingTime() time.Duration {
 	return blockingTime
 }
 
-// mayBeInTransaction goes by the replies. Where they cannot be read, as under TLS, only a long silence tells.
+// mayBeInTransaction goes by the replies. Where they do not tell, as under TLS or after an error of MySQL, only a long silence does.
 func (c *connection) mayBeInTransaction(silence time.Duration) bool {
-	if c.usage.last.IsTurn() {
-		return silence < request.LongIdle
+	last := c.usage.last
+	isUnsure := silence < request.LongIdle
+	if last.IsTurn() {
+		return isUnsure
 	}
-	return c.leavesTransactionOpen(c.usage.last)
+	return c.leavesTransactionOpen(last) || (isUnsure && last.Outcome == request.Error)
 }
 
 // leavesTransactionOpen takes the last request. A ping or an error may say nothing about that.

@@ -77,6 +77,12 @@ func TestPartition_OneWayCallLeavesTheOtherLinkAlone(t *testing.T) {
 	server.silent()
 }
 
+// awaitWithheldEnd waits until the proxy has read the end of a stream. One that it reads only after the partition is passed on as it is.
+func (f *proxyFixture) awaitWithheldEnd() {
+	f.t.Helper()
+	f.await(func() bool { return strings.Contains(f.log.String(), "end withheld") }, "the proxy has not seen the end")
+}
+
 func TestPartition_EndsAreNotPassedOnUntilHealed(t *testing.T) {
 	t.Parallel()
 	ends := map[string]func(*peer){
@@ -95,6 +101,7 @@ func TestPartition_EndsAreNotPassedOnUntilHealed(t *testing.T) {
 				}
 				f.partition(Partition{Groups: [][]string{{"n1"}, {"n2"}}})
 				end(gone)
+				f.awaitWithheldEnd()
 				left.silent()
 				f.heal()
 				left.expectReset()
@@ -144,7 +151,8 @@ func TestPartition_NewConnectionsHang(t *testing.T) {
 	gone.send(request(1, "M", 0))
 	must(t, gone.CloseWrite())
 	f.awaitMetric(2, "chaosproxy_frames_affected_total", "action=black_hole", "kind=request", "link=n1->n2")
-	client.silent() // meanwhile the end of the other one is read, too
+	f.awaitWithheldEnd()
+	client.silent()
 	f.heal()
 	gone.expectReset()
 	server := up()

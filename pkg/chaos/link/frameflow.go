@@ -93,6 +93,9 @@ func (f *frameFlow) readFrames() error {
 		err = nil
 	default:
 		f.end.err, f.end.hidden = f.conn.endOf(f.pump, err), f.cutNow()
+		if f.end.hidden {
+			f.conn.log().Debug("end withheld until the partition heals")
+		}
 	}
 	for err == nil && f.end.err == nil && f.scanner.Ready() && !f.changed.Load() && !f.mustWait() {
 		if frame, err = f.scanner.Next(); err == nil {

@@ -26,7 +26,7 @@ roles:
     command: [postgres, -D, "${data}/pg", -h, "${host}", -k, "", "--hba_file=${dir}/pg_hba.conf", -F, --shared_buffers=16MB,
               --dynamic_shared_memory_type=sysv]
     ports: {sql: 5432}
-    ready: {run: [pg_isready, -h, "${host}", -U, postgres]}
+    ready: {run: [pg_isready, -h, "${host}", -U, postgres], within: 1m}
     stop_signal: SIGINT
   migrate: {args: [migrate], once: true, depends_on: {db: healthy}}
   app: {args: [%s], data: false, depends_on: {migrate: completed}}

@@ -145,9 +145,7 @@ func (t *timeline) addCheapestFirst() {
 	isQuick := func(a Aim) bool {
 		return !a.FirstStart && (a.Then.Is(losses()...) || a.Then.Is(request.HoldReply, request.Hold))
 	}
-	isNewWrite := func(a Aim) bool { return isQuick(a) && a.Writes && !a.BroughtOut && a.Hit == 0 && a.Planned < 2 }
-	if writes := leastWorn(t.Dice, t.known.Aims, most, isNewWrite); len(writes) > 0 {
-		t.addRequests("writes", t.requestsFor(writes), limit)
+	if t.addNewWrites(most, limit) {
 		return
 	}
 	if t.known.Number%slowEvery == 2 {
@@ -157,6 +155,21 @@ func (t *timeline) addCheapestFirst() {
 	if t.known.Number%slowEvery == 1 {
 		t.addWaits()
 	}
+}
+
+// addNewWrites reports whether it has found writes of the load that are yet to be hit. Their lost replies get the first step alone, because
+// in one list each fault at a request comes before any at its reply, and a slow load may never get that far.
+func (t *timeline) addNewWrites(most int, limit time.Duration) bool {
+	newWrites := func(actions ...request.Action) []fault.Request {
+		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool {
+			return a.Then.Is(actions...) && a.Writes && !a.FirstStart && !a.BroughtOut && a.Hit == 0 && a.Planned < 2
+		}))
+	}
+	replies := newWrites(request.LoseReply)
+	others := newWrites(request.Lose, request.Refuse, request.Abort, request.CloseReply)
+	t.addRequests("replies", replies, limit)
+	t.addRequests("writes", others, limit)
+	return len(replies)+len(others) > 0
 }
 
 // firstAims returns at most two for each service. A service makes most requests of its start only once.

@@ -69,3 +69,25 @@ func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 		}
 	}
 }
+
+func TestRound_AfterASlowStartLosesTheRepliesToWritesFirst(t *testing.T) {
+	d := draw.Drawer{System: orders(t)}
+	calm, err := d.Plan(1, draw.Known{Number: 1, InRounds: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	aims := orderAims(d)
+	for _, then := range []request.Action{request.Lose, request.Refuse, request.LoseReply} {
+		aims = append(aims, draw.Aim{Aim: request.Aim{From: "worker", To: "db", Name: "INSERT INTO t", Then: then}, Writes: true})
+	}
+	p := d.Round(calm, 1, draw.Known{Number: 2, InRounds: true, SlowStart: true, Aims: aims})
+	var lists [][]fault.Request
+	plan.Walk(p.Timeline, func(st *plan.Step) {
+		if list, is := st.Action.(*fault.Requests); is {
+			lists = append(lists, list.Each)
+		}
+	})
+	if len(lists) < 2 || len(lists[0]) != 1 || lists[0][0].Then != request.LoseReply || len(lists[1]) != 2 {
+		t.Errorf("%s", p.Source())
+	}
+}

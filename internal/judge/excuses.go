@@ -49,6 +49,8 @@ func Excuses() []Excuse {
 			"The [tries of a last check](steady-state.md#the-last-checks) differ, but it had removed data, or what it reads may have expired."),
 		excuse("tried-again", all, tests, check.Allowed, (*run).triedAgain,
 			"A suite or a last check failed while the system still had time. Its last try decides."),
+		excuse("not-yet-noticed", all, tests, check.Unknown, (*run).notYetNoticed,
+			"A last check that could not be repeated began while the system still had time to notice a [forgotten connection](../guides/request-faults.md#idle-connections)."),
 		excuse("flaky-suite", wrong, sources{check.Commands}, check.Allowed, (*run).flakySuite,
 			"After the faults, the suite passed several times. It also failed, but in the same way and about as often as on a calm system."),
 		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, (*run).suiteItself,

@@ -55,6 +55,15 @@ func (r *run) triedAgain(f check.Finding) []trouble {
 	return because("that is allowed, because a later try decides")
 }
 
+// notYetNoticed explains a try that came too early, and after which no other could follow.
+func (r *run) notYetNoticed(f check.Finding) []trouble {
+	x, found := r.tryOf(f)
+	if !found || !x.Early {
+		return nil
+	}
+	return because("but the system still had time to notice a forgotten connection: let the load use that connection before the last checks")
+}
+
 func isOfLastCheck(f check.Finding) bool {
 	return strings.Contains(f.Place.File, "/"+string(runfolder.Eventually)) || strings.Contains(f.Place.File, "/"+string(runfolder.Finally))
 }

@@ -58,6 +58,8 @@ func TestTries(t *testing.T) {
 		"results expired":        {true, []try{{Outcome: passed}, {Outcome: again, Idle: true}, {Outcome: failed}}, nil, check.Pass, "expired-in-skip"},
 		"late work broke it":     {true, []try{{Outcome: passed}, {Outcome: failed}}, nil, check.Fail, ""},
 		"expired beside work":    {true, []try{{Outcome: passed}, {Outcome: failed, Answers: runfolder.Answers{Missing: 1}}}, nil, check.Unknown, "lost-evidence"},
+		"too early":              {false, []try{{Outcome: failed, Early: true}}, nil, check.Unknown, "not-yet-noticed"},
+		"early, and again":       {false, []try{{Outcome: again, Early: true}, {Outcome: failed}}, nil, check.Fail, "tried-again"},
 		"hangs":                  {false, []try{{Outcome: hung}}, nil, check.Unknown, "hung-command"},
 		"waits for the dead":     {false, []try{{Outcome: hung}}, []string{"worker to poll db again"}, check.Fail, ""},
 	} {

@@ -8,7 +8,6 @@ import (
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/observe"
-	"whitewater/internal/network/lan"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
@@ -64,28 +63,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
-	if began, _ := r.forgotten(); began.After(r.round.began) && sys.Tests.Destructive { // other checks are repeated for that time
-		return sleep.For(ctx, within-time.Since(r.healedAt))
-	}
-	return nil
-}
-
-// forgotten is [lan.Forgotten], also for a run without machines.
-func (r *run) forgotten() (began, used time.Time) {
-	if network := r.stage.Cluster.LAN(); network != nil {
-		return lan.Forgotten(network)
-	}
-	return began, used
-}
-
-// wasSettling implements [testcmd.Options.WasSettling]. The time to notice a forgotten connection begins with its first use, or with the
-// end of the faults of that round.
-func (r *run) wasSettling(when time.Time) bool {
-	_, since := r.forgotten()
-	if since.After(r.round.began) && since.Before(r.healedAt) {
-		since = r.healedAt
-	}
-	return when.Before(since.Add(r.plan.Expect.Recovery.Or(r.o.System.Patience())))
+	return r.awaitSettled(ctx)
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.

@@ -49,6 +49,7 @@ func recordingRounds(p *plan.Plan, o Options) func(*runfolder.Folder) bool {
 // round is how far the end of the present round has got. What a checkpoint has done, the end of the run does not repeat.
 type round struct {
 	began   time.Time // zero for the first
+	settles time.Time // the result of [run.settles] when the round began
 	awaited bool      // the faults have ended, and the run has waited for the system
 	notBack error     // the result of that
 	checked bool      // all last checks have run
@@ -118,7 +119,7 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 		r.noteAbandoned(ctx, st)
 		return err
 	}
-	r.round = round{began: time.Now()}
+	r.round = round{began: time.Now(), settles: r.settles()}
 	r.healed = false
 	r.timeouts = timeouts{run: r}
 	r.requests.enter("")

@@ -87,8 +87,8 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	OfferIdle(s.lan)
 	strike := s.Strikes()[0]
 	s.End()
-	if began, used := Forgotten(s.lan); began.IsZero() || !used.IsZero() {
-		t.Errorf("before any use, it was forgotten at %v, and used at %v", began, used)
+	if used := ForgottenUse(s.lan); !used.IsZero() {
+		t.Errorf("before any use, it was used at %v", used)
 	}
 	must(t, c.SetDeadline(time.Now().Add(300*time.Millisecond))) // longer than a retransmission takes
 	if err := c.call(charge); !errors.Is(err, os.ErrDeadlineExceeded) {
@@ -98,8 +98,8 @@ func TestOfferIdle_ForgetsForGood(t *testing.T) {
 	if len(s.served) != keptCalls+1 || strike.Hits() == 0 {
 		t.Errorf("%d requests were served, and %d segments have vanished", len(s.served), strike.Hits())
 	}
-	if began, used := Forgotten(s.lan); !used.After(began) {
-		t.Errorf("it was forgotten at %v, and used at %v", began, used)
+	if ForgottenUse(s.lan).IsZero() {
+		t.Error("its use was not noted")
 	}
 }
 

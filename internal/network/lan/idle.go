@@ -45,14 +45,13 @@ func (l *LAN) strikeIdle(s *trap.Strike, requests flow, c watch.Idle) {
 	case request.ResetIdle:
 		l.reset(requests.opposite(), f)
 	default:
-		l.seize(requests, &forgotten{strike: s, began: time.Now()})
+		l.seize(requests, &forgotten{strike: s})
 	}
 }
 
 // forgotten is a connection whose segments vanish.
 type forgotten struct {
 	strike *trap.Strike
-	began  time.Time
 	used   time.Time // when data first vanished
 }
 
@@ -67,15 +66,14 @@ func (g *forgotten) take(_ flow, f frame, _ []request.Moment) bool {
 	return true
 }
 
-// Forgotten returns when a connection was last forgotten, and when data last began to vanish on one. The zero time means never.
-func Forgotten(l *LAN) (began, used time.Time) {
+// ForgottenUse returns when data last began to vanish on a forgotten connection. The zero time means never.
+func ForgottenUse(l *LAN) (used time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, one := range l.grips {
 		if g, is := one.(*forgotten); is {
-			began = later(began, g.began)
 			used = later(used, g.used)
 		}
 	}
-	return began, used
+	return used
 }

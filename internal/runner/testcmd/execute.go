@@ -43,6 +43,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	if err != nil { // the judge misses the command, and sees why the service is down
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
+	began := time.Now()
 	before := c.meter.answers()
 	removedBefore := 0
 	if command.Kind.IsLast() {
@@ -84,6 +85,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		happened, removed := c.o.Work()
 		x.Idle = !happened
 		x.Removed = removed - removedBefore
+		x.Early = c.o.WasSettling(began)
 	}
 	if c.mayBeTriedAgain(x) {
 		x.Ended = x.Outcome

@@ -50,12 +50,12 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 }
 
 // runUntil runs a check, and returns its last try. An eventually_ command is repeated until it passes, or has begun after the deadline.
-// So is a finally_ command while the system is settling. A try that ends with its service decides nothing, so the one before it is returned.
+// Any check is repeated while the system is settling. A try that ends with its service decides nothing, so the one before it is returned.
 func (c *Composer) runUntil(ctx context.Context, command Command, before runfolder.Execution, deadline time.Time) runfolder.Execution {
 	for first := time.Now(); ; {
 		began := time.Now()
 		x := c.runHurried(ctx, command)
-		repeats := (command.Kind == runfolder.Eventually || c.o.WasSettling(began)) && !c.o.Destructive
+		isEarly := c.o.WasSettling(began)
 		endedWithService := x.Outcome == runfolder.Killed
 		if endedWithService {
 			x = before
@@ -63,10 +63,14 @@ func (c *Composer) runUntil(ctx context.Context, command Command, before runfold
 		before = x
 		hasWaitedItself := time.Since(began) >= c.o.Recovery
 		isUndecided := x.Outcome == runfolder.Tolerated || endedWithService
-		if !isUndecided || !repeats || !began.Before(deadline) || hasWaitedItself {
+		hasTimeLeft := command.Kind == runfolder.Eventually && began.Before(deadline) && !hasWaitedItself
+		if !isUndecided || c.o.Destructive || (!isEarly && !hasTimeLeft) {
 			return x
 		}
-		pause := min(max(time.Since(first)/4, shortestRetryPause), longestRetryPause, time.Until(deadline))
+		pause := min(max(time.Since(first)/4, shortestRetryPause), longestRetryPause)
+		if !isEarly {
+			pause = min(pause, time.Until(deadline))
+		}
 		if sleep.For(ctx, pause) != nil {
 			return x
 		}

@@ -134,7 +134,7 @@ func (c *Composer) finishSuite(ctx context.Context) {
 	deadline := time.Now().Add(c.o.Recovery)
 	var row streak
 	for failures := 0; ctx.Err() == nil; {
-		isLate := !time.Now().Before(deadline)
+		isLate := !time.Now().Before(deadline) && !c.o.WasSettling(time.Now())
 		x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit))
 		if x.Outcome == runfolder.Succeeded {
 			row.pass(time.Duration(x.To - x.From))

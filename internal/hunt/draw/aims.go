@@ -58,7 +58,8 @@ func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Ai
 		for _, then := range request.Actions() {
 			a := d.aimAt(t.Kind, then)
 			haltsJob := then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To)
-			if isPossible(t, then) && d.isFair(a) && !haltsJob {
+			isNoticedLate := then == request.LeaveDead && protocols.Purpose(t.Kind).HasHeartbeat && !d.promisesToNotice()
+			if isPossible(t, then) && d.isFair(a) && !haltsJob && !isNoticedLate {
 				all = append(all, d.occasions(a, t, isJob(a.From))...)
 			}
 		}
@@ -143,7 +144,7 @@ func (d Drawer) isFair(a request.Aim) bool {
 	case sys.NeedsMajority && a.From != selector.Clients: // several at once could leave no majority
 		return false
 	case a.Then == request.Forget: // Linux needs a quarter of an hour to notice, so only a promise of the system's own can be broken
-		return (sys.PromisesTime() || d.skips()) && d.allows(string(request.Forget))
+		return d.promisesToNotice() && d.allows(string(request.Forget))
 	case !a.Then.Halts():
 		return !a.Then.Answers() || tested(a.To)
 	case sys.NeedsMajority || !tested(a.Then.Victim(a.From, a.To)):
@@ -156,6 +157,9 @@ func (d Drawer) isFair(a request.Aim) bool {
 	}
 	return d.allows(check.FaultPause)
 }
+
+// promisesToNotice reports whether the user has said how long the system may take to notice a broken connection.
+func (d Drawer) promisesToNotice() bool { return d.System.PromisesTime() || d.skips() }
 
 // leastWorn returns up to so many of the aims that have a property, the most promising first. Among those that are equally worn, it
 // prefers an action that their two services have met least: all their requests probably pass the same client.

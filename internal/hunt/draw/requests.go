@@ -157,19 +157,20 @@ func (t *timeline) addCheapestFirst() {
 	}
 }
 
-// addNewWrites reports whether it has found writes of the load that are yet to be hit. Their lost replies get the first step alone, because
-// in one list each fault at a request comes before any at its reply, and a slow load may never get that far.
+// addNewWrites reports whether it has found writes of the load that are yet to be hit. Their lost replies get a round of their own: they find
+// most, and in one list each fault at a request would come before any at its reply.
 func (t *timeline) addNewWrites(most int, limit time.Duration) bool {
 	newWrites := func(actions ...request.Action) []fault.Request {
 		return t.requestsFor(leastWorn(t.Dice, t.known.Aims, most, func(a Aim) bool {
 			return a.Then.Is(actions...) && a.Writes && !a.FirstStart && !a.BroughtOut && a.Hit == 0 && a.Planned < 2
 		}))
 	}
-	replies := newWrites(request.LoseReply)
-	others := newWrites(request.Lose, request.Refuse, request.Abort, request.CloseReply)
-	t.addRequests("replies", replies, limit)
-	t.addRequests("writes", others, limit)
-	return len(replies)+len(others) > 0
+	each := newWrites(request.LoseReply)
+	if len(each) == 0 {
+		each = newWrites(request.Lose, request.Refuse, request.Abort, request.CloseReply)
+	}
+	t.addRequests("writes", each, limit)
+	return len(each) > 0
 }
 
 // firstAims returns at most two for each service. A service makes most requests of its start only once.

@@ -83,6 +83,23 @@ func TestAims_RespectTheUser(t *testing.T) {
 	}
 }
 
+func TestAims_LeaveAHeartbeatItsTimeUnlessTheSystemPromisesLess(t *testing.T) {
+	d := draw.Drawer{System: orders(t)}
+	leavesDead := func(protocol, name string) bool {
+		total := request.Total{Kind: request.Kind{From: "worker", To: "db", Protocol: protocol, Name: name}}
+		total.Timeline.Others = 1
+		aims := d.Aims(request.Summary{Totals: []request.Total{total}}, nil)
+		return slices.ContainsFunc(aims, func(a request.Aim) bool { return a.Then == request.LeaveDead })
+	}
+	if !leavesDead("amqp", "basic.qos") {
+		t.Error("a system with a time for recovery is spared")
+	}
+	d.System.Recovery, d.System.Failover, d.System.LongestTimeout = 0, 0, 0
+	if leavesDead("amqp", "basic.qos") || !leavesDead("redis", "PING") {
+		t.Error("without a promise, exactly the protocols with a heartbeat must be spared")
+	}
+}
+
 func TestAims_ForgetOnlyWhereTheSystemPromisesToNotice(t *testing.T) {
 	forgets := func(d draw.Drawer) bool {
 		return slices.ContainsFunc(orderAims(d), func(a draw.Aim) bool { return a.Then == request.Forget })

@@ -87,7 +87,7 @@ func TestRound_AfterASlowStartLosesTheRepliesToWritesFirst(t *testing.T) {
 			lists = append(lists, list.Each)
 		}
 	})
-	if len(lists) < 2 || len(lists[0]) != 1 || lists[0][0].Then != request.LoseReply || len(lists[1]) != 2 {
+	if len(lists) == 0 || len(lists[0]) != 1 || lists[0][0].Then != request.LoseReply {
 		t.Errorf("%s", p.Source())
 	}
 }

@@ -10,6 +10,8 @@ type Purpose struct {
 	Commits  bool
 	ByServer bool // the callee sends it unasked, so only the actions at a reply can hit it
 	OneWay   bool // it needs no reply, so only the actions before a reply can hit it
+	// HasHeartbeat says that the protocol itself ends a wait on a dead connection, though only after minutes.
+	HasHeartbeat bool
 }
 
 // Meaning is what the status of a reply says. The zero value is any other answer of a working server.

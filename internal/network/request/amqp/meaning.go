@@ -10,7 +10,7 @@ import (
 const nacked = "nack"
 
 func (Protocol) Purpose(name string) request.Purpose {
-	p := request.Purpose{OneWay: strings.HasSuffix(name, noWait), ByServer: strings.HasSuffix(name, byServer)}
+	p := request.Purpose{OneWay: strings.HasSuffix(name, noWait), ByServer: strings.HasSuffix(name, byServer), HasHeartbeat: true}
 	verb, _, _ := strings.Cut(name, " ")
 	switch verb {
 	case "basic.publish":

@@ -8,14 +8,19 @@ import (
 	"whitewater/internal/network/lan"
 )
 
-// settles returns when the time to notice a forgotten connection ends. That time begins with the connection's first use, or with the end of
-// the faults of that round.
-func (r *run) settles() time.Time {
+// forgottenUse is [lan.ForgottenUse], also for a run without machines.
+func (r *run) forgottenUse() time.Time {
 	network := r.stage.Cluster.LAN()
 	if network == nil {
 		return time.Time{}
 	}
-	since := lan.ForgottenUse(network)
+	return lan.ForgottenUse(network)
+}
+
+// settles returns when the time to notice a forgotten connection ends. That time begins with the connection's first use, or with the end of
+// the faults of that round.
+func (r *run) settles() time.Time {
+	since := r.forgottenUse()
 	if !since.After(r.round.began) {
 		return r.round.settles
 	}

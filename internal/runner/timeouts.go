@@ -12,7 +12,8 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// timeouts lets the system's longest time-out pass before a last check counts as failed. That happens at most once in a round.
+// timeouts lets the system's longest time-out pass before a last check counts as failed. That happens once in a round, and again
+// if data has meanwhile begun to vanish on a forgotten connection: only that starts the system's own timer.
 type timeouts struct {
 	run    *run
 	began  time.Time     // zero: the time-out has not begun to pass
@@ -35,7 +36,9 @@ func (t *timeouts) passed() time.Duration {
 }
 
 // Pending implements testcmd.Timeouts.
-func (t *timeouts) Pending() bool { return t.run.o.System.LongestTimeout > 0 && !t.over }
+func (t *timeouts) Pending() bool {
+	return t.run.o.System.LongestTimeout > 0 && (!t.over || t.run.forgottenUse().After(t.began))
+}
 
 // Pass implements testcmd.Timeouts.
 func (t *timeouts) Pass(ctx context.Context, why string) {
@@ -52,6 +55,10 @@ func (t *timeouts) skip(ctx context.Context, length time.Duration, why string) {
 	r := t.run
 	if !t.Pending() {
 		return
+	}
+	if t.over {
+		t.began = time.Time{}
+		t.asked = 0
 	}
 	from := t.passed()
 	length, t.over = fitStep(length, t.pace.whole-from)

@@ -61,7 +61,7 @@ test: build ## run the quick suite: every package, with fewer seeds and without 
 	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests -short
 
 .PHONY: test-all
-test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed; AFTER_QUICK=1 omits the packages that make test runs whole
+test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed; AFTER_QUICK=1 runs only what make test has skipped, without the planted bugs
 	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
 
 .PHONY: lint

@@ -26,7 +26,8 @@ UNRACED := deploy mutants% packaging schemas test/% pkg/raft/protocol internal/c
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	$(addprefix internal/,network/request network/request/statement instrument/symbols base/reference base/secret base/yamlfile)
 # SHORT also leaves out these, whose tests take long and mostly drive other packages, and those that neither start goroutines nor lock.
-SLOW_TO_RACE := cmd/harness internal/cluster/host internal/hunt/shrink internal/command/validate pkg/raft/lab pkg/raft/sim scripts%
+SLOW_TO_RACE := cmd/% internal/cluster/host internal/command/% internal/driver/% internal/hunt/% internal/report/% \
+	pkg/harness/harnesstest pkg/raft/lab pkg/raft/sim scripts%
 LOCKING = $(addprefix whitewater/,$(patsubst %/,%,$(dir $(shell grep -rlE --include='*.go' '"sync|^\s*go [a-z]|\.Go\W' cmd internal pkg))))
 CONCURRENT = $(filter $(if $(SHORT),$(LOCKING),%),$(filter-out whitewater $(addprefix whitewater/,$(UNRACED) $(if $(SHORT),$(SLOW_TO_RACE))),$(shell $(GO) list ./...)))
 
@@ -49,5 +50,5 @@ sim: ## simulate clusters under SEEDS seeds (default 1500), each twice, and judg
 
 .PHONY: mutants
 mutants: ## plant each bug in turn and check that a test catches it: docs/project/testing.md
-	$(ROOMY) $(GO) run ./mutants/overlay test -vet=off -count=1 -timeout 1h -v -run '^(TestMutants|TestSimulation$$)' ./pkg/kv
+	$(ROOMY) $(GO) run ./mutants/overlay test -vet=off -count=1 -timeout 1h -v -run '^(TestMutants|TestTraces$$|TestSimulation$$)' ./pkg/kv
 	$(ROOMY) $(GO) run ./mutants/overlay test -vet=off -count=1 -run Mutant ./pkg/raft/... ./cmd/raftnode

@@ -156,4 +156,7 @@ func TestParse_FilesOfReleases(t *testing.T) {
 			}
 		}
 	}
+	if testing.Short() {
+		t.Skip("only in part")
+	}
 }

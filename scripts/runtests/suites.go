@@ -20,31 +20,33 @@ type suite struct {
 	needs   string // a program without which none of its tests can run, so that compiling them would waste time
 }
 
-// suites returns lanes that run side by side. The suites of a lane run one after the other.
-func suites(quick bool, packages []string) [][]suite {
-	test := []string{"test"}
+// moduleSuite runs the tests of the main module that some arguments of go test select.
+func moduleSuite(selection []string) suite {
 	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 2) // more than processors, because many tests only wait
-	module := suite{name: "the module", command: test, args: append([]string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m"}, packages...)}
-	if quick {
-		return [][]suite{{module}}
-	}
+	return suite{name: "the module", command: []string{"test"}, args: append([]string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m"}, selection...)}
+}
+
+// fullSuites returns lanes that run side by side. The suites of a lane run one after the other.
+func fullSuites(selection []string) [][]suite {
 	const zoo = "^TestZoo$"
-	module.args = append([]string{"-skip", zoo}, module.args...)
+	test := []string{"test"}
 	return [][]suite{
 		{
-			module,
+			moduleSuite(append([]string{"-skip", zoo}, selection...)),
 			// After the module, because its many runs at once would starve other tests, and be starved by them.
 			{name: "the zoo", command: test, args: []string{"-timeout", "20m", "-run", zoo, "./test/zoo"}},
 			// Last, because a browser needs the processors for itself.
 			{name: "the browser", dir: "test/browser", command: test, args: []string{"./..."}, needs: "chromium"},
 		},
-		{
-			{
-				name: "the planted bugs", command: []string{"run", "./mutants/overlay", "test"},
-				args: []string{"-p", "1", "-short", "-run", "Mutant|Traces", "./pkg/raft/...", "./pkg/kv", "./cmd/raftnode"},
-			},
-			{name: "the dashboards", dir: "deploy/grafana/generate", command: test, args: []string{"./..."}},
-		},
+		{{name: "the dashboards", dir: "deploy/grafana/generate", command: test, args: []string{"./..."}}},
+	}
+}
+
+// plantedSuite is the quick part of make mutants.
+func plantedSuite() suite {
+	return suite{
+		name: "the planted bugs", command: []string{"run", "./mutants/overlay", "test"},
+		args: []string{"-p", "1", "-short", "-run", "Mutant|Traces", "./pkg/raft/...", "./pkg/kv", "./cmd/raftnode"},
 	}
 }
 

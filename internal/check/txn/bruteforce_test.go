@@ -188,6 +188,9 @@ func TestCheck_BruteForce(t *testing.T) {
 			}
 		}
 	}
+	if testing.Short() {
+		t.Skip("only in part")
+	}
 }
 
 // byBruteForce says of each model whether it allows a history.

@@ -35,6 +35,9 @@ func TestRun_Sound(t *testing.T) {
 			t.Errorf("no %s in %d seeds", name, totals.Seeds)
 		}
 	}
+	if testing.Short() {
+		t.Skip("only in part")
+	}
 }
 
 // TestRun_Trace: a trace does not change the run. Its steps are in order and of every kind.

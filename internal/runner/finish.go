@@ -157,7 +157,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	s := &r.stage
 	if s.Load != nil {
 		r.endLoad()
-		if r.healed && r.redelivers { // a message may come back, and the final reads cannot be repeated
+		for r.healed && r.redelivers && r.timeouts.Pending() && ctx.Err() == nil { // a message may come back, and the final reads cannot be repeated
 			r.timeouts.Pass(ctx, "a message may be delivered again")
 		}
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)

@@ -40,13 +40,24 @@ func (t *timeouts) Pending() bool {
 	return t.run.o.System.LongestTimeout > 0 && (!t.over || t.run.forgottenUse().After(t.began))
 }
 
+// renew lets the time-out begin again, if it is over and yet pending.
+func (t *timeouts) renew() {
+	if t.over && t.Pending() {
+		t.began = time.Time{}
+		t.asked = 0
+		t.over = false
+	}
+}
+
 // Pass implements testcmd.Timeouts.
 func (t *timeouts) Pass(ctx context.Context, why string) {
+	t.renew()
 	t.skip(ctx, t.run.o.System.PastTimeouts(), why)
 }
 
 // Step implements testcmd.Timeouts.
 func (t *timeouts) Step(ctx context.Context, why string) {
+	t.renew()
 	t.skip(ctx, nextStep(t.passed(), t.run.o.System.PastTimeouts()), why)
 }
 
@@ -55,10 +66,6 @@ func (t *timeouts) skip(ctx context.Context, length time.Duration, why string) {
 	r := t.run
 	if !t.Pending() {
 		return
-	}
-	if t.over {
-		t.began = time.Time{}
-		t.asked = 0
 	}
 	from := t.passed()
 	length, t.over = fitStep(length, t.pace.whole-from)

@@ -9,6 +9,14 @@ found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current relea
 	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
 	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(CRASHES) --out $(OUT) --seed $(SEED)
 
+.PHONY: found-dbos
+found-dbos: build ## find two ways in which DBOS for Go fails or strands a workflow after one lost connection
+	$(GO) build -C found/dbos -o $(abspath $(BIN))/found-dbos .
+	set -e; for scenario in closed-connection lost-commit; do \
+		PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test found/dbos/system.yaml found/dbos/$$scenario.yaml --out $(OUT) --seed $(SEED) | \
+			awk '{ print } /^fail / { failed = 1 } /an accepted workflow has not succeeded/ { shown = 1 } END { exit !(failed && shown) }'; \
+	done
+
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority
 	$(BIN)/harness test mongodb found/leader-cut-off.yaml --client write_concern=1 --must-fail durability --out $(OUT) --seed $(SEED)

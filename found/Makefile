@@ -13,7 +13,7 @@ found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current relea
 found-dbos: build ## find two ways in which DBOS for Go fails or strands a workflow after one lost connection
 	$(GO) build -C found/dbos -o $(abspath $(BIN))/found-dbos .
 	set -e; for scenario in closed-connection lost-commit; do \
-		PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test found/dbos/system.yaml found/dbos/$$scenario.yaml --out $(OUT) --seed $(SEED) | \
+		PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test found/dbos/system.yaml found/dbos/scenarios/$$scenario.yaml --out $(OUT) --seed $(SEED) | \
 			awk '{ print } /^fail / { failed = 1 } /an accepted workflow has not succeeded/ { shown = 1 } END { exit !(failed && shown) }'; \
 	done
 

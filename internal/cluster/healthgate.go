@@ -110,9 +110,10 @@ func (g *healthGate) allows(ctx context.Context) bool {
 
 // check runs a check that the gate allows. A pass at a temporary server does not count, because the dependents would then be refused.
 func (g *healthGate) check(ctx context.Context, test probe) (time.Duration, error) {
-	isTemporary := g.applies && g.isInstalling() && !g.isLastChance(ctx) // the script may be over by the end of the check
+	canRefuse := g.applies && !g.isLastChance(ctx)
+	wasInstalling := canRefuse && g.isInstalling() // the script may end during the check, or on a busy host only begin
 	wait, err := test(ctx)
-	if err == nil && isTemporary {
+	if err == nil && canRefuse && (wasInstalling || g.isInstalling()) {
 		err = errTemporaryServer
 	}
 	g.note(err == nil)

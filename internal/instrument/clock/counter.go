@@ -66,6 +66,10 @@ func hasPlainTimers(file io.ReaderAt) bool {
 	if err != nil {
 		return false
 	}
+	libraries, _ := program.ImportedLibraries()                                                                  // none in a static program
+	if slices.ContainsFunc(libraries, func(name string) bool { return strings.HasPrefix(name, "libnode.so") }) { // as distributions build it
+		return true
+	}
 	exported, _ := program.DynamicSymbols() // none in a static program
 	return slices.ContainsFunc(exported, func(s elf.Symbol) bool { return s.Name == "node_module_register" || s.Name == "my_timer_init" })
 }

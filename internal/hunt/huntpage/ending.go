@@ -25,7 +25,7 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	add := func(label, text string) { lines = append(lines, fmt.Sprintf("%-7s %s", label, text)) }
 	show := func(label string, g huntfolder.Group) {
 		lines = append(lines, "")
-		add(label, fmt.Sprintf("%s (%s)", line(g.Text()), frequency(g)))
+		add(label, fmt.Sprintf("%s (%s)", headline(g.Text()), frequency(g)))
 		if g.Excuse != "" {
 			add("", "in doubt: it has the excuse "+line(g.Excuse)+", but recurred when its plan was repeated")
 		}

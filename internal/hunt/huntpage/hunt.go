@@ -149,10 +149,15 @@ func frequency(g huntfolder.Group) string {
 }
 
 // line makes one short, printable line of text that may come from the system's output.
-func line(text string) string {
+func line(text string) string { return lineOfAtMost(text, maxTextRunes) }
+
+// headline is a [line] with room for the output of a crashed service, which often comes last and names the cause.
+func headline(text string) string { return lineOfAtMost(text, 2*maxTextRunes) }
+
+func lineOfAtMost(text string, most int) string {
 	text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }), " ")
-	if runes := []rune(text); len(runes) > maxTextRunes {
-		return string(runes[:maxTextRunes]) + "…"
+	if runes := []rune(text); len(runes) > most {
+		return string(runes[:most]) + "…"
 	}
 	return text
 }

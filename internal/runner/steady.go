@@ -38,6 +38,7 @@ type steadyState struct {
 	betweenRounds bool             // no fault has begun since a checkpoint
 	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
+	lacksHealth   bool             // a service has not passed its test of readiness
 	failures      int              // of all supervised processes, when the steady state had come back
 	missing       []string         // see [steady.Record.Missing]
 	printed       map[string]int64 // the size of each node's output
@@ -153,10 +154,10 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
 	}
 	err := s.awaitLasting(ctx, within, within)
-	for s.lacksRequests && r.timeouts.Pending() && ctx.Err() == nil { // a connection or a lock may have to time out first
+	for s.mayAwaitTimeout() && r.timeouts.Pending() && ctx.Err() == nil {
 		r.timeouts.Step(ctx, "the steady state has not come back: "+strings.Join(s.missing, ", and "))
 		err = s.awaitLasting(ctx, lookPause, within)
-		isLastChance := !s.lacksRequests || !r.timeouts.Pending() // a process has exited in the step, or no step is left
+		isLastChance := !s.mayAwaitTimeout() || !r.timeouts.Pending() // a process has exited in the step, or no step is left
 		if err != nil && isLastChance {
 			err = s.awaitLasting(ctx, within, within)
 		}
@@ -164,11 +165,18 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 	return err
 }
 
+// mayAwaitTimeout reports whether the steady state may be missing only because a connection or a lock has yet to time out. Health is
+// promised within the time of recovery, unless a start or a health check may be waiting on a forgotten connection.
+func (s *steadyState) mayAwaitTimeout() bool {
+	return s.lacksRequests || (s.lacksHealth && !s.run.forgottenUse().IsZero())
+}
+
 // awaitLasting waits for the time of "limit". "within" is the time for recovery that an error names.
 func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Duration) error {
 	deadline := record.Monotonic() + int64(limit)
 	s.missing = nil
 	s.lacksRequests = false
+	s.lacksHealth = false
 	s.unsure = false
 	for {
 		_, before := s.look()
@@ -221,6 +229,7 @@ func (s *steadyState) awaitHealth(ctx context.Context, deadline int64, within ti
 	}
 	s.missing = []string{"every service to be healthy: " + err.Error()}
 	if limited.Err() != nil {
+		s.lacksHealth = true
 		return stage.TimedOut(limited.Err(), "every service to be healthy after all faults ended: "+err.Error(), within, stage.MustHappen)
 	}
 	return err

@@ -24,6 +24,8 @@ func connections() []combination {
 		{pooled: "poll", reaction: "reconnects", fault: "forget"},
 		{pooled: "listen", reaction: "notices-late", fault: "forget", check: "hasty", recovery: "10s"},
 		{pooled: "listen", reaction: "exits-late", fault: "forget", restart: "on-failure", recovery: "10s"},
+		{pooled: "serve", reaction: "reconnects", fault: "forget", longestTimeout: "1m"},
+		{pooled: "serve", reaction: "clings", fault: "forget", longestTimeout: "1m"},
 
 		{pooled: "serve", reaction: "reconnects", fault: "close-idle"},
 		{pooled: "serve", reaction: "leaks-ended", fault: "reset-idle"},
@@ -51,6 +53,9 @@ func connections() []combination {
 
 func (c combination) isPooled() bool { return c.pooled != "" }
 
+// forgetsHealthCheck reports whether the fault hits the connection that the service's health check needs.
+func (c combination) forgetsHealthCheck() bool { return c.pooled == "serve" && c.fault == "forget" }
+
 // pooledCommand gives a flood a pool that the usual drivers cannot fill. Otherwise there is one connection, which the fault must hit.
 func pooledCommand(c combination, program string) []string {
 	size := "1"
@@ -76,6 +81,8 @@ func pooledFault(c combination) []string {
 	case c.fault == "long-pause":
 		const pause = "{request: {from: app, to: db, name: PUT /orders/*, then: pause-caller}, name: fault}"
 		return []string{pause, "skip: 20s", "{heal: fault, after: 1s}"}
+	case c.forgetsHealthCheck():
+		return []string{"request: {from: app, to: db, name: GET /open, idle: 50ms, then: forget}"}
 	case c.pooled == "listen": // under load, its wait is seldom long enough to count as idle
 		return []string{drain, fmt.Sprintf("request: {from: app, to: db, name: GET /open, idle: 500ms, then: %s}", c.fault), resume}
 	case c.fault == "forget": // it counts only once a packet has vanished
@@ -87,6 +94,9 @@ func pooledFault(c combination) []string {
 }
 
 func pooledOracle(c combination) verdicts {
+	if c.forgetsHealthCheck() && c.reaction == "clings" {
+		return fail("the health check never gets another connection").saying("to be healthy")
+	}
 	switch c.reaction {
 	case "repeats-after-close":
 		if c.fault == "close-reply" {

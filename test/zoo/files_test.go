@@ -52,6 +52,9 @@ func systemFile(c combination, program string) object {
 	if c.serves() {
 		app["ports"] = object{"http": 8080}
 	}
+	if c.forgetsHealthCheck() {
+		app["ready"] = object{"http": "http://${listen.http}/health"}
+	}
 	if c.hasReplicas() {
 		app["count"] = 2
 	}

@@ -15,15 +15,19 @@ import (
 // lateNotice is how long a listener that "notices-late" or "exits-late" waits for a reply. It is shorter than the time for recovery.
 const lateNotice = 4 * time.Second
 
+// healthLimit is how long the health check waits for the database. It is longer than the time for recovery.
+const healthLimit = 30 * time.Second
+
 // pooled is a service that keeps its connections to the database.
 type pooled struct {
 	reaction string
 	pool     pool
+	spare    pool            // for the health check
 	skipped  map[string]bool // orders; only the goroutine that works uses it
 }
 
 func runPooled(args []string) error {
-	s := &pooled{skipped: map[string]bool{}}
+	s := &pooled{spare: newPool(1), skipped: map[string]bool{}}
 	flags := flag.NewFlagSet("pooled", flag.ExitOnError)
 	does := flags.String("does", "poll", "serve, poll, listen or lease")
 	size := flags.Int("pool", 1, "the most connections")
@@ -37,6 +41,7 @@ func runPooled(args []string) error {
 	case "serve":
 		mux := http.NewServeMux()
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
+		mux.HandleFunc("GET /health", s.serveHealth)
 		return http.ListenAndServe(serverPort, mux)
 	case "poll":
 		s.poll(s.chargeOnce)
@@ -112,6 +117,16 @@ func (s *pooled) serveOrder(w http.ResponseWriter, r *http.Request) {
 	}
 	err := s.charge(id)
 	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+	}
+}
+
+func (s *pooled) serveHealth(w http.ResponseWriter, _ *http.Request) {
+	l := <-s.spare
+	defer func() { s.spare <- l }()
+	_, err := l.ask("GET", "/open", healthLimit)
+	if err != nil {
+		s.lose(l, err)
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 	}
 }

@@ -9,13 +9,25 @@ found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current relea
 	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
 	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(CRASHES) --out $(OUT) --seed $(SEED)
 
+# $(call shows,APPLICATION,SCENARIO,TEXT) demands that a scenario fails, and that the harness then prints the text.
+shows = PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test found/$(1)/system.yaml found/$(1)/scenarios/$(2).yaml --out $(OUT) --seed $(SEED) | \
+	awk '{ print } /^fail / { failed = 1 } /$(3)/ { shown = 1 } END { exit !(failed && shown) }'
+
+found/%/node_modules: found/%/package.json
+	npm install --prefix found/$* --no-package-lock --no-audit --no-fund --ignore-scripts
+	touch $@
+
+lint: $(patsubst %/package.json,%/node_modules,$(wildcard found/*/package.json)) # the type checker reads their types
+
 .PHONY: found-dbos
 found-dbos: build ## find two ways in which DBOS for Go fails or strands a workflow after one lost connection
 	$(GO) build -C found/dbos -o $(abspath $(BIN))/found-dbos .
-	set -e; for scenario in closed-connection lost-commit; do \
-		PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test found/dbos/system.yaml found/dbos/scenarios/$$scenario.yaml --out $(OUT) --seed $(SEED) | \
-			awk '{ print } /^fail / { failed = 1 } /an accepted workflow has not succeeded/ { shown = 1 } END { exit !(failed && shown) }'; \
-	done
+	$(call shows,dbos,closed-connection,has not succeeded: .* ERROR)
+	$(call shows,dbos,lost-commit,has not succeeded: .* PENDING)
+
+.PHONY: found-openworkflow
+found-openworkflow: build found/openworkflow/node_modules ## find a workflow that OpenWorkflow fails for good after one closed connection
+	$(call shows,openworkflow,closed-connection,has not completed: .* failed)
 
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority

@@ -86,7 +86,10 @@ var variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
 // validateLoad checks the keys client and tests, of which a system file needs at least one.
 func validateLoad(s *System, file yamlfile.Value) {
 	v := file.At("tests")
-	if file.At("client").Given() || !s.hasTests() && !v.Given() && !s.Compose {
+	if !file.At("client").Given() && !s.hasTests() && !v.Given() && !s.Compose {
+		file.At("client").Wrong("missing: the system needs a load; name a built-in driver here, or bring your own with --suite, --tests or the key tests")
+	}
+	if file.At("client").Given() {
 		s.Client.Validate(file.At("client"))
 	}
 	if !v.Given() {

@@ -35,7 +35,7 @@ func TestTests_Forms(t *testing.T) {
 		}
 	}
 	for keys, want := range map[string]string{
-		"":                                     "client driver: unknown driver",
+		"":                                     "client: missing: the system needs a load",
 		"tests:":                               "tests: missing",
 		"tests: {folder: a, paralel: 2}":       `unknown key "paralel"`,
 		"tests: {folder: a, parallel: 65}":     "must be from 0 to 64",

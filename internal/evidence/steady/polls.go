@@ -60,6 +60,15 @@ func (t *Tracker) noteIdle(one signature, r Request) {
 	}
 }
 
+// countAnew forgets how often a service made its requests before a restart. Each start repeats some, which makes them no polls.
+func (t *Tracker) countAnew(service string, restart int64) {
+	for one, s := range t.series {
+		if one.from == service && s.first < restart {
+			s.series = series{first: s.last, last: s.last, slots: 1}
+		}
+	}
+}
+
 // lastNews returns when a service last made a request of a new kind.
 func (t *Tracker) lastNews(service string) (when int64) {
 	for one, s := range t.series {

@@ -158,6 +158,10 @@ func (t *Tracker) demandAgain(n *node) {
 }
 
 func (t *Tracker) replaceLife(n *node, look Look, now int64) {
+	hasCalledBefore := n.firstRequest != 0 && n.firstRequest < look.Began
+	if t.phase == idle && hasCalledBefore && look.CleanExits == 0 { // a loop polls once in each process
+		t.countAnew(n.Service, look.Began)
+	}
 	old := n.life
 	n.life = life{firstLook: now}
 	switch {

@@ -25,9 +25,22 @@ found-dbos: build ## find two ways in which DBOS for Go fails or strands a workf
 	$(call shows,dbos,closed-connection,has not succeeded: .* ERROR)
 	$(call shows,dbos,lost-commit,has not succeeded: .* PENDING)
 
+.PHONY: found-dbos-ts
+found-dbos-ts: build found/dbos-ts/node_modules ## find workflows that DBOS for TypeScript strands after one lost reply
+	$(call shows,dbos-ts,lost-commit,has not succeeded: .* PENDING)
+
 .PHONY: found-openworkflow
 found-openworkflow: build found/openworkflow/node_modules ## find a workflow that OpenWorkflow fails for good after one closed connection
 	$(call shows,openworkflow,closed-connection,has not completed: .* failed)
+
+.PHONY: found-go-workflows
+found-go-workflows: build ## find that go-workflows 1.2.0 completes no workflow after a restart of Redis
+	$(GO) build -C found/go-workflows -o $(abspath $(BIN))/found-go-workflows .
+	$(call shows,go-workflows,restart,a new workflow has not completed)
+
+.PHONY: found-docket
+found-docket: build ## find that a worker of Docket 0.18.2 exits instead of reconnecting; the python3 of PATH must have it
+	$(call shows,docket,lost-reply,worker exited by itself: .*ConnectionError)
 
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority

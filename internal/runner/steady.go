@@ -168,7 +168,7 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 // mayAwaitTimeout reports whether the steady state may be missing only because a connection or a lock has yet to time out. Health is
 // promised within the time of recovery, unless a start or a health check may be waiting on a forgotten connection.
 func (s *steadyState) mayAwaitTimeout() bool {
-	return s.lacksRequests || (s.lacksHealth && !s.run.forgottenUse().IsZero())
+	return s.lacksRequests || (s.lacksHealth && s.run.forgottenUse().After(s.run.round.began))
 }
 
 // awaitLasting waits for the time of "limit". "within" is the time for recovery that an error names.

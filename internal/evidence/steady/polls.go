@@ -64,7 +64,7 @@ func (t *Tracker) noteIdle(one signature, r Request) {
 func (t *Tracker) countAnew(service string, restart int64) {
 	for one, s := range t.series {
 		if one.from == service && s.first < restart {
-			s.series = series{first: s.last, last: s.last, slots: 1}
+			s.series = series{first: s.last, last: s.last}
 		}
 	}
 }

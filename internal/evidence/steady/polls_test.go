@@ -10,7 +10,7 @@ func TestTracker_TheRequestsOfRepeatedStartsAreNoPolls(t *testing.T) {
 	o := simulate(Role{}, nil, func(m moment) (Look, []Request) {
 		life := min(m.age/lifetime, crashes)
 		look := Look{Began: origin(life * lifetime), Runs: true, Failures: int(life), Listens: life == crashes}
-		if m.age == life*lifetime+tick {
+		if age := m.age - life*lifetime; age == tick || age == 2*tick {
 			return look, []Request{{From: "app", To: "db", Name: "MIGRATE", Answer: Served}}
 		}
 		return look, poll(life == crashes && m.age > life*lifetime && m.every(3*tick))

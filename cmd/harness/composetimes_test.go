@@ -24,6 +24,7 @@ func busyboxProjects(t *testing.T) func(services, timeline string) *machinesRun 
 		imagetest.File("serve", "#!/bin/sh\n[ -z \"$INSTEAD\" ] || exec $INSTEAD\nexec busybox httpd -f -p ${1:-80}\n"),
 		imagetest.File("get", "#!/bin/sh\nexec busybox wget -qO- http://$1/\n"),
 		imagetest.File("late", "#!/bin/sh\n[ ! -e /tmp/ran ] || exit 0\necho >/tmp/ran; sleep 28; busybox httpd; echo listens; exec sleep 600\n"),
+		imagetest.File("install-slowly", "#!/bin/sh\n/serve 127.0.0.1:80 & until [ -e /tmp/checked ]; do sleep 0.2; done; sleep 3; kill $!; wait; exec /serve\n"),
 		imagetest.File("install", "#!/bin/sh\n/serve 127.0.0.1:80 & sleep 2; kill $!; wait; exec /serve\n"))
 	archive := imagetest.Save(t, "box", imagetest.New(t, v1.Config{Cmd: []string{"/serve"}, ExposedPorts: map[string]struct{}{"80/tcp": {}}}, files))
 	return func(services, timeline string) *machinesRun {
@@ -50,7 +51,7 @@ func TestCompose_StartsAndStops(t *testing.T) {
   db: {BOX, command: /install, healthcheck: {test: /get 127.0.0.1, interval: 1h}}
   app: {BOX, command: /get db, `+healthy+`}`, again), exitPass, "app/stdout.log", "hello"},
 		"a temporary server that outlives the first check": {start(`
-  db: {BOX, command: /install, healthcheck: {test: /get 127.0.0.1, interval: 1s}}
+  db: {BOX, command: /install-slowly, healthcheck: {test: "/get 127.0.0.1 && echo >/tmp/checked", interval: 1s}}
   app: {BOX, command: /get db, `+healthy+`}`, again), exitPass, "app/stdout.log", "hello"},
 		"a check that would harm the start": {start(`
   db: {BOX, command: "sh -c 'busybox httpd -p 81; sleep 2; [ -e /tmp/key ] || exec /serve'", expose: [80, 81], healthcheck: {test: "echo >/tmp/key; /get db", interval: 1h}}`,

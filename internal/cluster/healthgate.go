@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/system"
 )
 
 // How long a service must have been at rest before its start counts as over.
@@ -123,7 +124,7 @@ func (g *healthGate) check(ctx context.Context, test probe) (time.Duration, erro
 // isInstalling reports whether the entrypoint script of a new server still runs, and nothing listens for other machines yet.
 func (g *healthGate) isInstalling() bool {
 	n := g.node
-	if !n.installs || len(n.portNumbers()) == 0 || time.Since(g.began) >= longestInstall {
+	if !n.installs || !n.shouldListen() || time.Since(g.began) >= longestInstall {
 		return false
 	}
 	a := activityOf(g.process)
@@ -200,6 +201,14 @@ func (g *healthGate) note(passed bool) {
 // whyClosed explains why no check has run yet.
 func (g *healthGate) whyClosed() error {
 	return fmt.Errorf("it is still starting, so its health check first runs after %v, as under Docker", g.node.system.NextHealthcheck(0))
+}
+
+// shouldListen reports whether the node is meant to be a server. With a command of its own it lacks the ports of its image, because it may
+// be a worker. But other services rarely wait for the health of a worker.
+func (n *Node) shouldListen() bool {
+	imageListens := n.role.Pinned != nil && len(n.role.Pinned.Ports) > 0
+	awaitsIt := func(other system.Role) bool { return other.DependsOn[n.role.Name] == system.Healthy }
+	return len(n.portNumbers()) > 0 || (imageListens && slices.ContainsFunc(n.system.Roles, awaitsIt))
 }
 
 // portNumbers returns the ports on which the process is meant to listen.

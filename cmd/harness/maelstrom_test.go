@@ -67,13 +67,14 @@ func TestMaelstrom(t *testing.T) {
 		{proxy, "lin-kv", lossy, `pass +\S*fault.yaml`, nil},
 		{proxy, "lin-kv", lossy, `fail .* linearizability`, []string{"--arg", "seq-kv"}},
 		{broken + "stale_reads.py", "lin-kv", late, `fail .* linearizability`, nil},
-		{broken + "broadcast_once.py", "broadcast", "drop: {from: n1, method: broadcast, match: message > 0, count: 1}", `fail .* set\b(?s:.*)missing at n\d`, nil},
+		// Every message passes n0, whichever nodes the clients choose.
+		{broken + "broadcast_once.py", "broadcast", "drop: {from: n0, method: broadcast, match: message > 0, count: 1}", `fail .* set\b(?s:.*)missing at n\d`, nil},
 		{broken + "colliding_ids.py", "unique-ids", lossy, `fail .* unique-ids\b(?s:.*) returned the id \d+, which n\d had returned`, nil},
 	}
 	var group errgroup.Group
 	group.SetLimit(5) // most of them wait for a message that never comes
 	for _, tc := range tests {
-		args := []string{"test", "--maelstrom", tc.program, "--workload", tc.workload, "--out", t.TempDir(), writeScenario(t, tc.fault)}
+		args := []string{"test", "--maelstrom", tc.program, "--workload", tc.workload, "--seed", "1", "--out", t.TempDir(), writeScenario(t, tc.fault)}
 		group.Go(func() error {
 			out, err := exec.Command(filepath.Join(bin, "harness"), append(args, tc.args...)...).CombinedOutput()
 			want := exitPass

@@ -35,7 +35,8 @@ func (p Programs) Find(name string) (string, error) {
 				return filepath.Abs(folder + "/" + name) // nodes have another working directory
 			}
 		}
-		if p.Bin != "" && host.Folder(p.Bin).Has(name) {
+		info, err := os.Stat(filepath.Join(p.Bin, name))
+		if p.Bin != "" && err == nil && !info.IsDir() {
 			return filepath.Abs(filepath.Join(p.Bin, name)) // its start says why it cannot run; another version from PATH would mislead
 		}
 	}

@@ -79,16 +79,7 @@ func writeBank(t *testing.T, system, program string) string {
 }
 
 func compareBank(t *testing.T, harness, dir string, want verdicts) {
-	cmd := exec.CommandContext(t.Context(), harness, "test", "./system.yaml", "./plan.yaml", "--tries", "2", "--seed", "1")
-	cmd.Dir = dir
-	said, err := cmd.CombinedOutput()
-	verdict := verdictOf(cmd)
-	if verdict == "unknown" && hasBusyHost(lastFindings(t, dir)) {
-		t.Skip("the host was too busy")
-	}
-	if !want.allow(verdict) || !strings.Contains(string(said), want.says) {
-		t.Fatalf("%s (%v), want %s: %s\n%s", verdict, err, want.right[0], want.why, said)
-	}
+	compareFolder(t, harness, dir, want)
 	printed := strings.Join(readAll(t, dir, "runs/*/plan*/app/stdout.log"), "")
 	if strings.Count(printed, "(SQLSTATE 40") < 2 {
 		t.Errorf("the worker did not get two conflicts:\n%s", printed)

@@ -142,6 +142,20 @@ func (z zoo) compare(t *testing.T, c combination) {
 	}
 }
 
+// compareFolder runs the files system.yaml and plan.yaml of a folder, and demands a verdict.
+func compareFolder(t *testing.T, harness, dir string, want verdicts) {
+	cmd := exec.CommandContext(t.Context(), harness, "test", "./system.yaml", "./plan.yaml", "--tries", "2", "--seed", "1")
+	cmd.Dir = dir
+	said, err := cmd.CombinedOutput()
+	verdict := verdictOf(cmd)
+	if verdict == "unknown" && hasBusyHost(lastFindings(t, dir)) {
+		t.Skip("the host was too busy")
+	}
+	if !want.allow(verdict) || !strings.Contains(string(said), want.says) {
+		t.Fatalf("%s (%v), want %s: %s\n%s", verdict, err, want.right[0], want.why, said)
+	}
+}
+
 func details(c combination, got outcome) string {
 	again := "go test ./test/zoo -run TestZoo -zoo.rounds " + roundsOf(c) + " -zoo.only " + c.String()
 	if *harnessFlag != "" {

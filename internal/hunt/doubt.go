@@ -101,7 +101,9 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 		if err := os.RemoveAll(again); err != nil {
 			return result, nil, err
 		}
+		h.countInDoubt(+1)
 		repeat, err := h.o.Run(ctx, tried, seed, again)
+		h.countInDoubt(-1)
 		switch {
 		case ctx.Err() != nil || repeat.Interrupted:
 			return result, doubts, nil
@@ -131,6 +133,12 @@ func (h *Hunt) resolve(ctx context.Context, p *plan.Plan, seed uint64, dir strin
 		}
 	}
 	return result, doubts, nil
+}
+
+func (h *Hunt) countInDoubt(change int) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.progress.InDoubt += change
 }
 
 // hasTimeToRepeat allows repeats after Options.For, because the last run of a search may be the one in doubt.

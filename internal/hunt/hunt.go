@@ -71,6 +71,7 @@ type Progress struct {
 	Failures int // with different causes
 	Known    int // runs that failed in a known way
 	UnderWay int // runs
+	InDoubt  int // those of them whose plan is being repeated
 
 	Aims, Tried int           // the known faults at requests, and how many of these have hit
 	Rest        time.Duration // about how long the others take; 0: not known

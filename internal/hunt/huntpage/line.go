@@ -64,7 +64,7 @@ func progressText(p hunt.Progress) string {
 	if p.Aims > 0 {
 		text += fmt.Sprintf("; %d of %d faults at requests tried", p.Tried, p.Aims)
 	}
-	if p.Rest > 0 {
+	if p.Rest > 0 && p.Left > 0 {
 		text += fmt.Sprintf(", the rest in about %s", roughly(p.Rest))
 	}
 	switch {
@@ -74,6 +74,8 @@ func progressText(p hunt.Progress) string {
 		text += fmt.Sprintf("; ten runs count how often it fails with %s: %s", count(p.Faults, "fault"), p.Shrinking)
 	case p.Shrinking != "":
 		text += fmt.Sprintf("; shrinking, at %s now: %s", count(p.Faults, "fault"), p.Shrinking)
+	case p.InDoubt > 0:
+		text += fmt.Sprintf("; repeating %s in doubt", count(p.InDoubt, "run"))
 	case p.Left == 0:
 		text += fmt.Sprintf("; waiting for %s to end", count(p.UnderWay, "run"))
 	}

@@ -80,6 +80,7 @@ func (r *roster) lifeOf(n *Node) steady.Look {
 			look.CleanExits++
 		default:
 			look.Failures++
+			look.LastFailure = e.How
 		}
 	}
 	return look

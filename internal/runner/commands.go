@@ -207,10 +207,10 @@ func (r *run) runChecks(ctx context.Context, all bool) {
 		r.commands.NoteAstray(r.failedCalls() - r.commands.failedBefore)
 	}
 	r.steady.beginChecks()
+	r.commands.EndLoad(ctx)
 	if all {
+		r.steady.endLoad()
 		r.commands.Finish(ctx)
-	} else {
-		r.commands.EndLoad(ctx)
 	}
 }
 

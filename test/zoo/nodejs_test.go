@@ -41,7 +41,8 @@ async function poll() {
 poll();
 `
 
-const nodeScenario = `name: plan
+// closedCharge keeps one charge from the database.
+const closedCharge = `name: plan
 needs: tests
 timeline:
   - await: {ops: 2}
@@ -68,7 +69,7 @@ func TestNodeJS(t *testing.T) {
 				t.Parallel()
 				t.Log("with", node)
 				dir := imagetest.TempDir(t)
-				files := map[string]string{"system.yaml": fmt.Sprintf(nodeSystem, z.program, node, worker), "worker.js": nodeWorker, "plan.yaml": nodeScenario}
+				files := map[string]string{"system.yaml": fmt.Sprintf(nodeSystem, z.program, node, worker), "worker.js": nodeWorker, "plan.yaml": closedCharge}
 				for name, text := range files {
 					must(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 				}

@@ -23,20 +23,34 @@ timeline:
 `
 
 func TestRepeatedStarts(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
-	c := combination{
-		kind: "server", style: "plain", start: "slow", reaction: "exits-1", language: "go", restart: "always",
-		load: "drivers", check: "instant", file: "system", recovery: "10s", longestTimeout: "none", fault: "kill", target: "app",
-	}
-	z := newZoo(t)
-	dir := folder(t, c)
-	z.write(t, c, dir)
-	must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(failedStarts), 0o644))
-	compareFolder(t, z.harness, dir, pass("a request that only each start makes is not owed again"))
-	printed := strings.Join(readAll(t, dir, "runs/*/plan*/app/stdout.log"), "")
+	server := combination{start: "slow", reaction: "exits-1", restart: "always"}
+	printed := compareServer(t, server, failedStarts, pass("a request that only each start makes is not owed again"))
 	if strings.Count(printed, "lost the database") < 3 {
 		t.Errorf("fewer than three starts have failed:\n%s", printed)
 	}
+}
+
+func TestReaper(t *testing.T) {
+	printed := compareServer(t, combination{reaction: "reaps"}, closedCharge, pass("the check only reads, and calls no server that removes data"))
+	if !strings.Contains(printed, "reaped") {
+		t.Errorf("the check has not waited for the open order:\n%s", printed)
+	}
+}
+
+// compareServer demands a verdict for one server under load, and returns what that has printed.
+func compareServer(t *testing.T, c combination, plan string, want verdicts) string {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	t.Parallel()
+	c.fillFrom(combination{
+		kind: "server", style: "plain", start: "at-once", language: "go", restart: "no", load: "drivers", check: "instant",
+		file: "system", recovery: "20s", longestTimeout: "none", fault: "request", target: "db",
+	})
+	z := newZoo(t)
+	dir := folder(t, c)
+	z.write(t, c, dir)
+	must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(plan), 0o644))
+	compareFolder(t, z.harness, dir, want)
+	return strings.Join(readAll(t, dir, "runs/*/plan*/app/stdout.log"), "")
 }

@@ -80,7 +80,7 @@ func (t *Tracker) hasShown(n *node, known Service, now int64) bool {
 	switch {
 	case known.Habit != Stays:
 		return overdue
-	case known.LateEnd > 0 && !known.outlives(age):
+	case known.LateEnd > 0 && !known.outlives(age) && !t.isWatchedInVain(n, known):
 		return false
 	case known.Listens && !n.last.Listens:
 		return overdue
@@ -94,6 +94,13 @@ func (t *Tracker) hasShown(n *node, known Service, now int64) bool {
 		return n.life.firstRequest != 0 || overdue
 	}
 	return true
+}
+
+// isWatchedInVain reports whether no watch is long enough to see a service outlive its late end, and an earlier run has made the longest.
+func (t *Tracker) isWatchedInVain(n *node, known Service) bool {
+	longest := max(longestWatch, n.EndWithin)
+	ageAtLimit := time.Duration(t.firstLook-n.last.Began) + longest
+	return known.Watched >= longest && !known.outlives(ageAtLimit)
 }
 
 // BeginLoad ends the idle phase. "disturbed" says that a fault has hit the first start.

@@ -11,9 +11,10 @@ type Look struct {
 	Down    bool  // it has exited, and nobody starts it again
 	ReadyAt int64 // when that process passed its test of readiness; 0: not known
 
-	Completed  int64 // when it exited with code 0, for good; 0: it has not
-	CleanExits int   // after which a supervisor started it again
-	Failures   int   // likewise, with another code
+	Completed   int64  // when it exited with code 0, for good; 0: it has not
+	CleanExits  int    // after which a supervisor started it again
+	Failures    int    // likewise, with another code
+	LastFailure string // how the last process that failed has ended
 
 	Listens  bool   // see [Service.Listens]
 	Loopback string // see [Service.Loopback]

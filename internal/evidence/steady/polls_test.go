@@ -19,3 +19,19 @@ func TestTracker_TheRequestsOfRepeatedStartsAreNoPolls(t *testing.T) {
 		t.Errorf("learned %v in %v", polls, o.watched)
 	}
 }
+
+func TestTracker_TheLongestWatchIsMadeOnlyOnce(t *testing.T) {
+	slowsDown := func(m moment) (Look, []Request) {
+		return serving(), poll(m.every(30*second) || (m.age < time.Minute && m.every(second)))
+	}
+	known := State{"app": {Habit: Stays, Listens: true, Watched: 5 * second, LateEnd: longestWatch}}
+	long := simulate(Role{}, known, slowsDown)
+	later := simulate(Role{}, known.With(long.record.Services), slowsDown)
+	if long.watched < longestWatch || later.watched > calmWatch {
+		t.Errorf("it was watched for %v, and then for %v", long.watched, later.watched)
+	}
+	polls := later.record.Services["app"].Polls
+	if len(polls) != 1 || polls[0].Every != 30*second {
+		t.Errorf("the later run demands %v", polls)
+	}
+}

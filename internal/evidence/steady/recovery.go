@@ -227,6 +227,9 @@ func (t *Tracker) doesNotLast(n *node, now int64) Lack {
 		return Lack{}
 	}
 	text := fmt.Sprintf("%s to keep running; it has failed %d times, and exited %d times with code 0", look.Node, look.Failures, look.CleanExits)
+	if look.LastFailure != "" {
+		text += "; its last failure: " + look.LastFailure
+	}
 	return Lack{Text: text, Began: look.Began}
 }
 

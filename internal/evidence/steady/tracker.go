@@ -39,6 +39,7 @@ type Tracker struct {
 	outputs      map[string]map[string]*output // by the services that write and are written to
 	polls        map[string][]*pollWatch       // by service
 	work         work
+	removals     removals
 }
 
 // node is what has been seen of one node.
@@ -80,7 +81,7 @@ func NewTracker(roles map[string]Role, known State) *Tracker {
 	t := &Tracker{
 		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
 		idleRequests: signatures{}, series: map[signature]*idleSeries{}, load: load{writes: signatures{}}, polls: map[string][]*pollWatch{},
-		outputs: map[string]map[string]*output{}, givenUp: map[Request]bool{},
+		outputs: map[string]map[string]*output{}, givenUp: map[Request]bool{}, removals: newRemovals(),
 	}
 	for name, role := range roles {
 		t.nodes[name] = &node{Role: role}

@@ -463,7 +463,7 @@ func TestTracker_Work(t *testing.T) {
 		for _, r := range requests {
 			tracker.Note(r)
 		}
-		if got, _ := tracker.Work(); got != want {
+		if got, _ := tracker.Work(""); got != want {
 			t.Errorf("%s: work is %v", what, got)
 		}
 		tracker.BeginSkip()
@@ -480,4 +480,15 @@ func TestTracker_Work(t *testing.T) {
 	step("the check finds nothing", false, idlePoll, check)
 	check.Answer = Served
 	step("the check finds something", true, check)
+}
+
+func TestTracker_ACrashLoopNamesItsLastFailure(t *testing.T) {
+	o := simulate(Role{}, nil, func(m moment) (Look, []Request) {
+		look := looping(m, second, false)
+		look.LastFailure = "exit status 1: no table"
+		return look, poll(true)
+	})
+	if !strings.HasSuffix(o.missing, "its last failure: exit status 1: no table") {
+		t.Errorf("got %q", o.missing)
+	}
 }

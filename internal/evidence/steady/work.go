@@ -7,7 +7,6 @@ type work struct {
 	usual, current signatures // nil before the last checks
 	skipped        bool
 	wrote          bool // a worker has made a write that it does not make without load
-	removed        int
 }
 
 // printed is the name of the signature that stands for a node's output.
@@ -26,7 +25,7 @@ func (t *Tracker) BeginSkip() {
 	defer t.mu.Unlock()
 	usual := maps.Clone(t.idleRequests)
 	maps.Copy(usual, t.work.current)
-	t.work = work{usual: usual, current: signatures{}, skipped: true, removed: t.work.removed}
+	t.work = work{usual: usual, current: signatures{}, skipped: true}
 }
 
 // NotePrinted says that a node has printed something.
@@ -39,6 +38,7 @@ func (t *Tracker) NotePrinted(node string) {
 }
 
 func (t *Tracker) noteWork(one signature, r Request) {
+	t.removals.noteCall(one.from, one.to, r.Ended-int64(r.Took))
 	if t.work.current == nil {
 		return
 	}
@@ -54,20 +54,21 @@ func (t *Tracker) noteWork(one signature, r Request) {
 	}
 	actsByItself := isWorker || len(t.learned[one.from].Polls) > 0
 	if r.Removes && !actsByItself {
-		t.work.removed++
+		t.removals.counts[one.from]++
 	}
 }
 
 // Work reports whether anything new has happened since BeginChecks or BeginSkip. It also returns how many requests of the checks, or of
-// the servers that they call, have removed data so far.
-func (t *Tracker) Work() (happened bool, removed int) {
+// the servers that they call, have removed data so far. "inside" is the service in which the check runs; "": none.
+func (t *Tracker) Work(inside string) (happened bool, removed int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	removed = t.removals.byCheck(inside)
 	for one := range t.work.current {
 		followsFromCheck := one.from == "" || one.name == printed
 		if !t.work.usual[one] && (t.work.skipped || !followsFromCheck) {
-			return true, t.work.removed
+			return true, removed
 		}
 	}
-	return t.work.wrote, t.work.removed
+	return t.work.wrote, removed
 }

@@ -47,7 +47,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	before := c.meter.answers()
 	removedBefore := 0
 	if command.Kind.IsLast() {
-		_, removedBefore = c.o.Work()
+		_, removedBefore = c.o.Work(command.Service)
 	}
 	x, p, err := c.start(on, command, logs)
 	if err == nil && started != nil {
@@ -82,7 +82,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		x.Said = suite.Describe(x.Seen.Failures)
 	}
 	if x.Kind.IsLast() {
-		happened, removed := c.o.Work()
+		happened, removed := c.o.Work(command.Service)
 		x.Idle = !happened
 		x.Removed = removed - removedBefore
 		x.Early = c.o.WasSettling(began)

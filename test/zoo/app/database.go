@@ -58,6 +58,10 @@ func runDatabase(folder string) error {
 		return db.locks[r.PathValue("name")]
 	})
 	handle("PUT /leases/{id}", func(r *http.Request) string { return db.lease(r.PathValue("id"), r.FormValue("owner")) })
+	handle("DELETE /leases", func(*http.Request) string {
+		clear(db.leases)
+		return "removed"
+	})
 	handle("GET /charges/{id}", func(r *http.Request) string { return fmt.Sprint(len(db.charges[r.PathValue("id")])) })
 	mux.HandleFunc("GET /open", db.serveOpen)
 	handle("GET /doubled", func(*http.Request) string { return db.ordersWith(func(charges int) bool { return charges > 1 }) })

@@ -18,6 +18,8 @@ const (
 	firstOrder = "order-0"
 	// lateReconnect is the back-off of the reaction "reconnects-late".
 	lateReconnect = 5 * time.Second
+	// reapTime is how long the reaction "reaps" takes. The last checks begin before it is over.
+	reapTime = 10 * time.Second
 	// crashLoopLife is how long a later start works under the reaction "crash-loops".
 	crashLoopLife = 1500 * time.Millisecond
 	// longJob is the time for one order in the style "long-jobs", and mostJobs the number of orders after which a worker "recycles" itself.
@@ -139,6 +141,8 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case err != nil && s.reaction == "retries":
 		err = s.charge(id)
+	case err != nil && s.reaction == "reaps":
+		go s.reap(id)
 	case err != nil && s.reaction == "charges-again":
 		_, err = s.ask("PUT", "/charges/"+id+"?key=second")
 	}
@@ -147,6 +151,17 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	fmt.Println("worked")
+}
+
+// reap leaves an order open while it removes leases, and then charges it. No request to the server causes those removals.
+func (s *service) reap(id string) {
+	_, _ = s.ask("PUT", "/orders/"+id)
+	for began := time.Now(); time.Since(began) < reapTime; {
+		_, _ = s.ask("DELETE", "/leases")
+		time.Sleep(pace / 10)
+	}
+	untilDone(func() error { return s.charge(id) })
+	fmt.Println("reaped")
 }
 
 func (s *service) chargeOpenOrders() error {

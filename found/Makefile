@@ -33,6 +33,16 @@ found-dbos-ts: build found/dbos-ts/node_modules ## find workflows that DBOS for 
 found-openworkflow: build found/openworkflow/node_modules ## find a workflow that OpenWorkflow fails for good after one closed connection
 	$(call shows,openworkflow,closed-connection,has not completed: .* failed)
 
+.PHONY: found-platformatic
+found-platformatic: build found/platformatic/node_modules ## find that Platformatic's job queue stops after a restart of Redis, and two ways in which it strands a job
+	$(call shows,platformatic,restart,api to serve .* it has refused)
+	$(call shows,platformatic,crash-at-dequeue,has not completed: .* queued)
+	$(call shows,platformatic,late-crash,has not completed: .* processing)
+
+.PHONY: found-minion
+found-minion: build ## find a job that Minion leaves active after a crash of PostgreSQL 15 or later; perl must have Minion and Mojo::Pg
+	$(call shows,minion,crash,has not ended: .* active with worker 1)
+
 .PHONY: found-go-workflows
 found-go-workflows: build ## find that go-workflows 1.2.0 completes no workflow after a restart of Redis
 	$(GO) build -C found/go-workflows -o $(abspath $(BIN))/found-go-workflows .

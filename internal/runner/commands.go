@@ -105,7 +105,8 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, WasSettling: r.wasSettling, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
-		Timeouts: &r.timeouts, Work: r.steady.work, Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
+		BeginTry: r.steady.beginTry, Work: r.steady.work,
+		Timeouts: &r.timeouts, Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
 	})
 	if err != nil {
 		return errors.Join(err, file.Close(), on.Close())
@@ -207,10 +208,10 @@ func (r *run) runChecks(ctx context.Context, all bool) {
 		r.commands.NoteAstray(r.failedCalls() - r.commands.failedBefore)
 	}
 	r.steady.beginChecks()
-	r.commands.EndLoad(ctx)
 	if all {
-		r.steady.endLoad()
 		r.commands.Finish(ctx)
+	} else {
+		r.commands.EndLoad(ctx)
 	}
 }
 

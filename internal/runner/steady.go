@@ -294,13 +294,6 @@ func (s *steadyState) beginChecks() {
 	}
 }
 
-// endLoad says that only the last checks call the system from now on.
-func (s *steadyState) endLoad() {
-	if s != nil {
-		s.tracker.EndLoad(record.Monotonic())
-	}
-}
-
 // beginSkip says that time is about to be skipped for a last check.
 func (s *steadyState) beginSkip() {
 	if s != nil {
@@ -309,13 +302,20 @@ func (s *steadyState) beginSkip() {
 	}
 }
 
+// beginTry implements [testcmd.Options.BeginTry].
+func (s *steadyState) beginTry() {
+	if s != nil {
+		s.tracker.BeginTry(record.Monotonic())
+	}
+}
+
 // work implements [testcmd.Options.Work]. Of nodes that are no services, it cannot tell.
-func (s *steadyState) work(inside string) (happened bool, removed int) {
+func (s *steadyState) work() (happened bool, removed int) {
 	if s == nil || !s.run.o.System.Machines {
 		return true, 0
 	}
 	s.notePrinted()
-	return s.tracker.Work(inside)
+	return s.tracker.Work()
 }
 
 // notePrinted tells the tracker which nodes have printed something since the last call.

@@ -31,7 +31,7 @@ func TestRepeatedStarts(t *testing.T) {
 }
 
 func TestReaper(t *testing.T) {
-	printed := compareServer(t, combination{reaction: "reaps"}, closedCharge, pass("the check only reads, and calls no server that removes data"))
+	printed := compareServer(t, combination{reaction: "reaps"}, closedCharge, pass("the check only reads the database"))
 	if !strings.Contains(printed, "reaped") {
 		t.Errorf("the check has not waited for the open order:\n%s", printed)
 	}

@@ -1,47 +1,37 @@
 package steady
 
-import "slices"
-
-// removals tells the data that a check has removed from what a server removes by itself, as the reaper of a queue does.
-// The load and the checks are the service "".
+// removals tells the data that one try of a check has removed from what a server removes by itself, as the reaper of a queue does.
 type removals struct {
-	loadEnded int64
-	counts    map[string]int      // of the requests of each service that have removed data since the load ended
-	callees   map[string][]string // of a service in the whole run, because a call in an unknown protocol may be reported late
+	began int64
+	count int // the requests of the check and of servers that have removed data
+
+	readsStore bool // the check has read from a service that calls no other
+	doesMore   bool // it has made any other request, which may have reached a server, also through a broker
 }
 
-func newRemovals() removals {
-	return removals{counts: map[string]int{}, callees: map[string][]string{}}
-}
-
-// EndLoad says that the drivers have ended. Whom they have called says nothing about the last checks.
-func (t *Tracker) EndLoad(now int64) {
+// BeginTry says that a try of a last check begins.
+func (t *Tracker) BeginTry(now int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.removals.loadEnded = now
-	clear(t.removals.counts)
-	delete(t.removals.callees, "")
+	t.removals = removals{began: now}
 }
 
-func (r *removals) noteCall(from, to string, sent int64) {
-	if from == "" && sent < r.loadEnded { // a driver's, which is reported late
-		return
-	}
-	if !slices.Contains(r.callees[from], to) {
-		r.callees[from] = append(r.callees[from], to)
+func (t *Tracker) noteRequestOfCheck(r Request) {
+	isOfDriver := r.Ended-int64(r.Took) < t.removals.began // it is reported late
+	callee := t.nodes[r.To]
+	switch {
+	case isOfDriver:
+	case r.Writes, r.Removes, r.Opaque, callee == nil, callee.firstRequest != 0:
+		t.removals.doesMore = true
+	default:
+		t.removals.readsStore = true
 	}
 }
 
-// byCheck counts the removals of the checks, of the service in which one runs, and of all services that their calls can reach.
-func (r *removals) byCheck(inside string) (count int) {
-	reached := slices.Compact([]string{"", inside})
-	for i := 0; i < len(reached); i++ {
-		count += r.counts[reached[i]]
-		for _, callee := range r.callees[reached[i]] {
-			if !slices.Contains(reached, callee) {
-				reached = append(reached, callee)
-			}
-		}
+// ofCheck returns the removals that the try may have caused. If none of its requests was seen, that is all of them.
+func (r removals) ofCheck() int {
+	if r.readsStore && !r.doesMore {
+		return 0
 	}
-	return count
+	return r.count
 }

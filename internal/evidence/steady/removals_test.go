@@ -2,34 +2,36 @@ package steady
 
 import "testing"
 
-func TestTracker_ACheckRemovesOnlyThroughServersThatItReaches(t *testing.T) {
+func TestTracker_ACheckThatOnlyReadsAStoreRemovesNothing(t *testing.T) {
+	read := Request{To: "db"}
 	for name, c := range map[string]struct {
-		check  Request
-		inside string
-		want   int
+		check []Request
+		want  int
 	}{
-		"it reads the database":   {Request{From: "clients", To: "db"}, "", 0},
-		"it removes by itself":    {Request{From: "clients", To: "db", Removes: true}, "", 1},
-		"it calls the server":     {Request{From: "clients", To: "app"}, "", 2},
-		"the server refuses it":   {Request{From: "clients", To: "app", Answer: Refused}, "", 2},
-		"it calls a proxy":        {Request{From: "clients", To: "proxy"}, "", 2},
-		"it runs inside a server": {Request{From: "app", To: "db"}, "app", 2},
+		"it reads the database":      {[]Request{read}, 0},
+		"it removes by itself":       {[]Request{read, {To: "db", Removes: true}}, 2},
+		"it calls the server":        {[]Request{read, {To: "app"}}, 1},
+		"the server refuses it":      {[]Request{read, {To: "app", Answer: Refused}}, 1},
+		"it publishes to the server": {[]Request{read, {To: "db", Writes: true}}, 1},
+		"it uses TLS":                {[]Request{{To: "db", Opaque: true}}, 1},
+		"its requests are not seen":  {nil, 1},
 	} {
-		tracker := NewTracker(map[string]Role{"proxy": {Service: "proxy"}, "app": {Service: "app"}, "db": {Service: "db"}}, nil)
-		removal := Request{From: "app", To: "db", Name: "LREM", Removes: true}
+		tracker := NewTracker(map[string]Role{"app": {Service: "app"}, "db": {Service: "db"}}, nil)
+		removal := Request{From: "app", To: "db", Name: "LREM", Removes: true, Ended: 5}
 		tracker.BeginLoad(1, false)
-		tracker.Note(Request{From: "proxy", To: "app"})
-		tracker.Note(Request{From: "clients", To: "proxy"})
 		tracker.BeginChecks()
+		tracker.Note(Request{From: "clients", To: "app", Ended: 2})
 		tracker.Note(removal)
-		tracker.EndLoad(10)
-		tracker.Note(Request{From: "clients", To: "proxy", Took: 2, Ended: 11})
+		tracker.BeginTry(10)
+		tracker.Note(Request{From: "clients", To: "app", Took: 2, Ended: 11})
 		tracker.Note(removal)
 		tracker.BeginSkip()
-		tracker.Note(removal)
-		c.check.Ended = 12
-		tracker.Note(c.check)
-		if _, got := tracker.Work(c.inside); got != c.want {
+		for _, r := range c.check {
+			r.From = "clients"
+			r.Ended = 12
+			tracker.Note(r)
+		}
+		if _, got := tracker.Work(); got != c.want {
 			t.Errorf("%s: %d removals, want %d", name, got, c.want)
 		}
 	}

@@ -81,7 +81,7 @@ func NewTracker(roles map[string]Role, known State) *Tracker {
 	t := &Tracker{
 		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
 		idleRequests: signatures{}, series: map[signature]*idleSeries{}, load: load{writes: signatures{}}, polls: map[string][]*pollWatch{},
-		outputs: map[string]map[string]*output{}, givenUp: map[Request]bool{}, removals: newRemovals(),
+		outputs: map[string]map[string]*output{}, givenUp: map[Request]bool{},
 	}
 	for name, role := range roles {
 		t.nodes[name] = &node{Role: role}

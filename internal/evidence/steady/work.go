@@ -38,9 +38,11 @@ func (t *Tracker) NotePrinted(node string) {
 }
 
 func (t *Tracker) noteWork(one signature, r Request) {
-	t.removals.noteCall(one.from, one.to, r.Ended-int64(r.Took))
 	if t.work.current == nil {
 		return
+	}
+	if one.from == "" {
+		t.noteRequestOfCheck(r)
 	}
 	if one.from != "" || r.Answer == Served { // it is no progress if a check finds less than before
 		t.work.current.add(one)
@@ -54,21 +56,20 @@ func (t *Tracker) noteWork(one signature, r Request) {
 	}
 	actsByItself := isWorker || len(t.learned[one.from].Polls) > 0
 	if r.Removes && !actsByItself {
-		t.removals.counts[one.from]++
+		t.removals.count++
 	}
 }
 
-// Work reports whether anything new has happened since BeginChecks or BeginSkip. It also returns how many requests of the checks, or of
-// the servers that they call, have removed data so far. "inside" is the service in which the check runs; "": none.
-func (t *Tracker) Work(inside string) (happened bool, removed int) {
+// Work reports whether anything new has happened since BeginChecks or BeginSkip. It also returns how many requests of a check, or of
+// the servers that it may have called, have removed data since BeginTry.
+func (t *Tracker) Work() (happened bool, removed int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	removed = t.removals.byCheck(inside)
 	for one := range t.work.current {
 		followsFromCheck := one.from == "" || one.name == printed
 		if !t.work.usual[one] && (t.work.skipped || !followsFromCheck) {
-			return true, removed
+			return true, t.removals.ofCheck()
 		}
 	}
-	return t.work.wrote, removed
+	return t.work.wrote, t.removals.ofCheck()
 }

@@ -33,8 +33,9 @@ type Options struct {
 	Timeout  time.Duration // for a command, before Begin and during Finish
 	Timeouts Timeouts
 	// Work reports whether the system has done anything new since the last skip, or else since the last checks began, and how often
-	// the checks have removed data. "inside" is the service in which the check runs; "": none.
-	Work func(inside string) (happened bool, removed int)
+	// a check has removed data since BeginTry. Set both or neither.
+	Work     func() (happened bool, removed int)
+	BeginTry func()
 	// WasSettling reports whether, at some moment, the system still had time to notice something that a fault has left behind.
 	WasSettling func(time.Time) bool
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
@@ -91,7 +92,8 @@ func New(o Options) (*Composer, error) {
 		meter: meter{path: o.Dir.Path("served")}, endLoad: func() {}, killSuite: func() {},
 	}
 	if o.Work == nil {
-		c.o.Work = func(string) (bool, int) { return true, 0 }
+		c.o.Work = func() (bool, int) { return true, 0 }
+		c.o.BeginTry = func() {}
 	}
 	if o.WasSettling == nil {
 		c.o.WasSettling = func(time.Time) bool { return false }

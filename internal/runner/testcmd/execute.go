@@ -45,9 +45,8 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	}
 	began := time.Now()
 	before := c.meter.answers()
-	removedBefore := 0
 	if command.Kind.IsLast() {
-		_, removedBefore = c.o.Work(command.Service)
+		c.o.BeginTry()
 	}
 	x, p, err := c.start(on, command, logs)
 	if err == nil && started != nil {
@@ -82,9 +81,9 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		x.Said = suite.Describe(x.Seen.Failures)
 	}
 	if x.Kind.IsLast() {
-		happened, removed := c.o.Work(command.Service)
+		happened, removed := c.o.Work()
 		x.Idle = !happened
-		x.Removed = removed - removedBefore
+		x.Removed = removed
 		x.Early = c.o.WasSettling(began)
 	}
 	if c.mayBeTriedAgain(x) {

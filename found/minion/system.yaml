@@ -1,7 +1,7 @@
 name: minion
 description: A queue of jobs on Minion. It needs the Perl modules Minion and Mojo::Pg.
 path: ["/usr/lib/postgresql/*/bin"]
-recovery: 20s
+recovery: 30s
 tests: tests
 roles:
   db:
@@ -21,7 +21,7 @@ roles:
     restart: always
     depends_on: {db: healthy}
   worker:
-    command: [perl, "${here}/app.pl", minion, worker, -m, production, --repair-interval, "5"] # by default, up to 6 hours
+    command: [perl, "${here}/app.pl", minion, worker, -m, production, --repair-interval, "5", --heartbeat-interval, "2"] # by default, 6 hours and 5 minutes
     data: false
     restart: always
     depends_on: {db: healthy}

@@ -47,7 +47,7 @@ func (r *run) recordRequests(l *lan.LAN) {
 	watcher, ended := watch.New(r.requests.add), make(chan struct{})
 	r.requests.watcher = watcher
 	r.requests.asked = make(chan chan struct{})
-	r.steady.follow(&r.requests, watcher)
+	r.steady.follow(&r.requests, watcher, l)
 	tally := request.NewTally()
 	if r.o.System.Has(system.TestCommands) {
 		key := tally.Summary().Key

@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/steady"
+	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/watch"
 	"whitewater/internal/plan"
@@ -32,6 +33,7 @@ type steadyState struct {
 	run     *run
 	tracker *steady.Tracker
 	watcher *watch.Watcher  // nil without machines
+	network *lan.LAN        // likewise
 	looker  *cluster.Looker // nil until the cluster has started
 
 	faulted       bool
@@ -52,11 +54,12 @@ func newSteadyState(r *run) *steadyState {
 }
 
 // follow shows the requests to the tracker.
-func (s *steadyState) follow(requests *requestLog, watcher *watch.Watcher) {
+func (s *steadyState) follow(requests *requestLog, watcher *watch.Watcher, network *lan.LAN) {
 	if s == nil {
 		return
 	}
 	s.watcher = watcher
+	s.network = network
 	var reader testcmd.Reader
 	requests.follow(func(r request.Record) {
 		if one, counts := reader.Read(r); counts {
@@ -305,6 +308,7 @@ func (s *steadyState) beginSkip() {
 // beginTry implements [testcmd.Options.BeginTry].
 func (s *steadyState) beginTry() {
 	if s != nil {
+		s.takeCalled() // those were called before the try
 		s.tracker.BeginTry(record.Monotonic())
 	}
 }
@@ -315,7 +319,14 @@ func (s *steadyState) work() (happened bool, removed int) {
 		return true, 0
 	}
 	s.notePrinted()
-	return s.tracker.Work()
+	return s.tracker.Work(s.takeCalled())
+}
+
+func (s *steadyState) takeCalled() []string {
+	if s.network == nil {
+		return nil
+	}
+	return lan.TakeCalled(s.network)
 }
 
 // notePrinted tells the tracker which nodes have printed something since the last call.

@@ -1,12 +1,14 @@
 package steady
 
+import "slices"
+
 // removals tells the data that one try of a check has removed from what a server removes by itself, as the reaper of a queue does.
 type removals struct {
 	began int64
 	count int // the requests of the check and of servers that have removed data
 
-	readsStore bool // the check has read from a service that calls no other
-	doesMore   bool // it has made any other request, which may have reached a server, also through a broker
+	read     []string // the nodes from which the check has read
+	doesMore bool     // it has made another request, which may have reached a server through a broker
 }
 
 // BeginTry says that a try of a last check begins.
@@ -16,22 +18,26 @@ func (t *Tracker) BeginTry(now int64) {
 	t.removals = removals{began: now}
 }
 
-func (t *Tracker) noteRequestOfCheck(r Request) {
-	isOfDriver := r.Ended-int64(r.Took) < t.removals.began // it is reported late
-	callee := t.nodes[r.To]
+func (s *removals) noteRequestOfCheck(r Request) {
+	isOfDriver := r.Ended-int64(r.Took) < s.began // it is reported late
 	switch {
 	case isOfDriver:
-	case r.Writes, r.Removes, r.Opaque, callee == nil, callee.firstRequest != 0:
-		t.removals.doesMore = true
-	default:
-		t.removals.readsStore = true
+	case r.Writes, r.Removes, r.Opaque:
+		s.doesMore = true
+	case !slices.Contains(s.read, r.To):
+		s.read = append(s.read, r.To)
 	}
 }
 
-// ofCheck returns the removals that the try may have caused. If none of its requests was seen, that is all of them.
-func (r removals) ofCheck() int {
-	if r.readsStore && !r.doesMore {
-		return 0
+// removedByCheck returns the removals that the try may have caused: all, unless it was seen to do nothing but read from nodes that call no
+// other. The requests alone cannot show that, because they lack datagrams and some calls without a reply.
+func (t *Tracker) removedByCheck(called []string) int {
+	mayAct := func(name string) bool {
+		n := t.nodes[name]
+		return n == nil || n.firstRequest != 0 || !slices.Contains(t.removals.read, name)
 	}
-	return r.count
+	if len(called) == 0 || t.removals.doesMore || slices.ContainsFunc(called, mayAct) {
+		return t.removals.count
+	}
+	return 0
 }

@@ -463,7 +463,7 @@ func TestTracker_Work(t *testing.T) {
 		for _, r := range requests {
 			tracker.Note(r)
 		}
-		if got, _ := tracker.Work(); got != want {
+		if got, _ := tracker.Work(nil); got != want {
 			t.Errorf("%s: work is %v", what, got)
 		}
 		tracker.BeginSkip()

@@ -42,7 +42,7 @@ func (t *Tracker) noteWork(one signature, r Request) {
 		return
 	}
 	if one.from == "" {
-		t.noteRequestOfCheck(r)
+		t.removals.noteRequestOfCheck(r)
 	}
 	if one.from != "" || r.Answer == Served { // it is no progress if a check finds less than before
 		t.work.current.add(one)
@@ -61,15 +61,15 @@ func (t *Tracker) noteWork(one signature, r Request) {
 }
 
 // Work reports whether anything new has happened since BeginChecks or BeginSkip. It also returns how many requests of a check, or of
-// the servers that it may have called, have removed data since BeginTry.
-func (t *Tracker) Work() (happened bool, removed int) {
+// the servers that it may have called, have removed data since BeginTry. "called" has the nodes that the check's packets went to.
+func (t *Tracker) Work(called []string) (happened bool, removed int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for one := range t.work.current {
 		followsFromCheck := one.from == "" || one.name == printed
 		if !t.work.usual[one] && (t.work.skipped || !followsFromCheck) {
-			return true, t.removals.ofCheck()
+			return true, t.removedByCheck(called)
 		}
 	}
-	return t.work.wrote, t.removals.ofCheck()
+	return t.work.wrote, t.removedByCheck(called)
 }

@@ -66,6 +66,7 @@ type LAN struct {
 	splices map[flow]*splice // by the direction of the requests
 	flights map[flow]flight  // nil: see TrackFlights
 	orphans map[flow]bool    // their receiver has lost power
+	called  map[string]bool  // see TakeCalled
 	closed  bool
 }
 
@@ -82,8 +83,8 @@ func New(nodes []string, seed uint64, subnets ...[]network.Attachment) (*LAN, er
 	}
 	l := &LAN{
 		nodes: nodes, first: subnets, subnets: subnets, seed: seed, absent: map[int]waitingCalls{}, grips: map[flow]grip{},
-		splices: map[flow]*splice{},
-		lanes:   map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
+		splices: map[flow]*splice{}, called: map[string]bool{},
+		lanes: map[route]*lane{}, hits: map[string]uint64{}, vacated: map[netip.Addr]bool{}, off: map[string]bool{},
 	}
 	l.close = sync.OnceValue(l.unplug)
 	for i, node := range nodes {

@@ -57,6 +57,7 @@ func (l *LAN) forward(from int, f frame) {
 			continue
 		}
 		delivered = true
+		l.noteCalled(from, to, f)
 		if !l.intercept(from, to, f) {
 			l.pass(from, to, f)
 		}

@@ -1,6 +1,10 @@
 package lan
 
 import (
+	"maps"
+	"slices"
+
+	"whitewater/internal/network"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/watch"
 )
@@ -10,6 +14,24 @@ func Watch(l *LAN, w *watch.Watcher) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.watcher = w
+}
+
+// TakeCalled returns the nodes that the clients have connected or sent data to since its last call, in any protocol.
+func TakeCalled(l *LAN) []string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	nodes := slices.Sorted(maps.Keys(l.called))
+	clear(l.called)
+	return nodes
+}
+
+func (l *LAN) noteCalled(from, to int, f frame) {
+	if l.nodes[from] != network.Clients {
+		return
+	}
+	if !f.isSegment() || f.flags()&syn != 0 || len(f.data()) > 0 {
+		l.called[l.nodes[to]] = true
+	}
 }
 
 func (l *LAN) watchedFlow(k flow) watch.Flow {

@@ -113,7 +113,7 @@ func (r *run) doubtLaterPass(failed, before, passed runfolder.Execution) string 
 	onlyRemoved := failed.Answers.Writes <= failed.Removed
 	switch {
 	case failed.Removed > 0 && (onlyRemoved || failed.Removed > 2*passed.Removed):
-		return "a later try passed, but this one had removed data, perhaps its evidence: " + remedy
+		return "a later try passed, but this one or a server had removed data, perhaps its evidence: " + remedy + "; best read only from the database"
 	case passed.Idle && r.skippedBetween(before.To, passed.From):
 		return "a later try passed, but only time had passed until then, so its evidence may have expired: " + remedy
 	case passed.Idle && before.Answers.Writes > 0:

@@ -28,7 +28,7 @@ func moduleSuite(selection []string) suite {
 
 // fullSuites returns lanes that run side by side. The suites of a lane run one after the other.
 func fullSuites(selection []string) [][]suite {
-	const zoo = "^TestZoo$"
+	const zoo = "^TestZoo($|_)"
 	test := []string{"test"}
 	return [][]suite{
 		{

@@ -51,7 +51,7 @@ timeline:
 `
 
 // Node.js uses io_uring, but for no timer. So a skip must put no failure in doubt, whether Node.js is one program or a library.
-func TestNodeJS(t *testing.T) {
+func TestZoo_NodeJS(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}

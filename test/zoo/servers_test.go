@@ -22,7 +22,7 @@ timeline:
   - await: {ops: 2}
 `
 
-func TestRepeatedStarts(t *testing.T) {
+func TestZoo_RepeatedStarts(t *testing.T) {
 	server := combination{start: "slow", reaction: "exits-1", restart: "always"}
 	printed := compareServer(t, server, failedStarts, pass("a request that only each start makes is not owed again"))
 	if strings.Count(printed, "lost the database") < 3 {
@@ -30,7 +30,7 @@ func TestRepeatedStarts(t *testing.T) {
 	}
 }
 
-func TestReaper(t *testing.T) {
+func TestZoo_Reaper(t *testing.T) {
 	printed := compareServer(t, combination{reaction: "reaps"}, closedCharge, pass("the check only reads the database"))
 	if !strings.Contains(printed, "reaped") {
 		t.Errorf("the check has not waited for the open order:\n%s", printed)

@@ -157,7 +157,7 @@ func compareFolder(t *testing.T, harness, dir string, want verdicts) {
 }
 
 func details(c combination, got outcome) string {
-	again := "go test ./test/zoo -run TestZoo -zoo.rounds " + roundsOf(c) + " -zoo.only " + c.String()
+	again := "go test ./test/zoo -run 'TestZoo$' -zoo.rounds " + roundsOf(c) + " -zoo.only " + c.String()
 	if *harnessFlag != "" {
 		again += " -zoo.harness " + *harnessFlag
 	}

@@ -142,6 +142,7 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 	case err != nil && s.reaction == "retries":
 		err = s.charge(id)
 	case err != nil && s.reaction == "reaps":
+		untilDone(func() error { return s.place(id) })
 		go s.reap(id)
 	case err != nil && s.reaction == "charges-again":
 		_, err = s.ask("PUT", "/charges/"+id+"?key=second")
@@ -155,13 +156,17 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 
 // reap leaves an order open while it removes leases, and then charges it. No request to the server causes those removals.
 func (s *service) reap(id string) {
-	_, _ = s.ask("PUT", "/orders/"+id)
 	for began := time.Now(); time.Since(began) < reapTime; {
 		_, _ = s.ask("DELETE", "/leases")
 		time.Sleep(pace / 10)
 	}
-	untilDone(func() error { return s.charge(id) })
 	fmt.Println("reaped")
+	untilDone(func() error { return s.charge(id) })
+}
+
+func (s *service) place(id string) error {
+	_, err := s.ask("PUT", "/orders/"+id)
+	return err
 }
 
 func (s *service) chargeOpenOrders() error {

@@ -40,7 +40,9 @@ func (c *Client) Try(op *load.Operation) load.Reply {
 // Send makes attempts until MongoDB's library has connected, which can take long on a busy machine.
 func (c *Client) Send(op *load.Operation) (reply load.Reply) {
 	for range 100 {
-		if reply = c.Try(op); !strings.Contains(reply.Err, "server selection") {
+		reply = c.Try(op)
+		isConnecting := strings.Contains(reply.Err, "server selection") || strings.Contains(reply.Err, "checking out a connection")
+		if !isConnecting {
 			break
 		}
 	}

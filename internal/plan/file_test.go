@@ -125,7 +125,18 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-// Every scenario file that a release shipped loads, and can run with raftnode.
+// isForOtherSystem reports whether a shipped scenario file was written for a system other than raftnode.
+func isForOtherSystem(name string) bool {
+	switch name {
+	case "found/crash-in-first-start.yaml", "found/transactions.yaml", "scenarios/one-process.yaml", "scenarios/primary-outage.yaml":
+		return true
+	}
+	besideItsSystem, _ := filepath.Match("found/*/scenarios/*", name) // the pattern is correct
+	return besideItsSystem || strings.HasPrefix(name, "examples/")
+}
+
+// Every scenario file that a release shipped loads, and can run with raftnode. The archive of a release has only the files whose
+// text no earlier release shipped. A release without such files has no archive.
 func TestParse_FilesOfReleases(t *testing.T) {
 	text, err := os.ReadFile("../../examples/raftnode.yaml")
 	if err != nil {
@@ -135,23 +146,24 @@ func TestParse_FilesOfReleases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	forOtherSystems := map[string]bool{
-		"found/crash-in-first-start.yaml": true, "found/transactions.yaml": true,
-		"scenarios/one-process.yaml": true, "scenarios/primary-outage.yaml": true,
-	}
-	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 99, "6b66484d": 102, "d6864e3f": 102} {
+	storedIn := map[string]string{} // by the text of a file
+	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 55, "6b66484d": 6, "bee8d125": 14} {
 		archive, err := txtar.ParseFile(filepath.Join("testdata", "releases", release+".txtar"))
 		if err != nil || len(archive.Files) != files {
 			t.Fatalf("%s: %v, want %d files", release, err, files)
 		}
 		for i, f := range archive.Files {
+			if other, stored := storedIn[string(f.Data)]; stored {
+				t.Errorf("%s: %s is also stored in %s: keep it only in the earlier release", release, f.Name, other)
+			}
+			storedIn[string(f.Data)] = release
 			if testing.Short() && i%8 != 0 {
 				continue
 			}
 			s, err := Parse(f.Name, f.Data)
 			if err != nil {
 				t.Errorf("%s: %v", release, err)
-			} else if missing := s.Missing(raftnode); missing != nil && !forOtherSystems[f.Name] {
+			} else if missing := s.Missing(raftnode); missing != nil && !isForOtherSystem(f.Name) {
 				t.Errorf("%s: %s needs %v", release, f.Name, missing)
 			}
 		}

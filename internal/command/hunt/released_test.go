@@ -29,6 +29,25 @@ func TestReleasedTranslation(t *testing.T) {
 	}
 }
 
+// The release has written bee8d125.yaml. Its hunts continue without help while today's translation is the same.
+func TestTranslationOfNewestRelease(t *testing.T) {
+	now, err := compose.Load([]string{"testdata/compose.yaml"}, compose.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, err := now.Portable().Marshal()
+	if err != nil {
+		t.Fatal(err)
+	}
+	want, err := os.ReadFile("testdata/bee8d125.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if difference := cmp.Diff(string(want), string(got)); difference != "" {
+		t.Errorf("hunts of that release cannot be continued: undo this difference in beganInRelease, and here:\n%s", difference)
+	}
+}
+
 func TestWithoutMemLimits(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "compose.yaml")
 	load := func(keys string) *system.System {

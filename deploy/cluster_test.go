@@ -14,7 +14,7 @@ import (
 	"whitewater/cmd/cmdtest"
 	"whitewater/examples"
 	"whitewater/internal/cluster"
-	"whitewater/internal/driver/registry"
+	"whitewater/internal/driver/raftnode"
 	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
@@ -70,7 +70,7 @@ func startCluster(t *testing.T, o cluster.Options) *nodes {
 func (c *nodes) operate(rate float64) {
 	c.t.Helper()
 	l, err := load.Start(c.t.Context(), load.Options{
-		Driver: registry.RaftNode{Logger: slog.New(slog.DiscardHandler)}, Clients: 3, Rate: rate,
+		Driver: raftnode.RaftNode{Logger: slog.New(slog.DiscardHandler)}, Clients: 3, Rate: rate,
 	}, func() []load.Node {
 		var all []load.Node
 		for _, e := range c.Endpoints() {

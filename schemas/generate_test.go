@@ -12,7 +12,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"whitewater/internal/base/yamlfile"
-	"whitewater/internal/driver/mongodb"
+	"whitewater/internal/driver"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
@@ -233,7 +233,7 @@ func amendments() map[string]func(schema) schema {
 		"system.List of":             open,
 		"plan.Step if":               open,
 		"system.Call process":        func(s schema) schema { s["examples"] = []string{system.ProcessStart, system.ProcessStop}; return s },
-		"registry.Spec read_concern": enum(mongodb.ReadConcerns()...),
+		"registry.Spec read_concern": enum(driver.ReadConcerns()...),
 		"fault.Partition shape":      enum(chaos.ShapeBridge, chaos.ShapeRing),
 		"fault.Partition mode":       enum(chaos.ModeBlackHole, chaos.ModeRefuse),
 		"fault.Partition one_way":    enum(chaos.OneWayCall, chaos.OneWayPackets),

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/cluster"
-	"whitewater/internal/driver/registry"
+	raftdriver "whitewater/internal/driver/raftnode"
 	"whitewater/internal/launch"
 	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
@@ -76,7 +76,7 @@ func BenchmarkWrites(b *testing.B) {
 		b.Run(fmt.Sprintf("clients=%d", clients), func(b *testing.B) {
 			c := startBenchCluster(b)
 			l, err := load.Start(b.Context(), load.Options{
-				Driver:  registry.RaftNode{Logger: slog.New(slog.DiscardHandler)},
+				Driver:  raftdriver.RaftNode{Logger: slog.New(slog.DiscardHandler)},
 				Clients: clients, Keys: 64, OpsPerKey: 1 << 20, Mix: map[load.Kind]int{load.Put: 1}, Seed: 1,
 			}, nodesOf(c))
 			if err != nil {

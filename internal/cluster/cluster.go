@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/cluster/action"
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/cluster/host/local"
+	"whitewater/internal/driver/registry"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/network/lan"
 	"whitewater/internal/system"
@@ -75,8 +76,13 @@ type Options struct {
 	StopTimeout  time.Duration // time limit for a node to exit after SIGTERM; default 10s
 	Logger       *slog.Logger  // nil discards
 
-	onWait func(node, why string) // see ReportWaits
+	onWait  func(node, why string)                     // see ReportWaits
+	askerOf func(registry.Spec) (registry.Asker, bool) // see AskWith
 }
+
+// AskWith gives a cluster the function that makes the driver for the key "ask" of a system file. Without it, such calls fail.
+// The caller passes it in so that this package links no database's client.
+func AskWith(o *Options, askerOf func(registry.Spec) (registry.Asker, bool)) { o.askerOf = askerOf }
 
 // ReportWaits makes a cluster say, from any goroutine, why a process is not ready yet. "why" is empty once the wait for it is over.
 func ReportWaits(o *Options, report func(node, why string)) { o.onWait = report }
@@ -126,7 +132,9 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	err := c.starter.place()
 	c.network = wiring{opts: &c.opts, layout: layoutOf(&c.opts, c.nodes)}
 	c.starter.caller = action.Caller{Hosts: &c.roster, Limit: c.opts.System.Patience() / 2, Log: c.opts.Logger} // leaves time for another attempt
-	c.starter.caller.Asker, _ = c.opts.System.Client.Asker()
+	if c.opts.askerOf != nil {
+		c.starter.caller.Asker, _ = c.opts.askerOf(c.opts.System.Client)
+	}
 	if err == nil {
 		c.starter.caller.TLS, err = c.opts.System.Client.TLS.Config()
 	}

@@ -1,7 +1,11 @@
 // Package driver has what the drivers share. Each driver is a package below this one. It implements [load.Driver], perhaps also [Asker]
-// and [Inspector], and describes itself in an [Entry].
+// and [Inspector]. Its [Entry] makes it, and its [Description] says what a system file may ask of it.
 //
-// Two packages below are no drivers: registry lists them, and drivertest checks one.
+// Four packages below are no drivers:
+//   - registry has the descriptions. It links no client library, so every layer that reads a system file can import it.
+//   - builtin has the entries, and links all client libraries.
+//   - released connects the two for programs that were written against a release.
+//   - drivertest checks one driver.
 //
 // # Outcomes
 //

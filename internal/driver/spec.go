@@ -29,7 +29,21 @@ type Spec struct {
 const (
 	ReadsAny     = "any"     // a node answers from its own copy
 	ReadsPrimary = "primary" // only a node that takes itself for the primary answers
+
+	ReadsAfterSync  = "after-sync"  // zookeeper: the client sends a sync before each read
+	ReadsAfterWrite = "after-write" // zookeeper: the client sends a write before each read
 )
+
+// Values of Spec.ReadConcern and Spec.WriteConcern.
+const (
+	ConcernMajority     = "majority"
+	ConcernLinearizable = "linearizable" // only for reads
+)
+
+// ReadConcerns returns the values of Spec.ReadConcern.
+func ReadConcerns() []string {
+	return []string{ConcernLinearizable, ConcernMajority, "local", "available"}
+}
 
 // MaxCopies is the largest number of nodes in a cluster.
 const MaxCopies = 9

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/driver/registry"
+	"whitewater/internal/driver/builtin"
+	"whitewater/internal/driver/raftnode"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/network/route"
 	"whitewater/internal/plan/stage"
@@ -28,7 +29,7 @@ func (r *run) chooseLoad(ctx context.Context) (w workload.Workload, o load.Optio
 		return w, o, errors.New("the system has no built-in clients: write `client` in its file")
 	}
 	if s.Driver = r.o.Driver; s.Driver == nil {
-		if s.Driver, err = registry.New(ctx, r.o.System.Client, s.Log); err != nil {
+		if s.Driver, err = builtin.New(ctx, r.o.System.Client, s.Log); err != nil {
 			return w, o, err
 		}
 	}
@@ -93,7 +94,7 @@ const defaultClients = 8
 
 // shareClient replaces the driver with one whose clients share a Go client. It is closed when ctx ends.
 func (r *run) shareClient(ctx context.Context) error {
-	own, ok := r.stage.Driver.(registry.RaftNode)
+	own, ok := r.stage.Driver.(raftnode.RaftNode)
 	if !ok {
 		return errors.New("load.shared_client needs the driver raftnode: remove the key, or use that driver")
 	}

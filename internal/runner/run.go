@@ -12,6 +12,7 @@ import (
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/cluster/proxy"
+	"whitewater/internal/driver/builtin"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/instrument/disk"
 	"whitewater/internal/network"
@@ -248,6 +249,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		return r.stage.Net
 	})
 	prepare(&o)
+	cluster.AskWith(&o, builtin.AskerOf)
 	r.requests.enter(request.Starting)
 	r.stage.Cluster, err = cluster.Start(ctx, o)
 	r.requests.enter("")

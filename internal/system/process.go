@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/driver/registry"
 )
 
 // The names of processes that scenarios can use with any system.
@@ -178,12 +179,8 @@ func validateQuestion(s *System, v yamlfile.Value, run *[]string, ask, url strin
 	for i, word := range words(run) {
 		v.At("run", i).Placeholders(word, known)
 	}
-	if ask != "" {
-		if asker, ok := s.Client.Asker(); ok {
-			asker.Close()
-		} else {
-			v.At("ask").Unresolved("the driver %s cannot ask: use run with the system's own client program", s.Client.Driver)
-		}
+	if ask != "" && !registry.CanAsk(s.Client) {
+		v.At("ask").Unresolved("the driver %s cannot ask: use run with the system's own client program", s.Client.Driver)
 	}
 	v.At("ask").Placeholders(ask, known)
 	v.At("url").Placeholders(url, known)

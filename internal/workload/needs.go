@@ -17,7 +17,7 @@ type PartialCAS interface {
 }
 
 // Offered returns all that a driver can do: its kinds of operations, and Create.
-func Offered(d load.Driver) []load.Kind {
+func Offered(d interface{ Kinds() []load.Kind }) []load.Kind {
 	kinds := d.Kinds()
 	if partial, ok := d.(PartialCAS); !slices.Contains(kinds, load.CAS) || ok && !partial.Creates() {
 		return kinds

@@ -62,6 +62,8 @@ func objection(from, dir string) string {
 		return ""
 	case layerOf(to) < layerOf(from):
 		return "that is in a higher layer"
+	case to == "driver/released":
+		return "that package is for programs outside the harness: call package builtin"
 	case from == "judge" && to == "driver/registry", within(from, "check") && to == "network/request": // for their names and records
 		return ""
 	case to == "runner" && slices.Contains([]string{"hunt", "command/validate"}, from):
@@ -110,7 +112,7 @@ func TestWalls_LayersObject(t *testing.T) {
 	for from, dir := range map[string]string{
 		"judge": "internal/runner", "runner": "internal/judge", "check/set": "internal/instrument/tracer", "report/view": "pkg/raft",
 		"plan": "pkg/harness/system", "base/shell": "internal/instrument/skip", "check/txn": "internal/network/dns",
-		"runner/testcmd": "internal/judge",
+		"runner/testcmd": "internal/judge", "launch": "internal/driver/released",
 	} {
 		if objection(from, dir) == "" {
 			t.Errorf("%s may import %s", from, dir)

@@ -12,11 +12,10 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "etcd", URL: "http://${listen.client}",
-		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetBinary, Empty: true},
+		Name: "etcd",
 		New:  func(_ driver.Spec, o driver.Options) (load.Driver, error) { return Etcd{TLS: o.TLS}, nil },
 	}
 }

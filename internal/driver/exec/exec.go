@@ -14,11 +14,21 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+const driverName = "exec"
+
+// Description describes the driver.
+func Description() driver.Description {
+	return driver.Description{
+		Name: driverName, URL: "${listen.client}",
+		Keys:  driver.Keys{"command": checkCommand, "operations": checkOperations, "isolation": driver.CheckIsolation},
+		Kinds: func(s driver.Spec) []load.Kind { return workload.Offered(Exec{Operations: s.Operations}) },
+	}
+}
+
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "exec", URL: "${listen.client}",
-		Keys: driver.Keys{"command": checkCommand, "operations": checkOperations, "isolation": driver.CheckIsolation},
+		Name: driverName,
 		Try:  try,
 		New: func(s driver.Spec, _ driver.Options) (load.Driver, error) {
 			return Exec{Command: s.Command, Isolation: s.Isolation, Operations: s.Operations}, nil

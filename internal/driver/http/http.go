@@ -18,16 +18,36 @@ import (
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
 	"whitewater/internal/network/web"
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+const driverName = "http"
+
+// Description describes the driver.
+func Description() driver.Description {
+	return driver.Description{
+		Name: driverName, URL: "http://${listen.client}",
+		Keys:  driver.Keys{"requests": validateRequests},
+		Kinds: offered,
+	}
+}
+
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "http", URL: "http://${listen.client}",
-		Keys: driver.Keys{"requests": validateRequests},
+		Name: driverName,
 		New:  func(s driver.Spec, o driver.Options) (load.Driver, error) { return newHTTP(s.Requests, o.TLS) },
 	}
+}
+
+// offered returns the operations that the spec has requests for, or nil if a request does not compile.
+func offered(s driver.Spec) []load.Kind {
+	d, err := newHTTP(s.Requests, nil)
+	if err != nil {
+		return nil
+	}
+	return workload.Offered(d)
 }
 
 // HTTP implements load.Driver.

@@ -17,12 +17,20 @@ import (
 // Name is the name of the driver.
 const Name = "maelstrom"
 
-// Entry describes the driver.
-func Entry() driver.Entry {
-	return driver.Entry{
+// Description describes the driver.
+func Description() driver.Description {
+	return driver.Description{
 		Name: Name, URL: "${listen.client}",
 		Workloads: ownWorkloads(),
-		New:       func(s driver.Spec, _ driver.Options) (load.Driver, error) { return NewMaelstrom(s.Workload), nil },
+		Kinds:     func(s driver.Spec) []load.Kind { return workload.Offered(NewMaelstrom(s.Workload)) },
+	}
+}
+
+// Entry returns the code of the driver.
+func Entry() driver.Entry {
+	return driver.Entry{
+		Name: Name,
+		New:  func(s driver.Spec, _ driver.Options) (load.Driver, error) { return NewMaelstrom(s.Workload), nil },
 	}
 }
 

@@ -8,16 +8,11 @@ import (
 	"go.mongodb.org/mongo-driver/v2/bson"
 	"go.mongodb.org/mongo-driver/v2/mongo"
 
-	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
 	"whitewater/pkg/harness/load"
 )
 
-const (
-	mongoCollection   = "kv"
-	mongoMajority     = "majority"
-	mongoLinearizable = "linearizable"
-)
+const mongoCollection = "kv"
 
 // mongoConcerns say what clients demand of MongoDB.
 type mongoConcerns struct {
@@ -27,24 +22,11 @@ type mongoConcerns struct {
 }
 
 func newMongoConcerns(s driver.Spec) mongoConcerns {
-	c := mongoConcerns{write: mongoMajority, read: cmp.Or(s.ReadConcern, mongoLinearizable), replicaReads: s.Reads == driver.ReadsAny}
+	c := mongoConcerns{write: driver.ConcernMajority, read: cmp.Or(s.ReadConcern, driver.ConcernLinearizable), replicaReads: s.Reads == driver.ReadsAny}
 	if nodes, err := strconv.Atoi(s.WriteConcern); err == nil {
 		c.write = nodes
 	}
 	return c
-}
-
-// ReadConcerns returns the values of read_concern.
-func ReadConcerns() []string { return []string{mongoLinearizable, mongoMajority, "local", "available"} }
-
-func checkRead(s driver.Spec, v yamlfile.Value) {
-	yamlfile.OneOf(v, "read concern", newMongoConcerns(s).read, ReadConcerns())
-}
-
-func checkWrite(s driver.Spec, v yamlfile.Value) {
-	if n, err := strconv.Atoi(s.WriteConcern); s.WriteConcern != "" && s.WriteConcern != mongoMajority && (err != nil || n < 1 || n > driver.MaxCopies) {
-		v.Wrong("%q: write majority, or a number of nodes from 1 to %d", s.WriteConcern, driver.MaxCopies)
-	}
 }
 
 // mongoKV keeps each key in a document {_id: key, v: value}.
@@ -116,7 +98,7 @@ func (kv mongoKV) write(ctx context.Context, command, list string, statement bso
 
 func (kv mongoKV) read(ctx context.Context, key string) (value string, found bool, err error) {
 	// Over a direct connection, a secondary serves all reads but linearizable ones.
-	if kv.concerns.read != mongoLinearizable && !kv.concerns.replicaReads {
+	if kv.concerns.read != driver.ConcernLinearizable && !kv.concerns.replicaReads {
 		var hello struct {
 			Primary bool `bson:"isWritablePrimary"`
 		}

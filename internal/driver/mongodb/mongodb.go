@@ -20,12 +20,10 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "mongodb", URL: "mongodb://${listen.client}",
-		Data: load.Data{KeyBytes: 200, ValueBytes: 256 << 10},
-		Keys: driver.Keys{"reads": driver.CheckReads(driver.ReadsPrimary, driver.ReadsAny), "read_concern": checkRead, "write_concern": checkWrite},
+		Name: "mongodb",
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return &mongoDB{concerns: newMongoConcerns(s), asked: mongoClients{tls: o.TLS}}, nil
 		},

@@ -19,12 +19,10 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "mysql", URL: "mysql://root@${listen.client}/whitewater",
-		Data: load.Data{KeyBytes: 200, ValueBytes: 256 << 10},
-		Keys: driver.Keys{"isolation": driver.CheckIsolation},
+		Name: "mysql",
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return mySQL{isolation: s.Isolation, tls: o.TLS}, nil
 		},

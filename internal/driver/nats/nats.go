@@ -11,18 +11,15 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
 	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "nats", URL: "nats://${listen.client}",
-		Data: load.Data{KeyBytes: 100, ValueBytes: 256 << 10},
-		Keys: driver.Keys{"replicas": func(s driver.Spec, v yamlfile.Value) { v.Between(max(s.Replicas, 1), 1, maxReplicas) }},
+		Name: "nats",
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return newNATS(max(s.Replicas, 1), o.TLS), nil
 		},
@@ -54,8 +51,6 @@ const (
 	natsStream = "whitewater"
 	streamLost = 10 * time.Second
 	lagPause   = 50 * time.Millisecond // between two reads at a replica that lacks the next message
-	// maxReplicas is JetStream's limit.
-	maxReplicas = 5
 )
 
 // Kinds implements load.Driver.

@@ -18,12 +18,10 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "postgres", URL: "postgres://postgres@${listen.client}/postgres",
-		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetText},
-		Keys: driver.Keys{"reads": driver.CheckReads(driver.ReadsPrimary, driver.ReadsAny), "isolation": driver.CheckIsolation},
+		Name: "postgres",
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return &postgres{replicaReads: s.Reads == driver.ReadsAny, isolation: s.Isolation, tls: o.TLS, idle: map[string]*postgresSession{}}, nil
 		},

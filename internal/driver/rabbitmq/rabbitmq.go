@@ -15,11 +15,11 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "rabbitmq", URL: "amqp://guest:guest@${listen.client}",
-		New: func(_ driver.Spec, o driver.Options) (load.Driver, error) { return newRabbitMQ(o.TLS), nil },
+		Name: "rabbitmq",
+		New:  func(_ driver.Spec, o driver.Options) (load.Driver, error) { return newRabbitMQ(o.TLS), nil },
 	}
 }
 

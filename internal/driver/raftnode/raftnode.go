@@ -13,14 +13,10 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Name is the name of the driver.
-const Name = "raftnode"
-
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: Name, URL: "http://${listen.client}",
-		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetBinary, Empty: true},
+		Name: "raftnode",
 		New: func(_ driver.Spec, o driver.Options) (load.Driver, error) {
 			return RaftNode{Logger: o.Logger, TLS: o.TLS}, nil
 		},

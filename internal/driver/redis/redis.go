@@ -13,21 +13,15 @@ import (
 
 	"github.com/gomodule/redigo/redis"
 
-	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver"
 	"whitewater/internal/network/route"
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "redis", URL: "redis://${listen.client}",
-		Data: load.Data{KeyBytes: 1000, ValueBytes: 256 << 10, Alphabet: load.AlphabetBinary, Empty: true},
-		Keys: driver.Keys{
-			"reads": driver.CheckReads(driver.ReadsAny, driver.ReadsPrimary),
-			"wait":  func(s driver.Spec, v yamlfile.Value) { v.Between(s.Wait, 0, driver.MaxCopies-1) },
-		},
+		Name: "redis",
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
 			return Redis{Wait: s.Wait, PrimaryReads: s.Reads == driver.ReadsPrimary, TLS: o.TLS}, nil
 		},

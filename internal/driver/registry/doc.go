@@ -1,3 +1,4 @@
-// Package registry connects the clients of package load to systems. [New] returns the driver that a [Spec] names. The drivers are packages
-// below internal/driver, and table.go lists them.
+// Package registry knows the drivers by their names, keys and operations, and checks the [Spec] of a system file. table.go describes them.
+//
+// It links no database's client library. Package builtin has the code of the drivers.
 package registry

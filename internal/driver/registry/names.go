@@ -5,13 +5,7 @@ import (
 	"slices"
 
 	"whitewater/internal/driver"
-	"whitewater/internal/driver/etcd"
-	"whitewater/internal/driver/exec"
-	"whitewater/internal/driver/http"
 	"whitewater/internal/driver/maelstrom"
-	"whitewater/internal/driver/nats"
-	"whitewater/internal/driver/raftnode"
-	"whitewater/internal/driver/redis"
 )
 
 // Parts of a [Spec], and further abilities of drivers.
@@ -23,26 +17,18 @@ type (
 	NodeState = driver.NodeState
 )
 
-// The drivers that a program can make without a [Spec].
-type (
-	Etcd           = etcd.Etcd
-	Exec           = exec.Exec
-	HTTP           = http.HTTP
-	Maelstrom      = maelstrom.Maelstrom
-	NATS           = nats.NATS
-	RaftNode       = raftnode.RaftNode
-	Redis          = redis.Redis
-	SharedRaftNode = raftnode.SharedRaftNode
+// Names of drivers.
+const (
+	NameGo        = "go"           // a Go test brings the driver
+	NameMaelstrom = maelstrom.Name // the driver of programs that were written for Maelstrom
+	nameRaftNode  = "raftnode"
 )
 
-// IsRaftNode reports whether the spec names the driver [RaftNode].
-func (s Spec) IsRaftNode() bool { return s.Driver == raftnode.Name }
-
-// NewMaelstrom returns the driver for one of Maelstrom's workloads.
-func NewMaelstrom(workload string) *Maelstrom { return maelstrom.NewMaelstrom(workload) }
+// IsRaftNode reports whether the spec names the driver raftnode.
+func (s Spec) IsRaftNode() bool { return s.Driver == nameRaftNode }
 
 // Workloads returns the names of Maelstrom's workloads.
-func Workloads() []string { return slices.Sorted(maps.Keys(maelstrom.Entry().Workloads)) }
+func Workloads() []string { return slices.Sorted(maps.Keys(maelstrom.Description().Workloads)) }
 
 // MaelstromWorkload returns Maelstrom's name for one of the harness's workloads, and lin-kv for "". It leaves other names as they are.
 func MaelstromWorkload(name string) string {

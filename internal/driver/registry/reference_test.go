@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/base/reference"
 	"whitewater/internal/driver"
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
 )
 
@@ -24,11 +25,9 @@ func TestReference_Drivers(t *testing.T) {
 	for _, e := range table() {
 		operations := configured[e.Name]
 		if operations == "" {
-			d, err := e.New(driver.Spec{Driver: e.Name, URL: e.URL}, driver.Options{})
-			if err != nil {
-				t.Fatalf("%s: %v", e.Name, err)
-			}
-			operations = reference.Code(d.Kinds()...)
+			kinds := e.Kinds(driver.Spec{Driver: e.Name, URL: e.URL})
+			kinds = slices.DeleteFunc(kinds, func(kind load.Kind) bool { return kind == workload.Create }) // histories record it as a cas
+			operations = reference.Code(kinds...)
 		}
 		drivers += reference.Row(reference.Code(e.Name), reference.Code(e.URL), operations, reference.Code(slices.Sorted(maps.Keys(e.Keys))...))
 		if d := e.Data; d != (load.Data{}) {

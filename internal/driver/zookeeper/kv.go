@@ -74,9 +74,9 @@ type zooValue struct {
 // a write makes the next read linearizable: see "Consistency Guarantees" in ZooKeeper's manual, "ZooKeeper Internals".
 func (kv zooKV) read() (v zooValue, err error) {
 	switch kv.reads {
-	case readsAfterWrite:
+	case driver.ReadsAfterWrite:
 		_, err = kv.conn.Set("/", nil, anyVersion)
-	case readsAfterSync:
+	case driver.ReadsAfterSync:
 		_, err = kv.conn.Sync(kv.key)
 	}
 	if err != nil {

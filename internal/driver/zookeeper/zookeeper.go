@@ -21,23 +21,15 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// Entry describes the driver.
+// Entry returns the code of the driver.
 func Entry() driver.Entry {
 	return driver.Entry{
-		Name: "zookeeper", URL: "${listen.client}",
-		Data: load.Data{KeyBytes: 200, ValueBytes: 256 << 10},
-		Keys: driver.Keys{"reads": driver.CheckReads(readsAfterWrite, readsAfterSync, driver.ReadsAny)},
+		Name: "zookeeper",
 		New: func(s driver.Spec, o driver.Options) (load.Driver, error) {
-			return zooKeeper{reads: cmp.Or(s.Reads, readsAfterWrite), tls: o.TLS}, nil
+			return zooKeeper{reads: cmp.Or(s.Reads, driver.ReadsAfterWrite), tls: o.TLS}, nil
 		},
 	}
 }
-
-// Further values of Spec.Reads.
-const (
-	readsAfterSync  = "after-sync"
-	readsAfterWrite = "after-write"
-)
 
 type zooKeeper struct {
 	reads string

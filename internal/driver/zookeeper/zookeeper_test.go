@@ -53,7 +53,7 @@ func TestZooKeeper_RealServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.end()
-	c, kv := drivertest.NewClient(t, d, address), zooKV{s.conn, readsAfterWrite, "/again"}
+	c, kv := drivertest.NewClient(t, d, address), zooKV{s.conn, driver.ReadsAfterWrite, "/again"}
 	c.Do(load.Put, "again", "old")
 	old, err := kv.read()
 	c.Do(load.Delete, "again", "")

@@ -9,6 +9,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
+	"whitewater/internal/driver/builtin"
 	"whitewater/internal/driver/registry"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/system"
@@ -41,7 +42,7 @@ func abilitiesOf(s *system.System, c *cluster.Cluster) abilities {
 		}
 	}
 	if s.Has(system.EventLog) { // without Raft's events, a program may have only the part of a driver's API that clients use
-		a.inspector = registry.InspectorOf(s.Client)
+		a.inspector = builtin.InspectorOf(s.Client)
 	}
 	if a.inspector != nil {
 		a.facts = []string{"leader", "term", "committed", "applied"}

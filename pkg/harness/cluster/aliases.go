@@ -8,6 +8,8 @@ import (
 	"whitewater/internal/cluster"
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/cluster/host/container"
+	"whitewater/internal/driver/builtin"
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/system"
 )
 
@@ -85,6 +87,9 @@ func RefusedCalls(dir string) (calls []string) { return cluster.RefusedCalls(dir
 
 func SkipError(s *system.System) error { return cluster.SkipError(s) }
 
-func Start(ctx context.Context, opts Options) (*Cluster, error) { return cluster.Start(ctx, opts) }
+func Start(ctx context.Context, opts Options) (*Cluster, error) {
+	cluster.AskWith(&opts, builtin.AskerOf)
+	return cluster.Start(ctx, opts)
+}
 
 func Visits(c *Cluster) func(ids []string) (host.Visitable, error) { return cluster.Visits(c) }

@@ -3,6 +3,7 @@ package console
 import (
 	"context"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/console"
 	"whitewater/pkg/bearer"
 )

@@ -4,23 +4,32 @@ import (
 	"context"
 	"log/slog"
 
+	"whitewater/internal/driver/builtin"
+	"whitewater/internal/driver/etcd"
+	"whitewater/internal/driver/exec"
+	"whitewater/internal/driver/http"
+	"whitewater/internal/driver/maelstrom"
+	"whitewater/internal/driver/nats"
+	"whitewater/internal/driver/raftnode"
+	"whitewater/internal/driver/redis"
 	"whitewater/internal/driver/registry"
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/pkg/harness/load"
 )
 
 type (
 	Asker          = registry.Asker
-	Etcd           = registry.Etcd
-	Exec           = registry.Exec
-	HTTP           = registry.HTTP
+	Etcd           = etcd.Etcd
+	Exec           = exec.Exec
+	HTTP           = http.HTTP
 	Inspector      = registry.Inspector
-	Maelstrom      = registry.Maelstrom
-	NATS           = registry.NATS
+	Maelstrom      = maelstrom.Maelstrom
+	NATS           = nats.NATS
 	NodeState      = registry.NodeState
-	RaftNode       = registry.RaftNode
-	Redis          = registry.Redis
+	RaftNode       = raftnode.RaftNode
+	Redis          = redis.Redis
 	Request        = registry.Request
-	SharedRaftNode = registry.SharedRaftNode
+	SharedRaftNode = raftnode.SharedRaftNode
 	Spec           = registry.Spec
 	TLS            = registry.TLS
 )
@@ -30,14 +39,14 @@ const (
 	NameMaelstrom = registry.NameMaelstrom
 )
 
-func InspectorOf(s Spec) Inspector { return registry.InspectorOf(s) }
+func InspectorOf(s Spec) Inspector { return builtin.InspectorOf(s) }
 
 func MaelstromWorkload(name string) string { return registry.MaelstromWorkload(name) }
 
 func New(ctx context.Context, s Spec, logger *slog.Logger) (load.Driver, error) {
-	return registry.New(ctx, s, logger)
+	return builtin.New(ctx, s, logger)
 }
 
-func NewMaelstrom(workload string) *Maelstrom { return registry.NewMaelstrom(workload) }
+func NewMaelstrom(workload string) *Maelstrom { return maelstrom.NewMaelstrom(workload) }
 
 func Workloads() []string { return registry.Workloads() }

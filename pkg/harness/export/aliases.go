@@ -3,6 +3,7 @@ package export
 import (
 	"io"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/export"
 	"whitewater/internal/report/view"
 	"whitewater/pkg/harness/load"

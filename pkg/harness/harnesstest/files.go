@@ -9,6 +9,7 @@ import (
 
 	"whitewater/examples"
 	"whitewater/internal/driver/registry"
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/launch"
 	"whitewater/internal/plan"
 	"whitewater/internal/runner/scenario"

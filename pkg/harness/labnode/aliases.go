@@ -3,6 +3,7 @@ package labnode
 import (
 	"context"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/launch/labnode"
 	"whitewater/internal/system"
 )

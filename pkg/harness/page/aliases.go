@@ -3,6 +3,7 @@ package page
 import (
 	"io"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/page"
 	"whitewater/internal/report/view"
 )

@@ -4,6 +4,7 @@ import (
 	"io"
 	"os"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
 )

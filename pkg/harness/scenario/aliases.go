@@ -5,6 +5,7 @@ import (
 	"io/fs"
 
 	"whitewater/internal/check"
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/bearer"
 )

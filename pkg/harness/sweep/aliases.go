@@ -4,6 +4,7 @@ import (
 	"io"
 	"time"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/sweep"
 	"whitewater/internal/report/view"
 	"whitewater/pkg/harness/load"

@@ -3,6 +3,7 @@ package system
 import (
 	"go.yaml.in/yaml/v4"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/system"
 )
 

@@ -2,6 +2,7 @@ package view
 
 import (
 	"whitewater/internal/check"
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"

@@ -16,7 +16,7 @@ import (
 	"whitewater/cmd/cmdtest"
 	"whitewater/examples"
 	"whitewater/internal/cluster"
-	"whitewater/internal/driver/registry"
+	raftdriver "whitewater/internal/driver/raftnode"
 	"whitewater/internal/report/console"
 	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
@@ -106,7 +106,7 @@ func readSystem(t *testing.T) *system.System {
 // startLoad writes and reads ten times a second.
 func startLoad(t *testing.T, c *Console, nodes *cluster.Cluster) *load.Load {
 	t.Helper()
-	l, err := load.Start(t.Context(), load.Options{Driver: registry.RaftNode{Logger: slog.New(slog.DiscardHandler)}, Clients: 2, Rate: 10, OnDone: c.Done}, func() []load.Node {
+	l, err := load.Start(t.Context(), load.Options{Driver: raftdriver.RaftNode{Logger: slog.New(slog.DiscardHandler)}, Clients: 2, Rate: 10, OnDone: c.Done}, func() []load.Node {
 		var all []load.Node
 		for _, e := range nodes.Endpoints() {
 			if e.Started {

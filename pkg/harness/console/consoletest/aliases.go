@@ -3,6 +3,7 @@ package consoletest
 import (
 	"testing"
 
+	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/report/console/consoletest"
 )
 

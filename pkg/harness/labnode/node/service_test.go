@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"whitewater/internal/driver/registry"
+	"whitewater/internal/driver/raftnode"
 	"whitewater/pkg/harness/load"
 )
 
@@ -71,7 +71,7 @@ func start(t *testing.T, a *alone, snapshots int) (*service, string) {
 // TestService_ServesTheDriver: the harness's driver for raftnode understands the responses.
 func TestService_ServesTheDriver(t *testing.T) {
 	_, url := start(t, &alone{}, 1000)
-	conn := registry.RaftNode{Logger: slog.New(slog.DiscardHandler)}.Connect()
+	conn := raftnode.RaftNode{Logger: slog.New(slog.DiscardHandler)}.Connect()
 	defer conn.Close()
 	do := func(op load.Operation) load.Operation {
 		t.Helper()
@@ -106,7 +106,7 @@ func TestService_ServesTheDriver(t *testing.T) {
 
 func TestService_FollowersRefuse(t *testing.T) {
 	_, url := start(t, &alone{follows: true}, 1000)
-	conn := registry.RaftNode{NoSessions: true, Logger: slog.New(slog.DiscardHandler)}.Connect()
+	conn := raftnode.RaftNode{NoSessions: true, Logger: slog.New(slog.DiscardHandler)}.Connect()
 	defer conn.Close()
 	op := load.Operation{Kind: load.Put, Key: "k"}
 	if reply := conn.Do(t.Context(), load.Node{ID: "n1", URL: url}, &op); reply.Outcome != load.Refused {

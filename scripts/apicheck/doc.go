@@ -2,7 +2,7 @@
 //
 // It compares the working tree with each release by golang.org/x/exp/apidiff. That library compares one package at a time, so it
 // rejects a type that has moved to another package even if an alias remains. Apicheck therefore copies all packages of the module
-// into one, and compares the copies.
+// into one, and compares the copies. With the flag -newest, it compares only with the newest release.
 //
 // broken-since-1ab35f1.txt lists the names that cannot serve both releases. docs/project/upgrading.md shows the edits.
 //

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	_ "embed"
 	"errors"
+	"flag"
 	"fmt"
 	"go/types"
 	"os"
@@ -26,8 +27,26 @@ type release struct {
 	broken string // names whose incompatible changes are accepted, one on each line
 }
 
+// releases lists the releases, oldest first.
+func releases() []release {
+	return []release{
+		{commit: "1ab35f1", broken: brokenSinceFirst},
+		{commit: "e5366d0a"},
+		{commit: "c19c431d"},
+		{commit: "6b66484d"},
+		{commit: "d6864e3f"},
+		{commit: "bee8d125"},
+	}
+}
+
 func main() {
-	if err := check([]release{{"1ab35f1", brokenSinceFirst}, {"e5366d0a", ""}, {"c19c431d", ""}, {"6b66484d", ""}, {"d6864e3f", ""}}); err != nil {
+	onlyNewest := flag.Bool("newest", false, "compare only with the newest release")
+	flag.Parse()
+	checked := releases()
+	if *onlyNewest {
+		checked = checked[len(checked)-1:]
+	}
+	if err := check(checked); err != nil {
 		fmt.Fprintln(os.Stderr, "apicheck:", err)
 		os.Exit(1)
 	}

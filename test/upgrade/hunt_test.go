@@ -20,6 +20,9 @@ func TestStored_Hunt(t *testing.T) {
 	t.Run("d6864e3f", func(t *testing.T) {
 		testHunt(t, "testdata/d6864e3f/hunt.zip", "exactly-once: write applied twice", 2)
 	})
+	t.Run("bee8d125", func(t *testing.T) {
+		testHunt(t, "testdata/bee8d125/hunt.zip", "command: finally_booked_once", 1)
+	})
 }
 
 func unpack(t *testing.T, archive string) string {

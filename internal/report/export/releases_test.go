@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"whitewater/internal/report/export"
@@ -45,7 +46,7 @@ func TestRunsOfReleases(t *testing.T) {
 			if want := bytes.Count(lines, []byte("\n")); err != nil || len(operations) != want {
 				t.Errorf("%d operations, want %d: %v", len(operations), want, err)
 			}
-			hasKeys := len(operations) > 0 && stored.Name != "d6864e3f-skip" // test commands and locks are not exported
+			hasKeys := len(operations) > 0 && !strings.HasSuffix(stored.Name, "-skip") // test commands and locks are not exported
 			if hasKeys && len(export.Histories(operations, start)) == 0 {
 				t.Error("no history for Jepsen")
 			}

@@ -43,6 +43,14 @@ func Runs() []Run {
 		{"d6864e3f-request-booked-twice", "fail", "test-command"},
 		{"d6864e3f-skip", "pass", ""},
 		{"d6864e3f-skip-expired", "fail", "test-command"},
+		{"bee8d125-raftnode", "pass", ""},
+		{"bee8d125-vote-twice", "pass", "vote-once"},
+		{"bee8d125-etcd", "pass", ""},
+		{"bee8d125-skip", "pass", ""},
+		{"bee8d125-suite", "pass", ""},
+		{"bee8d125-suite-write-lost", "fail", "lost-writes"},
+		{"bee8d125-rounds", "pass", ""},
+		{"bee8d125-rounds-booked-twice", "fail", "test-command"},
 	}
 }
 

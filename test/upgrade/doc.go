@@ -6,6 +6,8 @@
 //
 //	make upgrade-test
 //
+// The flag -newest limits TestRolling to the newest release. TestResults always uses only that release.
+//
 // To add a release, list it in releases_test.go, and let it write its folder:
 //
 //	go test ./test/upgrade -run TestWrite -write RELEASE

@@ -2,6 +2,8 @@ package upgrade
 
 import (
 	"flag"
+	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
@@ -11,6 +13,7 @@ import (
 
 var (
 	runReleases  = flag.Bool("releases", false, "build the releases from the history of the repository, and run their nodes")
+	onlyNewest   = flag.Bool("newest", false, "with -releases: let TestRolling upgrade only from the newest release")
 	writeRelease = flag.String("write", "", "let this release write its folder in testdata")
 )
 
@@ -27,7 +30,23 @@ func releases() []release {
 		{commit: "c19c431d"},
 		{commit: "6b66484d"},
 		{commit: "d6864e3f"},
+		{commit: "bee8d125"},
 	}
+}
+
+func newest() release {
+	all := releases()
+	return all[len(all)-1]
+}
+
+// buildFolder returns the folder in which the tests of this process build the releases.
+func buildFolder() string {
+	return filepath.Join(os.TempDir(), fmt.Sprintf("whitewater-releases-%d", os.Getpid()))
+}
+
+func TestMain(m *testing.M) {
+	defer os.RemoveAll(buildFolder())
+	m.Run()
 }
 
 // eachRelease runs a subtest for each release, with its folder in testdata.
@@ -47,9 +66,12 @@ func raftnode(t *testing.T) string {
 }
 
 // build builds programs of a release. It returns the root of its source, which has them in bin/.
+// All tests get the same root for a release, so the go command builds each program only once.
 func build(t *testing.T, commit string, packages ...string) string {
 	t.Helper()
-	root, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
+	root := filepath.Join(buildFolder(), commit)
+	must(t, os.MkdirAll(root, 0o755))
+	archive := filepath.Join(t.TempDir(), "source.tar")
 	if output, err := exec.Command("git", "-C", "../..", "archive", "-o", archive, commit).CombinedOutput(); err != nil {
 		t.Fatalf("git archive %s: %v: %sThis test needs a clone with the whole history: git fetch --unshallow", commit, err, output)
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
+	"golang.org/x/sync/errgroup"
 
 	"whitewater/cmd/cmdtest"
 )
@@ -38,11 +39,36 @@ func TestResults(t *testing.T) {
 		t.Skip("only with the flag -releases: make upgrade-test")
 	}
 	cmdtest.UsePython(t)
-	c := comparison{source: build(t, releases()[len(releases())-1].commit, "./cmd/...", "./examples/orders"), today: cmdtest.Bin(t)}
+	c := comparison{source: build(t, newest().commit, "./cmd/...", "./examples/orders"), today: cmdtest.Bin(t)}
 	t.Run("histories", c.testHistories)
 	t.Run("runs", c.testStoredRuns)
 	t.Run("examples", c.testExamples)
 	t.Run("hunts", c.testHunts)
+}
+
+// sideBySide runs subtests, three at a time. They mostly wait, but t.Parallel would run one for each processor.
+type sideBySide struct {
+	parent  *testing.T
+	running errgroup.Group
+}
+
+func newSideBySide(t *testing.T) *sideBySide {
+	s := &sideBySide{parent: t}
+	s.running.SetLimit(3)
+	return s
+}
+
+// start begins a subtest as soon as fewer than three are running.
+func (s *sideBySide) start(name string, test func(t *testing.T)) {
+	s.running.Go(func() error {
+		s.parent.Run(name, test)
+		return nil
+	})
+}
+
+// wait must be called before the parent test returns.
+func (s *sideBySide) wait() {
+	_ = s.running.Wait() // a subtest reports its own failure
 }
 
 func (c comparison) harness(t *testing.T, bin string, args ...string) (code int, output []byte) {
@@ -80,8 +106,10 @@ func (c comparison) testHistories(t *testing.T) {
 	}
 	dir := t.TempDir()
 	must(t, txtar.Write(archive, dir))
+	subtests := newSideBySide(t)
+	defer subtests.wait()
 	for _, f := range archive.Files {
-		t.Run(f.Name, func(t *testing.T) {
+		subtests.start(f.Name, func(t *testing.T) {
 			code := c.same(t, "check", "--model", filepath.Dir(f.Name), filepath.Join(dir, f.Name))
 			if want, named := map[string]int{"sound.edn": 0, "wrong.edn": 1}[filepath.Base(f.Name)]; named {
 				equal(t, "exit code", code, want)
@@ -96,11 +124,13 @@ func (c comparison) testStoredRuns(t *testing.T) {
 	if len(single) == 0 || len(several) == 0 {
 		t.Fatal("the stored runs have moved")
 	}
+	subtests := newSideBySide(t)
+	defer subtests.wait()
 	for _, archive := range slices.Concat(single, several) {
 		dir := unpack(t, archive)
 		for _, folder := range runsIn(t, dir) {
 			name := strings.TrimSuffix(filepath.Base(archive), ".zip") + strings.TrimPrefix(folder, dir)
-			t.Run(name, func(t *testing.T) { c.same(t, "check", folder) })
+			subtests.start(name, func(t *testing.T) { c.same(t, "check", folder) })
 		}
 	}
 }
@@ -121,9 +151,11 @@ func (c comparison) testExamples(t *testing.T) {
 	files, _ := fs.Glob(os.DirFS(c.source), "examples/*.yaml")
 	mild, err := filepath.Abs("testdata/short-pause.yaml")
 	must(t, err)
+	subtests := newSideBySide(t)
+	defer subtests.wait()
 	for _, file := range append(files, "examples/python/store.yaml", "examples/orders/orders.yaml") {
-		t.Run(filepath.Base(file), func(t *testing.T) {
-			out := filepath.Join("runs", t.Name())
+		subtests.start(filepath.Base(file), func(t *testing.T) {
+			out := t.TempDir()
 			if c.same(t, "test", file, mild, "--seed=1", "--out", out) == 3 {
 				_, why := c.harness(t, c.today, "test", file, mild)
 				if regexp.MustCompile(`is not installed|ClassNotFoundException|needs machines`).Match(why) {
@@ -131,7 +163,7 @@ func (c comparison) testExamples(t *testing.T) {
 				}
 				t.Fatalf("neither program accepts it: %s", why)
 			}
-			c.same(t, "check", runsIn(t, filepath.Join(c.source, out))[0])
+			c.same(t, "check", runsIn(t, out)[0])
 		})
 	}
 }

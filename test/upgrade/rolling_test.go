@@ -32,7 +32,11 @@ func TestRolling(t *testing.T) {
 		t.Skip("builds the releases: make upgrade-test")
 	}
 	today := raftnode(t)
-	for _, r := range releases() {
+	tested := releases()
+	if *onlyNewest {
+		tested = []release{newest()}
+	}
+	for _, r := range tested {
 		old := filepath.Join(build(t, r.commit, "./cmd/raftnode"), "bin/raftnode")
 		for name, steps := range map[string]func(*upgrade, *testing.T){
 			"leader last":  (*upgrade).leaderLast,

@@ -54,19 +54,26 @@ func (s *Service) readyChecks() []check {
 			}
 			return nil
 		}},
-		{"applied", func(context.Context) error {
-			st := s.replica.Status()
-			if st.AppliedIndex+protocol.Index(s.options.ReadyLag) < st.CommitIndex {
-				return fmt.Errorf("applied index %d is more than %d behind commit index %d", st.AppliedIndex, s.options.ReadyLag, st.CommitIndex)
-			}
-			return nil
-		}},
+		{"applied", s.checkApplied},
 		{"read", func(ctx context.Context) error {
 			ctx, cancel := context.WithTimeout(ctx, s.options.ReadyTimeout)
 			defer cancel()
 			return s.linearize(ctx)
 		}},
 	}
+}
+
+// checkApplied fails if this node is far behind the cluster. Its own commit index cannot show that, because it ends with its own log.
+func (s *Service) checkApplied(context.Context) error {
+	st := s.replica.Status()
+	committed := max(st.CommitIndex, st.DueIndex)
+	if st.AppliedIndex+protocol.Index(s.options.ReadyLag) < committed {
+		return fmt.Errorf("applied index %d is more than %d behind commit index %d", st.AppliedIndex, s.options.ReadyLag, committed)
+	}
+	if st.LagUnknown {
+		return errors.New("no leader has sent its commit index since this node started")
+	}
+	return nil
 }
 
 func (s *Service) livez(w http.ResponseWriter, r *http.Request) error {

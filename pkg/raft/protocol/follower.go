@@ -12,6 +12,7 @@ func (n *Node) handleAppendEntries(m Message, req AppendEntriesRequest) {
 	if fault := faultOf(req); fault != "" {
 		n.emit(ProtocolViolated{Peer: m.From, What: "AppendEntries: " + fault})
 	} else if n.acceptsLeader(m, req.Term, req.LeaderID) {
+		n.clusterCommit.announce(n.now, req.LeaderCommit)
 		n.follow(req.LeaderID, req.LeaderURL)
 		reply = n.checkAndAppend(m.From, req)
 		n.followCommit()

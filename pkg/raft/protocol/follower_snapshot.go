@@ -16,6 +16,7 @@ func (n *Node) handleInstallSnapshot(m Message, req InstallSnapshotRequest) {
 		n.replyToChunk(m, 0, false)
 		return
 	}
+	n.clusterCommit.announce(n.now, meta.Index)
 	n.follow(req.LeaderID, req.LeaderURL)
 	reply := Message{From: m.From, RequestID: m.RequestID}
 	if n.covers(meta) {

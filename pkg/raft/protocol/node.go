@@ -40,6 +40,7 @@ type Node struct {
 	leaderContact time.Time // when this node last accepted a leader's request, or stopped leading
 	suspect       bool      // the leader's connection ended
 	forwarded     forwardedReads
+	clusterCommit clusterCommit
 
 	// As a candidate.
 	campaign campaign

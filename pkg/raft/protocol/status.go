@@ -55,6 +55,12 @@ type Status struct {
 	AppliedIndex Index
 	Snapshot     SnapshotMeta
 
+	// DueIndex is what a leader had committed up to half a second ago, as far as this node was told. Unlike CommitIndex, it can be
+	// beyond this node's log. A node that keeps up has applied it.
+	DueIndex Index
+	// LagUnknown means that this node has neither led nor had a leader since its start, so it may be behind by any number of entries.
+	LagUnknown bool
+
 	Configuration          Configuration // the current one; shared, do not write to it
 	ConfigurationIndex     Index         // index of its entry or of the snapshot that holds it; 0: the cluster started with it
 	ConfigurationCommitted bool
@@ -88,6 +94,8 @@ func (n *Node) Status() Status {
 		LeaderContact: n.leaderContact, DiskHangs: n.diskHangs(), DiskFull: n.diskFull(),
 		Configuration: n.config(), ConfigurationIndex: n.configIndex(), ConfigurationCommitted: n.configIndex() <= n.commitIndex,
 	}
+	s.DueIndex = n.clusterCommit.due(n.now)
+	s.LagUnknown = n.role != Leader && n.leaderContact.IsZero()
 	if len(n.disk.pending) > 0 {
 		s.DiskWaiting = n.disk.waiting
 	}

@@ -81,6 +81,7 @@ func (n *node) secure() error {
 	}
 	n.config.transport.Security = n.identity
 	n.identity.ClientAddress = advertised(n.config.httpAdvertise, n.config.httpListen, n.http)
+	n.identity.HandshakeTimeout = 2 * n.config.raft.RPCTimeout
 	n.http = n.identity.Listen(n.http)
 	n.watch(n.identity.Watch)
 	return nil

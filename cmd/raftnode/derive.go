@@ -39,7 +39,8 @@ func (c *config) derive(f *pflag.FlagSet) error {
 	for _, p := range c.peers {
 		c.transport.Peers[p.id] = p.address
 	}
-	return errors.Join(c.deriveRest(f), c.checkPeers())
+	c.shareTiming(f)
+	return errors.Join(c.deriveTimeouts(f), c.deriveRest(f), c.checkPeers())
 }
 
 // derivePeers parses --peers. With --local, it first generates the value of --peers.

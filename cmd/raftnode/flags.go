@@ -45,7 +45,7 @@ func (c *config) flagSet() *pflag.FlagSet {
 	f.Var(duration(&c.raft.HeartbeatInterval, time.Millisecond, maxTimer), "heartbeat-interval", "minimum `TIME` between heartbeats to a peer")
 	f.Var(duration(&c.raft.ElectionTimeout, time.Millisecond, maxTimer), "election-timeout", "minimum `TIME` without a leader before an election; the maximum is twice as long")
 	f.Var(duration(&c.raft.DiskTimeout, time.Millisecond, maxTimer), "disk-timeout", "`TIME` without a finished write after which a leader hands over (default 3 × --election-timeout)")
-	f.Var(duration(&c.raft.RPCTimeout, time.Millisecond, maxTimer), "rpc-timeout", "maximum `TIME` of a call to a peer; large requests get more")
+	f.Var(duration(&c.raft.RPCTimeout, time.Millisecond, maxTimer), "rpc-timeout", "maximum `TIME` of a call to a peer; large requests get more. Unless it is set, it grows to 5/6 of --election-timeout")
 	f.Var(number(&c.raft.MaxBatch, 1, maxMaxBatch), "max-batch", "maximum number of `ENTRIES` in an AppendEntries request")
 	f.Var(size(&c.raft.MaxBatchBytes, 1<<30), "max-batch-bytes", "maximum `SIZE` of the entries in an AppendEntries request; a larger entry is sent alone")
 	f.Var(number(&c.raft.MaxInflight, 1, 1024), "max-inflight", "maximum number of AppendEntries `REQUESTS` in flight to a peer")

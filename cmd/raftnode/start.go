@@ -137,6 +137,7 @@ func (n *node) startReplica() error {
 	service.Cluster, service.Incarnation = n.recovered.ClusterID, n.incarnation
 	service.Metrics, service.Logger = n.registry, n.logger
 	service.URL, service.Ask, service.DiskFree = options.LeaderURL, n.transport.Describe, n.diskFree
+	service.SlowCalls = n.slowCalls
 	if n.service, err = kv.NewService(machine, n.replica, service); err != nil {
 		return err
 	}

@@ -22,8 +22,10 @@ import (
 )
 
 const (
-	viewTimeout = 5 * time.Second // how long to wait for the first node to report the cluster's status
-	viewGrace   = time.Second     // how much longer to wait for the other nodes; each waits half a second for its peers
+	// viewTimeout is how long to wait for the first node to report the cluster's status. The client gives up a frozen node sooner.
+	viewTimeout = overview.MaxWait + 5*time.Second
+	// viewGrace is how much longer to wait for the other nodes, besides the time that they wait for their peers.
+	viewGrace = 500 * time.Millisecond
 )
 
 // statusCommand shows all nodes. The exit code is 1 if no leader has a quorum.
@@ -69,7 +71,7 @@ func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	for i, at := range s.urls {
 		questions.Go(func() {
 			if views[i], errs[i] = viewOf(ctx, s.connect(at)); errs[i] == nil {
-				time.AfterFunc(viewGrace, cancel)
+				time.AfterFunc(peerWait(views[i])+viewGrace, cancel)
 			}
 		})
 	}
@@ -84,6 +86,11 @@ func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 		return overview.Cluster{}, worst(errs)
 	}
 	return overview.Merge(good), nil
+}
+
+// peerWait returns how long the node that gave a view waits for its peers. Older releases do not say it, and wait half a second.
+func peerWait(view overview.Cluster) time.Duration {
+	return time.Duration(cmp.Or(view.WaitMS, 500)) * time.Millisecond
 }
 
 // viewOf returns the status of the cluster as one node sees it.

@@ -51,7 +51,7 @@ func (i *Identity) Dial(ctx context.Context, id, address string) (net.Conn, erro
 
 // Accept makes the TLS handshake with a node that has connected. It returns the node's id.
 func (i *Identity) Accept(ctx context.Context, plain net.Conn) (net.Conn, string, error) {
-	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, max(handshakeTimeout, i.HandshakeTimeout))
 	defer cancel()
 	c := i.current.Load()
 	secure := tls.Server(plain, &tls.Config{

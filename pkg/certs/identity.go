@@ -27,6 +27,8 @@ type Identity struct {
 	// ClientAddress is the HOST:PORT where the node serves clients. The node sends this address to clients that use plain HTTP.
 	// Set it before you call Accept or Listen.
 	ClientAddress string
+	// HandshakeTimeout gives the handshake of Accept more than the usual 5 s. Set it before you call Accept.
+	HandshakeTimeout time.Duration
 
 	files      Files
 	id         string

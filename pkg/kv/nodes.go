@@ -15,9 +15,6 @@ import (
 	"whitewater/pkg/raft/protocol"
 )
 
-// askTimeout is how long a node waits for its peers to report their state.
-const askTimeout = 500 * time.Millisecond
-
 // nodes handles GET /v1/nodes: the state of every member that this node can reach.
 func (s *Service) nodes(w http.ResponseWriter, r *http.Request) error {
 	writeJSON(w, http.StatusOK, s.overview(r.Context()))
@@ -49,6 +46,7 @@ func (s *Service) state(st raft.Status) *overview.State {
 		URL: s.options.URL, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
 		LastIndex: st.LastIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
 		DiskFreeBytes: s.options.DiskFree(), DiskFull: st.DiskFull,
+		Timing: s.options.Timing, SlowCalls: s.options.SlowCalls(),
 	}
 	if st.DiskHangs {
 		state.DiskHangsMS = max(1, time.Since(st.DiskWaiting).Milliseconds())
@@ -66,11 +64,12 @@ func (s *Service) state(st raft.Status) *overview.State {
 
 // overview asks all other members for their state, and derives the cluster's health from the answers.
 func (s *Service) overview(ctx context.Context) overview.Cluster {
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	wait := s.askTimeout()
+	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	st := s.replica.Status()
 	self := overview.Node{ID: st.ID, State: s.state(st)}
-	c := overview.Cluster{ID: s.options.Cluster, Asked: st.ID, Joint: st.Configuration.Joint}
+	c := overview.Cluster{ID: s.options.Cluster, Asked: st.ID, Joint: st.Configuration.Joint, WaitMS: wait.Milliseconds()}
 	for _, m := range st.Configuration.Members {
 		c.Nodes = append(c.Nodes, overview.Node{ID: m.ID, Suffrage: m.Suffrage, Address: m.Address})
 	}
@@ -86,7 +85,7 @@ func (s *Service) overview(ctx context.Context) overview.Cluster {
 		}
 		questions.Go(func() {
 			var err error
-			if n.State, err = s.ask(ctx, n.ID); err != nil {
+			if n.State, err = s.ask(ctx, n.ID, wait); err != nil {
 				n.Error = err.Error()
 			}
 		})
@@ -96,12 +95,21 @@ func (s *Service) overview(ctx context.Context) overview.Cluster {
 	return c
 }
 
-// ask requests a peer's state.
-func (s *Service) ask(ctx context.Context, peer protocol.NodeID) (*overview.State, error) {
+// askTimeout returns how long to wait for the states of the peers. A peer that is known to be slow must not look as if it were down.
+func (s *Service) askTimeout() time.Duration {
+	wait := s.options.AskTimeout
+	if slow := s.options.SlowCalls(); slow != nil {
+		wait = max(wait, 2*time.Duration(slow.TookMS)*time.Millisecond)
+	}
+	return min(wait, overview.MaxWait)
+}
+
+// ask requests a peer's state. The context must end after the time "wait".
+func (s *Service) ask(ctx context.Context, peer protocol.NodeID, wait time.Duration) (*overview.State, error) {
 	text, err := s.options.Ask(ctx, peer)
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
-		return nil, fmt.Errorf("no reply within %v", askTimeout)
+		return nil, fmt.Errorf("no reply within %v; if it is only slow, raise --election-timeout, or --rpc-timeout if it is set", wait)
 	case err != nil:
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"whitewater/pkg/bearer"
+	"whitewater/pkg/kv/overview"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -22,6 +23,11 @@ type Options struct {
 	DiskFree func() int64 // how many bytes the disk of the data directory has left; the default returns 0
 	// Ask returns what Service.Describe returns on another member. The default always returns an error.
 	Ask func(ctx context.Context, peer protocol.NodeID) (string, error)
+	// AskTimeout is how long /v1/nodes waits for Ask. While calls are too slow, it waits longer, but never beyond overview.MaxWait; 500 ms
+	AskTimeout time.Duration
+
+	Timing    *overview.Timing           // this node's settings, for /v1/nodes; nil: it reports none
+	SlowCalls func() *overview.SlowCalls // for /v1/nodes; the default returns nil, which means that calls are fast enough
 
 	Token bearer.Token // every request must have this token; "": none is needed
 	// Tokens takes the place of Token if it is not nil: every request must have one of these tokens.
@@ -32,7 +38,7 @@ type Options struct {
 
 	RequestTimeout time.Duration // how long a write or a read may take; 5 s
 	ReadyTimeout   time.Duration // how long the linearizable read of /readyz may take; 1 s
-	ReadyLag       int           // a node is ready if its applied index is at most this far behind its commit index; 4096
+	ReadyLag       int           // a node is ready if its applied index is at most this far behind the leader's commit index; 4096
 
 	MaxKeyBytes   int           // 1 KiB
 	MaxValueBytes int           // also limits the body of a request; 1 MiB
@@ -52,6 +58,7 @@ type Options struct {
 func (o Options) WithDefaults() Options {
 	o.RequestTimeout = orDefault(o.RequestTimeout, 5*time.Second)
 	o.ReadyTimeout = orDefault(o.ReadyTimeout, time.Second)
+	o.AskTimeout = orDefault(o.AskTimeout, 500*time.Millisecond)
 	o.ReadyLag = orDefault(o.ReadyLag, 4096)
 	o.MaxKeyBytes = orDefault(o.MaxKeyBytes, 1<<10)
 	o.MaxValueBytes = orDefault(o.MaxValueBytes, 1<<20)
@@ -68,6 +75,9 @@ func (o Options) WithDefaults() Options {
 	}
 	if o.DiskFree == nil {
 		o.DiskFree = func() int64 { return 0 }
+	}
+	if o.SlowCalls == nil {
+		o.SlowCalls = func() *overview.SlowCalls { return nil }
 	}
 	if o.Ask == nil {
 		o.Ask = func(context.Context, protocol.NodeID) (string, error) {
@@ -99,6 +109,7 @@ func (o Options) Validate() error {
 	}
 	atLeast("RequestTimeout", o.RequestTimeout, time.Millisecond, o.RequestTimeout < time.Millisecond)
 	atLeast("ReadyTimeout", o.ReadyTimeout, time.Millisecond, o.ReadyTimeout < time.Millisecond)
+	atLeast("AskTimeout", o.AskTimeout, time.Millisecond, o.AskTimeout < time.Millisecond)
 	atLeast("ReadyLag", o.ReadyLag, 1, o.ReadyLag < 1)
 	atLeast("MaxKeyBytes", o.MaxKeyBytes, 1, o.MaxKeyBytes < 1)
 	atLeast("MaxValueBytes", o.MaxValueBytes, 1, o.MaxValueBytes < 1)

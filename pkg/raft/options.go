@@ -49,7 +49,7 @@ type Options struct {
 	Applied   func(protocol.Position)
 	Transport Transport // required, except for a cluster of one
 
-	RPCTimeout      time.Duration // timeout of a call, plus 1 s for each 256 KiB of data; 500 ms
+	RPCTimeout      time.Duration // timeout of a call, plus 1 s for each 256 KiB of data; see DefaultRPCTimeout
 	MaxCommandBytes int           // maximum size of one command; 2 MiB
 
 	// Configured is called when a configuration takes effect, and again when it is committed. The first call is before New returns. The
@@ -63,6 +63,12 @@ type Options struct {
 // bandwidth is the minimum transfer rate that a call's deadline assumes, in bytes per second.
 const bandwidth = 256 << 10
 
+// DefaultRPCTimeout returns five sixths of an election timeout, but at least 500 ms. A leader can then repeat a lost request before its
+// follower starts an election.
+func DefaultRPCTimeout(electionTimeout time.Duration) time.Duration {
+	return max(500*time.Millisecond, electionTimeout-electionTimeout/6).Truncate(time.Millisecond)
+}
+
 // WithDefaults returns a copy in which zero fields hold their defaults.
 func (o Options) WithDefaults() Options {
 	o.Options = o.Options.WithDefaults()
@@ -70,7 +76,7 @@ func (o Options) WithDefaults() Options {
 		o.Rand = rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64()))
 	}
 	if o.RPCTimeout == 0 {
-		o.RPCTimeout = 500 * time.Millisecond
+		o.RPCTimeout = DefaultRPCTimeout(o.ElectionTimeout)
 	}
 	if o.MaxCommandBytes == 0 {
 		o.MaxCommandBytes = 2 << 20

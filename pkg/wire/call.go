@@ -73,6 +73,7 @@ func (c *Call) abandon() {
 	codec, id := c.codec, c.id
 	c.mu.Unlock()
 	if codec != nil {
+		codec.late.add(id, c)
 		codec.abandon(id)
 	}
 }

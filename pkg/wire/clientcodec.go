@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/rpc"
 	"sync"
+	"time"
 )
 
 // abandonedText is the error in the artificial response to an abandoned call.
@@ -26,6 +27,7 @@ type clientCodec struct {
 	dec    decoder
 	body   []byte        // body of the response whose header was read last; nil for an artificial response
 	done   chan struct{} // closed when net/rpc stops reading
+	late   lateCalls
 
 	mu        sync.Mutex // guards the fields below
 	abandoned []uint64   // ids of abandoned calls that still need their artificial response
@@ -115,6 +117,9 @@ func (c *clientCodec) setHeader(r *rpc.Response, f Frame) {
 	c.received = true
 	c.mu.Unlock()
 	r.Seq, c.body = uint64(f.ID), f.Body
+	if call, abandoned := c.late.take(r.Seq); abandoned {
+		c.client.options.Metrics.Late(call.method, time.Since(call.started))
+	}
 	if !f.Failed() {
 		return
 	}

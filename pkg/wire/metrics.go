@@ -22,6 +22,9 @@ type ClientMetrics struct {
 	// Called is called when a call has ended. result is one of: ok, remote_error, timeout, canceled, unreachable, closed,
 	// too_large, malformed, overloaded, error.
 	Called func(method, result string, took time.Duration)
+	// Late is called when a response arrives after its call's context has ended. That tells a slow peer from one that does not answer.
+	// If hundreds of such calls are unanswered, some of their responses are not reported.
+	Late func(method string, took time.Duration)
 }
 
 func (m ClientMetrics) withDefaults() ClientMetrics {
@@ -39,6 +42,9 @@ func (m ClientMetrics) withDefaults() ClientMetrics {
 	}
 	if m.Called == nil {
 		m.Called = func(string, string, time.Duration) {}
+	}
+	if m.Late == nil {
+		m.Late = func(string, time.Duration) {}
 	}
 	return m
 }

@@ -1,8 +1,13 @@
 package overview
 
 import (
+	"time"
+
 	"whitewater/pkg/raft/protocol"
 )
+
+// MaxWait is the longest time that a node waits for the states of the others, whatever its timeouts are.
+const MaxWait = 20 * time.Second
 
 // State is the state that a node reports.
 type State struct {
@@ -20,6 +25,23 @@ type State struct {
 	DiskFreeBytes int64  `json:"disk_free_bytes"`
 	DiskFull      bool   `json:"disk_full"`     // it refuses writes, because the disk has too little space
 	DiskHangsMS   int64  `json:"disk_hangs_ms"` // 0: the disk works
+
+	Timing    *Timing    `json:"timing,omitempty"`     // nil: the node runs an older release
+	SlowCalls *SlowCalls `json:"slow_calls,omitempty"` // nil: its calls are fast enough for its settings
+}
+
+// Timing has the settings that all nodes should share, as they are written in flags.
+type Timing struct {
+	ElectionTimeout   string `json:"election_timeout"`
+	HeartbeatInterval string `json:"heartbeat_interval"`
+	ReadMode          string `json:"read_mode"` // read-index or lease
+}
+
+// SlowCalls describes a node's slowest peer, if that answers too late for the node's timeouts.
+type SlowCalls struct {
+	Peer   protocol.NodeID `json:"peer"`
+	TookMS int64           `json:"took_ms"`
+	Advice string          `json:"advice"` // which flags to raise, and how far
 }
 
 // Node is a member of a cluster.
@@ -41,6 +63,8 @@ type Cluster struct {
 	// Problems has one sentence for each thing that is wrong, the most important first.
 	Problems []string `json:"problems"`
 	Nodes    []Node   `json:"nodes"`
+	// WaitMS is how long the asked node waits for the others. It is 0 if that node runs an older release, which waits 500 ms.
+	WaitMS int64 `json:"wait_ms,omitempty"`
 }
 
 // Node returns the node with this id, or nil.

@@ -27,6 +27,8 @@ func (c *Cluster) Judge() {
 	if !c.Quorum {
 		c.Problems = append(c.Problems, c.whyNoQuorum())
 	}
+	c.Problems = append(c.Problems, c.slowCalls()...)
+	c.Problems = append(c.Problems, c.unequalTiming()...)
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		if n.State != nil {
@@ -60,6 +62,9 @@ func (c *Cluster) whyNoQuorum() string {
 		return fmt.Sprintf("%[1]s is not a member of a cluster yet: run raftnode members --add %[1]s=HOST:PORT with the --url of a member.", c.Asked)
 	}
 	answers := func(id protocol.NodeID) bool { return c.Node(id).State != nil }
+	if members.Decides(answers) && len(c.slowCalls()) > 0 {
+		return "The nodes have no leader, because their calls are too slow for their timeouts."
+	}
 	if members.Decides(answers) {
 		return "The nodes have not elected a leader yet. If this takes more than a few seconds, they cannot reach each other."
 	}

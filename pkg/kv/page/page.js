@@ -19,8 +19,9 @@ function morph(old, next) {
 
 async function refresh() {
   const lost = document.getElementById("lost");
+  const patience = 5000 + Number(document.querySelector("main").dataset.waitMs); // the node first waits for its peers
   try {
-    const response = await fetch("/", { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(5000) });
+    const response = await fetch("/", { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(patience) });
     const next = new DOMParser().parseFromString(await response.text(), "text/html");
     // An updated node has another style, which the policy of this page does not allow. An answer without any is not from a node.
     if (next.querySelector("style").textContent !== document.querySelector("style").textContent) location.reload();

@@ -74,7 +74,11 @@ func (t *Transport) logFailureLocked(to protocol.NodeID, c *contact, err error) 
 	if p != nil {
 		address = p.address
 	}
-	t.opts.Logger.Warn(text, "peer", string(to), "address", address, "err", err)
+	details := []any{"peer", string(to), "address", address, "err", err}
+	if errors.Is(err, context.DeadlineExceeded) {
+		details = append(details, "if_slow", "raise --election-timeout, or --rpc-timeout if it is set")
+	}
+	t.opts.Logger.Warn(text, details...)
 }
 
 // tryNextAddressLocked switches to a peer's next address after the peer has been unreachable for a while. A timeout does

@@ -15,6 +15,8 @@
 // in the members' configuration, then at the one in Options.Peers. With Options.FixedPeers it dials only Options.Peers, so that a proxy
 // can be put between any two nodes.
 //
+// With Options.Timing, the transport logs a member whose timeouts differ from this node's, and a peer whose replies keep arriving too late.
+//
 // With Options.Security, a node rejects requests whose sender is not the node that the connection's certificate names. Without it,
 // everybody who can connect can vote.
 package transport

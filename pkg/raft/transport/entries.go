@@ -12,17 +12,20 @@ import (
 func (a AppendEntriesArgs) AppendMsgpack(dst []byte) []byte {
 	text := func(name, value string) { dst = wire.AppendString(wire.AppendString(dst, name), value) }
 	number := func(name string, value uint64) { dst = wire.AppendUint(wire.AppendString(dst, name), value) }
-	dst = wire.AppendMap(dst, 13)
+	dst = wire.AppendMap(dst, 16)
 	text("Address", a.Address)
 	text("Cluster", a.Cluster)
 	text("Directory", a.Directory)
+	number("ElectionTimeout", a.ElectionTimeout)
 	dst = appendLog(wire.AppendString(dst, "Entries"), a.Entries)
 	text("From", string(a.From))
+	number("HeartbeatInterval", a.HeartbeatInterval)
 	number("LeaderCommit", uint64(a.LeaderCommit))
 	text("LeaderID", string(a.LeaderID))
 	text("LeaderURL", a.LeaderURL)
 	number("PrevLogIndex", uint64(a.PrevLogIndex))
 	number("PrevLogTerm", uint64(a.PrevLogTerm))
+	text("ReadMode", a.ReadMode)
 	number("Term", uint64(a.Term))
 	text("To", string(a.To))
 	text("ToDirectory", a.ToDirectory)
@@ -54,6 +57,8 @@ func (a *AppendEntriesArgs) ParseMsgpack(body []byte) bool {
 			a.Cluster = string(c.Bytes())
 		case "Directory":
 			a.Directory = string(c.Bytes())
+		case "ElectionTimeout":
+			a.ElectionTimeout = c.Uint()
 		case "Entries":
 			if a.Entries != nil { // go-msgpack merges a repeated field into the first
 				return false
@@ -61,6 +66,8 @@ func (a *AppendEntriesArgs) ParseMsgpack(body []byte) bool {
 			a.Entries = parseLog(c)
 		case "From":
 			a.From = protocol.NodeID(c.Bytes())
+		case "HeartbeatInterval":
+			a.HeartbeatInterval = c.Uint()
 		case "LeaderCommit":
 			a.LeaderCommit = protocol.Index(c.Uint())
 		case "LeaderID":
@@ -71,6 +78,8 @@ func (a *AppendEntriesArgs) ParseMsgpack(body []byte) bool {
 			a.PrevLogIndex = protocol.Index(c.Uint())
 		case "PrevLogTerm":
 			a.PrevLogTerm = protocol.Term(c.Uint())
+		case "ReadMode":
+			a.ReadMode = string(c.Bytes())
 		case "Term":
 			a.Term = protocol.Term(c.Uint())
 		case "To":

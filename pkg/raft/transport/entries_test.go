@@ -18,9 +18,11 @@ func reflecting() *codec.MsgpackHandle { return &codec.MsgpackHandle{WriteExt: t
 func TestAppendEntriesArgs_HasTheBytesOfGoMsgpack(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		args := AppendEntriesArgs{AppendEntriesRequest: rapid.Make[protocol.AppendEntriesRequest]().Draw(t, "request")}
-		for _, field := range []*string{&args.Cluster, (*string)(&args.From), (*string)(&args.To), &args.Directory, &args.Address} {
+		for _, field := range []*string{&args.Cluster, (*string)(&args.From), (*string)(&args.To), &args.Directory, &args.Address, &args.ReadMode} {
 			*field = rapid.StringN(0, 300, -1).Draw(t, "text")
 		}
+		args.ElectionTimeout = rapid.Uint64().Draw(t, "election timeout")
+		args.HeartbeatInterval = rapid.Uint64().Draw(t, "heartbeat interval")
 		size := rapid.SampledFrom([]int{-1, 0, 255, 256, 65535, 65536}).Draw(t, "size")
 		if size >= 0 {
 			args.Entries = append(args.Entries, protocol.Entry{Data: make([]byte, size)}, protocol.Entry{})

@@ -46,6 +46,10 @@ type Header struct {
 	Directory string // id of the sender's data directory
 	Address   string // host:port that the sender advertises; empty: not known
 
+	// The sender's Timing, with durations in nanoseconds. All are zero if it is not known.
+	ElectionTimeout, HeartbeatInterval uint64
+	ReadMode                           string
+
 	conn *wire.Conn // the connection over which the request arrived
 	seq  uint64     // the request's sequence number on conn
 }

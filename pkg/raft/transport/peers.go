@@ -40,8 +40,10 @@ func (t *Transport) newPeer(id protocol.NodeID, addresses []string, use int) *pe
 			}
 		}
 	}
+	metrics.Late = func(_ string, took time.Duration) { t.repliedLate(id, time.Now(), took) }
 	p.control = t.newClient(id, address, metrics)
 	metrics.State = nil // the metric shows the control connection
+	metrics.Late = nil  // a late chunk does not disturb elections
 	p.snapshots = t.newClient(id, address, metrics)
 	return p
 }
@@ -70,6 +72,7 @@ func (t *Transport) SetMembers(members []protocol.Member) {
 		t.members[m.ID] = m
 	}
 	maps.DeleteFunc(t.addresses, func(id protocol.NodeID, _ announcement) bool { return t.members[id].ID == "" })
+	maps.DeleteFunc(t.timings, func(id protocol.NodeID, _ Timing) bool { return t.members[id].ID == "" })
 	maps.DeleteFunc(t.duplicates, func(id protocol.NodeID, d duplicate) bool { return t.members[id].Directory == d.directory })
 	for _, ids := range []iter.Seq[protocol.NodeID]{maps.Keys(t.peers), maps.Keys(t.members), maps.Keys(t.opts.Peers)} {
 		for _, id := range slices.Collect(ids) {
@@ -146,6 +149,7 @@ func (t *Transport) removeLocked(id protocol.NodeID, p *peer) {
 		defer t.mu.Unlock()
 		if t.peers[id] == nil {
 			delete(t.contacts, id)
+			delete(t.slow, id)
 			t.opts.Metrics.removePeer(id)
 		}
 	})

@@ -79,6 +79,7 @@ func (s *Service) admit(h *Header, request protocol.Body) (*raft.Pending, error)
 		return nil, err
 	}
 	s.t.announced(h)
+	s.t.compareTiming(h)
 	if _, snapshot := request.(protocol.InstallSnapshotRequest); !snapshot {
 		s.t.callers.add(h.conn, h.From)
 	}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/wire"
 )
@@ -28,7 +29,13 @@ type Options struct {
 
 	Describe func() string // returns the text for a peer that calls Transport.Describe; nil: the text is empty
 
-	DialTimeout time.Duration // 0: 1 s
+	// Timing is the replica's. Requests carry it, and the transport logs peers that have another one or are too slow for it. Zero: it
+	// does neither.
+	Timing Timing
+	// RPCTimeout is the replica's. The limits for dialling, reading and writing grow with it. 0: raft.DefaultRPCTimeout.
+	RPCTimeout time.Duration
+
+	DialTimeout time.Duration // 0: 2 × RPCTimeout, but at least 1 s; with Security, twice as long
 	BackoffMax  time.Duration // longest wait between two dials; 0: 100 ms, so that a restarted peer is found soon
 	Linger      time.Duration // how long a removed member can still be called; 0: 2 s
 	SilentAfter time.Duration // a peer that does not answer for so long is logged; 0: 1 s
@@ -36,6 +43,19 @@ type Options struct {
 	Logger      *slog.Logger // nil discards
 	Metrics     *Metrics     // may be nil
 }
+
+// dialTimeout returns the default of DialTimeout. It is longer than a call's, so that a peer that is too slow can be reached and reported.
+func (o Options) dialTimeout() time.Duration {
+	connect := max(time.Second, 2*o.RPCTimeout)
+	if o.Security != nil {
+		return 2 * connect // the handshake takes another round trip
+	}
+	return connect
+}
+
+// writeTimeout and frameTimeout keep a connection open for longer than a call over it may take.
+func (o Options) writeTimeout() time.Duration { return max(10*time.Second, 2*o.RPCTimeout) }
+func (o Options) frameTimeout() time.Duration { return 3 * o.writeTimeout() }
 
 // Security encrypts connections, and proves which node is at their other end. It is implemented by *certs.Identity.
 type Security interface {
@@ -58,6 +78,8 @@ type Transport struct {
 	addresses  map[protocol.NodeID]announcement    // the address that each member advertises in its requests
 	contacts   map[protocol.NodeID]*contact        // failed calls, for each peer whose last call failed
 	duplicates map[protocol.NodeID]duplicate
+	timings    map[protocol.NodeID]Timing // of the members that have another one than this node
+	slow       map[protocol.NodeID]*slowCalls
 	closed     bool
 
 	closing sync.WaitGroup // removed peers whose connections are being closed
@@ -65,6 +87,12 @@ type Transport struct {
 
 // New returns a Transport that can call peers. To receive requests, call Serve once. The caller must call Close.
 func New(opts Options) *Transport {
+	if opts.RPCTimeout == 0 {
+		opts.RPCTimeout = raft.DefaultRPCTimeout(opts.Timing.ElectionTimeout)
+	}
+	if opts.DialTimeout == 0 {
+		opts.DialTimeout = opts.dialTimeout()
+	}
 	if opts.BackoffMax == 0 {
 		opts.BackoffMax = 100 * time.Millisecond
 	}
@@ -82,10 +110,12 @@ func New(opts Options) *Transport {
 		callers: callers{conns: make(map[*wire.Conn]protocol.NodeID)},
 		peers:   make(map[protocol.NodeID]*peer), addresses: make(map[protocol.NodeID]announcement),
 		contacts: make(map[protocol.NodeID]*contact), duplicates: make(map[protocol.NodeID]duplicate),
+		timings: make(map[protocol.NodeID]Timing), slow: make(map[protocol.NodeID]*slowCalls),
 	}
 	t.SetMembers(nil)
 	server := wire.ServerOptions{
 		Limits: opts.Limits, Codes: codes, OnClose: t.connectionClosed,
+		WriteTimeout: opts.writeTimeout(), FrameTimeout: opts.frameTimeout(),
 		HTTPAddress: opts.HTTPAddress, Logger: opts.Logger, Metrics: opts.Metrics.server(),
 	}
 	if opts.Security != nil {
@@ -98,6 +128,7 @@ func New(opts Options) *Transport {
 func (t *Transport) newClient(id protocol.NodeID, address string, metrics wire.ClientMetrics) *wire.Client {
 	options := wire.ClientOptions{
 		Address: address, DialTimeout: t.opts.DialTimeout, BackoffMax: t.opts.BackoffMax,
+		WriteTimeout: t.opts.writeTimeout(), FrameTimeout: t.opts.frameTimeout(),
 		Limits: t.opts.Limits, Codes: codes,
 		Logger: t.opts.Logger.With("peer", string(id)), Metrics: metrics,
 	}
@@ -112,8 +143,13 @@ func (t *Transport) newClient(id protocol.NodeID, address string, metrics wire.C
 // Call implements raft.Transport. It returns ErrNoAddress, ErrWrongCluster, ErrWrongReceiver, ErrWrongSender, ErrStopping, or an error
 // of package wire. It logs when a peer stops answering, and when it answers again.
 func (t *Transport) Call(ctx context.Context, to protocol.NodeID, request protocol.Body, written func()) (protocol.Body, error) {
+	began := time.Now()
 	reply, err := t.call(ctx, to, request, written)
 	t.called(to, err)
+	if err == nil {
+		now := time.Now()
+		t.replied(to, request, now, now.Sub(began))
+	}
 	return reply, err
 }
 
@@ -144,7 +180,9 @@ func (t *Transport) call(ctx context.Context, to protocol.NodeID, request protoc
 
 // header returns the header of a request.
 func (t *Transport) header(to protocol.NodeID) Header {
-	return Header{Cluster: t.opts.Cluster, From: t.opts.ID, To: to, Directory: t.opts.Directory, Address: t.opts.Address}
+	h := Header{Cluster: t.opts.Cluster, From: t.opts.ID, To: to, Directory: t.opts.Directory, Address: t.opts.Address}
+	h.setTiming(t.opts.Timing)
+	return h
 }
 
 // callFor makes one call and returns the reply, an R.

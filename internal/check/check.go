@@ -31,6 +31,8 @@ type Finding struct {
 	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
 	Evidence []string `json:"evidence,omitempty"` // one line each
 	Notes    []string `json:"notes,omitempty"`    // what the reader of a pass should know, although it breaks no promise
+	// Measured is, for a pass, the figure that the check has compared with a limit, beside that limit; "": it has none.
+	Measured string `json:"measured,omitempty"`
 	// Count is the number of lost writes or, if none is lost, of other failures. Evidence and Operations may list fewer.
 	Count int `json:"count,omitempty"`
 	// Seen is when the earliest failure came to light, if that was after When. A lost write is dated when it was acknowledged, and seen

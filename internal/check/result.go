@@ -31,6 +31,7 @@ type Result struct {
 	named    []int    // ids of the operations that show a failure
 	unknowns []string
 	notes    []string
+	measured string
 	losses   map[int]loss // by the id of the write
 
 	lastIsFirst bool // the failure that was reported last is the earliest
@@ -118,6 +119,8 @@ func (r *Result) finding(c Check, summary string) Finding {
 		f.Verdict, f.Summary = NotObserved, "the load has no operations that show "+c.Needs
 	case r.Judged == 0:
 		f.Verdict, f.Summary = Unknown, "not observed: "+c.Needs
+	default:
+		f.Measured = r.measured
 	}
 	return f
 }
@@ -129,6 +132,9 @@ func (r *Result) Note(lines ...string) { r.evidence = append(r.evidence, lines..
 func (r *Result) Remark(format string, args ...any) {
 	r.notes = append(r.notes, fmt.Sprintf(format, args...))
 }
+
+// Measure reports the figure that the check has compared with a limit, beside that limit. Only a pass shows it.
+func (r *Result) Measure(format string, args ...any) { r.measured = fmt.Sprintf(format, args...) }
 
 // LastNode returns the node that the operation's last attempt was sent to.
 func LastNode(op load.Operation) string {

@@ -196,6 +196,9 @@ func (r *run) summaryOfPass(result *runfolder.Result) string {
 	if r.system.Has(system.Leader) && r.system.Has(system.Elections) {
 		summary = strings.TrimPrefix(fmt.Sprintf("%s; %d elections", summary, result.Elections), "; ")
 	}
+	for _, figure := range r.figures(result.Findings) {
+		summary = strings.TrimPrefix(summary+"; "+figure, "; ")
+	}
 	for _, f := range result.Findings {
 		for _, note := range f.Notes {
 			summary += "; note: " + note

@@ -28,12 +28,14 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 	if r.Run.Missing&check.EventLog != 0 {
 		return heartbeatsOnWire(r)
 	}
+	fastest := 0.0
 	for _, node := range r.Run.Nodes {
 		counters := 0
 		noteSamples(r, node, r.Run.Samples[node])
 		for _, samples := range samplesByProcess(r.Run.Samples[node]) {
 			for _, key := range heartbeatCounters(samples) {
 				counters++
+				fastest = max(fastest, rate.PerSecond(readingsOf(samples, key)))
 				if a, b, found := aboveLimit(samples, key, 0); found {
 					peer, _ := observe.Label(key, "peer")
 					r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.3f s, but at most ten in any second are allowed (%s rose from %.0f at %.3f s to %.0f at %.3f s of its process)",
@@ -46,7 +48,15 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 		}
 		r.Judged += counters
 	}
+	measureHeartbeats(r, fastest)
 	return fmt.Sprintf("no pair of samples of %d counters shows more than ten heartbeats in a second", r.Judged)
+}
+
+// measureHeartbeats reports the mean rate on the link with the most heartbeats, unless the run was too short to measure one.
+func measureHeartbeats(r *check.Result, perSecond float64) {
+	if perSecond > 0 {
+		r.Measure("%.1f heartbeats a second (limit %d)", perSecond, heartbeatLimit)
+	}
 }
 
 // noteSamples records when the counters were read. Unlike events, they show nothing after the last sample.
@@ -132,13 +142,16 @@ func heartbeatsOnWire(r *check.Result) string {
 			}
 		}
 	}
+	fastest := 0.0
 	for _, key := range sortedKeys(links) {
 		r.Judged++
+		fastest = max(fastest, rate.PerSecond(readingsOf(r.Run.Proxy, key)))
 		if a, b, found := aboveLimit(r.Run.Proxy, key, bunching); found {
 			link, _ := observe.Label(key, "link")
 			node, peer, _ := strings.Cut(link, "->")
 			r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.1f s, but at most ten a second are allowed", node, b.Value-a.Value, peer, b.Seconds-a.Seconds)
 		}
 	}
+	measureHeartbeats(r, fastest)
 	return fmt.Sprintf("no node sent a peer more than ten heartbeats a second, on %d links", r.Judged)
 }

@@ -55,24 +55,25 @@ cluster-test: build ## hunt for a planted bug, then run every scenario on real c
 
 # The same seeds every time, so that a result depends only on the code. make fuzz tries new ones.
 SEEDED := RAPID_SEED=$${RAPID_SEED:-1} LAB_SEED=$${LAB_SEED:-1}
+RUNTESTS = $(SEEDED) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
 
 .PHONY: test
-test: build ## run the quick suite: every package, with fewer seeds and without the slow tests
-	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests -short
+test: build ## run the quick suite: every package, with fewer seeds and without the slow tests; what a change cannot affect comes from the cache
+	@$(RUNTESTS) -short
 
 .PHONY: test-all
-test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed; AFTER_QUICK=1 runs only what make test has skipped, without the planted bugs
-	@$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) run ./scripts/runtests
+test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed: docs/project/testing.md
+	@$(RUNTESTS)
 
 .PHONY: lint
 lint: export GOGC = 400
-lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities
+lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities; NEWEST=1: only with the newest release
 	@test -z "$$($(TOOL) gofumpt -l .)" || { $(TOOL) gofumpt -l .; echo 'run make fmt'; exit 1; }
 	$(GO) vet ./... && $(GO) vet -C deploy/grafana/generate ./... && $(GO) vet -C test/browser ./...
 	$(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
 	$(TOOL) staticcheck ./...
 	scripts/lint-new
-	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck
+	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck $(if $(NEWEST),-newest)
 	$(GO) test -vet=off -count=1 ./test/compat/...
 	scripts/vulncheck
 

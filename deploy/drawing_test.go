@@ -4,10 +4,11 @@ import (
 	"encoding/json"
 	"flag"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"whitewater/cmd/cmdtest"
 )
 
 var pictures = flag.String("pictures", "", "folder for pictures of the dashboards, and for the answers of Prometheus that they show")
@@ -46,7 +47,7 @@ func draw(t *testing.T, answers map[string][]series) {
 		t.Fatal(err)
 	}
 	args := append([]string{"test", "-C", "../test/browser", "-vet=off", "-v", "-run", "^TestDashboards$", ".", "-answers", file}, flags...)
-	output, err := exec.CommandContext(t.Context(), "go", args...).CombinedOutput()
+	output, err := cmdtest.Go(t, args...).CombinedOutput()
 	if err != nil {
 		t.Errorf("the dashboards are not right: go %s: %v", strings.Join(args, " "), err)
 	}

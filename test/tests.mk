@@ -1,8 +1,13 @@
 # Tests beyond make test-all. The Makefile at the root includes this file: run make there.
 
+.PHONY: release-check
+release-check: ## run all that .ci/run leaves out, or runs only in part: docs/project/testing.md
+	@scripts/steps 'test-all NO_ZOO=1' upgrade-test slurm-test mutants sim test-bench cross-build test-race lint
+	@echo "If this clone has no changes, save its commit in .ci/checked: $$(git rev-parse --short=8 HEAD)"
+
 .PHONY: upgrade-test
-upgrade-test: ## upgrade a cluster of each release under writes, and compare the harness's results with the last release: docs/project/upgrading.md
-	$(ROOMY) $(GO) test -vet=off -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./test/upgrade -releases
+upgrade-test: ## upgrade a cluster of each release (NEWEST=1: of the newest) under writes, and compare the harness's results with the last release: docs/project/upgrading.md
+	$(ROOMY) $(GO) test -vet=off -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./test/upgrade -releases $(if $(NEWEST),-newest)
 
 .PHONY: slurm-test
 slurm-test: build ## hunt on a real Slurm, with a task that is killed: deploy/hunt/README.md
@@ -30,11 +35,13 @@ SLOW_TO_RACE := cmd/% internal/cluster/host internal/command/% internal/driver/%
 	pkg/harness/harnesstest pkg/raft/lab pkg/raft/sim scripts%
 LOCKING = $(addprefix whitewater/,$(patsubst %/,%,$(dir $(shell grep -rlE --include='*.go' '"sync|^\s*go [a-z]|\.Go\W' cmd internal pkg))))
 CONCURRENT = $(filter $(if $(SHORT),$(LOCKING),%),$(filter-out whitewater $(addprefix whitewater/,$(UNRACED) $(if $(SHORT),$(SLOW_TO_RACE))),$(shell $(GO) list ./...)))
+CHANGED = $(addprefix whitewater/,$(patsubst %/,%,$(dir $(shell git diff --name-only '$(SINCE)' -- '*.go'))))
+RACED = $(or $(PACKAGES),$(filter $(if $(SINCE),$(CHANGED),%),$(CONCURRENT)))
 
 .PHONY: test-race
-test-race: build ## run the tests of PACKAGES (default: all with goroutines) under the race detector, with SHORT=1 only the quick ones; needs a C compiler
-	$(SEEDED) $(ROOMY) WHITEWATER_BUILT=1 $(GO) test -race -gcflags=all=-dwarf=false -vet=off $(USUAL) $(if $(SHORT),-short) -p $$(($$(nproc) + 1)) \
-		-skip '$(SEQUENTIAL)' $(or $(PACKAGES),$(CONCURRENT))
+test-race: build ## run the tests of PACKAGES (default: all with goroutines) under the race detector; SHORT=1: only the quick ones; SINCE=COMMIT: only changed packages; needs a C compiler
+	$(if $(SINCE),@git rev-parse --verify '$(SINCE)^{commit}' >/dev/null)
+	@$(if $(RACED),$(RUNTESTS) -race -gcflags=all=-dwarf=false $(if $(SHORT),-short) -skip '$(SEQUENTIAL)' -- $(RACED),echo 'no such package has changed')
 
 .PHONY: conformance
 conformance: ## run tests of Go and CPython bare and under the instruments of a node, and compare; SUITE=go-os runs one: docs/project/testing.md

@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"sync"
 	"syscall"
@@ -13,9 +12,10 @@ import (
 )
 
 // Bin builds the programs if needed, and returns their folder, bin/. The tests of all packages share this folder, so that each program is
-// linked only once.
+// linked only once. It calls [DependOnSources].
 func Bin(t testing.TB) string {
 	t.Helper()
+	DependOnSources(t)
 	bin, err := build()
 	if err != nil {
 		t.Fatal(err)
@@ -24,8 +24,7 @@ func Bin(t testing.TB) string {
 }
 
 var build = sync.OnceValues(func() (string, error) {
-	_, file, _, _ := runtime.Caller(0)
-	root := filepath.Join(filepath.Dir(file), "../..")
+	root := root()
 	if os.Getenv("WHITEWATER_BUILT") != "" { // make test has just built them
 		return filepath.Join(root, "bin"), nil
 	}

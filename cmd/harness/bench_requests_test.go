@@ -14,6 +14,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
+	"whitewater/cmd/cmdtest"
 	"whitewater/internal/system/image/imagetest"
 )
 
@@ -92,7 +93,7 @@ func buildBlind(b *testing.B, dir string) string {
 	changed, overlay, program := filepath.Join(dir, "watch.go"), filepath.Join(dir, "overlay.json"), filepath.Join(dir, "blind")
 	writeForBenchmark(b, changed, strings.Replace(string(text), line, "", 1))
 	writeForBenchmark(b, overlay, fmt.Sprintf(`{"Replace": {%q: %q}}`, source, changed))
-	if said, err := exec.Command("go", "build", "-overlay", overlay, "-o", program, ".").CombinedOutput(); err != nil {
+	if said, err := cmdtest.Go(b, "build", "-overlay", overlay, "-o", program, ".").CombinedOutput(); err != nil {
 		b.Fatalf("%v: %s", err, said)
 	}
 	return program

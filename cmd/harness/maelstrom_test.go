@@ -43,7 +43,7 @@ expect:
 func TestMaelstrom(t *testing.T) {
 	bin := binaryFolder(t)
 	proxy := filepath.Join(t.TempDir(), "proxy")
-	if out, err := exec.Command("go", "build", "-o", proxy, "../../examples/maelstrom/proxy").CombinedOutput(); err != nil {
+	if out, err := cmdtest.Go(t, "build", "-o", proxy, "../../examples/maelstrom/proxy").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	if !cmdtest.UsePython(t) {
@@ -98,7 +98,7 @@ func TestMaelstrom(t *testing.T) {
 func TestMaelstromCommand(t *testing.T) {
 	bin, dir := binaryFolder(t), t.TempDir()
 	sound, unsound := filepath.Join(dir, "glomers"), "testdata/maelstrom/unsound.py"
-	if out, err := exec.Command("go", "build", "-o", sound, "../../examples/maelstrom/glomers").CombinedOutput(); err != nil {
+	if out, err := cmdtest.Go(t, "build", "-o", sound, "../../examples/maelstrom/glomers").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	if !cmdtest.UsePython(t) {

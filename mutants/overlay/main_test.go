@@ -1,9 +1,14 @@
 package main
 
-import "testing"
+import (
+	"testing"
+
+	"whitewater/cmd/cmdtest"
+)
 
 // TestRun: the current source compiles with all planted bugs in it.
 func TestRun(t *testing.T) {
+	cmdtest.DependOnSources(t)
 	t.Chdir("../..")
 	command := []string{"build", "./pkg/kv", "./cmd/raftnode"} // make build has compiled these
 	if !testing.Short() {

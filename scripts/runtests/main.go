@@ -4,23 +4,25 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"sync"
+	"time"
 )
 
 func main() {
-	results := newTally(os.Stdout)
-	quick := slices.Contains(os.Args[1:], "-short")
-	var lanes sync.WaitGroup
-	for _, lane := range chooseSuites(quick) {
-		lanes.Go(func() {
-			for _, s := range lane {
-				if err := s.run(os.Args[1:], results); err != nil {
-					results.broken(fmt.Sprintf("%s: %v", s.name, err))
-				}
-			}
-		})
+	flags, packages := splitArguments(os.Args[1:])
+	quick := packages == nil && slices.Contains(flags, "-short")
+	suites, err := chooseSuites(quick, packages)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "runtests:", err)
+		os.Exit(1)
 	}
-	lanes.Wait()
+	results := newTally(os.Stdout)
+	for _, s := range suites {
+		began := time.Now()
+		if err := s.run(flags, results); err != nil {
+			results.broken(fmt.Sprintf("%s: %v", s.name, err))
+		}
+		results.print(fmt.Sprintf("%s: %.0f s\n", s.name, time.Since(began).Seconds()))
+	}
 	if quick {
 		if err := results.skips().write(skipsFile); err != nil {
 			results.broken(err.Error())
@@ -31,17 +33,41 @@ func main() {
 	}
 }
 
-func chooseSuites(quick bool) [][]suite {
-	everything := []string{"./cmd/...", "./deploy/...", "./test/...", "./..."}
+// splitArguments returns the arguments before and after "--".
+func splitArguments(args []string) (flags, packages []string) {
+	i := slices.Index(args, "--")
+	if i < 0 {
+		return args, nil
+	}
+	return args[:i], args[i+1:]
+}
+
+// chooseSuites returns the suites in their order. They run one after the other, so that none makes the host busy for another.
+func chooseSuites(quick bool, packages []string) ([]suite, error) {
+	if packages != nil {
+		return []suite{moduleSuite("the packages", packages)}, nil
+	}
 	if quick {
-		return [][]suite{{moduleSuite(everything)}}
+		return quickSuites(".")
+	}
+	omitted, err := unchanged(".", os.Getenv(since), rareTests())
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range omitted {
+		fmt.Printf("left to make release-check, because their folders have not changed: %s\n", r.name)
 	}
 	if os.Getenv(afterQuick) != "" {
 		left, err := readSkips(skipsFile)
 		if err == nil && len(left) > 0 {
-			return fullSuites(left.selection())
+			return fullSuites(left.without(omitted).selection(), omitted), nil
 		}
 		fmt.Println("make test has not said what it skipped, so all tests run")
 	}
-	return append(fullSuites(everything), []suite{plantedSuite()})
+	all, err := listPackages(".")
+	if err != nil {
+		return nil, err
+	}
+	names := slices.DeleteFunc(all.names(), omitted.hasPackage)
+	return append(fullSuites(names, omitted), plantedSuite()), nil
 }

@@ -45,20 +45,17 @@ func readSkips(path string) (s skips, err error) {
 	return s, err
 }
 
+// without returns the skips of the packages that are not omitted.
+func (s skips) without(omitted rareList) skips {
+	rest := maps.Clone(s)
+	maps.DeleteFunc(rest, func(name string, _ []string) bool { return omitted.hasPackage(name) })
+	return rest
+}
+
 // selection returns the arguments of go test that run these tests.
 func (s skips) selection() []string {
 	functions := slices.Concat(slices.Collect(maps.Values(s))...)
 	slices.Sort(functions)
-	packages := slices.Sorted(maps.Keys(s))
-	slices.SortStableFunc(packages, func(a, b string) int { return startRank(a) - startRank(b) })
+	packages := inStartOrder(slices.Collect(maps.Keys(s)))
 	return append([]string{"-run", "^(" + strings.Join(functions, "|") + ")$"}, packages...)
-}
-
-// startRank is lower for the packages whose tests mostly wait for real processes. If they began last, the processors would idle at the end.
-func startRank(name string) int {
-	folder, _, _ := strings.Cut(strings.TrimPrefix(name, "whitewater/"), "/")
-	if slices.Contains([]string{"cmd", "deploy", "test"}, folder) {
-		return 0
-	}
-	return 1
 }

@@ -9,37 +9,52 @@ import (
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
+
+	"whitewater/cmd/cmdtest"
 )
+
+// noZoo is set to leave the zoo out of the full suite.
+const noZoo = "NO_ZOO"
 
 // suite is one call of go test.
 type suite struct {
-	name    string
-	dir     string   // of its module
-	command []string // the arguments of the go command, up to the flags
-	args    []string
-	needs   string // a program without which none of its tests can run, so that compiling them would waste time
+	name     string
+	dir      string   // of its module
+	command  []string // the arguments of the go command, up to the flags
+	args     []string
+	needs    string // a program without which none of its tests can run, so that compiling them would waste time
+	cacheKey string // what the results depend on besides what go test knows; "": it takes none from its cache
+	mostBusy busyCount
 }
 
 // moduleSuite runs the tests of the main module that some arguments of go test select.
-func moduleSuite(selection []string) suite {
-	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 2) // more than processors, because many tests only wait
-	return suite{name: "the module", command: []string{"test"}, args: append([]string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m"}, selection...)}
+func moduleSuite(name string, selection []string) suite {
+	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 1) // one more than processors, because many tests only wait
+	return suite{
+		name: name, command: []string{"test"}, args: append([]string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m"}, selection...),
+		mostBusy: busyCount{repeats: 6, excuses: 2},
+	}
 }
 
-// fullSuites returns lanes that run side by side. The suites of a lane run one after the other.
-func fullSuites(selection []string) [][]suite {
-	const zoo = "^TestZoo($|_)"
+// fullSuites returns the suites of make test-all, without the omitted tests.
+func fullSuites(selection []string, omitted rareList) []suite {
+	const zoo = "^TestZoo($|_)|^TestAbort$"
 	test := []string{"test"}
-	return [][]suite{
+	skipped := strings.Join(append(omitted.patterns(), zoo), "|")
+	all := []suite{
+		moduleSuite("the module", append([]string{"-skip", skipped}, selection...)),
 		{
-			moduleSuite(append([]string{"-skip", zoo}, selection...)),
-			// After the module, because its many runs at once would starve other tests, and be starved by them.
-			{name: "the zoo", command: test, args: []string{"-timeout", "20m", "-run", zoo, "./test/zoo"}},
-			// Last, because a browser needs the processors for itself.
-			{name: "the browser", dir: "test/browser", command: test, args: []string{"./..."}, needs: "chromium"},
+			name: "the zoo", command: test, args: []string{"-timeout", "20m", "-run", zoo, "./test/zoo"},
+			mostBusy: busyCount{repeats: 30, excuses: 3}, // of about 170 tests
 		},
-		{{name: "the dashboards", dir: "deploy/grafana/generate", command: test, args: []string{"./..."}}},
+		{name: "the browser", dir: "test/browser", command: test, args: []string{"./..."}, needs: "chromium"},
+		{name: "the dashboards", dir: "deploy/grafana/generate", command: test, args: []string{"./..."}},
 	}
+	if os.Getenv(noZoo) != "" {
+		all = slices.DeleteFunc(all, func(s suite) bool { return s.name == "the zoo" })
+	}
+	return slices.DeleteFunc(all, omitted.hasModule)
 }
 
 // plantedSuite is the quick part of make mutants.
@@ -56,10 +71,15 @@ func (s suite) run(flags []string, results *tally) error {
 			return s.skip(results)
 		}
 	}
-	// The Makefile gives the compiler more memory. The tests and their nodes run with the usual settings.
-	common := []string{"-json", "-vet=off", "-count=1", "-exec", "env -u GOGC -u GOMEMLIMIT"}
-	cmd := exec.Command("go", slices.Concat(s.command, common, flags, s.args)...)
+	busyLog, err := os.CreateTemp("", "busy-host")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(busyLog.Name())
+	defer busyLog.Close()
+	cmd := exec.Command("go", slices.Concat(s.command, s.commonFlags(), flags, s.args)...)
 	cmd.Dir, cmd.Stderr = s.dir, os.Stderr
+	cmd.Env = append(os.Environ(), cmdtest.BusyLogVariable+"="+busyLog.Name())
 	events, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -67,7 +87,17 @@ func (s suite) run(flags []string, results *tally) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	return errors.Join(results.read(events), cmd.Wait())
+	return errors.Join(results.read(events), cmd.Wait(), s.judgeBusyLog(busyLog.Name(), results))
+}
+
+func (s suite) commonFlags() []string {
+	// The compiler and the linker are faster if they collect their garbage less often. The tests and their nodes keep the usual settings.
+	flags := []string{"-json", "-vet=off", "-toolexec", "env GOGC=800 GOMEMLIMIT=1GiB"}
+	if s.cacheKey == "" {
+		return append(flags, "-count=1")
+	}
+	// This pattern matches no test. It is the only kind of free text that go test adds to the key of a result.
+	return append(flags, "-skip", "^"+s.cacheKey+"$")
 }
 
 // skip counts the suite's tests as skipped, without compiling them.

@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 )
 
 // outcome is how a test ended, in the words of go test -json.
@@ -33,26 +32,23 @@ type result struct {
 	reason  string // of a skip
 }
 
-// tally collects the results of suites that run at the same time.
+// tally collects the results of the suites.
 type tally struct {
-	mu      sync.Mutex
 	out     io.Writer
 	results map[testID]result
-	errors  []string // of the go command
+	errors  []string // of the go command; they are shown if no test has failed
+	refused []string // failures besides those of tests
+	busy    busyCount
 }
 
 func newTally(out io.Writer) *tally { return &tally{out: out, results: map[testID]result{}} }
 
 func (t *tally) print(lines ...string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
 	fmt.Fprint(t.out, strings.Join(lines, ""))
 }
 
 // record keeps a test's result. Two suites can have the same test: a failure then counts before a pass, and a pass before a skip.
 func (t *tally) record(id testID, r result) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
 	order := []outcome{skipped, passed, failed}
 	if slices.Index(order, r.outcome) > slices.Index(order, t.results[id].outcome) {
 		t.results[id] = r
@@ -60,9 +56,14 @@ func (t *tally) record(id testID, r result) {
 }
 
 func (t *tally) broken(why string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
 	t.errors = append(t.errors, why)
+}
+
+func (t *tally) fail(why string) { t.refused = append(t.refused, why) }
+
+func (t *tally) blameHost(count busyCount) {
+	t.busy.repeats += count.repeats
+	t.busy.excuses += count.excuses
 }
 
 // counted returns the results without those that only repeat what subtests say. So a test whose subtests all skip is no pass.
@@ -101,7 +102,11 @@ func (t *tally) summarize() bool {
 	if len(failures) == 0 {
 		failures = t.errors
 	}
+	failures = slices.Concat(failures, t.refused)
 	slices.Sort(failures)
+	if t.busy != (busyCount{}) {
+		fmt.Fprintf(t.out, "a busy host was blamed for %d repeats and %d missing results\n", t.busy.repeats, t.busy.excuses)
+	}
 	for _, failure := range failures {
 		fmt.Fprintln(t.out, "FAIL", failure)
 	}

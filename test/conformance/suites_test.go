@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"whitewater/cmd/cmdtest"
 )
 
 var runSuites = flag.Bool("suites", false, "run the test suites of Go and CPython")
@@ -66,14 +68,14 @@ func matches(pattern, text string) (all []string) {
 
 func goSuite(t *testing.T, pkg string) suite {
 	program := filepath.Join(folder(t), "go.test")
-	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", program, pkg).CombinedOutput(); err != nil {
+	if out, err := cmdtest.Go(t, "test", "-c", "-vet=off", "-o", program, pkg).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	cache := folder(t) // some tests compile programs; the bare run fills it
 	if os.Geteuid() == 0 {
 		check(t, os.Chown(cache, 65534, 65534))
 	}
-	root, err := exec.Command("go", "env", "GOROOT").Output()
+	root, err := cmdtest.Go(t, "env", "GOROOT").Output()
 	check(t, err)
 	return suite{
 		script: `cd "$1"; export GOCACHE="$2" GOPROXY=off; shift 2; "$@"`,

@@ -3,11 +3,12 @@ package doctest_test
 import (
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"whitewater/cmd/cmdtest"
 )
 
 // TestContributing compiles each Go example of CONTRIBUTING.md as the new file that its block names.
@@ -44,7 +45,7 @@ func TestContributing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), "go", append([]string{"build", "-overlay", write(overlay)}, packages...)...)
+	cmd := cmdtest.Go(t, append([]string{"build", "-overlay", write(overlay)}, packages...)...)
 	cmd.Dir = root
 	if output, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("go build %s: %v\n%s", strings.Join(packages, " "), err, output)

@@ -16,6 +16,9 @@ import (
 // In a new page, write "?" for output that is still unknown.
 var update = flag.Bool("update", false, "write what the commands print now into the pages")
 
+// unknownFirstTry matches the first try of a scenario if it has ended unknown, as it may on a busy host.
+const unknownFirstTry = `(?s)\Arun +\S+\nunknown .*\n(run +\S+\n)`
+
 // varying lists what may differ between two runs of a page. Both texts are compared after these replacements.
 var varying = []struct{ pattern, replacement string }{
 	{`"(term|index|revision|last_index|durable_index|commit_index|applied_index)":\d+`, `"$1":0`},
@@ -36,8 +39,7 @@ var varying = []struct{ pattern, replacement string }{
 	{`kept: entries .*\n`, ""}, // depends on which entries the node knew to be committed when it was stopped
 	{`before-recover-\w+\.\w+`, "before-recover"},
 	{`recovered term \d+, entries 1 to \d+`, "recovered"},
-	// On a busy machine the first try of a scenario may end unknown.
-	{`(?s)\Arun +\S+\nunknown .*\n(run +\S+\n)`, "$1"},
+	{unknownFirstTry, "$1"},
 	{`, on try \d|-try-\d`, ""},
 	{` +\d+\.\ds  seed \d+ +`, " seconds, seed "},
 	{`get \d+, put \d+, append \d+, cas \d+, delete \d+(; \d+ elections)?`, "operations, elections"},
@@ -157,8 +159,14 @@ func (s *shell) runUntil(command, want string) string {
 	// The time counts from here, because on a busy host the first try alone can take it all.
 	deadline := time.Now().Add(patience)
 	for !same(command, want, got) && (repeatable || unknown.MatchString(got)) && time.Now().Before(deadline) {
+		if !repeatable {
+			cmdtest.RepeatOnBusyHost(s.t, command)
+		}
 		<-ticker.C
 		got = s.run(command)
+	}
+	if again := regexp.MustCompile(unknownFirstTry); again.MatchString(got) && !again.MatchString(want) {
+		cmdtest.RepeatOnBusyHost(s.t, "the first try of "+command)
 	}
 	return got
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/cmd/cmdtest"
 	"whitewater/internal/system/image/imagetest"
 )
 
@@ -53,7 +54,7 @@ func TestAbort(t *testing.T) {
 	}
 	harness := harnessPath(t)
 	program := filepath.Join(t.TempDir(), "bank")
-	said, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", program, "./bank").CombinedOutput()
+	said, err := cmdtest.Go(t, "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", program, "./bank").CombinedOutput()
 	if err != nil {
 		t.Fatalf("go build: %v\n%s", err, said)
 	}

@@ -2,7 +2,6 @@ package zoo
 
 import (
 	"cmp"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -104,7 +103,7 @@ func harnessPath(t *testing.T) string {
 
 func newZoo(t *testing.T) zoo {
 	z := zoo{harness: harnessPath(t), program: filepath.Join(t.TempDir(), "app"), cache: imagetest.TempDir(t)}
-	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", z.program, "./app")
+	build := cmdtest.Go(t, "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", z.program, "./app")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	said, err := build.CombinedOutput()
 	if err != nil {
@@ -124,6 +123,7 @@ func (z zoo) compare(t *testing.T, c combination) {
 	for range busyRepeats {
 		mayBeHost := got.busyHost || got.idleSuite
 		if got.slowStart || (mayBeHost && !want.allow(got.verdict)) {
+			cmdtest.RepeatOnBusyHost(t, "the call gave "+got.verdict)
 			got = z.run(t, c)
 		}
 	}
@@ -132,11 +132,13 @@ func (z zoo) compare(t *testing.T, c combination) {
 		t.Errorf("%s, but the system did not start\n%s", got.verdict, details(c, got))
 	case want.allow(got.verdict) && c.reacts() && !got.reacted:
 		t.Errorf("%s, but the service never lost its database\n%s", got.verdict, details(c, got))
-	case want.allow(got.verdict) && !got.busyHost && !strings.Contains(got.output, want.says):
+	case want.allow(got.verdict) && got.busyHost && !strings.Contains(got.output, want.says):
+		cmdtest.ExcuseOnBusyHost(t, fmt.Sprintf("it does not say %q", want.says))
+	case want.allow(got.verdict) && !strings.Contains(got.output, want.says):
 		t.Errorf("%s, but it does not say %q\n%s", got.verdict, want.says, details(c, got))
 	case want.allow(got.verdict):
 	case got.busyHost:
-		t.Skip("the host was too busy")
+		cmdtest.SkipOnBusyHost(t, "each call gave unknown")
 	default:
 		t.Errorf("%s, want %s: %s\n%s", got.verdict, strings.Join(want.right, " or "), want.why, details(c, got))
 	}
@@ -148,8 +150,9 @@ func compareFolder(t *testing.T, harness, dir string, want verdicts) {
 	cmd.Dir = dir
 	said, err := cmd.CombinedOutput()
 	verdict := verdictOf(cmd)
+	countBusyTries(t, dir)
 	if verdict == "unknown" && hasBusyHost(lastFindings(t, dir)) {
-		t.Skip("the host was too busy")
+		cmdtest.SkipOnBusyHost(t, "each try gave unknown")
 	}
 	if !want.allow(verdict) || !strings.Contains(string(said), want.says) {
 		t.Fatalf("%s (%v), want %s: %s\n%s", verdict, err, want.right[0], want.why, said)
@@ -197,6 +200,7 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 		t.Fatalf("the harness gave no verdict: %v\n%s", err, details(c, got))
 	}
 	must(t, os.WriteFile(filepath.Join(dir, "output.txt"), said, 0o644))
+	countBusyTries(t, dir)
 	if got.verdict == "unknown" {
 		findings := lastFindings(t, dir)
 		got.busyHost = hasBusyHost(findings)
@@ -211,10 +215,6 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 // verdictOf returns "" if the harness has ended without one.
 func verdictOf(ended *exec.Cmd) string {
 	return map[int]string{0: "pass", 1: "fail", 2: "unknown"}[ended.ProcessState.ExitCode()]
-}
-
-func hasBusyHost(findings []finding) bool {
-	return slices.ContainsFunc(findings, func(f finding) bool { return oneOf(f.Excuse, "busy-host", "stalled-tracer", "dropped-packets") })
 }
 
 func folder(t *testing.T, c combination) string {
@@ -250,19 +250,6 @@ func writeTests(t *testing.T, dir, program string, commands map[string]string) {
 		script := fmt.Sprintf("#!/bin/sh\nexec %s %s\n", program, args)
 		must(t, os.WriteFile(filepath.Join(dir, "tests", name), []byte(script), 0o755))
 	}
-}
-
-type finding struct{ Check, Verdict, Excuse string }
-
-// lastFindings returns the findings of the last try.
-func lastFindings(t *testing.T, dir string) []finding {
-	results := readAll(t, dir, "runs/*/plan*/result.json")
-	if len(results) == 0 {
-		return nil
-	}
-	var result struct{ Findings []finding }
-	must(t, json.Unmarshal([]byte(results[len(results)-1]), &result))
-	return result.Findings
 }
 
 // readAll returns the texts of the files in dir that match a pattern.

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"testing"
 
+	"whitewater/cmd/cmdtest"
 	"whitewater/internal/check"
 	"whitewater/internal/report/page"
 	"whitewater/internal/report/view"
@@ -68,7 +69,7 @@ func runFlawed(t *testing.T, flaw, keys, steps, more string) scenario.Result {
 		t.Fatal(err)
 	}
 	if flaw == "hang" && strings.HasPrefix(result.Summary, "start: ") {
-		t.Skip("the machine is too busy for the first start: " + result.Summary)
+		cmdtest.SkipOnBusyHost(t, result.Summary)
 	}
 	return result
 }
@@ -80,7 +81,11 @@ func wantFinding(t *testing.T, r scenario.Result, name string, want check.Verdic
 	if len(found) == 0 || !strings.Contains(found[0].Summary, says) {
 		t.Fatalf("seed 1: %s: %s; want %s: …%s…, got %+v", r.Verdict, r.Summary, name, says, found)
 	}
-	if excused := r.Starved && want == check.Fail && found[0].Verdict == check.Unknown; found[0].Verdict != want && !excused {
+	switch got := found[0].Verdict; {
+	case got == want:
+	case r.Starved && want == check.Fail && got == check.Unknown:
+		cmdtest.ExcuseOnBusyHost(t, found[0].Summary)
+	default:
 		t.Errorf("seed 1: %s is %s: %s; want %s", name, found[0].Verdict, found[0].Summary, want)
 	}
 }

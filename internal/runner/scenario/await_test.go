@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/cmd/cmdtest"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
@@ -21,7 +22,7 @@ func TestRun_FaultsFollowALineAndALag(t *testing.T) {
   - await: {ops: 20}
 `, nil)
 	if result.Verdict == check.Unknown && result.Starved {
-		t.Skip(result.Summary)
+		cmdtest.SkipOnBusyHost(t, result.Summary)
 	}
 	if result.Verdict != check.Pass || !slices.Equal(result.Faults[len(result.Faults)-1].Nodes, []string{"n3"}) {
 		t.Fatalf("%s\nfaults: %+v", verdicts(result), result.Faults)

@@ -72,7 +72,7 @@ func TestRun_ASoundSystem(t *testing.T) {
   - await: {ops: 30}
 `, nil)
 	if result.Verdict == check.Unknown && result.Starved {
-		t.Skip(result.Summary)
+		cmdtest.SkipOnBusyHost(t, result.Summary)
 	}
 	if result.Verdict != check.Pass || len(result.Faults) != 5 {
 		t.Fatal(verdicts(result))

@@ -1,0 +1,91 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// since names a commit. The full suite then leaves out the rare tests whose folders have not changed since then.
+const since = "SINCE"
+
+// rare is a group of slow tests that few changes can break. make release-check runs them all.
+type rare struct {
+	name    string
+	folders []string // and files, as git takes them
+	// One of these selects the tests.
+	pkg     string // a package of the main module
+	pattern string // for -skip
+	module  string // the folder of another module
+}
+
+type rareList []rare
+
+func rareTests() rareList {
+	list := rareList{
+		{name: "the browser", module: "test/browser", folders: []string{"test/browser", "internal/report/page", "internal/report/console", "internal/report/view"}},
+		{name: "the generator of the dashboards", module: "deploy/grafana/generate", folders: []string{"deploy/grafana"}},
+		{name: "the alerts and dashboards in Prometheus", pkg: "deploy", folders: []string{"deploy", "scripts/watch"}},
+		{name: "the comparison with Docker", pkg: "test/differential", folders: []string{"test/differential", "internal/system/compose", "internal/system/image"}},
+		{name: "the probes of Linux", pkg: "test/conformance", folders: []string{"test/conformance", "internal/instrument"}},
+		{name: "the installed manual", pkg: "packaging", folders: []string{"packaging", "docs/getting-started.md", "examples/orders"}},
+		{name: "the lab's programs", pkg: "internal/launch/labnode", folders: []string{"internal/launch/labnode", "pkg/harness/labnode", "pkg/wire"}},
+		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},
+	}
+	for _, name := range strings.Fields("etcd mongodb mysql nats postgres rabbitmq redis zookeeper") {
+		folder := "internal/driver/" + name
+		list = append(list, rare{
+			name: "the driver " + name, pkg: folder,
+			folders: []string{folder, ":(glob)internal/driver/*.go", "internal/driver/drivertest", "go.mod"},
+		})
+	}
+	// The guides for applications are not here: they always run.
+	for _, name := range strings.Fields("client-program clock-faults console database disk-faults failpoints go histories http-client " +
+		"install maelstrom metric-rules mit-lab network-faults report shards skip-time troubleshooting write-a-scenario") {
+		list = append(list, rare{
+			name: "the guide " + name + ".md", pattern: "^TestPages$/^" + name + `\.md$`,
+			folders: []string{"docs/guides/" + name + ".md"},
+		})
+	}
+	return list
+}
+
+// unchanged returns those of a list whose folders in a checkout are as they were at a commit. Without a commit, it returns none.
+func unchanged(dir, commit string, list rareList) (rareList, error) {
+	if commit == "" {
+		return nil, nil
+	}
+	var found rareList
+	for _, r := range list {
+		changed, err := output(dir, "git", append([]string{"diff", "--name-only", "--end-of-options", commit, "--"}, r.folders...)...)
+		if err != nil {
+			return nil, fmt.Errorf("%s=%s: %w: name a commit of this clone", since, commit, err)
+		}
+		added, err := output(dir, "git", append([]string{"ls-files", "--others", "--exclude-standard", "--"}, r.folders...)...)
+		if err != nil {
+			return nil, err
+		}
+		if len(changed) == 0 && len(added) == 0 {
+			found = append(found, r)
+		}
+	}
+	return found, nil
+}
+
+func (list rareList) hasPackage(name string) bool {
+	return slices.ContainsFunc(list, func(r rare) bool { return "whitewater/"+r.pkg == name })
+}
+
+func (list rareList) hasModule(s suite) bool {
+	return slices.ContainsFunc(list, func(r rare) bool { return r.module != "" && r.module == s.dir })
+}
+
+func (list rareList) patterns() []string {
+	var patterns []string
+	for _, r := range list {
+		if r.pattern != "" {
+			patterns = append(patterns, r.pattern)
+		}
+	}
+	return patterns
+}

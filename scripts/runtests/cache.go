@@ -21,11 +21,14 @@ func quickSuites(dir string) ([]suite, error) {
 	if err != nil {
 		return nil, err
 	}
-	var starting, others []string
+	var slow, starting, others []string
 	for _, name := range all.names() {
-		if all[name] {
+		switch {
+		case isSlow(name):
+			slow = append(slow, name)
+		case all[name]:
 			starting = append(starting, name)
-		} else {
+		default:
 			others = append(others, name)
 		}
 	}
@@ -41,6 +44,7 @@ func quickSuites(dir string) ([]suite, error) {
 	}
 	plain.dir = dir
 	withPrograms.dir = dir
+	withPrograms.leavesOut = slow
 	return []suite{withPrograms, plain}, nil
 }
 

@@ -25,11 +25,16 @@ func rareTests() rareList {
 	list := rareList{
 		{name: "the browser", module: "test/browser", folders: []string{"test/browser", "internal/report/page", "internal/report/console", "internal/report/view"}},
 		{name: "the generator of the dashboards", module: "deploy/grafana/generate", folders: []string{"deploy/grafana"}},
-		{name: "the alerts and dashboards in Prometheus", pkg: "deploy", folders: []string{"deploy", "scripts/watch"}},
-		{name: "the comparison with Docker", pkg: "test/differential", folders: []string{"test/differential", "internal/system/compose", "internal/system/image"}},
-		{name: "the probes of Linux", pkg: "test/conformance", folders: []string{"test/conformance", "internal/instrument"}},
-		{name: "the installed manual", pkg: "packaging", folders: []string{"packaging", "docs/getting-started.md", "examples/orders"}},
-		{name: "the lab's programs", pkg: "internal/launch/labnode", folders: []string{"internal/launch/labnode", "pkg/harness/labnode", "pkg/wire"}},
+		{
+			name: "the alerts and dashboards in Prometheus", folders: []string{"deploy"},
+			pattern: "^TestAlertsFireAndFallSilent$|^TestAlertsCatchPlantedBugs$|^TestAlertsAtEachInterval$|^TestPanelsShowWhatHappened$",
+		},
+		{
+			name: "the comparison with Docker", pattern: "^TestServicesSeeWhatTheySeeUnderDocker$",
+			folders: []string{"test/differential", "internal/system/compose", "internal/system/image", "internal/cluster/host/container"},
+		},
+		{name: "the probes of Linux", pattern: "^TestProbes$", folders: []string{"test/conformance", "internal/instrument"}},
+		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders"}},
 		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},
 	}
 	for _, name := range strings.Fields("etcd mongodb mysql nats postgres rabbitmq redis zookeeper") {

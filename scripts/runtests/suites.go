@@ -26,6 +26,8 @@ type suite struct {
 	needs    string // a program without which none of its tests can run, so that compiling them would waste time
 	cacheKey string // what the results depend on besides what go test knows; "": it takes none from its cache
 	mostBusy busyCount
+
+	leavesOut []string // packages whose tests count as skipped
 }
 
 // moduleSuite runs the tests of the main module that some arguments of go test select.
@@ -68,7 +70,13 @@ func plantedSuite() suite {
 func (s suite) run(flags []string, results *tally) error {
 	if s.needs != "" {
 		if _, err := exec.LookPath(s.needs); err != nil {
-			return s.skip(results)
+			return skipFolder(s.dir, s.dir, "needs "+s.needs, results)
+		}
+	}
+	for _, name := range s.leavesOut {
+		folder := filepath.Join(s.dir, strings.TrimPrefix(name, "whitewater/"))
+		if err := skipFolder(name, folder, "its package starts real processes: make test-all runs it", results); err != nil {
+			return err
 		}
 	}
 	busyLog, err := os.CreateTemp("", "busy-host")
@@ -100,20 +108,20 @@ func (s suite) commonFlags() []string {
 	return append(flags, "-skip", "^"+s.cacheKey+"$")
 }
 
-// skip counts the suite's tests as skipped, without compiling them.
-func (s suite) skip(results *tally) error {
-	files, err := filepath.Glob(filepath.Join(s.dir, "*_test.go"))
+// skipFolder counts the tests of a package as skipped, without compiling them.
+func skipFolder(pkg, dir, reason string, results *tally) error {
+	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
 	if err != nil {
 		return err
 	}
-	function := regexp.MustCompile(`(?m)^func (Test\w+)\(\w+ \*testing\.T\)`)
+	function := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example)\w*)\((?:(?:\w+ )?\*testing\.[TF])?\)`)
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			return err
 		}
 		for _, found := range function.FindAllSubmatch(text, -1) {
-			results.record(testID{s.dir, string(found[1])}, result{skipped, "needs " + s.needs})
+			results.record(testID{pkg, string(found[1])}, result{skipped, reason})
 		}
 	}
 	return nil

@@ -8,7 +8,7 @@ timeline:
   - toxic: {of: all, type: latency, attributes: {latency: 300}}
     name: far
     effect: {hits: 2}
-  - await: {ops: 20} # more than the clients can have begun before the links were slow
+  - await: {commits: 30} # more than the clients and their sessions can have begun before the links were slow
   - transfer: {to: follower} # after a kill, split votes would make the run several times as long
   - await: {ops: 20}
   - heal: all

@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/driver/registry"
 	"whitewater/internal/system"
 	"whitewater/internal/workload"
+	"whitewater/internal/workload/checklist"
 	"whitewater/pkg/harness/load"
 )
 
@@ -31,7 +32,7 @@ func (r *run) findWorkload(e *check.Run) (err error) {
 
 // checks returns the checks of the run, in the order of the report.
 func (r *run) checks(e *check.Run) []check.Check {
-	own := slices.Clone(r.workload.Checks)
+	own := checklist.For(r.workload, r.system.Promises)
 	if r.system.Client.Driver == registry.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
 		own = slices.Insert(own, 0, check.Responses())
 	}

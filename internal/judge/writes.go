@@ -34,7 +34,7 @@ func NoteOnWrites(result runfolder.Result) string {
 // promises returns those of the system's promises that the run is judged by.
 func (r *run) promises() []string {
 	all := r.workload.Concerning(r.system.Promises)
-	for _, promise := range writes.Promises() {
+	for _, promise := range check.WritePromises() {
 		if len(r.commands.Chosen) > 0 && slices.Contains(r.system.Promises, promise) {
 			all = append(all, promise)
 		}

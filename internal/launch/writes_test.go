@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
-	"whitewater/internal/check/writes"
 	"whitewater/internal/evidence/writelog"
 	"whitewater/internal/network/request"
 	"whitewater/internal/report/terminal"
@@ -40,7 +39,7 @@ func runWithDoubledWrite(t *testing.T) string {
 
 func TestWriteReport_ShowsADoubledWriteFirst(t *testing.T) {
 	dir := runWithDoubledWrite(t)
-	for promise, want := range map[string]check.Verdict{"": check.Pass, writes.NoDoubledWrites: check.Fail} {
+	for promise, want := range map[string]check.Verdict{"": check.Pass, check.PromiseNoDoubledWrites: check.Fail} {
 		result, err := scenario.CheckBy(t.Context(), dir, strings.Fields(promise))
 		if err != nil || result.Verdict != want {
 			t.Fatalf("with %q: %s (%s), %v", promise, result.Verdict, result.Summary, err)

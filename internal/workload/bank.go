@@ -1,14 +1,10 @@
 package workload
 
 import (
-	"context"
 	"slices"
 	"strings"
 
 	"whitewater/internal/check"
-	"whitewater/internal/check/bank"
-	"whitewater/internal/check/kept"
-	"whitewater/internal/check/txn"
 	"whitewater/pkg/harness/load"
 )
 
@@ -18,23 +14,23 @@ func bankTransfers() Workload {
 		Words:      "move money between accounts, and read all balances",
 		Operations: []Operation{{Kind: load.Transfer, Weight: 1}, {Kind: load.Txn, Weight: 1}},
 		Clients:    bankClients,
-		Checks:     []check.Check{bank.Total(), kept.Commits()},
-		Promises:   txn.Models(),
+		Promises:   check.IsolationPromises(),
 		Adapt:      adaptBank,
 	}
 }
 
-// adaptBank judges nothing under read committed and read uncommitted, which allow lost updates.
+// adaptBank keeps a hunt from choosing the workload if a wrong total is allowed.
 func adaptBank(w Workload, promises []string) Workload {
-	if len(promises) > 0 && !slices.ContainsFunc(promises, func(p string) bool { return !strings.HasSuffix(p, "committed") }) {
-		total := bank.Total()
-		total.Examine = func(_ context.Context, r *check.Result) string {
-			r.Unknown("%s allows a wrong total: choose the workload list-append", promises[0])
-			return ""
-		}
-		w.Checks, w.OnlyByName = []check.Check{total}, true
+	if AllowLostUpdates(promises) {
+		w.OnlyByName = true
 	}
 	return w
+}
+
+// AllowLostUpdates reports whether there are promises about transactions, and all are forms of read committed or read uncommitted.
+func AllowLostUpdates(promises []string) bool {
+	isStronger := func(promise string) bool { return !strings.HasSuffix(promise, "committed") }
+	return len(promises) > 0 && !slices.ContainsFunc(promises, isStronger)
 }
 
 func bankClients(load.Options) load.Workload {

@@ -10,8 +10,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"whitewater/internal/check"
-	"whitewater/internal/check/counter"
 	"whitewater/pkg/harness/load"
 )
 
@@ -26,7 +24,6 @@ func counters() Workload {
 		Clients: func(load.Options) load.Workload {
 			return load.Workload{Generator: counterClient, Final: counterReads{}}
 		},
-		Checks:   []check.Check{counter.Bounds(readsAreFresh)},
 		Promises: keyValue().Promises,
 	}
 }
@@ -71,10 +68,4 @@ func (c counterReads) Read(ctx context.Context, r *load.Readers) error {
 		}
 	}
 	return group.Wait()
-}
-
-// readsAreFresh reports whether a system promises that a read has every addition that was acknowledged before it.
-func readsAreFresh(run *check.Run) bool {
-	return slices.Contains(run.Promises, "linearizable") ||
-		!slices.ContainsFunc(run.Promises, func(p string) bool { return slices.Contains(keyValue().Promises, p) })
 }

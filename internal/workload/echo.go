@@ -1,8 +1,6 @@
 package workload
 
 import (
-	"whitewater/internal/check"
-	"whitewater/internal/check/keyless"
 	"whitewater/pkg/harness/load"
 )
 
@@ -12,6 +10,5 @@ func echo() Workload {
 		Words:      "send a text, and expect it back",
 		Operations: []Operation{{Kind: load.Echo, Weight: 1}},
 		Clients:    func(load.Options) load.Workload { return load.Workload{Generator: load.Mixed} },
-		Checks:     []check.Check{keyless.Echo()},
 	}
 }

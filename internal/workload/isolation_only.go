@@ -5,8 +5,6 @@ import (
 	"strconv"
 	"sync/atomic"
 
-	"whitewater/internal/check"
-	"whitewater/internal/check/txn"
 	"whitewater/pkg/harness/load"
 )
 
@@ -21,7 +19,7 @@ func txnRWRegister() Workload {
 // isolationOnly returns a workload of transactions as Maelstrom has it. It makes no final reads, because under a weak model a node may
 // never show the writes of another.
 func isolationOnly(name string, w Workload, prefix string, write load.MicroKind) Workload {
-	w.Name, w.OnlyByName, w.Checks = name, true, []check.Check{txn.Isolation(txn.StrictSerializable)}
+	w.Name, w.OnlyByName = name, true
 	w.Clients = func(o load.Options) load.Workload {
 		keys, values := newHotKeys(o), new(atomic.Int64)
 		return load.Workload{Generator: func(c load.Client) load.Generator {

@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"time"
 
-	"whitewater/internal/check"
-	"whitewater/internal/check/logs"
 	"whitewater/pkg/harness/load"
 )
 
@@ -25,7 +23,6 @@ func kafka() Workload {
 				return &consumer{client: c, keys: keys, weights: load.NewWeights(c.Options.Mix, load.Send, load.Poll, load.Assign)}
 			}}
 		},
-		Checks: []check.Check{logs.Check()},
 	}
 }
 

@@ -2,9 +2,6 @@ package workload
 
 import (
 	"whitewater/internal/check"
-	"whitewater/internal/check/kv"
-	"whitewater/internal/check/linear"
-	"whitewater/internal/check/session"
 	"whitewater/pkg/harness/load"
 )
 
@@ -19,11 +16,12 @@ func keyValue() Workload {
 			{Kind: load.CAS, Weight: 10, Optional: true},
 			{Kind: load.Delete, Weight: 5, Optional: true},
 		},
-		Clients:  func(load.Options) load.Workload { return load.Workload{Generator: load.Mixed, Final: load.KeyReads()} },
-		Checks:   []check.Check{linear.Check(), kv.Durability(), kv.ExactlyOnce()},
-		AnyData:  true,
-		Ordered:  true,
-		Promises: []string{session.Linearizable, session.Sequential, session.ReadYourWrites, session.MonotonicReads, session.Eventual},
-		Adapt:    weakenKeyValue,
+		Clients: func(load.Options) load.Workload { return load.Workload{Generator: load.Mixed, Final: load.KeyReads()} },
+		AnyData: true,
+		Ordered: true,
+		Promises: []string{
+			check.PromiseLinearizable, check.PromiseSequential, check.PromiseReadYourWrites, check.PromiseMonotonicReads, check.PromiseEventual,
+		},
+		Adapt: weakenKeyValue,
 	}
 }

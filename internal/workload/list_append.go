@@ -2,8 +2,6 @@ package workload
 
 import (
 	"whitewater/internal/check"
-	"whitewater/internal/check/kept"
-	"whitewater/internal/check/txn"
 	"whitewater/pkg/harness/load"
 )
 
@@ -13,7 +11,6 @@ func listAppend() Workload {
 		Words:      "read lists and append to them, in transactions",
 		Operations: []Operation{{Kind: load.Txn, Weight: 1}},
 		Clients:    func(load.Options) load.Workload { return transactions(load.ListPrefix, load.MicroAppend) },
-		Checks:     []check.Check{txn.Isolation(txn.Serializable), kept.Commits()},
-		Promises:   txn.Models(),
+		Promises:   check.IsolationPromises(),
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"whitewater/internal/check"
-	"whitewater/internal/check/lock"
 	"whitewater/pkg/harness/load"
 )
 
@@ -22,12 +21,11 @@ func fencedLock() Workload {
 		Clients: func(load.Options) load.Workload {
 			return load.Workload{Generator: func(c load.Client) load.Generator { return &locker{client: c} }}
 		},
-		Promises: lock.Promises(),
-		Checks:   []check.Check{lock.Fencing()},
+		Promises: check.LeasePromises(),
 	}
 }
 
-func isAboutLeases(promise string) bool { return slices.Contains(lock.Promises(), promise) }
+func isAboutLeases(promise string) bool { return slices.Contains(check.LeasePromises(), promise) }
 
 // locker tries to acquire a lock, and releases it in its next turn.
 type locker struct {

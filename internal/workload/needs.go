@@ -3,7 +3,7 @@ package workload
 import (
 	"slices"
 
-	"whitewater/internal/check/session"
+	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
 
@@ -34,5 +34,5 @@ func (w Workload) Suits(has []load.Kind, promises []string) bool {
 		return false
 	}
 	// Weaker promises say nothing about what a cas compares with.
-	return !w.bySwap(has) || len(own) == 0 || slices.Contains(own, session.Linearizable) || slices.Contains(own, session.Sequential)
+	return !w.bySwap(has) || len(own) == 0 || slices.Contains(own, check.PromiseLinearizable) || slices.Contains(own, check.PromiseSequential)
 }

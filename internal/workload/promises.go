@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/check/writes"
+	"whitewater/internal/check"
 )
 
 // Promises returns the promises that any workload can judge, each once, and then those about the writes of test commands.
@@ -17,7 +17,7 @@ func Promises() (names []string) {
 			}
 		}
 	}
-	return append(names, writes.Promises()...)
+	return append(names, check.WritePromises()...)
 }
 
 // CheckPromises returns an error if one of the names is no promise.

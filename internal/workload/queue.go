@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"whitewater/internal/check"
-	"whitewater/internal/check/queue"
 	"whitewater/pkg/harness/load"
 )
 
@@ -17,8 +16,7 @@ func messageQueue() Workload {
 		Clients: func(load.Options) load.Workload {
 			return load.Workload{Generator: queueClient, Final: load.QueueDrain()}
 		},
-		Checks:   []check.Check{queue.Delivery()},
-		Promises: []string{queue.AtLeastOnce, queue.ExactlyOnce, queue.Ordered},
+		Promises: []string{check.PromiseAtLeastOnce, check.PromiseExactlyOnce, check.PromiseOrdered},
 	}
 }
 

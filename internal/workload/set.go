@@ -1,8 +1,6 @@
 package workload
 
 import (
-	"whitewater/internal/check"
-	sets "whitewater/internal/check/set"
 	"whitewater/pkg/harness/load"
 )
 
@@ -12,6 +10,5 @@ func set() Workload {
 		Words:      "add numbers to one set, and read it",
 		Operations: []Operation{{Kind: load.Add, Weight: 1}, {Kind: load.Read, Weight: 1}},
 		Clients:    func(load.Options) load.Workload { return load.Workload{Generator: load.Mixed, Final: load.SetReads()} },
-		Checks:     []check.Check{sets.Shared()},
 	}
 }

@@ -8,8 +8,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"whitewater/internal/check"
-	"whitewater/internal/check/counter"
 	"whitewater/pkg/harness/load"
 )
 
@@ -39,7 +37,6 @@ func eventualCounter(name, words string, least int) Workload {
 		Name: name, Words: words, OnlyByName: true,
 		Operations: []Operation{{Kind: load.Increment, Weight: 1}, {Kind: load.Count, Weight: 1}},
 		Clients:    func(load.Options) load.Workload { return load.Workload{Generator: client, Final: &sumReads{}} },
-		Checks:     []check.Check{counter.Bounds(func(*check.Run) bool { return false })},
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"whitewater/internal/check"
-	"whitewater/internal/check/session"
 	"whitewater/pkg/harness/load"
 )
 
@@ -33,14 +32,13 @@ func All() []Workload {
 	}
 }
 
-// Workload is what clients do, and how that is judged.
+// Workload is what clients do. Package checklist says how that is judged.
 type Workload struct {
 	Name       string
 	Words      string      // what the clients do, for reports; it completes "The clients …"
 	Operations []Operation // in the order in which reports list them
 	// Clients returns the setup, the generators and the final reads of one run. The mix of the options has only the workload's operations.
 	Clients func(load.Options) load.Workload
-	Checks  []check.Check // besides "responses" and "load", which every workload has
 	// Ordered means that its systems usually keep a replicated log. The checks of such logs are then listed even if they are not observed.
 	Ordered bool
 	// AnyData means that its keys and values mean nothing to the system, so Data, Skew and Preload of the options apply.
@@ -49,7 +47,7 @@ type Workload struct {
 	OnlyByName bool
 	// Promises are the words under `promises` in a system file that its checks know.
 	Promises []string
-	// Adapt returns the workload for some of its Promises; nil: the clients and the list of checks are the same for all.
+	// Adapt returns the workload for some of its Promises; nil: it is the same for all.
 	Adapt func(w Workload, promises []string) Workload
 }
 
@@ -79,22 +77,6 @@ func Kinds() (kinds []load.Kind) {
 		}
 	}
 	return kinds
-}
-
-// Checks returns the checks of all workloads, each once.
-func Checks() (checks []check.Check) {
-	for _, w := range All() {
-		all := slices.Clone(w.Checks)
-		for _, promise := range w.Promises {
-			all = append(all, w.Promising([]string{promise}).Checks...)
-		}
-		for _, c := range all {
-			if !slices.ContainsFunc(checks, func(known check.Check) bool { return known.Name == c.Name }) {
-				checks = append(checks, c)
-			}
-		}
-	}
-	return checks
 }
 
 // Named returns the workload with a name.
@@ -213,11 +195,4 @@ func Infer(history []load.Operation) Workload {
 		}
 	}
 	return keyValue()
-}
-
-// NeedingLoad returns the checks that final reads cannot serve. The clients must go on after the last fault until these have seen something.
-func (w Workload) NeedingLoad(clients load.Workload) []check.Check {
-	return slices.DeleteFunc(slices.Clone(w.Checks), func(c check.Check) bool {
-		return clients.Final != nil && c.Name != session.ReadYourWrites && c.Name != session.MonotonicReads
-	})
 }

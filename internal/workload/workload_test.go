@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
 
@@ -53,20 +52,8 @@ func TestScenarioOfAnotherWorkload(t *testing.T) {
 
 func TestAll_AreComplete(t *testing.T) {
 	for _, w := range All() {
-		if err := w.Apply(load.Options{Driver: kinds(w.Kinds())}).Validate(); err != nil || w.Words == "" || len(w.Checks) == 0 {
+		if err := w.Apply(load.Options{Driver: kinds(w.Kinds())}).Validate(); err != nil || w.Words == "" {
 			t.Errorf("%s is not complete: %v", w.Name, err)
-		}
-	}
-}
-
-func TestChecks_WritesAreNoEvidence(t *testing.T) {
-	run := &check.Run{}
-	for _, kind := range []load.Kind{load.Put, load.Append, load.Add, load.Increment, load.Enqueue, load.Send, load.Release} {
-		run.History = append(run.History, load.Operation{Kind: kind, Key: string(kind), Input: "1", Outcome: load.OK, Call: 1, Return: 2})
-	}
-	for _, c := range Checks() {
-		if f := c.Judge(t.Context(), run); f.Observed.To != 0 {
-			t.Errorf("%s has observed %+v", c.Name, f.Observed)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func examine(_ context.Context, r *check.Result) string {
 			released[held] = op.Call
 		}
 	}
-	total, early, byWall := 0, 0, !slices.Contains(r.Run.Promises, MonotonicLeases)
+	total, early, byWall := 0, 0, !slices.Contains(r.Run.Promises, check.PromiseMonotonicLeases)
 	for _, key := range slices.Sorted(maps.Keys(acquired)) {
 		ops := acquired[key]
 		grants, err := grantsOf(r.Run, ops, released, byWall)
@@ -44,13 +44,14 @@ func examine(_ context.Context, r *check.Result) string {
 		for _, v := range Check(grants) {
 			report(r, v.Anomaly, *ops[v.Earlier], *ops[v.Later])
 		}
-		if byWall && !slices.Contains(r.Run.Promises, WallClockLeases) {
+		if byWall && !slices.Contains(r.Run.Promises, check.PromiseWallClockLeases) {
 			strict, _ := grantsOf(r.Run, ops, released, false) // they were read without an error above
 			early += len(Check(strict))
 		}
 	}
 	if early > 0 {
-		r.Remark("after a clock fault, %d leases ended early: with `promises: %s` that fails, and with %s it is expected", early, MonotonicLeases, WallClockLeases)
+		r.Remark("after a clock fault, %d leases ended early: with `promises: %s` that fails, and with %s it is expected",
+			early, check.PromiseMonotonicLeases, check.PromiseWallClockLeases)
 	}
 	return fmt.Sprintf("%d grants of %d locks have rising tokens and do not overlap", total, len(acquired))
 }

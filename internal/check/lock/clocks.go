@@ -8,15 +8,6 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// What a system can promise about the clock that ends its leases. With neither, a lease that a jump ends early is only noted.
-const (
-	MonotonicLeases = "monotonic-leases"  // a lease lasts although the wall clock jumps
-	WallClockLeases = "wall-clock-leases" // a jump may end it
-)
-
-// Promises returns these promises.
-func Promises() []string { return []string{MonotonicLeases, WallClockLeases} }
-
 // sureShare is how much of a lease is relied on. The rest allows for a server that rounds.
 const sureShare = 0.9
 
@@ -56,7 +47,7 @@ func blameClock(run *check.Run, from, to int64) string {
 	for _, f := range slices.Backward(run.Faults) {
 		for _, at := range []int64{f.From, f.To} {
 			if f.Kind == check.FaultClock && at != 0 && from-faultSlack <= at && at <= to {
-				return "; a wall clock jumped at " + run.Offset(at) + ": measure leases with the monotonic clock, or promise " + WallClockLeases
+				return "; a wall clock jumped at " + run.Offset(at) + ": measure leases with the monotonic clock, or promise " + check.PromiseWallClockLeases
 			}
 		}
 	}

@@ -27,9 +27,9 @@ func TestFencing(t *testing.T) {
 	drift := func(rate float64, to int64) []check.Fault {
 		return []check.Fault{{Kind: check.FaultDrift, Rate: rate, To: to}}
 	}
-	excused := &check.Run{History: ops{first, acquire("6", 11, 11.1)}, Faults: jump, Promises: []string{WallClockLeases}}
+	excused := &check.Run{History: ops{first, acquire("6", 11, 11.1)}, Faults: jump, Promises: []string{check.PromiseWallClockLeases}}
 	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Pass || f.Notes != nil {
-		t.Errorf("with %s: %s", WallClockLeases, checktest.Show(f))
+		t.Errorf("with %s: %s", check.PromiseWallClockLeases, checktest.Show(f))
 	}
 	excused.Promises, excused.Nodes = nil, []string{"n1"}
 	if f := Fencing().Judge(t.Context(), excused); f.Verdict != check.Pass || len(f.Notes) != 1 {
@@ -63,7 +63,7 @@ func TestFencing(t *testing.T) {
 		"one grant":         {ops{first, acquire("", 11, 11.1)}, nil, "unknown"},
 		"no number":         {ops{first, acquire("x", 20, 21)}, nil, "unknown"},
 	} {
-		f := Fencing().Judge(t.Context(), &check.Run{History: tc.history, Faults: tc.faults, Promises: []string{MonotonicLeases}})
+		f := Fencing().Judge(t.Context(), &check.Run{History: tc.history, Faults: tc.faults, Promises: []string{check.PromiseMonotonicLeases}})
 		if string(f.Verdict) != tc.want && (f.Verdict != check.Fail || !strings.Contains(f.Summary, tc.want)) {
 			t.Errorf("%s: %s", name, checktest.Show(f))
 		}

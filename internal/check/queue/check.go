@@ -9,13 +9,6 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// The promises of a queue. The first always holds.
-const (
-	AtLeastOnce = "at-least-once"
-	ExactlyOnce = "exactly-once"
-	Ordered     = "ordered"
-)
-
 // Delivery returns the check "queue".
 func Delivery() check.Check {
 	return check.Check{
@@ -32,7 +25,7 @@ func examine(_ context.Context, r *check.Result) string {
 		r.Name(*op)
 		r.Fail(op.Ended(), check.LastNode(*op), "%s delivered the message %q, which was refused or had not been sent", check.LastNode(*op), op.Output)
 	}
-	if slices.Contains(r.Run.Promises, ExactlyOnce) {
+	if slices.Contains(r.Run.Promises, check.PromiseExactlyOnce) {
 		for _, p := range found.Duplicated {
 			node := check.LastNode(*p.Second)
 			r.Name(*p.Second, *p.First)
@@ -40,7 +33,7 @@ func examine(_ context.Context, r *check.Result) string {
 				node, p.Second.Output, p.First.Client, r.Run.Offset(p.First.Return))
 		}
 	}
-	if slices.Contains(r.Run.Promises, Ordered) && len(found.Overtaken) > found.Blind {
+	if slices.Contains(r.Run.Promises, check.PromiseOrdered) && len(found.Overtaken) > found.Blind {
 		for _, p := range found.Overtaken {
 			r.Name(*p.First, *p.Second)
 			r.Fail(p.Second.Call, "", "the message %s was sent after %s had been acknowledged, but was delivered before it", p.Second.Input, p.First.Input)

@@ -55,17 +55,17 @@ func TestDelivery(t *testing.T) {
 		"another taken in doubt": {ops{a, b, out("a", unknown, 5), end}, "", "the message b"},
 		"made up":                {ops{out("x", ok, 5), end}, "", "had not been sent"},
 		"refused":                {ops{in("a", failed, 1), out("a", ok, 5), end}, "", "was refused"},
-		"sent in doubt":          {ops{in("a", unknown, 1), b, out("b", ok, 5), out("a", ok, 7), end}, Ordered, "pass"},
-		"twice":                  {ops{a, out("a", ok, 5), again, end}, ExactlyOnce, "also received"},
-		"twice, as promised":     {ops{a, out("a", ok, 5), again, end}, AtLeastOnce, "pass"},
-		"again after doubt":      {ops{a, out("a", unknown, 5), again, end}, ExactlyOnce, "pass"},
-		"overtaken":              {ops{a, b, out("b", ok, 5), out("a", ok, 7), end}, Ordered, "delivered before it"},
-		"no order promised":      {ops{a, b, out("b", ok, 5), out("a", ok, 7), end}, ExactlyOnce, "pass"},
-		"received together":      {ops{a, b, out("b", ok, 5), out("a", ok, 5.5), end}, Ordered, "pass"},
-		"sent together":          {ops{a, in("b", ok, 1.5), out("b", ok, 5), out("a", ok, 7), end}, Ordered, "pass"},
-		"redelivered":            {ops{a, b, out("b", ok, 5), again, end}, Ordered, "pass"},
-		"consumer broke":         {ops{a, b, out("", failed, 3), out("b", ok, 5), out("a", ok, 7), end}, Ordered, "pass"},
-		"consumer broke later":   {ops{a, b, out("b", ok, 5), out("a", ok, 7), out("", failed, 9), end}, Ordered, "delivered before it"},
+		"sent in doubt":          {ops{in("a", unknown, 1), b, out("b", ok, 5), out("a", ok, 7), end}, check.PromiseOrdered, "pass"},
+		"twice":                  {ops{a, out("a", ok, 5), again, end}, check.PromiseExactlyOnce, "also received"},
+		"twice, as promised":     {ops{a, out("a", ok, 5), again, end}, check.PromiseAtLeastOnce, "pass"},
+		"again after doubt":      {ops{a, out("a", unknown, 5), again, end}, check.PromiseExactlyOnce, "pass"},
+		"overtaken":              {ops{a, b, out("b", ok, 5), out("a", ok, 7), end}, check.PromiseOrdered, "delivered before it"},
+		"no order promised":      {ops{a, b, out("b", ok, 5), out("a", ok, 7), end}, check.PromiseExactlyOnce, "pass"},
+		"received together":      {ops{a, b, out("b", ok, 5), out("a", ok, 5.5), end}, check.PromiseOrdered, "pass"},
+		"sent together":          {ops{a, in("b", ok, 1.5), out("b", ok, 5), out("a", ok, 7), end}, check.PromiseOrdered, "pass"},
+		"redelivered":            {ops{a, b, out("b", ok, 5), again, end}, check.PromiseOrdered, "pass"},
+		"consumer broke":         {ops{a, b, out("", failed, 3), out("b", ok, 5), out("a", ok, 7), end}, check.PromiseOrdered, "pass"},
+		"consumer broke later":   {ops{a, b, out("b", ok, 5), out("a", ok, 7), out("", failed, 9), end}, check.PromiseOrdered, "delivered before it"},
 	} {
 		f := Delivery().Judge(t.Context(), &check.Run{History: tc.history, Promises: []string{tc.promise}})
 		if string(f.Verdict) != tc.want && (f.Verdict != check.Fail || !strings.Contains(f.Summary, tc.want)) {
@@ -99,7 +99,8 @@ func TestDelivery_SoundQueue(t *testing.T) {
 			}
 			history = append(history, operation(kind, message, outcome, float64(now-r.IntN(4)), float64(now+r.IntN(4))))
 		}
-		if f := Delivery().Judge(t.Context(), &check.Run{History: history, Promises: []string{ExactlyOnce, Ordered}}); f.Verdict != check.Pass {
+		run := &check.Run{History: history, Promises: []string{check.PromiseExactlyOnce, check.PromiseOrdered}}
+		if f := Delivery().Judge(t.Context(), run); f.Verdict != check.Pass {
 			t.Fatalf("seed %d: %s", seed, checktest.Show(f))
 		}
 	}

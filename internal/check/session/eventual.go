@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
+	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
 )
 
@@ -82,7 +83,7 @@ func endings(history []load.Operation) iter.Seq2[string, ending] {
 			last[op.Key] = map[string]*load.Operation{}
 		}
 		if node := check.LastNode(*op); op.Final && node != "" {
-			if nodes[node] = true; isRead(op) {
+			if nodes[node] = true; ledger.IsRead(op) {
 				if len(last[op.Key]) == 0 {
 					first[op.Key] = op.Call
 				}
@@ -121,7 +122,7 @@ func doubter(r *check.Result) func(string, ...any) {
 func convergence(_ context.Context, r *check.Result) string {
 	doubt := doubter(r)
 	for key, e := range endings(r.Run.History) {
-		i := dissent(e.reads)
+		i := ledger.Dissent(e.reads)
 		switch {
 		case i >= 0:
 			a, b := &e.reads[0], &e.reads[i]
@@ -138,7 +139,7 @@ func convergence(_ context.Context, r *check.Result) string {
 		case e.silent != "":
 			doubt("%s answered no final read of %s", e.silent, key)
 		case len(e.reads) > 0:
-			r.Observed.Answers(e.reads, isRead)
+			r.Observed.Answers(e.reads, ledger.IsRead)
 			r.Judged++
 		}
 	}
@@ -147,27 +148,26 @@ func convergence(_ context.Context, r *check.Result) string {
 
 // durability calls a write lost only if every replica still lacks it after the time that the system may take.
 func durability(_ context.Context, r *check.Result) string {
-	var ledger Ledger
+	var written ledger.Ledger
 	writes, doubt := map[int]*load.Operation{}, doubter(r)
 	for i, op := range r.Run.History {
-		if ledger.Observe(op); op.Outcome == load.OK && mayWrite(&op) {
+		if written.Observe(op); op.Outcome == load.OK && ledger.MayWrite(&op) {
 			writes[op.ID] = &r.Run.History[i]
 		}
 	}
 	for key, e := range endings(r.Run.History) {
-		a := ledger.keys[key]
-		if a == nil || len(a.writes) == 0 {
+		if written.Writes(key) == 0 {
 			continue
 		}
 		if len(e.reads) == 0 {
 			doubt("key %s was written, but has no final read", key)
 			continue
 		}
-		r.Judged += len(a.writes)
-		r.Observed.Answers(e.reads, isRead)
+		r.Judged += written.Writes(key)
+		r.Observed.Answers(e.reads, ledger.IsRead)
 		lacking := map[int]int{}
 		for _, read := range e.reads {
-			for _, id := range ledger.Missing(read) {
+			for _, id := range written.Missing(read) {
 				lacking[id]++
 			}
 		}

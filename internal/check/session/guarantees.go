@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
 )
 
 // OwnWrites returns the check "read-your-writes".
 func OwnWrites() check.Check {
 	return check.Check{
-		Name: ReadYourWrites, Needs: "reads after a write of the same session", From: check.Clients,
+		Name: check.PromiseReadYourWrites, Needs: "reads after a write of the same session", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			walk(r, func(v *view) bool { return len(v.own) > 0 }, (*view).missedWrite)
 			return fmt.Sprintf("%d reads showed the writes of their session", r.Judged)
@@ -24,7 +24,7 @@ func OwnWrites() check.Check {
 // Monotonic returns the check "monotonic-reads".
 func Monotonic() check.Check {
 	return check.Check{
-		Name: MonotonicReads, Needs: "repeated reads of a session", From: check.Clients,
+		Name: check.PromiseMonotonicReads, Needs: "repeated reads of a session", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			walk(r, func(v *view) bool { return v.read != nil }, (*view).missedRead)
 			return fmt.Sprintf("%d reads were no older than the one before", r.Judged)
@@ -45,19 +45,19 @@ type view struct {
 // walk judges each read that "applies" selects. "missed" returns the operation that the read contradicts, or nil.
 func walk(r *check.Result, applies func(*view) bool, missed func(*view, *load.Operation) *load.Operation) {
 	type place struct {
-		id
+		ledger.Session
 		key string
 	}
 	keys, views := keysOf(r.Run.History), map[place]*view{}
 	for i := range r.Run.History {
 		op := &r.Run.History[i]
-		at := place{sessionOf(op), op.Key}
+		at := place{ledger.SessionOf(op), op.Key}
 		v := views[at]
 		if v == nil {
 			v = &view{key: keys[op.Key], replaced: map[string]*load.Operation{}, left: map[string]*load.Operation{}}
 			views[at] = v
 		}
-		if op.Outcome == load.OK && mayWrite(op) {
+		if op.Outcome == load.OK && ledger.MayWrite(op) {
 			v.wrote(op)
 		}
 		if !v.tells(op) {
@@ -81,8 +81,8 @@ func (k *key) survived(earlier, read *load.Operation) bool {
 	if !k.appends {
 		return k.lastRead[cmp.Or(earlier.Input, earlier.Output)] > read.Return
 	}
-	has := tokensOf(k.latest.Output)
-	for token := range tokensOf(cmp.Or(earlier.Input, earlier.Output)) {
+	has := ledger.TokensOf(k.latest.Output)
+	for token := range ledger.TokensOf(cmp.Or(earlier.Input, earlier.Output)) {
 		if !has[token] {
 			return false
 		}
@@ -114,7 +114,7 @@ func (v *view) missedWrite(read *load.Operation) *load.Operation {
 	if !v.appends {
 		return v.replaced[read.Output]
 	}
-	has := tokensOf(read.Output)
+	has := ledger.TokensOf(read.Output)
 	for _, write := range v.own {
 		if !has[write.Input] {
 			return write
@@ -130,7 +130,7 @@ func (v *view) missedRead(read *load.Operation) *load.Operation {
 	case !read.Found:
 		return v.read
 	case v.appends:
-		has := tokensOf(read.Output)
+		has := ledger.TokensOf(read.Output)
 		for token := range v.parts(v.read) {
 			if !has[token] {
 				return v.read
@@ -139,16 +139,8 @@ func (v *view) missedRead(read *load.Operation) *load.Operation {
 		return nil
 	}
 	now, before := v.writes[read.Output], v.writes[v.read.Output]
-	if now != nil && before != nil && sessionOf(now) == sessionOf(before) && now.Return < before.Call {
+	if now != nil && before != nil && ledger.SessionOf(now) == ledger.SessionOf(before) && now.Return < before.Call {
 		return v.read
 	}
 	return v.left[read.Output]
-}
-
-func tokensOf(value string) map[string]bool {
-	has := map[string]bool{}
-	for token := range strings.SplitAfterSeq(value, ";") {
-		has[token] = true
-	}
-	return has
 }

@@ -7,22 +7,9 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
+	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
 )
-
-// The promises, as a system file names them.
-const (
-	Linearizable   = "linearizable"
-	Sequential     = "sequential"
-	ReadYourWrites = "read-your-writes"
-	MonotonicReads = "monotonic-reads"
-	Eventual       = "eventual"
-)
-
-// id names a session.
-type id struct{ client, node string }
-
-func sessionOf(op *load.Operation) id { return id{op.Client, check.LastNode(*op)} }
 
 // key is what was written to one key.
 type key struct {
@@ -45,13 +32,13 @@ func keysOf(history []load.Operation) map[string]*key {
 			keys[op.Key] = k
 		}
 		k.deletes = k.deletes || op.Kind == load.Delete && op.Outcome != load.Failed
-		if mayWrite(op) {
+		if ledger.MayWrite(op) {
 			k.appends, k.puts = k.appends || op.Kind == load.Append, k.puts || op.Kind != load.Append
 			k.ambiguous = k.ambiguous || k.writes[op.Input] != nil
 			k.writes[op.Input] = op
 		} else if op.Kind.Write() && op.Kind != load.Delete {
 			k.refused[op.Input] = op
-		} else if isRead(op) {
+		} else if ledger.IsRead(op) {
 			k.latest, k.lastRead[op.Output] = op, max(k.lastRead[op.Output], op.Call)
 		}
 		k.ambiguous = k.ambiguous || k.appends && (k.puts || k.deletes)
@@ -70,16 +57,9 @@ func (k *key) kindOfSurplus(part string, read *load.Operation) string {
 	return check.KindUnwrittenValue
 }
 
-// mayWrite reports whether the value of an operation may have been stored.
-func mayWrite(op *load.Operation) bool {
-	return op.Outcome != load.Failed && (op.Kind == load.Put || op.Kind == load.Append || op.Kind == load.CAS && (op.Swapped || op.Outcome == load.Unknown))
-}
-
-func isRead(op *load.Operation) bool { return op.Kind == load.Get && op.Outcome == load.OK }
-
 // tells reports whether an operation is a read that tells which writes it saw.
 func (k *key) tells(op *load.Operation) bool {
-	return isRead(op) && !k.ambiguous && (op.Found || !k.deletes)
+	return ledger.IsRead(op) && !k.ambiguous && (op.Found || !k.deletes)
 }
 
 // parts yields the written values that a read shows.

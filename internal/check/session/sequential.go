@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
 )
 
@@ -15,7 +16,7 @@ import (
 // looks for a cycle among the orders that the history forces, so it misses a violation that only trying orders of puts would show.
 func OneOrder() check.Check {
 	return check.Check{
-		Name: Sequential, Needs: "reads", From: check.Clients,
+		Name: check.PromiseSequential, Needs: "reads", From: check.Clients,
 		Examine: sequential,
 	}
 }
@@ -48,7 +49,7 @@ func (o *order) link(from, to int)         { o.graph[from] = append(o.graph[from
 func sequential(_ context.Context, r *check.Result) string {
 	o := &order{ids: map[*load.Operation]int{}, ends: map[version]int{}}
 	keys, longest := keysOf(r.Run.History), map[string]*load.Operation{}
-	last, seen := map[id]*load.Operation{}, map[[3]string]version{}
+	last, seen := map[ledger.Session]*load.Operation{}, map[[3]string]version{}
 	for i := range r.Run.History {
 		op := &r.Run.History[i]
 		k, v := keys[op.Key], version{op.Key, op}
@@ -68,14 +69,14 @@ func sequential(_ context.Context, r *check.Result) string {
 			if k.appends {
 				longest[op.Key] = longer(r, longest[op.Key], op)
 			}
-		case mayWrite(op) && !k.ambiguous:
+		case ledger.MayWrite(op) && !k.ambiguous:
 			o.link(o.end(version{key: op.Key}), o.of(op))
 		default:
 			continue
 		}
 		o.link(o.of(op), o.end(v))
-		s := sessionOf(op)
-		at := [3]string{s.client, s.node, op.Key}
+		s := ledger.SessionOf(op)
+		at := [3]string{s.Client, s.Node, op.Key}
 		if last[s] != nil {
 			o.link(o.of(last[s]), o.of(op))
 		}
@@ -107,7 +108,7 @@ func longer(r *check.Result, a, b *load.Operation) *load.Operation {
 
 // linkAppends orders the appends to a key as its longest read shows them, and all others after them.
 func (o *order) linkAppends(k *key, longest *load.Operation) {
-	before, shown := version{key: longest.Key}, tokensOf(longest.Output)
+	before, shown := version{key: longest.Key}, ledger.TokensOf(longest.Output)
 	for token := range k.parts(longest) {
 		if write := k.writes[token]; write != nil {
 			o.link(o.end(before), o.of(write))
@@ -135,7 +136,7 @@ func (o *order) report(r *check.Result) {
 	latest := all[0]
 	for i, op := range all {
 		before, after := all[(i+len(all)-1)%len(all)], all[(i+1)%len(all)]
-		if s := sessionOf(op); s != sessionOf(before) || s != sessionOf(after) || before.Call > op.Call || op.Call > after.Call {
+		if s := ledger.SessionOf(op); s != ledger.SessionOf(before) || s != ledger.SessionOf(after) || before.Call > op.Call || op.Call > after.Call {
 			if ops = append(ops, op); op.Call > latest.Call {
 				latest = op
 			}

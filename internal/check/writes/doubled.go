@@ -11,7 +11,7 @@ import (
 
 func (r Run) doubled() outcome {
 	o := outcome{
-		name: NameDoubled, promise: NoDoubledWrites, note: "a write was doubled",
+		name: NameDoubled, promise: check.PromiseNoDoubledWrites, note: "a write was doubled",
 		lacking: "before the faults, no identifier of a client was seen in exactly one INSERT: " +
 			"let the tests send new identifiers, and turn off TLS to the database",
 	}

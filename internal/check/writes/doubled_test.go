@@ -153,18 +153,18 @@ func TestJudge_FailsOnlyWithThePromise(t *testing.T) {
 		want    string
 	}{
 		{play(1), "", ""},
-		{play(1), NoDoubledWrites, "doubled-writes pass"},
-		{play(1), NoLostWrites, "lost-writes unknown"},
+		{play(1), check.PromiseNoDoubledWrites, "doubled-writes pass"},
+		{play(1), check.PromiseNoLostWrites, "lost-writes unknown"},
 		{play(2), "", "doubled-writes allowed"},
 		{play(2), "exactly-once", "doubled-writes allowed"},
-		{play(2), NoDoubledWrites, "doubled-writes fail"},
+		{play(2), check.PromiseNoDoubledWrites, "doubled-writes fail"},
 		{Run{}, "", ""},
-		{Run{}, NoLostWrites, "lost-writes not observed"},
+		{Run{}, check.PromiseNoLostWrites, "lost-writes not observed"},
 	} {
 		var got []string
 		for _, f := range Judge(c.run, []string{c.promise}) {
 			got = append(got, f.Check+" "+string(f.Verdict))
-			if advises := strings.Contains(Advice(f), "--promises "+NoDoubledWrites); advises != (f.Verdict == check.Allowed) {
+			if advises := strings.Contains(Advice(f), "--promises "+check.PromiseNoDoubledWrites); advises != (f.Verdict == check.Allowed) {
 				t.Errorf("%s: the advice is %q", c.want, Advice(f))
 			}
 			if trace, _ := TraceOf(c.run, f); f.Count > 0 && (len(trace.Requests) != 3 || len(trace.Marks) != 1) {

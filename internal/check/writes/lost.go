@@ -12,7 +12,7 @@ import (
 
 func (r Run) lost() outcome {
 	o := outcome{
-		name: NameLost, promise: NoLostWrites, note: "a write was lost",
+		name: NameLost, promise: check.PromiseNoLostWrites, note: "a write was lost",
 		lacking: "no resource could be compared with the calm system: let the tests read what they write with GET, and leave some of it",
 	}
 	lasting := writelog.Lasting(r.Resources, r.Calm)

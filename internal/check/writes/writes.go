@@ -16,19 +16,10 @@ const (
 	NameLost    = "lost-writes"
 )
 
-// The promises that make the checks fail.
-const (
-	NoDoubledWrites = "no-doubled-writes"
-	NoLostWrites    = "no-lost-writes"
-)
-
 const (
 	mostSubjects = 4  // of one check; each has a finding
 	mostEvidence = 10 // cases that a finding lists
 )
-
-// Promises returns the promises about writes.
-func Promises() []string { return []string{NoDoubledWrites, NoLostWrites} }
 
 // Run is what the checks need of a run.
 type Run struct {
@@ -113,7 +104,7 @@ func (o outcome) findingFrom(first Case) check.Finding {
 
 // Advice says what makes a run fail for a finding that is only a note. It returns "" for any other finding.
 func Advice(f check.Finding) string {
-	promise := map[string]string{NameDoubled: NoDoubledWrites, NameLost: NoLostWrites}[f.Check]
+	promise := map[string]string{NameDoubled: check.PromiseNoDoubledWrites, NameLost: check.PromiseNoLostWrites}[f.Check]
 	if promise == "" || f.Verdict != check.Allowed {
 		return ""
 	}

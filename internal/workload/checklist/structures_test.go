@@ -1,4 +1,4 @@
-package workload
+package checklist
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/checktest"
+	"whitewater/internal/workload"
 	"whitewater/pkg/harness/load"
 )
 
@@ -52,7 +53,11 @@ func (s *memoryStore) Do(_ context.Context, _ load.Node, op *load.Operation) loa
 }
 
 func TestCountersLocksAndQueues(t *testing.T) {
-	for _, w := range []Workload{counters(), fencedLock(), messageQueue()} {
+	for _, name := range []string{"counter", "lock", "queue"} {
+		w, err := workload.Named(name)
+		if err != nil {
+			t.Fatal(err)
+		}
 		for forgetAt, want := range map[int]check.Verdict{0: check.Pass, 1500: check.Fail} {
 			synctest.Test(t, func(t *testing.T) {
 				store := &memoryStore{rand: rand.New(rand.NewPCG(1, 1)), values: map[string]string{}, forgetAt: forgetAt}
@@ -70,7 +75,7 @@ func TestCountersLocksAndQueues(t *testing.T) {
 				if err := l.FinalReads(ctx); err != nil {
 					t.Errorf("%s: %v", w.Name, err)
 				}
-				if f := w.Checks[0].Judge(t.Context(), &check.Run{History: l.History()}); f.Verdict != want {
+				if f := For(w, nil)[0].Judge(t.Context(), &check.Run{History: l.History()}); f.Verdict != want {
 					t.Errorf("%s, forgetting at %d: %s", w.Name, forgetAt, checktest.Show(f))
 				}
 			})

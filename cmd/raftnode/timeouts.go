@@ -13,6 +13,9 @@ import (
 // maxClientWait limits how long a client's request waits for other nodes. It leaves time to respond before the HTTP server's WriteTimeout.
 const maxClientWait = 30 * time.Second
 
+// maxAskWait limits how long /v1/nodes waits for a peer that is not known to be slow. The status of older releases gives up after 5 s.
+const maxAskWait = 4 * time.Second
+
 // deriveTimeouts makes --rpc-timeout follow --election-timeout unless it is set, and makes all other waits for a peer follow
 // --rpc-timeout. None of them becomes shorter than its default.
 func (c *config) deriveTimeouts(f *pflag.FlagSet) error {
@@ -25,7 +28,7 @@ func (c *config) deriveTimeouts(f *pflag.FlagSet) error {
 	call := c.raft.RPCTimeout
 	twoCalls := min(2*call, maxClientWait) // a follower's read calls the leader, which calls a majority
 	c.transport.RPCTimeout = call
-	c.kv.AskTimeout = max(c.kv.AskTimeout, call)
+	c.kv.AskTimeout = max(c.kv.AskTimeout, min(call, maxAskWait))
 	c.kv.ReadyTimeout = max(c.kv.ReadyTimeout, twoCalls)
 	c.kv.RequestTimeout = max(c.kv.RequestTimeout, twoCalls)
 	return nil

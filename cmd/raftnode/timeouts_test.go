@@ -13,8 +13,8 @@ func TestLoad_TimeoutsFollowTheElectionTimeout(t *testing.T) {
 	}{
 		{"", "", "500ms 500ms 1s 5s"},
 		{"--election-timeout 400ms", "", "500ms 500ms 1s 5s"},
-		{"--election-timeout 6s", "", "5s 5s 10s 10s"},
-		{"--election-timeout 1h", "", "50m0s 50m0s 30s 30s"},
+		{"--election-timeout 6s", "", "5s 4s 10s 10s"},
+		{"--election-timeout 1h", "", "50m0s 4s 30s 30s"},
 		{"--election-timeout 6s --rpc-timeout 500ms", "", "500ms 500ms 1s 5s"},
 		{"--election-timeout 6s", "RAFTNODE_RPC_TIMEOUT=100ms", "100ms 500ms 1s 5s"},
 		{"--rpc-timeout 2s", "", "2s 2s 4s 5s"},

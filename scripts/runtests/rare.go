@@ -44,12 +44,12 @@ func rareTests() rareList {
 			folders: []string{folder, ":(glob)internal/driver/*.go", "internal/driver/drivertest", "go.mod"},
 		})
 	}
-	// The guides for applications are not here: they always run.
-	for _, name := range strings.Fields("client-program clock-faults console database disk-faults failpoints go histories http-client " +
-		"install maelstrom metric-rules mit-lab network-faults report shards skip-time troubleshooting write-a-scenario") {
+	// The other guides always run: those for applications, and those that share their files.
+	for _, name := range strings.Fields("client-program clock-faults console database failpoints go histories http-client " +
+		"install maelstrom metric-rules mit-lab network-faults shards skip-time troubleshooting write-a-scenario") {
 		list = append(list, rare{
 			name: "the guide " + name + ".md", pattern: "^TestPages$/^" + name + `\.md$`,
-			folders: []string{"docs/guides/" + name + ".md"},
+			folders: []string{"docs/guides/" + name + ".md", "test/doctest", "examples", "internal/report/terminal"},
 		})
 	}
 	return list

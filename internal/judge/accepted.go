@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
-	"whitewater/internal/workload/checklist"
+	"whitewater/internal/workload/checkers"
 	"whitewater/pkg/harness/load"
 )
 
@@ -27,7 +27,7 @@ func (r *run) doubtAccepted(ctx context.Context, e *check.Run, findings []check.
 			doubted.History[i] = unanswered(op)
 		}
 	}
-	for _, c := range checklist.For(r.workload, r.system.Promises) {
+	for _, c := range checkers.For(r.workload, r.system.Promises) {
 		i := slices.IndexFunc(findings, func(f check.Finding) bool { return f.Check == c.Name && f.Verdict == check.Fail })
 		if i < 0 {
 			continue

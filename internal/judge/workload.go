@@ -9,7 +9,7 @@ import (
 	"whitewater/internal/driver/registry"
 	"whitewater/internal/system"
 	"whitewater/internal/workload"
-	"whitewater/internal/workload/checklist"
+	"whitewater/internal/workload/checkers"
 	"whitewater/pkg/harness/load"
 )
 
@@ -32,7 +32,7 @@ func (r *run) findWorkload(e *check.Run) (err error) {
 
 // checks returns the checks of the run, in the order of the report.
 func (r *run) checks(e *check.Run) []check.Check {
-	own := checklist.For(r.workload, r.system.Promises)
+	own := checkers.For(r.workload, r.system.Promises)
 	if r.system.Client.Driver == registry.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
 		own = slices.Insert(own, 0, check.Responses())
 	}

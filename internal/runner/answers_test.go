@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"whitewater/internal/workload"
-	"whitewater/internal/workload/checklist"
+	"whitewater/internal/workload/checkers"
 	"whitewater/pkg/harness/load"
 )
 
@@ -13,7 +13,7 @@ func TestLateAnswers_ASessionMustReadItsOwnWrite(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := lateAnswers{checks: checklist.NeedingLoad(w, []string{"read-your-writes"}, load.Workload{Final: load.KeyReads()})}
+	a := lateAnswers{checks: checkers.NeedingLoad(w, []string{"read-your-writes"}, load.Workload{Final: load.KeyReads()})}
 	a.collect(2)
 	for i, kind := range []load.Kind{load.Put, load.Get, load.Get, load.Put, load.Get} {
 		a.add(load.Operation{Kind: kind, Input: "a", Output: "a", Found: true, Outcome: load.OK, Call: int64(i)})

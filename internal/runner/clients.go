@@ -15,7 +15,7 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/internal/workload"
-	"whitewater/internal/workload/checklist"
+	"whitewater/internal/workload/checkers"
 	"whitewater/pkg/harness/load"
 	"whitewater/pkg/harness/record"
 )
@@ -80,7 +80,7 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 	}
 	applied := w.Apply(o)
 	r.redelivers = slices.Contains(w.Kinds(), load.Dequeue)
-	r.answers.checks = checklist.NeedingLoad(w, r.o.System.Promises, *applied.Workload)
+	r.answers.checks = checkers.NeedingLoad(w, r.o.System.Promises, *applied.Workload)
 	r.record.update(s.Cluster, func(state *runfolder.State) {
 		state.Workload, state.Kinds, state.Clients, state.Start = w.Name, s.Driver.Kinds(), o.Clients, record.Monotonic()
 	})

@@ -32,7 +32,7 @@ func All() []Workload {
 	}
 }
 
-// Workload is what clients do. Package checklist says how that is judged.
+// Workload is what clients do. Package checkers says how that is judged.
 type Workload struct {
 	Name       string
 	Words      string      // what the clients do, for reports; it completes "The clients …"

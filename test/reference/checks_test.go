@@ -10,13 +10,13 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/judge"
-	"whitewater/internal/workload/checklist"
+	"whitewater/internal/workload/checkers"
 	public "whitewater/pkg/harness/check"
 )
 
 func TestReference_Checks(t *testing.T) {
 	needs := map[string]string{}
-	for _, c := range slices.Concat(checklist.All(), []check.Check{check.Availability(1), check.Failover()}, public.All(), public.Keyless()) {
+	for _, c := range slices.Concat(checkers.All(), []check.Check{check.Availability(1), check.Failover()}, public.All(), public.Keyless()) {
 		if check.Rows().Row(c.Name).Promise == "" {
 			t.Errorf("the check %s has no row in check.Rows", c.Name)
 		}

@@ -14,7 +14,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/system"
 	"whitewater/internal/workload"
-	"whitewater/internal/workload/checklist"
+	"whitewater/internal/workload/checkers"
 	"whitewater/scenarios"
 )
 
@@ -50,7 +50,7 @@ func TestReference_Workloads(t *testing.T) {
 			}
 			operations = append(operations, fmt.Sprintf("`%s`%s %d", op.Kind, mark, op.Weight))
 		}
-		for _, c := range checklist.For(w, nil) {
+		for _, c := range checkers.For(w, nil) {
 			checks = append(checks, c.Name)
 		}
 		table += reference.Row(reference.Code(w.Name), w.Words, strings.Join(operations, ", "), reference.Code(checks...))

@@ -13,7 +13,7 @@ func TestWalls_NoCheckers(t *testing.T) {
 	graph := readImports(t)
 	for _, s := range sources(t) {
 		runsScenarios := s.isTest() && s.dir() == "internal/plan/fault"
-		if !withinAny(s.dir(), folders) || s.dir() == "internal/workload/checklist" || runsScenarios {
+		if !withinAny(s.dir(), folders) || s.dir() == "internal/workload/checkers" || runsScenarios {
 			continue
 		}
 		for path, chain := range graph.linked(s) {

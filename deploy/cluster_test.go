@@ -14,8 +14,8 @@ import (
 	"whitewater/cmd/cmdtest"
 	"whitewater/examples"
 	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/driver/raftnode"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
@@ -30,7 +30,7 @@ const patience = time.Minute
 type nodes struct {
 	*cluster.Cluster
 	t       *testing.T
-	network scenario.Network
+	network proxy.Control
 	client  *http.Client
 }
 
@@ -48,7 +48,7 @@ func startCluster(t *testing.T, o cluster.Options) *nodes {
 	o.Dir, o.Nodes, o.ClusterID, o.ReadyTimeout = t.TempDir(), 3, clusterName, patience
 	o.Bin = cmdtest.Bin(t)
 	o.Connect = func(url string) cluster.Proxy {
-		c.network = scenario.ConnectChaos(url, "")
+		c.network = proxy.Connect(url, "")
 		return c.network
 	}
 	if c.Cluster, err = cluster.Start(t.Context(), o); err != nil {

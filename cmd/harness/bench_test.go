@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/proxy"
 	raftdriver "whitewater/internal/driver/raftnode"
 	"whitewater/internal/launch"
-	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
 )
 
@@ -26,7 +26,7 @@ func startBenchCluster(b *testing.B) *cluster.Cluster {
 	}
 	c, err := cluster.Start(b.Context(), cluster.Options{
 		System: raftnode, Dir: b.TempDir(), Bin: binaryFolder(b), Nodes: 3, ClusterID: "bench",
-		Connect: func(url string) cluster.Proxy { return scenario.ConnectChaos(url, "") },
+		Connect: func(url string) cluster.Proxy { return proxy.Connect(url, "") },
 	})
 	if err != nil {
 		b.Fatal(err)

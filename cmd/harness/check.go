@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"whitewater/internal/judge"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/page"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 )
 
 func newCheckCommand() *cobra.Command {
@@ -60,9 +60,9 @@ func checkRuns(cmd *cobra.Command, args []string) error {
 		dirs = append(dirs, found...)
 	}
 	started, screen := time.Now(), terminal.NewTerminal(cmd.OutOrStdout(), launch.StyleOf(cmd.OutOrStdout()))
-	var results []scenario.Result
+	var results []runfolder.Result
 	for _, dir := range dirs {
-		result, err := scenario.CheckWithin(cmd.Context(), dir, promises, limits)
+		result, err := judge.RewriteWithin(cmd.Context(), dir, promises, limits)
 		if cmd.Context().Err() != nil {
 			return &exit{code: exitUnknown}
 		} else if err != nil {

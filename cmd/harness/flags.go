@@ -10,7 +10,8 @@ import (
 
 	"whitewater/internal/driver/registry"
 	"whitewater/internal/launch"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan"
+	"whitewater/internal/trial"
 	"whitewater/internal/workload"
 	"whitewater/pkg/chaos/ctl"
 	"whitewater/scenarios"
@@ -26,7 +27,7 @@ func addRunFlags(cmd *cobra.Command, c *launch.Choices) {
 	cmd.Flags().StringVar(&c.Out, "out", launch.DefaultOut, "folder for results; each run creates a subfolder")
 	cmd.Flags().BoolVar(&c.KeepData, "keep-data", false, "keep the nodes' data folders also after a scenario has passed")
 	cmd.Flags().IntVar(&c.Parallel, "parallel", runtime.NumCPU(), "number of scenarios that run at the same time")
-	cmd.Flags().IntVar(&c.Tries, "tries", launch.DefaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
+	cmd.Flags().IntVar(&c.Tries, "tries", trial.DefaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
 	cmd.Flags().DurationVar(&c.StepPause, "step-pause", 0, "wait this long between an await and a step that does something, such as 2s to watch the run")
 	cmd.Flags().StringVar(&c.Bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd, &c.TokenFile)
@@ -68,7 +69,7 @@ func addTokenFile(cmd *cobra.Command, path *string) {
 
 // completeNames returns the catalogue's scenario names for shell completion. The shell can also complete file names.
 func completeNames(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	all, err := scenario.Catalogue(scenarios.Files)
+	all, err := plan.Catalogue(scenarios.Files)
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}

@@ -20,7 +20,6 @@ import (
 	"whitewater/internal/report/page"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 )
 
 // standardInput is its name among the files.
@@ -37,7 +36,7 @@ func (f *historyFlags) check(cmd *cobra.Command, args []string) error {
 		text, answers = cmd.ErrOrStderr(), json.NewEncoder(text)
 	}
 	started, screen := time.Now(), terminal.NewTerminal(text, launch.StyleOf(text))
-	var results []scenario.Result
+	var results []runfolder.Result
 	var folder string
 	var broken error
 	for i, file := range files {
@@ -47,7 +46,7 @@ func (f *historyFlags) check(cmd *cobra.Command, args []string) error {
 		if cmd.Context().Err() != nil {
 			return &exit{code: exitUnknown}
 		}
-		result := scenario.Result{Model: f.Model, Verdict: "unknown", Summary: fmt.Sprint("not judged: ", err)}
+		result := runfolder.Result{Model: f.Model, Verdict: "unknown", Summary: fmt.Sprint("not judged: ", err)}
 		if broken = errors.Join(broken, err); err == nil {
 			result = judged.Result()
 		}
@@ -114,7 +113,7 @@ func (f *historyFlags) judge(cmd *cobra.Command, path string) (*jepsen.Judged, e
 }
 
 // writeJudged writes the verdict and the report of a history, and notes the report in the result.
-func writeJudged(judged *jepsen.Judged, result *scenario.Result) error {
+func writeJudged(judged *jepsen.Judged, result *runfolder.Result) error {
 	if err := os.Mkdir(result.Folder, 0o755); err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func newHuntCommand() *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.DurationVar(&f.For, "for", 10*time.Minute, "how long to search, without the time of control runs and shrinking")
-	flags.DurationVar(&f.ShrinkFor, "shrink-for", 5*time.Minute, "about how long to shrink each failure at most; 0: not at all")
+	flags.DurationVar(&f.ShrinkFor, "shrink-for", 5*time.Minute, "the time for all that follows one finding: control runs, shrinking and counting; 0: no shrinking, and no limit for the rest")
 	flags.StringVar(&f.Deadline, "deadline", "", "end the whole command, with shrinking and results, after this duration or at this time (RFC 3339)")
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults, or with -KIND all but these: "+strings.Join(draw.Kinds(), ", "))
 	flags.BoolVar(&f.Control, "control", true, controlUsage)

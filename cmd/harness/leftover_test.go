@@ -19,7 +19,7 @@ import (
 	"whitewater/internal/command/up"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/console"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/bearer"
 )
 
@@ -139,7 +139,7 @@ func TestRun_PassLeavesNothingButItsFolder(t *testing.T) {
 	if log, err := os.ReadFile(filepath.Join(folder[0], "proxy/stderr.log")); err != nil || !strings.Contains(string(log), "token=true") {
 		t.Errorf("the proxy requires no token (%v):\n%s", err, log)
 	}
-	var result scenario.Result
+	var result runfolder.Result
 	data, err := os.ReadFile(filepath.Join(folder[0], "result.json"))
 	if err := errors.Join(err, json.Unmarshal(data, &result)); err != nil || result.Seed != 11 || len(result.Findings) == 0 {
 		t.Errorf("result.json: %+v (%v)", result, err)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan"
 	"whitewater/scenarios"
 )
 
@@ -18,7 +18,7 @@ func newListCommand() *cobra.Command {
 		Short: "List the scenarios of the catalogue",
 		Args:  cobra.NoArgs,
 		RunE: command(func(cmd *cobra.Command, _ []string) error {
-			all, err := scenario.Catalogue(scenarios.Files)
+			all, err := plan.Catalogue(scenarios.Files)
 			if err != nil {
 				return err
 			}

@@ -18,7 +18,8 @@ import (
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/command/up"
 	"whitewater/internal/launch"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 )
 
 // Exit codes.
@@ -31,7 +32,7 @@ const (
 )
 
 func main() {
-	scenario.Main()
+	runner.Main()
 	reexec.Main(up.Helpers()...)
 	os.Exit(realMain())
 }
@@ -85,7 +86,7 @@ func exitWith(verdict check.Verdict, err error) error {
 	return &exit{code: exitUnknown}
 }
 
-func exitOf(results []scenario.Result) error { return exitWith(launch.Verdict(results), nil) }
+func exitOf(results []runfolder.Result) error { return exitWith(launch.Verdict(results), nil) }
 
 // command runs a subcommand. An error without an exit code gets exitInternal.
 type command func(cmd *cobra.Command, args []string) error

@@ -9,11 +9,11 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"whitewater/cmd/cmdtest"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runner"
 )
 
 func TestMain(m *testing.M) {
-	scenario.Main()
+	runner.Main()
 	testscript.Main(m, map[string]func(){callerProgram: caller})
 }
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"whitewater/internal/cluster"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 )
@@ -88,19 +88,19 @@ func testPeerPorts(t *testing.T, bin, text string) {
 		t.Fatal(err)
 	}
 	s.Command[0] = program
-	var proxy scenario.Network
+	var network proxy.Control
 	c, err := cluster.Start(t.Context(), cluster.Options{
 		System: s, Dir: t.TempDir(), Bin: bin, Nodes: 2, ReadyTimeout: patience,
 		Connect: func(url string) cluster.Proxy {
-			proxy = scenario.ConnectChaos(url, "")
-			return proxy
+			network = proxy.Connect(url, "")
+			return network
 		},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() {
-		proxy.Close()
+		network.Close()
 		if err := c.Close(); err != nil {
 			t.Error(err)
 		}
@@ -123,11 +123,11 @@ func testPeerPorts(t *testing.T, bin, text string) {
 	}
 	reach(true)
 	cut := chaos.Partition{Name: "cut", Groups: [][]string{{"n1"}, {"n2"}}, Mode: chaos.ModeRefuse}
-	if _, err := proxy.Apply(t.Context(), cut); err != nil {
+	if _, err := network.Apply(t.Context(), cut); err != nil {
 		t.Fatal(err)
 	}
 	reach(false)
-	if _, err := proxy.Apply(t.Context(), chaos.Heal{Name: "cut"}); err != nil {
+	if _, err := network.Apply(t.Context(), chaos.Heal{Name: "cut"}); err != nil {
 		t.Fatal(err)
 	}
 	reach(true)

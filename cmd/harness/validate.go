@@ -9,7 +9,7 @@ import (
 
 	"whitewater/internal/command/validate"
 	"whitewater/internal/launch"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan"
 )
 
 func newValidateCommand() *cobra.Command {
@@ -39,7 +39,7 @@ func newValidateCommand() *cobra.Command {
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
 		name, _ := c.Named(args)
 		if text, err := launch.ReadDescription(name); err == nil && validate.IsScenario(text) {
-			if _, err := scenario.Parse(name, text); err != nil {
+			if _, err := plan.Parse(name, text); err != nil {
 				return usage("mistakes in a scenario file:\n%w", err)
 			}
 			_, err := fmt.Fprintf(cmd.OutOrStdout(), "%s is a scenario file without mistakes\n", name)

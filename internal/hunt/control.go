@@ -9,18 +9,14 @@ import (
 	"slices"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/check"
-	"whitewater/internal/hunt/control"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
+	"whitewater/internal/trial/control"
 )
 
-// uncontrolled returns the index of a failure that waits for its control runs, or -1.
-func (h *Hunt) uncontrolled() int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool { return h.o.Control && f.Control == nil && !h.o.Known.Lists(f) })
+func (h *Hunt) needsControl(f huntfolder.Failure) bool {
+	return h.o.Control && f.Control == nil && !h.o.Known.Lists(f)
 }
 
 // control makes the control runs of a failure.
@@ -50,16 +46,16 @@ func (h *Hunt) controlOf(ctx context.Context, f huntfolder.Failure) (*runfolder.
 		_, err := h.o.Report(dir, h.o.Command+" "+shell.Quote(scenario))
 		return err
 	}
-	c, err := control.Failure{
-		System: h.o.Drawer.System, Plan: p, Result: result, Dir: result.Folder, Work: filepath.Join(h.o.Folder.WorkDir(), "control"),
-		Is: func(one check.Finding) bool {
-			return h.outcomeOf(runfolder.Result{Findings: []check.Finding{one}}, f, "").Failed
-		},
-		Run: func(ctx context.Context, p *plan.Plan, dir string) (runfolder.Result, error) {
-			return h.o.Run(ctx, p, result.Seed, dir)
-		},
+	ctx, cancel := until(ctx, h.allowanceOf(f), control.ErrNoTime)
+	defer cancel()
+	progress, done := h.follow("")
+	defer done()
+	c, err := h.o.Trials.Control(ctx, trial.Failure{
+		Spec:   trial.Spec{Plan: p, Dir: result.Folder, Seed: result.Seed, Progress: progress},
+		Result: result, Work: filepath.Join(h.o.Folder.WorkDir(), "control"),
+		Is:     func(s trial.Symptom) bool { return h.shows(s, f) },
 		Report: func(dir string) error { return report(dir, filepath.Join(dir, runfolder.ScenarioFile)) },
-	}.Control(ctx)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -68,16 +64,16 @@ func (h *Hunt) controlOf(ctx context.Context, f huntfolder.Failure) (*runfolder.
 
 // beyondInstruments returns the symptoms under which a run can count. A failure that showed only under the instruments must hide no other:
 // neither one in the same run, nor one with the same cause in a run without them, which takes its place. The caller holds mu.
-func (h *Hunt) beyondInstruments(run *huntfolder.Run, all []symptom) ([]symptom, error) {
+func (h *Hunt) beyondInstruments(run *huntfolder.Run, all []trial.Symptom) ([]trial.Symptom, error) {
 	for i, f := range h.failures {
-		if !f.Control.BlamesInstruments() || !slices.ContainsFunc(all, func(s symptom) bool { return s.is(f) }) {
+		if !f.Control.BlamesInstruments() || !slices.ContainsFunc(all, func(s trial.Symptom) bool { return s.Is(identityOf(f)) }) {
 			continue
 		}
 		if !run.Instrumented {
 			h.failures = slices.Delete(h.failures, i, i+1)
 			return all, os.RemoveAll(h.o.Folder.FailureDir(f.Cause))
 		}
-		if rest := slices.DeleteFunc(slices.Clone(all), func(s symptom) bool { return s.is(f) || f.Control.Explains(s.subject) }); len(rest) > 0 {
+		if rest := slices.DeleteFunc(slices.Clone(all), func(s trial.Symptom) bool { return s.Is(identityOf(f)) || f.Control.Explains(s.Subject) }); len(rest) > 0 {
 			all = rest
 		}
 	}

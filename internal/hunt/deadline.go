@@ -3,8 +3,11 @@ package hunt
 import (
 	"context"
 	"errors"
+	"fmt"
+	"path/filepath"
 	"time"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
@@ -13,19 +16,6 @@ import (
 // errStop is the cause with which runs are cancelled at Options.Stop.
 var errStop = errors.New("the deadline ended the run before its verdict")
 
-// untilStop returns a context that is cancelled at Options.Stop. It has no deadline, which a run could take for a timeout of the system.
-func (h *Hunt) untilStop(ctx context.Context) (context.Context, context.CancelFunc) {
-	if h.o.Stop.IsZero() {
-		return context.WithCancel(ctx)
-	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	timer := time.AfterFunc(time.Until(h.o.Stop), func() { cancel(errStop) })
-	return ctx, func() {
-		timer.Stop()
-		cancel(nil)
-	}
-}
-
 // closing reports whether a run or a round that begins now might not end before Options.Stop. One long run cannot take more than a third of the
 // time from the search. The caller holds mu.
 func (h *Hunt) closing() bool {
@@ -33,25 +23,40 @@ func (h *Hunt) closing() bool {
 	return !h.o.Stop.IsZero() && time.Until(h.o.Stop) <= max(0, needed)
 }
 
-// shrinkFor returns the time for shrinking a failure now. Before Options.Stop, it leaves a part for the runs that count how often it fails.
-func (h *Hunt) shrinkFor() time.Duration {
-	if h.o.Stop.IsZero() {
-		return h.o.ShrinkFor
+// hasTimeForRun reports whether a run that begins now could get a verdict within Options.For, going by the quickest so far. The caller holds mu.
+func (h *Hunt) hasTimeForRun() bool { return h.elapsed()+h.quickest < h.o.For }
+
+// whyStopped returns why the hunt itself has cancelled a run; nil if it has not.
+func whyStopped(ctx context.Context) error {
+	if cause := context.Cause(ctx); errors.Is(cause, errStop) || errors.Is(cause, errFinding) {
+		return cause
 	}
-	return min(h.o.ShrinkFor, time.Until(h.o.Stop)*2/3)
+	return nil
 }
 
-// noteStopped records a run that was cancelled at Options.Stop as unknown. To drop it would favour a pass, because runs in which the
-// system hangs take longest.
-func (h *Hunt) noteStopped(run huntfolder.Run, result runfolder.Result) error {
+// noteStopped records a run that the hunt has cancelled as unknown, and keeps its folder. To drop it would favour a pass, because runs in
+// which the system hangs take longest.
+func (h *Hunt) noteStopped(run huntfolder.Run, result runfolder.Result, dir string, why error) error {
 	describe(&run, result)
-	run.Verdict, run.Check, run.Summary = check.Unknown, "deadline", errStop.Error()
+	run.Verdict, run.Check, run.Summary = check.Unknown, "deadline", why.Error()
 	run.Unknown = runfolder.NotTested
+	name := fmt.Sprint("deadline-", run.Number)
+	if h.keepStopped(h.o.Folder.UnknownDir(name), dir) == nil { // it may have been cancelled before it had written anything
+		run.Summary += ": " + filepath.Join("unknown", name, runfolder.ReportFile)
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	run.At = h.elapsed().Seconds()
 	h.count(run)
 	return h.o.Folder.Add(run)
+}
+
+func (h *Hunt) keepStopped(kept, dir string) error {
+	if err := keepAs(kept, dir); err != nil {
+		return err
+	}
+	_, err := h.o.Report(kept, h.o.Command+" "+shell.Quote(filepath.Join(kept, runfolder.ScenarioFile)))
+	return err
 }
 
 // end says how a search has ended that nobody has interrupted.
@@ -60,6 +65,8 @@ func (h *Hunt) end() huntfolder.End {
 	defer h.mu.Unlock()
 	switch searched := h.elapsed(); {
 	case searched >= h.o.For:
+		return huntfolder.Finished
+	case !h.hasTimeForRun() && !h.endsWithFailure():
 		return huntfolder.Finished
 	case h.endsWithFailure(): // if the user lists it as known, most of the search is still to do
 		return huntfolder.Unfinished

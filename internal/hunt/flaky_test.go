@@ -2,25 +2,25 @@ package hunt_test
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"testing"
 	"time"
 
 	"whitewater/internal/check"
-	"whitewater/internal/plan"
-	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/trial"
 )
 
 func TestHunt_AFlakySuiteDoesNotEndTheShrinking(t *testing.T) {
-	ctx, o := scripted(t, newFolder(t, 1, 1), slices.Repeat([][]check.Finding{failing("durability", "lost")}, 200)...)
+	ctx, runner := scriptedRunner(t, slices.Repeat([][]check.Finding{failing("durability", "lost")}, 200)...)
+	o := optionsWith(newFolder(t, 1, 1), runner)
 	o.ShrinkFor, o.First = time.Hour, true
-	steady, calls := o.Run, 0
-	o.Run = func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error) {
+	steady, calls := runner.OnRun, 0
+	runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
 		if calls++; calls == 8 {
-			return runfolder.Result{}, errors.New("the suite must pass without faults")
+			return trial.Outcome{}, testcmd.UnfitError("the suite must pass without faults")
 		}
-		return steady(ctx, p, seed, dir)
+		return steady(ctx, s)
 	}
 	if _, failures, err := run(ctx, t, o); err != nil || calls <= 8 || len(failures) != 1 || failures[0].Smallest == nil {
 		t.Errorf("%v after %d runs; failures %+v", err, calls, failures)

@@ -10,8 +10,7 @@ import (
 
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/plan"
-	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
 )
 
 // Strategy is a way to draw plans.
@@ -29,8 +28,8 @@ type Options struct {
 	Drawer   draw.Drawer
 	Strategy Strategy
 
-	For       time.Duration // no run of the search begins after so much search, including that of earlier calls
-	ShrinkFor time.Duration // for each failure; 0: failures are not shrunk
+	For       time.Duration // of search, including that of earlier calls; no run begins that cannot end within it
+	ShrinkFor time.Duration // for all that follows one finding: see allowance.go
 	Parallel  int
 	Control   bool                // each failure gets control runs before it is shrunk
 	First     bool                // the hunt ends with its first failure
@@ -44,10 +43,7 @@ type Options struct {
 	// Idle returns when the machine has room for one more run than are under way; nil: Parallel is the limit. See package capacity.
 	Idle func(context.Context) error
 
-	// Run runs and judges a plan in a folder that does not exist yet. It is called from several goroutines.
-	Run func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error)
-	// RunInRounds is like Run, for the search in an application. It may be nil.
-	RunInRounds func(ctx context.Context, p *plan.Plan, seed uint64, dir string, rounds Rounds) (runfolder.Result, error)
+	Trials *trial.Trials // makes every run
 	// Busy returns for how long all processors of the machine have worked so far. It may be nil.
 	Busy func() time.Duration
 	// Report writes the report of a run that has been moved to dir. "again" is the command that repeats it. It returns the run in
@@ -58,6 +54,8 @@ type Options struct {
 	// Found is called with each failure that has a new cause, before it is shrunk, with each that shrinking has set apart, and with
 	// each new doubt that recurs.
 	Found func(huntfolder.Failure)
+	// NotStarted is called with the whole cause if the first run does not start. It may be nil.
+	NotStarted func(cause string)
 }
 
 // MaxCauses is how many failures with different causes a hunt keeps and shrinks. Further ones are only counted.
@@ -80,6 +78,10 @@ type Progress struct {
 	Shrinking   string // the cause of the failure that is being shrunk; "": none
 	Faults      int    // of its smallest plan so far
 	Measuring   bool   // runs of that plan count how often it fails
+
+	Allowed time.Duration // what is left of the time for the control runs and the shrinking of that failure; 0: it has no limit
+	Usual   time.Duration // how long the quickest run took to get a verdict; 0: none has yet
+	Doing   []Activity    // the oldest first
 }
 
 // Hunt is a search that is under way.
@@ -95,6 +97,7 @@ type Hunt struct {
 	began          time.Time     // this call
 	longest        time.Duration // of its runs, with their judging; of one with rounds, only its start and one round
 	longestRound   time.Duration
+	quickest       time.Duration // likewise, of the runs that have passed or failed; 0: there is none
 	triedBefore    int           // see Progress.Tried; before this call
 	searchedBefore time.Duration // likewise
 	number         int           // of the last run that has begun
@@ -104,13 +107,18 @@ type Hunt struct {
 	doubted        []string // the causes of the doubts that have recurred
 
 	unexplained *unexplained // it waits to be shrunk
+	activities  []*Activity
+
+	foundAt      time.Time // when a finding made the search pause; zero once it has got its allowance
+	allowed      string    // the cause of the failure that had the last allowance; only the goroutine of Run uses it
+	allowedUntil time.Time
 }
 
 // New prepares a hunt, which continues after the runs that its folder has.
 func New(o Options) (*Hunt, error) {
 	m := o.Folder.Manifest
 	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge()}
-	h.hasRounds = o.RunInRounds != nil && o.Strategy != Fixed && o.Drawer.HasRounds()
+	h.hasRounds = o.Strategy != Fixed && o.Drawer.HasRounds()
 	h.starts = starts{busy: o.Busy, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
 	if err != nil {
@@ -141,7 +149,7 @@ func seconds(s float64) time.Duration { return time.Duration(s * float64(time.Se
 // Run searches until the time is over or the context ends, which is no error. The search pauses for control runs and shrinking.
 // It returns how the search has ended, which the caller records in the folder.
 func (h *Hunt) Run(ctx context.Context) (huntfolder.End, error) {
-	limited, cancel := h.untilStop(ctx)
+	limited, cancel := until(ctx, h.o.Stop, errStop)
 	defer cancel()
 	if err := h.turns(limited); err != nil || ctx.Err() != nil {
 		return huntfolder.Unfinished, err
@@ -156,15 +164,13 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 	for err == nil && ctx.Err() == nil {
-		if i := h.unshrunk(); i >= 0 && h.starts.costly() > 0 { // a control run lasts as long as the plan that it gets
-			err = h.shrink(ctx, i)
-		} else if i := h.uncontrolled(); i >= 0 {
+		if i, isControl := h.nextWork(); isControl {
 			err = h.control(ctx, i)
-		} else if i := h.unshrunk(); i >= 0 {
+		} else if i >= 0 {
 			err = h.shrink(ctx, i)
 		} else if h.hasUnexplained() {
 			err = h.shrinkUnexplained(ctx)
-		} else if h.over() {
+		} else if !h.mayBeginRun() {
 			break
 		} else {
 			err = h.search(ctx)
@@ -176,13 +182,41 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 	return err
 }
 
-// unshrunk returns the index of a failure that waits to be shrunk, or -1.
-func (h *Hunt) unshrunk() int {
+// nextWork returns the index of the first failure that waits for control runs or shrinking, or -1, and which of them comes next.
+func (h *Hunt) nextWork() (i int, isControl bool) {
+	isCostly := h.starts.costly() > 0
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool {
-		return h.o.ShrinkFor > 0 && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.o.Known.Lists(f)
-	})
+	for i, f := range h.failures {
+		switch {
+		case h.needsShrinking(f) && isCostly: // a control run lasts as long as the plan that it gets
+			return i, false
+		case h.needsControl(f):
+			return i, true
+		case h.needsShrinking(f):
+			return i, false
+		}
+	}
+	return -1, false
+}
+
+func (h *Hunt) needsShrinking(f huntfolder.Failure) bool {
+	return h.o.ShrinkFor > 0 && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.o.Known.Lists(f)
+}
+
+// mustPause reports whether a finding waits for the search to pause.
+func (h *Hunt) mustPause() bool {
+	i, _ := h.nextWork()
+	return i >= 0 || h.hasUnexplained()
+}
+
+func (h *Hunt) mayBeginRun() bool {
+	if !h.mayGoOn() {
+		return false
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.hasTimeForRun()
 }
 
 func (h *Hunt) over() bool {
@@ -219,6 +253,13 @@ func (h *Hunt) Progress() Progress {
 	}
 	if !h.o.Stop.IsZero() {
 		p.Left = min(p.Left, max(0, time.Until(h.o.Stop)))
+	}
+	if p.Controlling != "" || p.Shrinking != "" {
+		p.Allowed = max(0, time.Until(h.allowedUntil))
+	}
+	p.Usual = h.quickest
+	for _, a := range h.activities {
+		p.Doing = append(p.Doing, *a)
 	}
 	return p
 }

@@ -19,6 +19,8 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
+	"whitewater/internal/trial/trialtest"
 )
 
 func newFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
@@ -33,25 +35,33 @@ func newFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
 // scripted returns options whose runs have the given findings in turn. The hunt is interrupted when none are left.
 func scripted(t *testing.T, folder *huntfolder.Folder, script ...[]check.Finding) (context.Context, hunt.Options) {
 	t.Helper()
+	ctx, runner := scriptedRunner(t, script...)
+	return ctx, optionsWith(folder, runner)
+}
+
+func scriptedRunner(t *testing.T, script ...[]check.Finding) (context.Context, *trialtest.Script) {
 	ctx, cancel := context.WithCancel(t.Context())
 	t.Cleanup(cancel)
-	return ctx, hunt.Options{
-		Folder: folder, Drawer: draw.Drawer{System: (*system.System)(nil).OrDefault()}, For: time.Hour, Parallel: 1,
+	return ctx, &trialtest.Script{OnRun: func(context.Context, trial.Spec) (trial.Outcome, error) {
+		if len(script) == 0 {
+			cancel()
+			return interrupted(), nil
+		}
+		outcome := trialtest.Finding(script[0]...)
+		script = script[1:]
+		return outcome, nil
+	}}
+}
+
+func interrupted() trial.Outcome {
+	return trial.Outcome{Result: runfolder.Result{Verdict: check.Unknown, Interrupted: true}}
+}
+
+func optionsWith(folder *huntfolder.Folder, runner trial.Runner) hunt.Options {
+	sys := (*system.System)(nil).OrDefault()
+	return hunt.Options{
+		Folder: folder, Drawer: draw.Drawer{System: sys}, For: time.Hour, Parallel: 1, Trials: trial.New(runner, sys),
 		Report: func(string, string) (string, error) { return "", nil }, Found: func(huntfolder.Failure) {},
-		Run: func(_ context.Context, _ *plan.Plan, _ uint64, dir string) (runfolder.Result, error) {
-			if len(script) == 0 {
-				cancel()
-				return runfolder.Result{Verdict: check.Unknown, Interrupted: true}, nil
-			}
-			findings := append([]check.Finding{{Check: "load", Verdict: check.Pass}}, script[0]...)
-			result := runfolder.Result{Verdict: check.Worst(findings), Findings: findings, Seconds: 1}
-			script = script[1:]
-			run, err := runfolder.Create(dir, runfolder.Manifest{}, runfolder.Description{})
-			if err != nil {
-				return result, err
-			}
-			return result, errors.Join(os.WriteFile(run.Path(runfolder.JournalFile), nil, 0o644), run.WriteResult(result))
-		},
 	}
 }
 
@@ -214,19 +224,20 @@ func TestHunt_EndsIfTheSystemNeverStarts(t *testing.T) {
 }
 
 func TestRun_MoreRunsOnAnIdleMachine(t *testing.T) {
-	ctx, o := scripted(t, newFolder(t, 1, 1))
-	began, interrupt := make(chan struct{}), o.Run
-	o.Run = func(ctx context.Context, _ *plan.Plan, _ uint64, _ string) (runfolder.Result, error) {
+	ctx, runner := scriptedRunner(t)
+	o := optionsWith(newFolder(t, 1, 1), runner)
+	began, interrupt := make(chan struct{}), runner.OnRun
+	runner.OnRun = func(ctx context.Context, _ trial.Spec) (trial.Outcome, error) {
 		began <- struct{}{}
 		<-ctx.Done()
-		return runfolder.Result{Verdict: check.Unknown, Interrupted: true}, nil
+		return interrupted(), nil
 	}
 	asked := 0
 	o.Idle = func(ctx context.Context) error {
 		if asked++; asked <= 3 {
 			<-began // a fourth run would never end
 		} else if asked == 10 {
-			_, _ = interrupt(ctx, nil, 0, "")
+			_, _ = interrupt(ctx, trial.Spec{})
 		}
 		return ctx.Err()
 	}

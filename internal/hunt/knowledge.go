@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/novelty"
@@ -104,7 +105,7 @@ func (k *knowledge) learn(r reached) huntfolder.Reached {
 	k.learnServices(r.services)
 	for _, kind := range fresh.Lines {
 		if r.printed[kind] <= maxPrinted && len(k.lines) < maxLines {
-			k.lines = append(k.lines, novelty.Pattern(kind))
+			k.lines = append(k.lines, phrase.Pattern(kind))
 		}
 	}
 	return fresh

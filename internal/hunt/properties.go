@@ -7,6 +7,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
 )
 
 // noteProperties copies into the record of a run what it has shown of the system's own properties.
@@ -18,7 +19,7 @@ func (k *knowledge) noteProperties(run *huntfolder.Run, all []runfolder.Property
 			if len(k.declared) >= maxSeen {
 				continue
 			}
-			cause := causeOf(check.Finding{Check: p.Check, Kind: check.KindProperty, Said: p.Message})
+			cause := trial.SymptomOf(check.Finding{Check: p.Check, Kind: check.KindProperty, Said: p.Message}).Broad
 			k.declared[key] = true
 			run.Declared = append(run.Declared, huntfolder.Property{Key: key, Kind: p.Kind, Message: p.Message, Code: p.Code, Cause: cause})
 		}

@@ -9,8 +9,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
 )
 
 // claiming hunts in a shard whose runs show these standings, by the message of the property.
@@ -25,15 +25,16 @@ func claiming(t *testing.T, shard int, runs ...map[string]runfolder.Standing) *h
 			}
 		}
 	}
-	ctx, o := scripted(t, newFolder(t, shard, 2), script...)
-	plain := o.Run
+	ctx, runner := scriptedRunner(t, script...)
+	o := optionsWith(newFolder(t, shard, 2), runner)
+	plain := runner.OnRun
 	o.Known = []*regexp.Regexp{regexp.MustCompile("assertions: rule 1")}
-	o.Run = func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error) {
-		result, err := plain(ctx, p, seed, dir)
+	runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
+		outcome, err := plain(ctx, s)
 		if len(properties) > 0 {
-			result.Properties, properties = properties[0], properties[1:]
+			outcome.Result.Properties, properties = properties[0], properties[1:]
 		}
-		return result, err
+		return outcome, err
 	}
 	if err := o.Folder.SetKnown([]string{o.Known[0].String()}); err != nil {
 		t.Fatal(err)

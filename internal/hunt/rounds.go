@@ -11,26 +11,20 @@ import (
 	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 // roundsPerStart is how many times as long as its start a run goes on with further rounds.
 const roundsPerStart = 5
 
-// Rounds are what a run with rounds tells a hunt, and asks it.
-type Rounds struct {
-	// Started is called when the timeline has begun. Further calls do nothing.
-	Started func()
-	// More is called after each round that has ended well. It returns true if it has added another to the run's plan.
-	More func(*runfolder.Folder) bool
-}
-
 // course is a run of the search while it is under way. The hunt's lock guards it.
 type course struct {
 	hunt *Hunt
 	run  *huntfolder.Run
-	plan *plan.Plan
+	plan *plan.Plan // with its rounds so far
 	turn *turn
 
 	roundBegan time.Time
@@ -38,17 +32,27 @@ type course struct {
 }
 
 // carryOut makes a run, with rounds if the system has them.
-func (c *course) carryOut(ctx context.Context, dir string) (runfolder.Result, error) {
+func (c *course) carryOut(ctx context.Context, dir string, report func(stage.Progress)) (trial.Case, error) {
 	h := c.hunt
 	defer c.turn.end()
 	c.roundBegan = time.Now()
-	if !h.hasRounds {
-		return h.o.Run(ctx, c.plan, c.run.Seed, dir)
+	s := trial.Spec{Plan: c.plan, Dir: dir, Seed: c.run.Seed, Progress: report}
+	if h.hasRounds {
+		s.NextRound = c.nextRound
+		s.Progress = func(now stage.Progress) {
+			if !slices.Contains([]string{"", "start", "judge"}, now.Phase) {
+				c.turn.started()
+			}
+			report(now)
+		}
 	}
-	return h.o.RunInRounds(ctx, c.plan, c.run.Seed, dir, Rounds{Started: c.turn.started, More: c.more})
+	ran, err := h.o.Trials.Run(ctx, s)
+	ran.Spec.Progress = report // its turn is over
+	return ran, err
 }
 
-func (c *course) more(folder *runfolder.Folder) bool {
+// nextRound is called after each round that has ended well. It returns the plan with one more, or nil.
+func (c *course) nextRound(folder *runfolder.Folder) *plan.Plan {
 	h := c.hunt
 	c.turn.started()
 	reached, reachedErr := requestsIn(folder)
@@ -60,21 +64,23 @@ func (c *course) more(folder *runfolder.Folder) bool {
 	c.roundBegan = time.Now()
 	h.longestRound = max(h.longestRound, took)
 	if reachedErr != nil || pastErr != nil { // the end of the run reads these files again, and reports that
-		return false
+		return nil
 	}
 	h.knowledge.learnServices(reached.services)
 	c.learn(reached, past.Faults)
-	isWorthIt := mayGoOn && h.elapsed()+took/2 < h.o.For && c.turn.sinceStarted() < roundsPerStart*c.turn.length()
+	isFresh := c.turn.sinceStarted() < roundsPerStart*c.turn.length()
+	hasSuccessor := h.elapsed()+c.turn.length()+took < h.o.For // another run could get a verdict
+	isWorthIt := mayGoOn && h.elapsed()+took/2 < h.o.For && (isFresh || !hasSuccessor)
 	if shrink.Faults(c.plan) > 0 && !isWorthIt { // a run without any fault would prove nothing
-		return false
+		return nil
 	}
 	grown := h.o.Drawer.Round(c.plan, c.run.Seed, h.forPlans())
 	if grown == nil {
-		return false
+		return nil
 	}
 	h.knowledge.aimed(&plan.Plan{Timeline: grown.Timeline[len(c.plan.Timeline):]})
-	*c.plan = *grown
-	return true
+	c.plan = grown
+	return grown
 }
 
 // learn takes the requests that the run has shown so far, and the faults that have hit some. The caller holds mu.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/novelty"
 	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/stage"
@@ -24,7 +24,7 @@ var closingRemark = regexp.MustCompile(`\s*\([^()]*\)$`)
 // triggerOf describes a failed run.
 func (h *Hunt) triggerOf(o shrink.Outcome) (t huntfolder.Trigger) {
 	for part := range strings.SplitSeq(closingRemark.ReplaceAllString(o.Message, ""), "; ") {
-		t.Messages = append(t.Messages, novelty.Kind(part))
+		t.Messages = append(t.Messages, phrase.Kind(part))
 	}
 	for _, f := range o.Faults {
 		if f.Request == nil {

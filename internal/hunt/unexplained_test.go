@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -21,6 +20,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 const twoServices = `
@@ -75,26 +75,22 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 	if err := folder.Add(calm); err != nil {
 		t.Fatal(err)
 	}
-	ctx, o := scripted(t, folder)
+	ctx, runner := scriptedRunner(t)
+	o := optionsWith(folder, runner)
 	for _, pattern := range folder.Manifest.Known {
 		o.Known = append(o.Known, regexp.MustCompile(pattern))
 	}
-	interrupt := o.Run
+	interrupt := runner.OnRun
 	o.Drawer, o.ShrinkFor = draw.Drawer{System: sys}, time.Hour
 	kinds, _ := o.Drawer.Faults()
 	o.Drawer.Without = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "request" })
-	o.Run = func(ctx context.Context, p *plan.Plan, seed uint64, dir string) (runfolder.Result, error) {
-		if filepath.Dir(dir) == folder.WorkDir() {
+	runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
+		if filepath.Dir(s.Dir) == folder.WorkDir() {
 			if runs--; runs < 0 {
-				return interrupt(ctx, p, seed, dir)
+				return interrupt(ctx, s)
 			}
 		}
-		result := simulate(p, seed, bugs)
-		run, err := runfolder.Create(dir, runfolder.Manifest{}, runfolder.Description{})
-		if err != nil {
-			return result, err
-		}
-		return result, errors.Join(os.WriteFile(run.Path(runfolder.JournalFile), nil, 0o644), os.WriteFile(run.Path(runfolder.ReportFile), nil, 0o644), run.WriteResult(result))
+		return trial.Outcome{Result: simulate(s.Plan, s.Seed, bugs)}, nil
 	}
 	_, failures, err := run(ctx, t, o)
 	if err != nil {

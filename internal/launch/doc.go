@@ -1,10 +1,10 @@
-// Package launch is the one way to start a run, for every command and for package harnesstest.
+// Package launch turns a user's choices into runs and reports, for every command and for package harnesstest.
 //
-// [New] resolves a user's [Choices] once: the variant of the system, machines or the proxy, the scenarios that can run, the programs and
-// the seed. The [Suite] then runs at one of three levels, each built on the one before:
+// [New] resolves the [Choices] once: the variant of the system, machines or the proxy, the scenarios that can run, the programs and
+// the seed. The [Launcher] then offers three levels, each built on the one before:
 //
-//	Once    one run of any plan, judged
-//	Judge   one scenario, tried until it has a verdict, with its report
+//	Trials  runs of any plan, with their follow-ups: see package trial
+//	Judge   one scenario, with a report for each try
 //	Run     all scenarios, with the summary
 //
 // The package also names the folders of results, and writes the files that sum them up. A mistake of the user is a [shell.UsageError].

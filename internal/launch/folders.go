@@ -39,7 +39,7 @@ func HuntFolder(out string, seed uint64, shard, shards int) string {
 func MergedFolder(seed uint64) string { return filepath.Join(DefaultOut, folderName(seed)+"-merged") }
 
 // CreateFolder creates the folder of a whole run.
-func (s *Suite) CreateFolder() (string, error) {
+func (s *Launcher) CreateFolder() (string, error) {
 	folder, err := CreateNew(cmp.Or(s.Out, DefaultOut), func(n int) string { return numbered(folderName(s.Seed), "-", n) })
 	if err != nil {
 		return "", shell.Usage("--out %s: %w: choose a folder that you can create or write to", s.Out, err)

@@ -34,7 +34,7 @@ func TestFindReport_TakesWhatBeganLast(t *testing.T) {
 }
 
 func TestCreateFolder_IsAlwaysNew(t *testing.T) {
-	s, seen := Suite{Choices: Choices{Out: t.TempDir(), Seed: 7}}, map[string]bool{}
+	s, seen := Launcher{Choices: Choices{Out: t.TempDir(), Seed: 7}}, map[string]bool{}
 	for range 3 {
 		folder, err := s.CreateFolder()
 		if err != nil || seen[folder] {

@@ -15,7 +15,7 @@ import (
 )
 
 // pinImages brings the system's images into the cache. All runs of the suite then use these, whatever happens to their names.
-func (s *Suite) pinImages(out io.Writer) error {
+func (s *Launcher) pinImages(out io.Writer) error {
 	if len(s.System.Images()) == 0 && len(s.Load) > 0 {
 		return shell.Usage("--load: %s names no image: write image: NAME into its file, or remove the flag", s.System.Name)
 	} else if len(s.System.Images()) == 0 {

@@ -7,7 +7,6 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/runner"
-	"whitewater/internal/runner/scenario"
 )
 
 // The values of Choices.Machines.
@@ -18,7 +17,7 @@ const (
 )
 
 // chooseMachines decides whether the nodes get machines. That must be known before scenarios are chosen.
-func (s *Suite) chooseMachines(out io.Writer) error {
+func (s *Launcher) chooseMachines(out io.Writer) error {
 	switch cmp.Or(s.Machines, MachinesAuto) {
 	case MachinesAuto:
 	case machinesOn:
@@ -28,7 +27,7 @@ func (s *Suite) chooseMachines(out io.Writer) error {
 	default:
 		return shell.Usage("--machines=%s: choose from %s, %s, %s", s.Machines, MachinesAuto, machinesOn, machinesOff)
 	}
-	o := runner.FallBack(s.Options(scenario.Options{}), nil)
+	o := runner.FallBack(s.Options(runner.Options{}), nil)
 	if !s.System.Machines || o.System.Machines {
 		s.NoMachines = ""
 		return nil
@@ -44,9 +43,9 @@ func (s *Suite) chooseMachines(out io.Writer) error {
 }
 
 // announceProxy names the scenarios that run without the machines that the others have.
-func (s *Suite) announceProxy(out io.Writer) error {
+func (s *Launcher) announceProxy(out io.Writer) error {
 	for _, one := range s.Scenarios {
-		o := runner.FallBack(s.Options(scenario.Options{}), one.Scenario)
+		o := runner.FallBack(s.Options(runner.Options{}), one.Plan)
 		if o.System.Machines == s.System.Machines {
 			continue
 		}

@@ -102,7 +102,7 @@ func (p Programs) lackMutants(sys *system.System) string {
 }
 
 // ClockError returns why a fault cannot move the nodes' clocks; nil if it can.
-func (s *Suite) ClockError() error {
+func (s *Launcher) ClockError() error {
 	if m := s.System.Mutant; m != nil && cluster.OwnClocksError() != nil && (s.Program != "" || s.Programs.lackMutants(s.System) != "") {
 		return fmt.Errorf("only %s can move its clock", m.Program)
 	}

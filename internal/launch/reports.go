@@ -9,18 +9,18 @@ import (
 	"path/filepath"
 	"time"
 
+	"whitewater/internal/judge"
 	"whitewater/internal/report/page"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 )
 
 // indexFile lists the reports of a run of several scenarios.
 const indexFile = "index.html"
 
 // WriteReport writes the report of one scenario and notes it in the result. A report that cannot be written does not change the verdict.
-func WriteReport(result *scenario.Result, screen *terminal.Terminal) {
+func WriteReport(result *runfolder.Result, screen *terminal.Terminal) {
 	story, err := WritePage(result.Folder)
 	if err != nil {
 		screen.Warn("no report: " + err.Error())
@@ -48,7 +48,7 @@ func ReportMoved(dir, again string) (string, error) {
 	if err := folder.WriteJSON(runfolder.ManifestFile, folder.Manifest); err != nil {
 		return "", err
 	}
-	if _, err := scenario.Check(context.Background(), dir); err != nil {
+	if _, err := judge.Rewrite(context.Background(), dir); err != nil {
 		return "", err
 	}
 	return WritePage(dir)
@@ -56,7 +56,7 @@ func ReportMoved(dir, again string) (string, error) {
 
 // WriteIndex returns the path to print at the end of a run. For a single scenario, this is its report. Otherwise WriteIndex writes a list of
 // all reports and returns its path, or the folder if writing fails.
-func WriteIndex(run page.Index, folder string, results []scenario.Result, screen *terminal.Terminal) string {
+func WriteIndex(run page.Index, folder string, results []runfolder.Result, screen *terminal.Terminal) string {
 	if len(results) == 1 && results[0].Report != "" {
 		return results[0].Report
 	}
@@ -77,22 +77,22 @@ func WriteIndex(run page.Index, folder string, results []scenario.Result, screen
 	return path
 }
 
-func linkTo(r scenario.Result) string { return filepath.Base(r.Folder) + "/" + runfolder.ReportFile }
+func linkTo(r runfolder.Result) string { return filepath.Base(r.Folder) + "/" + runfolder.ReportFile }
 
 // Summarize prints the summary of a whole run, and publishes it. "where" is the page with the results.
-func Summarize(folder, where string, results []scenario.Result, took time.Duration, screen *terminal.Terminal) error {
+func Summarize(folder, where string, results []runfolder.Result, took time.Duration, screen *terminal.Terminal) error {
 	screen.Summary(results, where, took)
 	return Publish(folder, where, results, screen)
 }
 
 // Publish writes the results for a CI system: as JUnit, and in GitHub Actions also to GitHub.
-func Publish(folder, where string, results []scenario.Result, screen *terminal.Terminal) error {
+func Publish(folder, where string, results []runfolder.Result, screen *terminal.Terminal) error {
 	err := WriteFile(filepath.Join(folder, "junit.xml"), func(w io.Writer) error { return terminal.WriteJUnit(w, results) })
 	return errors.Join(err, tellGitHub(screen, results, where))
 }
 
 // tellGitHub shows the results on the page of a GitHub Actions job: as annotations, and as the summary of its step.
-func tellGitHub(screen *terminal.Terminal, results []scenario.Result, where string) error {
+func tellGitHub(screen *terminal.Terminal, results []runfolder.Result, where string) error {
 	if os.Getenv("GITHUB_ACTIONS") == "true" {
 		screen.Annotate(results)
 	}

@@ -9,11 +9,10 @@ import (
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 )
 
 // deleteData frees the space that the nodes' data takes after a pass. Data that cannot be deleted does not change the verdict.
-func (s *Suite) deleteData(result scenario.Result, screen *terminal.Terminal) {
+func (s *Launcher) deleteData(result runfolder.Result, screen *terminal.Terminal) {
 	if s.KeepData || result.Verdict != check.Pass {
 		return
 	}
@@ -28,8 +27,8 @@ func (s *Suite) deleteData(result scenario.Result, screen *terminal.Terminal) {
 
 // notRun returns the result of a scenario that the harness could not run, and the error that ends the command. In a sweep, the error is nil
 // if the nodes refused their settings, because some combinations of values may be invalid.
-func (s *Suite) notRun(one Scenario, dir string, err error) (scenario.Result, error) {
-	result := scenario.Result{Verdict: check.Unknown, Summary: "the harness failed: " + err.Error(), Folder: dir}
+func (s *Launcher) notRun(one Scenario, dir string, err error) (runfolder.Result, error) {
+	result := runfolder.Result{Verdict: check.Unknown, Summary: "the harness failed: " + err.Error(), Folder: dir}
 	if _, ok := errors.AsType[*runfolder.NeedError](err); ok {
 		if result.Summary, result.Folder = "not run: "+err.Error(), ""; one.Optional {
 			result.Verdict = leftOut
@@ -64,7 +63,7 @@ func (s *Suite) notRun(one Scenario, dir string, err error) (scenario.Result, er
 const leftOut check.Verdict = "skipped"
 
 // Verdict is fail if any result is, else unknown if any is not a pass, else pass.
-func Verdict(results []scenario.Result) check.Verdict {
+func Verdict(results []runfolder.Result) check.Verdict {
 	verdict := check.Pass
 	for _, r := range results {
 		if r.Verdict == check.Fail {

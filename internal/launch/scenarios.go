@@ -11,14 +11,13 @@ import (
 	"whitewater/internal/base/shell"
 	"whitewater/internal/launch/labnode"
 	"whitewater/internal/plan"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/scenarios"
 )
 
 // Scenario is a scenario to run. It comes from the catalogue or from a file.
 type Scenario struct {
-	*scenario.Scenario
+	*plan.Plan
 	File string // its path as given; empty: from the catalogue
 
 	Own      bool // the user wrote it, so it may never reach a verdict
@@ -35,7 +34,7 @@ func (s Scenario) Arg() string { return cmp.Or(s.File, s.Name) }
 
 // Choose returns the scenarios that args name, or the whole catalogue. Its error lists everything that is wrong with args.
 func Choose(args []string) ([]Scenario, error) {
-	all, err := scenario.Catalogue(scenarios.Files)
+	all, err := plan.Catalogue(scenarios.Files)
 	if err != nil {
 		return nil, err
 	}
@@ -66,18 +65,18 @@ func Choose(args []string) ([]Scenario, error) {
 }
 
 // partOf returns the scenarios of a part of the course's lab. If part is "", it returns the scenarios that are not in the lab.
-func partOf(all []*scenario.Scenario, part string) []Scenario {
+func partOf(all []*plan.Plan, part string) []Scenario {
 	var chosen []Scenario
 	for _, s := range all {
 		if s.Part == part {
-			chosen = append(chosen, Scenario{Scenario: s, Optional: part == ""})
+			chosen = append(chosen, Scenario{Plan: s, Optional: part == ""})
 		}
 	}
 	return chosen
 }
 
 // find returns the scenario that arg names. If arg names a part of the lab, it returns all scenarios of that part.
-func find(all []*scenario.Scenario, arg string) ([]Scenario, error) {
+func find(all []*plan.Plan, arg string) ([]Scenario, error) {
 	if part := labnode.Part(arg); part != "" {
 		return partOf(all, part), nil
 	}
@@ -86,18 +85,18 @@ func find(all []*scenario.Scenario, arg string) ([]Scenario, error) {
 		if err != nil {
 			return nil, err
 		}
-		s, err := scenario.Parse(arg, text)
-		return []Scenario{{Scenario: s, File: arg, Own: true, Named: true}}, err
+		s, err := plan.Parse(arg, text)
+		return []Scenario{{Plan: s, File: arg, Own: true, Named: true}}, err
 	}
-	i := slices.IndexFunc(all, func(s *scenario.Scenario) bool { return s.Name == plan.CurrentName(arg) })
+	i := slices.IndexFunc(all, func(s *plan.Plan) bool { return s.Name == plan.CurrentName(arg) })
 	if i < 0 {
 		return nil, fmt.Errorf("no scenario is called %q: %s list shows their names; the path of a file must end in .yaml", arg, shell.Program())
 	}
-	return []Scenario{{Scenario: all[i], Named: true}}, nil
+	return []Scenario{{Plan: all[i], Named: true}}, nil
 }
 
 // keepSupported keeps the scenarios that the system supports, as the choices change them, and prints why the others do not run.
-func (s *Suite) keepSupported(all []Scenario, out io.Writer) error {
+func (s *Launcher) keepSupported(all []Scenario, out io.Writer) error {
 	all, err := vary(all, s.Settings)
 	if err != nil {
 		return err
@@ -105,8 +104,8 @@ func (s *Suite) keepSupported(all []Scenario, out io.Writer) error {
 	left := map[string][]string{} // names of unsupported scenarios, by what the system lacks
 	var reasons, needLoad []string
 	for _, one := range all {
-		one.Scenario = s.change(*one.Scenario)
-		missing := s.lacks(*one.Scenario)
+		one.Plan = s.change(*one.Plan)
+		missing := s.lacks(*one.Plan)
 		if len(missing) == 0 && !one.Named && s.lacksLoad(one) {
 			needLoad = append(needLoad, one.Name)
 			continue
@@ -136,12 +135,12 @@ func (s *Suite) keepSupported(all []Scenario, out io.Writer) error {
 }
 
 // lacksLoad reports whether the faults of a scenario will probably meet nothing, because the system has no load.
-func (s *Suite) lacksLoad(one Scenario) bool {
-	return s.System.Has(system.NoLoad) && plan.NeedsActivity(one.Scenario, s.System)
+func (s *Launcher) lacksLoad(one Scenario) bool {
+	return s.System.Has(system.NoLoad) && plan.NeedsActivity(one.Plan, s.System)
 }
 
 // lacks returns the features that a scenario needs and that the system does not have on this machine.
-func (s *Suite) lacks(p scenario.Scenario) []string {
+func (s *Launcher) lacks(p plan.Plan) []string {
 	if s.Driver != nil {
 		p.Load.Workload = "" // Missing would check it against the system file's driver
 	}
@@ -153,7 +152,7 @@ func (s *Suite) lacks(p scenario.Scenario) []string {
 }
 
 // keepInstalled keeps the scenarios whose program is there, and prints one line about the others.
-func (s *Suite) keepInstalled(out io.Writer) error {
+func (s *Launcher) keepInstalled(out io.Writer) error {
 	var kept []Scenario
 	var left []string
 	absent := s.Programs.lackMutants(s.System)
@@ -177,7 +176,7 @@ func (s *Suite) keepInstalled(out io.Writer) error {
 }
 
 // CanRun reports whether New would keep a scenario.
-func (s *Suite) CanRun(p *scenario.Scenario) bool {
+func (s *Launcher) CanRun(p *plan.Plan) bool {
 	return len(s.lacks(*p)) == 0 && (!p.NeedsMutants() || s.Programs.lackMutants(s.System) == "")
 }
 

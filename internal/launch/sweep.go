@@ -15,7 +15,7 @@ import (
 	"whitewater/internal/report/sweep"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/report/view"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
 )
 
 // vary returns a copy of each scenario for each combination of settings. If there are no settings, it returns the scenarios unchanged.
@@ -34,7 +34,7 @@ func vary(chosen []Scenario, settings []sweep.Setting) ([]Scenario, error) {
 				return nil, shell.Usage("--set: %w", err)
 			}
 			next := s
-			next.Scenario, next.settings, next.values = changed, typed, values
+			next.Plan, next.settings, next.values = changed, typed, values
 			if len(combinations) > 1 {
 				next.folder = fmt.Sprintf("%s-%d", s.Name, i+1)
 			}
@@ -45,7 +45,7 @@ func vary(chosen []Scenario, settings []sweep.Setting) ([]Scenario, error) {
 }
 
 // compare writes the page of a sweep, and prints its table. It returns the path of the page.
-func (s *Suite) compare(run page.Index, folder string, results []scenario.Result, screen *terminal.Terminal) (string, error) {
+func (s *Launcher) compare(run page.Index, folder string, results []runfolder.Result, screen *terminal.Terminal) (string, error) {
 	all := page.Sweep{Command: s.sweepCommand(), Seed: run.Seed, Started: run.Started, Took: run.Took, Settings: s.Settings}
 	for i, r := range results {
 		p := sweep.Point{Scenario: cmp.Or(r.File, r.Scenario), Values: s.Scenarios[i].values, Verdict: r.Verdict, Summary: reason(r)}
@@ -71,7 +71,7 @@ func (s *Suite) compare(run page.Index, folder string, results []scenario.Result
 }
 
 // reason returns the names of the checks that caused a verdict of fail or unknown. The report has the details.
-func reason(r scenario.Result) string {
+func reason(r runfolder.Result) string {
 	if r.Verdict == check.Pass {
 		return ""
 	}
@@ -91,7 +91,7 @@ func reason(r scenario.Result) string {
 }
 
 // sweepCommand returns the command of the whole sweep.
-func (s *Suite) sweepCommand() string {
+func (s *Launcher) sweepCommand() string {
 	words := []string{s.Typed()}
 	last := ""
 	for _, one := range s.Scenarios {

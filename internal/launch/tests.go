@@ -22,7 +22,7 @@ func (v Variant) testsFolder() (string, error) {
 }
 
 // readTests finds the templates of the system's tests, before any node starts.
-func (s *Suite) readTests(out io.Writer) error {
+func (s *Launcher) readTests(out io.Writer) error {
 	if s.Standing {
 		return nil
 	}
@@ -48,7 +48,7 @@ func (s *Suite) readTests(out io.Writer) error {
 }
 
 // lacksTemplate describes a template that a scenario names and the tests do not have; nil if there is none.
-func (s *Suite) lacksTemplate(name string) []string {
+func (s *Launcher) lacksTemplate(name string) []string {
 	if name == "" || len(s.Templates) == 0 || slices.Contains(s.Templates, name) {
 		return nil
 	}

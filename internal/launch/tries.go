@@ -1,30 +1,133 @@
 package launch
 
 import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
 	"math"
 	"math/rand/v2"
-	"slices"
+	"path/filepath"
+	"runtime/debug"
 
+	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
-	"whitewater/internal/judge"
-	"whitewater/internal/runner"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/launch/labnode"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
 )
 
-// DefaultTries is the usual maximum number of tries.
-const DefaultTries = 5
+// Judge settles the verdict of a scenario. Each try has a new subfolder. Judge prints and reports each try, and returns the last.
+func (s *Launcher) Judge(ctx context.Context, one Scenario, folder string, screen *terminal.Terminal) (runfolder.Result, error) {
+	t := &tries{launcher: s, one: one, folder: folder, screen: screen}
+	result, err := t.end(t.settle(ctx))
+	if _, ok := errors.AsType[*runfolder.NeedError](err); ok { // it ends the tries of this scenario, and nothing else
+		err = nil
+	}
+	return result, err
+}
 
-// untilJudged repeats a scenario until its verdict is pass or fail, or no tries are left. It retries only if another run can help: the
-// machine was too busy, the next run will watch a service for longer or leave a check out of its checkpoints, or judgeable is true.
-// judgeable means that the scenario normally reaches a verdict, because it is in the catalogue or plants a bug.
-func untilJudged(most int, judgeable bool, once func(try int) (scenario.Result, error)) (scenario.Result, error) {
-	for try := 1; ; try++ {
-		result, err := once(try)
-		isOpen := result.Verdict == check.Unknown && !result.Interrupted && !result.Unproven && result.Control == nil
-		hasTaught := judge.NeedsLongerWatch(result) || slices.ContainsFunc(result.Findings, runner.IsOfCheckThatWrote)
-		again := isOpen && (judgeable || result.Starved || hasTaught)
-		if err != nil || !again || try >= most {
-			return result, err
+// tries shows the tries of one scenario.
+type tries struct {
+	launcher *Launcher
+	one      Scenario
+	folder   string
+	screen   *terminal.Terminal
+	present  trial.Spec
+}
+
+func (t *tries) name() string { return t.one.Name + t.one.settings }
+
+func (t *tries) settle(ctx context.Context) (c trial.Case, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("%s: panic: %v\n%s", t.one.Name, p, debug.Stack())
+		}
+	}()
+	t.present = t.spec(1)
+	if ctx.Err() != nil {
+		c.Result = runfolder.Result{Verdict: check.Unknown, Summary: "not run: interrupted", Interrupted: true}
+		return c, nil
+	}
+	t.screen.Started(t.name())
+	c, err = t.launcher.Trials.Run(ctx, t.present)
+	if err != nil {
+		return c, err
+	}
+	c, err = t.launcher.Trials.Settle(ctx, c, t.terms())
+	if _, ok := errors.AsType[trial.ControlError](err); ok {
+		t.screen.Warn(err.Error())
+		return c, nil
+	}
+	return c, err
+}
+
+func (t *tries) terms() trial.Terms {
+	s := t.launcher
+	judgeable := !s.sweeps() && (t.one.ExpectFail != nil || !t.one.Own) && !s.lacksLoad(t.one)
+	terms := trial.Terms{Tries: &trial.Tries{Most: cmp.Or(s.Tries, trial.DefaultTries), Judgeable: judgeable, Next: t.next}}
+	if s.Control {
+		terms.Control = func(dir string) error {
+			_, err := ReportMoved(dir, s.Typed()+" "+shell.Quote(filepath.Join(dir, runfolder.ScenarioFile)))
+			return err
+		}
+	}
+	return terms
+}
+
+func (t *tries) next(ended trial.Case) trial.Spec {
+	_, _ = t.end(ended, nil) // only a try that could not run has an error
+	t.present = t.spec(t.present.Try + 1)
+	t.screen.Started(t.name())
+	return t.present
+}
+
+func (t *tries) spec(try int) trial.Spec {
+	s := t.launcher
+	spec := trial.Spec{
+		Plan: t.one.Plan, Dir: folderOfTry(t.folder, t.one, try), Seed: seedOfTry(s.Seed, try), Try: try,
+		StepPause: s.StepPause, Watch: s.Watch, Holder: s.Holder,
+		Progress: func(p stage.Progress) { t.screen.Progress(t.name(), p) },
+	}
+	if s.Again != nil {
+		spec.Again = s.Again(spec.Seed)
+	} else {
+		spec.Again = fmt.Sprintf("%s %s%s --seed %d", s.Typed(), shell.Quote(t.one.Arg()), t.one.settings, spec.Seed)
+	}
+	return spec
+}
+
+// end reports and prints the present try.
+func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
+	s := t.launcher
+	result := c.Result
+	hasRun := err == nil
+	if !hasRun {
+		result, err = s.notRun(t.one, t.present.Dir, err)
+	}
+	result.Scenario = t.one.Name
+	result.File = t.one.File
+	result.Settings = t.one.settings
+	result.Seed = t.present.Seed
+	result.Again = t.present.Again
+	result.Notes = labnode.Cite(s.Notes, t.one.Notes)
+	if hasRun && result.Folder != "" {
+		WriteReport(&result, t.screen)
+		s.deleteData(result, t.screen)
+	}
+	t.tellRepeats(c.Doubts)
+	t.screen.Ended(result)
+	return result, err
+}
+
+// tellRepeats says what the repeats of a try in doubt have shown.
+func (t *tries) tellRepeats(doubts []trial.Doubt) {
+	for _, d := range doubts {
+		if d.Repeats > 0 {
+			told := fmt.Sprintf("the finding of %s came back in %d of %d repeats", d.Check, d.Recurred, d.Repeats)
+			t.screen.Progress(t.name(), stage.Progress{Purpose: told})
 		}
 	}
 }

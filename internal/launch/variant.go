@@ -11,7 +11,7 @@ import (
 	"whitewater/internal/base/shell"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/driver/registry"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan"
 	"whitewater/internal/system"
 	"whitewater/internal/workload"
 )
@@ -58,8 +58,8 @@ func (v Variant) Apply(sys *system.System) error {
 		}
 	}
 	for _, check := range v.MustFail {
-		if !slices.Contains(scenario.FailingChecks(), check) {
-			return shell.Usage("--must-fail: unknown check %q: choose from %s", check, strings.Join(scenario.FailingChecks(), ", "))
+		if !slices.Contains(plan.FailingChecks(), check) {
+			return shell.Usage("--must-fail: unknown check %q: choose from %s", check, strings.Join(plan.FailingChecks(), ", "))
 		}
 	}
 	if len(v.Promises) > 0 {
@@ -140,10 +140,10 @@ func (v Variant) workload() string {
 }
 
 // change returns a scenario as it runs with the variant.
-func (v Variant) change(s scenario.Scenario) *scenario.Scenario {
+func (v Variant) change(s plan.Plan) *plan.Plan {
 	s.Load.Workload = cmp.Or(v.workload(), s.Load.Workload)
 	if len(v.MustFail) > 0 {
-		s.ExpectFail = &scenario.ExpectFail{Checks: v.MustFail}
+		s.ExpectFail = &plan.ExpectFail{Checks: v.MustFail}
 	}
 	return &s
 }

@@ -7,11 +7,11 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
+	"whitewater/internal/judge"
 	"whitewater/internal/network/request"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runfolder/runfoldertest"
-	"whitewater/internal/runner/scenario"
 )
 
 // runWithDoubledWrite returns the folder of a pass, in which the first request is said to have been committed twice.
@@ -40,7 +40,7 @@ func runWithDoubledWrite(t *testing.T) string {
 func TestWriteReport_ShowsADoubledWriteFirst(t *testing.T) {
 	dir := runWithDoubledWrite(t)
 	for promise, want := range map[string]check.Verdict{"": check.Pass, check.PromiseNoDoubledWrites: check.Fail} {
-		result, err := scenario.CheckBy(t.Context(), dir, strings.Fields(promise))
+		result, err := judge.RewriteWithin(t.Context(), dir, strings.Fields(promise), check.Limits{})
 		if err != nil || result.Verdict != want {
 			t.Fatalf("with %q: %s (%s), %v", promise, result.Verdict, result.Summary, err)
 		}

@@ -37,6 +37,9 @@ type Problem struct {
 	Said  string      `json:"said,omitempty"`
 }
 
+// AboutCheckThatWrote is Problem.About if the run has ended at a checkpoint, because a last check has changed data.
+const AboutCheckThatWrote = "check-wrote"
+
 // Kind says what a Problem shows.
 type Kind string
 

@@ -101,7 +101,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	}
 	parallel := min(cmp.Or(r.plan.Load.Clients, defaultClients), sys.Tests.Drivers())
 	running, err := testcmd.New(testcmd.Options{
-		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed + r.o.private.Salt, Open: r.requests.ofClients,
+		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed + r.o.Salt, Open: r.requests.ofClients,
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, WasSettling: r.wasSettling, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,

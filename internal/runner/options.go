@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/steady"
+	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -49,29 +50,22 @@ type Options struct {
 	// end, and must report whether the run has failed. Hold may be nil.
 	Hold func(Held)
 
-	socket  *os.File                     // with Hold: see [attach.Listen]
-	more    func(*runfolder.Folder) bool // see [WithRounds]
-	private private
+	// NextRound is called after the timeline, and after each further round, as long as all is well. It sees the folder as it is then. It
+	// returns the whole plan with more steps, or nil. After a fault, the new steps must begin with a checkpoint. NextRound may be nil.
+	NextRound func(*runfolder.Folder) *plan.Plan
+
+	Learned       Learned
+	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
+	StudyPatience time.Duration // see [StudyPlan]; 0: the run is no study
+
+	socket *os.File                       // with Hold: see [attach.Listen]
+	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system
 }
 
-// private are the options that only the harness itself sets.
-type private struct {
-	Known         steady.State  // see [Knowing]
-	Salt          uint64        // see [WithOtherSeeds]
-	ChecksWrite   bool          // see [WithoutRepeatedChecks]
-	StudyPatience time.Duration // see [Study]; 0: the run is no study
-}
-
-// Knowing returns the options with the steady state that earlier runs have learned.
-func Knowing(o Options, known steady.State) Options {
-	o.private.Known = known
-	return o
-}
-
-// WithOtherSeeds returns the options for a run that makes the same choices, but gives other seeds to its test commands: others for each n.
-func WithOtherSeeds(o Options, n int) Options {
-	o.private.Salt = uint64(n)
-	return o
+// Learned is what earlier runs of the system have shown.
+type Learned struct {
+	Steady      steady.State
+	ChecksWrite bool // the last checks change the system, so checkpoints leave them out
 }
 
 // Progress is the current state of a run.

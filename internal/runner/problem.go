@@ -59,6 +59,8 @@ func problemOf(where string, err error) runfolder.Problem {
 	switch exit, ended := errors.AsType[*crash.Exit](err); {
 	case errors.Is(err, disk.ErrUnsupported):
 		p.About = check.KindNoDisks
+	case errors.Is(err, errCheckWrote):
+		p.About = runfolder.AboutCheckThatWrote
 	case errors.Is(err, cluster.ErrSetup):
 		p.About = check.KindSetup
 	case ended:

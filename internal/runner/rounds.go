@@ -4,45 +4,25 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"strings"
 	"time"
 
-	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
-// WithRounds returns the options for a run that asks for more after its timeline, as long as all is well. "more" sees the folder as it is
-// then. It returns true if it has added steps to the very plan that [Run] was given. After a fault, they must begin with a checkpoint.
-func WithRounds(o Options, more func(*runfolder.Folder) bool) Options {
-	o.more = more
-	return o
-}
-
-// WithoutRepeatedChecks returns the options for a system whose last checks change it. Checkpoints then leave them out.
-func WithoutRepeatedChecks(o Options) Options {
-	o.private.ChecksWrite = true
-	return o
-}
-
-// recordingRounds returns Options.more so that it also writes the longer plan into the folder, where the run reads it.
-func recordingRounds(p *plan.Plan, o Options) func(*runfolder.Folder) bool {
-	if o.more == nil {
+// roundsAsText returns Options.NextRound in the form in which it can reach a child process; nil for nil.
+func roundsAsText(o Options) func(*runfolder.Folder) []byte {
+	if o.NextRound == nil {
 		return nil
 	}
-	return func(folder *runfolder.Folder) bool {
-		before := *p
-		if !o.more(folder) {
-			return false
+	return func(folder *runfolder.Folder) []byte {
+		grown := o.NextRound(folder)
+		if grown == nil {
+			return nil
 		}
-		text, err := p.Fit(o.System).Marshal()
-		if err != nil || runfolder.ReplacePlan(folder, text) != nil { // the run can end well without another round
-			*p = before
-			return false
-		}
-		return true
+		text, _ := grown.Fit(o.System).Marshal() // the run can end well without another round
+		return text
 	}
 }
 
@@ -62,12 +42,7 @@ var (
 	errCheckWrote   = errors.New("a last check has changed data, so further tries leave the last checks out of their checkpoints; `tests: destructive` does that from the first")
 )
 
-// IsOfCheckThatWrote reports whether a finding says that a run has ended at a checkpoint, because a last check has changed data.
-func IsOfCheckThatWrote(f check.Finding) bool {
-	return strings.Contains(f.Summary, errCheckWrote.Error())
-}
-
-// timeline carries out the steps of the plan, and those that Options.more adds.
+// timeline carries out the steps of the plan, and those that Options.NextRound adds.
 func (r *run) timeline(ctx context.Context) error {
 	steps := r.plan.Timeline
 	for done := 0; ; {
@@ -95,11 +70,11 @@ func (r *run) askForMore() ([]plan.Step, error) {
 	r.requests.summarize()
 	r.writeServices()
 	r.stage.Record(r.stage.Ledger.Open()...)
-	if !r.o.more(folder) {
+	text := r.o.more(folder)
+	if len(text) == 0 {
 		return nil, nil
 	}
-	text, err := os.ReadFile(folder.PlanPath())
-	if err != nil {
+	if err := runfolder.ReplacePlan(folder, text); err != nil {
 		return nil, err
 	}
 	grown, err := plan.Parse(folder.PlanPath(), text)
@@ -152,7 +127,7 @@ func (r *run) closeRound(ctx context.Context) error {
 	if r.commands != nil && r.stage.Load == nil {
 		r.phase("final", 0)
 		r.requests.enter(request.Checking)
-		r.round.checked = !r.o.System.Tests.Destructive && !r.o.private.ChecksWrite
+		r.round.checked = !r.o.System.Tests.Destructive && !r.o.Learned.ChecksWrite
 		r.runChecks(ctx, r.round.checked)
 		if !r.commands.HaveAllPassed() {
 			return errLastRound

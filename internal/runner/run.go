@@ -70,7 +70,7 @@ var errDecided = errors.New("the verdict is certain")
 // If the system asks for machines and can have them (see [FallBack]), a child process does the work.
 func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error) {
 	o = FallBack(o, p)
-	o.more = recordingRounds(p, o)
+	o.more = roundsAsText(o)
 	p, o.System = p.Fit(o.System), o.System.Varied(p.Cluster.Vary)
 	o.Progress = hidingSecrets(o.Progress, o.System)
 	folder, err := createFolder(ctx, p, o)
@@ -125,7 +125,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		r.note(ctx, plan.FindStart, err, r.o.System.Ready.Within)
 		return nil
 	}
-	if r.o.private.StudyPatience > 0 {
+	if r.o.StudyPatience > 0 {
 		return r.study(ctx)
 	}
 	rules, err := r.scrapeForRules()

@@ -16,6 +16,7 @@ import (
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
 )
 
 // siteName is the name (argv[0]) of the child process that carries out a run with machines.
@@ -28,16 +29,18 @@ type order struct {
 	ProxyCommand   []string
 	Lines          []int // see plan.Plan.Lines
 	StepPause      time.Duration
-	Private        private
+	Learned        Learned
+	Salt           uint64
+	StudyPatience  time.Duration
 	Ask            bool // Options.Decided is set
-	Rounds         bool // Options.more is set
+	Rounds         bool // Options.NextRound is set
 	Hold           bool // Options.Hold is set, and the child inherits its socket
 }
 
 // reply is a later message to the child: the answer to report.Ask or report.More, or an interruption. If the messages end, the child ends at once.
 type reply struct {
 	Decided, Interrupt bool
-	More               *bool
+	More               *string // the plan with another round; "": there is none
 }
 
 // report is a message from the child.
@@ -49,6 +52,7 @@ type report struct {
 	Held     bool // with Done: the nodes run until the child is interrupted
 	Err      string
 	Settings bool   // Err is a cluster.SettingsError
+	Unfit    bool   // Err is a testcmd.UnfitError
 	Said     string // the last words of the node that has refused its settings
 }
 
@@ -84,7 +88,8 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	child := &messages{to: json.NewEncoder(in)}
 	child.send(order{
 		Site: site, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
-		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil, Private: o.private,
+		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
+		Learned: o.Learned, Salt: o.Salt, StudyPatience: o.StudyPatience,
 	})
 	defer context.AfterFunc(ctx, func() { child.send(reply{Interrupt: true}) })()
 	last := relay(ctx, json.NewDecoder(out), child, o, folder)
@@ -100,6 +105,8 @@ func runInSite(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.F
 	switch {
 	case !last.Done || err != nil:
 		return fmt.Errorf("the process that carries out the run ended early (%v): %s", err, bytes.TrimSpace(said.Bytes()))
+	case last.Unfit:
+		return cluster.NewSettingsError(testcmd.UnfitError(last.Err))
 	case last.Settings:
 		return cluster.NewSettingsError(&crash.Exit{Text: last.Err, Said: last.Said})
 	case last.Err != "":
@@ -122,15 +129,15 @@ func relay(ctx context.Context, reports *json.Decoder, child *messages, o Option
 		case r.Ask:
 			asking.Go(func() { child.send(reply{Decided: o.Decided(ctx, folder)}) })
 		case r.More:
-			child.send(reply{More: new(o.more(folder))})
+			child.send(reply{More: new(string(o.more(folder)))})
 		case o.Progress != nil:
 			o.Progress(*r.Progress)
 		}
 	}
 }
 
-// Helpers returns the processes that this package starts.
-func Helpers() []reexec.Helper {
+// helpers returns the processes that this package starts.
+func helpers() []reexec.Helper {
 	return []reexec.Helper{
 		{Name: siteName, Run: runSite},
 	}
@@ -146,7 +153,7 @@ func runSite([]string) error {
 	}
 	ctx, interrupt := context.WithCancel(context.Background())
 	defer interrupt()
-	got := answers{make(chan bool, 1), make(chan bool, 1)}
+	got := answers{make(chan bool, 1), make(chan string, 1)}
 	go func() {
 		for r := (reply{}); from.Decode(&r) == nil; r = (reply{}) {
 			switch {
@@ -164,6 +171,7 @@ func runSite([]string) error {
 	var held Held
 	if err := obey(ctx, told, got, parent, func(h Held) { held, last.Held = h, true }); err != nil {
 		_, last.Settings = errors.AsType[*cluster.SettingsError](err)
+		last.Unfit = testcmd.IsUnfitSuite(err)
 		last.Err, last.Said = err.Error(), problemOf(plan.FindStart, err).Said
 	}
 	if parent.send(last); last.Held {
@@ -177,7 +185,10 @@ func runSite([]string) error {
 }
 
 // answers are those of the parent. A question whose context ends is the last of its kind, so at most one answer is left.
-type answers struct{ decided, more chan bool }
+type answers struct {
+	decided chan bool
+	more    chan string
+}
 
 // obey is the child's side of runInSite.
 func obey(ctx context.Context, told order, got answers, parent *messages, hold func(Held)) error {
@@ -191,7 +202,8 @@ func obey(ctx context.Context, told order, got answers, parent *messages, hold f
 	}
 	o := Options{
 		System: sys, Dir: told.Dir, Bin: told.Bin, TokenFile: told.TokenFile, ProxyCommand: told.ProxyCommand, Seed: folder.Manifest.Seed,
-		StepPause: told.StepPause, private: told.Private, Progress: func(p Progress) { parent.send(report{Progress: &p}) },
+		StepPause: told.StepPause, Progress: func(p Progress) { parent.send(report{Progress: &p}) },
+		Learned: told.Learned, Salt: told.Salt, StudyPatience: told.StudyPatience,
 	}
 	if told.Hold {
 		o.Hold, o.socket = hold, Inherited(0)
@@ -208,9 +220,9 @@ func obey(ctx context.Context, told order, got answers, parent *messages, hold f
 		}
 	}
 	if told.Rounds {
-		o.more = func(*runfolder.Folder) bool {
+		o.more = func(*runfolder.Folder) []byte {
 			parent.send(report{More: true})
-			return <-got.more // if the parent ends, so does this process
+			return []byte(<-got.more) // if the parent ends, so does this process
 		}
 	}
 	return runHere(ctx, p, o, folder)

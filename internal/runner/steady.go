@@ -50,7 +50,7 @@ func newSteadyState(r *run) *steadyState {
 	if !r.o.System.Has(system.Services) {
 		return nil
 	}
-	return &steadyState{run: r, tracker: steady.NewTracker(cluster.RolesOf(r.o.System), r.o.private.Known), printed: map[string]int64{}}
+	return &steadyState{run: r, tracker: steady.NewTracker(cluster.RolesOf(r.o.System), r.o.Learned.Steady), printed: map[string]int64{}}
 }
 
 // follow shows the requests to the tracker.

@@ -30,27 +30,18 @@ const (
 	killsByTime                   = 5 // of a suite whose requests cannot be seen
 )
 
-// Study makes the experiments with a system's suite in a run of their own. The system is set up as in a plan. "slowest" is how long
-// the requests took of the tries that are in question.
-func Study(ctx context.Context, like *plan.Plan, o Options, slowest time.Duration) (suite.Study, error) {
+// StudyPlan returns the plan of a run that makes the experiments with a system's suite, and its Options.StudyPatience. The system is set up
+// as in another plan. "slowest" is how long the requests took of the tries that are in question.
+func StudyPlan(like *plan.Plan, slowest time.Duration) (_ *plan.Plan, patience time.Duration, err error) {
 	p, err := plan.Parse("study.yaml", []byte("name: study\nload: {off: true}\ntimeline: [{await: {ops: 1}}]\n"))
 	if err != nil {
-		return suite.Study{}, err
+		return nil, 0, err
 	}
 	p.Cluster = like.Cluster
 	p.Cluster.Instruments = nil
 	p.Cluster.TrueTime = true
 	p.Load.Template = like.Load.Template
-	o.private.StudyPatience = max(leastPatience, slowest*3/2)
-	folder, err := Run(ctx, p, o)
-	if err != nil {
-		return suite.Study{}, err
-	}
-	written, err := runfolder.ReadSuite(folder)
-	if written == nil { // the system did not start
-		return suite.Study{}, err
-	}
-	return written.Study, nil
+	return p, max(leastPatience, slowest*3/2), nil
 }
 
 // experiments make a study.
@@ -64,7 +55,7 @@ type experiments struct {
 func (r *run) study(ctx context.Context) error {
 	r.phase("study of the suite", 0)
 	e := &experiments{run: r}
-	e.study.Patience = max(r.o.private.StudyPatience, r.commands.SuiteTime())
+	e.study.Patience = max(r.o.StudyPatience, r.commands.SuiteTime())
 	e.tryCalm(ctx)
 	err := e.tryLeftovers(ctx)
 	if err == nil && !e.study.Stuck {

@@ -14,8 +14,8 @@ func isSlow(name string) bool {
 		cmd/harness cmd/raftnode deploy deploy/hunt mutants/overlay packaging
 		internal/cluster internal/cluster/host internal/cluster/host/container internal/cluster/host/local internal/cluster/host/machine
 		internal/instrument/breakpoint internal/instrument/clock internal/instrument/disk
-		internal/launch/labnode internal/plan/fault internal/report/console internal/runner/scenario
+		internal/launch/labnode internal/plan/fault internal/report/console
 		pkg/harness/harnesstest pkg/raft/lab
-		test/conformance test/differential test/upgrade test/zoo`)
+		test/conformance test/differential test/live test/upgrade test/zoo`)
 	return slices.Contains(slow, strings.TrimPrefix(name, "whitewater/"))
 }

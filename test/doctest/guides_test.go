@@ -15,14 +15,14 @@ import (
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
 	"whitewater/internal/system/image"
 	"whitewater/internal/system/image/imagetest"
 )
 
 func TestMain(m *testing.M) {
-	scenario.Main() // a copy of this process unpacks images
+	runner.Main() // a copy of this process unpacks images
 	m.Run()
 }
 

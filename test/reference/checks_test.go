@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/judge"
+	"whitewater/internal/trial"
 	"whitewater/internal/workload/checkers"
 	public "whitewater/pkg/harness/check"
 )
@@ -63,5 +64,9 @@ func TestReference_Verdicts(t *testing.T) {
 	for _, x := range judge.Excuses() {
 		excuses += reference.Row(reference.Code(x.Name), x.When, listOf(x.Classes), cmp.Or(listOf(x.Sources), "anything"), string(x.Result))
 	}
-	compare(t, "../concepts/verdicts.md", map[string]string{"classes": classes, "excuses": excuses})
+	followUps := reference.Head("follow-up", "when", "what runs", "what follows from it")
+	for _, f := range trial.FollowUps() {
+		followUps += reference.Row(f.Name, f.When, f.Runs, f.Outcome)
+	}
+	compare(t, "../concepts/verdicts.md", map[string]string{"classes": classes, "excuses": excuses, "follow-ups": followUps})
 }

@@ -8,7 +8,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/judge"
 )
 
 // Each release has hunted for a planted bug until it found it. hunt.zip is that folder, without pages and nodes' data.
@@ -47,7 +47,7 @@ func testHunt(t *testing.T, archive, cause string, runs int) {
 		equal(t, "verdict", summary.Verdict, check.Fail)
 		equal(t, "runs, failed runs and causes", []int{summary.Runs, summary.Failed, len(summary.Failures)}, []int{runs, 1, 1})
 		for _, example := range []string{"found", "smallest"} {
-			result, err := scenario.Check(t.Context(), filepath.Join(folder.Dir, huntfolder.FailurePath(cause), example))
+			result, err := judge.Rewrite(t.Context(), filepath.Join(folder.Dir, huntfolder.FailurePath(cause), example))
 			must(t, err)
 			equal(t, "today's verdict on the "+example+" run", result.Verdict, check.Fail)
 		}

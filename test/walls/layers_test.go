@@ -10,7 +10,7 @@ import (
 // layers lists the folders of internal from the top down. A package imports from its own folder and from those after it.
 func layers() []string {
 	return []string{
-		"command", "launch", "hunt", "report", "runner", "judge", "plan", "cluster", "runfolder", "system", "driver", "workload", "check",
+		"command", "launch", "hunt", "trial", "report", "runner", "judge", "plan", "cluster", "runfolder", "system", "driver", "workload", "check",
 		"evidence", "network", "instrument", "base",
 	}
 }
@@ -33,7 +33,7 @@ func bans() []ban {
 		{"runner", "judge", "it records, and judges nothing"},
 		{"judge", "cluster/action cluster/host driver network/route network/web", "it knows a run only from its folder"},
 		{"command/validate", "cluster/action cluster/host runner/testcmd", "it knows a run only from its folder"},
-		{"hunt", "cluster runner/scenario", "its caller runs the plans"},
+		{"hunt", "cluster", "package trial runs its plans"},
 		{"report/view", "runner", "it shows a run, and starts none"},
 	}
 }
@@ -67,7 +67,7 @@ func objection(from, dir string) string {
 	case from == "judge" && to == "driver/registry", within(from, "check") && to == "network/request": // for their names and records
 		return ""
 	case to == "runner" && slices.Contains([]string{"hunt", "command/validate"}, from):
-		return "it starts runs only through package launch"
+		return "it starts runs only through package trial"
 	}
 	for _, b := range bans() {
 		folder, deep := strings.CutSuffix(b.from, "/...")

@@ -31,8 +31,8 @@ type Command struct {
 	Flags  *pflag.FlagSet // the command line, which other commands repeat
 	Stdout io.Writer
 
-	end   time.Time // of the whole command; zero: none
-	suite *launch.Suite
+	end      time.Time // of the whole command; zero: none
+	launcher *launch.Launcher
 }
 
 // DefaultStrategy is the usual value of --strategy.

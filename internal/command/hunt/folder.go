@@ -55,7 +55,7 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 		if len(sys.Images()) > 0 && !slices.Contains(slices.Concat(sys.Programs(), sys.Client.Command), name) {
 			return "", errors.New("the id of its image covers it")
 		}
-		return cluster.Program(sys, name, f.suite.Programs.Dir)
+		return cluster.Program(sys, name, f.launcher.Programs.Dir)
 	})
 	if err == nil && sys.TestsFolder() != "" {
 		maps.Copy(files, identity.OfTests(sys.TestsFolder()))

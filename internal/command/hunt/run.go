@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"whitewater/internal/base/shell"
@@ -21,8 +20,6 @@ import (
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/hunt/slurm"
 	"whitewater/internal/launch"
-	"whitewater/internal/runner"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 )
 
@@ -57,14 +54,14 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 		return f.submit(ctx, o.Stop)
 	}
 	f.Command = "test " + name
-	if f.suite, err = launch.New(f.Choices, sys, nil, f.Stdout); err != nil {
+	if f.launcher, err = launch.New(f.Choices, sys, nil, f.Stdout); err != nil {
 		return "", err
 	}
 	o.Drawer = draw.Drawer{
-		System: f.suite.System, Workload: f.Workload, Templates: f.suite.Templates, Without: o.Drawer.Without,
-		NoDisks: doctor.ProbeDisk(), NoClocks: f.suite.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.suite.System),
+		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Drawer.Without,
+		NoDisks: doctor.ProbeDisk(), NoClocks: f.launcher.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.launcher.System),
 	}
-	if why := o.Drawer.NoSkips; why != nil && f.suite.System.LongestTimeout > 0 {
+	if why := o.Drawer.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {
 		fmt.Fprintf(f.Stdout, "no fault will last for longest_timeout, because time cannot be skipped: %v\n", why)
 	}
 	if err := f.checkFaults(o.Drawer); err != nil {
@@ -81,7 +78,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	if err := errors.Join(o.Folder.SetSearch(huntfolder.Search{Planned: f.For.Seconds()}), o.Folder.SetKnown(f.Known)); err != nil {
 		return "", err
 	}
-	o.Command = f.suite.Typed()
+	o.Command = f.launcher.Typed()
 	if f.Bin != "" {
 		o.Command += " --nodes-bin " + shell.Quote(f.Bin)
 	}
@@ -91,22 +88,10 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	if f.Flags.Changed("for") {
 		o.Least = f.For / 2
 	}
-	o.Run = func(ctx context.Context, p *scenario.Scenario, seed uint64, dir string) (scenario.Result, error) {
-		return f.suite.Once(ctx, p, scenario.Options{Dir: dir, Seed: seed})
-	}
-	o.RunInRounds = f.runInRounds
+	o.Trials = f.launcher.Trials
 	o.Busy = ThisHost().Busy
 	o.Report = launch.ReportMoved
 	return f.follow(ctx, name, o)
-}
-
-func (f *Command) runInRounds(ctx context.Context, p *scenario.Scenario, seed uint64, dir string, rounds hunt.Rounds) (scenario.Result, error) {
-	o := scenario.Options{Dir: dir, Seed: seed, Progress: func(now scenario.Progress) {
-		if !slices.Contains([]string{"", "start", "judge"}, now.Phase) {
-			rounds.Started()
-		}
-	}}
-	return f.suite.Once(ctx, p, runner.WithRounds(o, rounds.More))
 }
 
 // follow runs the hunt under a live line, and reports its end.
@@ -115,6 +100,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
 	line := huntpage.NewLine(out, launch.StyleOf(out))
 	o.Found = line.Found
+	o.NotStarted = line.NotStarted
 	h, err := hunt.New(o)
 	if err != nil {
 		return "", err
@@ -125,7 +111,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	stop := line.Follow(h.Progress)
 	end, err := f.inTime(ctx, h, o.Stop)
 	stop()
-	if need := f.suite.Needs.Found(); need != nil {
+	if need := o.Trials.Need(); need != nil {
 		fmt.Fprintln(out, need)
 	}
 	if launch.IsUnfit(err) {
@@ -148,7 +134,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 }
 
 func (f *Command) again() string {
-	return f.suite.Assignments() + shell.Program() + " " + shell.Join(append(f.words("out", "dir"), "--dir="+f.Dir)...)
+	return f.launcher.Assignments() + shell.Program() + " " + shell.Join(append(f.words("out", "dir"), "--dir="+f.Dir)...)
 }
 
 // submit lets Slurm run the shards.

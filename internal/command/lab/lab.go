@@ -57,7 +57,7 @@ const noSnapshots = "the lab has no snapshots: since 2021, Raft has Snapshot(ind
 func runnableWithLab(out io.Writer, lab *labnode.Lab, all []launch.Scenario, names []string) (runnable []launch.Scenario, incomplete bool, err error) {
 	skipped := map[string][]string{} // by the reason
 	for _, s := range all {
-		arg, reason := s.Arg(), lab.MissingName(s.Scenario)
+		arg, reason := s.Arg(), lab.MissingName(s.Plan)
 		if s.Cluster.Snapshots > 0 && !lab.System.Has(system.Snapshots) {
 			reason = noSnapshots
 		}

@@ -13,7 +13,6 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/network/maelstrom"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 	"whitewater/pkg/harness/load"
 )
 
@@ -58,7 +57,7 @@ func readHistory(dir string) (history []load.Operation, err error) {
 }
 
 // results returns the figures of a run under Maelstrom's keys.
-func results(workload string, result scenario.Result, history []load.Operation, traffic maelstrom.Traffic) ednMap {
+func results(workload string, result runfolder.Result, history []load.Operation, traffic maelstrom.Traffic) ednMap {
 	var findings []check.Finding
 	available := check.Pass
 	for _, f := range result.Findings {

@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/network/maelstrom"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
 )
 
@@ -28,7 +28,7 @@ func TestResults(t *testing.T) {
 		op(load.Read, "1 2 3", 200, 201, load.OK),
 	}
 	traffic := maelstrom.Traffic{Clients: maelstrom.Counts{Sent: 20, Received: 20}, Servers: maelstrom.Counts{Sent: 25, Received: 24}}
-	got := results("broadcast", scenario.Result{Verdict: check.Fail}, history, traffic).String()
+	got := results("broadcast", runfolder.Result{Verdict: check.Fail}, history, traffic).String()
 	got = strings.Join(strings.Fields(got), " ")
 	for _, want := range []string{
 		":count 10, :ok-count 7, :fail-count 1, :info-count 2, :by-f {:broadcast {:count 5,",

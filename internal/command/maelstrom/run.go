@@ -17,11 +17,12 @@ import (
 	"whitewater/internal/driver/registry"
 	"whitewater/internal/launch"
 	"whitewater/internal/network/maelstrom"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 // Harness is what a test needs of the program that it is a command of.
@@ -68,12 +69,12 @@ func (t *Test) runOnce(ctx context.Context, h Harness, args []string, seed uint6
 	if err != nil {
 		return "", errors.Join(err, hub.Close())
 	}
-	var result scenario.Result
+	var result runfolder.Result
 	sys, err := t.system(hub.Address(), network.Socket(), args)
 	if err == nil {
 		stop := live.follow(t.logStderr, dir, names)
 		again := h.Command + " " + shell.Join(t.again(args, seed)...)
-		result, err = t.runPlan(ctx, h.Out, sys, p, scenario.Options{Dir: dir, Seed: seed, Again: again, Switch: network, Decided: nodeExited})
+		result, err = t.runPlan(ctx, h.Out, sys, trial.Spec{Plan: p, Dir: dir, Seed: seed, Again: again, Switch: network, Decided: nodeExited})
 		stop()
 	}
 	if err = errors.Join(err, network.Close(), hub.Close(), linkLogs(dir, names)); err != nil {
@@ -83,17 +84,18 @@ func (t *Test) runOnce(ctx context.Context, h Harness, args []string, seed uint6
 }
 
 // runPlan runs the plan of one test, writes its report, and prints its verdict.
-func (t *Test) runPlan(ctx context.Context, out io.Writer, sys *system.System, p *scenario.Scenario, o scenario.Options) (scenario.Result, error) {
+func (t *Test) runPlan(ctx context.Context, out io.Writer, sys *system.System, o trial.Spec) (runfolder.Result, error) {
 	s, err := launch.New(launch.Choices{}, sys, nil, out)
 	if err != nil {
-		return scenario.Result{}, err
+		return runfolder.Result{}, err
 	}
 	style := launch.StyleOf(out)
 	style.Live = style.Live && !t.printsLive()
 	screen := terminal.NewTerminal(out, style)
-	o.Progress = func(now scenario.Progress) { screen.Progress(p.Name, now) }
-	screen.Started(p.Name)
-	result, err := s.Once(ctx, p, o)
+	o.Progress = func(now stage.Progress) { screen.Progress(o.Plan.Name, now) }
+	screen.Started(o.Plan.Name)
+	ran, err := s.Trials.Run(ctx, o)
+	result := ran.Result
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
 		return result, shell.Usage("--bin: %w; the nodes' output is in %s", err, o.Dir)
 	} else if err != nil {
@@ -158,7 +160,7 @@ func linkLogs(dir string, nodes []string) error {
 }
 
 // conclude writes and prints the figures of a run.
-func (t *Test) conclude(out io.Writer, result scenario.Result, traffic maelstrom.Traffic) (check.Verdict, error) {
+func (t *Test) conclude(out io.Writer, result runfolder.Result, traffic maelstrom.Traffic) (check.Verdict, error) {
 	history, err := readHistory(result.Folder)
 	if err != nil {
 		return "", err
@@ -180,7 +182,7 @@ func (t *Test) conclude(out io.Writer, result scenario.Result, traffic maelstrom
 }
 
 // reason returns the first lines of evidence of a failure. They stand at the end too, because the figures fill a screen.
-func reason(result scenario.Result) (text string) {
+func reason(result runfolder.Result) (text string) {
 	const most = 4
 	i := view.Leading(result.Findings)
 	if i < 0 {

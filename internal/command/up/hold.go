@@ -10,22 +10,23 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/cluster/attach"
 	"whitewater/internal/launch"
+	"whitewater/internal/trial"
 )
 
-// RunAndHold runs the scenarios of a suite. After a failure, it keeps that run's nodes up until ctx ends. Of the options, it uses Dir,
+// RunAndHold runs the scenarios of a launcher. After a failure, it keeps that run's nodes up until ctx ends. Of the options, it uses Dir,
 // Publish and FreePorts.
-func RunAndHold(ctx context.Context, f Options, s *launch.Suite, out io.Writer) (check.Verdict, error) {
+func RunAndHold(ctx context.Context, f Options, s *launch.Launcher, out io.Writer) (check.Verdict, error) {
 	if _, err := claim(f.Dir); err != nil {
 		return "", err
 	}
-	trial, err := f.publish(s.System, "") // a port that is taken must not cost a whole run
+	ports, err := f.publish(s.System, "") // a port that is taken must not cost a whole run
 	if err != nil {
 		return "", err
 	}
-	if err := trial.Close(); err != nil {
+	if err := ports.Close(); err != nil {
 		return "", err
 	}
-	s.Holder = &launch.Holder{}
+	s.Holder = &trial.Holder{}
 	defer runtime.KeepAlive(s) // it keeps its images in the cache
 	verdict, err := s.Run(ctx, out)
 	kept := s.Holder.Kept()
@@ -39,7 +40,7 @@ func RunAndHold(ctx context.Context, f Options, s *launch.Suite, out io.Writer) 
 }
 
 // hold lets the other commands find the nodes of a run, until ctx ends.
-func hold(ctx context.Context, f Options, s *launch.Suite, kept *launch.Kept, out io.Writer) (err error) {
+func hold(ctx context.Context, f Options, s *launch.Launcher, kept *trial.Kept, out io.Writer) (err error) {
 	state, stateErr := ownState()
 	nodes, nodesErr := rosterOfRun(kept.Folder)
 	_, err = claim(f.Dir) // another cluster may have started meanwhile

@@ -14,7 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"whitewater/internal/cluster"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/cluster/proxy"
 	"whitewater/pkg/harness/load"
 )
 
@@ -29,7 +29,7 @@ type metrics struct {
 
 	mu      sync.Mutex // guards cluster, network
 	cluster *cluster.Cluster
-	network scenario.Network
+	network proxy.Control
 }
 
 // askTime is how long a scrape waits for the proxy.
@@ -80,7 +80,7 @@ func (m *metrics) done(op load.Operation) {
 }
 
 // watch makes later scrapes report the state of c's nodes and the active faults of n.
-func (m *metrics) watch(c *cluster.Cluster, n scenario.Network) {
+func (m *metrics) watch(c *cluster.Cluster, n proxy.Control) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.cluster, m.network = c, n

@@ -9,9 +9,11 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/launch"
+	"whitewater/internal/plan"
 	"whitewater/internal/report/console"
 	"whitewater/internal/report/terminal"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 )
 
 // watchPause gives people time to see what each step of a scenario does. Without the pause, many scenarios end within three seconds.
@@ -19,7 +21,7 @@ const watchPause = 1500 * time.Millisecond
 
 // offer returns the scenarios that the console can run with this system. Scenarios with a planted bug need a separate program, and are left
 // out if that program is missing.
-func offer(s *launch.Suite) (console.Scenarios, error) {
+func offer(s *launch.Launcher) (console.Scenarios, error) {
 	if s.System.Machines { // the console cannot see into the namespaces of another run
 		return console.Scenarios{}, nil
 	}
@@ -30,18 +32,18 @@ func offer(s *launch.Suite) (console.Scenarios, error) {
 	verb, name, _ := strings.Cut(s.Command, " ")
 	offered := console.Scenarios{Command: strings.TrimSpace(fmt.Sprintf("%s %s --step-pause %v %s", shell.Program(), verb, s.StepPause, name))}
 	for _, one := range all {
-		if s.CanRun(one.Scenario) {
-			offered.All = append(offered.All, one.Scenario)
+		if s.CanRun(one.Plan) {
+			offered.All = append(offered.All, one.Plan)
 		}
 	}
-	offered.Run = func(ctx context.Context, p *scenario.Scenario, watch func(scenario.Live) (scenario.Observer, error)) (scenario.Result, error) {
+	offered.Run = func(ctx context.Context, p *plan.Plan, watch func(runner.Live) (runner.Observer, error)) (runfolder.Result, error) {
 		watched := *s
 		watched.Seed, watched.Watch = launch.Seed(0), watch
 		folder, err := watched.CreateFolder()
 		if err != nil {
-			return scenario.Result{}, err
+			return runfolder.Result{}, err
 		}
-		return watched.Judge(ctx, launch.Scenario{Scenario: p}, folder, terminal.NewTerminal(os.Stderr, terminal.Style{}))
+		return watched.Judge(ctx, launch.Scenario{Plan: p}, folder, terminal.NewTerminal(os.Stderr, terminal.Style{}))
 	}
 	return offered, nil
 }

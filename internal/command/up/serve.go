@@ -40,7 +40,7 @@ type server struct {
 	State   State // without the nodes and the proxy
 	Ports   []publish.Port
 
-	suite       *launch.Suite
+	suite       *launch.Launcher
 	web, socket *os.File // listen for the console, and for package attach
 	out         io.Writer
 }
@@ -48,7 +48,7 @@ type server struct {
 func clusterDir(dir string) string { return filepath.Join(dir, "cluster") }
 
 // serve opens all that the user connects to, and runs the cluster until ctx ends.
-func serve(ctx context.Context, f Options, s *launch.Suite, out io.Writer) (err error) {
+func serve(ctx context.Context, f Options, s *launch.Launcher, out io.Writer) (err error) {
 	lock, err := os.Open(f.Dir)
 	if err != nil {
 		return err

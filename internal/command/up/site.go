@@ -91,7 +91,7 @@ func runSite([]string) error {
 	v.web, v.socket, v.out = runner.Inherited(0), runner.Inherited(1), parent
 	sys, err := told.Settle(told.Nodes)
 	if err == nil {
-		v.suite = &launch.Suite{Choices: launch.Choices{Seed: told.Seed}, System: sys, Programs: told.Programs}
+		v.suite = &launch.Launcher{Choices: launch.Choices{Seed: told.Seed}, System: sys, Programs: told.Programs}
 		err = v.run(ctx)
 	}
 	_ = parent.Encode(reply{Failure: failureOf(err)}) // the parent may have ended

@@ -14,9 +14,10 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/launch"
+	"whitewater/internal/plan"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/trial"
 	"whitewater/scenarios"
 )
 
@@ -32,8 +33,8 @@ func IsScenario(text []byte) bool {
 }
 
 // Run tries the suite's system, and prints each row of the table as it comes. The verdict is pass if all that is described works.
-func Run(ctx context.Context, s *launch.Suite, out, warnings io.Writer) (check.Verdict, error) {
-	catalogue, err := scenario.Catalogue(scenarios.Files)
+func Run(ctx context.Context, s *launch.Launcher, out, warnings io.Writer) (check.Verdict, error) {
+	catalogue, err := plan.Catalogue(scenarios.Files)
 	if err != nil {
 		return "", err
 	}
@@ -66,16 +67,17 @@ func Run(ctx context.Context, s *launch.Suite, out, warnings io.Writer) (check.V
 }
 
 // try runs the system and reads what works. "refused" is true if a node rejects its command line.
-func try(ctx context.Context, s *launch.Suite, rows *printer, dir string, disks bool) (t Table, folder *runfolder.Folder, refused bool, err error) {
+func try(ctx context.Context, s *launch.Launcher, rows *printer, dir string, disks bool) (t Table, folder *runfolder.Folder, refused bool, err error) {
 	p, err := Plan(s.System, disks)
 	if err != nil {
 		return nil, nil, false, err
 	}
 	stop := rows.follow(ctx, dir, p)
-	result, rejected := s.Once(ctx, p, scenario.Options{
-		Dir: dir, Seed: s.Seed, Again: fmt.Sprintf("%s --seed %d", s.Typed(), s.Seed), Progress: rows.noteProgress,
+	ran, rejected := s.Trials.Run(ctx, trial.Spec{
+		Plan: p, Dir: dir, Seed: s.Seed, Again: fmt.Sprintf("%s --seed %d", s.Typed(), s.Seed), Progress: rows.noteProgress,
 	})
 	stop()
+	result := ran.Result
 	if need, ok := errors.AsType[*runfolder.NeedError](rejected); ok {
 		t, folder, refused, err = try(ctx, s, rows, dir, false)
 		return t.WithoutDisks(need), folder, refused, err

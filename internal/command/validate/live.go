@@ -10,13 +10,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/base/shell"
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
@@ -36,11 +36,11 @@ type printer struct {
 
 	printed  Table
 	lastWord time.Time
-	waiting  atomic.Value // the string Waiting of the latest progress
+	progress atomic.Value // the latest stage.Progress
 }
 
 // noteProgress may be called from any goroutine.
-func (p *printer) noteProgress(now scenario.Progress) { p.waiting.Store(now.Waiting) }
+func (p *printer) noteProgress(now stage.Progress) { p.progress.Store(now) }
 
 // print prints the rows that are new. A row whose result has changed is printed again.
 func (p *printer) print(t Table) error {
@@ -84,10 +84,10 @@ func (p *printer) follow(ctx context.Context, dir string, tried *plan.Plan) (sto
 	}
 }
 
-// awaited names the processes that are not ready, or else what the run waits for.
+// awaited names the processes that are not ready, or the pass of the suite, or else what the run waits for.
 func (p *printer) awaited(r *run) string {
-	if waiting, _ := p.waiting.Load().(string); waiting != "" {
-		return "waiting for " + shell.Visible(waiting)
+	if now, _ := p.progress.Load().(stage.Progress); now.Waiting != "" || now.Outlook != "" || now.Purpose != "" {
+		return terminal.Doing(now)
 	}
 	return r.awaited()
 }

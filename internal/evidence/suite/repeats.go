@@ -16,7 +16,7 @@ type Repeats struct {
 // The limits of repeats. Many bugs depend on timing, so one miss is too few.
 const (
 	mostMisses  = 2
-	mostRepeats = 4
+	MostRepeats = 4
 )
 
 // Confirm reports whether a flake that the calm tries have missed would hardly have recurred so soon.
@@ -34,5 +34,5 @@ func (r Repeats) Confirm(s Study) bool {
 
 // AreEnough reports whether no further run is worth its time.
 func (r Repeats) AreEnough(s Study) bool {
-	return r.Confirm(s) || r.Missed >= mostMisses || r.Missed+len(r.Recurred) >= mostRepeats
+	return r.Confirm(s) || r.Missed >= mostMisses || r.Missed+len(r.Recurred) >= MostRepeats
 }

@@ -3,25 +3,17 @@ package huntfolder
 import (
 	"fmt"
 	"slices"
+
+	"whitewater/internal/runfolder"
 )
 
 // Doubt is a failure of a run that an excuse has made unknown.
 type Doubt struct {
 	Finding
-	Excuse  string     `json:"excuse"`
-	OfHost  bool       `json:"of_host,omitempty"` // the excuse is trouble of the host
-	Outcome Recurrence `json:"outcome"`
+	Excuse  string               `json:"excuse"`
+	OfHost  bool                 `json:"of_host,omitempty"` // the excuse is trouble of the host
+	Outcome runfolder.Recurrence `json:"outcome"`
 }
-
-// Recurrence is what the repeats of a plan have shown about a doubt.
-type Recurrence string
-
-// The outcomes of repeats.
-const (
-	Recurs      Recurrence = "recurs"
-	Noise       Recurrence = "noise"
-	NotRepeated Recurrence = "not repeated" // it was known, or the hunt ended first
-)
 
 // IsDoubt reports whether a failure has an excuse, and is listed only because it has recurred.
 func (f Failure) IsDoubt() bool { return f.Excuse != "" }
@@ -35,9 +27,9 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 			switch {
 			case d.Known:
 				known.add(d.Cause, g, r)
-			case d.Outcome == Recurs:
+			case d.Outcome == runfolder.Recurs:
 				recurring.add(d.Cause, g, r)
-			case d.Outcome == NotRepeated && !d.OfHost:
+			case d.Outcome == runfolder.NotRepeated && !d.OfHost:
 				s.Unrepeated = append(s.Unrepeated, fmt.Sprintf("run %d is in doubt, and was not repeated: %s", r.Number, g.Text()))
 			}
 		}
@@ -55,7 +47,7 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 
 // recurs reports whether a run has a doubt that has recurred.
 func (r Run) recurs() bool {
-	return slices.ContainsFunc(r.Doubts, func(d Doubt) bool { return d.Outcome == Recurs && !d.Known })
+	return slices.ContainsFunc(r.Doubts, func(d Doubt) bool { return d.Outcome == runfolder.Recurs && !d.Known })
 }
 
 // unknownGroup returns the group of an unknown run, and its key. Runs of older folders have no doubts.

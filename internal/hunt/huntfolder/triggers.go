@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/runfolder"
 )
 
 // Crash begins the cause of a crash.
-const Crash = "crash: "
+const Crash = runfolder.CrashCause
 
 // Trigger is what has led to a failure in one run, without the details in which the runs of one bug differ.
 type Trigger struct {

@@ -13,7 +13,7 @@ import (
 	"whitewater/internal/report/terminal"
 )
 
-// Line shows a hunt on a terminal, as one line that changes. Any other output gets a new line every minute.
+// Line shows a hunt on a terminal, as one line that changes. Any other output gets a new line now and then, and one for each run that is under way.
 type Line struct {
 	out   io.Writer
 	style terminal.Style
@@ -25,7 +25,7 @@ func NewLine(out io.Writer, style terminal.Style) *Line { return &Line{out: out,
 
 // Follow shows the progress until stop is called.
 func (l *Line) Follow(progress func() hunt.Progress) (stop func()) {
-	interval := time.Minute
+	interval := terminal.LogInterval
 	if l.style.Live {
 		interval = 250 * time.Millisecond
 	}
@@ -37,7 +37,7 @@ func (l *Line) Follow(progress func() hunt.Progress) (stop func()) {
 			case <-done:
 				return
 			case <-ticker.C:
-				l.show(progressText(progress()), false)
+				l.showProgress(progress())
 			}
 		}
 	})
@@ -49,6 +49,50 @@ func (l *Line) Follow(progress func() hunt.Progress) (stop func()) {
 			l.show("", false)
 		}
 	}
+}
+
+// mostShown limits the runs under way that get a line each.
+const mostShown = 4
+
+func (l *Line) showProgress(p hunt.Progress) {
+	if l.style.Live {
+		l.show(liveText(p, l.style.Width), false)
+		return
+	}
+	l.show(progressText(p), false)
+	for _, a := range p.Doing[:min(len(p.Doing), mostShown)] {
+		l.show("("+activityText(a)+")", false)
+	}
+}
+
+// liveText has room only for the oldest run. If that is slow, it takes turns with the counts.
+func liveText(p hunt.Progress, width int) string {
+	const turn = 4 * time.Second
+	text := progressText(p)
+	if len(p.Doing) == 0 {
+		return text
+	}
+	oldest := activityText(p.Doing[0])
+	if both := text + "; " + oldest; len([]rune(both)) < width {
+		return both
+	}
+	if turns := time.Since(p.Doing[0].Began) / turn; turns%2 == 0 && turns > 0 {
+		return oldest
+	}
+	return text
+}
+
+func activityText(a hunt.Activity) string {
+	text := fmt.Sprintf("after %v: %s", time.Since(a.Began).Round(time.Second), terminal.Doing(a.Progress))
+	if a.Name == "" {
+		return text
+	}
+	return a.Name + ", " + text
+}
+
+// NotStarted says why the first run has not started.
+func (l *Line) NotStarted(cause string) {
+	l.show("the system did not start, and the hunt tries again: "+cause, true)
 }
 
 // Found announces a failure.
@@ -67,17 +111,23 @@ func progressText(p hunt.Progress) string {
 	if p.Rest > 0 && p.Left > 0 {
 		text += fmt.Sprintf(", the rest in about %s", roughly(p.Rest))
 	}
+	if p.Allowed > 0 {
+		text += fmt.Sprintf("; at most %v more for this failure", p.Allowed.Round(time.Second))
+	}
 	switch {
 	case p.Controlling != "":
 		text += "; control runs for: " + p.Controlling
 	case p.Measuring:
-		text += fmt.Sprintf("; ten runs count how often it fails with %s: %s", count(p.Faults, "fault"), p.Shrinking)
+		text += fmt.Sprintf("; up to ten runs count how often it fails with %s: %s", count(p.Faults, "fault"), p.Shrinking)
 	case p.Shrinking != "":
 		text += fmt.Sprintf("; shrinking, at %s now: %s", count(p.Faults, "fault"), p.Shrinking)
 	case p.InDoubt > 0:
 		text += fmt.Sprintf("; repeating %s in doubt", count(p.InDoubt, "run"))
 	case p.Left == 0:
 		text += fmt.Sprintf("; waiting for %s to end", count(p.UnderWay, "run"))
+		if p.Usual > 0 {
+			text += fmt.Sprintf("; the quickest took %v", p.Usual.Round(time.Second))
+		}
 	}
 	return text
 }

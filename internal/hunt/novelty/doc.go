@@ -1,8 +1,2 @@
-// Package novelty reduces the lines that nodes print to their kinds, so that a hunt can tell whether a run has reached something new.
-//
-// The kind of a line is its text with * in place of all that differs between runs. It knows no format of logs:
-//
-//	line     2026/12/25 23:13:28 INFO: 229c4c527a293f6c became leader at term 2
-//	Kind     * INFO: * became leader at term *
-//	Pattern  INFO: .* became leader at term
+// Package novelty counts the kinds of the lines that nodes print, so that a hunt can tell whether a run has reached something new.
 package novelty

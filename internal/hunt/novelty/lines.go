@@ -5,7 +5,10 @@ import (
 	"errors"
 	"io"
 	"os"
+	"strings"
+	"unicode"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/runfolder"
 )
@@ -44,9 +47,9 @@ func countKinds(path string, counts map[string]int) error {
 		return err
 	}
 	defer file.Close()
-	for lines := bufio.NewReaderSize(io.LimitReader(file, maxFile), maxLine); ; {
+	for lines := bufio.NewReaderSize(io.LimitReader(file, maxFile), phrase.MaxLine); ; {
 		start, err := lines.ReadSlice('\n')
-		kind := Kind(string(start))
+		kind := phrase.Kind(string(start))
 		for errors.Is(err, bufio.ErrBufferFull) {
 			_, err = lines.ReadSlice('\n')
 		}
@@ -55,7 +58,7 @@ func countKinds(path string, counts map[string]int) error {
 		} else if err != nil {
 			return err
 		}
-		if counts[kind] > 0 || len(counts) < maxKinds && hasLetter(kind) {
+		if counts[kind] > 0 || len(counts) < maxKinds && strings.ContainsFunc(kind, unicode.IsLetter) {
 			counts[kind]++
 		}
 	}

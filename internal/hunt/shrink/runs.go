@@ -59,14 +59,15 @@ func (s *shrinker) try(ctx context.Context, c candidate) trial {
 	return trial{Outcome: outcome, of: c, plan: p, err: err}
 }
 
-// repeat runs a candidate several times, and returns the runs that failed, and the causes of those that failed in other ways. It gives up when
-// more than "mostPasses" have not shown the failure.
-func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial, others []string) {
+// repeat runs a candidate several times, and returns the runs that failed, the causes of those that failed in other ways, and how many have ended.
+// It gives up when more than "mostPasses" have not shown the failure.
+func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int) (failed []trial, others []string, ended int) {
 	next := func() (candidate, bool) {
 		runs--
 		return c, runs >= 0
 	}
 	s.run(ctx, next, func(t trial) bool {
+		ended++
 		if t.Failed {
 			failed = append(failed, t)
 		} else {
@@ -77,7 +78,7 @@ func (s *shrinker) repeat(ctx context.Context, c candidate, runs, mostPasses int
 		}
 		return mostPasses >= 0
 	})
-	return failed, others
+	return failed, others, ended
 }
 
 // untilFailure runs each candidate once, until one fails or the time is nearly over. It returns the run of each, or nil if none has ended.
@@ -101,7 +102,7 @@ func (s *shrinker) untilFailure(ctx context.Context, all []candidate) []*trial {
 
 // acceptIfSure makes a candidate the best if it fails in each of so many runs.
 func (s *shrinker) acceptIfSure(ctx context.Context, c candidate, runs int) bool {
-	failed, _ := s.repeat(ctx, c, runs, 0)
+	failed, _, _ := s.repeat(ctx, c, runs, 0)
 	if len(failed) == runs {
 		s.accept(failed[0])
 	}

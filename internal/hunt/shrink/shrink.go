@@ -28,7 +28,7 @@ type Options struct {
 	// Try runs a plan once, with a new seed. It is called from several goroutines. An error ends the shrinking.
 	Try      func(context.Context, *plan.Plan) (Outcome, error)
 	Parallel int
-	// Left returns the time that is left for shrinking. One measurement is made even if that is too little.
+	// Left returns the time that is left for shrinking. One measurement begins even if that is too little.
 	Left func() time.Duration
 	// Smaller is called with each smaller plan that has failed. It may be nil.
 	Smaller func(*plan.Plan)
@@ -44,7 +44,7 @@ type Options struct {
 type Result struct {
 	Plan          *plan.Plan
 	Example       Outcome  // a run of it that has failed
-	Failed, Tried int      // in runs that did not take part in choosing it; if the shrinking was interrupted, only Example
+	Failed, Tried int      // in runs that did not take part in choosing it; if the shrinking was interrupted, in those that had ended
 	Others        []string // the cause of each of those runs that failed in other ways
 }
 
@@ -134,8 +134,11 @@ func (s *shrinker) makeReliable(ctx context.Context) {
 			mostPasses -= s.result.Failed + 1
 		}
 		before := s.o.Left()
-		failed, others := s.measure(ctx, c, mostPasses)
+		failed, others, ended := s.measure(ctx, c, mostPasses)
 		if s.measuring = before - s.o.Left(); s.err != nil {
+			if first {
+				s.countSoFar(failed, others, ended)
+			}
 			return
 		}
 		if len(failed) > 0 && len(failed) >= measuringRuns-mostPasses {
@@ -151,7 +154,20 @@ func (s *shrinker) makeReliable(ctx context.Context) {
 	}
 }
 
-func (s *shrinker) measure(ctx context.Context, c candidate, mostPasses int) (failed []trial, others []string) {
+// countSoFar reports a measurement that was cut short. Runs that fail end sooner, so its share of failures may be too high.
+func (s *shrinker) countSoFar(failed []trial, others []string, ended int) {
+	if len(failed) > 0 {
+		s.accept(failed[0])
+		s.result.Failed = len(failed)
+		s.result.Tried = ended
+	} else {
+		s.result.Failed = 1
+		s.result.Tried = 1 + ended
+	}
+	s.result.Others = others
+}
+
+func (s *shrinker) measure(ctx context.Context, c candidate, mostPasses int) (failed []trial, others []string, ended int) {
 	if s.o.Measuring != nil {
 		s.o.Measuring(true)
 		defer s.o.Measuring(false)

@@ -11,9 +11,12 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
+	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 	"whitewater/pkg/harness/load"
 )
 
@@ -43,19 +46,19 @@ func idle() []string      { return []string{"-store,", "-store, -idle,"} } // th
 func bypass() []string    { return []string{"${link.peer}", "${listen.peer}"} }
 func elsewhere() []string { return []string{"${data}", "${dir}/elsewhere"} }
 
-type trial struct {
+type attempt struct {
 	steps   string
 	changes []string
 	says    string
 }
 
 // broken has, for each kind of fault, runs in which it cannot land.
-func broken() map[string][]trial {
+func broken() map[string][]attempt {
 	const ops, open = ", {await: {ops: 30}}", "accepted a connection at"
 	const damage = "{load: drain}, {kill: n2}, {damage: {of: n2%s}}, {restart: n2}, {load: resume}"
 	withStatus := append(idle(), "ready:", `status: [{url: "http://${listen.client}/status", term: term}]`+"\nready:")
 	timeless := append(idle(), "[SELF,", "[sh, -c, 'echo ready; exec sleep infinity',") // even an idle Go program reads its clocks
-	all := map[string][]trial{
+	all := map[string][]attempt{
 		"kill": {
 			{"{load: drain}, {kill: n2}, {restart: n2}", idle(), open},
 			{"{kill: all, process: main}, {restart: all, process: main, after: 1s}", append(idle(), "ready:", "processes: {side: {command: [sleep, '600']}}\nready:"), "while it was dead"},
@@ -82,7 +85,7 @@ func broken() map[string][]trial {
 		"trigger":   {{"{trigger: {when: {method: Pong}, do: [{drop: {method: Ping}}]}}" + ops, nil, "no message matched"}},
 	}
 	for kind, keys := range map[string]string{"drop": "", "error": "", "delay": ", delay: 5ms", "duplicate": "", "reorder": "", "hold": "", "corrupt": ", field: Term"} {
-		all[kind] = []trial{{fmt.Sprintf("{%s: {method: Pong%s}}", kind, keys) + ops, nil, "check its nodes and filters"}}
+		all[kind] = []attempt{{fmt.Sprintf("{%s: {method: Pong%s}}", kind, keys) + ops, nil, "check its nodes and filters"}}
 	}
 	return all
 }
@@ -105,18 +108,18 @@ func TestAll_AFaultThatCannotLandMakesTheRunUnknown(t *testing.T) {
 func TestAll_FaultsThatLand(t *testing.T) {
 	const damage = "{load: drain}, {kill: n2}, {damage: {of: n2}}, {restart: n2}"
 	const several = "{drop: {method: Ping}}, {await: {ops: 60}}, {load: drain}, {pause: n1}, {resume: n1}, {kill: n2}, {restart: n2}"
-	t.Run("sound", func(t *testing.T) { trial{steps: several}.expect(t, check.Pass) })
+	t.Run("sound", func(t *testing.T) { attempt{steps: several}.expect(t, check.Pass) })
 	t.Run("damage without checksums", func(t *testing.T) {
 		// The clients go on for a moment during the recovery. A write would then repair the file before anybody has read it.
 		freezes := []string{"-store,", "-store, -freezes,", `body: "${value}"`, `body: "${value}", refused: status == 409`}
-		trial{damage, freezes, "linearizability"}.expect(t, check.Fail)
+		attempt{damage, freezes, "linearizability"}.expect(t, check.Fail)
 	})
 	t.Run("a damaged node refuses to start", func(t *testing.T) {
-		trial{steps: damage, changes: []string{"-store,", "-store, -picky,"}}.expect(t, check.Pass)
+		attempt{steps: damage, changes: []string{"-store,", "-store, -picky,"}}.expect(t, check.Pass)
 	})
 }
 
-func (c trial) expect(t *testing.T, want check.Verdict) {
+func (c attempt) expect(t *testing.T, want check.Verdict) {
 	if testing.Short() {
 		t.Skip("starts real processes")
 	}
@@ -127,16 +130,16 @@ func (c trial) expect(t *testing.T, want check.Verdict) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := scenario.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 2, keys: 2, rate: 300}\nexpect: {ok: {put: 1}}\n"+
+	s, err := plan.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 2, keys: 2, rate: 300}\nexpect: {ok: {put: 1}}\n"+
 		"timeline: [{await: {ops: 30}}, "+c.steps+"]\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}}
+	o := runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}}
 	if slices.Contains(c.changes, idle()[1]) {
-		o.Watch = func(l scenario.Live) (scenario.Observer, error) { return serveOutside(t, l) }
+		o.Watch = func(l runner.Live) (runner.Observer, error) { return serveOutside(t, l) }
 	}
-	result, err := scenario.Run(t.Context(), s, o)
+	result, err := trial.Execute(t.Context(), s, o)
 	if strings.Contains(result.Summary, "seccomp") || strings.Contains(c.steps, "drift") && cluster.OwnClocksError() != nil {
 		t.Skip(result.Summary)
 	}
@@ -146,7 +149,7 @@ func (c trial) expect(t *testing.T, want check.Verdict) {
 }
 
 // serveOutside runs a server at the client port of each node, where no signal of the harness reaches it.
-func serveOutside(t *testing.T, l scenario.Live) (scenario.Observer, error) {
+func serveOutside(t *testing.T, l runner.Live) (runner.Observer, error) {
 	dir := t.TempDir()
 	server := &http.Server{Handler: store{own: dir, folders: []string{dir}, wrote: func() {}}}
 	t.Cleanup(func() { server.Close() })
@@ -162,6 +165,6 @@ func serveOutside(t *testing.T, l scenario.Live) (scenario.Observer, error) {
 
 type blind struct{}
 
-func (blind) Done(load.Operation)        {}
-func (blind) Progress(scenario.Progress) {}
-func (blind) Close()                     {}
+func (blind) Done(load.Operation)     {}
+func (blind) Progress(stage.Progress) {}
+func (blind) Close()                  {}

@@ -39,9 +39,9 @@ func sees(line string) string {
 }
 
 // brokenInContainers is like broken for the faults that need a compose file.
-func brokenInContainers() map[string][]trial {
+func brokenInContainers() map[string][]attempt {
 	full := []string{"services:", "networks: {default: {ipam: {config: [{subnet: 172.20.0.0/29}]}}}\nservices:", "other: *server", "other: {<<: *server, scale: 3}"}
-	return map[string][]trial{
+	return map[string][]attempt{
 		"dns":       {{"{dns: {of: api, error: servfail}}, " + sees("named=api"), nil, "looked up no name"}},
 		"request":   {{"{request: {name: POST /, then: lose}, within: 300ms}", nil, "request-totals.json lists"}},
 		"requests":  {{"{requests: {each: [{then: lose}, {to: other, then: lose}]}, within: 300ms}", nil, "request-totals.json lists"}},
@@ -50,7 +50,7 @@ func brokenInContainers() map[string][]trial {
 }
 
 func TestContainers_FaultsThatLand(t *testing.T) {
-	trial{
+	attempt{
 		steps: "{dns: {of: front, error: servfail}}, " + sees("kept=api, named=[.]") + "{heal: all}, " + sees("named=api") +
 			"{readdress: [api, other]}, {restart: [api, other]}, " + sees("kept=other, named=api") +
 			"{readdress: other}, {restart: other}, {kill: api}, {restart: api}, " + sees("kept=, named=api"),
@@ -58,7 +58,7 @@ func TestContainers_FaultsThatLand(t *testing.T) {
 }
 
 func TestContainers_AWrittenStartWithoutANameFails(t *testing.T) {
-	trial{
+	attempt{
 		"{kill: api}, {restart: front}",
 		[]string{"restart: always", "healthcheck: {test: test -e /dev/shm/up, interval: 100ms}", "        while sleep", "        test $$kept || exit 1; : >/dev/shm/up\n        while sleep"},
 		"node-exit",
@@ -66,13 +66,13 @@ func TestContainers_AWrittenStartWithoutANameFails(t *testing.T) {
 }
 
 func TestContainers_CommandsInImagesFindAMovedNode(t *testing.T) {
-	trial{
+	attempt{
 		steps:   "{readdress: api}, {restart: api}",
 		changes: []string{"restart: always", "volumes: [./tests:/opt/antithesis/test/v1/main:ro]", "load: {off: true}", "needs: [tests]"},
 	}.expectInContainers(t, 0)
 }
 
-func (c trial) expectInContainers(t *testing.T, code int) {
+func (c attempt) expectInContainers(t *testing.T, code int) {
 	if testing.Short() {
 		t.Skip("starts real processes")
 	}

@@ -8,13 +8,15 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
-func parseSteps(steps string) (*scenario.Scenario, error) {
-	return scenario.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 2, keys: 2, rate: 300}\nexpect: {ok: {put: 1}}\ntimeline: ["+steps+"]\n"))
+func parseSteps(steps string) (*plan.Plan, error) {
+	return plan.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 2, keys: 2, rate: 300}\nexpect: {ok: {put: 1}}\ntimeline: ["+steps+"]\n"))
 }
 
 func TestFailpoint_Validate(t *testing.T) {
@@ -42,7 +44,7 @@ func TestFailpoint_Validate(t *testing.T) {
 }
 
 // runWithBoot runs the store behind a script that writes the file boot at each start, after the command "check".
-func runWithBoot(t *testing.T, check, steps string) scenario.Result {
+func runWithBoot(t *testing.T, check, steps string) runfolder.Result {
 	if testing.Short() {
 		t.Skip("starts real processes")
 	}
@@ -51,7 +53,7 @@ func runWithBoot(t *testing.T, check, steps string) scenario.Result {
 	script := fmt.Sprintf(`sh, -c, 'cd ${data}; %s; echo 1 > boot || exit 1; exec "$0" "$@"', %q`, check, self)
 	actions := "failover: 300ms\nrecovery: 1m\nactions: {mark: [{send: PUT /marked, body: x}]}\n"
 	sys := must(system.Parse("store.yaml", []byte(strings.NewReplacer("SELF", script, `"^ready"`, `"^ready", within: 1m`).Replace(storeFile)+actions)))
-	result, err := scenario.Run(t.Context(), must(parseSteps(steps)), scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	result, err := trial.Execute(t.Context(), must(parseSteps(steps)), runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
 	if strings.Contains(result.Summary, "seccomp") {
 		t.Skip(result.Summary)
 	} else if err != nil {
@@ -104,7 +106,7 @@ func TestBestEffort_KeepsTheMajority(t *testing.T) {
 	sys := must(system.Parse("store.yaml", []byte(strings.NewReplacer("SELF", slow, `"^ready"`, `"^ready", within: 1m`).Replace(storeFile)+"needs_majority: true\nrecovery: 5s\n")))
 	s := must(parseSteps("{kill: n1, name: first}, {heal: first, within: 50ms}, {kill: n2}"))
 	s.BestEffort = true
-	result, err := scenario.Run(t.Context(), s, scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	result, err := trial.Execute(t.Context(), s, runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
 	if f := result.Faults; err != nil || len(f) != 2 || f[0].End() > f[1].From {
 		t.Errorf("seed 1: %+v, %v", f, err)
 	}

@@ -14,10 +14,14 @@ import (
 
 	"whitewater/cmd/cmdtest"
 	"whitewater/internal/check"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
 	"whitewater/internal/report/page"
 	"whitewater/internal/report/view"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 // suffer gives the store a flaw, before it serves.
@@ -47,7 +51,7 @@ func (s *store) suffer(flaw string) {
 }
 
 // runFlawed runs the store with a flaw in n2. "keys" are added to the system file, and "more" to the scenario.
-func runFlawed(t *testing.T, flaw, keys, steps, more string) scenario.Result {
+func runFlawed(t *testing.T, flaw, keys, steps, more string) runfolder.Result {
 	if testing.Short() {
 		t.Skip("starts real processes")
 	}
@@ -62,9 +66,9 @@ func runFlawed(t *testing.T, flaw, keys, steps, more string) scenario.Result {
 	}
 	text := strings.NewReplacer("SELF, -store,", fmt.Sprintf("%q, -store, -flaw=%s,", self, flaw), `"^ready"`, ready).Replace(storeFile) + "recovery: 30s\n" + keys
 	sys := must(system.Parse("store.yaml", []byte(text)))
-	s := must(scenario.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 3, keys: 2, rate: 300}\nexpect: {ok: {put: 1}, recovery: "+recovery+"}\n"+
+	s := must(plan.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 3, keys: 2, rate: 300}\nexpect: {ok: {put: 1}, recovery: "+recovery+"}\n"+
 		"timeline: [{await: {ops: 30}, within: 30s}, "+steps+"]\n"+more)))
-	result, err := scenario.Run(t.Context(), s, scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	result, err := trial.Execute(t.Context(), s, runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +79,7 @@ func runFlawed(t *testing.T, flaw, keys, steps, more string) scenario.Result {
 }
 
 // wantFinding checks the first finding of this name. A busy machine may excuse a failure.
-func wantFinding(t *testing.T, r scenario.Result, name string, want check.Verdict, says string) {
+func wantFinding(t *testing.T, r runfolder.Result, name string, want check.Verdict, says string) {
 	t.Helper()
 	found := slices.DeleteFunc(slices.Clone(r.Findings), func(f check.Finding) bool { return f.Check != name })
 	if len(found) == 0 || !strings.Contains(found[0].Summary, says) {
@@ -90,7 +94,7 @@ func wantFinding(t *testing.T, r scenario.Result, name string, want check.Verdic
 	}
 }
 
-func wantVerdict(t *testing.T, r scenario.Result, want check.Verdict) {
+func wantVerdict(t *testing.T, r runfolder.Result, want check.Verdict) {
 	t.Helper()
 	if r.Verdict != want {
 		t.Errorf("seed 1: %s: %s; want %s", r.Verdict, r.Summary, want)
@@ -145,14 +149,14 @@ func TestFlaws_Replicas(t *testing.T) {
 		wantVerdict(t, r, check.Pass)
 		wantFinding(t, r, "convergence", check.Pass, "all replicas agree")
 		wantJudgedBy(t, r, "eventual")
-		r = must(scenario.CheckWithin(t.Context(), r.Folder, []string{"linearizable"}, check.Limits{}))
+		r = must(judge.RewriteWithin(t.Context(), r.Folder, []string{"linearizable"}, check.Limits{}))
 		wantVerdict(t, r, check.Fail)
 		wantFinding(t, r, "linearizability", check.Fail, "")
 		wantJudgedBy(t, r, "linearizable")
 	})
 }
 
-func wantJudgedBy(t *testing.T, r scenario.Result, promise string) {
+func wantJudgedBy(t *testing.T, r runfolder.Result, promise string) {
 	t.Helper()
 	var html strings.Builder
 	if err := page.Write(&html, must(view.Read(r.Folder))); err != nil || !strings.Contains(html.String(), "judged by the promise <code>"+promise+"</code>.") {

@@ -12,10 +12,13 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 func TestHeal_OfADiskKillsNothing(t *testing.T) {
@@ -57,17 +60,17 @@ func TestUnfinished_AFaultThatEndsTheRunHasItsHits(t *testing.T) {
 	t.Parallel()
 	self := must(os.Executable())
 	sys := must(system.Parse("store.yaml", []byte(strings.Replace(storeFile, "SELF", strconv.Quote(self), 1))))
-	s := must(scenario.Parse("trial.yaml", []byte(`{name: trial, load: {clients: 3, keys: 2, rate: 300}, expect: {ok: {put: 1}},
+	s := must(plan.Parse("trial.yaml", []byte(`{name: trial, load: {clients: 3, keys: 2, rate: 300}, expect: {ok: {put: 1}},
   timeline: [{await: {ops: 30}}, {drop: {method: Ping}}, {await: {ops: 200}, within: 30s}, {await: {ops: 1000000}, name: last}]}`)))
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	o := scenario.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}}
-	o.Progress = func(p scenario.Progress) {
+	o := runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}}
+	o.Progress = func(p stage.Progress) {
 		if p.Phase == "last" {
 			interrupt()
 		}
 	}
-	result, err := scenario.Run(ctx, s, o)
+	result, err := trial.Execute(ctx, s, o)
 	if err != nil || len(result.Faults) != 1 || result.Faults[0].To != 0 || result.Faults[0].Effect["hits"] == 0 {
 		t.Errorf("seed 1: %s: %+v (%v)", result.Summary, result.Faults, err)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 func TestRequest_KillsAndPauses(t *testing.T) {
-	trial{
+	attempt{
 		steps: "{request: {from: front, name: GET /, then: kill-callee}, as: K}, " + sees("named=[.]") + "{restart: K}, " + sees("named=api") +
 			"{request: {to: api, then: hold-reply}, name: held}, {heal: held}, " +
 			"{requests: {each: [{then: pause-caller, for: 10ms}, {then: pause-callee, for: 10ms}, {then: kill-caller, for: 10ms}]}}, " + sees("named=api"),
@@ -32,7 +32,7 @@ func TestRequest_InTheFirstStart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			job := "  job: {<<: *box, depends_on: {other: {condition: service_healthy}}, x-whitewater: {once: true" +
 				strings.Repeat(", ready: {within: 10s}", c.code) + "}, command: ['" + c.mkdir + " /half && wget -qO- http://other/']}\n"
-			trial{says: c.says, changes: []string{
+			attempt{says: c.says, changes: []string{
 				"services:\n", "x-whitewater: {recovery: 20s}\nservices:\n" + job,
 				"other: *server", "other: {<<: *server, healthcheck: {test: wget -qO- http://other/, interval: 100ms}}",
 				"timeline: [", "timeline: [{request: {from: job, during: first-start, then: " + c.then + "}}, ",

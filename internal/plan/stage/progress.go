@@ -16,6 +16,9 @@ type Progress struct {
 	// Waiting names the processes that are not ready yet, each with the last error of its test; "": none.
 	Waiting string
 
+	// Purpose says why the harness makes this run, if it follows another, and about how long it takes.
+	Purpose string
+
 	Reason  string // why the run takes longer than its plan says, such as a check that has failed; usually ""
 	Outlook string // how far it has got with that, and how long the rest takes; may be ""
 

@@ -41,7 +41,7 @@ type Console struct {
 	options Options
 	stage   *stage.Stage // guarded by acting
 	feed    *feed
-	runner  *runner
+	runner  *player
 	nodes   []string // argument of the last call of OnNodes; only publish uses it
 	handler http.Handler
 

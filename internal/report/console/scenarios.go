@@ -12,18 +12,21 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/report/view"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
 )
 
 // Scenarios are what the page can run. Each runs on a cluster of its own.
 type Scenarios struct {
-	All     []*scenario.Scenario // if empty, the page offers no scenarios
-	Command string               // shell command that runs a scenario, without the scenario's name, such as "bin/harness run"
+	All     []*plan.Plan // if empty, the page offers no scenarios
+	Command string       // shell command that runs a scenario, without the scenario's name, such as "bin/harness run"
 
-	// Run runs a scenario. It must pass watch as scenario.Options.Watch.
-	Run func(ctx context.Context, s *scenario.Scenario, watch func(scenario.Live) (scenario.Observer, error)) (scenario.Result, error)
+	// Run runs a scenario. It must pass watch as runner.Options.Watch.
+	Run func(ctx context.Context, s *plan.Plan, watch func(runner.Live) (runner.Observer, error)) (runfolder.Result, error)
 }
 
 // phases describes what a run does before and after the steps of its scenario.
@@ -34,8 +37,8 @@ var phases = map[string]string{
 	"judge":   "Its nodes have ended. The checks judge what they did.",
 }
 
-// runner runs one scenario at a time.
-type runner struct {
+// player runs one scenario at a time.
+type player struct {
 	scenarios Scenarios
 	offers    []Offer // what the page shows of each scenario
 	system    *system.System
@@ -53,8 +56,8 @@ type runner struct {
 	reports map[string]string  // paths of all reports, by the secret part of their address
 }
 
-func newRunner(s Scenarios, sys *system.System, tell func(Event)) *runner {
-	r := &runner{scenarios: s, system: sys, feed: newFeed(), tell: tell, reports: map[string]string{}}
+func newRunner(s Scenarios, sys *system.System, tell func(Event)) *player {
+	r := &player{scenarios: s, system: sys, feed: newFeed(), tell: tell, reports: map[string]string{}}
 	for _, one := range s.All {
 		r.offers = append(r.offers, Offer{Name: one.Name, Text: one.Summary(), Planted: one.Cluster.Mutant != ""})
 	}
@@ -63,8 +66,8 @@ func newRunner(s Scenarios, sys *system.System, tell func(Event)) *runner {
 }
 
 // find returns a scenario that can be started now.
-func (r *runner) find(name string) (*scenario.Scenario, error) {
-	i := slices.IndexFunc(r.scenarios.All, func(s *scenario.Scenario) bool { return s.Name == name })
+func (r *player) find(name string) (*plan.Plan, error) {
+	i := slices.IndexFunc(r.scenarios.All, func(s *plan.Plan) bool { return s.Name == name })
 	if i < 0 {
 		return nil, refuse(http.StatusNotFound, "no scenario is called %q: the state lists those that can run here", name)
 	}
@@ -75,7 +78,7 @@ func (r *runner) find(name string) (*scenario.Scenario, error) {
 }
 
 // running returns the name of the scenario that runs, or "".
-func (r *runner) running() string {
+func (r *player) running() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.run == nil || r.run.Now == "" {
@@ -85,7 +88,7 @@ func (r *runner) running() string {
 }
 
 // start starts a scenario and returns at once.
-func (r *runner) start(s *scenario.Scenario, how Shown) {
+func (r *player) start(s *plan.Plan, how Shown) {
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	r.mu.Lock()
@@ -101,7 +104,7 @@ func (r *runner) start(s *scenario.Scenario, how Shown) {
 }
 
 // halt ends the run, and waits until its processes have ended.
-func (r *runner) halt() {
+func (r *player) halt() {
 	r.mu.Lock()
 	stop, ended := r.stop, r.ended
 	r.mu.Unlock()
@@ -112,7 +115,7 @@ func (r *runner) halt() {
 }
 
 // tellFaults adds an event for each fault that has begun or ended since the last call.
-func (r *runner) tellFaults(faults []check.Fault) {
+func (r *player) tellFaults(faults []check.Fault) {
 	for i, f := range faults {
 		begin, end := view.Happened(f, r.nodes.cluster.Nodes())
 		if i >= len(r.faults) {
@@ -128,11 +131,11 @@ func (r *runner) tellFaults(faults []check.Fault) {
 // watched observes the nodes of a run until they end.
 type watched struct {
 	*observer
-	runner *runner
+	runner *player
 }
 
 // Progress notes the current step and new faults.
-func (w watched) Progress(p scenario.Progress) {
+func (w watched) Progress(p stage.Progress) {
 	r := w.runner
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -159,7 +162,7 @@ func (w watched) Close() {
 }
 
 // watch observes the nodes of the run until they end.
-func (r *runner) watch(l scenario.Live) (scenario.Observer, error) {
+func (r *player) watch(l runner.Live) (runner.Observer, error) {
 	o, err := newObserver(r.system, l.Cluster, l.Proxy)
 	if err != nil {
 		return nil, err
@@ -181,7 +184,7 @@ func (r *runner) watch(l scenario.Live) (scenario.Observer, error) {
 }
 
 // end notes the result of the run.
-func (r *runner) end(result scenario.Result, err error) {
+func (r *player) end(result runfolder.Result, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.run.Now, r.run.Line = "", 0
@@ -196,7 +199,7 @@ func (r *runner) end(result scenario.Result, err error) {
 }
 
 // verdictOf returns the verdict of a run in words.
-func verdictOf(name string, result scenario.Result, err error) (Tone, string) {
+func verdictOf(name string, result runfolder.Result, err error) (Tone, string) {
 	story := cmp.Or(result.Story, result.Summary)
 	switch {
 	case err != nil:
@@ -214,7 +217,7 @@ func verdictOf(name string, result scenario.Result, err error) (Tone, string) {
 }
 
 // last returns the newest run, or nil.
-func (r *runner) last() *Run {
+func (r *player) last() *Run {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.run == nil {
@@ -225,7 +228,7 @@ func (r *runner) last() *Run {
 }
 
 // publishLocked sends the state of the run to its pages.
-func (r *runner) publishLocked() {
+func (r *player) publishLocked() {
 	s := r.seen
 	s.At, s.Actions, s.Faults, s.Spare = time.Now(), []string{}, nil, ""
 	if s.Nodes == nil {
@@ -257,7 +260,7 @@ func (r *runner) publishLocked() {
 const reportPolicy = "sandbox allow-scripts; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // serveReport serves a report to everyone who knows its address. A browser cannot send the token with a link.
-func (r *runner) serveReport(w http.ResponseWriter, request *http.Request) {
+func (r *player) serveReport(w http.ResponseWriter, request *http.Request) {
 	r.mu.Lock()
 	path := r.reports[request.PathValue("secret")]
 	r.mu.Unlock()

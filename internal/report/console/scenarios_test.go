@@ -11,7 +11,10 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 	"whitewater/internal/system"
 )
 
@@ -25,26 +28,26 @@ expect: {ok: {get: 1}}
 // testConsole is a console without a cluster, whose scenario ends when the test wants.
 type testConsole struct {
 	*Console
-	end chan scenario.Result
+	end chan runfolder.Result
 }
 
 func newTestConsole(t *testing.T) testConsole {
 	t.Helper()
-	s, err := scenario.Parse("calm.yaml", []byte(calm))
+	s, err := plan.Parse("calm.yaml", []byte(calm))
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := testConsole{end: make(chan scenario.Result)}
-	run := func(ctx context.Context, _ *scenario.Scenario, _ func(scenario.Live) (scenario.Observer, error)) (scenario.Result, error) {
+	c := testConsole{end: make(chan runfolder.Result)}
+	run := func(ctx context.Context, _ *plan.Plan, _ func(runner.Live) (runner.Observer, error)) (runfolder.Result, error) {
 		select {
 		case result := <-c.end:
 			return result, nil
 		case <-ctx.Done():
-			return scenario.Result{Verdict: check.Unknown, Interrupted: true}, nil
+			return runfolder.Result{Verdict: check.Unknown, Interrupted: true}, nil
 		}
 	}
 	o := &observer{system: &system.System{Name: "test"}, can: abilities{actions: []string{StartScenario, StopScenario}}}
-	c.Console = &Console{observer: o, runner: newRunner(Scenarios{[]*scenario.Scenario{s}, "harness run", run}, o.system, o.history.add)}
+	c.Console = &Console{observer: o, runner: newRunner(Scenarios{[]*plan.Plan{s}, "harness run", run}, o.system, o.history.add)}
 	t.Cleanup(c.runner.halt)
 	return c
 }
@@ -89,7 +92,7 @@ func TestScenario_Report(t *testing.T) {
 		t.Errorf("the command is %q, want %q", started.Commands, want)
 	}
 	c.runner.nodes = c.observer // as if they ran
-	watched{c.observer, c.runner}.Progress(scenario.Progress{Phase: "await-1", Line: 4})
+	watched{c.observer, c.runner}.Progress(stage.Progress{Phase: "await-1", Line: 4})
 	if run := c.runner.last(); run.Now != "await: {ops: 1}" || run.Verdict != "" {
 		t.Errorf("during the step, the page has %+v", run)
 	}
@@ -97,7 +100,7 @@ func TestScenario_Report(t *testing.T) {
 	if err := os.WriteFile(path, []byte("the report"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c.end <- scenario.Result{Verdict: check.Fail, Story: "A write was lost.", Report: path}
+	c.end <- runfolder.Result{Verdict: check.Fail, Story: "A write was lost.", Report: path}
 	<-c.runner.ended
 	run := c.runner.last()
 	if run.Now != "" || run.Verdict != Bad || run.Story != "calm failed. A write was lost." || run.Report != path {

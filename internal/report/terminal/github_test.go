@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
 )
 
 // TestTerminal_Annotate: each annotation is one line, whatever a process has printed.
@@ -23,7 +23,7 @@ func TestTerminal_Annotate(t *testing.T) {
 
 func TestWriteMarkdown(t *testing.T) {
 	all := results()
-	all[0].Caught = &scenario.Caught{By: "durability"}
+	all[0].Caught = &runfolder.Caught{By: "durability"}
 	all[1].Story = "n1 answered *old* | <img src=x>\nlast line"
 	var b bytes.Buffer
 	if err := WriteMarkdown(&b, all, "runs/x/index.html"); err != nil {

@@ -13,14 +13,15 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"whitewater/internal/check"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
 )
 
 // results returns one result of each verdict. Their texts contain characters that must be replaced for a terminal and for XML.
-func results() []scenario.Result {
+func results() []runfolder.Result {
 	started := time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC)
 	second := int64(time.Second)
-	return []scenario.Result{
+	return []runfolder.Result{
 		{Scenario: "steady", Verdict: check.Pass, Summary: "get 150; 1 elections", Seed: 7, Again: "bin/harness run steady --seed 7", Folder: "runs/x/steady", Started: started, Seconds: 4.25},
 		{
 			Scenario: "leader-kill", Verdict: check.Fail, Listed: true, Summary: "durability: <lost> & \x00\x1b[31mgone\uFFFE", Seed: 7, Again: "bin/harness run leader-kill --seed 7", Folder: "runs/x/leader-kill", Seconds: 6, Start: 10 * second,
@@ -100,7 +101,7 @@ func TestTerminal_LiveErasesWhatItDrew(t *testing.T) {
 	term := NewTerminal(&b, Style{Live: true, Color: true, Width: 40})
 	term.Started("steady")
 	term.Started("leader-kill")
-	term.Progress("steady", scenario.Progress{Phase: "timeline", OK: 5}) // too soon to be drawn
+	term.Progress("steady", stage.Progress{Phase: "timeline", OK: 5}) // too soon to be drawn
 	term.Ended(results()[0])
 	text := b.String()
 	if want := "\x1b[2A\x1b[J\x1b[32mpass   \x1b[0m steady"; !strings.Contains(text, want) {

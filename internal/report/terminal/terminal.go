@@ -55,13 +55,14 @@ type Terminal struct {
 
 	mu      sync.Mutex // guards the fields below
 	out     io.Writer
-	running []line    // running scenarios, in the order in which they started
-	drawn   int       // lines on the screen that the next redraw replaces
-	last    time.Time // time of the last redraw
-	skipped int       // scenarios that were asked for and cannot run
-	planned int       // scenarios, if they are counted
-	begun   []string  // their names, in order
-	err     error     // first error of out
+	running []line      // running scenarios, in the order in which they started
+	drawn   int         // lines on the screen that the next redraw replaces
+	last    time.Time   // time of the last redraw
+	skipped int         // scenarios that were asked for and cannot run
+	planned int         // scenarios, if they are counted
+	begun   []string    // their names, in order
+	err     error       // first error of out
+	silence *time.Timer // see watchSilence
 }
 
 type line struct {
@@ -130,11 +131,14 @@ func (t *Terminal) printWait(l *line, now time.Time) {
 	}
 	l.silentSince = now
 	l.printedWait = waiting
-	t.print(fmt.Sprintf("        (%s, after %v: waiting for %s)\n", l.name, now.Sub(l.since).Round(time.Second), shell.Visible(waiting)))
+	t.printAside(l, now, "waiting for "+shell.Visible(waiting))
 }
 
-// explain prints a reason when it is new, and the outlook now and then.
+// explain prints a purpose or a reason when it is new, and the outlook now and then.
 func (t *Terminal) explain(l *line, now stage.Progress) {
+	if !t.style.Brief && now.Purpose != "" && now.Purpose != l.progress.Purpose {
+		t.printAside(l, time.Now(), shell.Visible(oneLine(now.Purpose)))
+	}
 	if t.style.Brief || now.Reason == "" {
 		return
 	}
@@ -344,6 +348,7 @@ func (t *Terminal) erase() {
 }
 
 func (t *Terminal) print(s string) {
+	t.watchSilence()
 	if _, err := io.WriteString(t.out, s); err != nil && t.err == nil {
 		t.err = err
 	}

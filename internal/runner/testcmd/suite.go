@@ -3,9 +3,9 @@ package testcmd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"whitewater/internal/base/sleep"
@@ -18,11 +18,18 @@ const (
 	suitePause = 500 * time.Millisecond // after a failure of a suite that must pass
 	// lastAcknowledgement is how long a kernel may take to acknowledge the last reply to a suite.
 	lastAcknowledgement = 50 * time.Millisecond
-	unfitSuite          = "the suite must pass without faults"
 )
 
-// IsUnfitSuite reports whether an error is that of [Composer.TrySuite], even if only its text has come from another process.
-func IsUnfitSuite(err error) bool { return err != nil && strings.Contains(err.Error(), unfitSuite) }
+// UnfitError says why a suite does not pass without faults, and what to do about that.
+type UnfitError string
+
+func (e UnfitError) Error() string { return string(e) }
+
+// IsUnfitSuite reports whether an error has an [UnfitError].
+func IsUnfitSuite(err error) bool {
+	_, is := errors.AsType[UnfitError](err)
+	return is
+}
 
 // runSuite runs the suite once, as one of [runfolder.SuiteCommand]. "late" is the cause with which it is killed after "limit".
 func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit time.Duration, late error) runfolder.Execution {
@@ -83,7 +90,7 @@ func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bo
 	if last.Outcome == runfolder.Hung {
 		remedy = "choose fewer tests, or raise `tests: timeout`"
 	}
-	return fmt.Errorf("%s, but %s: %s: %s; %s", unfitSuite, what, said, remedy, output)
+	return UnfitError(fmt.Sprintf("the suite must pass without faults, but %s: %s: %s; %s", what, said, remedy, output))
 }
 
 // suiteLimit is how long a run of the suite may take under faults.

@@ -12,7 +12,6 @@ import (
 	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
 	"whitewater/internal/launch"
 	"whitewater/internal/plan"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/internal/workload"
 	"whitewater/scenarios"
@@ -49,7 +48,7 @@ func (o Options) scenario(sys *system.System) (launch.Scenario, error) {
 	if err != nil {
 		return launch.Scenario{}, err
 	}
-	s, err := scenario.Parse(file, text)
+	s, err := plan.Parse(file, text)
 	if err != nil {
 		return launch.Scenario{}, err
 	}
@@ -63,5 +62,5 @@ func (o Options) scenario(sys *system.System) (launch.Scenario, error) {
 		return launch.Scenario{}, err
 	}
 	s.Load.Workload = name
-	return launch.Scenario{Scenario: s, Own: !builtIn, Named: true}, nil
+	return launch.Scenario{Plan: s, Own: !builtIn, Named: true}, nil
 }

@@ -18,7 +18,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/terminal"
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
 )
 
@@ -46,7 +46,7 @@ type Options struct {
 // not shown that the system works. If the scenario cannot run at all, the test ends.
 //
 // Shortly before the time limit of go test, the run is ended and judged as far as it got.
-func Run(t testing.TB, o Options) scenario.Result {
+func Run(t testing.TB, o Options) runfolder.Result {
 	t.Helper()
 	ctx, cancel := untilDeadline(t)
 	defer cancel()
@@ -72,7 +72,7 @@ func untilDeadline(t testing.TB) (context.Context, context.CancelFunc) {
 	return context.WithCancel(t.Context())
 }
 
-func (o Options) run(ctx context.Context, t testing.TB) (result scenario.Result, err error) {
+func (o Options) run(ctx context.Context, t testing.TB) (result runfolder.Result, err error) {
 	if !reexec.Knows(proxyArgument) {
 		return result, errors.New("Main was not called: add func TestMain(m *testing.M) { harnesstest.Main(); m.Run() }")
 	}
@@ -149,7 +149,7 @@ func again(test string, seed uint64) string {
 }
 
 // describe returns what the harness's commands print of a result: the evidence, the report, and how to repeat the run.
-func describe(result scenario.Result) string {
+func describe(result runfolder.Result) string {
 	var text strings.Builder
 	terminal.NewTerminal(&text, terminal.Style{}).Ended(result)
 	return strings.TrimSuffix(text.String(), "\n")

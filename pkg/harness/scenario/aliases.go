@@ -4,53 +4,57 @@ import (
 	"context"
 	"io/fs"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/cluster/proxy"
 	_ "whitewater/internal/driver/released" // for the method Asker of a system's Client
-	"whitewater/internal/runner/scenario"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 	"whitewater/pkg/bearer"
 )
 
 type (
-	Bounds      = scenario.Bounds
-	Caught      = scenario.Caught
-	ClockMove   = scenario.ClockMove
-	ClusterSpec = scenario.ClusterSpec
-	Duration    = scenario.Duration
-	Expect      = scenario.Expect
-	ExpectFail  = scenario.ExpectFail
-	Leader      = scenario.Leader
-	Live        = scenario.Live
-	LoadSpec    = scenario.LoadSpec
-	Network     = scenario.Network
-	Observer    = scenario.Observer
-	Options     = scenario.Options
-	Progress    = scenario.Progress
-	Result      = scenario.Result
-	Scenario    = scenario.Scenario
-	Selector    = scenario.Selector
-	Step        = scenario.Step
+	Bounds      = plan.Bounds
+	Caught      = runfolder.Caught
+	ClockMove   = runfolder.ClockMove
+	ClusterSpec = plan.ClusterSpec
+	Duration    = yamlfile.Duration
+	Expect      = plan.Expect
+	ExpectFail  = plan.ExpectFail
+	Leader      = runfolder.Leader
+	Live        = runner.Live
+	LoadSpec    = plan.LoadSpec
+	Network     = proxy.Control
+	Observer    = runner.Observer
+	Progress    = stage.Progress
+	Result      = runfolder.Result
+	Scenario    = plan.Plan
+	Selector    = selector.Selector
+	Step        = plan.Step
 )
 
-func Catalogue(files fs.FS) ([]*Scenario, error) { return scenario.Catalogue(files) }
+func Catalogue(files fs.FS) ([]*Scenario, error) { return plan.Catalogue(files) }
 
-func Check(ctx context.Context, dir string) (Result, error) { return scenario.Check(ctx, dir) }
+func Check(ctx context.Context, dir string) (Result, error) { return judge.Rewrite(ctx, dir) }
 
 func CheckBy(ctx context.Context, dir string, promises []string) (Result, error) {
-	return scenario.CheckBy(ctx, dir, promises)
+	return judge.RewriteWithin(ctx, dir, promises, check.Limits{})
 }
 
 func CheckWithin(ctx context.Context, dir string, promises []string, limits check.Limits) (Result, error) {
-	return scenario.CheckWithin(ctx, dir, promises, limits)
+	return judge.RewriteWithin(ctx, dir, promises, limits)
 }
 
 func ConnectChaos(baseURL string, token bearer.Token) Network {
-	return scenario.ConnectChaos(baseURL, token)
+	return proxy.Connect(baseURL, token)
 }
 
-func FailingChecks() []string { return scenario.FailingChecks() }
+func FailingChecks() []string { return plan.FailingChecks() }
 
-func Main() { scenario.Main() }
+func Main() { runner.Main() }
 
-func Parse(name string, text []byte) (*Scenario, error) { return scenario.Parse(name, text) }
-
-func Run(ctx context.Context, s *Scenario, o Options) (Result, error) { return scenario.Run(ctx, s, o) }
+func Parse(name string, text []byte) (*Scenario, error) { return plan.Parse(name, text) }

@@ -2,5 +2,5 @@
 // hold. docs/reference/scenario-file.md describes the format.
 //
 // A new user needs it only for the [Result] that package harnesstest returns, or to call [Parse], [Run] and [Check] outside a test. Its
-// names are aliases of [whitewater/internal/runner/scenario], which documents them.
+// types are aliases, apart from [Options]. The packages in internal document them.
 package scenario

@@ -16,9 +16,9 @@ import (
 	"whitewater/cmd/cmdtest"
 	"whitewater/examples"
 	"whitewater/internal/cluster"
+	"whitewater/internal/cluster/proxy"
 	raftdriver "whitewater/internal/driver/raftnode"
 	"whitewater/internal/report/console"
-	"whitewater/internal/runner/scenario"
 	"whitewater/internal/system"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/harness/load"
@@ -48,19 +48,19 @@ func Start(t *testing.T) *Console {
 	if err := os.WriteFile(tokenFile, []byte(Token), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	var proxy scenario.Network
+	var network proxy.Control
 	nodes, err := cluster.Start(t.Context(), cluster.Options{
 		System: raftnode, Dir: filepath.Join(dir, "cluster"), Bin: bin, Nodes: 3, Spares: 1, ClusterID: "console", NoEvents: true, ReadyTimeout: patience,
 		Connect: func(url string) cluster.Proxy {
-			proxy = scenario.ConnectChaos(url, "")
-			return proxy
+			network = proxy.Connect(url, "")
+			return network
 		},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		proxy.Close()
+		network.Close()
 		if err := nodes.Close(); err != nil {
 			t.Error(err)
 		}
@@ -68,7 +68,7 @@ func Start(t *testing.T) *Console {
 	server := httptest.NewUnstartedServer(nil)
 	c := &Console{URL: "http://" + server.Listener.Addr().String(), Disconnect: server.CloseClientConnections}
 	c.Console, err = console.New(console.Options{
-		System: raftnode, Cluster: nodes, Proxy: proxy.Client, Token: Token,
+		System: raftnode, Cluster: nodes, Proxy: network.Client, Token: Token,
 		Shell: console.Shell{
 			Node: "harness node", Load: "harness load", Proxy: filepath.Join(bin, "chaosproxy") + " ctl --host " + nodes.ProxyURL(), Client: filepath.Join(bin, "raftnode"),
 			URL: c.URL, TokenFile: tokenFile, ProxyURL: nodes.ProxyURL(),

@@ -1,0 +1,88 @@
+package hunt
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"whitewater/internal/hunt/huntfolder"
+)
+
+// An allowance is the time for all that follows one finding: the wait for the other runs, the control runs, the shrinking and the counting.
+// It lasts for Options.ShrinkFor. If that is 0, nothing is shrunk, and the rest has no limit.
+
+// errFinding is the cause with which a run is cancelled so that another run's finding gets most of its allowance.
+var errFinding = errors.New("the finding of another run ended the run before its verdict")
+
+// until returns a context that is cancelled with a cause at a time; never, if that is zero. It has no deadline, which a run could take for a
+// timeout of the system.
+func until(ctx context.Context, end time.Time, cause error) (context.Context, context.CancelFunc) {
+	if end.IsZero() {
+		return context.WithCancel(ctx)
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	timer := time.AfterFunc(time.Until(end), func() { cancel(cause) })
+	return ctx, func() {
+		timer.Stop()
+		cancel(nil)
+	}
+}
+
+// beginAllowance notes that a finding makes the search pause, unless another does already. It returns how long the other runs may go on;
+// ok is false if that has no new limit. The caller holds mu.
+func (h *Hunt) beginAllowance() (grace time.Duration, ok bool) {
+	if h.o.ShrinkFor == 0 || !h.foundAt.IsZero() {
+		return 0, false
+	}
+	h.foundAt = time.Now()
+	return h.o.ShrinkFor / 3, true
+}
+
+// newAllowance returns when the allowance of the next finding ends. That of the finding which made the search pause has begun already.
+func (h *Hunt) newAllowance() time.Time {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.o.ShrinkFor == 0 {
+		return time.Time{}
+	}
+	h.allowedUntil = cmp.Or(h.foundAt, time.Now()).Add(h.o.ShrinkFor)
+	h.foundAt = time.Time{}
+	return h.allowedUntil
+}
+
+// allowanceOf returns when the allowance of a failure ends. It begins one, unless the hunt is at work on that failure already.
+func (h *Hunt) allowanceOf(f huntfolder.Failure) time.Time {
+	if h.allowed != f.Cause {
+		h.allowed = f.Cause
+		return h.newAllowance()
+	}
+	return h.allowedUntil
+}
+
+// endOfShrinking leaves a third of the allowance to control runs that are still to come.
+func (h *Hunt) endOfShrinking(f huntfolder.Failure) time.Time {
+	end := h.allowanceOf(f)
+	if h.needsControl(f) {
+		return end.Add(-time.Until(end) / 3)
+	}
+	return end
+}
+
+// leftForShrinking returns the time with which the shrinker plans. Before Options.Stop, it leaves some for counting how often the failure shows.
+func (h *Hunt) leftForShrinking(end time.Time) time.Duration {
+	if h.o.Stop.IsZero() {
+		return time.Until(end)
+	}
+	return min(time.Until(end), time.Until(h.o.Stop)*2/3)
+}
+
+// endOfRepeats returns until when a run that is now in doubt may be repeated: for one allowance after the search; zero: without a limit.
+func (h *Hunt) endOfRepeats() time.Time {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.o.ShrinkFor == 0 {
+		return time.Time{}
+	}
+	return time.Now().Add(max(0, h.o.For-h.elapsed()) + h.o.ShrinkFor)
+}

@@ -1,0 +1,103 @@
+package trial
+
+import (
+	"context"
+
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
+	"whitewater/internal/runner/testcmd"
+)
+
+// Processes is the [Runner] that starts a real system.
+type Processes struct {
+	// Shared has the options that all runs have in common: the system, its programs and its driver.
+	Shared runner.Options
+
+	learned learned
+}
+
+// Run implements [Runner].
+func (r *Processes) Run(ctx context.Context, s Spec) (Outcome, error) {
+	o := r.options(s)
+	if s.Experiment != nil {
+		return experiment(ctx, s.Plan, o, *s.Experiment)
+	}
+	result, err := s.Holder.run(ctx, s.Plan, o)
+	r.learned.add(s.Dir)
+	outcome := Outcome{Result: result, RefusedCalls: cluster.RefusedCalls(s.Dir)}
+	outcome.Slowest, outcome.NeedsStudy = judge.NeedsStudy(result)
+	return outcome, err
+}
+
+func (r *Processes) options(s Spec) runner.Options {
+	o := r.Shared
+	o.Dir = s.Dir
+	o.Seed = s.Seed
+	o.Try = s.Try
+	o.Again = s.Again
+	o.Progress = s.Progress
+	o.NextRound = s.NextRound
+	o.Decided = s.Decided
+	o.Watch = s.Watch
+	o.Switch = s.Switch
+	o.StepPause = s.StepPause
+	o.Learned = r.learned.get()
+	return o
+}
+
+func experiment(ctx context.Context, p *plan.Plan, o runner.Options, e Experiment) (Outcome, error) {
+	o.Salt = uint64(e.Salt)
+	o.StudyPatience = e.Patience
+	folder, err := runner.Run(ctx, p, o)
+	if e.Patience > 0 {
+		if err != nil {
+			return Outcome{}, err
+		}
+		return readStudy(folder)
+	}
+	if err != nil && !testcmd.IsUnfitSuite(err) { // a suite that fails before the faults has missed its wrong results
+		return Outcome{}, err
+	}
+	if err := folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.Study}); err != nil {
+		return Outcome{}, err
+	}
+	var outcome Outcome
+	for _, w := range e.Seek {
+		tries, err := judge.TriesUntil(w, folder)
+		if err != nil {
+			return Outcome{}, err
+		}
+		outcome.Tries = append(outcome.Tries, tries)
+	}
+	return outcome, nil
+}
+
+func readStudy(folder *runfolder.Folder) (Outcome, error) {
+	written, err := runfolder.ReadSuite(folder)
+	if written == nil { // the system did not start
+		return Outcome{}, err
+	}
+	return Outcome{Study: written.Study}, nil
+}
+
+// Rejudge implements [Runner].
+func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) (Outcome, error) {
+	folder, err := runfolder.Open(dir)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if err := folder.WriteJSON(runfolder.SuiteFile, record); err != nil {
+		return Outcome{}, err
+	}
+	result, err := judge.Rewrite(ctx, dir)
+	if err != nil || result.Verdict == check.Fail {
+		return Outcome{Result: result}, err
+	}
+	wrong, err := judge.WrongResults(folder)
+	return Outcome{Result: result, Wrong: wrong}, err
+}

@@ -1,0 +1,72 @@
+package trial
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"sync"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
+	"whitewater/internal/runner/testcmd"
+)
+
+// mostStudies limits the attempts of one command to get a whole study.
+const mostStudies = 2
+
+// studied is what a command has learned about the user's suite. Runs that need it wait for each other.
+type studied struct {
+	mu        sync.Mutex
+	attempts  int
+	study     suite.Study
+	confirmed map[string]suite.Repeats // by form; these wrong results need no more repeats
+}
+
+func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy }
+
+// study judges the run again with a study of the suite.
+func (q *inquiry) study(ctx context.Context) error {
+	k := &q.trials.studied
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if err := q.learn(ctx, k); err != nil {
+		return err
+	}
+	return q.rejudge(ctx, suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed)})
+}
+
+func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
+	outcome, err := q.trials.runner.Rejudge(context.WithoutCancel(ctx), q.Spec.Dir, record)
+	if err != nil {
+		return err
+	}
+	q.Result = outcome.Result
+	q.outcome = outcome
+	q.record = record
+	return nil
+}
+
+// learn makes the study, unless there is one that has waited long enough for the run's slowest request.
+func (q *inquiry) learn(ctx context.Context, k *studied) error {
+	isEnough := k.study.Complete && q.outcome.Slowest < k.study.Patience
+	if isEnough || k.study.Stuck || k.attempts == mostStudies || ctx.Err() != nil {
+		return nil
+	}
+	k.attempts++
+	p, patience, err := runner.StudyPlan(q.Spec.Plan, q.outcome.Slowest)
+	if err != nil {
+		return err
+	}
+	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so experiments on a new system show how it fails without a bug", runfolder.Result{})
+	s.Experiment = &Experiment{Salt: k.attempts, Patience: patience}
+	outcome, err := q.trials.runner.Run(ctx, s)
+	if study := outcome.Study; study.Complete || (len(study.Calm) > 0 && !k.study.Complete) {
+		k.study = study
+	}
+	if ctx.Err() != nil || (testcmd.IsUnfitSuite(err) && q.Spec.Plan.BestEffort) { // a flaky test must not end a hunt
+		err = nil
+	}
+	return errors.Join(err, os.RemoveAll(s.Dir))
+}

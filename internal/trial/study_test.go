@@ -1,0 +1,99 @@
+package trial_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/judge"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/trial"
+	"whitewater/internal/trial/trialtest"
+)
+
+// failingSuite is a system whose suite fails in every run.
+type failingSuite struct {
+	study    suite.Study
+	studyErr error
+	isWrong  bool  // with a whole study, a test has a wrong result
+	tries    []int // of each repeat of that: see judge.TriesUntil
+
+	made string // a letter for each run: judged, study or repeat
+}
+
+func (f *failingSuite) trials() *trial.Trials {
+	return trial.New(&trialtest.Script{OnRun: f.run, OnRejudge: f.rejudge}, nil)
+}
+
+func (f *failingSuite) run(_ context.Context, s trial.Spec) (trial.Outcome, error) {
+	switch {
+	case s.Experiment == nil:
+		f.made += "j"
+		outcome := letters()['n']
+		outcome.NeedsStudy = true
+		outcome.Slowest = time.Second
+		return outcome, nil
+	case s.Experiment.Patience > 0:
+		f.made += "s"
+		return trial.Outcome{Study: f.study}, f.studyErr
+	}
+	f.made += "r"
+	outcome := trial.Outcome{Tries: f.tries[:1]}
+	f.tries = f.tries[1:]
+	return outcome, nil
+}
+
+func (f *failingSuite) rejudge(record suite.Record) trial.Outcome {
+	wrong := judge.Sighting{Failure: suite.Failure{Test: "test_once", Assertion: "assert 2 == 1"}}
+	switch {
+	case !record.Study.Complete:
+		return letters()['n']
+	case !f.isWrong:
+		return letters()['p']
+	case record.Repeats[wrong.Form()].Confirm(record.Study):
+		return letters()['f']
+	}
+	outcome := letters()['n']
+	outcome.Wrong = []judge.Sighting{wrong}
+	return outcome
+}
+
+func TestRun_StudiesTheSuiteAndRepeatsWrongResults(t *testing.T) {
+	whole := suite.Study{Calm: make([]suite.Try, 60), Complete: true, Patience: 2 * time.Second}
+	impatient := suite.Study{Calm: whole.Calm, Complete: true, Patience: time.Millisecond}
+	for name, c := range map[string]struct {
+		system failingSuite
+		made   string // for three runs
+		want   check.Verdict
+	}{
+		"one study serves all":         {failingSuite{study: whole}, "jsjj", check.Pass},
+		"a study that ends early":      {failingSuite{}, "jsjsj", check.Unknown},
+		"a study with little patience": {failingSuite{study: impatient}, "jsjsj", check.Pass},
+		"a suite that is stuck":        {failingSuite{study: suite.Study{Calm: whole.Calm, Stuck: true}}, "jsjj", check.Unknown},
+		"a flaky suite in a hunt":      {failingSuite{studyErr: testcmd.UnfitError("")}, "jsjsj", check.Unknown},
+		"a wrong result recurs":        {failingSuite{study: whole, isWrong: true, tries: []int{1}}, "jsrjj", check.Fail},
+		"after a miss":                 {failingSuite{study: whole, isWrong: true, tries: []int{0, 1}}, "jsrrjj", check.Fail},
+		"it never recurs":              {failingSuite{study: whole, isWrong: true, tries: make([]int, 6)}, "jsrrjrrjrr", check.Unknown},
+	} {
+		trials := c.system.trials()
+		for range 3 {
+			spec := specOf(t, "kill: n1")
+			spec.Plan.BestEffort = true
+			if got, err := trials.Run(t.Context(), spec); err != nil || got.Result.Verdict != c.want {
+				t.Errorf("%s: %s (%v), want %s", name, got.Result.Verdict, err, c.want)
+			}
+		}
+		if c.system.made != c.made {
+			t.Errorf("%s: the runs were %s, want %s", name, c.system.made, c.made)
+		}
+	}
+}
+
+func TestRun_ASuiteThatFailsInTheStudyEndsAScenario(t *testing.T) {
+	f := failingSuite{studyErr: testcmd.UnfitError("flaky")}
+	if _, err := f.trials().Run(t.Context(), specOf(t, "kill: n1")); !testcmd.IsUnfitSuite(err) {
+		t.Error(err)
+	}
+}

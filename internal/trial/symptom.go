@@ -1,0 +1,122 @@
+package trial
+
+import (
+	"cmp"
+	"slices"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/crash"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+)
+
+// Identity is what tells one failure from another. Hunt folders store these names.
+type Identity struct {
+	Cause string // as it is shown
+	Broad string // without the kind of a wrong answer, or the place of a crash
+	Key   string // equal for one bug, although the message differs; "" in an older folder
+}
+
+// Symptom is one check that has failed in a run.
+type Symptom struct {
+	Identity
+	Check   string
+	Former  string // the cause under which an older release has listed it, if that differs
+	Subject string // see runfolder.Subject
+	Summary string
+	Shown   int64 // when it came to light, by the clock of the run; 0: unknown
+}
+
+// SameFailure reports whether a symptom in a further run shows a failure again. Repeats, control runs and the shrinker all ask this.
+// It is generous, because one bug shows in several checks of a family, depending on the timing.
+func SameFailure(s Symptom, f Identity) bool {
+	return s.MayBe(f) || check.Rows().SameFamily(s.Check, f.Broad)
+}
+
+// Is reports whether a symptom has just this identity. One from an older folder has no key, and still stands for all of its broad cause.
+func (s Symptom) Is(f Identity) bool {
+	isOlder := f.Key == "" && (s.Broad == f.Cause || s.Former == f.Cause)
+	return s.Cause == f.Cause || s.Key == f.Key || isOlder
+}
+
+// MayBe is like Is, but also accepts a failure of the same check. One bug shows as different kinds of wrong answers, or as none.
+func (s Symptom) MayBe(f Identity) bool {
+	return s.Is(f) || (s.Tells() != TellsReason && s.Broad == f.Broad)
+}
+
+// How much a symptom tells about its bug, the most first.
+const (
+	TellsReason = iota // a crash, or a property of the system itself; timeouts often follow from these
+	TellsKind          // a wrong answer of a known kind
+	TellsCheck
+)
+
+// Tells returns one of the constants above.
+func (s Symptom) Tells() int {
+	switch {
+	case s.Broad != s.Check:
+		return TellsReason
+	case s.Key != s.Check:
+		return TellsKind
+	}
+	return TellsCheck
+}
+
+// maxSummary limits the size of a symptom.
+const maxSummary = 400
+
+// maxMessage limits the message in the cause of a crash. It is below the limit of a kind, which cuts within a word.
+const maxMessage = 150
+
+// Symptoms lists the failures among the findings of a run, first those that tell most.
+func Symptoms(findings []check.Finding) (all []Symptom) {
+	for _, f := range findings {
+		if f.Verdict != check.Fail {
+			continue
+		}
+		var causes []string
+		for _, one := range append([]check.Finding{f}, f.More...) {
+			if s := SymptomOf(one); !slices.Contains(causes, s.Cause) {
+				s.Shown = max(f.When, f.Seen)
+				all, causes = append(all, s), append(causes, s.Cause)
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Symptom) int { return cmp.Compare(a.Tells(), b.Tells()) })
+	return all
+}
+
+// SymptomOf describes a finding, whatever its verdict is.
+func SymptomOf(f check.Finding) Symptom {
+	broad := causeOf(f)
+	s := Symptom{Identity: Identity{Cause: broad, Broad: broad, Key: broad}, Check: f.Check, Subject: runfolder.Subject(f), Summary: phrase.Cut(f.Summary, maxSummary)}
+	if last := crash.Consequence(f.Summary); f.Kind == check.KindCrash && last != "" {
+		s.Former = runfolder.CrashCause + phrase.Cut(phrase.Kind(last), maxMessage)
+	}
+	if place := crash.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
+		s.Cause, s.Key = broad+", at "+place, runfolder.CrashCause+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart
+	} else if kind := f.Anomaly(); kind != "" {
+		if s.Key = kind; f.Check != "durability" || f.Kind != check.KindLostWrite { // that name says it already
+			s.Cause += ": " + kind
+		}
+	}
+	return s
+}
+
+// causeOf returns the broad cause of a failure. Hunt folders store it, and users' patterns match it, so its form must stay.
+func causeOf(f check.Finding) string {
+	if f.Kind == check.KindProperty {
+		return f.Check + ": " + phrase.Cut(f.Said, maxMessage)
+	}
+	if f.Kind == check.KindCommand {
+		return "command: " + f.Place.Code
+	}
+	if f.Kind != check.KindCrash || f.Said == "" {
+		return f.Check
+	}
+	if f.Place.Code != "" && f.Check != plan.FindOutput && f.Place.Code != crash.Place("", f.Place.Code) { // releases knew no other frames
+		f.Said += ", in " + f.Place.Code
+	}
+	return runfolder.CrashCause + phrase.Cut(phrase.Kind(f.Said), maxMessage) // whether it happens during a start or later
+}

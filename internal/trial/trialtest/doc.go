@@ -1,0 +1,2 @@
+// Package trialtest gives tests a runner that starts no process.
+package trialtest

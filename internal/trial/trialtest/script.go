@@ -1,0 +1,44 @@
+package trialtest
+
+import (
+	"context"
+	"errors"
+	"os"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
+)
+
+// Script is a [trial.Runner] whose outcomes come from functions.
+type Script struct {
+	OnRun     func(context.Context, trial.Spec) (trial.Outcome, error)
+	OnRejudge func(suite.Record) trial.Outcome // only needed if an outcome needs a study
+}
+
+// Run implements [trial.Runner]. It leaves a run folder with the result.
+func (s *Script) Run(ctx context.Context, spec trial.Spec) (trial.Outcome, error) {
+	outcome, runErr := s.OnRun(ctx, spec)
+	folder, err := runfolder.Create(spec.Dir, runfolder.Manifest{}, runfolder.Description{})
+	if err != nil {
+		return outcome, err
+	}
+	for _, name := range []string{runfolder.JournalFile, runfolder.ReportFile} {
+		if err := os.WriteFile(folder.Path(name), nil, 0o644); err != nil {
+			return outcome, err
+		}
+	}
+	return outcome, errors.Join(runErr, folder.WriteResult(outcome.Result))
+}
+
+// Rejudge implements [trial.Runner].
+func (s *Script) Rejudge(_ context.Context, _ string, record suite.Record) (trial.Outcome, error) {
+	return s.OnRejudge(record), nil
+}
+
+// Finding returns the outcome of a run with these findings.
+func Finding(findings ...check.Finding) trial.Outcome {
+	findings = append([]check.Finding{{Check: "load", Verdict: check.Pass}}, findings...)
+	return trial.Outcome{Result: runfolder.Result{Verdict: check.Worst(findings), Findings: findings, Seconds: 1}}
+}

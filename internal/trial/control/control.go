@@ -27,7 +27,7 @@ const (
 )
 
 // ErrNoTime is the cause with which a context ends the control runs, if what they have shown so far is to be recorded.
-var ErrNoTime = errors.New("the time for control runs ran out")
+var ErrNoTime = errors.New("the time for control runs ran out, so raise --shrink-for to learn more")
 
 // Failure is a failed run, and the means to repeat it.
 type Failure struct {
@@ -51,7 +51,7 @@ func (f Failure) Control(ctx context.Context) (*runfolder.Control, error) {
 	t.err = os.RemoveAll(f.Dir + folderSuffix)
 	t.c.Outcome, t.c.Summary = t.decide(ctx)
 	if t.err != nil && errors.Is(context.Cause(ctx), ErrNoTime) {
-		t.c.Summary += "; " + ErrNoTime.Error()
+		t.endEarly()
 	} else if t.err != nil {
 		return nil, t.err
 	}
@@ -103,6 +103,16 @@ func (t *series) decide(ctx context.Context) (runfolder.ControlOutcome, string) 
 		return runfolder.WithoutFaults, fails + ", also without the harness's instruments"
 	}
 	return runfolder.WithoutFaults, fails + "; it is open whether the harness's instruments matter: " + t.counts()
+}
+
+// endEarly completes the result of a series whose time has run out. If all points to the instruments so far, the system is not accused.
+func (t *series) endEarly() {
+	faultless, bare := t.c.Faultless, t.c.Bare
+	if faultless.Failed > 0 && faultless.Passed <= 1 && bare.Passed > 0 && bare.Failed+bare.Otherwise == 0 {
+		t.c.Outcome = runfolder.OnlyInstrumented
+		t.c.Summary = "so far it fails only under the harness's instruments: " + t.counts()
+	}
+	t.c.Summary += "; " + ErrNoTime.Error()
 }
 
 func (t *series) counts() string {

@@ -29,7 +29,7 @@ func TestControl_Outcomes(t *testing.T) {
 	for _, c := range []struct {
 		fault string
 		from  int64
-		runs  string // passed, failed, unknown, other failure, skipped step, error; capitals are under instruments
+		runs  string // passed, failed, unknown, other failure, skipped step, error, time is over; capitals are under instruments
 		want  runfolder.ControlOutcome
 	}{
 		{"kill", 1, "p", runfolder.NeedsFaults},
@@ -46,6 +46,9 @@ func TestControl_Outcomes(t *testing.T) {
 		{"power", 1, "FpPpP", runfolder.WithoutFaults},
 		{"power", 1, "FpFpFpFpFf", runfolder.WithoutFaults},
 		{"power", 1, "FpFpFpFpFp", runfolder.OnlyInstrumented},
+		{"power", 1, "T", runfolder.Undecided},
+		{"power", 1, "Ft", runfolder.WithoutFaults},
+		{"power", 1, "FpT", runfolder.OnlyInstrumented},
 		{"power", 1, "FpPpFupFpFpFp", runfolder.OnlyInstrumented},
 	} {
 		p, err := plan.Parse("s.yaml", []byte("{name: s, expect: {ok: {get: 1}}, timeline: ["+c.fault+": n1]}"))
@@ -53,12 +56,17 @@ func TestControl_Outcomes(t *testing.T) {
 			t.Fatal(err)
 		}
 		left := c.runs
+		ctx, cancel := context.WithCancelCause(t.Context())
+		defer cancel(nil)
 		f := Failure{
 			System: (*system.System)(nil).OrDefault(), Plan: p, Result: results['f'], Dir: t.TempDir(), Work: filepath.Join(t.TempDir(), "work"),
 			Is: func(f check.Finding) bool { return f.Check == plan.FindTimeline }, Report: func(string) error { return nil },
 			Run: func(_ context.Context, p *plan.Plan, dir string) (runfolder.Result, error) {
 				if left == "" || (left[0] < 'a') != (len(p.Cluster.Instruments) > 0) {
 					t.Fatalf("%+v: a run with %v, where %q are left", c, p.Cluster.Instruments, left)
+				}
+				if strings.EqualFold(left[:1], "t") {
+					cancel(ErrNoTime)
 				}
 				result, ok := results[strings.ToLower(left)[0]]
 				if left = left[1:]; !ok {
@@ -72,7 +80,7 @@ func TestControl_Outcomes(t *testing.T) {
 			},
 		}
 		f.Result.Faults = []check.Fault{{From: c.from}}
-		if got, err := f.Control(t.Context()); err != nil || got.Outcome != c.want || left != "" {
+		if got, err := f.Control(ctx); err != nil || got.Outcome != c.want || left != "" {
 			t.Errorf("%+v: %+v, %v; %q are left", c, got, err, left)
 		}
 		same, other, folder := results['f'], results['o'], runfolder.Folder{Dir: f.Dir}

@@ -47,7 +47,7 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	h.mu.Lock()
 	h.progress.UnderWay--
 	h.mu.Unlock()
-	isCutOff := ran.Result.Interrupted && !failedBeforeInterrupt(ran.Result)
+	isCutOff := trial.IsCutOff(ran.Result)
 	switch why := whyStopped(ctx); {
 	case why != nil && (err != nil || isCutOff):
 		return h.noteStopped(run, ran.Result, dir, why)
@@ -147,14 +147,6 @@ func (h *Hunt) keepExample(run *huntfolder.Run, result runfolder.Result, dir str
 		return keepAs(h.o.Folder.LateDir(), dir)
 	}
 	return nil
-}
-
-// failedBeforeInterrupt reports whether an interrupted run has a failure that the interruption cannot have caused. A batch system signals the
-// nodes, too, so they may have exited because of it.
-func failedBeforeInterrupt(result runfolder.Result) bool {
-	return result.Verdict == check.Fail && !slices.ContainsFunc(trial.Symptoms(result.Findings), func(s trial.Symptom) bool {
-		return s.Check == plan.FindExit || s.Check == plan.FindRestart
-	})
 }
 
 // keepAs keeps a run without its nodes' data, in place of an earlier example.

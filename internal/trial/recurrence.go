@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
 )
 
 const (
@@ -95,6 +96,8 @@ func (q *inquiry) repeatDoubts(ctx context.Context) error {
 			q.Spec.Plan = tried
 			return err
 		case ctx.Err() != nil || repeat.Result.Interrupted:
+			return nil
+		case testcmd.IsUnfitSuite(err): // it has passed in the first run, so it is only flaky
 			return nil
 		case err != nil:
 			return err

@@ -18,18 +18,20 @@ func TestSettle_Doubts(t *testing.T) {
 		want    check.Verdict
 		outcome runfolder.Recurrence // "": no doubt is left
 	}{
-		"it recurs":                          {"dd", check.Unknown, runfolder.Recurs},
-		"in the second repeat":               {"dpd", check.Unknown, runfolder.Recurs},
-		"with another excuse":                {"dh", check.Unknown, runfolder.Recurs},
-		"noise":                              {"dpp", check.Unknown, runfolder.Noise},
-		"other doubts are no recurrence":     {"dee", check.Unknown, runfolder.Noise},
-		"a repeat fails":                     {"dpf", check.Fail, ""},
-		"the host, by chance":                {"hhp", check.Unknown, runfolder.Noise},
-		"the host, each time":                {"hhhh", check.Unknown, runfolder.Recurs},
-		"an interrupted repeat":              {"di", check.Unknown, runfolder.NotRepeated},
-		"a system that has never started":    {"b", check.Unknown, ""},
-		"a finding that needs the stride":    {"mppp", check.Unknown, runfolder.Noise},
-		"a run that has only tested nothing": {"n", check.Unknown, ""},
+		"it recurs":                           {"dd", check.Unknown, runfolder.Recurs},
+		"in the second repeat":                {"dpd", check.Unknown, runfolder.Recurs},
+		"with another excuse":                 {"dh", check.Unknown, runfolder.Recurs},
+		"noise":                               {"dpp", check.Unknown, runfolder.Noise},
+		"other doubts are no recurrence":      {"dee", check.Unknown, runfolder.Noise},
+		"a repeat fails":                      {"dpf", check.Fail, ""},
+		"the host, by chance":                 {"hhp", check.Unknown, runfolder.Noise},
+		"the host, each time":                 {"hhhh", check.Unknown, runfolder.Recurs},
+		"an interrupted repeat":               {"di", check.Unknown, runfolder.NotRepeated},
+		"a repeat whose nodes get the signal": {"dk", check.Unknown, runfolder.NotRepeated},
+		"a flaky suite in a repeat":           {"du", check.Unknown, runfolder.NotRepeated},
+		"a system that has never started":     {"b", check.Unknown, ""},
+		"a finding that needs the stride":     {"mppp", check.Unknown, runfolder.Noise},
+		"a run that has only tested nothing":  {"n", check.Unknown, ""},
 	} {
 		for kind, terms := range map[string]trial.Terms{"scenario": triesOf(trial.DefaultTries, false), "hunt": {LastRoundFirst: true}} {
 			t.Run(name+" in a "+kind, func(t *testing.T) {

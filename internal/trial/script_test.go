@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/trialtest"
@@ -23,6 +24,8 @@ func letters() map[byte]trial.Outcome {
 	}
 	starved := unknown("recovery", "busy-host", "")
 	starved.Result.Starved = true
+	killed := trialtest.Finding(check.Finding{Check: plan.FindExit, Verdict: check.Fail}) // by the signal that ends the run
+	killed.Result.Interrupted = true
 	return map[byte]trial.Outcome{
 		'p': trialtest.Finding(),
 		'f': trialtest.Finding(check.Finding{Check: "recovery", Verdict: check.Fail}),
@@ -36,13 +39,14 @@ func letters() map[byte]trial.Outcome {
 		'w': unknown("node-exit", "short-watch", ""),
 		'c': unknown("timeline", "", runfolder.AboutCheckThatWrote),
 		's': starved,
+		'k': killed,
 		'i': {Result: runfolder.Result{Verdict: check.Unknown, Interrupted: true}},
 	}
 }
 
 var errBroken = errors.New("the harness has failed")
 
-// scripted is a system whose runs end as the letters of a text say. "x" is an error.
+// scripted is a system whose runs end as the letters of a text say. "x" is an error, and "u" a suite that fails before the faults.
 type scripted struct {
 	*trial.Trials
 	t     *testing.T
@@ -73,6 +77,9 @@ func (s *scripted) run(_ context.Context, spec trial.Spec) (trial.Outcome, error
 	}
 	if letter == 'x' {
 		return trial.Outcome{}, errBroken
+	}
+	if letter == 'u' {
+		return trial.Outcome{}, testcmd.UnfitError("the suite must pass without faults")
 	}
 	return letters()[letter], nil
 }

@@ -122,6 +122,13 @@ func FailedToStart(result runfolder.Result) bool {
 	})
 }
 
+// IsCutOff reports whether a run was interrupted, and has no failure that the interruption cannot have caused. A batch system signals the
+// nodes, too, so they may have exited because of it.
+func IsCutOff(result runfolder.Result) bool {
+	isExit := func(s Symptom) bool { return s.Check == plan.FindExit || s.Check == plan.FindRestart }
+	return result.Interrupted && (result.Verdict != check.Fail || slices.ContainsFunc(Symptoms(result.Findings), isExit))
+}
+
 // repeatInPlace runs a plan in the folder of the case, so that the paths in its result are right if it fails. It then takes the place of
 // the case's run. Otherwise that run gets its folder back.
 func (q *inquiry) repeatInPlace(ctx context.Context, s Spec, table []FollowUp, aside string) (repeat Case, hasFailed bool, err error) {
@@ -130,7 +137,7 @@ func (q *inquiry) repeatInPlace(ctx context.Context, s Spec, table []FollowUp, a
 		return repeat, false, err
 	}
 	repeat, err = q.trials.runWith(ctx, s, table)
-	if err != nil || check.Worst(repeat.Result.Findings) != check.Fail {
+	if err != nil || IsCutOff(repeat.Result) || check.Worst(repeat.Result.Findings) != check.Fail {
 		return repeat, false, errors.Join(err, os.RemoveAll(s.Dir), os.Rename(aside, s.Dir))
 	}
 	q.Result = repeat.Result

@@ -97,6 +97,9 @@ func (c *course) learn(reached reached, faults []check.Fault) {
 // troubledRound returns the first round in which something went wrong, of a run that has not passed.
 func troubledRound(p *plan.Plan, result runfolder.Result) int {
 	first := len(plan.Rounds(p)) - 1
+	if result.Interrupted { // the checkpoint after its last fault may not have ended
+		first = roundAt(p, result, math.MaxInt64)
+	}
 	for _, f := range result.Findings {
 		if f.Verdict == check.Fail || f.Verdict == check.Unknown {
 			first = min(first, roundAt(p, result, f.When))

@@ -60,6 +60,12 @@ func (h *Hunt) allowanceOf(f huntfolder.Failure) time.Time {
 	return h.allowedUntil
 }
 
+// forgetAllowance gives the next finding its whole time, even if it has the cause of the last: see beyondInstruments. The caller holds mu.
+func (h *Hunt) forgetAllowance() {
+	h.allowed = ""
+	h.foundAt = time.Time{}
+}
+
 // endOfShrinking leaves a third of the allowance to control runs that are still to come.
 func (h *Hunt) endOfShrinking(f huntfolder.Failure) time.Time {
 	end := h.allowanceOf(f)

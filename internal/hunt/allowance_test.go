@@ -12,6 +12,8 @@ import (
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/trialtest"
@@ -104,4 +106,37 @@ func TestHunt_ShowsTheWholeCauseOfAFailedStartAtOnce(t *testing.T) {
 	if _, _, err := run(ctx, t, o); err == nil || !strings.HasSuffix(err.Error(), cause) || !slices.Equal(shown, []string{cause}) {
 		t.Errorf("shown %q; the error is %v", shown, err)
 	}
+}
+
+// A failure that showed only under the instruments gives way to one with the same cause in a run without them.
+func TestHunt_AFailureThatTakesThePlaceOfAnotherGetsItsOwnTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		crash := crashed("node-exit", "panic: boom")
+		hasControlled := false
+		runner := &trialtest.Script{}
+		o := optionsWith(newFolder(t, 1, 1), runner)
+		o.For, o.ShrinkFor, o.Control = 10*time.Minute, time.Minute, true
+		o.Drawer.Without, _ = draw.Choose([]string{"kill", "power"})
+		runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
+			isInstrumented := len(s.Plan.Instruments(o.Drawer.System)) > 0
+			isControl := s.Plan.Name == "control"
+			hasControlled = hasControlled || isControl
+			if sleep.For(ctx, 4*time.Second) != nil {
+				return interrupted(), nil
+			}
+			if isInstrumented || (hasControlled && !isControl) {
+				return trialtest.Finding(crash...), nil
+			}
+			return trialtest.Finding(), nil
+		}
+		var found []time.Time
+		o.Found = func(huntfolder.Failure) { found = append(found, time.Now()) }
+		_, failures, err := run(t.Context(), t, o)
+		if err != nil || len(found) != 2 || len(failures) != 1 {
+			t.Fatalf("found %d times; %+v, %v", len(found), failures, err)
+		}
+		if tried := failures[0].Smallest.Tried; tried < 10 {
+			t.Errorf("%d runs have counted how often it fails", tried)
+		}
+	})
 }

@@ -23,6 +23,7 @@ var ErrNoService = errors.New("the system does not start")
 func (h *Hunt) search(ctx context.Context) error {
 	h.mu.Lock()
 	h.since = time.Now()
+	h.forgetAllowance()
 	h.mu.Unlock()
 	defer func() {
 		h.mu.Lock()

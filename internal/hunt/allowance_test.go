@@ -2,6 +2,7 @@ package hunt_test
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -137,6 +138,20 @@ func TestHunt_AFailureThatTakesThePlaceOfAnotherGetsItsOwnTime(t *testing.T) {
 		}
 		if tried := failures[0].Smallest.Tried; tried < 10 {
 			t.Errorf("%d runs have counted how often it fails", tried)
+		}
+	})
+}
+
+func TestHunt_DoesNotPassIfADoubtHadNoTimeForItsRepeats(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sound := timed{takes: 10 * time.Second}
+		o := optionsWith(newFolder(t, 1, 1), timedRunner(sound, sound, sound, timed{40 * time.Second, excused("busy-host")}))
+		o.For, o.ShrinkFor = time.Minute, 30*time.Second
+		_, _, huntErr := run(t.Context(), t, o)
+		endErr := o.Folder.SetSearch(huntfolder.Search{End: huntfolder.Finished})
+		s, err := o.Folder.Summary()
+		if err := errors.Join(huntErr, endErr, err); err != nil || s.Verdict != check.Unknown || len(s.Unrepeated) != 1 {
+			t.Errorf("%+v, %v", s, err)
 		}
 	})
 }

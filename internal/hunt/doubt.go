@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"whitewater/internal/hunt/huntfolder"
@@ -17,15 +18,19 @@ func failureOf(d trial.Doubt) huntfolder.Failure {
 	return huntfolder.Failure{Cause: d.Cause + " (in doubt: " + d.Excuse + ")", Broad: d.Broad, Former: d.Cause, Summary: d.Summary, Excuse: d.Excuse}
 }
 
+var errNoTimeToRepeat = errors.New("the time for repeats is over")
+
 // settle makes the follow-ups that a run of the search needs. They may go on after Options.For, because the last run may be the one in doubt.
-func (h *Hunt) settle(ctx context.Context, c trial.Case) (trial.Case, error) {
-	if runfolder.KindOfUnknown(c.Result) == runfolder.InDoubt {
+func (c *course) settle(ctx context.Context, ran trial.Case) (trial.Case, error) {
+	h := c.hunt
+	if runfolder.KindOfUnknown(ran.Result) == runfolder.InDoubt {
 		h.countInDoubt(+1)
 		defer h.countInDoubt(-1)
 	}
-	ctx, cancel := until(ctx, h.endOfRepeats(), nil)
+	ctx, cancel := until(ctx, h.endOfRepeats(), errNoTimeToRepeat)
 	defer cancel()
-	return h.o.Trials.Settle(ctx, c, trial.Terms{
+	defer func() { c.isOutOfTime = errors.Is(context.Cause(ctx), errNoTimeToRepeat) }()
+	return h.o.Trials.Settle(ctx, ran, trial.Terms{
 		LastRoundFirst: true,
 		Spares: func(d trial.Doubt) bool {
 			h.mu.Lock()
@@ -59,12 +64,13 @@ func (h *Hunt) recurrenceOf(d trial.Doubt) runfolder.Recurrence {
 
 // noteDoubts records the doubts of a run. It keeps the run's folder for the first that recurs and is new, and reports whether it has.
 // The caller holds mu.
-func (h *Hunt) noteDoubts(run *huntfolder.Run, doubts []trial.Doubt, p *plan.Plan, dir string) (kept bool, err error) {
+func (c *course) noteDoubts(doubts []trial.Doubt, p *plan.Plan, dir string) (kept bool, err error) {
+	h, run := c.hunt, c.run
 	for _, d := range doubts {
 		f := failureOf(d)
 		run.Doubts = append(run.Doubts, huntfolder.Doubt{
 			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Former: f.Former, Summary: f.Summary, Known: h.o.Known.Lists(f)},
-			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: h.recurrenceOf(d),
+			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: h.recurrenceOf(d), OutOfTime: c.isOutOfTime,
 		})
 		if kept || d.Outcome() != runfolder.Recurs || h.lists(d) || len(h.doubted) >= MaxCauses {
 			continue

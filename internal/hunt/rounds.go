@@ -27,8 +27,9 @@ type course struct {
 	plan *plan.Plan // with its rounds so far
 	turn *turn
 
-	roundBegan time.Time
-	noted      int // faults
+	roundBegan  time.Time
+	noted       int  // faults
+	isOutOfTime bool // the repeats of its doubts have not ended
 }
 
 // carryOut makes a run, with rounds if the system has them.

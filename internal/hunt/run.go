@@ -42,7 +42,7 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 		ran.Spec.Plan = untilShown(ran.Spec.Plan, ran.Result)
 	}
 	if err == nil && !ran.Result.Interrupted {
-		ran, err = h.settle(ctx, ran)
+		ran, err = c.settle(ctx, ran)
 	}
 	h.mu.Lock()
 	h.progress.UnderWay--
@@ -96,7 +96,7 @@ func (c *course) record(ran trial.Case, faults []check.Fault) error {
 	if judge.IsUnconfirmed(result) {
 		p = plan.WithExactSkips(p)
 	}
-	kept, err := h.noteDoubts(run, ran.Doubts, plan.WithoutStrides(p), dir)
+	kept, err := c.noteDoubts(ran.Doubts, plan.WithoutStrides(p), dir)
 	if err == nil && !kept {
 		err = h.keepExample(run, result, dir)
 	}

@@ -18,7 +18,7 @@ type FollowUp struct {
 
 	applies func(*inquiry) bool
 	make    func(*inquiry, context.Context) error
-	isTry   bool // it gives the case a new run, which may call for it again
+	isTry   bool // it gives the case a new run, which may call for any follow-up again
 }
 
 // FollowUps returns the whole table, in the order in which it is read.

@@ -6,7 +6,9 @@ import (
 	"maps"
 	"os"
 	"sync"
+	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
@@ -34,7 +36,24 @@ func (q *inquiry) study(ctx context.Context) error {
 	if err := q.learn(ctx, k); err != nil {
 		return err
 	}
+	if ctx.Err() != nil && !k.isEnoughFor(q.outcome.Slowest) {
+		return q.noteUnstudied()
+	}
 	return q.rejudge(ctx, suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed)})
+}
+
+// isEnoughFor reports whether there is a whole study that has waited long enough for such a request.
+func (k *studied) isEnoughFor(slowest time.Duration) bool {
+	return k.study.Complete && slowest < k.study.Patience
+}
+
+// noteUnstudied makes the run count as interrupted. Without the study, a failure of the suite may be the suite's own.
+func (q *inquiry) noteUnstudied() error {
+	q.Result.Verdict = check.Unknown
+	q.Result.Summary = "interrupted during the study of the suite"
+	q.Result.Listed = false
+	q.Result.Interrupted = true
+	return (&runfolder.Folder{Dir: q.Spec.Dir}).WriteResult(q.Result)
 }
 
 func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
@@ -48,20 +67,21 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 	return nil
 }
 
-// learn makes the study, unless there is one that has waited long enough for the run's slowest request.
+// learn makes the study, unless the last one is enough.
 func (q *inquiry) learn(ctx context.Context, k *studied) error {
-	isEnough := k.study.Complete && q.outcome.Slowest < k.study.Patience
-	if isEnough || k.study.Stuck || k.attempts == mostStudies || ctx.Err() != nil {
+	if k.isEnoughFor(q.outcome.Slowest) || k.study.Stuck || k.attempts == mostStudies || ctx.Err() != nil {
 		return nil
 	}
-	k.attempts++
 	p, patience, err := runner.StudyPlan(q.Spec.Plan, q.outcome.Slowest)
 	if err != nil {
 		return err
 	}
 	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so experiments on a new system show how it fails without a bug", runfolder.Result{})
-	s.Experiment = &Experiment{Salt: k.attempts, Patience: patience}
+	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
 	outcome, err := q.trials.runner.Run(ctx, s)
+	if ctx.Err() == nil {
+		k.attempts++
+	}
 	if study := outcome.Study; study.Complete || (len(study.Calm) > 0 && !k.study.Complete) {
 		k.study = study
 	}

@@ -97,3 +97,20 @@ func TestRun_ASuiteThatFailsInTheStudyEndsAScenario(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestRun_ARunWhoseStudyIsCancelledHasNoVerdict(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	runner := &trialtest.Script{OnRun: func(_ context.Context, s trial.Spec) (trial.Outcome, error) {
+		if s.Experiment != nil {
+			cancel()
+			return trial.Outcome{}, nil
+		}
+		outcome := letters()['f']
+		outcome.NeedsStudy = true
+		return outcome, nil
+	}}
+	got, err := trial.New(runner, nil).Run(ctx, specOf(t, "kill: n1"))
+	if err != nil || got.Result.Verdict != check.Unknown || !got.Result.Interrupted {
+		t.Errorf("%+v, %v", got.Result, err)
+	}
+}

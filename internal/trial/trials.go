@@ -108,7 +108,9 @@ func (t *Trials) Settle(ctx context.Context, c Case, terms Terms) (Case, error) 
 			break
 		}
 		q.err = table[i].make(q, ctx)
-		if !table[i].isTry {
+		if table[i].isTry {
+			table = ofAVerdict()
+		} else {
 			table = slices.Delete(table, i, i+1)
 		}
 	}

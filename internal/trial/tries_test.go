@@ -28,6 +28,7 @@ func TestSettle_Tries(t *testing.T) {
 		"a check that changes data":                  {false, "cp", check.Pass, 2},
 		"a doubt that recurs":                        {true, "dd", check.Unknown, 1},
 		"a doubt that was noise":                     {true, "dppp", check.Pass, 2},
+		"a doubt in a later try":                     {true, "dppdd", check.Unknown, 2},
 		"a doubt in the last try":                    {true, "nnnnd", check.Unknown, 5},
 	} {
 		t.Run(name, func(t *testing.T) {

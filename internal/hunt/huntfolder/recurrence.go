@@ -13,6 +13,8 @@ type Doubt struct {
 	Excuse  string               `json:"excuse"`
 	OfHost  bool                 `json:"of_host,omitempty"` // the excuse is trouble of the host
 	Outcome runfolder.Recurrence `json:"outcome"`
+	// OutOfTime says that --shrink-for has ended its repeats.
+	OutOfTime bool `json:"out_of_time,omitempty"`
 }
 
 // IsDoubt reports whether a failure has an excuse, and is listed only because it has recurred.
@@ -29,7 +31,7 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 				known.add(d.Cause, g, r)
 			case d.Outcome == runfolder.Recurs:
 				recurring.add(d.Cause, g, r)
-			case d.Outcome == runfolder.NotRepeated && !d.OfHost:
+			case d.Outcome == runfolder.NotRepeated && (!d.OfHost || d.OutOfTime):
 				s.Unrepeated = append(s.Unrepeated, fmt.Sprintf("run %d is in doubt, and was not repeated: %s", r.Number, g.Text()))
 			}
 		}

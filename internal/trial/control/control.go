@@ -27,7 +27,7 @@ const (
 )
 
 // ErrNoTime is the cause with which a context ends the control runs, if what they have shown so far is to be recorded.
-var ErrNoTime = errors.New("the time for control runs ran out, so raise --shrink-for to learn more")
+var ErrNoTime = errors.New("the time for control runs ran out, so a new hunt with a longer --shrink-for can tell more")
 
 // Failure is a failed run, and the means to repeat it.
 type Failure struct {

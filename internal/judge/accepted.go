@@ -16,18 +16,18 @@ const statusAccepted = 202
 
 // doubtAccepted judges each wrong answer again, as if the outcome of every operation with status 202 were unknown. A failure that is gone
 // then rests on that status.
-func (r *run) doubtAccepted(ctx context.Context, e *check.Run, findings []check.Finding) {
-	if check.Worst(findings) != check.Fail || !slices.ContainsFunc(e.History, r.onlyAccepted) {
+func (a *answers) doubtAccepted(ctx context.Context, e *check.Run, findings []check.Finding) {
+	if check.Worst(findings) != check.Fail || !slices.ContainsFunc(e.History, a.onlyAccepted) {
 		return
 	}
 	doubted := *e
 	doubted.History = slices.Clone(e.History)
 	for i, op := range doubted.History {
-		if r.onlyAccepted(op) {
+		if a.onlyAccepted(op) {
 			doubted.History[i] = unanswered(op)
 		}
 	}
-	for _, c := range checkers.For(r.workload, r.system.Promises) {
+	for _, c := range checkers.For(a.workload, a.system.Promises) {
 		i := slices.IndexFunc(findings, func(f check.Finding) bool { return f.Check == c.Name && f.Verdict == check.Fail })
 		if i < 0 {
 			continue
@@ -40,7 +40,7 @@ func (r *run) doubtAccepted(ctx context.Context, e *check.Run, findings []check.
 	}
 }
 
-func (*run) restsOnAccepted(f check.Finding) []trouble {
+func restsOnAccepted(f check.Finding) []trouble {
 	if f.RestsOn != excuseAccepted {
 		return nil
 	}
@@ -48,11 +48,11 @@ func (*run) restsOnAccepted(f check.Finding) []trouble {
 }
 
 // onlyAccepted reports whether an operation has succeeded with status 202, and the system file does not say what that means.
-func (r *run) onlyAccepted(op load.Operation) bool {
+func (a *answers) onlyAccepted(op load.Operation) bool {
 	if op.Outcome != load.OK || len(op.Attempts) == 0 || op.Attempts[len(op.Attempts)-1].Status != statusAccepted {
 		return false
 	}
-	requests := r.system.Client.Requests
+	requests := a.system.Client.Requests
 	request, described := requests[requestName(op)]
 	if !described { // a workload's own operation is made of get and cas
 		request.By = load.CAS

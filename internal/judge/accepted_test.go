@@ -24,15 +24,15 @@ func TestAccepted_CarriesNoFailure(t *testing.T) {
 		"nobody wrote that":         {202, "", "other", check.Fail},
 	} {
 		r := completed(t, &plan.Plan{})
-		r.workload, _ = workload.Named("kv")
-		r.workload = r.workload.Promising(nil)
+		r.answers.workload, _ = workload.Named("kv")
+		r.answers.workload = r.answers.workload.Promising(nil)
 		r.system.Client.Requests = map[string]registry.Request{"get": {}, "put": {OK: c.ok}}
 		put, get := checktest.OK(1, "a", load.Put, "k", 1, 2), checktest.OK(2, "a", load.Get, "k", 3, 4)
 		put.Input, put.Attempts = "v", []load.Attempt{{Status: c.status, Outcome: load.OK, Call: put.Call, Return: put.Return}}
 		get.Output, get.Found = c.read, c.read != ""
 		var got check.Finding
 		e := &check.Run{History: []load.Operation{put, get}}
-		for _, f := range r.decide(r.judgeWorkload(t.Context(), e, r.checks(e))) {
+		for _, f := range r.decide(r.answers.judgeWorkload(t.Context(), e, r.answers.checks(e))) {
 			if f.Check == "linearizability" {
 				got = f
 			}

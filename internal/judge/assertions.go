@@ -24,7 +24,9 @@ const (
 
 // claims collects the assertions of a run.
 type claims struct {
-	run    *run
+	folder *runfolder.Folder
+	course *runfolder.Course
+
 	all    []*runfolder.Property // in the order in which they were read
 	byID   map[[2]string]*runfolder.Property
 	broken repeats
@@ -34,17 +36,17 @@ type claims struct {
 
 // assertions returns the records that refute a property inside a program, the earliest first, or else one finding for all. Without any
 // file of an SDK, it returns nothing.
-func assertions(r *run) (findings []check.Finding, properties []runfolder.Property) {
-	files := assertion.Files(r.folder.Dir)
-	c := claims{run: r, byID: map[[2]string]*runfolder.Property{}}
-	if err := optional(runfolder.Each(r.folder, assertion.SavedFile, func(s assertion.Saved) { c.add(s.Record, s.File, s.When) })); err != nil {
+func assertions(folder *runfolder.Folder, course *runfolder.Course) (findings []check.Finding, properties []runfolder.Property) {
+	files := assertion.Files(folder.Dir)
+	c := claims{folder: folder, course: course, byID: map[[2]string]*runfolder.Property{}}
+	if err := optional(runfolder.Each(folder, assertion.SavedFile, func(s assertion.Saved) { c.add(s.Record, s.File, s.When) })); err != nil {
 		c.doubts = append(c.doubts, err.Error())
 	}
 	if len(files)+len(c.all)+len(c.doubts) == 0 {
 		return nil, nil
 	}
 	marks := map[string][]runfolder.Written{}
-	for _, w := range r.course.Written {
+	for _, w := range course.Written {
 		if marks[w.File] = append(marks[w.File], w); w.Bytes == 0 { // it was overwritten
 			delete(marks, w.File)
 		}
@@ -86,7 +88,7 @@ func foldProperties(findings []check.Finding) (folded []check.Finding) {
 
 // read adds the records of a file. "marks" say when it grew.
 func (c *claims) read(f assertion.File, marks []runfolder.Written) error {
-	file, err := os.Open(c.run.folder.Path(f.Path))
+	file, err := os.Open(c.folder.Path(f.Path))
 	if err != nil {
 		return err
 	}
@@ -123,7 +125,7 @@ func (c *claims) add(record assertion.Record, file assertion.File, when int64) b
 		one.Outcome = standing
 	}
 	if standing == runfolder.Broken {
-		failure := c.run.failureOf(record, file)
+		failure := c.failureOf(record, file)
 		failure.Said, failure.When = one.Message, when
 		c.broken.add(record.ID, failure)
 	}
@@ -161,15 +163,15 @@ func rank(s runfolder.Standing) int {
 }
 
 // failureOf describes a record that refutes its property.
-func (r *run) failureOf(record assertion.Record, file assertion.File) check.Finding {
+func (c *claims) failureOf(record assertion.Record, file assertion.File) check.Finding {
 	f := check.Finding{
 		Check: plan.FindAssertions, Verdict: check.Fail, Kind: check.KindProperty,
 		Place: check.Place{Code: record.Code, File: file.Path, Line: record.Line},
 	}
 	where := "in " + file.Start
-	if slices.ContainsFunc(r.course.Nodes, func(n runfolder.Node) bool { return n.ID == file.Home }) {
+	if slices.ContainsFunc(c.course.Nodes, func(n runfolder.Node) bool { return n.ID == file.Home }) {
 		f.Node, f.Nodes, where = file.Home, []string{file.Home}, "on "+file.Home
-	} else if len(r.course.Nodes) == 0 { // the cluster has not started
+	} else if len(c.course.Nodes) == 0 { // the cluster has not started
 		where = "on " + file.Home
 	}
 	f.Summary = fmt.Sprintf(`the assertion "%s" was false %s`, record.Message, where)

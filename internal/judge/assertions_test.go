@@ -22,7 +22,7 @@ func asserted(message, kind string, hit, mustHit, condition bool) string {
 }
 
 // asserting returns a run of two nodes with files of assertions. "files" has their folders and their texts in turn.
-func asserting(t *testing.T, files ...string) *run {
+func asserting(t *testing.T, files ...string) *judgment {
 	t.Helper()
 	r := completed(t, &plan.Plan{})
 	r.course.Nodes = []runfolder.Node{{ID: "n1"}, {ID: "n2"}}
@@ -35,7 +35,7 @@ func asserting(t *testing.T, files ...string) *run {
 	return r
 }
 
-func judgedProperties(r *run) ([]check.Finding, []runfolder.Property) {
+func judgedProperties(r *judgment) ([]check.Finding, []runfolder.Property) {
 	result, _ := r.judge(context.Background(), &check.Run{}, nil)
 	return result.Findings, result.Properties
 }

@@ -19,7 +19,7 @@ const (
 )
 
 // judgeBypasses marks the faults of links during which nodes had a way past the proxy or the switch, and makes the run unknown.
-func (r *run) judgeBypasses(faults []check.Fault) {
+func (r *faultReach) judgeBypasses(faults []check.Fault) {
 	var tcp, udp, local []cluster.Bypass
 	for _, b := range r.course.Bypasses {
 		if b.Fault < 0 || b.Fault >= len(faults) {
@@ -71,7 +71,7 @@ func describeWays(ways []cluster.Bypass) string {
 }
 
 // remedyFor says how to lead direct connections through the proxy.
-func (r *run) remedyFor(ways []cluster.Bypass) string {
+func (r *faultReach) remedyFor(ways []cluster.Bypass) string {
 	const addresses = "give the nodes each other's ${addr.PORT} instead of ${listen.PORT}, or set `redirect: true`"
 	if !slices.ContainsFunc(ways, func(b cluster.Bypass) bool { return !slices.Contains(r.system.Peer, b.Port) }) {
 		return addresses
@@ -85,9 +85,9 @@ func (r *run) remedyFor(ways []cluster.Bypass) string {
 
 // bypassedFault explains a finding that may blame the system for a fault of links that did not hold. What clients saw is wrong whatever
 // the network did, but what a step expects and how long something takes depend on it. A step may rely on an earlier cut, too.
-func (r *run) bypassedFault(f check.Finding) (all []trouble) {
+func (r *faultReach) bypassedFault(f check.Finding) (all []trouble) {
 	for _, cut := range r.course.Faults {
-		if cut.Bypassed && (f.Check == plan.FindTimeline || f.Class == check.Liveness && r.spanOf(f).from < cut.End()) {
+		if cut.Bypassed && (f.Check == plan.FindTimeline || f.Class == check.Liveness && r.timing.spanOf(f).from < cut.End()) {
 			all = append(all, canCause("the nodes had a way around a fault of links", since(cut.From, f)...)...)
 		}
 	}

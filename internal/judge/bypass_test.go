@@ -11,11 +11,11 @@ import (
 	"whitewater/internal/system"
 )
 
-func bypassedRun(way cluster.Bypass) *run {
-	r := &run{plan: &plan.Plan{}, system: &system.System{Peer: []string{"peer"}}, table: check.Rows()}
+func bypassedRun(way cluster.Bypass) *judgment {
+	r := newJudgment(&runfolder.Folder{}, &facts{plan: &plan.Plan{}, system: &system.System{Peer: []string{"peer"}}}, records{})
 	r.course.Faults = []check.Fault{{Name: "kill"}, {Name: "cut", Links: [][2]string{{"n1", "n2"}}}}
 	r.course.Bypasses = []runfolder.Bypass{{Fault: 1, Bypass: way}}
-	r.judgeBypasses(r.course.Faults)
+	r.reach.judgeBypasses(r.course.Faults)
 	return r
 }
 
@@ -27,8 +27,8 @@ func TestJudgeBypasses(t *testing.T) {
 		"(n1 to n2 through the socket /tmp/s): in the system file":          {From: "n1", To: "n2", Kind: "socket", Path: "/tmp/s"},
 	} {
 		r := bypassedRun(way)
-		if len(r.flaws) != 1 || r.flaws[0].Verdict != check.Unknown || !strings.Contains(r.flaws[0].Summary, want) {
-			t.Errorf("findings %v, want an unknown one with %q", r.flaws, want)
+		if len(r.reach.flaws) != 1 || r.reach.flaws[0].Verdict != check.Unknown || !strings.Contains(r.reach.flaws[0].Summary, want) {
+			t.Errorf("findings %v, want an unknown one with %q", r.reach.flaws, want)
 		}
 		load := check.Load().Judge(t.Context(), &check.Run{Faults: r.course.Faults, Missing: check.Clients})
 		if load.Summary != "1 faults had an effect" {

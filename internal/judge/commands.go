@@ -16,31 +16,35 @@ import (
 
 const addCheck = "add a command whose name begins with anytime_, eventually_ or finally_"
 
-// judgeCommands returns the findings about the user's test commands: one for each try that did not end well and, if all have
+// testCommands judges how the user's test commands have ended, and whether they have tested enough.
+type testCommands struct {
+	*facts
+	commands *commandLog
+	coverage *coverage
+	steady   *steadyState
+	suite    *userSuite
+	tries    *commandTries
+}
+
+// findings returns one for each try that did not end well and, if all have
 // ended well at last, one that says whether they have checked enough.
-func (r *run) judgeCommands(properties []runfolder.Property) []check.Finding {
-	all := r.failedCommands()
-	if slices.ContainsFunc(r.commands.Executions, r.isFinalFailure) || len(r.commands.Chosen) == 0 {
+func (t *testCommands) findings(properties []runfolder.Property) []check.Finding {
+	all := t.failedCommands()
+	if slices.ContainsFunc(t.commands.Executions, t.commands.isFinalFailure) || len(t.commands.Chosen) == 0 {
 		return all
 	}
-	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: r.commandCounts(), Observed: r.observedByCommands(properties)}
-	f.Notes = r.lateNotes()
-	if why := cmp.Or(r.uncheckedBecause(properties), r.endUnseenBecause(), r.undrivenBecause(), r.unservedBecause(), r.idleSuiteBecause()); why != "" {
+	f := check.Finding{Check: plan.FindCommand, Verdict: check.Pass, Summary: t.commands.counts(), Observed: t.observedByCommands(properties)}
+	f.Notes = t.tries.lateNotes()
+	if why := cmp.Or(t.uncheckedBecause(properties), t.endUnseenBecause(), t.undrivenBecause(), t.unservedBecause(), t.idleSuiteBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
 	return append([]check.Finding{f}, all...)
 }
 
-// isFinalFailure reports whether a command has ended badly, and has never passed as a last check.
-func (r *run) isFinalFailure(x runfolder.Execution) bool {
-	bad := slices.Contains([]runfolder.Outcome{runfolder.Failed, runfolder.Hung, runfolder.NotStarted, runfolder.NoMemory}, x.Outcome)
-	return bad && !(x.Kind.IsLast() && slices.ContainsFunc(r.triesOf(x), hasSucceeded))
-}
-
 // failedCommands returns a finding for each bad end of a command.
-func (r *run) failedCommands() (all []check.Finding) {
-	for _, x := range r.commands.Executions {
-		if f, bad := r.judgeExecution(x); bad {
+func (t *testCommands) failedCommands() (all []check.Finding) {
+	for _, x := range t.commands.Executions {
+		if f, bad := t.judgeExecution(x); bad {
 			all = append(all, f)
 		}
 	}
@@ -48,26 +52,26 @@ func (r *run) failedCommands() (all []check.Finding) {
 }
 
 // observedByCommands returns when checks have succeeded. If the built-in clients or assertions do the checking, drivers count too.
-func (r *run) observedByCommands(properties []runfolder.Property) check.Observed {
-	if r.system.Has(system.Clients) && !r.plan.Load.Off { // their checks answer for the faults
-		return r.wholeRun("test commands")
+func (t *testCommands) observedByCommands(properties []runfolder.Property) check.Observed {
+	if t.system.Has(system.Clients) && !t.plan.Load.Off { // their checks answer for the faults
+		return t.coverage.wholeRun("test commands")
 	}
 	o := check.Observed{What: "checks by test commands", Remedy: "let the tests run longer, or " + addCheck}
 	asserts := slices.ContainsFunc(properties, hasChecked)
-	if asserts && r.plan.Load.Off { // no driver runs
-		return r.wholeRun("assertions")
+	if asserts && t.plan.Load.Off { // no driver runs
+		return t.coverage.wholeRun("assertions")
 	}
-	for _, x := range r.succeeded() {
+	for _, x := range t.commands.succeeded() {
 		if x.Kind.Checks() || asserts {
-			o.Add("", r.beforeOutage(x.To))
+			o.Add("", t.beforeOutage(x.To))
 		}
 	}
 	return o
 }
 
 // beforeOutage returns the last moment up to this one at which no fault kept a node down. What a node has lost shows only when it is back.
-func (r *run) beforeOutage(when int64) int64 {
-	for _, f := range slices.Backward(r.course.Faults) {
+func (t *testCommands) beforeOutage(when int64) int64 {
+	for _, f := range slices.Backward(t.course.Faults) {
 		if f.Kills() && f.From <= when && when < f.To {
 			when = f.From - 1
 		}
@@ -75,7 +79,7 @@ func (r *run) beforeOutage(when int64) int64 {
 	return when
 }
 
-func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) {
+func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) {
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Unknown, Kind: check.KindCommand, When: x.To, Said: x.Said, Place: check.Place{Code: x.String()}}
 	outcome := x.Outcome
 	if outcome == runfolder.Tolerated {
@@ -89,7 +93,7 @@ func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) 
 		} else {
 			f.Summary = fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How)
 		}
-		if wrong, is := r.wrongResultIn(x); is {
+		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()
 			f.Summary = fmt.Sprintf("%s (%s, although all its requests were answered)", f.Said, x)
 		}
@@ -103,8 +107,8 @@ func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) 
 		f.Class = check.Liveness
 		f.Since = x.From
 		f.Summary = fmt.Sprintf("%s hangs: it %s, and was killed", x, x.How)
-		if r.waitedInVain(x) {
-			f.Summary += "; until then the harness had waited in vain for " + strings.Join(r.steady.Missing, ", and ")
+		if t.steady.waitedInVain(x) {
+			f.Summary += "; until then the harness had waited in vain for " + strings.Join(t.steady.Missing, ", and ")
 		}
 	case runfolder.NoMemory:
 		f.Summary = fmt.Sprintf("this machine had too little memory for %s", x)
@@ -118,28 +122,23 @@ func (r *run) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) 
 	return f, true
 }
 
-// succeeded returns the commands that have succeeded.
-func (r *run) succeeded() []runfolder.Execution {
-	return slices.DeleteFunc(slices.Clone(r.commands.Executions), func(x runfolder.Execution) bool { return x.Outcome != runfolder.Succeeded })
-}
-
 // uncheckedBecause says why no check has seen what the faults did; "" if one has. The checks of the built-in clients and the
 // assertions inside programs are enough only if the commands include no check.
-func (r *run) uncheckedBecause(properties []runfolder.Property) string {
+func (t *testCommands) uncheckedBecause(properties []runfolder.Property) string {
 	var firstFault int64
-	if len(r.course.Faults) > 0 {
-		firstFault = r.course.Faults[0].From
+	if len(t.course.Faults) > 0 {
+		firstFault = t.course.Faults[0].From
 	}
-	checks := slices.DeleteFunc(r.succeeded(), func(x runfolder.Execution) bool { return !x.Kind.Checks() })
-	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool { return c.Kind.Checks() && c.Kind != runfolder.SingletonDriver })
+	checks := slices.DeleteFunc(t.commands.succeeded(), func(x runfolder.Execution) bool { return !x.Kind.Checks() })
+	i := slices.IndexFunc(t.commands.Chosen, func(c runfolder.Command) bool { return c.Kind.Checks() && c.Kind != runfolder.SingletonDriver })
 	switch {
 	case slices.ContainsFunc(checks, func(x runfolder.Execution) bool {
 		return x.To > firstFault && (i < 0 || x.Kind != runfolder.SingletonDriver)
 	}):
 		return ""
 	case i >= 0:
-		return fmt.Sprintf("no check ran after a fault: %s did not get to its end", r.commands.Chosen[i])
-	case r.system.Has(system.Clients) && !r.plan.Load.Off, slices.ContainsFunc(properties, hasChecked):
+		return fmt.Sprintf("no check ran after a fault: %s did not get to its end", t.commands.Chosen[i])
+	case t.system.Has(system.Clients) && !t.plan.Load.Off, slices.ContainsFunc(properties, hasChecked):
 		return ""
 	case len(checks) > 0:
 		return fmt.Sprintf("no check ran after a fault: %s ended before the first; let it run longer, or %s", checks[0], addCheck)
@@ -148,23 +147,16 @@ func (r *run) uncheckedBecause(properties []runfolder.Property) string {
 }
 
 // endUnseenBecause names a check of the state after the last fault that did not run; "" if all did.
-func (r *run) endUnseenBecause() string {
-	succeeded := slices.DeleteFunc(r.succeeded(), func(x runfolder.Execution) bool { return x.Round < r.lastRound() })
-	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool {
+func (t *testCommands) endUnseenBecause() string {
+	succeeded := slices.DeleteFunc(t.commands.succeeded(), func(x runfolder.Execution) bool { return x.Round < t.commands.lastRound() })
+	i := slices.IndexFunc(t.commands.Chosen, func(c runfolder.Command) bool {
 		return c.Kind.IsLast() &&
 			!slices.ContainsFunc(succeeded, func(x runfolder.Execution) bool { return x.Command == c })
 	})
 	if i < 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s did not run, so it has not checked the end of the run; a finally_ command needs all others to end by themselves, an eventually_ command does not", r.commands.Chosen[i])
-}
-
-func (r *run) lastRound() int {
-	if len(r.commands.Executions) == 0 {
-		return 0
-	}
-	return r.commands.Executions[len(r.commands.Executions)-1].Round
+	return fmt.Sprintf("%s did not run, so it has not checked the end of the run; a finally_ command needs all others to end by themselves, an eventually_ command does not", t.commands.Chosen[i])
 }
 
 // hasChecked reports whether a property was tested in a way that could have failed the run.
@@ -173,31 +165,10 @@ func hasChecked(p runfolder.Property) bool {
 }
 
 // undrivenBecause says why the drivers have made no load; "" if they have, or if they need not.
-func (r *run) undrivenBecause() string {
-	i := slices.IndexFunc(r.commands.Chosen, func(c runfolder.Command) bool { return c.Kind.Drives() })
-	if i < 0 || r.plan.Load.Off || slices.ContainsFunc(r.commands.Executions, func(x runfolder.Execution) bool { return x.Kind.Drives() }) {
+func (t *testCommands) undrivenBecause() string {
+	i := slices.IndexFunc(t.commands.Chosen, func(c runfolder.Command) bool { return c.Kind.Drives() })
+	if i < 0 || t.plan.Load.Off || slices.ContainsFunc(t.commands.Executions, func(x runfolder.Execution) bool { return x.Kind.Drives() }) {
 		return ""
 	}
-	return fmt.Sprintf("there was no load: %s never started", r.commands.Chosen[i])
-}
-
-// commandCounts says how often each command has succeeded, as in "parallel_driver_order 212, finally_count 1".
-func (r *run) commandCounts() string {
-	const most = 6
-	counts := map[runfolder.Command]int{}
-	for _, x := range r.succeeded() {
-		counts[x.Command]++
-	}
-	var words []string
-	for _, c := range r.commands.Chosen {
-		words = append(words, fmt.Sprintf("%s %d", c.Name, counts[c]))
-	}
-	if more := len(words) - most; more > 1 {
-		words = append(words[:most], fmt.Sprintf("%d more commands", more))
-	}
-	text := strings.Join(words, ", ")
-	if template := r.commands.Chosen[0].Template; template != "" {
-		text = template + ": " + text
-	}
-	return text
+	return fmt.Sprintf("there was no load: %s never started", t.commands.Chosen[i])
 }

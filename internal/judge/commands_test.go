@@ -57,7 +57,7 @@ func TestCommands_Verdicts(t *testing.T) {
 		if c.held != "" {
 			properties = append(properties, runfolder.Property{Kind: c.held, Outcome: runfolder.Held})
 		}
-		if got := r.decide(r.judgeCommands(properties)); len(got) != 1 || got[0].Verdict != c.verdict || !strings.Contains(got[0].Summary, c.summary) {
+		if got := r.decide(r.tests.findings(properties)); len(got) != 1 || got[0].Verdict != c.verdict || !strings.Contains(got[0].Summary, c.summary) {
 			t.Errorf("%s: %+v", c.name, got)
 		}
 	}
@@ -69,8 +69,8 @@ func TestCommands_ASuiteMustOutlastTheFaults(t *testing.T) {
 		r.system = &system.System{Tests: system.Tests{Folder: "tests"}}
 		r.course.Faults = []check.Fault{{Kind: check.FaultPause, From: 10, To: 15}, {Kind: check.FaultPower, From: 30, To: 40}}
 		suite := runfolder.Command{Name: "singleton_driver_x", Kind: runfolder.SingletonDriver}
-		r.commands = runfolder.Commands{Chosen: []runfolder.Command{suite}, Executions: []runfolder.Execution{{Command: suite, To: end, Outcome: runfolder.Succeeded}}}
-		if got := r.decide(r.judgeCommands(nil))[0]; got.Verdict != want {
+		r.commands.Commands = runfolder.Commands{Chosen: []runfolder.Command{suite}, Executions: []runfolder.Execution{{Command: suite, To: end, Outcome: runfolder.Succeeded}}}
+		if got := r.decide(r.tests.findings(nil))[0]; got.Verdict != want {
 			t.Errorf("it ended at %d: %s, %s", end, got.Verdict, got.Summary)
 		}
 	}

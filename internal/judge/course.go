@@ -13,47 +13,48 @@ import (
 const findElections = "elections"
 
 // judgeCourse returns the findings about how the run went, beside those of the checks.
-func (r *run) judgeCourse(e *check.Run, result *runfolder.Result) ([]check.Finding, error) {
-	if r.folder.Manifest.Format == 0 {
-		return r.keep(result)
+func (j *judgment) judgeCourse(e *check.Run, result *runfolder.Result) ([]check.Finding, error) {
+	if j.folder.Manifest.Format == 0 {
+		return j.keep(result)
 	}
-	result.Steps = r.course.Steps
-	var own []check.Finding
-	own, result.Properties = ownProperties(r)
-	all := slices.Concat(own, r.problems(), r.exits(), r.steadyState(), r.restarts(), alarms(r), r.instruments())
-	all = slices.DeleteFunc(all, r.isAheadOfJournal)
-	if r.course.ProxyExited {
+	result.Steps = j.course.Steps
+	asserted, claims := assertions(j.folder, &j.course)
+	measured, rules := j.rules.findings()
+	result.Properties = append(claims, rules...)
+	all := slices.Concat(asserted, measured, j.problems.findings(), j.exits.findings(), j.steady.findings(), j.exits.restarts(), j.output.alarms(), j.instruments.findings())
+	all = slices.DeleteFunc(all, j.isAheadOfJournal)
+	if j.course.ProxyExited {
 		all = append(all, check.Finding{Check: "proxy-exit", Verdict: check.Unknown, Summary: "the proxy exited during the run"})
 	}
-	if n := r.course.DroppedPackets; n > 0 {
+	if n := j.course.DroppedPackets; n > 0 {
 		all = append(all, check.Finding{
 			Check: "link-faults", Verdict: check.Unknown,
 			Summary: fmt.Sprintf("%d packets between the nodes were lost without a fault, because this machine was too busy: run less at once", n),
 		})
 	}
-	if !r.course.Served || r.cutShort() {
+	if !j.course.Served || j.cutShort() {
 		return all, nil
 	}
-	if b := r.plan.Expect.Elections; b != nil {
-		all = append(all, r.doubtElections(*b, elections(*b, result.Elections-r.course.FirstLeaders())))
+	if b := j.plan.Expect.Elections; b != nil {
+		all = append(all, j.skips.doubtElections(*b, elections(*b, result.Elections-j.course.FirstLeaders())))
 	}
-	if len(r.course.Transfers) > 0 && r.system.Has(system.Clients) {
-		all = append(all, writeOutage(r.course.Transfers, e.History))
+	if len(j.course.Transfers) > 0 && j.system.Has(system.Clients) {
+		all = append(all, writeOutage(j.course.Transfers, e.History))
 	}
 	return all, nil
 }
 
 // keep takes over what only the result of a folder without a manifest knows.
-func (r *run) keep(result *runfolder.Result) ([]check.Finding, error) {
-	old, err := r.folder.Result()
+func (j *judgment) keep(result *runfolder.Result) ([]check.Finding, error) {
+	old, err := j.folder.Result()
 	if err != nil {
 		return nil, err
 	}
 	result.Seconds, result.Elections = old.Seconds, old.Elections
-	if old.Caught != nil && r.plan.ExpectFail == nil { // it came from --must-fail
-		r.plan.ExpectFail = &plan.ExpectFail{Checks: []string{old.Caught.By}}
+	if old.Caught != nil && j.plan.ExpectFail == nil { // it came from --must-fail
+		j.plan.ExpectFail = &plan.ExpectFail{Checks: []string{old.Caught.By}}
 	}
-	return r.folder.Kept()
+	return j.folder.Kept()
 }
 
 // elections compares the number of leaders after the first with what the scenario expects.

@@ -14,7 +14,7 @@ import (
 )
 
 // completed returns a run of this plan that went through all its phases, and in which nothing happened.
-func completed(t *testing.T, p *plan.Plan) *run {
+func completed(t *testing.T, p *plan.Plan) *judgment {
 	t.Helper()
 	folder, err := runfolder.Create(t.TempDir(), runfolder.Manifest{}, runfolder.Description{System: []byte("name: x"), Plan: []byte("name: x\nload: {off: true}")})
 	if err != nil {
@@ -62,10 +62,10 @@ func TestProblems_TheJudgeDecides(t *testing.T) {
 	} {
 		r := completed(t, &plan.Plan{})
 		if p.Where = plan.FindTimeline; p.Kind == runfolder.Violation {
-			r.waited = time.Second // a busy host does not excuse it
+			r.cpu.waited = time.Second // a busy host does not excuse it
 		}
 		r.course.Problems = []runfolder.Problem{p}
-		f := r.decide(r.problems())[0]
+		f := r.decide(r.problems.findings())[0]
 		if got := fmt.Sprintf("%s %s %s", f.Verdict, f.Class, f.Excuse); got != want {
 			t.Errorf("%+v: %q, want %q", p, got, want)
 		}
@@ -77,7 +77,7 @@ func TestProblems_ASharedPowerLossIsNamedAndCatchesNoBug(t *testing.T) {
 		r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{plan.FindTimeline}, Saying: "late"}})
 		p.Where, p.Text, p.Along = plan.FindTimeline, "late", "db"
 		r.course.Problems = []runfolder.Problem{p}
-		if f := r.decide(r.problems())[0]; f.Verdict != check.Unknown || f.Summary != "late; but db had lost power too, because of a shared volume" {
+		if f := r.decide(r.problems.findings())[0]; f.Verdict != check.Unknown || f.Summary != "late; but db had lost power too, because of a shared volume" {
 			t.Errorf("%s: %s: %s", p.Kind, f.Verdict, f.Summary)
 		}
 	}
@@ -91,7 +91,7 @@ func TestExitFindings_OneForEachNode(t *testing.T) {
 		{Node: "n1", Mono: 3, How: "exit status 1"},
 		{Node: "n3", Mono: 4},
 	}
-	if found := r.decide(r.exits()); len(found) != 3 || found[0].Node != "n1" || !slices.Equal(found[0].Later, []int64{3}) || found[1].Verdict != check.Allowed || found[2].Node != "n3" {
+	if found := r.decide(r.exits.findings()); len(found) != 3 || found[0].Node != "n1" || !slices.Equal(found[0].Later, []int64{3}) || found[1].Verdict != check.Allowed || found[2].Node != "n3" {
 		t.Errorf("%+v", found)
 	}
 }

@@ -8,36 +8,41 @@ import (
 	"whitewater/internal/check"
 )
 
+// coverage says whether a check has observed enough of a run for a pass.
+type coverage struct {
+	*facts
+}
+
 // wholeRun returns what a check observes whose source records everything.
-func (r *run) wholeRun(what string) check.Observed {
-	o := check.Observed{What: what, From: r.course.Ready, To: r.course.At}
-	for _, n := range r.course.Nodes {
-		o.Add(n.ID, r.course.At)
+func (cv *coverage) wholeRun(what string) check.Observed {
+	o := check.Observed{What: what, From: cv.course.Ready, To: cv.course.At}
+	for _, n := range cv.course.Nodes {
+		o.Add(n.ID, cv.course.At)
 	}
 	return o
 }
 
 // uncovered says why a check has observed too little for a pass; "" if it has observed enough. It must have looked after the last fault
 // began, and must not have lost sight of a node for most of the run or of a fault.
-func (r *run) uncovered(o check.Observed) string {
-	if r.cutShort() { // such a run never passes
+func (cv *coverage) uncovered(o check.Observed) string {
+	if cv.cutShort() { // such a run never passes
 		return ""
 	}
 	if o.To == 0 {
 		return "not observed: " + cmp.Or(o.What, "anything")
 	}
-	if why := blindness(o, span{r.course.Start, r.course.End}, "the run"); why != "" {
+	if why := blindness(o, span{cv.course.Start, cv.course.End}, "the run"); why != "" {
 		return why
 	}
-	for _, f := range r.course.Faults {
+	for _, f := range cv.course.Faults {
 		if !f.HadEffect() && !f.Kills() || o.Bounded { // a power loss that meets no file still takes the memory
 			continue
 		}
-		name := fmt.Sprintf("the fault %q at %+.3fs", f, span{r.course.Start, f.From}.length().Seconds())
+		name := fmt.Sprintf("the fault %q at %+.3fs", f, span{cv.course.Start, f.From}.length().Seconds())
 		if o.To < f.From {
 			return strings.TrimSuffix(fmt.Sprintf("not observed after %s: %s; %s", name, o.What, o.Remedy), "; ")
 		}
-		if why := blindness(o, span{f.From, min(f.End(), r.course.End)}, name); why != "" {
+		if why := blindness(o, span{f.From, min(f.End(), cv.course.End)}, name); why != "" {
 			return why
 		}
 	}

@@ -13,7 +13,7 @@ func TestFailedDisk_ExcusesAnExitOnlySoonAfterTheHeal(t *testing.T) {
 		r := printing(t, nil)
 		r.course.Faults = []check.Fault{diskFault("errs", 1, 2, 9)}
 		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: at * sec, DiskFailed: true}}
-		if got := r.decide(r.exits())[0]; got.Verdict != want {
+		if got := r.decide(r.exits.findings())[0]; got.Verdict != want {
 			t.Errorf("an exit at %d s: %+v", at, got)
 		}
 	}

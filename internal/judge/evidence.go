@@ -13,11 +13,21 @@ import (
 	"whitewater/internal/network"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/pkg/chaos/witness"
 	"whitewater/pkg/harness/load"
 )
 
-// evidence reads the run as package check needs it.
-func (r *run) evidence() (*check.Run, error) {
+// evidenceReader reads the histories, samples and logs of a run.
+type evidenceReader struct {
+	*facts
+	folder  *runfolder.Folder
+	witness *witness.Report // nil: not known
+
+	flaws []check.Finding // logs that cannot be read
+}
+
+// read returns the run as package check needs it.
+func (r *evidenceReader) read() (*check.Run, error) {
 	c, flags := &r.course, r.plan.Cluster.Flags
 	e := &check.Run{
 		Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence(), Drawn: r.plan.BestEffort,
@@ -39,22 +49,6 @@ func (r *run) evidence() (*check.Run, error) {
 	for _, samples := range e.Samples {
 		slices.SortStableFunc(samples, func(a, b observe.Sample) int { return cmp.Compare(a.Mono, b.Mono) })
 	}
-	if err := r.findWorkload(e); err != nil {
-		return nil, err
-	}
-	r.measureScrapes(e.Samples)
-	e.Proxy = e.Samples[runfolder.ProxyName]
-	delete(e.Samples, runfolder.ProxyName)
-	if c.Ending == "" {
-		r.cutToComplete(e)
-	}
-	e.Start, e.End = c.Start, c.End
-	r.judgeOutages(e)
-	r.judgeBypasses(e.Faults)
-	if c.Silent || r.system.Network().Has(network.Control) && silent(e.Proxy) {
-		e.Faults = r.judgeSilence(e.Faults)
-	}
-	r.mistakes = r.findMistakes(e.History)
 	return e, nil
 }
 
@@ -66,7 +60,7 @@ func optional(err error) error {
 	return err
 }
 
-func (r *run) readEvents(e *check.Run) {
+func (r *evidenceReader) readEvents(e *check.Run) {
 	for _, n := range r.course.Nodes {
 		e.Nodes = append(e.Nodes, n.ID)
 		if n.Events == "" {
@@ -88,7 +82,7 @@ func (r *run) readEvents(e *check.Run) {
 }
 
 // missingEvidence returns the kinds of evidence that this run cannot give to the checks.
-func (r *run) missingEvidence() check.Evidence {
+func (r *evidenceReader) missingEvidence() check.Evidence {
 	missing := check.Evidence(0)
 	if r.plan.Load.Off || !r.system.Has(system.Clients) {
 		missing = check.EventLog | check.Clients | check.Applied
@@ -108,7 +102,7 @@ func (r *run) missingEvidence() check.Evidence {
 }
 
 // irrelevantEvidence returns the missing evidence that no key of the system file would give to this run.
-func (r *run) irrelevantEvidence() check.Evidence {
+func (r *evidenceReader) irrelevantEvidence() check.Evidence {
 	if r.system.Has(system.EventLog) {
 		return 0
 	}

@@ -21,7 +21,7 @@ func TestEvidence_AsksOnlyForKeysThatASystemCanHave(t *testing.T) {
 		{"with protocol", system.System{Protocol: "msgpack-rpc"}, []string{"applied", "heartbeat"}, true},
 		{"with applied", system.System{Applied: "applied.jsonl"}, nil, true},
 	} {
-		r := run{system: &c.system, plan: &plan.Plan{CheckHeartbeats: true}}
+		r := evidenceReader{facts: &facts{system: &c.system, plan: &plan.Plan{CheckHeartbeats: true}}}
 		e := &check.Run{Missing: r.missingEvidence(), Irrelevant: r.irrelevantEvidence()}
 		var lacks []string
 		elections := false

@@ -12,7 +12,7 @@ type Excuse struct {
 	Result  check.Verdict
 	When    string // for the manual: what happened, and for which nodes and time it counts
 
-	held func(*run, check.Finding) []trouble
+	held func(check.Finding) []trouble
 }
 
 // trouble says where and when an excuse held.
@@ -32,91 +32,94 @@ const (
 	excusePower      = "shared-power"
 )
 
-// Excuses returns every excuse. A failure gets the first that applies.
-func Excuses() []Excuse {
+// Excuses describes every excuse. A failure gets the first that applies.
+func Excuses() []Excuse { return new(judgment).excuses() }
+
+// excuses returns the table. Each row names the part of the judgment that knows where and when the excuse held.
+func (j *judgment) excuses() []Excuse {
 	type sources = []check.Source
 	late, wrong := []check.Class{check.Liveness}, []check.Class{check.Safety}
 	all := []check.Class{check.Safety, check.Crash, check.Liveness}
 	tests := sources{check.Commands, check.Programs}
 	return []Excuse{
-		excuse("suite-as-load", wrong, sources{check.Commands}, check.Allowed, (*run).suiteAsLoad,
+		excuse("suite-as-load", wrong, sources{check.Commands}, check.Allowed, j.suite.suiteAsLoad,
 			"The suite failed while it was the load, and no test got a [wrong result](../guides/suite.md#wrong-results)."),
-		excuse("not-repeated", wrong, sources{check.Commands}, check.Unknown, (*run).notRepeated,
+		excuse("not-repeated", wrong, sources{check.Commands}, check.Unknown, j.suite.notRepeated,
 			"A test got a wrong result under faults, but further runs of the plan did not confirm that."),
-		excuse("expired-in-skip", all, tests, check.Allowed, (*run).expiredInSkip,
+		excuse("expired-in-skip", all, tests, check.Allowed, j.tries.expiredInSkip,
 			"A last check had passed. It began to fail when time was skipped for another check, and nothing else happened."),
-		excuse("lost-evidence", all, tests, check.Unknown, (*run).lostEvidence,
+		excuse("lost-evidence", all, tests, check.Unknown, j.tries.lostEvidence,
 			"The [tries of a last check](steady-state.md#the-last-checks) differ, but it had removed data, or what it reads may have expired."),
-		excuse("tried-again", all, tests, check.Allowed, (*run).triedAgain,
+		excuse("tried-again", all, tests, check.Allowed, j.tries.triedAgain,
 			"A suite or a last check failed while the system still had time. Its last try decides."),
-		excuse("not-yet-noticed", all, tests, check.Unknown, (*run).notYetNoticed,
+		excuse("not-yet-noticed", all, tests, check.Unknown, j.tries.notYetNoticed,
 			"A last check that could not be repeated began while the system still had time to notice a [forgotten connection](../guides/request-faults.md#idle-connections)."),
-		excuse("flaky-suite", wrong, sources{check.Commands}, check.Allowed, (*run).flakySuite,
+		excuse("flaky-suite", wrong, sources{check.Commands}, check.Allowed, j.suite.flakySuite,
 			"After the faults, the suite passed several times. It also failed, but in the same way and about as often as on a calm system."),
-		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, (*run).suiteItself,
+		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, j.suite.suiteItself,
 			"In [experiments](../guides/suite.md#experiments), the suite tripped over its own data, or passed too seldom to rule out bad luck."),
-		excuse("hung-command", late, sources{check.Commands}, check.Unknown, (*run).hungCommand,
+		excuse("hung-command", late, sources{check.Commands}, check.Unknown, j.tries.hungCommand,
 			"A command was killed after its time limit. It excuses no check if the steady state never came back."),
-		excuse(excuseShortWatch, []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).shortWatch,
+		excuse(excuseShortWatch, []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.steady.shortWatch,
 			"A service that may be a job exited with code 0, or a poll stopped without any error. No run had yet seen it outlive that age without faults."),
-		excuse("out-of-memory", all, nil, check.Unknown, (*run).outOfMemory,
+		excuse("out-of-memory", all, nil, check.Unknown, j.host.outOfMemory,
 			"The kernel killed a node for lack of memory. It excuses that exit, time-outs until the node is back, and later wrong answers of a `volatile` system."),
-		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, (*run).failedDisk,
+		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, j.disks.failedDisk,
 			"A fault made a call of this node fail, or damaged its files. It counts from then until the disk is healed, and for an exit for the time of `recovery` more. "+
 				"A failed call excuses a false assertion only if the node exits at once. A slow disk excuses nothing, and no disk excuses a sanitizer's report."),
-		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).retriedStart,
+		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, j.starts.retriedStart,
 			"A process gave up its first start after a fault at a request, or a start as under `missing-name`, and was started again. It excuses that exit, but no sanitizer's report."),
-		excuse(excuseDependency, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).lostDependency,
+		excuse(excuseDependency, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, j.exits.lostDependency,
 			"A service panicked with the [error of a call](../reference/checks.md#crashes), during the start or after a fault of something else. It lived on, or `restart` started it again."),
-		excuse(excusePrinted, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, (*run).onlyPrinted,
+		excuse(excusePrinted, []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, j.output.onlyPrinted,
 			"A service printed a line that begins with `panic:` or `fatal error:`, but Go's runtime printed no stack for it. It excuses no line of `output.fail`, and a bare `panic:` only with `restart`."),
-		excuse(excusePower, late, sources{check.Harness}, check.Unknown, (*run).sharedPower,
+		excuse(excusePower, late, sources{check.Harness}, check.Unknown, j.problems.sharedPower,
 			"When this wait ran out, a node was down only because it shares a volume with one that lost power. It excuses no failed restart."),
-		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, (*run).unmatchedStatus,
+		excuse("unmatched-status", late, sources{check.Harness}, check.Unknown, j.problems.unmatchedStatus,
 			"Until this wait, `status` had never shown a leader or a commit, or it had shown several leaders before any fault."),
-		excuse("changing-members", late, sources{check.Harness}, check.Unknown, (*run).changingMembers,
+		excuse("changing-members", late, sources{check.Harness}, check.Unknown, j.problems.changingMembers,
 			"A drawn change of members was unfinished during this wait, so a majority may have been missing."),
-		excuse("no-promised-time", late, sources{check.Harness}, check.Unknown, (*run).noPromisedTime,
+		excuse("no-promised-time", late, sources{check.Harness}, check.Unknown, j.problems.noPromisedTime,
 			"Nobody has [promised the time](#time-outs) of this wait."),
-		excuse("instruments", all, nil, check.Unknown, (*run).differentLinux,
+		excuse("instruments", all, nil, check.Unknown, j.instruments.differentLinux,
 			"A program used something that the instruments cannot imitate, or the tracer ended. It counts from then on."),
-		excuse("missed-server", all, nil, check.Unknown, (*run).missedServer,
+		excuse("missed-server", all, nil, check.Unknown, j.reach.missedServer,
 			"A node answered while it was paused or dead. It counts from that fault on."),
-		excuse("full-host-disk", all, nil, check.Unknown, (*run).fullHostDisk,
+		excuse("full-host-disk", all, nil, check.Unknown, j.host.fullHostDisk,
 			"Less than 256 MiB were free under `--out`. If the disk was full, it counts until the end of the run. It excuses no wrong answer."),
-		excuse("taken-port", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).takenPort,
+		excuse("taken-port", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.host.takenPort,
 			"Another program took a node's port. It excuses that exit, and time-outs until the node is back."),
-		excuse("missing-name", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).hinderedStart,
+		excuse("missing-name", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.starts.hinderedStart,
 			"In a plan with `best_effort`, a service without a `restart` policy was started and exited while a fault disturbed its look-ups or connections, or kept another service from working. "+
 				"It excuses that exit and time-outs until the next start, but no failed assertion or runtime error."),
-		excuse("late-disk-exit", late, nil, check.Unknown, (*run).lateDiskExit,
+		excuse("late-disk-exit", late, nil, check.Unknown, j.disks.lateDiskExit,
 			"A node exited after a disk error, but too late for `heal` to restart it. It excuses time-outs until the next start."),
-		excuse("bypassed-fault", all, nil, check.Unknown, (*run).bypassedFault,
+		excuse("bypassed-fault", all, nil, check.Unknown, j.reach.bypassedFault,
 			"The nodes had a way around a network fault. It excuses only waits that overlap that fault, and later steps."),
-		excuse("clients-cut-off", late, nil, check.Unknown, (*run).clientsCutOff,
+		excuse("clients-cut-off", late, nil, check.Unknown, j.problems.clientsCutOff,
 			"A network fault hit the clients during a wait that needs their requests."),
-		excuse("dropped-packets", late, nil, check.Unknown, (*run).droppedPackets,
+		excuse("dropped-packets", late, nil, check.Unknown, j.host.droppedPackets,
 			"The switch between machines could not keep up."),
-		excuse(excuseCPU, late, nil, check.Unknown, (*run).busyHost,
+		excuse(excuseCPU, late, nil, check.Unknown, j.cpu.busyHost,
 			"The harness or a node was starved of CPU. That can cause an election, so it counts until one could have ended."),
-		excuse(excuseCPUMetric, wrong, sources{check.Metrics}, check.Unknown, (*run).busyHostMetric,
+		excuse(excuseCPUMetric, wrong, sources{check.Metrics}, check.Unknown, j.cpu.busyHostMetric,
 			"A metric rule was broken only while the harness or a node was starved of CPU."),
-		excuse("stalled-tracer", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, (*run).stalledTracer,
+		excuse("stalled-tracer", []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.instruments.stalledTracer,
 			"The tracer of a node stood still. It counts until an election could have ended, and for a crash a second longer."),
-		excuse(excuseAccepted, all, sources{check.Answers}, check.Unknown, (*run).restsOnAccepted,
+		excuse(excuseAccepted, all, sources{check.Answers}, check.Unknown, restsOnAccepted,
 			"The failure is gone if the writes that were answered with HTTP 202 may still have been pending."),
-		excuse("never-served", all, sources{check.Harness, check.Programs}, check.Unknown, (*run).neverServed,
+		excuse("never-served", all, sources{check.Harness, check.Programs}, check.Unknown, j.file.neverServed,
 			"The nodes were ready, but never served a request, so the system file may be wrong."),
-		excuse("never-read", all, sources{check.Answers, check.Harness}, check.Unknown, (*run).readsNeverWorked,
+		excuse("never-read", all, sources{check.Answers, check.Harness}, check.Unknown, j.file.readsNeverWorked,
 			"No read ever succeeded, which excuses `final-reads`. Or, with `http` or `exec`, none ever returned a written value, which excuses wrong answers."),
-		excuse("lingering-port", []check.Class{check.Crash}, nil, check.Unknown, (*run).lingeringPort,
+		excuse("lingering-port", []check.Class{check.Crash}, nil, check.Unknown, j.skips.lingeringPort,
 			"A node found its address in use within a true minute of a skip. Linux keeps closed connections for so long."),
-		excuse(excuseStride, all, nil, check.Unknown, (*run).mergedTicks,
+		excuse(excuseStride, all, nil, check.Unknown, j.skips.mergedTicks,
 			"A skip had a stride. It counts from then on. The harness repeats such a run with exact skips."),
 	}
 }
 
-func excuse(name string, classes []check.Class, sources []check.Source, result check.Verdict, held func(*run, check.Finding) []trouble, when string) Excuse {
+func excuse(name string, classes []check.Class, sources []check.Source, result check.Verdict, held func(check.Finding) []trouble, when string) Excuse {
 	return Excuse{name, classes, sources, result, when, held}
 }
 
@@ -134,6 +137,6 @@ func canCause(what string, spans ...span) []trouble {
 }
 
 // isWrongAnswer reports whether a failure is about what clients were told.
-func (r *run) isWrongAnswer(f check.Finding) bool {
-	return f.Class == check.Safety && r.table.Row(f.Check).Source == check.Answers
+func isWrongAnswer(table check.Table, f check.Finding) bool {
+	return f.Class == check.Safety && table.Row(f.Check).Source == check.Answers
 }

@@ -13,9 +13,14 @@ import (
 	"whitewater/internal/plan"
 )
 
-// exits returns a finding for each process that has exited although no step ended it. A supervised service may exit, but not crash.
-func (r *run) exits() (all []check.Finding) {
-	for _, e := range r.unsupervised() {
+// exits judges the processes that have ended although no step ended them.
+type exits struct {
+	*facts
+}
+
+// findings returns a finding for each process that has exited although no step ended it. A supervised service may exit, but not crash.
+func (x *exits) findings() (all []check.Finding) {
+	for _, e := range x.unsupervised() {
 		f := crashFinding(plan.FindExit, e.Node, e.Said, check.Place{Code: e.Frame})
 		f.When, f.Summary = e.Mono, fmt.Sprintf("%s exited by itself: %s", e.Node, e.How)
 		if e.OutOfMemory {
@@ -41,11 +46,11 @@ func passesOnError(e cluster.Exit) bool {
 }
 
 // lostDependency explains a panic with the error of a call to another service. It is the same as logging that error and exiting.
-func (r *run) lostDependency(f check.Finding) []trouble {
-	if f.RestsOn != excuseDependency || !r.isApplication(f.Node) || !r.othersWereDisturbed(f) {
+func (x *exits) lostDependency(f check.Finding) []trouble {
+	if f.RestsOn != excuseDependency || !isApplication(x.system, f.Node) || !x.othersWereDisturbed(f) {
 		return nil
 	}
-	for _, e := range r.course.Exits {
+	for _, e := range x.course.Exits {
 		if e.Node == f.Node && !e.Restarted && areLastWords(e.Mono, f) {
 			return nil
 		}
@@ -54,24 +59,24 @@ func (r *run) lostDependency(f check.Finding) []trouble {
 }
 
 // othersWereDisturbed reports whether a call of a finding's node may have failed. A broken connection can show long after its fault.
-func (r *run) othersWereDisturbed(f check.Finding) bool {
-	if r.course.Start == 0 || f.When <= r.course.Start { // the others may still be starting
+func (x *exits) othersWereDisturbed(f check.Finding) bool {
+	if x.course.Start == 0 || f.When <= x.course.Start { // the others may still be starting
 		return true
 	}
-	for _, fault := range r.course.Faults {
-		if fault.From <= f.When+exitLag && r.mayBreakCall(fault, f.Node) {
+	for _, fault := range x.course.Faults {
+		if fault.From <= f.When+exitLag && x.mayBreakCall(fault, f.Node) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(r.course.Exits, func(e cluster.Exit) bool { return e.Node != f.Node && e.Mono <= f.When+exitLag })
+	return slices.ContainsFunc(x.course.Exits, func(e cluster.Exit) bool { return e.Node != f.Node && e.Mono <= f.When+exitLag })
 }
 
 // mayBreakCall is false for a fault that only ends a node, or harms its files. An EOF after that comes from such a file.
-func (r *run) mayBreakCall(fault check.Fault, node string) bool {
+func (x *exits) mayBreakCall(fault check.Fault, node string) bool {
 	if !fault.Affects(node) || len(fault.Nodes) > 1 {
 		return true
 	}
-	fails, loses := r.harms(fault)
+	fails, loses := harms(x.plan, fault)
 	harmsFiles := fails || loses || fault.Kind == check.FaultDamage || fault.Then == check.ThenError
 	return !fault.Kills() && !harmsFiles
 }
@@ -85,33 +90,23 @@ func areLastWords(exit int64, f check.Finding) bool {
 	return f.Check == plan.FindOutput && !crash.IsSanitizer(f.Said) && (f.When == 0 || exit-exitLag <= f.When && f.When <= exit+exitLag)
 }
 
-// disturbedStart explains the end of a process whose first start a fault has hit. To panic is a common way to give up a start.
-func (r *run) disturbedStart(f check.Finding) []trouble {
-	for _, e := range r.course.Exits {
-		if e.Disturbed && e.Node == f.Node && !crash.IsSanitizer(f.Said) && (isExit(e, f) || areLastWords(e.Mono, f)) {
-			return because("but a fault had hit a request of the first start")
-		}
-	}
-	return nil
-}
-
 // unsupervised returns the exits for which a restart is no answer.
-func (r *run) unsupervised() []cluster.Exit {
-	_, ignore, _ := r.system.Output.Patterns() // alarms reports the error
-	return slices.DeleteFunc(slices.Clone(r.course.Exits), func(e cluster.Exit) bool {
+func (x *exits) unsupervised() []cluster.Exit {
+	_, ignore, _ := x.system.Output.Patterns() // alarms reports the error
+	return slices.DeleteFunc(slices.Clone(x.course.Exits), func(e cluster.Exit) bool {
 		ignored := slices.ContainsFunc(ignore, func(p *regexp.Regexp) bool { return p.MatchString(e.Said) })
 		return e.Restarted && !e.OutOfMemory && (!e.Crashed || ignored)
 	})
 }
 
 // restarts returns a finding that passes if supervisors have restarted services, and no exit was anything worse.
-func (r *run) restarts() []check.Finding {
-	if len(r.course.Exits) == 0 || len(r.unsupervised()) > 0 {
+func (x *exits) restarts() []check.Finding {
+	if len(x.course.Exits) == 0 || len(x.unsupervised()) > 0 {
 		return nil
 	}
 	f := check.Finding{Check: plan.FindExit, Verdict: check.Pass}
 	counts := map[string]int{}
-	for _, e := range r.course.Exits {
+	for _, e := range x.course.Exits {
 		if counts[e.Node]++; counts[e.Node] == 1 {
 			f.Evidence = append(f.Evidence, e.Node+" first exited with "+e.How)
 		}

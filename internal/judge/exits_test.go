@@ -20,10 +20,10 @@ func TestExits_ASupervisedServiceMayExitButNotCrash(t *testing.T) {
 		"an ignored panic": {cluster.Exit{Restarted: true, Crashed: true, Said: "panic: no database"}, check.Pass},
 		"no supervisor":    {cluster.Exit{Said: "no database"}, check.Fail},
 	} {
-		r := &run{plan: &plan.Plan{}, system: &system.System{Output: system.Output{Ignore: []string{"no database"}}}}
+		r := &exits{facts: &facts{system: &system.System{Output: system.Output{Ignore: []string{"no database"}}}}}
 		c.exit.Node = "worker"
 		r.course.Exits = []cluster.Exit{c.exit}
-		if found := append(r.exits(), r.restarts()...); len(found) != 1 || found[0].Verdict != c.want {
+		if found := append(r.findings(), r.restarts()...); len(found) != 1 || found[0].Verdict != c.want {
 			t.Errorf("%s: got %+v, want %s", name, found, c.want)
 		}
 	}
@@ -32,13 +32,13 @@ func TestExits_ASupervisedServiceMayExitButNotCrash(t *testing.T) {
 func TestExits_ASupervisedExitHidesNoPanic(t *testing.T) {
 	r := printing(t, map[int64]string{2: "panic: nil map"})
 	r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 2*sec + 1, Restarted: true}}
-	if got := r.decide(alarms(r)); len(got) != 1 || got[0].Verdict != check.Fail {
+	if got := r.decide(r.output.alarms()); len(got) != 1 || got[0].Verdict != check.Fail {
 		t.Errorf("%+v", got)
 	}
 }
 
 // application returns a run in which the service n1 has printed a text at second 10.
-func application(t *testing.T, text string) *run {
+func application(t *testing.T, text string) *judgment {
 	t.Helper()
 	r := printing(t, map[int64]string{10: text})
 	r.system = &system.System{
@@ -65,7 +65,7 @@ func TestExits_APanicMayPassOnAnError(t *testing.T) {
 		r := application(t, c.said+"\n\ngoroutine 1 [running]:")
 		r.course.Faults = []check.Fault{{Kind: check.FaultKill, Nodes: []string{c.killed}, From: 5 * sec, To: 6 * sec}}
 		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, How: c.how, Said: c.said, Restarted: c.restarted, Crashed: c.restarted}}
-		got := r.decide(append(r.exits(), alarms(r)...))
+		got := r.decide(append(r.exits.findings(), r.output.alarms()...))
 		if fails := check.Worst(got) == check.Fail; fails != (c.want == check.Fail) || len(got) == 0 {
 			t.Errorf("%s: got %+v, want %s", name, got, c.want)
 		}
@@ -88,7 +88,7 @@ func TestExits_AFaultOfItsOwnFilesBreaksNoCall(t *testing.T) {
 		node := p.Timeline[0].Action.(*fault.Disk).Of.String()
 		r.course.Faults = []check.Fault{{Name: "bad", Kind: check.FaultDisk, Nodes: []string{node}, From: 2 * sec, To: 3 * sec}}
 		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, How: "exit status 2", Said: said, Restarted: true, Crashed: true}}
-		if got := r.decide(r.exits()); len(got) != 1 || got[0].Verdict != want {
+		if got := r.decide(r.exits.findings()); len(got) != 1 || got[0].Verdict != want {
 			t.Errorf("%s: got %+v, want %s", step, got, want)
 		}
 	}
@@ -103,7 +103,7 @@ func TestAlarms_AServiceMayPrintWhatLooksLikeAPanic(t *testing.T) {
 		"WARNING: DATA RACE": check.Fail,
 	} {
 		r := application(t, text)
-		if got := r.decide(alarms(r)); len(got) != 1 || got[0].Verdict != want {
+		if got := r.decide(r.output.alarms()); len(got) != 1 || got[0].Verdict != want {
 			t.Errorf("%s: %+v", text, got)
 		}
 	}

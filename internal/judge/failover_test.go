@@ -48,7 +48,7 @@ func TestNodeLoss_OnlyWhatTheSystemMustGetOver(t *testing.T) {
 		{name: "a cut in one direction", faults: []check.Fault{cut(check.DirectionPackets, around...)}},
 	} {
 		sys := &system.System{Failover: yamlfile.Duration(4 * time.Second), Groups: system.FixedGroups{"a": {"1", "2"}, "b": {"3"}}}
-		r := &run{plan: &plan.Plan{}, system: sys, course: c.course}
+		r := &failover{facts: &facts{plan: &plan.Plan{}, system: sys, course: c.course}}
 		r.course.End, r.course.Nodes = 100*s, []runfolder.Node{{ID: "n1", Group: "a"}, {ID: "n2", Group: "a"}, {ID: "n3", Group: "b"}}
 		if l, ok := r.nodeLoss(c.faults, c.judged); ok != c.want || ok && (l.Node != "n1" || l.From != 50*s || l.To != 70*s || len(l.Remaining) != 2) {
 			t.Errorf("%s: %+v is judged: %v, want %v", c.name, l, ok, c.want)

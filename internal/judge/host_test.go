@@ -26,7 +26,7 @@ func TestExcuse_LatenessOnAStarvedMachine(t *testing.T) {
 		{200 * time.Millisecond, "commit-progress", check.Fail},
 	} {
 		r := completed(t, &plan.Plan{})
-		r.waited = c.still
+		r.cpu.waited = c.still
 		findings := []check.Finding{finding(c.check, check.Fail, 0)}
 		r.decide(findings)
 		if got := findings[0].Verdict; got != c.want {
@@ -37,19 +37,19 @@ func TestExcuse_LatenessOnAStarvedMachine(t *testing.T) {
 
 func TestMeasureScrapes_OfProcessesThatAnswered(t *testing.T) {
 	r := completed(t, &plan.Plan{})
-	r.measureScrapes(map[string][]observe.Sample{
+	r.cpu.measureScrapes(map[string][]observe.Sample{
 		"n1":    {{ScrapeDuration: 20 * time.Millisecond}, {ScrapeDuration: time.Second, Err: "connection refused"}},
 		"proxy": {{ScrapeDuration: 580 * time.Millisecond}},
 	})
-	if r.waited != 580*time.Millisecond {
-		t.Errorf("slowest scrape %v, want 580ms", r.waited)
+	if r.cpu.waited != 580*time.Millisecond {
+		t.Errorf("slowest scrape %v, want 580ms", r.cpu.waited)
 	}
 }
 
 func TestExcuse_OnlyWhatIsLate(t *testing.T) {
 	for name, late := range map[string]bool{plan.FindOutage: true, plan.FindCommand: false} {
 		r := completed(t, &plan.Plan{})
-		r.waited = time.Second
+		r.cpu.waited = time.Second
 		findings := []check.Finding{finding(name, check.Fail, 0)}
 		r.decide(findings)
 		if got := findings[0].Verdict == check.Unknown; got != late {

@@ -6,12 +6,20 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/runfolder"
 )
 
-// instruments returns a finding if nodes have met something that differs from plain Linux.
-func (r *run) instruments() []check.Finding {
+// instruments judges where the instruments have made a run differ from plain Linux.
+type instruments struct {
+	course *runfolder.Course
+	timing *timing
+	table  check.Table
+}
+
+// findings returns a finding if nodes have met something that differs from plain Linux.
+func (in *instruments) findings() []check.Finding {
 	f := check.Finding{Check: "instruments", Verdict: check.Pass}
-	for _, d := range r.course.Differences {
+	for _, d := range in.course.Differences {
 		if d.Lasted > 0 { // a stall takes nothing from a pass
 			continue
 		}
@@ -30,9 +38,9 @@ func (r *run) instruments() []check.Finding {
 }
 
 // differentLinux holds for all nodes, because what one of them does about a difference reaches the others.
-func (r *run) differentLinux(f check.Finding) (all []trouble) {
-	for _, d := range r.course.Differences {
-		if d.Lasted == 0 && !d.Harmless && (!d.Slight || !r.isWrongAnswer(f)) {
+func (in *instruments) differentLinux(f check.Finding) (all []trouble) {
+	for _, d := range in.course.Differences {
+		if d.Lasted == 0 && !d.Harmless && (!d.Slight || !isWrongAnswer(in.table, f)) {
 			all = append(all, canCause("on "+d.Node+" "+d.What, since(d.From, f)...)...)
 		}
 	}
@@ -40,14 +48,14 @@ func (r *run) differentLinux(f check.Finding) (all []trouble) {
 }
 
 // stalledTracer adds up the stalls of all nodes, each with the election or the exit that it may have caused.
-func (r *run) stalledTracer(f check.Finding) []trouble {
-	after := r.aftermath()
+func (in *instruments) stalledTracer(f check.Finding) []trouble {
+	after := in.timing.aftermath()
 	if f.Class == check.Crash { // a watchdog can act only once the tracer goes on
 		after += int64(time.Second)
 	}
-	spans := r.stalls()
+	spans := in.timing.stalls()
 	for i, s := range spans {
-		spans[i].to = r.later(s.to, after)
+		spans[i].to = in.timing.later(s.to, after)
 	}
 	return canCause("the tracer held up a node", spans...)
 }

@@ -18,7 +18,7 @@ func TestInstruments_ExcuseOnlyLaterFailures(t *testing.T) {
 		r := completed(t, &plan.Plan{})
 		d.Node, d.What, d.From = "n1", "x differs", 2*sec
 		r.course.Differences = []record.Difference{d}
-		all := r.decide(append(r.instruments(), finding("durability", check.Fail, sec), finding("lock", check.Fail, 3*sec)))
+		all := r.decide(append(r.instruments.findings(), finding("durability", check.Fail, sec), finding("lock", check.Fail, 3*sec)))
 		if got := fmt.Sprintf("%s %s %s", all[0].Verdict, all[1].Verdict, all[2].Verdict); got != want || !strings.Contains(all[0].Summary, d.What) {
 			t.Errorf("%+v: %s (%s), want %s", d, got, all[0].Summary, want)
 		}
@@ -52,7 +52,7 @@ func TestInstruments_AStallExcusesOnlyWhatItCanExplain(t *testing.T) {
 		r.course.Differences = []record.Difference{{Node: "n1", What: "it stood still", From: 100 * sec, Lasted: 10 * time.Second, Slight: true}}
 		f := finding(c.name, check.Fail, c.when*sec)
 		f.Since = c.since * sec
-		if got := r.decide(append(r.instruments(), f))[0]; got.Verdict != c.want {
+		if got := r.decide(append(r.instruments.findings(), f))[0]; got.Verdict != c.want {
 			t.Errorf("%+v: %s (%s)", c, got.Verdict, got.Summary)
 		}
 	}

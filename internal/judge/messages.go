@@ -22,7 +22,7 @@ type call struct {
 }
 
 // messagesBefore returns the last messages that were sent before the first failure, if the nodes log their messages.
-func (r *run) messagesBefore(findings []check.Finding) ([]string, error) {
+func (r *evidenceReader) messagesBefore(findings []check.Finding) ([]string, error) {
 	failure := int64(0)
 	for _, f := range findings {
 		if f.Verdict == check.Fail && f.When != 0 && (failure == 0 || f.When < failure) {

@@ -10,15 +10,15 @@ import (
 )
 
 // misses names each fault of a plan with best_effort that never hit. Such a run can pass without it, and then proves no fix.
-func (r *run) misses() (names []string) {
-	if !r.plan.BestEffort || r.cutShort() {
+func (sv *service) misses() (names []string) {
+	if !sv.plan.BestEffort || sv.cutShort() {
 		return nil
 	}
-	plan.Walk(r.plan.Timeline, func(st *plan.Step) {
+	plan.Walk(sv.plan.Timeline, func(st *plan.Step) {
 		if !isFault(st) {
 			return
 		}
-		hits := slices.DeleteFunc(slices.Clone(r.course.Faults), func(f check.Fault) bool { return f.Name != st.Name || !f.HadEffect() })
+		hits := slices.DeleteFunc(slices.Clone(sv.course.Faults), func(f check.Fault) bool { return f.Name != st.Name || !f.HadEffect() })
 		requests := requestsOf(st)
 		if len(requests) == 0 && len(hits) == 0 {
 			names = append(names, st.Name)

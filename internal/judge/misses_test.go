@@ -23,7 +23,7 @@ func TestMisses_NameEachFaultThatDidNotHit(t *testing.T) {
 		{Name: "done"},
 	}
 	want := []string{"lose at `PUT` from any node to any node", "idle", "skipped"}
-	if got := r.misses(); !slices.Equal(got, want) {
+	if got := r.answers.service.misses(); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

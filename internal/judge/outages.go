@@ -11,8 +11,18 @@ import (
 
 const findNodeFaults = "node-faults"
 
+// faultReach finds the faults that have missed the servers or the links at which they were aimed.
+type faultReach struct {
+	*facts
+	timing *timing
+	format int // of the folder
+
+	missed int64 // when a fault first missed the server of a node; 0: never
+	flaws  []check.Finding
+}
+
 // judgeOutages adds a finding if a node showed a sign of life while it was paused or dead. The fault has then missed the server.
-func (r *run) judgeOutages(e *check.Run) {
+func (r *faultReach) judgeOutages(e *check.Run) {
 	for _, f := range e.Faults {
 		for _, o := range f.Outages {
 			o.To = min(cmp.Or(o.To, f.End()), f.End())
@@ -68,7 +78,7 @@ func signOfLife(o check.Outage, history []load.Operation) (sign string, when int
 	return fmt.Sprintf("answered %d requests", answers), when
 }
 
-func (r *run) missedServer(f check.Finding) []trouble {
+func (r *faultReach) missedServer(f check.Finding) []trouble {
 	if r.missed == 0 {
 		return nil
 	}

@@ -26,17 +26,17 @@ func TestJudgeOutages_OnlyAnswersWithinThem(t *testing.T) {
 	} {
 		r := completed(t, &plan.Plan{})
 		op := load.Operation{Call: 50, Return: c.attempt.Return, Attempts: []load.Attempt{c.attempt}}
-		r.judgeOutages(&check.Run{Faults: []check.Fault{kill}, History: []load.Operation{op}})
-		if missed := len(r.flaws) > 0; missed != c.missed || missed && !strings.Contains(r.flaws[0].Summary, "talks to another node") {
-			t.Errorf("%s: %+v", name, r.flaws)
+		r.reach.judgeOutages(&check.Run{Faults: []check.Fault{kill}, History: []load.Operation{op}})
+		if missed := len(r.reach.flaws) > 0; missed != c.missed || missed && !strings.Contains(r.reach.flaws[0].Summary, "talks to another node") {
+			t.Errorf("%s: %+v", name, r.reach.flaws)
 		}
 	}
 }
 
 func TestExcuse_OnlyWhatCameLater(t *testing.T) {
-	for name, trouble := range map[string]func(*run){
-		"a fault that missed": func(r *run) { r.missed = 100 },
-		"a full disk":         func(r *run) { r.course.Machine = runfolder.Machine{DiskShort: "3 MiB", DiskShortFrom: 100} },
+	for name, trouble := range map[string]func(*judgment){
+		"a fault that missed": func(r *judgment) { r.reach.missed = 100 },
+		"a full disk":         func(r *judgment) { r.course.Machine = runfolder.Machine{DiskShort: "3 MiB", DiskShortFrom: 100} },
 	} {
 		r := completed(t, &plan.Plan{})
 		trouble(r)
@@ -59,7 +59,7 @@ func TestConcludePlantedBug_WithACheckThatCannotFail(t *testing.T) {
 		"durability": check.Fail, plan.FindExit: check.Fail, "election-safety": check.Unknown, "vote-once": check.Unknown,
 	} {
 		result := runfolder.Result{Findings: findings}
-		completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{name}}}).concludePlantedBug(&result)
+		completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{name}}}).bug.concludePlantedBug(&result)
 		if result.Verdict != want {
 			t.Errorf("%s: %s, %s; want %s", name, result.Verdict, result.Summary, want)
 		}
@@ -73,7 +73,7 @@ func TestChecks_ResponsesOnlyIfTheyCanFail(t *testing.T) {
 	}{{"etcd", false, false}, {"maelstrom", false, true}, {"go", true, true}} {
 		r := completed(t, &plan.Plan{})
 		r.system.Client.Driver = c.driver
-		checks := r.checks(&check.Run{History: []load.Operation{{Attempts: []load.Attempt{{Invalid: c.invalid}}}}})
+		checks := r.answers.checks(&check.Run{History: []load.Operation{{Attempts: []load.Attempt{{Invalid: c.invalid}}}}})
 		if got := slices.ContainsFunc(checks, func(c check.Check) bool { return c.Name == "responses" }); got != c.want {
 			t.Errorf("%+v: listed: %v", c, got)
 		}

@@ -25,12 +25,18 @@ const (
 	mostAlarmKinds  = 500
 )
 
+// output judges what the nodes have printed.
+type output struct {
+	*facts
+	folder *runfolder.Folder
+}
+
 // alarms returns the panics, failed assertions and sanitizers' reports that nodes have printed, and the lines that the system file forbids.
-func alarms(r *run) (all []check.Finding) {
-	times := sync.OnceValue(func() printTimes { return readPrintTimes(r.folder) })
-	for _, n := range r.course.Nodes {
+func (o *output) alarms() (all []check.Finding) {
+	times := sync.OnceValue(func() printTimes { return readPrintTimes(o.folder) })
+	for _, n := range o.course.Nodes {
 		var found repeats
-		err := scanOutput(r.folder, r.system.Output, n.ID, func(file string, a crash.Alarm) {
+		err := scanOutput(o.folder, o.system.Output, n.ID, func(file string, a crash.Alarm) {
 			f := crashFinding(plan.FindOutput, n.ID, a.Text, check.Place{File: file, Line: a.Line, Code: a.Frame})
 			f.When, f.Summary = times().of(file, a.Offset), fmt.Sprintf("%s:%d: %s", file, a.Line, a.Text)
 			f.Evidence = []string{f.Summary}
@@ -50,20 +56,20 @@ func alarms(r *run) (all []check.Finding) {
 }
 
 // onlyPrinted explains a line that begins like a panic of Go, although Go's runtime has not printed it.
-func (r *run) onlyPrinted(f check.Finding) []trouble {
-	if f.RestsOn != excusePrinted || !r.isApplication(f.Node) {
+func (o *output) onlyPrinted(f check.Finding) []trouble {
+	if f.RestsOn != excusePrinted || !isApplication(o.system, f.Node) {
 		return nil
 	}
 	// Without a restart policy, a bare panic may be all that a script says of a worker's crash.
-	if !r.isSupervised(f.Node) && strings.HasPrefix(f.Said, "panic: ") && f.Place.Code == "" {
+	if !isSupervised(o.system, f.Node) && strings.HasPrefix(f.Said, "panic: ") && f.Place.Code == "" {
 		return nil
 	}
-	for _, e := range r.course.Exits {
+	for _, e := range o.course.Exits {
 		if e.Node == f.Node && (e.Crashed || !e.Restarted) && areLastWords(e.Mono, f) && e.Says(f.Said) {
 			return nil
 		}
 	}
-	for _, fault := range r.course.Faults { // a kill may have cut off the stack
+	for _, fault := range o.course.Faults { // a kill may have cut off the stack
 		if fault.Kills() && fault.Affects(f.Node) && max(fault.From-f.When, f.When-fault.From) <= stackTime {
 			return nil
 		}
@@ -75,13 +81,13 @@ func (r *run) onlyPrinted(f check.Finding) []trouble {
 const stackTime = int64(20 * time.Millisecond)
 
 // isApplication reports whether a node is a service, and not the member of a store that the harness's own clients test.
-func (r *run) isApplication(node string) bool {
-	return r.isSupervised(node) || (len(r.system.Roles) > 0 && !r.system.Has(system.Clients))
+func isApplication(sys *system.System, node string) bool {
+	return isSupervised(sys, node) || (len(sys.Roles) > 0 && !sys.Has(system.Clients))
 }
 
-func (r *run) isSupervised(node string) bool {
-	i := slices.Index(system.NodeNames(r.system, r.system.Nodes), node)
-	return i >= 0 && len(r.system.Roles) > 0 && r.system.Roles.Of(i).IsSupervised()
+func isSupervised(sys *system.System, node string) bool {
+	i := slices.Index(system.NodeNames(sys, sys.Nodes), node)
+	return i >= 0 && len(sys.Roles) > 0 && sys.Roles.Of(i).IsSupervised()
 }
 
 // alarmKind is equal for alarms that differ only in their numbers.

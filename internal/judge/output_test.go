@@ -16,7 +16,7 @@ import (
 )
 
 // printing returns a run in which n1 has printed lines at these seconds. Its plan has disk faults with the names slow, errs and lies.
-func printing(t *testing.T, lines map[int64]string) *run {
+func printing(t *testing.T, lines map[int64]string) *judgment {
 	t.Helper()
 	p, err := plan.Parse("x", []byte(`{name: x, load: {off: true}, timeline: [{disk: {of: n1, slow: 2ms}, name: slow}, {heal: slow},
   {disk: {of: n1, error: write}, name: errs}, {heal: errs}, {disk: {of: n1, lost_syncs: true}, name: lies}]}`))
@@ -68,7 +68,7 @@ func TestAlarms_UnlessTheDiskExplainsThem(t *testing.T) {
 	} {
 		r := printing(t, map[int64]string{1: "java.io.EOFException", 10: c.line, 20: "serving"})
 		r.course.Faults = c.faults
-		if got := r.decide(alarms(r)); len(got) != 1 || got[0].Verdict != c.want || !strings.HasPrefix(got[0].Summary, "n1/stderr.log:2: "+c.line) {
+		if got := r.decide(r.output.alarms()); len(got) != 1 || got[0].Verdict != c.want || !strings.HasPrefix(got[0].Summary, "n1/stderr.log:2: "+c.line) {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
@@ -78,7 +78,7 @@ func TestAlarms_AnAllowedExitHidesNoEarlierPanic(t *testing.T) {
 	r := printing(t, map[int64]string{2: "panic: nil map", 10: "panic: write failed"})
 	r.course.Faults = []check.Fault{diskFault("errs", 9, 9, 15)}
 	r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, DiskFailed: true}}
-	got := r.decide(append(r.exits(), alarms(r)...))
+	got := r.decide(append(r.exits.findings(), r.output.alarms()...))
 	if len(got) != 2 || got[0].Verdict != check.Allowed || len(got[0].Evidence) != 1 || got[1].Verdict != check.Fail || got[1].Said != "panic: nil map" {
 		t.Errorf("%+v", got)
 	}
@@ -91,11 +91,11 @@ func TestAlarms_AFrequentOneHidesNoOther(t *testing.T) {
 	}
 	output.WriteString("panic: no term\npanic: no term\n")
 	r := completed(t, &plan.Plan{})
-	r.folder, r.course.Nodes = &runfolder.Folder{Dir: t.TempDir()}, []runfolder.Node{{ID: "n1"}}
+	r.course.Nodes = []runfolder.Node{{ID: "n1"}}
 	if err := errors.Join(os.Mkdir(r.folder.Path("n1"), 0o755), os.WriteFile(r.folder.Path("n1/stderr.log"), []byte(output.String()), 0o644)); err != nil {
 		t.Fatal(err)
 	}
-	got := r.decide(alarms(r))
+	got := r.decide(r.output.alarms())
 	if len(got) != 1 || got[0].Count != 2*mostAlarmsShown+2 || len(got[0].Evidence) != mostAlarmsShown+1 || len(got[0].More) != mostAlarmsShown {
 		t.Fatalf("want the first alarms and one of the new kind: %+v", got)
 	}

@@ -12,17 +12,26 @@ import (
 	"whitewater/pkg/chaos/witness"
 )
 
+// plantedBug draws the verdict of a run whose plan expects a failure.
+type plantedBug struct {
+	*facts
+	table   check.Table
+	timing  *timing
+	cpu     *cpuWaits
+	witness *witness.Report // nil: not known
+}
+
 // concludePlantedBug sets the verdict of a run with a planted bug. The run passes if one of the named checks failed in time, whatever else
 // was found. If the run could not show the bug, the verdict is unknown.
-func (r *run) concludePlantedBug(result *runfolder.Result) {
-	x := r.plan.ExpectFail
-	result.Caught = r.firstCatch(result.Findings)
-	missed := r.obstacle(result.Findings, x.Checks)
+func (b *plantedBug) concludePlantedBug(result *runfolder.Result) {
+	x := b.plan.ExpectFail
+	result.Caught = b.firstCatch(result.Findings)
+	missed := b.obstacle(result.Findings, x.Checks)
 	switch {
 	case result.Caught == nil && missed != nil:
 		result.Verdict = check.Unknown
 		result.Summary = fmt.Sprintf("the run could not show the planted bug: %s: %s", missed.Check, missed.Summary)
-	case result.Caught == nil && !slices.ContainsFunc(x.Checks, func(name string) bool { return r.canFail(name, result.Findings) }):
+	case result.Caught == nil && !slices.ContainsFunc(x.Checks, func(name string) bool { return b.canFail(name, result.Findings) }):
 		result.Verdict = check.Unknown
 		result.Summary = fmt.Sprintf("the run could not show the planted bug: %s cannot fail with this system and workload; name a check that the report lists as passed",
 			strings.Join(x.Checks, ", "))
@@ -32,8 +41,8 @@ func (r *run) concludePlantedBug(result *runfolder.Result) {
 		if x.Saying != "" {
 			result.Summary += fmt.Sprintf(" saying %q", x.Saying)
 		}
-		if r.explains(r.starvedSpans(), check.Finding{}) { // an election at the wrong moment can keep the bug from showing
-			result.Verdict, result.Summary = check.Unknown, result.Summary+"; "+tooBusy(r.waited)
+		if b.timing.explains(b.cpu.starvedSpans(), check.Finding{}) { // an election at the wrong moment can keep the bug from showing
+			result.Verdict, result.Summary = check.Unknown, result.Summary+"; "+tooBusy(b.cpu.waited)
 		}
 	case x.Within != 0 && result.Caught.After > time.Duration(x.Within).Seconds():
 		result.Verdict = check.Fail
@@ -42,14 +51,14 @@ func (r *run) concludePlantedBug(result *runfolder.Result) {
 		result.Verdict = check.Pass
 		result.Summary = fmt.Sprintf("caught by %s after %.1fs", result.Caught.By, result.Caught.After)
 		if x.Witness != "" {
-			r.concludeWitness(result)
+			b.concludeWitness(result)
 		}
 	}
 }
 
 // canFail reports whether a check has judged the run. Steps, restarts and programs are always judged, but may have no finding unless they fail.
-func (r *run) canFail(name string, findings []check.Finding) bool {
-	row := r.table.Row(name)
+func (b *plantedBug) canFail(name string, findings []check.Finding) bool {
+	row := b.table.Row(name)
 	return row.Source == check.Programs || endsTimeline(name) || row.Class != check.Precondition &&
 		slices.ContainsFunc(findings, func(f check.Finding) bool { return f.Check == name && f.Verdict != check.NotObserved })
 }
@@ -61,17 +70,17 @@ func expected(x *plan.ExpectFail, f check.Finding) bool {
 }
 
 // firstCatch returns the earliest failure of a named check; nil if none failed.
-func (r *run) firstCatch(findings []check.Finding) *runfolder.Caught {
+func (b *plantedBug) firstCatch(findings []check.Finding) *runfolder.Caught {
 	var first *runfolder.Caught
 	for _, f := range findings {
-		if !expected(r.plan.ExpectFail, f) {
+		if !expected(b.plan.ExpectFail, f) {
 			continue
 		}
 		when := f.When
 		if when == 0 {
-			when = r.course.End
+			when = b.course.End
 		}
-		if after := max(0, time.Duration(when-r.course.Start).Seconds()); first == nil || after < first.After {
+		if after := max(0, time.Duration(when-b.course.Start).Seconds()); first == nil || after < first.After {
 			first = &runfolder.Caught{By: f.Check, After: after}
 		}
 	}
@@ -81,11 +90,11 @@ func (r *run) firstCatch(findings []check.Finding) *runfolder.Caught {
 // obstacle returns the finding that explains why a run could not show its planted bug: the cluster did not start, a step failed, the load
 // or a fault was too weak, the named checks had nothing to judge, or a node noticed its bug itself and ended before it could do harm. It
 // returns nil if there is no such finding.
-func (r *run) obstacle(findings []check.Finding, named []string) *check.Finding {
+func (b *plantedBug) obstacle(findings []check.Finding, named []string) *check.Finding {
 	for i, f := range findings {
 		switch {
 		case f.Verdict == check.Fail && (f.Check == plan.FindStart || plan.OfTimeline(f) || f.Check == plan.FindExit),
-			f.Verdict == check.Unknown && (f.Check == plan.FindExit || slices.Contains(named, f.Check) || endsTimeline(f.Check) || r.table.Row(f.Check).Class == check.Precondition):
+			f.Verdict == check.Unknown && (f.Check == plan.FindExit || slices.Contains(named, f.Check) || endsTimeline(f.Check) || b.table.Row(f.Check).Class == check.Precondition):
 			return &findings[i]
 		}
 	}
@@ -98,14 +107,14 @@ func endsTimeline(name string) bool {
 }
 
 // concludeWitness adjusts the verdict after a check has caught the planted bug. The run passes only if the proxy's witness caught it too.
-func (r *run) concludeWitness(result *runfolder.Result) {
-	switch rule := r.plan.ExpectFail.Witness; {
-	case r.witness == nil:
+func (b *plantedBug) concludeWitness(result *runfolder.Result) {
+	switch rule := b.plan.ExpectFail.Witness; {
+	case b.witness == nil:
 		result.Verdict = check.Unknown
 		result.Summary += "; but there is no report of the proxy's witness"
-	case r.witness.Violations[rule] > 0:
+	case b.witness.Violations[rule] > 0:
 		result.Summary += fmt.Sprintf("; the witness saw it break %s", rule)
-	case rule == witness.RuleHeartbeats && !judgedHeartbeats(r.witness):
+	case rule == witness.RuleHeartbeats && !judgedHeartbeats(b.witness):
 		result.Verdict = check.Unknown
 		result.Summary += "; but the proxy got too little processor time to judge heartbeats"
 	default:

@@ -63,7 +63,7 @@ func TestConclude_Witness(t *testing.T) {
 		{"it judged, and saw nothing", witness.RuleHeartbeats, &witness.Report{Links: links}, check.Fail, "the witness saw no violation"},
 	} {
 		r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{"vote-once"}, Witness: c.rule}})
-		r.witness = c.report
+		r.bug.witness = c.report
 		result := runfolder.Result{Findings: []check.Finding{finding("vote-once", check.Fail, 0)}}
 		r.conclude(&result)
 		if result.Verdict != c.want || !strings.Contains(result.Summary, c.summary) {
@@ -75,7 +75,7 @@ func TestConclude_Witness(t *testing.T) {
 // TestConclude_StarvedPlantedBug: a bug that a starved cluster did not show has not escaped.
 func TestConclude_StarvedPlantedBug(t *testing.T) {
 	r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{"vote-once"}}})
-	r.waited = time.Second
+	r.cpu.waited = time.Second
 	result := runfolder.Result{Findings: []check.Finding{finding("vote-once", check.Pass, 0)}}
 	r.conclude(&result)
 	if result.Verdict != check.Unknown || !strings.Contains(result.Summary, "too busy") {
@@ -97,10 +97,10 @@ func TestExpectFail_Saying(t *testing.T) {
 	} {
 		s := &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{plan.FindTimeline}, Saying: c.saying}}
 		r := completed(t, s)
-		r.waited = c.starvedFor
+		r.cpu.waited = c.starvedFor
 		result := runfolder.Result{Findings: []check.Finding{{Check: plan.FindTimeline, Verdict: check.Fail, Summary: "n1 did not transfer"}}}
 		r.decide(result.Findings)
-		r.concludePlantedBug(&result)
+		r.bug.concludePlantedBug(&result)
 		if result.Verdict != c.want {
 			t.Errorf("saying %q, starved for %v: %s (%s), want %s", c.saying, c.starvedFor, result.Verdict, result.Summary, c.want)
 		}

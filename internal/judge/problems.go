@@ -8,9 +8,14 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// problems returns a finding for each problem that the runner has recorded.
-func (r *run) problems() (all []check.Finding) {
-	for _, p := range r.course.Problems {
+// problems judges what the runner has recorded about steps and waits that went wrong.
+type problems struct {
+	*facts
+}
+
+// findings returns a finding for each problem that the runner has recorded.
+func (ps *problems) findings() (all []check.Finding) {
+	for _, p := range ps.course.Problems {
 		if isAbandoned(p) {
 			continue
 		}
@@ -38,38 +43,40 @@ func (r *run) problems() (all []check.Finding) {
 func isAbandoned(p runfolder.Problem) bool { return p.Kind == runfolder.Abandoned }
 
 // untriedRounds returns a finding if a run has ended at a checkpoint, although all its failures are excused. It must not pass then.
-func (r *run) untriedRounds(decided []check.Finding) []check.Finding {
-	i := slices.IndexFunc(r.course.Problems, isAbandoned)
+func (ps *problems) untriedRounds(decided []check.Finding) []check.Finding {
+	i := slices.IndexFunc(ps.course.Problems, isAbandoned)
 	if i < 0 || check.Worst(decided) != check.Pass {
 		return nil
 	}
-	p := r.course.Problems[i]
+	p := ps.course.Problems[i]
 	return []check.Finding{{Check: p.Where, Verdict: check.Unknown, Summary: p.Text, When: p.When, Place: p.Place}}
 }
 
 // problemOf returns the problem that a finding reports; the zero value if it reports none.
-func (r *run) problemOf(f check.Finding) runfolder.Problem {
-	if i := slices.IndexFunc(r.course.Problems, func(p runfolder.Problem) bool { return p.Where == f.Check && p.When == f.When }); i >= 0 {
-		return r.course.Problems[i]
+func (ps *problems) problemOf(f check.Finding) runfolder.Problem {
+	if i := slices.IndexFunc(ps.course.Problems, func(p runfolder.Problem) bool { return p.Where == f.Check && p.When == f.When }); i >= 0 {
+		return ps.course.Problems[i]
 	}
 	return runfolder.Problem{}
 }
 
-func (r *run) unmatchedStatus(f check.Finding) []trouble { return because(r.problemOf(f).Status) }
-
-func (r *run) noPromisedTime(f check.Finding) []trouble {
-	return because(r.problemOf(f).Unpromised(r.system))
+func (ps *problems) unmatchedStatus(f check.Finding) []trouble {
+	return because(ps.problemOf(f).Status)
 }
 
-func (r *run) changingMembers(f check.Finding) []trouble {
-	if !r.problemOf(f).Changing {
+func (ps *problems) noPromisedTime(f check.Finding) []trouble {
+	return because(ps.problemOf(f).Unpromised(ps.system))
+}
+
+func (ps *problems) changingMembers(f check.Finding) []trouble {
+	if !ps.problemOf(f).Changing {
 		return nil
 	}
 	return canCause("a change of members was unfinished", always()...)
 }
 
-func (r *run) sharedPower(f check.Finding) []trouble {
-	along := r.problemOf(f).Along
+func (ps *problems) sharedPower(f check.Finding) []trouble {
+	along := ps.problemOf(f).Along
 	if along == "" {
 		return nil
 	}
@@ -81,13 +88,13 @@ func lostPowerToo(nodes string) string {
 }
 
 // clientsCutOff explains that a system was late while a fault kept the clients' requests from it, or its replies from them.
-func (r *run) clientsCutOff(f check.Finding) []trouble {
+func (ps *problems) clientsCutOff(f check.Finding) []trouble {
 	switch f.Check {
 	case check.NameAvailability, findElections, plan.FindRestart: // the first leaves such times out itself; the others need no clients
 		return nil
 	}
 	var hit []span
-	for _, fault := range r.course.Faults {
+	for _, fault := range ps.course.Faults {
 		if fault.HitsClients() {
 			hit = append(hit, span{fault.From, fault.End()})
 		}

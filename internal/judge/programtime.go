@@ -10,14 +10,14 @@ import (
 // This file converts true time, in which a run is recorded, to the time of the programs. Excuses count in the latter.
 
 // programTime returns how much time has passed for the programs in a span. A skip is taken to run evenly, except while a tracer stood still.
-func (r *run) programTime(s span) time.Duration {
+func (tm *timing) programTime(s span) time.Duration {
 	passed := s.length()
-	for _, skip := range r.course.Skips {
+	for _, skip := range tm.course.Skips {
 		whole := span{skip.From, skip.To}
 		if skip.Skipped == 0 || s.to <= whole.from || whole.to <= s.from {
 			continue
 		}
-		running := whole.without(r.stalls())
+		running := whole.without(tm.stalls())
 		if len(running) == 0 {
 			running = []span{whole}
 		}
@@ -28,18 +28,18 @@ func (r *run) programTime(s span) time.Duration {
 }
 
 // later returns the true moment at which some nanoseconds have passed for the programs.
-func (r *run) later(from, wait int64) int64 {
+func (tm *timing) later(from, wait int64) int64 {
 	if from == load.Forever {
 		return from
 	}
 	return from + int64(sort.Search(int(wait), func(passed int) bool {
-		return r.programTime(span{from, from + int64(passed)}) >= time.Duration(wait)
+		return tm.programTime(span{from, from + int64(passed)}) >= time.Duration(wait)
 	}))
 }
 
 // stalls returns when a tracer stood still.
-func (r *run) stalls() (spans []span) {
-	for _, d := range r.course.Differences {
+func (tm *timing) stalls() (spans []span) {
+	for _, d := range tm.course.Differences {
 		if d.Lasted > 0 {
 			spans = append(spans, span{d.From, d.From + int64(d.Lasted)})
 		}

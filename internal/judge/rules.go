@@ -18,25 +18,26 @@ import (
 // mostPlotted is how many broken rules get plots.
 const mostPlotted = 8
 
-// ownProperties judges what the system claims about itself: its assertions, and its rules about metrics.
-func ownProperties(r *run) ([]check.Finding, []runfolder.Property) {
-	asserted, claims := assertions(r)
-	measured, rules := metricRules(r)
-	return append(asserted, measured...), append(claims, rules...)
+// metricRules judges the system's rules about its metrics.
+type metricRules struct {
+	*facts
+	folder   *runfolder.Folder
+	coverage *coverage
+	cpu      *cpuWaits
 }
 
-// metricRules returns a finding for each rule about metrics.
-func metricRules(r *run) (findings []check.Finding, properties []runfolder.Property) {
+// findings returns a finding for each rule about metrics.
+func (m *metricRules) findings() (findings []check.Finding, properties []runfolder.Property) {
 	var watches []*metric.Watch
-	for _, rule := range r.system.MetricRules(r.plan.Cluster.Nodes + r.plan.Cluster.Spares) {
+	for _, rule := range m.system.MetricRules(m.plan.Cluster.Nodes + m.plan.Cluster.Spares) {
 		watches = append(watches, metric.NewWatch(rule))
 	}
-	if len(watches) == 0 || !r.course.Served {
+	if len(watches) == 0 || !m.course.Served {
 		return nil, nil
 	}
-	err := optional(runfolder.Each(r.folder, runfolder.RuleSamplesFile, func(s observe.Sample) {
+	err := optional(runfolder.Each(m.folder, runfolder.RuleSamplesFile, func(s observe.Sample) {
 		for _, w := range watches {
-			if r.course.Ending != "" || s.End() <= r.course.At { // later faults may not be in the journal yet
+			if m.course.Ending != "" || s.End() <= m.course.At { // later faults may not be in the journal yet
 				w.Add(s)
 			}
 		}
@@ -46,14 +47,14 @@ func metricRules(r *run) (findings []check.Finding, properties []runfolder.Prope
 	}
 	broken := 0
 	for _, w := range watches {
-		f, outcome := r.judgeRule(w)
+		f, outcome := m.judgeRule(w)
 		p := runfolder.Property{Check: plan.FindMetrics, Kind: "metric, always", Message: w.Title(), Outcome: runfolder.NotReached}
 		if w.AfterRecovery {
 			p.Kind = "metric, after recovery"
 		}
 		switch f.Verdict {
 		case check.Pass:
-			if r.uncovered(f.Observed) == "" {
+			if m.coverage.uncovered(f.Observed) == "" {
 				p.Outcome = runfolder.Held
 			}
 		case check.Fail:
@@ -66,13 +67,13 @@ func metricRules(r *run) (findings []check.Finding, properties []runfolder.Prope
 	return findings, properties
 }
 
-func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
+func (m *metricRules) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	f := check.Finding{Check: plan.FindMetrics, Kind: check.KindProperty, Said: w.Title()}
 	o := metric.Outcome{Verdict: check.Unknown, Text: "the system was not seen to recover"}
-	settling, broke := r.course.Settling, "was broken"
+	settling, broke := m.course.Settling, "was broken"
 	if !w.AfterRecovery {
-		o, f.RestsOn = r.judgeAlways(w)
-		o.Observed = r.observedBy(w)
+		o, f.RestsOn = m.judgeAlways(w)
+		o.Observed = m.observedBy(w)
 	} else if settling != nil {
 		o = w.Recovered(settling.From, settling.Nodes)
 		broke = fmt.Sprintf("was still broken after %.1f s", time.Duration(o.When-settling.From).Seconds())
@@ -80,7 +81,7 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 	switch f.Verdict = o.Verdict; o.Verdict {
 	case check.Pass:
 		f.Summary = fmt.Sprintf(`the rule "%s" held`, w.Title())
-		if f.Observed = o.Observed; !w.AfterRecovery && slices.ContainsFunc(r.course.Skips, func(s record.Skip) bool { return s.For == "" }) {
+		if f.Observed = o.Observed; !w.AfterRecovery && slices.ContainsFunc(m.course.Skips, func(s record.Skip) bool { return s.For == "" }) {
 			f.Notes = []string{"no metrics were read during skips"}
 		}
 	case check.Fail:
@@ -98,16 +99,16 @@ func (r *run) judgeRule(w *metric.Watch) (check.Finding, metric.Outcome) {
 }
 
 // observedBy returns what the samples of a rule cover, without the gaps that faults explain.
-func (r *run) observedBy(w *metric.Watch) check.Observed {
+func (m *metricRules) observedBy(w *metric.Watch) check.Observed {
 	var inTheEnd []string
-	if s := r.course.Settling; s != nil {
+	if s := m.course.Settling; s != nil {
 		inTheEnd = s.Nodes
 	}
 	o, silences := w.Observed(inTheEnd), map[string][]span{}
 	var gaps []check.Gap
 	for _, g := range o.Gaps {
 		if silences[g.Node] == nil {
-			silences[g.Node] = r.silences(g.Node)
+			silences[g.Node] = m.silences(g.Node)
 		}
 		for _, s := range (span{g.From, g.To}).without(silences[g.Node]) {
 			if g.From, g.To = s.from, s.to; s.length() >= shortestGap {
@@ -120,14 +121,14 @@ func (r *run) observedBy(w *metric.Watch) check.Observed {
 }
 
 // silences returns when a node need not show its metrics. For "", that is when none need: any fault can depose the only one with a series.
-func (r *run) silences(node string) (all []span) {
-	add := func(from, to int64) { all = append(all, span{from, min(to, r.course.At) + int64(metric.Grace)}) }
-	for _, o := range append(r.metricOutages(), r.unscraped()...) {
+func (m *metricRules) silences(node string) (all []span) {
+	add := func(from, to int64) { all = append(all, span{from, min(to, m.course.At) + int64(metric.Grace)}) }
+	for _, o := range append(m.metricOutages(), m.unscraped()...) {
 		if node == "" || o.Node == node {
 			add(o.From, o.To)
 		}
 	}
-	for _, f := range r.course.Faults {
+	for _, f := range m.course.Faults {
 		cutOff := f.HitsClients() && slices.ContainsFunc(f.Links, func(link [2]string) bool { return slices.Contains(link[:], node) })
 		if node == "" || cutOff || f.HampersDisk() && f.Affects(node) {
 			add(f.From, f.End())
@@ -137,48 +138,55 @@ func (r *run) silences(node string) (all []span) {
 }
 
 // judgeAlways prefers a failure at a time when no process waited for a processor. If there is only another, it rests on such a time.
-func (r *run) judgeAlways(w *metric.Watch) (o metric.Outcome, restsOn string) {
-	outages := r.metricOutages()
-	if o = r.despite(outages, w); o.Verdict != check.Fail {
+func (m *metricRules) judgeAlways(w *metric.Watch) (o metric.Outcome, restsOn string) {
+	outages := m.metricOutages()
+	if o = m.despite(outages, w); o.Verdict != check.Fail {
 		return o, ""
 	}
-	waits := slices.DeleteFunc(r.lostToWaits(), func(s span) bool { return s.length() < r.starvation() })
-	for _, s := range append(waits, r.starvedSpans()...) {
+	waits := slices.DeleteFunc(m.cpu.lostToWaits(), func(s span) bool { return s.length() < m.starvation() })
+	for _, s := range append(waits, m.cpu.starvedSpans()...) {
 		for _, node := range w.Nodes {
 			outages = append(outages, metric.Outage{Node: node, From: s.from, To: s.to})
 		}
 	}
-	if calm := r.despite(outages, w); calm.Verdict == check.Fail {
+	if calm := m.despite(outages, w); calm.Verdict == check.Fail {
 		return calm, ""
 	}
 	return o, excuseCPUMetric
 }
 
-func (r *run) busyHostMetric(f check.Finding) []trouble {
-	if f.RestsOn != excuseCPUMetric {
-		return nil
-	}
-	longest := r.waited
-	for _, s := range r.lostToWaits() {
-		longest = max(longest, s.length())
-	}
-	return because(tooBusy(longest))
-}
-
 // metricOutages returns the times in which the metrics of a node prove nothing.
-func (r *run) metricOutages() (all []metric.Outage) {
-	for _, f := range r.course.Faults {
+func (m *metricRules) metricOutages() (all []metric.Outage) {
+	for _, f := range m.course.Faults {
 		if !f.Kills() && f.Then != check.ThenStall && !slices.Contains([]string{check.FaultPause, check.FaultDamage}, f.Kind) {
 			continue
 		}
-		for _, n := range r.course.Nodes {
+		for _, n := range m.course.Nodes {
 			if f.Affects(n.ID) {
 				all = append(all, metric.Outage{Node: n.ID, From: f.From, To: f.End()})
 			}
 		}
 	}
-	for _, e := range r.course.Exits { // an exit is noticed late
+	for _, e := range m.course.Exits { // an exit is noticed late
 		all = append(all, metric.Outage{Node: e.Node, From: e.Mono - int64(metric.Grace), To: cmp.Or(e.Back, math.MaxInt64)})
+	}
+	return all
+}
+
+// despite judges a rule that must hold at all times but these.
+func (m *metricRules) despite(outages []metric.Outage, w *metric.Watch) metric.Outcome {
+	if across, broken := w.Across(m.course.Skips, outages); broken {
+		return across
+	}
+	return w.Always(slices.Concat(outages, m.unscraped()))
+}
+
+// unscraped returns the skips, in which no metrics are read.
+func (m *metricRules) unscraped() (all []metric.Outage) {
+	for _, s := range m.course.Skips {
+		for _, n := range m.course.Nodes {
+			all = append(all, metric.Outage{Node: n.ID, From: s.From, To: s.To})
+		}
 	}
 	return all
 }

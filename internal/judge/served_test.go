@@ -11,7 +11,7 @@ import (
 )
 
 // suiteRun has a fault in the first start, and one from second 10 to 15. Its suite has passed before that.
-func suiteRun(t *testing.T, during, after runfolder.Execution) *run {
+func suiteRun(t *testing.T, during, after runfolder.Execution) *judgment {
 	r := completed(t, &plan.Plan{})
 	r.system, r.course.Start = &system.System{Machines: true, Tests: system.Tests{Suite: "pytest"}}, 3
 	r.course.Faults = []check.Fault{{From: 1, To: 2}, {From: 10e9, To: 15e9}}
@@ -42,7 +42,7 @@ func TestCommands_MustBeServed(t *testing.T) {
 		for at, a := range c.load {
 			r.commands.Load = append(r.commands.Load, runfolder.LoadPeriod{From: int64(at * time.Second), To: int64(at * time.Second), Answers: a})
 		}
-		if got := r.judgeCommands(nil)[0]; got.Verdict != c.want {
+		if got := r.tests.findings(nil)[0]; got.Verdict != c.want {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}

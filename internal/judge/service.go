@@ -14,16 +14,21 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
+// service says whether a run had enough faults and served enough operations to test anything.
+type service struct {
+	*facts
+}
+
 // loadCheck returns the check "load", which also asks whether enough steps happened, and whether the system served anybody.
-func (r *run) loadCheck() check.Check {
+func (sv *service) loadCheck() check.Check {
 	c := check.Load()
 	suffices := c.Examine
 	c.Examine = func(ctx context.Context, result *check.Result) string {
 		summary := suffices(ctx, result)
-		if why := r.testedLittle(result.Run.History); why != "" {
+		if why := sv.testedLittle(result.Run.History); why != "" {
 			result.Unknown("%s", why)
 		}
-		if misses := r.misses(); len(misses) > 0 {
+		if misses := sv.misses(); len(misses) > 0 {
 			result.Remark("these faults did not hit, so the run proves nothing about them: %s", strings.Join(misses, ", "))
 		}
 		return summary
@@ -32,16 +37,16 @@ func (r *run) loadCheck() check.Check {
 }
 
 // testedLittle says why the run has tested too little; "" if it has tested enough.
-func (r *run) testedLittle(history []load.Operation) string {
-	switch s := r.course.Steps; {
-	case r.cutShort():
+func (sv *service) testedLittle(history []load.Operation) string {
+	switch s := sv.course.Steps; {
+	case sv.cutShort():
 		return ""
 	case 2*s.Skipped > s.Tried:
 		return fmt.Sprintf("%d of %d steps were skipped; the first was %s", s.Skipped, s.Tried, s.FirstSkipped)
-	case s.Skipped > 0 && len(r.course.Faults) == 0 && plan.HasStep(r.plan, isFault):
+	case s.Skipped > 0 && len(sv.course.Faults) == 0 && plan.HasStep(sv.plan, isFault):
 		return "no fault happened; the first step that was skipped was " + s.FirstSkipped
 	}
-	return r.poorService(history)
+	return sv.poorService(history)
 }
 
 func isFault(st *plan.Step) bool {
@@ -52,7 +57,7 @@ func isFault(st *plan.Step) bool {
 // poorService says how the system served almost nobody; "" if it served enough. A scenario may stop the service on purpose, so the time of
 // its faults does not count, nor does the recovery from them. A drawn plan has no such purpose, and most of its faults must meet a system
 // that serves.
-func (r *run) poorService(history []load.Operation) string {
+func (sv *service) poorService(history []load.Operation) string {
 	var served []int64
 	var asking []span
 	for _, op := range history {
@@ -64,8 +69,8 @@ func (r *run) poorService(history []load.Operation) string {
 		}
 	}
 	slices.Sort(served)
-	whole, faulty := span{r.course.Start, r.course.End}, r.faultyTimes(served)
-	length, failover := time.Duration(whole.to-whole.from), r.system.Failover.Or(system.UsualFailover)
+	whole, faulty := span{sv.course.Start, sv.course.End}, sv.faultyTimes(served)
+	length, failover := time.Duration(whole.to-whole.from), sv.system.Failover.Or(system.UsualFailover)
 	var unserved, unexplained time.Duration
 	last := whole.from
 	for _, at := range append(served, whole.to) {
@@ -76,21 +81,21 @@ func (r *run) poorService(history []load.Operation) string {
 		last = at
 	}
 	text := fmt.Sprintf("the system served nobody for %v of %v", unserved.Round(time.Second), length.Round(time.Second))
-	if idle := idleFaults(r.course.Faults, served); r.plan.BestEffort && 4*unserved > 3*length && idle >= 3 && 2*idle > len(r.course.Faults) {
-		return fmt.Sprintf("%s, so %d of %d faults met no operation", text, idle, len(r.course.Faults))
+	if idle := idleFaults(sv.course.Faults, served); sv.plan.BestEffort && 4*unserved > 3*length && idle >= 3 && 2*idle > len(sv.course.Faults) {
+		return fmt.Sprintf("%s, so %d of %d faults met no operation", text, idle, len(sv.course.Faults))
 	}
 	if calm := length - covered(faulty, whole); 4*unexplained > 3*calm && 2*unexplained > length && unexplained > 2*failover {
 		return text + ", mostly without a fault"
 	}
-	return r.mostlyRefused(history, faulty)
+	return sv.mostlyRefused(history, faulty)
 }
 
 // faultyTimes returns the times from each fault until the first success after its end, or until the system's patience is over.
-func (r *run) faultyTimes(served []int64) (spans []span) {
-	for _, f := range r.course.Faults {
+func (sv *service) faultyTimes(served []int64) (spans []span) {
+	for _, f := range sv.course.Faults {
 		s := span{f.From, f.End()}
 		if f.To != 0 {
-			s.to += int64(r.system.Patience())
+			s.to += int64(sv.system.Patience())
 			if i, _ := slices.BinarySearch(served, f.To); i < len(served) {
 				s.to = min(s.to, served[i])
 			}
@@ -111,7 +116,7 @@ func idleFaults(faults []check.Fault, served []int64) (idle int) {
 }
 
 // mostlyRefused describes a run in which less than a twentieth of the operations outside of faults succeeded, and only a few in all.
-func (r *run) mostlyRefused(history []load.Operation, faulty []span) string {
+func (sv *service) mostlyRefused(history []load.Operation, faulty []span) string {
 	const leastAsked, plenty = 100, 200
 	var ok, okInAll int
 	var failed []load.Operation
@@ -120,7 +125,7 @@ func (r *run) mostlyRefused(history []load.Operation, faulty []span) string {
 			okInAll++
 		}
 		switch {
-		case okInAll >= plenty || r.plan.Load.LikeJepsen: // such clients stay with nodes that may always refuse
+		case okInAll >= plenty || sv.plan.Load.LikeJepsen: // such clients stay with nodes that may always refuse
 			return ""
 		case op.Final || op.Setup || slices.ContainsFunc(faulty, func(s span) bool { return s.from < op.Ended() && op.Call < s.to }):
 		case op.Outcome == load.OK:

@@ -40,8 +40,8 @@ func isBetweenNodes(series string) bool {
 
 // judgeSilence handles faults of links in a run whose nodes never called each other through the proxy. That is harmless only where the
 // harness itself carries all their messages. Other nodes have probably found a way past the proxy.
-func (r *run) judgeSilence(faults []check.Fault) []check.Fault {
-	if r.system.Traits().Piped || r.folder.Manifest.Format == 0 && len(r.course.Nodes) > 0 && r.course.Nodes[0].Messages != "" {
+func (r *faultReach) judgeSilence(faults []check.Fault) []check.Fault {
+	if r.system.Traits().Piped || r.format == 0 && len(r.course.Nodes) > 0 && r.course.Nodes[0].Messages != "" {
 		return r.withoutHits(faults)
 	}
 	for i, f := range faults {
@@ -59,7 +59,7 @@ func (r *run) judgeSilence(faults []check.Fault) []check.Fault {
 
 // withoutHits removes the required minimum of hits from link faults. It is used when the nodes never called each other. It adds a finding
 // that explains this.
-func (r *run) withoutHits(faults []check.Fault) []check.Fault {
+func (r *faultReach) withoutHits(faults []check.Fault) []check.Fault {
 	onLinks := false
 	for _, f := range faults {
 		if _, needed := f.MinEffect[stage.EffectHits]; needed && len(f.Links) > 0 {

@@ -33,7 +33,7 @@ func TestSilent(t *testing.T) {
 }
 
 func TestWithoutHits_OnlyOnLinks(t *testing.T) {
-	r := &run{}
+	r := &faultReach{}
 	faults := r.withoutHits([]check.Fault{
 		{Name: "cut", Links: [][2]string{{"n1", "n2"}}, MinEffect: map[string]float64{stage.EffectHits: 1, stage.EffectLeaders: 1}},
 		{Name: "disk", Nodes: []string{"n1"}, MinEffect: map[string]float64{stage.EffectHits: 1}},
@@ -45,7 +45,7 @@ func TestWithoutHits_OnlyOnLinks(t *testing.T) {
 
 func TestJudgeSilence_OnlyRelayedNodesMayBeSilent(t *testing.T) {
 	for name, want := range map[string]check.Verdict{"maelstrom": check.NotObserved, "http": check.Unknown} {
-		r := &run{system: &system.System{}, folder: &runfolder.Folder{Manifest: runfolder.Manifest{Format: runfolder.Format}}}
+		r := &faultReach{facts: &facts{system: &system.System{}}, format: runfolder.Format}
 		r.system.Client.Driver = name
 		r.judgeSilence([]check.Fault{{Name: "cut", Links: [][2]string{{"n1", "n2"}}, MinEffect: map[string]float64{stage.EffectHits: 1}}})
 		if len(r.flaws) != 1 || r.flaws[0].Verdict != want {

@@ -14,7 +14,7 @@ func TestSkip_HidesNoElections(t *testing.T) {
 		r, bounds := completed(t, &plan.Plan{}), plan.Bounds{Max: new(2)}
 		r.course.Skips, r.course.End = []record.Skip{{From: 2 * sec, To: 3 * sec}}, 5*sec
 		r.course.Leaders = []runfolder.Leader{{Term: terms[0], Mono: sec}, {Term: terms[1], Mono: 4 * sec}}
-		if got := r.doubtElections(bounds, elections(bounds, 1)); got.Verdict != want {
+		if got := r.skips.doubtElections(bounds, elections(bounds, 1)); got.Verdict != want {
 			t.Errorf("terms %v: %+v", terms, got)
 		}
 	}

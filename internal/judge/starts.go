@@ -9,7 +9,6 @@ import (
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
 )
@@ -17,14 +16,20 @@ import (
 // This file explains the exit of a service that a drawn plan has started during another fault. Without a restart policy, only an
 // operator would start it, and not at such a moment. A written scenario has asked for that start, as docker restart would.
 
+// starts explains the exits of processes that were started during a fault.
+type starts struct {
+	*facts
+	timing *timing
+}
+
 // retriedStart explains the exit of a process that gave up a disturbed start, if a later start has succeeded.
-func (r *run) retriedStart(f check.Finding) []trouble {
-	all := r.disturbedStart(f)
-	for _, e := range r.course.Exits {
+func (s *starts) retriedStart(f check.Finding) []trouble {
+	all := s.disturbedStart(f)
+	for _, e := range s.course.Exits {
 		if e.Back == 0 || !isEndOf(e, f) {
 			continue
 		}
-		if why := r.hindrance(e); why != "" {
+		if why := s.hindrance(e); why != "" {
 			all = append(all, because("that is allowed, because it was started while "+why+", and a later start succeeded")...)
 		}
 	}
@@ -32,9 +37,9 @@ func (r *run) retriedStart(f check.Finding) []trouble {
 }
 
 // hinderedStart explains such an exit if no later start has succeeded, and the waits for the node until its next start.
-func (r *run) hinderedStart(f check.Finding) (all []trouble) {
-	for _, e := range r.course.Exits {
-		why := r.hindrance(e)
+func (s *starts) hinderedStart(f check.Finding) (all []trouble) {
+	for _, e := range s.course.Exits {
+		why := s.hindrance(e)
 		if why == "" {
 			continue
 		}
@@ -42,7 +47,7 @@ func (r *run) hinderedStart(f check.Finding) (all []trouble) {
 		if isEndOf(e, f) {
 			return because(why)
 		}
-		all = append(all, r.untilNextStart(e, f, why))
+		all = append(all, s.timing.untilNextStart(e, f, why))
 	}
 	return all
 }
@@ -52,26 +57,12 @@ func isEndOf(e cluster.Exit, f check.Finding) bool {
 	return e.Node == f.Node && !crash.IsSanitizer(f.Said) && (isExit(e, f) || areLastWords(e.Mono, f))
 }
 
-// untilNextStart explains the waits for a node that the harness has left down after an excused exit. A restart that fails ends that.
-func (r *run) untilNextStart(e cluster.Exit, f check.Finding, why string) trouble {
-	failedAgain := slices.ContainsFunc(r.course.Problems, func(p runfolder.Problem) bool {
-		return p.Where == plan.FindRestart && p.Kind != runfolder.Obstacle && p.When > e.Mono
-	})
-	if f.Class != check.Liveness || (e.Back == 0 && failedAgain) {
-		return trouble{}
-	}
-	if e.Back != 0 && f.When > e.Back { // the wait went on after the node was back
-		return trouble{}
-	}
-	return r.absence(e, f, why)
-}
-
 // hindrance says which fault hindered a process from its start to its exit; "" if none did. The members of a cluster have no such
 // excuse, because they must start while others are away.
-func (r *run) hindrance(e cluster.Exit) string {
-	nodes := system.NodeNames(r.system, r.system.Nodes)
+func (s *starts) hindrance(e cluster.Exit) string {
+	nodes := system.NodeNames(s.system, s.system.Nodes)
 	own := slices.Index(nodes, e.Node)
-	if !r.plan.BestEffort || own < 0 || r.system.Votes(own) || e.Started == 0 || e.Restarted {
+	if !s.plan.BestEffort || own < 0 || s.system.Votes(own) || e.Started == 0 || e.Restarted {
 		return ""
 	}
 	if e.Crashed && !passesOnError(e) { // a bug is no way to give up
@@ -79,14 +70,14 @@ func (r *run) hindrance(e cluster.Exit) string {
 	}
 	sameStack := func(node string) bool {
 		i := slices.Index(nodes, node)
-		return i >= 0 && r.system.StackOf(i) == r.system.StackOf(own)
+		return i >= 0 && s.system.StackOf(i) == s.system.StackOf(own)
 	}
 	ownLink := func(link [2]string) bool {
 		return !slices.Contains(link[:], record.Clients) && slices.ContainsFunc(link[:], sameStack)
 	}
 	lasted := func(from, to int64) bool { return from <= e.Started && e.Started < to && e.Mono-exitLag <= to }
 	down := map[string]bool{}
-	for _, f := range r.course.Faults {
+	for _, f := range s.course.Faults {
 		for _, o := range f.Outages {
 			if lasted(o.From, cmp.Or(o.To, f.End())) {
 				down[o.Node] = true
@@ -101,11 +92,11 @@ func (r *run) hindrance(e cluster.Exit) string {
 			return f.Name + " disturbed its look-ups"
 		case slices.ContainsFunc(f.Links, ownLink):
 			return f.Name + " disturbed its connections"
-		case f.HampersDisk() && !f.Affects(e.Node) && !r.onlySlows(f):
+		case f.HampersDisk() && !f.Affects(e.Node) && !s.onlySlows(f):
 			return f.Name + " hindered another service"
 		}
 	}
-	for _, role := range r.system.Roles {
+	for _, role := range s.system.Roles {
 		replicas := role.NodeNames()
 		if len(replicas) > 0 && !slices.ContainsFunc(replicas, func(node string) bool { return !down[node] || node == e.Node }) {
 			return role.Name + " was down or paused"
@@ -115,11 +106,21 @@ func (r *run) hindrance(e cluster.Exit) string {
 }
 
 // onlySlows asks the plan whether a fault does nothing but delay.
-func (r *run) onlySlows(fault check.Fault) (slows bool) {
-	plan.Walk(r.plan.Timeline, func(st *plan.Step) {
+func (s *starts) onlySlows(fault check.Fault) (slows bool) {
+	plan.Walk(s.plan.Timeline, func(st *plan.Step) {
 		if action, is := st.Action.(stage.Slowing); is && st.Name == fault.Name {
 			slows = action.OnlySlows()
 		}
 	})
 	return slows
+}
+
+// disturbedStart explains the end of a process whose first start a fault has hit. To panic is a common way to give up a start.
+func (s *starts) disturbedStart(f check.Finding) []trouble {
+	for _, e := range s.course.Exits {
+		if e.Disturbed && e.Node == f.Node && !crash.IsSanitizer(f.Said) && (isExit(e, f) || areLastWords(e.Mono, f)) {
+			return because("but a fault had hit a request of the first start")
+		}
+	}
+	return nil
 }

@@ -48,20 +48,20 @@ func TestStarts_OnlyAHinderedOneIsExcused(t *testing.T) {
 		r := printing(t, nil)
 		r.plan.BestEffort = true
 		r.system, r.course.Faults, r.course.Exits = sys, []check.Fault{c.fault}, []cluster.Exit{{Node: "front", Started: 3 * sec, Mono: 5 * sec}}
-		if got := r.decide(r.exits()); len(got) != 1 || got[0].Verdict != c.want {
+		if got := r.decide(r.exits.findings()); len(got) != 1 || got[0].Verdict != c.want {
 			t.Errorf("%s: got %+v, want %s", name, got, c.want)
 		}
 		r.course.Exits[0].Back = 10 * sec
-		if got := r.decide(r.exits())[0]; (got.Verdict == check.Allowed) != (c.want == check.Unknown) {
+		if got := r.decide(r.exits.findings())[0]; (got.Verdict == check.Allowed) != (c.want == check.Unknown) {
 			t.Errorf("%s, and it starts later: got %+v", name, got)
 		}
 		r.course.Exits[0].Crashed, r.course.Exits[0].Said = true, "panic: runtime error: index out of range"
-		if got := r.decide(r.exits())[0]; got.Verdict != check.Fail {
+		if got := r.decide(r.exits.findings())[0]; got.Verdict != check.Fail {
 			t.Errorf("%s, but it has a bug: got %+v", name, got)
 		}
 		r.course.Exits[0].Crashed = false
 		r.plan.BestEffort = false
-		if got := r.decide(r.exits())[0]; got.Verdict != check.Fail {
+		if got := r.decide(r.exits.findings())[0]; got.Verdict != check.Fail {
 			t.Errorf("%s, in a written scenario: got %+v", name, got)
 		}
 	}

@@ -16,25 +16,31 @@ const (
 	kindEarlyFault   = "early-fault"
 )
 
-// steadyState returns the findings in the record of the steady state. That it did not come back in time is a problem of the recovery.
-func (r *run) steadyState() (all []check.Finding) {
-	for _, left := range r.steady.Left {
+// steadyState judges what the services did by themselves before and after the faults.
+type steadyState struct {
+	steady.Record
+	course *runfolder.Course
+}
+
+// findings returns the findings in the record of the steady state. That it did not come back in time is a problem of the recovery.
+func (st *steadyState) findings() (all []check.Finding) {
+	for _, left := range st.Left {
 		f := crashFinding(plan.FindExit, left.Node, "exit status 0", check.Place{})
 		f.When = left.When
 		f.Summary = left.Node + " exited by itself with code 0, and stayed down, although it keeps running without faults"
 		all = append(all, f)
 	}
-	for _, node := range r.steady.Early {
+	for _, node := range st.Early {
 		stops := func(f check.Fault) bool { return (f.Kills() || f.Kind == check.FaultPause) && f.Affects(node) }
-		if slices.ContainsFunc(r.course.Faults, stops) {
+		if slices.ContainsFunc(st.course.Faults, stops) {
 			all = append(all, check.Finding{
 				Check: findSteadyState, Verdict: check.Unknown, Kind: kindEarlyFault, Nodes: []string{node},
 				Summary: fmt.Sprintf("the faults began before %s had made its first request; the next try waits for it", node),
 			})
 		}
 	}
-	for _, name := range r.steady.Services.Names() {
-		if s := r.steady.Services[name]; s.Loopback != "" && len(s.Calls) == 0 {
+	for _, name := range st.Services.Names() {
+		if s := st.Services[name]; s.Loopback != "" && len(s.Calls) == 0 {
 			all = append(all, check.Finding{
 				Check: findSteadyState, Verdict: check.Unknown,
 				Summary: fmt.Sprintf("%s has never served: it listens only on %s, where no other service reaches it: "+
@@ -46,12 +52,12 @@ func (r *run) steadyState() (all []check.Finding) {
 }
 
 // shortWatch explains the end of what may be a long job.
-func (r *run) shortWatch(f check.Finding) []trouble {
-	if f.Check == plan.FindRecovery && r.steady.Unsure {
+func (st *steadyState) shortWatch(f check.Finding) []trouble {
+	if f.Check == plan.FindRecovery && st.Unsure {
 		return because("but that may have been work which ends by itself. The next try watches it for longer")
 	}
 	isUnconfirmed := func(left steady.Departure) bool { return left.Node == f.Node && left.When == f.When && !left.Confirmed }
-	if f.Check != plan.FindExit || !slices.ContainsFunc(r.steady.Left, isUnconfirmed) {
+	if f.Check != plan.FindExit || !slices.ContainsFunc(st.Left, isUnconfirmed) {
 		return nil
 	}
 	return because("but it may be a job that takes longer than it was watched. The next try watches it for longer; `once: false` says that it must stay")
@@ -60,4 +66,8 @@ func (r *run) shortWatch(f check.Finding) []trouble {
 // NeedsLongerWatch reports whether another try can decide, because it will watch a service for longer before the faults.
 func NeedsLongerWatch(result runfolder.Result) bool {
 	return slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return f.Excuse == excuseShortWatch || f.Kind == kindEarlyFault })
+}
+
+func (st *steadyState) waitedInVain(x runfolder.Execution) bool {
+	return x.Kind.Checks() && len(st.Missing) > 0
 }

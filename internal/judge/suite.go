@@ -11,70 +11,73 @@ import (
 
 const ownData = "let its tests use new names each time, or remove their old data first"
 
-// isCalm reports whether a command has ended before the first fault.
-func (r *run) isCalm(x runfolder.Execution) bool {
-	return !slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.From < x.To })
+// userSuite tells the failures of the user's suite that count from those that the suite itself causes.
+type userSuite struct {
+	course   *runfolder.Course
+	commands *commandLog
+	record   *suite.Record // nil: no experiments were made
+	seen     []Sighting
 }
 
-// suiteTries returns the executions of the suite that have ended.
-func (r *run) suiteTries() []runfolder.Execution {
-	return slices.DeleteFunc(slices.Clone(r.commands.Executions), func(x runfolder.Execution) bool { return !x.Suite || x.To == 0 })
+// isCalm reports whether a command has ended before the first fault.
+func (u *userSuite) isCalm(x runfolder.Execution) bool {
+	return !slices.ContainsFunc(u.course.Faults, func(f check.Fault) bool { return f.From < x.To })
 }
 
 // study returns what is known about the suite: the experiments, if any were made, and the calm tries of this run. Failures before its
 // first pass are no flakes, because the system may have been warming up.
-func (r *run) study() suite.Study {
+func (u *userSuite) study() suite.Study {
 	var calm []suite.Try
-	for _, x := range r.suiteTries() {
+	for _, x := range u.commands.suiteTries() {
 		isFirstPass := hasSucceeded(x) && len(calm) == 0 // after a fault in the first start, no try is calm
-		if isFirstPass || (len(calm) > 0 && r.isCalm(x) && x.Outcome != runfolder.Killed) {
+		if isFirstPass || (len(calm) > 0 && u.isCalm(x) && x.Outcome != runfolder.Killed) {
 			calm = append(calm, x.Seen)
 		}
 	}
-	if r.suite == nil {
+	if u.record == nil {
 		return suite.Study{}.With(calm)
 	}
-	return r.suite.Study.With(calm)
+	return u.record.Study.With(calm)
 }
 
-func (r *run) isStudied() bool { return r.suite != nil && len(r.suite.Study.Calm) > 0 }
+func (u *userSuite) isStudied() bool { return u.record != nil && len(u.record.Study.Calm) > 0 }
 
 // lastingFailure returns the try that a finding is about, if that is the last of a suite that had to pass.
-func (r *run) lastingFailure(f check.Finding) (runfolder.Execution, bool) {
-	x, found := r.tryOf(f)
+func (u *userSuite) lastingFailure(f check.Finding) (runfolder.Execution, bool) {
+	x, found := u.commands.tryOf(f)
 	return x, found && x.Suite && x.Outcome == runfolder.Failed && f.Check == plan.FindCommand
 }
 
 // luck says whether flakiness explains a lasting failure.
-func (r *run) luck(last runfolder.Execution) suite.Luck {
+func (u *userSuite) luck(last runfolder.Execution) suite.Luck {
 	var tries []suite.Try
-	for _, x := range r.triesOf(last) {
+	for _, x := range u.commands.triesOf(last) {
 		tries = append(tries, x.Seen)
 	}
-	return r.study().Luck(tries)
+	return u.study().Luck(tries)
 }
 
-func (r *run) flakySuite(f check.Finding) []trouble {
-	if x, is := r.lastingFailure(f); is && x.Kind.IsLast() && r.isStudied() && r.luck(x) == suite.BadLuck {
+func (u *userSuite) flakySuite(f check.Finding) []trouble {
+	if x, is := u.lastingFailure(f); is && x.Kind.IsLast() && u.isStudied() && u.luck(x) == suite.BadLuck {
 		return because("that is allowed, because it fails like that about as often without any fault")
 	}
 	return nil
 }
 
 // suiteItself explains a lasting failure that the suite itself may have caused.
-func (r *run) suiteItself(f check.Finding) []trouble {
-	x, is := r.lastingFailure(f)
+func (u *userSuite) suiteItself(f check.Finding) []trouble {
+	x, is := u.lastingFailure(f)
 	switch {
 	case !is:
 		return nil
-	case r.isCalm(x):
+	case u.isCalm(x):
 		return because("but no fault had begun: make the suite reliable, or " + ownData)
-	case !r.isStudied():
-		return because(r.doubtWithoutStudy(x))
-	case r.study().MayTrip(x.Seen) && r.wasInterrupted(x):
+	case !u.isStudied():
+		return because(u.doubtWithoutStudy(x))
+	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
 		return because("but on a calm system, too, the suite never passes again after it was interrupted: " + ownData +
 			"; or check the same in an eventually_ command")
-	case r.luck(x) != suite.NoLuck:
+	case u.luck(x) != suite.NoLuck:
 		return because("but the suite may be flaky: its runs on a calm system are not clearly better")
 	}
 	return nil
@@ -82,9 +85,9 @@ func (r *run) suiteItself(f check.Finding) []trouble {
 
 // wasInterrupted reports whether a try has not got to its end since the last pass, and before the tries that end with "last". If a fault
 // has hit the first start, that is the first of these. A system that still recovers can also interrupt one of them.
-func (r *run) wasInterrupted(last runfolder.Execution) bool {
-	study := r.study()
-	for _, x := range slices.Backward(r.suiteTries()) {
+func (u *userSuite) wasInterrupted(last runfolder.Execution) bool {
+	study := u.study()
+	for _, x := range slices.Backward(u.commands.suiteTries()) {
 		if x.Command != last.Command || hasSucceeded(x) {
 			return !hasSucceeded(x)
 		}
@@ -92,21 +95,21 @@ func (r *run) wasInterrupted(last runfolder.Execution) bool {
 			return true
 		}
 	}
-	return r.triesOf(last)[0].Answers.Refused > 0
+	return u.commands.triesOf(last)[0].Answers.Refused > 0
 }
 
 // doubtWithoutStudy judges by the run alone. That is for a run that has failed anyway, and for one that an earlier release has stored.
-func (r *run) doubtWithoutStudy(last runfolder.Execution) string {
+func (u *userSuite) doubtWithoutStudy(last runfolder.Execution) string {
 	var calm runfolder.Answers
 	mayHaveLeftovers := false
-	for _, x := range r.suiteTries() {
+	for _, x := range u.commands.suiteTries() {
 		switch {
 		case x.Kind == runfolder.First && hasSucceeded(x):
 			calm = x.Answers
 		case !x.Kind.Drives():
 		case hasSucceeded(x):
 			mayHaveLeftovers = false
-		case r.isCalm(x):
+		case u.isCalm(x):
 			return "but the suite also fails without any fault: " + ownData
 		default:
 			mayHaveLeftovers = mayHaveLeftovers || x.Answers.Writes+x.Answers.MaybeWrites > 0 || calm.Heard() == 0

@@ -11,7 +11,7 @@ import (
 )
 
 // suiteCourse returns a run of suiteRun with a try under its fault, and further ones after it. The last of those decides.
-func suiteCourse(t *testing.T, record *suite.Record, during suite.Try, after ...suite.Try) *run {
+func suiteCourse(t *testing.T, record *suite.Record, during suite.Try, after ...suite.Try) *judgment {
 	execution := func(kind runfolder.CommandKind, try suite.Try, to int64) runfolder.Execution {
 		x := runfolder.Execution{Command: runfolder.SuiteCommand(kind), Outcome: runfolder.Succeeded, To: to, Seen: try, Answers: runfolder.Answers{Served: 1, Writes: 1}}
 		if try.HasFailed() {
@@ -32,8 +32,8 @@ func suiteCourse(t *testing.T, record *suite.Record, during suite.Try, after ...
 	for i := range all {
 		all[i].Number = i
 	}
-	r.commands.Executions, r.suite = all, record
-	r.seen = r.sightings()
+	r.commands.Executions, r.suite.record = all, record
+	r.suite.seen = r.suite.sightings()
 	return r
 }
 
@@ -72,19 +72,19 @@ func TestSuite_Verdicts(t *testing.T) {
 		"no study, and never interrupted":  {nil, pass, thrice(twice), check.Fail},
 	} {
 		r := suiteCourse(t, c.record, c.during, c.after...)
-		if got := r.decide(r.judgeCommands(nil)); check.Worst(got) != c.want {
+		if got := r.decide(r.tests.findings(nil)); check.Worst(got) != c.want {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
 	r := suiteCourse(t, confirmed, twice, pass)
-	if got := r.decide(r.judgeCommands(nil)); !strings.HasPrefix(got[1].Summary, "pay failed: assert 2 == 1") {
+	if got := r.decide(r.tests.findings(nil)); !strings.HasPrefix(got[1].Summary, "pay failed: assert 2 == 1") {
 		t.Errorf("the headline is %q", got[1].Summary)
 	}
 }
 
 func TestSuite_ThatCallsNothingProvesNothing(t *testing.T) {
 	r := suiteRun(t, runfolder.Execution{Outcome: runfolder.Tolerated, To: 12e9}, runfolder.Execution{Outcome: runfolder.Succeeded})
-	if got := r.decide(r.judgeCommands(nil)); check.Worst(got) != check.Unknown {
+	if got := r.decide(r.tests.findings(nil)); check.Worst(got) != check.Unknown {
 		t.Errorf("%+v", got)
 	}
 }
@@ -93,13 +93,13 @@ func TestSuite_AfterAFaultInTheStart(t *testing.T) {
 	studied := &suite.Record{Study: suite.Study{Calm: make([]suite.Try, 7)}}
 	for record, want := range map[*suite.Record]check.Verdict{studied: check.Fail, nil: check.Unknown} {
 		r := suiteRun(t, runfolder.Execution{}, runfolder.Execution{})
-		r.suite, r.commands.Executions = record, nil
+		r.suite.record, r.commands.Executions = record, nil
 		for i, outcome := range []runfolder.Outcome{runfolder.Tolerated, runfolder.Tolerated, runfolder.Failed} {
 			r.commands.Executions = append(r.commands.Executions, runfolder.Execution{
 				Number: i, Command: runfolder.SuiteCommand(runfolder.First), Outcome: outcome, To: int64(5 + i), Seen: suite.Try{Failures: []suite.Failure{{}}},
 			})
 		}
-		if f := r.decide(r.judgeCommands(nil)); check.Worst(f) != want {
+		if f := r.decide(r.tests.findings(nil)); check.Worst(f) != want {
 			t.Errorf("%+v: %+v", record, f)
 		}
 	}

@@ -21,7 +21,7 @@ import (
 type try = runfolder.Execution
 
 // triedRun has the tries of one last check, a second apart. Time is skipped before each but the first, if "skips" is set.
-func triedRun(t *testing.T, skips bool, tries ...try) *run {
+func triedRun(t *testing.T, skips bool, tries ...try) *judgment {
 	r := completed(t, &plan.Plan{})
 	r.system = &system.System{Machines: true, Tests: system.Tests{Folder: "tests"}}
 	command := runfolder.Command{Name: "eventually_done", Kind: runfolder.Eventually}
@@ -65,7 +65,7 @@ func TestTries(t *testing.T) {
 	} {
 		r := triedRun(t, c.skips, c.tries...)
 		r.steady.Missing = c.missing
-		found := r.decide(r.judgeCommands(nil))
+		found := r.decide(r.tests.findings(nil))
 		if check.Worst(found) != c.want || !slices.ContainsFunc(found, func(f check.Finding) bool { return f.Excuse == c.excuse }) {
 			t.Errorf("%s: want %s with the excuse %q, got %+v", name, c.want, c.excuse, found)
 		}
@@ -89,7 +89,7 @@ func TestTries_EachFailureMeetsTheRule(t *testing.T) {
 				r.commands.Executions[i].Command = runfolder.SuiteCommand(kind)
 			}
 		}
-		found := r.judgeCommands(nil)
+		found := r.tests.findings(nil)
 		for _, x := range r.commands.Executions {
 			i := slices.IndexFunc(found, func(f check.Finding) bool { return f.When == x.To })
 			if x.Outcome == runfolder.Succeeded {

@@ -21,7 +21,7 @@ func TestExcuse_OnlyWhileTheTroubleLasted(t *testing.T) {
 			r := completed(t, &plan.Plan{})
 			switch kind {
 			case runfolder.HarnessWaited:
-				r.waited, r.course.Machine.Waited = time.Second, time.Second
+				r.cpu.waited, r.course.Machine.Waited = time.Second, time.Second
 			case runfolder.DiskShort:
 				r.course.Machine.DiskShort = "9 MiB"
 			case runfolder.PacketsDropped:
@@ -29,7 +29,7 @@ func TestExcuse_OnlyWhileTheTroubleLasted(t *testing.T) {
 			}
 			r.course.Troubles = []runfolder.Trouble{{Kind: kind, From: during.from * sec, To: during.to * sec, Lost: time.Duration((during.to - during.from) * sec)}}
 			r.course.Problems = []runfolder.Problem{{Where: plan.FindRestart, Kind: runfolder.Overdue, Since: 15 * sec, When: 35 * sec}}
-			if f := r.decide(r.problems())[0]; f.Verdict != want {
+			if f := r.decide(r.problems.findings())[0]; f.Verdict != want {
 				t.Errorf("%s during %v: %s (%s), want %s", kind, during, f.Verdict, f.Summary, want)
 			}
 		}
@@ -39,7 +39,7 @@ func TestExcuse_OnlyWhileTheTroubleLasted(t *testing.T) {
 func TestExits_LackOfMemoryHidesNoLaterCrash(t *testing.T) {
 	r := completed(t, &plan.Plan{})
 	r.course.Exits = []cluster.Exit{{Node: "n1", Mono: sec, Back: 2 * sec, OutOfMemory: true}, {Node: "n1", Mono: 9 * sec}}
-	if all := r.decide(r.exits()); len(all) != 2 || !strings.Contains(all[0].Summary, "memory") || all[0].Verdict != check.Unknown || all[1].Verdict != check.Fail {
+	if all := r.decide(r.exits.findings()); len(all) != 2 || !strings.Contains(all[0].Summary, "memory") || all[0].Verdict != check.Unknown || all[1].Verdict != check.Fail {
 		t.Errorf("findings %v", all)
 	}
 }
@@ -61,7 +61,7 @@ func TestJudgeService(t *testing.T) {
 	} {
 		r := completed(t, &plan.Plan{BestEffort: c.drawn})
 		r.course.Start, r.course.End, r.course.Faults, r.course.Steps = sec, 40*sec, c.faults, c.steps
-		found := check.Judge(t.Context(), &check.Run{History: history}, []check.Check{r.loadCheck()})
+		found := check.Judge(t.Context(), &check.Run{History: history}, []check.Check{r.answers.service.loadCheck()})
 		if (found[0].Verdict == check.Pass) != (c.want == "") || !strings.Contains(found[0].Summary, c.want) {
 			t.Errorf("%v, want %q", found[0], c.want)
 		}
@@ -87,7 +87,7 @@ func TestDoubtFile(t *testing.T) {
 		r.system.Applied, r.system.Client.Requests = c.applied, map[string]registry.Request{"get": {Send: "GET /kv/${key}"}}
 		r.course.Ready, r.course.Served = 1, c.check != plan.FindStart
 		found := []check.Finding{{Check: c.check, Verdict: check.Fail}}
-		r.mistakes = r.findMistakes(c.history)
+		r.file.mistakes = r.file.findMistakes(c.history)
 		if r.decide(found); (found[0].Verdict == check.Fail) != (c.want == "") || !strings.Contains(found[0].Summary, c.want) {
 			t.Errorf("%v, want %q", found[0], c.want)
 		}
@@ -108,7 +108,7 @@ func TestExcuse_WaitsWhileClientsWereCutOff(t *testing.T) {
 		r := completed(t, &plan.Plan{})
 		r.course.Faults = []check.Fault{{From: c.during.from * sec, To: c.during.to * sec, Links: [][2]string{{c.caller, "n1"}}}}
 		r.course.Problems = []runfolder.Problem{{Where: c.where, Kind: runfolder.Overdue, Since: 15 * sec, When: 35 * sec}}
-		if f := r.decide(r.problems())[0]; f.Verdict != c.want {
+		if f := r.decide(r.problems.findings())[0]; f.Verdict != c.want {
 			t.Errorf("%+v: %s (%s)", c, f.Verdict, f.Summary)
 		}
 	}
@@ -120,7 +120,7 @@ func TestExcuse_NotIfTheRecoveryGotMoreTime(t *testing.T) {
 		waited := times * int64(r.system.Patience())
 		r.course.Troubles = []runfolder.Trouble{{Kind: runfolder.NodesWaited, From: sec, To: sec + waited, Lost: time.Duration(waited) * 7 / 10}}
 		r.course.Problems = []runfolder.Problem{{Where: plan.FindRecovery, Kind: runfolder.Overdue, Since: sec, When: sec + waited}}
-		if f := r.decide(r.problems())[0]; f.Verdict != want {
+		if f := r.decide(r.problems.findings())[0]; f.Verdict != want {
 			t.Errorf("after %d times the limit: %s (%s), want %s", times, f.Verdict, f.Summary, want)
 		}
 	}

@@ -13,16 +13,16 @@ import (
 
 // knownUntil returns up to when a run that has not ended is known. After its last state, the journal lacks exits, new nodes and trouble
 // of the machine.
-func (r *run) knownUntil() int64 { return r.course.At - int64(writeDelay) }
+func (fs *facts) knownUntil() int64 { return fs.course.At - int64(writeDelay) }
 
 // isAheadOfJournal reports whether a program has said something so late that the journal may lack its excuse.
-func (r *run) isAheadOfJournal(f check.Finding) bool {
-	return r.course.Ending == "" && f.Place.File != "" && f.When > r.course.At
+func (fs *facts) isAheadOfJournal(f check.Finding) bool {
+	return fs.course.Ending == "" && f.Place.File != "" && f.When > fs.course.At
 }
 
 // cutToComplete reduces the evidence of a run that has not ended, because it still goes on or because the harness was killed, to the time
 // for which nothing is missing. An operation is recorded when it ends, so a read may show a write that the history does not have yet.
-func (r *run) cutToComplete(e *check.Run) {
+func (r *evidenceReader) cutToComplete(e *check.Run) {
 	c := &r.course
 	known := r.knownUntil()
 	until := known

@@ -11,7 +11,7 @@ import (
 )
 
 func TestCutToComplete_ATransactionUnderWayKeepsItsWrites(t *testing.T) {
-	r := &run{plan: &plan.Plan{}}
+	r := &evidenceReader{facts: &facts{plan: &plan.Plan{}}}
 	r.course.At, r.course.Clients = int64(time.Hour), 2
 	write, read := load.Micro{Kind: load.MicroAppend, Key: "x", Value: new(int64(1))}, load.Micro{Kind: load.MicroRead, Key: "x", List: []int64{1}}
 	e := &check.Run{History: []load.Operation{

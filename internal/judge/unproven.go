@@ -23,34 +23,36 @@ type fileMistakes struct {
 	blind      string // see neverRead
 }
 
-func (r *run) findMistakes(history []load.Operation) (m fileMistakes) {
-	if r.system.IsForeign() {
-		m.unserved, m.blind = !r.course.Served && r.course.Ready != 0, r.neverRead(history)
-		m.unanswered, m.reads = r.neverAnswered(history)
+// systemFile explains the failures that a wrong system file can cause.
+type systemFile struct {
+	*facts
+	table    check.Table
+	mistakes fileMistakes
+}
+
+func (s *systemFile) findMistakes(history []load.Operation) (m fileMistakes) {
+	if s.system.IsForeign() {
+		m.unserved, m.blind = !s.course.Served && s.course.Ready != 0, s.neverRead(history)
+		m.unanswered, m.reads = s.neverAnswered(history)
 	}
 	return m
 }
 
-func (r *run) neverServed(f check.Finding) []trouble {
-	if !r.mistakes.unserved || r.demands(f) {
+func (s *systemFile) neverServed(f check.Finding) []trouble {
+	if !s.mistakes.unserved || s.demands(f) {
 		return nil
 	}
-	return because(cmp.Or(r.mistakes.behind(f), "the system has never served a request, so its file may be wrong: `harness validate` tries each key"))
+	return because(cmp.Or(s.mistakes.behind(f), "the system has never served a request, so its file may be wrong: `harness validate` tries each key"))
 }
 
-func (r *run) readsNeverWorked(f check.Finding) []trouble {
+func (s *systemFile) readsNeverWorked(f check.Finding) []trouble {
 	switch {
-	case r.demands(f):
+	case s.demands(f):
 		return nil
-	case r.isWrongAnswer(f):
-		return because(r.mistakes.blind)
+	case isWrongAnswer(s.table, f):
+		return because(s.mistakes.blind)
 	}
-	return because(r.mistakes.behind(f))
-}
-
-// demands reports whether the scenario expects a failure. Its author then trusts the system file.
-func (r *run) demands(f check.Finding) bool {
-	return r.plan.ExpectFail != nil && expected(r.plan.ExpectFail, f)
+	return because(s.mistakes.behind(f))
 }
 
 // behind describes the operation that has never worked, if a finding is about a wait for it.
@@ -63,22 +65,22 @@ func (m fileMistakes) behind(f check.Finding) string {
 
 // adviseOnFile names the key to correct in findings that are unknown for another reason. It returns a further finding if the load is too
 // weak because one kind of operation has never worked.
-func (r *run) adviseOnFile(findings []check.Finding) (more []check.Finding) {
+func (s *systemFile) adviseOnFile(findings []check.Finding) (more []check.Finding) {
 	for i, f := range findings {
-		switch advice := r.mistakes.behind(f); {
+		switch advice := s.mistakes.behind(f); {
 		case f.Verdict != check.Unknown:
 		case !strings.HasSuffix(f.Summary, advice):
 			findings[i].Summary += "; " + advice
-		case f.Check == check.NameLoad && r.mistakes.unanswered != "":
-			more = []check.Finding{{Check: runfolder.SystemFileFinding, Verdict: check.Unknown, Summary: r.mistakes.unanswered}}
+		case f.Check == check.NameLoad && s.mistakes.unanswered != "":
+			more = []check.Finding{{Check: runfolder.SystemFileFinding, Verdict: check.Unknown, Summary: s.mistakes.unanswered}}
 		}
 	}
 	return more
 }
 
 // isUnproven reports whether only the system file can explain that nothing was served.
-func (r *run) isUnproven(findings []check.Finding) bool {
-	return r.mistakes.unserved && len(r.course.Exits) == 0 &&
+func (s *systemFile) isUnproven(findings []check.Finding) bool {
+	return s.mistakes.unserved && len(s.course.Exits) == 0 &&
 		slices.ContainsFunc(findings, func(f check.Finding) bool {
 			return f.Check == plan.FindStart && f.Verdict == check.Unknown && !blamesCPU(f)
 		})
@@ -86,7 +88,7 @@ func (r *run) isUnproven(findings []check.Finding) bool {
 
 // neverAnswered describes the first kind of operation that was tried before any fault and never succeeded; "" if there is none. "reads"
 // says that the final reads are of such a kind.
-func (r *run) neverAnswered(history []load.Operation) (text string, reads bool) {
+func (s *systemFile) neverAnswered(history []load.Operation) (text string, reads bool) {
 	works := map[load.Kind]bool{}
 	for _, op := range history {
 		if op.Outcome == load.OK {
@@ -94,11 +96,11 @@ func (r *run) neverAnswered(history []load.Operation) (text string, reads bool) 
 		}
 	}
 	for _, op := range history {
-		if works[op.Kind] || len(op.Attempts) == 0 || len(r.course.Faults) > 0 && op.Call > r.course.Faults[0].From {
+		if works[op.Kind] || len(op.Attempts) == 0 || len(s.course.Faults) > 0 && op.Call > s.course.Faults[0].From {
 			continue
 		}
 		if text == "" {
-			text = fmt.Sprintf("no %s has ever succeeded: %s: correct %s", op.Kind, r.exchange(op), r.keyOf(op, len(works) > 0))
+			text = fmt.Sprintf("no %s has ever succeeded: %s: correct %s", op.Kind, s.exchange(op), s.keyOf(op, len(works) > 0))
 		}
 		reads = reads || !op.Writes()
 	}
@@ -107,8 +109,8 @@ func (r *run) neverAnswered(history []load.Operation) (text string, reads bool) 
 
 // neverRead describes a get that missed a write with no fault in between, if no get has ever returned a written value. A wrong path
 // looks like a missing key, and a wrong expression like a wrong value.
-func (r *run) neverRead(history []load.Operation) string {
-	if len(r.system.Client.Requests) == 0 && len(r.system.Client.Command) == 0 {
+func (s *systemFile) neverRead(history []load.Operation) string {
+	if len(s.system.Client.Requests) == 0 && len(s.system.Client.Command) == 0 {
 		return "" // the driver is ours
 	}
 	written, acknowledged, text := map[string][]string{}, map[string]load.Operation{}, ""
@@ -129,9 +131,9 @@ func (r *run) neverRead(history []load.Operation) string {
 		case slices.ContainsFunc(written[op.Key], func(v string) bool { return strings.HasSuffix(op.Output, v) }):
 			return ""
 		case text == "" && found && w.Return < op.Call &&
-			!slices.ContainsFunc(r.course.Faults, func(f check.Fault) bool { return f.From < op.Return && w.Call < f.End() }):
+			!slices.ContainsFunc(s.course.Faults, func(f check.Fault) bool { return f.From < op.Return && w.Call < f.End() }):
 			text = fmt.Sprintf("but no get has ever returned a written value: after %s, %s: correct %s, or that of %s",
-				r.exchange(w), r.exchange(op), r.keyOf(op, true), w.Kind)
+				s.exchange(w), s.exchange(op), s.keyOf(op, true), w.Kind)
 		}
 	}
 	return text
@@ -146,12 +148,12 @@ func requestName(op load.Operation) string {
 }
 
 // exchange returns the first request of an operation that did not succeed, or else its last, with the answer.
-func (r *run) exchange(op load.Operation) string {
+func (s *systemFile) exchange(op load.Operation) string {
 	if len(op.Attempts) == 0 {
 		return string(op.Kind)
 	}
 	a, request := op.Attempts[0], strings.TrimSpace(fmt.Sprintf("%s %s %s", op.Kind, op.Key, op.Input))
-	if send := r.system.Client.Requests[requestName(op)].Send; send != "" {
+	if send := s.system.Client.Requests[requestName(op)].Send; send != "" {
 		values := map[string]string{"key": op.Key, "value": op.Input, "expect": op.ExpectValue, "revision": fmt.Sprint(op.Expect)}
 		request = yamlfile.Expand(send, func(name string) string { return values[name] })
 	}
@@ -170,8 +172,8 @@ func (r *run) exchange(op load.Operation) string {
 }
 
 // keyOf returns the key of the system file that is most likely wrong. "reached" means that other operations have succeeded.
-func (r *run) keyOf(op load.Operation, reached bool) string {
-	switch c := r.system.Client; {
+func (s *systemFile) keyOf(op load.Operation, reached bool) string {
+	switch c := s.system.Client; {
 	case len(c.Requests) > 0 && (reached || op.Attempts[0].Status != 0):
 		return "`client: requests: " + requestName(op) + "`"
 	case len(c.Command) > 0 && reached:

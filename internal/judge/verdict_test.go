@@ -16,7 +16,7 @@ import (
 )
 
 // addTrouble gives a run one reason for an excuse, which begins at a second.
-func addTrouble(t *rapid.T, r *run, at int64) {
+func addTrouble(t *rapid.T, r *judgment, at int64) {
 	from, to, c := at*sec, (at+rapid.Int64Range(1, 40).Draw(t, "seconds"))*sec, &r.course
 	host := func(kind runfolder.TroubleKind) {
 		c.Troubles = append(c.Troubles, runfolder.Trouble{Kind: kind, From: from, To: to, Lost: time.Duration(to - from)})
@@ -27,12 +27,12 @@ func addTrouble(t *rapid.T, r *run, at int64) {
 	}
 	kinds := []func(){
 		func() { host(runfolder.NodesWaited) },
-		func() { host(runfolder.HarnessWaited); r.waited, c.Machine.Waited = time.Second, time.Second },
+		func() { host(runfolder.HarnessWaited); r.cpu.waited, c.Machine.Waited = time.Second, time.Second },
 		func() { host(runfolder.DiskShort); c.Machine.DiskShort = "1 MiB" },
 		func() { host(runfolder.PacketsDropped); c.DroppedPackets = 1 },
 		func() { c.Exits = append(c.Exits, cluster.Exit{Node: "n1", Mono: from, Back: to, OutOfMemory: true}) },
 		func() { c.Exits = append(c.Exits, cluster.Exit{Node: "n1", Mono: from, Back: to, PortTaken: true}) },
-		func() { r.missed = cmp.Or(r.missed, from) },
+		func() { r.reach.missed = cmp.Or(r.reach.missed, from) },
 		func() { fault(diskFault("errs", at, at, 0)) },
 		func() { fault(check.Fault{Kind: check.FaultDamage}) },
 		func() { fault(check.Fault{Kind: check.FaultFailpoint, Then: check.ThenError}) },
@@ -48,9 +48,11 @@ func TestDecide_NoSlowDiskAndNoLaterTroubleChangesAFailure(t *testing.T) {
 	// The share of successful requests belongs to the whole run, so nothing comes after that failure.
 	names := slices.DeleteFunc(calm.table.Failing(), func(name string) bool { return name == check.NameAvailability })
 	rapid.Check(t, func(t *rapid.T) {
-		r, at := *calm, rapid.Int64Range(30, 60).Draw(t, "second")
+		known := *calm.facts
+		r := newJudgment(calm.folder, &known, records{})
+		at := rapid.Int64Range(30, 60).Draw(t, "second")
 		for range rapid.IntRange(0, 2).Draw(t, "earlier troubles") {
-			addTrouble(t, &r, rapid.Int64Range(1, at).Draw(t, "earlier"))
+			addTrouble(t, r, rapid.Int64Range(1, at).Draw(t, "earlier"))
 		}
 		waited := rapid.Bool().Draw(t, "a wait")
 		verdicts := func() (all []string) {
@@ -66,7 +68,7 @@ func TestDecide_NoSlowDiskAndNoLaterTroubleChangesAFailure(t *testing.T) {
 		}
 		before := verdicts()
 		r.course.Faults = append(r.course.Faults, diskFault("slow", rapid.Int64Range(1, 99).Draw(t, "slow"), 0, 100))
-		addTrouble(t, &r, at+rapid.Int64Range(2, 20).Draw(t, "later"))
+		addTrouble(t, r, at+rapid.Int64Range(2, 20).Draw(t, "later"))
 		for i, after := range verdicts() {
 			if after != before[i] {
 				t.Fatalf("%q became %q", before[i], after)
@@ -78,6 +80,7 @@ func TestDecide_NoSlowDiskAndNoLaterTroubleChangesAFailure(t *testing.T) {
 func TestTable_ANewCheckNeedsOneRow(t *testing.T) {
 	r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{"freshness"}}})
 	r.table = append(r.table, check.Row{Name: "freshness", Class: check.Liveness, Source: check.Answers})
+	r.bug.table = r.table
 	judge := func() runfolder.Result {
 		result := runfolder.Result{Findings: r.decide([]check.Finding{finding("durability", check.Fail, sec), finding("freshness", check.Fail, 2*sec)})}
 		r.conclude(&result)
@@ -89,7 +92,7 @@ func TestTable_ANewCheckNeedsOneRow(t *testing.T) {
 	if result := judge(); result.Verdict != check.Pass || r.table.Leading(result.Findings) != 1 {
 		t.Errorf("it must be caught, and lead: %+v", result)
 	}
-	r.waited = time.Second
+	r.cpu.waited = time.Second
 	if result := judge(); result.Verdict != check.Unknown || result.Findings[1].Excuse != excuseCPU {
 		t.Errorf("a busy host must excuse it: %+v", result)
 	}

@@ -13,46 +13,55 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
+// answers chooses the checks of the workload, and applies them to what the clients were told.
+type answers struct {
+	*facts
+	failover *failover
+	service  *service
+
+	workload workload.Workload
+}
+
 // findWorkload sets the workload that the journal names, and how many of its operations must succeed.
-func (r *run) findWorkload(e *check.Run) (err error) {
-	e.Promises, e.Patience, e.PromisesTime = r.system.Promises, r.plan.Expect.Recovery.Or(r.system.Patience()), r.plan.Demands(r.system, r.plan.Expect.Recovery)
-	if !r.system.Has(system.Clients) {
+func (a *answers) findWorkload(e *check.Run) (err error) {
+	e.Promises, e.Patience, e.PromisesTime = a.system.Promises, a.plan.Expect.Recovery.Or(a.system.Patience()), a.plan.Demands(a.system, a.plan.Expect.Recovery)
+	if !a.system.Has(system.Clients) {
 		return nil
 	}
-	if r.course.Workload == "" {
-		r.workload = workload.Infer(e.History).Promising(e.Promises)
-		e.Expect.MinOK = r.workload.Expect(r.plan.Expect.OK, r.course.Kinds).MinOK // the releases knew no minimum in total
+	if a.course.Workload == "" {
+		a.workload = workload.Infer(e.History).Promising(e.Promises)
+		e.Expect.MinOK = a.workload.Expect(a.plan.Expect.OK, a.course.Kinds).MinOK // the releases knew no minimum in total
 		return nil
 	}
-	r.workload, err = workload.Named(r.course.Workload)
-	r.workload = r.workload.Promising(e.Promises)
-	e.Expect = r.workload.Expect(r.plan.Expect.OK, r.course.Kinds)
+	a.workload, err = workload.Named(a.course.Workload)
+	a.workload = a.workload.Promising(e.Promises)
+	e.Expect = a.workload.Expect(a.plan.Expect.OK, a.course.Kinds)
 	return err
 }
 
 // checks returns the checks of the run, in the order of the report.
-func (r *run) checks(e *check.Run) []check.Check {
-	own := checkers.For(r.workload, r.system.Promises)
-	if r.system.Client.Driver == registry.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
+func (a *answers) checks(e *check.Run) []check.Check {
+	own := checkers.For(a.workload, a.system.Promises)
+	if a.system.Client.Driver == registry.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
 		own = slices.Insert(own, 0, check.Responses())
 	}
-	if least := r.plan.Expect.Availability; least > 0 {
+	if least := a.plan.Expect.Availability; least > 0 {
 		own = append(own, check.Availability(least))
 	}
-	own = append(own, r.failoverChecks(e)...)
+	own = append(own, a.failover.checks(e)...)
 	const ofNodes = check.EventLog | check.Applied | check.Heartbeats
-	if r.workload.Ordered || e.Missing&ofNodes != ofNodes {
+	if a.workload.Ordered || e.Missing&ofNodes != ofNodes {
 		own = raft.With(own...)
 	}
-	return append(own, r.loadCheck())
+	return append(own, a.service.loadCheck())
 }
 
 func hasInvalidResponse(op load.Operation) bool {
 	return slices.ContainsFunc(op.Attempts, func(a load.Attempt) bool { return a.Invalid })
 }
 
-func (r *run) judgeWorkload(ctx context.Context, e *check.Run, checks []check.Check) []check.Finding {
+func (a *answers) judgeWorkload(ctx context.Context, e *check.Run, checks []check.Check) []check.Finding {
 	findings := check.Judge(ctx, e, checks)
-	r.doubtAccepted(ctx, e, findings)
+	a.doubtAccepted(ctx, e, findings)
 	return findings
 }

@@ -9,16 +9,23 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// judgeWrites returns the findings about doubled and lost writes of the test commands.
-func (r *run) judgeWrites() ([]check.Finding, error) {
-	if len(r.commands.Chosen) == 0 || r.plan.Load.Off || !r.course.Served || r.cutShort() {
+// writtenData judges the writes of the test commands.
+type writtenData struct {
+	*facts
+	folder   *runfolder.Folder
+	commands *commandLog
+}
+
+// findings returns those about doubled and lost writes of the test commands.
+func (w *writtenData) findings() ([]check.Finding, error) {
+	if len(w.commands.Chosen) == 0 || w.plan.Load.Off || !w.course.Served || w.cutShort() {
 		return nil, nil
 	}
-	seen, err := runfolder.ReadWrites(r.folder)
+	seen, err := runfolder.ReadWrites(w.folder)
 	if err != nil {
 		return nil, err
 	}
-	return writes.Judge(writes.Run{Record: seen, Start: r.course.Start, Faults: r.course.Faults, Skips: r.course.Skips}, r.system.Promises), nil
+	return writes.Judge(writes.Run{Record: seen, Start: w.course.Start, Faults: w.course.Faults, Skips: w.course.Skips}, w.system.Promises), nil
 }
 
 // NoteOnWrites returns the first note of a run about a doubled or lost write, with its advice; "" if it has none.
@@ -31,11 +38,10 @@ func NoteOnWrites(result runfolder.Result) string {
 	return ""
 }
 
-// promises returns those of the system's promises that the run is judged by.
-func (r *run) promises() []string {
-	all := r.workload.Concerning(r.system.Promises)
+// promises returns those of the system's promises that the writes are judged by.
+func (w *writtenData) promises() (all []string) {
 	for _, promise := range check.WritePromises() {
-		if len(r.commands.Chosen) > 0 && slices.Contains(r.system.Promises, promise) {
+		if len(w.commands.Chosen) > 0 && slices.Contains(w.system.Promises, promise) {
 			all = append(all, promise)
 		}
 	}

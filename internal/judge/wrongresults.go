@@ -20,16 +20,16 @@ type Sighting struct {
 }
 
 // sightings returns all whose meaning is not expected, in order.
-func (r *run) sightings() (all []Sighting) {
-	study := r.study()
+func (u *userSuite) sightings() (all []Sighting) {
+	study := u.study()
 	afterPass := true
-	for _, x := range r.suiteTries() {
+	for _, x := range u.commands.suiteTries() {
 		for _, f := range x.Seen.Failures {
-			if !x.Kind.Drives() || r.isCalm(x) {
+			if !x.Kind.Drives() || u.isCalm(x) {
 				break
 			}
 			if meaning := study.Judge(x.Seen, f, afterPass); meaning != suite.Expected {
-				all = append(all, Sighting{f, x.Round, meaning, x.Number, r.lastFaultBefore(x.To)})
+				all = append(all, Sighting{f, x.Round, meaning, x.Number, u.lastFaultBefore(x.To)})
 			}
 		}
 		afterPass = hasSucceeded(x)
@@ -39,8 +39,8 @@ func (r *run) sightings() (all []Sighting) {
 
 func nameOfFault(f check.Fault) string { return f.Name + ": " + f.Target }
 
-func (r *run) lastFaultBefore(when int64) (name string) {
-	for _, f := range r.course.Faults {
+func (u *userSuite) lastFaultBefore(when int64) (name string) {
+	for _, f := range u.course.Faults {
 		if f.From < when {
 			name = nameOfFault(f)
 		}
@@ -49,45 +49,47 @@ func (r *run) lastFaultBefore(when int64) (name string) {
 }
 
 // wrongResultIn returns the wrong result of an execution, and prefers one that has recurred. Only a study can tell that it is one.
-func (r *run) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
-	for _, s := range r.seen {
-		if r.suite != nil && s.execution == x.Number && s.meaning == suite.Wrong && (!found || r.isConfirmed(s)) {
+func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
+	for _, s := range u.seen {
+		if u.record != nil && s.execution == x.Number && s.meaning == suite.Wrong && (!found || u.isConfirmed(s)) {
 			wrong, found = s, true
 		}
 	}
 	return wrong, found
 }
 
-func (r *run) isConfirmed(s Sighting) bool { return r.suite.Repeats[s.Form()].Confirm(r.suite.Study) }
+func (u *userSuite) isConfirmed(s Sighting) bool {
+	return u.record.Repeats[s.Form()].Confirm(u.record.Study)
+}
 
-func (r *run) suiteAsLoad(f check.Finding) []trouble {
-	x, found := r.tryOf(f)
-	if _, isWrong := r.wrongResultIn(x); !found || !x.Suite || !x.Kind.Drives() || x.Outcome != runfolder.Tolerated || isWrong {
+func (u *userSuite) suiteAsLoad(f check.Finding) []trouble {
+	x, found := u.commands.tryOf(f)
+	if _, isWrong := u.wrongResultIn(x); !found || !x.Suite || !x.Kind.Drives() || x.Outcome != runfolder.Tolerated || isWrong {
 		return nil
 	}
 	return because("that is allowed while faults act")
 }
 
 // notRepeated explains a wrong result that may be a flake, or what a slow service causes.
-func (r *run) notRepeated(f check.Finding) []trouble {
-	x, found := r.tryOf(f)
-	wrong, isWrong := r.wrongResultIn(x)
+func (u *userSuite) notRepeated(f check.Finding) []trouble {
+	x, found := u.commands.tryOf(f)
+	wrong, isWrong := u.wrongResultIn(x)
 	switch {
-	case !found || !isWrong || r.isConfirmed(wrong):
+	case !found || !isWrong || u.isConfirmed(wrong):
 		return nil
-	case !r.suite.Study.Complete:
+	case !u.record.Study.Complete:
 		return because("but the experiments could not show how the test fails when a service is merely slow")
 	}
-	repeats := r.suite.Repeats[wrong.Form()]
+	repeats := u.record.Repeats[wrong.Form()]
 	return because(fmt.Sprintf("but it recurred in only %d of %d further runs, which a flaky test can explain",
 		len(repeats.Recurred), repeats.Missed+len(repeats.Recurred)))
 }
 
 // unclearNotes quotes some tests whose failure under faults is neither expected nor surely wrong.
-func (r *run) unclearNotes() (notes []string) {
+func (u *userSuite) unclearNotes() (notes []string) {
 	const most = 3
 	quoted := map[string]bool{}
-	for _, s := range r.seen {
+	for _, s := range u.seen {
 		if !quoted[s.Form()] && len(notes) < most {
 			quoted[s.Form()] = true
 			notes = append(notes, fmt.Sprintf("under a fault, %s; its requests were answered, but it may only have waited too briefly", s.Failure))
@@ -107,30 +109,30 @@ func NeedsStudy(result runfolder.Result) (slowest time.Duration, needs bool) {
 	if err != nil { // it has just been judged
 		return 0, false
 	}
-	r, err := open(folder)
+	j, err := open(folder)
 	if err != nil {
 		return 0, false
 	}
 	for _, f := range result.Findings {
-		x, isOfSuite := r.tryOf(f)
+		x, isOfSuite := j.commands.tryOf(f)
 		if f.Verdict == check.Fail && !(isOfSuite && x.Suite) {
 			return 0, false
 		}
 	}
-	for _, s := range r.seen {
-		slowest = max(slowest, r.commands.Executions[s.execution].Seen.Slowest)
+	for _, s := range j.suite.seen {
+		slowest = max(slowest, j.commands.Executions[s.execution].Seen.Slowest)
 	}
-	hasLasted := func(x runfolder.Execution) bool { return x.Outcome == runfolder.Failed && !r.isCalm(x) }
-	return slowest, len(r.seen) > 0 || slices.ContainsFunc(r.suiteTries(), hasLasted)
+	hasLasted := func(x runfolder.Execution) bool { return x.Outcome == runfolder.Failed && !j.suite.isCalm(x) }
+	return slowest, len(j.suite.seen) > 0 || slices.ContainsFunc(j.commands.suiteTries(), hasLasted)
 }
 
 // WrongResults returns the first sighting of each form in a run that has a study.
 func WrongResults(folder *runfolder.Folder) (all []Sighting, err error) {
-	r, err := open(folder)
+	j, err := open(folder)
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range r.seen {
+	for _, s := range j.suite.seen {
 		if s.meaning == suite.Wrong && !slices.ContainsFunc(all, s.isLike) {
 			all = append(all, s)
 		}
@@ -143,24 +145,24 @@ func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() 
 // TriesUntil returns how many answered tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the
 // fault after which that had come before, or else from the first.
 func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error) {
-	r, err := open(repeat)
+	j, err := open(repeat)
 	if err != nil {
 		return 0, err
 	}
-	at := slices.IndexFunc(r.seen, before.isLike)
+	at := slices.IndexFunc(j.suite.seen, before.isLike)
 	if at < 0 {
 		return 0, nil
 	}
-	again := r.commands.Executions[r.seen[at].execution]
-	from := r.course.Faults[0].From
-	for _, f := range r.course.Faults {
+	again := j.commands.Executions[j.suite.seen[at].execution]
+	from := j.course.Faults[0].From
+	for _, f := range j.course.Faults {
 		if nameOfFault(f) == before.fault && f.From < again.To {
 			from = f.From
 			break
 		}
 	}
-	study := r.study()
-	for _, x := range r.suiteTries() {
+	study := j.suite.study()
+	for _, x := range j.commands.suiteTries() {
 		if from < x.To && x.To <= again.To && study.IsAnswered(x.Seen) {
 			tries++
 		}

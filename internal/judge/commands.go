@@ -26,8 +26,8 @@ type testCommands struct {
 	tries    *commandTries
 }
 
-// findings returns one for each try that did not end well and, if all have
-// ended well at last, one that says whether they have checked enough.
+// findings returns a finding for each try that did not end well. If all have ended well at last, it also returns one that says whether
+// they have checked enough.
 func (t *testCommands) findings(properties []runfolder.Property) []check.Finding {
 	all := t.failedCommands()
 	if slices.ContainsFunc(t.commands.Executions, t.commands.isFinalFailure) || len(t.commands.Chosen) == 0 {

@@ -23,13 +23,16 @@ func readFacts(folder *runfolder.Folder) (*facts, error) {
 		return nil, err
 	}
 	known := &facts{}
-	if known.plan, err = plan.Parse(folder.PlanPath(), text); err != nil {
+	known.plan, err = plan.Parse(folder.PlanPath(), text)
+	if err != nil {
 		return nil, err
 	}
-	if known.system, err = folder.System(); err != nil {
+	known.system, err = folder.System()
+	if err != nil {
 		return nil, err
 	}
-	if known.course, err = folder.Course(); err != nil {
+	known.course, err = folder.Course()
+	if err != nil {
 		return nil, err
 	}
 	return known, nil

@@ -61,13 +61,16 @@ func open(folder *runfolder.Folder) (*judgment, error) {
 		return nil, err
 	}
 	var more records
-	if more.commands, err = folder.Commands(); err != nil {
+	more.commands, err = folder.Commands()
+	if err != nil {
 		return nil, err
 	}
-	if more.steady, err = runfolder.ReadSteady(folder); err != nil {
+	more.steady, err = runfolder.ReadSteady(folder)
+	if err != nil {
 		return nil, err
 	}
-	if more.suite, err = runfolder.ReadSuite(folder); err != nil {
+	more.suite, err = runfolder.ReadSuite(folder)
+	if err != nil {
 		return nil, err
 	}
 	if err := optional(folder.ReadJSON(runfolder.WitnessFile, &more.witness)); err != nil {

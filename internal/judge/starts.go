@@ -13,10 +13,8 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// This file explains the exit of a service that a drawn plan has started during another fault. Without a restart policy, only an
+// starts explains the exit of a service that a drawn plan has started during another fault. Without a restart policy, only an
 // operator would start it, and not at such a moment. A written scenario has asked for that start, as docker restart would.
-
-// starts explains the exits of processes that were started during a fault.
 type starts struct {
 	*facts
 	timing *timing

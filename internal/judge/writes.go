@@ -16,7 +16,7 @@ type writtenData struct {
 	commands *commandLog
 }
 
-// findings returns those about doubled and lost writes of the test commands.
+// findings reports the doubled and lost writes of the test commands.
 func (w *writtenData) findings() ([]check.Finding, error) {
 	if len(w.commands.Chosen) == 0 || w.plan.Load.Off || !w.course.Served || w.cutShort() {
 		return nil, nil

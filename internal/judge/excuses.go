@@ -24,12 +24,14 @@ type trouble struct {
 
 // Names of excuses that other code asks for.
 const (
-	excuseCPU        = "busy-host"
-	excuseCPUMetric  = "busy-host-metric"
-	excuseAccepted   = "only-accepted"
-	excuseDependency = "lost-dependency"
-	excusePrinted    = "only-printed"
-	excusePower      = "shared-power"
+	excuseCPU         = "busy-host"
+	excuseCPUMetric   = "busy-host-metric"
+	excuseAccepted    = "only-accepted"
+	excuseDependency  = "lost-dependency"
+	excusePrinted     = "only-printed"
+	excusePower       = "shared-power"
+	excuseNeverServed = "never-served"
+	excuseNeverRead   = "never-read"
 )
 
 // Excuses describes every excuse. A failure gets the first that applies.
@@ -108,9 +110,9 @@ func (j *judgment) excuses() []Excuse {
 			"The tracer of a node stood still. It counts until an election could have ended, and for a crash a second longer."),
 		excuse(excuseAccepted, all, sources{check.Answers}, check.Unknown, restsOnAccepted,
 			"The failure is gone if the writes that were answered with HTTP 202 may still have been pending."),
-		excuse("never-served", all, sources{check.Harness, check.Programs}, check.Unknown, j.file.neverServed,
+		excuse(excuseNeverServed, all, sources{check.Harness, check.Programs}, check.Unknown, j.file.neverServed,
 			"The nodes were ready, but never served a request, so the system file may be wrong."),
-		excuse("never-read", all, sources{check.Answers, check.Harness}, check.Unknown, j.file.readsNeverWorked,
+		excuse(excuseNeverRead, all, sources{check.Answers, check.Harness}, check.Unknown, j.file.readsNeverWorked,
 			"No read ever succeeded, which excuses `final-reads`. Or, with `http` or `exec`, none ever returned a written value, which excuses wrong answers."),
 		excuse("lingering-port", []check.Class{check.Crash}, nil, check.Unknown, j.skips.lingeringPort,
 			"A node found its address in use within a true minute of a skip. Linux keeps closed connections for so long."),

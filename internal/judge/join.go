@@ -17,10 +17,10 @@ type subject struct {
 }
 
 // join makes one finding of those with the same subject and the same verdict.
-func join(findings []check.Finding) (joined []check.Finding) {
+func join(findings []check.Finding, said quotes) (joined []check.Finding) {
 	first, kinds := map[subject]int{}, map[string]bool{}
 	for _, f := range findings {
-		if i := announcedExit(joined, f); i >= 0 {
+		if i := announcedExit(joined, f, said); i >= 0 {
 			addEvidence(&joined[i], f.Evidence...)
 			continue
 		}
@@ -56,12 +56,12 @@ func about(f check.Finding) string {
 }
 
 // announcedExit returns the index of the exit of which an alarm is only the message, or -1.
-func announcedExit(findings []check.Finding, alarm check.Finding) int {
+func announcedExit(findings []check.Finding, alarm check.Finding, said quotes) int {
 	if alarm.Check != plan.FindOutput || crash.IsSanitizer(alarm.Said) {
 		return -1
 	}
 	announced := func(exit check.Finding) bool {
-		return areLastWords(exit.When, alarm) || strings.Contains(exit.Summary, alarm.Said)
+		return areLastWords(exit.When, alarm) || strings.Contains(said.of(exit), alarm.Said)
 	}
 	return slices.IndexFunc(findings, func(exit check.Finding) bool {
 		return exit.Check == plan.FindExit && exit.Node == alarm.Node && exit.Verdict == alarm.Verdict &&

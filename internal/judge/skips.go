@@ -33,7 +33,10 @@ func IsUnconfirmed(result runfolder.Result) bool {
 }
 
 func (sk *skips) lingeringPort(f check.Finding) []trouble {
-	said := strings.ToLower(f.Summary + strings.Join(f.Evidence, "\n"))
+	if len(sk.course.Skips) == 0 {
+		return nil
+	}
+	said := strings.ToLower(quotesOf(sk.course).of(f))
 	if !slices.ContainsFunc([]string{"address already in use", "address in use", "addrinuse"}, func(text string) bool { return strings.Contains(said, text) }) {
 		return nil
 	}

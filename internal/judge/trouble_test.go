@@ -125,3 +125,20 @@ func TestExcuse_NotIfTheRecoveryGotMoreTime(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviseOnFile_SaysItsAdviceOnce(t *testing.T) {
+	const advice = "no get has ever succeeded"
+	for _, name := range []string{plan.FindStart, findFinalReads} {
+		for _, verdict := range []check.Verdict{check.Fail, check.Unknown} {
+			for _, class := range []check.Class{check.Safety, check.Liveness} {
+				r := completed(t, &plan.Plan{})
+				r.file.mistakes = fileMistakes{unserved: name == plan.FindStart, unanswered: advice, reads: true, blind: "but it is blind"}
+				found := r.decide([]check.Finding{{Check: name, Verdict: verdict, Class: class}})
+				r.file.adviseOnFile(found)
+				if strings.Count(found[0].Summary, advice) != 1 {
+					t.Errorf("%s, %s, %s: %q", name, verdict, class, found[0].Summary)
+				}
+			}
+		}
+	}
+}

@@ -69,13 +69,21 @@ func (s *systemFile) adviseOnFile(findings []check.Finding) (more []check.Findin
 	for i, f := range findings {
 		switch advice := s.mistakes.behind(f); {
 		case f.Verdict != check.Unknown:
-		case !strings.HasSuffix(f.Summary, advice):
+		case advice != "" && !s.excuseGaveAdvice(f):
 			findings[i].Summary += "; " + advice
 		case f.Check == check.NameLoad && s.mistakes.unanswered != "":
 			more = []check.Finding{{Check: runfolder.SystemFileFinding, Verdict: check.Unknown, Summary: s.mistakes.unanswered}}
 		}
 	}
 	return more
+}
+
+// excuseGaveAdvice reports whether the excuse of a finding has already said what [fileMistakes.behind] returns.
+func (s *systemFile) excuseGaveAdvice(f check.Finding) bool {
+	if f.Excuse == excuseNeverRead {
+		return !isWrongAnswer(s.table, f)
+	}
+	return f.Excuse == excuseNeverServed
 }
 
 // isUnproven reports whether only the system file can explain that nothing was served.

@@ -59,7 +59,7 @@ func (j *judgment) decide(findings []check.Finding) []check.Finding {
 			}
 		}
 	}
-	return join(findings)
+	return join(findings, quotesOf(&j.course))
 }
 
 // applies returns the words with which an excuse explains a failure; "" if it is not for its class, its source, its node or its time.

@@ -25,7 +25,7 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 	recurring, known := groups{}, groups{}
 	for _, r := range runs {
 		for _, d := range r.Doubts {
-			g := Group{Cause: d.Cause, Summary: d.Summary, Excuse: d.Excuse}
+			g := Group{Cause: d.Cause, Summary: d.Summary, Excuse: d.Excuse, Former: d.Former}
 			switch {
 			case d.Known:
 				known.add(d.Cause, g, r)
@@ -41,7 +41,7 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 			continue
 		}
 		runs := max(1, recurring[f.Cause].Runs) // the hunt may have been killed before it recorded the run
-		recurring[f.Cause] = Group{Cause: f.Cause, Summary: f.Summary, Excuse: f.Excuse, Runs: runs, First: f.Run, At: f.At, Failure: &f}
+		recurring[f.Cause] = Group{Cause: f.Cause, Summary: f.Summary, Excuse: f.Excuse, Runs: runs, First: f.Run, At: f.At, Failure: &f, Former: f.Former}
 	}
 	s.InDoubt, s.Known = recurring.sorted(), known.sorted()
 	return slices.DeleteFunc(failures, Failure.IsDoubt)

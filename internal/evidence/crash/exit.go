@@ -54,7 +54,8 @@ func Tail(path string, from int64) (lines []string, err error) {
 }
 
 // OfExit returns the cause that ended a process, given the last lines of each of its outputs. It prefers the surest kind, then the earlier
-// output, then the later lines. Of crashes that follow from each other, it returns the first.
+// output, then the later lines. Of crashes that follow from each other, it returns the first. If it knows no cause, but an output ends
+// with a stack, it returns the error above that stack.
 func OfExit(outputs ...[]string) (best Cause, found bool) {
 	for _, lines := range slices.Backward(outputs) {
 		var previous Cause
@@ -72,7 +73,15 @@ func OfExit(outputs ...[]string) (best Cause, found bool) {
 			}
 		}
 	}
-	return best, best.Kind != 0
+	if best.Kind != 0 {
+		return best, true
+	}
+	for _, lines := range outputs {
+		if c, found := aboveStack(lines); found {
+			return c, true
+		}
+	}
+	return Cause{}, false
 }
 
 var onlySignal = regexp.MustCompile(`crashed by signal|^SIGABRT: |^Fatal Python error: Aborted|^terminate called (recursively|without)|` + workerSignal)

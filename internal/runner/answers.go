@@ -61,6 +61,7 @@ func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
+	defer r.watch.doing.Wait("the load to be served after the faults", within)()
 	if r.stage.Load == nil {
 		if r.commands != nil {
 			r.commands.AwaitRecovery(ctx)

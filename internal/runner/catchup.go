@@ -21,7 +21,9 @@ func (r *run) awaitCaughtUp(ctx context.Context, nodes []string, within time.Dur
 	var last lag
 	for round := 1; ; round++ {
 		lost := r.record.machine.lostByNodes()
+		endWait := r.watch.doing.Wait("every member to catch up", within)
 		err := step.AwaitCaughtUp(ctx, r.stage.Cluster, what, nodes, within)
+		endWait()
 		if _, late := errors.AsType[*stage.Late](err); !late || ctx.Err() != nil {
 			return err
 		}

@@ -122,6 +122,7 @@ func (r *run) awaitService(ctx context.Context, within time.Duration) error {
 	if !r.plan.Load.Off && r.stage.Load != nil {
 		ctx, cancel := context.WithTimeout(ctx, within)
 		defer cancel()
+		defer r.watch.doing.Wait("the first operation to succeed", within)()
 		if r.o.System.Traits().ServesAtOnce {
 			ctx, cancel = untilBroken(ctx, &r.stage)
 			defer cancel()

@@ -104,7 +104,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed + r.o.Salt, Open: r.requests.ofClients,
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, WasSettling: r.wasSettling, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
-		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded,
+		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded, Doing: &r.watch.doing,
 		BeginTry: r.steady.beginTry, Work: r.steady.work,
 		Timeouts: &r.timeouts, Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, Recovery: r.plan.Expect.Recovery.Or(sys.Patience()),
 	})
@@ -152,6 +152,7 @@ func (r *run) awaitSetup(ctx context.Context) (err error) {
 	within := r.o.System.TestsTimeout()
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
+	defer r.watch.doing.Wait("a node to report that the setup is complete", within)()
 	for r.o.System.Tests.AwaitSetup && err == nil && !assertion.SetupIsComplete(r.record.folder.Dir) {
 		err = sleep.For(ctx, pause)
 	}
@@ -207,6 +208,7 @@ func (r *run) runChecks(ctx context.Context, all bool) {
 	if r.commands.seesDrivers {
 		r.commands.NoteAstray(r.failedCalls() - r.commands.failedBefore)
 	}
+	defer r.watch.endExplanation()
 	r.steady.beginChecks()
 	if all {
 		r.commands.Finish(ctx)

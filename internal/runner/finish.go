@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/activity"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
 )
@@ -54,7 +55,9 @@ func (r *run) awaitComeback(ctx context.Context) error {
 			load.Resume() // a cluster that has recovered must serve clients again
 		}
 	}
-	if err := r.steady.awaitReturn(ctx, within); err != nil {
+	err := r.steady.awaitReturn(ctx, within)
+	r.watch.endExplanation()
+	if err != nil {
 		r.hearChecks(within)
 		return err
 	}
@@ -87,6 +90,7 @@ func (r *run) recover(ctx context.Context) error {
 		}
 	}
 	r.drain(ctx)
+	defer r.watch.doing.Wait("the system to settle", time.Duration(r.plan.Load.Settle))()
 	return sleep.For(ctx, time.Duration(r.plan.Load.Settle))
 }
 
@@ -116,9 +120,11 @@ func (r *run) awaitMembers(ctx context.Context, within time.Duration) error {
 	healthy, damaged := s.Ledger.SplitDamaged(slices.DeleteFunc(r.members(), func(n string) bool { return !s.ShowsCommit(s.Endpoint(n)) }))
 	err := r.awaitCaughtUp(ctx, healthy, within)
 	for _, n := range damaged {
+		endWait := r.watch.doing.Wait(n+" to catch up", within)
 		if err == nil && stage.IsRunning(s.Endpoint(n)) && step.AwaitCaughtUp(ctx, s.Cluster, n+" to catch up", []string{n}, within) != nil {
 			err = stage.LeaveOut(s, n, "did not catch up")
 		}
+		endWait()
 	}
 	return err
 }
@@ -184,6 +190,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	if r.holdIfFailed(ctx) {
 		return
 	}
+	defer r.watch.doing.Wait("the nodes to stop", r.o.System.Patience())()
 	if !r.o.System.CleanStop { // after SIGTERM, some systems wait for their peers
 		r.note(ctx, "clean-stop", s.Cluster.Kill(running), 0)
 	} else if err := s.Cluster.Stop(ctx, running); err != nil {
@@ -204,6 +211,7 @@ func (r *run) finalReads(ctx context.Context, recovered bool) error {
 	within := max(system.UsualPatience, r.o.System.Patience())
 	ctx, cancel := stage.Patient(ctx, within, r.watch.acknowledged)
 	defer cancel()
+	defer r.watch.doing.Linger("reading every key once more, until no read succeeds for " + activity.Span(within))()
 	if err := r.stage.Load.FinalReads(ctx); err != nil {
 		return stage.TimedOut(err, "every key to be read once more: "+err.Error(), within, recovered)
 	}

@@ -40,7 +40,10 @@ func (r *run) awaitSettled(ctx context.Context) error {
 	}
 	var err error
 	for err == nil && r.wasSettling(time.Now()) { // meanwhile, data may begin to vanish on another connection
-		err = sleep.For(ctx, time.Until(r.settles()))
+		left := time.Until(r.settles())
+		endWait := r.watch.doing.Wait("the system to notice a forgotten connection", left)
+		err = sleep.For(ctx, left)
+		endWait()
 	}
 	return err
 }

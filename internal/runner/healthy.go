@@ -55,6 +55,7 @@ func (g *healthGate) await(parent context.Context, when string) error {
 	}
 	ctx, cancel := context.WithTimeout(parent, within)
 	defer cancel()
+	defer r.watch.doing.Wait("the system to be healthy "+when, within)()
 	var problem error
 	for ctx.Err() == nil {
 		began := time.Now()

@@ -50,14 +50,16 @@ func (r *run) suiteRound() time.Duration {
 	return r.commands.SuiteTime() * 3 / 2
 }
 
+func (r *run) isSuiteTheLoad() bool { return r.suiteRound() > 0 && !r.commands.IsPaused() }
+
 // meetSuite lets faults last until the suite has made a request, and until those of links have hit something. A suite makes none for
 // seconds while it starts. One that has run once without a hit does not use those links.
 func (r *run) meetSuite(ctx context.Context, faults []*stage.Entry) error {
 	const pause = 20 * time.Millisecond
-	isLoad := r.suiteRound() > 0 && !r.commands.IsPaused()
-	if !isLoad || !r.o.System.Has(system.Packets) || r.commands.Served() == 0 {
+	if !r.isSuiteTheLoad() || !r.o.System.Has(system.Packets) || r.commands.Served() == 0 {
 		return nil
 	}
+	defer r.watch.doing.Wait("the suite to meet the fault", r.suiteRound())()
 	longest := int64(r.suiteRound())
 	for len(faults) > 0 {
 		hits, err := r.stage.Cluster.Network().Hits(ctx)

@@ -86,6 +86,7 @@ func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
 		waits = append(waits, &ruleWait{rule: rule, patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), healed: r.lastHealed()})
 	}
 	all := slices.Clone(waits)
+	defer r.watch.doing.Wait("the rules about metrics to hold", all[0].patience)()
 	for len(waits) > 0 {
 		if sleep.For(ctx, ruleInterval) != nil {
 			return nil

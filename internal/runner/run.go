@@ -280,6 +280,7 @@ func (r *run) awaitLeader(ctx context.Context, what string, within time.Duration
 	}
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
+	defer r.watch.doing.Wait(what, within)()
 	grouped := r.o.System.Has(system.Groups)
 	err := r.stage.Cluster.Await(ctx, what, func(s cluster.Snapshot) bool { return allLed(s) && (!grouped || len(s.Groups()) > 0) })
 	if err != nil && grouped {

@@ -28,6 +28,9 @@ const lookPause = 200 * time.Millisecond
 // halfCloseTime is how long a caller that has closed its side of a connection may still be waiting for the reply.
 const halfCloseTime = time.Second
 
+// learningTime tells a user how long the services are watched.
+const learningTime = "usually for seconds and seldom for more than 2 min"
+
 // steadyState lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
 type steadyState struct {
 	run     *run
@@ -116,6 +119,7 @@ func (s *steadyState) learn(ctx context.Context) error {
 	if s == nil {
 		return nil
 	}
+	defer s.run.watch.doing.Linger("watching the services without load, " + learningTime)()
 	s.looker = cluster.NewLooker(s.run.stage.Cluster)
 	if err := s.await(ctx, s.tracker.Unsettled); err != nil {
 		return err
@@ -136,6 +140,7 @@ func (s *steadyState) before(ctx context.Context, st *plan.Step) error {
 		return nil
 	}
 	s.faulted = true
+	defer s.run.watch.doing.Linger("watching the services under load before the first fault, " + learningTime)()
 	err := s.await(ctx, s.tracker.NotWorking)
 	s.tracker.BeginFaults(record.Monotonic())
 	return err
@@ -176,6 +181,7 @@ func (s *steadyState) mayAwaitTimeout() bool {
 
 // awaitLasting waits for the time of "limit". "within" is the time for recovery that an error names.
 func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Duration) error {
+	defer s.run.watch.doing.Wait("the steady state to come back", limit)()
 	deadline := record.Monotonic() + int64(limit)
 	s.missing = nil
 	s.lacksRequests = false

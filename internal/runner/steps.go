@@ -27,6 +27,9 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 	for i := range steps {
 		st := &steps[i]
 		r.phase(st.Name, st.Line())
+		if r.isSuiteTheLoad() {
+			r.watch.showSuiteAsLoad(r.commands.SuiteTime())
+		}
 		wait := max(time.Duration(st.After), pauseBefore(steps, i, r.o.StepPause), time.Until(start.Add(r.quiet.held+time.Duration(st.At))))
 		if err := r.quiet.sleep(ctx, wait); err != nil {
 			return err

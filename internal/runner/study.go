@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/activity"
 	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/harness/record"
@@ -70,10 +72,17 @@ func (r *run) study(ctx context.Context) error {
 	return r.record.folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.study})
 }
 
+// announce shows the user an experiment that takes about as long as so many passes of the suite.
+func (e *experiments) announce(what string, passes time.Duration) (end func()) {
+	return e.watch.doing.Begin(fmt.Sprintf("study of the suite: %s, %s", what, activity.About(passes*e.commands.SuiteTime())))
+}
+
 func (e *experiments) tryCalm(ctx context.Context) {
 	began := time.Now()
 	for n := 0; ctx.Err() == nil && n < mostCalmTries && (n < leastCalmTries || time.Since(began) < calmTime); n++ {
+		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, leastCalmTries), 1)
 		x, writes := e.commands.ExperimentWithSuite(ctx)
+		end()
 		e.study.Calm = append(e.study.Calm, x.Seen)
 		if x.Outcome == runfolder.Succeeded {
 			e.writes = writes
@@ -83,11 +92,15 @@ func (e *experiments) tryCalm(ctx context.Context) {
 
 // tryLeftovers kills the suite at some points of its course, and sees whether it passes afterwards.
 func (e *experiments) tryLeftovers(ctx context.Context) error {
-	for _, wait := range e.killPoints() {
+	points := e.killPoints()
+	for i, wait := range points {
+		end := e.announce(fmt.Sprintf("kill %d of %d, and a pass after it", i+1, len(points)), 2)
 		if err := e.killSuite(ctx, wait); err != nil {
+			end()
 			return err
 		}
 		failed, passed := e.tryUntilPass(ctx, 0)
+		end()
 		isFlake := len(failed) > 0 && passed && e.study.IsFlake(failed[0])
 		if !isFlake {
 			e.study.Tripped = append(e.study.Tripped, failed...)
@@ -167,7 +180,9 @@ func (e *experiments) tryUntilPass(ctx context.Context, patience time.Duration) 
 func (e *experiments) tryOutages(ctx context.Context) error {
 	services := e.runningServices()
 	for i, nodes := range services {
+		end := e.announce(fmt.Sprintf("pause %d of %d (%s), and a pass after it", i+1, len(services), strings.Join(nodes, ", ")), 2)
 		try, err := e.tryUnder(ctx, &fault.Pause{Targeted: stage.On(nodes...)})
+		end()
 		e.study.Slow = append(e.study.Slow, try)
 		e.study.Complete = i == len(services)-1 && (err == nil || errors.Is(err, errNoPass))
 		if err != nil {
@@ -177,9 +192,11 @@ func (e *experiments) tryOutages(ctx context.Context) error {
 	if len(services) < 2 {
 		return nil
 	}
-	for _, nodes := range services {
+	for i, nodes := range services {
 		cut := &fault.Partition{Groups: []selector.Selector{selector.Of(nodes...), selector.Of(selector.Rest)}, Mode: chaos.ModeRefuse}
+		end := e.announce(fmt.Sprintf("outage %d of %d (%s), and a pass after it", i+1, len(services), strings.Join(nodes, ", ")), 2)
 		try, err := e.tryUnder(ctx, cut)
+		end()
 		e.study.Away = append(e.study.Away, try)
 		if err != nil {
 			return err

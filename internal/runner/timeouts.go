@@ -86,6 +86,9 @@ func (t *timeouts) skip(ctx context.Context, length time.Duration, why string) {
 	r.watch.enter(r.phaseName, 0, r.stage.Ledger.Faults())
 	isStuck := cluster.SkippedTime(r.stage.Cluster)-before < length/2 && length > skip.Patience
 	t.over = t.over || isStuck
+	if t.over {
+		r.watch.endExplanation()
+	}
 }
 
 // quietTime is how long the time-out may take to pass before the user is told about it.

@@ -1,7 +1,9 @@
 package runner
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -10,6 +12,7 @@ import (
 
 	"whitewater/internal/base/secret"
 	"whitewater/internal/check"
+	"whitewater/internal/runner/activity"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
@@ -21,12 +24,14 @@ type watcher struct {
 	o      Options
 	phased chan struct{} // signals that the phase has changed
 	stop   func()
+	doing  activity.Stack
 
 	mu       sync.Mutex // guards the fields below
 	progress Progress
 	entered  time.Time         // when the phase began
 	observer Observer          // nil: none
 	waits    map[string]string // why a process is not ready, by its name
+	load     string            // describes the load of the present step, if that is a suite
 }
 
 func newWatcher(o Options) *watcher {
@@ -53,6 +58,7 @@ func (w *watcher) report(ctx context.Context) {
 		w.mu.Lock()
 		p, o := w.progress, w.observer
 		p.Waiting = describeWaits(w.waits)
+		p.Outlook = w.outlook()
 		w.mu.Unlock()
 		p.Fault = p.Active()
 		if w.o.Progress != nil {
@@ -65,11 +71,34 @@ func (w *watcher) report(ctx context.Context) {
 	}
 }
 
+// outlook returns [Progress.Outlook]. The caller holds mu. An outlook takes the place of the step, the operations and the faults in the
+// terminal, so the one that lasts for a whole step repeats them.
+func (w *watcher) outlook() string {
+	p := w.progress
+	text := cmp.Or(p.Outlook, w.doing.Current())
+	if text != "" || w.load == "" {
+		return text
+	}
+	text = fmt.Sprintf("%d ops, at the step %s", p.OK, p.Phase)
+	if active := p.Active(); active != "" {
+		text += ", under " + active
+	}
+	return text + "; " + w.load
+}
+
+// showSuiteAsLoad says that the suite is repeated during the present step. "pass" is how long it takes without faults.
+func (w *watcher) showSuiteAsLoad(pass time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.load = "the suite is the load, " + activity.About(pass) + " for each pass"
+}
+
 // enter notes that a phase or a step begins.
 func (w *watcher) enter(phase string, line int, faults []check.Fault) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.progress.Phase, w.progress.Line, w.progress.Faults, w.entered = phase, line, faults, time.Now()
+	w.load = ""
 	select {
 	case w.phased <- struct{}{}:
 	default: // the last change has not been reported yet
@@ -104,6 +133,7 @@ func hidingSecrets(report func(Progress), sys *system.System) func(Progress) {
 	return func(p Progress) {
 		p.Waiting = hider.Hide(p.Waiting)
 		p.Reason = hider.Hide(p.Reason)
+		p.Outlook = hider.Hide(p.Outlook)
 		report(p)
 	}
 }
@@ -114,6 +144,13 @@ func (w *watcher) explain(reason, outlook string) {
 	defer w.mu.Unlock()
 	w.progress.Reason = reason
 	w.progress.Outlook = outlook
+}
+
+// endExplanation takes back the outlook that explain has given.
+func (w *watcher) endExplanation() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.progress.Outlook = ""
 }
 
 func (w *watcher) phaseAge() time.Duration {

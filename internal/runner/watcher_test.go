@@ -2,7 +2,9 @@ package runner
 
 import (
 	"testing"
+	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/system"
 )
 
@@ -18,4 +20,27 @@ func TestWatcher_NamesWaitsWithoutSecrets(t *testing.T) {
 	if want := "db: ping -p XXXXXXXXXXX: refused; and for web: status 7"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
+}
+
+func TestWatcher_AnOutlookEndsWithItsActivity(t *testing.T) {
+	w := &watcher{}
+	want := func(text string) {
+		t.Helper()
+		if got := w.outlook(); got != text {
+			t.Errorf("got %q, want %q", got, text)
+		}
+	}
+	w.enter("hold", 0, []check.Fault{{Name: "cut"}})
+	want("")
+	w.count()
+	w.showSuiteAsLoad(14 * time.Second)
+	want("1 ops, at the step hold, under cut; the suite is the load, about 14 s for each pass")
+	w.enter("final", 0, nil)
+	end := w.doing.Begin("the last checks")
+	w.explain("a check has failed", "skipped 4m of 1h")
+	want("skipped 4m of 1h")
+	w.endExplanation()
+	want("the last checks")
+	end()
+	want("")
 }

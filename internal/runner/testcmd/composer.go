@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/activity"
 	"whitewater/pkg/harness/record"
 )
 
@@ -48,6 +49,7 @@ type Options struct {
 
 	Record io.Writer                 // gets the lines of runfolder.CommandsFile
 	OnDone func(runfolder.Execution) // is called after each command
+	Doing  *activity.Stack           // gets what the user waits for; may be nil
 }
 
 // Composer runs the test commands of one run. First, TrySuite, Begin, AwaitService, Finish and Stop must be called in this order, from one
@@ -134,7 +136,10 @@ func (c *Composer) write(e runfolder.CommandsEntry) {
 // First runs the first_ command, if there is one. It returns an error unless that succeeds.
 func (c *Composer) First(ctx context.Context) error {
 	for _, command := range ofKind(c.o.Commands, runfolder.First) {
-		if c.runAlone(ctx, command, nil).Outcome != runfolder.Succeeded {
+		endWait := c.o.Doing.Wait(command.String(), c.o.Timeout)
+		x := c.runAlone(ctx, command, nil)
+		endWait()
+		if x.Outcome != runfolder.Succeeded {
 			return fmt.Errorf("%s did not succeed, so no other command ran", command)
 		}
 	}
@@ -227,6 +232,7 @@ func (c *Composer) Finish(ctx context.Context) {
 	if !cut {
 		last = append(last, ofKind(c.o.Commands, runfolder.Finally)...)
 	}
+	defer c.announceChecks()()
 	c.runLast(ctx, last)
 }
 
@@ -242,17 +248,32 @@ func (c *Composer) EndLoad(ctx context.Context) (cut bool) {
 	kill := c.kill
 	timer := time.AfterFunc(grace, func() { kill(why) })
 	defer timer.Stop()
+	endWait := c.waitForLoad(grace)
 	c.lanes.Wait()
+	endWait()
 	if c.endLoad(); c.o.Suite != "" {
 		c.finishSuite(ctx)
 	}
 	cut = c.wasCut()
+	defer c.announceChecks()()
 	for _, command := range ofKind(c.o.Commands, runfolder.Anytime) {
 		if ctx.Err() == nil && !c.isRetired(command) {
 			c.runHurried(ctx, command)
 		}
 	}
 	return cut
+}
+
+// waitForLoad shows the user that the commands which still run have a time to end.
+func (c *Composer) waitForLoad(grace time.Duration) (end func()) {
+	if c.o.Suite != "" {
+		return c.o.Doing.Linger("waiting for the present pass of the suite to end, " + activity.About(c.suiteTime))
+	}
+	return c.o.Doing.Wait("the drivers to end", grace)
+}
+
+func (c *Composer) announceChecks() (end func()) {
+	return c.o.Doing.Linger("making the final checks, at most " + activity.Span(c.o.Timeout) + " for each try")
 }
 
 func (c *Composer) wasCut() bool {

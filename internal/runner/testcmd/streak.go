@@ -34,8 +34,15 @@ func (s *streak) fail() {
 
 // isLongEnough demands more after each relapse. Otherwise a suite that fails every other time would only need enough attempts.
 func (s *streak) isLongEnough() bool {
-	const mostFactor = 4
-	factor := min(1+s.relapses, mostFactor)
+	factor := s.factor()
 	isThorough := s.passes >= factor*quickPasses || s.took >= time.Duration(factor)*quickTime
 	return isThorough && s.passes >= factor*suite.LeastPasses
 }
+
+func (s *streak) factor() int {
+	const most = 4
+	return min(1+s.relapses, most)
+}
+
+// least returns how long the streak must become at least, if it is not yet long enough.
+func (s *streak) least() int { return max(s.factor()*suite.LeastPasses, s.passes+1) }

@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/activity"
 )
 
 const (
@@ -49,7 +50,9 @@ func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed 
 	began := time.Now()
 	for passes, failures := 0, 0; ctx.Err() == nil; {
 		isEarly := time.Since(began) < c.o.Recovery
+		end := c.announcePass(fmt.Sprintf("pass %d of 2 of the suite without faults", passes+1), failures, limit)
 		x := c.runSuite(ctx, runfolder.First, limit, hungError(limit))
+		end()
 		took := time.Duration(x.To - x.From)
 		if x.Outcome == runfolder.Succeeded {
 			c.suiteTime = took
@@ -73,6 +76,17 @@ func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed 
 		}
 	}
 	return ctx.Err()
+}
+
+// announcePass shows the user a pass of the suite. Until one has succeeded, only its time limit is known.
+func (c *Composer) announcePass(what string, failures int, limit time.Duration) (end func()) {
+	if failures > 0 {
+		what += fmt.Sprintf(" (%d failed)", failures)
+	}
+	if c.suiteTime == 0 {
+		return c.o.Doing.Begin(what + ", at most " + activity.Span(limit))
+	}
+	return c.o.Doing.Begin(what + ", " + activity.About(c.suiteTime))
 }
 
 func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bool) error {
@@ -130,6 +144,7 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	})
 	starting, cancel := context.WithTimeout(ctx, c.suiteLimit())
 	defer cancel()
+	defer c.o.Doing.Wait("the first request of the suite, which is now the load", c.suiteLimit())()
 	for starting.Err() == nil && !c.o.Paused && before > 0 && c.meter.answers().Heard() == before {
 		_ = sleep.For(starting, servedPoll)
 	}
@@ -142,7 +157,9 @@ func (c *Composer) finishSuite(ctx context.Context) {
 	var row streak
 	for failures := 0; ctx.Err() == nil; {
 		isLate := !time.Now().Before(deadline) && !c.o.WasSettling(time.Now())
+		end := c.announcePass(fmt.Sprintf("pass %d of at least %d of the suite after the faults", row.passes+1, row.least()), failures, limit)
 		x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit))
+		end()
 		if x.Outcome == runfolder.Succeeded {
 			row.pass(time.Duration(x.To - x.From))
 			if row.isLongEnough() {

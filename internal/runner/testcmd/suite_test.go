@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/activity"
 )
 
 func suiteBed(t *testing.T, suite string) *bed {
@@ -67,5 +68,28 @@ func TestStreak_GrowsAfterARelapse(t *testing.T) {
 	got := [...]int{passesNeeded(streak{}, time.Minute), passesNeeded(streak{}, time.Millisecond), passesNeeded(relapsed, time.Minute)}
 	if got != [...]int{3, 10, 6} {
 		t.Error(got)
+	}
+}
+
+func TestSuite_TellsEachPass(t *testing.T) {
+	b := suiteBed(t, "true")
+	b.o.Doing = &activity.Stack{}
+	var told []string
+	b.o.OnDone = func(runfolder.Execution) { told = append(told, b.o.Doing.Current()) }
+	if err := b.TrySuite(t.Context(), time.Minute, false); err != nil {
+		t.Fatal(err)
+	}
+	b.Finish(t.Context())
+	for i, want := range []string{
+		"pass 1 of 2 of the suite without faults, at most 60 s",
+		"pass 2 of 2 of the suite without faults, about ",
+		"pass 1 of at least 3 of the suite after the faults, about ",
+	} {
+		if !strings.HasPrefix(told[i], want) {
+			t.Errorf("told %q, want %q", told[i], want)
+		}
+	}
+	if left := b.o.Doing.Current(); left != "" {
+		t.Errorf("%q stays after the end", left)
 	}
 }

@@ -8,7 +8,7 @@
 //	recover    end all faults, wait until the steady state is back and every node has caught up, end the load
 //	final      make the final reads, run the last test commands, collect what the nodes show, stop them
 //
-// A run with machines is carried out by a child process, in namespaces of its own: see site.go. [Stand] makes only the start, for
+// A run with machines is carried out by a child process, in namespaces of its own: see inchild.go. [Stand] makes only the start, for
 // a cluster that stays up.
 //
 // All processes have ended when [Run] returns.

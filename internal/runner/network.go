@@ -59,7 +59,7 @@ func FallBack(o Options, p *plan.Plan) Options {
 // runOnNetwork carries out a fitted plan in a process that can make its network.
 func runOnNetwork(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.Folder) error {
 	if o.System.Machines {
-		return runInSite(ctx, p, o, folder)
+		return runInChild(ctx, p, o, folder)
 	}
 	return runHere(ctx, p, o, folder)
 }

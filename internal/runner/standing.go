@@ -20,7 +20,7 @@ type Standing struct {
 }
 
 // Stand starts the cluster of a plan, and ignores its timeline. "prepare" completes the cluster's options. If the system asks for
-// machines, the caller must be a [Site]. The folder must exist. After an error no process is left.
+// machines, the caller must be a process of package child. The folder must exist. After an error no process is left.
 func Stand(ctx context.Context, p *plan.Plan, o Options, log *slog.Logger, prepare func(*cluster.Options)) (*Standing, error) {
 	s := &Standing{run{plan: p.Fit(o.System), o: o, stage: stage.Stage{System: o.System, Log: log}}, dateOutput(&runfolder.Folder{Dir: o.Dir})}
 	if err := s.run.startCluster(ctx, func(o *cluster.Options) {

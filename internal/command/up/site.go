@@ -2,24 +2,21 @@ package up
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 
 	"whitewater/internal/base/reexec"
-	"whitewater/internal/cluster/host/machine"
 	"whitewater/internal/launch"
-	"whitewater/internal/runner"
+	"whitewater/internal/runner/child"
 )
 
 // siteName is the name (argv[0]) of the child process that runs a cluster with machines.
 const siteName = "whitewater-up"
 
-// order is the first message to the child. A second one stops the nodes. If the messages end, the child ends at once.
+// order is what the child must do. An interruption stops the nodes.
 type order struct {
-	runner.Site
 	Server   *server
 	Nodes    int
 	Seed     uint64
@@ -34,10 +31,10 @@ type reply struct {
 }
 
 // replier sends what is written to it as replies.
-type replier struct{ *json.Encoder }
+type replier struct{ parent *child.Parent }
 
 func (r replier) Write(text []byte) (int, error) {
-	return len(text), r.Encode(reply{Print: string(text)})
+	return len(text), r.parent.Report(reply{Print: string(text)})
 }
 
 // Helpers returns the processes that this package starts.
@@ -45,27 +42,21 @@ func Helpers() []reexec.Helper { return []reexec.Helper{{Name: siteName, Run: ru
 
 // runInSite is like run, but in a child process that can make machines.
 func (v *server) runInSite(ctx context.Context) error {
-	cmd := machine.Site(siteName)
-	cmd.Stderr, cmd.ExtraFiles = os.Stderr, []*os.File{v.web, v.socket}
-	in, inErr := cmd.StdinPipe()
-	out, outErr := cmd.StdoutPipe()
-	site, err := runner.NewSite(v.suite.System, clusterDir(v.Options.Dir))
-	if err := errors.Join(inErr, outErr, err); err != nil {
+	process, err := child.Start(child.Options{
+		Name: siteName, System: v.suite.System, Dir: clusterDir(v.Options.Dir), Stderr: os.Stderr, Files: []*os.File{v.web, v.socket},
+	})
+	if err != nil {
 		return err
 	}
-	if err := site.Start(cmd); err != nil {
-		return err
-	}
-	orders := json.NewEncoder(in)
-	err = orders.Encode(order{Site: site, Server: v, Nodes: v.size(), Seed: v.suite.Seed, Programs: v.suite.Programs, Typed: os.Args[0]})
-	defer context.AfterFunc(ctx, func() { _ = orders.Encode(struct{}{}) })() // fails only if the child has ended
+	stop, err := process.Request(ctx, order{Server: v, Nodes: v.size(), Seed: v.suite.Seed, Programs: v.suite.Programs, Typed: os.Args[0]})
+	defer stop()
 	var r reply
-	for replies := json.NewDecoder(out); err == nil && replies.Decode(&r) == nil; {
+	for err == nil && process.Receive(&r) == nil {
 		if r.Print != "" {
 			_, err = io.WriteString(v.out, r.Print)
 		}
 	}
-	if err = errors.Join(err, in.Close(), site.Wait(cmd)); err != nil {
+	if err = errors.Join(err, process.Close(), process.Wait()); err != nil {
 		return fmt.Errorf("the process that runs the machines ended early: %w", err)
 	}
 	return r.Failure.err()
@@ -73,28 +64,21 @@ func (v *server) runInSite(ctx context.Context) error {
 
 // runSite is the child's side of runInSite.
 func runSite([]string) error {
-	var told order
-	orders, parent := json.NewDecoder(os.Stdin), replier{json.NewEncoder(os.Stdout)}
-	if err := orders.Decode(&told); err != nil {
+	ctx, parent, told, err := child.Accept[order](func(struct{}) {}) // it asks nothing
+	if err != nil {
 		return err
 	}
-	ctx, stop := context.WithCancel(context.Background())
-	defer stop()
-	go func() {
-		for orders.Decode(&struct{}{}) == nil {
-			stop()
-		}
-		told.Leave()
-	}()
 	os.Args[0] = told.Typed // for the commands that the console suggests
 	v := told.Server
-	v.web, v.socket, v.out = runner.Inherited(0), runner.Inherited(1), parent
-	sys, err := told.Settle(told.Nodes)
+	v.web = child.Inherited(0)
+	v.socket = child.Inherited(1)
+	v.out = replier{parent}
+	sys, err := parent.Init(told.Nodes)
 	if err == nil {
 		v.suite = &launch.Launcher{Choices: launch.Choices{Seed: told.Seed}, System: sys, Programs: told.Programs}
 		err = v.run(ctx)
 	}
-	_ = parent.Encode(reply{Failure: failureOf(err)}) // the parent may have ended
-	told.Leave()
+	_ = parent.Report(reply{Failure: failureOf(err)}) // the parent may have ended
+	parent.Leave()
 	return nil
 }

@@ -1,4 +1,4 @@
-package runner
+package child
 
 import (
 	"errors"
@@ -16,9 +16,9 @@ import (
 	"whitewater/internal/system"
 )
 
-// Site describes a child process in namespaces of its own, which can make machines. It has secrets, so the parent sends it over a pipe,
+// site describes a child process in namespaces of its own, which can make machines. It has secrets, so the parent sends it over a pipe,
 // and never writes it to a file.
-type Site struct {
+type site struct {
 	System  []byte
 	Secrets map[string]string
 	Here    string // the folder of the system file
@@ -26,14 +26,14 @@ type Site struct {
 	Images  bool   // files in Dir may belong to other ids than the user's
 }
 
-// NewSite describes the site of a system whose nodes have their folders in dir.
-func NewSite(sys *system.System, dir string) (Site, error) {
+// newSite describes the site of a system whose nodes have their folders in dir.
+func newSite(sys *system.System, dir string) (site, error) {
 	text, err := sys.Marshal()
-	return Site{System: text, Secrets: sys.Secrets, Here: sys.Here("${here}"), Dir: dir, Images: len(sys.Images()) > 0}, err
+	return site{System: text, Secrets: sys.Secrets, Here: sys.Here("${here}"), Dir: dir, Images: len(sys.Images()) > 0}, err
 }
 
-// Start starts a command that [machine.Site] has returned.
-func (s Site) Start(cmd *exec.Cmd) error {
+// start starts a command that [machine.Site] has returned.
+func (s site) start(cmd *exec.Cmd) error {
 	start := (*exec.Cmd).Start
 	if s.Images {
 		start = ids.Start
@@ -44,8 +44,8 @@ func (s Site) Start(cmd *exec.Cmd) error {
 	return nil
 }
 
-// Wait waits for the end of the child, with which all its processes end.
-func (s Site) Wait(cmd *exec.Cmd) error {
+// wait waits for the end of the child, with which all its processes end.
+func (s site) wait(cmd *exec.Cmd) error {
 	err := cmd.Wait()
 	if err != nil && s.Images { // the child may not have done it
 		err = errors.Join(err, ids.GiveBack(s.Dir))
@@ -53,8 +53,8 @@ func (s Site) Wait(cmd *exec.Cmd) error {
 	return err
 }
 
-// Settle prepares the child for so many nodes, and returns the system.
-func (s Site) Settle(nodes int) (*system.System, error) {
+// prepare makes the child ready for so many nodes, and returns the system.
+func (s site) prepare(nodes int) (*system.System, error) {
 	if s.Images { // if the parent is killed, a write to it must not end this process before it has left
 		signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 		keepFilesFromChildren()
@@ -78,17 +78,11 @@ func keepFilesFromChildren() {
 	}
 }
 
-// Leave ends the child. Whatever has happened, the user must be able to delete the folder.
-func (s Site) Leave() {
+// leave ends the child. Whatever has happened, the user must be able to delete the folder.
+func (s site) leave() {
 	if s.Images {
 		fmt.Fprintln(os.Stderr, ids.Leave(s.Dir))
 		os.Exit(1)
 	}
 	os.Exit(0)
-}
-
-// Inherited returns one of the ExtraFiles of this process, and keeps it from the nodes.
-func Inherited(i int) *os.File {
-	syscall.CloseOnExec(3 + i)
-	return os.NewFile(uintptr(3+i), "inherited")
 }

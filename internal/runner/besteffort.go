@@ -50,7 +50,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 	default:
 		err = withTimeout(ctx, st.Within.Or(r.o.System.Patience()), do)
 	}
-	r.record.countStep()
+	r.record.CountStep()
 	if _, down := errors.AsType[*stage.NotRestarted](err); down && mustHeal {
 		return err
 	}
@@ -70,7 +70,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		errors.Is(err, cluster.ErrUncleanStop) || errors.Is(err, disk.ErrIncomplete) {
 		return err
 	}
-	r.record.countSkip(st.Name + ": " + err.Error())
+	r.record.CountSkip(st.Name + ": " + err.Error())
 	r.stage.Log.Info("step skipped", "step", st.Name, "why", err)
 	return sleep.For(ctx, skipPause)
 }

@@ -20,7 +20,7 @@ func (r *run) awaitCaughtUp(ctx context.Context, nodes []string, within time.Dur
 	var waited, served time.Duration
 	var last lag
 	for round := 1; ; round++ {
-		lost := r.record.machine.lostByNodes()
+		lost := r.record.Machine.LostByNodes()
 		endWait := r.watch.doing.Wait("every member to catch up", within)
 		err := step.AwaitCaughtUp(ctx, r.stage.Cluster, what, nodes, within)
 		endWait()
@@ -30,7 +30,7 @@ func (r *run) awaitCaughtUp(ctx context.Context, nodes []string, within time.Dur
 		if now := r.furthestBehind(nodes); now != last {
 			last, waited, served = now, 0, 0
 		}
-		waited, served = waited+within, served+max(0, within-(r.record.machine.lostByNodes()-lost))
+		waited, served = waited+within, served+max(0, within-(r.record.Machine.LostByNodes()-lost))
 		if served >= within*4/5 || round == mostWaits {
 			return stage.TimedOut(context.DeadlineExceeded, what+last.String(), waited, stage.MustHappen)
 		}

@@ -9,7 +9,6 @@ import (
 
 	"whitewater/internal/driver/builtin"
 	"whitewater/internal/driver/raftnode"
-	"whitewater/internal/evidence/observe"
 	"whitewater/internal/network/route"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -62,10 +61,7 @@ func (r *run) chooseLoad(ctx context.Context) (w workload.Workload, o load.Optio
 // startLoad starts the scraper, and the clients if the system has any.
 func (r *run) startLoad(ctx context.Context) (err error) {
 	s := &r.stage
-	r.scraper, err = observe.NewScraper(observe.ScraperOptions{
-		Targets: r.scraped, Interval: scrapeInterval(r.plan, r.o.System), Timeout: scrapeTime, MaxInterval: sparsestScrapes, Record: r.record.samples, Forget: true, Logger: s.Log,
-		TLS: s.Cluster.Caller.TLS,
-	})
+	err = r.metrics.Start(r.record, s, r.plan)
 	if err != nil || !r.o.System.Has(system.Clients) {
 		return err
 	}
@@ -73,7 +69,7 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	o.Record, o.Recall = r.record.history, r.recall
+	o.Record, o.Recall = r.record.History, r.record.Recall
 	o.OnDone = func(op load.Operation) {
 		r.watch.done(op)
 		r.answers.add(op)
@@ -81,7 +77,7 @@ func (r *run) startLoad(ctx context.Context) (err error) {
 	applied := w.Apply(o)
 	r.redelivers = slices.Contains(w.Kinds(), load.Dequeue)
 	r.answers.checks = checkers.NeedingLoad(w, r.o.System.Promises, *applied.Workload)
-	r.record.update(s.Cluster, func(state *runfolder.State) {
+	r.record.Update(s.Cluster, func(state *runfolder.State) {
 		state.Workload, state.Kinds, state.Clients, state.Start = w.Name, s.Driver.Kinds(), o.Clients, record.Monotonic()
 	})
 	if s.Load, err = load.Start(route.With(ctx, s.Cluster.Network().Entrance()), applied, r.endpoints); err != nil {
@@ -108,14 +104,6 @@ func (r *run) shareClient(ctx context.Context) error {
 	return nil
 }
 
-// recall reads the operations that have been recorded so far.
-func (r *run) recall() (history []load.Operation) {
-	if err := runfolder.Each(r.record.folder, runfolder.HistoryFile, func(op load.Operation) { history = append(history, op) }); err != nil {
-		r.stage.Log.Warn("the history cannot be read", "err", err)
-	}
-	return history
-}
-
 // awaitService waits until the system has executed an operation. A system that never does so cannot be judged. If the clients were never
 // ready, that is not the system's fault.
 func (r *run) awaitService(ctx context.Context, within time.Duration) error {
@@ -138,7 +126,7 @@ func (r *run) awaitService(ctx context.Context, within time.Duration) error {
 			return stage.TimedOut(err, what, within, stage.MustHappen && !load.OnlyLocal(history))
 		}
 	}
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.Served = true })
+	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { s.Served = true })
 	return nil
 }
 
@@ -158,5 +146,5 @@ func (r *run) endLoad() {
 	if r.stage.Load != nil {
 		r.stage.Load.Stop()
 	}
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.End = cmp.Or(s.End, record.Monotonic()) })
+	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { s.End = cmp.Or(s.End, record.Monotonic()) })
 }

@@ -75,7 +75,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	sys, c := r.o.System, r.stage.Cluster
 	if r.stage.Rate = cmp.Or(r.plan.Load.Rate, usualRate); !sys.Has(system.TestCommands) {
 		if sys.Has(system.NoLoad) {
-			r.record.update(c, func(s *runfolder.State) { s.Start = record.Monotonic() })
+			r.record.Update(c, func(s *runfolder.State) { s.Start = record.Monotonic() })
 		}
 		return nil
 	}
@@ -83,7 +83,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 		return err
 	}
 	chosen, chooseErr := r.chooseCommands()
-	dir, dirErr := filepath.Abs(r.record.folder.Path(runfolder.CommandsDir))
+	dir, dirErr := filepath.Abs(r.record.Folder.Path(runfolder.CommandsDir))
 	here, hereErr := os.Getwd()
 	if sys.Tests.Suite == "" { // nothing else needs it
 		hereErr = nil
@@ -95,13 +95,13 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	file, err := os.Create(r.record.folder.Path(runfolder.CommandsFile))
+	file, err := os.Create(r.record.Folder.Path(runfolder.CommandsFile))
 	if err != nil {
 		return errors.Join(err, on.Close())
 	}
 	parallel := min(cmp.Or(r.plan.Load.Clients, defaultClients), sys.Tests.Drivers())
 	running, err := testcmd.New(testcmd.Options{
-		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed + r.o.Salt, Open: r.requests.ofClients,
+		Commands: chosen, Host: on, Enter: c.Enter, Dir: on.Files(), Seed: r.o.Seed + r.o.Salt, Open: r.requests.OfClients,
 		Env:      func() []string { return sys.TestsEnv(c.SeenByClients()) },
 		Parallel: parallel, WasSettling: r.wasSettling, Pause: time.Duration(min(float64(parallel)/r.stage.Rate, time.Hour.Seconds()) * float64(time.Second)),
 		Paused: r.plan.Load.Off, Timeout: sys.TestsTimeout(), Record: file, OnDone: r.commandEnded, Doing: &r.watch.doing,
@@ -113,7 +113,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	}
 	r.commands = &commands{Composer: running, host: on, file: file}
 	r.followDrivers(chosen)
-	r.record.update(c, func(s *runfolder.State) { s.Start, s.Served = record.Monotonic(), !sys.Has(system.Clients) })
+	r.record.Update(c, func(s *runfolder.State) { s.Start, s.Served = record.Monotonic(), !sys.Has(system.Clients) })
 	if err := r.publishForSuite(); err != nil {
 		return err
 	}
@@ -139,7 +139,7 @@ func (r *run) followDrivers(chosen []testcmd.Command) {
 		}
 	}
 	running.seesDrivers = true
-	r.requests.follow(func(one request.Record) {
+	r.requests.Follow(func(one request.Record) {
 		if callers[one.From] {
 			running.Observe(one)
 		}
@@ -153,7 +153,7 @@ func (r *run) awaitSetup(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	defer r.watch.doing.Wait("a node to report that the setup is complete", within)()
-	for r.o.System.Tests.AwaitSetup && err == nil && !assertion.SetupIsComplete(r.record.folder.Dir) {
+	for r.o.System.Tests.AwaitSetup && err == nil && !assertion.SetupIsComplete(r.record.Folder.Dir) {
 		err = sleep.For(ctx, pause)
 	}
 	return stage.TimedOut(err, "a node to report antithesis_setup as complete: let one do so, or remove `tests: await_setup`", within, stage.MayHappen)

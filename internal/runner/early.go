@@ -36,9 +36,9 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 				continue
 			}
 			began := time.Now()
-			r.fetchWitness(ctx)
-			r.record.update(r.stage.Cluster, func(*runfolder.State) {})
-			if r.o.Decided(ctx, r.record.folder) {
+			r.record.FetchWitness(ctx, &r.stage)
+			r.record.Update(r.stage.Cluster, func(*runfolder.State) {})
+			if r.o.Decided(ctx, r.record.Folder) {
 				r.stage.Log.Info("the verdict is certain, so the run ends early")
 				decided()
 				return

@@ -11,8 +11,8 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
-	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/activity"
+	"whitewater/internal/runner/recording"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
 )
@@ -170,21 +170,16 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	}
 	r.finishCommands(ctx)
 	r.steady.confirm(ctx, recovered)
-	if r.note(ctx, plan.FindMetrics, r.rules.settle(ctx, recovered), 0); ctx.Err() != nil { // only now has every load ended
+	if r.note(ctx, plan.FindMetrics, r.settleRules(ctx, recovered), 0); ctx.Err() != nil { // only now has every load ended
 		return
 	}
-	if reader, ok := s.Driver.(logReader); ok && r.o.System.Has(system.EventLog) {
-		r.fetchLogs(ctx, reader)
-	}
+	recording.FetchLogs(ctx, s, func(err error) { r.note(ctx, "node-log", err, 0) })
 	running := s.Nodes(stage.IsRunning)
-	r.scrapeNodes(running)
-	if r.hasControl() {
-		_, err := r.scraper.ScrapeNow(ctx, runfolder.ProxyName)
-		r.note(ctx, "proxy", err, 0)
-	}
-	r.fetchWitness(ctx)
+	r.metrics.ScrapeNodes(running)
+	r.note(ctx, "proxy", r.metrics.ScrapeProxy(ctx), 0)
+	r.record.FetchWitness(ctx, &r.stage)
 	r.watch.unobserve()
-	r.requests.close()
+	r.requests.Close()
 	r.recordOutlasting()
 	r.recordWrites(ctx, recovered)
 	if r.holdIfFailed(ctx) {
@@ -196,6 +191,17 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	} else if err := s.Cluster.Stop(ctx, running); err != nil {
 		r.note(ctx, "clean-stop", stage.TimedOut(err, "the nodes to stop: "+err.Error(), r.o.System.Patience(), stage.MustHappen), 0)
 	}
+}
+
+// settleRules gives the rules about metrics their time on a cluster that has recovered, and ends their recording.
+func (r *run) settleRules(ctx context.Context, recovered bool) error {
+	if !recovered {
+		r.rules.Stop()
+		return nil
+	}
+	return r.rules.Settle(ctx, recording.Recovery{
+		Members: r.members, Patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), Timeouts: &r.timeouts, Doing: &r.watch.doing,
+	})
 }
 
 // recordOutlasting acts only once: before the nodes stop, or when the run ends early.

@@ -47,11 +47,11 @@ func (r *run) holdIfFailed(ctx context.Context) bool {
 		return false
 	}
 	r.stage.Record(r.stage.Ledger.Open()...)
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.Ending = runfolder.Completed }) // so that all evidence counts
-	if r.o.Decided(ctx, r.record.folder) {
+	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { s.Ending = runfolder.Completed }) // so that all evidence counts
+	if r.o.Decided(ctx, r.record.Folder) {
 		r.held = r.stage.Cluster
 	}
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) { s.Ending = "" })
+	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { s.Ending = "" })
 	return r.held != nil
 }
 

@@ -15,6 +15,7 @@ import (
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/runner/recording"
 	"whitewater/internal/system"
 )
 
@@ -45,7 +46,7 @@ func TestSteps_Repeat(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			ids := make([]string, 0, 5)
 			c.inner.Steps, c.outer.Steps = []plan.Step{{Name: "a", Action: noted{ids: &ids}}}, []plan.Step{{Repeat: &c.inner}}
-			r := &run{plan: &plan.Plan{}, record: &recorder{machine: &gauge{}}, o: Options{System: &system.System{}}, stage: stage.Stage{Log: slog.New(slog.DiscardHandler)}}
+			r := &run{plan: &plan.Plan{}, record: &recording.Recorder{Machine: &recording.Gauge{}}, o: Options{System: &system.System{}}, stage: stage.Stage{Log: slog.New(slog.DiscardHandler)}}
 			r.quiet.run = r
 			r.watch = newWatcher(r.o)
 			defer r.watch.stop()

@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/recording"
 )
 
 // roundsAsText returns Options.NextRound in the form in which it can reach a child process; nil for nil.
@@ -66,9 +67,9 @@ func (r *run) timeline(ctx context.Context) error {
 
 // askForMore returns the whole timeline, which may have grown.
 func (r *run) askForMore() ([]plan.Step, error) {
-	folder := r.record.folder
-	r.requests.summarize()
-	r.writeServices()
+	folder := r.record.Folder
+	r.requests.Summarize()
+	recording.WriteServices(&r.stage)
 	r.stage.Record(r.stage.Ledger.Open()...)
 	text := r.o.more(folder)
 	if len(text) == 0 {
@@ -97,7 +98,7 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 	r.round = round{began: time.Now(), settles: r.settles()}
 	r.healed = false
 	r.timeouts = timeouts{run: r}
-	r.requests.enter("")
+	r.requests.Enter("")
 	r.steady.beginRound()
 	if r.commands != nil && r.stage.Load == nil {
 		r.commands.BeginAgain(ctx)
@@ -126,7 +127,7 @@ func (r *run) closeRound(ctx context.Context) error {
 	}
 	if r.commands != nil && r.stage.Load == nil {
 		r.phase("final", 0)
-		r.requests.enter(request.Checking)
+		r.requests.Enter(request.Checking)
 		r.round.checked = !r.o.System.Tests.Destructive && !r.o.Learned.ChecksWrite
 		r.runChecks(ctx, r.round.checked)
 		if !r.commands.HaveAllPassed() {

@@ -13,14 +13,15 @@ import (
 	"whitewater/internal/cluster"
 	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/driver/builtin"
-	"whitewater/internal/evidence/observe"
 	"whitewater/internal/instrument/disk"
 	"whitewater/internal/network"
+	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/recording"
 	"whitewater/internal/system"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/harness/record"
@@ -31,14 +32,14 @@ type run struct {
 	plan    *plan.Plan
 	o       Options
 	stage   stage.Stage
-	record  *recorder
+	record  *recording.Recorder
 	watch   *watcher
-	traffic *traffic
-	scraper *observe.Scraper
-	rules   *ruleScraper // nil: the system has no rules about metrics
+	traffic *recording.Traffic
+	metrics recording.Metrics
+	rules   *recording.Rules // nil: the system has no rules about metrics
 
 	commands         *commands // nil: the system has none, or they have not begun
-	requests         requestLog
+	requests         recording.Requests
 	quiet            quiet
 	timeouts         timeouts
 	round            round
@@ -84,11 +85,11 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.Folder) (err error) {
 	r := &run{plan: p, o: o, interrupted: parent.Done()}
 	r.bestEffort.run, r.quiet.run, r.health.run, r.timeouts.run = r, r, r, r
-	if r.record, err = newRecorder(folder, p, o); err != nil {
+	if r.record, err = recording.New(folder, o.System.ElectionTimeout(p.Cluster.Flags)); err != nil {
 		return err
 	}
 	r.stage = stage.Stage{
-		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.log, Journal: r.record.journal, Folder: folder,
+		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.Log, Journal: r.record.Journal, Folder: folder,
 		Lenient: p.BestEffort,
 	}
 	r.steady = newSteadyState(r)
@@ -96,7 +97,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	defer r.watch.stop()
 	ctx, end := context.WithCancelCause(parent)
 	defer end(nil)
-	stopDating, stopFollowing := dateOutput(folder), r.followAssertions()
+	stopDating, stopFollowing := recording.DateOutput(folder), recording.FollowAssertions(&r.stage)
 	err = r.carryOut(ctx, func() { end(errDecided) })
 	ending := runfolder.Completed
 	if parent.Err() != nil {
@@ -108,7 +109,7 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		err = fmt.Errorf("end the run: %w", endErr)
 	}
 	r.phase("judge", 0)
-	return errors.Join(err, stopDating(), stopFollowing(), r.record.close(), r.handOver())
+	return errors.Join(err, stopDating(), stopFollowing(), r.record.Close(), r.handOver())
 }
 
 // carryOut runs all phases. A failure of the cluster is recorded, not returned.
@@ -128,14 +129,14 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 	if r.o.StudyPatience > 0 {
 		return r.study(ctx)
 	}
-	rules, err := r.scrapeForRules()
+	rules, err := r.record.StartRules(&r.stage, r.plan.Cluster.Nodes+r.plan.Cluster.Spares)
 	if err != nil {
 		return err
 	}
 	r.rules = rules
-	defer rules.stop()
-	defer r.record.keepCurrent(ctx, r.stage.Cluster)()
-	defer r.record.noteStates(ctx, r.stage.Cluster)()
+	defer rules.Stop()
+	defer r.record.KeepCurrent(ctx, r.stage.Cluster)()
+	defer r.record.NoteStates(ctx, r.stage.Cluster)()
 	defer r.askWhileWaiting(ctx, decided)()
 	if err := r.timeline(ctx); errors.Is(err, disk.ErrIncomplete) {
 		return err // the simulated power loss is incomplete, so the run cannot be judged
@@ -152,7 +153,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		return nil
 	}
 	r.phase("final", 0)
-	r.requests.enter(request.Checking)
+	r.requests.Enter(request.Checking)
 	r.final(ctx, notRecovered == nil)
 	return nil
 }
@@ -185,17 +186,17 @@ func (r *run) start(ctx context.Context) error {
 		return err
 	}
 	r.bestEffort.longestStart = time.Since(began)
-	printed := stage.OutputSizes(r.record.folder, r.stage.Cluster.Nodes())
+	printed := stage.OutputSizes(r.record.Folder, r.stage.Cluster.Nodes())
 	if err := r.steady.learn(ctx); err != nil {
 		return err
 	}
 	sys, c := r.o.System, r.stage.Cluster
-	r.record.machine.follow(c.ProcessIDs)
+	r.record.Machine.Follow(c.ProcessIDs)
 	if r.stage.Talk.At = time.Now(); c.Network().Abilities().Has(network.Sockets) {
-		r.stage.Lookout = stage.NewLookout(func(since time.Time) ([]cluster.Bypass, error) { return cluster.Bypasses(c, since) }, r.record.journal)
+		r.stage.Lookout = stage.NewLookout(func(since time.Time) ([]cluster.Bypass, error) { return cluster.Bypasses(c, since) }, r.record.Journal)
 	}
-	r.record.update(c, func(s *runfolder.State) { s.Ready = record.Monotonic() })
-	defer r.record.keepCurrent(ctx, c)()
+	r.record.Update(c, func(s *runfolder.State) { s.Ready = record.Monotonic() })
+	defer r.record.KeepCurrent(ctx, c)()
 	within := max(sys.Patience(), time.Duration(sys.Ready.Within))
 	if err := r.awaitLeader(ctx, "the first leader", within); err != nil {
 		if r.leaderless = true; !r.goesOn(ctx, plan.FindStart, err, sys.Ready.Within) {
@@ -237,22 +238,22 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		System: r.o.System, Dir: r.o.Dir, Bin: r.o.Bin, ProxyCommand: r.o.ProxyCommand, TokenFile: r.o.TokenFile, Seed: r.o.Seed,
 		Nodes: spec.Nodes, Spares: spec.Spares, Flags: spec.Flags, Mutant: spec.Mutant, Snapshots: spec.Snapshots,
 		ClusterID:    strings.ToLower(rand.Text()[:11]) + "0", // not from the seed, so that two runs never share it; the digit marks it as an id in logs
-		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.scrapeNodes,
-		OnDifference: noteDifferences(r.stage.Journal), Interrupted: r.interrupted, KeepUnstarted: r.holdUnstarted, OnLAN: r.recordRequests,
+		ReadyTimeout: 2 * r.o.System.Patience(), StopTimeout: r.o.System.Patience(), Logger: r.stage.Log, BeforeKill: r.metrics.ScrapeNodes,
+		OnDifference: recording.NoteDifferences(r.stage.Journal), Interrupted: r.interrupted, KeepUnstarted: r.holdUnstarted, OnLAN: r.recordRequests,
 	}
 	r.o.chooseNetwork(&o, func(url string) cluster.Proxy {
 		r.stage.Net = proxy.Connect(url, token)
 		if r.record != nil {
-			r.traffic = recordTraffic(ctx, r.stage.Net.Client, r.o.Dir, r.stage.Log)
+			r.traffic = recording.StartTraffic(ctx, r.stage.Net.Client, r.o.Dir, r.stage.Log)
 		}
 		watchErr = r.watchHeartbeats(ctx)
 		return r.stage.Net
 	})
 	prepare(&o)
 	cluster.AskWith(&o, builtin.AskerOf)
-	r.requests.enter(request.Starting)
+	r.requests.Enter(request.Starting)
 	r.stage.Cluster, err = cluster.Start(ctx, o)
-	r.requests.enter("")
+	r.requests.Enter("")
 	if first := o.FirstRequests; first != nil {
 		fault.EnterFirstRequests(&r.stage, r.plan.Timeline[0].Name, first)
 	}
@@ -260,6 +261,14 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 		return fmt.Errorf("not observed: %w", err)
 	}
 	return cmp.Or(stage.AfterFirstCrash(err), watchErr)
+}
+
+// recordRequests begins to record the requests between the machines, unless the cluster only stands.
+func (r *run) recordRequests(machines *lan.LAN) {
+	if r.record != nil {
+		r.steady.follow(&r.requests, machines)
+		r.requests.Begin(machines, &r.stage)
+	}
 }
 
 // watchHeartbeats must be called before any node starts. Otherwise the proxy misses heartbeats that the first leader has counted.
@@ -299,26 +308,24 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	} else if r.commands != nil {
 		r.endLoad()
 	}
-	if r.scraper != nil {
-		r.scraper.Stop()
-	}
+	r.metrics.Stop()
 	r.stage.RecordUnfinished()
 	r.recordOutlasting()
-	r.traffic.stop()
-	r.requests.close()
+	r.traffic.Stop()
+	r.requests.Close()
 	r.stage.Lookout.Close()
 	if ending != runfolder.Completed {
-		r.fetchWitness(context.Background())
+		r.record.FetchWitness(context.Background(), &r.stage)
 	}
 	if r.stage.Net.Client != nil {
 		r.stage.Net.Close()
 	}
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) {
+	r.record.Update(r.stage.Cluster, func(s *runfolder.State) {
 		s.Ending, s.Silent = ending, r.stage.Cluster != nil && r.stage.Cluster.Network().Health().Silent
 	})
 	if r.stage.Cluster != nil {
-		r.writeFunctions()
-		r.writeServices()
+		recording.WriteFunctions(&r.stage)
+		recording.WriteServices(&r.stage)
 		errs = append(errs, r.steady.write())
 	}
 	if r.stage.Cluster != nil && r.held == nil {

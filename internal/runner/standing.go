@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/recording"
 	"whitewater/pkg/harness/load"
 )
 
@@ -22,7 +23,7 @@ type Standing struct {
 // Stand starts the cluster of a plan, and ignores its timeline. "prepare" completes the cluster's options. If the system asks for
 // machines, the caller must be a process of package child. The folder must exist. After an error no process is left.
 func Stand(ctx context.Context, p *plan.Plan, o Options, log *slog.Logger, prepare func(*cluster.Options)) (*Standing, error) {
-	s := &Standing{run{plan: p.Fit(o.System), o: o, stage: stage.Stage{System: o.System, Log: log}}, dateOutput(&runfolder.Folder{Dir: o.Dir})}
+	s := &Standing{run{plan: p.Fit(o.System), o: o, stage: stage.Stage{System: o.System, Log: log}}, recording.DateOutput(&runfolder.Folder{Dir: o.Dir})}
 	if err := s.run.startCluster(ctx, func(o *cluster.Options) {
 		o.NoEvents = true
 		prepare(o)

@@ -13,10 +13,10 @@ import (
 	"whitewater/internal/evidence/steady"
 	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
-	"whitewater/internal/network/request/watch"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/recording"
 	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
@@ -33,11 +33,11 @@ const learningTime = "usually for seconds and seldom for more than 2 min"
 
 // steadyState lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
 type steadyState struct {
-	run     *run
-	tracker *steady.Tracker
-	watcher *watch.Watcher  // nil without machines
-	network *lan.LAN        // likewise
-	looker  *cluster.Looker // nil until the cluster has started
+	run      *run
+	tracker  *steady.Tracker
+	requests *recording.Requests // nil without machines
+	network  *lan.LAN            // likewise
+	looker   *cluster.Looker     // nil until the cluster has started
 
 	faulted       bool
 	betweenRounds bool             // no fault has begun since a checkpoint
@@ -57,14 +57,14 @@ func newSteadyState(r *run) *steadyState {
 }
 
 // follow shows the requests to the tracker.
-func (s *steadyState) follow(requests *requestLog, watcher *watch.Watcher, network *lan.LAN) {
+func (s *steadyState) follow(requests *recording.Requests, network *lan.LAN) {
 	if s == nil {
 		return
 	}
-	s.watcher = watcher
+	s.requests = requests
 	s.network = network
 	var reader testcmd.Reader
-	requests.follow(func(r request.Record) {
+	requests.Follow(func(r request.Record) {
 		if one, counts := reader.Read(r); counts {
 			s.tracker.Note(one)
 		}
@@ -73,11 +73,11 @@ func (s *steadyState) follow(requests *requestLog, watcher *watch.Watcher, netwo
 
 // noteGivenUp shows the tracker the requests that would end only when a hung server closes their connections.
 func (s *steadyState) noteGivenUp() {
-	if s.watcher == nil {
+	if s.requests == nil {
 		return
 	}
 	var reader testcmd.Reader
-	for _, r := range s.watcher.GivenUp(halfCloseTime) {
+	for _, r := range s.requests.GivenUp(halfCloseTime) {
 		if one, counts := reader.Read(r); counts {
 			s.tracker.NoteGivenUp(one)
 		}
@@ -339,7 +339,7 @@ func (s *steadyState) takeCalled() []string {
 func (s *steadyState) notePrinted() {
 	for _, node := range s.run.stage.Cluster.Nodes() {
 		var size int64
-		paths, _ := s.run.record.folder.Outputs(node) // the judge reports errors
+		paths, _ := s.run.record.Folder.Outputs(node) // the judge reports errors
 		for _, path := range paths {
 			if info, err := os.Stat(path); err == nil {
 				size += info.Size()
@@ -360,7 +360,7 @@ func (s *steadyState) write() error {
 	seen := s.tracker.Record(cluster.SkippedTime(s.run.stage.Cluster) > 0)
 	seen.Missing = s.missing
 	seen.Unsure = s.unsure
-	if err := s.run.record.folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
+	if err := s.run.record.Folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
 		return fmt.Errorf("record the steady state: %w", err)
 	}
 	return nil

@@ -80,7 +80,7 @@ func (r *run) step(ctx context.Context, st *plan.Step, round string) error {
 	if err := r.hopeless(st); err != nil {
 		return err
 	}
-	if r.record.machine.diskIsShort() { // nodes may refuse writes, and the few reads in between would count as progress
+	if r.record.Machine.DiskIsShort() { // nodes may refuse writes, and the few reads in between would count as progress
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, st.Within.Or(r.o.System.Patience()))
 		defer cancel()

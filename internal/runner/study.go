@@ -69,7 +69,7 @@ func (r *run) study(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return nil
 	}
-	return r.record.folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.study})
+	return r.record.Folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.study})
 }
 
 // announce shows the user an experiment that takes about as long as so many passes of the suite.
@@ -251,7 +251,7 @@ func (e *experiments) awaitStuckRequest(ctx context.Context) {
 	began := record.Monotonic()
 	isStuck := func(r request.Record) bool { return !r.IsTurn() && time.Duration(r.Ended-r.Sent) > e.study.Patience }
 	for sleep.For(ctx, pause) == nil {
-		if slices.ContainsFunc(e.requests.ofClients(began), isStuck) {
+		if slices.ContainsFunc(e.requests.OfClients(began), isStuck) {
 			return
 		}
 	}

@@ -22,7 +22,7 @@ const rereadTimeout = 5 * time.Second
 // recordWrites stores what has become of the writes of the test commands. It must come after the last checks and after the recording of
 // requests, so that the requests which it repeats can change neither.
 func (r *run) recordWrites(ctx context.Context, recovered bool) {
-	tracker := r.requests.writes
+	tracker := r.requests.Writes()
 	if tracker == nil {
 		return
 	}
@@ -34,7 +34,7 @@ func (r *run) recordWrites(ctx context.Context, recovered bool) {
 	if recovered {
 		seen.Resources = tracker.Reread(ctx, writelog.Reader{Get: r.repeatGet, Now: record.Monotonic, Sleep: sleep.For}, calm, faults)
 	}
-	if err := r.record.folder.WriteJSON(runfolder.WritesFile, seen); err != nil {
+	if err := r.record.Folder.WriteJSON(runfolder.WritesFile, seen); err != nil {
 		r.stage.Log.Warn("the writes are not recorded", "err", err)
 	}
 }
@@ -42,7 +42,7 @@ func (r *run) recordWrites(ctx context.Context, recovered bool) {
 // calmTimes also returns when each fault began. It ignores the faults of the first start, which have met no write.
 func (r *run) calmTimes() (calm writelog.Calm, faults []int64) {
 	var loadBegan int64
-	r.record.update(r.stage.Cluster, func(s *runfolder.State) { loadBegan = s.Start })
+	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { loadBegan = s.Start })
 	for _, f := range r.stage.Ledger.Faults() {
 		if f.From >= loadBegan {
 			faults = append(faults, f.From)

@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
 )
 
@@ -26,19 +27,23 @@ type logPager interface {
 	LogPages(ctx context.Context, node load.Node, visit func(page check.Log, first bool)) error
 }
 
-// fetchLogs stores the durable log of every running node.
-func (r *run) fetchLogs(ctx context.Context, reader logReader) {
-	file, err := createLogsFile(r.record.folder.Path(runfolder.LogsFile))
-	if err != nil {
-		r.note(ctx, "node-log", err, 0)
+// FetchLogs stores the durable log of every running node, if the driver can read it. "note" gets the error of each part, or nil.
+func FetchLogs(ctx context.Context, s *stage.Stage, note func(error)) {
+	reader, canRead := s.Driver.(logReader)
+	if !canRead || !s.System.Has(system.EventLog) {
 		return
 	}
-	for _, n := range r.stage.Nodes(stage.IsRunning) {
-		fetch, cancel := context.WithTimeout(ctx, logPatience*r.o.System.Patience())
-		r.note(ctx, "node-log", file.add(fetch, reader, load.Node{ID: n, URL: r.stage.Endpoint(n).URL}), 0)
+	file, err := createLogsFile(s.Folder.Path(runfolder.LogsFile))
+	if err != nil {
+		note(err)
+		return
+	}
+	for _, n := range s.Nodes(stage.IsRunning) {
+		fetch, cancel := context.WithTimeout(ctx, logPatience*s.System.Patience())
+		note(file.add(fetch, reader, load.Node{ID: n, URL: s.Endpoint(n).URL}))
 		cancel()
 	}
-	r.note(ctx, "node-log", file.close(), 0)
+	note(file.close())
 }
 
 // logsFile writes a map from node to check.Log as JSON, page by page. The file gets its name only when it is complete.

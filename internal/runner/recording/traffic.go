@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"context"
@@ -33,8 +33,8 @@ func (a *allowance) take(now time.Time) bool {
 	return a.left >= 1
 }
 
-// traffic records the messages that pass the proxy. Only the last ones of a long run are kept.
-type traffic struct {
+// Traffic records the messages that pass the proxy. Only the last ones of a long run are kept.
+type Traffic struct {
 	cancel context.CancelFunc
 	wait   sync.WaitGroup
 
@@ -42,10 +42,10 @@ type traffic struct {
 	file *rotating
 }
 
-// recordTraffic begins to record. Without the messages a run can still be judged, so errors are only logged.
-func recordTraffic(ctx context.Context, client *chaos.Client, dir string, log *slog.Logger) *traffic {
+// StartTraffic begins to record. Without the messages a run can still be judged, so errors are only logged.
+func StartTraffic(ctx context.Context, client *chaos.Client, dir string, log *slog.Logger) *Traffic {
 	ctx, cancel := context.WithCancel(ctx)
-	t := &traffic{cancel: cancel, dir: dir}
+	t := &Traffic{cancel: cancel, dir: dir}
 	t.wait.Go(func() {
 		if err := t.record(ctx, client); err != nil && !errors.Is(err, context.Canceled) {
 			log.Warn("not all messages are recorded", "err", err)
@@ -54,15 +54,15 @@ func recordTraffic(ctx context.Context, client *chaos.Client, dir string, log *s
 	return t
 }
 
-// stop ends the recording. It does nothing if t is nil.
-func (t *traffic) stop() {
+// Stop ends the recording. It does nothing if t is nil.
+func (t *Traffic) Stop() {
 	if t != nil {
 		t.cancel()
 		t.wait.Wait()
 	}
 }
 
-func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) {
+func (t *Traffic) record(ctx context.Context, client *chaos.Client) (err error) {
 	if t.file, err = createRotating(t.dir, runfolder.MessagesFile, runfolder.OlderMessagesFile); err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (t *traffic) record(ctx context.Context, client *chaos.Client) (err error) 
 }
 
 // recordWhile records until the allowance is used up, and then notes the pause. The proxy describes no messages while nobody reads them.
-func (t *traffic) recordWhile(ctx context.Context, client *chaos.Client, allowed *allowance) error {
+func (t *Traffic) recordWhile(ctx context.Context, client *chaos.Client, allowed *allowance) error {
 	events, err := client.Events(ctx, event.Filter{Kinds: []string{event.Message, event.Fault}})
 	if err != nil {
 		return err

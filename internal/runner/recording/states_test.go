@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"log/slog"
@@ -58,22 +58,22 @@ func TestDescribeState(t *testing.T) {
 // Each state is in the folder once, and already while the run goes on. Those after the end of the load are left out.
 func TestNoteStates(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r := &recorder{folder: &runfolder.Folder{Dir: t.TempDir()}, log: slog.New(slog.DiscardHandler), machine: &gauge{}}
-		if got, err := r.folder.States(); got != nil || err != nil {
+		r := &Recorder{Folder: &runfolder.Folder{Dir: t.TempDir()}, Log: slog.New(slog.DiscardHandler), Machine: &Gauge{}}
+		if got, err := r.Folder.States(); got != nil || err != nil {
 			t.Errorf("an empty folder has the states %q (%v)", got, err)
 		}
 		c := new(shownCluster).show(shown{state: cluster.Running})
-		defer r.noteStates(t.Context(), c)()
+		defer r.NoteStates(t.Context(), c)()
 		for _, state := range []cluster.State{cluster.Paused, cluster.Running, cluster.Down} {
 			time.Sleep(2 * stateInterval)
 			synctest.Wait()
 			if state == cluster.Down {
-				r.update(nil, func(s *runfolder.State) { s.End = 1 })
+				r.Update(nil, func(s *runfolder.State) { s.End = 1 })
 			}
 			c.show(shown{state: state})
 		}
 		time.Sleep(2 * stateInterval)
-		if got, err := r.folder.States(); !slices.Equal(got, []string{"running", "paused"}) || err != nil {
+		if got, err := r.Folder.States(); !slices.Equal(got, []string{"running", "paused"}) || err != nil {
 			t.Errorf("the folder has the states %q (%v)", got, err)
 		}
 	})

@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"context"
@@ -27,8 +27,8 @@ func TestTraffic_RecordsMessages(t *testing.T) {
 	client := chaos.NewClient(api.URL)
 	defer client.Close()
 	dir := t.TempDir()
-	traffic := recordTraffic(t.Context(), client, dir, slog.New(slog.DiscardHandler))
-	defer traffic.stop()
+	traffic := StartTraffic(t.Context(), client, dir, slog.New(slog.DiscardHandler))
+	defer traffic.Stop()
 
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()

@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"context"
@@ -22,9 +22,9 @@ const (
 	threadTick     = 500 * time.Millisecond
 )
 
-// gauge measures how well this machine serves a run: how long the harness waits for a processor, and how much space the run's disk has.
+// Gauge measures how well this machine serves a run: how long the harness waits for a processor, and how much space the run's disk has.
 // The nodes share both, so a node that is late or refuses a write on a troubled machine proves no bug.
-type gauge struct {
+type Gauge struct {
 	stop func()
 
 	mu        sync.Mutex // guards the fields below
@@ -38,10 +38,10 @@ type gauge struct {
 }
 
 // watchMachine starts to measure. Waits for a processor are summed over a sliding window of the given length.
-func watchMachine(dir string, window time.Duration) *gauge {
+func watchMachine(dir string, window time.Duration) *Gauge {
 	ctx, cancel := context.WithCancel(context.Background())
 	var done sync.WaitGroup
-	m := &gauge{stop: func() {
+	m := &Gauge{stop: func() {
 		cancel()
 		done.Wait()
 	}}
@@ -67,8 +67,8 @@ func watchMachine(dir string, window time.Duration) *gauge {
 	return m
 }
 
-// follow makes the gauge measure the processes that the function returns, too.
-func (m *gauge) follow(processes func() []int) {
+// Follow makes the gauge measure the processes that the function returns, too.
+func (m *Gauge) Follow(processes func() []int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.processes = processes
@@ -76,7 +76,7 @@ func (m *gauge) follow(processes func() []int) {
 
 // measureNodes records how long the nodes wait for a processor. The scheduler favours threads that mostly sleep, so the harness can be on
 // time while a node that computes is many times slower than usual.
-func (m *gauge) measureNodes(ctx context.Context) {
+func (m *Gauge) measureNodes(ctx context.Context) {
 	var before map[string]threadTime
 	for from := record.Monotonic(); sleep.For(ctx, threadTick) == nil; {
 		m.mu.Lock()
@@ -97,7 +97,7 @@ func (m *gauge) measureNodes(ctx context.Context) {
 }
 
 // add notes a trouble, and joins it with the last one if it continues that. The caller holds mu.
-func (m *gauge) add(t runfolder.Trouble) {
+func (m *Gauge) add(t runfolder.Trouble) {
 	if n := len(m.troubles) - 1; n >= 0 && m.troubles[n].Kind == t.Kind && t.From <= m.troubles[n].To {
 		last := &m.troubles[n]
 		last.From, last.To, last.Lost = min(last.From, t.From), t.To, last.Lost+t.Lost
@@ -107,7 +107,7 @@ func (m *gauge) add(t runfolder.Trouble) {
 }
 
 // takeTroubles returns the troubles since its last call. A disk that was short is assumed to be so until now.
-func (m *gauge) takeTroubles() []runfolder.Trouble {
+func (m *Gauge) takeTroubles() []runfolder.Trouble {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.short {
@@ -118,13 +118,15 @@ func (m *gauge) takeTroubles() []runfolder.Trouble {
 	return taken
 }
 
-func (m *gauge) lostByNodes() time.Duration {
+// LostByNodes returns how long the nodes have waited for a processor so far.
+func (m *Gauge) LostByNodes() time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.lost
 }
 
-func (m *gauge) diskIsShort() bool {
+// DiskIsShort reports whether the disk of the run had little space when it was last measured.
+func (m *Gauge) DiskIsShort() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.short
@@ -133,7 +135,7 @@ func (m *gauge) diskIsShort() bool {
 // timerSlack is how late a timer fires on an idle machine.
 const timerSlack = time.Millisecond
 
-func (m *gauge) measureDisk(dir string) {
+func (m *Gauge) measureDisk(dir string) {
 	var disk unix.Statfs_t
 	if unix.Statfs(dir, &disk) != nil || disk.Blocks == 0 {
 		return // some file systems do not tell
@@ -152,7 +154,7 @@ func (m *gauge) measureDisk(dir string) {
 	}
 }
 
-func (m *gauge) state() runfolder.Machine {
+func (m *Gauge) state() runfolder.Machine {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.measured

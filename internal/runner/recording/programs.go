@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"cmp"
@@ -14,14 +14,15 @@ import (
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 )
 
 // versionTime is how long a program may take to print its version.
 const versionTime = 10 * time.Second
 
-// programs describes the programs of a run for its manifest. One that cannot be found is left out; starting it reports that.
-func programs(ctx context.Context, p *plan.Plan, o Options) (all []runfolder.Program) {
-	sys, have := o.System, cluster.Programs(o.System, o.Bin)
+// Programs describes the programs of a run for its manifest. One that cannot be found is left out; starting it reports that.
+func Programs(ctx context.Context, p *plan.Plan, sys *system.System, bin string, proxyCommand []string) (all []runfolder.Program) {
+	have := cluster.Programs(sys, bin)
 	built := func(path string) string { return builtFrom(have.File(path)) }
 	add := func(role, name string, version func(path string) string) {
 		path, err := have.Find(name)
@@ -35,7 +36,7 @@ func programs(ctx context.Context, p *plan.Plan, o Options) (all []runfolder.Pro
 	if self, err := os.Executable(); err == nil {
 		add("harness", self, func(string) string { return version.String() })
 	}
-	add("proxy", append(slices.Clone(o.ProxyCommand), "chaosproxy")[0], built)
+	add("proxy", append(slices.Clone(proxyCommand), "chaosproxy")[0], built)
 	var seen []string
 	for _, own := range sys.Kinds() {
 		if len(own.Command) == 0 || own.HasImage() || slices.Contains(seen, own.Command[0]) {

@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"bufio"
@@ -26,8 +26,8 @@ type outputSizes struct {
 	listed time.Time
 }
 
-// dateOutput writes runfolder.PrintedFile until the returned function is called.
-func dateOutput(folder *runfolder.Folder) (stop func() error) {
+// DateOutput writes runfolder.PrintedFile until the returned function is called.
+func DateOutput(folder *runfolder.Folder) (stop func() error) {
 	file, err := os.Create(folder.Path(runfolder.PrintedFile))
 	if err != nil {
 		return func() error { return err }

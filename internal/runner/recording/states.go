@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"cmp"
@@ -30,13 +30,13 @@ type stateSource interface {
 	State(node string) cluster.State
 }
 
-// noteStates records each new state of the cluster until stop is called.
-func (r *recorder) noteStates(ctx context.Context, c stateSource) (stop func()) {
+// NoteStates records each new state of the cluster until stop is called.
+func (r *Recorder) NoteStates(ctx context.Context, c stateSource) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var done sync.WaitGroup
 	done.Go(func() {
 		if err := r.writeStates(ctx, c); err != nil {
-			r.log.Warn("the states of the cluster are not recorded", "err", err) // no verdict depends on them
+			r.Log.Warn("the states of the cluster are not recorded", "err", err) // no verdict depends on them
 		}
 	})
 	return func() {
@@ -46,8 +46,8 @@ func (r *recorder) noteStates(ctx context.Context, c stateSource) (stop func()) 
 }
 
 // writeStates writes each state at once, so that a killed run has them too. It ends with the load, before the harness stops the nodes.
-func (r *recorder) writeStates(ctx context.Context, c stateSource) error {
-	file, err := os.Create(r.folder.Path(runfolder.StatesFile))
+func (r *Recorder) writeStates(ctx context.Context, c stateSource) error {
+	file, err := os.Create(r.Folder.Path(runfolder.StatesFile))
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (r *recorder) writeStates(ctx context.Context, c stateSource) error {
 	return errors.Join(err, file.Close())
 }
 
-func (r *recorder) loadEnded() bool {
+func (r *Recorder) loadEnded() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.state.End != 0

@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"bytes"
@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/network/lan"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/watch"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 )
@@ -23,12 +24,12 @@ const (
 	writeRequests = 100 * time.Millisecond
 )
 
-// requestLog records the requests between the machines.
-type requestLog struct {
+// Requests records the requests between the machines. Its zero value has none, as a run without machines.
+type Requests struct {
 	stop    func()             // ends the recording; it can be repeated
-	asked   chan chan struct{} // see summarize
+	asked   chan chan struct{} // see Summarize
 	watcher *watch.Watcher     // nil without machines
-	writes  *writelog.Tracker  // nil without test commands; others may use it once the recording has ended
+	writes  *writelog.Tracker  // nil without test commands
 
 	rested time.Time // when noteResting last looked
 
@@ -39,43 +40,39 @@ type requestLog struct {
 	observers []func(request.Record)
 }
 
-// recordRequests begins to record. Without the requests a run can still be judged, so errors are only logged.
-func (r *run) recordRequests(l *lan.LAN) {
-	if r.record == nil {
-		return
-	}
-	watcher, ended := watch.New(r.requests.add), make(chan struct{})
-	r.requests.watcher = watcher
-	r.requests.asked = make(chan chan struct{})
-	r.steady.follow(&r.requests, watcher, l)
+// Begin begins to record. Without the requests a run can still be judged, so errors are only logged.
+func (l *Requests) Begin(machines *lan.LAN, s *stage.Stage) {
+	watcher, ended := watch.New(l.add), make(chan struct{})
+	l.watcher = watcher
+	l.asked = make(chan chan struct{})
 	tally := request.NewTally()
-	if r.o.System.Has(system.TestCommands) {
+	if s.System.Has(system.TestCommands) {
 		key := tally.Summary().Key
-		r.requests.writes = writelog.NewTracker(func(t request.Token) request.Mark { return t.Mark(key) })
+		l.writes = writelog.NewTracker(func(t request.Token) request.Mark { return t.Mark(key) })
 	}
 	var writing sync.WaitGroup
 	writing.Go(func() {
-		if err := r.requests.write(r.record.folder, tally, ended); err != nil {
-			r.stage.Log.Warn("not all requests are recorded", "err", err)
+		if err := l.write(s.Folder, tally, ended); err != nil {
+			s.Log.Warn("not all requests are recorded", "err", err)
 		}
 	})
-	r.requests.stop = sync.OnceFunc(func() {
+	l.stop = sync.OnceFunc(func() {
 		watcher.Close()
 		close(ended)
 		writing.Wait()
 	})
-	lan.Watch(l, watcher)
+	lan.Watch(machines, watcher)
 }
 
-// close must come before the nodes are ended, or nobody would be seen to wait.
-func (l *requestLog) close() {
+// Close must come before the nodes are ended, or nobody would be seen to wait.
+func (l *Requests) Close() {
 	if l.stop != nil {
 		l.stop()
 	}
 }
 
-// summarize writes the totals so far. It gives up if the recording has failed.
-func (l *requestLog) summarize() {
+// Summarize writes the totals so far. It gives up if the recording has failed.
+func (l *Requests) Summarize() {
 	const patience = 10 * time.Second
 	if l.asked == nil {
 		return
@@ -88,29 +85,40 @@ func (l *requestLog) summarize() {
 	}
 }
 
-// ofClients implements [testcmd.Options.Open].
-func (l *requestLog) ofClients(since int64) []request.Record {
+// OfClients returns the requests that the clients have sent since a moment, and that have no reply yet.
+func (l *Requests) OfClients(since int64) []request.Record {
 	if l.watcher == nil {
 		return nil
 	}
 	return l.watcher.Waiting(network.Clients, since)
 }
 
-// enter sets the phase of the next requests.
-func (l *requestLog) enter(phase request.Phase) {
+// GivenUp returns the requests whose callers have closed their side of the connection at least so long ago.
+func (l *Requests) GivenUp(ago time.Duration) []request.Record {
+	if l.watcher == nil {
+		return nil
+	}
+	return l.watcher.GivenUp(ago)
+}
+
+// Writes returns the tracker of the writes of the test commands; nil if there is none. Use it only after Close.
+func (l *Requests) Writes() *writelog.Tracker { return l.writes }
+
+// Enter sets the phase of the next requests.
+func (l *Requests) Enter(phase request.Phase) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.phase = phase
 }
 
-// follow shows each further request to a function, which must not block.
-func (l *requestLog) follow(observe func(request.Record)) {
+// Follow shows each further request to a function, which must not block.
+func (l *Requests) Follow(observe func(request.Record)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.observers = append(l.observers, observe)
 }
 
-func (l *requestLog) add(one request.Record) {
+func (l *Requests) add(one request.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, observe := range l.observers {
@@ -124,7 +132,7 @@ func (l *requestLog) add(one request.Record) {
 }
 
 // trackWrites shows a batch to the tracker. "hasMissed" says that requests after it are missing.
-func (l *requestLog) trackWrites(batch []request.Record, hasMissed bool) {
+func (l *Requests) trackWrites(batch []request.Record, hasMissed bool) {
 	if l.writes == nil {
 		return
 	}
@@ -137,7 +145,7 @@ func (l *requestLog) trackWrites(batch []request.Record, hasMissed bool) {
 }
 
 // noteResting shows the tally the idle connections. One that is idle for long only listens, or is spare.
-func (l *requestLog) noteResting(tally *request.Tally) {
+func (l *Requests) noteResting(tally *request.Tally) {
 	const pause = 250 * time.Millisecond
 	l.mu.Lock()
 	phase := l.phase
@@ -154,7 +162,7 @@ func (l *requestLog) noteResting(tally *request.Tally) {
 	}
 }
 
-func (l *requestLog) write(folder *runfolder.Folder, tally *request.Tally, ended <-chan struct{}) error {
+func (l *Requests) write(folder *runfolder.Folder, tally *request.Tally, ended <-chan struct{}) error {
 	file, err := createRotating(folder.Dir, runfolder.RequestsFile, runfolder.OlderRequestsFile)
 	if err != nil {
 		return err

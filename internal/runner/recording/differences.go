@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"sync"
@@ -7,8 +7,8 @@ import (
 	"whitewater/pkg/harness/record"
 )
 
-// noteDifferences returns a function that records each difference of each node once, and every stall.
-func noteDifferences(journal *runfolder.Journal) func(record.Difference) {
+// NoteDifferences returns a function that records each difference of each node once, and every stall.
+func NoteDifferences(journal *runfolder.Journal) func(record.Difference) {
 	var noted sync.Map
 	return func(d record.Difference) {
 		if _, again := noted.LoadOrStore([2]string{d.Node, d.What}, true); !again || d.Lasted > 0 {

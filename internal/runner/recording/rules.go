@@ -1,4 +1,4 @@
-package runner
+package recording
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/activity"
 	"whitewater/pkg/harness/record"
 )
 
@@ -23,34 +24,35 @@ const (
 	mostPatiences = 3
 )
 
-// ruleScraper records the series that the rules of the system file name.
-type ruleScraper struct {
-	run     *run
+// Rules records the series that the rules of the system file name.
+type Rules struct {
+	stage   *stage.Stage
+	record  *Recorder
 	rules   []metric.Rule
 	file    *os.File
 	scraper *observe.Scraper
 }
 
-// scrapeForRules starts to record. It returns nil if the system has no rules.
-func (r *run) scrapeForRules() (*ruleScraper, error) {
-	s := &ruleScraper{run: r, rules: r.o.System.MetricRules(r.plan.Cluster.Nodes + r.plan.Cluster.Spares)}
+// StartRules starts to record, for a cluster of so many nodes. It returns nil if the system has no rules.
+func (r *Recorder) StartRules(on *stage.Stage, nodes int) (*Rules, error) {
+	s := &Rules{stage: on, record: r, rules: on.System.MetricRules(nodes)}
 	if len(s.rules) == 0 {
 		return nil, nil
 	}
 	var err error
-	if s.file, err = r.record.create(runfolder.RuleSamplesFile); err != nil {
+	if s.file, err = r.create(runfolder.RuleSamplesFile); err != nil {
 		return nil, err
 	}
 	return s, s.start(false)
 }
 
 // start starts a scraper. With "keep", its samples also stay in memory.
-func (s *ruleScraper) start(keep bool) (err error) {
-	s.run.stage.AroundSkip = metric.Grace + 3*ruleInterval
-	c := s.run.stage.Cluster
+func (s *Rules) start(keep bool) (err error) {
+	s.stage.AroundSkip = metric.Grace + 3*ruleInterval
+	c := s.stage.Cluster
 	s.scraper, err = observe.NewScraper(observe.ScraperOptions{
 		Select: new(metric.Wanted(s.rules)), Interval: ruleInterval, MaxInterval: sparsestRuleScrapes, Timeout: scrapeTime,
-		Record: s.file, Forget: !keep, Logger: s.run.stage.Log, TLS: c.Caller.TLS,
+		Record: s.file, Forget: !keep, Logger: s.stage.Log, TLS: c.Caller.TLS,
 		Targets: func() (all []observe.Target) {
 			for _, e := range c.Endpoints() {
 				if stage.IsRunning(e) && !c.IsSkipping() && slices.ContainsFunc(s.rules, func(r metric.Rule) bool { return slices.Contains(r.Nodes, e.ID) }) {
@@ -63,30 +65,45 @@ func (s *ruleScraper) start(keep bool) (err error) {
 	return err
 }
 
-func (s *ruleScraper) stop() {
+// Stop ends the recording. It does nothing if s is nil.
+func (s *Rules) Stop() {
 	if s != nil && s.scraper != nil {
 		s.scraper.Stop()
 	}
 }
 
-// settle watches a cluster that has recovered, until the rules for that time hold or have had their time. It ends the recording.
-func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
-	if s.stop(); s == nil || !recovered {
+// Recovery describes a cluster that has recovered.
+type Recovery struct {
+	Members  func() []string // the nodes that belong to it now
+	Patience time.Duration   // how long a rule may stay broken without coming closer
+	Timeouts Timeouts
+	Doing    *activity.Stack
+}
+
+// Timeouts are the long ones of the system, after which a broken rule may still come to hold.
+type Timeouts interface {
+	Pending() bool
+	Pass(ctx context.Context, why string)
+}
+
+// Settle watches a cluster that has recovered, until the rules for that time hold or have had their time. It ends the recording.
+func (s *Rules) Settle(ctx context.Context, r Recovery) error {
+	if s == nil {
 		return nil
 	}
-	r := s.run
-	nodes, _ := r.stage.Ledger.SplitDamaged(r.members())
+	s.Stop()
+	nodes, _ := s.stage.Ledger.SplitDamaged(r.Members())
 	span := runfolder.Settling{From: record.Monotonic(), Nodes: nodes}
 	if err := s.start(true); err != nil {
 		return err
 	}
-	defer s.stop() // the nodes are about to end
+	defer s.Stop() // the nodes are about to end
 	var waits []*ruleWait
 	for _, rule := range s.rules {
-		waits = append(waits, &ruleWait{rule: rule, patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), healed: r.lastHealed()})
+		waits = append(waits, &ruleWait{rule: rule, patience: r.Patience, healed: s.lastHealed()})
 	}
 	all := slices.Clone(waits)
-	defer r.watch.doing.Wait("the rules about metrics to hold", all[0].patience)()
+	defer r.Doing.Wait("the rules about metrics to hold", r.Patience)()
 	for len(waits) > 0 {
 		if sleep.For(ctx, ruleInterval) != nil {
 			return nil
@@ -95,20 +112,20 @@ func (s *ruleScraper) settle(ctx context.Context, recovered bool) error {
 		samples := s.scraper.Samples()
 		waits = slices.DeleteFunc(waits, func(w *ruleWait) bool { return w.over(span, samples) })
 	}
-	if r.timeouts.Pending() && slices.ContainsFunc(all, func(w *ruleWait) bool { return w.broken }) {
-		r.timeouts.Pass(ctx, "a metric rule is still broken")
-		return s.settle(ctx, recovered)
+	if r.Timeouts.Pending() && slices.ContainsFunc(all, func(w *ruleWait) bool { return w.broken }) {
+		r.Timeouts.Pass(ctx, "a metric rule is still broken")
+		return s.Settle(ctx, r)
 	}
-	r.stage.Journal.Add(runfolder.Entry{Settling: &span})
+	s.stage.Journal.Add(runfolder.Entry{Settling: &span})
 	return nil
 }
 
 // lastHealed returns when the last fault ended, or else when the nodes were first ready.
-func (r *run) lastHealed() int64 {
-	r.record.mu.Lock()
-	last := r.record.state.Ready
-	r.record.mu.Unlock()
-	for _, f := range r.stage.Ledger.Faults() {
+func (s *Rules) lastHealed() int64 {
+	s.record.mu.Lock()
+	last := s.record.state.Ready
+	s.record.mu.Unlock()
+	for _, f := range s.stage.Ledger.Faults() {
 		last = max(last, f.To)
 	}
 	return last

@@ -15,6 +15,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
+	"whitewater/internal/runner/app"
 )
 
 // skipPause keeps a repetition whose steps are all skipped from spinning.
@@ -43,7 +44,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		err = do(ctx)
 	case begins: // a fault limits its own waits, and must not be left half done
 		err = do(ctx)
-	case isSkip(st): // it has its own limit
+	case app.IsSkip(st): // it has its own limit
 		err = do(ctx)
 	case b.mayStartNodes(st):
 		err = b.start(ctx, time.Duration(st.Within), do)
@@ -73,11 +74,6 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 	r.record.CountSkip(st.Name + ": " + err.Error())
 	r.stage.Log.Info("step skipped", "step", st.Name, "why", err)
 	return sleep.For(ctx, skipPause)
-}
-
-func isSkip(st *plan.Step) bool {
-	_, skips := st.Action.(*step.Skip)
-	return skips
 }
 
 func withTimeout(ctx context.Context, limit time.Duration, do func(context.Context) error) error {

@@ -11,5 +11,8 @@
 // A run with machines is carried out by a child process, in namespaces of its own: see inchild.go. [Stand] makes only the start, for
 // a cluster that stays up.
 //
+// This package has the order of a run. Its parts are below it: app for services under test commands, recording for the files, child for
+// the child process, and activity for what the user waits for.
+//
 // All processes have ended when [Run] returns.
 package runner

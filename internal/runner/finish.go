@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runner/activity"
+	"whitewater/internal/runner/app"
 	"whitewater/internal/runner/recording"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
@@ -32,11 +33,11 @@ func (r *run) comeBack(ctx context.Context) error {
 func (r *run) awaitComeback(ctx context.Context) error {
 	s, sys := &r.stage, r.o.System
 	for _, e := range s.Ledger.EndedBy(stage.ByName) { // a clock that the last step has moved must be read before it is moved back
-		if err := sleep.For(ctx, shortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
+		if err := sleep.For(ctx, app.ShortestFault-time.Duration(record.Monotonic()-e.From)); err != nil {
 			return err
 		}
 	}
-	if err := r.meetSuite(ctx, s.Ledger.Open()); err != nil {
+	if err := r.commands.MeetSuite(ctx, s.Ledger.Open()); err != nil {
 		return err
 	}
 	if r.endsLoadFirst() {
@@ -45,7 +46,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	if err := r.endFaults(ctx); err != nil {
 		return err
 	}
-	r.healedAt = time.Now()
+	r.settling.NoteHealed()
 	if r.healed = true; r.commands != nil {
 		r.commands.Quiet.Allow()
 	}
@@ -55,8 +56,8 @@ func (r *run) awaitComeback(ctx context.Context) error {
 			load.Resume() // a cluster that has recovered must serve clients again
 		}
 	}
-	err := r.steady.awaitReturn(ctx, within)
-	r.watch.endExplanation()
+	err := r.steady.AwaitReturn(ctx, within, r.bestEffort.longestStart, r.timeouts)
+	r.watch.EndExplanation()
 	if err != nil {
 		r.hearChecks(within)
 		return err
@@ -66,7 +67,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	_ = r.health.await(ctx, "after all faults ended") // it records its failure, which does not prevent the final reads
 	r.awaitAnswers(ctx, within)
-	return r.awaitSettled(ctx)
+	return r.settling.Await(ctx)
 }
 
 // recover ends every fault, waits until all nodes have caught up, and ends the load.
@@ -169,7 +170,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
 	}
 	r.finishCommands(ctx)
-	r.steady.confirm(ctx, recovered)
+	r.confirmSteady(ctx, recovered)
 	if r.note(ctx, plan.FindMetrics, r.settleRules(ctx, recovered), 0); ctx.Err() != nil { // only now has every load ended
 		return
 	}
@@ -193,6 +194,19 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	}
 }
 
+// confirmSteady looks at the services after the last checks. A process that has failed during them must come back once more.
+func (r *run) confirmSteady(ctx context.Context, recovered bool) {
+	if !r.healed || ctx.Err() != nil {
+		return
+	}
+	if recovered {
+		r.note(ctx, plan.FindRecovery, r.steady.AwaitAfterRelapse(ctx), r.plan.Expect.Recovery)
+	} else {
+		r.steady.NoteStillMissing(ctx)
+	}
+	_ = r.steady.Write() // for Options.Hold; the end of the run writes it again, and reports an error
+}
+
 // settleRules gives the rules about metrics their time on a cluster that has recovered, and ends their recording.
 func (r *run) settleRules(ctx context.Context, recovered bool) error {
 	if !recovered {
@@ -200,7 +214,7 @@ func (r *run) settleRules(ctx context.Context, recovered bool) error {
 		return nil
 	}
 	return r.rules.Settle(ctx, recording.Recovery{
-		Members: r.members, Patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), Timeouts: &r.timeouts, Doing: &r.watch.doing,
+		Members: r.members, Patience: r.plan.Expect.Recovery.Or(r.o.System.Patience()), Timeouts: r.timeouts, Doing: &r.watch.doing,
 	})
 }
 

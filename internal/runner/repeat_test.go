@@ -47,7 +47,6 @@ func TestSteps_Repeat(t *testing.T) {
 			ids := make([]string, 0, 5)
 			c.inner.Steps, c.outer.Steps = []plan.Step{{Name: "a", Action: noted{ids: &ids}}}, []plan.Step{{Repeat: &c.inner}}
 			r := &run{plan: &plan.Plan{}, record: &recording.Recorder{Machine: &recording.Gauge{}}, o: Options{System: &system.System{}}, stage: stage.Stage{Log: slog.New(slog.DiscardHandler)}}
-			r.quiet.run = r
 			r.watch = newWatcher(r.o)
 			defer r.watch.stop()
 			err := r.steps(t.Context(), []plan.Step{{Repeat: &c.outer}}, "")

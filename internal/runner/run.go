@@ -21,6 +21,7 @@ import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/app"
 	"whitewater/internal/runner/recording"
 	"whitewater/internal/system"
 	"whitewater/pkg/bearer"
@@ -38,23 +39,23 @@ type run struct {
 	metrics recording.Metrics
 	rules   *recording.Rules // nil: the system has no rules about metrics
 
-	commands         *commands // nil: the system has none, or they have not begun
+	commands         *app.Commands // nil: the system has none, or they have not begun
 	requests         recording.Requests
-	quiet            quiet
-	timeouts         timeouts
+	quiet            app.Quiet
+	timeouts         *app.Timeouts
+	settling         *app.Settling
 	round            round
 	answers          lateAnswers
 	held             *cluster.Cluster // outlives the run: see Options.Hold
 	redelivers       bool             // the workload takes messages that a time-out can bring back
 	hearsChecksUntil atomic.Int64     // see hearChecks
 	hasOutlasting    bool             // see recordOutlasting
-	healedAt         time.Time
-	healed           bool // all faults have ended, and the timeline is over
+	healed           bool             // all faults have ended, and the timeline is over
 
 	leaderless, unserved bool // a plan that keeps going has begun without a leader, or without a successful operation
 	bestEffort           bestEffort
 	health               healthGate
-	steady               *steadyState // nil: the nodes are no services
+	steady               *app.Steady // nil: the nodes are no services
 	status               statusProof
 	phaseName            string
 	phaseBegan           int64
@@ -84,7 +85,8 @@ func Run(ctx context.Context, p *plan.Plan, o Options) (*runfolder.Folder, error
 // runHere carries out a fitted plan in this process.
 func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.Folder) (err error) {
 	r := &run{plan: p, o: o, interrupted: parent.Done()}
-	r.bestEffort.run, r.quiet.run, r.health.run, r.timeouts.run = r, r, r, r
+	r.bestEffort.run = r
+	r.health.run = r
 	if r.record, err = recording.New(folder, o.System.ElectionTimeout(p.Cluster.Flags)); err != nil {
 		return err
 	}
@@ -92,9 +94,11 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 		System: o.System, Flags: r.plan.Cluster.Flags, Seed: o.Seed, Log: r.record.Log, Journal: r.record.Journal, Folder: folder,
 		Lenient: p.BestEffort,
 	}
-	r.steady = newSteadyState(r)
 	r.watch = newWatcher(o)
 	defer r.watch.stop()
+	r.settling = app.NewSettling(r.setting())
+	r.steady = app.NewSteady(r.setting(), r.settling, o.Learned.Steady)
+	r.timeouts = app.NewTimeouts(r.setting(), r.settling, r.steady, r.watch)
 	ctx, end := context.WithCancelCause(parent)
 	defer end(nil)
 	stopDating, stopFollowing := recording.DateOutput(folder), recording.FollowAssertions(&r.stage)
@@ -110,6 +114,11 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	}
 	r.phase("judge", 0)
 	return errors.Join(err, stopDating(), stopFollowing(), r.record.Close(), r.handOver())
+}
+
+// setting returns what package app knows of the run.
+func (r *run) setting() app.Setting {
+	return app.Setting{Plan: r.plan, Stage: &r.stage, Doing: &r.watch.doing}
 }
 
 // carryOut runs all phases. A failure of the cluster is recorded, not returned.
@@ -170,8 +179,8 @@ func (r *run) phase(name string, line int) {
 		r.stage.Journal.Add(runfolder.Entry{Phase: &runfolder.Phase{Name: name, When: record.Monotonic()}})
 	}
 	r.stage.Record(r.stage.Ledger.Open()...)
-	r.watch.explain("", "")
-	r.watch.enter(name, line, r.stage.Ledger.Faults())
+	r.watch.Explain("", "")
+	r.watch.Enter(name, line, r.stage.Ledger.Faults())
 }
 
 // start starts the cluster and the clients, and waits until the system serves them.
@@ -187,7 +196,7 @@ func (r *run) start(ctx context.Context) error {
 	}
 	r.bestEffort.longestStart = time.Since(began)
 	printed := stage.OutputSizes(r.record.Folder, r.stage.Cluster.Nodes())
-	if err := r.steady.learn(ctx); err != nil {
+	if err := r.steady.Learn(ctx); err != nil {
 		return err
 	}
 	sys, c := r.o.System, r.stage.Cluster
@@ -209,7 +218,7 @@ func (r *run) start(ctx context.Context) error {
 	if err := r.startLoad(ctx); err != nil {
 		return err
 	}
-	r.beginCommands(ctx)
+	r.commands.BeginLoad(ctx)
 	if r.steady != nil {
 		r.stage.Mark.Watched = printed
 	}
@@ -266,7 +275,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 // recordRequests begins to record the requests between the machines, unless the cluster only stands.
 func (r *run) recordRequests(machines *lan.LAN) {
 	if r.record != nil {
-		r.steady.follow(&r.requests, machines)
+		r.steady.Follow(&r.requests, machines)
 		r.requests.Begin(machines, &r.stage)
 	}
 }
@@ -301,7 +310,7 @@ func (r *run) awaitLeader(ctx context.Context, what string, within time.Duration
 // endAll ends whatever has been started, clients before the processes that they call, and records how the run ended.
 func (r *run) endAll(ending runfolder.Ending) error {
 	r.watch.unobserve()
-	errs := []error{r.commands.close()}
+	errs := []error{r.commands.Close()}
 	if r.stage.Load != nil {
 		r.endLoad()
 		errs = append(errs, r.stage.Load.Err())
@@ -326,7 +335,7 @@ func (r *run) endAll(ending runfolder.Ending) error {
 	if r.stage.Cluster != nil {
 		recording.WriteFunctions(&r.stage)
 		recording.WriteServices(&r.stage)
-		errs = append(errs, r.steady.write())
+		errs = append(errs, r.steady.Write())
 	}
 	if r.stage.Cluster != nil && r.held == nil {
 		errs = append(errs, r.stage.Cluster.Close())

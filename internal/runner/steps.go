@@ -3,9 +3,11 @@ package runner
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 )
@@ -23,24 +25,24 @@ func (e *stepError) Unwrap() error { return e.err }
 // steps carries out steps in order, up to the first that fails. "round" tells the rounds of repetitions apart, so that each makes its own
 // random choices.
 func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error {
-	start := time.Now().Add(-r.quiet.held)
+	start := time.Now().Add(-r.quiet.Held())
 	for i := range steps {
 		st := &steps[i]
 		r.phase(st.Name, st.Line())
-		if r.isSuiteTheLoad() {
+		if r.commands.IsSuiteTheLoad() {
 			r.watch.showSuiteAsLoad(r.commands.SuiteTime())
 		}
-		wait := max(time.Duration(st.After), pauseBefore(steps, i, r.o.StepPause), time.Until(start.Add(r.quiet.held+time.Duration(st.At))))
-		if err := r.quiet.sleep(ctx, wait); err != nil {
+		wait := max(time.Duration(st.After), pauseBefore(steps, i, r.o.StepPause), time.Until(start.Add(r.quiet.Held()+time.Duration(st.At))))
+		if err := r.quiet.Sleep(ctx, wait); err != nil {
 			return err
 		}
 		if err := r.health.before(ctx, st); err != nil {
 			return err
 		}
-		if err := r.steady.before(ctx, st); err != nil {
+		if err := r.steady.Before(ctx, st); err != nil {
 			return err
 		}
-		if err := r.meetSuite(ctx, r.endedBy(st)); err != nil {
+		if err := r.commands.MeetSuite(ctx, r.endedBy(st)); err != nil {
 			return err
 		}
 		if plan.IsCheckpoint(*st) {
@@ -56,7 +58,7 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 			if err := r.repeat(ctx, st.Repeat, round); err != nil {
 				return err
 			}
-		} else if err := r.quiet.step(ctx, st, round); err != nil {
+		} else if err := r.stepUnlessQuiet(ctx, st, round); err != nil {
 			failed := &stepError{st, err, fmt.Sprintf("step %d (%s): %v", i+1, st.Name, err)}
 			if !r.goesOn(ctx, plan.FindTimeline, failed, st.Within) {
 				return failed
@@ -74,6 +76,16 @@ func (r *run) repeat(ctx context.Context, x *plan.Repeat, outer string) error {
 		}
 	}
 	return nil
+}
+
+// stepUnlessQuiet carries out a step, unless a quiet period has made it pointless. Once a fault has been ended early, no step demands anything.
+func (r *run) stepUnlessQuiet(ctx context.Context, st *plan.Step, round string) error {
+	return r.quiet.Step(ctx, st, func(ctx context.Context) error {
+		if r.plan.BestEffort || r.quiet.HasLifted() {
+			return r.bestEffort.step(ctx, st, round)
+		}
+		return r.step(ctx, st, round)
+	})
 }
 
 func (r *run) step(ctx context.Context, st *plan.Step, round string) error {
@@ -112,4 +124,31 @@ func pauseBefore(steps []plan.Step, i int, pause time.Duration) time.Duration {
 		return 0
 	}
 	return pause
+}
+
+// endedBy returns the active faults that a step may end.
+func (r *run) endedBy(st *plan.Step) []*stage.Entry {
+	ledger := &r.stage.Ledger
+	switch a := st.Action.(type) {
+	case *step.Restart:
+		return ledger.EndedBy(stage.ByRestart)
+	case *step.Resume:
+		return ledger.EndedBy(stage.ByResume)
+	case *fault.Heal:
+		if *a == fault.HealAll {
+			return ledger.EndedBy(stage.ByHeal)
+		}
+		return slices.DeleteFunc(ledger.Open(), func(e *stage.Entry) bool { return e.Name != string(*a) })
+	}
+	return nil
+}
+
+// patienceOf returns how long a step may wait without progress. A request may come only once in each run of a suite.
+func (r *run) patienceOf(st *plan.Step) time.Duration {
+	within := st.Within.Or(r.o.System.Patience())
+	switch st.Action.(type) {
+	case *fault.Request, *fault.Requests:
+		return max(within, r.commands.SuiteRound())
+	}
+	return within
 }

@@ -93,8 +93,8 @@ func (w *watcher) showSuiteAsLoad(pass time.Duration) {
 	w.load = "the suite is the load, " + activity.About(pass) + " for each pass"
 }
 
-// enter notes that a phase or a step begins.
-func (w *watcher) enter(phase string, line int, faults []check.Fault) {
+// Enter notes that a phase or a step begins.
+func (w *watcher) Enter(phase string, line int, faults []check.Fault) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.progress.Phase, w.progress.Line, w.progress.Faults, w.entered = phase, line, faults, time.Now()
@@ -138,19 +138,26 @@ func hidingSecrets(report func(Progress), sys *system.System) func(Progress) {
 	}
 }
 
-// explain says why the run takes long, and how far it has got. See [Progress].
-func (w *watcher) explain(reason, outlook string) {
+// Explain says why the run takes long, and how far it has got. See [Progress].
+func (w *watcher) Explain(reason, outlook string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.progress.Reason = reason
 	w.progress.Outlook = outlook
 }
 
-// endExplanation takes back the outlook that explain has given.
-func (w *watcher) endExplanation() {
+// EndExplanation takes back the outlook that Explain has given.
+func (w *watcher) EndExplanation() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.progress.Outlook = ""
+}
+
+// Phase returns the name of the present phase or step.
+func (w *watcher) Phase() string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.progress.Phase
 }
 
 func (w *watcher) phaseAge() time.Duration {

@@ -30,7 +30,10 @@ func bans() []ban {
 		{"instrument/tracer", "instrument/breakpoint instrument/clock instrument/disk", "it knows none of its tools"},
 		{"check/...", "instrument network", "a check is a pure function of the run"},
 		{"runner/testcmd", "check judge plan", "it records, and judges nothing"},
-		{"runner", "judge", "it records, and judges nothing"},
+		{"runner/...", "judge", "it records, and judges nothing"},
+		{"runner/recording", "runner/app runner/child runner/testcmd", "it records any kind of system, in any process"},
+		{"runner/app", "runner/child runner/recording", "the runner gives it what it needs of the run"},
+		{"runner/child", "plan runfolder runner", "its callers define what the child does"},
 		{"judge", "cluster/action cluster/host driver network/route network/web", "it knows a run only from its folder"},
 		{"command/validate", "cluster/action cluster/host runner/testcmd", "it knows a run only from its folder"},
 		{"hunt", "cluster", "package trial runs its plans"},
@@ -112,7 +115,7 @@ func TestWalls_LayersObject(t *testing.T) {
 	for from, dir := range map[string]string{
 		"judge": "internal/runner", "runner": "internal/judge", "check/set": "internal/instrument/tracer", "report/view": "pkg/raft",
 		"plan": "pkg/harness/system", "base/shell": "internal/instrument/skip", "check/txn": "internal/network/dns",
-		"runner/testcmd": "internal/judge", "launch": "internal/driver/released",
+		"runner/testcmd": "internal/judge", "launch": "internal/driver/released", "runner/app": "internal/runner/recording",
 	} {
 		if objection(from, dir) == "" {
 			t.Errorf("%s may import %s", from, dir)

@@ -1,4 +1,4 @@
-package runner
+package app
 
 import (
 	"context"
@@ -16,7 +16,6 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/recording"
 	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/record"
@@ -31,13 +30,15 @@ const halfCloseTime = time.Second
 // learningTime tells a user how long the services are watched.
 const learningTime = "usually for seconds and seldom for more than 2 min"
 
-// steadyState lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
-type steadyState struct {
-	run      *run
-	tracker  *steady.Tracker
-	requests *recording.Requests // nil without machines
-	network  *lan.LAN            // likewise
-	looker   *cluster.Looker     // nil until the cluster has started
+// Steady lets a run of services wait for their steady state, before and after the faults. Its methods do nothing if it is nil.
+type Steady struct {
+	on        Setting
+	settling  *Settling
+	isDriving func() bool // nil until there are test commands
+	tracker   *steady.Tracker
+	requests  Requests        // nil without machines
+	network   *lan.LAN        // likewise
+	looker    *cluster.Looker // nil until the cluster has started
 
 	faulted       bool
 	betweenRounds bool             // no fault has begun since a checkpoint
@@ -49,15 +50,17 @@ type steadyState struct {
 	printed       map[string]int64 // the size of each node's output
 }
 
-func newSteadyState(r *run) *steadyState {
-	if !r.o.System.Has(system.Services) {
+// NewSteady returns nil if the nodes are no services. "known" is what earlier runs have shown.
+func NewSteady(on Setting, settling *Settling, known steady.State) *Steady {
+	sys := on.Stage.System
+	if !sys.Has(system.Services) {
 		return nil
 	}
-	return &steadyState{run: r, tracker: steady.NewTracker(cluster.RolesOf(r.o.System), r.o.Learned.Steady), printed: map[string]int64{}}
+	return &Steady{on: on, settling: settling, tracker: steady.NewTracker(cluster.RolesOf(sys), known), printed: map[string]int64{}}
 }
 
-// follow shows the requests to the tracker.
-func (s *steadyState) follow(requests *recording.Requests, network *lan.LAN) {
+// Follow shows the requests to the tracker.
+func (s *Steady) Follow(requests Requests, network *lan.LAN) {
 	if s == nil {
 		return
 	}
@@ -72,7 +75,7 @@ func (s *steadyState) follow(requests *recording.Requests, network *lan.LAN) {
 }
 
 // noteGivenUp shows the tracker the requests that would end only when a hung server closes their connections.
-func (s *steadyState) noteGivenUp() {
+func (s *Steady) noteGivenUp() {
 	if s.requests == nil {
 		return
 	}
@@ -85,7 +88,7 @@ func (s *steadyState) noteGivenUp() {
 }
 
 // look shows the nodes to the tracker. It returns the time, and how often supervised processes have failed so far.
-func (s *steadyState) look() (now int64, failures int) {
+func (s *Steady) look() (now int64, failures int) {
 	s.noteGivenUp()
 	looks := s.looker.Look()
 	now = record.Monotonic()
@@ -97,7 +100,7 @@ func (s *steadyState) look() (now int64, failures int) {
 }
 
 // await looks at the nodes until a function names nothing more to wait for.
-func (s *steadyState) await(ctx context.Context, awaited func(now int64) string) error {
+func (s *Steady) await(ctx context.Context, awaited func(now int64) string) error {
 	for logged := ""; ; {
 		now, _ := s.look()
 		what := awaited(now)
@@ -105,7 +108,7 @@ func (s *steadyState) await(ctx context.Context, awaited func(now int64) string)
 			return nil
 		}
 		if what != logged {
-			s.run.stage.Log.Info("waiting for the steady state", "of", what)
+			s.on.Stage.Log.Info("waiting for the steady state", "of", what)
 			logged = what
 		}
 		if err := sleep.For(ctx, lookPause); err != nil {
@@ -114,58 +117,57 @@ func (s *steadyState) await(ctx context.Context, awaited func(now int64) string)
 	}
 }
 
-// learn watches the started nodes until each has shown what it does without load.
-func (s *steadyState) learn(ctx context.Context) error {
+// Learn watches the started nodes until each has shown what it does without load.
+func (s *Steady) Learn(ctx context.Context) error {
 	if s == nil {
 		return nil
 	}
-	defer s.run.watch.doing.Linger("watching the services without load, " + learningTime)()
-	s.looker = cluster.NewLooker(s.run.stage.Cluster)
+	defer s.on.Doing.Linger("watching the services without load, " + learningTime)()
+	s.looker = cluster.NewLooker(s.on.Stage.Cluster)
 	if err := s.await(ctx, s.tracker.Unsettled); err != nil {
 		return err
 	}
-	s.tracker.BeginLoad(record.Monotonic(), len(s.run.stage.Ledger.Faults()) > 0)
-	return s.write()
+	s.tracker.BeginLoad(record.Monotonic(), len(s.on.Stage.Ledger.Faults()) > 0)
+	return s.Write()
 }
 
-// before ends the learning if a step begins the first fault, or ends a round without any.
-func (s *steadyState) before(ctx context.Context, st *plan.Step) error {
+// Before ends the learning if a step begins the first fault, or ends a round without any.
+func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 	_, begins := st.Action.(stage.Fault)
 	if s != nil && begins && s.betweenRounds {
 		s.betweenRounds = false
 		now, _ := s.look()
 		s.tracker.ResumeFaults(now)
 	}
-	if s == nil || s.faulted || !(begins || isSkip(st) || plan.IsCheckpoint(*st)) {
+	if s == nil || s.faulted || !(begins || IsSkip(st) || plan.IsCheckpoint(*st)) {
 		return nil
 	}
 	s.faulted = true
-	defer s.run.watch.doing.Linger("watching the services under load before the first fault, " + learningTime)()
+	defer s.on.Doing.Linger("watching the services under load before the first fault, " + learningTime)()
 	err := s.await(ctx, s.tracker.NotWorking)
 	s.tracker.BeginFaults(record.Monotonic())
 	return err
 }
 
-// awaitReturn waits until the steady state has come back after the faults, and has lasted.
-func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) error {
+// AwaitReturn waits until the steady state has come back after the faults, and has lasted. "longestStart" is that of any node so far.
+func (s *Steady) AwaitReturn(ctx context.Context, within, longestStart time.Duration, timeouts testcmd.Timeouts) error {
 	if s == nil {
 		return nil
 	}
-	r := s.run
 	now, _ := s.look()
 	var ended int64
-	for _, f := range r.stage.Ledger.Faults() {
+	for _, f := range s.on.Stage.Ledger.Faults() {
 		ended = max(ended, f.End())
 	}
 	s.tracker.EndFaults(now, min(ended, now))
-	if !r.plan.Demands(r.o.System, r.plan.Expect.Recovery) { // a supervisor may just be starting a slow service
-		within = max(within, 2*r.bestEffort.longestStart, 2*r.stage.Cluster.LongestLateStart())
+	if !s.on.Plan.Demands(s.on.Stage.System, s.on.Plan.Expect.Recovery) { // a supervisor may just be starting a slow service
+		within = max(within, 2*longestStart, 2*s.on.Stage.Cluster.LongestLateStart())
 	}
 	err := s.awaitLasting(ctx, within, within)
-	for s.mayAwaitTimeout() && r.timeouts.Pending() && ctx.Err() == nil {
-		r.timeouts.Step(ctx, "the steady state has not come back: "+strings.Join(s.missing, ", and "))
+	for s.mayAwaitTimeout() && timeouts.Pending() && ctx.Err() == nil {
+		timeouts.Step(ctx, "the steady state has not come back: "+strings.Join(s.missing, ", and "))
 		err = s.awaitLasting(ctx, lookPause, within)
-		isLastChance := !s.mayAwaitTimeout() || !r.timeouts.Pending() // a process has exited in the step, or no step is left
+		isLastChance := !s.mayAwaitTimeout() || !timeouts.Pending() // a process has exited in the step, or no step is left
 		if err != nil && isLastChance {
 			err = s.awaitLasting(ctx, within, within)
 		}
@@ -175,13 +177,13 @@ func (s *steadyState) awaitReturn(ctx context.Context, within time.Duration) err
 
 // mayAwaitTimeout reports whether the steady state may be missing only because a connection or a lock has yet to time out. Health is
 // promised within the time of recovery, unless a start or a health check may be waiting on a forgotten connection.
-func (s *steadyState) mayAwaitTimeout() bool {
-	return s.lacksRequests || (s.lacksHealth && s.run.forgottenUse().After(s.run.round.began))
+func (s *Steady) mayAwaitTimeout() bool {
+	return s.lacksRequests || (s.lacksHealth && s.settling.forgottenUse().After(s.settling.roundBegan))
 }
 
 // awaitLasting waits for the time of "limit". "within" is the time for recovery that an error names.
-func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Duration) error {
-	defer s.run.watch.doing.Wait("the steady state to come back", limit)()
+func (s *Steady) awaitLasting(ctx context.Context, limit, within time.Duration) error {
+	defer s.on.Doing.Wait("the steady state to come back", limit)()
 	deadline := record.Monotonic() + int64(limit)
 	s.missing = nil
 	s.lacksRequests = false
@@ -217,22 +219,22 @@ func (s *steadyState) awaitLasting(ctx context.Context, limit, within time.Durat
 	}
 }
 
-func (s *steadyState) load() steady.Load {
-	switch r := s.run; {
-	case r.o.System.Has(system.Clients):
+func (s *Steady) load() steady.Load {
+	switch {
+	case s.on.Stage.System.Has(system.Clients):
 		return steady.SelfChecked
-	case r.commands != nil && r.commands.IsDriving():
+	case s.isDriving != nil && s.isDriving():
 		return steady.Running
 	}
 	return steady.Ended
 }
 
 // awaitHealth waits until every service passes its test of readiness.
-func (s *steadyState) awaitHealth(ctx context.Context, deadline int64, within time.Duration) error {
+func (s *Steady) awaitHealth(ctx context.Context, deadline int64, within time.Duration) error {
 	const oneTest = 2 * time.Second
 	limited, cancel := context.WithTimeout(ctx, max(time.Duration(deadline-record.Monotonic()), min(oneTest, within)))
 	defer cancel()
-	err := s.run.stage.Cluster.AwaitHealthy(limited)
+	err := s.on.Stage.Cluster.AwaitHealthy(limited)
 	if err == nil {
 		return nil
 	}
@@ -254,16 +256,9 @@ func textsOf(lacks []steady.Lack) (texts []string) {
 	return texts
 }
 
-// confirm looks at the nodes after the last checks. A process that has failed during them must come back once more. If the steady state
-// had not come back, it notes what is still missing.
-func (s *steadyState) confirm(ctx context.Context, recovered bool) {
-	if s == nil || !s.run.healed || ctx.Err() != nil {
-		return
-	}
-	r := s.run
-	defer func() { _ = s.write() }() // for Options.Hold; the end of the run writes it again, and reports an error
-	if recovered {
-		r.note(ctx, plan.FindRecovery, s.awaitAfterRelapse(ctx), r.plan.Expect.Recovery)
+// NoteStillMissing looks at the nodes after the last checks, if the steady state had not come back.
+func (s *Steady) NoteStillMissing(ctx context.Context) {
+	if s == nil {
 		return
 	}
 	now, _ := s.look()
@@ -275,20 +270,20 @@ func (s *steadyState) confirm(ctx context.Context, recovered bool) {
 	}
 }
 
-// awaitAfterRelapse waits for the steady state once more if a process has failed since it came back.
-func (s *steadyState) awaitAfterRelapse(ctx context.Context) error {
+// AwaitAfterRelapse waits for the steady state once more if a process has failed since it came back.
+func (s *Steady) AwaitAfterRelapse(ctx context.Context) error {
 	if s == nil {
 		return nil
 	}
 	if _, failures := s.look(); failures <= s.failures {
 		return nil
 	}
-	within := s.run.plan.Expect.Recovery.Or(s.run.o.System.Patience())
+	within := s.on.recovery()
 	return s.awaitLasting(ctx, within, within)
 }
 
-// beginRound says that further faults follow.
-func (s *steadyState) beginRound() {
+// BeginRound says that further faults follow.
+func (s *Steady) BeginRound() {
 	if s != nil {
 		s.betweenRounds = true
 		s.tracker.BeginRound()
@@ -296,7 +291,7 @@ func (s *steadyState) beginRound() {
 }
 
 // beginChecks says that the last checks begin.
-func (s *steadyState) beginChecks() {
+func (s *Steady) beginChecks() {
 	if s != nil {
 		s.notePrinted()
 		s.tracker.BeginChecks()
@@ -304,7 +299,7 @@ func (s *steadyState) beginChecks() {
 }
 
 // beginSkip says that time is about to be skipped for a last check.
-func (s *steadyState) beginSkip() {
+func (s *Steady) beginSkip() {
 	if s != nil {
 		s.notePrinted()
 		s.tracker.BeginSkip()
@@ -312,7 +307,7 @@ func (s *steadyState) beginSkip() {
 }
 
 // beginTry implements [testcmd.Options.BeginTry].
-func (s *steadyState) beginTry() {
+func (s *Steady) beginTry() {
 	if s != nil {
 		s.takeCalled() // those were called before the try
 		s.tracker.BeginTry(record.Monotonic())
@@ -320,15 +315,15 @@ func (s *steadyState) beginTry() {
 }
 
 // work implements [testcmd.Options.Work]. Of nodes that are no services, it cannot tell.
-func (s *steadyState) work() (happened bool, removed int) {
-	if s == nil || !s.run.o.System.Machines {
+func (s *Steady) work() (happened bool, removed int) {
+	if s == nil || !s.on.Stage.System.Machines {
 		return true, 0
 	}
 	s.notePrinted()
 	return s.tracker.Work(s.takeCalled())
 }
 
-func (s *steadyState) takeCalled() []string {
+func (s *Steady) takeCalled() []string {
 	if s.network == nil {
 		return nil
 	}
@@ -336,10 +331,10 @@ func (s *steadyState) takeCalled() []string {
 }
 
 // notePrinted tells the tracker which nodes have printed something since the last call.
-func (s *steadyState) notePrinted() {
-	for _, node := range s.run.stage.Cluster.Nodes() {
+func (s *Steady) notePrinted() {
+	for _, node := range s.on.Stage.Cluster.Nodes() {
 		var size int64
-		paths, _ := s.run.record.Folder.Outputs(node) // the judge reports errors
+		paths, _ := s.on.Stage.Folder.Outputs(node) // the judge reports errors
 		for _, path := range paths {
 			if info, err := os.Stat(path); err == nil {
 				size += info.Size()
@@ -352,15 +347,15 @@ func (s *steadyState) notePrinted() {
 	}
 }
 
-// write records what the run has shown.
-func (s *steadyState) write() error {
+// Write records what the run has shown.
+func (s *Steady) Write() error {
 	if s == nil || s.looker == nil {
 		return nil
 	}
-	seen := s.tracker.Record(cluster.SkippedTime(s.run.stage.Cluster) > 0)
+	seen := s.tracker.Record(cluster.SkippedTime(s.on.Stage.Cluster) > 0)
 	seen.Missing = s.missing
 	seen.Unsure = s.unsure
-	if err := s.run.record.Folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
+	if err := s.on.Stage.Folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
 		return fmt.Errorf("record the steady state: %w", err)
 	}
 	return nil

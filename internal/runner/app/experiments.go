@@ -1,4 +1,4 @@
-package runner
+package app
 
 import (
 	"context"
@@ -12,7 +12,6 @@ import (
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
-	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/plan/stage"
@@ -27,61 +26,58 @@ import (
 const (
 	leastCalmTries, mostCalmTries = 5, 60
 	calmTime                      = 8 * time.Second
-	leastPatience                 = 2 * time.Second
 	mostKills                     = 12
 	killsByTime                   = 5 // of a suite whose requests cannot be seen
 )
 
-// StudyPlan returns the plan of a run that makes the experiments with a system's suite, and its Options.StudyPatience. The system is set up
-// as in another plan. "slowest" is how long the requests took of the tries that are in question.
-func StudyPlan(like *plan.Plan, slowest time.Duration) (_ *plan.Plan, patience time.Duration, err error) {
-	p, err := plan.Parse("study.yaml", []byte("name: study\nload: {off: true}\ntimeline: [{await: {ops: 1}}]\n"))
-	if err != nil {
-		return nil, 0, err
-	}
-	p.Cluster = like.Cluster
-	p.Cluster.Instruments = nil
-	p.Cluster.TrueTime = true
-	p.Load.Template = like.Load.Template
-	return p, max(leastPatience, slowest*3/2), nil
+// Suite is the user's suite, after it has passed without faults: see [testcmd.Composer].
+type Suite interface {
+	ExperimentWithSuite(context.Context) (runfolder.Execution, []suite.Write)
+	SuiteTime() time.Duration
+	Served() int
+}
+
+// StudyOptions describe a study.
+type StudyOptions struct {
+	Suite     Suite
+	Requests  Requests
+	Patience  time.Duration               // how long a request may wait for its reply, unless the suite takes longer
+	EndFaults func(context.Context) error // ends all active faults
 }
 
 // experiments make a study.
 type experiments struct {
-	*run
+	StudyOptions
+	on     Setting
 	study  suite.Study
 	writes []suite.Write // of a calm try
 }
 
-// study takes the place of the timeline.
-func (r *run) study(ctx context.Context) error {
-	r.phase("study of the suite", 0)
-	e := &experiments{run: r}
-	e.study.Patience = max(r.o.StudyPatience, r.commands.SuiteTime())
+// Study makes the experiments with a suite, and returns what they have shown. If ctx ends, the result means nothing.
+func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
+	e := &experiments{StudyOptions: o, on: on}
+	e.study.Patience = max(o.Patience, o.Suite.SuiteTime())
 	e.tryCalm(ctx)
 	err := e.tryLeftovers(ctx)
 	if err == nil && !e.study.Stuck {
 		err = e.tryOutages(ctx)
 	}
 	if err != nil {
-		r.stage.Log.Warn("the study of the suite ends early", "err", err)
+		on.Stage.Log.Warn("the study of the suite ends early", "err", err)
 	}
-	if ctx.Err() != nil {
-		return nil
-	}
-	return r.record.Folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.study})
+	return e.study
 }
 
 // announce shows the user an experiment that takes about as long as so many passes of the suite.
 func (e *experiments) announce(what string, passes time.Duration) (end func()) {
-	return e.watch.doing.Begin(fmt.Sprintf("study of the suite: %s, %s", what, activity.About(passes*e.commands.SuiteTime())))
+	return e.on.Doing.Begin(fmt.Sprintf("study of the suite: %s, %s", what, activity.About(passes*e.Suite.SuiteTime())))
 }
 
 func (e *experiments) tryCalm(ctx context.Context) {
 	began := time.Now()
 	for n := 0; ctx.Err() == nil && n < mostCalmTries && (n < leastCalmTries || time.Since(began) < calmTime); n++ {
 		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, leastCalmTries), 1)
-		x, writes := e.commands.ExperimentWithSuite(ctx)
+		x, writes := e.Suite.ExperimentWithSuite(ctx)
 		end()
 		e.study.Calm = append(e.study.Calm, x.Seen)
 		if x.Outcome == runfolder.Succeeded {
@@ -115,9 +111,9 @@ func (e *experiments) tryLeftovers(ctx context.Context) error {
 
 // killPoints returns functions that each wait for one point in the course of the suite.
 func (e *experiments) killPoints() (all []func(context.Context) error) {
-	if !e.o.System.Has(system.Packets) || e.commands.Served() == 0 {
+	if !e.on.Stage.System.Has(system.Packets) || e.Suite.Served() == 0 {
 		for i := range killsByTime {
-			after := e.commands.SuiteTime() * time.Duration(1+i) / (killsByTime + 1)
+			after := e.Suite.SuiteTime() * time.Duration(1+i) / (killsByTime + 1)
 			all = append(all, func(ctx context.Context) error { return sleep.For(ctx, after) })
 		}
 		return all
@@ -141,18 +137,18 @@ func (e *experiments) killSuite(ctx context.Context, wait func(context.Context) 
 		defer close(ended)
 		defer kill()
 		if sleep.For(running, headStart) == nil {
-			e.commands.ExperimentWithSuite(running)
+			e.Suite.ExperimentWithSuite(running)
 		}
 	}()
 	if err := wait(running); err != nil {
-		e.stage.Log.Info("the suite has ended before it could be killed", "err", err)
+		e.on.Stage.Log.Info("the suite has ended before it could be killed", "err", err)
 	}
 	kill()
 	<-ended
-	if err := e.endFaults(ctx); err != nil {
+	if err := e.EndFaults(ctx); err != nil {
 		return err
 	}
-	return sleep.For(ctx, e.commands.SuiteTime()/4+5*headStart) // for that request
+	return sleep.For(ctx, e.Suite.SuiteTime()/4+5*headStart) // for that request
 }
 
 // tryUntilPass gives up after some failures that have begun after a time.
@@ -163,7 +159,7 @@ func (e *experiments) tryUntilPass(ctx context.Context, patience time.Duration) 
 		if !time.Now().Before(deadline) {
 			late++
 		}
-		x, _ := e.commands.ExperimentWithSuite(ctx)
+		x, _ := e.Suite.ExperimentWithSuite(ctx)
 		if x.Outcome == runfolder.Succeeded {
 			return failed, true
 		}
@@ -207,11 +203,11 @@ func (e *experiments) tryOutages(ctx context.Context) error {
 
 // runningServices returns the nodes of each.
 func (e *experiments) runningServices() (all [][]string) {
-	running := e.stage.Nodes(stage.IsRunning)
-	if !e.o.System.Has(system.Services) {
+	running := e.on.Stage.Nodes(stage.IsRunning)
+	if !e.on.Stage.System.Has(system.Services) {
 		return [][]string{running}
 	}
-	for _, role := range e.o.System.Roles {
+	for _, role := range e.on.Stage.System.Roles {
 		nodes := slices.DeleteFunc(role.NodeNames(), func(node string) bool { return !slices.Contains(running, node) })
 		if len(nodes) > 0 {
 			all = append(all, nodes)
@@ -233,13 +229,13 @@ func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, e
 		e.awaitStuckRequest(running)
 		kill()
 	})
-	x, _ := e.commands.ExperimentWithSuite(running)
+	x, _ := e.Suite.ExperimentWithSuite(running)
 	kill()
 	watching.Wait()
-	if err := e.endFaults(ctx); err != nil {
+	if err := e.EndFaults(ctx); err != nil {
 		return x.Seen, err
 	}
-	if _, passed := e.tryUntilPass(ctx, e.o.System.Patience()); !passed {
+	if _, passed := e.tryUntilPass(ctx, e.on.Stage.System.Patience()); !passed {
 		return x.Seen, errNoPass
 	}
 	return x.Seen, nil
@@ -251,14 +247,14 @@ func (e *experiments) awaitStuckRequest(ctx context.Context) {
 	began := record.Monotonic()
 	isStuck := func(r request.Record) bool { return !r.IsTurn() && time.Duration(r.Ended-r.Sent) > e.study.Patience }
 	for sleep.For(ctx, pause) == nil {
-		if slices.ContainsFunc(e.requests.OfClients(began), isStuck) {
+		if slices.ContainsFunc(e.Requests.OfClients(began), isStuck) {
 			return
 		}
 	}
 }
 
 func (e *experiments) begin(ctx context.Context, f stage.Fault) error {
-	name := fmt.Sprint("experiment-", len(e.stage.Ledger.Faults()))
-	_, err := f.Do(ctx, &e.stage, stage.Step{ID: name, Name: name, Within: e.o.System.Patience() + 3*e.commands.SuiteTime()})
+	name := fmt.Sprint("experiment-", len(e.on.Stage.Ledger.Faults()))
+	_, err := f.Do(ctx, e.on.Stage, stage.Step{ID: name, Name: name, Within: e.on.Stage.System.Patience() + 3*e.Suite.SuiteTime()})
 	return err
 }

@@ -1,4 +1,4 @@
-package runner
+package app
 
 import (
 	"cmp"
@@ -10,8 +10,11 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/writelog"
 	"whitewater/internal/network/web"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
@@ -19,31 +22,26 @@ import (
 // rereadTimeout is the time limit of one GET that the harness repeats.
 const rereadTimeout = 5 * time.Second
 
-// recordWrites stores what has become of the writes of the test commands. It must come after the last checks and after the recording of
-// requests, so that the requests which it repeats can change neither.
-func (r *run) recordWrites(ctx context.Context, recovered bool) {
-	tracker := r.requests.Writes()
-	if tracker == nil {
-		return
-	}
-	calm, faults := r.calmTimes()
+// RecordWrites stores what has become of the writes of the test commands. It must come after the last checks and after the recording of
+// requests, so that the requests which it repeats can change neither. "loadBegan" is when the commands began.
+func RecordWrites(ctx context.Context, s *stage.Stage, tracker *writelog.Tracker, loadBegan int64, recovered bool) {
+	calm, faults := calmTimes(s.Ledger.Faults(), loadBegan)
 	if len(faults) == 0 {
 		return
 	}
 	seen := tracker.Record(calm)
 	if recovered {
-		seen.Resources = tracker.Reread(ctx, writelog.Reader{Get: r.repeatGet, Now: record.Monotonic, Sleep: sleep.For}, calm, faults)
+		get := func(ctx context.Context, one writelog.Get) (int, []byte) { return repeatGet(ctx, s.Cluster, one) }
+		seen.Resources = tracker.Reread(ctx, writelog.Reader{Get: get, Now: record.Monotonic, Sleep: sleep.For}, calm, faults)
 	}
-	if err := r.record.Folder.WriteJSON(runfolder.WritesFile, seen); err != nil {
-		r.stage.Log.Warn("the writes are not recorded", "err", err)
+	if err := s.Folder.WriteJSON(runfolder.WritesFile, seen); err != nil {
+		s.Log.Warn("the writes are not recorded", "err", err)
 	}
 }
 
 // calmTimes also returns when each fault began. It ignores the faults of the first start, which have met no write.
-func (r *run) calmTimes() (calm writelog.Calm, faults []int64) {
-	var loadBegan int64
-	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { loadBegan = s.Start })
-	for _, f := range r.stage.Ledger.Faults() {
+func calmTimes(all []check.Fault, loadBegan int64) (calm writelog.Calm, faults []int64) {
+	for _, f := range all {
 		if f.From >= loadBegan {
 			faults = append(faults, f.From)
 			calm.Before = min(cmp.Or(calm.Before, f.From), f.From)
@@ -55,10 +53,9 @@ func (r *run) calmTimes() (calm writelog.Calm, faults []int64) {
 
 // repeatGet sends a request from the machine of the clients to the node that first got it. It follows no redirect. It logs no error,
 // because that would quote the target.
-func (r *run) repeatGet(ctx context.Context, get writelog.Get) (status int, body []byte) {
+func repeatGet(ctx context.Context, c *cluster.Cluster, get writelog.Get) (status int, body []byte) {
 	ctx, cancel := context.WithTimeout(ctx, rereadTimeout)
 	defer cancel()
-	c := r.stage.Cluster
 	if !slices.Contains(c.Nodes(), get.Node) {
 		return 0, nil
 	}

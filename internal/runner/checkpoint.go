@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
@@ -29,12 +28,10 @@ func roundsAsText(o Options) func(*runfolder.Folder) []byte {
 
 // round is how far the end of the present round has got. What a checkpoint has done, the end of the run does not repeat.
 type round struct {
-	began   time.Time // zero for the first
-	settles time.Time // the result of [run.settles] when the round began
-	awaited bool      // the faults have ended, and the run has waited for the system
-	notBack error     // the result of that
-	checked bool      // all last checks have run
-	closed  bool      // all is well, so another round may begin
+	awaited bool  // the faults have ended, and the run has waited for the system
+	notBack error // the result of that
+	checked bool  // all last checks have run
+	closed  bool  // all is well, so another round may begin
 }
 
 var (
@@ -95,11 +92,12 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 		r.noteAbandoned(ctx, st)
 		return err
 	}
-	r.round = round{began: time.Now(), settles: r.settles()}
+	r.settling.BeginRound()
+	r.round = round{}
 	r.healed = false
-	r.timeouts = timeouts{run: r}
+	r.timeouts.BeginRound()
 	r.requests.Enter("")
-	r.steady.beginRound()
+	r.steady.BeginRound()
 	if r.commands != nil && r.stage.Load == nil {
 		r.commands.BeginAgain(ctx)
 	}
@@ -129,7 +127,7 @@ func (r *run) closeRound(ctx context.Context) error {
 		r.phase("final", 0)
 		r.requests.Enter(request.Checking)
 		r.round.checked = !r.o.System.Tests.Destructive && !r.o.Learned.ChecksWrite
-		r.runChecks(ctx, r.round.checked)
+		r.commands.RunChecks(ctx, r.round.checked)
 		if !r.commands.HaveAllPassed() {
 			return errLastRound
 		}
@@ -140,7 +138,7 @@ func (r *run) closeRound(ctx context.Context) error {
 			return errUnrepeatable
 		}
 	}
-	r.round.notBack = r.steady.awaitAfterRelapse(ctx)
+	r.round.notBack = r.steady.AwaitAfterRelapse(ctx)
 	if r.round.notBack != nil || ctx.Err() != nil {
 		return errLastRound
 	}

@@ -1,4 +1,4 @@
-package runner
+package app
 
 import (
 	"os"
@@ -8,8 +8,8 @@ import (
 )
 
 // failedCalls counts the calls from the machine of the clients that have found no listener or no route; 0 if they have no machine.
-func (r *run) failedCalls() (count int) {
-	entrance := r.stage.Cluster.Network().Entrance()
+func (c *Commands) failedCalls() int {
+	entrance := c.on.Stage.Cluster.Network().Entrance()
 	if entrance.Enter == nil {
 		return 0
 	}
@@ -18,7 +18,12 @@ func (r *run) failedCalls() (count int) {
 		text, err = os.ReadFile("/proc/thread-self/net/snmp")
 		return err
 	})
-	lines := strings.Split(string(text), "\n")
+	return countFailedCalls(string(text))
+}
+
+// countFailedCalls reads the counters of the kernel.
+func countFailedCalls(text string) (count int) {
+	lines := strings.Split(text, "\n")
 	for i := 0; i+1 < len(lines); i += 2 { // a line of names, and one of values
 		values := strings.Fields(lines[i+1])
 		for j, name := range strings.Fields(lines[i]) {

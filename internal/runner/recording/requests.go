@@ -124,7 +124,8 @@ func (l *Requests) add(one request.Record) {
 	for _, observe := range l.observers {
 		observe(one)
 	}
-	if one.Phase = l.phase; len(l.unwritten) < maxUnwritten {
+	one.Phase = l.phase
+	if len(l.unwritten) < maxUnwritten {
 		l.unwritten = append(l.unwritten, one)
 	} else {
 		l.missed++

@@ -72,18 +72,18 @@ func (w *watcher) report(ctx context.Context) {
 }
 
 // outlook returns [Progress.Outlook]. The caller holds mu. An outlook takes the place of the step, the operations and the faults in the
-// terminal, so the one that lasts for a whole step repeats them.
+// terminal, so it repeats them during a step whose load is a suite.
 func (w *watcher) outlook() string {
 	p := w.progress
-	text := cmp.Or(p.Outlook, w.doing.Current())
-	if text != "" || w.load == "" {
-		return text
+	doing := cmp.Or(p.Outlook, w.doing.Current(), w.load)
+	if w.load == "" {
+		return doing
 	}
-	text = fmt.Sprintf("%d ops, at the step %s", p.OK, p.Phase)
+	text := fmt.Sprintf("%d ops, at the step %s", p.OK, p.Phase)
 	if active := p.Active(); active != "" {
 		text += ", under " + active
 	}
-	return text + "; " + w.load
+	return text + "; " + doing
 }
 
 // showSuiteAsLoad says that the suite is repeated during the present step. "pass" is how long it takes without faults.

@@ -53,8 +53,9 @@ func readyLine(r system.Ready) func(string) bool {
 // awaitService waits until the node's process can serve. The system file defines how to test this.
 func (s *starter) awaitService(ctx context.Context, n *Node) error {
 	defer s.opts.onWait(n.title(), "")
+	limit := describeLimit(ctx)
 	if n.spec.Ready.Output != "" {
-		s.opts.onWait(n.title(), "it has not printed its ready line")
+		s.opts.onWait(n.title(), "it has not printed its ready line"+limit)
 		_, err := n.process.AwaitReady(ctx)
 		return err
 	}
@@ -77,7 +78,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		} else if problem == nil {
 			problem = gate.whyClosed()
 		}
-		s.opts.onWait(n.title(), explain(n.process, problem).Error())
+		s.opts.onWait(n.title(), explain(n.process, problem).Error()+limit)
 		select {
 		case <-time.After(wait):
 		case <-n.process.Exited():
@@ -87,6 +88,15 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		}
 	}
 	return nil
+}
+
+// describeLimit returns the end of a text about a wait that begins now; "" if the wait has no limit.
+func describeLimit(ctx context.Context) string {
+	end, ok := ctx.Deadline()
+	if !ok {
+		return ""
+	}
+	return fmt.Sprintf(" (the limit is %v)", time.Until(end).Round(time.Second))
 }
 
 // probe returns nil if a process can serve, and otherwise also how long to wait before the next test.

@@ -16,7 +16,8 @@ var (
 )
 
 // CauseLine returns the line that best explains why a program has failed, given the last lines of one of its outputs. That is the headline
-// of a cause that [OfExit] knows, or the first of the errors at the end, or the heading of a list at the end, or else the last line.
+// of a cause that [OfExit] knows, or the error above a stack at the end, or the first of the errors at the end, or the heading of a list at
+// the end, or else the last line. Above a stack, any message will do if there is no error.
 // A heading comes with the first lines below it.
 func CauseLine(lines []string) string {
 	if len(lines) == 0 {
@@ -25,6 +26,13 @@ func CauseLine(lines []string) string {
 	if c, found := OfExit(lines); found {
 		return c.Text
 	}
+	if text, first := aboveStack(lines); first >= 0 {
+		earlier := firstOfLastErrors(lines[:first])
+		if isError(text) || earlier < 0 {
+			return text
+		}
+		return withItems(lines[earlier:])
+	}
 	at := firstOfLastErrors(lines)
 	if at < 0 {
 		at = headingOfLastList(lines)
@@ -32,11 +40,16 @@ func CauseLine(lines []string) string {
 	return withItems(lines[at:])
 }
 
+// isError reports whether a line speaks of a failure, and not of one after which the program goes on.
+func isError(line string) bool {
+	return errorWords.MatchString(line) && !noFailure.MatchString(line)
+}
+
 // firstOfLastErrors returns the index of the error from which the later ones probably follow; -1 if there is none near the end.
 func firstOfLastErrors(lines []string) int {
 	first, next := -1, len(lines)
 	for i := len(lines) - 1; i >= 0 && next-i <= maxAftermath; i-- {
-		if !errorWords.MatchString(lines[i]) || noFailure.MatchString(lines[i]) {
+		if !isError(lines[i]) {
 			continue
 		}
 		next = i

@@ -21,7 +21,7 @@ const (
 type Exit struct {
 	Text  string // for people: the exit status or signal, and the cause
 	Node  string // "": the process is no node's
-	Said  string // the headline of the cause, or else the last line that the process printed
+	Said  string // the headline of the cause, or else the last line that the process printed; see [LastMessage]
 	Frame string // see Cause.Frame
 }
 
@@ -54,8 +54,7 @@ func Tail(path string, from int64) (lines []string, err error) {
 }
 
 // OfExit returns the cause that ended a process, given the last lines of each of its outputs. It prefers the surest kind, then the earlier
-// output, then the later lines. Of crashes that follow from each other, it returns the first. If it knows no cause, but an output ends
-// with a stack, it returns the error above that stack.
+// output, then the later lines. Of crashes that follow from each other, it returns the first.
 func OfExit(outputs ...[]string) (best Cause, found bool) {
 	for _, lines := range slices.Backward(outputs) {
 		var previous Cause
@@ -73,15 +72,7 @@ func OfExit(outputs ...[]string) (best Cause, found bool) {
 			}
 		}
 	}
-	if best.Kind != 0 {
-		return best, true
-	}
-	for _, lines := range outputs {
-		if c, found := aboveStack(lines); found {
-			return c, true
-		}
-	}
-	return Cause{}, false
+	return best, best.Kind != 0
 }
 
 var onlySignal = regexp.MustCompile(`crashed by signal|^SIGABRT: |^Fatal Python error: Aborted|^terminate called (recursively|without)|` + workerSignal)

@@ -11,7 +11,7 @@ type Kind int
 
 // The kinds of causes.
 const (
-	Fatal     Kind = iota + 1 // a log line that says so, or any line above the stack with which an output ends
+	Fatal     Kind = iota + 1 // a log line that says so
 	Exception                 // a stack trace; the program may have caught the exception and logged it
 	Crash                     // a panic, a failed assertion, a signal or a sanitizer's report
 )

@@ -22,7 +22,7 @@ var (
 	stackLine = regexp.MustCompile(strings.Join([]string{
 		perlFrame.String(), exceptionFrame.String(), pyFrame.String(), goPlace.String(), goStack.String(), erlangDump.String(),
 		`^\s+\.\.\. \d+ (more|common frames omitted|levels\.\.\.)$`,        // Java and Ruby
-		`^Node\.js v\d|^\(Use .node --trace-`,                              // Node.js
+		`^Node\.js v\d|^\(Use .node --trace-uncaught`,                      // Node.js
 		`^\s*--- End of .* ---$`,                                           // .NET
 		`^(PHP )?Stack trace:$|^\s+thrown in .+ on line \d+$|^PHP +\d+\. `, // PHP
 		`^(?i:stack backtrace):$|^note: .*RUST_BACKTRACE`,                  // Rust
@@ -43,21 +43,43 @@ var (
 // maxMessageLines limits the lines of one error's message.
 const maxMessageLines = 5
 
-// aboveStack returns the error above the stack or the remarks with which an output ends. It is false if the output ends otherwise.
-// The cause has the least sure kind and no frame, so it only changes which line is quoted.
-func aboveStack(lines []string) (Cause, bool) {
+// LastMessage returns the message above the stack or the remarks with which an output ends, or else its last line. That may be an old
+// warning, so it is no [Cause], and no reason to leave out another output.
+func LastMessage(lines []string) string {
+	if len(lines) == 0 {
+		return ""
+	}
+	if text, at := aboveStack(lines); at >= 0 {
+		return text
+	}
+	return strings.TrimSpace(lines[len(lines)-1])
+}
+
+// aboveStack returns the message above the stack or the remarks with which an output ends, and the index of its first line. The index is
+// -1 if the output ends otherwise, or if no line seems to belong to the stack.
+func aboveStack(lines []string) (text string, first int) {
 	top := topOfStack(lines)
 	if top == len(lines) || top == 0 {
-		return Cause{}, false
+		return "", -1
 	}
-	first := startOfMessage(lines, top)
-	text := strings.TrimSpace(lines[first])
+	first = startOfMessage(lines, top)
+	if first < top && isSetApart(lines[top:]) && !errorWords.MatchString(lines[first]) {
+		return "", -1
+	}
+	text = strings.TrimSpace(lines[first])
 	if text == "{" { // JavaScript can throw any object
 		text = joinProperties(lines[first+1:])
 	}
 	text = strings.TrimPrefix(text, "Caused by: ")
 	text = strings.TrimSuffix(text, " {")
-	return Cause{Kind: Fatal, Text: text, First: first + 1, Last: len(lines)}, true
+	return text, first
+}
+
+// isSetApart reports whether a block begins with blank lines and goes on indented, as the report of a test runner does.
+// A runtime's remark after a blank line is not indented.
+func isSetApart(block []string) bool {
+	i := slices.IndexFunc(block, func(line string) bool { return strings.TrimSpace(line) != "" })
+	return i > 0 && (block[i][0] == ' ' || block[i][0] == '\t')
 }
 
 // topOfStack returns the index of the first line after the error; len(lines) if the output does not end with a stack or a remark.
@@ -99,9 +121,14 @@ func endsWithStack(lines []string) bool {
 // startOfMessage returns the index of the line that best explains the stack which begins at "top".
 func startOfMessage(lines []string, top int) int {
 	firstFrame := top + slices.IndexFunc(lines[top:], stackLine.MatchString)
+	for i := firstFrame - 1; i >= top; i-- {
+		if exceptionName.MatchString(strings.TrimSpace(lines[i])) { // a logger or a test runner has indented it
+			return i
+		}
+	}
 	switch {
-	case exceptionName.MatchString(strings.TrimSpace(lines[firstFrame-1])): // a logger may have indented it
-		return firstFrame - 1
+	case firstFrame == top && exceptionName.MatchString(lines[top-1]):
+		return top - 1
 	case erlangDump.MatchString(lines[firstFrame]): // the runtime reports only that an application has ended
 		if first := firstOfLastErrors(lines); first >= 0 {
 			return first

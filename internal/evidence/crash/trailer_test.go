@@ -8,7 +8,7 @@ import (
 const corrupt = "the sequence is corrupt"
 
 // Real runtimes have printed the files in testdata.
-func TestOfExit_QuotesTheErrorAboveARealStack(t *testing.T) {
+func TestLastMessage_QuotesTheErrorAboveARealStack(t *testing.T) {
 	for name, want := range map[string]string{
 		"perl-croak":      "ERROR: " + corrupt + " at croak.pl line 2.",
 		"perl-confess":    corrupt + " at confess.pl line 1.",
@@ -29,16 +29,19 @@ func TestOfExit_QuotesTheErrorAboveARealStack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if got := CauseLine(lines); got != want && name != "java-caught" { // there only the outer exception has the words of an error
+			t.Errorf("%s: the cause is %q, want %q", name, got, want)
+		}
 		if name != "erlang-boot" { // there an earlier error is the better reason
 			lines = append([]string{"ConnectionError: an earlier one"}, lines...)
 		}
-		if c, _ := OfExit(lines); c.String() != want || c.Kind != Fatal || CauseLine(lines) != want {
-			t.Errorf("%s: %+v, want %q", name, c, want)
+		if got := LastMessage(lines); got != want {
+			t.Errorf("%s: %q, want %q", name, got, want)
 		}
 	}
 }
 
-func TestOfExit_QuotesTheErrorAboveAStack(t *testing.T) {
+func TestLastMessage_QuotesTheErrorAboveAStack(t *testing.T) {
 	const deep = 2 * maxAftermath
 	for want, below := range map[string]string{
 		"q.rb:2:in 'load': bad (RuntimeError)": "\nsee the manual" + strings.Repeat("\n\tfrom q.rb:3:in 'run'", deep) + "\n\t ... 9 levels...",
@@ -51,13 +54,13 @@ func TestOfExit_QuotesTheErrorAboveAStack(t *testing.T) {
 		"cannot load":                     "\nmain.load\n\t/q.go:2\nruntime.goexit\n\t/go/asm_amd64.s:1700\nexit status 1",
 		"Error: bad":                      "\n\nCaused by:\n    a gap\n\nStack backtrace:\n   0: q::load\n             at ./src/main.rs:2:5\n   1: _start",
 	} {
-		if c, _ := OfExit(strings.Split("starting\n"+want+below, "\n")); c.Text != want {
-			t.Errorf("%q, want %q", c.Text, want)
+		if got := LastMessage(strings.Split("starting\n"+want+below, "\n")); got != want {
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 }
 
-func TestOfExit_TakesNothingElseForAStack(t *testing.T) {
+func TestLastMessage_TakesNothingElseForAStack(t *testing.T) {
 	for _, output := range []string{
 		"",
 		" at q.pl line 4.",
@@ -66,16 +69,47 @@ func TestOfExit_TakesNothingElseForAStack(t *testing.T) {
 		"open orders:\n  1: pending\n  at the depot",
 		"order 17 was billed twice\nlooked at 200 orders\nexit status 1",
 		"settings {\n  port: 80\n}",
+		"(node:7) Warning: old\n(Use `node --trace-warnings ...` to show where the warning was created)",
+		"(node:7) DeprecationWarning: old\n(Use `node --trace-deprecation ...` to show where the warning was created)",
+		"> mocha\n\n  1) keeps the order:\n     a gap\n      at Context.<anonymous> (test/q.js:3:5)",
 	} {
-		if c, found := OfExit(strings.Split(output, "\n")); found {
-			t.Errorf("%q has the cause %+v", output, c)
+		if text, at := aboveStack(strings.Split(output, "\n")); at >= 0 {
+			t.Errorf("%q has the message %q", output, text)
 		}
 	}
 }
 
-func TestOfExit_FindsAnIndentedException(t *testing.T) {
+func TestLastMessage_FindsAnIndentedException(t *testing.T) {
 	const output = "crit: Queue[0]\n      System.IO.IOException: gap\n         at Q.Load() in /q.cs:line 2"
-	if c, _ := OfExit(strings.Split(output, "\n")); c.Text != "System.IO.IOException: gap" {
+	if got := LastMessage(strings.Split(output, "\n")); got != "System.IO.IOException: gap" {
+		t.Error(got)
+	}
+}
+
+func TestLastMessage_FindsTheErrorInMochasReport(t *testing.T) {
+	const want = "AssertionError [ERR_ASSERTION]: a gap"
+	const output = "> mocha\n\n  1 failing\n\n  1) keeps the order:\n     " + want + "\n      + expected - actual\n\n      at Context.<anonymous> (test/q.js:3:5)"
+	if got := LastMessage(strings.Split(output, "\n")); got != want {
+		t.Error(got)
+	}
+}
+
+// A cause would keep callers from quoting the other output.
+func TestOfExit_TakesNoWarningAboveAStackForACause(t *testing.T) {
+	if c, found := OfExit([]string{"an old option", " at q.pl line 4."}, []string{"cannot bind"}); found {
 		t.Errorf("%+v", c)
+	}
+}
+
+func TestCauseLine_PrefersAnErrorToAWarningAboveAStack(t *testing.T) {
+	stack := strings.Repeat("\nmain.run\n\t/q.go:2", maxAftermath)
+	for output, want := range map[string]string{
+		"ERROR cannot connect\nWARN shutting down": "ERROR cannot connect",
+		"ERROR cannot connect\nERROR cannot load":  "ERROR cannot load",
+		"starting\nWARN shutting down":             "WARN shutting down",
+	} {
+		if got := CauseLine(strings.Split(output+stack, "\n")); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
 	}
 }

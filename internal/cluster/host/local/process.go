@@ -236,7 +236,7 @@ func (p *Process) HasExited() bool {
 func (p *Process) Exited() <-chan struct{} { return p.exited }
 
 // ExitText returns the exit status or signal, and its cause in the output of this process, such as a panic. Without a known cause, it has
-// the last line of each output. It waits for the exit.
+// [crash.LastMessage] of each output. It waits for the exit.
 func (p *Process) ExitText() string { return p.End().Text }
 
 func (p *Process) End() host.End {
@@ -244,17 +244,19 @@ func (p *Process) End() host.End {
 	<-p.exited
 	stderr, stdout := p.stderr.tail(), p.stdout.tail()
 	c, found := p.cause(stderr, stdout)
+	hasCrashSignal := diedOfCrashSignal(p.cmd.ProcessState)
+	errLine, outLine := crash.LastMessage(stderr), crash.LastMessage(stdout)
+	if hasCrashSignal { // a message above a stack is older than the signal, and output.ignore may match it
+		errLine, outLine = last(stderr, 1), last(stdout, 1)
+	}
 	e := host.End{
-		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, last(stderr, 1), last(stdout, 1)), OutOfMemory: p.outOfMemory,
+		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, errLine, outLine), OutOfMemory: p.outOfMemory,
 		Last: strings.TrimSpace(last(stderr, lines) + "\n" + last(stdout, lines)),
 	}
 	e.AtStart = p.exit(c, crash.CauseLine(stderr), crash.CauseLine(stdout))
 	e.Accident = diedOf(p.cmd.ProcessState, syscall.SIGSEGV) || found && strings.Contains(c.String(), "panic: runtime error")
 	const goPanicCode = 2 // with GOTRACEBACK=none, only the code tells a panic from a line that looks like one
-	e.Crashed = c.Kind == crash.Crash || (c.Untraced && e.Code == goPanicCode)
-	for _, sig := range []syscall.Signal{syscall.SIGSEGV, syscall.SIGABRT, syscall.SIGBUS, syscall.SIGILL, syscall.SIGFPE, syscall.SIGTRAP, syscall.SIGSYS} {
-		e.Crashed = e.Crashed || diedOf(p.cmd.ProcessState, sig) || e.Code == 128+int(sig) // so a shell reports the signal of its child
-	}
+	e.Crashed = hasCrashSignal || c.Kind == crash.Crash || (c.Untraced && e.Code == goPanicCode)
 	e.PortInUse, e.PortLost = blamesPort(e.Text+"\n"+e.Last, p.portTaken), p.ports.lost(e.Text+"\n"+e.Last)
 	return e
 }
@@ -273,6 +275,16 @@ func (p *Process) cause(stderr, stdout []string) (crash.Cause, bool) {
 		return bug, true
 	}
 	return c, found
+}
+
+// diedOfCrashSignal reports whether a signal such as SIGSEGV has ended a process, or the child of a shell.
+func diedOfCrashSignal(state *os.ProcessState) bool {
+	for _, sig := range []syscall.Signal{syscall.SIGSEGV, syscall.SIGABRT, syscall.SIGBUS, syscall.SIGILL, syscall.SIGFPE, syscall.SIGTRAP, syscall.SIGSYS} {
+		if diedOf(state, sig) || state.ExitCode() == 128+int(sig) { // so a shell reports the signal of its child
+			return true
+		}
+	}
+	return false
 }
 
 // diedOf reports whether a signal has ended a process.

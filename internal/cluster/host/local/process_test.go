@@ -16,6 +16,8 @@ func TestExitText(t *testing.T) {
 		{`echo 'cannot load the log'; exit 1`, "exit status 1: cannot load the log", "cannot load the log"},
 		{`echo 'ready http=x'; echo 'disk is full' >&2; exit 1`, "exit status 1: disk is full", "disk is full"},
 		{`echo 'a warning' >&2; echo 'bad checksum'; exit 1`, "exit status 1: a warning; on standard output: bad checksum", "a warning"},
+		{`printf 'ERROR: bad\n at worker.pl line 4.\n' >&2; exit 255`, "exit status 255: ERROR: bad", "ERROR: bad"},
+		{`printf 'old\n at q.pl line 4.\n' >&2; echo 'bad checksum'; exit 1`, "exit status 1: old; on standard output: bad checksum", "old"},
 	} {
 		p, err := StartProcess(launcher, host.Command{Name: "n1", Dir: dir, Program: "sh", Args: []string{"-c", c.script}})
 		if err != nil {
@@ -24,6 +26,22 @@ func TestExitText(t *testing.T) {
 		<-p.Exited()
 		if got := p.ExitText(); got != c.want || p.End().Said != c.said {
 			t.Errorf("%s: %#v, want %q and %q", c.script, p.End(), c.want, c.said)
+		}
+	}
+}
+
+// If it did, a pattern of output.ignore for that message would hide the crash.
+func TestEnd_ACrashSignalQuotesNoMessageAboveAStack(t *testing.T) {
+	launcher := NewLauncher()
+	defer launcher.Close()
+	for _, ending := range []string{"kill -SEGV $$", "exit 134"} {
+		script := `ulimit -c 0; printf 'old\n at q.pl line 4.\n' >&2; ` + ending
+		p, err := StartProcess(launcher, host.Command{Name: "n1", Dir: t.TempDir(), Program: "sh", Args: []string{"-c", script}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if end := p.End(); !end.Crashed || end.Said != "at q.pl line 4." {
+			t.Errorf("%s: %#v", ending, end)
 		}
 	}
 }

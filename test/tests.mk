@@ -2,7 +2,7 @@
 
 .PHONY: release-check
 release-check: ## run all that .ci/run leaves out, or runs only in part: docs/project/testing.md
-	@scripts/steps 'test-all NO_ZOO=1' upgrade-test slurm-test mutants sim test-bench cross-build test-race lint
+	@scripts/steps lint test-race 'test-all NO_ZOO=1' upgrade-test slurm-test mutants sim test-bench cross-build
 	@echo "If this clone has no changes, save its commit in .ci/checked: $$(git rev-parse --short=8 HEAD)"
 
 .PHONY: upgrade-test

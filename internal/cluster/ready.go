@@ -55,7 +55,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 	defer s.opts.onWait(n.title(), "")
 	limit := describeLimit(ctx)
 	if n.spec.Ready.Output != "" {
-		s.opts.onWait(n.title(), "it has not printed its ready line"+limit)
+		s.opts.onWait(n.title(), limit+"it has not printed its ready line")
 		_, err := n.process.AwaitReady(ctx)
 		return err
 	}
@@ -78,7 +78,7 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 		} else if problem == nil {
 			problem = gate.whyClosed()
 		}
-		s.opts.onWait(n.title(), explain(n.process, problem).Error()+limit)
+		s.opts.onWait(n.title(), limit+explain(n.process, problem).Error())
 		select {
 		case <-time.After(wait):
 		case <-n.process.Exited():
@@ -90,13 +90,13 @@ func (s *starter) awaitService(ctx context.Context, n *Node) error {
 	return nil
 }
 
-// describeLimit returns the end of a text about a wait that begins now; "" if the wait has no limit.
+// describeLimit returns the beginning of a text about a wait that begins now; "" if the wait has no limit.
 func describeLimit(ctx context.Context) string {
 	end, ok := ctx.Deadline()
 	if !ok {
 		return ""
 	}
-	return fmt.Sprintf(" (the limit is %v)", time.Until(end).Round(time.Second))
+	return fmt.Sprintf("(at most %v) ", time.Until(end).Round(time.Second))
 }
 
 // probe returns nil if a process can serve, and otherwise also how long to wait before the next test.

@@ -104,7 +104,7 @@ func (s *starter) awaitOthers(ctx context.Context, nodes []*Node) error {
 
 // awaitCompletion waits until a node that runs once has exited with code 0. It is then absent.
 func (s *starter) awaitCompletion(ctx context.Context, n *Node) error {
-	s.opts.onWait(n.title(), "it has not completed"+describeLimit(ctx))
+	s.opts.onWait(n.title(), describeLimit(ctx)+"it has not completed")
 	defer s.opts.onWait(n.title(), "")
 	select {
 	case <-n.ended:

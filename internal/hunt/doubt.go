@@ -70,7 +70,8 @@ func (c *course) noteDoubts(doubts []trial.Doubt, p *plan.Plan, dir string) (kep
 		f := failureOf(d)
 		run.Doubts = append(run.Doubts, huntfolder.Doubt{
 			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Former: f.Former, Summary: f.Summary, Known: h.o.Known.Lists(f)},
-			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: h.recurrenceOf(d), OutOfTime: c.isOutOfTime,
+			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: h.recurrenceOf(d),
+			OutOfTime: h.recurrenceOf(d) == runfolder.NotRepeated && (c.isOutOfTime || d.Recurred > 0),
 		})
 		if kept || d.Outcome() != runfolder.Recurs || h.lists(d) || len(h.doubted) >= MaxCauses {
 			continue

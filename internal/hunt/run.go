@@ -203,7 +203,8 @@ func describe(run *huntfolder.Run, result runfolder.Result) {
 		if !f.HadEffect() {
 			continue
 		}
-		if run.Faults[f.Kind]++; f.Kind == check.FaultFailpoint {
+		run.Faults[f.Kind]++
+		if f.Kind == check.FaultFailpoint {
 			run.Hit = append(run.Hit, f.Target)
 		}
 	}

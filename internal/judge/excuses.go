@@ -59,7 +59,7 @@ func (j *judgment) excuses() []Excuse {
 		excuse("flaky-suite", wrong, sources{check.Commands}, check.Allowed, j.suite.flakySuite,
 			"After the faults, the suite passed several times. It also failed, but in the same way and about as often as on a calm system."),
 		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, j.suite.suiteItself,
-			"In [experiments](../guides/suite.md#experiments), the suite tripped over its own data, or passed too seldom to rule out bad luck."),
+			"In [experiments](../guides/suite.md#experiments), the suite tripped over its own data, or passed too seldom to rule out bad luck. Or they were cancelled."),
 		excuse("hung-command", late, sources{check.Commands}, check.Unknown, j.tries.hungCommand,
 			"A command was killed after its time limit. It excuses no check if the steady state never came back."),
 		excuse(excuseShortWatch, []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.steady.shortWatch,

@@ -6,8 +6,8 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// quotes has the texts in which the journal quotes a program that has ended. The judge searches these for a program's words. It never
-// searches its own summaries, because their wording must not decide anything.
+// quotes has the texts in which the journal quotes a program that has ended. The judge searches these for a program's words. Our own
+// wording must not decide anything, so only a scenario's `saying` is matched against a summary.
 type quotes map[occasion]string
 
 // occasion identifies the exit or the problem that a finding reports.

@@ -21,7 +21,7 @@ func RewriteWithin(ctx context.Context, dir string, promises []string, limits ch
 		return runfolder.Result{}, err
 	}
 	result, err := FolderWithin(ctx, folder, limits, promises...)
-	if err = cmp.Or(err, ctx.Err()); err != nil {
+	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return runfolder.Result{}, err
 	}
 	if err := folder.AddControl(&result); err != nil {

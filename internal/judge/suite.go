@@ -72,6 +72,8 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 		return nil
 	case u.isCalm(x):
 		return because("but no fault had begun: make the suite reliable, or " + ownData)
+	case u.record != nil && u.record.Cancelled:
+		return because("but the experiments that could explain it were cancelled")
 	case !u.isStudied():
 		return because(u.doubtWithoutStudy(x))
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):

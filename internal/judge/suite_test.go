@@ -67,6 +67,7 @@ func TestSuite_Verdicts(t *testing.T) {
 		"flakes in a row":                  {flaky, refused, thrice(twice), check.Unknown},
 		"as flaky as ever":                 {flaky, refused, tries{pass, twice, pass, pass, twice, pass, twice}, check.Pass},
 		"flaky, and a replica stays down":  {flaky, refused, tries{pass, refused, pass, refused, pass, refused}, check.Fail},
+		"a study that was cancelled":       {&suite.Record{Cancelled: true}, refused, thrice(refused), check.Unknown},
 		"no study, and leftovers":          {nil, refused, thrice(twice), check.Unknown},
 		"no study, and stays down":         {nil, refused, thrice(refused), check.Fail},
 		"no study, and never interrupted":  {nil, pass, thrice(twice), check.Fail},

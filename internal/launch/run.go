@@ -36,7 +36,10 @@ func (s *Launcher) Run(ctx context.Context, out io.Writer) (check.Verdict, error
 		group.Go(func() (err error) {
 			if unfit.Load() {
 				results[i].Verdict = leftOut
-			} else if results[i], err = s.Judge(ctx, one, folder, screen); IsUnfit(err) {
+				return nil
+			}
+			results[i], err = s.Judge(ctx, one, folder, screen)
+			if IsUnfit(err) {
 				unfit.Store(true)
 			}
 			return err

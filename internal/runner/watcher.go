@@ -75,7 +75,10 @@ func (w *watcher) report(ctx context.Context) {
 // terminal, so it repeats them during a step whose load is a suite.
 func (w *watcher) outlook() string {
 	p := w.progress
-	doing := cmp.Or(p.Outlook, w.doing.Current(), w.load)
+	doing := cmp.Or(w.doing.Current(), p.Outlook, w.load)
+	if p.Phase == "skip" { // between two skips, their outlook must not hide a check
+		doing = cmp.Or(p.Outlook, doing)
+	}
 	if w.load == "" {
 		return doing
 	}

@@ -48,7 +48,7 @@ func ofASuite() []FollowUp {
 	return []FollowUp{{
 		Name:    "study of the suite",
 		When:    "Only the suite has failed, and its own behaviour may explain that.",
-		Runs:    fmt.Sprintf("[Experiments](../guides/suite.md#experiments) on a new system, at most %d times in the whole command.", mostStudies),
+		Runs:    fmt.Sprintf("[Experiments](../guides/suite.md#experiments) on a new system, at most %d times to their end in the whole command.", mostStudies),
 		Outcome: "The run is judged again. A failure that the suite also has on a sound system does not count.",
 		applies: (*inquiry).needsStudy, make: (*inquiry).study,
 	}, {

@@ -96,7 +96,8 @@ func (s *scripted) settle(spec trial.Spec, terms trial.Terms) (trial.Case, error
 		t.Errorf("the case is %s, but its folder says %s (%v)", c.Result.Verdict, stored.Verdict, readErr)
 	}
 	scratch, _ := filepath.Glob(spec.Dir + ".*")
-	if scratch = slices.DeleteFunc(scratch, func(dir string) bool { return filepath.Ext(dir) == ".control" }); len(scratch) > 0 {
+	scratch = slices.DeleteFunc(scratch, func(dir string) bool { return filepath.Ext(dir) == ".control" })
+	if len(scratch) > 0 {
 		t.Errorf("%v are left", scratch)
 	}
 	return c, err

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
@@ -33,27 +32,21 @@ func (q *inquiry) study(ctx context.Context) error {
 	k := &q.trials.studied
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if err := q.learn(ctx, k); err != nil {
-		return err
+	if k.lacks(q.outcome.Slowest) && ctx.Err() == nil {
+		if err := q.learn(ctx, k); err != nil {
+			return err
+		}
 	}
-	if ctx.Err() != nil && !k.isEnoughFor(q.outcome.Slowest) {
-		return q.noteUnstudied()
+	if k.lacks(q.outcome.Slowest) && ctx.Err() != nil {
+		return q.rejudge(ctx, suite.Record{Cancelled: true})
 	}
 	return q.rejudge(ctx, suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed)})
 }
 
-// isEnoughFor reports whether there is a whole study that has waited long enough for such a request.
-func (k *studied) isEnoughFor(slowest time.Duration) bool {
-	return k.study.Complete && slowest < k.study.Patience
-}
-
-// noteUnstudied makes the run count as interrupted. Without the study, a failure of the suite may be the suite's own.
-func (q *inquiry) noteUnstudied() error {
-	q.Result.Verdict = check.Unknown
-	q.Result.Summary = "interrupted during the study of the suite"
-	q.Result.Listed = false
-	q.Result.Interrupted = true
-	return (&runfolder.Folder{Dir: q.Spec.Dir}).WriteResult(q.Result)
+// lacks reports whether another study is possible, and none so far is whole and has waited long enough for such a request.
+func (k *studied) lacks(slowest time.Duration) bool {
+	isEnough := k.study.Complete && slowest < k.study.Patience
+	return !isEnough && !k.study.Stuck && k.attempts < mostStudies
 }
 
 func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
@@ -67,11 +60,8 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 	return nil
 }
 
-// learn makes the study, unless the last one is enough.
+// learn makes a study. One that is cancelled does not count as an attempt.
 func (q *inquiry) learn(ctx context.Context, k *studied) error {
-	if k.isEnoughFor(q.outcome.Slowest) || k.study.Stuck || k.attempts == mostStudies || ctx.Err() != nil {
-		return nil
-	}
 	p, patience, err := runner.StudyPlan(q.Spec.Plan, q.outcome.Slowest)
 	if err != nil {
 		return err

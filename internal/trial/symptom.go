@@ -97,7 +97,8 @@ func SymptomOf(f check.Finding) Symptom {
 	if place := crash.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
 		s.Cause, s.Key = broad+", at "+place, runfolder.CrashCause+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart
 	} else if kind := f.Anomaly(); kind != "" {
-		if s.Key = kind; f.Check != "durability" || f.Kind != check.KindLostWrite { // that name says it already
+		s.Key = kind
+		if f.Check != "durability" || f.Kind != check.KindLostWrite { // that name says it already
 			s.Cause += ": " + kind
 		}
 	}

@@ -14,7 +14,8 @@ func SessionOf(op *load.Operation) Session { return Session{op.Client, check.Las
 
 // MayWrite reports whether the value of an operation may have been stored.
 func MayWrite(op *load.Operation) bool {
-	return op.Outcome != load.Failed && (op.Kind == load.Put || op.Kind == load.Append || op.Kind == load.CAS && (op.Swapped || op.Outcome == load.Unknown))
+	mayHaveSwapped := op.Kind == load.CAS && (op.Swapped || op.Outcome == load.Unknown)
+	return op.Outcome != load.Failed && (op.Kind == load.Put || op.Kind == load.Append || mayHaveSwapped)
 }
 
 // IsRead reports whether an operation is a read that has succeeded.

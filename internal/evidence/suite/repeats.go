@@ -4,6 +4,8 @@ package suite
 type Record struct {
 	Study   Study              `json:"study"`
 	Repeats map[string]Repeats `json:"repeats,omitempty"` // by the form of a wrong result
+	// Cancelled says that the run needs a study, and that this was cancelled.
+	Cancelled bool `json:"cancelled,omitempty"`
 }
 
 // Repeats is what further runs of a plan have shown about a wrong result.

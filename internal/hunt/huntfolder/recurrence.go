@@ -13,7 +13,7 @@ type Doubt struct {
 	Excuse  string               `json:"excuse"`
 	OfHost  bool                 `json:"of_host,omitempty"` // the excuse is trouble of the host
 	Outcome runfolder.Recurrence `json:"outcome"`
-	// OutOfTime says that --shrink-for has ended its repeats.
+	// OutOfTime says that --shrink-for has ended its repeats, or something else has after it had come back.
 	OutOfTime bool `json:"out_of_time,omitempty"`
 }
 

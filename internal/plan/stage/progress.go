@@ -20,7 +20,7 @@ type Progress struct {
 	Purpose string
 
 	Reason  string // why the run takes longer than its plan says, such as a check that has failed; usually ""
-	Outlook string // how far it has got with that, and how long the rest takes; may be ""
+	Outlook string // what the run is busy with, and how long the rest takes; may be ""
 
 	// Deprecated: Use Faults.
 	Fault string

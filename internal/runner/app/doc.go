@@ -7,5 +7,5 @@
 //	Timeouts   lets the system's longest time-out pass before a check counts as failed
 //	Study      makes the experiments that show how a suite fails by itself
 //
-// The runner calls them in the order of its phases, from the goroutine of the run. They know the run only by its [Setting].
+// The runner calls them in the order of its phases, from the goroutine of the run. They get its [Setting], and a few functions of it.
 package app

@@ -183,7 +183,7 @@ func (s *Steady) mayAwaitTimeout() bool {
 
 // awaitLasting waits for the time of "limit". "within" is the time for recovery that an error names.
 func (s *Steady) awaitLasting(ctx context.Context, limit, within time.Duration) error {
-	defer s.on.Doing.Wait("the steady state to come back", limit)()
+	defer s.on.Doing.Wait("the steady state to come back", within)()
 	deadline := record.Monotonic() + int64(limit)
 	s.missing = nil
 	s.lacksRequests = false

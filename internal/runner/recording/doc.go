@@ -1,4 +1,4 @@
-// Package recording writes what a cluster does into the folder of a run. It changes nothing in the cluster, and judges nothing.
+// Package recording writes what a cluster does into the folder of a run. It injects no fault, and judges nothing.
 //
 //	Recorder   the journal, the log, the state of the run, and the states of the cluster
 //	Gauge      how well this machine serves the run

@@ -39,24 +39,34 @@ func (h *Hunt) beginAllowance() (grace time.Duration, ok bool) {
 	return h.o.ShrinkFor / 3, true
 }
 
-// newAllowance returns when the allowance of the next finding ends. That of the finding which made the search pause has begun already.
-func (h *Hunt) newAllowance() time.Time {
+// allowanceOfUnexplained returns when the allowance of a run with an old cause ends.
+func (h *Hunt) allowanceOfUnexplained() time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.o.ShrinkFor == 0 {
-		return time.Time{}
-	}
 	h.allowedUntil = cmp.Or(h.foundAt, time.Now()).Add(h.o.ShrinkFor)
-	h.foundAt = time.Time{}
 	return h.allowedUntil
 }
 
-// allowanceOf returns when the allowance of a failure ends. It begins one, unless the hunt is at work on that failure already.
+// allowanceOf returns until when the hunt may work on a failure; zero: without a limit. The allowances of failures that wait together
+// overlap, so these get equal shares.
 func (h *Hunt) allowanceOf(f huntfolder.Failure) time.Time {
-	if h.allowed != f.Cause {
-		h.allowed = f.Cause
-		return h.newAllowance()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.o.ShrinkFor == 0 || h.allowed == f.Cause {
+		return h.allowedUntil
 	}
+	now := time.Now()
+	own := cmp.Or(h.printedAt[f.Cause], now).Add(h.o.ShrinkFor) // that of an earlier call begins again
+	last, waiting := own, 1
+	for _, other := range h.failures {
+		printed, isNew := h.printedAt[other.Cause]
+		if isNew && other.Cause != f.Cause && (h.needsControl(other) || h.needsShrinking(other)) {
+			last = printed.Add(h.o.ShrinkFor) // they are in the order in which they were found
+			waiting++
+		}
+	}
+	h.allowed = f.Cause
+	h.allowedUntil = now.Add(min(own.Sub(now), last.Sub(now)/time.Duration(waiting)))
 	return h.allowedUntil
 }
 

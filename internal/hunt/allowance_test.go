@@ -59,8 +59,9 @@ func TestHunt_KeepsItsTimes(t *testing.T) {
 		"no run begins that cannot end":    {[]timed{{25 * second, nil}}, 1, 50 * second, 2, 0},
 		"the first run may take longer":    {[]timed{{time.Hour, nil}}, 1, time.Hour, 1, 0},
 		"a control run that hangs":         {[]timed{{50 * second, lost}, {time.Hour, nil}}, 1, 80 * second, 1, 1},
-		"slow shrinking and counting":      {[]timed{{50 * second, lost}, {9 * second, lost}}, 1, 80 * second, 1, 1},
+		"slow shrinking and counting":      {[]timed{{50 * second, lost}, {9 * second, lost}}, 1, 79 * second, 1, 1},
 		"another run that hangs":           {[]timed{{50 * second, lost}, {time.Hour, nil}}, 2, 80 * second, 2, 1},
+		"two findings at once":             {[]timed{{50 * second, lost}, {55 * second, crashed("node-exit", "boom")}, {time.Hour, nil}}, 2, 85 * second, 2, 2},
 		"a doubt at the end of the search": {[]timed{{70 * second, stuck}}, 1, 100 * second, 1, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {

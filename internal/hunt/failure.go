@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
@@ -53,6 +54,7 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 		return err
 	}
 	h.failures = append(h.failures, f)
+	h.printedAt[f.Cause] = time.Now()
 	h.o.Found(f)
 	return h.o.Folder.SaveFailure(f)
 }

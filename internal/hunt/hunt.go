@@ -109,15 +109,16 @@ type Hunt struct {
 	unexplained *unexplained // it waits to be shrunk
 	activities  []*Activity
 
-	foundAt      time.Time // when a finding made the search pause; zero once it has got its allowance
-	allowed      string    // the cause of the failure that had the last allowance; only the goroutine of Run uses it
+	foundAt      time.Time            // when a finding made the search pause; zero while it goes on
+	printedAt    map[string]time.Time // of the failures that this call has found, by their cause
+	allowed      string               // the cause of the failure that had the last allowance; only the goroutine of Run uses it
 	allowedUntil time.Time
 }
 
 // New prepares a hunt, which continues after the runs that its folder has.
 func New(o Options) (*Hunt, error) {
 	m := o.Folder.Manifest
-	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge()}
+	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge(), printedAt: map[string]time.Time{}}
 	h.hasRounds = o.Strategy != Fixed && o.Drawer.HasRounds()
 	h.starts = starts{busy: o.Busy, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
@@ -189,7 +190,7 @@ func (h *Hunt) nextWork() (i int, isControl bool) {
 	defer h.mu.Unlock()
 	for i, f := range h.failures {
 		switch {
-		case h.needsShrinking(f) && isCostly: // a control run lasts as long as the plan that it gets
+		case h.needsShrinking(f) && (isCostly || seconds(f.Found.Seconds) > h.o.ShrinkFor/2): // a control run lasts as long as its plan
 			return i, false
 		case h.needsControl(f):
 			return i, true

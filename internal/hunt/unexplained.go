@@ -74,7 +74,7 @@ func (h *Hunt) shrinkUnexplained(ctx context.Context) (err error) {
 	first := &h.failures[i]
 	f := huntfolder.Failure{Cause: first.Cause, Broad: first.Broad, Key: first.Key, Summary: u.run.Summary, Run: u.run.Number, At: u.run.At}
 	isFamiliar := func(o shrink.Outcome) bool { return h.relative(f.Key, h.triggerOf(o).Resembles) >= 0 }
-	result, err := h.reduce(ctx, f, u.plan, u.outcome, h.newAllowance(), isFamiliar)
+	result, err := h.reduce(ctx, f, u.plan, u.outcome, h.allowanceOfUnexplained(), isFamiliar)
 	if err != nil {
 		return err
 	}

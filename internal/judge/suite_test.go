@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
@@ -44,6 +45,8 @@ func TestSuite_Verdicts(t *testing.T) {
 	}
 	pass, refused, twice, exists := suite.Try{Legible: true}, fails("refused", "got 503"), fails("assert 2 == 1"), fails("exists", "got 409")
 	thrice := func(try suite.Try) tries { return slices.Repeat(tries{try}, 3) }
+	sleepy := twice
+	sleepy.Idle = time.Second
 	calm := slices.Repeat(tries{pass}, 40)
 	sound := &suite.Record{Study: suite.Study{Calm: calm, Complete: true}}
 	confirmed := &suite.Record{Study: sound.Study, Repeats: map[string]suite.Repeats{twice.Failures[0].Form(): {Recurred: []int{1}}}}
@@ -68,6 +71,7 @@ func TestSuite_Verdicts(t *testing.T) {
 		"as flaky as ever":                 {flaky, refused, tries{pass, twice, pass, pass, twice, pass, twice}, check.Pass},
 		"flaky, and a replica stays down":  {flaky, refused, tries{pass, refused, pass, refused, pass, refused}, check.Fail},
 		"a study that was cancelled":       {&suite.Record{Cancelled: true}, refused, thrice(refused), check.Unknown},
+		"cancelled, and an unclear result": {&suite.Record{Cancelled: true}, sleepy, thrice(pass), check.Unknown},
 		"no study, and leftovers":          {nil, refused, thrice(twice), check.Unknown},
 		"no study, and stays down":         {nil, refused, thrice(refused), check.Fail},
 		"no study, and never interrupted":  {nil, pass, thrice(twice), check.Fail},

@@ -49,9 +49,14 @@ func (u *userSuite) lastFaultBefore(when int64) (name string) {
 }
 
 // wrongResultIn returns the wrong result of an execution, and prefers one that has recurred. Only a study can tell that it is one.
+// If the study was cancelled, any sighting may be one.
 func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
+	if u.record == nil {
+		return wrong, false
+	}
 	for _, s := range u.seen {
-		if u.record != nil && s.execution == x.Number && s.meaning == suite.Wrong && (!found || u.isConfirmed(s)) {
+		mayBeWrong := s.meaning == suite.Wrong || u.record.Cancelled
+		if s.execution == x.Number && mayBeWrong && (!found || u.isConfirmed(s)) {
 			wrong, found = s, true
 		}
 	}

@@ -118,7 +118,8 @@ func (e *example) lines() []string {
 		return []string{"no scenario was kept"}
 	}
 	lines := []string{e.Title + ": " + e.Size}
-	if e.Title == smallest {
+	const mostLines = 60 // a longer one has hardly been shrunk, and would push the finding out of view
+	if e.Title == smallest && e.Lines() <= mostLines {
 		for text := range strings.Lines(e.Text) {
 			lines = append(lines, "    "+text)
 		}

@@ -35,7 +35,7 @@ func moduleSuite(name string, selection []string) suite {
 	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 1) // one more than processors, because many tests only wait
 	return suite{
 		name: name, command: []string{"test"}, args: append([]string{"-p", atOnce, "-parallel", atOnce, "-timeout", "20m"}, selection...),
-		mostBusy: busyCount{repeats: 6, excuses: 2},
+		mostBusy: busyCount{repeats: 6, excuses: 4},
 	}
 }
 

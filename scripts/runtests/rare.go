@@ -37,6 +37,7 @@ func rareTests() rareList {
 		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders"}},
 		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},
 	}
+	list = append(list, rareCommands()...)
 	for _, name := range strings.Fields("etcd mongodb mysql nats postgres rabbitmq redis zookeeper") {
 		folder := "internal/driver/" + name
 		list = append(list, rare{
@@ -53,6 +54,26 @@ func rareTests() rareList {
 		})
 	}
 	return list
+}
+
+// rareCommands returns the slow tests of single abilities of the programs.
+func rareCommands() rareList {
+	group := func(name, tests, folders string) rare {
+		return rare{name: name, pattern: "^Test(" + strings.Join(strings.Fields(tests), "|") + ")$", folders: strings.Fields(folders)}
+	}
+	return rareList{
+		group("compose files and images", `Compose Compose_StartsAndStops Compose_KeepsItsSetupInAPowerLoss Compose_ShowsNoSecret
+			Compose_SharedVolume Compose_ASharedFileIsNoBypass Compose_APowerLossKeepsTheSetup Images_LeaveOnlyOwnFiles
+			Containers_AWrittenStartWithoutANameFails Containers_CommandsInImagesFindAMovedNode Containers_FaultsThatLand`,
+			"cmd/harness internal/system internal/cluster internal/plan/fault"),
+		group("skipping time", "Skip Skip_AHuntKeepsALatePass Skip_InImages", "cmd/harness internal/instrument internal/runner/app"),
+		group("Maelstrom's commands", "Maelstrom MaelstromCommand",
+			"cmd/harness examples/maelstrom internal/command/maelstrom internal/driver/maelstrom internal/network/maelstrom"),
+		group("commands inside machines", "Inside", "cmd/harness internal/cluster internal/command/up internal/runner/child"),
+		group("the programs of the lab", "Build_EveryYear", "internal/launch/labnode pkg/harness/labnode pkg/wire"),
+		group("the protocol of RabbitMQ", "RabbitMQ", "internal/network/request"),
+		group("Toxiproxy's own clients", "Published_CommandLine Published_NodeClient", "pkg/chaos"),
+	}
 }
 
 // unchanged returns those of a list whose folders in a checkout are as they were at a commit. Without a commit, it returns none.

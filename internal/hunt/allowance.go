@@ -65,6 +65,9 @@ func (h *Hunt) allowanceOf(f huntfolder.Failure) time.Time {
 			waiting++
 		}
 	}
+	if h.unexplained != nil { // it waits too
+		waiting++
+	}
 	h.allowed = f.Cause
 	h.allowedUntil = now.Add(min(own.Sub(now), last.Sub(now)/time.Duration(waiting)))
 	return h.allowedUntil

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/shrink"
@@ -73,8 +74,12 @@ func (h *Hunt) shrinkUnexplained(ctx context.Context) (err error) {
 	}
 	first := &h.failures[i]
 	f := huntfolder.Failure{Cause: first.Cause, Broad: first.Broad, Key: first.Key, Summary: u.run.Summary, Run: u.run.Number, At: u.run.At}
+	end := h.allowanceOfUnexplained()
+	if !time.Now().Before(end) { // a later run may get more time, so this one must not count as shrunk in vain
+		return nil
+	}
 	isFamiliar := func(o shrink.Outcome) bool { return h.relative(f.Key, h.triggerOf(o).Resembles) >= 0 }
-	result, err := h.reduce(ctx, f, u.plan, u.outcome, h.allowanceOfUnexplained(), isFamiliar)
+	result, err := h.reduce(ctx, f, u.plan, u.outcome, end, isFamiliar)
 	if err != nil {
 		return err
 	}

@@ -40,6 +40,8 @@ func (u *userSuite) study() suite.Study {
 	return u.record.Study.With(calm)
 }
 
+const studyCancelled = "but the experiments that could explain it were cancelled"
+
 func (u *userSuite) isStudied() bool { return u.record != nil && len(u.record.Study.Calm) > 0 }
 
 // lastingFailure returns the try that a finding is about, if that is the last of a suite that had to pass.
@@ -73,7 +75,7 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 	case u.isCalm(x):
 		return because("but no fault had begun: make the suite reliable, or " + ownData)
 	case u.record != nil && u.record.Cancelled:
-		return because("but the experiments that could explain it were cancelled")
+		return because(studyCancelled)
 	case !u.isStudied():
 		return because(u.doubtWithoutStudy(x))
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):

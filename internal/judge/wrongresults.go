@@ -82,6 +82,8 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 	switch {
 	case !found || !isWrong || u.isConfirmed(wrong):
 		return nil
+	case u.record.Cancelled:
+		return because(studyCancelled)
 	case !u.record.Study.Complete:
 		return because("but the experiments could not show how the test fails when a service is merely slow")
 	}

@@ -65,8 +65,8 @@ func rareCommands() rareList {
 		group("compose files and images", `Compose Compose_StartsAndStops Compose_KeepsItsSetupInAPowerLoss Compose_ShowsNoSecret
 			Compose_SharedVolume Compose_ASharedFileIsNoBypass Compose_APowerLossKeepsTheSetup Images_LeaveOnlyOwnFiles
 			Containers_AWrittenStartWithoutANameFails Containers_CommandsInImagesFindAMovedNode Containers_FaultsThatLand`,
-			"cmd/harness internal/system internal/cluster internal/plan/fault"),
-		group("skipping time", "Skip Skip_AHuntKeepsALatePass Skip_InImages", "cmd/harness internal/instrument internal/runner/app"),
+			"cmd/harness internal/system internal/cluster internal/instrument internal/plan/fault"),
+		group("skipping time", "Skip Skip_AHuntKeepsALatePass Skip_InImages", "cmd/harness internal/hunt internal/instrument internal/judge internal/runner/app"),
 		group("Maelstrom's commands", "Maelstrom MaelstromCommand",
 			"cmd/harness examples/maelstrom internal/command/maelstrom internal/driver/maelstrom internal/network/maelstrom"),
 		group("commands inside machines", "Inside", "cmd/harness internal/cluster internal/command/up internal/runner/child"),

@@ -56,7 +56,8 @@ func TestHunt_KeepsItsTimes(t *testing.T) {
 		want           time.Duration // with a minute for the search, and 30 s for a finding
 		runs, failures int
 	}{
-		"no run begins that cannot end":    {[]timed{{25 * second, nil}}, 1, 50 * second, 2, 0},
+		"no run begins that cannot end":    {[]timed{{50 * second, nil}}, 1, 50 * second, 1, 0},
+		"a last run may end a little late": {[]timed{{40 * second, nil}}, 1, 80 * second, 2, 0},
 		"the first run may take longer":    {[]timed{{time.Hour, nil}}, 1, time.Hour, 1, 0},
 		"a control run that hangs":         {[]timed{{50 * second, lost}, {time.Hour, nil}}, 1, 80 * second, 1, 1},
 		"slow shrinking and counting":      {[]timed{{50 * second, lost}, {9 * second, lost}}, 1, 79 * second, 1, 1},

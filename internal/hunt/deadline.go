@@ -23,8 +23,13 @@ func (h *Hunt) closing() bool {
 	return !h.o.Stop.IsZero() && time.Until(h.o.Stop) <= max(0, needed)
 }
 
-// hasTimeForRun reports whether a run that begins now could get a verdict within Options.For, going by the quickest so far. The caller holds mu.
-func (h *Hunt) hasTimeForRun() bool { return h.elapsed()+h.quickest < h.o.For }
+// overtime is by how much a last run or round may outlast Options.For. Without it, a short hunt would lose up to half of its time.
+const overtime = 30 * time.Second
+
+// hasTimeForRun reports whether a run that begins now could get a verdict in time, going by the quickest so far. The caller holds mu.
+func (h *Hunt) hasTimeForRun() bool {
+	return h.elapsed() < h.o.For && h.elapsed()+h.quickest < h.o.For+overtime
+}
 
 // whyStopped returns why the hunt itself has cancelled a run; nil if it has not.
 func whyStopped(ctx context.Context) error {

@@ -20,9 +20,6 @@ import (
 // roundsPerStart is how many times as long as its start a run goes on with further rounds.
 const roundsPerStart = 5
 
-// lastRoundGrace is by how much a round may outlast the search. Its system is up already, and the time that is left would be lost.
-const lastRoundGrace = 30 * time.Second
-
 // course is a run of the search while it is under way. The hunt's lock guards it.
 type course struct {
 	hunt *Hunt
@@ -74,7 +71,7 @@ func (c *course) nextRound(folder *runfolder.Folder) *plan.Plan {
 	c.learn(reached, past.Faults)
 	isFresh := c.turn.sinceStarted() < roundsPerStart*c.turn.length()
 	hasSuccessor := h.elapsed()+c.turn.length()+took < h.o.For // another run could get a verdict
-	endsInTime := h.elapsed()+took < h.o.For+max(took/2, lastRoundGrace)
+	endsInTime := h.elapsed()+took < h.o.For+max(took/2, overtime)
 	isWorthIt := mayGoOn && endsInTime && (isFresh || !hasSuccessor)
 	if shrink.Faults(c.plan) > 0 && !isWorthIt { // a run without any fault would prove nothing
 		return nil

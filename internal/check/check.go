@@ -56,6 +56,7 @@ type Finding struct {
 	Nodes    []string  `json:"nodes,omitempty"`    // all nodes with a failure, sorted
 	Place    Place     `json:"place,omitzero"`     // of the earliest failure
 	Said     string    `json:"said,omitempty"`     // the system's own words, such as the message of a panic
+	Then     string    `json:"then,omitempty"`     // the last crash that followed from Said
 	What     string    `json:"what,omitempty"`     // Summary without the time and the kind at its beginning; "": it begins with neither
 	Property string    `json:"property,omitempty"` // what a failed [Check] demands. If it is set, the first line of Evidence says so
 	More     []Finding `json:"more,omitempty"`     // the node's further exits or alarms, which may have other causes

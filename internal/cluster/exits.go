@@ -56,7 +56,10 @@ func (r *roster) noteRestart(n *Node, end host.End, o *Options) bool {
 
 // exit describes the end of a process that has just exited. The caller holds the roster's mutex.
 func (n *Node) exit(end host.End) Exit {
-	exit := Exit{Node: n.ID, Mono: record.Monotonic(), Clean: end.Code == 0, How: end.Text, Said: end.Said, Frame: end.Frame, Last: end.Last, DiskFailed: n.owner.diskFailed}
+	exit := Exit{
+		Node: n.ID, Mono: record.Monotonic(), Clean: end.Code == 0, Code: end.ShellCode(), DiskFailed: n.owner.diskFailed,
+		How: end.Text, Said: end.Said, Frame: end.Frame, Then: end.Then, Stdout: end.Stdout, Last: end.Last,
+	}
 	if disk := n.owner.disk; disk != nil && disk.Failed() > n.owner.failedBefore {
 		exit.DiskFailed = true
 	}

@@ -85,7 +85,7 @@ func TestSummary_JoinsWhatShardsFoundAtOnePlace(t *testing.T) {
 
 func TestHunt_KnowsACrashByTheLastOfItsPanics(t *testing.T) {
 	twice := crashed("node-exit", "panic: bad record 7")
-	twice[0].Summary += "; then: panic: lock poisoned"
+	twice[0].Then = "panic: lock poisoned"
 	ctx, o := scripted(t, newFolder(t, 1, 1), twice, crashed("node-exit", "panic: bad record 7"))
 	o.Known = huntfolder.Patterns{regexp.MustCompile("^crash: panic: lock poisoned$")}
 	if runs, _, err := run(ctx, t, o); err != nil || !runs[0].Known || runs[1].Known {

@@ -22,6 +22,7 @@ type exits struct {
 func (x *exits) findings() (all []check.Finding) {
 	for _, e := range x.unsupervised() {
 		f := crashFinding(plan.FindExit, e.Node, e.Said, check.Place{Code: e.Frame})
+		f.Then = e.Then
 		f.When, f.Summary = e.Mono, fmt.Sprintf("%s exited by itself: %s", e.Node, e.How)
 		if e.OutOfMemory {
 			f.Summary = fmt.Sprintf("%s ended: %s", e.Node, e.How)
@@ -34,12 +35,15 @@ func (x *exits) findings() (all []check.Finding) {
 	return all
 }
 
-// hardSignal matches an exit by a signal with which no runtime ends a panic: SIGILL, SIGBUS, SIGFPE and SIGSEGV.
-var hardSignal = regexp.MustCompile(`^(process \S+: )?(signal: (illegal|bus|floating|segmentation)|exit status 13[2569]\b)`)
+// diedOfHardSignal reports whether a process has ended by a signal with which no runtime ends a panic.
+func diedOfHardSignal(e cluster.Exit) bool {
+	const sigill, sigbus, sigfpe, sigsegv = 4, 7, 8, 11 // on Linux, where runs are made
+	return slices.Contains([]int{sigill, sigbus, sigfpe, sigsegv}, e.Code-128)
+}
 
 // passesOnError reports whether a process has ended with a panic or an exception that only passes on the error of a call.
 func passesOnError(e cluster.Exit) bool {
-	if hardSignal.MatchString(e.How) && !crash.IsFailedCall(e.Last) { // in process 1, abort() ends with SIGSEGV
+	if diedOfHardSignal(e) && !crash.IsFailedCall(e.Last) { // in process 1, abort() ends with SIGSEGV
 		return false
 	}
 	return crash.IsFailedCall(e.Said) && (crash.IsReport(e.Said) || e.Frame != "")

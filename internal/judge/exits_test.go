@@ -51,20 +51,22 @@ func application(t *testing.T, text string) *judgment {
 
 func TestExits_APanicMayPassOnAnError(t *testing.T) {
 	for name, c := range map[string]struct {
-		said, how, killed string
-		restarted         bool
-		want              check.Verdict
+		said      string
+		code      int
+		killed    string
+		restarted bool
+		want      check.Verdict
 	}{
-		"an error of a call": {"panic: EOF", "exit status 2", "n2", true, check.Allowed},
-		"an assertion":       {"panic: off by 1", "exit status 2", "n2", true, check.Fail},
-		"no policy":          {"panic: EOF", "exit status 2", "n2", false, check.Fail},
-		"its own file":       {"panic: EOF", "exit status 2", "n1", true, check.Fail},
-		"a signal later":     {"panic: EOF", "signal: segmentation fault", "n2", true, check.Fail},
-		"a forbidden line":   {"panic: EOF in a CORRUPT page", "exit status 2", "n2", true, check.Fail},
+		"an error of a call": {"panic: EOF", 2, "n2", true, check.Allowed},
+		"an assertion":       {"panic: off by 1", 2, "n2", true, check.Fail},
+		"no policy":          {"panic: EOF", 2, "n2", false, check.Fail},
+		"its own file":       {"panic: EOF", 2, "n1", true, check.Fail},
+		"a signal later":     {"panic: EOF", 139, "n2", true, check.Fail},
+		"a forbidden line":   {"panic: EOF in a CORRUPT page", 2, "n2", true, check.Fail},
 	} {
 		r := application(t, c.said+"\n\ngoroutine 1 [running]:")
 		r.course.Faults = []check.Fault{{Kind: check.FaultKill, Nodes: []string{c.killed}, From: 5 * sec, To: 6 * sec}}
-		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, How: c.how, Said: c.said, Restarted: c.restarted, Crashed: c.restarted}}
+		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10*sec + 1, Code: c.code, Said: c.said, Restarted: c.restarted, Crashed: c.restarted}}
 		got := r.decide(append(r.exits.findings(), r.output.alarms()...))
 		if fails := check.Worst(got) == check.Fail; fails != (c.want == check.Fail) || len(got) == 0 {
 			t.Errorf("%s: got %+v, want %s", name, got, c.want)

@@ -109,7 +109,7 @@ func TestAlarms_OnlyTheProgramsWordsTieOneToAnExit(t *testing.T) {
 	for line, findings := range map[string]int{"page 7 is bad": 1, "exited by itself": 2} {
 		r := printing(t, map[int64]string{2: line})
 		r.system.Output.Fail = []string{line}
-		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10 * sec, Said: "bye", How: "exit status 1: bye; on standard output: page 7 is bad"}}
+		r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 10 * sec, Said: "bye", Stdout: "page 7 is bad"}}
 		if got := r.decide(append(r.exits.findings(), r.output.alarms()...)); len(got) != findings {
 			t.Errorf("%s: %+v", line, got)
 		}

@@ -6,8 +6,8 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// quotes has the texts in which the journal quotes a program that has ended. The judge searches these for a program's words. Our own
-// wording must not decide anything, so only a scenario's `saying` is matched against a summary.
+// quotes has the last words of the programs that have ended. The judge searches these, because our own wording must not decide anything.
+// Only a scenario's `saying` is matched against a summary.
 type quotes map[occasion]string
 
 // occasion identifies the exit or the problem that a finding reports.
@@ -19,10 +19,10 @@ type occasion struct {
 func quotesOf(course *runfolder.Course) quotes {
 	all := quotes{}
 	for _, e := range course.Exits {
-		all[occasion{plan.FindExit, e.Node, e.Mono}] += "\n" + e.How
+		all[occasion{plan.FindExit, e.Node, e.Mono}] += "\n" + e.Said + "\n" + e.Then + "\n" + e.Stdout
 	}
 	for _, p := range course.Problems {
-		all[occasion{p.Where, "", p.When}] += "\n" + p.Text
+		all[occasion{p.Where, "", p.When}] += "\n" + p.Said + "\n" + p.Then + "\n" + p.Stdout
 	}
 	return all
 }

@@ -33,7 +33,7 @@ func TestSkip_ExcusesOnlyAnAddressThatMayLinger(t *testing.T) {
 	} {
 		r, f := completed(t, &plan.Plan{}), finding("node-exit", check.Fail, c.when*sec)
 		r.course.Skips = []record.Skip{{From: 10 * sec, To: 20 * sec}}
-		r.course.Exits = []record.Exit{{Mono: f.When, How: "exit status 1: " + c.said}}
+		r.course.Exits = []record.Exit{{Mono: f.When, Stdout: c.said}}
 		f.Summary = "the judge may say anything, even address already in use"
 		if got := r.decide([]check.Finding{f})[0]; got.Verdict != c.want {
 			t.Errorf("%+v: %s", c, got.Verdict)

@@ -51,7 +51,9 @@ type Description struct{ System, Plan, Scenario []byte }
 
 // Create begins the folder of a run.
 func Create(dir string, m Manifest, d Description) (*Folder, error) {
-	m.Format, m.Fields = Format, true
+	m.Format = Format
+	m.Fields = true
+	m.LastWords = true
 	f := &Folder{Dir: dir, Manifest: m}
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err

@@ -242,5 +242,8 @@ func (f *Folder) Course() (Course, error) {
 	if !f.Manifest.Fields {
 		c.readOldText()
 	}
+	if !f.Manifest.LastWords {
+		c.readOldLastWords()
+	}
 	return c, errors.Join(err, gap)
 }

@@ -16,6 +16,8 @@ type Manifest struct {
 	Clock    int64     `json:"clock"` // CLOCK_MONOTONIC at Started
 	Programs []Program `json:"programs,omitempty"`
 	Fields   bool      `json:"fields,omitempty"` // problems, exits and findings have their facts in fields, not only in their text
+	// LastWords means that so have an exit's code, and all that the text quotes of a program.
+	LastWords bool `json:"last_words,omitempty"`
 	// NoMachines is why the nodes used the proxy, although their system file asks for machines; "": they did not, or it does not.
 	NoMachines string `json:"no_machines,omitempty"`
 }

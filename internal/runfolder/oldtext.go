@@ -2,12 +2,13 @@ package runfolder
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 
 	"whitewater/internal/check"
 )
 
-// This file fills in the fields that the releases up to c19c431d did not write, from the sentences that they did write. No other code reads
+// This file fills in the fields that the releases up to bee8d125 did not write, from the sentences that they did write. No other code reads
 // sentences of the harness. These never change, so nothing here follows a rewording.
 
 var (
@@ -65,5 +66,42 @@ func (r *Result) readOldText() {
 			f.More = append(f.More, more)
 		}
 		r.Findings[i] = f
+	}
+}
+
+var (
+	oldThen   = regexp.MustCompile(`(?s); then: (.*)`)
+	oldStdout = regexp.MustCompile(`; on standard output: (.*)`)
+	oldStatus = regexp.MustCompile(`^(?:process \S+: )?exit status (\d+)`)
+	oldSignal = regexp.MustCompile(`^(?:process \S+: )?signal: (\w+)`)
+)
+
+// oldCode returns the exit code in the description of an exit. Of the signals, it knows only those that the judge asks for.
+func oldCode(how string) int {
+	signals := map[string]int{"illegal": 4, "bus": 7, "floating": 8, "segmentation": 11}
+	if number, found := signals[partOf(oldSignal, how)]; found {
+		return 128 + number
+	}
+	code, _ := strconv.Atoi(partOf(oldStatus, how))
+	return code
+}
+
+func (c *Course) readOldLastWords() {
+	for i, p := range c.Problems {
+		c.Problems[i].Then = partOf(oldThen, p.Text)
+		c.Problems[i].Stdout = partOf(oldStdout, p.Text)
+	}
+	for i, e := range c.Exits {
+		c.Exits[i].Then = partOf(oldThen, e.How)
+		c.Exits[i].Stdout = partOf(oldStdout, e.How)
+		c.Exits[i].Code = oldCode(e.How)
+	}
+}
+
+func (r *Result) readOldLastWords() {
+	for i, f := range r.Findings {
+		if f.Kind == check.KindCrash && f.Then == "" {
+			r.Findings[i].Then = partOf(oldThen, f.Summary)
+		}
 	}
 }

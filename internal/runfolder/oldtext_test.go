@@ -56,3 +56,21 @@ func TestCourse_FillsInTheFieldsOfReleases(t *testing.T) {
 		t.Errorf("%+v, %+v", p, c.Exits)
 	}
 }
+
+func TestCourse_FillsInTheLastWordsOfReleases(t *testing.T) {
+	f := &runfolder.Folder{Dir: t.TempDir(), Manifest: runfolder.Manifest{Format: 1, Fields: true}}
+	writeErr := os.WriteFile(f.Path(runfolder.JournalFile), []byte(
+		`{"state":{"exits":[{"How":"exit status 2: panic: a; then: panic: b"},{"How":"process w: signal: bus error: x; on standard output: y"}]}}
+`), 0o644)
+	c, err := f.Course()
+	if err := errors.Join(writeErr, err); err != nil {
+		t.Fatal(err)
+	}
+	if a, b := c.Exits[0], c.Exits[1]; a.Code != 2 || a.Then != "panic: b" || b.Code != 135 || b.Stdout != "y" {
+		t.Errorf("%+v", c.Exits)
+	}
+	f.Manifest.LastWords = true
+	if c, err := f.Course(); err != nil || c.Exits[0].Then != "" {
+		t.Errorf("the text of a folder with these fields was read: %v, %+v", err, c.Exits)
+	}
+}

@@ -35,6 +35,9 @@ type Problem struct {
 	Node  string      `json:"node,omitempty"`
 	Place check.Place `json:"place,omitzero"`
 	Said  string      `json:"said,omitempty"`
+	Then  string      `json:"then,omitempty"`
+
+	Stdout string `json:"stdout,omitempty"` // see [record.Exit.Stdout]
 }
 
 // AboutCheckThatWrote is Problem.About if the run has ended at a checkpoint, because a last check has changed data.

@@ -68,6 +68,9 @@ func (f *Folder) Result() (r Result, err error) {
 	if err = f.ReadJSON(ResultFile, &r); !f.Manifest.Fields {
 		r.readOldText()
 	}
+	if !f.Manifest.LastWords {
+		r.readOldLastWords()
+	}
 	return r, err
 }
 

@@ -64,9 +64,12 @@ func problemOf(where string, err error) runfolder.Problem {
 	case errors.Is(err, cluster.ErrSetup):
 		p.About = check.KindSetup
 	case ended:
-		if p.About, p.Said, p.Place.Code = check.KindCrash, exit.Said, exit.Frame; exit.Node != "" {
-			p.Node = exit.Node
-		}
+		p.About = check.KindCrash
+		p.Node = exit.Node
+		p.Place.Code = exit.Frame
+		p.Said = exit.Said
+		p.Then = exit.Then
+		p.Stdout = exit.Stdout
 	}
 	return p
 }

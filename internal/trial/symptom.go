@@ -91,8 +91,8 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 func SymptomOf(f check.Finding) Symptom {
 	broad := causeOf(f)
 	s := Symptom{Identity: Identity{Cause: broad, Broad: broad, Key: broad}, Check: f.Check, Subject: runfolder.Subject(f), Summary: phrase.Cut(f.Summary, maxSummary)}
-	if last := crash.Consequence(f.Summary); f.Kind == check.KindCrash && last != "" {
-		s.Former = runfolder.CrashCause + phrase.Cut(phrase.Kind(last), maxMessage)
+	if f.Then != "" {
+		s.Former = runfolder.CrashCause + phrase.Cut(phrase.Kind(f.Then), maxMessage)
 	}
 	if place := crash.Place(f.Said, f.Place.Code); f.Kind == check.KindCrash && place != "" {
 		s.Cause, s.Key = broad+", at "+place, runfolder.CrashCause+cmp.Or(f.Place.Code, place) // the function tells files of the same name apart

@@ -58,6 +58,8 @@ type End struct {
 	// output. It names no node.
 	crash.Exit
 
+	Signal syscall.Signal // that has ended it; 0: none
+
 	Code int    // -1 after a signal
 	Last string // the last few lines of each output
 
@@ -69,6 +71,14 @@ type End struct {
 	OutOfMemory bool // the kernel has killed it for lack of memory
 	PortInUse   bool // its last words are about a port in use
 	PortLost    bool // it says that a port is in use which the host has chosen, so another program has taken it
+}
+
+// ShellCode returns the exit code as a shell reports it: after a signal, 128 more than its number.
+func (e End) ShellCode() int {
+	if e.Signal != 0 {
+		return 128 + int(e.Signal)
+	}
+	return e.Code
 }
 
 // Err returns the end as an error that names a node.

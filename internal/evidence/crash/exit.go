@@ -23,6 +23,9 @@ type Exit struct {
 	Node  string // "": the process is no node's
 	Said  string // the headline of the cause, or else the last line that the process printed; see [LastMessage]
 	Frame string // see Cause.Frame
+
+	Then   string // see Cause.Then
+	Stdout string // the last line of the standard output, if Said is from the standard error and no cause is known
 }
 
 func (e *Exit) Error() string { return e.Text }

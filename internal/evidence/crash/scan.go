@@ -33,17 +33,9 @@ func (c Cause) String() string {
 		text += ", in " + c.Frame
 	}
 	if c.Then != "" {
-		text += then + c.Then
+		text += "; then: " + c.Then
 	}
 	return text
-}
-
-const then = "; then: "
-
-// Consequence returns Cause.Then from a text that ends with a cause.
-func Consequence(text string) string {
-	_, last, _ := strings.Cut(text, then)
-	return last
 }
 
 var (

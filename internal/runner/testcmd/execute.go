@@ -167,15 +167,12 @@ func (c *Composer) await(ctx context.Context, p host.Process, gone <-chan struct
 	case end.Code > 0:
 		return runfolder.Failed, fmt.Sprint("exit status ", end.Code)
 	case !killed:
-		return runfolder.Failed, endedBySignal.FindString(end.Text)
+		return runfolder.Failed, "signal: " + end.Signal.String()
 	case errors.As(context.Cause(ctx), new(hungError)):
 		return runfolder.Hung, context.Cause(ctx).Error()
 	}
 	return runfolder.Killed, "killed by the harness"
 }
-
-// endedBySignal finds the words about the signal at the beginning of [host.End.Text].
-var endedBySignal = regexp.MustCompile(`^(signal: )?[^:,]*`)
 
 // note keeps what later commands depend on.
 func (c *Composer) note(x runfolder.Execution) {

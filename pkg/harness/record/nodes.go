@@ -13,6 +13,9 @@ type Exit struct {
 	Last    string // the last lines of both outputs
 	Said    string `json:",omitempty"` // the process's own words in How
 	Frame   string `json:",omitempty"` // the place in its code, if it has printed a stack
+	Then    string `json:",omitempty"` // the last crash that followed from Said
+	Stdout  string `json:",omitempty"` // the last line of its standard output, if How quotes that beside Said
+	Code    int    `json:",omitempty"` // the exit code; after a signal, 128 more than its number
 
 	PortTaken   bool  // another program had a port of the node, so the exit is not the node's fault
 	DiskFailed  bool  // a disk fault may have returned an error to the process

@@ -253,6 +253,7 @@ func (p *Process) End() host.End {
 		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, errLine, outLine), OutOfMemory: p.outOfMemory,
 		Last: strings.TrimSpace(last(stderr, lines) + "\n" + last(stdout, lines)),
 	}
+	e.Signal = signalOf(p.cmd.ProcessState)
 	e.AtStart = p.exit(c, crash.CauseLine(stderr), crash.CauseLine(stdout))
 	e.Accident = diedOf(p.cmd.ProcessState, syscall.SIGSEGV) || found && strings.Contains(c.String(), "panic: runtime error")
 	const goPanicCode = 2 // with GOTRACEBACK=none, only the code tells a panic from a line that looks like one
@@ -288,12 +289,17 @@ func diedOfCrashSignal(state *os.ProcessState) bool {
 }
 
 // diedOf reports whether a signal has ended a process.
-func diedOf(state *os.ProcessState, sig syscall.Signal) bool {
+func diedOf(state *os.ProcessState, sig syscall.Signal) bool { return signalOf(state) == sig }
+
+// signalOf returns the signal that has ended a process; 0 if none has.
+func signalOf(state *os.ProcessState) syscall.Signal {
 	if state == nil {
-		return false
+		return 0
 	}
-	status, ok := state.Sys().(syscall.WaitStatus)
-	return ok && status.Signaled() && status.Signal() == sig
+	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+		return status.Signal()
+	}
+	return 0
 }
 
 // exit describes the end. Without a known cause, it quotes the given line of each output.
@@ -309,12 +315,13 @@ func (p *Process) exit(c crash.Cause, errLine, outLine string) crash.Exit {
 		how += " (it left processes behind, which were ended; if it runs as a daemon, keep it in the foreground)"
 	}
 	if c.Kind != 0 {
-		return crash.Exit{Text: how + ": " + c.String(), Said: c.Text, Frame: c.Frame}
+		return crash.Exit{Text: how + ": " + c.String(), Said: c.Text, Frame: c.Frame, Then: c.Then}
 	}
 	e := crash.Exit{Said: cmp.Or(errLine, outLine)}
 	if e.Text = how + ": " + e.Said; e.Said == "" {
 		e.Text = how + ", without any output"
 	} else if errLine != "" && outLine != "" && !IsReadyLine(outLine+" ") {
+		e.Stdout = outLine
 		e.Text += "; on standard output: " + outLine
 	}
 	return e

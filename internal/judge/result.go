@@ -64,12 +64,6 @@ func (j *judgment) summaryOfPass(result *runfolder.Result) string {
 			summary += "; note: " + note
 		}
 	}
-	for _, note := range j.suite.unclearNotes() {
-		summary += "; note: " + note
-	}
-	for _, node := range j.steady.Silent {
-		summary += "; note: " + node + " has made no request since the faults, and only its replicas poll"
-	}
 	for _, n := range j.course.Nodes {
 		if n.Untested {
 			summary += "; note: " + n.ID + " never served as its image says, and was taken for a job or a worker: a healthcheck of its own settles that"

@@ -71,3 +71,11 @@ func NeedsLongerWatch(result runfolder.Result) bool {
 func (st *steadyState) waitedInVain(x runfolder.Execution) bool {
 	return x.Kind.Checks() && len(st.Missing) > 0
 }
+
+// warnings returns what has not come back, although the run may pass.
+func (st *steadyState) warnings() (all []runfolder.Warning) {
+	for _, node := range st.Silent {
+		all = append(all, runfolder.Warning{Check: plan.FindRecovery, Text: node + " has made no request since the faults, and only its replicas poll"})
+	}
+	return all
+}

@@ -22,6 +22,7 @@ func (j *judgment) judge(ctx context.Context, e *check.Run, checks []check.Check
 	result.Starved, result.Unproven = j.cpu.starved() || slices.ContainsFunc(result.Findings, blamesCPU), j.file.isUnproven(result.Findings)
 	excuseProperties(&result)
 	result.Findings = foldProperties(result.Findings)
+	result.Warnings = j.warnings(result.Findings)
 	return result, err
 }
 

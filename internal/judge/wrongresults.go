@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
@@ -175,4 +176,12 @@ func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error
 		}
 	}
 	return tries, nil
+}
+
+// warnings returns the failures of tests that neither fail the run nor are explained.
+func (u *userSuite) warnings() (all []runfolder.Warning) {
+	for _, note := range u.unclearNotes() {
+		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: note})
+	}
+	return all
 }

@@ -41,6 +41,7 @@ type Result struct {
 	Starved     bool            `json:"starved,omitempty"`  // the wait in Still was too long to judge timing
 	Unproven    bool            `json:"unproven,omitempty"` // the system never served, and its file is probably wrong
 	Findings    []check.Finding `json:"findings"`
+	Warnings    []Warning       `json:"warnings,omitempty"`
 	Properties  []Property      `json:"properties,omitempty"` // the system's own
 	Messages    []string        `json:"messages,omitempty"`   // the last messages between nodes before the first failure
 	Faults      []check.Fault   `json:"faults"`

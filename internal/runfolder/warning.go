@@ -1,0 +1,10 @@
+package runfolder
+
+// Warning is something that breaks no promise, but deserves a look. It never changes a verdict.
+type Warning struct {
+	Check string `json:"check"`          // the check that has seen it
+	Text  string `json:"text"`           // one line for people, which names the symptom
+	When  int64  `json:"when,omitempty"` // when it was seen, as in a finding; 0: at no single moment
+}
+
+func (w Warning) String() string { return w.Check + ": " + w.Text }

@@ -229,7 +229,7 @@ func (c Container) NextHealthcheck(age time.Duration) time.Duration {
 	own, image := *cmp.Or(c.Healthcheck, &Healthcheck{}), *cmp.Or(cmp.Or(c.Pinned, &Pinned{}).Healthcheck, &Healthcheck{})
 	interval := own.Interval.Or(image.Interval.Or(30 * time.Second))
 	if age < time.Duration(cmp.Or(own.StartPeriod, image.StartPeriod)) {
-		interval = own.StartInterval.Or(5 * time.Second)
+		interval = own.StartInterval.Or(image.StartInterval.Or(5 * time.Second))
 	}
 	return age.Truncate(interval) + interval
 }

@@ -26,6 +26,10 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		then, _, err := f.subject(sys)
 		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)
 	}
+	now = withoutStartIntervalsOfImages(now)
+	if isSubject(now) {
+		return true
+	}
 	if now.Compose {
 		return isSubject(withoutMemLimits(withJobsByName(now))) || isSubject(releasedTranslation(now))
 	}
@@ -45,6 +49,21 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		}
 	}
 	return false
+}
+
+// withoutStartIntervalsOfImages returns a system as release bee8d125 described it, which did not read them.
+func withoutStartIntervalsOfImages(now *system.System) *system.System {
+	then := *now
+	then.Roles = slices.Clone(now.Roles)
+	for _, keys := range then.Images() {
+		if keys.Pinned == nil || keys.Pinned.Healthcheck == nil {
+			continue
+		}
+		keys.Pinned = new(*keys.Pinned)
+		keys.Pinned.Healthcheck = new(*keys.Pinned.Healthcheck)
+		keys.Pinned.Healthcheck.StartInterval = 0
+	}
+	return &then
 }
 
 // withJobsByName returns a compose file's system as release d6864e3f described its jobs, whose time it guessed from their names.

@@ -87,3 +87,11 @@ func TestWithJobsByName(t *testing.T) {
 		}
 	}
 }
+
+func TestWithoutStartIntervalsOfImages(t *testing.T) {
+	keys := system.Container{Image: "a", Pinned: &system.Pinned{Healthcheck: &system.Healthcheck{StartInterval: 1}}}
+	then := withoutStartIntervalsOfImages(&system.System{Roles: system.Roles{{Container: keys}}})
+	if then.Roles[0].Pinned.Healthcheck.StartInterval != 0 || keys.Pinned.Healthcheck.StartInterval != 1 {
+		t.Error("only the copy must lose the interval")
+	}
+}

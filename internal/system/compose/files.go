@@ -10,7 +10,6 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/consts"
-	"github.com/compose-spec/compose-go/v2/dotenv"
 )
 
 // readVariables adds those of --env-file, or else of a folder's .env, to those that are set. It reads no file twice: it may be a pipe.
@@ -23,7 +22,7 @@ func (r *reader) readVariables(folder string, given []string) error {
 		return err
 	}
 	r.envFiles = found.EnvFiles
-	values, err := dotenv.GetEnvFromFile(r.variables, found.EnvFiles)
+	values, err := readEnv(r.variables, found.EnvFiles)
 	r.variables.Merge(values)
 	return err
 }

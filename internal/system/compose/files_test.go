@@ -120,3 +120,30 @@ x-whitewater:
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestLoad_RefusesVariablesThatDoubleThemselves(t *testing.T) {
+	doubling := "A=12345678\n" + strings.Repeat("A=$A$A\n", 60)
+	for _, files := range [][]string{
+		{"services: {a: {image: x}}", ".env", doubling},
+		{"services: {a: {image: x, env_file: more}}", "more", doubling},
+		{"services: {a: {image: x, env_file: [one, two]}}", "one", "B=1", "two", strings.Repeat("B=\"${B}${B}\"\n", 60)},
+		{"include: [sub/c.yaml]", "sub/c.yaml", "services: {a: {image: x}}", "sub/.env", doubling},
+	} {
+		_, err := Load([]string{project(t, append([]string{"compose.yaml"}, files...)...)}, Options{})
+		if !strings.Contains(fmt.Sprint(err), "grows larger than 4 MiB") {
+			t.Errorf("%q: %.200v", files[0], err)
+		}
+	}
+}
+
+func TestLoad_RefusesTooManyIncludes(t *testing.T) {
+	files := []string{"compose.yaml", "include:\n"}
+	for i := range maxFiles {
+		name := fmt.Sprintf("part%d.yaml", i)
+		files[1] += "  - " + name + "\n"
+		files = append(files, name, "services: {}")
+	}
+	if _, err := Load([]string{project(t, files...)}, Options{}); !strings.Contains(fmt.Sprint(err), "more than 1000 compose files") {
+		t.Errorf("%.200v", err)
+	}
+}

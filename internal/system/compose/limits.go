@@ -3,6 +3,7 @@ package compose
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -105,7 +106,10 @@ func (r *reader) surveyIncluded(included mention, locate func(string) string, va
 	if err := checkSizes(envFiles...); err != nil {
 		return err
 	}
-	own, _ := dotenv.GetEnvFromFile(variables, envFiles) // .env is optional
+	own, err := readEnv(variables, envFiles)
+	if errors.Is(err, errGrows) { // .env is optional, and compose-go reports the other errors
+		return err
+	}
 	for _, file := range included.Path {
 		if err := r.survey(locate(file), folder, variables.Clone().Merge(own)); err != nil {
 			return err
@@ -117,8 +121,11 @@ func (r *reader) surveyIncluded(included mention, locate func(string) string, va
 // readEnvFiles gives the services the variables under env_file.
 func (r *reader) readEnvFiles() error {
 	for _, s := range r.Services {
-		for _, file := range s.EnvFiles {
-			if err := checkSizes(file.Path); err != nil {
+		if err := r.checkEnvFiles(s.ContainerSpec); err != nil {
+			return err
+		}
+		for _, hook := range s.PreStart {
+			if err := r.checkEnvFiles(hook.ContainerSpec); err != nil {
 				return err
 			}
 		}
@@ -128,4 +135,24 @@ func (r *reader) readEnvFiles() error {
 		r.Project = resolved
 	}
 	return err
+}
+
+// checkEnvFiles tries the files under env_file, before compose-go reads them without a limit.
+func (r *reader) checkEnvFiles(of types.ContainerSpec) error {
+	var files []string
+	for _, file := range of.EnvFiles {
+		if err := checkSizes(file.Path); err != nil {
+			return err
+		}
+		info, err := os.Stat(file.Path)
+		isPlain := file.Format == "" || file.Format == dotenv.DotEnv
+		if err == nil && info.Mode().IsRegular() && isPlain { // a pipe can be read only once
+			files = append(files, file.Path)
+		}
+	}
+	_, err := readEnv(r.Environment.Clone().Merge(of.Environment.ToMapping()), files)
+	if errors.Is(err, errGrows) {
+		return err
+	}
+	return nil // compose-go reports the other errors
 }

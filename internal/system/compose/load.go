@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -86,10 +85,8 @@ func (r *reader) read(files []string, o Options) (*system.System, error) {
 	}
 	r.label = files[0]
 	if err := r.load(files, o); err != nil {
-		for _, file := range slices.Sorted(maps.Keys(r.texts)) {
-			if typos := findTypos(file, r.source(file)); typos != nil {
-				return nil, typos
-			}
+		if typos := r.findTypos(); typos != nil {
+			return nil, typos
 		}
 		return nil, r.afterWarnings(r.label + ": " + err.Error())
 	}

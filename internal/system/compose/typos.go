@@ -14,9 +14,9 @@ import (
 	"whitewater/internal/base/yamlfile"
 )
 
-// findTypos returns an error for the keys that the compose specification does not have; nil if it finds none. compose-go refuses them
-// without a line, and only with the words "false schema".
-func findTypos(file string, source *yaml.Node) error {
+// findTypos returns an error for the keys that the compose specification does not have, in the first file that has some; nil if it finds
+// none. compose-go refuses them without a line, and only with the words "false schema".
+func (r *reader) findTypos() error {
 	const url = "compose-spec.json"
 	compiler := jsonschema.NewCompiler()
 	text, err := jsonschema.UnmarshalJSON(strings.NewReader(schema.Schema))
@@ -24,10 +24,19 @@ func findTypos(file string, source *yaml.Node) error {
 		return err
 	}
 	spec, err := compiler.Compile(url)
-	if err != nil || len(source.Content) != 1 {
+	if err != nil {
 		return err
 	}
-	return errors.Join(typosIn(file, source.Content[0], formsOf(spec))...)
+	for _, file := range slices.Sorted(maps.Keys(r.texts)) {
+		source := r.source(file)
+		if len(source.Content) != 1 {
+			continue
+		}
+		if typos := typosIn(file, source.Content[0], formsOf(spec)); len(typos) > 0 {
+			return errors.Join(typos...)
+		}
+	}
+	return nil
 }
 
 // formsOf returns a schema and all that it is made of.

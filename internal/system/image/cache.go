@@ -43,6 +43,8 @@ type Image struct {
 	Digest string // that of its manifest; "" unless it has come from a registry
 	Root   string // the folder with its files, which must not be changed
 	Config v1.Config
+
+	startInterval time.Duration // of its health check; v1.Config lacks it
 }
 
 // CacheDir returns the folder of the user's cache.
@@ -146,7 +148,18 @@ func (c *Cache) Image(id string) (Image, error) {
 	if err != nil {
 		return Image{}, fmt.Errorf("the cache is damaged (%w): run harness images clear", err)
 	}
-	return Image{ID: id, Root: filepath.Join(c.folder(hash), rootDir), Config: config.Config}, nil
+	return Image{ID: id, Root: filepath.Join(c.folder(hash), rootDir), Config: config.Config, startInterval: startIntervalIn(text)}, nil
+}
+
+// startIntervalIn reads the configuration of an image. It returns 0 if that has no usable value.
+func startIntervalIn(text []byte) time.Duration {
+	var file struct {
+		Config struct {
+			Healthcheck struct{ StartInterval time.Duration }
+		}
+	}
+	_ = json.Unmarshal(text, &file) // the field stays 0
+	return max(0, file.Config.Healthcheck.StartInterval)
 }
 
 // Find returns an image of the user's cache. Whoever has pinned it must still have the cache open.

@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -22,7 +23,9 @@ import (
 
 	"whitewater/internal/base/ids"
 	"whitewater/internal/base/reexec"
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/cluster/host/machine"
+	"whitewater/internal/system"
 	"whitewater/internal/system/image/imagetest"
 )
 
@@ -219,5 +222,23 @@ func TestClear(t *testing.T) {
 	}
 	if count, err := Clear(c.dir + "/absent"); count != 0 || err != nil {
 		t.Errorf("without a cache: %d, %v", count, err)
+	}
+}
+
+func TestCache_KeepsTheStartIntervalOfAnImage(t *testing.T) {
+	c := &Cache{dir: t.TempDir()}
+	id := v1.Hash{Algorithm: "sha256", Hex: strings.Repeat("a", 64)}
+	const config = `{"config": {"Healthcheck": {"Test": ["CMD", "true"], "StartPeriod": 60000000000, "StartInterval": 200000000}}}`
+	must(t, os.MkdirAll(c.folder(id), 0o700))
+	must(t, os.WriteFile(filepath.Join(c.folder(id), configFile), []byte(config), 0o644))
+	img, err := c.Image(id.String())
+	must(t, err)
+	keys := system.Container{Pinned: img.pinned()}
+	if got := keys.NextHealthcheck(0); got != 200*time.Millisecond {
+		t.Errorf("the first check is after %v", got)
+	}
+	keys.Healthcheck = &system.Healthcheck{StartInterval: yamlfile.Duration(time.Second)}
+	if got := keys.NextHealthcheck(0); got != time.Second {
+		t.Errorf("with start_interval, the first check is after %v", got)
 	}
 }

@@ -76,7 +76,7 @@ func (img Image) pinned() *system.Pinned {
 	if h := c.Healthcheck; h != nil {
 		p.Healthcheck = &system.Healthcheck{
 			Test: h.Test, Interval: yamlfile.Duration(max(0, h.Interval)), Timeout: yamlfile.Duration(max(0, h.Timeout)),
-			StartPeriod: yamlfile.Duration(max(0, h.StartPeriod)), Retries: max(0, h.Retries),
+			StartPeriod: yamlfile.Duration(max(0, h.StartPeriod)), StartInterval: yamlfile.Duration(img.startInterval), Retries: max(0, h.Retries),
 		}
 	}
 	return p

@@ -47,6 +47,7 @@ func (f *Command) options() (hunt.Options, error) {
 	if o.Drawer.Without, err = draw.Choose(f.Faults); err != nil {
 		return o, shell.Usage("--faults: %w", err)
 	}
+	o.Drawer.Asked = draw.Asked(f.Faults)
 	if o.Stop, err = f.readDeadline(); err != nil {
 		return o, err
 	}

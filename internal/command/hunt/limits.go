@@ -58,7 +58,7 @@ func (f *Command) inTime(ctx context.Context, h *hunt.Hunt, stop time.Time) (hun
 func (f *Command) checkFaults(d draw.Drawer) error {
 	kinds, unavailable := d.Faults()
 	for _, kind := range f.Faults {
-		if why := unavailable[kind]; why != "" {
+		if why := unavailable[draw.KindNeededBy(kind)]; why != "" {
 			return shell.Usage("--faults %s: this hunt cannot have it: %s: remove it from the list", kind, why)
 		}
 	}

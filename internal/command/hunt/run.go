@@ -58,7 +58,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 		return "", err
 	}
 	o.Drawer = draw.Drawer{
-		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Drawer.Without,
+		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Drawer.Without, Asked: o.Drawer.Asked,
 		NoDisks: doctor.ProbeDisk(), NoClocks: f.launcher.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.launcher.System),
 	}
 	if why := o.Drawer.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {

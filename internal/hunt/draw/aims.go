@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/plan/selector"
@@ -54,18 +53,20 @@ func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Ai
 	isJob := func(service string) bool {
 		return d.System.Roles.Named(service).Once || slices.Contains(completed, service)
 	}
+	limited := d.rateLimited(seen.Totals)
 	for _, t := range seen.Totals {
-		for _, then := range request.Actions() {
+		for _, then := range Actions() {
 			a := d.aimAt(t.Kind, then)
 			haltsJob := then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To)
 			isNoticedLate := then == request.LeaveDead && protocols.Purpose(t.Kind).HasHeartbeat && !d.promisesToNotice()
-			if isPossible(t, then) && d.isFair(a) && !haltsJob && !isNoticedLate {
+			inventsLimit := then == request.Throttle && !limited[a.To] && !d.isAsked(then)
+			if isPossible(t, then) && d.isFair(a) && !haltsJob && !isNoticedLate && !inventsLimit {
 				all = append(all, d.occasions(a, t, isJob(a.From))...)
 			}
 		}
 	}
 	for _, k := range seen.Resting {
-		for _, then := range request.Actions() {
+		for _, then := range Actions() {
 			a := d.aimAt(k, then)
 			a.Resting = k.Name != request.AnyName
 			if then.WhileIdle() && d.isFair(a) && !isJob(a.From) {
@@ -74,6 +75,17 @@ func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Ai
 		}
 	}
 	return all
+}
+
+// rateLimited returns the services that were seen to have a rate limit.
+func (d Drawer) rateLimited(totals []request.Total) map[string]bool {
+	services := map[string]bool{}
+	for _, t := range totals {
+		if t.RateLimited {
+			services[stage.ServiceOf(d.System, t.To)] = true
+		}
+	}
+	return services
 }
 
 func (d Drawer) aimAt(k request.Kind, then request.Action) request.Aim {
@@ -137,14 +149,14 @@ func (d Drawer) isFair(a request.Aim) bool {
 	sys := d.System
 	tested := func(service string) bool { return service != selector.Clients && !sys.Roles.Named(service).Spared }
 	switch {
+	case !d.draws(a.Then):
+		return false
 	case a.To == selector.Clients || a.From == selector.Clients && !sys.Has(system.ClientFaults):
 		return false
 	case !tested(a.From) && (!tested(a.To) || !a.Then.Is(request.LoseReply, request.KillCallee)):
 		return false
 	case sys.NeedsMajority && a.From != selector.Clients: // several at once could leave no majority
 		return false
-	case a.Then == request.Forget: // Linux needs a quarter of an hour to notice, so only a promise of the system's own can be broken
-		return d.promisesToNotice() && d.allows(string(request.Forget))
 	case !a.Then.Halts():
 		return !a.Then.Answers() || tested(a.To)
 	case sys.NeedsMajority || !tested(a.Then.Victim(a.From, a.To)):
@@ -152,10 +164,7 @@ func (d Drawer) isFair(a request.Aim) bool {
 	case d.sharesStack(a.Then.Victim(a.From, a.To)): // the request may be that of another node
 		return false
 	}
-	if a.Then.Kills() {
-		return sys.Has(system.Disk) && d.allows(check.FaultKill)
-	}
-	return d.allows(check.FaultPause)
+	return !a.Then.Kills() || sys.Has(system.Disk)
 }
 
 // promisesToNotice reports whether the user has said how long the system may take to notice a broken connection.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 )
 
@@ -30,28 +31,102 @@ func companion(kind string) (other string) {
 	return other
 }
 
-// Choose turns names of kinds into [Drawer.Without]. A name chooses a kind, and a name after a minus sign excludes it.
+// Actions returns the actions at requests that a plan can have.
+func Actions() []request.Action { return request.Actions() }
+
+func isAction(name string) bool { return slices.Contains(Actions(), request.Action(name)) }
+
+// Choices lists all names that [Choose] takes.
+func Choices() string {
+	var actions []string
+	for _, a := range Actions() {
+		actions = append(actions, string(a))
+	}
+	return strings.Join(Kinds(), ", ") + "; at requests: " + strings.Join(actions, ", ")
+}
+
+// cutSign returns a name without its plus or minus sign, and that sign.
+func cutSign(text string) (name, sign string) {
+	text = strings.TrimSpace(text)
+	if strings.HasPrefix(text, "+") || strings.HasPrefix(text, "-") {
+		return text[1:], text[:1]
+	}
+	return text, ""
+}
+
+// KindNeededBy returns the kind that plans must be able to have for a name of [Choose]; "" if the name excludes something.
+func KindNeededBy(text string) string {
+	name, sign := cutSign(text)
+	switch {
+	case sign == "-":
+		return ""
+	case isAction(name):
+		return check.FaultRequest
+	}
+	return name
+}
+
+// Choose turns names of kinds and of actions at requests into [Drawer.Without]. If a name has no sign, plans have only what is named.
+// A plus sign adds something to the usual faults, and a minus sign excludes it.
 func Choose(names []string) (without []string, err error) {
 	var chosen, excluded []string
-	for _, name := range names {
-		kind, minus := strings.CutPrefix(strings.TrimSpace(name), "-")
+	isLimited, hasAllActions := false, false
+	for _, text := range names {
+		name, sign := cutSign(text)
 		switch {
-		case minus && kind == string(request.Forget): // the one action at a request that many sound systems take long to notice
-			without = append(without, kind)
-		case !slices.Contains(Kinds(), kind):
-			return nil, fmt.Errorf("unknown kind of fault %q: choose from %s; write -KIND to exclude one", kind, strings.Join(Kinds(), ", "))
-		case minus:
-			excluded = append(excluded, kind)
+		case !slices.Contains(Kinds(), name) && !isAction(name):
+			return nil, fmt.Errorf("unknown kind of fault %q: choose from %s; write -KIND to exclude one, or +KIND to add one", name, Choices())
+		case sign == "-":
+			excluded = append(excluded, name)
 		default:
-			chosen = append(chosen, kind, companion(kind))
+			chosen = append(chosen, name, KindNeededBy(name), companion(name))
+			isLimited = isLimited || sign == ""
+			hasAllActions = hasAllActions || name == check.FaultRequest
 		}
 	}
 	for _, kind := range Kinds() {
-		if len(chosen) > 0 && !slices.Contains(chosen, kind) || slices.Contains(excluded, kind) || slices.Contains(excluded, companion(kind)) {
+		isOmitted := isLimited && !slices.Contains(chosen, kind)
+		if isOmitted || slices.Contains(excluded, kind) || slices.Contains(excluded, companion(kind)) {
 			without = append(without, kind)
+		}
+	}
+	limitsActions := isLimited && !hasAllActions && slices.ContainsFunc(chosen, isAction)
+	for _, a := range Actions() {
+		isOmitted := limitsActions && !slices.Contains(chosen, string(a))
+		if isOmitted || slices.Contains(excluded, string(a)) {
+			without = append(without, string(a))
 		}
 	}
 	return without, nil
 }
 
+// Asked turns the names of [Choose] into [Drawer.Asked].
+func Asked(names []string) (asked []request.Action) {
+	for _, text := range names {
+		if name, sign := cutSign(text); sign != "-" && isAction(name) {
+			asked = append(asked, request.Action(name))
+		}
+	}
+	return asked
+}
+
 func (d Drawer) allows(kind string) bool { return !slices.Contains(d.Without, kind) }
+
+func (d Drawer) isAsked(a request.Action) bool { return slices.Contains(d.Asked, a) }
+
+// draws reports whether plans may have an action at any request.
+func (d Drawer) draws(a request.Action) bool {
+	switch {
+	case !d.allows(string(a)):
+		return false
+	case d.isAsked(a):
+		return true
+	case a == request.Forget: // Linux needs a quarter of an hour to notice, and many sound clients leave it to Linux
+		return d.skips()
+	case a.Kills():
+		return d.allows(check.FaultKill)
+	case a.Halts():
+		return d.allows(check.FaultPause)
+	}
+	return true
+}

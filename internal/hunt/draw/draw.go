@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"
@@ -17,9 +18,10 @@ import (
 // Drawer makes plans for one system.
 type Drawer struct {
 	System    *system.System
-	Workload  string   // "": any that the system's promises concern
-	Templates []string // of the system's tests
-	Without   []string // the kinds of faults that the user has left out: see [Choose]
+	Workload  string           // "": any that the system's promises concern
+	Templates []string         // of the system's tests
+	Without   []string         // the kinds of faults and the actions that the user has left out: see [Choose]
+	Asked     []request.Action // those that the user has named: plans have them even if nothing shows that they can happen
 	// NoDisks and NoClocks say why this machine cannot fail the disks or move the clocks of the nodes; nil: it can.
 	NoDisks, NoClocks error
 	NoDrift           error // likewise, for the rates of clocks
@@ -77,6 +79,8 @@ func (d Drawer) timeline(seed uint64, known Known) *timeline {
 	if !r.Chance(0.1) && (d.scope.Unlike || !d.System.Has(system.Leader, system.Elections) || r.Chance(0.6)) {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
+	// A hunt that is continued may have learned its aims with other flags.
+	known.Aims = slices.DeleteFunc(slices.Clone(known.Aims), func(a Aim) bool { return !d.draws(a.Then) })
 	return &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known, kind: source(seed, 70)}
 }
 

@@ -46,8 +46,7 @@ func orderAims(d draw.Drawer) (aims []draw.Aim) {
 }
 
 func TestPlan_TriesEachRequestWithEachAction(t *testing.T) {
-	without, _ := draw.Choose([]string{"request", "kill", "pause"})
-	d := draw.Drawer{System: orders(t), Without: without}
+	d := withFaults(t, "request", "kill", "pause", "forget")
 	aims := orderAims(d)
 	for seed := range uint64(20) {
 		p, err := d.Plan(seed, draw.Known{Aims: aims})
@@ -100,21 +99,91 @@ func TestAims_LeaveAHeartbeatItsTimeUnlessTheSystemPromisesLess(t *testing.T) {
 	}
 }
 
-func TestAims_ForgetOnlyWhereTheSystemPromisesToNotice(t *testing.T) {
-	forgets := func(d draw.Drawer) bool {
-		return slices.ContainsFunc(orderAims(d), func(a draw.Aim) bool { return a.Then == request.Forget })
+// withFaults returns a drawer for a value of --faults.
+func withFaults(t *testing.T, names ...string) draw.Drawer {
+	without, err := draw.Choose(names)
+	if err != nil {
+		t.Fatal(err)
 	}
-	d := draw.Drawer{System: orders(t)}
-	if !forgets(d) {
-		t.Error("a system with a time for recovery is spared")
+	return draw.Drawer{System: orders(t), Without: without, Asked: draw.Asked(names)}
+}
+
+func TestAims_ForgetOnlyWithALongestTimeoutOrIfAsked(t *testing.T) {
+	for _, c := range []struct {
+		faults  []string
+		longest time.Duration
+		want    bool
+	}{
+		{nil, 0, false},
+		{[]string{"request"}, 0, false},
+		{nil, time.Minute, true},
+		{[]string{"-forget"}, time.Minute, false},
+		{[]string{"+forget"}, 0, true},
+		{[]string{"request", "forget"}, 0, true},
+	} {
+		d := withFaults(t, c.faults...)
+		d.System.LongestTimeout = yamlfile.Duration(c.longest)
+		aims := orderAims(d)
+		forgets := slices.ContainsFunc(aims, func(a draw.Aim) bool { return a.Then == request.Forget })
+		loses := slices.ContainsFunc(aims, func(a draw.Aim) bool { return a.Then == request.Lose })
+		if forgets != c.want || !loses {
+			t.Errorf("%+v: forget is %v, and lose %v", c, forgets, loses)
+		}
 	}
-	if d.Without, _ = draw.Choose([]string{"-forget"}); forgets(d) || len(orderAims(d)) == 0 {
-		t.Errorf("--faults=-forget leaves out %v", d.Without)
+}
+
+func TestAims_ThrottleOnlyAtARateLimitOrIfAsked(t *testing.T) {
+	total := func(to, name string, limited bool) request.Total {
+		kind := request.Kind{From: "worker", To: to, Protocol: "http", Name: name}
+		return request.Total{Kind: kind, Timeline: request.Served{Others: 1}, Allows: []request.Action{request.Throttle}, RateLimited: limited}
 	}
-	d.Without = nil
-	if d.System.Recovery, d.System.Failover, d.System.LongestTimeout = 0, 0, 0; forgets(d) {
-		t.Error("a system without a promise is hit")
+	seen := request.Summary{Totals: []request.Total{total("api", "GET /a", false), total("api", "GET /b", true), total("db", "GET /c", false)}}
+	for faults, want := range map[string]string{"request": "GET /a,GET /b", "+throttle": "GET /a,GET /b,GET /c", "-throttle": ""} {
+		var names []string
+		for _, a := range withFaults(t, faults).Aims(seen, nil) {
+			if a.Then == request.Throttle {
+				names = append(names, a.Name)
+			}
+		}
+		if got := strings.Join(names, ","); got != want {
+			t.Errorf("%s: got %q", faults, got)
+		}
 	}
+}
+
+func TestChoose_AddsAndLeavesOutEachAction(t *testing.T) {
+	learned := orderAims(withFaults(t, "+forget")) // as by an earlier part of the same hunt
+	for _, action := range draw.Actions() {
+		for _, sign := range []string{"", "-"} {
+			d := withFaults(t, sign+string(action))
+			for seed := range uint64(4) {
+				p, err := d.Plan(seed, draw.Known{Aims: learned, Number: int(seed) + 1})
+				if err != nil {
+					t.Fatalf("%s%s, seed %d: %v", sign, action, seed, err)
+				}
+				if got := actionsOf(p); slices.ContainsFunc(got, func(a request.Action) bool { return (a == action) != (sign == "") }) {
+					t.Errorf("%s%s, seed %d: the plan has %v", sign, action, seed, got)
+				}
+			}
+		}
+	}
+	if _, err := draw.Choose([]string{"nothing"}); !strings.Contains(fmt.Sprint(err), "forget") {
+		t.Errorf("the error lacks the actions: %v", err)
+	}
+}
+
+func actionsOf(p *plan.Plan) (all []request.Action) {
+	plan.Walk(p.Timeline, func(st *plan.Step) {
+		switch f := st.Action.(type) {
+		case *fault.Request:
+			all = append(all, f.Then)
+		case *fault.Requests:
+			for _, r := range f.Each {
+				all = append(all, r.Then)
+			}
+		}
+	})
+	return all
 }
 
 // stepsDrawn returns the steps of many plans, as lists of keys and of the actions at requests.

@@ -75,7 +75,7 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 	case request.Lose, request.LoseReply:
 		l.reset(k, f)
 	case request.Close:
-		l.closeCleanly(k.opposite(), f.acknowledgement(f.acked(), 0, ""), f.reset())
+		l.closeAtRequest(k, f)
 	case request.CloseReply:
 		l.closeCleanly(k, f, f.refusal())
 	case request.Abort:
@@ -85,14 +85,27 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 		l.write(k.to, k.from, f.refusal())
 		l.write(k.from, k.to, f.withoutData())
 	case request.Refuse, request.Throttle:
-		reply := f.acknowledgement(f.acked(), fin, m.Answer(s.Then).Reply)
-		l.seize(k, refused{broken{l}, k, reply.seq() + reply.span(), time.Now()})
-		l.showSent(k.to, k.from, reply)
-		l.write(k.from, k.to, f.reset())
-		l.write(k.to, k.from, reply)
+		l.refuse(m.Answer(s.Then), k, f)
 	default:
 		l.hold(s, k, f)
 	}
+}
+
+// refuse answers a request in the name of its callee, and ends the connection.
+func (l *LAN) refuse(r request.Refusal, k flow, f frame) {
+	if r.Restarts {
+		l.closeAtRequest(k, f)
+		return
+	}
+	reply := f.acknowledgement(f.acked(), fin, r.Reply)
+	l.seize(k, refused{broken{l}, k, reply.seq() + reply.span(), time.Now()})
+	l.showSent(k.to, k.from, reply)
+	l.write(k.from, k.to, f.reset())
+	l.write(k.to, k.from, reply)
+}
+
+func (l *LAN) closeAtRequest(k flow, f frame) {
+	l.closeCleanly(k.opposite(), f.acknowledgement(f.acked(), 0, ""), f.reset())
 }
 
 // reset ends a connection at both sides, in place of a segment.

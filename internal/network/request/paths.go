@@ -5,7 +5,7 @@ import "strings"
 // How many different words one place of a name may have. If there are more, they are values.
 const (
 	maxSiblings   = 32  // in a path or a key
-	maxOperations = 256 // a large program has many operations, scripts or functions
+	maxOperations = 256 // a large program has many operations, scripts, functions or queues
 )
 
 // maxPlaces bounds the memory. At all further places, each word is a value.
@@ -13,6 +13,9 @@ const maxPlaces = 10_000
 
 // Keyed is the protocol whose names are commands in capitals, perhaps a script, and a key whose parts have colons between them.
 const Keyed = "redis"
+
+// Routed is the protocol whose names are a method, and a queue or an exchange with a routing key. These have dots between their parts.
+const Routed = "amqp"
 
 // place is the beginning of a name at a server.
 type place struct {
@@ -22,7 +25,7 @@ type place struct {
 }
 
 // paths learns the values that look like words, as in /users/alice, from their number. It replaces only whole parts between slashes,
-// colons and spaces, so that a rule with the general name matches the requests.
+// colons, dots and spaces, so that a rule with the general name matches the requests.
 type paths map[place]map[string]bool
 
 // general returns the name of a request without the words that have turned out to be values.
@@ -30,6 +33,9 @@ func (p paths) general(k Kind) string {
 	server := place{node: k.To, port: k.Port}
 	if k.Protocol == Keyed {
 		return p.generalCommand(server, k.Name)
+	}
+	if k.Protocol == Routed {
+		return p.generalRoute(server, k.Name)
 	}
 	method, rest, isHTTP := strings.Cut(k.Name, " /")
 	if !isHTTP {
@@ -65,6 +71,29 @@ func (p paths) generalCommand(server place, name string) string {
 			words[i] = p.word(place{at.node, at.port, at.prefix + " "}, word, maxOperations)
 		}
 		at.prefix += words[i] + " "
+	}
+	return strings.Join(words, " ")
+}
+
+// generalRoute learns for each method apart. Otherwise the routing keys would hide the names of the queues.
+func (p paths) generalRoute(server place, name string) string {
+	words := strings.SplitN(name, " ", 3)
+	if len(words) == 1 || strings.HasPrefix(words[1], "(") {
+		return name
+	}
+	at := server
+	at.prefix = words[0] + " "
+	most := maxOperations
+	if words[0] == "basic.publish" || words[0] == "basic.return" {
+		most = maxSiblings
+	}
+	exchange, key, hasExchange := strings.Cut(words[1], "/")
+	if hasExchange {
+		exchange = p.parts(place{at.node, at.port, at.prefix + "/"}, exchange, ".", maxOperations)
+		at.prefix += exchange + "/"
+		words[1] = exchange + "/" + p.parts(at, key, ".", most)
+	} else {
+		words[1] = p.parts(at, words[1], ".", most)
 	}
 	return strings.Join(words, " ")
 }

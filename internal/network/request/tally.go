@@ -33,6 +33,8 @@ type Total struct {
 	Start    Served          `json:"start,omitzero"`
 	Timeline Served          `json:"timeline,omitzero"`
 	Allows   []Action        `json:"allows,omitempty"` // see [Record]
+	// RateLimited says that a reply had the status of a rate limit.
+	RateLimited bool `json:"rate_limited,omitempty"`
 }
 
 // Served counts the requests of a phase that the callee has answered.
@@ -46,6 +48,7 @@ func (s *Served) add(other Served) { s.Empty, s.Others = s.Empty+other.Empty, s.
 func (t *Total) count(r Record) {
 	t.Outcomes[r.Outcome]++
 	t.allow(r.Allows)
+	t.RateLimited = t.RateLimited || isRateLimit(r.Status)
 	one := Served{Others: 1}
 	if r.Status == Empty {
 		one = Served{Empty: 1}
@@ -57,11 +60,15 @@ func (t *Total) count(r Record) {
 	}
 }
 
+// isRateLimit takes a status of HTTP or of gRPC.
+func isRateLimit(status string) bool { return status == "429" || status == "grpc 8" }
+
 func (t *Total) add(other *Total) {
 	for outcome, n := range other.Outcomes {
 		t.Outcomes[outcome] += n
 	}
 	t.allow(other.Allows)
+	t.RateLimited = t.RateLimited || other.RateLimited
 	t.Start.add(other.Start)
 	t.Timeline.add(other.Timeline)
 }

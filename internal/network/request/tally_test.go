@@ -15,6 +15,7 @@ func TestTally_LearnsThatWordsAreValues(t *testing.T) {
 	for name, protocol := range map[string]string{
 		"GET /users/{}/cart": "http", "POST /graphql query {}": "http", "POST /rpc tools/{}": "http2",
 		"HGET {}:{}": Keyed, "GET {}": Keyed, "EXEC after SET user:{}:cart": Keyed, "EVAL {} jobs": Keyed,
+		"basic.publish amq.topic/user.{}.updated (confirmed)": Routed, "basic.publish {}": Routed, "basic.deliver inbox.{}": Routed,
 	} {
 		tally := NewTally()
 		for i := range 1000 {
@@ -31,11 +32,27 @@ func TestTally_KeepsNamesBesideValues(t *testing.T) {
 	for i := range 100 {
 		tally.Add(Record{Kind: Kind{Protocol: Keyed, Name: "GET " + letters(i)}})
 		tally.Add(Record{Kind: Kind{Protocol: Keyed, Name: "GET user:" + letters(i)}})
+		tally.Add(Record{Kind: Kind{Protocol: Routed, Name: "basic.publish users/" + letters(i)}})
+		tally.Add(Record{Kind: Kind{Protocol: Routed, Name: "basic.ack " + letters(i)}})
 		tally.Add(Record{Kind: Kind{Protocol: "http", Name: "POST /graphql query " + letters(i)}})
 	}
-	for name, protocol := range map[string]string{"LPOP jobs": Keyed, "GET bull:mail:wait": Keyed, "POST /graphql query Price": "http"} {
+	for name, protocol := range map[string]string{
+		"LPOP jobs": Keyed, "GET bull:mail:wait": Keyed, "POST /graphql query Price": "http",
+		"basic.publish jobs": Routed, "basic.publish shop/paid": Routed, "basic.ack jobs": Routed, "confirm.select (no wait)": Routed,
+	} {
 		if got := tally.Add(Record{Kind: Kind{Protocol: protocol, Name: name}}).Name; got != name {
 			t.Errorf("%s has become %s", name, got)
+		}
+	}
+}
+
+func TestTally_NotesARateLimit(t *testing.T) {
+	for status, want := range map[string]bool{"429": true, "grpc 8": true, "401": false, "503": false} {
+		tally := NewTally()
+		tally.Add(Record{Status: status})
+		tally.Add(Record{Status: "200"})
+		if got := tally.Summary().Totals[0].RateLimited; got != want {
+			t.Errorf("%s: %v", status, got)
 		}
 	}
 }

@@ -19,23 +19,24 @@ import (
 
 // Request waits for one request between machines, and makes it go wrong.
 type Request struct {
-	From   selector.Selector `yaml:"from"`   // the callers; default: all nodes
-	To     selector.Selector `yaml:"to"`     // the nodes that they call; default: all
-	Name   string            `yaml:"name"`   // as it is recorded; * stands for any text
-	New    bool              `yaml:"new"`    // no request of its name was seen before the step
-	Finds  string            `yaml:"finds"`  // something or nothing
-	Nth    int               `yaml:"nth"`    // of the matching requests; default 1
-	During string            `yaml:"during"` // first-start
-	Idle   yamlfile.Duration `yaml:"idle"`   // for how long the connection has been idle, at least
-	Then   request.Action    `yaml:"then"`
-	For    yamlfile.Duration `yaml:"for"`
+	From      selector.Selector `yaml:"from"`       // the callers; default: all nodes
+	To        selector.Selector `yaml:"to"`         // the nodes that they call; default: all
+	Name      string            `yaml:"name"`       // as it is recorded; * stands for any text
+	New       bool              `yaml:"new"`        // no request of its name was seen before the step
+	Finds     string            `yaml:"finds"`      // something or nothing
+	Nth       int               `yaml:"nth"`        // of the matching requests; default 1
+	During    string            `yaml:"during"`     // first-start
+	Idle      yamlfile.Duration `yaml:"idle"`       // for how long the connection has been idle, at least
+	NeedsLock bool              `yaml:"needs_lock"` // a deadlock hits only a transaction that already holds a lock
+	Then      request.Action    `yaml:"then"`
+	For       yamlfile.Duration `yaml:"for"`
 
 	onRequests
 }
 
 // RequestAt returns the fault for an aim.
 func RequestAt(a request.Aim) Request {
-	r := Request{From: selector.Of(a.From), To: selector.Of(a.To), Name: a.Name, Then: a.Then}
+	r := Request{From: selector.Of(a.From), To: selector.Of(a.To), Name: a.Name, Then: a.Then, NeedsLock: a.Then == request.Abort}
 	if a.Empty {
 		r.Finds = trap.Nothing
 	}
@@ -108,6 +109,8 @@ func (r *Request) Validate(v stage.Value) {
 		v.At("for").Wrong("must not be negative")
 	case r.Then.Is(request.KillCaller, request.PauseCaller) && r.From.Names(selector.Clients):
 		v.At("then").Wrong("the clients are no node: name a service under `from`, or choose another action")
+	case r.NeedsLock && r.Then != request.Abort:
+		v.At("needs_lock").Wrong("%s is no deadlock: remove this key, or choose abort", r.Then)
 	case r.Idle < 0:
 		v.At("idle").Wrong("must not be negative")
 	case r.Idle != 0 && !r.Then.WhileIdle():
@@ -151,6 +154,7 @@ func (r *Request) needsHeal() bool {
 // rule returns the rule for the nodes that "pick" gives for a selector.
 func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Selector) ([]string, error)) (trap.Rule, error) {
 	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Idle: time.Duration(r.Idle), Then: r.Then, For: time.Duration(r.For)}
+	rule.NeedsLock = r.NeedsLock
 	if r.Then.Is(request.Late, request.LateReply) {
 		rule.For = r.For.Or(longestLate)
 	}

@@ -12,7 +12,7 @@ const greeting = "AMQP\x00\x00\x09\x01"
 // Protocol implements [request.Protocol].
 type Protocol struct{}
 
-func (Protocol) Name() string { return "amqp" }
+func (Protocol) Name() string { return request.Routed }
 
 func (Protocol) IsShared() bool { return true }
 

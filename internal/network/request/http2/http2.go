@@ -41,6 +41,11 @@ type parser struct {
 	asker   request.Asker
 	open    map[uint32]*call // by stream
 	greeted bool             // the server has sent its first frame
+
+	requests *request.Stream
+	newest   uint32 // the stream that the caller has opened last
+	newestIn int    // the segment that has opened it
+	older    uint32 // the last stream of the segments before that
 }
 
 // call is a request without a reply.
@@ -55,6 +60,7 @@ type call struct {
 var grpcMethod = regexp.MustCompile(`^/[\w.]+/\w+$`)
 
 func (p *parser) ReadRequests(s *request.Stream) error {
+	p.requests = s
 	if preface, err := s.Head(len(http2.ClientPreface), request.MaxHead); string(preface) != http2.ClientPreface {
 		return cmp.Or(err, request.ErrOpaque)
 	}
@@ -71,6 +77,7 @@ func (p *parser) neededOf(stream uint32) int {
 
 func (p *parser) takeRequestFrame(h http2.FrameHeader, fields map[string]string, data []byte) {
 	if fields[":method"] != "" {
+		p.noteOpened(h.StreamID)
 		p.open[h.StreamID] = p.newCall(fields)
 	}
 	c := p.open[h.StreamID]

@@ -71,6 +71,21 @@ func TestParser_Refusals(t *testing.T) {
 	}
 }
 
+func TestRefusal_DisownsOnlyStreamsThatTheServerLacks(t *testing.T) {
+	w := parsertest.NewNetwork().Dial()
+	defer w.Records()
+	w.Send(parsertest.Caller, frames.ClientPreface+post(1, "/g", "application/json")+post(3, "/served", "image/png"))
+	w.Send(parsertest.Callee, headers(3, true, ":status", "200"))
+	moments := w.Send(parsertest.Caller, paddedData(1, charge)+post(5, "/withheld", "image/png")+post(7, "/withheld", "image/png"))
+	for i, last := range []uint32{3, 5, 7} {
+		var want strings.Builder
+		frames.NewFramer(&want, nil).WriteGoAway(last, frames.ErrCodeNo, nil)
+		if got := moments[i].Answer(request.Refuse).Reply; !strings.HasSuffix(got, want.String()) {
+			t.Errorf("%s: %q does not end with a GOAWAY at stream %d", moments[i].Name, got, last)
+		}
+	}
+}
+
 func TestProtocol_Purpose(t *testing.T) {
 	for name, want := range map[string]request.Purpose{
 		"shop.Pay/GetPrice":           {},

@@ -10,7 +10,8 @@ import (
 	"whitewater/internal/network/request"
 )
 
-// Refusal is what a server does that shuts down or sheds load: it answers with an error, and accepts no later stream.
+// Refusal is what a server does that shuts down or sheds load: it answers with an error, and accepts no further stream.
+// A caller may repeat the streams that a GOAWAY leaves out, so the real server must have none of them (RFC 9113, 8.7).
 func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
 	if !action.Is(request.Refuse, request.Throttle) {
 		return request.Refusal{}
@@ -26,10 +27,24 @@ func (p *parser) Refusal(of request.Pending, action request.Action) request.Refu
 		}
 		block := encode(errorFields(action, c.grpc))
 		_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: block, EndStream: true, EndHeaders: true})
-		_ = framer.WriteGoAway(stream, http2.ErrCodeNo, nil)
+		_ = framer.WriteGoAway(max(stream, p.lastPassed()), http2.ErrCodeNo, nil)
 		return request.Refusal{Reply: frames.String()}
 	}
 	return request.Refusal{}
+}
+
+func (p *parser) noteOpened(stream uint32) {
+	p.older = p.lastPassed()
+	p.newest = max(p.newest, stream)
+	p.newestIn = p.requests.Segment
+}
+
+// lastPassed returns the last stream that the server may have without the present segment.
+func (p *parser) lastPassed() uint32 {
+	if p.newestIn == p.requests.Segment {
+		return p.older
+	}
+	return p.newest
 }
 
 func errorFields(action request.Action, grpc bool) [][2]string {

@@ -114,6 +114,37 @@ func TestRefusal_AbortsOnlyWhatAServerCould(t *testing.T) {
 	}
 }
 
+func TestRefusal_DeadlockIsUsualOnlyWithALock(t *testing.T) {
+	for before, want := range map[string]bool{"begin": false, "select * from t": false, "update u": true} {
+		w := loggedIn()
+		w.Send(caller, query(before))
+		w.Send(callee, ok(1, inTransaction))
+		if got := w.Send(caller, query("update t"))[0].Answer(request.Abort); !got.IsPossible() || got.IsUsual() != want {
+			t.Errorf("after %s: %+v", before, got)
+		}
+		w.Records()
+	}
+}
+
+func TestRefusal_WaitsForAllOfALongHiddenReply(t *testing.T) {
+	w := loggedIn()
+	defer w.Records()
+	w.Send(caller, packet(0, "\x16select * from t where a > ? for share"))
+	w.Send(callee, packet(1, "\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00"))
+	refusal := w.Send(caller, packet(0, "\x17\x01\x00\x00\x00\x00\x01\x00\x00\x00\x00\x01"))[0].Answer(request.Abort)
+	const eof = "\xfe\x00\x00\x01\x00"
+	for _, rows := range []int{0, 251, 252, 253, 600} {
+		answer := ok(0, autocommit) + ok(0, inTransaction) + packet(1, "\x01") + packet(2, "\x03def") + packet(3, eof)
+		for i := range rows {
+			answer += packet(byte(4+i), "\x00\x00\x07")
+		}
+		answer += packet(byte(4+rows), eof)
+		if refusal.IsWhole([]byte(answer)) || !refusal.IsWhole([]byte(answer+ok(0, autocommit))) {
+			t.Errorf("with %d rows, the answer must end with that to the last ROLLBACK", rows)
+		}
+	}
+}
+
 func FuzzParser(f *testing.F) {
 	f.Add(hello+query("prepare x from 'update t'; execute x; drop prepare x"), greeting+ok(0, autocommit)+ok(0, autocommit))
 	f.Add(hello+packet(0, "\x16update t")+packet(0, "\x17\xff\xff\xff\xff\x00\x01\x00\x00\x00\x00\x01"), greeting+ok(0, autocommit)+ok(1, 0))

@@ -1,6 +1,7 @@
 package mysql
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 
@@ -48,10 +49,12 @@ func (p *parser) deadlock(c call) request.Refusal {
 		// Many drivers send the types of the values only once. So the server must get the execution, at a time when it refuses to write.
 		instead = append(instead, p.encodeQuery("START TRANSACTION READ ONLY"), encode(0, string(c.packet.head)), rollback)
 	}
+	abilities := p.abilities
 	return request.Refusal{
-		Reply:   encode(1, failure),
-		Instead: strings.Join(instead, ""),
-		IsWhole: func(answer []byte) bool { return countReplies(answer) >= len(instead) },
+		Reply:     encode(1, failure),
+		LacksLock: !c.HoldsLock,
+		Instead:   strings.Join(instead, ""),
+		IsWhole:   func(answer []byte) bool { return hasReplies(answer, len(instead), abilities) },
 	}
 }
 
@@ -66,18 +69,19 @@ func encode(sequence byte, body string) string {
 	return string([]byte{byte(len(body)), byte(len(body) >> 8), byte(len(body) >> 16), sequence}) + body
 }
 
-// countReplies counts the whole packets that begin a reply.
-func countReplies(answer []byte) (count int) {
-	const head = 4
-	for len(answer) >= head {
-		size := head + int(packet{head: answer}.number(0, 3))
-		if size > len(answer) {
-			break
+// hidden takes the values of a reply that no caller gets.
+type hidden struct{ request.Pending }
+
+func (hidden) Returns([]byte) {}
+
+// hasReplies reports whether an answer has so many whole replies. It must parse them, because the numbers of packets wrap around.
+func hasReplies(answer []byte, count int, abilities uint32) bool {
+	p := &parser{abilities: abilities}
+	s := request.NewStream(bytes.NewReader(answer))
+	for range count {
+		if _, err := p.readResults(s, call{Pending: hidden{}}); err != nil {
+			return false
 		}
-		if answer[3] == 1 {
-			count++
-		}
-		answer = answer[size:]
 	}
-	return count
+	return true
 }

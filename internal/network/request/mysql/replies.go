@@ -62,10 +62,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 	case fetch:
 		last, err = readUntil(s, isEOF)
 	default:
-		for more := true; more; {
-			last, err = p.readResult(s, c)
-			more = err == nil && last.kind() != failed && last.status()&moreResults != 0
-		}
+		last, err = p.readResults(s, c)
 	}
 	if err == nil {
 		p.end(c, last)
@@ -98,6 +95,16 @@ func (p *parser) end(c call, last packet) {
 func countsNoRow(k packet) bool {
 	_, matched, isUpdate := bytes.Cut(k.head, []byte("Rows matched: "))
 	return k.number(1, 1) == 0 && (!isUpdate || bytes.HasPrefix(matched, []byte("0")))
+}
+
+// readResults returns the last packet of the last result of a statement.
+func (p *parser) readResults(s *request.Stream, of call) (packet, error) {
+	for {
+		last, err := p.readResult(s, of)
+		if err != nil || last.kind() == failed || last.status()&moreResults == 0 {
+			return last, err
+		}
+	}
 }
 
 // readResult returns the last packet of a result.

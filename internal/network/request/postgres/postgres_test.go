@@ -181,6 +181,25 @@ func TestRefusal_AbortsOnlyWhatAServerCould(t *testing.T) {
 	}
 }
 
+func TestRefusal_DeadlockIsUsualOnlyWithALock(t *testing.T) {
+	for before, want := range map[[2]string]bool{
+		{"update u", "I"}:                           false,
+		{"begin", "T"}:                              false,
+		{"begin; select * from u", "T"}:             false,
+		{"begin; update u", "T"}:                    true,
+		{"begin isolation level serializable", "T"}: true, // that is no deadlock
+	} {
+		w := loggedIn()
+		w.Send(caller, query(before[0]))
+		w.Send(callee, ready(before[1]))
+		w.Send(caller, query("update t"))
+		records := w.Records()
+		if got := records[len(records)-1].Allows; slices.Contains(got, request.Abort) != want {
+			t.Errorf("after %s, an update allows %v", before[0], got)
+		}
+	}
+}
+
 func TestRefusal_AbortsOnlyAWholeBatchInOneSegment(t *testing.T) {
 	update := extended("update t")
 	for name, segments := range map[string][]string{

@@ -69,9 +69,10 @@ func (p *parser) abort(at int) request.Refusal {
 	instead, state := undo(c.Commits, begin != "" || p.state == inTransaction)
 	readies := strings.Count(begun, message('Z', inTransaction)) + 1
 	return request.Refusal{
-		Reply:   begun + conflict + message('Z', state),
-		Instead: begin + instead,
-		IsWhole: func(answer []byte) bool { return countReadies(answer) >= readies },
+		Reply:     begun + conflict + message('Z', state),
+		LacksLock: !c.MayNotSerialize && !c.HoldsLock,
+		Instead:   begin + instead,
+		IsWhole:   func(answer []byte) bool { return countReadies(answer) >= readies },
 	}
 }
 

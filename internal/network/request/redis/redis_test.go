@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/parsertest"
 	"whitewater/internal/network/request/redis"
+	"whitewater/internal/network/request/trap"
 )
 
 // resp encodes commands that have semicolons between them.
@@ -87,6 +88,32 @@ func TestParser_SaysLoadingOnlyBeforeItHasServed(t *testing.T) {
 			t.Errorf("after %q: got %q", earlier, got)
 		}
 		w.Records()
+	}
+}
+
+func TestRefusal_ClosesAServedConnectionAndSaysLoadingOnTheNext(t *testing.T) {
+	var faults trap.Trap
+	n := parsertest.NewNetwork()
+	defer n.Records()
+	served := n.Dial()
+	served.Send(parsertest.Caller, resp("PING"))
+	served.Send(parsertest.Callee, "+PONG\r\n")
+	faults.Arm([]trap.Rule{{From: []string{"api"}, To: []string{"db"}, Name: "SET a", Then: request.Refuse}})
+	m := served.Send(parsertest.Caller, resp("SET a 1"))[0]
+	strike := faults.Offer(m)
+	if answer := m.Answer(request.Refuse); strike == nil || !answer.Restarts || answer.IsUsual() {
+		t.Fatalf("the strike is %v, and the answer %+v", strike, answer)
+	}
+	for _, c := range []struct {
+		command string
+		want    *trap.Strike
+	}{{"AUTH a", nil}, {"GET b", strike}, {"GET b", nil}} {
+		if got := faults.Offer(n.Dial().Send(parsertest.Caller, resp(c.command))[0]); got != c.want {
+			t.Errorf("%s on a new connection: the strike is %v", c.command, got)
+		}
+	}
+	if strike.Ended() == 0 {
+		t.Error("the strike lasts")
 	}
 }
 

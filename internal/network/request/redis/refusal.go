@@ -2,11 +2,14 @@ package redis
 
 import "whitewater/internal/network/request"
 
-// Refusal is what a Redis says that has just started, and then ends again. A restart ends all connections, so it cannot say that on one
-// that it has served. There it has no error that every client must expect: BUSY needs a slow script, OOM a limit, and READONLY a failover.
+// Refusal is what a Redis says that has just started, and then ends again. A restart ends all connections, so one that it has served is
+// closed first. There it has no error that every client must expect: BUSY needs a slow script, OOM a limit, and READONLY a failover.
 func (p *parser) Refusal(of request.Pending, action request.Action) request.Refusal {
-	if action != request.Refuse || p.hasLoaded {
+	if action != request.Refuse {
 		return request.Refusal{}
+	}
+	if p.hasLoaded {
+		return request.Refusal{Restarts: true}
 	}
 	if len(p.queue) == 0 || p.queue[0].Pending != of || worksWhileLoading(p.queue[0].command) {
 		return request.Refusal{}

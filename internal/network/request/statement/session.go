@@ -24,6 +24,7 @@ type Run struct {
 	Commits         bool
 	MayDeadlock     bool
 	MayNotSerialize bool
+	HoldsLock       bool // an earlier statement of its transaction has taken one
 
 	secret       bool
 	mayOverwrite bool
@@ -122,6 +123,7 @@ func (s *Session) resolved(p part) part {
 func (s *Session) describeAlone(run *Run, p part) {
 	run.Begins = p.name == begin
 	run.Commits = p.name == commit
+	run.HoldsLock = s.transaction.holdsLocks
 	run.MayDeadlock = !s.isDistributed && s.transaction.mayDeadlock(p)
 	run.MayNotSerialize = s.transaction.mayNotSerialize(p, cmp.Or(s.transaction.isolation, s.isolation))
 }

@@ -18,14 +18,15 @@ const (
 
 // Rule chooses one request.
 type Rule struct {
-	From, To []string      // machines
-	Name     string        // {} stands for a word, and * for any text; "": any name
-	New      bool          // no such request was seen before the trap was armed
-	Finds    string        // Nothing, Something, or "" for both
-	Nth      int           // of the requests that match; 0 is like 1
-	Idle     time.Duration // the least, for an action at an idle connection
-	Then     request.Action
-	For      time.Duration // see Strike
+	From, To  []string      // machines
+	Name      string        // {} stands for a word, and * for any text; "": any name
+	New       bool          // no such request was seen before the trap was armed
+	Finds     string        // Nothing, Something, or "" for both
+	Nth       int           // of the requests that match; 0 is like 1
+	Idle      time.Duration // the least, for an action at an idle connection
+	NeedsLock bool          // a deadlock hits only a transaction that holds a lock
+	Then      request.Action
+	For       time.Duration // see Strike
 }
 
 // armed is a rule in a set.
@@ -49,7 +50,11 @@ func (r *armed) fits(m request.Moment) bool {
 	if r.Finds != "" && (r.Finds == Nothing) != m.Empty {
 		return false
 	}
-	return r.names(m) && (!r.Then.Answers() || m.Answer(r.Then).Reply != "")
+	return r.names(m) && (!r.Then.Answers() || r.accepts(m.Answer(r.Then)))
+}
+
+func (r *armed) accepts(answer request.Refusal) bool {
+	return answer.IsPossible() && (!r.NeedsLock || !answer.LacksLock)
 }
 
 // names reports whether the rule has a name of the request, in this release or in an earlier one.

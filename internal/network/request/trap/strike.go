@@ -17,6 +17,9 @@ const shortestTimeout = 20 * time.Millisecond
 
 const longestAbort = 5 * time.Second
 
+// longestRestart is how long a callee that seems to restart waits for its caller's next connection.
+const longestRestart = 2 * time.Second
+
 // Strike is a fault at one request. It is over after the time of its rule. Until then, an action that breaks the connection also hits
 // the caller's further requests of that name. Without a time, such an action is over at once, and any other lasts until End.
 //
@@ -25,9 +28,11 @@ type Strike struct {
 	Rule
 	At int64 // CLOCK_MONOTONIC
 
-	hit      request.Hit
-	released chan struct{}
-	release  sync.Once
+	hit       request.Hit
+	port      uint16
+	owesError bool // it has closed a connection, and the next one gets the error; the trap's lock guards it
+	released  chan struct{}
+	release   sync.Once
 
 	last, ended atomic.Int64 // the times of the last hit and of the end
 	hits        atomic.Int64
@@ -41,16 +46,33 @@ func newStrike(r *armed, position int, m request.Moment) *Strike {
 		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty, Resting: r.Idle >= request.LongIdle},
 		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Rule: position,
 	}
+	s.port = m.Port
+	s.owesError = r.Then == request.Refuse && m.Answer(r.Then).Restarts
 	s.count()
 	switch {
 	case r.For > 0 && !r.Then.Halts():
 		time.AfterFunc(r.For, s.End)
 	case r.Then == request.Abort: // the switch ends it, unless the callee hangs
 		time.AfterFunc(longestAbort, s.End)
+	case s.owesError:
+		time.AfterFunc(longestRestart, s.End)
 	case r.For == 0 && r.Then.Breaks():
 		s.End()
 	}
 	return s
+}
+
+// endsRestart reports whether a request gets the error that the strike owes, whatever its name.
+func (s *Strike) endsRestart(m request.Moment) bool {
+	isOnLink := m.From == s.hit.Caller && m.To == s.hit.Callee && m.Port == s.port
+	if !s.owesError || !isOnLink || m.Reply || m.Idle > 0 || m.Answer(s.Then).Reply == "" {
+		return false
+	}
+	s.owesError = false
+	if s.For == 0 {
+		s.End()
+	}
+	return true
 }
 
 // count notes that a request was chosen. For two actions, only the switch knows whether that has led to a hit.

@@ -94,7 +94,12 @@ func (s *Set) hadChance(r *armed, m request.Moment) bool {
 // again returns the strike that hits a retry of its request.
 func (s *Set) again(m request.Moment) *Strike {
 	for _, r := range s.rules {
-		if k := r.strike; k != nil && k.Ended() == 0 && r.For > 0 && r.Then.Breaks() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m) && r.fits(m) {
+		k := r.strike
+		if k == nil || k.Ended() != 0 {
+			continue
+		}
+		isRetry := r.For > 0 && r.Then.Breaks() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m)
+		if k.endsRestart(m) || (isRetry && r.fits(m)) {
 			k.count()
 			return k
 		}

@@ -95,3 +95,21 @@ func TestStrike_LeavingAtOnceIsNoTimeout(t *testing.T) {
 		}
 	}
 }
+
+// fixedAnswer implements [request.Answerer].
+type fixedAnswer request.Refusal
+
+func (a fixedAnswer) Answer(request.Action) request.Refusal { return request.Refusal(a) }
+
+func TestRule_NeedsLock(t *testing.T) {
+	for _, c := range []struct{ needs, lacks, want bool }{{false, true, true}, {true, false, true}, {true, true, false}} {
+		var trap Trap
+		set := armAll(&trap, Rule{Then: request.Abort, NeedsLock: c.needs})
+		m := moment("a", "UPDATE t", false)
+		m.Answerer = fixedAnswer{Reply: "deadlock", LacksLock: c.lacks}
+		if got := trap.Offer(m) != nil; got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+		set.End()
+	}
+}

@@ -230,10 +230,10 @@ func (one *call) refusal(action request.Action) request.Refusal {
 	return c.parser.Refusal(one, action)
 }
 
-// noteErrors notes with which errors a fault could answer the request now.
+// noteErrors notes with which errors any real server could answer the request now.
 func (one *call) noteErrors() {
 	for _, action := range request.Errors() {
-		if one.refusal(action).Reply != "" {
+		if one.refusal(action).IsUsual() {
 			one.Allows = append(one.Allows, action)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/assertion"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -95,7 +96,10 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		}
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()
-			f.Summary = fmt.Sprintf("%s (%s, although all its requests were answered)", f.Said, x)
+			f.Summary = fmt.Sprintf("%s (%s, %s)", f.Said, x, t.suite.whyWrong(wrong))
+		}
+		if x.Seen.LacksReport() {
+			f.Evidence = append(f.Evidence, suite.NoReport)
 		}
 		if x.Suite && x.Answers.Refusal != "" {
 			f.Evidence = append(f.Evidence, x.Answers.Refusal)

@@ -45,7 +45,7 @@ func (j *judgment) excuses() []Excuse {
 	tests := sources{check.Commands, check.Programs}
 	return []Excuse{
 		excuse("suite-as-load", wrong, sources{check.Commands}, check.Allowed, j.suite.suiteAsLoad,
-			"The suite failed while it was the load, and no test got a [wrong result](../guides/suite.md#wrong-results)."),
+			"The suite failed while it was the load, and no test got a [wrong result](../guides/suite.md#wrong-results). A failure that no error explains gives a warning."),
 		excuse("not-repeated", wrong, sources{check.Commands}, check.Unknown, j.suite.notRepeated,
 			"A test got a wrong result under faults, but further runs of the plan did not confirm that."),
 		excuse("expired-in-skip", all, tests, check.Allowed, j.tries.expiredInSkip,

@@ -76,7 +76,7 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 		return because("but no fault had begun: make the suite reliable, or " + ownData)
 	case u.record != nil && u.record.Cancelled:
 		return because(studyCancelled)
-	case !u.isStudied():
+	case !u.isStudied() || u.record.Study.NoKills:
 		return because(u.doubtWithoutStudy(x))
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
 		return because("but on a calm system, too, the suite never passes again after it was interrupted: " + ownData +

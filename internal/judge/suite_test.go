@@ -87,6 +87,19 @@ func TestSuite_Verdicts(t *testing.T) {
 	}
 }
 
+func TestSuite_ThatGaveUpWaitingIsAWarning(t *testing.T) {
+	pass := suite.Try{Legible: true}
+	queued := suite.Try{Legible: true, Failures: []suite.Failure{{Test: "job", Assertion: "still queued"}}}
+	r := suiteCourse(t, &suite.Record{Study: suite.Study{Calm: []suite.Try{pass}, Slow: []suite.Try{queued}, Complete: true}}, queued, pass)
+	got := r.suite.warnings()
+	if len(got) != 1 || got[0].When != 12e9 || !strings.Contains(got[0].Text, "job failed: still queued") {
+		t.Errorf("%+v", got)
+	}
+	if findings := r.decide(r.tests.findings(nil)); check.Worst(findings) != check.Pass {
+		t.Errorf("%+v", findings)
+	}
+}
+
 func TestSuite_ThatCallsNothingProvesNothing(t *testing.T) {
 	r := suiteRun(t, runfolder.Execution{Outcome: runfolder.Tolerated, To: 12e9}, runfolder.Execution{Outcome: runfolder.Succeeded})
 	if got := r.decide(r.tests.findings(nil)); check.Worst(got) != check.Unknown {

@@ -7,18 +7,27 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
-// Sighting is a test that has failed under faults, although the requests of the suite were answered.
+// Sighting is a test that has failed under faults, and not for a known harmless reason.
 type Sighting struct {
 	suite.Failure
-	Round     int
+	Round int
+	// Hits are the requests at which faults have left work half done meanwhile. Without any, it can have no control.
+	Hits []request.Aim
+
+	try       suite.Try
 	meaning   suite.Meaning
+	afterPass bool
 	execution int
 	fault     string // the last that had begun
 }
+
+// Key is equal for sightings that one control settles.
+func (s Sighting) Key() string { return fmt.Sprint(s.Form(), " ", s.Hits) }
 
 // sightings returns all whose meaning is not expected, in order.
 func (u *userSuite) sightings() (all []Sighting) {
@@ -29,13 +38,25 @@ func (u *userSuite) sightings() (all []Sighting) {
 			if !x.Kind.Drives() || u.isCalm(x) {
 				break
 			}
-			if meaning := study.Judge(x.Seen, f, afterPass); meaning != suite.Expected {
-				all = append(all, Sighting{f, x.Round, meaning, x.Number, u.lastFaultBefore(x.To)})
+			s := Sighting{
+				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x),
+				try: x.Seen, afterPass: afterPass, execution: x.Number, fault: u.lastFaultBefore(x.To),
+			}
+			s.meaning = study.Judge(x.Seen, f, suite.Circumstances{AfterPass: afterPass, HalfDone: len(s.Hits) > 0})
+			isClean := s.meaning == suite.Stopped && u.controlOf(s) == suite.AlsoClean
+			if s.meaning != suite.Expected && !isClean {
+				all = append(all, s)
 			}
 		}
 		afterPass = hasSucceeded(x)
 	}
 	return all
+}
+
+// isWrong reports whether a sighting is a wrong result, as far as the experiments and its control have shown.
+func (u *userSuite) isWrong(s Sighting) bool {
+	control := u.controlOf(s)
+	return (s.meaning == suite.Wrong && control != suite.AlsoClean) || (s.meaning == suite.Stopped && control == suite.Mishandled)
 }
 
 func nameOfFault(f check.Fault) string { return f.Name + ": " + f.Target }
@@ -50,13 +71,13 @@ func (u *userSuite) lastFaultBefore(when int64) (name string) {
 }
 
 // wrongResultIn returns the wrong result of an execution, and prefers one that has recurred. Only a study can tell that it is one.
-// If the study was cancelled, any sighting may be one.
+// If the study was cancelled, any sighting may be one that no error has stopped.
 func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
 	if u.record == nil {
 		return wrong, false
 	}
 	for _, s := range u.seen {
-		mayBeWrong := s.meaning == suite.Wrong || u.record.Cancelled
+		mayBeWrong := u.isWrong(s) || (u.record.Cancelled && !u.study().MayBeStopped(s.try))
 		if s.execution == x.Number && mayBeWrong && (!found || u.isConfirmed(s)) {
 			wrong, found = s, true
 		}
@@ -93,71 +114,71 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 		len(repeats.Recurred), repeats.Missed+len(repeats.Recurred)))
 }
 
-// unclearNotes quotes some tests whose failure under faults is neither expected nor surely wrong.
-func (u *userSuite) unclearNotes() (notes []string) {
-	const most = 3
-	quoted := map[string]bool{}
-	for _, s := range u.seen {
-		if !quoted[s.Form()] && len(notes) < most {
-			quoted[s.Form()] = true
-			notes = append(notes, fmt.Sprintf("under a fault, %s; its requests were answered, but it may only have waited too briefly", s.Failure))
-		}
-	}
-	return notes
+// StudyNeed says what a run asks of experiments with the suite.
+type StudyNeed struct {
+	Slowest time.Duration // the longest time of a request in the tries that are in question
+	NoKills bool          // none of them can have found the leftovers of another
 }
 
-// NeedsStudy reports whether experiments with the suite could change the verdict of a run. It also returns the longest time of a request
-// in the tries that are in question.
-func NeedsStudy(result runfolder.Result) (slowest time.Duration, needs bool) {
+// NeedsStudy reports whether experiments with the suite could change the verdict or the warnings of a run.
+func NeedsStudy(result runfolder.Result) (need StudyNeed, needs bool) {
 	hasFailed := func(f check.Finding) bool { return f.Kind == check.KindCommand }
 	if result.Interrupted || !slices.ContainsFunc(result.Findings, hasFailed) {
-		return 0, false
+		return need, false
 	}
 	folder, err := runfolder.Open(result.Folder)
 	if err != nil { // it has just been judged
-		return 0, false
+		return need, false
 	}
 	j, err := open(folder)
 	if err != nil {
-		return 0, false
+		return need, false
 	}
 	for _, f := range result.Findings {
 		x, isOfSuite := j.commands.tryOf(f)
 		if f.Verdict == check.Fail && !(isOfSuite && x.Suite) {
-			return 0, false
+			return need, false
 		}
-	}
-	for _, s := range j.suite.seen {
-		slowest = max(slowest, j.commands.Executions[s.execution].Seen.Slowest)
 	}
 	hasLasted := func(x runfolder.Execution) bool { return x.Outcome == runfolder.Failed && !j.suite.isCalm(x) }
-	return slowest, len(j.suite.seen) > 0 || slices.ContainsFunc(j.commands.suiteTries(), hasLasted)
+	lasts := slices.ContainsFunc(j.commands.suiteTries(), hasLasted)
+	need.NoKills = !lasts
+	for _, s := range j.suite.seen {
+		need.Slowest = max(need.Slowest, s.try.Slowest)
+		need.NoKills = need.NoKills && s.afterPass
+	}
+	return need, len(j.suite.seen) > 0 || lasts
 }
 
-// WrongResults returns the first sighting of each form in a run that has a study.
-func WrongResults(folder *runfolder.Folder) (all []Sighting, err error) {
+// Suspects returns what is left to settle in a run that has a study: the first wrong result of each form, and the first sighting of each
+// key that lacks its control.
+func Suspects(folder *runfolder.Folder) (wrong, uncontrolled []Sighting, err error) {
 	j, err := open(folder)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, s := range j.suite.seen {
-		if s.meaning == suite.Wrong && !slices.ContainsFunc(all, s.isLike) {
-			all = append(all, s)
+		if j.suite.isWrong(s) && !slices.ContainsFunc(wrong, s.isLike) {
+			wrong = append(wrong, s)
+		}
+		hasKey := func(other Sighting) bool { return other.Key() == s.Key() }
+		if j.suite.lacksControl(s) && !slices.ContainsFunc(uncontrolled, hasKey) {
+			uncontrolled = append(uncontrolled, s)
 		}
 	}
-	return all, nil
+	return wrong, uncontrolled, nil
 }
 
 func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() }
 
-// TriesUntil returns how many answered tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the
-// fault after which that had come before, or else from the first.
+// TriesUntil returns how many tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the
+// fault after which that had come before, or else from the first, and leaves out other tries that an error may have stopped.
 func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error) {
 	j, err := open(repeat)
 	if err != nil {
 		return 0, err
 	}
-	at := slices.IndexFunc(j.suite.seen, before.isLike)
+	at := slices.IndexFunc(j.suite.seen, func(s Sighting) bool { return suite.SameFailure(s.Failure, before.Failure) })
 	if at < 0 {
 		return 0, nil
 	}
@@ -171,17 +192,42 @@ func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error
 	}
 	study := j.suite.study()
 	for _, x := range j.commands.suiteTries() {
-		if from < x.To && x.To <= again.To && study.IsAnswered(x.Seen) {
+		if from < x.To && x.To <= again.To && (x.Number == again.Number || !study.MayBeStopped(x.Seen)) {
 			tries++
 		}
 	}
 	return tries, nil
 }
 
-// warnings returns the failures of tests that neither fail the run nor are explained.
+// warnings returns the failures of tests that neither fail the run nor are explained: one for each form in each round.
 func (u *userSuite) warnings() (all []runfolder.Warning) {
-	for _, note := range u.unclearNotes() {
-		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: note})
+	const most = 3 // in a round
+	var quoted []Sighting
+	for _, s := range u.seen {
+		quoted = slices.DeleteFunc(quoted, func(other Sighting) bool { return other.Round != s.Round })
+		x := u.commands.Executions[s.execution]
+		isFinding := u.record != nil && u.isWrong(s)
+		if isFinding || len(quoted) == most || slices.ContainsFunc(quoted, s.isLike) {
+			continue
+		}
+		quoted = append(quoted, s)
+		text := fmt.Sprintf("under a fault, %s; %s", s.Failure, u.doubtAbout(s))
+		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: text, When: x.To})
 	}
 	return all
+}
+
+// doubtAbout says why a sighting is only a warning.
+func (u *userSuite) doubtAbout(s Sighting) string {
+	switch {
+	case s.meaning == suite.Waited:
+		return "it may only have waited too briefly, or its work was lost: check that in an eventually_ command"
+	case s.meaning == suite.Tripped:
+		return "it may have found the data of an interrupted run: " + ownData
+	case u.controlOf(s) == suite.AlsoClean:
+		return "no error stopped it, but it also fails so if the request is lost before any work is done"
+	case !u.isStudied():
+		return "no experiment has shown whether a service that is slow or away causes that"
+	}
+	return "a failed request may have caused that, but no experiment had this failure"
 }

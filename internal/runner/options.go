@@ -57,6 +57,7 @@ type Options struct {
 	Learned       Learned
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
 	StudyPatience time.Duration // see [StudyPlan]; 0: the run is no study
+	StudyNoKills  bool          // the study interrupts no run of the suite
 
 	socket *os.File                       // with Hold: see [attach.Listen]
 	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system

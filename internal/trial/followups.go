@@ -52,6 +52,12 @@ func ofASuite() []FollowUp {
 		Outcome: "The run is judged again. A failure that the suite also has on a sound system does not count.",
 		applies: (*inquiry).needsStudy, make: (*inquiry).study,
 	}, {
+		Name:    "clean failure",
+		When:    "A test has failed as in no experiment, and a fault at a request has left work half done.",
+		Runs:    "The rounds with such failures, with `lose` or `close` in place of those faults, once. The result holds for the whole command.",
+		Outcome: "If the test passes then, or fails in another way, it had a [wrong result](../guides/suite.md#wrong-results).",
+		applies: (*inquiry).lacksCleanFailure, make: (*inquiry).failCleanly,
+	}, {
 		Name:    "wrong result",
 		When:    "A test has got a [wrong result](../guides/suite.md#wrong-results) under faults.",
 		Runs:    fmt.Sprintf("The round with that result, or after a miss all rounds up to it. At most %d times for each result.", suite.MostRepeats),

@@ -30,7 +30,7 @@ func (r *Processes) Run(ctx context.Context, s Spec) (Outcome, error) {
 	result, err := s.Holder.run(ctx, s.Plan, o)
 	r.learned.add(s.Dir)
 	outcome := Outcome{Result: result, RefusedCalls: cluster.RefusedCalls(s.Dir)}
-	outcome.Slowest, outcome.NeedsStudy = judge.NeedsStudy(result)
+	outcome.Need, outcome.NeedsStudy = judge.NeedsStudy(result)
 	return outcome, err
 }
 
@@ -53,6 +53,7 @@ func (r *Processes) options(s Spec) runner.Options {
 func experiment(ctx context.Context, p *plan.Plan, o runner.Options, e Experiment) (Outcome, error) {
 	o.Salt = uint64(e.Salt)
 	o.StudyPatience = e.Patience
+	o.StudyNoKills = e.NoKills
 	folder, err := runner.Run(ctx, p, o)
 	if e.Patience > 0 {
 		if err != nil {
@@ -65,6 +66,10 @@ func experiment(ctx context.Context, p *plan.Plan, o runner.Options, e Experimen
 	}
 	if err := folder.WriteJSON(runfolder.SuiteFile, suite.Record{Study: e.Study}); err != nil {
 		return Outcome{}, err
+	}
+	if e.IsControl {
+		controls, err := judge.ByControl(e.Seek, folder)
+		return Outcome{Controls: controls}, err
 	}
 	var outcome Outcome
 	for _, w := range e.Seek {
@@ -98,6 +103,6 @@ func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) 
 	if err != nil || result.Verdict == check.Fail {
 		return Outcome{Result: result}, err
 	}
-	wrong, err := judge.WrongResults(folder)
-	return Outcome{Result: result, Wrong: wrong}, err
+	wrong, uncontrolled, err := judge.Suspects(folder)
+	return Outcome{Result: result, Wrong: wrong, Uncontrolled: uncontrolled}, err
 }

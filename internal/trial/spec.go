@@ -42,10 +42,13 @@ type Experiment struct {
 
 	// Patience makes the run a study: see [runner.StudyPlan].
 	Patience time.Duration
+	NoKills  bool // see [judge.StudyNeed]
 
 	// Seek has the wrong results for which the run is searched. Study says which results are wrong.
 	Seek  []judge.Sighting
 	Study suite.Study
+	// IsControl makes the run the control of these results, instead of a repeat.
+	IsControl bool
 }
 
 // Outcome is what a run has shown. After an error, it still has RefusedCalls.
@@ -53,12 +56,14 @@ type Outcome struct {
 	Result       runfolder.Result
 	RefusedCalls []string // the system calls that the harness has refused the nodes
 
-	NeedsStudy bool             // see [judge.NeedsStudy]
-	Slowest    time.Duration    // likewise
-	Wrong      []judge.Sighting // only from [Runner.Rejudge]
+	NeedsStudy   bool             // see [judge.NeedsStudy]
+	Need         judge.StudyNeed  // likewise
+	Wrong        []judge.Sighting // only from [Runner.Rejudge]: see [judge.Suspects]
+	Uncontrolled []judge.Sighting // likewise
 
-	Study suite.Study // of a study
-	Tries []int       // for each of Experiment.Seek: see [judge.TriesUntil]
+	Study    suite.Study     // of a study
+	Tries    []int           // for each of Experiment.Seek: see [judge.TriesUntil]
+	Controls []suite.Control // in place of Tries, from a control
 }
 
 // Runner makes the runs of one system. Several goroutines may use it.

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"os"
 	"sync"
-	"time"
 
 	"whitewater/internal/evidence/suite"
+	"whitewater/internal/judge"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/testcmd"
@@ -23,6 +23,7 @@ type studied struct {
 	attempts  int
 	study     suite.Study
 	confirmed map[string]suite.Repeats // by form; these wrong results need no more repeats
+	controls  map[string]suite.Control // by the key of a sighting
 }
 
 func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy }
@@ -32,20 +33,20 @@ func (q *inquiry) study(ctx context.Context) error {
 	k := &q.trials.studied
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.lacks(q.outcome.Slowest) && ctx.Err() == nil {
+	if k.lacks(q.outcome.Need) && ctx.Err() == nil {
 		if err := q.learn(ctx, k); err != nil {
 			return err
 		}
 	}
-	if k.lacks(q.outcome.Slowest) && ctx.Err() != nil {
+	if k.lacks(q.outcome.Need) && ctx.Err() != nil {
 		return q.rejudge(ctx, suite.Record{Cancelled: true})
 	}
-	return q.rejudge(ctx, suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed)})
+	return q.rejudge(ctx, suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed), Controls: maps.Clone(k.controls)})
 }
 
-// lacks reports whether another study is possible, and none so far is whole and has waited long enough for such a request.
-func (k *studied) lacks(slowest time.Duration) bool {
-	isEnough := k.study.Complete && slowest < k.study.Patience
+// lacks reports whether another study is possible, and none so far is whole and meets a need.
+func (k *studied) lacks(need judge.StudyNeed) bool {
+	isEnough := k.study.Complete && need.Slowest < k.study.Patience && (need.NoKills || !k.study.NoKills)
 	return !isEnough && !k.study.Stuck && k.attempts < mostStudies
 }
 
@@ -62,17 +63,18 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 
 // learn makes a study. One that is cancelled does not count as an attempt.
 func (q *inquiry) learn(ctx context.Context, k *studied) error {
-	p, patience, err := runner.StudyPlan(q.Spec.Plan, q.outcome.Slowest)
+	p, patience, err := runner.StudyPlan(q.Spec.Plan, q.outcome.Need.Slowest)
 	if err != nil {
 		return err
 	}
 	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so experiments on a new system show how it fails without a bug", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
+	s.Experiment.NoKills = q.outcome.Need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
 	outcome, err := q.trials.runner.Run(ctx, s)
 	if ctx.Err() == nil {
 		k.attempts++
 	}
-	if study := outcome.Study; study.Complete || (len(study.Calm) > 0 && !k.study.Complete) {
+	if study := outcome.Study; study.Complete || study.Stuck || (len(study.Calm) > 0 && !k.study.Complete) {
 		k.study = study
 	}
 	if ctx.Err() != nil || (testcmd.IsUnfitSuite(err) && q.Spec.Plan.BestEffort) { // a flaky test must not end a hunt

@@ -17,10 +17,11 @@ import (
 type failingSuite struct {
 	study    suite.Study
 	studyErr error
-	isWrong  bool  // with a whole study, a test has a wrong result
-	tries    []int // of each repeat of that: see judge.TriesUntil
+	isWrong  bool          // with a whole study, a test has a wrong result
+	control  suite.Control // "": the wrong result can have none
+	tries    []int         // of each repeat of that: see judge.TriesUntil
 
-	made string // a letter for each run: judged, study or repeat
+	made string // a letter for each run: judged, study, control or repeat
 }
 
 func (f *failingSuite) trials() *trial.Trials {
@@ -33,11 +34,14 @@ func (f *failingSuite) run(_ context.Context, s trial.Spec) (trial.Outcome, erro
 		f.made += "j"
 		outcome := letters()['n']
 		outcome.NeedsStudy = true
-		outcome.Slowest = time.Second
+		outcome.Need.Slowest = time.Second
 		return outcome, nil
 	case s.Experiment.Patience > 0:
 		f.made += "s"
 		return trial.Outcome{Study: f.study}, f.studyErr
+	case s.Experiment.IsControl:
+		f.made += "c"
+		return trial.Outcome{Controls: []suite.Control{f.control}}, nil
 	}
 	f.made += "r"
 	outcome := trial.Outcome{Tries: f.tries[:1]}
@@ -50,13 +54,16 @@ func (f *failingSuite) rejudge(record suite.Record) trial.Outcome {
 	switch {
 	case !record.Study.Complete:
 		return letters()['n']
-	case !f.isWrong:
+	case !f.isWrong, record.Controls[wrong.Key()] == suite.AlsoClean:
 		return letters()['p']
 	case record.Repeats[wrong.Form()].Confirm(record.Study):
 		return letters()['f']
 	}
 	outcome := letters()['n']
 	outcome.Wrong = []judge.Sighting{wrong}
+	if f.control != "" && record.Controls[wrong.Key()] == "" {
+		outcome.Uncontrolled = outcome.Wrong
+	}
 	return outcome
 }
 
@@ -74,6 +81,8 @@ func TestRun_StudiesTheSuiteAndRepeatsWrongResults(t *testing.T) {
 		"a suite that is stuck":        {failingSuite{study: suite.Study{Calm: whole.Calm, Stuck: true}}, "jsjj", check.Unknown},
 		"a flaky suite in a hunt":      {failingSuite{studyErr: testcmd.UnfitError("")}, "jsjsj", check.Unknown},
 		"a wrong result recurs":        {failingSuite{study: whole, isWrong: true, tries: []int{1}}, "jsrjj", check.Fail},
+		"its control fails alike":      {failingSuite{study: whole, isWrong: true, control: suite.AlsoClean}, "jscjj", check.Pass},
+		"its control passes":           {failingSuite{study: whole, isWrong: true, control: suite.Mishandled, tries: []int{1}}, "jscrjj", check.Fail},
 		"after a miss":                 {failingSuite{study: whole, isWrong: true, tries: []int{0, 1}}, "jsrrjj", check.Fail},
 		"it never recurs":              {failingSuite{study: whole, isWrong: true, tries: make([]int, 6)}, "jsrrjrrjrr", check.Unknown},
 	} {

@@ -23,7 +23,7 @@ func (q *inquiry) repeatWrongResults(ctx context.Context) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	wrong := q.outcome.Wrong
-	record := suite.Record{Study: q.record.Study, Repeats: map[string]suite.Repeats{}}
+	record := suite.Record{Study: q.record.Study, Repeats: map[string]suite.Repeats{}, Controls: q.record.Controls}
 	for _, w := range wrong {
 		record.Repeats[w.Form()] = k.confirmed[w.Form()]
 	}

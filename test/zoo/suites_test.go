@@ -13,6 +13,7 @@ func suites() []combination {
 		{suite: "slow", kind: "server", reaction: "charges-again", fault: "request"},
 		{suite: "cleans-first", kind: "server", reaction: "charges-again", fault: "request"},
 		{suite: "flaky", kind: "server", reaction: "charges-again", fault: "request"},
+		{suite: "retries-anew", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "fresh", kind: "server", reaction: "hangs", fault: "kill"},
 		{suite: "fresh", kind: "servers", reaction: "hangs", fault: "request", style: "refuses"},
 		{suite: "polling", kind: "worker", reaction: "hangs", fault: "partition", style: "stalls"},
@@ -22,6 +23,8 @@ func suites() []combination {
 		{suite: "slow", kind: "server", reaction: "reconnects", fault: "partition"},
 		{suite: "flaky", kind: "server", reaction: "reconnects", fault: "kill"},
 		{suite: "polling", kind: "worker", reaction: "reconnects", fault: "partition"},
+		{suite: "retries", kind: "server", reaction: "reconnects", fault: "request"},
+		{suite: "polling", kind: "worker", reaction: "reconnects-late", fault: "partition", recovery: "15s"},
 		{suite: "cleans-last", kind: "server", reaction: "reconnects", fault: "request"},
 	}
 	usual := combination{
@@ -44,8 +47,10 @@ func suiteCommand(c combination, program string) string {
 // suiteOracle follows docs/guides/suite.md.
 func suiteOracle(c combination) verdicts {
 	switch {
-	case c.reaction == "charges-again":
-		return fail("a test sees a double charge, although all its requests were answered").saying("TestOrder failed: got 2 charges, want 1")
+	case c.reaction == "charges-again", c.suite == "retries-anew":
+		return fail("a test sees a double charge, but not if the first charge is lost").saying("got 2 charges, want 1")
+	case c.reaction == "reconnects-late":
+		return pass("a test gives up waiting for a worker that comes back in time").saying("may only have waited too briefly")
 	case c.reaction == "hangs":
 		return fail("the suite never again passes several times in a row")
 	case c.suite == "cleans-last":

@@ -3,25 +3,64 @@ package suite
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
-// Failure is one test that has failed.
+// Failure is one test that has failed. If the suite has left no report, one failure stands for all its output.
 type Failure struct {
-	Test      string `json:"test,omitempty"`      // "": the suite names no tests
-	Assertion string `json:"assertion,omitempty"` // what it has said
+	Test      string        `json:"test,omitempty"`      // "": the suite has left no report
+	Assertion string        `json:"assertion,omitempty"` // what it has said, in one line or a few
+	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
+
+	// These are set only without a report.
+	Heading string `json:"heading,omitempty"` // the line that seems to name the test
+	Lines   string `json:"lines,omitempty"`   // a word for each line of the output that no pass has printed: see [fingerprint]
+
+	shape *shape // nil: not computed yet
+}
+
+// shape is what comparing needs of an assertion. It is slow to compute, and a long suite has thousands of failures in a study.
+type shape struct {
+	template  string
+	direction int
+}
+
+// withShape returns the failure in a state in which it is quick to compare.
+func (f Failure) withShape() Failure {
+	f.shape = &shape{f.template(), f.direction()}
+	return f
 }
 
 func (f Failure) String() string {
+	said := strings.ReplaceAll(f.Assertion, "\n", "; ")
 	switch {
+	case f.Heading != "":
+		return f.Heading + ": " + said
 	case f.Test == "":
-		return f.Assertion
-	case f.Assertion == "":
+		return said
+	case said == "":
 		return f.Test + " failed"
 	}
-	return f.Test + " failed: " + f.Assertion
+	return f.Test + " failed: " + said
+}
+
+// SameFailure reports whether a failure is a known one, apart from its values. Flakes, experiments, controls and repeats all ask this.
+// An output is also the same if the known one has all its lines, because more tests may have failed there.
+func SameFailure(f, known Failure) bool {
+	if f.Test != known.Test {
+		return false
+	}
+	if f.template() == known.template() {
+		return f.direction() == known.direction()
+	}
+	lines := strings.Fields(f.Lines)
+	isNew := func(line string) bool { return !strings.Contains(known.Lines, line) }
+	return len(lines) > 0 && !slices.ContainsFunc(lines, isNew)
 }
 
 // Describe quotes the first failure, and names some of the other tests.
@@ -41,17 +80,28 @@ func Describe(all []Failure) string {
 }
 
 var (
-	// gaveUp matches what a test says if it has got no result at all. The harness may still have seen a late reply.
-	gaveUp = regexp.MustCompile(`^[\w.$]*Timeout|Timeout(Error|Exception)|TIMEDOUT|TimedOut|(?i:\btimed out|deadline exceeded|(^|: )timeout($|[^:=\w])|` +
-		`(i/o|read|connect|connection|handshake|request|socket) timeout|timeout (of|after|exceeded|expired|waiting))`)
 	word   = regexp.MustCompile(`\w[\w.-]*\w|\w`)
 	quoted = regexp.MustCompile(`\B(?:'[^']*'|"[^"]*")`)
+	amount = regexp.MustCompile(`\b\d+(?:\.\d+)?`) // a unit may follow
 	number = regexp.MustCompile(`\b\d+(?:\.\d+)?\b`)
 )
 
-// hasGivenUp reports whether the test says that it has waited in vain.
-func (f Failure) hasGivenUp() bool {
-	return gaveUp.MatchString(f.Assertion)
+// namesItsTime reports whether the test has said about how long it took, as one does that its runner has ended.
+func (f Failure) namesItsTime() bool {
+	const shortestLimit = 500 * time.Millisecond
+	isItsTime := func(digits string) bool {
+		value, _ := strconv.ParseFloat(digits, 64)
+		isNear := func(seconds float64) bool { return math.Abs(seconds-f.Took.Seconds()) <= f.Took.Seconds()/4 }
+		return isNear(value) || isNear(value/1000)
+	}
+	return f.Took >= shortestLimit && slices.ContainsFunc(amount.FindAllString(f.Assertion, -1), isItsTime)
+}
+
+// quotesOneOf reports whether the test names the status of one of some errors of a try, as in "assert 503 == 200".
+func (f Failure) quotesOneOf(errors []string) bool {
+	return slices.ContainsFunc(number.FindAllString(f.wording(), -1), func(status string) bool {
+		return slices.ContainsFunc(errors, func(text string) bool { return strings.HasSuffix(text, " got "+status) })
+	})
 }
 
 // wording is the assertion without its identifiers, which differ in each try.
@@ -67,19 +117,27 @@ func (f Failure) wording() string {
 
 // template is the assertion without any value.
 func (f Failure) template() string {
+	if f.shape != nil {
+		return f.shape.template
+	}
 	return number.ReplaceAllString(quoted.ReplaceAllString(f.wording(), "''"), "#")
 }
 
-// direction compares the first two numbers of the assertion. It tells one invoice too few from one too many.
+// direction compares the first two numbers in the last line that has two. It tells one invoice too few from one too many.
 func (f Failure) direction() int {
-	numbers := number.FindAllString(f.wording(), 2)
-	if len(numbers) < 2 {
-		return 0
+	if f.shape != nil {
+		return f.shape.direction
 	}
-	first, _ := strconv.ParseFloat(numbers[0], 64) // too many digits give infinity
-	second, _ := strconv.ParseFloat(numbers[1], 64)
-	return cmp.Compare(first, second)
+	for _, line := range slices.Backward(strings.Split(f.wording(), "\n")) {
+		numbers := number.FindAllString(line, 2)
+		if len(numbers) == 2 {
+			first, _ := strconv.ParseFloat(numbers[0], 64) // too many digits give infinity
+			second, _ := strconv.ParseFloat(numbers[1], 64)
+			return cmp.Compare(first, second)
+		}
+	}
+	return 0
 }
 
-// Form is equal for failures of one test that differ only in their values, and in the same direction.
+// Form is a key for maps. Failures with one form are the same.
 func (f Failure) Form() string { return fmt.Sprint(f.Test, ": ", f.template(), " ", f.direction()) }

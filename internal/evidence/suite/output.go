@@ -1,92 +1,95 @@
 package suite
 
 import (
+	"fmt"
+	"hash/crc32"
 	"regexp"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/evidence/crash"
 )
 
-// mostFailures limits those that are kept of one try.
-const mostFailures = 50
+// Limits of what is kept of a failure.
+const (
+	mostLines      = 300
+	mostMessages   = 3
+	longestMessage = 500
+)
 
 var (
-	// failedTest matches a line in which a test runner names a failed test. Each alternative has one group.
-	failedTest = regexp.MustCompile(`^\s*(?:` + strings.Join([]string{
-		`(?:FAILED|ERROR) (\S+\.py(?:::.+?)?)(?: - .*)?`,                       // pytest
-		`(?:FAIL|ERROR): (\w+) \([\w.]+\).*`,                                   // unittest
-		`--- FAIL: (\S+) .*`,                                                   // go test
-		`not ok \d+ (?:- )?([^#]+)`,                                            // TAP; a directive follows #
-		`● (.+ › .+)`,                                                          // Jest
-		`[✕✖×] (.*?[^:])(?: \(?[\d.]+ ?ms\)?)?`,                                // Jest, Vitest, node --test
-		`(?:\[ERROR\] )?(\S+) +(?:-- )?Time elapsed: .*<<< (?:FAILURE|ERROR)!`, // JUnit under Maven
-		`(\S+ > .+) FAILED`,                                                    // JUnit under Gradle
-		`test (\S+) \.\.\. FAILED`,                                             // cargo test
-	}, "|") + `)$`)
-	// banner matches a line below which a runner prints the details of a test, and which does not say that it has failed.
-	banner = regexp.MustCompile(`^(?:_+ (?:ERROR at \w+ of )?(.*\w.*?) _+|---- (\S+) stdout ----|=== (?:RUN|CONT|NAME) +(\S+)|\s*● (.+)|\s*FAIL +.* > (.+))$`)
-	colour = regexp.MustCompile("\x1b\\[[0-9;]*m")
-	// operand matches a line that continues an assertion with one of its values.
+	colour = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
+	// plainWord matches a word that is neither a value nor a row of marks, as in "..F.E".
+	plainWord = regexp.MustCompile(`^[^\d]*[a-z]{2}[^\d]*$`)
+
+	// The patterns below only choose what to quote.
+	raised  = regexp.MustCompile(`^\s*(?:E {3,}|=> )?((?:[\w.$:/]*(?:Error|Exception|Failure|thrown)\b(?: \[\w+\])?:|(?i:assert|expect)\w*[ (:]).*)`)
+	placed  = regexp.MustCompile(`^\s+\w+\.\w+:\d+: (.*)`)
 	operand = regexp.MustCompile(`(?i)^\s*(expected|actual|received|left|right|got|want)( \w+)?\s*:|^\s*\S+ !==? \S+$`)
+	heading = regexp.MustCompile(`^\s*(?:(?:--- )?(?:FAIL|ERROR)\b:? +|not ok \d+ (?:- )?|[●✕✖×] |\d+\) |_{3,} )(.*?\w.*?)(?: _{3,}| \([^()]*\))?$`)
 )
 
-// assertions match the line that says why a test has failed, the surest first. The group is the text.
-var assertions = []*regexp.Regexp{
-	regexp.MustCompile(`^E {3,}(\S.*)`),
-	regexp.MustCompile(`^\s*((?:[\w.$]*(?:Error|Exception|Failure)|[\w.]+\.\w*[tT]imeout\w*)\b(?: \[\w+\])?(?::.*| at .*)?)$`),
-	regexp.MustCompile(`^\s*\w+_test\.go:\d+: (\S.*)`),
-	regexp.MustCompile(`^\s*(?:# |error: )?((?i:assert|expect).*)`),
-	regexp.MustCompile(`^\s*(?:FAILED|ERROR) \S+\.py\S* - (.+)`),
+// withoutColours returns the lines of a text.
+func withoutColours(text string) []string {
+	text = strings.ToValidUTF8(colour.ReplaceAllString(text, ""), "\uFFFD")
+	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' })
 }
 
-// FailuresIn returns the tests that have failed according to the output of a suite, in order; none if it knows no runner that prints so.
-func FailuresIn(output []string) (all []Failure) {
-	details := map[string][]string{}
-	heading := ""
-	for _, line := range output {
-		line = colour.ReplaceAllString(line, "")
-		if name := nameIn(failedTest, line); name != "" {
-			heading = name
-			isKnown := slices.ContainsFunc(all, func(f Failure) bool { return f.Test == name })
-			if !isKnown && len(all) < mostFailures {
-				all = append(all, Failure{Test: name})
-			}
-		} else if name := nameIn(banner, line); name != "" {
-			heading = name
-		}
-		details[heading] = append(details[heading], line)
+// fingerprint is equal for lines that differ only in their values; "" if a line has nothing else.
+func fingerprint(line string) string {
+	words := word.FindAllString(quoted.ReplaceAllString(line, ""), -1)
+	words = slices.DeleteFunc(words, func(w string) bool { return !plainWord.MatchString(w) })
+	for i, w := range words {
+		words[i] = strings.TrimSuffix(w, "s") // a count decides that
 	}
-	for i, f := range all {
-		all[i].Assertion = assertionIn(detailsOf(f.Test, details))
-	}
-	return all
-}
-
-func nameIn(pattern *regexp.Regexp, line string) string {
-	groups := pattern.FindStringSubmatch(line)
-	if groups == nil {
+	if len(words) == 0 {
 		return ""
 	}
-	return strings.Join(groups[1:], "")
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(words, " "))))
 }
 
-// detailsOf returns the lines below all headings of a test. pytest's banners leave out the file, and join the class with a dot.
-func detailsOf(test string, details map[string][]string) []string {
-	_, inFile, found := strings.Cut(test, ".py::")
-	if !found {
-		return details[test]
-	}
-	return slices.Concat(details[strings.ReplaceAll(inFile, "::", ".")], details[test])
-}
-
-// assertionIn returns why a test has failed; "" if its lines do not say.
-func assertionIn(lines []string) string {
-	for _, pattern := range assertions {
-		at := slices.IndexFunc(lines, pattern.MatchString)
-		if at >= 0 {
-			return withOperands(pattern.FindStringSubmatch(lines[at])[1], lines[at+1:])
+// failureOfOutput returns the failure of a suite without a report. "unusual" has those of its lines that no pass has printed.
+func failureOfOutput(lines, unusual []string) Failure {
+	var prints []string
+	for _, line := range slices.Backward(unusual) {
+		mark := fingerprint(line)
+		if mark != "" && len(prints) < mostLines && !slices.Contains(prints, mark) {
+			prints = append(prints, mark)
 		}
 	}
-	return ""
+	f := Failure{Lines: strings.Join(prints, " ")}
+	var at int
+	f.Assertion, at = telling(lines)
+	if at < 0 && len(unusual) > 0 {
+		f.Assertion, _ = telling(unusual)
+	}
+	f.Heading = headingAbove(lines[:max(0, at)])
+	return f
+}
+
+// telling returns what best says why a test has failed, and the index of its line; -1 if no line stands out. Of several errors it takes
+// the last, because a test may have handled the earlier ones.
+func telling(lines []string) (text string, at int) {
+	for i, line := range slices.Backward(lines) {
+		if found := raised.FindStringSubmatch(line); found != nil && !operand.MatchString(line) {
+			return withOperands(found[1], lines[i+1:]), i
+		}
+		if placed.MatchString(line) {
+			return messagesUpTo(lines, i), i
+		}
+	}
+	return phrase.Cut(strings.TrimSpace(crash.CauseLine(lines)), longestMessage), -1
+}
+
+// messagesUpTo returns the last messages of a test that names the place of each. Any of them may be its assertion, and the others its log.
+func messagesUpTo(lines []string, last int) string {
+	var messages []string
+	for i := last; i >= 0 && len(messages) < mostMessages && placed.MatchString(lines[i]); i-- {
+		messages = append(messages, withOperands(placed.FindStringSubmatch(lines[i])[1], lines[i+1:]))
+	}
+	slices.Reverse(messages)
+	return strings.Join(messages, "\n")
 }
 
 // withOperands adds the values that some runners print on the next lines.
@@ -98,5 +101,21 @@ func withOperands(assertion string, next []string) string {
 			words = append(words, strings.Fields(line)...)
 		}
 	}
-	return strings.Join(words, " ")
+	return phrase.Cut(strings.Join(words, " "), longestMessage)
+}
+
+// headingAbove returns the last line that seems to name a test; "" if none does.
+func headingAbove(lines []string) string {
+	for i, line := range slices.Backward(lines) {
+		found := heading.FindStringSubmatch(line)
+		if found == nil {
+			continue
+		}
+		title := found[1]
+		if rest := lines[i+1:]; len(rest) > 0 && len(rest) <= mostMessages && strings.HasSuffix(rest[len(rest)-1], ":") {
+			title += " " + strings.TrimSuffix(strings.Join(rest, " "), ":") // the title goes on
+		}
+		return phrase.Cut(strings.Join(strings.Fields(title), " "), longestMessage)
+	}
+	return ""
 }

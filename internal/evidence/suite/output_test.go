@@ -1,65 +1,82 @@
 package suite
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
 
-func TestFailuresIn(t *testing.T) {
-	for runner, c := range map[string]struct{ output, want string }{
-		"pytest": {`
-=================================== FAILURES ===================================
-______________________________ TestShop.test_pay _______________________________
-    def test_pay(self):
->       assert paid() == 1
-E       assert 2 == 1
-E        +  where 2 = paid()
-_ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _
-________________________________ test_ship[a b] ________________________________
-E   TimeoutError: timed out
-=========================== short test summary info ============================
-FAILED e2e/a.py::TestShop::test_pay - asse...
-FAILED e2e/a.py::test_ship[a b]`, "e2e/a.py::TestShop::test_pay failed: assert 2 == 1|e2e/a.py::test_ship[a b] failed: TimeoutError: timed out"},
-		"pytest without tracebacks": {"\x1b[31mFAILED\x1b[0m a.py::test_pay - assert 1 == 2", "a.py::test_pay failed: assert 1 == 2"},
-		"unittest": {`
-FAIL: test_pay (a.Shop.test_pay)
-----------------------------------------------------------------------
-Traceback (most recent call last):
-    self.assertEqual(paid(), 10)
-AssertionError: 20 != 10
-FAILED (failures=1)`, "test_pay failed: AssertionError: 20 != 10"},
-		"go test":    {"--- FAIL: TestPay (0.01s)\n    pay_test.go:12: paid 2 times\nFAIL", "TestPay failed: paid 2 times"},
-		"go test -v": {"=== RUN   TestPay\n    pay_test.go:12: paid 2 times\n--- FAIL: TestPay (0.01s)", "TestPay failed: paid 2 times"},
-		"testify": {
-			"--- FAIL: TestPay (0.01s)\n    pay_test.go:12: \n        \tError Trace:\tpay_test.go:12\n        \tError:      \tNot equal: \n        \t  expected: 1\n        \t  actual  : 2",
-			"TestPay failed: Error: Not equal: expected: 1 actual : 2",
-		},
-		"Jest": {
-			"  ● shop › pays\n\n    expect(received).toBe(expected)\n\n    Expected: 1\n    Received: 2",
-			"shop › pays failed: expect(received).toBe(expected) Expected: 1 Received: 2",
-		},
-		"node --test": {
-			"✖ pays (3.1ms)\n✖ failing tests:\n✖ pays (3.1ms)\n  AssertionError [ERR_ASSERTION]: Expected values to be strictly equal:\n  \n  2 !== 1",
-			"pays failed: AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: 2 !== 1",
-		},
-		"Maven": {
-			"[ERROR] a.Shop.pays -- Time elapsed: 0.1 s <<< FAILURE!\norg.opentest4j.AssertionFailedError: expected: <1> but was: <2>",
-			"a.Shop.pays failed: org.opentest4j.AssertionFailedError: expected: <1> but was: <2>",
-		},
-		"Gradle": {"Shop > pays() FAILED\n    java.lang.AssertionError at Shop.java:9", "Shop > pays() failed: java.lang.AssertionError at Shop.java:9"},
-		"cargo": {
-			"test shop::pays ... FAILED\n---- shop::pays stdout ----\nthread 'x' panicked at a.rs:3:5:\nassertion `left == right` failed\n  left: 2\n right: 1",
-			"shop::pays failed: assertion `left == right` failed left: 2 right: 1",
-		},
-		"TAP":     {"not ok 2 - pays\nnot ok 3 - ships # TODO", "pays failed"},
-		"unknown": {"ERROR cannot connect", ""},
+// failuresOfFile reads what a real runner has written.
+func failuresOfFile(t *testing.T, name string) []Failure {
+	text, err := os.ReadFile(filepath.Join("testdata", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var r Reader
+	if filepath.Ext(name) == ".xml" {
+		return r.Failed("", [][]byte{text})
+	}
+	return r.Failed(string(text), nil)
+}
+
+func TestReader_QuotesRealRunners(t *testing.T) {
+	for file, want := range map[string]string{
+		"pytest.xml":   "test_shop.test_charges_once failed: assert 2 == 1",
+		"go.jsonl":     "TestCharges/once failed: placing an order; got 2 charges, want 1",
+		"jest.xml":     "shop charges once failed: Error: expect(received).toBe(expected) // Object.is equality Expected: 1 Received: 2; so did shop waits",
+		"vitest.xml":   "b.vi.test.mjs › shop > charges once failed: expected 2 to be 1 // Object.is equality; so did b.vi.test.mjs › shop > waits",
+		"mocha.xml":    "shop › charges once failed: Expected values to be strictly equal: 2 !== 1; so did shop.waits",
+		"node.xml":     "test › charges once failed: Expected values to be strictly equal:2 !== 1; so did test.waits",
+		"rspec.xml":    "shop_spec › shop charges once failed: expected: 1 got: 2",
+		"junit.xml":    "ShopTest.chargesOnce() failed: expected: <1> but was: <2>",
+		"pytest.txt":   "test_charges_once: assert 2 == 1",
+		"unittest.txt": "test_charges_once: AssertionError: 2 != 1",
+		"go.txt":       "TestCharges/once: placing an order; got 2 charges, want 1",
+		"rspec.txt":    "shop charges once: Failure/Error: it(\"charges once\") { expect(2).to eq(1) } expected: 1 got: 2",
+		"mocha.txt":    "shop charges once: AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: 2 !== 1",
+		"vitest.txt":   "b.vi.test.mjs > shop > waits: Error: Test timed out in 600ms.",
+		"jest.txt":     "shop › waits: thrown: \"Exceeded timeout of 600 ms for a test.",
 	} {
-		var got []string
-		for _, f := range FailuresIn(strings.Split(c.output, "\n")) {
-			got = append(got, f.String())
+		if got := Describe(failuresOfFile(t, file)); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s", file, got)
 		}
-		if strings.Join(got, "|") != c.want {
-			t.Errorf("%s: %q", runner, got)
+	}
+}
+
+func TestFailure_OfATimeLimitNamesItsTime(t *testing.T) {
+	for _, file := range []string{"jest.xml", "vitest.xml", "mocha.xml", "node.xml"} {
+		if all := failuresOfFile(t, file); all[0].namesItsTime() || !all[1].namesItsTime() {
+			t.Errorf("%s: %+v", file, all)
 		}
+	}
+}
+
+func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
+	var r Reader
+	r.Passed(`{"Action":"output","Test":"TestCharges/once","Output":"    shop_test.go:9: placing an order\n"}`)
+	text, _ := os.ReadFile("testdata/go.jsonl")
+	if got := r.Failed(string(text), [][]byte{[]byte("<damaged")}); len(got) != 1 || got[0].Assertion != "got 2 charges, want 1" {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestSameFailure_OfWholeOutputs(t *testing.T) {
+	var r Reader
+	r.Passed("..\nRan 2 tests")
+	of := func(output string) Failure { return r.Failed(output, nil)[0] }
+	const pay, ship = "FAIL: pay\nAssertionError: 0 != 1\n", "FAIL: ship\nValueError: no parcel p-17\n"
+	known := of("FF\n" + pay + ship + "2 failures")
+	for output, want := range map[string]bool{
+		"\x1b[31mF.\x1b[0m\n" + pay + "1 failure\nRan 2 tests": true,
+		"FAIL: ship\nValueError: no parcel p-99":               true,
+		"FAIL: pay\nAssertionError: charged twice":             false,
+	} {
+		if SameFailure(of(output), known) != want {
+			t.Errorf("%q", output)
+		}
+	}
+	if SameFailure(of("FAIL: pay\nAssertionError: 2 != 1"), of(pay)) {
+		t.Error("one too many is like one too few")
 	}
 }

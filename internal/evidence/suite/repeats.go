@@ -4,6 +4,8 @@ package suite
 type Record struct {
 	Study   Study              `json:"study"`
 	Repeats map[string]Repeats `json:"repeats,omitempty"` // by the form of a wrong result
+	// Controls has the answer for each failure and fault that had one.
+	Controls map[string]Control `json:"controls,omitempty"`
 	// Cancelled says that the run needs a study, and that this was cancelled.
 	Cancelled bool `json:"cancelled,omitempty"`
 }

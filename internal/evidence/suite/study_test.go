@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -11,7 +12,24 @@ import (
 func passes(n int) []Try { return slices.Repeat([]Try{{Legible: true}}, n) }
 
 func failing(test, assertion string, waited time.Duration, errors ...string) Try {
-	return Try{Legible: true, Failures: []Failure{{test, assertion}}, Waited: waited, Idle: waited, Errors: errors}
+	return Try{Legible: true, Failures: []Failure{{Test: test, Assertion: assertion}}, Waited: waited, Idle: waited, Errors: errors}
+}
+
+// taped returns a try of one failed test. A request is its name, and after a colon its error.
+func taped(assertion string, requests ...string) Try {
+	var tape Tape
+	for _, text := range requests {
+		name, how, hasFailed := strings.Cut(text, ":")
+		r := Request{Name: name}
+		if hasFailed {
+			r.Error = name + " got " + how
+			r.Refused = how != "409"
+		}
+		tape.Add(r)
+	}
+	try := tape.Try()
+	try.Failures = []Failure{{Test: "pays", Assertion: assertion}}
+	return try
 }
 
 func TestStudy_Judge(t *testing.T) {
@@ -24,34 +42,37 @@ func TestStudy_Judge(t *testing.T) {
 			failing("ships", "OSError: no reply", 0, "`GET /` to api got no reply"),
 		},
 		Patience: long,
-		Away:     []Try{failing("lists", "list-7f3 has 0 of 3 items", 0)},
+		Cut:      []Try{failing("lists", "list-7f3 has 0 of 3 items", 0)},
 	}
+	limited := failing("pays", "Timeout of 2000ms exceeded", 0)
+	limited.Failures[0].Took = 2010 * time.Millisecond
+	slowed := failing("pays", "too slow", 0)
+	slowed.Served = 3 * time.Second
 	for name, c := range map[string]struct {
 		try  Try
 		want Meaning
 	}{
-		"a request failed":            {failing("pays", "assert 2 == 1", 0, refused), Expected},
+		"an error has ended it":       {taped("KeyError", "POST", "GET:nothing"), Expected},
+		"it quotes a refusal":         {taped("assert 502 == 200", "POST:502", "DELETE"), Expected},
+		"a failed call of another":    {taped("OSError: no reply", "POST:nothing", "DELETE"), Expected},
+		"it has retried":              {taped("assert 2 == 1", "POST:nothing", "POST", "GET"), Wrong},
+		"it went on after an error":   {taped("assert 2 == 1", "POST:nothing", "GET"), Stopped},
+		"its retry has a conflict":    {taped("assert 409 == 201", "POST:nothing", "POST:409", "DELETE"), Stopped},
 		"an error that is usual":      {failing("pays", "assert 2 == 1", 0, "`GET /none` to api got 404"), Wrong},
-		"its requests are unreadable": {Try{Failures: []Failure{{"pays", "assert 2 == 1"}}}, Expected},
+		"its requests are unreadable": {Try{Failures: []Failure{{Test: "pays", Assertion: "assert 2 == 1"}}}, Stopped},
 		"it is flaky":                 {failing("shaky", "assert 9 < 2", 0), Expected},
-		"as with a slow service":      {failing("polls", "assert 0 == 1", long), Expected},
+		"as with a slow service":      {failing("polls", "assert 0 == 1", long), Waited},
+		"as with a cut link":          {failing("lists", "list-09c has 2 of 3 items", 0), Waited},
 		"one too many":                {failing("polls", "assert 2 == 1", time.Second), Wrong},
-		"a later wait in vain":        {failing("polls", "assert 'open' == 'gone'", long), Unclear},
+		"a later wait in vain":        {failing("polls", "assert 'open' == 'gone'", long), Waited},
 		"another test has waited":     {failing("pays", "assert 2 == 1", long), Wrong},
-		"no experiment reached it":    {failing("last", "assert 2 == 1", long), Unclear},
-		"a failed call of another":    {failing("pays", "OSError: no reply", 0), Expected},
-		"the client has given up":     {failing("pays", "ReadTimeout", 0), Expected},
-		"a field named timeout":       {failing("pays", "assert {timeout: 2} == {timeout: 1}", 0), Wrong},
-		"so has a client in Go":       {failing("pays", "read tcp: i/o timeout", 0), Expected},
-		"a time in the message":       {failing("pays", "TimeoutError: 5000ms exceeded", 0), Expected},
-		"only the letters":            {failing("pays", "wrong runtime output: 2 != 1", 0), Wrong},
-		"a time-out in Rust":          {failing("pays", "Error { kind: TimedOut }", 0), Expected},
-		"a value named timeout":       {failing("pays", "AssertionError: timeout: 2 != 1", 0), Wrong},
-		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{"pays", "assert 2 == 1"}}, Slowest: long}, Unclear},
-		"other identifiers":           {failing("lists", "list-09c has 0 of 3 items", 0), Expected},
-		"other values":                {failing("lists", "list-09c has 2 of 3 items", 0), Unclear},
+		"no experiment reached it":    {failing("last", "assert 2 == 1", long), Waited},
+		"only the words":              {failing("pays", "the order that timed out is charged twice", 0), Wrong},
+		"its runner has ended it":     {limited, Waited},
+		"slow replies":                {slowed, Waited},
+		"slower than any experiment":  {Try{Legible: true, Failures: []Failure{{Test: "pays"}}, Slowest: long}, Waited},
 	} {
-		if got := study.Judge(c.try, c.try.Failures[0], true); got != c.want {
+		if got := study.Judge(c.try, c.try.Failures[0], Circumstances{AfterPass: true, HalfDone: true}); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
@@ -59,16 +80,43 @@ func TestStudy_Judge(t *testing.T) {
 
 func TestStudy_JudgeKnowsLeftoversAndSleeps(t *testing.T) {
 	quick, sleepy := failing("a", "assert 2 == 1", 0), failing("a", "assert 2 == 1", time.Second)
+	f := quick.Failures[0]
+	clean := Circumstances{AfterPass: true}
 	trips := Study{Calm: passes(5), Tripped: []Try{failing("b", "exists", 0)}}
-	if trips.Judge(quick, quick.Failures[0], false) != Expected || trips.Judge(quick, quick.Failures[0], true) != Wrong {
+	if trips.Judge(quick, f, Circumstances{}) != Tripped || trips.Judge(quick, f, clean) != Wrong {
 		t.Error("only a try after an interrupted one can trip")
 	}
 	polling := sleepy
 	polling.Polls = 20
 	sleeps := Study{Calm: []Try{{Legible: true, Idle: time.Second}}}
-	f := sleepy.Failures[0]
-	if got := [...]Meaning{sleeps.Judge(sleepy, f, true), trips.Judge(polling, f, true), trips.Judge(sleepy, f, true)}; got != [...]Meaning{Unclear, Unclear, Wrong} {
+	if got := [...]Meaning{sleeps.Judge(sleepy, f, clean), trips.Judge(polling, f, clean), trips.Judge(sleepy, f, clean)}; got != [...]Meaning{Waited, Waited, Wrong} {
 		t.Errorf("a test that sleeps, one that polls, and one that the host has stalled: %v", got)
+	}
+}
+
+func TestStudy_Compare(t *testing.T) {
+	passed := func(requests ...string) Try {
+		try := taped("", requests...)
+		try.Failures = nil
+		return try
+	}
+	retried, wentOn := taped("2 != 1", "POST:nothing", "POST", "GET"), taped("2 != 1", "POST:nothing", "GET")
+	for name, c := range map[string]struct {
+		try     Try
+		control []Try
+		want    Control
+	}{
+		"it passes":                {retried, []Try{passed("POST", "GET")}, Mishandled},
+		"it fails in another way":  {retried, []Try{taped("0 != 1", "POST", "GET")}, Mishandled},
+		"it fails alike":           {retried, []Try{taped("3 != 1", "POST", "GET")}, AlsoClean},
+		"the fault has missed":     {retried, nil, Unlike},
+		"only the data differs":    {wentOn, []Try{passed("POST:nothing", "GET")}, Mishandled},
+		"the control had no error": {wentOn, []Try{passed("POST", "GET")}, Unlike},
+		"it has hit another test":  {wentOn, []Try{passed("POST", "GET", "POST:nothing", "GET")}, Unlike},
+	} {
+		if got := (Study{Calm: passes(2)}).Compare(c.try, c.try.Failures[0], c.control); got != c.want {
+			t.Errorf("%s: %v", name, got)
+		}
 	}
 }
 

@@ -2,7 +2,6 @@ package suite
 
 import (
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -10,20 +9,36 @@ import (
 type Try struct {
 	Failures []Failure `json:"failures,omitempty"` // none if it has passed or was killed
 	Errors   []string  `json:"errors,omitempty"`   // describes each kind of request that got an error or no reply
+	Stops    []Stop    `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
+	Retried  int       `json:"retried,omitempty"`  // how many it has repeated so
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.
 	Waited  time.Duration `json:"waited,omitempty"`
 	Idle    time.Duration `json:"idle,omitempty"`
 	Slowest time.Duration `json:"slowest,omitempty"` // of its requests
+	Served  time.Duration `json:"served,omitempty"`  // the time of all that succeeded
 	Polls   int           `json:"polls,omitempty"`   // reads that are repeated after a pause, without a write between
 }
 
 // HasFailed reports whether the suite has ended by itself with an error.
 func (t Try) HasFailed() bool { return len(t.Failures) > 0 }
 
-func (t Try) has(form string) bool {
-	return slices.ContainsFunc(t.Failures, func(f Failure) bool { return f.Form() == form })
+// LacksReport reports whether the suite has failed, and has not said which tests did.
+func (t Try) LacksReport() bool { return t.HasFailed() && t.Failures[0].Test == "" }
+
+// Stop is a request whose error may have ended a test.
+type Stop struct {
+	Error   string `json:"error"`
+	Nth     int    `json:"nth"`               // of the requests with its name
+	Refused bool   `json:"refused,omitempty"` // it got no reply, or one that blames the service
+	IsLast  bool   `json:"last,omitempty"`    // no request has succeeded after it
+}
+
+func (s Stop) isAt(other Stop) bool { return s.Error == other.Error && s.Nth == other.Nth }
+
+func (t Try) has(f Failure) bool {
+	return slices.ContainsFunc(t.Failures, func(known Failure) bool { return SameFailure(f, known) })
 }
 
 // hasOnlyErrorsOf reports whether each error of the try also occurs in one of some others.
@@ -36,19 +51,14 @@ func (t Try) hasOnlyErrorsOf(others []Try) bool {
 	return true
 }
 
-// quotesError reports whether a failure names the status of one of the try's errors, as in "assert 503 == 200".
-func (t Try) quotesError(f Failure) bool {
-	return slices.ContainsFunc(number.FindAllString(f.wording(), -1), func(status string) bool {
-		return slices.ContainsFunc(t.Errors, func(text string) bool { return strings.HasSuffix(text, " got "+status) })
-	})
-}
-
 // Request is one of the suite.
 type Request struct {
 	Name        string
 	Writes      bool
 	Opaque      bool   // its protocol is unknown, so an error looks like any other reply
 	Error       string // describes the request if it has not succeeded
+	Refused     bool   // see [Stop]
+	Unsent      bool   // it is an attempt to connect
 	Sent, Ended int64
 }
 
@@ -73,7 +83,10 @@ type Tape struct {
 	requests int
 	opaque   bool
 	writes   []Write
-	written  map[string]int
+	sent     map[string]int // by name
+
+	failing     string // the name of the request that has just failed
+	failingFrom int    // the index of its first stop
 
 	since, last int64            // the end of the last write, and of the last request
 	idle        time.Duration    // since that write
@@ -87,8 +100,14 @@ func (t *Tape) Add(r Request) {
 	if r.Error != "" && len(t.try.Errors) < mostErrors && !slices.Contains(t.try.Errors, r.Error) {
 		t.try.Errors = append(t.try.Errors, r.Error)
 	}
-	if r.Writes {
-		t.addWrite(r.Name)
+	nth := t.count(r.Name)
+	if r.Writes && len(t.writes) < mostWrites {
+		t.writes = append(t.writes, Write{r.Name, nth})
+	}
+	if r.Error == "" {
+		t.noteSuccess(r)
+	} else {
+		t.noteError(r, nth)
 	}
 	if r.Writes || t.requests == 1 {
 		t.since = r.Ended
@@ -115,20 +134,44 @@ func (t *Tape) notePoll(r Request) {
 	}
 }
 
-func (t *Tape) addWrite(name string) {
-	if len(t.writes) == mostWrites {
-		return
+// count returns how many requests have had a name, with this one.
+func (t *Tape) count(name string) int {
+	if t.sent == nil {
+		t.sent = map[string]int{}
 	}
-	if t.written == nil {
-		t.written = map[string]int{}
+	if t.sent[name] > 0 || len(t.sent) < mostWrites {
+		t.sent[name]++
 	}
-	t.written[name]++
-	t.writes = append(t.writes, Write{name, t.written[name]})
+	return t.sent[name]
+}
+
+func (t *Tape) noteError(r Request, nth int) {
+	if !r.Unsent && r.Name != t.failing {
+		t.failing = r.Name
+		t.failingFrom = len(t.try.Stops)
+	}
+	if len(t.try.Stops) < mostErrors {
+		t.try.Stops = append(t.try.Stops, Stop{Error: r.Error, Nth: nth, Refused: r.Refused, IsLast: true})
+	}
+}
+
+// noteSuccess forgets the stops of a request that has just failed, if this is its repetition.
+func (t *Tape) noteSuccess(r Request) {
+	t.try.Served += time.Duration(r.Ended - r.Sent)
+	if t.failing != "" && r.Name == t.failing {
+		t.try.Retried += len(t.try.Stops) - t.failingFrom
+		t.try.Stops = t.try.Stops[:t.failingFrom]
+	}
+	t.failing = ""
+	for i := range t.try.Stops {
+		t.try.Stops[i].IsLast = false
+	}
 }
 
 // Try returns all but the failures.
 func (t *Tape) Try() Try {
 	try := t.try
+	try.Stops = slices.Clone(try.Stops)
 	try.Legible = t.requests > 0 && !t.opaque
 	return try
 }

@@ -26,9 +26,13 @@ import (
 const (
 	leastCalmTries, mostCalmTries = 5, 60
 	calmTime                      = 8 * time.Second
+	extraTime                     = 30 * time.Second // for cutting links that had no requests
 	mostKills                     = 12
 	killsByTime                   = 5 // of a suite whose requests cannot be seen
 )
+
+// headStart is the time in which a trap is set, before the suite starts.
+const headStart = 20 * time.Millisecond
 
 // Suite is the user's suite, after it has passed without faults: see [testcmd.Composer].
 type Suite interface {
@@ -42,6 +46,7 @@ type StudyOptions struct {
 	Suite     Suite
 	Requests  Requests
 	Patience  time.Duration               // how long a request may wait for its reply, unless the suite takes longer
+	NoKills   bool                        // leaves out the experiments with interrupted tries
 	EndFaults func(context.Context) error // ends all active faults
 }
 
@@ -50,6 +55,7 @@ type experiments struct {
 	StudyOptions
 	on     Setting
 	study  suite.Study
+	links  usedLinks
 	writes []suite.Write // of a calm try
 }
 
@@ -57,10 +63,23 @@ type experiments struct {
 func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
 	e := &experiments{StudyOptions: o, on: on}
 	e.study.Patience = max(o.Patience, o.Suite.SuiteTime())
+	e.study.NoKills = o.NoKills
+	if o.Requests != nil {
+		o.Requests.Follow(e.links.add)
+	}
 	e.tryCalm(ctx)
-	err := e.tryLeftovers(ctx)
+	var err error
+	if !o.NoKills {
+		err = e.tryLeftovers(ctx)
+	}
+	if err == nil && !e.study.Stuck {
+		err = e.tryLostRequests(ctx)
+	}
 	if err == nil && !e.study.Stuck {
 		err = e.tryOutages(ctx)
+	}
+	if err == nil && !e.study.Stuck {
+		err = e.tryCuts(ctx)
 	}
 	if err != nil {
 		on.Stage.Log.Warn("the study of the suite ends early", "err", err)
@@ -129,7 +148,6 @@ func (e *experiments) killPoints() (all []func(context.Context) error) {
 
 // killSuite starts the suite, and kills it when a function returns. A request that is held arrives afterwards.
 func (e *experiments) killSuite(ctx context.Context, wait func(context.Context) error) error {
-	const headStart = 20 * time.Millisecond // for the trap
 	running, kill := context.WithCancel(ctx)
 	defer kill()
 	ended := make(chan struct{})
@@ -234,6 +252,9 @@ func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, e
 	watching.Wait()
 	if err := e.EndFaults(ctx); err != nil {
 		return x.Seen, err
+	}
+	if x.Outcome == runfolder.Succeeded {
+		return x.Seen, nil
 	}
 	if _, passed := e.tryUntilPass(ctx, e.on.Stage.System.Patience()); !passed {
 		return x.Seen, errNoPass

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/activity"
@@ -67,6 +68,7 @@ type Composer struct {
 
 	meter        meter
 	tape         tape
+	results      suite.Reader  // one try of the suite runs at a time
 	endLoad      func()        // ends the record of the load
 	worthWaiting int           // AwaitService waits only once so many requests have been heard
 	suiteTime    time.Duration // of a run without faults

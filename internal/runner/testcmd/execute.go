@@ -16,7 +16,6 @@ import (
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/evidence/crash"
-	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
@@ -42,6 +41,10 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	}
 	if err != nil { // the judge misses the command, and sees why the service is down
 		return runfolder.Execution{Outcome: runfolder.Killed}
+	}
+	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, work: c.o.Dir.Path(runfolder.CommandsWork)}
+	if command.Suite {
+		results.before = reportsIn(results.work)
 	}
 	began := time.Now()
 	before := c.meter.answers()
@@ -72,13 +75,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	}
 	if x.Suite {
 		x.Seen = c.endTry()
-	}
-	if x.Suite && x.Outcome == runfolder.Failed {
-		x.Seen.Failures = suite.FailuresIn(append(stdout.lines(), stderr.lines()...))
-		if len(x.Seen.Failures) == 0 {
-			x.Seen.Failures = []suite.Failure{{Assertion: x.Said}}
-		}
-		x.Said = suite.Describe(x.Seen.Failures)
+		results.addTo(&x)
 	}
 	if x.Kind.IsLast() {
 		happened, removed := c.o.Work()
@@ -138,6 +135,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	var args []string
 	if command.Suite {
 		dir, args, own = c.o.SuiteDir, []string{"-c", c.o.Suite}, append(own, "PWD="+c.o.SuiteDir)
+		own = append(own, pytestEnv(os.Getenv(pytestOptions), c.o.Suite, dir, work)...)
 	} else if command.Service == "" {
 		dir, own = work, append(own, "PWD="+work)
 	}

@@ -92,6 +92,9 @@ func (c *Composer) announcePass(what string, failures int, limit time.Duration) 
 func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bool) error {
 	said := fmt.Sprintf("%s (%s)", cmp.Or(last.Said, "no output"), last.How)
 	output := fmt.Sprintf("its output is in %sstdout.log and stderr.log", c.o.Dir.Path(last.Logs))
+	if last.Seen.LacksReport() {
+		output += "; " + suite.NoReport
+	}
 	if disturbed {
 		return fmt.Errorf("after a fault in the first start, the suite did not pass: %s; %s", said, output)
 	}

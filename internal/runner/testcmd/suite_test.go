@@ -17,7 +17,11 @@ func suiteBed(t *testing.T, suite string) *bed {
 }
 
 func TestSuite_MustPassTwice(t *testing.T) {
-	for suite, want := range map[string]string{"echo not ok 1 - pay; false": "it did not: pay failed", "mkdir alice": "only the first"} {
+	for suite, want := range map[string]string{
+		`echo '<testsuite><testcase name="pay"><failure message="twice"/></testcase></testsuite>' >"$WHITEWATER_WORK/$WHITEWATER_SEED.xml"; false`: "it did not: pay failed: twice (",
+		"echo no way; false": "write JUnit XML",
+		"mkdir alice":        "only the first",
+	} {
 		if err := suiteBed(t, suite).TrySuite(t.Context(), time.Minute, false); !IsUnfitSuite(err) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", suite, err)
 		}

@@ -1,13 +1,18 @@
 package testcmd
 
 import (
+	"regexp"
 	"sync"
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
+
+// serverError matches the statuses of HTTP that blame the server.
+var serverError = regexp.MustCompile(`^5\d\d$`)
 
 // tape follows the requests of the suite's present try. Any goroutine may use it.
 type tape struct {
@@ -36,6 +41,8 @@ func (t *tape) add(r request.Record) {
 	one := suite.Request{Name: r.Name, Writes: p.MayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
 	if r.Outcome == request.Error || (r.Outcome != request.OK && r.IsAwaited()) {
 		one.Error = describe(r)
+		one.Unsent = r.Name == request.Connect
+		one.Refused = r.Outcome != request.Error || protocols.Meaning(r) == request.Unavailable || serverError.MatchString(r.Status)
 	}
 	t.present.Add(one)
 }

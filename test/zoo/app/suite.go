@@ -4,6 +4,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"html"
 	"os"
 	"path/filepath"
 	"strings"
@@ -30,11 +31,11 @@ type suite struct {
 	run   int // counts from 1 on each system
 }
 
-// runSuite reports a failure as "go test" does.
+// runSuite reports a failure in JUnit XML. A slow suite only prints it, as "go test" does.
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, cleans-first or cleans-last")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first or cleans-last")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -50,10 +51,14 @@ func runSuite(args []string) error {
 		time.Sleep(quickStart)
 	}
 	err = s.testOrder()
-	if err != nil {
+	switch {
+	case err == nil:
+		return nil
+	case s.style == "slow":
 		return fmt.Errorf("--- FAIL: TestOrder (0.00s)\n    shop_test.go:1: %w", err)
 	}
-	return nil
+	report := fmt.Sprintf(`<testsuite><testcase name="TestOrder"><failure message="%s"/></testcase></testsuite>`, html.EscapeString(err.Error()))
+	return errors.Join(err, os.WriteFile(filepath.Join(os.Getenv("WHITEWATER_WORK"), "junit.xml"), []byte(report), 0o644))
 }
 
 // countRun adds a byte to a file, and returns its size.
@@ -76,6 +81,10 @@ func (s suite) testOrder() error {
 		return inTurn(removeOrders, func() error { return s.firstOrder(fixedID) })
 	case "cleans-last":
 		return inTurn(func() error { return s.firstOrder(fixedID) }, removeOrders)
+	case "retries":
+		return orderTwice(freshID, "first")
+	case "retries-anew":
+		return orderTwice(freshID, "second")
 	case "flaky":
 		if s.run%flakeEvery == 0 {
 			return expectCharges(freshID, "1", 0) // it looks before it has ordered
@@ -104,6 +113,18 @@ func (s suite) firstOrder(id string) error {
 		return err
 	}
 	return s.order(id)
+}
+
+// orderTwice is a client that repeats the charge of a failed order itself. With another key than "first", it pays twice if only a reply was lost.
+func orderTwice(id, key string) error {
+	_, err := call("PUT", publishedServer+"/orders/"+id)
+	if err != nil {
+		_, err = call("PUT", publishedDatabase+"/charges/"+id+"?key="+key)
+	}
+	if err != nil {
+		return err
+	}
+	return expectCharges(id, "1", 0)
 }
 
 func (s suite) order(id string) error {

@@ -1,0 +1,56 @@
+package suite
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+)
+
+// goEvent is a line of "go test -json".
+type goEvent struct {
+	Action  string
+	Package string
+	Test    string
+	Output  string
+	Elapsed float64
+}
+
+// goTest is one that has failed.
+type goTest struct {
+	goEvent
+	lines []string
+}
+
+// decodeGoTest returns the failed tests among the events in an output, and the output with the text of each event in its place.
+// A test that has failed only because one of its subtests has is left out.
+func decodeGoTest(output string) (failed []goTest, plain string) {
+	var text strings.Builder
+	said := map[[2]string][]string{}
+	for line := range strings.Lines(output) {
+		var e goEvent
+		if !strings.HasPrefix(line, "{") || json.Unmarshal([]byte(line), &e) != nil || e.Action == "" {
+			text.WriteString(line)
+			continue
+		}
+		text.WriteString(e.Output)
+		key := [2]string{e.Package, e.Test}
+		if !strings.HasPrefix(e.Output, "=== ") && !strings.HasPrefix(strings.TrimSpace(e.Output), "--- ") {
+			said[key] = append(said[key], e.Output)
+		}
+		isSubtest := func(t goTest) bool { return t.Package == e.Package && strings.HasPrefix(t.Test, e.Test+"/") }
+		if e.Action == "fail" && e.Test != "" && len(failed) < mostFailures && !slices.ContainsFunc(failed, isSubtest) {
+			failed = append(failed, goTest{e, withoutColours(strings.Join(said[key], ""))})
+		}
+	}
+	return failed, text.String()
+}
+
+// failure leaves out what the test also logs when it passes.
+func (t goTest) failure(unusual []string) Failure {
+	if len(unusual) == 0 {
+		unusual = t.lines
+	}
+	assertion, _ := telling(unusual)
+	return Failure{Test: t.Test, Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
+}

@@ -1,0 +1,130 @@
+package suite
+
+import (
+	"slices"
+	"time"
+)
+
+// Meaning is that of a test that has failed under a fault.
+type Meaning int
+
+// The meanings.
+const (
+	Expected Meaning = iota // an error has reached it, or it also fails so without faults
+	Waited                  // it may only have given up waiting
+	Tripped                 // it may have found what an interrupted try has left behind
+	Stopped                 // no experiment explains it, but an error may have ended it; only its control can accuse the system
+	Wrong                   // it has got a wrong result, unless its control fails in the same way
+)
+
+// Circumstances are those of a try under faults.
+type Circumstances struct {
+	AfterPass bool // the try before it has passed, and so has left nothing behind
+	HalfDone  bool // a fault has let a callee do its work, and has kept that from the caller
+}
+
+// Judge returns the meaning of a failure in a try.
+func (s Study) Judge(t Try, f Failure, c Circumstances) Meaning {
+	f = f.withShape()
+	hasIt := func(other Try) bool { return other.has(f) }
+	if s.isFlaky(f) || s.isRefused(t, f, c) || (!c.AfterPass && slices.ContainsFunc(s.Tripped, hasIt)) {
+		return Expected
+	}
+	withError, withoutError := s.recall(f)
+	switch {
+	case withError && !withoutError && !s.isAnswered(t):
+		return Expected
+	case withError, withoutError, s.mayHaveGivenUp(t, f), s.mayHaveTimedOut(t, f):
+		return Waited
+	case !c.AfterPass && len(s.Tripped) > 0:
+		return Tripped
+	case s.MayBeStopped(t):
+		return Stopped
+	}
+	return Wrong
+}
+
+// isRefused reports whether the try itself shows that a failure is due to a refused request, so that it needs no experiment: the test
+// quotes the status, or there is a refusal for each failed test. After work that was half done, a test that went on may have seen more.
+func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
+	refusals := slices.DeleteFunc(s.stops(t), func(stop Stop) bool { return !stop.Refused })
+	var errors []string
+	fatal := 0
+	for _, stop := range refusals {
+		errors = append(errors, stop.Error)
+		if stop.IsLast || !c.HalfDone {
+			fatal++
+		}
+	}
+	return fatal >= len(t.Failures) || f.quotesOneOf(errors)
+}
+
+// recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.
+// The words for a failed call are the same in each test.
+func (s Study) recall(f Failure) (withError, withoutError bool) {
+	passes := s.calmPasses()
+	for _, t := range slices.Concat(s.Slow, s.Away, s.Cut, s.Lost) {
+		hasError := !t.hasOnlyErrorsOf(passes)
+		for _, known := range t.Failures {
+			inThisTest := known
+			if hasError && known.direction() == 0 {
+				inThisTest.Test = f.Test
+			}
+			if SameFailure(f, inThisTest) && !known.quotesOneOf(t.Errors) {
+				withError = withError || hasError
+				withoutError = withoutError || !hasError
+				break
+			}
+		}
+	}
+	return withError, withoutError
+}
+
+// mayHaveTimedOut reports whether slow replies may have made a test exceed a time limit that no experiment has reached.
+func (s Study) mayHaveTimedOut(t Try, f Failure) bool {
+	const shortestLimit = time.Second
+	switch {
+	case s.Patience > 0 && t.Slowest >= s.Patience:
+		return true
+	case f.direction() != 0: // it has compared two values
+		return false
+	case f.Took > 0:
+		return f.namesItsTime()
+	}
+	return !slices.ContainsFunc(s.calmPasses(), func(calm Try) bool { return t.Served < calm.Served+shortestLimit }) && t.Served >= shortestLimit
+}
+
+// shortestSleep tells a test that sleeps or polls from one that only computes between its requests.
+const shortestSleep = 200 * time.Millisecond
+
+// mayHaveGivenUp reports whether a test may have waited for something in vain. A slow service shows only the first wait of each test, so a
+// later one can fail in other words.
+func (s Study) mayHaveGivenUp(t Try, f Failure) bool {
+	var inVain time.Duration // the shortest such wait
+	hasTest := func(other Try) bool {
+		return slices.ContainsFunc(other.Failures, func(known Failure) bool { return known.Test == f.Test })
+	}
+	isReached := slices.ContainsFunc(slices.Concat(s.Slow, s.Away), hasTest)
+	waits := false
+	for _, slow := range s.Slow {
+		if !slow.HasFailed() || !s.isAnswered(slow) {
+			continue
+		}
+		waits = waits || hasTest(slow)
+		if inVain == 0 || slow.Waited < inVain {
+			inVain = slow.Waited
+		}
+	}
+	if inVain == 0 { // whatever does the work also answers the requests
+		return t.Idle >= shortestSleep && s.explainsIdle(t)
+	}
+	return (waits || !isReached) && t.Waited >= inVain/2
+}
+
+// explainsIdle tells a test that sleeps or polls from one that a busy host has stalled.
+func (s Study) explainsIdle(t Try) bool {
+	passed := s.calmPasses()
+	alwaysSleeps := !slices.ContainsFunc(passed, func(calm Try) bool { return calm.Idle < shortestSleep/2 })
+	pollsLonger := !slices.ContainsFunc(passed, func(calm Try) bool { return calm.Polls >= t.Polls })
+	return alwaysSleeps || pollsLonger
+}

@@ -1,0 +1,28 @@
+package testcmd
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestPytestEnv_KeepsTheChoicesOfTheUser(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, "own"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "own", "pytest.ini"), []byte("[pytest]\naddopts = --junit-xml=a.xml"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ options, line, want string }{
+		{"-x", "pytest e2e", "PYTEST_ADDOPTS=--junitxml='/my work/pytest.xml' -x"},
+		{"--junitxml=a.xml", "pytest", ""},
+		{"", "pytest -p no:junitxml", ""},
+		{"", "pytest own/test_a.py", ""},
+	} {
+		if got := strings.Join(pytestEnv(c.options, c.line, dir, "/my work"), ""); got != c.want {
+			t.Errorf("%+v: %q", c, got)
+		}
+	}
+}

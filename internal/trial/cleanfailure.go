@@ -1,0 +1,102 @@
+package trial
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/judge"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+	"whitewater/internal/plan/step"
+)
+
+func (q *inquiry) lacksCleanFailure() bool {
+	return q.err == nil && q.Result.Verdict != check.Fail && q.record.Study.Complete && len(q.outcome.Uncontrolled) > 0
+}
+
+// failCleanly makes one control run for all failures of tests that lack one. It then judges the run again.
+func (q *inquiry) failCleanly(ctx context.Context) error {
+	k := &q.trials.studied
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	open := q.outcome.Uncontrolled
+	p, err := cleanPlan(q.Spec.Plan, open)
+	if err != nil { // these rounds cannot stand alone, so the failures stay as they are judged
+		return nil
+	}
+	s := q.Spec.beside(p, ".study").withPurpose("a control run, to see how a test fails if the request is lost before any work is done", q.Result)
+	s.Experiment = &Experiment{Salt: -suite.MostRepeats - 1, Seek: open, Study: q.record.Study, IsControl: true}
+	outcome, err := q.trials.runner.Run(ctx, s)
+	if ctx.Err() != nil {
+		return os.RemoveAll(s.Dir)
+	}
+	if err := errors.Join(err, os.RemoveAll(s.Dir)); err != nil {
+		return err
+	}
+	if k.controls == nil {
+		k.controls = map[string]suite.Control{}
+	}
+	for i, answer := range outcome.Controls {
+		k.controls[open[i].Key()] = answer
+	}
+	record := q.record
+	record.Controls = maps.Clone(k.controls)
+	return q.rejudge(ctx, record)
+}
+
+// cleanPlan returns the rounds of some sightings. Their faults at requests leave no work half done.
+func cleanPlan(p *plan.Plan, sightings []judge.Sighting) (*plan.Plan, error) {
+	clean, err := p.Checked() // a deep copy
+	if err != nil {
+		return nil, err
+	}
+	plan.Walk(clean.Timeline, func(st *plan.Step) {
+		switch action := st.Action.(type) {
+		case *fault.Request:
+			makeClean(action, st)
+		case *fault.Requests:
+			for i := range action.Each {
+				makeClean(&action.Each[i], st)
+			}
+		}
+	})
+	clean.BestEffort = true // a later step may find nothing to heal
+	clean.KeepGoing = false
+	rounds := plan.Rounds(clean)
+	isBeyond := func(s judge.Sighting) bool { return s.Round >= len(rounds) }
+	if slices.ContainsFunc(sightings, isBeyond) || plan.HasStep(clean, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
+		return clean.Checked()
+	}
+	clean.Timeline = nil
+	for i, steps := range rounds {
+		if !slices.ContainsFunc(sightings, func(s judge.Sighting) bool { return s.Round == i }) {
+			continue
+		}
+		if len(clean.Timeline) > 0 {
+			clean.Timeline = append(clean.Timeline, plan.Step{Action: step.NewCheckpoint()})
+		}
+		clean.Timeline = append(clean.Timeline, steps...)
+	}
+	return clean.Checked()
+}
+
+// makeClean changes a fault of a step so that its callee gets nothing.
+func makeClean(r *fault.Request, st *plan.Step) {
+	action, isHalfDone := judge.CleanAction(r.Then)
+	if !isHalfDone {
+		return
+	}
+	st.ID = st.Seed()                                                         // it picks the same nodes
+	if !r.Then.Is(request.LoseReply, request.CloseReply, request.LeaveDead) { // only for these it means the same
+		r.For = 0
+	}
+	r.Then = action
+	r.Finds = ""
+	st.Effect = nil
+}

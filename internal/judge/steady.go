@@ -74,6 +74,9 @@ func (st *steadyState) waitedInVain(x runfolder.Execution) bool {
 
 // warnings returns what has not come back, although the run may pass.
 func (st *steadyState) warnings() (all []runfolder.Warning) {
+	for _, w := range st.Warnings {
+		all = append(all, runfolder.Warning{Check: plan.FindRecovery, Text: w.Text, When: w.When})
+	}
 	for _, node := range st.Silent {
 		all = append(all, runfolder.Warning{Check: plan.FindRecovery, Text: node + " has made no request since the faults, and only its replicas poll"})
 	}

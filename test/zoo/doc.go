@@ -12,5 +12,5 @@
 //   - zoo_test.go runs them.
 //
 // The fault abort needs transactions, so abort_test.go runs the program in bank on a real PostgreSQL.
-// nodejs_test.go skips time in a real Node.js, and servers_test.go has servers with scenarios of their own.
+// nodejs_test.go skips time in a real Node.js, and servers_test.go and recovery_test.go have services with scenarios of their own.
 package zoo

@@ -88,7 +88,7 @@ func (t *Tracker) hasShown(n *node, known Service, now int64) bool {
 		return false
 	case len(known.Polls) == 0 && !known.Listens && time.Duration(now-n.lastAnswered) < dormantWatch:
 		return overdue
-	case slices.ContainsFunc(known.Polls, func(p Poll) bool { return t.lastIdle(n.Service, p.Name) == 0 }):
+	case slices.ContainsFunc(known.Polls, func(p Poll) bool { return !t.hasPolled(n.Service, p) }):
 		return overdue
 	case len(known.Calls) > 0 && !known.Listens:
 		return n.life.firstRequest != 0 || overdue
@@ -104,18 +104,18 @@ func (t *Tracker) isWatchedInVain(n *node, known Service) bool {
 }
 
 // BeginLoad ends the idle phase. "disturbed" says that a fault has hit the first start.
-func (t *Tracker) BeginLoad(now int64, disturbed bool) {
+func (t *Tracker) BeginLoad(now int64, load Load, disturbed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.phase = loaded
 	t.tainted = disturbed
+	t.hasSuite = load == Suite
 	for _, n := range t.all() {
 		if _, done := t.learned[n.Service]; !done {
 			t.learned[n.Service] = t.describe(n, now)
-			t.watchPolls(n.Service)
+			t.markPolls(n.Service)
 		}
 	}
-	t.series = nil
 }
 
 // describe returns the steady state of a node's service.
@@ -144,7 +144,7 @@ func (t *Tracker) describe(n *node, now int64) Service {
 	if len(s.Calls) == 0 {
 		s.Calls = known.Calls
 	}
-	s.Polls = t.pollsOf(n.Service, now)
+	s.Polls = t.pollsOf(n, now)
 	s.Setup = t.endOfSetup(n, s.Polls)
 	if isKnown && known.Watched > s.Watched { // a short watch can take the rest of a start for polls
 		s.Polls = known.Polls
@@ -175,6 +175,7 @@ func (t *Tracker) BeginFaults(now int64) {
 	}
 	t.phase = disturbed
 	t.firstFault = now
+	t.roundBegan = now
 	for _, n := range t.all() {
 		s := t.learned[n.Service]
 		if s.Habit == Stays && n.last.Completed != 0 {
@@ -188,8 +189,7 @@ func (t *Tracker) BeginFaults(now int64) {
 		}
 		t.learned[n.Service] = s
 	}
-	t.dropStoppedPolls(now)
-	t.dropRareOutputs(now)
+	t.settleFlows(now)
 }
 
 // noteLateRequest notices a worker whose first request needs longer than it was watched before the first fault.

@@ -1,6 +1,7 @@
 package steady
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -58,14 +59,13 @@ func TestTracker_ARequestThatWasGivenUpCountsOnce(t *testing.T) {
 	look := serving()
 	look.Node = "app"
 	tracker.See(origin(0), []Look{look})
-	tracker.BeginLoad(origin(second), false)
+	tracker.BeginLoad(origin(second), Drivers, false)
 	tracker.Note(Request{From: "clients", To: "app", Name: "GET /", Ended: origin(2 * second)})
 	tracker.EndFaults(origin(5*second), origin(5*second))
 	timedOut := Request{From: "clients", To: "app", Name: "GET /", Answer: Refused, Took: second, Ended: origin(6 * second)}
 	tracker.NoteGivenUp(timedOut)
 	tracker.Note(timedOut)
-	lacks := tracker.Missing(origin(8*second), Running)
-	if len(lacks) != 1 || !lacks[0].Slight || !strings.Contains(lacks[0].Text, "refused 1 of 1") {
+	if lacks := tracker.Missing(origin(8*second), 0, Drivers); slices.ContainsFunc(lacks, func(l Lack) bool { return l.Text != "" }) {
 		t.Errorf("one timeout gives %+v", lacks)
 	}
 }

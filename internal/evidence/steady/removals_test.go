@@ -23,7 +23,7 @@ func TestTracker_ACheckThatOnlyReadsAStoreRemovesNothing(t *testing.T) {
 	} {
 		tracker := NewTracker(map[string]Role{"app": {Service: "app"}, "db": {Service: "db"}}, nil)
 		removal := Request{From: "app", To: "db", Name: "LREM", Removes: true, Ended: 5}
-		tracker.BeginLoad(1, false)
+		tracker.BeginLoad(1, Drivers, false)
 		tracker.BeginChecks()
 		tracker.Note(Request{From: "clients", To: "app", Ended: 2})
 		tracker.Note(removal)

@@ -113,13 +113,23 @@ type Record struct {
 	Missing []string `json:"missing,omitempty"`
 	// Unsure means that all which was missing may have been work that ends by itself.
 	Unsure bool `json:"unsure,omitempty"`
-	// Silent has the replicas that have made no request since the faults, while others of their service have.
+	// Warnings has what had not come back at the end of a round, but has an explanation.
+	Warnings []Warning `json:"warnings,omitempty"`
+	// Unnoticed describes the fault of the last round that has left a dead connection, if its caller had any time to notice that, and has not.
+	Unnoticed string `json:"unnoticed,omitempty"`
+	// Silent has the replicas that have made no request since the faults, while others of their service have. Only releases up to bee8d125 wrote it.
 	Silent []string `json:"silent,omitempty"`
 	// Left has the nodes that had stayed, and exited with code 0 after a fault.
 	Left []Departure `json:"left,omitempty"`
 }
 
-// Departure is such an exit.
+// Warning is a lack that fails no run.
+type Warning struct {
+	When int64  `json:"when"`
+	Text string `json:"text"`
+}
+
+// Departure is an exit with code 0.
 type Departure struct {
 	Node string `json:"node"`
 	When int64  `json:"when"`

@@ -31,13 +31,18 @@ type Tracker struct {
 	firstLook      int64
 	longestRefusal time.Duration // a request to a server that hangs shows only after so long
 	healedAt       int64
+	roundBegan     int64
+	epoch          int // counts the faults and all signs of trouble
+
+	hasSuite           bool
+	clock, clockAtHeal [clocks]int
+	tickedAt           [clocks]int64
 
 	givenUp      map[Request]bool // see NoteGivenUp
 	idleRequests signatures
-	series       map[signature]*idleSeries // of the idle phase
-	load         load
-	outputs      map[string]map[string]*output // by the services that write and are written to
-	polls        map[string][]*pollWatch       // by service
+	flows        map[route]*flow
+	allFlows     []*flow           // in the order in which they were first seen
+	replies      map[target]*tally // since the faults have ended
 	work         work
 	removals     removals
 }
@@ -47,21 +52,29 @@ type node struct {
 	Role
 	last Look
 	life life
+	round
 
 	firstRequest int64 // of all its processes
 	lastAnswered int64
 	lastRequest  signature
-	lastJob      int64 // its last request that was served, and that it does not make without load
-	lastTrouble  int64 // when a request of its own last failed
-	blamed       bool  // see Tracker.Blame
-	called       bool  // by another node, or by the load
-	calm         traffic
-	after        traffic // since the faults have ended
+	lastJob      int64  // its last request that was served, and that it does not make without load
+	lastTrouble  int64  // when a request of its own last failed
+	calmJobs     series // under load, before the first fault
+	calmRequests int    // likewise
+	called       bool   // by another node, or by the load
 	cleanAtHeal  int
 	cleanLife    time.Duration // of the first process that exited with code 0
-	hold         time.Duration // how long its process must last, if that is more than usual
 	stoppedAt    time.Duration // its age at the last of some polls that may have ended by themselves
 	lateRequest  time.Duration
+}
+
+// round is what a node has done since the faults ended.
+type round struct {
+	made   series        // its requests that were answered without an error
+	useful series        // its jobs and polls
+	served int           // the requests of others
+	hold   time.Duration // how long its process must last, if that is more than usual
+	blamed bool          // see Tracker.Blame
 }
 
 // life is what has been seen of the present process of a node.
@@ -80,12 +93,10 @@ type life struct {
 func NewTracker(roles map[string]Role, known State) *Tracker {
 	t := &Tracker{
 		known: known, nodes: map[string]*node{}, names: slices.Sorted(maps.Keys(roles)), learned: State{},
-		idleRequests: signatures{}, series: map[signature]*idleSeries{}, load: load{writes: signatures{}}, polls: map[string][]*pollWatch{},
-		outputs: map[string]map[string]*output{}, givenUp: map[Request]bool{},
+		idleRequests: signatures{}, flows: map[route]*flow{}, replies: map[target]*tally{}, givenUp: map[Request]bool{},
 	}
 	for name, role := range roles {
 		t.nodes[name] = &node{Role: role}
-		t.outputs[role.Service] = map[string]*output{}
 	}
 	return t
 }
@@ -98,6 +109,20 @@ func (t *Tracker) all() (nodes []*node) {
 		}
 	}
 	return nodes
+}
+
+// anyReplica reports whether a condition holds for some node of a service.
+func (t *Tracker) anyReplica(service string, holds func(*node) bool) bool {
+	return slices.ContainsFunc(t.names, func(name string) bool { return t.serviceOf(name) == service && service != "" && holds(t.nodes[name]) })
+}
+
+// anyNode returns the first node of a service; nil for the load.
+func (t *Tracker) anyNode(service string) (first *node) {
+	t.anyReplica(service, func(n *node) bool {
+		first = n
+		return true
+	})
+	return first
 }
 
 // serviceOf returns "" for the load.
@@ -134,31 +159,22 @@ func (t *Tracker) noteExits(n *node, look Look, now int64) {
 	if look.Failures <= n.last.Failures || t.phase != healed {
 		return
 	}
-	n.after.recovered = false
-	n.after.streak = 0
-	n.after.useful = series{}
-	maps.DeleteFunc(n.after.kinds, func(_ string, kind *tally) bool { return kind.served > 0 }) // the next process must serve them, too
+	n.served = 0
+	n.useful = series{}
+	maps.DeleteFunc(t.replies, func(one target, c *tally) bool { return one.node == look.Node && c.refusedInARow == 0 }) // the next process must serve, too
 	if began >= t.firstFault {
 		n.hold = max(n.hold, min(longestHold, time.Duration(now-max(began, t.healedAt))+leastHold))
 	}
 	if n.lastAnswered < look.Began || !look.Runs {
-		t.demandAgain(n)
-	}
-}
-
-// demandAgain forgets the requests of a process that has failed, because the next one must work, too.
-func (t *Tracker) demandAgain(n *node) {
-	n.after.made = series{}
-	for _, w := range t.polls[n.Service] {
-		w.after = series{}
-	}
-	for _, o := range t.outputs[n.Service] {
-		o.resumed = false
-		o.writesBefore = t.load.writesAfter
+		n.made = series{}
+		t.demandAgain(n.Service)
 	}
 }
 
 func (t *Tracker) replaceLife(n *node, look Look, now int64) {
+	if t.phase >= disturbed && look.CleanExits == 0 {
+		t.epoch++
+	}
 	hasCalledBefore := n.firstRequest != 0 && n.firstRequest < look.Began
 	if t.phase == idle && hasCalledBefore && look.CleanExits == 0 { // a loop polls once in each process
 		t.countAnew(n.Service, look.Began)
@@ -217,23 +233,53 @@ func (t *Tracker) NoteGivenUp(r Request) {
 	t.note(r)
 }
 
+func (t *Tracker) routeOf(r Request) route {
+	if r.Opaque {
+		return route{t.serviceOf(r.From), t.serviceOf(r.To), anyRequest}
+	}
+	return route{t.serviceOf(r.From), t.serviceOf(r.To), r.Name}
+}
+
 func (t *Tracker) note(r Request) {
 	one := signature{t.serviceOf(r.From), t.serviceOf(r.To), r.Name, r.Answer}
-	if callee := t.nodes[r.To]; callee != nil {
-		t.noteCalled(callee, r)
+	var f *flow
+	if one.to != "" {
+		f = t.flowOf(t.routeOf(r))
+		t.noteCalled(t.nodes[r.To], f, r)
 	}
-	if one.from == "" {
-		t.noteLoad(one, r)
-	} else {
-		t.noteCaller(t.nodes[r.From], one, r)
+	if f != nil && (one.from != "" || t.phase != idle) { // until then, only the harness calls from outside
+		t.noteFlow(f, r)
+	}
+	if one.from != "" {
+		t.noteCaller(t.nodes[r.From], one, r, f != nil && f.every > 0)
+	} else if r.Writes && r.Answer == Served && t.phase != idle && !t.hasSuite {
+		t.tick(writes, r.Ended)
 	}
 	t.noteWork(one, r)
 }
 
-func (t *Tracker) noteCaller(n *node, one signature, r Request) {
+// noteCalled takes a request to a node. f may be nil.
+func (t *Tracker) noteCalled(n *node, f *flow, r Request) {
+	if t.phase != idle || t.serviceOf(r.From) != "" {
+		n.called = true
+	}
+	if r.Answer == Refused && t.phase >= disturbed {
+		t.epoch++
+		t.longestRefusal = min(max(t.longestRefusal, r.Took), longestPoll)
+	}
+	if t.phase != healed || r.Ended < t.healedAt || f == nil { // one that was given up is reported late
+		return
+	}
+	t.noteReply(f, r)
+	if r.Answer != Refused {
+		n.served++
+	}
+}
+
+func (t *Tracker) noteCaller(n *node, one signature, r Request, isPoll bool) {
 	n.lastRequest = one
 	if r.Answer == Refused || (r.Answer == Error && !t.idleRequests[one]) {
-		t.noteTrouble(n, r)
+		n.lastTrouble = r.Ended
 	}
 	if r.Answer == Refused {
 		return
@@ -242,32 +288,23 @@ func (t *Tracker) noteCaller(n *node, one signature, r Request) {
 	n.life.firstRequest = cmp.Or(n.life.firstRequest, r.Ended)
 	n.lastAnswered = r.Ended
 	if t.phase == idle {
-		t.noteIdle(one, r)
-		return
-	}
-	isPoll := t.notePoll(n, r)
-	if r.Answer == Served {
-		t.noteOutput(one, r, isPoll && t.idleRequests[one])
+		t.idleRequests.add(one)
 	}
 	isJob := r.Answer == Served && !t.idleRequests[one]
 	if isJob {
 		n.lastJob = r.Ended
 	}
-	counts := &n.calm
-	if t.phase == healed {
-		counts = &n.after
+	if t.phase == loaded {
+		n.calmRequests++
 	}
-	if t.phase == disturbed {
-		return
+	if t.phase == loaded && isJob {
+		n.calmJobs.add(r.Ended)
 	}
-	if isJob {
-		counts.jobs.add(r.Ended)
+	if t.phase == healed && r.Answer != Error {
+		n.made.add(r.Ended)
 	}
-	if isJob || isPoll {
-		counts.useful.add(r.Ended)
-	}
-	if r.Answer != Error {
-		counts.made.add(r.Ended)
+	if t.phase == healed && (isJob || isPoll) {
+		n.useful.add(r.Ended)
 	}
 }
 
@@ -283,9 +320,6 @@ func (t *Tracker) Record(skipped bool) Record {
 		}
 		if n.blamed && n.stoppedAt > 0 {
 			s.LateEnd = n.stoppedAt
-		}
-		if t.hasFallenSilent(n) {
-			record.Silent = append(record.Silent, n.last.Node)
 		}
 		if n.last.Listens {
 			s.Loopback = ""

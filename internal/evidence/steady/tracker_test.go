@@ -1,6 +1,7 @@
 package steady
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -63,12 +64,13 @@ func looping(m moment, period time.Duration, clean bool) Look {
 type outcome struct {
 	watched time.Duration
 	missing string
+	warning string
 	record  Record
 }
 
 func simulate(role Role, known State, app behaviour) (o outcome) {
 	role.Service = "app"
-	t := NewTracker(map[string]Role{"app": role, "db": {Service: "db"}}, known)
+	t := NewTracker(map[string]Role{"app": role, "db": {Service: "db"}, "other": {Service: "other"}}, known)
 	for m := (moment{}); ; m.age += tick {
 		now := origin(m.age)
 		look, requests := app(m)
@@ -77,14 +79,15 @@ func simulate(role Role, known State, app behaviour) (o outcome) {
 			t.Note(r)
 		}
 		look.Node = "app"
-		t.See(now, []Look{look, {Node: "db", Began: origin(0), Runs: true, Listens: true}})
+		t.See(now, []Look{look, {Node: "db", Began: origin(0), Runs: true, Listens: true}, {Node: "other", Began: origin(0), Runs: true, Listens: true}})
 		switch {
 		case m.phase == idle && t.Unsettled(now) == "":
-			t.BeginLoad(now, false)
+			t.BeginLoad(now, Drivers, false)
 			o.watched = m.age
 			m.phase = loaded
 		case m.phase == loaded && m.age >= o.watched+loadTime && t.NotWorking(now) == "":
 			t.BeginFaults(now)
+			t.NoteFault(now)
 			m.healed = m.age + faultTime
 			m.phase = disturbed
 		case m.phase == disturbed && m.age >= m.healed:
@@ -93,6 +96,9 @@ func simulate(role Role, known State, app behaviour) (o outcome) {
 		case m.phase == healed:
 			if missing, decided := decide(t, now, origin(m.healed+recoveryTime)); decided {
 				o.missing = missing
+				for _, w := range t.Warn(now, t.Missing(now, origin(m.healed+recoveryTime), Drivers)) {
+					o.warning += w.Text
+				}
 				o.record = t.Record(false)
 				return o
 			}
@@ -103,15 +109,16 @@ func simulate(role Role, known State, app behaviour) (o outcome) {
 const unsure = " (unsure)"
 
 func decide(t *Tracker, now, deadline int64) (missing string, decided bool) {
-	for _, lack := range t.Missing(now, Running) {
-		if !lack.IsOverdue(now, deadline) {
-			return "", false
-		}
-		if !lack.Slight {
+	lacks := t.Missing(now, deadline, Drivers)
+	if slices.ContainsFunc(lacks, func(l Lack) bool { return l.IsAwaited }) {
+		return "", false
+	}
+	t.Blame(lacks)
+	for _, lack := range lacks {
+		if lack.IsFailure() {
 			missing += lack.Text
-			t.Blame([]Lack{lack})
 		}
-		if lack.Unsure && !lack.Slight {
+		if lack.Unsure && lack.IsFailure() {
 			missing += unsure
 		}
 	}
@@ -289,7 +296,7 @@ func TestTracker(t *testing.T) {
 				}
 				return serving(), call(Served)
 			},
-			watched: calmWatch, says: "serves", missing: "app to serve 5 requests in a row",
+			watched: calmWatch, says: "serves", missing: "app to serve as before",
 		},
 		"a server that has always done so": {
 			app: func(m moment) (Look, []Request) {
@@ -312,7 +319,7 @@ func TestTracker(t *testing.T) {
 				look.Sleep = 8 * second // a timer of its runtime
 				return look, []Request{write}
 			},
-			watched: calmWatch, says: "calls db", missing: "app to write to db again",
+			watched: calmWatch, says: "calls db", missing: "`SET` from app to db to succeed again",
 		},
 		"a relay that polls, but delivers no more": {
 			app: func(m moment) (Look, []Request) {
@@ -326,7 +333,7 @@ func TestTracker(t *testing.T) {
 				}
 				return running(), append(poll(true), write)
 			},
-			watched: calmWatch, says: "polls db", missing: "app to write to db again",
+			watched: calmWatch, says: "polls db", missing: "`SET` from app to db to succeed again",
 		},
 		"a poller that finds nothing new in the writes": {
 			app: func(m moment) (Look, []Request) {
@@ -470,7 +477,7 @@ func TestTracker_Work(t *testing.T) {
 	}
 	idlePoll, check := poll(true)[0], Request{From: "clients", To: "db", Name: "GET"}
 	tracker.Note(idlePoll)
-	tracker.BeginLoad(1, false)
+	tracker.BeginLoad(1, Drivers, false)
 	tracker.BeginChecks()
 	step("polls and the check", false, idlePoll, check)
 	step("the same again", false, idlePoll, check)
@@ -488,7 +495,7 @@ func TestTracker_ACrashLoopNamesItsLastFailure(t *testing.T) {
 		look.LastFailure = "exit status 1: no table"
 		return look, poll(true)
 	})
-	if !strings.HasSuffix(o.missing, "its last failure: exit status 1: no table") {
+	if !strings.Contains(o.missing, "its last failure: exit status 1: no table") {
 		t.Errorf("got %q", o.missing)
 	}
 }

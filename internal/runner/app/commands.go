@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"whitewater/internal/cluster/host"
@@ -39,8 +40,9 @@ type Commands struct {
 	file  *os.File
 	ports *publish.Forwarder // nil: none are published
 
-	seesDrivers  bool // their requests are counted
-	failedBefore int  // see failedCalls
+	driven       atomic.Int64 // repeated drivers that have succeeded
+	seesDrivers  bool         // their requests are counted
+	failedBefore int          // see failedCalls
 }
 
 // NewCommands makes the host and the files of the commands on a cluster that has started. It starts no command.
@@ -110,10 +112,36 @@ func (c *Commands) followDrivers() {
 
 // commandEnded shows a driver as progress, if there are no operations to count.
 func (c *Commands) commandEnded(x runfolder.Execution) {
+	c.countPass(x)
 	if x.Outcome != runfolder.Succeeded {
 		c.on.Stage.Log.Info("command ended", "command", x.String(), "outcome", x.Outcome, "how", x.How, "said", x.Said)
 	} else if x.Kind.Drives() && !c.on.Stage.System.Has(system.Clients) {
 		c.o.OnDriven()
+	}
+}
+
+// countPass tells the steady state when the suite has passed or, without one, when each repeated driver has succeeded once more.
+func (c *Commands) countPass(x runfolder.Execution) {
+	isRepeated := func(kind runfolder.CommandKind) bool {
+		return kind == runfolder.ParallelDriver || kind == runfolder.SerialDriver
+	}
+	if x.Outcome != runfolder.Succeeded {
+		return
+	}
+	if x.Suite {
+		c.o.Steady.notePass()
+	}
+	if c.on.Stage.System.Tests.Suite != "" || !isRepeated(x.Kind) {
+		return
+	}
+	var drivers int64
+	for _, command := range c.o.Chosen {
+		if isRepeated(command.Kind) {
+			drivers++
+		}
+	}
+	if c.driven.Add(1)%drivers == 0 {
+		c.o.Steady.notePass()
 	}
 }
 

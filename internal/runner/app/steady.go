@@ -41,7 +41,10 @@ type Steady struct {
 	looker    *cluster.Looker // nil until the cluster has started
 
 	faulted       bool
-	betweenRounds bool             // no fault has begun since a checkpoint
+	deadline      int64 // when the time for recovery has ended or will end
+	warnings      []steady.Warning
+	unnoticed     string // see [steady.Record.Unnoticed]
+	dead          deadConnections
 	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
 	lacksHealth   bool             // a service has not passed its test of readiness
@@ -71,6 +74,7 @@ func (s *Steady) Follow(requests Requests, network *lan.LAN) {
 		if one, counts := reader.Read(r); counts {
 			s.tracker.Note(one)
 		}
+		s.dead.note(r)
 	})
 }
 
@@ -87,12 +91,27 @@ func (s *Steady) noteGivenUp() {
 	}
 }
 
+// noteOpen shows the tracker the requests for which the load still waits.
+func (s *Steady) noteOpen(now int64) {
+	if s.requests == nil || !s.faulted {
+		return
+	}
+	var open []steady.Request
+	for _, r := range s.requests.OfClients(0) {
+		if r.IsAwaited() {
+			open = append(open, steady.Request{From: r.From, To: r.To, Name: r.Name, Took: time.Duration(now - r.Sent)})
+		}
+	}
+	s.tracker.NoteOpen(now, open)
+}
+
 // look shows the nodes to the tracker. It returns the time, and how often supervised processes have failed so far.
 func (s *Steady) look() (now int64, failures int) {
 	s.noteGivenUp()
 	looks := s.looker.Look()
 	now = record.Monotonic()
 	s.tracker.See(now, looks)
+	s.noteOpen(now)
 	for _, look := range looks {
 		failures += look.Failures
 	}
@@ -127,17 +146,16 @@ func (s *Steady) Learn(ctx context.Context) error {
 	if err := s.await(ctx, s.tracker.Unsettled); err != nil {
 		return err
 	}
-	s.tracker.BeginLoad(record.Monotonic(), len(s.on.Stage.Ledger.Faults()) > 0)
+	s.tracker.BeginLoad(record.Monotonic(), s.kindOfLoad(), len(s.on.Stage.Ledger.Faults()) > 0)
 	return s.Write()
 }
 
 // Before ends the learning if a step begins the first fault, or ends a round without any.
 func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 	_, begins := st.Action.(stage.Fault)
-	if s != nil && begins && s.betweenRounds {
-		s.betweenRounds = false
+	if s != nil && begins && s.faulted {
 		now, _ := s.look()
-		s.tracker.ResumeFaults(now)
+		s.tracker.NoteFault(now)
 	}
 	if s == nil || s.faulted || !(begins || IsSkip(st) || plan.IsCheckpoint(*st)) {
 		return nil
@@ -146,6 +164,7 @@ func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 	defer s.on.Doing.Linger("watching the services under load before the first fault, " + learningTime)()
 	err := s.await(ctx, s.tracker.NotWorking)
 	s.tracker.BeginFaults(record.Monotonic())
+	s.tracker.NoteFault(record.Monotonic())
 	return err
 }
 
@@ -185,6 +204,7 @@ func (s *Steady) mayAwaitTimeout() bool {
 func (s *Steady) awaitLasting(ctx context.Context, limit, within time.Duration) error {
 	defer s.on.Doing.Wait("the steady state to come back", within)()
 	deadline := record.Monotonic() + int64(limit)
+	s.deadline = deadline
 	s.missing = nil
 	s.lacksRequests = false
 	s.lacksHealth = false
@@ -196,8 +216,9 @@ func (s *Steady) awaitLasting(ctx context.Context, limit, within time.Duration) 
 		}
 		var late []steady.Lack
 		err := s.await(ctx, func(now int64) string {
-			late = s.tracker.Missing(now, s.load())
-			if i := slices.IndexFunc(late, func(l steady.Lack) bool { return !l.IsOverdue(now, deadline) }); i >= 0 {
+			late = s.tracker.Missing(now, deadline, s.load())
+			isLost := slices.ContainsFunc(late, func(l steady.Lack) bool { return l.IsFailure() && !l.IsAwaited })
+			if i := slices.IndexFunc(late, func(l steady.Lack) bool { return l.IsAwaited && (l.IsFailure() || !isLost) }); i >= 0 {
 				return late[i].Node
 			}
 			return ""
@@ -205,12 +226,8 @@ func (s *Steady) awaitLasting(ctx context.Context, limit, within time.Duration) 
 		if err != nil {
 			return err
 		}
-		if texts := textsOf(late); len(texts) > 0 {
-			s.tracker.Blame(late)
-			s.missing = texts
-			s.unsure = !slices.ContainsFunc(late, func(l steady.Lack) bool { return !l.Unsure && !l.Slight })
-			s.lacksRequests = !slices.ContainsFunc(late, func(l steady.Lack) bool { return l.Began != 0 })
-			return stage.TimedOut(context.DeadlineExceeded, "the steady state after all faults ended: "+strings.Join(texts, ", and "), within, stage.MustHappen)
+		if err := s.blame(late, within); err != nil {
+			return err
 		}
 		_, s.failures = s.look()
 		if s.failures == before || record.Monotonic() > deadline { // otherwise a new process has yet to show its health
@@ -219,14 +236,42 @@ func (s *Steady) awaitLasting(ctx context.Context, limit, within time.Duration) 
 	}
 }
 
-func (s *Steady) load() steady.Load {
-	switch {
-	case s.on.Stage.System.Has(system.Clients):
-		return steady.SelfChecked
-	case s.isDriving != nil && s.isDriving():
-		return steady.Running
+// blame returns an error if the system can be blamed for some lacks.
+func (s *Steady) blame(late []steady.Lack, within time.Duration) error {
+	late = slices.DeleteFunc(slices.Clone(late), func(l steady.Lack) bool { return !l.IsFailure() })
+	if len(late) == 0 {
+		return nil
 	}
-	return steady.Ended
+	s.tracker.Blame(late)
+	s.missing = textsOf(late)
+	s.unsure = !slices.ContainsFunc(late, func(l steady.Lack) bool { return !l.Unsure })
+	s.lacksRequests = !slices.ContainsFunc(late, func(l steady.Lack) bool { return l.OfProcess })
+	return stage.TimedOut(context.DeadlineExceeded, "the steady state after all faults ended: "+strings.Join(s.missing, ", and "), within, stage.MustHappen)
+}
+
+func (s *Steady) kindOfLoad() steady.Load {
+	switch sys := s.on.Stage.System; {
+	case sys.Has(system.Clients):
+		return steady.SelfChecked
+	case sys.Tests.Suite != "":
+		return steady.Suite
+	}
+	return steady.Drivers
+}
+
+func (s *Steady) load() steady.Load {
+	kind := s.kindOfLoad()
+	if kind != steady.SelfChecked && (s.isDriving == nil || !s.isDriving()) {
+		return steady.Ended
+	}
+	return kind
+}
+
+// notePass says that the load has been through all that it does once more.
+func (s *Steady) notePass() {
+	if s != nil {
+		s.tracker.NotePass(record.Monotonic())
+	}
 }
 
 // awaitHealth waits until every service passes its test of readiness.
@@ -246,10 +291,12 @@ func (s *Steady) awaitHealth(ctx context.Context, deadline int64, within time.Du
 	return err
 }
 
-// textsOf describes what the system can be blamed for.
+// textsOf describes the first failure of each node.
 func textsOf(lacks []steady.Lack) (texts []string) {
+	var nodes []string
 	for _, lack := range lacks {
-		if !lack.Slight && !slices.Contains(texts, lack.Text) { // replicas share a lack
+		if lack.IsFailure() && !slices.Contains(nodes, lack.Node) {
+			nodes = append(nodes, lack.Node)
 			texts = append(texts, lack.Text)
 		}
 	}
@@ -262,31 +309,39 @@ func (s *Steady) NoteStillMissing(ctx context.Context) {
 		return
 	}
 	now, _ := s.look()
+	s.unnoticed = s.dead.unnoticed(s.on)
 	if len(s.missing) > 0 {
-		s.missing = textsOf(s.tracker.Missing(now, s.load()))
+		s.missing = textsOf(s.tracker.Missing(now, s.deadline, s.load()))
 		if len(s.missing) == 0 {
 			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
 		}
 	}
 }
 
-// AwaitAfterRelapse waits for the steady state once more if a process has failed since it came back.
+// AwaitAfterRelapse ends a round. It waits for the steady state once more if a process has failed since that came back.
 func (s *Steady) AwaitAfterRelapse(ctx context.Context) error {
 	if s == nil {
 		return nil
 	}
-	if _, failures := s.look(); failures <= s.failures {
-		return nil
-	}
 	within := s.on.recovery()
-	return s.awaitLasting(ctx, within, within)
+	if _, failures := s.look(); failures > s.failures {
+		if err := s.awaitLasting(ctx, within, within); err != nil {
+			return err
+		}
+	}
+	s.unnoticed = s.dead.unnoticed(s.on)
+	now, _ := s.look()
+	lacks := s.tracker.Missing(now, s.deadline, s.load())
+	s.warnings = append(s.warnings, s.tracker.Warn(now, lacks)...)
+	// Only the passes of a long suite in the last checks show that some of its work is no longer done.
+	return s.blame(slices.DeleteFunc(lacks, func(l steady.Lack) bool { return !l.OfWork || l.IsAwaited }), within)
 }
 
 // BeginRound says that further faults follow.
 func (s *Steady) BeginRound() {
 	if s != nil {
-		s.betweenRounds = true
-		s.tracker.BeginRound()
+		s.dead.beginRound(s.on)
+		s.tracker.BeginRound(record.Monotonic())
 	}
 }
 
@@ -355,6 +410,8 @@ func (s *Steady) Write() error {
 	seen := s.tracker.Record(cluster.SkippedTime(s.on.Stage.Cluster) > 0)
 	seen.Missing = s.missing
 	seen.Unsure = s.unsure
+	seen.Warnings = s.warnings
+	seen.Unnoticed = s.unnoticed
 	if err := s.on.Stage.Folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
 		return fmt.Errorf("record the steady state: %w", err)
 	}

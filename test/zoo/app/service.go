@@ -38,6 +38,7 @@ type service struct {
 	lost        bool      // a request has failed at some time
 	resumeAt    time.Time // no request is made before this time
 	mustRewrite bool
+	orders      int // that it has got as a server
 }
 
 func runService(args []string) error {
@@ -57,6 +58,9 @@ func runService(args []string) error {
 		time.Sleep(pace)
 	}
 	untilDone(s.register)
+	if s.style == "warms-cache" {
+		warmCache()
+	}
 	switch *does {
 	case "serve":
 		if s.style == "sweeps" {
@@ -137,7 +141,11 @@ func (s *service) register() error {
 
 func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 	id := r.PathValue("id")
+	if s.answersByItself(w) {
+		return
+	}
 	err := s.charge(id)
+	s.greet(id)
 	switch {
 	case err != nil && s.reaction == "retries":
 		err = s.charge(id)
@@ -185,7 +193,7 @@ func (s *service) chargeOpenOrders() error {
 		if s.style == "long-jobs" {
 			time.Sleep(longJob)
 		}
-		err = s.charge(id)
+		err = s.work(id)
 		if err != nil {
 			return err
 		}

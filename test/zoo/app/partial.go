@@ -1,0 +1,58 @@
+package main
+
+import (
+	"fmt"
+	"net/http"
+	"time"
+)
+
+// This file has the services that break only in part, and sound ones that look like them.
+
+// answersByItself counts an order, and answers it without the database if the reaction says so.
+func (s *service) answersByItself(w http.ResponseWriter) bool {
+	const poolSize = 3
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.orders++
+	switch {
+	case s.lost && s.reaction == "hides-errors":
+		fmt.Fprintln(w, `{"errors": ["the connection is closed"]}`)
+	case s.lost && s.reaction == "keeps-dead-connection" && s.orders%poolSize == 0:
+		http.Error(w, "the connection is closed", http.StatusServiceUnavailable)
+	default:
+		return false
+	}
+	return true
+}
+
+// greet makes a write for ever fewer orders, and then for none, as a service does that mails each customer once.
+func (s *service) greet(id string) {
+	const lastNewCustomer = 20
+	s.mu.Lock()
+	isNew := s.orders%2 == 0 && s.orders <= lastNewCustomer
+	s.mu.Unlock()
+	if s.style == "greets" && isNew {
+		_, _ = call("PUT", databaseURL+"/leases/"+id+"?owner="+s.owner)
+	}
+}
+
+// work does a job of a worker. After its first error, one that "drops-jobs" only files them under another name.
+func (s *service) work(id string) error {
+	if s.lost && s.reaction == "drops-jobs" { // only this goroutine has changed it
+		_, err := s.ask("PUT", "/leases/"+id+"?owner=failed")
+		return err
+	}
+	if s.style == "patient" {
+		_, err := call("PUT", databaseURL+"/charges/"+id+"?key=first&wait=yes")
+		return err
+	}
+	return s.charge(id)
+}
+
+// warmCache makes the same request three times, at uneven intervals.
+func warmCache() {
+	for _, pause := range []time.Duration{0, pace, 8 * pace} {
+		time.Sleep(pause)
+		_, _ = call("GET", databaseURL+"/doubled")
+	}
+}

@@ -1,0 +1,55 @@
+package zoo
+
+import "testing"
+
+func atCharge(action string) string {
+	return `name: plan
+needs: tests
+timeline:
+  - await: {ops: 4}
+  - request: {from: app, to: db, name: PUT /charges/*, then: ` + action + `}
+  - await: {ops: 2}
+`
+}
+
+// No check of the shop sees these failures. Only the rule for recovery does.
+func TestZoo_Recovery(t *testing.T) {
+	for name, c := range map[string]struct {
+		combination
+		action string
+		want   verdicts
+	}{
+		"errors inside of its replies": {
+			combination{reaction: "hides-errors", recovery: "3s"},
+			"lose",
+			fail("it never charges again").saying("`PUT /charges/{}` from app to db to succeed again"),
+		},
+		"one dead connection in its pool": {
+			combination{reaction: "keeps-dead-connection", recovery: "3s"},
+			"lose",
+			fail("each third order is refused for ever").saying("app to serve"),
+		},
+		"a worker that drops its jobs": {
+			combination{kind: "worker", reaction: "drops-jobs", recovery: "3s"},
+			"lose",
+			fail("it polls, but never charges again").saying("`PUT /charges/{}` from app to db to succeed again"),
+		},
+		"a write for new customers only": {
+			combination{style: "greets", reaction: "reconnects", recovery: "3s"},
+			"lose",
+			pass("that write was not regular"),
+		},
+		"a start that repeats a request": {
+			combination{style: "warms-cache", reaction: "reconnects", recovery: "3s"},
+			"lose",
+			pass("that request is no poll"),
+		},
+		"a patient client": {
+			combination{kind: "worker", style: "patient", reaction: "reconnects", recovery: "none"},
+			"dead",
+			pass("nobody has said how soon it must notice a dead connection").saying("warning"),
+		},
+	} {
+		t.Run(name, func(t *testing.T) { compareServer(t, c.combination, atCharge(c.action), c.want) })
+	}
+}

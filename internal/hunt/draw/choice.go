@@ -32,7 +32,9 @@ func companion(kind string) (other string) {
 }
 
 // Actions returns the actions at requests that a plan can have.
-func Actions() []request.Action { return request.Actions() }
+func Actions() []request.Action {
+	return slices.DeleteFunc(request.Actions(), func(a request.Action) bool { return a == request.CutReply })
+}
 
 func isAction(name string) bool { return slices.Contains(Actions(), request.Action(name)) }
 

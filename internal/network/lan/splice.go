@@ -22,13 +22,6 @@ type exchange struct {
 	answer  []byte
 }
 
-// finish ends a strike that is meant for one request.
-func (x *exchange) finish() {
-	if x.strike.For == 0 {
-		x.strike.End()
-	}
-}
-
 // splice gives the callee the bytes of a refusal in place of a segment.
 func (l *LAN) splice(s *trap.Strike, r request.Refusal, k flow, f frame) {
 	if l.splices[k] == nil {
@@ -106,14 +99,14 @@ func (l *LAN) answered(s *splice, k flow, f frame) {
 	l.showSent(k.from, k.to, reply)
 	l.write(k.from, k.to, reply)
 	x.strike.Count()
-	x.finish()
+	x.strike.Finish()
 }
 
 // breakOff ends a connection whose exchange cannot be finished.
 func (l *LAN) breakOff(s *splice, requests flow) {
 	x := s.exchange
 	s.exchange = nil
-	x.finish()
+	x.strike.Finish()
 	l.seize(requests, broken{l})
 	l.write(requests.to, requests.from, x.request.refusal())
 	l.write(requests.from, requests.to, x.request.with(x.request.seq()+uint32(len(x.Instead)), 0, rst, ""))

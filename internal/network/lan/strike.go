@@ -64,9 +64,13 @@ func (l *LAN) isLossy(k flow, replies bool) bool {
 }
 
 func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
-	if 0 < m.Offset && m.Offset < len(f.data()) && !s.Then.Answers() {
-		l.write(k.from, k.to, f.slice(0, m.Offset))
-		f = f.slice(m.Offset, len(f.data()))
+	arrives := m.Offset
+	if s.Then == request.CutReply {
+		arrives = m.Cut
+	}
+	if 0 < arrives && arrives < len(f.data()) && !s.Then.Answers() {
+		l.write(k.from, k.to, f.slice(0, arrives))
+		f = f.slice(arrives, len(f.data()))
 	}
 	if s.Then.Breaks() && s.Then != request.Abort {
 		s.EndsOthers(l.watcher.Beside(l.watchedFlow(k), m))
@@ -76,7 +80,7 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 		l.reset(k, f)
 	case request.Close:
 		l.closeAtRequest(k, f)
-	case request.CloseReply:
+	case request.CloseReply, request.CutReply:
 		l.closeCleanly(k, f, f.refusal())
 	case request.Abort:
 		l.splice(s, m.Answer(s.Then), k, f)

@@ -96,6 +96,21 @@ func TestStrike_BreaksOneRequest(t *testing.T) {
 	}
 }
 
+func TestStrike_CutsRepliesShort(t *testing.T) {
+	for _, version := range []int{1, 2} {
+		for _, size := range []int{70, 3500} { // the larger one has chunks
+			t.Run(fmt.Sprint(version, "/", size), func(t *testing.T) {
+				s := startShop(t, version, trap.Rule{Then: request.CutReply, Times: 2})
+				for i, want := range []string{"unexpected EOF", "unexpected EOF", "200 OK"} {
+					if got := s.post(t.Context(), "/charges", size); !strings.Contains(got, want) {
+						t.Errorf("request %d: got %q, want %q", i+1, got, want)
+					}
+				}
+			})
+		}
+	}
+}
+
 func TestStrike_HoldsWithoutLosingAByte(t *testing.T) {
 	for _, version := range []int{1, 2} {
 		for _, then := range []request.Action{request.Hold, request.HoldReply} {

@@ -12,9 +12,10 @@ const (
 	LoseReply   Action = "lose-reply"
 	Close       Action = "close"
 	CloseReply  Action = "close-reply"
-	Refuse      Action = "error"    // the callee gets nothing, and the caller an error that the callee could have sent
-	Throttle    Action = "throttle" // likewise, and the error says that the caller asks too often
-	Abort       Action = "abort"    // the callee gives the transaction up, as after a deadlock; the connection goes on
+	CutReply    Action = "cut-reply" // the caller gets a part of the reply, and then a clean end
+	Refuse      Action = "error"     // the callee gets nothing, and the caller an error that the callee could have sent
+	Throttle    Action = "throttle"  // likewise, and the error says that the caller asks too often
+	Abort       Action = "abort"     // the callee gives the transaction up, as after a deadlock; the connection goes on
 	Hold        Action = "hold"
 	HoldReply   Action = "hold-reply"
 	Late        Action = "late"
@@ -34,7 +35,7 @@ const (
 // Actions returns all actions.
 func Actions() []Action {
 	return []Action{
-		Lose, LoseReply, Close, CloseReply, Refuse, Throttle, Abort, Hold, HoldReply, Late, LateReply, LeaveDead,
+		Lose, LoseReply, Close, CloseReply, CutReply, Refuse, Throttle, Abort, Hold, HoldReply, Late, LateReply, LeaveDead,
 		KillCaller, KillCallee, PauseCaller, PauseCallee, CloseIdle, ResetIdle, Forget,
 	}
 }
@@ -47,7 +48,7 @@ func (a Action) Is(some ...Action) bool { return slices.Contains(some, a) }
 
 // AtReply reports whether the action waits until the callee has done its work.
 func (a Action) AtReply() bool {
-	return a.Is(LoseReply, CloseReply, HoldReply, LateReply, LeaveDead, KillCaller, KillCallee, PauseCaller)
+	return a.Is(LoseReply, CloseReply, CutReply, HoldReply, LateReply, LeaveDead, KillCaller, KillCallee, PauseCaller)
 }
 
 // WhileIdle reports whether the action waits until a connection is idle. One that waits for neither acts before the callee has the whole request.
@@ -61,8 +62,11 @@ func (a Action) Fails() bool { return a.Is(Lose, Close) || a.Answers() }
 
 // Breaks reports whether the action is done at once. All of these but Abort end the connection.
 func (a Action) Breaks() bool {
-	return a.Fails() || a.Is(LoseReply, CloseReply, LeaveDead, CloseIdle, ResetIdle)
+	return a.Fails() || a.Is(LoseReply, CloseReply, CutReply, LeaveDead, CloseIdle, ResetIdle)
 }
+
+// CanRepeat reports whether the action can hit many requests in a row.
+func (a Action) CanRepeat() bool { return a.Breaks() && !a.WhileIdle() }
 
 // Kills reports whether the action ends a node's processes.
 func (a Action) Kills() bool { return a.Is(KillCaller, KillCallee) }

@@ -18,6 +18,8 @@ type Moment struct {
 	Empty      bool          // the reply has the status Empty
 	Idle       time.Duration // for how long neither side has sent anything; 0: a request or a reply passes now
 	Offset     int           // bytes of the segment that precede a message without a reply; they still arrive
+	Cut        int           // bytes of the segment that still arrive if the reply is cut short; 0: that is not possible here
+	OnlyCut    bool          // the reply has its moment for all other actions in another segment
 	Answerer
 	Refuser
 }
@@ -54,6 +56,7 @@ type Aim struct {
 	Empty      bool   `json:"empty,omitempty"`   // at a reply that has found nothing
 	Resting    bool   `json:"resting,omitempty"` // at a connection that has been idle for LongIdle
 	FirstStart bool   `json:"first_start,omitempty"`
+	Times      int    `json:"times,omitempty"` // at up to so many requests in a row
 }
 
 // Hit is the request at which a fault has acted. Its [Record] has the same Connection and Sent.
@@ -87,6 +90,7 @@ func (a Aim) String() string {
 		Refuse:      "NAME from CALLER to CALLEE was answered with an error",
 		Close:       "the connection from CALLER to CALLEE was closed before NAME arrived",
 		CloseReply:  "the connection from CALLER to CALLEE was closed before the reply to NAME",
+		CutReply:    "the reply to NAME from CALLER to CALLEE was cut short",
 		Throttle:    "NAME from CALLER to CALLEE was turned away by a rate limit",
 		Abort:       "NAME from CALLER to CALLEE was aborted by a conflict of transactions",
 		CloseIdle:   "a connection from CALLER to CALLEE was closed while it was idle",
@@ -104,6 +108,9 @@ func (a Aim) String() string {
 	}[a.Then]
 	if a.Then.WhileIdle() && a.Name != AnyName {
 		text += " after NAME"
+	}
+	if a.Times > 1 {
+		text += fmt.Sprintf(" up to %d times in a row", a.Times)
 	}
 	if a.FirstStart {
 		text += " in the first start"

@@ -62,6 +62,9 @@ type Pending interface {
 	// Carries takes values of the request, and Returns values of its reply. Neither may be given a login or a header.
 	Carries(values []byte)
 	Returns(values []byte)
+	// HasBody says that a cut of the reply belongs between two positions of its stream, and may be repeated for further parts. A reply
+	// whose parts are all empty is never cut. Without it, a cut falls into the messages that lead to Returns and End.
+	HasBody(from, to int64)
 	// Targets takes the path and query of a request of HTTP, and whether it has an idempotency key.
 	Targets(target string, hasKey bool)
 	// Conceals says that the values may hold a credential.
@@ -141,12 +144,15 @@ func (s *Stream) Repeat(read func(*Stream) error) error {
 			return err
 		}
 		s.idle = false
-		s.begun = s.taken.bytes - int64(s.Buffered())
+		s.begun = s.Position()
 		if err := read(s); err != nil {
 			return err
 		}
 	}
 }
+
+// Position returns how many bytes have been read.
+func (s *Stream) Position() int64 { return s.taken.bytes - int64(s.Buffered()) }
 
 // Begun returns how many bytes came before the message that Repeat reads now.
 func (s *Stream) Begun() int64 { return s.begun }

@@ -62,7 +62,7 @@ type Record struct {
 	// Behind is how long the caller had waited in silence for an earlier reply on this connection, if that was long.
 	Behind  time.Duration `json:"behind,omitempty"`
 	Marks   []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content
-	Allows  []Action      `json:"-"`               // those of [Errors] that were usual at it, if that was looked up
+	Allows  []Action      `json:"-"`               // those of [Errors] that were usual at it, if that was looked up, and CutReply
 	Content Content       `json:"-"`
 }
 

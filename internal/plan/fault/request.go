@@ -30,13 +30,14 @@ type Request struct {
 	NeedsLock bool              `yaml:"needs_lock"` // a deadlock hits only a transaction that already holds a lock
 	Then      request.Action    `yaml:"then"`
 	For       yamlfile.Duration `yaml:"for"`
+	Times     int               `yaml:"times"` // so many requests in a row
 
 	onRequests
 }
 
 // RequestAt returns the fault for an aim.
 func RequestAt(a request.Aim) Request {
-	r := Request{From: selector.Of(a.From), To: selector.Of(a.To), Name: a.Name, Then: a.Then, NeedsLock: a.Then == request.Abort}
+	r := Request{From: selector.Of(a.From), To: selector.Of(a.To), Name: a.Name, Then: a.Then, Times: a.Times, NeedsLock: a.Then == request.Abort}
 	if a.Empty {
 		r.Finds = trap.Nothing
 	}
@@ -52,7 +53,7 @@ func RequestAt(a request.Aim) Request {
 // Aim is the opposite of [RequestAt].
 func (r *Request) Aim() request.Aim {
 	return request.Aim{
-		From: r.From.String(), To: r.To.String(), Name: r.Name, Then: r.Then,
+		From: r.From.String(), To: r.To.String(), Name: r.Name, Then: r.Then, Times: r.Times,
 		Empty: r.Finds == trap.Nothing, Resting: time.Duration(r.Idle) >= request.LongIdle, FirstStart: r.InFirstStart(),
 	}
 }
@@ -109,6 +110,10 @@ func (r *Request) Validate(v stage.Value) {
 		v.At("for").Wrong("must not be negative")
 	case r.Then.Is(request.KillCaller, request.PauseCaller) && r.From.Names(selector.Clients):
 		v.At("then").Wrong("the clients are no node: name a service under `from`, or choose another action")
+	case r.Times < 0:
+		v.At("times").Wrong("must not be negative")
+	case r.Times > 0 && !r.Then.CanRepeat():
+		v.At("times").Wrong("%s cannot hit requests in a row: remove this key, or choose an action such as lose or error", r.Then)
 	case r.NeedsLock && r.Then != request.Abort:
 		v.At("needs_lock").Wrong("%s is no deadlock: remove this key, or choose abort", r.Then)
 	case r.Idle < 0:
@@ -155,6 +160,7 @@ func (r *Request) needsHeal() bool {
 func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Selector) ([]string, error)) (trap.Rule, error) {
 	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Idle: time.Duration(r.Idle), Then: r.Then, For: time.Duration(r.For)}
 	rule.NeedsLock = r.NeedsLock
+	rule.Times = r.Times
 	if r.Then.Is(request.Late, request.LateReply) {
 		rule.For = r.For.Or(longestLate)
 	}

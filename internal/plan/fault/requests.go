@@ -106,6 +106,8 @@ func (all *Requests) conclude(s *stage.Stage, st stage.Step, strikes []*trap.Str
 			text = fmt.Sprintf("no connection was idle whose last request was %s; %s lists those that were under `resting`", &r, runfolder.RequestTotalsFile)
 		} else if r.Then.Answers() {
 			text += ", and under `allows` the errors that their protocols had for them"
+		} else if r.Then == request.CutReply {
+			text += ", and under `allows` whether their replies could be cut"
 		}
 		return nil, &stage.Late{Text: text, MustHappen: stage.MayHappen}
 	}

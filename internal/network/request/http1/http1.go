@@ -108,7 +108,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		c.Creates(r.Header.Get("Location"))
 	}
 	c.Begin()
-	if err := readBody(r.Body, c.Returns); err != nil {
+	if err := readBody(cuttable(r, s, c.Pending), c.Returns); err != nil {
 		return err
 	}
 	c.End(request.OutcomeOfHTTP(r.StatusCode), strconv.Itoa(r.StatusCode))

@@ -2,6 +2,7 @@ package httpname
 
 import (
 	"bytes"
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -30,40 +31,46 @@ type Head struct {
 	Size        int64 // of the body; -1: it is not known
 }
 
-// mayHaveOperation reports whether the body could be one of GraphQL or JSON-RPC. Simple clients call their JSON text or a form, but
-// they do not stream it.
+// mayHaveOperation reports whether the body could be one of GraphQL or JSON-RPC, or have a field that names an action. Simple clients
+// call their JSON text or a form, but they do not stream it.
 func (h Head) mayHaveOperation() bool {
-	const shortest = int64(len(`{"query":"{a}"}`))
+	const shortest = int64(len("op=a"))
 	if h.Method != http.MethodPost || (h.Size >= 0 && h.Size < shortest) {
 		return false
 	}
 	kind := strings.ToLower(h.ContentType)
-	isDefault := kind == "" || strings.HasPrefix(kind, "text/plain") || strings.Contains(kind, "urlencoded")
-	return strings.Contains(kind, "json") || (isDefault && h.Size > 0)
+	isDefault := kind == "" || strings.HasPrefix(kind, "text/plain")
+	isForm := strings.Contains(kind, urlEncoded) || strings.HasPrefix(kind, multipartForm)
+	return strings.Contains(kind, "json") || isForm || (isDefault && h.Size > 0)
 }
 
 // Call is a request that is renamed if its body has an operation. It needs the body at most up to the end of its first value of JSON, so
 // it has that name before the callee can act on the body.
 type Call struct {
 	request.Pending
-	pathName  string
-	size      int64 // as in Head
-	needsBody bool
-	body      []byte
-	parsed    int // how long the body was at the last attempt
+	pathName    string
+	size        int64 // as in Head
+	contentType string
+	hasAction   bool // in its query
+	needsBody   bool
+	body        []byte
+	parsed      int // how long the body was at the last attempt
 }
 
 // Ask begins a request at its head, so that a fault at the name of its path acts before the callee has any of it.
 func Ask(asker request.Asker, h Head) *Call {
-	c := &Call{pathName: OfPath(h.Method, h.Target), size: h.Size, needsBody: h.mayHaveOperation()}
+	c := &Call{pathName: OfPath(h.Method, h.Target), size: h.Size, contentType: h.ContentType, needsBody: h.mayHaveOperation()}
 	var formerly []string
 	if former := withWords(h.Method, h.Target, request.PlainWord); former != c.pathName {
 		formerly = []string{former}
 	}
 	c.Pending = asker.Ask(c.pathName, formerly...)
+	action := actionInQuery(h.Target)
+	c.hasAction = action != ""
 	if h.Method == http.MethodGet {
-		c.nameBy(operationInQuery(h.Target))
+		action = cmp.Or(operationInQuery(h.Target), action)
 	}
+	c.nameBy(action)
 	return c
 }
 
@@ -91,6 +98,13 @@ func (c *Call) add(data []byte) {
 	all, isCut := operationsIn(c.body)
 	if isCut && !isLast {
 		return
+	}
+	if len(all) == 0 && !c.hasAction {
+		action, needsMore := actionInBody(c.contentType, c.body, int64(size) == c.size)
+		if needsMore && !isLast {
+			return
+		}
+		c.nameBy(action)
 	}
 	mayHideWrite := isCut && bytes.HasPrefix(bytes.TrimSpace(c.body), []byte("[")) && !slices.ContainsFunc(all, mayWrite)
 	if !mayHideWrite {

@@ -91,3 +91,51 @@ func TestCall_Operations(t *testing.T) {
 		}
 	}
 }
+
+func TestCall_Actions(t *testing.T) {
+	const form, parts = "application/x-www-form-urlencoded; charset=UTF-8", "multipart/form-data; boundary=X"
+	field := func(name, value string) string {
+		return "--X\r\nContent-Disposition: form-data; name=" + name + "\r\n\r\n" + value + "\r\n"
+	}
+	for _, c := range []struct{ query, kind, body, want string }{
+		{"title=Alice&action=edit&token=sesame", form, "action=other", "action=edit"},
+		{"", form, "op=add", "op=add"},
+		{"", form, "user=alice&Action=SendMessage&password=sesame", "Action=SendMessage"},
+		{"", form, "wsfunction=core_course_get_courses_by_field", "wsfunction=core_course_get_courses_by_field"},
+		{"", form, `{"text":"a&action=alice&b"}`, ""},
+		{"", form, "text=" + strings.Repeat("x", maxSearched-len("text=&action=ed")) + "&action=edit", ""},
+		{"", form, "method=card&transaction=alice", ""},
+		{"", "text/plain", "action=edit", ""},
+		{"", parts, field("text", "action=alice") + field("action", "upload") + "--X--\r\n", "action=upload"},
+		{"", parts, field("action; filename=a", "alice") + "--X--\r\n", ""},
+		{"", "application/json", `{"id":7,"user":{"action":"alice"},"action":"cancel"}`, "action=cancel"},
+		{"", "application/json", `{"action":{"name":"alice"}}`, ""},
+		{"", "application/json", `{"jsonrpc":"2.0","method":"pay","action":"x"}`, "pay"},
+		{"action=alice%40example.org", "", "", "action={}"},
+		{"action=a+b", "", "", "action={}"},
+		{"action=sk_live_4eC39Hq", "", "", "action={}"},
+		{"action=kXqPzRtYwLmN", "", "", "action={}"},
+	} {
+		want := names{"POST /api.php"}
+		if c.want != "" {
+			want = names{"POST /api.php " + c.want, "POST /api.php"}
+		}
+		for _, part := range []int{1, 7, 1 << 20} {
+			var a asker
+			call := Ask(&a, Head{Method: "POST", Target: "/api.php?" + c.query, ContentType: c.kind, Size: int64(len(c.body))})
+			for data := range slices.Chunk([]byte(c.body), part) {
+				call.Write(data)
+			}
+			if call.NeedsBody() || !slices.Equal(a.names, want) {
+				t.Errorf("%s %.99s in parts of %d: got %q, want %q; needs more: %v", c.query, c.body, part, a.names, want, call.NeedsBody())
+			}
+		}
+	}
+}
+
+func TestCall_KeepsTheNameOfAnOperationBesideAnAction(t *testing.T) {
+	got, _ := ask("POST", "/api?action=rpc", `{"jsonrpc":"2.0","method":"pay"}`, 5)
+	if want := (names{"POST /api pay", "POST /api action=rpc", "POST /api"}); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

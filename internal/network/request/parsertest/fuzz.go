@@ -63,6 +63,8 @@ type ignored struct {
 
 func (*ignored) Begin() {}
 
+func (*ignored) HasBody(_, _ int64) {}
+
 func (one *ignored) Rename(name string) { one.protocol.Purpose(name) }
 
 func (one *ignored) End(_ request.Outcome, status string) { one.protocol.Meaning(status) }

@@ -27,6 +27,7 @@ type Rule struct {
 	NeedsLock bool          // a deadlock hits only a transaction that holds a lock
 	Then      request.Action
 	For       time.Duration // see Strike
+	Times     int           // likewise
 }
 
 // armed is a rule in a set.
@@ -45,6 +46,9 @@ func arm(r Rule) *armed {
 func (r *armed) fits(m request.Moment) bool {
 	isTime := r.Then.AtReply() == m.Reply && r.Then.WhileIdle() == (m.Idle > 0) && m.Idle >= r.Idle
 	if !isTime || !slices.Contains(r.From, m.From) || !slices.Contains(r.To, m.To) {
+		return false
+	}
+	if isCut := r.Then == request.CutReply; (isCut && m.Cut == 0) || (!isCut && m.OnlyCut) {
 		return false
 	}
 	if r.Finds != "" && (r.Finds == Nothing) != m.Empty {

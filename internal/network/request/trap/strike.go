@@ -17,11 +17,17 @@ const shortestTimeout = 20 * time.Millisecond
 
 const longestAbort = 5 * time.Second
 
+// longestGap is how long a series waits for its next request. A caller whose pool has run empty sends none.
+const longestGap = 5 * time.Second
+
 // longestRestart is how long a callee that seems to restart waits for its caller's next connection.
 const longestRestart = 2 * time.Second
 
 // Strike is a fault at one request. It is over after the time of its rule. Until then, an action that breaks the connection also hits
 // the caller's further requests of that name. Without a time, such an action is over at once, and any other lasts until End.
+//
+// With Times, it is a series: it hits so many of these requests. It is over after the last one, or after its time. Without a time, it
+// is also over if the next request does not come.
 //
 // A kill or a pause always lasts until End. The request or the reply waits meanwhile, unless Release lets it go.
 type Strike struct {
@@ -30,12 +36,15 @@ type Strike struct {
 
 	hit       request.Hit
 	port      uint16
-	owesError bool // it has closed a connection, and the next one gets the error; the trap's lock guards it
+	owesError bool        // it has closed a connection, and the next one gets the error; the trap's lock guards it
+	chosen    int         // requests; the trap's lock guards it
+	gap       *time.Timer // of a series without a time
 	released  chan struct{}
 	release   sync.Once
 
 	last, ended atomic.Int64 // the times of the last hit and of the end
 	hits        atomic.Int64
+	finished    atomic.Int64 // see Finish
 	others      atomic.Int64
 	gaveUp      atomic.Int64 // after how long
 }
@@ -43,7 +52,7 @@ type Strike struct {
 func newStrike(r *armed, position int, m request.Moment) *Strike {
 	s := &Strike{Rule: r.Rule, At: record.Monotonic(), released: make(chan struct{})}
 	s.hit = request.Hit{
-		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty, Resting: r.Idle >= request.LongIdle},
+		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty, Resting: r.Idle >= request.LongIdle, Times: r.Times},
 		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Rule: position,
 	}
 	s.port = m.Port
@@ -52,6 +61,8 @@ func newStrike(r *armed, position int, m request.Moment) *Strike {
 	switch {
 	case r.For > 0 && !r.Then.Halts():
 		time.AfterFunc(r.For, s.End)
+	case r.Times > 0:
+		s.gap = time.AfterFunc(longestGap, s.End)
 	case r.Then == request.Abort: // the switch ends it, unless the callee hangs
 		time.AfterFunc(longestAbort, s.End)
 	case s.owesError:
@@ -69,7 +80,7 @@ func (s *Strike) endsRestart(m request.Moment) bool {
 		return false
 	}
 	s.owesError = false
-	if s.For == 0 {
+	if !s.repeats() {
 		s.End()
 	}
 	return true
@@ -80,6 +91,27 @@ func (s *Strike) count() {
 	s.last.Store(record.Monotonic())
 	if !s.Then.Is(request.Forget, request.Abort) {
 		s.hits.Add(1)
+	}
+	s.chosen++
+	if s.gap != nil {
+		s.gap.Reset(longestGap)
+	}
+	if s.isSpent() && s.Then != request.Abort {
+		s.End()
+	}
+}
+
+// repeats reports whether the strike is meant for more than one request.
+func (s *Strike) repeats() bool { return s.Then.Breaks() && (s.For > 0 || s.Times > 0) }
+
+// isSpent reports whether a series has had all its requests.
+func (s *Strike) isSpent() bool { return s.Times > 0 && s.chosen >= s.Times }
+
+// Finish says that the switch is done with an abort. The strike ends with its last one.
+func (s *Strike) Finish() {
+	finished := int(s.finished.Add(1))
+	if !s.repeats() || finished == s.Times {
+		s.End()
 	}
 }
 

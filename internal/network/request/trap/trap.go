@@ -95,10 +95,10 @@ func (s *Set) hadChance(r *armed, m request.Moment) bool {
 func (s *Set) again(m request.Moment) *Strike {
 	for _, r := range s.rules {
 		k := r.strike
-		if k == nil || k.Ended() != 0 {
+		if k == nil || k.Ended() != 0 || k.isSpent() {
 			continue
 		}
-		isRetry := r.For > 0 && r.Then.Breaks() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m)
+		isRetry := k.repeats() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m)
 		if k.endsRestart(m) || (isRetry && r.fits(m)) {
 			k.count()
 			return k

@@ -113,3 +113,41 @@ func TestRule_NeedsLock(t *testing.T) {
 		set.End()
 	}
 }
+
+func TestTrap_HitsSoManyRequestsInARow(t *testing.T) {
+	for _, then := range []request.Action{request.Lose, request.Abort} {
+		var trap Trap
+		set := armAll(&trap, Rule{Name: "UPDATE t", Then: then, Times: 3})
+		m := moment("a", "UPDATE t", false)
+		m.Answerer = fixedAnswer{Reply: "deadlock"}
+		hits := 0
+		for range 5 {
+			if trap.Offer(m) != nil {
+				hits++
+			}
+			if trap.Offer(moment("a", "ROLLBACK", false)) != nil {
+				t.Errorf("%s hits another request", then)
+			}
+		}
+		strike := set.Strikes()[0]
+		for ; then == request.Abort && strike.Ended() == 0 && strike.Hits() < hits; strike.Finish() {
+			strike.Count()
+		}
+		if hits != 3 || strike.Hits() != 3 || strike.Ended() == 0 {
+			t.Errorf("%s has chosen %d and hit %d, and ended at %d", then, hits, strike.Hits(), strike.Ended())
+		}
+	}
+}
+
+func TestRule_OnlyACutActsWithinAReply(t *testing.T) {
+	head := moment("a", "GET", true)
+	body := head
+	body.Cut = 5
+	body.OnlyCut = true
+	for then, atBody := range map[request.Action]bool{request.LoseReply: false, request.CutReply: true} {
+		r := arm(Rule{From: []string{"a"}, To: []string{"db"}, Then: then})
+		if r.fits(head) == atBody || r.fits(body) != atBody {
+			t.Errorf("%s fits the head: %v; the body: %v", then, r.fits(head), r.fits(body))
+		}
+	}
+}

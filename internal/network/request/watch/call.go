@@ -27,6 +27,8 @@ type call struct {
 	requestEnd, replyEnd int64  // positions in the two directions
 	begun                bool   // its reply
 	givenUp              bool   // see Watcher.GivenUp
+	lastMoment           int    // its index among those of its segment
+	cut                  cut
 }
 
 // Ask implements [request.Asker].
@@ -70,6 +72,7 @@ func (c *connection) Deliver(name, status string, values []byte) {
 		one.Outcome = request.Error
 	}
 	one.Returns(values)
+	one.noteMessage()
 	one.Begin()
 	one.awaitReceipt(one.Sent)
 }
@@ -189,6 +192,7 @@ func (one *call) Rename(name string) {
 // offer makes the present segment a moment of the call.
 func (one *call) offer() {
 	c := one.on
+	one.lastMoment = len(c.watcher.moments)
 	c.watcher.moments = append(c.watcher.moments, one.moment())
 	if !one.begun && c.usage.isSampled() {
 		c.watcher.sampled = append(c.watcher.sampled, one)
@@ -261,6 +265,7 @@ func (one *call) End(outcome request.Outcome, status string) {
 		one.report()
 		return
 	}
+	one.noteMessage()
 	one.Begin()
 	one.awaitReceipt(c.watcher.now())
 }

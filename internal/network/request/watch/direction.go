@@ -16,6 +16,7 @@ type direction struct {
 	early       []Segment
 	reader      *reader // nil without a parser
 	repeated    int     // bytes at the beginning of the present segment; -1: an earlier segment that had overtaken it is being read
+	reading     int     // the new bytes of the present segment, while they are passed on
 }
 
 // position returns which byte a sequence number means. Those wrap around after 4 GiB.
@@ -40,7 +41,12 @@ func (d *direction) offset() int {
 	if d.reader == nil || d.repeated < 0 {
 		return 0
 	}
-	return d.repeated + int(max(0, d.reader.stream.Begun()-d.reader.fed))
+	return d.inSegment(d.reader.stream.Begun())
+}
+
+// inSegment returns where a position of the parser's stream is in the present segment. An earlier one counts as its first new byte.
+func (d *direction) inSegment(position int64) int {
+	return d.repeated + int(max(0, position-d.reader.fed))
 }
 
 // add passes on the bytes that are new, and nil for the end. It calls "gap" if it has to leave some out.
@@ -60,7 +66,9 @@ func (d *direction) add(s Segment, pass func([]byte), gap func()) {
 	for !d.ended {
 		if known := d.sent - d.position(s.Seq); known < int64(len(s.Data)) {
 			d.sent += int64(len(s.Data)) - known
+			d.reading = len(s.Data) - int(known)
 			pass(s.Data[known:])
+			d.reading = 0
 		}
 		if s.FIN {
 			d.sent, d.ended = d.sent+1, true

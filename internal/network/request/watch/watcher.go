@@ -48,14 +48,15 @@ type Watcher struct {
 	now      func() int64
 	stopping sync.WaitGroup // parsers
 
-	mu      sync.Mutex
-	byFlow  map[Flow]*connection // from the caller; nil after Close
-	byAge   list.List
-	moments []request.Moment // of the last segment
-	sampled []*call          // likewise: see usage.isSampled
-	opened  int
-	pending int
-	paced   int64 // when the last request would have come at maxRate
+	mu       sync.Mutex
+	byFlow   map[Flow]*connection // from the caller; nil after Close
+	byAge    list.List
+	moments  []request.Moment // of the last segment
+	sampled  []*call          // likewise: see usage.isSampled
+	cuttable []*call          // likewise: those whose replies can be cut in it
+	opened   int
+	pending  int
+	paced    int64 // when the last request would have come at maxRate
 }
 
 // New returns a watcher that calls "found" at the end of each request. That must not block.
@@ -81,6 +82,10 @@ func (w *Watcher) Sent(s Segment) []request.Moment {
 		one.noteErrors()
 	}
 	w.sampled = w.sampled[:0]
+	for _, one := range w.cuttable {
+		one.offerCut()
+	}
+	w.cuttable = w.cuttable[:0]
 	return w.moments
 }
 

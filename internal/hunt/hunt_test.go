@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"whitewater/internal/check"
-	"whitewater/internal/check/writes"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
@@ -130,26 +129,6 @@ func TestHunt_GroupsFailuresAndPassesKnownOnes(t *testing.T) {
 	text, readErr := os.ReadFile(file)
 	if _, err := plan.Parse(file, text); errors.Join(readErr, err) != nil {
 		t.Errorf("the scenario of the failure: %v, %v", readErr, err)
-	}
-}
-
-func TestHunt_CountsPassesWithALostWriteAndKeepsTheLast(t *testing.T) {
-	noted := func(summary string) []check.Finding {
-		return []check.Finding{{Check: writes.NameLost, Verdict: check.Allowed, Summary: summary}}
-	}
-	ctx, o := scripted(t, newFolder(t, 1, 1), noted("an order is gone"), noted("a bill is gone"), nil)
-	_, failures, err := run(ctx, t, o)
-	if err != nil || len(failures) > 0 {
-		t.Fatalf("%v; failures %+v", err, failures)
-	}
-	summary, err := o.Folder.Summary()
-	const want = "passes with a doubled or lost write: 2; in the last, which the folder noted has, a bill is gone"
-	if err != nil || !strings.Contains(strings.Join(summary.Notes, "\n"), want) {
-		t.Errorf("%v; notes %q", err, summary.Notes)
-	}
-	kept, err := os.ReadFile(filepath.Join(o.Folder.NotedDir(), "result.json"))
-	if err != nil || !strings.Contains(string(kept), "a bill is gone") {
-		t.Errorf("%v; it has kept %s", err, kept)
 	}
 }
 

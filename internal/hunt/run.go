@@ -80,6 +80,7 @@ func (c *course) record(ran trial.Case, faults []check.Fault) error {
 		return err
 	}
 	describe(run, result)
+	run.Warnings = warningsOf(p, result)
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -131,22 +132,18 @@ func (h *Hunt) asKept(text, dir, name string) string {
 	return strings.ReplaceAll(text, filepath.Join(filepath.Base(h.o.Folder.WorkDir()), filepath.Base(dir)), filepath.Join("unknown", name))
 }
 
-// keepExample keeps a run that is unknown, that has never started, or that has passed late or with a note on its writes. The caller holds mu.
+// keepExample keeps a run that is unknown, that has never started, or that has passed with a new warning. The caller holds mu.
 func (h *Hunt) keepExample(run *huntfolder.Run, result runfolder.Result, dir string) error {
 	neverStarted := run.Check == plan.FindStart && run.Cause != "" && h.progress.Runs == h.unserved
 	if run.Verdict == check.Unknown || neverStarted {
 		run.Summary = h.asKept(run.Summary, dir, run.Check)
 		return keepAs(h.o.Folder.UnknownDir(run.Check), dir)
 	}
-	run.Late = phrase.Cut(judge.LatePass(result), maxSummary)
-	if note := judge.NoteOnWrites(result); note != "" && run.Verdict == check.Pass {
-		run.Noted = note
-		return keepAs(h.o.Folder.NotedDir(), dir)
+	if run.Verdict != check.Pass {
+		return nil
 	}
-	if run.Late != "" {
-		return keepAs(h.o.Folder.LateDir(), dir)
-	}
-	return nil
+	run.Late, run.Noted = phrase.Cut(judge.LatePass(result), maxSummary), judge.NoteOnWrites(result)
+	return h.keepWarned(run, dir)
 }
 
 // keepAs keeps a run without its nodes' data, in place of an earlier example.

@@ -9,6 +9,8 @@ import (
 	"whitewater/internal/runfolder"
 )
 
+const nameInstruments = "instruments"
+
 // instruments judges where the instruments have made a run differ from plain Linux.
 type instruments struct {
 	course *runfolder.Course
@@ -18,7 +20,7 @@ type instruments struct {
 
 // findings returns a finding if nodes have met something that differs from plain Linux.
 func (in *instruments) findings() []check.Finding {
-	f := check.Finding{Check: "instruments", Verdict: check.Pass}
+	f := check.Finding{Check: nameInstruments, Verdict: check.Pass}
 	for _, d := range in.course.Differences {
 		if d.Lasted > 0 { // a stall takes nothing from a pass
 			continue

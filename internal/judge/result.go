@@ -61,12 +61,9 @@ func (j *judgment) summaryOfPass(result *runfolder.Result) string {
 	}
 	for _, f := range result.Findings {
 		for _, note := range f.Notes {
-			summary += "; note: " + note
-		}
-	}
-	for _, n := range j.course.Nodes {
-		if n.Untested {
-			summary += "; note: " + n.ID + " never served as its image says, and was taken for a job or a worker: a healthcheck of its own settles that"
+			if remarksOnMethod(f) && !strings.Contains(summary, note) {
+				summary = strings.TrimPrefix(summary+"; "+note, "; ")
+			}
 		}
 	}
 	return summary

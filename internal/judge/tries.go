@@ -129,8 +129,16 @@ func (t *commandTries) hungCommand(f check.Finding) []trouble {
 	return because("give its requests a time limit, or raise `tests: timeout`")
 }
 
-// lateNotes names the last checks that have passed only after the longest time-out.
+// lateNotes returns the texts of latePasses.
 func (t *commandTries) lateNotes() (notes []string) {
+	for _, w := range t.latePasses() {
+		notes = append(notes, w.Text)
+	}
+	return notes
+}
+
+// latePasses names the last checks that have passed only after the longest time-out.
+func (t *commandTries) latePasses() (all []runfolder.Warning) {
 	for _, passed := range t.commands.succeeded() {
 		if !passed.Kind.IsLast() {
 			continue
@@ -151,9 +159,10 @@ func (t *commandTries) lateNotes() (notes []string) {
 			how = fmt.Sprintf(", in which timers fired up to %v late", t.course.Skips[k].Stride)
 		}
 		x := tries[i-1]
-		notes = append(notes, fmt.Sprintf("%s passed only after the longest time-out%s; before it: %s", x.Name, how, cmp.Or(x.Said, x.How, "a false assertion")))
+		text := fmt.Sprintf("%s passed only after the longest time-out%s; before it: %s", x.Name, how, cmp.Or(x.Said, x.How, "a false assertion"))
+		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: text, When: x.To})
 	}
-	return notes
+	return all
 }
 
 // LatePass returns the notes of lateNotes if a run has passed with some.

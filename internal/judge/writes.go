@@ -28,7 +28,7 @@ func (w *writtenData) findings() ([]check.Finding, error) {
 	return writes.Judge(writes.Run{Record: seen, Start: w.course.Start, Faults: w.course.Faults, Skips: w.course.Skips}, w.system.Promises), nil
 }
 
-// NoteOnWrites returns the first note of a run about a doubled or lost write, with its advice; "" if it has none.
+// NoteOnWrites returns the first doubled or lost write of a run that breaks no promise, with its advice; "" if it has none.
 func NoteOnWrites(result runfolder.Result) string {
 	for _, f := range result.Findings {
 		if advice := writes.Advice(f); advice != "" {

@@ -63,6 +63,7 @@ func WriteIndex(run page.Index, folder string, results []runfolder.Result, scree
 	for _, r := range results {
 		e := page.Entry{
 			Name: r.Name(), Verdict: r.Verdict, Planted: r.Caught != nil, Story: r.Story, Summary: r.Summary, Seconds: r.Seconds, Seed: r.Seed, Again: r.Again,
+			Warnings: r.Warnings,
 		}
 		if r.Report != "" {
 			e.Link = linkTo(r)

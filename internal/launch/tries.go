@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
@@ -56,7 +57,11 @@ func (t *tries) settle(ctx context.Context) (c trial.Case, err error) {
 	if err != nil {
 		return c, err
 	}
-	c, err = t.launcher.Trials.Settle(ctx, c, t.terms())
+	terms := t.terms()
+	if slices.ContainsFunc(c.Result.Findings, func(f check.Finding) bool { return f.Kind == runfolder.AboutCheckThatWrote }) {
+		terms.Tries.Most++ // this try has only shown how to run the checkpoints
+	}
+	c, err = t.launcher.Trials.Settle(ctx, c, terms)
 	if _, ok := errors.AsType[trial.ControlError](err); ok {
 		t.screen.Warn(err.Error())
 		return c, nil

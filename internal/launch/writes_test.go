@@ -48,6 +48,7 @@ func TestWriteReport_ShowsADoubledWriteFirst(t *testing.T) {
 		screen := terminal.NewTerminal(&out, terminal.Style{})
 		WriteReport(&result, screen)
 		screen.Ended(result)
+		screen.Warnings(result)
 		page, err := os.ReadFile(result.Report)
 		if err != nil {
 			t.Fatal(err)

@@ -66,6 +66,8 @@ type Kill struct {
 	Node    string `json:"node"`
 	Process string `json:"process,omitempty"` // one of the node's further processes; "": its main process
 	Mono    int64  `json:"mono"`
+	// ReadsBack says that it came before the final reads, because the node's disk had failed.
+	ReadsBack bool `json:"reads_back,omitempty"`
 }
 
 // ClockMove is a jump of a node's wall clock, or a change of its rate.

@@ -76,6 +76,7 @@ func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
 	for pause := 5 * time.Millisecond; !r.answers.suffice(ctx); pause += pause / 4 {
 		if sleep.For(ctx, pause) != nil {
 			r.stage.Log.Info("too few operations have succeeded after the faults")
+			r.round.unanswered = true
 			return
 		}
 	}

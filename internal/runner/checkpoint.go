@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
@@ -28,10 +29,11 @@ func roundsAsText(o Options) func(*runfolder.Folder) []byte {
 
 // round is how far the end of the present round has got. What a checkpoint has done, the end of the run does not repeat.
 type round struct {
-	awaited bool  // the faults have ended, and the run has waited for the system
-	notBack error // the result of that
-	checked bool  // all last checks have run
-	closed  bool  // all is well, so another round may begin
+	awaited    bool  // the faults have ended, and the run has waited for the system
+	notBack    error // the result of that
+	unanswered bool  // the clients have had too few answers since
+	checked    bool  // all last checks have run
+	closed     bool  // all is well, so another round may begin
 }
 
 var (
@@ -84,6 +86,9 @@ func (r *run) askForMore() ([]plan.Step, error) {
 
 // checkpoint ends a round, and begins the next.
 func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
+	if r.plan.Failover != 0 && r.hasSingleton() { // a general scenario must suit every system
+		return nil
+	}
 	err := r.closeRound(ctx)
 	if errors.Is(err, errUnrepeatable) || errors.Is(err, errCheckWrote) {
 		return &stepError{st, err, fmt.Sprintf("%s: %v", st.Name, err)}
@@ -102,6 +107,15 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 		r.commands.BeginAgain(ctx)
 	}
 	return ctx.Err()
+}
+
+// hasSingleton reports whether the load is a command that runs only once.
+func (r *run) hasSingleton() bool {
+	if r.commands == nil || r.stage.Load != nil {
+		return false
+	}
+	commands, _ := r.record.Folder.Commands() // the judge reports the error
+	return slices.ContainsFunc(commands.Chosen, func(c runfolder.Command) bool { return c.Kind == runfolder.SingletonDriver })
 }
 
 // noteAbandoned records that the steps after a checkpoint are left out. The judge may excuse what has gone wrong in the round.

@@ -162,14 +162,23 @@ func (r *run) drain(ctx context.Context) {
 // final makes the final reads, runs the last test commands, collects the logs and counts of all processes, and stops the nodes.
 func (r *run) final(ctx context.Context, recovered bool) {
 	s := &r.stage
+	unread := r.toReadBack(recovered)
 	if s.Load != nil {
 		r.endLoad()
 		for r.healed && r.redelivers && r.timeouts.Pending() && ctx.Err() == nil { // a message may come back, and the final reads cannot be repeated
 			r.timeouts.Pass(ctx, "a message may be delivered again")
 		}
+		if len(unread) > 0 {
+			r.finishCommands(ctx) // they expect no more faults, and must see what a restart would mend
+			err := r.readBack(ctx, unread)
+			r.note(ctx, plan.FindRecovery, err, r.plan.Expect.Recovery)
+			recovered = err == nil
+		}
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
 	}
-	r.finishCommands(ctx)
+	if len(unread) == 0 {
+		r.finishCommands(ctx)
+	}
 	r.confirmSteady(ctx, recovered)
 	if r.note(ctx, plan.FindMetrics, r.settleRules(ctx, recovered), 0); ctx.Err() != nil { // only now has every load ended
 		return

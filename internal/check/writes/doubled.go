@@ -11,7 +11,7 @@ import (
 
 func (r Run) doubled() outcome {
 	o := outcome{
-		name: NameDoubled, promise: check.PromiseNoDoubledWrites, note: "a write was doubled",
+		name: NameDoubled, promise: check.PromiseNoDoubledWrites,
 		lacking: "before the faults, no identifier of a client was seen in exactly one INSERT: " +
 			"let the tests send new identifiers, and turn off TLS to the database",
 	}
@@ -24,8 +24,13 @@ func (r Run) doubled() outcome {
 		compared += insert.All.Once
 		o.observed = check.Observed{What: "committed inserts", From: r.Start, To: r.Until}
 		for _, repeat := range insert.Repeats {
-			if !r.mayHaveUndone(repeat) {
-				o.cases = append(o.cases, r.caseOfRepeat(insert, repeat))
+			switch c := r.caseOfRepeat(insert, repeat); {
+			case r.mayHaveUndone(repeat):
+			case repeat.PerAttempt:
+				c.Text += "; that is right if the table has a row for each attempt"
+				o.unclear = append(o.unclear, c)
+			default:
+				o.cases = append(o.cases, c)
 			}
 		}
 	}

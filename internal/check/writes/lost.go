@@ -12,7 +12,7 @@ import (
 
 func (r Run) lost() outcome {
 	o := outcome{
-		name: NameLost, promise: check.PromiseNoLostWrites, note: "a write was lost",
+		name: NameLost, promise: check.PromiseNoLostWrites,
 		lacking: "no resource could be compared with the calm system: let the tests read what they write with GET, and leave some of it",
 	}
 	lasting := writelog.Lasting(r.Resources, r.Calm)
@@ -20,11 +20,14 @@ func (r Run) lost() outcome {
 	for _, one := range r.Resources {
 		switch {
 		case !lasting[one.Group] || one.Read.Sent >= r.Calm.After:
+		case one.MayBeLost() && r.isOutlived(one):
+			o.cases = append(o.cases, r.caseOfLoss(one))
 		case one.State == writelog.Kept:
 			kept++
 			o.observed = check.Observed{What: "resources that were read again", From: r.Start, To: max(o.observed.To, one.Seen)}
-		case r.isOutlived(one):
-			o.cases = append(o.cases, r.caseOfLoss(one))
+			if one.Change != nil {
+				o.unclear = append(o.unclear, r.caseOfChange(one))
+			}
 		default:
 			unexplained++
 		}
@@ -57,6 +60,8 @@ func (r Run) caseOfLoss(gone writelog.Resource) Case {
 		now = "it lacks what the client had written"
 	case writelog.Redirected:
 		now = "its address only redirects"
+	case writelog.Kept:
+		now = partOf(gone.Change) + " no longer has the value that the client had written and read"
 	}
 	did := "created"
 	if strings.HasPrefix(gone.Read.Name, "GET ") {
@@ -65,4 +70,17 @@ func (r Run) caseOfLoss(gone writelog.Resource) Case {
 	text := fmt.Sprintf("a client %s a resource with `%s` to %s at %s, but after the faults %s; without faults such resources stay",
 		did, gone.Read.Name, gone.Read.To, r.at(gone.Read.Sent), now)
 	return Case{Text: text, Subject: gone.Read.Name, When: gone.Read.Sent, Seen: gone.Seen, Node: gone.Read.To, Trace: gone.Trace}
+}
+
+func (r Run) caseOfChange(one writelog.Resource) Case {
+	text := fmt.Sprintf("a client read a resource with `%s` to %s at %s, but after the faults %s differs; "+
+		"a write was lost, unless the system changes that by itself", one.Read.Name, one.Read.To, r.at(one.Read.Sent), partOf(one.Change))
+	return Case{Text: text, Subject: one.Read.Name, When: one.Read.Sent, Seen: one.Seen, Node: one.Read.To, Trace: one.Trace}
+}
+
+func partOf(c *writelog.Change) string {
+	if c.Field == "" {
+		return "its content"
+	}
+	return "its field `" + c.Field + "`"
 }

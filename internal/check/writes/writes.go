@@ -16,6 +16,9 @@ const (
 	NameLost    = "lost-writes"
 )
 
+// KindUnclear is the kind of a finding that may be right behaviour. No promise makes it a failure.
+const KindUnclear = "unclear"
+
 const (
 	mostSubjects = 4  // of one check; each has a finding
 	mostEvidence = 10 // cases that a finding lists
@@ -41,8 +44,8 @@ type Case struct {
 // outcome is what one check has found.
 type outcome struct {
 	name, promise string
-	note          string // for the summary of a pass
 	cases         []Case
+	unclear       []Case         // these may be right behaviour
 	observed      check.Observed // To is 0 if nothing could be compared
 	passed        string         // the summary without cases
 	lacking       string         // the summary if nothing could be compared
@@ -56,7 +59,7 @@ func Judge(r Run, promises []string) (findings []check.Finding) {
 		isPromised := slices.Contains(promises, o.promise)
 		switch {
 		case len(o.cases) > 0:
-			findings = append(findings, o.findings(isPromised)...)
+			findings = append(findings, o.findings(o.cases, isPromised)...)
 		case !isPromised:
 		case o.observed.To != 0:
 			findings = append(findings, check.Finding{Check: o.name, Verdict: check.Pass, Summary: o.passed, Observed: o.observed})
@@ -65,31 +68,33 @@ func Judge(r Run, promises []string) (findings []check.Finding) {
 		default:
 			findings = append(findings, check.Finding{Check: o.name, Verdict: check.Unknown, Summary: o.lacking})
 		}
+		for _, f := range o.findings(o.unclear, false) {
+			f.Kind = KindUnclear
+			findings = append(findings, f)
+		}
 	}
 	return findings
 }
 
 // findings has one for each subject, so that the first bug hides no other.
-func (o outcome) findings(isPromised bool) (all []check.Finding) {
+func (o outcome) findings(cases []Case, fails bool) (all []check.Finding) {
 	var subjects []string
-	for _, c := range o.cases {
-		if len(subjects) < mostSubjects && !slices.Contains(subjects, c.Subject) {
-			subjects = append(subjects, c.Subject)
-			all = append(all, o.findingFrom(c))
+	for _, c := range cases {
+		if len(subjects) == mostSubjects || slices.Contains(subjects, c.Subject) {
+			continue
 		}
+		subjects = append(subjects, c.Subject)
+		f := o.findingFrom(c, cases)
+		if !fails {
+			f.Verdict, f.Notes = check.Allowed, []string{c.Text}
+		}
+		all = append(all, f)
 	}
-	if isPromised {
-		return all
-	}
-	for i := range all {
-		all[i].Verdict = check.Allowed
-	}
-	all[0].Notes = []string{o.note}
 	return all
 }
 
-func (o outcome) findingFrom(first Case) check.Finding {
-	alike := slices.DeleteFunc(slices.Clone(o.cases), func(c Case) bool { return c.Subject != first.Subject })
+func (o outcome) findingFrom(first Case, cases []Case) check.Finding {
+	alike := slices.DeleteFunc(slices.Clone(cases), func(c Case) bool { return c.Subject != first.Subject })
 	f := check.Finding{
 		Check: o.name, Verdict: check.Fail, Summary: first.Text, When: first.When, Seen: first.Seen, Node: first.Node, Count: len(alike),
 	}
@@ -102,10 +107,10 @@ func (o outcome) findingFrom(first Case) check.Finding {
 	return f
 }
 
-// Advice says what makes a run fail for a finding that is only a note. It returns "" for any other finding.
+// Advice says what makes a run fail for a finding that is only a warning. It returns "" for any other finding.
 func Advice(f check.Finding) string {
 	promise := map[string]string{NameDoubled: check.PromiseNoDoubledWrites, NameLost: check.PromiseNoLostWrites}[f.Check]
-	if promise == "" || f.Verdict != check.Allowed {
+	if promise == "" || f.Verdict != check.Allowed || f.Kind == KindUnclear {
 		return ""
 	}
 	return fmt.Sprintf("To make this a failure, add `--promises %s`, or write `promises: [%[1]s]` in the system file or under `x-whitewater`.", promise)
@@ -114,9 +119,10 @@ func Advice(f check.Finding) string {
 // TraceOf returns the trace of the case that a finding describes. It returns false for the findings of other checks.
 func TraceOf(r Run, f check.Finding) (writelog.Trace, bool) {
 	for _, o := range r.outcomes() {
-		i := slices.IndexFunc(o.cases, func(c Case) bool { return c.When == f.When })
+		cases := slices.Concat(o.cases, o.unclear)
+		i := slices.IndexFunc(cases, func(c Case) bool { return c.When == f.When })
 		if o.name == f.Check && i >= 0 {
-			return o.cases[i].Trace, true
+			return cases[i].Trace, true
 		}
 	}
 	return writelog.Trace{}, false

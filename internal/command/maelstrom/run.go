@@ -103,6 +103,7 @@ func (t *Test) runPlan(ctx context.Context, out io.Writer, sys *system.System, o
 	}
 	launch.WriteReport(&result, screen)
 	screen.Ended(result)
+	screen.Warnings(result)
 	return result, screen.Err()
 }
 

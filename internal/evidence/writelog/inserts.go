@@ -23,6 +23,8 @@ type inserts struct {
 
 	failed  map[call]int64 // when a client first sent a request that failed
 	retries []retry
+
+	failedCalls map[errand]int64 // when the first was sent
 }
 
 type table struct{ node, name string }
@@ -35,8 +37,9 @@ type change struct {
 	tokens  []request.Token
 	shape   uint64
 
-	transaction int // counts the commits of the run
-	deletions   int // from its table before it
+	transaction int  // counts the commits of the run
+	deletions   int  // from its table before it
+	isKnown     bool // the reply to its commit has reached the service
 }
 
 // call is equal for equal requests of clients.
@@ -49,11 +52,11 @@ type call struct {
 type retry struct{ first, again int64 }
 
 func newInserts() inserts {
-	return inserts{open: map[int][]change{}, deletions: map[table]int{}, failed: map[call]int64{}}
+	return inserts{open: map[int][]change{}, deletions: map[table]int{}, failed: map[call]int64{}, failedCalls: map[errand]int64{}}
 }
 
 func (s *inserts) size() int {
-	return s.uncommitted + len(s.committed) + len(s.failed) + len(s.retries)
+	return s.uncommitted + len(s.committed) + len(s.failed) + len(s.retries) + len(s.failedCalls)
 }
 
 // noteRetry takes a client's request that may write.
@@ -90,7 +93,7 @@ func (s *inserts) noteStatement(r *request.Record, values request.Values) {
 	case mayUndo.MatchString(r.Name):
 		s.takeOpen(r.Connection)
 	case values.Effects&request.EndsTransaction != 0:
-		s.commit(s.takeOpen(r.Connection))
+		s.commit(s.takeOpen(r.Connection), r.Outcome == request.OK)
 	}
 }
 
@@ -125,7 +128,7 @@ func changesOf(r *request.Record, values request.Values) []change {
 	return additions[:min(len(additions), 1)]
 }
 
-func (s *inserts) commit(changes []change) {
+func (s *inserts) commit(changes []change, isKnown bool) {
 	s.commits++
 	for _, one := range changes {
 		if one.deletes {
@@ -133,6 +136,7 @@ func (s *inserts) commit(changes []change) {
 			continue
 		}
 		one.transaction = s.commits
+		one.isKnown = isKnown
 		one.deletions = s.deletions[one.table] + s.deletions[table{one.table.node, anyTable}]
 		s.committed = append(s.committed, one)
 	}
@@ -179,7 +183,8 @@ func (t *Tracker) repeatOf(w *write) (Repeat, bool) {
 			return client.Sent <= r.first && r.first <= first.Sent && client.Sent < r.again && r.again <= second.Sent
 		})
 		if client.Sent <= first.Sent && !mayBeReplaced && !mayBeAskedFor {
-			return Repeat{Client: client, First: first.Ref, Second: second.Ref, Marks: t.marksOf(w.unique)}, true
+			perAttempt := t.inserts.mayBePerAttempt(w, first, second)
+			return Repeat{Client: client, First: first.Ref, Second: second.Ref, Marks: t.marksOf(w.unique), PerAttempt: perAttempt}, true
 		}
 	}
 	return Repeat{}, false

@@ -34,6 +34,10 @@ type address struct {
 type touch struct {
 	last    int64 // when one ended
 	deleted bool  // it was in a DELETE
+
+	previous     int64  // when the one before the last ended
+	wrote        fields // the body of the last
+	mayBePending bool   // one has failed, or was only accepted
 }
 
 // read is the last successful GET of a target, or else the request that has created it.
@@ -47,6 +51,12 @@ type read struct {
 	keys    []string        // a request that may write concerns this resource if it has one of these words
 	parents []string        // the paths above it
 	written []request.Token // identifiers in the reply that a client had sent once
+
+	shows     fields // nil: no GET has shown all of it
+	lastWrite int64  // when the last request had ended that may have written it
+	// set has the fields that this request has set. The value is nil if its body had that field. Otherwise only a GET before it and one
+	// after it suggest so, and the value is what the first has shown.
+	set map[string]*value
 }
 
 // Get is a client's request that the harness may repeat. It must never be stored.
@@ -78,8 +88,16 @@ func (s *reads) noteWrite(r *request.Record, values request.Values) {
 	s.written = s.written || r.Outcome == request.OK
 	path, _, _ := strings.Cut(x.Target, "?")
 	deletes := x.Method == http.MethodDelete
-	for _, word := range append(valuesIn(x.Target+" "+string(x.Body)), strings.TrimSuffix(path, "/")) {
-		s.words[strings.Clone(word)] = touch{last: max(done, s.words[word].last), deleted: deletes || s.words[word].deleted}
+	mayBePending := r.Outcome != request.OK || r.Status == "202"
+	wrote := fieldsOf(x.Body)
+	words := append(valuesIn(x.Target+" "+string(x.Body)), strings.TrimSuffix(path, "/"))
+	slices.Sort(words)
+	for _, word := range slices.Compact(words) {
+		old := s.words[word]
+		s.words[strings.Clone(word)] = touch{
+			last: max(done, old.last), deleted: deletes || old.deleted,
+			previous: min(done, old.last), wrote: wrote, mayBePending: mayBePending || old.mayBePending,
+		}
 	}
 }
 
@@ -93,7 +111,11 @@ func (s *reads) noteRead(r *request.Record, values request.Values, sent map[requ
 		return
 	}
 	get := Get{Node: r.To, Port: r.Port, Host: x.Host, Target: x.Target, Header: x.Header}
-	s.remember(&read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Sent}, r.Name, x.Reply, sent)
+	one := &read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Sent}
+	earlier := s.byTarget[address{r.To, r.Port, x.Target}]
+	if s.remember(one, r.Name, x.Reply, sent) {
+		s.noteContent(one, earlier, x.Reply)
+	}
 }
 
 // noteCreation takes a client's request that may write. If the reply names a new resource on the same server, that counts as read.
@@ -112,10 +134,10 @@ func (s *reads) noteCreation(r *request.Record, values request.Values, sent map[
 	s.remember(&read{Get: get, ref: refOf(r), born: r.Sent, shown: r.Replied + 1}, httpname.OfPath(http.MethodGet, get.Target), x.Reply, sent)
 }
 
-// remember completes a read. "name" is that of its GET.
-func (s *reads) remember(one *read, name string, reply []byte, sent map[request.Token]*sending) {
+// remember completes a read. "name" is that of its GET. It returns false if the target is no single resource.
+func (s *reads) remember(one *read, name string, reply []byte, sent map[request.Token]*sending) bool {
 	if !one.readTarget(name) {
-		return
+		return false
 	}
 	for _, word := range request.Identifiers(string(reply)) {
 		token := request.TokenOf([]byte(word))
@@ -133,6 +155,7 @@ func (s *reads) remember(one *read, name string, reply []byte, sent map[request.
 	if len(s.byTarget) > mostReads {
 		s.thinOut()
 	}
+	return true
 }
 
 // readTarget sets the group, the keys and the parents. It returns false for a target without a value, such as a list or a status page.

@@ -1,6 +1,7 @@
 package writelog
 
 import (
+	"slices"
 	"time"
 
 	"whitewater/internal/network/request"
@@ -66,6 +67,9 @@ type Repeat struct {
 	First  Ref            `json:"first"`
 	Second Ref            `json:"second"`
 	Marks  []request.Mark `json:"marks,omitempty"` // see [Trace.Marks]
+
+	// PerAttempt says that the table may have a row for each attempt on purpose.
+	PerAttempt bool `json:"per_attempt,omitempty"`
 }
 
 // State is what the harness found when it repeated a GET.
@@ -90,8 +94,24 @@ type Resource struct {
 
 	State State `json:"state"`
 	Seen  int64 `json:"seen"`           // when it was last found to be kept, or first found to be gone
-	Trace Trace `json:"trace,omitzero"` // unless it is kept
+	Trace Trace `json:"trace,omitzero"` // unless it is kept and unchanged
+
+	Change *Change `json:"change,omitempty"` // of one that is kept
+	Holds  []int   `json:"holds,omitempty"`  // the claims that it bears out: see [Change.Claim]
 }
+
+// Change is a field of a resource that differs from what a client has read, although it stays the same without faults.
+type Change struct {
+	Field string `json:"field,omitempty"` // its path in a JSON object; "": the whole reply
+	// Claim is not 0 if a client's last write had set the field. It is equal for resources that should keep such a value alike.
+	Claim int `json:"claim,omitempty"`
+}
+
+// hasReverted reports whether a resource is there, but has lost what a client had set.
+func (r Resource) hasReverted() bool { return r.Change != nil && r.Change.Claim != 0 }
+
+// MayBeLost reports whether a resource is gone or has reverted. It is lost if another one outlives it.
+func (r Resource) MayBeLost() bool { return (r.State != "" && r.State != Kept) || r.hasReverted() }
 
 // ageMargin allows for a resource that is older than its first request shows.
 const ageMargin = int64(2 * time.Second)
@@ -108,6 +128,9 @@ func (r Resource) IsOlder(other Resource) bool {
 }
 
 func (r Resource) canOutlive(gone Resource) bool {
+	if gone.hasReverted() && !slices.Contains(r.Holds, gone.Change.Claim) {
+		return false
+	}
 	return r.State == Kept && r.Group == gone.Group && r.Exposed >= gone.Exposed
 }
 

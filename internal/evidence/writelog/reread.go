@@ -32,12 +32,13 @@ type Reader struct {
 // probe is a resource that is being read again. Its state is "" while no reply has shown it.
 type probe struct {
 	Resource
-	read *read
+	read  *read
+	shows fields // now
 }
 
 // Reread repeats some of the clients' successful GET requests. The load must have ended. "faults" has the times at which they began.
 //
-// A resource counts as gone only if a second request confirms that. If only younger resources of its group are kept, Reread waits until
+// A resource counts as gone or reverted only if a second request confirms that. If only younger resources of its group are kept, Reread waits until
 // one of them is as old, because they may all expire.
 func (t *Tracker) Reread(ctx context.Context, reader Reader, calm Calm, faults []int64) []Resource {
 	if t.stopped {
@@ -51,6 +52,7 @@ func (t *Tracker) Reread(ctx context.Context, reader Reader, calm Calm, faults [
 		}
 	}
 	forgetExpiredLogins(probes)
+	noteChanges(probes, calm)
 	witnesses, at := awaited(probes, calm, reader.Now())
 	if at == 0 {
 		return t.resourcesOf(probes)
@@ -59,19 +61,32 @@ func (t *Tracker) Reread(ctx context.Context, reader Reader, calm Calm, faults [
 		return nil
 	}
 	deadline = reader.Now() + readingTime
-	for _, p := range witnesses {
+	for _, p := range withCalmPeers(witnesses, probes, calm) {
 		p.look(ctx, reader)
 	}
 	for i := range probes {
 		switch p := &probes[i]; {
-		case !p.isGone():
+		case !p.MayBeLost():
 		case reader.Now() < deadline:
 			p.look(ctx, reader)
 		default:
 			p.State = ""
 		}
 	}
+	noteChanges(probes, calm)
 	return t.resourcesOf(probes)
+}
+
+// withCalmPeers adds the resources from after the faults whose group has one that has reverted. They may yet show that a worker does that.
+func withCalmPeers(witnesses []*probe, probes []probe, calm Calm) []*probe {
+	for i := range probes {
+		p := &probes[i]
+		isRevertedPeer := func(other probe) bool { return other.Group == p.Group && other.hasReverted() }
+		if p.Read.Sent >= calm.After && slices.ContainsFunc(probes, isRevertedPeer) && !slices.Contains(witnesses, p) {
+			witnesses = append(witnesses, p)
+		}
+	}
+	return witnesses
 }
 
 func (p *probe) isGone() bool { return p.State != "" && p.State != Kept }
@@ -91,7 +106,9 @@ func (p *probe) look(ctx context.Context, reader Reader) {
 	default:
 		p.State = Kept
 	}
-	if !wasGone || !p.isGone() {
+	p.shows = fieldsOf(body)
+	isAsBefore := (wasGone && p.isGone()) || (p.hasReverted() && p.State == Kept)
+	if !isAsBefore {
 		p.Seen = reader.Now()
 	}
 }
@@ -125,7 +142,7 @@ func awaited(probes []probe, calm Calm, now int64) (witnesses []*probe, at int64
 	}
 	lasting := Lasting(all, calm)
 	for _, gone := range all {
-		if gone.State == Kept || !lasting[gone.Group] {
+		if !gone.MayBeLost() || !lasting[gone.Group] {
 			continue
 		}
 		at = max(at, now+confirmAfter)
@@ -165,7 +182,7 @@ func (t *Tracker) choose(calm Calm, faults []int64) (probes []probe) {
 	for number, name := range slices.Sorted(maps.Keys(groups)) {
 		for _, one := range sample(groups[name], calm, faults, max(perFault, mostReread/len(groups)-perCalm)) {
 			resource := Resource{Group: number, Born: one.born, Read: one.ref, Exposed: t.reads.exposure(one)}
-			probes = append(probes, probe{resource, one})
+			probes = append(probes, probe{Resource: resource, read: one})
 		}
 	}
 	slices.SortStableFunc(probes, func(a, b probe) int { return cmp.Compare(b.Read.Sent, a.Read.Sent) })
@@ -208,7 +225,7 @@ func spread(all []*read, n int) (some []*read) {
 
 func (t *Tracker) resourcesOf(probes []probe) (all []Resource) {
 	for _, p := range slices.Backward(probes) {
-		if p.isGone() {
+		if p.isGone() || p.Change != nil {
 			p.Trace = Trace{Requests: []Ref{p.Read}, Marks: t.marksOf(p.read.written)}
 			for _, token := range p.read.written {
 				if origin := t.sent[token].first; !slices.Contains(p.Trace.Requests, origin) {

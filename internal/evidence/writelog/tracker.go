@@ -65,6 +65,8 @@ func (t *Tracker) Add(r *request.Record) {
 		t.reads.noteRead(r, values, t.sent)
 	case r.Protocol == postgres.Protocol{}.Name(), r.Protocol == mysql.Protocol{}.Name():
 		t.inserts.noteStatement(r, values)
+	default:
+		t.inserts.noteCall(r, values)
 	}
 }
 

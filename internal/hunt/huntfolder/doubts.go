@@ -70,25 +70,6 @@ func (s *Summary) notes(m Manifest, searches map[int]Search) (all []string) {
 	return all
 }
 
-// latePasses returns a note if checks have needed the longest time-out. Only the user knows whether what they saw was repaired, or has expired.
-func latePasses(runs []Run) []string {
-	late := slices.DeleteFunc(slices.Clone(runs), func(r Run) bool { return r.Late == "" })
-	if len(late) == 0 {
-		return nil
-	}
-	return []string{fmt.Sprintf("passes that needed a second try: %d; in the last, %s", len(late), late[len(late)-1].Late)}
-}
-
-// notedPasses returns a note if runs have doubled or lost writes, which the system has not promised to avoid.
-func notedPasses(runs []Run) []string {
-	noted := slices.DeleteFunc(slices.Clone(runs), func(r Run) bool { return r.Noted == "" })
-	if len(noted) == 0 {
-		return nil
-	}
-	const text = "passes with a doubled or lost write: %d; in the last, which the folder noted has, %s"
-	return []string{fmt.Sprintf(text, len(noted), noted[len(noted)-1].Noted)}
-}
-
 // unjudged counts the runs of each kind of fault that began only in runs that are unknown. A fault that met nothing does not count.
 func unjudged(runs []Run) []Count {
 	unknown, judged := counts{}, map[string]bool{}

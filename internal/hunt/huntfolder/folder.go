@@ -156,12 +156,6 @@ func (f *Folder) WorkDir() string { return f.path("work") }
 // UnknownDir returns the folder of the last run that was unknown because of a check. It does not create it.
 func (f *Folder) UnknownDir(check string) string { return filepath.Join(f.path("unknown"), check) }
 
-// LateDir returns the folder of the last run with Run.Late. It does not create it.
-func (f *Folder) LateDir() string { return f.path("late") }
-
-// NotedDir returns the folder of the last run with Run.Noted. It does not create it.
-func (f *Folder) NotedDir() string { return f.path("noted") }
-
 func (f *Folder) path(name string) string { return filepath.Join(f.Dir, name) }
 
 func (f *Folder) saveManifest() error { return writeJSON(f.path(manifestFile), f.Manifest) }

@@ -116,6 +116,7 @@ type union struct {
 	dir      string // where it is written
 	manifest Manifest
 	runs     []Run
+	folders  []*Folder
 	failures map[string]source // by cause
 }
 
@@ -131,6 +132,7 @@ func (u *union) add(f *Folder) error {
 	if err != nil {
 		return err
 	}
+	u.folders = append(u.folders, f)
 	u.addManifest(f.Manifest)
 	u.addShards(f.Manifest, runs)
 	renamed := map[string]Failure{}
@@ -214,11 +216,16 @@ func (u *union) write(out *Folder) error {
 	}
 	for _, s := range u.failures {
 		if s.folder != out {
-			if err := out.copyFailure(s.dir, s.Cause); err != nil {
+			if err := replaceTree(out.FailureDir(s.Cause), s.dir); err != nil {
 				return err
 			}
 		}
 		if err := out.SaveFailure(s.Failure); err != nil {
+			return err
+		}
+	}
+	for _, f := range u.folders {
+		if err := out.copyWarned(f); err != nil {
 			return err
 		}
 	}
@@ -229,9 +236,8 @@ func (u *union) write(out *Folder) error {
 	return out.saveManifest()
 }
 
-// copyFailure replaces the folder of a failure by a copy of that in another hunt's folder.
-func (f *Folder) copyFailure(from, cause string) error {
-	dir := f.FailureDir(cause)
+// replaceTree replaces a folder by a copy of another.
+func replaceTree(dir, from string) error {
 	if err := os.RemoveAll(dir + unfinished); err != nil {
 		return err
 	}

@@ -57,6 +57,8 @@ type Run struct {
 	Late    string        `json:"late,omitempty"`    // of a pass: what failed until the longest time-out had passed
 	Noted   string        `json:"noted,omitempty"`   // of a pass: a write that was doubled or lost
 
+	Warnings []Warning `json:"warnings,omitempty"` // older folders have only Late and Noted
+
 	Steps        int    `json:"steps,omitempty"`         // that it has tried
 	Skipped      int    `json:"skipped,omitempty"`       // of these
 	FirstSkipped string `json:"first_skipped,omitempty"` // its name and the reason

@@ -38,6 +38,8 @@ type Summary struct {
 	Known        []Group `json:"known,omitempty"`
 	Unknowns     []Group `json:"unknown_reasons,omitempty"` // the most frequent first
 
+	Warnings []WarningGroup `json:"warnings,omitempty"` // in the order in which they were seen
+
 	Properties []Tally `json:"properties,omitempty"` // the broken ones first
 
 	Faults   []Count  `json:"faults,omitempty"`          // every kind that plans can have, the most frequent first
@@ -101,7 +103,8 @@ func (f *Folder) Summary() (Summary, error) {
 	s.group(runs, failures)
 	s.Properties, s.Requests = tallies(all, runs), attempts(all, runs, failures)
 	searches := m.searches(runs)
-	s.Notes = slices.Concat(notedPasses(runs), s.notes(m, searches), latePasses(runs))
+	s.Notes = s.notes(m, searches)
+	s.Warnings = f.groupWarnings(runs)
 	if m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)
 	}

@@ -73,6 +73,17 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	for _, text := range append(h.tallies(), h.remarks()...) {
 		add("note", line(text))
 	}
+	warnings := cut(h.warnings(), maxWarnings)
+	for _, w := range warnings.Shown {
+		add("warning", w.Check+": "+w.Text)
+		add("", w.When)
+		if w.Report != "" {
+			add("", "report: "+w.Report)
+		}
+	}
+	if warnings.More > 0 {
+		add("warning", "… and "+count(warnings.More, "more warning"))
+	}
 	if h.Verdict == check.Unknown {
 		add("unknown", h.headline())
 	}
@@ -146,7 +157,7 @@ func (h *Hunt) totals() string {
 }
 
 // Results returns the hunt in the form of scenarios' results: one for each distinct failure and each doubt that recurs, or else
-// one for the whole hunt.
+// one for the whole hunt. The first has the warnings.
 func (h *Hunt) Results() []runfolder.Result {
 	whole := runfolder.Result{
 		Scenario: "hunt " + h.name(), Verdict: h.Verdict, Summary: h.headline(), Story: h.headline() + ": " + h.totals(), Report: h.PagePath(),
@@ -163,6 +174,7 @@ func (h *Hunt) Results() []runfolder.Result {
 		for _, g := range cut(h.Unknowns, maxReasons).Shown {
 			whole.Story += "\n" + reason(g)
 		}
+		whole.Warnings = h.resultWarnings()
 		return []runfolder.Result{whole}
 	}
 	var results []runfolder.Result
@@ -181,6 +193,7 @@ func (h *Hunt) Results() []runfolder.Result {
 		}
 		results = append(results, r)
 	}
+	results[0].Warnings = h.resultWarnings()
 	return results
 }
 

@@ -80,7 +80,7 @@ func (h *Hunt) WritePage(w io.Writer) error {
 	return pageTemplate.Execute(w, map[string]any{
 		"Hunt": h, "Name": h.name(), "Headline": h.headline(), "Missing": h.MissingText(h.Manifest), "Remarks": h.remarks(),
 		"Failures": h.failures(h.Failures), "InDoubt": h.failures(h.InDoubt), "Instrumented": h.failures(h.Instrumented),
-		"Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
+		"Warnings": cut(h.warnings(), maxGroups), "Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
 		"Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
 		"Requests": h.requestRows(), "RequestCounts": h.requestCounts(), "Actions": request.Actions(),
 		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(), "Coverage": h.coverage(),

@@ -134,6 +134,9 @@ func (*Disk) Measure(s *stage.Stage, e *stage.Entry) {
 // End makes the disks healthy, and restarts the processes that have exited. One that runs on must get over its errors by itself.
 func (d *Disk) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 	d.Measure(s, e)
+	if s.Load != nil && d.fault().Fails() && len(e.Erred) > 0 { // a later write would mend one that the disk has lost
+		s.Load.RenewKeys()
+	}
 	if err := s.Cluster.SetDisk(e.Nodes, disk.Fault{}); err != nil {
 		return err
 	}

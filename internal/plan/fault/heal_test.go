@@ -21,16 +21,19 @@ import (
 	"whitewater/internal/trial"
 )
 
-func TestHeal_OfADiskKillsNothing(t *testing.T) {
+func TestHeal_OfADiskRestartsOnlyBeforeTheFinalReads(t *testing.T) {
 	const steps = "{disk: {of: n2, error: write}, name: broken}, {heal: broken, after: 1s}, {load: drain}, {restart: n3}"
-	result := runFlawed(t, "exit", "", steps, "") // n2 would not start again
+	result := runFlawed(t, "exit", "", steps, "") // n2 does not start again
+	wantFinding(t, result, plan.FindRestart, check.Fail, "n2")
 	course := must(must(runfolder.Open(result.Folder)).Course())
-	if len(course.Exits) > 0 || len(course.Kills) != 1 || course.Kills[0].Node != "n3" {
+	if len(course.Kills) != 2 || course.Kills[0].Node != "n3" || !course.Kills[1].ReadsBack || course.Kills[1].Mono < course.End {
 		t.Errorf("exits %+v, kills %+v", course.Exits, course.Kills)
 	}
 	moments := must(view.Read(result.Folder)).Course
-	if !slices.ContainsFunc(moments, func(m view.Moment) bool { return m.Text == "The harness killed n3 to restart it." }) {
-		t.Errorf("the report hides the kill: %+v", moments)
+	for _, want := range []string{"The harness killed n3 to restart it.", "The harness killed n2 to restart it, so that the final reads"} {
+		if !slices.ContainsFunc(moments, func(m view.Moment) bool { return strings.HasPrefix(m.Text, want) }) {
+			t.Errorf("the report hides a kill: %+v", moments)
+		}
 	}
 }
 

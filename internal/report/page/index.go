@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/runfolder"
 )
 
 //go:embed index.html
@@ -36,6 +37,8 @@ type Entry struct {
 	Seed    uint64
 	Again   string // the command that runs it again
 	Link    string // link to the report; "": there is none
+
+	Warnings []runfolder.Warning
 }
 
 // group is the scenarios with one verdict.

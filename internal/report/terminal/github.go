@@ -12,11 +12,14 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// Annotate prints a workflow command of GitHub Actions for each scenario that did not pass. GitHub shows them at the top of the job.
+// Annotate prints a workflow command of GitHub Actions for each scenario that did not pass, and each warning. GitHub shows them at the top of the job.
 func (t *Terminal) Annotate(results []runfolder.Result) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, r := range results {
+		for _, w := range r.Warnings {
+			t.print(fmt.Sprintf("::warning title=%s::%s\n", escapeProperty(r.Name()+": warning"), escapeCommand(w.String())))
+		}
 		level := "warning"
 		switch r.Verdict {
 		case check.Pass:
@@ -78,6 +81,12 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 	}
 	if counts[check.Unknown] > 0 {
 		text.WriteString("### Unknown\n\n" + head + rows[check.Unknown].String() + "\n")
+	}
+	if lines := WarningLines(results...); len(lines) > 0 {
+		for _, line := range lines {
+			text.WriteString("- " + markdown(line) + "\n")
+		}
+		text.WriteString("\n")
 	}
 	if counts[check.Pass] > 0 {
 		text.WriteString("<details><summary>Passed</summary>\n\n" + head + rows[check.Pass].String() + "\n</details>\n\n")

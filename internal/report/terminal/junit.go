@@ -47,6 +47,9 @@ func WriteJUnit(w io.Writer, results []runfolder.Result) error {
 	for _, r := range results {
 		seconds += r.Seconds
 		c := xmlCase{Name: xmlText(r.Scenario + r.Settings), Class: "whitewater.scenario", Time: fmt.Sprintf("%.3f", r.Seconds), Output: xmlText(r.Summary)}
+		for _, w := range r.Warnings {
+			c.Output += xmlText("\nwarning: " + oneLine(w.String()))
+		}
 		detail := &xmlDetail{Message: xmlText(withKind(r, r.Summary)), Type: string(r.Verdict), Text: xmlText(strings.Join(details(r), "\n"))}
 		switch r.Verdict {
 		case check.Pass:

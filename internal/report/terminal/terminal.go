@@ -16,7 +16,6 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
-	"whitewater/internal/check/writes"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )
@@ -175,30 +174,9 @@ func (t *Terminal) Ended(r runfolder.Result) {
 			t.print("      " + strings.TrimRight(shell.Visible(d), " ") + "\n")
 		}
 	}
-	for _, line := range notesOnWrites(r) {
-		t.print("      " + shell.Visible(line) + "\n")
-	}
 	if t.style.Live {
 		t.draw(true)
 	}
-}
-
-// notesOnWrites returns the lines about doubled and lost writes that break no promise.
-func notesOnWrites(r runfolder.Result) (lines []string) {
-	for i, f := range r.Findings {
-		advice := writes.Advice(f)
-		if advice == "" {
-			continue
-		}
-		lines = append(lines, "note: "+oneLine(f.Summary)+".")
-		if isLastOfCheck := i+1 == len(r.Findings) || r.Findings[i+1].Check != f.Check; isLastOfCheck {
-			lines = append(lines, "      "+advice)
-		}
-	}
-	if len(lines) > 0 && r.Verdict == check.Pass && r.Report != "" {
-		lines = append(lines, "report: "+r.Report)
-	}
-	return lines
 }
 
 // verdictLine returns one row of the table.
@@ -260,7 +238,7 @@ func (t *Terminal) Skipped(n int) {
 	t.skipped += n
 }
 
-// Summary prints a table of all scenarios, then the count of each verdict. It omits the table for a single scenario and with Style.Brief.
+// Summary prints a table of all scenarios, their warnings, and the count of each verdict. It omits the table for a single scenario and with Style.Brief.
 // The argument "where" is the path of the run's folder or report.
 func (t *Terminal) Summary(results []runfolder.Result, where string, took time.Duration) {
 	t.mu.Lock()
@@ -282,6 +260,9 @@ func (t *Terminal) Summary(results []runfolder.Result, where string, took time.D
 	}
 	for _, reason := range slices.Sorted(maps.Keys(missing)) {
 		t.print("not observed, because " + reason + ": " + strings.Join(missing[reason], ", ") + "\n")
+	}
+	if lines := WarningLines(results...); len(lines) > 0 {
+		t.print("\n" + strings.Join(lines, "\n") + "\n")
 	}
 	skipped := ""
 	if t.skipped > 0 {

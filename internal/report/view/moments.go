@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/check"
+	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/load"
 )
@@ -50,7 +52,11 @@ func (t narrator) moments(failed *Check) []Moment {
 		if k.Process != "" {
 			victim = "the process " + k.Process + " of " + k.Node
 		}
-		add(t.lives.since(k.Mono), "fault", "the harness killed "+victim+" to restart it")
+		text := "the harness killed " + victim + " to restart it"
+		if k.ReadsBack {
+			text += ", so that the final reads see what it had written to its faulty disk"
+		}
+		add(t.lives.since(k.Mono), "fault", text)
 	}
 	for _, s := range t.run.Skips {
 		add(s.From, "skip", s.Text)
@@ -62,7 +68,9 @@ func (t narrator) moments(failed *Check) []Moment {
 	}
 	for _, c := range t.run.Checks {
 		if c.Name == "node-exit" && c.At != nil {
-			add(*c.At, "exit", c.Summary)
+			if c.Verdict != check.Allowed || !slices.ContainsFunc(t.exits, func(e cluster.Exit) bool { return e.DiskFailed && e.Mono == c.finding.When }) { // those follow
+				add(*c.At, "exit", c.Summary)
+			}
 			for _, again := range t.lives.exits(c.Node)[1:] {
 				add(t.lives.since(again), "exit", c.Node+" exited by itself again")
 			}

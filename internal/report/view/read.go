@@ -96,6 +96,7 @@ func (r *reader) fromResult() Run {
 		Started: x.Started, Took: time.Duration(x.Seconds * float64(time.Second)), Clock: x.Start, End: r.since(max(x.Start, x.End)),
 		Verdict: x.Verdict, Unknown: runfolder.KindOfUnknown(x), Summary: x.Summary, listed: x.Listed, Acknowledged: x.Load, Missing: []string{},
 	}
+	run.Warnings = x.Warnings
 	if x.Control != nil {
 		run.Control = x.Control.Summary
 	}
@@ -110,6 +111,7 @@ func (r *reader) fromResult() Run {
 		run.Workload = w.Words
 	}
 	for _, f := range x.Findings {
+		f.Notes = slices.DeleteFunc(slices.Clone(f.Notes), run.warnsOf)
 		c := Check{
 			Name: f.Check, Property: check.Rows().Row(f.Check).Promise, Verdict: f.Verdict, Summary: f.Summary, finding: f, Node: f.Node,
 			Evidence: f.Evidence, Operations: f.Operations, Allowed: f.Allowed, Count: f.Count, Cycle: f.Cycle, Plots: f.Plots, Anomaly: f.Anomaly(),

@@ -5,6 +5,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
+	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
 )
 
@@ -40,6 +41,8 @@ type Run struct {
 	Control    string        `json:"-"`                     // what control runs say about the failure; "": there were none
 	PlantedBug string        `json:"planted_bug,omitempty"` // the nodes ran with this bug, and a check must find it
 	CaughtBy   string        `json:"caught_by,omitempty"`   // the check that found the planted bug
+
+	Warnings []runfolder.Warning `json:"warnings,omitempty"`
 
 	Course        []Moment       `json:"course"` // what happened, by time
 	Focus         *Range         `json:"focus"`  // the time to look at first; nil: nothing failed at a known time

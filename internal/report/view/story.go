@@ -29,7 +29,7 @@ type narrator struct {
 func (t narrator) story(failed *Check) string {
 	switch {
 	case failed == nil && t.run.Verdict == check.Pass:
-		return t.run.storyOfPass() + t.run.reservations()
+		return t.run.storyOfPass()
 	case failed == nil && t.run.PlantedBug != "" && t.run.Verdict == check.Fail:
 		return fmt.Sprintf("The nodes ran with the planted bug %s, and no check found it.", t.run.PlantedBug)
 	case failed == nil, t.run.Verdict == check.Unknown:
@@ -85,19 +85,6 @@ func (r *Run) obstacle() string {
 	}
 	first := slices.MinFunc(open, func(a, b Check) int { return check.Rows().CausesFirst(a.Name, b.Name) })
 	return first.Name + ": " + first.Summary
-}
-
-// reservations returns the sentences that limit what a pass has tested, such as the faults that did not hit.
-func (r *Run) reservations() (text string) {
-	for _, c := range r.Checks {
-		if c.Name != check.NameLoad {
-			continue
-		}
-		for _, note := range c.finding.Notes {
-			text += " " + upperFirst(note) + "."
-		}
-	}
-	return text
 }
 
 func (r *Run) storyOfPass() string {
@@ -323,7 +310,11 @@ func list(names []string) string {
 	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }
 
-// Notes returns what the reader of a pass should know beyond its summary.
+// Notes returns what a check remarks beyond its summary and the warnings.
 func (c Check) Notes() []string {
 	return slices.DeleteFunc(slices.Clone(c.finding.Notes), func(note string) bool { return strings.Contains(c.Summary, note) })
+}
+
+func (r *Run) warnsOf(note string) bool {
+	return slices.ContainsFunc(r.Warnings, func(w runfolder.Warning) bool { return strings.HasPrefix(w.Text, note) })
 }

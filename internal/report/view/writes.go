@@ -14,8 +14,8 @@ import (
 // Write is a write that was doubled or lost: the first of its kind of request.
 type Write struct {
 	Title    string    // as in "A doubled write"
-	Text     string    // "": the story of the run says it
-	Advice   string    // how to make it a failure; "": it is one
+	Text     string    // "": the story of the run or a warning says it
+	Advice   string    // how to make it a failure; "": it is one, or a warning says that
 	Requests []Request // by time
 }
 
@@ -35,9 +35,13 @@ func (r *reader) writes(failed *Check) {
 		if !found {
 			continue
 		}
-		w := Write{Title: "A " + strings.TrimSuffix(f.Check, "-writes") + " write", Advice: writes.Advice(f), Requests: r.follow(trace)}
-		if failed == nil || failed.Summary != f.Summary {
-			w.Text = upperFirst(f.Summary) + "."
+		w := Write{Title: "A " + strings.TrimSuffix(f.Check, "-writes") + " write", Requests: r.follow(trace)}
+		if f.Kind == writes.KindUnclear {
+			w.Title += ", perhaps"
+		}
+		isWarning := slices.ContainsFunc(f.Notes, r.run.warnsOf)
+		if !isWarning && (failed == nil || failed.Summary != f.Summary) {
+			w.Text, w.Advice = upperFirst(f.Summary)+".", writes.Advice(f)
 		}
 		r.run.Requests.Writes = append(r.run.Requests.Writes, w)
 	}

@@ -59,6 +59,9 @@ func Run(t testing.TB, o Options) runfolder.Result {
 	} else {
 		t.Error(describe(result))
 	}
+	for _, line := range terminal.WarningLines(result) {
+		t.Log(line)
+	}
 	return result
 }
 

@@ -87,11 +87,12 @@ type mixed struct {
 	unrevised       bool            // a put has returned no revision
 	deleted         map[string]bool // the registers in use that this client has deleted
 
-	steps    int
-	register string             // the register used last; compare-and-set reuses it, because the client probably knows its revision
-	known    map[string]version // by key in use: what the client saw last
-	client   string             // its name in the last turn
-	values   int                // number of values made under that name
+	steps     int
+	firstSlot int
+	register  string             // the register used last; compare-and-set reuses it, because the client probably knows its revision
+	known     map[string]version // by key in use: what the client saw last
+	client    string             // its name in the last turn
+	values    int                // number of values made under that name
 }
 
 // version is the state of a key, as a response has shown it. Its zero value is a key that does not exist.
@@ -161,7 +162,7 @@ func (g *mixed) key(kind Kind) string {
 		maps.DeleteFunc(g.known, func(key string, _ version) bool { return key != g.register })
 		clear(g.deleted)
 	}
-	name := strconv.Itoa(slot) + "." + strconv.Itoa(g.steps/g.life)
+	name := strconv.Itoa(g.firstSlot+slot) + "." + strconv.Itoa(g.steps/g.life)
 	g.steps++
 	if kind == Append || kind == Get && coin < g.appendShare {
 		return "a" + name
@@ -170,6 +171,13 @@ func (g *mixed) key(kind Kind) string {
 		g.register = "r" + name
 	}
 	return g.register
+}
+
+// moveTo gives the client other slots after each renewal of the keys.
+func (g *mixed) moveTo(renewals int) {
+	if first := renewals * g.keys; first != g.firstSlot {
+		g.firstSlot, g.register = first, ""
+	}
 }
 
 // value returns a value that no other operation has.

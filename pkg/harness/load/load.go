@@ -21,6 +21,7 @@ type Load struct {
 	stop      context.CancelFunc
 	wg        sync.WaitGroup
 	nextID    atomic.Int64
+	renewals  atomic.Int64 // calls of RenewKeys
 	journal   journal
 	pace      Pace
 
@@ -98,6 +99,9 @@ func (l *Load) drive(ctx context.Context, c *client, g Generator, begin int64) {
 		p := l.pinOf(c)
 		c.pinned = cmp.Or(p.node, home)
 		turn := Turn{ID: l.newID(), Client: c.name, ReadsOnly: p.readsOnly || reader}
+		if m, isMixed := g.(*mixed); isMixed {
+			m.moveTo(int(l.renewals.Load()))
+		}
 		op := g.Next(turn)
 		op.ID = turn.ID
 		if op = c.do(ctx, op); learns {
@@ -113,6 +117,9 @@ func (l *Load) drive(ctx context.Context, c *client, g Generator, begin int64) {
 		l.leave()
 	}
 }
+
+// RenewKeys makes the clients of [Mixed] go on with new keys. The final reads then find the old keys as they are now.
+func (l *Load) RenewKeys() { l.renewals.Add(1) }
 
 func (l *Load) newID() int { return int(l.nextID.Add(1)) }
 

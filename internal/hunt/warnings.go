@@ -1,0 +1,66 @@
+package hunt
+
+import (
+	"cmp"
+	"math"
+	"path/filepath"
+	"slices"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+)
+
+// These limit the record of a run.
+const (
+	mostWarnings    = 10
+	mostFaultsNamed = 8 // the last before a warning
+)
+
+// warningsOf leaves out that faults did not hit. That is usual in drawn plans, and the hunt names the kinds that never do.
+func warningsOf(p *plan.Plan, result runfolder.Result) (all []huntfolder.Warning) {
+	for _, w := range result.Warnings {
+		if w.Check != check.NameLoad && len(all) < mostWarnings {
+			all = append(all, huntfolder.Warning{Check: w.Check, Text: phrase.Cut(w.Text, maxSummary), After: faultsBefore(p, result, w.When)})
+		}
+	}
+	return all
+}
+
+// faultsBefore names the faults of a moment's round that had begun by then. For 0, it names those of all rounds.
+func faultsBefore(p *plan.Plan, result runfolder.Result, when int64) (names []string) {
+	round := roundAt(p, result, when)
+	for _, f := range result.Faults {
+		isBefore := f.From <= cmp.Or(when, math.MaxInt64) && (when == 0 || plan.RoundOf(p, f.Name) == round)
+		if name := nameOfFault(f); isBefore && f.HadEffect() && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	if more := len(names) - mostFaultsNamed; more > 0 {
+		return append([]string{"…"}, names[more:]...)
+	}
+	return names
+}
+
+// nameOfFault leaves out the name of its step, which the hunt has made up.
+func nameOfFault(f check.Fault) string {
+	f.Name = ""
+	return phrase.Cut(f.String(), maxSummary/4)
+}
+
+// keepWarned keeps a run that has passed as the example of its new warnings, each with its report. The caller holds mu.
+func (h *Hunt) keepWarned(run *huntfolder.Run, dir string) error {
+	kept, err := h.o.Folder.KeepWarned(run.Warnings, dir)
+	if err != nil {
+		return err
+	}
+	for _, dir := range kept {
+		if _, err := h.o.Report(dir, h.o.Command+" "+shell.Quote(filepath.Join(dir, runfolder.ScenarioFile))); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,26 @@
+package judge
+
+import (
+	"fmt"
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+)
+
+func TestWarnings_LeaveNoAllowedFailureSilent(t *testing.T) {
+	allowed := func(excuse, summary string) check.Finding {
+		return check.Finding{Check: "c", Verdict: check.Allowed, Excuse: excuse, Summary: summary, Kind: check.KindCommand, Place: check.Place{Code: summary}}
+	}
+	noted := func(name string) check.Finding {
+		return check.Finding{Check: name, Verdict: check.Pass, Notes: []string{"noted"}}
+	}
+	got := completed(t, &plan.Plan{}).warnings([]check.Finding{
+		allowed("suite-as-load", "usual"), allowed("tried-again", "usual too"),
+		allowed("flaky-suite", "first"), allowed("flaky-suite", "second"), allowed("a-new-excuse", "new"),
+		noted(nameInstruments), noted(plan.FindMetrics), noted("fencing"), noted("fencing"),
+	})
+	if want := "[c: first c: new fencing: noted]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}

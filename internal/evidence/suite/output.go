@@ -38,15 +38,19 @@ func withoutColours(text string) []string {
 
 // fingerprint is equal for lines that differ only in their values; "" if a line has nothing else.
 func fingerprint(line string) string {
-	words := word.FindAllString(quoted.ReplaceAllString(line, ""), -1)
-	words = slices.DeleteFunc(words, func(w string) bool { return !plainWord.MatchString(w) })
-	for i, w := range words {
-		words[i] = strings.TrimSuffix(w, "s") // a count decides that
+	var words []string
+	numbers := 0
+	for _, w := range word.FindAllString(quoted.ReplaceAllString(line, ""), -1) {
+		if plainWord.MatchString(w) {
+			words = append(words, strings.TrimSuffix(w, "s")) // a count decides that
+		} else if number.FindString(w) == w {
+			numbers++
+		}
 	}
 	if len(words) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(words, " "))))
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, words, numbers)))
 }
 
 // failureOfOutput returns the failure of a suite without a report. "unusual" has those of its lines that no pass has printed.

@@ -76,6 +76,9 @@ func TestSameFailure_OfWholeOutputs(t *testing.T) {
 			t.Errorf("%q", output)
 		}
 	}
+	if SameFailure(of("it is stored 2 times"), of("it is stored  times")) {
+		t.Error("a number is like none")
+	}
 	if SameFailure(of("FAIL: pay\nAssertionError: 2 != 1"), of(pay)) {
 		t.Error("one too many is like one too few")
 	}

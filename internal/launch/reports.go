@@ -63,13 +63,13 @@ func WriteIndex(run page.Index, folder string, results []runfolder.Result, scree
 	for _, r := range results {
 		e := page.Entry{
 			Name: r.Name(), Verdict: r.Verdict, Planted: r.Caught != nil, Story: r.Story, Summary: r.Summary, Seconds: r.Seconds, Seed: r.Seed, Again: r.Again,
-			Warnings: r.Warnings,
 		}
 		if r.Report != "" {
 			e.Link = linkTo(r)
 		}
 		run.Entries = append(run.Entries, e)
 	}
+	run.Warnings = terminal.WarningLines(results...)
 	path := filepath.Join(folder, indexFile)
 	if err := WriteFile(path, func(w io.Writer) error { return page.WriteIndex(w, run) }); err != nil {
 		screen.Warn("cannot write the list of reports: " + err.Error())

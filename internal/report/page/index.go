@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"whitewater/internal/check"
-	"whitewater/internal/runfolder"
 )
 
 //go:embed index.html
@@ -24,6 +23,8 @@ type Index struct {
 	Started time.Time
 	Took    time.Duration
 	Entries []Entry
+
+	Warnings []string // one line each, with its scenario
 }
 
 // Entry is a scenario in an Index.
@@ -37,8 +38,6 @@ type Entry struct {
 	Seed    uint64
 	Again   string // the command that runs it again
 	Link    string // link to the report; "": there is none
-
-	Warnings []runfolder.Warning
 }
 
 // group is the scenarios with one verdict.

@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
 )
 
 const nameInstruments = "instruments"
@@ -37,6 +38,16 @@ func (in *instruments) findings() []check.Finding {
 		return nil
 	}
 	return []check.Finding{f}
+}
+
+// stuckSkips returns a warning for each time that the longest time-out could not pass.
+func (in *instruments) stuckSkips() (all []runfolder.Warning) {
+	for _, d := range in.course.Differences {
+		if !d.Broke && slices.ContainsFunc(in.course.Skips, func(s record.Skip) bool { return s.To == d.From }) {
+			all = append(all, runfolder.Warning{Check: nameInstruments, Text: d.What, When: d.From})
+		}
+	}
+	return all
 }
 
 // differentLinux holds for all nodes, because what one of them does about a difference reaches the others.

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -61,7 +62,8 @@ func (j *judgment) summaryOfPass(result *runfolder.Result) string {
 	}
 	for _, f := range result.Findings {
 		for _, note := range f.Notes {
-			if remarksOnMethod(f) && !strings.Contains(summary, note) {
+			isWarning := slices.ContainsFunc(result.Warnings, func(w runfolder.Warning) bool { return w.Text == note })
+			if remarksOnMethod(f) && !isWarning && !strings.Contains(summary, note) {
 				summary = strings.TrimPrefix(summary+"; "+note, "; ")
 			}
 		}

@@ -15,6 +15,7 @@ import (
 func (j *judgment) warnings(findings []check.Finding) (all []runfolder.Warning) {
 	for _, w := range slices.Concat(
 		j.steady.warnings(), j.suite.warnings(), allowedFailures(findings), j.tries.latePasses(), notedPasses(findings), j.untestedNodes(),
+		j.instruments.stuckSkips(),
 	) {
 		if !slices.ContainsFunc(all, func(known runfolder.Warning) bool { return known.Text == w.Text }) {
 			all = append(all, w)

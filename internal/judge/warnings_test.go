@@ -6,6 +6,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
+	"whitewater/pkg/harness/record"
 )
 
 func TestWarnings_LeaveNoAllowedFailureSilent(t *testing.T) {
@@ -22,5 +23,14 @@ func TestWarnings_LeaveNoAllowedFailureSilent(t *testing.T) {
 	})
 	if want := "[c: first c: new fencing: noted]"; fmt.Sprint(got) != want {
 		t.Errorf("got %v, want %s", got, want)
+	}
+}
+
+func TestWarnings_NameATimeOutThatCouldNotPass(t *testing.T) {
+	j := completed(t, &plan.Plan{})
+	j.course.Skips = []record.Skip{{From: 3, To: 5, For: record.SkipForTimeouts}}
+	j.course.Differences = []record.Difference{{What: "a wait was late", From: 4}, {What: "stuck", From: 5}}
+	if got := fmt.Sprint(j.warnings(nil)); got != "[instruments: stuck]" {
+		t.Error(got)
 	}
 }

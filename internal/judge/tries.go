@@ -34,13 +34,14 @@ func (t *commandTries) triedAgain(f check.Finding) []trouble {
 	return because("that is allowed, because a later try decides")
 }
 
-// notYetNoticed explains a try that came too early, and after which no other could follow.
+// notYetNoticed explains what has failed at the end of a run whose system may have had a longer timeout than the run had patience.
 func (t *commandTries) notYetNoticed(f check.Finding) []trouble {
 	x, found := t.commands.tryOf(f)
-	if !found || !x.Early {
+	isLast := f.Check == plan.FindRecovery || (found && x.Kind.IsLast() && x.Round == t.commands.lastRound())
+	if t.steady.Unnoticed == "" || !isLast {
 		return nil
 	}
-	return because("but the system still had time to notice a forgotten connection: let the load use that connection before the last checks")
+	return because("but " + t.steady.Unnoticed + ", and the caller still waited on it: give its client a timeout, and state `recovery` to demand that")
 }
 
 func isOfLastCheck(f check.Finding) bool {
@@ -49,6 +50,9 @@ func isOfLastCheck(f check.Finding) bool {
 
 // lostEvidence explains a failure of a last check whose tries differ, although the system may not have changed for better or worse.
 func (t *commandTries) lostEvidence(f check.Finding) []trouble {
+	if x, found := t.commands.tryOf(f); found && x.Early && x.Outcome != runfolder.Tolerated { // no other try could follow
+		return because("but the system still had time to notice a forgotten connection: let the load use that connection before the last checks")
+	}
 	tries, at, found := t.commands.triesOfLastCheck(f)
 	if !found {
 		return nil

@@ -58,7 +58,7 @@ func TestTries(t *testing.T) {
 		"results expired":        {true, []try{{Outcome: passed}, {Outcome: again, Idle: true}, {Outcome: failed}}, nil, check.Pass, "expired-in-skip"},
 		"late work broke it":     {true, []try{{Outcome: passed}, {Outcome: failed}}, nil, check.Fail, ""},
 		"expired beside work":    {true, []try{{Outcome: passed}, {Outcome: failed, Answers: runfolder.Answers{Missing: 1}}}, nil, check.Unknown, "lost-evidence"},
-		"too early":              {false, []try{{Outcome: failed, Early: true}}, nil, check.Unknown, "not-yet-noticed"},
+		"too early":              {false, []try{{Outcome: failed, Early: true}}, nil, check.Unknown, "lost-evidence"},
 		"early, and again":       {false, []try{{Outcome: again, Early: true}, {Outcome: failed}}, nil, check.Fail, "tried-again"},
 		"hangs":                  {false, []try{{Outcome: hung}}, nil, check.Unknown, "hung-command"},
 		"waits for the dead":     {false, []try{{Outcome: hung}}, []string{"worker to poll db again"}, check.Fail, ""},
@@ -68,6 +68,17 @@ func TestTries(t *testing.T) {
 		found := r.decide(r.tests.findings(nil))
 		if check.Worst(found) != c.want || !slices.ContainsFunc(found, func(f check.Finding) bool { return f.Excuse == c.excuse }) {
 			t.Errorf("%s: want %s with the excuse %q, got %+v", name, c.want, c.excuse, found)
+		}
+	}
+}
+
+func TestTries_ACallerThatStillWaitsOnADeadConnectionGivesAWarning(t *testing.T) {
+	for unnoticed, want := range map[string]check.Verdict{"": check.Fail, "the connection of `SADD done` from worker to db went dead": check.Pass} {
+		r := triedRun(t, false, try{Outcome: runfolder.Failed})
+		r.steady.Unnoticed = unnoticed
+		found := r.decide(r.tests.findings(nil))
+		if warnings := r.warnings(found); check.Worst(found) != want || (len(warnings) > 0) != (want == check.Pass) {
+			t.Errorf("%q: got %+v and %v", unnoticed, found, warnings)
 		}
 	}
 }

@@ -104,11 +104,3 @@ func (l *commandLog) wasTriedEarly(try runfolder.Execution) bool {
 func (l *commandLog) suiteTries() []runfolder.Execution {
 	return slices.DeleteFunc(slices.Clone(l.Executions), func(x runfolder.Execution) bool { return !x.Suite || x.To == 0 })
 }
-
-// lastRound returns that of the last command that has run.
-func (l *commandLog) lastRound() (round int) {
-	for _, x := range l.Executions {
-		round = max(round, x.Round)
-	}
-	return round
-}

@@ -12,6 +12,14 @@ import (
 
 func TestLost_TellsARevertFromOtherChanges(t *testing.T) {
 	const paid, open = `{"state": "paid"}`, `{"state": "open"}`
+	const ab, noon, keyed = `{"tags": ["a", "b"]}`, `{"due": "2030-01-01T12:00:00Z"}`, `{"keys": {"hunter22": "on"}}`
+	wide := func(others int) string {
+		text := `{"state": "paid"`
+		for n := range others {
+			text += fmt.Sprintf(`, "f%d": true`, n)
+		}
+		return text + "}"
+	}
 	type texts = [2]string // for a resource from before the fault, and for one from after it
 	both := func(text string) texts { return texts{text, text} }
 	for name, c := range map[string]struct {
@@ -32,10 +40,18 @@ func TestLost_TellsARevertFromOtherChanges(t *testing.T) {
 		"a worker was late":     {open, 200, "", texts{open, paid}, both(paid), "pass allowed"},
 		"a counter":             {paid, 200, "", both(`{"views": 1}`), both(`{"views": 2}`), "pass"},
 		"a time":                {paid, 200, "", both(`{"at": "10:01:07"}`), texts{`{"at": "10:01:09"}`, `{"at": "10:01:07"}`}, "pass"},
+		"only echoed":           {paid, 200, paid, both(paid), texts{open, paid}, "pass allowed"},
+		"a set in a new order":  {ab, 200, "", both(ab), texts{`{"tags": ["b", "a"]}`, ab}, "pass allowed"},
+		"a shorter list":        {ab, 200, "", both(ab), texts{`{"tags": ["a"]}`, ab}, "fail"},
+		"a number spelt anew":   {`{"n": 10}`, 200, "", both(`{"n": 10}`), texts{`{"n": 10.00}`, `{"n": 10}`}, "pass allowed"},
+		"a time spelt anew":     {noon, 200, "", both(noon), texts{`{"due": "2030-01-01T13:00:00.000+01:00"}`, noon}, "pass allowed"},
+		"an earlier time":       {noon, 200, "", both(noon), texts{`{"due": "2030-01-01T11:00:00Z"}`, noon}, "fail"},
+		"one field more":        {paid, 200, "", both(wide(63)), texts{wide(64), wide(63)}, "pass"},
+		"a key is a value":      {keyed, 200, "", both(keyed), texts{`{"keys": {"hunter22": "off"}}`, keyed}, "fail"},
 		"beside a counter":      {paid, 200, "", both(`{"n": 1, "state": "paid"}`), texts{`{"n": 2, "state": "open"}`, `{"n": 2, "state": "paid"}`}, "fail"},
 	} {
 		s := newScript()
-		s.call("POST /login", "", 200, "")
+		s.call("POST /login", c.write, 200, "") // so no value of it identifies a resource
 		for i := range 2 {
 			if i == 1 {
 				s.fault(check.FaultKill)

@@ -29,15 +29,21 @@ func (s *reads) noteContent(one, earlier *read, reply []byte) {
 	one.set = map[string]*value{}
 	isSameWrite := earlier != nil && earlier.lastWrite == last.last
 	isOnlyWrite := earlier != nil && !isSameWrite && earlier.lastWrite >= last.previous
+	var before fields
+	if isSameWrite || isOnlyWrite {
+		before = earlier.shows
+	}
 	for path, now := range one.shows {
-		if last.wrote.has(path, now) {
-			one.set[path] = nil
-		} else if isSameWrite && earlier.set[path] != nil && earlier.shows[path] == now {
-			one.set[path] = earlier.set[path]
-		} else if isOnlyWrite {
-			if before, had := earlier.shows[path]; had && before != now {
-				one.set[path] = &before
+		old, had := before[path]
+		switch {
+		case had && old == now: // a client may send back what it has read, which sets nothing
+			if by, isSet := earlier.set[path]; isSet {
+				one.set[path] = by
 			}
+		case last.wrote.has(path, now):
+			one.set[path] = nil
+		case had && isOnlyWrite:
+			one.set[path] = &old
 		}
 	}
 }
@@ -73,14 +79,14 @@ func noteChanges(probes []probe, calm Calm) {
 			then, now := p.read.shows[path], p.shows[path]
 			before, isSet := p.read.set[path]
 			switch {
-			case !stays[claim{group: p.Group, path: path}]:
+			case !stays[claim{group: p.Group, path: path}], p.shows.mayOmit(path):
 			case then == now && isSet:
 				p.Holds = append(p.Holds, numberOf(p.claimOn(path)))
 			case then == now, p.hasReverted():
-			case isSet && (before == nil || *before == now):
-				p.Change = &Change{Field: path, Claim: numberOf(p.claimOn(path))}
+			case isSet && then.meaning != now.meaning && (before == nil || *before == now):
+				p.Change = &Change{Field: nameOfField(path), Claim: numberOf(p.claimOn(path))}
 			case then.timeless != now.timeless && p.Change == nil:
-				p.Change = &Change{Field: path}
+				p.Change = &Change{Field: nameOfField(path)}
 			}
 		}
 	}

@@ -35,9 +35,9 @@ type touch struct {
 	last    int64 // when one ended
 	deleted bool  // it was in a DELETE
 
-	previous     int64  // when the one before the last ended
-	wrote        fields // the body of the last
-	mayBePending bool   // one has failed, or was only accepted
+	previous     int64 // when the one before the last ended
+	wrote        marks // the body of the last
+	mayBePending bool  // one has failed, or was only accepted
 }
 
 // read is the last successful GET of a target, or else the request that has created it.
@@ -89,7 +89,7 @@ func (s *reads) noteWrite(r *request.Record, values request.Values) {
 	path, _, _ := strings.Cut(x.Target, "?")
 	deletes := x.Method == http.MethodDelete
 	mayBePending := r.Outcome != request.OK || r.Status == "202"
-	wrote := fieldsOf(x.Body)
+	wrote := fieldsOf(x.Body).marks()
 	words := append(valuesIn(x.Target+" "+string(x.Body)), strings.TrimSuffix(path, "/"))
 	slices.Sort(words)
 	for _, word := range slices.Compact(words) {

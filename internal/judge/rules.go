@@ -167,11 +167,6 @@ func (m *metricRules) metricOutages() (all []metric.Outage) {
 			}
 		}
 	}
-	for _, k := range m.course.Kills {
-		if k.ReadsBack {
-			all = append(all, metric.Outage{Node: k.Node, From: k.Mono, To: math.MaxInt64})
-		}
-	}
 	for _, e := range m.course.Exits { // an exit is noticed late
 		all = append(all, metric.Outage{Node: e.Node, From: e.Mono - int64(metric.Grace), To: cmp.Or(e.Back, math.MaxInt64)})
 	}

@@ -169,7 +169,7 @@ func (r *run) final(ctx context.Context, recovered bool) {
 			r.timeouts.Pass(ctx, "a message may be delivered again")
 		}
 		if len(unread) > 0 {
-			r.finishCommands(ctx) // they expect no more faults, and must see what a restart would mend
+			r.checkRecovery(ctx, recovered) // these checks expect no more faults, and must see what a restart would mend
 			err := r.readBack(ctx, unread)
 			r.note(ctx, plan.FindRecovery, err, r.plan.Expect.Recovery)
 			recovered = err == nil
@@ -177,10 +177,9 @@ func (r *run) final(ctx context.Context, recovered bool) {
 		r.note(ctx, "final-reads", r.finalReads(ctx, recovered), 0)
 	}
 	if len(unread) == 0 {
-		r.finishCommands(ctx)
+		r.checkRecovery(ctx, recovered)
 	}
-	r.confirmSteady(ctx, recovered)
-	if r.note(ctx, plan.FindMetrics, r.settleRules(ctx, recovered), 0); ctx.Err() != nil { // only now has every load ended
+	if ctx.Err() != nil {
 		return
 	}
 	recording.FetchLogs(ctx, s, func(err error) { r.note(ctx, "node-log", err, 0) })
@@ -201,6 +200,13 @@ func (r *run) final(ctx context.Context, recovered bool) {
 	} else if err := s.Cluster.Stop(ctx, running); err != nil {
 		r.note(ctx, "clean-stop", stage.TimedOut(err, "the nodes to stop: "+err.Error(), r.o.System.Patience(), stage.MustHappen), 0)
 	}
+}
+
+// checkRecovery runs the last test commands, and then looks at the services and their metrics.
+func (r *run) checkRecovery(ctx context.Context, recovered bool) {
+	r.finishCommands(ctx)
+	r.confirmSteady(ctx, recovered)
+	r.note(ctx, plan.FindMetrics, r.settleRules(ctx, recovered), 0) // only now has every load ended
 }
 
 // confirmSteady looks at the services after the last checks. A process that has failed during them must come back once more.

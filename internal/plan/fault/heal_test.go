@@ -2,7 +2,10 @@ package fault_test
 
 import (
 	"context"
+	"io"
 	"maps"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"slices"
 	"strconv"
@@ -35,6 +38,19 @@ func TestHeal_OfADiskRestartsOnlyBeforeTheFinalReads(t *testing.T) {
 			t.Errorf("the report hides a kill: %+v", moments)
 		}
 	}
+}
+
+func TestHeal_OfADiskRestartsOnlyAfterTheMetricRules(t *testing.T) {
+	metrics := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "stuck 0\n") }))
+	defer metrics.Close()
+	const steps = "{disk: {of: n2, error: write}, name: broken}, {heal: broken, after: 1s}, {await: {ops: 30}}"
+	const rules = "always: [{metric: stuck, max: 1}], after_recovery: [{metric: stuck, max: 0}]"
+	result := runFlawed(t, "", "prometheus: {url: '"+metrics.URL+"', "+rules+"}\n", steps, "")
+	course := must(must(runfolder.Open(result.Folder)).Course())
+	if len(course.Kills) != 1 || course.Settling == nil || course.Settling.To > course.Kills[0].Mono {
+		t.Errorf("%s: kills %+v, settling %+v", result.Summary, course.Kills, course.Settling)
+	}
+	wantFinding(t, result, plan.FindMetrics, check.Pass, "held")
 }
 
 func TestHeal_TurnsNoClockBack(t *testing.T) {

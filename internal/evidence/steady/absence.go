@@ -3,7 +3,6 @@ package steady
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 )
 
@@ -19,13 +18,16 @@ const (
 // absence applies the rule to one flow: what has regularly succeeded without faults must succeed again.
 func (q inquiry) absence(f *flow) []Lack {
 	isUp := func(n *node) bool { return !n.last.Down }
-	if f.isDropped || (f.from != "" && !q.anyReplica(f.from, isUp)) || !q.anyReplica(f.to, isUp) {
+	if !f.isDemanded() || (f.from != "" && !q.anyReplica(f.from, isUp)) || !q.anyReplica(f.to, isUp) {
 		return nil
 	}
 	lack, isMissing := Lack{}, false
 	switch {
 	case f.after.slots == 0 && !q.isSilent(f.hangsAt) && f.failedAt < q.deadline && !q.isSpent():
 		lack, isMissing = Lack{IsAwaited: true}, true // it shows as a refusal when the load gives up
+	case f.getsOnlyErrors():
+		text := fmt.Sprintf("`%s` from %s to %s to get anything but errors", f.name, cmp.Or(f.from, "the load"), f.to)
+		lack, isMissing = Lack{Text: text, But: "a few of them got errors without faults, too", IsAwaited: q.now <= q.deadline}, true
 	case f.every > 0:
 		lack, isMissing = q.absentPoll(f)
 	case f.after.slots == 0:
@@ -36,9 +38,9 @@ func (q inquiry) absence(f *flow) []Lack {
 	}
 	lack.Node = q.anyNode(cmp.Or(f.from, f.to)).last.Node
 	lack.flow = f
-	if other := q.successor(f); other != nil && f.after.slots == 0 {
+	if other := q.successor(f); other != nil {
 		lack.But = fmt.Sprintf("%s now sends that to %s", cmp.Or(other.from, "the load"), other.to)
-		lack.IsAwaited = false
+		lack.IsAwaited = lack.IsAwaited && !other.isNew() // otherwise the two may have nothing but a name in common
 	}
 	return []Lack{lack}
 }
@@ -76,8 +78,7 @@ func (q inquiry) mayHaveFinished(f *flow) bool {
 		return false
 	}
 	hasRestarted := q.anyReplica(f.from, func(n *node) bool { return n.last.Began > f.last })
-	anotherIsBack := q.anyFlow(func(other *flow) bool { return other.from == f.from && other.every > 0 && other.after.slots >= 2 })
-	mayBeTroubleOfAnother := f.failedAt < f.last && !hasRestarted && anotherIsBack
+	mayBeTroubleOfAnother := f.failedAt < f.last && !hasRestarted && q.pollsAgain[f.from]
 	return f.wasQuiet || !q.hadTroubleSince(f.from, f.last) || mayBeTroubleOfAnother
 }
 
@@ -108,17 +109,13 @@ func (q inquiry) absentWork(f *flow) (Lack, bool) {
 
 // explainWork says why a system may be sound although a request that the load has caused is missing; "" if nothing does.
 func (q inquiry) explainWork(f *flow, p pace, hasHadChance bool) string {
-	isSameLink := func(other *flow) bool { return other.from == f.from && other.to == f.to && other.after.slots > 0 }
-	isLinkBack := q.anyFlow(isSameLink)
-	isLoadMissing := q.anyFlow(func(other *flow) bool {
-		return other.from == "" && other.writes && !other.isDropped && other.after.slots == 0 && other.paces[passes].keepsUp()
-	})
+	isLinkBack := q.isLinkBack[f.link()]
 	isCalled := q.anyReplica(f.from, func(n *node) bool { return n.called })
 	isBusy := func(n *node) bool {
 		return q.isAtWork(n) && (n.last.Busy || p.hits < leastHits || n.lastAnswered > q.healedAt)
 	}
 	switch {
-	case f.from == "" || isLoadMissing:
+	case f.from == "" || q.isLoadMissing:
 		return "the load may have changed what it does"
 	case !p.keepsUp() || (isLinkBack && p.hits < leastHits):
 		return "it was not seen in enough passes of the load"
@@ -128,7 +125,7 @@ func (q inquiry) explainWork(f *flow, p pace, hasHadChance bool) string {
 		return "it stopped without any error or restart"
 	case isLinkBack && !f.writes && f.failedAt < f.last:
 		return "other requests there succeed, so a cache may have replaced it"
-	case isCalled && f.name == anyRequest && q.anyFlow(func(back *flow) bool { return back.to == f.from && back.from == f.to }):
+	case isCalled && f.name == anyRequest && q.hasLink(f.to, f.from):
 		return "that may be replication, which turns round in a failover"
 	case !isCalled && q.anyReplica(f.from, isBusy):
 		return mayBeBusy
@@ -136,21 +133,23 @@ func (q inquiry) explainWork(f *flow, p pace, hasHadChance bool) string {
 	return ""
 }
 
-// successor returns the flow of a standby: the same request from another caller or to another callee, which had not occurred without faults.
-func (q inquiry) successor(f *flow) *flow {
-	i := slices.IndexFunc(q.allFlows, func(other *flow) bool {
-		isNew := other.loaded.slots == 0 && other.every == 0
-		movedCallee := other.from == f.from && other.to != f.to && (isNew || f.every > 0)
-		movedCaller := other.from != f.from && other.to == f.to && other.from != "" && isNew
-		return other.name == f.name && other.after.slots >= 2 && (movedCallee || movedCaller)
-	})
-	if i < 0 {
+// successor returns the flow of a standby, if f has not come back: the same request from another caller or to another callee. One that is
+// new comes first.
+func (q inquiry) successor(f *flow) (found *flow) {
+	if f.after.slots > 0 {
 		return nil
 	}
-	return q.allFlows[i]
+	for _, other := range q.backByName[f.name] {
+		hasMoved := other.from == f.from || (other.to == f.to && other.from != "")
+		if hasMoved && other.isNew() {
+			return other
+		}
+		if other.from == f.from && f.every > 0 {
+			found = other
+		}
+	}
+	return found
 }
-
-func (t *Tracker) anyFlow(holds func(*flow) bool) bool { return slices.ContainsFunc(t.allFlows, holds) }
 
 // hadTroubleSince reports whether a request of a service has failed since a moment, or one of its processes has started.
 func (t *Tracker) hadTroubleSince(service string, when int64) bool {

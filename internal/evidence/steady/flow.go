@@ -9,6 +9,9 @@ import (
 // route is a caller, a callee and the name of a request. The first two are services, and the caller "" is the load.
 type route struct{ from, to, name string }
 
+// link stands for all requests between the two.
+func (r route) link() route { return route{r.from, r.to, ""} }
+
 // anyRequest is the name of all requests in a protocol that is not understood. They cannot be told apart.
 const anyRequest = "data"
 
@@ -26,21 +29,41 @@ type flow struct {
 	calm   tally  // likewise
 	paces  [clocks]pace
 
+	calmErrors int // of calm.served
+
 	every  time.Duration // the longest pause of a poll; 0: it is none
 	usual  vigour        // of a poll without faults
 	latest samples
 
-	isDropped bool  // it is not demanded, because it has stopped before the first fault, or has had its warning
-	wasQuiet  bool  // it had stopped before a later fault began
-	failedAt  int64 // when it last failed
+	isDropped bool   // it is not demanded for the rest of the run
+	isExcused bool   // likewise, until it has its old pace again
+	revival   series // its latest successes at that pace
+	wasQuiet  bool   // it had stopped before a later fault began
+	failedAt  int64  // when it last failed
 	comeback
 }
 
 // comeback is what a flow has shown since the faults ended.
 type comeback struct {
 	after       series
+	hasNoError  bool // one of those was no error
 	isUpToSpeed bool
 	hangsAt     int64 // when the load was last seen to wait unusually long for a reply
+}
+
+func (f *flow) isDemanded() bool { return !f.isDropped && !f.isExcused }
+
+func (f *flow) excuse() {
+	f.isExcused = true
+	f.revival = series{}
+}
+
+// isNew reports whether a flow had not succeeded without faults.
+func (f *flow) isNew() bool { return f.loaded.slots == 0 && f.every == 0 }
+
+// getsOnlyErrors reports whether errors, which were the exception without faults, have become the rule.
+func (f *flow) getsOnlyErrors() bool {
+	return f.after.slots >= leastHits && !f.hasNoError && f.calm.served >= leastHits && 2*f.calmErrors < f.calm.served
 }
 
 // The load is measured by two clocks. The second serves drivers that make many writes before they end.
@@ -98,23 +121,24 @@ func (t *Tracker) flowOf(one route) *flow {
 	if f := t.flows[one]; f != nil || len(t.flows) >= mostSignatures {
 		return f
 	}
-	t.dropRenamed(one)
+	t.excuseRenamed(one)
 	f := &flow{route: one}
 	t.flows[one] = f
 	t.allFlows = append(t.allFlows, f)
 	return f
 }
 
-// dropRenamed ends the demand for the requests that have a new name, because one of their words has turned out to be a value.
-func (t *Tracker) dropRenamed(later route) {
+// excuseRenamed excuses the requests that may have a new name, because one of their words has turned out to be a value.
+func (t *Tracker) excuseRenamed(later route) {
 	const value = "{}"
-	if t.phase == idle || !strings.Contains(later.name, value) {
+	prefix, _, hasValue := strings.Cut(later.name, value)
+	if t.phase == idle || !hasValue {
 		return
 	}
 	covers := regexp.MustCompile("^" + strings.ReplaceAll(regexp.QuoteMeta(strings.ToValidUTF8(later.name, "")), regexp.QuoteMeta(value), "[^/ ]+") + "$")
 	for _, f := range t.allFlows {
-		if f.from == later.from && f.to == later.to && covers.MatchString(f.name) {
-			f.isDropped = true
+		if f.from == later.from && f.to == later.to && !f.isExcused && strings.HasPrefix(f.name, prefix) && covers.MatchString(f.name) {
+			f.excuse()
 		}
 	}
 }
@@ -126,6 +150,7 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 		f.errs = r.Answer == Error
 	case t.phase == loaded && r.Answer == Error:
 		f.errs = true
+		f.calmErrors++
 	}
 	if t.phase == loaded {
 		f.calm.count(r)
@@ -136,6 +161,9 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 	}
 	f.writes = r.Writes
 	f.wasQuiet = false
+	if f.isExcused && r.Answer != Error {
+		f.revive(r.Ended)
+	}
 	if t.phase == idle || (t.phase == loaded && f.idle.slots > 0) {
 		f.idle.add(r.Ended)
 	}
@@ -155,6 +183,7 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 	}
 	if t.phase == healed {
 		f.after.add(r.Ended)
+		f.hasNoError = f.hasNoError || r.Answer != Error
 		now := f.latest.vigour()
 		f.isUpToSpeed = f.isUpToSpeed || (now != vigour{} && !now.isFarBelow(f.usual))
 	}
@@ -162,7 +191,16 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 	f.epoch = t.epoch
 }
 
-// NotePass says that the load has been through all that it does once more: the suite has passed, or each driver has succeeded.
+// revive takes a success of a flow that is excused.
+func (f *flow) revive(when int64) {
+	if !isRecent(f.revival.last, f.pause(), when) {
+		f.revival = series{}
+	}
+	f.revival.add(when)
+	f.isExcused = f.revival.slots < leastHits
+}
+
+// NotePass says that the load has been through all that it does once more: the suite has passed, or each driver has, on average.
 func (t *Tracker) NotePass(now int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

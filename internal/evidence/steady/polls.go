@@ -106,10 +106,13 @@ func (t *Tracker) settleFlows(now int64) {
 			f.usual = vigour{min(f.usual.rate, loaded.rate), min(f.usual.waiters, loaded.waiters)}
 		}
 		habit := t.learned[f.from].Habit
-		if f.every > 0 {
-			f.isDropped = f.isDropped || habit != Stays || (!t.tainted && !isRecent(f.last, f.pause(), now))
-		} else {
-			f.isDropped = f.isDropped || habit == Ends || t.hasStopped(f, now)
+		if f.every == 0 {
+			f.isDropped = habit == Ends || t.hasStopped(f, now)
+			continue
+		}
+		f.isDropped = habit != Stays
+		if !t.tainted && !isRecent(f.last, f.pause(), now) { // it has ended, or waits for a long job
+			f.excuse()
 		}
 	}
 }

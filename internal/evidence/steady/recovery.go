@@ -45,6 +45,32 @@ type inquiry struct {
 	*Tracker
 	now, deadline int64 // the second is the end of the time for recovery
 	load          Load
+
+	isLinkBack    map[route]bool     // it has each link that was ever used
+	backByName    map[string][]*flow // those that have succeeded twice
+	pollsAgain    map[string]bool    // by service
+	isLoadMissing bool               // the load no longer makes one of its regular writes
+}
+
+// inquire sums up the flows, so that the time of a look grows only with their number.
+func (t *Tracker) inquire(now, deadline int64, load Load) inquiry {
+	q := inquiry{t, now, deadline, load, map[route]bool{}, map[string][]*flow{}, map[string]bool{}, false}
+	for _, f := range t.allFlows {
+		q.isLinkBack[f.link()] = q.isLinkBack[f.link()] || f.after.slots > 0
+		if f.after.slots >= 2 {
+			q.backByName[f.name] = append(q.backByName[f.name], f)
+			q.pollsAgain[f.from] = q.pollsAgain[f.from] || f.every > 0
+		}
+		if f.from == "" && f.writes && f.isDemanded() && f.after.slots == 0 && f.paces[passes].keepsUp() {
+			q.isLoadMissing = true
+		}
+	}
+	return q
+}
+
+func (q inquiry) hasLink(from, to string) bool {
+	_, has := q.isLinkBack[route{from, to, ""}]
+	return has
 }
 
 // EndFaults says that all faults have ended, the last one at "ended".
@@ -63,6 +89,7 @@ func (t *Tracker) EndFaults(now, ended int64) {
 		f.latest = slices.DeleteFunc(f.latest, func(one sample) bool { return one.ended <= max(ended, t.firstFault) || f.every == 0 })
 		for _, one := range f.latest {
 			f.after.add(one.ended)
+			f.hasNoError = f.hasNoError || !f.errs
 		}
 	}
 }
@@ -95,7 +122,7 @@ func (t *Tracker) demandAgain(service string) {
 func (t *Tracker) Missing(now, deadline int64, load Load) (lacks []Lack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	q := inquiry{t, now, deadline, load}
+	q := t.inquire(now, deadline, load)
 	for _, n := range t.all() {
 		lacks = append(lacks, q.doesNotLast(n)...)
 	}
@@ -126,7 +153,7 @@ func (t *Tracker) Blame(lacks []Lack) {
 	}
 }
 
-// Warn returns a warning for each node with some of the lacks at the end of a round. Later rounds do not wait for these again.
+// Warn returns a warning for each node with some of the lacks at the end of a round. Later rounds wait only for those that have come back meanwhile.
 func (t *Tracker) Warn(now int64, lacks []Lack) (all []Warning) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -135,19 +162,22 @@ func (t *Tracker) Warn(now int64, lacks []Lack) (all []Warning) {
 		if lack.IsFailure() && !lack.OfWork && !lack.OfProcess {
 			lack.But = "it had come back before the last checks"
 		}
-		if lack.But == "" {
+		if lack.But == "" || lack.Text == "" {
 			continue
 		}
 		if !slices.Contains(warned, lack.Node) {
 			warned = append(warned, lack.Node)
 			all = append(all, Warning{When: now, Text: "waited in vain for " + lack.Text + "; but " + lack.But})
 		}
-		if f := lack.flow; f != nil && f.after.slots == 0 {
-			f.isDropped = true
-		} else if f != nil {
-			f.usual = vigour{}
-		} else {
+		switch f := lack.flow; {
+		case f == nil:
 			t.getUsedToRefusals(lack.Node)
+		case f.after.slots > 0 && !f.getsOnlyErrors():
+			f.usual = vigour{}
+		case f.every > 0 || f.writes:
+			f.excuse()
+		default: // a cache is cold after each restart
+			f.isDropped = true
 		}
 	}
 	for _, n := range t.all() {

@@ -61,7 +61,7 @@ func (t *Tracker) noteReply(f *flow, r Request) {
 	if f.calm.served == 0 && f.calm.refused > 0 {
 		return
 	}
-	t.tallyOf(target{route{f.from, f.to, ""}, r.To}).count(r)
+	t.tallyOf(target{f.link(), r.To}).count(r)
 	if f.calm.served > 0 {
 		t.tallyOf(target{f.route, r.To}).count(r)
 	}
@@ -111,10 +111,13 @@ func (q inquiry) isSpent() bool { return q.now > q.deadline+int64(longestHang) }
 // refusals compares the share of refused requests with that before the faults: on each route, and on each link as a whole.
 func (q inquiry) refusals() (lacks []Lack) {
 	calm := map[route]tally{}
+	hasMoved := map[route]bool{}
 	for _, f := range q.allFlows {
-		if link := (route{f.from, f.to, ""}); f.calm.served > 0 {
+		if link := f.link(); f.calm.served > 0 {
 			calm[f.route] = f.calm
 			calm[link] = tally{served: calm[link].served + f.calm.served, refused: calm[link].refused + f.calm.refused}
+			standby := q.successor(f)
+			hasMoved[link] = hasMoved[link] || (standby != nil && standby.isNew())
 		}
 	}
 	order := func(a, b target) int {
@@ -122,7 +125,7 @@ func (q inquiry) refusals() (lacks []Lack) {
 	}
 	for _, one := range slices.SortedFunc(maps.Keys(q.replies), order) {
 		if after := q.replies[one]; !q.nodes[one.node].last.Down && !q.hasRecovered(one, after, calm[one.route]) {
-			lacks = append(lacks, q.refusal(one, *after, calm[one.route])...)
+			lacks = append(lacks, q.refusal(one, *after, calm[one.route], hasMoved[one.link()])...)
 		}
 	}
 	for link := range calm {
@@ -153,8 +156,8 @@ func (q inquiry) hasRecovered(one target, after *tally, calm tally) bool {
 	return after.isRecovered
 }
 
-// refusal describes a target that has not recovered.
-func (q inquiry) refusal(one target, after, calm tally) []Lack {
+// refusal describes a target that has not recovered. "hasMoved" says that a standby has taken over some requests of its link.
+func (q inquiry) refusal(one target, after, calm tally, hasMoved bool) []Lack {
 	lastCall := after.lastCall
 	if f := q.flows[one.route]; f != nil {
 		lastCall = max(lastCall, f.hangsAt)
@@ -176,9 +179,7 @@ func (q inquiry) refusal(one target, after, calm tally) []Lack {
 		lack.Text = fmt.Sprintf("%s to serve as before; it has refused %d of %d requests, last `%s`", one.node, after.refused, total, after.refusal.Name)
 	}
 	switch {
-	case q.anyFlow(func(f *flow) bool {
-		return f.from == one.from && f.to == one.to && f.calm.served > 0 && q.successor(f) != nil
-	}):
+	case hasMoved:
 		lack.But = "its callers have turned to another service"
 		lack.IsAwaited = false
 	case !isWorse:

@@ -120,7 +120,7 @@ func (c *Commands) commandEnded(x runfolder.Execution) {
 	}
 }
 
-// countPass tells the steady state when the suite has passed or, without one, when each repeated driver has succeeded once more.
+// countPass tells the steady state when the suite has passed or, without one, after as many successes as there are repeated drivers.
 func (c *Commands) countPass(x runfolder.Execution) {
 	isRepeated := func(kind runfolder.CommandKind) bool {
 		return kind == runfolder.ParallelDriver || kind == runfolder.SerialDriver

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"slices"
 	"sync"
 
 	"whitewater/internal/network/request"
@@ -12,20 +11,27 @@ type deadConnections struct {
 	earlier int // the number of faults before this round
 
 	mu      sync.Mutex
-	givenUp []int // the latest connections on which a request has ended without a reply
+	givenUp map[int]bool // the connections on which a request has ended without a reply in this round
 }
 
 func (d *deadConnections) note(r request.Record) {
-	const most = 4096
 	if r.Outcome != request.Closed && r.Outcome != request.Abandoned {
 		return
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.givenUp = append(d.givenUp[max(0, len(d.givenUp)+1-most):], r.Connection)
+	if d.givenUp == nil {
+		d.givenUp = map[int]bool{}
+	}
+	d.givenUp[r.Connection] = true
 }
 
-func (d *deadConnections) beginRound(on Setting) { d.earlier = len(on.Stage.Ledger.Faults()) }
+func (d *deadConnections) beginRound(on Setting) {
+	d.earlier = len(on.Stage.Ledger.Faults())
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	clear(d.givenUp)
+}
 
 // unnoticed describes such a fault of this round; "" if there is none, or if the user has said how long a caller may need.
 func (d *deadConnections) unnoticed(on Setting) string {
@@ -37,7 +43,7 @@ func (d *deadConnections) unnoticed(on Setting) string {
 	defer d.mu.Unlock()
 	for _, f := range on.Stage.Ledger.Faults()[d.earlier:] {
 		hit := f.Request
-		if hit != nil && hit.Then.Is(request.LeaveDead, request.Forget) && f.HadEffect() && !slices.Contains(d.givenUp, hit.Connection) {
+		if hit != nil && hit.Then.Is(request.LeaveDead, request.Forget) && f.HadEffect() && !d.givenUp[hit.Connection] {
 			return hit.Aim.String()
 		}
 	}

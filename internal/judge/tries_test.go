@@ -73,11 +73,11 @@ func TestTries(t *testing.T) {
 }
 
 func TestTries_ACallerThatStillWaitsOnADeadConnectionGivesAWarning(t *testing.T) {
-	for unnoticed, want := range map[string]check.Verdict{"": check.Fail, "the connection of `SADD done` from worker to db went dead": check.Pass} {
+	for unnoticed, want := range map[string]check.Verdict{"": check.Fail, "the connection of `SADD done` from worker to db went dead": check.Allowed} {
 		r := triedRun(t, false, try{Outcome: runfolder.Failed})
 		r.steady.Unnoticed = unnoticed
 		found := r.decide(r.tests.findings(nil))
-		if warnings := r.warnings(found); check.Worst(found) != want || (len(warnings) > 0) != (want == check.Pass) {
+		if warnings := r.warnings(found); found[0].Verdict != want || (len(warnings) > 0) != (want == check.Allowed) {
 			t.Errorf("%q: got %+v and %v", unnoticed, found, warnings)
 		}
 	}

@@ -55,6 +55,15 @@ func TestRule_AnExemptionEndsWithItsReason(t *testing.T) {
 				return []Request{r}
 			}),
 		},
+		"a poll that gets an error whenever there is no job": {
+			app: func(m moment) (Look, []Request) {
+				r := next
+				if m.phase != loaded {
+					r.Answer = Error
+				}
+				return running(), []Request{r}
+			},
+		},
 		"one of two equal polls comes back later": {
 			app: func(m moment) (Look, []Request) {
 				isBack := m.phase < disturbed || (m.phase == healed && m.age > m.healed+5*second)

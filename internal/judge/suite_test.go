@@ -122,3 +122,15 @@ func TestSuite_AfterAFaultInTheStart(t *testing.T) {
 		}
 	}
 }
+
+func TestSuite_KeepsTheTimeOutsOfAnEarlierRelease(t *testing.T) {
+	pass := suite.Try{Legible: true}
+	old := suite.Try{Legible: true, Slowest: time.Millisecond, Failures: []suite.Failure{{Test: "pay", Assertion: "TimeoutError"}}}
+	excused := &suite.Record{Study: suite.Study{Calm: []suite.Try{pass}, Complete: true}}
+	repeated := &suite.Record{Study: excused.Study, Repeats: map[string]suite.Repeats{old.Failures[0].Form(): {Missed: 2}}}
+	for record, want := range map[*suite.Record]bool{excused: false, repeated: true} {
+		if u := suiteCourse(t, record, old, pass).suite; u.isWrong(u.seen[0]) != want {
+			t.Errorf("%+v: %+v", record, u.seen)
+		}
+	}
+}

@@ -43,6 +43,9 @@ func (u *userSuite) sightings() (all []Sighting) {
 				try: x.Seen, afterPass: afterPass, execution: x.Number, fault: u.lastFaultBefore(x.To),
 			}
 			s.meaning = study.Judge(x.Seen, f, suite.Circumstances{AfterPass: afterPass, HalfDone: len(s.Hits) > 0})
+			if s.meaning == suite.Wrong && u.wasExcused(s) {
+				s.meaning = suite.Waited
+			}
 			isClean := s.meaning == suite.Stopped && u.controlOf(s) == suite.AlsoClean
 			if s.meaning != suite.Expected && !isClean {
 				all = append(all, s)
@@ -51,6 +54,15 @@ func (u *userSuite) sightings() (all []Sighting) {
 		afterPass = hasSucceeded(x)
 	}
 	return all
+}
+
+// wasExcused reports whether an earlier release has taken a failure for a time-out. It repeated all others, and kept no times to compare.
+func (u *userSuite) wasExcused(s Sighting) bool {
+	if u.record == nil || !u.record.Study.Complete || !s.try.IsOfEarlierRelease() {
+		return false
+	}
+	_, wasRepeated := u.record.Repeats[s.Form()]
+	return !wasRepeated
 }
 
 // isWrong reports whether a sighting is a wrong result, as far as the experiments and its control have shown.

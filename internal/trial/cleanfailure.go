@@ -42,11 +42,14 @@ func (q *inquiry) failCleanly(ctx context.Context) error {
 	if k.controls == nil {
 		k.controls = map[string]suite.Control{}
 	}
-	for i, answer := range outcome.Controls {
-		k.controls[open[i].Key()] = answer
-	}
 	record := q.record
 	record.Controls = maps.Clone(k.controls)
+	for i, answer := range outcome.Controls {
+		record.Controls[open[i].Key()] = answer
+		if answer != suite.Unlike { // otherwise the control of a later run may hit better
+			k.controls[open[i].Key()] = answer
+		}
+	}
 	return q.rejudge(ctx, record)
 }
 

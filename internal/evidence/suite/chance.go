@@ -21,7 +21,7 @@ const (
 	veryUnlikely = 0.0001
 	// DecidingFailures is how often a suite must fail, although the system has had its time.
 	DecidingFailures = 3
-	// LeastPasses is how often in a row a suite must pass after the faults.
+	// LeastPasses is how often in a row a small suite must pass after the faults: see [Size].
 	LeastPasses = 3
 )
 

@@ -40,7 +40,7 @@ func (f Failure) String() string {
 	said := strings.ReplaceAll(f.Assertion, "\n", "; ")
 	switch {
 	case f.Heading != "":
-		return f.Heading + ": " + said
+		return f.Heading + " failed: " + said
 	case f.Test == "":
 		return said
 	case said == "":

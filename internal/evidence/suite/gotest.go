@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"whitewater/internal/base/phrase"
 )
 
 // goEvent is a line of "go test -json".
@@ -22,9 +24,9 @@ type goTest struct {
 	lines []string
 }
 
-// decodeGoTest returns the failed tests among the events in an output, and the output with the text of each event in its place.
-// A test that has failed only because one of its subtests has is left out.
-func decodeGoTest(output string) (failed []goTest, plain string) {
+// decodeGoTest returns the failed tests among the events in an output, how many have passed, and the output with the text of each
+// event in its place. A test that has failed only because one of its subtests has is left out.
+func decodeGoTest(output string) (failed []goTest, passed int, plain string) {
 	var text strings.Builder
 	said := map[[2]string][]string{}
 	for line := range strings.Lines(output) {
@@ -38,12 +40,15 @@ func decodeGoTest(output string) (failed []goTest, plain string) {
 		if !strings.HasPrefix(e.Output, "=== ") && !strings.HasPrefix(strings.TrimSpace(e.Output), "--- ") {
 			said[key] = append(said[key], e.Output)
 		}
+		if e.Action == "pass" && e.Test != "" {
+			passed++
+		}
 		isSubtest := func(t goTest) bool { return t.Package == e.Package && strings.HasPrefix(t.Test, e.Test+"/") }
 		if e.Action == "fail" && e.Test != "" && len(failed) < mostFailures && !slices.ContainsFunc(failed, isSubtest) {
 			failed = append(failed, goTest{e, withoutColours(strings.Join(said[key], ""))})
 		}
 	}
-	return failed, text.String()
+	return failed, passed, text.String()
 }
 
 // failure leaves out what the test also logs when it passes.
@@ -52,5 +57,5 @@ func (t goTest) failure(unusual []string) Failure {
 		unusual = t.lines
 	}
 	assertion, _ := telling(unusual)
-	return Failure{Test: t.Test, Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
+	return Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
 }

@@ -3,15 +3,58 @@ package suite
 import (
 	"bytes"
 	"cmp"
+	"encoding/xml"
 	"errors"
+	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/joshdk/go-junit"
+
+	"whitewater/internal/base/phrase"
 )
+
+// The limits of a report. The library copies the content of an element once for each element around it, and recurses without a limit.
+const (
+	deepestElement = 32
+	mostElements   = 200_000
+	mostCopied     = 128 << 20 // bytes
+)
+
+// surveyJUnit counts the tests in a report that were not skipped. It returns false if that is damaged, or exceeds the limits.
+func surveyJUnit(report []byte) (tests int, isFit bool) {
+	decoder := xml.NewDecoder(bytes.NewReader(report))
+	var depth, elements, copied int64
+	for depth <= deepestElement && elements <= mostElements && copied <= mostCopied {
+		from := decoder.InputOffset()
+		token, err := decoder.Token()
+		if err != nil {
+			return tests, errors.Is(err, io.EOF)
+		}
+		copied += depth * (decoder.InputOffset() - from)
+		switch element := token.(type) {
+		case xml.StartElement:
+			depth++
+			elements++
+			switch element.Name.Local {
+			case "testcase":
+				tests++
+			case "skipped":
+				tests--
+			}
+		case xml.EndElement:
+			depth--
+		}
+	}
+	return 0, false
+}
 
 // failuresInJUnit returns the failed tests of a report; none if it is no JUnit XML.
 func failuresInJUnit(report []byte) []Failure {
+	if _, isFit := surveyJUnit(report); !isFit {
+		return nil
+	}
 	// The library sees only tests in a testsuite, and Node.js has some right below the root.
 	report = bytes.ReplaceAll(report, []byte("<testsuites"), []byte("<testsuite"))
 	report = bytes.ReplaceAll(report, []byte("</testsuites"), []byte("</testsuite"))
@@ -26,7 +69,7 @@ func failuresInSuites(suites []junit.Suite) (all []Failure) {
 	for _, s := range suites {
 		for _, t := range s.Tests {
 			if cause, hasFailed := errors.AsType[junit.Error](t.Error); hasFailed {
-				all = append(all, Failure{Test: nameOf(t), Assertion: assertionOf(cause), Took: t.Duration})
+				all = append(all, Failure{Test: phrase.Cut(nameOf(s, t), longestMessage), Assertion: assertionOf(cause), Took: t.Duration})
 			}
 		}
 		all = append(all, failuresInSuites(s.Suites)...)
@@ -34,15 +77,28 @@ func failuresInSuites(suites []junit.Suite) (all []Failure) {
 	return all
 }
 
-func nameOf(t junit.Test) string {
+func nameOf(s junit.Suite, t junit.Test) string {
 	name, class := strings.TrimSpace(t.Name), strings.TrimSpace(t.Classname)
 	switch {
+	case s.Name == "pytest" && class != "":
+		return pytestPlace(class) + "::" + name
 	case name == "" || strings.HasPrefix(name, class):
 		return cmp.Or(name, class, "a test")
 	case strings.Contains(class+name, " "):
 		return class + " › " + name
 	}
 	return class + "." + name
+}
+
+// pytestPlace turns "e2e.test_shop.TestPay" into "e2e/test_shop.py::TestPay", which pytest itself prints and accepts.
+func pytestPlace(class string) string {
+	parts := strings.Split(class, ".")
+	end := len(parts) // of the file's path
+	for end > 1 && strings.IndexFunc(parts[end-1], unicode.IsUpper) == 0 {
+		end--
+	}
+	file := strings.Join(parts[:end], "/") + ".py"
+	return strings.Join(append([]string{file}, parts[end:]...), "::")
 }
 
 // assertionOf returns the first line of the message, or else of the details, with its values.
@@ -53,5 +109,5 @@ func assertionOf(cause junit.Error) string {
 			return withOperands(lines[0], lines[1:])
 		}
 	}
-	return cause.Type
+	return phrase.Cut(cause.Type, longestMessage)
 }

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"regexp"
 	"slices"
 	"time"
 )
@@ -44,6 +45,9 @@ func (s Study) Judge(t Try, f Failure, c Circumstances) Meaning {
 	return Wrong
 }
 
+// serverError matches an error of a try whose status blames the server.
+var serverError = regexp.MustCompile(` got 5\d\d$`)
+
 // isRefused reports whether the try itself shows that a failure is due to a refused request, so that it needs no experiment: the test
 // quotes the status, or there is a refusal for each failed test. After work that was half done, a test that went on may have seen more.
 func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
@@ -55,6 +59,9 @@ func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 		if stop.IsLast || !c.HalfDone {
 			fatal++
 		}
+	}
+	if t.Retried > 0 { // the next test may have sent the same request
+		errors = append(errors, slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool { return !serverError.MatchString(text) })...)
 	}
 	return fatal >= len(t.Failures) || f.quotesOneOf(errors)
 }

@@ -22,7 +22,7 @@ func failuresOfFile(t *testing.T, name string) []Failure {
 
 func TestReader_QuotesRealRunners(t *testing.T) {
 	for file, want := range map[string]string{
-		"pytest.xml":   "test_shop.test_charges_once failed: assert 2 == 1",
+		"pytest.xml":   "test_shop.py::test_charges_once failed: assert 2 == 1",
 		"go.jsonl":     "TestCharges/once failed: placing an order; got 2 charges, want 1",
 		"jest.xml":     "shop charges once failed: Error: expect(received).toBe(expected) // Object.is equality Expected: 1 Received: 2; so did shop waits",
 		"vitest.xml":   "b.vi.test.mjs › shop > charges once failed: expected 2 to be 1 // Object.is equality; so did b.vi.test.mjs › shop > waits",
@@ -30,13 +30,13 @@ func TestReader_QuotesRealRunners(t *testing.T) {
 		"node.xml":     "test › charges once failed: Expected values to be strictly equal:2 !== 1; so did test.waits",
 		"rspec.xml":    "shop_spec › shop charges once failed: expected: 1 got: 2",
 		"junit.xml":    "ShopTest.chargesOnce() failed: expected: <1> but was: <2>",
-		"pytest.txt":   "test_charges_once: assert 2 == 1",
-		"unittest.txt": "test_charges_once: AssertionError: 2 != 1",
-		"go.txt":       "TestCharges/once: placing an order; got 2 charges, want 1",
-		"rspec.txt":    "shop charges once: Failure/Error: it(\"charges once\") { expect(2).to eq(1) } expected: 1 got: 2",
-		"mocha.txt":    "shop charges once: AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: 2 !== 1",
-		"vitest.txt":   "b.vi.test.mjs > shop > waits: Error: Test timed out in 600ms.",
-		"jest.txt":     "shop › waits: thrown: \"Exceeded timeout of 600 ms for a test.",
+		"pytest.txt":   "test_charges_once failed: assert 2 == 1",
+		"unittest.txt": "test_charges_once failed: AssertionError: 2 != 1",
+		"go.txt":       "TestCharges/once failed: placing an order; got 2 charges, want 1",
+		"rspec.txt":    "shop charges once failed: Failure/Error: it(\"charges once\") { expect(2).to eq(1) } expected: 1 got: 2",
+		"mocha.txt":    "shop charges once failed: AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: 2 !== 1",
+		"vitest.txt":   "b.vi.test.mjs > shop > waits failed: Error: Test timed out in 600ms.",
+		"jest.txt":     "shop › waits failed: thrown: \"Exceeded timeout of 600 ms for a test.",
 	} {
 		if got := Describe(failuresOfFile(t, file)); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: %s", file, got)
@@ -54,7 +54,7 @@ func TestFailure_OfATimeLimitNamesItsTime(t *testing.T) {
 
 func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
 	var r Reader
-	r.Passed(`{"Action":"output","Test":"TestCharges/once","Output":"    shop_test.go:9: placing an order\n"}`)
+	r.Passed(`{"Action":"output","Test":"TestCharges/once","Output":"    shop_test.go:9: placing an order\n"}`, nil)
 	text, _ := os.ReadFile("testdata/go.jsonl")
 	if got := r.Failed(string(text), [][]byte{[]byte("<damaged")}); len(got) != 1 || got[0].Assertion != "got 2 charges, want 1" {
 		t.Errorf("%+v", got)
@@ -63,7 +63,7 @@ func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
 
 func TestSameFailure_OfWholeOutputs(t *testing.T) {
 	var r Reader
-	r.Passed("..\nRan 2 tests")
+	r.Passed("..\nRan 2 tests", nil)
 	of := func(output string) Failure { return r.Failed(output, nil)[0] }
 	const pay, ship = "FAIL: pay\nAssertionError: 0 != 1\n", "FAIL: ship\nValueError: no parcel p-17\n"
 	known := of("FF\n" + pay + ship + "2 failures")
@@ -81,5 +81,35 @@ func TestSameFailure_OfWholeOutputs(t *testing.T) {
 	}
 	if SameFailure(of("FAIL: pay\nAssertionError: 2 != 1"), of(pay)) {
 		t.Error("one too many is like one too few")
+	}
+}
+
+func TestReader_NamesATestAsPytestDoes(t *testing.T) {
+	const report = `<testsuite name="pytest"><testcase classname="e2e.test_shop.TestPay" name="test_once[1.5]"><failure/></testcase></testsuite>`
+	if got := new(Reader).Failed("", [][]byte{[]byte(report)})[0].Test; got != "e2e/test_shop.py::TestPay::test_once[1.5]" {
+		t.Error(got)
+	}
+}
+
+func TestReader_LimitsAReport(t *testing.T) {
+	nested := func(depth int, name string) Failure {
+		test := `<testcase name="` + name + `"><failure/></testcase>`
+		report := strings.Repeat("<testsuite>", depth) + test + strings.Repeat("</testsuite>", depth)
+		return new(Reader).Failed("no", [][]byte{[]byte(report)})[0]
+	}
+	if got := nested(2000, "deep"); got.Test != "" {
+		t.Errorf("it has read %+v", got)
+	}
+	if got := len(nested(5, strings.Repeat("n", 100_000)).Test); got == 0 || got > 2*longestMessage {
+		t.Errorf("a name has %d bytes", got)
+	}
+}
+
+func TestReader_CountsTheTestsThatHaveRun(t *testing.T) {
+	const report = `<testsuite><testcase/><testcase/><testcase><skipped/></testcase></testsuite>`
+	const events = `{"Action":"pass","Test":"A"}` + "\n" + `{"Action":"skip","Test":"B"}` + "\n" + `{"Action":"pass"}`
+	var r Reader
+	if got := [...]int{r.Passed("", [][]byte{[]byte(report)}), r.Passed(events, nil), r.Passed("60 passed", nil)}; got != [...]int{2, 1, 0} {
+		t.Error(got)
 	}
 }

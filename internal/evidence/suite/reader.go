@@ -19,17 +19,24 @@ type Reader struct {
 	usual map[string]bool // the fingerprints of the lines of tries that have passed
 }
 
-// Passed takes the output of a try that has passed. Such lines say nothing about a failure.
-func (r *Reader) Passed(output string) {
+// Passed takes the output of a try that has passed. Such lines say nothing about a failure. It returns how many tests have run;
+// 0 if the suite does not say.
+func (r *Reader) Passed(output string, reports [][]byte) (tests int) {
 	if r.usual == nil {
 		r.usual = map[string]bool{}
 	}
-	_, plain := decodeGoTest(output)
+	_, inOutput, plain := decodeGoTest(output)
 	for _, line := range withoutColours(plain) {
 		if len(r.usual) < mostUsualLines {
 			r.usual[fingerprint(line)] = true
 		}
 	}
+	for _, report := range reports {
+		if n, isFit := surveyJUnit(report); isFit {
+			tests += n
+		}
+	}
+	return max(tests, inOutput)
 }
 
 // Failed returns the failures of a try that has failed, at least one. "reports" are the XML files that it has written.
@@ -37,7 +44,7 @@ func (r *Reader) Failed(output string, reports [][]byte) (all []Failure) {
 	for _, report := range reports {
 		all = append(all, failuresInJUnit(report)...)
 	}
-	tests, plain := decodeGoTest(output)
+	tests, _, plain := decodeGoTest(output)
 	if len(all) == 0 {
 		for _, t := range tests {
 			all = append(all, t.failure(r.unusual(t.lines)))

@@ -60,8 +60,9 @@ func (s Study) stops(t Try) []Stop {
 	return slices.DeleteFunc(stops, func(stop Stop) bool { return Try{Errors: []string{stop.Error}}.hasOnlyErrorsOf(passes) })
 }
 
-// MayBeStopped reports whether an error may have ended a test of a try.
-func (s Study) MayBeStopped(t Try) bool { return !t.Legible || len(s.stops(t)) > 0 }
+// MayBeStopped reports whether an error may have ended a test of a try. What looks like the repetition of a failed request may be the
+// first request of the next test.
+func (s Study) MayBeStopped(t Try) bool { return !s.isAnswered(t) }
 
 func (s Study) calmPasses() []Try { return slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed) }
 

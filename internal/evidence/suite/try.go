@@ -11,6 +11,7 @@ type Try struct {
 	Errors   []string  `json:"errors,omitempty"`   // describes each kind of request that got an error or no reply
 	Stops    []Stop    `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
 	Retried  int       `json:"retried,omitempty"`  // how many it has repeated so
+	Tests    int       `json:"tests,omitempty"`    // how many have passed, if all have; 0: unknown
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.
@@ -26,6 +27,9 @@ func (t Try) HasFailed() bool { return len(t.Failures) > 0 }
 
 // LacksReport reports whether the suite has failed, and has not said which tests did.
 func (t Try) LacksReport() bool { return t.HasFailed() && t.Failures[0].Test == "" }
+
+// IsOfEarlierRelease reports whether a try lacks the times by which a test that has run out of time is known.
+func (t Try) IsOfEarlierRelease() bool { return t.Slowest > 0 && t.Served == 0 && len(t.Stops) == 0 }
 
 // Stop is a request whose error may have ended a test.
 type Stop struct {

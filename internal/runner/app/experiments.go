@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -27,6 +28,7 @@ const (
 	leastCalmTries, mostCalmTries = 5, 60
 	calmTime                      = 8 * time.Second
 	extraTime                     = 30 * time.Second // for cutting links that had no requests
+	usualPatience                 = 15 * time.Second // for a request, unless a run needs more
 	mostKills                     = 12
 	killsByTime                   = 5 // of a suite whose requests cannot be seen
 )
@@ -38,6 +40,8 @@ const headStart = 20 * time.Millisecond
 type Suite interface {
 	ExperimentWithSuite(context.Context) (runfolder.Execution, []suite.Write)
 	SuiteTime() time.Duration
+	SuiteSize() suite.Size
+	FirstTries() []suite.Try
 	Served() int
 }
 
@@ -45,7 +49,7 @@ type Suite interface {
 type StudyOptions struct {
 	Suite     Suite
 	Requests  Requests
-	Patience  time.Duration               // how long a request may wait for its reply, unless the suite takes longer
+	Patience  time.Duration               // how long a request may wait for its reply at least
 	NoKills   bool                        // leaves out the experiments with interrupted tries
 	EndFaults func(context.Context) error // ends all active faults
 }
@@ -57,12 +61,13 @@ type experiments struct {
 	study  suite.Study
 	links  usedLinks
 	writes []suite.Write // of a calm try
+	isLong bool          // experiments share passes
 }
 
 // Study makes the experiments with a suite, and returns what they have shown. If ctx ends, the result means nothing.
 func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
-	e := &experiments{StudyOptions: o, on: on}
-	e.study.Patience = max(o.Patience, o.Suite.SuiteTime())
+	e := &experiments{StudyOptions: o, on: on, isLong: o.Suite.SuiteSize().IsLong()}
+	e.study.Patience = max(o.Patience, min(o.Suite.SuiteTime(), usualPatience))
 	e.study.NoKills = o.NoKills
 	if o.Requests != nil {
 		o.Requests.Follow(e.links.add)
@@ -76,10 +81,10 @@ func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
 		err = e.tryLostRequests(ctx)
 	}
 	if err == nil && !e.study.Stuck {
-		err = e.tryOutages(ctx)
+		err = e.tryPauses(ctx)
 	}
 	if err == nil && !e.study.Stuck {
-		err = e.tryCuts(ctx)
+		err = e.tryRefusals(ctx)
 	}
 	if err != nil {
 		on.Stage.Log.Warn("the study of the suite ends early", "err", err)
@@ -92,10 +97,18 @@ func (e *experiments) announce(what string, passes time.Duration) (end func()) {
 	return e.on.Doing.Begin(fmt.Sprintf("study of the suite: %s, %s", what, activity.About(passes*e.Suite.SuiteTime())))
 }
 
+// tryCalm adds to the tries with which the system was set up.
 func (e *experiments) tryCalm(ctx context.Context) {
+	e.study.Calm = e.Suite.FirstTries()
+	first := len(e.study.Calm)
+	least := leastCalmTries
+	if e.isLong {
+		least = leastLongCalmTries
+	}
+	least = max(least, first+1) // the writes and the links are not known yet
 	began := time.Now()
-	for n := 0; ctx.Err() == nil && n < mostCalmTries && (n < leastCalmTries || time.Since(began) < calmTime); n++ {
-		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, leastCalmTries), 1)
+	for n := first; ctx.Err() == nil && n < mostCalmTries && (n < least || time.Since(began) < calmTime); n++ {
+		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, least), 1)
 		x, writes := e.Suite.ExperimentWithSuite(ctx)
 		end()
 		e.study.Calm = append(e.study.Calm, x.Seen)
@@ -107,6 +120,9 @@ func (e *experiments) tryCalm(ctx context.Context) {
 
 // tryLeftovers kills the suite at some points of its course, and sees whether it passes afterwards.
 func (e *experiments) tryLeftovers(ctx context.Context) error {
+	if e.isLong {
+		return e.tryLeftoversAtOnce(ctx)
+	}
 	points := e.killPoints()
 	for i, wait := range points {
 		end := e.announce(fmt.Sprintf("kill %d of %d, and a pass after it", i+1, len(points)), 2)
@@ -114,36 +130,53 @@ func (e *experiments) tryLeftovers(ctx context.Context) error {
 			end()
 			return err
 		}
-		failed, passed := e.tryUntilPass(ctx, 0)
+		e.seeIfItTrips(ctx)
 		end()
-		isFlake := len(failed) > 0 && passed && e.study.IsFlake(failed[0])
-		if !isFlake {
-			e.study.Tripped = append(e.study.Tripped, failed...)
-		}
-		if !passed {
-			e.study.Stuck = true
+		if e.study.Stuck {
 			break
 		}
 	}
 	return ctx.Err()
 }
 
+// seeIfItTrips runs the suite after it was killed.
+func (e *experiments) seeIfItTrips(ctx context.Context) {
+	failed, passed := e.tryUntilPass(ctx, 0)
+	isFlake := len(failed) > 0 && passed && e.study.IsFlake(failed[0])
+	if !isFlake {
+		e.study.Tripped = append(e.study.Tripped, failed...)
+	}
+	e.study.Stuck = !passed
+}
+
 // killPoints returns functions that each wait for one point in the course of the suite.
 func (e *experiments) killPoints() (all []func(context.Context) error) {
-	if !e.on.Stage.System.Has(system.Packets) || e.Suite.Served() == 0 {
+	if !e.seesRequests() {
 		for i := range killsByTime {
-			after := e.Suite.SuiteTime() * time.Duration(1+i) / (killsByTime + 1)
-			all = append(all, func(ctx context.Context) error { return sleep.For(ctx, after) })
+			all = append(all, after(e.Suite.SuiteTime()*time.Duration(1+i)/(killsByTime+1)))
 		}
 		return all
 	}
 	kills := min(len(e.writes), mostKills)
 	for i := range kills {
-		write := e.writes[i*len(e.writes)/kills]
-		hold := &fault.Request{From: selector.Of(selector.Clients), Name: write.Name, Nth: write.Nth, Then: request.Hold}
-		all = append(all, func(ctx context.Context) error { return e.begin(ctx, hold) })
+		all = append(all, e.at(e.writes[i*len(e.writes)/kills]))
 	}
 	return all
+}
+
+func (e *experiments) seesRequests() bool {
+	return e.on.Stage.System.Has(system.Packets) && e.Suite.Served() > 0
+}
+
+// after returns a function that waits for a time.
+func after(wait time.Duration) func(context.Context) error {
+	return func(ctx context.Context) error { return sleep.For(ctx, wait) }
+}
+
+// at returns a function that waits for a write of the suite, and holds it.
+func (e *experiments) at(write suite.Write) func(context.Context) error {
+	hold := &fault.Request{From: selector.Of(selector.Clients), Name: write.Name, Nth: write.Nth, Then: request.Hold}
+	return func(ctx context.Context) error { return e.begin(ctx, hold) }
 }
 
 // killSuite starts the suite, and kills it when a function returns. A request that is held arrives afterwards.
@@ -166,7 +199,7 @@ func (e *experiments) killSuite(ctx context.Context, wait func(context.Context) 
 	if err := e.EndFaults(ctx); err != nil {
 		return err
 	}
-	return sleep.For(ctx, e.Suite.SuiteTime()/4+5*headStart) // for that request
+	return sleep.For(ctx, min(e.Suite.SuiteTime()/4, time.Second)+5*headStart) // for that request
 }
 
 // tryUntilPass gives up after some failures that have begun after a time.
@@ -189,34 +222,64 @@ func (e *experiments) tryUntilPass(ctx context.Context, patience time.Duration) 
 	return failed, false
 }
 
-// tryOutages runs the suite while one service after the other is paused, and then while each refuses connections. That comes last, because
-// a faulty system may not survive it.
-func (e *experiments) tryOutages(ctx context.Context) error {
+// outage is an experiment with faults that last throughout a try. One that ended earlier could bring out the very bug that is sought.
+type outage struct {
+	what   string
+	faults []stage.Fault
+	tries  *[]suite.Try // of the study; they get the result
+}
+
+// tryPauses runs the suite while one service after the other is paused.
+func (e *experiments) tryPauses(ctx context.Context) (err error) {
 	services := e.runningServices()
+	var all []outage
 	for i, nodes := range services {
-		end := e.announce(fmt.Sprintf("pause %d of %d (%s), and a pass after it", i+1, len(services), strings.Join(nodes, ", ")), 2)
-		try, err := e.tryUnder(ctx, &fault.Pause{Targeted: stage.On(nodes...)})
-		end()
-		e.study.Slow = append(e.study.Slow, try)
-		e.study.Complete = i == len(services)-1 && (err == nil || errors.Is(err, errNoPass))
-		if err != nil {
+		what := fmt.Sprintf("pause %d of %d (%s)", i+1, len(services), strings.Join(nodes, ", "))
+		all = append(all, outage{what, []stage.Fault{&fault.Pause{Targeted: stage.On(nodes...)}}, &e.study.Slow})
+	}
+	if e.isLong {
+		err = e.tryInARow(ctx, all, forever)
+	} else {
+		err = e.tryEach(ctx, all)
+	}
+	e.study.Complete = len(all) > 0 && len(e.study.Slow) == len(all) && (err == nil || errors.Is(err, errNoPass))
+	return err
+}
+
+// tryRefusals runs the suite while each service refuses connections, and while each link is cut. That comes last, because a faulty system
+// may not survive it. Links without requests are tried for a limited time only. They may carry a stream that began earlier, as to a replica.
+func (e *experiments) tryRefusals(ctx context.Context) error {
+	used, unused := e.cuts()
+	if e.isLong {
+		return e.tryRefusalsInARow(ctx, used, unused)
+	}
+	if err := e.tryEach(ctx, append(e.absences(), used...)); err != nil {
+		return err
+	}
+	deadline := time.Now().Add(extraTime)
+	for _, cut := range unused {
+		if time.Until(deadline) < e.Suite.SuiteTime() {
+			break
+		}
+		if err := e.tryEach(ctx, []outage{cut}); err != nil {
 			return err
 		}
 	}
+	return nil
+}
+
+// absences returns an outage for each service, in which it refuses all connections.
+func (e *experiments) absences() (all []outage) {
+	services := e.runningServices()
 	if len(services) < 2 {
 		return nil
 	}
 	for i, nodes := range services {
 		cut := &fault.Partition{Groups: []selector.Selector{selector.Of(nodes...), selector.Of(selector.Rest)}, Mode: chaos.ModeRefuse}
-		end := e.announce(fmt.Sprintf("outage %d of %d (%s), and a pass after it", i+1, len(services), strings.Join(nodes, ", ")), 2)
-		try, err := e.tryUnder(ctx, cut)
-		end()
-		e.study.Away = append(e.study.Away, try)
-		if err != nil {
-			return err
-		}
+		what := fmt.Sprintf("outage %d of %d (%s)", i+1, len(services), strings.Join(nodes, ", "))
+		all = append(all, outage{what, []stage.Fault{cut}, &e.study.Away})
 	}
-	return nil
+	return all
 }
 
 // runningServices returns the nodes of each.
@@ -236,12 +299,41 @@ func (e *experiments) runningServices() (all [][]string) {
 
 var errNoPass = errors.New("the suite does not pass again")
 
-// tryUnder runs the suite under a fault that lasts throughout. A fault that ended earlier could bring out the very bug that is sought.
-func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, error) {
-	if err := e.begin(ctx, f); err != nil {
-		return suite.Try{}, err
+// tryEach makes experiments, and sees after each that the suite passes again.
+func (e *experiments) tryEach(ctx context.Context, all []outage) error {
+	for _, o := range all {
+		end := e.announce(o.what+", and a pass after it", 2)
+		x, err := e.tryUnder(ctx, o, forever)
+		if err == nil && x.Outcome != runfolder.Succeeded {
+			err = e.awaitPass(ctx)
+		}
+		end()
+		*o.tries = append(*o.tries, x.Seen)
+		if err != nil {
+			return err
+		}
 	}
-	running, kill := context.WithCancel(ctx)
+	return nil
+}
+
+func (e *experiments) awaitPass(ctx context.Context) error {
+	if _, passed := e.tryUntilPass(ctx, e.on.Stage.System.Patience()); !passed {
+		return errNoPass
+	}
+	return nil
+}
+
+// forever is no limit.
+const forever = time.Duration(math.MaxInt64)
+
+// tryUnder runs the suite once in an outage, and kills it after a limit.
+func (e *experiments) tryUnder(ctx context.Context, o outage, limit time.Duration) (runfolder.Execution, error) {
+	for _, f := range o.faults {
+		if err := e.begin(ctx, f); err != nil {
+			return runfolder.Execution{}, err
+		}
+	}
+	running, kill := context.WithTimeout(ctx, limit)
 	var watching sync.WaitGroup
 	watching.Go(func() {
 		e.awaitStuckRequest(running)
@@ -250,16 +342,7 @@ func (e *experiments) tryUnder(ctx context.Context, f stage.Fault) (suite.Try, e
 	x, _ := e.Suite.ExperimentWithSuite(running)
 	kill()
 	watching.Wait()
-	if err := e.EndFaults(ctx); err != nil {
-		return x.Seen, err
-	}
-	if x.Outcome == runfolder.Succeeded {
-		return x.Seen, nil
-	}
-	if _, passed := e.tryUntilPass(ctx, e.on.Stage.System.Patience()); !passed {
-		return x.Seen, errNoPass
-	}
-	return x.Seen, nil
+	return x, e.EndFaults(ctx)
 }
 
 // awaitStuckRequest returns when the suite has waited too long for a reply. Its tests would then only time out, one after the other.

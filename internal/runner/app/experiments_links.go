@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"time"
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 )
@@ -31,51 +31,49 @@ func (e *experiments) tryLostRequests(ctx context.Context) error {
 	if !e.on.Stage.System.Has(system.Packets) || len(e.writes) == 0 {
 		return nil
 	}
-	for _, action := range []request.Action{request.Lose, request.Close} {
-		end := e.announce(fmt.Sprintf("a request with `%s`", action), 1)
-		waiting, stop := context.WithCancel(ctx)
-		var trap sync.WaitGroup
-		trap.Go(func() { // if it misses, the try passes, and explains nothing
-			_ = e.begin(waiting, &fault.Request{From: selector.Of(selector.Clients), Name: e.writes[0].Name, Then: action})
-		})
-		_ = sleep.For(ctx, headStart)
-		x, _ := e.Suite.ExperimentWithSuite(ctx)
-		stop()
-		trap.Wait()
-		end()
-		e.study.Lost = append(e.study.Lost, x.Seen)
+	left := []*fault.Request{
+		{From: selector.Of(selector.Clients), Name: e.writes[0].Name, Then: request.Lose},
+		{From: selector.Of(selector.Clients), Name: e.writes[0].Name, Then: request.Close},
+	}
+	together := 1
+	if e.isLong {
+		together = len(left)
+		left[1].Name = e.writes[len(e.writes)/2].Name
+	}
+	for len(left) > 0 {
+		hits := e.tryTraps(ctx, left[:min(together, len(left))])
 		if err := e.EndFaults(ctx); err != nil {
 			return err
 		}
+		left = left[max(1, hits):] // a suite may end with its first failure
 	}
 	return ctx.Err()
 }
 
-// tryCuts runs the suite while one link after the other is cut. Links without requests are tried for a limited time only. They may carry
-// a stream that began earlier, as to a replica.
-func (e *experiments) tryCuts(ctx context.Context) error {
-	used, unused := e.cuts()
-	var deadline time.Time
-	for i, cut := range append(used, unused...) {
-		if i == len(used) {
-			deadline = time.Now().Add(extraTime)
+// tryTraps runs the suite once, while faults wait for a request, one after the other. It returns how many have hit one.
+func (e *experiments) tryTraps(ctx context.Context, traps []*fault.Request) (hits int) {
+	defer e.announce(fmt.Sprintf("a request with `%s`", traps[0].Then), 1)()
+	waiting, stop := context.WithCancel(ctx)
+	var trapping sync.WaitGroup
+	trapping.Go(func() { // if they miss, the try passes, and explains nothing
+		for hits < len(traps) && e.begin(waiting, traps[hits]) == nil && waiting.Err() == nil {
+			hits++
 		}
-		if i >= len(used) && time.Until(deadline) < e.Suite.SuiteTime() {
-			break
-		}
-		end := e.announce(fmt.Sprintf("cut %d (%s), and a pass after it", i+1, strings.ReplaceAll(cut.String(), " | ", " from ")), 2)
-		try, err := e.tryUnder(ctx, cut)
-		end()
-		e.study.Cut = append(e.study.Cut, try)
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	})
+	_ = sleep.For(ctx, headStart)
+	x, _ := e.Suite.ExperimentWithSuite(ctx)
+	stop()
+	trapping.Wait()
+	e.study.Lost = append(e.study.Lost, x.Seen)
+	return hits
 }
 
-// cuts returns a partition for each pair of services, and one among the nodes of each service.
-func (e *experiments) cuts() (used, unused []*fault.Partition) {
+func (e *experiments) outageOf(cut *fault.Partition) outage {
+	return outage{"a cut (" + strings.ReplaceAll(cut.String(), " | ", " from ") + ")", []stage.Fault{cut}, &e.study.Cut}
+}
+
+// cuts returns one for each pair of services, and one among the nodes of each service.
+func (e *experiments) cuts() (used, unused []outage) {
 	sys := e.on.Stage.System
 	services := e.runningServices()
 	roleOf := map[string]string{}
@@ -88,9 +86,9 @@ func (e *experiments) cuts() (used, unused []*fault.Partition) {
 		for _, others := range services[:i] {
 			cut := &fault.Partition{Groups: []selector.Selector{selector.Of(others...), selector.Of(nodes...)}, Mode: chaos.ModeRefuse}
 			if e.links.has(roleOf[nodes[0]], roleOf[others[0]]) {
-				used = append(used, cut)
+				used = append(used, e.outageOf(cut))
 			} else {
-				unused = append(unused, cut)
+				unused = append(unused, e.outageOf(cut))
 			}
 		}
 		if len(nodes) < 2 || !sys.Has(system.Peers) {
@@ -101,9 +99,9 @@ func (e *experiments) cuts() (used, unused []*fault.Partition) {
 			apart.Groups = append(apart.Groups, selector.Of(node))
 		}
 		if e.links.has(roleOf[nodes[0]], roleOf[nodes[0]]) {
-			used = append(used, apart)
+			used = append(used, e.outageOf(apart))
 		} else {
-			unused = append(unused, apart)
+			unused = append(unused, e.outageOf(apart))
 		}
 	}
 	return used, unused

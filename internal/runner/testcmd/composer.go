@@ -72,6 +72,7 @@ type Composer struct {
 	endLoad      func()        // ends the record of the load
 	worthWaiting int           // AwaitService waits only once so many requests have been heard
 	suiteTime    time.Duration // of a run without faults
+	firstTries   []suite.Try   // of TrySuite, from its first pass on
 	killSuite    func()
 
 	starting sync.Mutex // a host starts one process at a time, and executions are recorded in the order of their numbers

@@ -11,6 +11,9 @@ import (
 // pytestOptions is the variable from which pytest takes further options.
 const pytestOptions = "PYTEST_ADDOPTS"
 
+// pytestReport is the name of the report that the harness asks for.
+const pytestReport = "whitewater-pytest.xml"
+
 // ownReport matches a user's choice of a report, and options that take away the plugin for it.
 var ownReport = regexp.MustCompile(`--junit-?xml|no:junitxml`)
 
@@ -20,7 +23,7 @@ func pytestEnv(options, line, dir, work string) []string {
 	if ownReport.MatchString(options+" "+line) || slices.ContainsFunc(pytestSettings(line, dir), choosesReport) {
 		return nil
 	}
-	path := strings.ReplaceAll(filepath.Join(work, "pytest.xml"), "'", `'"'"'`)
+	path := strings.ReplaceAll(filepath.Join(work, pytestReport), "'", `'"'"'`)
 	return []string{pytestOptions + "=" + strings.TrimSpace("--junitxml='"+path+"' "+options)}
 }
 

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"whitewater/internal/evidence/suite"
@@ -43,18 +44,33 @@ func reportsIn(dir string) reportFiles {
 	return files
 }
 
-// readSince returns the content of the files that have changed, by their names.
+// readSince returns the content of the files that have changed, by their names. It leaves out those that exceed the limit.
 func (files reportFiles) readSince(before reportFiles) (reports [][]byte) {
 	left := int64(mostReportBytes)
 	for _, path := range slices.Sorted(maps.Keys(files)) {
 		if files[path].Equal(before[path]) {
 			continue
 		}
-		report := output{path: path}.end(left)
+		report := readReport(path, left)
 		left -= int64(len(report))
 		reports = append(reports, report)
 	}
 	return reports
+}
+
+// readReport returns nothing for a file that is too large, or that a service has just replaced with a link or a pipe.
+func readReport(path string, most int64) []byte {
+	file, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil || !info.Mode().IsRegular() || info.Size() > most {
+		return nil
+	}
+	report, _ := io.ReadAll(io.LimitReader(file, most)) // a part is no report
+	return report
 }
 
 // end returns the last bytes; none if the file cannot be read.
@@ -82,9 +98,10 @@ func (r suiteResults) addTo(x *runfolder.Execution) {
 	said := strings.Join([]string{string(r.stdout.end(mostOutput)), string(r.stderr.end(mostOutput))}, "\n")
 	switch x.Outcome {
 	case runfolder.Succeeded:
-		r.reader.Passed(said)
+		x.Seen.Tests = r.reader.Passed(said, reportsIn(r.work).readSince(r.before))
 	case runfolder.Failed:
 		x.Seen.Failures = r.reader.Failed(said, reportsIn(r.work).readSince(r.before))
 		x.Said = suite.Describe(x.Seen.Failures)
 	}
+	_ = os.Remove(filepath.Join(r.work, pytestReport)) // it may quote secrets, and they are not hidden in this folder
 }

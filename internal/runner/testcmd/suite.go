@@ -54,6 +54,9 @@ func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed 
 		x := c.runSuite(ctx, runfolder.First, limit, hungError(limit))
 		end()
 		took := time.Duration(x.To - x.From)
+		if x.Outcome == runfolder.Succeeded || passes > 0 {
+			c.firstTries = append(c.firstTries, x.Seen)
+		}
 		if x.Outcome == runfolder.Succeeded {
 			c.suiteTime = took
 			passes++
@@ -116,6 +119,18 @@ func (c *Composer) suiteLimit() time.Duration { return 3*c.suiteTime + c.o.Recov
 // SuiteTime returns how long the suite takes without faults; 0 if there is none.
 func (c *Composer) SuiteTime() time.Duration { return c.suiteTime }
 
+// SuiteSize returns that of the last pass before the faults.
+func (c *Composer) SuiteSize() suite.Size {
+	size := suite.Size{Time: c.suiteTime}
+	if len(c.firstTries) > 0 {
+		size.Tests = c.firstTries[len(c.firstTries)-1].Tests
+	}
+	return size
+}
+
+// FirstTries returns those of TrySuite, from its first pass on.
+func (c *Composer) FirstTries() []suite.Try { return slices.Clone(c.firstTries) }
+
 // ExperimentWithSuite runs the suite once for a study, while nothing else runs. It also returns the writes of that try.
 func (c *Composer) ExperimentWithSuite(ctx context.Context) (runfolder.Execution, []suite.Write) {
 	x := c.runSuite(ctx, runfolder.ParallelDriver, 2*c.suiteLimit(), context.Canceled) // all its tests may wait in vain
@@ -153,24 +168,24 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	}
 }
 
-// finishSuite repeats the suite until it has passed several times in a row, or has failed several times after the time for recovery.
+// finishSuite repeats the suite until it has passed often enough in a row, or has failed several times after the time for recovery.
 func (c *Composer) finishSuite(ctx context.Context) {
 	limit := max(c.o.Timeout, c.suiteLimit()).Round(time.Second)
 	deadline := time.Now().Add(c.o.Recovery)
-	var row streak
+	row := newStreak(c.SuiteSize())
 	for failures := 0; ctx.Err() == nil; {
 		isLate := !time.Now().Before(deadline) && !c.o.WasSettling(time.Now())
 		end := c.announcePass(fmt.Sprintf("pass %d of at least %d of the suite after the faults", row.passes+1, row.least()), failures, limit)
 		x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit))
 		end()
 		if x.Outcome == runfolder.Succeeded {
-			row.pass(time.Duration(x.To - x.From))
+			row.pass(suite.Size{Tests: x.Seen.Tests, Time: time.Duration(x.To - x.From)})
 			if row.isLongEnough() {
 				return
 			}
 			continue
 		}
-		row.fail()
+		row.fail(isLate)
 		if isLate {
 			failures++
 		}
@@ -182,7 +197,7 @@ func (c *Composer) finishSuite(ctx context.Context) {
 			c.o.Timeouts.Pass(ctx, failureOf(x))
 			deadline = time.Now().Add(c.o.Recovery)
 			failures = 0
-			row = streak{}
+			row = newStreak(c.SuiteSize())
 		case isOver && row.relapses > 0 && x.Ended == runfolder.Failed:
 			c.leaveToStudy(x)
 			return

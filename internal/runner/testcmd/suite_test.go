@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/activity"
 )
@@ -59,19 +60,46 @@ func TestSuite_AKilledRunLeavesNoCheckOut(t *testing.T) {
 	}
 }
 
-func TestStreak_GrowsAfterARelapse(t *testing.T) {
-	passesNeeded := func(s streak, each time.Duration) (n int) {
-		for ; !s.isLongEnough(); n++ {
-			s.pass(each)
+func TestStreak_CountsTestsAndSeconds(t *testing.T) {
+	long, many, quick := suite.Size{Time: time.Minute}, suite.Size{Tests: 50, Time: time.Second}, suite.Size{Time: time.Millisecond}
+	some := suite.Size{Time: 4 * time.Second}
+	relapsed, early, late := newStreak(some), newStreak(long), newStreak(long)
+	relapsed.pass(some)
+	relapsed.fail(false)
+	early.fail(false)
+	late.fail(true)
+	for name, c := range map[string]struct {
+		row  streak
+		each suite.Size
+		want int
+	}{
+		"many seconds":          {newStreak(long), long, 1},
+		"many tests":            {newStreak(many), many, 1},
+		"some seconds":          {newStreak(some), some, 2},
+		"quick":                 {newStreak(quick), quick, 10},
+		"a stall":               {newStreak(quick), long, 3},
+		"tests are skipped":     {newStreak(many), quick, 10},
+		"a relapse":             {relapsed, some, 6},
+		"a failure in recovery": {early, long, 1},
+		"a failure after that":  {late, long, 3},
+	} {
+		for !c.row.isLongEnough() {
+			c.row.pass(c.each)
 		}
-		return n
+		if c.row.passes != c.want {
+			t.Errorf("%s: %d passes", name, c.row.passes)
+		}
 	}
-	var relapsed streak
-	relapsed.pass(time.Minute)
-	relapsed.fail()
-	got := [...]int{passesNeeded(streak{}, time.Minute), passesNeeded(streak{}, time.Millisecond), passesNeeded(relapsed, time.Minute)}
-	if got != [...]int{3, 10, 6} {
-		t.Error(got)
+}
+
+func TestSuite_OfManyTestsPassesOnceAfterTheFaults(t *testing.T) {
+	b := suiteBed(t, `echo '<testsuite>`+strings.Repeat("<testcase/>", 50)+`</testsuite>' >"$WHITEWATER_WORK/junit.xml"`)
+	if err := b.TrySuite(t.Context(), time.Minute, false); err != nil {
+		t.Fatal(err)
+	}
+	b.Finish(t.Context())
+	if all := b.recorded().Executions; len(all) != 4 || all[3].Name != "finally_x" {
+		t.Errorf("%+v", all)
 	}
 }
 

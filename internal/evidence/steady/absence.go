@@ -97,13 +97,17 @@ func (q inquiry) absentWork(f *flow) (Lack, bool) {
 	hasHadChance := q.tickedAt[clock] > lastChance || q.anyReplica(f.from, func(n *node) bool { return n.blamed })
 	isWorthWaiting := q.load == Drivers || (q.load == Suite && f.pause() <= longestPoll/2)
 	lack := Lack{IsAwaited: isWorthWaiting && !(isDue && hasHadChance) && q.now <= lastChance+int64(3*f.pause()+leastHold)}
-	if !isDue {
+	isLeftOut := q.hasSuite && q.load == Ended && q.passesInChecks >= p.longestGap // a large suite need pass only once
+	if !isDue && !isLeftOut {
 		return lack, lack.IsAwaited
 	}
 	lack.Text = fmt.Sprintf("`%s` from %s to %s to succeed again, as it did under load", f.name, cmp.Or(f.from, "the load"), f.to)
 	lack.IsAwaited = lack.IsAwaited || q.now <= lastChance
 	lack.OfWork = true
 	lack.But = q.explainWork(f, p, hasHadChance)
+	if !isDue && lack.But == "" {
+		lack.But = "the suite has run too seldom after the faults to be sure"
+	}
 	return lack, true
 }
 

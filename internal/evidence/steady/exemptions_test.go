@@ -133,3 +133,20 @@ func TestMissing_IsQuickWithTheMostRoutes(t *testing.T) {
 		t.Errorf("%d lacks took %v", len(lacks), took)
 	}
 }
+
+func TestWarn_OnePassOfALargeSuiteLacksARequest(t *testing.T) {
+	for _, works := range []bool{true, false} {
+		r := newSuiteRun()
+		r.BeginLoad(origin(r.age), Suite, false)
+		r.pass("INSERT orders")
+		r.pass("INSERT orders")
+		r.fault()
+		deadline := origin(r.age + recoveryTime)
+		r.BeginChecks()
+		r.pass(map[bool][]string{true: {"INSERT orders"}}[works]...)
+		lacks := r.Missing(origin(r.age), deadline, Ended)
+		if warnings := r.Warn(origin(r.age), lacks); (len(warnings) == 0) != works || (!works && lacks[0].IsFailure()) {
+			t.Errorf("it works: %v, and this is missing: %+v", works, lacks)
+		}
+	}
+}

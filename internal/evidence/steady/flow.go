@@ -205,6 +205,9 @@ func (t *Tracker) NotePass(now int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.tick(passes, now)
+	if t.work.current != nil {
+		t.passesInChecks++
+	}
 }
 
 func (t *Tracker) tick(clock int, now int64) {

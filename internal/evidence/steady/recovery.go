@@ -101,6 +101,7 @@ func (t *Tracker) BeginRound(now int64) {
 	t.roundBegan = now
 	t.phase = disturbed
 	t.work = work{}
+	t.passesInChecks = 0
 	clear(t.replies)
 	for _, n := range t.nodes {
 		n.round = round{}

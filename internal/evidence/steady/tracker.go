@@ -35,6 +35,7 @@ type Tracker struct {
 	epoch          int // counts the faults and all signs of trouble
 
 	hasSuite           bool
+	passesInChecks     int // of this round
 	clock, clockAtHeal [clocks]int
 	tickedAt           [clocks]int64
 

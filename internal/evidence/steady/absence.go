@@ -125,7 +125,7 @@ func (q inquiry) explainWork(f *flow, p pace, hasHadChance bool) string {
 		return "it was not seen in enough passes of the load"
 	case !hasHadChance:
 		return "the load ended before the time for recovery"
-	case f.wasQuiet || (isLinkBack && !q.hadTroubleSince(f.from, f.last)):
+	case f.wasQuiet || ((isLinkBack || !f.writes) && !q.hadTroubleSince(f.from, f.last)):
 		return "it stopped without any error or restart"
 	case isLinkBack && !f.writes && f.failedAt < f.last:
 		return "other requests there succeed, so a cache may have replaced it"

@@ -309,7 +309,9 @@ func (s *Steady) NoteStillMissing(ctx context.Context) {
 		return
 	}
 	now, _ := s.look()
-	s.unnoticed = s.dead.unnoticed(s.on)
+	if s.lacksRequests || s.lacksHealth { // no connection explains a process that does not last
+		s.unnoticed = s.dead.unnoticed(s.on)
+	}
 	if len(s.missing) > 0 {
 		s.missing = textsOf(s.tracker.Missing(now, s.deadline, s.load()))
 		if len(s.missing) == 0 {

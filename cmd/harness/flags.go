@@ -35,13 +35,18 @@ func addRunFlags(cmd *cobra.Command, c *launch.Choices) {
 
 // addVariant defines the flags that change the system.
 func addVariant(cmd *cobra.Command, v *launch.Variant) {
+	addServices(cmd, v)
+	cmd.Flags().StringArrayVar(&v.Client, "client", nil, "change a key under client in the system file, as in write_concern=1; can be given several times")
+	cmd.Flags().StringVar(&v.Workload, "workload", "",
+		fmt.Sprintf("what the clients do: %s; with --maelstrom: %s (default lin-kv)", strings.Join(workload.Names(), ", "), strings.Join(registry.Workloads(), ", ")))
+}
+
+// addServices defines the flags that describe a system of services and its tests.
+func addServices(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringVar(&v.Program, "program", "", "run this program instead of the system file's, for example another release")
 	cmd.Flags().StringArrayVar(&v.Args, "arg", nil, "a further argument for the nodes; can be given several times")
 	cmd.Flags().StringSliceVar(&v.Services, "service", nil, "the services that get --arg and --program (default: those with the top-level command, or else those that elect a leader)")
 	addLoad(cmd, v)
-	cmd.Flags().StringArrayVar(&v.Client, "client", nil, "change a key under client in the system file, as in write_concern=1; can be given several times")
-	cmd.Flags().StringVar(&v.Workload, "workload", "",
-		fmt.Sprintf("what the clients do: %s; with --maelstrom: %s (default lin-kv)", strings.Join(workload.Names(), ", "), strings.Join(registry.Workloads(), ", ")))
 	cmd.Flags().StringSliceVar(&v.Promises, "promises", nil, promisesHelp())
 	cmd.Flags().DurationVar(&v.LongestTimeout, "longest-timeout", 0, "the system's longest time-out, such as 1h: so much time can be skipped in a hunt's faults, and before a last check fails")
 	addTests(cmd, v)

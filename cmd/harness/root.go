@@ -38,7 +38,7 @@ func newRootCommand(program string) *cobra.Command {
 	}
 	const others = "Other commands"
 	group("Get started", newDoctorCommand(), newInitCommand(), newValidateCommand())
-	group("Find bugs", newTestCommand(), newHuntCommand(), newRunCommand(), newListCommand(), newMaelstromCommand())
+	group("Find bugs", newChecklistCommand(), newTestCommand(), newHuntCommand(), newRunCommand(), newListCommand(), newMaelstromCommand())
 	group("Work with results", newOpenCommand(), newCheckCommand(), newExportCommand(), newMergeCommand())
 	group("Explore a live cluster", newUpCommand(), newExecCommand(), newLogsCommand(), newNodeCommand(), newLoadCommand(), newDownCommand())
 	group(others, newSchemaCommand(), newImagesCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))

@@ -16,7 +16,7 @@ import (
 )
 
 func (h *Hunt) needsControl(f huntfolder.Failure) bool {
-	return h.o.Control && f.Control == nil && !h.o.Known.Lists(f)
+	return h.o.Control && f.Control == nil && !h.o.Known.Lists(f) && !h.needsNoControl(f)
 }
 
 // control makes the control runs of a failure.
@@ -32,6 +32,9 @@ func (h *Hunt) control(ctx context.Context, i int) (err error) {
 		return err
 	}
 	h.failures[i] = f
+	if h.list != nil && f.Control.Outcome == runfolder.WithoutFaults {
+		h.list.isMoot = true
+	}
 	return h.o.Folder.SaveFailure(f)
 }
 

@@ -69,7 +69,7 @@ func (h *Hunt) end() huntfolder.End {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	switch searched := h.elapsed(); {
-	case searched >= h.o.For:
+	case searched >= h.o.For, h.o.OnlyList && h.list.isOver():
 		return huntfolder.Finished
 	case !h.hasTimeForRun() && !h.endsWithFailure():
 		return huntfolder.Finished

@@ -24,8 +24,8 @@ const (
 	smallest = "smallest"
 )
 
-// noteFailure gives a failed run its cause. It keeps the run's folder if that cause is new. The caller holds mu.
-func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
+// describeFailure adds the findings to the record of a run. It returns the symptoms that are not known, or else all.
+func (h *Hunt) describeFailure(run *huntfolder.Run, result runfolder.Result) []trial.Symptom {
 	all := trial.Symptoms(result.Findings)
 	for _, s := range all {
 		run.Findings = append(run.Findings, huntfolder.Finding{
@@ -33,9 +33,19 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 		})
 	}
 	news := slices.DeleteFunc(slices.Clone(all), h.known)
-	if run.Known = len(news) == 0; !run.Known {
-		all = news
+	run.Known = len(news) == 0
+	if run.Known {
+		return all
 	}
+	return news
+}
+
+// failureNoter gives a failed run its cause.
+type failureNoter func(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error
+
+// noteFailure is the usual failureNoter. It keeps the run's folder if its cause is new. The caller holds mu.
+func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
+	all := h.describeFailure(run, result)
 	run.Instrumented = len(p.Instruments(h.o.Drawer.System)) > 0
 	all, err := h.beyondInstruments(run, all)
 	if err != nil {

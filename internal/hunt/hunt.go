@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/trial"
@@ -28,10 +29,11 @@ type Options struct {
 	Drawer   draw.Drawer
 	Strategy Strategy
 
-	For       time.Duration // of search, including that of earlier calls; no run begins that cannot end within it
+	For       time.Duration // of search, including that of earlier calls; no run begins that would outlast it by much
 	ShrinkFor time.Duration // for all that follows one finding: see allowance.go
 	Parallel  int
 	Control   bool                // each failure gets control runs before it is shrunk
+	OnlyList  bool                // the hunt ends with its checklist, and For is the time of this call
 	First     bool                // the hunt ends with its first failure
 	Known     huntfolder.Patterns // findings that match one are counted, and nothing else
 
@@ -56,6 +58,12 @@ type Options struct {
 	Found func(huntfolder.Failure)
 	// NotStarted is called with the whole cause if the first run does not start. It may be nil.
 	NotStarted func(cause string)
+
+	// These are about the checklist, and may be nil. Listed is called when it is made, Suspected when a round of some faults has gone
+	// wrong, and Settled with each fault that has a warning or a doubt.
+	Listed    func(Listed)
+	Suspected func(faults int, symptom string)
+	Settled   func(checklist.Entry)
 }
 
 // MaxCauses is how many failures with different causes a hunt keeps and shrinks. Further ones are only counted.
@@ -70,6 +78,11 @@ type Progress struct {
 	Known    int // runs that failed in a known way
 	UnderWay int // runs
 	InDoubt  int // those of them whose plan is being repeated
+
+	OnlyList           bool
+	Listed, ListedLeft int           // the faults of the checklist, and how many of these are not yet tried
+	ListedRest         time.Duration // about how long those take
+	Suspects           int           // the faults of a failed round that are still to be tried one by one
 
 	Aims, Tried int           // the known faults at requests, and how many of these have hit
 	Rest        time.Duration // about how long the others take; 0: not known
@@ -103,6 +116,7 @@ type Hunt struct {
 	number         int           // of the last run that has begun
 	unserved       int           // runs that ended at the start
 	knowledge      *knowledge
+	list           *listing // nil: the hunt has no checklist
 	failures       []huntfolder.Failure
 	doubted        []string // the causes of the doubts that have recurred
 
@@ -131,6 +145,13 @@ func New(o Options) (*Hunt, error) {
 			h.count(r)
 		}
 		h.knowledge.recall(r)
+	}
+	h.list, err = newListing(o)
+	if err != nil {
+		return nil, err
+	}
+	if o.OnlyList {
+		h.o.For += h.searched
 	}
 	h.searchedBefore = h.searched
 	h.triedBefore = h.knowledge.requests.tried()
@@ -163,7 +184,7 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 	if err := errors.Join(os.RemoveAll(work), os.MkdirAll(work, 0o755)); err != nil { // a hunt that was killed has left runs there
 		return err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
+	defer func() { err = errors.Join(err, h.endNarrowing(), os.RemoveAll(work)) }()
 	for err == nil && ctx.Err() == nil {
 		if i, isControl := h.nextWork(); isControl {
 			err = h.control(ctx, i)
@@ -171,16 +192,25 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 			err = h.shrink(ctx, i)
 		} else if h.hasUnexplained() {
 			err = h.shrinkUnexplained(ctx)
-		} else if !h.mayBeginRun() {
-			break
-		} else {
+		} else if h.mayBeginRun() {
 			err = h.search(ctx)
+		} else if h.list != nil && len(h.list.suspicions) > 0 { // no run is under way
+			err = h.endNarrowing()
+		} else {
+			break
 		}
 	}
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
 		return nil
 	}
 	return err
+}
+
+// endNarrowing counts the failed rounds for which no time is left as failures of their own.
+func (h *Hunt) endNarrowing() error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.closeSuspicions(true)
 }
 
 // nextWork returns the index of the first failure that waits for control runs or shrinking, or -1, and which of them comes next.
@@ -217,13 +247,14 @@ func (h *Hunt) mayBeginRun() bool {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.hasTimeForRun()
+	return h.hasTimeForRun() || h.isNarrowing()
 }
 
 func (h *Hunt) over() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.elapsed() >= h.o.For || h.closing() || h.endsWithFailure()
+	isListOver := h.o.OnlyList && h.list.isOver()
+	return (h.elapsed() >= h.o.For && !h.isNarrowing()) || isListOver || h.closing() || h.endsWithFailure()
 }
 
 // endsWithFailure reports whether a failure has ended the search. The caller holds mu.
@@ -259,6 +290,8 @@ func (h *Hunt) Progress() Progress {
 		p.Allowed = max(0, time.Until(h.allowedUntil))
 	}
 	p.Usual = h.quickest
+	p.OnlyList = h.o.OnlyList
+	h.showList(&p)
 	for _, a := range h.activities {
 		p.Doing = append(p.Doing, *a)
 	}

@@ -3,6 +3,7 @@ package hunt
 import (
 	"errors"
 
+	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/runfolder"
 )
 
@@ -16,6 +17,7 @@ func (h *Hunt) leaveOutDisks(err error) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.o.Drawer.NoDisks = need
+	h.list.leaveOut(checklist.Power, need.Error())
 	kinds, unavailable := h.o.Drawer.Faults()
 	if len(kinds) == 0 {
 		return need

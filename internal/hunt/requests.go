@@ -94,6 +94,7 @@ func (r *requests) note(faults []check.Fault) (struck []request.Aim) {
 // aimOf returns the aim under which a hit counts.
 func (r *requests) aimOf(hit *request.Hit) request.Aim {
 	a := hit.Aim
+	a.Times = 0
 	if _, known := r.index[a]; !known { // its plan did not care what the reply had found
 		a.Empty = false
 	}

@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"context"
+	"errors"
 	"math"
 	"slices"
 	"time"
@@ -33,13 +34,13 @@ type course struct {
 }
 
 // carryOut makes a run, with rounds if the system has them.
-func (c *course) carryOut(ctx context.Context, dir string, report func(stage.Progress)) (trial.Case, error) {
+func (c *course) carryOut(ctx context.Context, dir string, report func(stage.Progress), nextRound func(*runfolder.Folder) *plan.Plan) (trial.Case, error) {
 	h := c.hunt
 	defer c.turn.end()
 	c.roundBegan = time.Now()
 	s := trial.Spec{Plan: c.plan, Dir: dir, Seed: c.run.Seed, Progress: report}
 	if h.hasRounds {
-		s.NextRound = c.nextRound
+		s.NextRound = nextRound
 		s.Progress = func(now stage.Progress) {
 			if !slices.Contains([]string{"", "start", "judge"}, now.Phase) {
 				c.turn.started()
@@ -55,24 +56,17 @@ func (c *course) carryOut(ctx context.Context, dir string, report func(stage.Pro
 // nextRound is called after each round that has ended well. It returns the plan with one more, or nil.
 func (c *course) nextRound(folder *runfolder.Folder) *plan.Plan {
 	h := c.hunt
-	c.turn.started()
-	reached, reachedErr := requestsIn(folder)
-	past, pastErr := folder.Course()
+	reached, past, took, err := c.endRound(folder)
 	mayGoOn := h.mayGoOn()
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	took := min(time.Since(c.roundBegan), c.turn.sinceStarted())
-	c.roundBegan = time.Now()
-	h.longestRound = max(h.longestRound, took)
-	if reachedErr != nil || pastErr != nil { // the end of the run reads these files again, and reports that
+	if err != nil { // the end of the run reads these files again, and reports that
 		return nil
 	}
-	h.knowledge.learnServices(reached.services)
-	c.learn(reached, past.Faults)
+	c.noteRound(reached, past, took)
 	isFresh := c.turn.sinceStarted() < roundsPerStart*c.turn.length()
 	hasSuccessor := h.elapsed()+c.turn.length()+took < h.o.For // another run could get a verdict
-	endsInTime := h.elapsed()+took < h.o.For+max(took/2, overtime)
-	isWorthIt := mayGoOn && endsInTime && (isFresh || !hasSuccessor)
+	isWorthIt := mayGoOn && c.endsInTime(took) && (isFresh || !hasSuccessor)
 	if shrink.Faults(c.plan) > 0 && !isWorthIt { // a run without any fault would prove nothing
 		return nil
 	}
@@ -83,6 +77,29 @@ func (c *course) nextRound(folder *runfolder.Folder) *plan.Plan {
 	h.knowledge.aimed(&plan.Plan{Timeline: grown.Timeline[len(c.plan.Timeline):]})
 	c.plan = grown
 	return grown
+}
+
+// endRound reads what the run has shown so far, and returns how long the round has taken.
+func (c *course) endRound(folder *runfolder.Folder) (_ reached, faults []check.Fault, took time.Duration, _ error) {
+	c.turn.started()
+	reached, reachedErr := requestsIn(folder)
+	past, pastErr := folder.Course()
+	took = min(time.Since(c.roundBegan), c.turn.sinceStarted())
+	c.roundBegan = time.Now()
+	return reached, past.Faults, took, errors.Join(reachedErr, pastErr)
+}
+
+// noteRound takes the results of endRound. The caller holds mu.
+func (c *course) noteRound(reached reached, faults []check.Fault, took time.Duration) {
+	h := c.hunt
+	h.longestRound = max(h.longestRound, took)
+	h.knowledge.learnServices(reached.services)
+	c.learn(reached, faults)
+}
+
+// endsInTime reports whether another round of some length would end in time. The caller holds mu.
+func (c *course) endsInTime(took time.Duration) bool {
+	return c.hunt.elapsed()+took < c.hunt.o.For+max(took/2, overtime)
 }
 
 // learn takes the requests that the run has shown so far, and the faults that have hit some. The caller holds mu.

@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,7 +33,7 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	defer done()
 	began := time.Now()
 	c := &course{hunt: h, run: &run, plan: p, turn: place}
-	ran, err := c.carryOut(ctx, dir, report)
+	ran, err := c.carryOut(ctx, dir, report, c.nextRound)
 	h.mu.Lock()
 	h.noteLength(ran, place, time.Since(began))
 	run.Survived = h.survivedBefore(ran.Spec.Plan, ran.Result)
@@ -56,7 +57,9 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	case err != nil || isCutOff:
 		return err
 	}
-	return c.record(ran, whole)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return c.record(ran, whole, h.noteFailure)
 }
 
 // noteLength learns how long a run takes. Of one with rounds, only its start and one round count. The caller holds mu.
@@ -71,8 +74,8 @@ func (h *Hunt) noteLength(ran trial.Case, place *turn, took time.Duration) {
 	}
 }
 
-// record adds a run that has ended to the hunt. "faults" are those of all its rounds.
-func (c *course) record(ran trial.Case, faults []check.Fault) error {
+// record adds a run that has ended to the hunt. "faults" are those of all its rounds. The caller holds mu.
+func (c *course) record(ran trial.Case, faults []check.Fault, noteFailure failureNoter) error {
 	h, run := c.hunt, c.run
 	p, result, dir := ran.Spec.Plan, ran.Result, ran.Spec.Dir
 	reached, err := reachedIn(dir)
@@ -81,16 +84,13 @@ func (c *course) record(ran trial.Case, faults []check.Fault) error {
 	}
 	describe(run, result)
 	run.Warnings = warningsOf(p, result)
-
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	run.At = h.elapsed().Seconds()
+	run.At = cmp.Or(run.At, h.elapsed().Seconds())
 	run.New = h.knowledge.learn(reached)
 	run.Functions = h.knowledge.functions.learn(reached.functions)
 	c.learn(reached, faults)
 	h.knowledge.noteProperties(run, result.Properties)
 	if run.Verdict == check.Fail {
-		if err := h.noteFailure(run, plan.WithoutStrides(p), result, dir); err != nil {
+		if err := noteFailure(run, plan.WithoutStrides(p), result, dir); err != nil {
 			return err
 		}
 	}

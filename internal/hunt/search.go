@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
@@ -37,6 +38,11 @@ func (h *Hunt) search(ctx context.Context) error {
 	defer stopAdding()
 	goesOn := func() bool { return ctx.Err() == nil && h.mayBeginRun() }
 	runOne := func() error {
+		isListed, mustWait := h.nextIsListed()
+		if mustWait {
+			_ = sleep.For(ctx, listPause)
+			return nil
+		}
 		var place *turn
 		if h.hasRounds {
 			place = h.starts.await(ctx, goesOn, func() time.Duration { return h.Progress().Left })
@@ -44,7 +50,11 @@ func (h *Hunt) search(ctx context.Context) error {
 				return nil
 			}
 		}
-		err := h.leaveOutDisks(h.runNext(ctx, place))
+		run := h.runNext
+		if isListed {
+			run = h.runListed
+		}
+		err := h.leaveOutDisks(run(ctx, place))
 		if err == nil {
 			h.makeRoomForFinding(ctx, stop)
 		}
@@ -71,6 +81,21 @@ func (h *Hunt) search(ctx context.Context) error {
 		}
 	}
 	return group.Wait()
+}
+
+// listPause is the time between two looks at a list whose next round depends on a run that is under way.
+const listPause = 100 * time.Millisecond
+
+// nextIsListed reports whether the next run is one of the checklist, or whether none may begin now. Drawn plans follow when the list has
+// nothing to hand out.
+func (h *Hunt) nextIsListed() (isListed, mustWait bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.list.isOver() {
+		return false, h.o.OnlyList
+	}
+	isListed = h.hasListWork()
+	return isListed, !isListed && (h.o.OnlyList || h.list.board == nil || !h.hasTimeForRun() || len(h.list.suspicions) > 0)
 }
 
 // makeRoomForFinding ends the other runs of the search in time, if a run has had a finding.

@@ -16,7 +16,7 @@ import (
 	"whitewater/internal/launch"
 )
 
-// Command is one call of "harness hunt".
+// Command is one call of "harness hunt" or "harness checklist".
 type Command struct {
 	launch.Choices
 	Nodes          maelstrom.Nodes
@@ -27,6 +27,7 @@ type Command struct {
 	First          bool
 	Strategy, On   string
 	Jobs           int
+	OnlyList       bool // the command is "harness checklist"
 
 	Flags  *pflag.FlagSet // the command line, which other commands repeat
 	Stdout io.Writer
@@ -43,6 +44,7 @@ const maxJobs = 10_000
 // options checks the flags, and returns the options that follow from them alone.
 func (f *Command) options() (hunt.Options, error) {
 	o := hunt.Options{For: f.For, ShrinkFor: f.ShrinkFor, First: f.First, Control: f.Control, Parallel: f.Parallel, Strategy: hunt.Strategy(f.Strategy)}
+	o.OnlyList = f.OnlyList
 	var err error
 	if o.Drawer.Without, err = draw.Choose(f.Faults); err != nil {
 		return o, shell.Usage("--faults: %w", err)
@@ -87,5 +89,8 @@ func (f *Command) share() (shard, shards int, err error) {
 // words returns the arguments with which the hunt was called, with its seed and without some flags.
 func (f *Command) words(without ...string) []string {
 	given := shell.Flags(f.Flags, append([]string{"seed"}, without...)...)
+	if f.OnlyList {
+		return slices.Concat([]string{"checklist"}, f.Flags.Args(), given)
+	}
 	return slices.Concat([]string{"hunt"}, f.Flags.Args(), []string{fmt.Sprint("--seed=", f.Seed)}, given)
 }

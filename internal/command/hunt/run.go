@@ -64,7 +64,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	if why := o.Drawer.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {
 		fmt.Fprintf(f.Stdout, "no fault will last for longest_timeout, because time cannot be skipped: %v\n", why)
 	}
-	if err := f.checkFaults(o.Drawer); err != nil {
+	if err := cmp.Or(f.checkList(o.Drawer, name), f.checkFaults(o.Drawer)); err != nil {
 		return "", err
 	}
 	if o.Folder, err = f.openFolder(o.Drawer, name); err != nil {
@@ -97,15 +97,24 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 // follow runs the hunt under a live line, and reports its end.
 func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (check.Verdict, error) {
 	out := f.Stdout
-	fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
+	if f.OnlyList {
+		fmt.Fprintf(out, "checklist of %s: %s\n", o.Folder.Manifest.System, f.Dir)
+	} else {
+		fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
+	}
 	line := huntpage.NewLine(out, launch.StyleOf(out))
 	o.Found = line.Found
 	o.NotStarted = line.NotStarted
+	o.Listed = line.Listed
+	o.Suspected = line.Suspected
+	o.Settled = line.Settled
 	h, err := hunt.New(o)
 	if err != nil {
 		return "", err
 	}
-	if p := h.Progress(); p.Runs > 0 {
+	if p := h.Progress(); p.Listed > 0 && f.OnlyList {
+		fmt.Fprintf(out, "continuing the list in that folder: %d of %d faults are left\n", p.ListedLeft, p.Listed)
+	} else if p.Runs > 0 && !f.OnlyList {
 		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
 	}
 	stop := line.Follow(h.Progress)
@@ -129,6 +138,8 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	if err != nil || ctx.Err() != nil {
 		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again())
 		verdict = cutShort(verdict)
+	} else if f.OnlyList && verdict == check.Unknown && h.Progress().ListedLeft > 0 {
+		fmt.Fprintf(out, "to continue: %s\n", f.again())
 	}
 	return verdict, cmp.Or(err, concludeErr)
 }

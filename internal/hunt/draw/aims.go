@@ -55,7 +55,7 @@ func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Ai
 	}
 	limited := d.rateLimited(seen.Totals)
 	for _, t := range seen.Totals {
-		for _, then := range Actions() {
+		for _, then := range request.Actions() {
 			a := d.aimAt(t.Kind, then)
 			haltsJob := then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To)
 			isNoticedLate := then == request.LeaveDead && protocols.Purpose(t.Kind).HasHeartbeat && !d.promisesToNotice()
@@ -66,7 +66,7 @@ func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Ai
 		}
 	}
 	for _, k := range seen.Resting {
-		for _, then := range Actions() {
+		for _, then := range request.Actions() {
 			a := d.aimAt(k, then)
 			a.Resting = k.Name != request.AnyName
 			if then.WhileIdle() && d.isFair(a) && !isJob(a.From) {
@@ -97,7 +97,7 @@ func isPossible(t request.Total, then request.Action) bool {
 	switch purpose := protocols.Purpose(t.Kind); {
 	case t.Protocol == "", then.WhileIdle():
 		return false
-	case then.Answers():
+	case then.Answers(), then == request.CutReply:
 		return slices.Contains(t.Allows, then)
 	case purpose.ByServer:
 		return then.AtReply() && then != request.LateReply // nobody gives up waiting for it
@@ -149,7 +149,7 @@ func (d Drawer) isFair(a request.Aim) bool {
 	sys := d.System
 	tested := func(service string) bool { return service != selector.Clients && !sys.Roles.Named(service).Spared }
 	switch {
-	case !d.draws(a.Then):
+	case !d.Draws(a.Then):
 		return false
 	case a.To == selector.Clients || a.From == selector.Clients && !sys.Has(system.ClientFaults):
 		return false
@@ -168,7 +168,7 @@ func (d Drawer) isFair(a request.Aim) bool {
 }
 
 // promisesToNotice reports whether the user has said how long the system may take to notice a broken connection.
-func (d Drawer) promisesToNotice() bool { return d.System.PromisesTime() || d.skips() }
+func (d Drawer) promisesToNotice() bool { return d.System.PromisesTime() || d.Skips() }
 
 // leastWorn returns up to so many of the aims that have a property, the most promising first. Among those that are equally worn, it
 // prefers an action that their two services have met least: all their requests probably pass the same client.

@@ -31,17 +31,12 @@ func companion(kind string) (other string) {
 	return other
 }
 
-// Actions returns the actions at requests that a plan can have.
-func Actions() []request.Action {
-	return slices.DeleteFunc(request.Actions(), func(a request.Action) bool { return a == request.CutReply })
-}
-
-func isAction(name string) bool { return slices.Contains(Actions(), request.Action(name)) }
+func isAction(name string) bool { return slices.Contains(request.Actions(), request.Action(name)) }
 
 // Choices lists all names that [Choose] takes.
 func Choices() string {
 	var actions []string
-	for _, a := range Actions() {
+	for _, a := range request.Actions() {
 		actions = append(actions, string(a))
 	}
 	return strings.Join(Kinds(), ", ") + "; at requests: " + strings.Join(actions, ", ")
@@ -93,7 +88,7 @@ func Choose(names []string) (without []string, err error) {
 		}
 	}
 	limitsActions := isLimited && !hasAllActions && slices.ContainsFunc(chosen, isAction)
-	for _, a := range Actions() {
+	for _, a := range request.Actions() {
 		isOmitted := limitsActions && !slices.Contains(chosen, string(a))
 		if isOmitted || slices.Contains(excluded, string(a)) {
 			without = append(without, string(a))
@@ -116,15 +111,15 @@ func (d Drawer) allows(kind string) bool { return !slices.Contains(d.Without, ki
 
 func (d Drawer) isAsked(a request.Action) bool { return slices.Contains(d.Asked, a) }
 
-// draws reports whether plans may have an action at any request.
-func (d Drawer) draws(a request.Action) bool {
+// Draws reports whether plans may have an action at any request.
+func (d Drawer) Draws(a request.Action) bool {
 	switch {
 	case !d.allows(string(a)):
 		return false
 	case d.isAsked(a):
 		return true
 	case a == request.Forget: // Linux needs a quarter of an hour to notice, and many sound clients leave it to Linux
-		return d.skips()
+		return d.Skips()
 	case a.Kills():
 		return d.allows(check.FaultKill)
 	case a.Halts():

@@ -58,7 +58,7 @@ func (d Drawer) Plan(seed uint64, known Known) (*plan.Plan, error) {
 	s := t.style
 	t.drawSteps()
 	s.cluster.Spares = t.spares
-	return t.drawer.complete(s, t.steps, seed)
+	return t.drawer.complete(s, t.steps, drawnFrom(seed), seed)
 }
 
 // timeline draws the style of a plan, and returns it without steps.
@@ -80,7 +80,7 @@ func (d Drawer) timeline(seed uint64, known Known) *timeline {
 		known.Points = slices.DeleteFunc(slices.Clone(known.Points), stage.Point.IsRare)
 	}
 	// A hunt that is continued may have learned its aims with other flags.
-	known.Aims = slices.DeleteFunc(slices.Clone(known.Aims), func(a Aim) bool { return !d.draws(a.Then) })
+	known.Aims = slices.DeleteFunc(slices.Clone(known.Aims), func(a Aim) bool { return !d.Draws(a.Then) })
 	return &timeline{Dice: source(seed, 2), drawer: d, style: s, known: known, kind: source(seed, 70)}
 }
 
@@ -97,9 +97,11 @@ func (t *timeline) drawSteps() {
 	}
 }
 
-func (d Drawer) complete(s style, steps []plan.Step, seed uint64) (*plan.Plan, error) {
+func drawnFrom(seed uint64) string { return fmt.Sprintf("Drawn by a hunt from the seed %d.", seed) }
+
+func (d Drawer) complete(s style, steps []plan.Step, description string, seed uint64) (*plan.Plan, error) {
 	p := &plan.Plan{
-		Name: "hunt", Description: fmt.Sprintf("Drawn by a hunt from the seed %d.", seed),
+		Name: "hunt", Description: description,
 		Cluster: s.cluster, Load: s.load, Timeline: steps, BestEffort: true, Expect: s.expect,
 	}
 	if d.System.Has(system.NoLoad) {
@@ -115,6 +117,27 @@ func (d Drawer) complete(s style, steps []plan.Step, seed uint64) (*plan.Plan, e
 		p.Load, p.Expect.OK = plan.LoadSpec{Clients: min(p.Load.Clients, d.System.Tests.Drivers()), Rate: p.Load.Rate, Template: p.Load.Template}, nil
 	}
 	return p.Checked()
+}
+
+// Around returns the plan that has some steps, with the usual cluster and the usual load.
+func (d Drawer) Around(steps []plan.Step) (*plan.Plan, error) {
+	s := style{load: plan.LoadSpec{Clients: 8, Rate: 200}}
+	if d.System.Has(system.Clients) {
+		w := d.workloads()[0]
+		s.load.Workload = w.Name
+		s.expect = atLeastOne(w)
+	}
+	if len(d.Templates) > 1 {
+		s.load.Template = d.Templates[0]
+		d.Templates = nil
+	}
+	return d.complete(s, steps, "Made for a checklist.", 0)
+}
+
+// Has reports whether plans can have a kind of fault.
+func (d Drawer) Has(kind string) bool {
+	kinds, _ := d.Faults()
+	return slices.Contains(kinds, kind)
 }
 
 // Faults returns the kinds of faults that plans can have, and why each other kind is left out.

@@ -38,5 +38,5 @@ func (d Drawer) Fixed(seed uint64) (*plan.Plan, error) {
 			t.add(st)
 		}
 	}
-	return d.complete(s, t.steps, seed)
+	return d.complete(s, t.steps, drawnFrom(seed), seed)
 }

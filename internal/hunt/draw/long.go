@@ -13,20 +13,17 @@ import (
 	"whitewater/internal/system"
 )
 
-const (
-	// shortestSkip is about where the faults of other plans end.
-	shortestSkip = 6 * time.Second
-	// A skip of more than longestExact merges ticks.
-	longestExact, usualStride = 10 * time.Minute, 100 * time.Millisecond
-)
+// shortestSkip is about where the faults of other plans end.
+const shortestSkip = 6 * time.Second
 
-func (d Drawer) skips() bool { return d.System.LongestTimeout > 0 && d.NoSkips == nil }
+// Skips reports whether plans can let the system's longest time-out pass.
+func (d Drawer) Skips() bool { return d.System.LongestTimeout > 0 && d.NoSkips == nil }
 
 // pace returns the time of which all waits are multiples. Where skips can outlast a slow failover, no plan waits for it. But the
 // failover of a leader is judged by the requests of the clients, which rest during a skip.
 func (d Drawer) pace(failover time.Duration) time.Duration {
 	leads := d.System.NeedsMajority || d.System.Has(system.Elections, system.Clients)
-	if d.skips() && !leads && 2*shortestSkip < failover && failover <= time.Duration(d.System.LongestTimeout) {
+	if d.Skips() && !leads && 2*shortestSkip < failover && failover <= time.Duration(d.System.LongestTimeout) {
 		return system.UsualFailover
 	}
 	return failover
@@ -39,7 +36,7 @@ func canLast(m move) bool {
 
 // choosesLong reports whether this plan has long faults. Every third has.
 func (t *timeline) choosesLong() bool {
-	return t.drawer.skips() && t.known.Number%3 == 2 && len(t.style.having(canLast)) > 0
+	return t.drawer.Skips() && t.known.Number%3 == 2 && len(t.style.having(canLast)) > 0
 }
 
 // outlast draws a few faults, one after the other, that last up to the system's longest time-out. The first takes one node away for all
@@ -91,10 +88,8 @@ func (t *timeline) pauseAtWrites(length time.Duration) bool {
 
 // lastFor ends an episode after a skip. The load runs before and after it.
 func (t *timeline) lastFor(e *episode, length time.Duration) {
-	k := &step.Skip{For: yamlfile.Duration(length)}
-	if length > longestExact {
-		k.Stride = yamlfile.Duration(min(usualStride, t.style.times(0.1)))
-	}
+	k := step.SkipFor(length)
+	k.Stride = min(k.Stride, yamlfile.Duration(t.style.times(0.1)))
 	t.pause += t.between(0.1, 0.5)
 	t.add(plan.Step{Action: k})
 	t.pause += t.between(0.2, 1)

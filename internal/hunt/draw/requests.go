@@ -69,7 +69,7 @@ func (t *timeline) learnRequests() {
 	}
 	if halts := t.style.having(func(m move) bool { return m.InJepsen && m.Halts && !m.OnDisk }); len(halts) > 0 {
 		t.close(t.openAt(halts[0], oneNode, ""))
-	} else if t.drawer.draws(request.LoseReply) {
+	} else if t.drawer.Draws(request.LoseReply) {
 		t.add(plan.Step{Action: &fault.Request{From: t.anyCaller(), To: selector.Of(selector.All), Then: request.LoseReply}})
 	}
 	t.await(&step.Await{Ops: 10}, 2)
@@ -109,7 +109,7 @@ func (t *timeline) failRequests() {
 
 // losses returns the actions that take no time.
 func losses() []request.Action {
-	return slices.DeleteFunc(Actions(), func(a request.Action) bool { return !a.Breaks() || a == request.LeaveDead })
+	return slices.DeleteFunc(request.Actions(), func(a request.Action) bool { return !a.Breaks() || a == request.LeaveDead })
 }
 
 // addForgetting lets every other plan end with a forgotten connection, until each has been tried. Such a connection stays so for the
@@ -205,7 +205,7 @@ func (t *timeline) addRequests(name string, each []fault.Request, limit time.Dur
 
 // withFollowUps adds losses of the requests by which callers handle these faults. That finds bugs which need two, without trying all pairs.
 func (t *timeline) withFollowUps(each []fault.Request) []fault.Request {
-	if len(each) == 0 || !t.drawer.draws(request.Lose) || t.drawer.System.NeedsMajority { // several at once could leave no majority
+	if len(each) == 0 || !t.drawer.Draws(request.Lose) || t.drawer.System.NeedsMajority { // several at once could leave no majority
 		return each
 	}
 	followUp := fault.Request{From: selector.Of(selector.All), New: true, Then: request.Lose, For: yamlfile.Duration(retries)}

@@ -153,7 +153,7 @@ func TestAims_ThrottleOnlyAtARateLimitOrIfAsked(t *testing.T) {
 
 func TestChoose_AddsAndLeavesOutEachAction(t *testing.T) {
 	learned := orderAims(withFaults(t, "+forget")) // as by an earlier part of the same hunt
-	for _, action := range draw.Actions() {
+	for _, action := range request.Actions() {
 		for _, sign := range []string{"", "-"} {
 			d := withFaults(t, sign+string(action))
 			for seed := range uint64(4) {

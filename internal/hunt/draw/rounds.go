@@ -37,10 +37,10 @@ func (d Drawer) Round(p *plan.Plan, seed uint64, known Known) *plan.Plan {
 	dice := source(seed, uint64(1000+len(p.Timeline)))
 	for range attempts {
 		t := d.timeline(dice.Uint64(), known)
-		t.continues(first, len(plan.Rounds(withRound(p, nil))))
+		t.continues(first, len(plan.Rounds(WithRound(p, nil))))
 		t.forgotten = forgottenIn(p)
 		t.drawSteps()
-		grown, err := withRound(p, t.steps).Checked()
+		grown, err := WithRound(p, t.steps).Checked()
 		if err == nil && slices.Equal(grown.Instruments(d.System), have) && canFollow(t.steps, p, d.System) {
 			return grown
 		}
@@ -59,7 +59,8 @@ func (t *timeline) continues(first style, round int) {
 	t.crashedFirst = true
 }
 
-func withRound(p *plan.Plan, steps []plan.Step) *plan.Plan {
+// WithRound returns a plan with more steps, after a checkpoint if it has had a fault.
+func WithRound(p *plan.Plan, steps []plan.Step) *plan.Plan {
 	grown := *p
 	grown.Timeline = slices.Clone(p.Timeline)
 	if plan.HasStep(p, isFault) {

@@ -20,7 +20,9 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 	for _, g := range s.Instrumented {
 		all = append(all, "a failure showed only under the harness's instruments: "+g.Cause)
 	}
+	all = append(all, s.doubtsOfList(m)...)
 	switch {
+	case m.OnlyList: // its other runs were repeated
 	case s.Runs == 0:
 		all = append(all, "no run has ended")
 	case s.Unknown > 0 && (s.Passed == 0 || 2*s.Unknown > s.Runs):
@@ -41,10 +43,10 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 	if missing := s.MissingText(m); missing != "" {
 		all = append(all, missing)
 	}
-	if search := ending(m, searches, Unfinished); search != "" {
+	if search := ending(m, searches, Unfinished); search != "" && !m.OnlyList {
 		all = append(all, search+" is unfinished: it was interrupted or killed, or is still under way")
 	}
-	if search := ending(m, searches, CutShort); search != "" {
+	if search := ending(m, searches, CutShort); search != "" && !m.OnlyList {
 		all = append(all, "the deadline left less than half of "+search)
 	}
 	if len(m.Changed) > 0 {
@@ -58,7 +60,7 @@ func (s *Summary) notes(m Manifest, searches map[int]Search) (all []string) {
 	if search := ending(m, searches, Shortened); search != "" {
 		all = append(all, "the deadline shortened "+search)
 	}
-	if len(s.Idle) > 0 {
+	if len(s.Idle) > 0 && !m.OnlyList {
 		all = append(all, "these faults never had an effect, and so tested nothing: "+strings.Join(s.Idle, ", "))
 	}
 	if s.Uncounted > 0 {

@@ -107,7 +107,7 @@ func target(out string, like *Folder) (*Folder, error) {
 	m := like.Manifest
 	return &Folder{Dir: out, Manifest: Manifest{
 		Format: Format, System: m.System, Digest: m.Digest, Portable: m.Portable, Files: m.Files, Without: m.Without,
-		Seed: m.Seed, Shards: m.Shards, Started: m.Started, Scope: m.Scope,
+		Seed: m.Seed, Shards: m.Shards, Started: m.Started, Scope: m.Scope, OnlyList: m.OnlyList,
 	}}, nil
 }
 
@@ -117,6 +117,7 @@ type union struct {
 	manifest Manifest
 	runs     []Run
 	folders  []*Folder
+	list     *Checklist
 	failures map[string]source // by cause
 }
 
@@ -132,6 +133,11 @@ func (u *union) add(f *Folder) error {
 	if err != nil {
 		return err
 	}
+	list, err := f.Checklist()
+	if err != nil {
+		return err
+	}
+	u.list = u.list.with(list)
 	u.folders = append(u.folders, f)
 	u.addManifest(f.Manifest)
 	u.addShards(f.Manifest, runs)
@@ -226,6 +232,11 @@ func (u *union) write(out *Folder) error {
 	}
 	for _, f := range u.folders {
 		if err := out.copyWarned(f); err != nil {
+			return err
+		}
+	}
+	if u.list != nil {
+		if err := out.SaveChecklist(*u.list); err != nil {
 			return err
 		}
 	}

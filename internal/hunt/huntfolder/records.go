@@ -28,6 +28,8 @@ type Manifest struct {
 	Changed  []string `json:"changed,omitempty"`  // the programs among them that changed while it ran
 	Without  []string `json:"without,omitempty"`  // the kinds of faults that the user has left out, in order
 
+	OnlyList bool `json:"only_list,omitempty"` // the hunt ends with its checklist
+
 	Scope string `json:"scope,omitempty"` // says what the runs check, if that is less than usual
 
 	Searches map[int]Search `json:"searches,omitempty"` // by shard
@@ -112,6 +114,7 @@ type Failure struct {
 	Former  string  `json:"former,omitempty"` // like Broad, for the last of several crashes in a row; folders of format 1 have it as Cause
 	Key     string  `json:"key,omitempty"`    // what its runs have in common: that kind or place, or else Broad
 	Excuse  string  `json:"excuse,omitempty"` // see IsDoubt
+	Item    string  `json:"item,omitempty"`   // the name of the fault of the checklist that has shown it alone
 	Summary string  `json:"summary"`
 	Story   string  `json:"story,omitempty"` // its smallest example in one sentence, with the fault that is to blame
 	Run     int     `json:"run"`             // the first with this cause

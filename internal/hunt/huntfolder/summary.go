@@ -40,6 +40,8 @@ type Summary struct {
 
 	Warnings []WarningGroup `json:"warnings,omitempty"` // in the order in which they were seen
 
+	Checklist *Checklist `json:"checklist,omitempty"`
+
 	Properties []Tally `json:"properties,omitempty"` // the broken ones first
 
 	Faults   []Count  `json:"faults,omitempty"`          // every kind that plans can have, the most frequent first
@@ -104,7 +106,11 @@ func (f *Folder) Summary() (Summary, error) {
 	s.Properties, s.Requests = tallies(all, runs), attempts(all, runs, failures)
 	searches := m.searches(runs)
 	s.Notes = s.notes(m, searches)
-	s.Warnings = f.groupWarnings(runs)
+	s.Checklist, err = f.Checklist()
+	if err != nil {
+		return Summary{}, err
+	}
+	s.Warnings = s.Checklist.withoutAttributed(f.groupWarnings(runs))
 	if m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)
 	}
@@ -136,7 +142,7 @@ func (s *Summary) count(runs []Run, kinds []string) {
 	var total Total
 	counted := map[int]bool{}
 	for _, r := range runs {
-		s.Seconds = r.At
+		s.Seconds = max(s.Seconds, r.At)
 		if n := r.New; len(n.States)+len(n.Lines)+len(n.Points) > 0 {
 			total = Total{r.At, total.States + len(n.States), total.Lines + len(n.Lines), total.Points + len(n.Points)}
 			s.Growth = append(s.Growth, total)

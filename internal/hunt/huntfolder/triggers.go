@@ -41,6 +41,9 @@ func (f Failure) Divisible() bool {
 
 // differs reports whether the shrunk scenarios of two failures show different bugs.
 func (f Failure) differs(other Failure) bool {
+	if f.Item != "" && other.Item != "" {
+		return f.Item != other.Item
+	}
 	return f.Divisible() && other.Divisible() && !f.Triggers[0].Resembles(other.Triggers[0])
 }
 

@@ -106,6 +106,16 @@ func (f *Folder) KeepWarned(warnings []Warning, dir string) (kept []string, err 
 	return kept, nil
 }
 
+// KeepFor copies a run without its nodes' data to the folder for an item of the checklist, which it returns relative to the hunt's.
+func (f *Folder) KeepFor(item, dir string) (string, error) {
+	path := filepath.Join(warningsDir, filepath.Base(FailurePath(item)))
+	run, err := runfolder.Open(dir)
+	if err != nil {
+		return "", err
+	}
+	return path, errors.Join(run.DeleteData(), os.MkdirAll(f.path(warningsDir), 0o755), replaceTree(f.path(path), dir))
+}
+
 // copyWarned takes the examples that this folder lacks from another.
 func (f *Folder) copyWarned(from *Folder) error {
 	examples, err := os.ReadDir(from.path(warningsDir))

@@ -9,6 +9,7 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
+	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
@@ -26,6 +27,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	show := func(label string, g huntfolder.Group) {
 		lines = append(lines, "")
 		add(label, fmt.Sprintf("%s (%s)", headline(g.Text()), frequency(g)))
+		if fault := h.faultOf(g); fault != "" {
+			add("", "its only fault: "+fault)
+		}
 		if g.Excuse != "" {
 			add("", "in doubt: it has the excuse "+line(g.Excuse)+", but recurred when its plan was repeated")
 		}
@@ -39,18 +43,26 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 			add("", text)
 		}
 	}
+	failed := h.Failures
+	if h.isList() {
+		failed = slices.DeleteFunc(slices.Clone(failed), func(g huntfolder.Group) bool { return h.faultOf(g) != "" && g.Control == nil })
+		lines = slices.Concat([]string{""}, h.listTable(), h.listFindings(checklist.Known), h.listFindings(checklist.Unjudged), h.listFindings(checklist.Failed))
+	}
 	for _, g := range cut(h.Instrumented, maxPrinted).Shown {
 		show("unknown", g)
 	}
 	for _, g := range cut(h.InDoubt, maxPrinted).Shown {
 		show("unknown", g)
 	}
-	failures := cut(h.Failures, maxPrinted)
+	failures := cut(failed, maxPrinted)
 	for _, g := range failures.Shown {
 		show("fail", g)
 	}
 	if failures.More > 0 {
 		add("fail", "… and "+count(failures.More, "more cause"))
+	}
+	if h.Checklist != nil {
+		lines = append(lines, h.listFindings(checklist.Warned)...)
 	}
 	lines = append(lines, "")
 	known := cut(h.Known, maxPrinted)
@@ -61,6 +73,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 		add("known", "… and "+count(known.More, "more cause"))
 	}
 	reasons := cut(h.Unknowns, maxReasons)
+	if h.isList() { // its runs are repeated, and a fault that stays unjudged has its own reason
+		reasons = list[huntfolder.Group]{}
+	}
 	for _, g := range reasons.Shown {
 		add("why", reason(g))
 	}
@@ -100,7 +115,7 @@ func (h *Hunt) tallies() (lines []string) {
 	if len(h.Properties) > 0 {
 		lines = append(lines, "properties: "+h.propertyCounts())
 	}
-	if len(h.Requests) > 0 {
+	if len(h.Requests) > 0 && !h.Manifest.OnlyList {
 		lines = append(lines, h.requestCounts())
 	}
 	return lines
@@ -120,6 +135,9 @@ func (h *Hunt) remarks() []string {
 	doubts := slices.DeleteFunc(slices.Clone(h.Doubts), func(doubt string) bool { return doubt == h.Reason || doubt == h.MissingText(h.Manifest) })
 	if h.Untraced != "" && h.Watched == 0 {
 		doubts = append(doubts, "no function was held: "+h.Untraced)
+	}
+	if note := h.rareNote(); note != "" {
+		doubts = append(doubts, note)
 	}
 	return append(doubts, h.Notes...)
 }
@@ -144,7 +162,13 @@ func (e *example) lines() []string {
 	return lines
 }
 
+// isList reports whether the hunt consists of its checklist.
+func (h *Hunt) isList() bool { return h.Manifest.OnlyList && h.Checklist != nil }
+
 func (h *Hunt) totals() string {
+	if h.isList() {
+		return fmt.Sprintf("%s in %s: %s", count(h.Checklist.Size(), "fault"), duration(h.Seconds), h.listCounts())
+	}
 	text := fmt.Sprintf("%s in %s of search (%s passed, %s failed, %s unknown), %s", count(h.Runs, "run"), duration(h.Seconds),
 		digits(h.Passed), digits(h.Failed), digits(h.Unknown), count(len(h.Failures), "distinct failure"))
 	if len(h.InDoubt) > 0 {
@@ -153,17 +177,34 @@ func (h *Hunt) totals() string {
 	if len(h.Known) > 0 {
 		text += fmt.Sprintf(" and %d known", len(h.Known))
 	}
+	if h.Checklist != nil {
+		text += "; " + h.listShare()
+	}
 	return text
 }
 
 // Results returns the hunt in the form of scenarios' results: one for each distinct failure and each doubt that recurs, or else
-// one for the whole hunt. The first has the warnings.
+// one for the whole hunt. The first has the warnings. A checklist has one for each fault before those.
 func (h *Hunt) Results() []runfolder.Result {
 	whole := runfolder.Result{
 		Scenario: "hunt " + h.name(), Verdict: h.Verdict, Summary: h.headline(), Story: h.headline() + ": " + h.totals(), Report: h.PagePath(),
 		Seed: h.Manifest.Seed, Again: h.Manifest.Again, Started: h.Manifest.Started, Seconds: h.Seconds,
 	}
-	listed := slices.Concat(h.Failures, h.InDoubt)
+	if !h.isList() {
+		return h.resultsOf(whole, slices.Concat(h.Failures, h.InDoubt))
+	}
+	whole.Scenario = "checklist " + h.name()
+	others := slices.DeleteFunc(slices.Concat(h.Failures, h.InDoubt), func(g huntfolder.Group) bool { return h.faultOf(g) != "" })
+	faults := h.listResults(whole)
+	isTold := func(r runfolder.Result) bool { return r.Verdict == h.Verdict }
+	if len(others) == 0 && len(h.Warnings) == 0 && slices.ContainsFunc(faults, isTold) {
+		return faults
+	}
+	return append(faults, h.resultsOf(whole, others)...)
+}
+
+// resultsOf returns one result for each of some groups, or else that of the whole hunt.
+func (h *Hunt) resultsOf(whole runfolder.Result, listed []huntfolder.Group) []runfolder.Result {
 	if len(listed) == 0 {
 		if len(h.Instrumented) > 0 {
 			whole.Findings = inDoubt(runfolder.Instruments, whole.Summary)

@@ -44,6 +44,10 @@ func (h *Hunt) PagePath() string { return filepath.Join(h.dir, huntfolder.PageFi
 // headline says what the verdict means.
 func (h *Hunt) headline() string {
 	switch {
+	case h.Verdict == check.Fail && h.isList():
+		return count(len(h.Failures), "finding") + " in a list of " + count(h.Checklist.Size(), "fault")
+	case h.Verdict == check.Pass && h.isList():
+		return count(h.Checklist.Size(), "fault") + ": " + h.listCounts()
 	case h.Verdict == check.Fail:
 		return count(len(h.Failures), "distinct failure") + " in " + count(h.Runs, "run")
 	case h.Verdict != check.Pass:

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"whitewater/internal/hunt"
+	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/report/terminal"
 )
@@ -100,16 +101,61 @@ func (l *Line) Found(f huntfolder.Failure) {
 	l.show(fmt.Sprintf("found after %.0fs, in run %d: %s", f.At, f.Run, f.Cause), true)
 }
 
-func progressText(p hunt.Progress) string {
+// Listed announces the checklist.
+func (l *Line) Listed(list hunt.Listed) {
+	text := fmt.Sprintf("started in %s; ", duration(list.Start.Round(time.Second).Seconds()))
+	if list.Suite > 0 {
+		text += fmt.Sprintf("the suite passes in %s; ", duration(list.Suite.Seconds()))
+	}
+	l.show(text+fmt.Sprintf("up to %s to try, in about %s", count(list.Faults, "fault"), roughly(list.Length)), true)
+}
+
+// Suspected announces that a round of the checklist has gone wrong.
+func (l *Line) Suspected(faults int, symptom string) {
+	l.show(fmt.Sprintf("after a round of %s, which are now tried apart: %s", count(faults, "fault"), line(symptom)), true)
+}
+
+// Settled announces the warning or the doubt of a fault.
+func (l *Line) Settled(e checklist.Entry) {
+	l.show(lookOf(e.Standing).Mark+" "+e.Name()+": "+line(e.Text), true)
+}
+
+// listText is the progress of a hunt that ends with its checklist.
+func listText(p hunt.Progress) string {
+	if p.Listed == 0 {
+		return "learning what the system does"
+	}
+	text := fmt.Sprintf("%d of %s tried, the rest in about %s", p.Listed-p.ListedLeft, count(p.Listed, "fault"), roughly(p.ListedRest))
+	if p.Failures > 0 {
+		text += "; " + count(p.Failures, "finding")
+	}
+	return text
+}
+
+func searchText(p hunt.Progress) string {
 	text := fmt.Sprintf("%v left; %s, %d unknown; %s", p.Left.Round(time.Second), count(p.Runs, "run"), p.Unknown, count(p.Failures, "distinct failure"))
 	if p.Known > 0 {
 		text += fmt.Sprintf(", and %s with a known one", count(p.Known, "run"))
+	}
+	if p.ListedLeft > 0 {
+		return text + fmt.Sprintf("; %d of the checklist's %d faults tried, the rest in about %s", p.Listed-p.ListedLeft, p.Listed, roughly(p.ListedRest))
 	}
 	if p.Aims > 0 {
 		text += fmt.Sprintf("; %d of %d faults at requests tried", p.Tried, p.Aims)
 	}
 	if p.Rest > 0 && p.Left > 0 {
 		text += fmt.Sprintf(", the rest in about %s", roughly(p.Rest))
+	}
+	return text
+}
+
+func progressText(p hunt.Progress) string {
+	text := searchText(p)
+	if p.OnlyList {
+		text = listText(p)
+	}
+	if p.Suspects > 0 {
+		text += fmt.Sprintf("; %s of a round that went wrong still to try", count(p.Suspects, "fault"))
 	}
 	if p.Allowed > 0 {
 		text += fmt.Sprintf("; at most %v more for this failure", p.Allowed.Round(time.Second))

@@ -47,6 +47,7 @@ type requestRow struct {
 	request.Aim // without an action
 	Cells       []requestCell
 	failures    int
+	best        standing
 }
 
 type requestCell struct {
@@ -54,12 +55,13 @@ type requestCell struct {
 	Link     string // to the report of a failure
 }
 
-// requestRows has a cell for each of request.Actions. Requests with failures come first.
-func (h *Hunt) requestRows() list[*requestRow] {
+// requestRows has a cell for each of request.Actions. Requests with failures come first, and then those that were tried.
+func (h *Hunt) requestRows(ofFirstStart bool) list[*requestRow] {
 	rows, actions := map[request.Aim]*requestRow{}, request.Actions()
 	for a, attempts := range h.Requests {
 		column := slices.Index(actions, a.Then)
-		if column < 0 { // from a later release
+		isFolded := a.FirstStart && attempts.Failure == nil
+		if column < 0 || isFolded != ofFirstStart || h.Manifest.OnlyList { // the first is from a later release
 			continue
 		}
 		if a.Then = ""; rows[a] == nil {
@@ -67,13 +69,14 @@ func (h *Hunt) requestRows() list[*requestRow] {
 		}
 		cell := &rows[a].Cells[column]
 		cell.Standing = standingOf(attempts)
+		rows[a].best = max(rows[a].best, cell.Standing)
 		if f := attempts.Failure; f != nil {
 			_, cell.Link = h.locate(f.Cause, f.Best().Report)
 			rows[a].failures++
 		}
 	}
 	return cut(slices.SortedFunc(maps.Values(rows), func(a, b *requestRow) int {
-		return cmp.Or(b.failures-a.failures, cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Name, b.Name), cmp.Compare(a.When(), b.When()))
+		return cmp.Or(b.failures-a.failures, cmp.Compare(min(b.best, undecided), min(a.best, undecided)), cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Name, b.Name), cmp.Compare(a.When(), b.When()))
 	}), maxRequests)
 }
 

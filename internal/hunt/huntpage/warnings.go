@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
@@ -38,6 +39,11 @@ func (h *Hunt) warnings() (all []warning) {
 
 // resultWarnings returns the warnings in the form that a scenario's result has.
 func (h *Hunt) resultWarnings() (all []runfolder.Warning) {
+	if h.Checklist != nil && !h.isList() {
+		for _, c := range h.cellsWith(checklist.Warned) {
+			all = append(all, runfolder.Warning{Check: "checklist", Text: line(c.Happened()) + ": " + headline(c.Text)})
+		}
+	}
 	for _, w := range cut(h.warnings(), maxGroups).Shown {
 		all = append(all, runfolder.Warning{Check: w.Check, Text: fmt.Sprintf("%s (%s)", w.Text, w.When)})
 	}

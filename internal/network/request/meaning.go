@@ -8,8 +8,12 @@ type Purpose struct {
 	Removes  bool // it takes data away
 	Begins   bool // a transaction
 	Commits  bool
-	ByServer bool // the callee sends it unasked, so only the actions at a reply can hit it
-	OneWay   bool // it needs no reply, so only the actions before a reply can hit it
+	Aborts   bool // a transaction
+	Greets   bool // a new connection begins with it, and it is no part of a later request
+	// MayBeUncommitted says that a commit may follow, although no transaction was seen to begin.
+	MayBeUncommitted bool
+	ByServer         bool // the callee sends it unasked, so only the actions at a reply can hit it
+	OneWay           bool // it needs no reply, so only the actions before a reply can hit it
 	// HasHeartbeat says that the protocol itself ends a wait on a dead connection, though only after minutes.
 	HasHeartbeat bool
 }

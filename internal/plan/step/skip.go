@@ -19,6 +19,15 @@ type Skip struct {
 	Stride yamlfile.Duration `yaml:"stride"` // the shortest jump
 }
 
+// SkipFor returns a skip that merges ticks if it is long.
+func SkipFor(length time.Duration) *Skip {
+	const longestExact, stride = 10 * time.Minute, 100 * time.Millisecond
+	if length > longestExact {
+		return &Skip{For: yamlfile.Duration(length), Stride: yamlfile.Duration(stride)}
+	}
+	return &Skip{For: yamlfile.Duration(length)}
+}
+
 // UnmarshalYAML implements yaml.Unmarshaler. The value is a duration, or a mapping with one.
 func (k *Skip) UnmarshalYAML(n *yaml.Node) error {
 	if n.Kind != yaml.MappingNode {

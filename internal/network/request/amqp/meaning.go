@@ -38,6 +38,8 @@ func (Protocol) Purpose(name string) request.Purpose {
 		p.Prepares = true
 		p.LogsIn = verb == "login"
 		p.Begins = verb == "tx.select" || verb == "tx.rollback"
+		p.Aborts = verb == "tx.rollback"
+		p.Greets = !p.Begins
 	}
 	return p
 }

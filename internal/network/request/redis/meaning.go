@@ -26,13 +26,14 @@ var (
 		`SENTINEL (?:GET-MASTER-ADDR-BY-NAME|MASTERS?|REPLICAS|SLAVES|SENTINELS)|JSON\.M?GET|FT\.SEARCH`)
 	removes = commands(`(?:H?GET|[HX]|JSON\.)?DEL|UNLINK|B?[LRSZ]M?POP\w*|B?LMOVE|SMOVE|[LSZ]REM\w*|[LX]TRIM|XREADGROUP|XACKDEL|XDELEX|FLUSH\w+`)
 	commits = commands(`EXEC`)
+	greets  = commands(`HELLO|AUTH|CLIENT|SELECT|INFO`)
 )
 
 func (Protocol) Purpose(name string) request.Purpose {
 	only := prepares.MatchString(name)
 	return request.Purpose{
 		Prepares: only, MayWrite: !only && !reads.MatchString(name), Removes: removes.MatchString(name),
-		Begins: name == "MULTI", Commits: commits.MatchString(name),
+		Begins: name == "MULTI", Commits: commits.MatchString(name), Aborts: name == "DISCARD", Greets: greets.MatchString(name),
 	}
 }
 

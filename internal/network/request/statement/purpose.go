@@ -15,6 +15,10 @@ func Purpose(name string) request.Purpose {
 		Removes:  slices.ContainsFunc(Writes(name), func(w Write) bool { return w.Verb == "DELETE" || w.Verb == "TRUNCATE" }),
 		Begins:   name == begin || name == rollback,
 		Commits:  verbOf(name) == commit,
+		Aborts:   name == rollback,
+		Greets:   name == "login",
+
+		MayBeUncommitted: true,
 	}
 	for one := range strings.SplitSeq(name, "; ") {
 		if !onlyPrepares(one) {

@@ -1,0 +1,33 @@
+package hunt
+
+import (
+	"fmt"
+	"time"
+
+	"whitewater/internal/base/shell"
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/system"
+)
+
+// Checklist returns the command "harness checklist" before its flags are read.
+func Checklist() *Command {
+	// The seed only names the folder, and gives the test commands theirs. All shards have the same.
+	f := &Command{OnlyList: true, ShrinkFor: 5 * time.Minute, Strategy: DefaultStrategy, On: "local"}
+	f.Seed = 1
+	f.Control = true
+	return f
+}
+
+// checkList refuses a system that cannot have a checklist.
+func (f *Command) checkList(d draw.Drawer, name string) error {
+	other := fmt.Sprintf("%s hunt %s", shell.Program(), name)
+	switch sys := d.System; {
+	case !f.OnlyList || d.HasRounds():
+		return nil
+	case !sys.Has(system.Services):
+		return shell.Usage("a checklist needs a compose file, or a system file with `roles`, and the nodes of %s are all alike: use %s", sys.Name, other)
+	case !sys.Has(system.Packets):
+		return shell.Usage("a checklist aims at requests, and sees them only if each service has a machine: %s doctor says whether this host allows machines", shell.Program())
+	}
+	return shell.Usage("the nodes of %s elect a leader or need a majority, so their bugs need several faults at once: use %s", d.System.Name, other)
+}

@@ -1,0 +1,110 @@
+package checklist
+
+import (
+	"fmt"
+
+	"whitewater/internal/network/request"
+)
+
+// Item is one distinct fault.
+type Item struct {
+	Kind Kind `json:"kind"`
+	// These three name it. They stay the same from run to run.
+	Place   string `json:"place"`   // a link or a service: "api → db"
+	Subject string `json:"subject"` // a request, or one of the subjects below
+	Fault   string `json:"fault"`   // "reply lost"
+
+	Service string `json:"service,omitempty"` // that is ended or paused
+	Away    string `json:"away,omitempty"`    // the service that it cannot reach while it starts
+
+	Aim   request.Aim  `json:"aim,omitzero"`
+	Finds bool         `json:"finds,omitempty"` // the request sometimes finds nothing, and the fault waits for one that finds something
+	Nth   int          `json:"nth,omitempty"`   // of the requests of that name in a first start
+	Tries int          `json:"tries,omitempty"` // so many requests are hit, because the outcome depends on a race; 0 is like 1
+	After *request.Aim `json:"after,omitempty"` // the fault that brings the request out
+
+	// IsOptional means that the system may never give it a chance. It is then not applicable.
+	IsOptional bool `json:"optional,omitempty"`
+	// OnlyWarns means that sound systems may fail under it, and the user has not asked for it.
+	OnlyWarns bool `json:"only_warns,omitempty"`
+}
+
+// The subjects that are no request.
+const (
+	OfService     = "the service"
+	OfConnections = "connections"
+	OfFirstStart  = "the first start"
+)
+
+// Name identifies the item, as in "api → db: COMMIT after INSERT INTO orders: reply lost".
+func (i Item) Name() string { return i.Place + ": " + i.Subject + ": " + i.Fault }
+
+// String says what happens, as in "the reply to `POST /charges` from worker to pay was lost".
+func (i Item) String() string {
+	switch {
+	case i.After != nil:
+		return fmt.Sprintf("%s, and then %s", i.After, i.Aim)
+	case i.Kind == Kill:
+		return i.Service + " was killed under load"
+	case i.Kind == Restart:
+		return i.Service + " was restarted while the load rested"
+	case i.Kind == Power:
+		return i.Service + " lost its power under load"
+	case i.Kind == StartAlone:
+		return fmt.Sprintf("%s was started while it could not reach %s", i.Service, i.Away)
+	case i.Kind == LongPause:
+		return i.Aim.String() + ", for longer than the longest timeout"
+	}
+	return i.Aim.String()
+}
+
+// repeats reports whether an item leaves the two sides of a request as another does, so that it would show the same bug.
+func (i Item) repeats(other Item) bool {
+	class := func(i Item) string {
+		switch then := i.Aim.Then; {
+		case i.Kind.is(NotDone, OnLink, Series) && then.Fails():
+			return "failed"
+		case i.Kind.is(LostReply, OnLink) && then.Is(request.LoseReply, request.CloseReply):
+			return "unanswered"
+		}
+		return i.Name()
+	}
+	a, b := i.Aim, other.Aim
+	return a.From == b.From && a.To == b.To && a.Name == b.Name && class(i) == class(other)
+}
+
+// Standing is what has become of an item. Folders store these names.
+type Standing string
+
+// The standings.
+const (
+	Untried       Standing = ""
+	NotApplicable Standing = "not-applicable" // the system gives it no chance
+	Survived      Standing = "survived"
+	Warned        Standing = "warned"   // it was survived, with a warning
+	Unjudged      Standing = "unjudged" // it could not be made, or got no verdict
+	LeftOut       Standing = "left-out" // it would only repeat a finding
+	Known         Standing = "known"    // it has failed as the user expects
+	Failed        Standing = "failed"
+)
+
+// Standings returns all, the gravest last.
+func Standings() []Standing {
+	return []Standing{Untried, NotApplicable, Survived, Warned, Unjudged, LeftOut, Known, Failed}
+}
+
+// Outcome is what has become of an item, and why.
+type Outcome struct {
+	Standing Standing `json:"standing,omitempty"`
+	Text     string   `json:"text,omitempty"`     // the symptom, or the reason and its remedy
+	Cause    string   `json:"cause,omitempty"`    // of the hunt's failure that it has shown, or would repeat
+	Folder   string   `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
+	Command  string   `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
+	InDoubt  bool     `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
+}
+
+// Entry is an item with its outcome.
+type Entry struct {
+	Item
+	Outcome
+}

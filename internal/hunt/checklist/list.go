@@ -1,0 +1,304 @@
+package checklist
+
+import (
+	"cmp"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan/selector"
+	"whitewater/internal/system"
+)
+
+const (
+	// leastSeen is how often the load must have caused a request until the list has faults at it.
+	leastSeen = 2
+	// seriesLength exceeds the size of most pools of connections.
+	seriesLength = 32
+	// raceTries is how often a fault is made whose outcome depends on what others do at that moment.
+	raceTries = 3
+)
+
+// Source is what a list is made from.
+type Source struct {
+	Drawer    draw.Drawer // says which faults the user allows, and which the system must survive
+	Survey    *Survey
+	Totals    request.Summary
+	Completed []string // the services that have ended by themselves
+	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass.
+	Since int64
+	// WithForgotten adds forgotten connections even if the user has not asked for them. They then only give warnings.
+	WithForgotten bool
+}
+
+// lister collects the items of a source.
+type lister struct {
+	Source
+	sys     *system.System
+	allowed map[request.Aim]bool
+	items   []Item
+}
+
+func newLister(s Source) *lister {
+	l := &lister{Source: s, sys: s.Drawer.System, allowed: map[request.Aim]bool{}}
+	d := s.Drawer
+	if s.WithForgotten {
+		d.Asked = append(slices.Clone(d.Asked), request.Forget)
+	}
+	totals := s.Totals
+	totals.Resting = slices.Clone(totals.Resting)
+	for _, t := range totals.Totals { // while the load rests, more connections are idle
+		totals.Resting = append(totals.Resting, request.Kind{From: t.From, To: t.To, Name: request.AnyName})
+	}
+	for _, a := range d.Aims(totals, s.Completed) {
+		l.allowed[a] = true
+	}
+	return l
+}
+
+// List returns the distinct faults of a system, and the effects that were too rare to aim at.
+func List(s Source) (items []Item, rare []string) {
+	l := newLister(s)
+	for _, one := range s.Survey.links() {
+		l.addLink(one)
+	}
+	for _, role := range l.sys.Roles {
+		l.addService(role)
+		l.addMigration(role.Name)
+	}
+	for _, one := range s.Survey.sortedRoutes() {
+		if u := s.Survey.routes[one]; u.effects > 0 && !u.inStart && !l.recurs(one, u.effects) && l.allowed[one.aim(request.LoseReply)] {
+			rare = append(rare, one.String()+": "+one.name)
+		}
+	}
+	return l.items, rare
+}
+
+func (l *lister) recurs(one route, times int) bool {
+	return times >= leastSeen && l.Survey.routes[one].last >= l.Since
+}
+
+// add adds an item at a request if that fault is possible and fair. It reports whether it has.
+func (l *lister) add(i Item) bool {
+	plain := i.Aim
+	plain.Times = 0
+	if !l.allowed[plain] {
+		return false
+	}
+	one := routeOf(i.Aim)
+	i.Place = one.link.String()
+	i.Subject = cmp.Or(i.Subject, one.name)
+	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
+		i.Finds = u.empty > 0 && i.Aim.Then.AtReply() && !i.Aim.Empty
+	}
+	if i.Aim.Then.Halts() {
+		i.Service = i.Aim.Then.Victim(one.from, one.to)
+	}
+	l.items = append(l.items, i)
+	return true
+}
+
+func (l *lister) addLink(on link) {
+	var all, effects, reads []route
+	for _, one := range l.Survey.sortedRoutes() {
+		u := l.Survey.routes[one]
+		if one.link != on || u.last < l.Since {
+			continue
+		}
+		all = append(all, one)
+		if l.recurs(one, u.effects) {
+			effects = append(effects, one)
+			l.addEffect(one, u)
+		} else if l.recurs(one, u.found+u.empty) {
+			reads = append(reads, one)
+			l.addDecision(one, u)
+		}
+	}
+	if on.from == selector.Clients || len(effects)+len(reads) == 0 {
+		return
+	}
+	l.byFrequency(effects, func(u *usage) int { return u.effects })
+	l.byFrequency(reads, func(u *usage) int { return 2*u.found + min(u.empty, 1) })
+	l.addWays(effects, " at a write", request.CloseReply)
+	l.addWays(reads, " at a read", request.Lose, request.Close)
+	l.addFirst(slices.Concat(effects, reads), Item{Kind: OnLink, Fault: "rate limit", Aim: request.Aim{Then: request.Throttle}})
+	l.addFirst(all, Item{Kind: OnLink, Fault: "deadlock", Aim: request.Aim{Then: request.Abort}})
+	l.addFirst(all, Item{Kind: Series, Fault: "many deadlocks", Aim: request.Aim{Then: request.Abort, Times: seriesLength}, IsOptional: true})
+	l.addLateLogin(on, slices.Concat(reads, effects))
+	l.addHangs(on, effects, reads)
+}
+
+// byFrequency sorts routes so that the most frequent is first. Counts of the same size are equal, so that chance seldom changes the order.
+func (l *lister) byFrequency(routes []route, count func(*usage) int) {
+	size := func(one route) (digits int) {
+		for n := count(l.Survey.routes[one]); n > 0; n /= 3 {
+			digits++
+		}
+		return digits
+	}
+	slices.SortStableFunc(routes, func(a, b route) int { return cmp.Compare(size(b), size(a)) })
+}
+
+func (l *lister) addEffect(one route, u *usage) {
+	isPop := u.empty > 0 // its caller then holds a job
+	l.add(Item{Kind: NotDone, Fault: "not done", Aim: one.aim(request.Lose)})
+	l.add(Item{Kind: NotDone, Fault: "closed", Aim: one.aim(request.Close)})
+	l.add(Item{Kind: LostReply, Fault: "reply lost", Aim: one.aim(request.LoseReply)})
+	crash := Item{Kind: Crash, Fault: "caller crashes", Aim: one.aim(request.KillCaller)}
+	if isPop && l.isCalled(one.from) { // the process may die before it has acknowledged that job
+		crash.Tries = raceTries
+	}
+	if !l.add(crash) && !l.allowed[one.aim(request.Lose)] { // the caller is a test
+		l.add(Item{Kind: Crash, Fault: "server crashes", Aim: one.aim(request.KillCallee)})
+	}
+	if isPop && l.Drawer.Skips() {
+		l.add(Item{Kind: LongPause, Fault: "caller sleeps long", Aim: one.aim(request.PauseCaller)})
+	}
+}
+
+func (l *lister) isCalled(service string) bool {
+	return slices.ContainsFunc(l.Survey.links(), func(one link) bool { return one.to == service })
+}
+
+// addDecision adds the faults at a read by which its caller decides to write. What it has read can go stale.
+func (l *lister) addDecision(one route, u *usage) {
+	decides := func(thenWrote, all int) bool { return thenWrote > 0 && 2*thenWrote >= all }
+	if decides(u.emptyThenWrote, u.empty) {
+		aim := one.aim(request.HoldReply)
+		aim.Empty = true
+		l.add(Item{Kind: Held, Fault: "empty reply held", Aim: aim, Tries: raceTries, IsOptional: u.emptyThenWrote < leastSeen})
+	}
+	isRare := u.foundThenWrote < leastSeen
+	if decides(u.foundThenWrote, u.found) {
+		l.add(Item{Kind: Held, Fault: "reply held", Aim: one.aim(request.HoldReply), IsOptional: isRare})
+	}
+	if !decides(u.aloneThenWrote, u.found) {
+		return
+	}
+	if l.sys.Roles.Named(one.from).Size() > 1 {
+		l.add(Item{Kind: Paused, Fault: "caller paused", Aim: one.aim(request.PauseCaller), IsOptional: isRare})
+	}
+	if l.Drawer.Skips() {
+		l.add(Item{Kind: LongPause, Fault: "caller sleeps long", Aim: one.aim(request.PauseCaller), IsOptional: isRare})
+	}
+}
+
+// addFirst adds an item of a link at the first of some routes that allows it.
+func (l *lister) addFirst(routes []route, i Item) {
+	i.Subject = OfConnections
+	for _, one := range routes {
+		i.Aim.From = one.from
+		i.Aim.To = one.to
+		i.Aim.Name = one.name
+		if l.add(i) {
+			return
+		}
+		i.Aim.Empty = true // it may never find anything
+		if i.Aim.Then.AtReply() && l.add(i) {
+			return
+		}
+		i.Aim.Empty = false
+	}
+}
+
+// addWays adds the ways in which a connection can break. They matter to the client library, so one request stands for all.
+func (l *lister) addWays(routes []route, where string, more ...request.Action) {
+	names := map[request.Action]string{
+		request.Lose: "reset", request.Close: "closed", request.CloseReply: "closed before the reply", request.Refuse: "error", request.CutReply: "reply cut short",
+	}
+	for _, then := range append(more, request.Refuse, request.CutReply) {
+		l.addFirst(routes, Item{Kind: OnLink, Fault: names[then] + where, Aim: request.Aim{Then: then}})
+	}
+	l.addFirst(routes, Item{Kind: Series, Fault: "many resets" + where, Aim: request.Aim{Then: request.Lose, Times: seriesLength}, IsOptional: true})
+	l.addFirst(routes, Item{Kind: Late, Fault: "late request" + where, Aim: request.Aim{Then: request.Late}})
+	l.addFirst(routes, Item{Kind: Late, Fault: "late reply" + where, Aim: request.Aim{Then: request.LateReply}})
+}
+
+// addLateLogin keeps a server slow for the caller's next attempt, which begins on a new connection.
+func (l *lister) addLateLogin(on link, routes []route) {
+	greeting, hasOne := l.Survey.greetings[on]
+	first := routes[0].aim(request.Late)
+	if hasOne && l.allowed[first] {
+		l.allowed[greeting.aim(request.LateReply)] = l.allowed[routes[0].aim(request.LateReply)] // it may have been seen only in the start
+		l.add(Item{Kind: LateLogin, Subject: OfConnections, Fault: "late request, late login", Aim: greeting.aim(request.LateReply), After: &first, IsOptional: true})
+	}
+}
+
+func (l *lister) addHangs(on link, effects, reads []route) {
+	l.addFirst(effects, Item{Kind: Dead, Fault: "dead at a write", Aim: request.Aim{Then: request.LeaveDead}})
+	l.addFirst(reads, Item{Kind: Dead, Fault: "dead at a read", Aim: request.Aim{Then: request.LeaveDead}})
+	anyIdle := route{on, request.AnyName}
+	l.add(Item{Kind: Idle, Subject: OfConnections, Fault: "closed while idle", Aim: anyIdle.aim(request.CloseIdle), IsOptional: true})
+	l.add(Item{Kind: Idle, Subject: OfConnections, Fault: "reset while idle", Aim: anyIdle.aim(request.ResetIdle), IsOptional: true})
+	isUnasked := !l.Drawer.Draws(request.Forget)
+	l.add(Item{Kind: Forgotten, Subject: OfConnections, Fault: "forgotten", Aim: anyIdle.aim(request.Forget), IsOptional: true, OnlyWarns: isUnasked})
+}
+
+func (l *lister) addService(role system.Role) {
+	if !role.IsExposed() || slices.Contains(l.Completed, role.Name) || !l.sys.Has(system.Disk) {
+		return
+	}
+	add := func(needs string, i Item) {
+		i.Place = role.Name
+		i.Subject = OfService
+		i.Service = role.Name
+		if l.Drawer.Has(needs) {
+			l.items = append(l.items, i)
+		}
+	}
+	add(check.FaultKill, Item{Kind: Kill, Fault: "crash"})
+	add(check.FaultStop, Item{Kind: Restart, Fault: "restart"})
+	if role.HasData() {
+		add(check.FaultPower, Item{Kind: Power, Fault: "power loss", IsOptional: true})
+	}
+	for _, one := range l.Survey.links() {
+		// Without a restart policy, a service is started only by somebody who waits for its dependencies.
+		if one.from == role.Name && one.to != role.Name && role.IsSupervised() && l.sys.Roles.Named(one.to).IsExposed() && l.Drawer.Has(check.FaultKill) {
+			add(check.FaultPartition, Item{Kind: StartAlone, Fault: "start without " + one.to, Away: one.to, IsOptional: true})
+		}
+	}
+}
+
+// addMigration adds a crash after the first, a middle and the last effect that a service makes only in its start.
+func (l *lister) addMigration(service string) {
+	effects := slices.DeleteFunc(slices.Clone(l.Survey.ofStart[service]), func(one route) bool { return l.recurs(one, l.Survey.routes[one].effects) })
+	var chosen []int
+	for _, c := range []struct {
+		at    int
+		fault string
+	}{{len(effects) / 2, "crash in the middle"}, {0, "crash at the beginning"}, {len(effects) - 1, "crash at the end"}} {
+		if len(effects) == 0 || slices.Contains(chosen, c.at) {
+			continue
+		}
+		chosen = append(chosen, c.at)
+		one := effects[c.at]
+		i := Item{Kind: Migration, Subject: OfFirstStart, Fault: c.fault, Aim: one.aim(request.KillCaller), IsOptional: true}
+		i.Aim.FirstStart = true
+		for _, earlier := range effects[:c.at+1] {
+			if earlier == one {
+				i.Nth++
+			}
+		}
+		l.add(i)
+	}
+}
+
+// FollowUps returns an item for each effect that a run has made only as its caller's answer to one of some faults.
+func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
+	l := newLister(s)
+	for _, one := range s.Survey.sortedRoutes() {
+		u := s.Survey.routes[one]
+		if u.effects == 0 || u.inStart || slices.ContainsFunc(listed, func(i Item) bool { return routeOf(i.Aim) == one }) {
+			continue
+		}
+		for _, f := range slices.Backward(faults) {
+			hit := f.Request
+			if hit != nil && routeOf(hit.Aim) == u.after && hit.Then.Breaks() && !hit.FirstStart && f.From <= u.first {
+				l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: &hit.Aim, IsOptional: true})
+				break
+			}
+		}
+	}
+	return l.items
+}

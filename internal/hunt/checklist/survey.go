@@ -1,0 +1,253 @@
+package checklist
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
+)
+
+// These bound the memory of a survey.
+const (
+	mostRoutes      = 10_000
+	mostConnections = 10_000
+	mostPending     = 64 // writes of one connection
+	mostFailures    = 16 // of one node
+	mostOfStart     = 2000
+)
+
+// link is a caller and a callee, both services.
+type link struct{ from, to string }
+
+func (l link) String() string { return l.from + " → " + l.to }
+
+// route is the requests of one name on a link.
+type route struct {
+	link
+	name string
+}
+
+func (r route) aim(then request.Action) request.Aim {
+	return request.Aim{From: r.from, To: r.to, Name: r.name, Then: then}
+}
+
+func routeOf(a request.Aim) route { return route{link{a.From, a.To}, a.Name} }
+
+// usage counts the requests of a route after the start.
+type usage struct {
+	first, last int64 // when they were sent; those that have failed count too
+	after       route // the request of its caller that had failed before it was first made; the zero value: none
+	inStart     bool  // it was also made during the start
+
+	effects int // after which the callee held something new
+	found   int // reads
+	empty   int // reads and writes that have found nothing
+	// A write has followed so many reads directly. Those outside of a transaction that found something are counted again.
+	foundThenWrote, emptyThenWrote, aloneThenWrote int
+}
+
+// session is the state of one connection.
+type session struct {
+	isOpen  bool    // a transaction has begun
+	pending []route // writes that may belong to a transaction without a BEGIN
+	wrote   bool
+
+	read      *usage // the last request, if it was a read
+	wasEmpty  bool
+	wasInside bool
+	greeting  route // the last request before the first work
+	hasWorked bool
+}
+
+// failure is a request that has not been served.
+type failure struct {
+	route
+	marks []request.Mark
+	ended int64
+}
+
+// Survey is what the requests of a run show about a system.
+type Survey struct {
+	serviceOf func(node string) string
+
+	routes    map[route]*usage
+	sessions  map[int]*session
+	greetings map[link]route       // the last request with which a connection begins
+	failures  map[string][]failure // the latest of each node
+	ofStart   map[string][]route   // the effects of each service's start, in order
+}
+
+// NewSurvey returns an empty survey. The function gives the service of a node.
+func NewSurvey(serviceOf func(node string) string) *Survey {
+	return &Survey{
+		serviceOf: serviceOf, routes: map[route]*usage{}, sessions: map[int]*session{}, greetings: map[link]route{},
+		failures: map[string][]failure{}, ofStart: map[string][]route{},
+	}
+}
+
+// Add takes the requests in the order in which they have ended.
+func (s *Survey) Add(r request.Record) {
+	one := route{link{s.serviceOf(r.From), s.serviceOf(r.To)}, r.Name}
+	if r.Phase == request.Checking || r.Name == request.Connect || (s.routes[one] == nil && len(s.routes) >= mostRoutes) {
+		return
+	}
+	u := s.routes[one]
+	if u == nil {
+		u = &usage{after: s.causeOf(r)}
+		s.routes[one] = u
+	}
+	isStart := r.Phase == request.Starting
+	if isStart {
+		u.inStart = true
+		u = &usage{}
+	}
+	u.first = cmp.Or(u.first, r.Sent)
+	u.last = r.Sent
+	if r.Outcome == request.OK {
+		s.follow(s.sessionOf(r.Connection), one, u, r, isStart)
+	} else if r.Outcome != request.Error || protocols.Meaning(r).IsRefusal() {
+		latest := s.failures[r.From]
+		s.failures[r.From] = append(latest[max(0, len(latest)+1-mostFailures):], failure{one, r.Marks, r.Ended})
+	}
+}
+
+// causeOf returns the failed request to which one may be its caller's answer: the latest that shares an identifier with it, or else the latest.
+func (s *Survey) causeOf(r request.Record) (cause route) {
+	const soon = int64(3 * time.Second)
+	for _, f := range slices.Backward(s.failures[r.From]) {
+		if r.Sent-f.ended > soon {
+			break
+		}
+		if slices.ContainsFunc(f.marks, func(m request.Mark) bool { return slices.Contains(r.Marks, m) }) {
+			return f.route
+		}
+		cause = cmp.Or(cause, f.route)
+	}
+	return cause
+}
+
+func (s *Survey) sessionOf(connection int) *session {
+	if s.sessions[connection] == nil {
+		if len(s.sessions) >= mostConnections {
+			s.End()
+		}
+		s.sessions[connection] = &session{}
+	}
+	return s.sessions[connection]
+}
+
+// follow takes a request that has succeeded.
+func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isStart bool) {
+	p := protocols.Purpose(r.Kind)
+	head := r.Kind
+	head.Name, _, _ = strings.Cut(r.Name, "; ") // several statements may begin with a BEGIN
+	isEmpty := r.Status == request.Empty
+	if p.Aborts {
+		*c = session{hasWorked: true}
+		return
+	}
+	if protocols.Purpose(head).Begins {
+		s.settle(c)
+		c.isOpen = true
+	}
+	if !c.hasWorked && p.Prepares && !p.Begins && p.Greets {
+		c.greeting = one
+	} else if !c.hasWorked && c.greeting.name != "" {
+		s.greetings[one.link] = c.greeting
+	}
+	c.hasWorked = c.hasWorked || !p.Prepares
+	switch {
+	case p.Prepares:
+	case p.Commits:
+		if c.wrote || (head.Name != r.Name && p.MayWrite) {
+			s.noteEffect(one, isStart)
+		}
+		*c = session{hasWorked: true}
+	case (p.MayWrite || p.ByServer) && !isEmpty:
+		c.noteWrite()
+		if c.isOpen {
+			return
+		}
+		if isStart || !p.MayBeUncommitted || len(c.pending) == mostPending {
+			s.noteEffect(one, isStart)
+		} else {
+			c.pending = append(c.pending, one)
+		}
+	default:
+		if isEmpty {
+			u.empty++
+		} else {
+			u.found++
+		}
+		c.read = u
+		c.wasEmpty = isEmpty
+		c.wasInside = c.isOpen
+		if p.MayWrite { // an empty poll decides nothing
+			c.read = nil
+		}
+	}
+}
+
+func (c *session) noteWrite() {
+	c.wrote = true
+	switch {
+	case c.read == nil:
+	case c.wasEmpty:
+		c.read.emptyThenWrote++
+	case c.wasInside:
+		c.read.foundThenWrote++
+	default:
+		c.read.foundThenWrote++
+		c.read.aloneThenWrote++
+	}
+	c.read = nil
+}
+
+// settle takes the pending writes of a connection for effects, since no commit has followed them.
+func (s *Survey) settle(c *session) {
+	for _, one := range c.pending {
+		s.noteEffect(one, false)
+	}
+	c.pending = nil
+	c.wrote = false
+}
+
+func (s *Survey) noteEffect(one route, isStart bool) {
+	if !isStart {
+		s.routes[one].effects++
+	} else if len(s.ofStart[one.from]) < mostOfStart {
+		s.ofStart[one.from] = append(s.ofStart[one.from], one)
+	}
+}
+
+// End says that no request follows.
+func (s *Survey) End() {
+	for _, c := range s.sessions {
+		s.settle(c)
+	}
+	clear(s.sessions)
+}
+
+// CameSince reports whether the request of an item was made since a moment.
+func (s *Survey) CameSince(i Item, when int64) bool {
+	u := s.routes[routeOf(i.Aim)]
+	return u != nil && u.last >= when
+}
+
+func (s *Survey) sortedRoutes() []route {
+	return slices.SortedFunc(maps.Keys(s.routes), func(a, b route) int {
+		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to), cmp.Compare(a.name, b.name))
+	})
+}
+
+// links returns those on which any request was made, in order.
+func (s *Survey) links() (all []link) {
+	for _, one := range s.sortedRoutes() {
+		all = append(all, one.link)
+	}
+	return slices.Compact(all)
+}

@@ -1,0 +1,106 @@
+package huntfolder
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"whitewater/internal/hunt/checklist"
+)
+
+const checklistFile = "checklist.json"
+
+// Checklist is the distinct faults of a system, and what has become of them.
+type Checklist struct {
+	Entries []checklist.Entry `json:"entries"`        // of this shard
+	Rare    []string          `json:"rare,omitempty"` // the effects that the load caused too seldom to aim at them
+}
+
+// SaveChecklist writes or replaces the list, atomically.
+func (f *Folder) SaveChecklist(c Checklist) error { return writeJSON(f.path(checklistFile), c) }
+
+// Checklist returns nil if the folder has none, because no run has shown the requests yet, or the system has no services.
+func (f *Folder) Checklist() (*Checklist, error) {
+	var c Checklist
+	err := readJSON(f.path(checklistFile), &c)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return &c, err
+}
+
+// Count returns how many entries have one of some standings.
+func (c *Checklist) Count(standings ...checklist.Standing) (n int) {
+	for _, e := range c.Entries {
+		if slices.Contains(standings, e.Standing) {
+			n++
+		}
+	}
+	return n
+}
+
+// Size returns the number of faults, without those that are not applicable.
+func (c *Checklist) Size() int { return len(c.Entries) - c.Count(checklist.NotApplicable) }
+
+// with returns the union of two lists, each of which may be nil. Of two outcomes of an item, the graver counts.
+func (c *Checklist) with(other *Checklist) *Checklist {
+	if c == nil || other == nil {
+		return cmp.Or(c, other)
+	}
+	union := &Checklist{Entries: slices.Clone(c.Entries), Rare: seen{}.add(slices.Concat(c.Rare, other.Rare))}
+	gravity := func(e checklist.Entry) int { return slices.Index(checklist.Standings(), e.Standing) }
+	for _, e := range other.Entries {
+		i := slices.IndexFunc(union.Entries, func(own checklist.Entry) bool { return own.Name() == e.Name() })
+		if i < 0 {
+			union.Entries = append(union.Entries, e)
+		} else if gravity(e) > gravity(union.Entries[i]) {
+			union.Entries[i] = e
+		}
+	}
+	return union
+}
+
+// doubtsOfList returns why a list keeps its hunt from passing. If there is nothing but the list, all of it must have been survived.
+func (s *Summary) doubtsOfList(m Manifest) (all []string) {
+	c := s.Checklist
+	if c == nil {
+		c = &Checklist{}
+	}
+	for _, e := range c.Entries {
+		if e.InDoubt && !m.OnlyList {
+			all = append(all, fmt.Sprintf("a failure that has an excuse recurs after %s: %s", e.Item, e.Text))
+		}
+	}
+	untried, unjudged := c.Count(checklist.Untried), c.Count(checklist.Unjudged)
+	switch {
+	case !m.OnlyList:
+	case s.Checklist == nil && len(s.Unknowns) > 0:
+		all = append(all, "no run has shown what the system does: "+s.Unknowns[0].Text())
+	case s.Checklist == nil:
+		all = append(all, "no run has shown what the system does")
+	case c.Size() == 0 && (m.Shards == 1 || m.Shard == 0):
+		all = append(all, "there is no fault to try: no request between the services was seen, and --faults or the system file spares them all")
+	case untried > 0:
+		all = append(all, fmt.Sprintf("%d of %d faults are not yet tried", untried, c.Size()))
+	}
+	if m.OnlyList && unjudged > 0 {
+		all = append(all, fmt.Sprintf("%d of %d faults could not be made or judged", unjudged, c.Size()))
+	}
+	return all
+}
+
+// withoutAttributed removes the warnings that an item of the list has.
+func (c *Checklist) withoutAttributed(all []WarningGroup) []WarningGroup {
+	return slices.DeleteFunc(all, func(g WarningGroup) bool {
+		return c != nil && slices.ContainsFunc(c.Entries, func(e checklist.Entry) bool {
+			return e.Standing == checklist.Warned && SameWords(e.Text, g.Check+": "+g.Text)
+		})
+	})
+}
+
+// SameWords reports whether two texts differ only in numbers and identifiers.
+func SameWords(a, b string) bool {
+	return value.ReplaceAllString(a, "0") == value.ReplaceAllString(b, "0")
+}

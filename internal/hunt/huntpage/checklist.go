@@ -1,0 +1,208 @@
+package huntpage
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/runfolder"
+)
+
+// look is how a standing is shown.
+type look struct{ Mark, Word, Class string }
+
+func lookOf(s checklist.Standing) look {
+	switch s {
+	case checklist.Survived:
+		return look{"✓", "survived", "pass"}
+	case checklist.Warned:
+		return look{"!", "with a warning", "unknown"}
+	case checklist.Unjudged:
+		return look{"?", "unjudged", "unknown"}
+	case checklist.LeftOut:
+		return look{"↷", "left out", "none"}
+	case checklist.Known:
+		return look{"✗", "known", "none"}
+	case checklist.Failed:
+		return look{"✗", "failed", "fail"}
+	case checklist.NotApplicable:
+		return look{"–", "not applicable", "none"}
+	}
+	return look{"○", "not yet tried", "none"}
+}
+
+// listRow is the faults at one request, one link or one service.
+type listRow struct {
+	Place, Subject string
+	Cells          []listCell
+}
+
+// listCell is one fault as it is shown.
+type listCell struct {
+	checklist.Entry
+	Look         look
+	Report, Link string // the path and the relative URL of its run's report; "": there is none
+	Again        string
+}
+
+// Happened says what the fault is.
+func (c listCell) Happened() string { return c.Item.String() }
+
+func (h *Hunt) cellOf(e checklist.Entry) listCell {
+	c := listCell{Entry: e, Look: lookOf(e.Standing)}
+	if i := slices.IndexFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
+		if example := h.exampleOf(h.Failures[i]); example != nil {
+			c.Report, c.Link, c.Again = example.Report, example.ReportLink, example.Command
+		}
+	}
+	report := filepath.Join(e.Folder, runfolder.ReportFile)
+	if _, err := os.Stat(filepath.Join(h.dir, report)); e.Folder != "" && filepath.IsLocal(e.Folder) && err == nil {
+		c.Report, c.Link = filepath.Join(h.dir, report), (&url.URL{Path: report}).EscapedPath()
+		c.Again = e.Command + " " + shell.Quote(filepath.Join(h.dir, e.Folder, runfolder.ScenarioFile))
+	}
+	return c
+}
+
+// listRows returns the rows with the effects first, then those of links, and then those of services.
+func (h *Hunt) listRows() (rows []*listRow) {
+	byName := map[[2]string]*listRow{}
+	for _, e := range h.Checklist.Entries {
+		name := [2]string{e.Place, e.Subject}
+		if byName[name] == nil {
+			byName[name] = &listRow{Place: line(e.Place), Subject: line(e.Subject)}
+			rows = append(rows, byName[name])
+		}
+		byName[name].Cells = append(byName[name].Cells, h.cellOf(e))
+	}
+	section := func(r *listRow) int {
+		return slices.Index([]string{checklist.OfConnections, checklist.OfService, checklist.OfFirstStart}, r.Subject)
+	}
+	slices.SortStableFunc(rows, func(a, b *listRow) int {
+		return cmp.Or(cmp.Compare(section(a), section(b)), cmp.Compare(a.Place, b.Place), cmp.Compare(a.Subject, b.Subject))
+	})
+	return rows
+}
+
+func (h *Hunt) cellsWith(standings ...checklist.Standing) (all []listCell) {
+	for _, e := range h.Checklist.Entries {
+		if slices.Contains(standings, e.Standing) {
+			all = append(all, h.cellOf(e))
+		}
+	}
+	return all
+}
+
+// faultOf says what has happened before a failure that one fault of the list has shown; "" for another failure.
+func (h *Hunt) faultOf(g huntfolder.Group) string {
+	if h.Checklist == nil {
+		return ""
+	}
+	for _, e := range h.Checklist.Entries {
+		if e.Standing == checklist.Failed && e.Cause == g.Cause {
+			return line(e.Item.String())
+		}
+	}
+	return ""
+}
+
+// listCounts says what has become of the faults, as in "69 survived, 1 failed, 1 with a warning".
+func (h *Hunt) listCounts() string {
+	var parts []string
+	for _, s := range []checklist.Standing{
+		checklist.Survived, checklist.Failed, checklist.Known, checklist.Warned, checklist.Unjudged, checklist.LeftOut, checklist.Untried,
+	} {
+		if n := h.Checklist.Count(s); n > 0 || s == checklist.Survived {
+			parts = append(parts, digits(n)+" "+lookOf(s).Word)
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// listShare says how much of the list a hunt has tried.
+func (h *Hunt) listShare() string {
+	size := h.Checklist.Size()
+	return fmt.Sprintf("%s of the checklist's %s tried", digits(size-h.Checklist.Count(checklist.Untried)), count(size, "fault"))
+}
+
+// rareNote names the effects at which the list has no fault; "" if there are none.
+func (h *Hunt) rareNote() string {
+	const most = 3
+	if h.Checklist == nil || len(h.Checklist.Rare) == 0 {
+		return ""
+	}
+	rare := cut(h.Checklist.Rare, most)
+	text := "the load caused these too seldom to aim at them: " + strings.Join(rare.Shown, "; ")
+	if rare.More > 0 {
+		text += fmt.Sprintf("; and %d more", rare.More)
+	}
+	return text
+}
+
+// pageList is the checklist on the page.
+type pageList struct {
+	Counts, Share    string
+	Rows, Migrations []*listRow
+	Warned, Unjudged []listCell
+}
+
+// listOnPage returns nil if the hunt has no list. The gravest rows come first, and those that were not tried last.
+func (h *Hunt) listOnPage() *pageList {
+	if h.Checklist == nil {
+		return nil
+	}
+	p := &pageList{Counts: h.listCounts(), Share: h.listShare(), Warned: h.cellsWith(checklist.Warned), Unjudged: h.cellsWith(checklist.Unjudged)}
+	gravity := func(r *listRow) (most int) {
+		for _, c := range r.Cells {
+			most = max(most, slices.Index(checklist.Standings(), c.Standing))
+		}
+		return most
+	}
+	rows := h.listRows()
+	slices.SortStableFunc(rows, func(a, b *listRow) int { return cmp.Compare(gravity(b), gravity(a)) })
+	for _, r := range rows {
+		if r.Subject == checklist.OfFirstStart && gravity(r) <= slices.Index(checklist.Standings(), checklist.Survived) {
+			p.Migrations = append(p.Migrations, r)
+		} else {
+			p.Rows = append(p.Rows, r)
+		}
+	}
+	return p
+}
+
+// listResults returns a result for each fault, as a test runner has one for each test.
+func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
+	for _, e := range h.Checklist.Entries {
+		if e.Standing == checklist.NotApplicable {
+			continue
+		}
+		c, r := h.cellOf(e), whole
+		r.Scenario, r.Seconds = line(e.Name()), h.Seconds/float64(h.Checklist.Size())
+		r.Summary = line(cmp.Or(e.Text, c.Look.Word))
+		r.Story = line(c.Happened()) + ": " + r.Summary
+		r.Report, r.Again = cmp.Or(c.Report, r.Report), cmp.Or(c.Again, r.Again)
+		r.Verdict = check.Pass
+		switch e.Standing {
+		case checklist.Failed:
+			r.Verdict = check.Fail
+		case checklist.Untried, checklist.Unjudged:
+			r.Verdict = check.Unknown
+		case checklist.LeftOut:
+			r.Verdict = check.Unknown
+			if !slices.ContainsFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) && h.Verdict == check.Pass { // it is known
+				r.Verdict = check.Pass
+			}
+		case checklist.Warned, checklist.Known:
+			r.Warnings = []runfolder.Warning{{Check: "checklist", Text: r.Story}}
+		}
+		all = append(all, r)
+	}
+	return all
+}

@@ -1,0 +1,205 @@
+package hunt
+
+import (
+	"cmp"
+	"errors"
+	"hash/fnv"
+	"maps"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+)
+
+// mostSurveys is how many runs may end before they have shown what the system does.
+const mostSurveys = 3
+
+// listing is the state of the checklist with which a hunt of services begins. The hunt's lock guards it.
+type listing struct {
+	board *checklist.Board // nil until a run has shown the requests
+	rare  []string
+
+	isSurveyed bool // such a run is under way
+	surveys    int
+	isMoot     bool // the system fails without any fault
+
+	starts      map[string]time.Duration // of each service
+	hasOneRound bool                     // a checkpoint cannot make all checks
+	startTime   time.Duration            // of the system, with the watch of its services
+
+	suspicions []*suspicion
+	findings   []finding
+	narrowed   []string // the warnings that have been searched for
+}
+
+// newListing returns nil if the hunt has no list.
+func newListing(o Options) (*listing, error) {
+	if o.Strategy == Fixed || !o.Drawer.HasRounds() {
+		return nil, nil
+	}
+	l := &listing{starts: map[string]time.Duration{}}
+	earlier, err := o.Folder.Checklist()
+	if earlier != nil {
+		l.board = checklist.NewBoard(o.Drawer.System, earlier.Entries)
+		l.rare = earlier.Rare
+	}
+	return l, err
+}
+
+// isOver reports whether nothing is left to do for the list. l may be nil.
+func (l *listing) isOver() bool {
+	switch {
+	case l == nil, l.isMoot:
+		return true
+	case l.board == nil:
+		return l.surveys >= mostSurveys && !l.isSurveyed
+	}
+	return l.board.IsDone()
+}
+
+// leaveOut settles the untried items of a kind that this system cannot have. l may be nil.
+func (l *listing) leaveOut(kind checklist.Kind, why string) {
+	if l == nil || l.board == nil {
+		return
+	}
+	for _, e := range l.board.Entries() {
+		if e.Kind == kind && e.Standing == checklist.Untried {
+			l.board.Settle(checklist.Outcome{Standing: checklist.Unjudged, Text: why + "; --faults=-power leaves it out"}, e.Item)
+		}
+	}
+}
+
+// demand returns what a run can take now. After the time of search, only suspects are tried. The caller holds mu.
+func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
+	l := h.list
+	timing := checklist.Timing{Suite: h.knowledge.suiteTime, Starts: l.starts, Timeouts: h.knowledge.requests.timeouts}
+	if l.hasOneRound {
+		timing.NewSystem = l.startTime
+	}
+	onlySuspects := !h.hasTimeForRun() || (h.o.First && slices.ContainsFunc(l.suspicions, (*suspicion).isFailure))
+	return checklist.Demand{Number: number, HasStarted: hasStarted, OnlySuspects: onlySuspects, Timing: timing}
+}
+
+// hasListWork reports whether a new run could do something for the list. The caller holds mu.
+func (h *Hunt) hasListWork() bool {
+	l := h.list
+	switch {
+	case l.isOver():
+		return false
+	case l.board == nil:
+		return !l.isSurveyed
+	}
+	return l.board.Has(h.demand(0, false))
+}
+
+// isNarrowing reports whether a round has failed, and there is still time to find the fault that is to blame. The caller holds mu.
+func (h *Hunt) isNarrowing() bool {
+	hasTime := func(s *suspicion) bool { return time.Since(s.since) < h.o.ShrinkFor }
+	return h.list != nil && !h.list.isMoot && slices.ContainsFunc(h.list.suspicions, hasTime)
+}
+
+// survey reads the requests of a run.
+func (h *Hunt) survey(folder *runfolder.Folder) (checklist.Source, error) {
+	sys := h.o.Drawer.System
+	services := map[string]string{}
+	s := checklist.NewSurvey(func(node string) string {
+		if _, known := services[node]; !known {
+			services[node] = stage.ServiceOf(sys, node)
+		}
+		return services[node]
+	})
+	requestsErr := folder.EachRequest(s.Add)
+	s.End()
+	reached, reachedErr := requestsIn(folder)
+	commands, err := folder.Commands()
+	source := checklist.Source{Drawer: h.o.Drawer, Survey: s, Totals: reached.requests, WithForgotten: h.o.OnlyList}
+	for _, name := range slices.Sorted(maps.Keys(reached.services)) {
+		if reached.services[name].Completed {
+			source.Completed = append(source.Completed, name)
+		}
+	}
+	for _, x := range commands.Executions {
+		if x.Suite && x.Kind == runfolder.First {
+			source.Since = x.From
+		}
+	}
+	return source, errors.Join(requestsErr, reachedErr, err)
+}
+
+// makeList lists the faults after the calm beginning of a run. The caller holds mu.
+func (h *Hunt) makeList(source checklist.Source) error {
+	l := h.list
+	items, rare := checklist.List(source)
+	l.board = checklist.NewBoard(h.o.Drawer.System, nil)
+	l.board.Add(slices.DeleteFunc(items, func(i checklist.Item) bool { return !h.isOwn(i) })...)
+	l.rare = rare
+	if h.o.Listed != nil {
+		h.o.Listed(Listed{Faults: len(l.board.Entries()), Start: l.startTime, Suite: h.knowledge.suiteTime, Length: l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)})
+	}
+	return h.saveList()
+}
+
+// Listed says how large a checklist is.
+type Listed struct {
+	Faults int
+	Start  time.Duration // of the system
+	Suite  time.Duration // one pass; 0: there is none
+	Length time.Duration // an estimate for the whole list
+}
+
+// isOwn reports whether an item belongs to this shard.
+func (h *Hunt) isOwn(i checklist.Item) bool {
+	m := h.o.Folder.Manifest
+	hash := fnv.New32a()
+	hash.Write([]byte(i.Name()))
+	return int(hash.Sum32()%uint32(m.Shards)) == m.Shard-1
+}
+
+// addFollowUps lists the effects that the faults of a run have brought out. Only this shard has seen them. The caller holds mu.
+func (h *Hunt) addFollowUps(source checklist.Source, faults []check.Fault) {
+	var listed []checklist.Item
+	for _, e := range h.list.board.Entries() {
+		listed = append(listed, e.Item)
+	}
+	h.list.board.Add(checklist.FollowUps(source, listed, faults)...)
+}
+
+// learnStarts takes the times of the services' starts from a run. The caller holds mu.
+func (l *listing) learnStarts(folder *runfolder.Folder, whole time.Duration) {
+	record, _ := runfolder.ReadSteady(folder) // without it, the rounds are only longer than planned
+	for name, s := range record.Services {
+		l.starts[name] = min(cmp.Or(l.starts[name], s.Start), s.Start)
+	}
+	l.startTime = min(cmp.Or(l.startTime, whole), whole)
+}
+
+func (h *Hunt) saveList() error {
+	if h.list.board == nil {
+		return nil
+	}
+	return h.o.Folder.SaveChecklist(huntfolder.Checklist{Entries: h.list.board.Entries(), Rare: h.list.rare})
+}
+
+// hasSurvived reports whether the system has survived any fault of the list. The caller holds mu.
+func (l *listing) hasSurvived() bool {
+	return l.board != nil && slices.ContainsFunc(l.board.Entries(), func(e checklist.Entry) bool { return e.Standing == checklist.Survived })
+}
+
+// showList adds the state of the list to the progress. The caller holds mu.
+func (h *Hunt) showList(p *Progress) {
+	l := h.list
+	if l == nil || l.board == nil {
+		return
+	}
+	list := huntfolder.Checklist{Entries: l.board.Entries()}
+	p.Listed = list.Size()
+	p.ListedLeft = list.Count(checklist.Untried)
+	p.ListedRest = l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)
+	for _, s := range l.suspicions {
+		p.Suspects = max(p.Suspects, len(s.open(l.board)))
+	}
+}

@@ -1,0 +1,231 @@
+package hunt
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/shell"
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/trial"
+)
+
+// made returns the items of a round whose faults have had an effect up to a moment, and the others.
+func made(round *checklist.Round, faults []check.Fault, until int64) (hit, missed []checklist.Item) {
+	for _, i := range round.Items {
+		isOf := func(f check.Fault) bool {
+			of, found := round.ItemOf(f)
+			return found && of.Name() == i.Name() && f.From <= until
+		}
+		if slices.ContainsFunc(faults, isOf) {
+			hit = append(hit, i)
+		} else {
+			missed = append(missed, i)
+		}
+	}
+	return hit, missed
+}
+
+// shownAt returns when the first thing that went wrong in a run came to light.
+func shownAt(result runfolder.Result) int64 {
+	shown := int64(math.MaxInt64)
+	for _, f := range result.Findings {
+		if f.Verdict == result.Verdict && f.When != 0 {
+			shown = min(shown, max(f.When, f.Seen))
+		}
+	}
+	return shown
+}
+
+// conclude gives the items of a run their outcomes, or makes them suspects. The caller holds mu.
+func (r *listRun) conclude(ran trial.Case, source checklist.Source) error {
+	h, board := r.hunt, r.hunt.list.board
+	if len(r.rounds) == 0 {
+		h.list.isMoot = ran.Result.Verdict == check.Fail && !trial.FailedToStart(ran.Result)
+		return r.record(ran, ran.Result.Faults, h.noteFailure)
+	}
+	h.list.learnStarts(&runfolder.Folder{Dir: ran.Spec.Dir}, cmp.Or(max(0, r.turn.length()), h.list.startTime))
+	h.list.hasOneRound = h.list.hasOneRound || r.hasWritingCheck(ran.Spec.Dir)
+	h.addFollowUps(source, ran.Result.Faults)
+	ran.Result = r.softened(ran.Result)
+	result := ran.Result
+	first, last := len(r.rounds), len(r.rounds) // the rounds that may have caused what has gone wrong
+	if result.Verdict != check.Pass {
+		first = troubledRound(r.plan, result)
+		last = max(first, roundAt(r.plan, result, shownAt(result)))
+	}
+	var suspects, others []checklist.Item
+	for n, round := range r.rounds {
+		hit, missed := made(round, result.Faults, math.MaxInt64)
+		switch {
+		case n < first:
+			r.retryMissed(missed, source, result)
+			if err := r.concludeRound(n, hit, ran); err != nil {
+				return err
+			}
+		case n <= last:
+			hit, missed = made(round, result.Faults, shownAt(result))
+			suspects = append(suspects, hit...)
+			others = append(others, missed...)
+		default:
+			board.Release(round.Items...)
+		}
+	}
+	if result.Verdict == check.Pass {
+		return r.record(ran, result.Faults, h.noteFailure)
+	}
+	return r.concludeTrouble(ran, source, r.rounds[first], suspects, others)
+}
+
+func (r *listRun) hasWritingCheck(dir string) bool {
+	commands, _ := (&runfolder.Folder{Dir: dir}).Commands() // the judge has read them
+	return slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
+}
+
+// softened turns what has gone wrong into a warning, if only faults that the user has not asked for can have caused it.
+func (r *listRun) softened(result runfolder.Result) runfolder.Result {
+	last := len(r.rounds) - 1
+	isTroubled := result.Verdict == check.Fail || (runfolder.KindOfUnknown(result) == runfolder.InDoubt && !result.Starved)
+	hit, _ := made(r.rounds[last], result.Faults, shownAt(result))
+	if !isTroubled || len(hit) == 0 || !hit[0].OnlyWarns || troubledRound(r.plan, result) != last {
+		return result
+	}
+	at := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict && f.Check == plan.FindRecovery })
+	if at < 0 {
+		at = slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict })
+	}
+	f := result.Findings[at]
+	const advice = ". Give its client a timeout; --faults=+forget makes this a failure"
+	result.Warnings = append(slices.Clone(result.Warnings), runfolder.Warning{Check: plan.FindRecovery, Text: phrase.Cut(f.Summary, maxSummary-len(advice)) + advice, When: shownAt(result)})
+	result.Verdict = check.Pass
+	return result
+}
+
+// retryMissed takes the items whose faults have met nothing.
+func (r *listRun) retryMissed(missed []checklist.Item, source checklist.Source, result runfolder.Result) {
+	for _, i := range missed {
+		o := checklist.Outcome{Standing: checklist.NotApplicable, Text: "the system gave it no chance"}
+		switch {
+		case i.IsOptional:
+		case i.Aim.Then == "":
+			o = checklist.Outcome{Standing: checklist.Unjudged, Text: "the step could not be carried out: " + cmp.Or(result.Steps.FirstSkipped, "it had no effect")}
+		case len(result.Faults) > 0 && source.Survey.CameSince(i, result.Faults[0].From):
+			o = checklist.Outcome{Standing: checklist.Unjudged, Text: "no such request came while the fault waited for one: let the tests make it more often"}
+		default:
+			o.Text = "the load no longer causes this request"
+		}
+		r.hunt.list.board.Retry(i, o)
+	}
+}
+
+// concludeRound takes the items of a round that has passed.
+func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) error {
+	h, l := r.hunt, r.hunt.list
+	for _, w := range ran.Result.Warnings {
+		if w.When == 0 || w.Check == check.NameLoad || roundAt(r.plan, ran.Result, w.When) != n || len(hit) == 0 {
+			continue
+		}
+		text := phrase.Cut(w.Text, maxSummary)
+		o := checklist.Outcome{Standing: checklist.Warned, Text: w.Check + ": " + text}
+		isNarrowed := slices.ContainsFunc(l.narrowed, func(known string) bool { return huntfolder.SameWords(known, o.Text) })
+		switch {
+		case w.Check == plan.FindCommand && ran.Result.Verdict == check.Fail: // the suite was not studied, because the run had failed anyway
+			l.board.Release(hit...)
+			return nil
+		case len(hit) == 1:
+			return h.keepFor(hit[0], o, ran.Spec.Dir)
+		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect):
+		case w.Check != plan.FindCommand || r.rounds[n].IsSuspect || hit[0].Kind == checklist.Dead:
+			l.narrowed = append(l.narrowed, o.Text)
+			l.suspect(&suspicion{items: hit, since: time.Now()}, r.named(w.Text, ran, hit))
+			return nil
+		}
+	}
+	l.board.Settle(checklist.Outcome{Standing: checklist.Survived}, hit...)
+	return nil
+}
+
+// keepFor settles an item with a warning or a doubt, and keeps its run. The caller holds mu.
+func (h *Hunt) keepFor(i checklist.Item, o checklist.Outcome, dir string) (err error) {
+	o.Folder, err = h.o.Folder.KeepFor(i.Name(), dir)
+	if err != nil {
+		return err
+	}
+	o.Command = h.o.Command
+	h.list.board.Blame(i, o)
+	h.announce(checklist.Entry{Item: i, Outcome: o})
+	kept := filepath.Join(h.o.Folder.Dir, o.Folder)
+	_, err = h.o.Report(kept, h.o.Command+" "+shell.Quote(filepath.Join(kept, runfolder.ScenarioFile)))
+	return err
+}
+
+func (h *Hunt) announce(e checklist.Entry) {
+	if h.o.Settled != nil {
+		h.o.Settled(e)
+	}
+}
+
+// concludeTrouble takes the items of the rounds that have not passed. "others" had no effect before that showed.
+func (r *listRun) concludeTrouble(ran trial.Case, source checklist.Source, round *checklist.Round, suspects, others []checklist.Item) error {
+	h, l, result := r.hunt, r.hunt.list, ran.Result
+	ran.Spec.Plan = untilShown(r.plan, result)
+	isInDoubt := runfolder.KindOfUnknown(result) == runfolder.InDoubt
+	unjudged := checklist.Outcome{Standing: checklist.Unjudged, Text: phrase.Cut(result.Summary, maxSummary)}
+	isNoise := result.Verdict != check.Fail && (!isInDoubt || result.Starved || judge.NeedsLongerWatch(result))
+	if len(suspects) == 0 && result.Verdict != check.Fail && !isInDoubt && !trial.FailedToStart(result) {
+		r.retryMissed(others, source, result)
+		return nil
+	}
+	if len(suspects) == 0 {
+		suspects = others
+		others = nil
+		isNoise = true
+	}
+	l.board.Release(others...)
+	if isNoise {
+		for _, i := range suspects {
+			l.board.Retry(i, unjudged)
+		}
+		return r.record(ran, result.Faults, h.noteFailure)
+	}
+	if h.o.ShrinkFor == 0 && result.Verdict == check.Fail {
+		unjudged.Text = fmt.Sprintf("a round of %d faults has failed, and --shrink-for 0 leaves no time to try them one by one", len(suspects))
+		l.board.Settle(unjudged, suspects...)
+		return r.record(ran, result.Faults, h.noteFailure)
+	}
+	return r.narrow(ran, round, suspects)
+}
+
+// named returns the items that a message points at: by an identifier that their requests have carried, or else as the last before a crash.
+func (r *listRun) named(message string, ran trial.Case, among []checklist.Item) (named []checklist.Item) {
+	faults := faultsNamedBy(message, ran.Spec.Dir, ran.Result.Faults)
+	if i := slices.IndexFunc(ran.Result.Findings, func(f check.Finding) bool { return f.Kind == check.KindCrash && f.Verdict != check.Pass }); i >= 0 {
+		for _, f := range slices.Backward(ran.Result.Faults) {
+			if f.From <= ran.Result.Findings[i].When && f.HadEffect() {
+				faults = append(faults, f)
+				break
+			}
+		}
+	}
+	for _, f := range faults {
+		i, found := r.rounds[min(plan.RoundOf(r.plan, f.Name), len(r.rounds)-1)].ItemOf(f)
+		if found && has(among, i) && !has(named, i) {
+			named = append(named, i)
+		}
+	}
+	return named
+}
+
+func has(items []checklist.Item, one checklist.Item) bool {
+	return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Name() == one.Name() })
+}

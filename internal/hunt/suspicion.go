@@ -1,0 +1,221 @@
+package hunt
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"time"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
+)
+
+// suspicion is a round of the checklist that has gone wrong, while its faults are tried in smaller rounds.
+type suspicion struct {
+	items []checklist.Item
+	since time.Time
+
+	// These are empty for a warning. The run is recorded only when it is known which failure it belongs to.
+	run      *listRun
+	ran      trial.Case
+	symptoms []trial.Symptom
+	isPart   bool // of another suspicion
+}
+
+func (s *suspicion) isFailure() bool { return s.run != nil && s.ran.Result.Verdict == check.Fail }
+
+// open returns the items that have no outcome yet.
+func (s *suspicion) open(board *checklist.Board) []checklist.Item {
+	return slices.DeleteFunc(slices.Clone(s.items), func(i checklist.Item) bool { return board.Outcome(i).Standing != checklist.Untried })
+}
+
+// finding is an item that has failed alone, or whose doubt has recurred.
+type finding struct {
+	item     checklist.Item
+	symptoms []trial.Symptom
+	failure  *huntfolder.Failure // nil: it is known, or in doubt
+}
+
+// symptomsOf returns the failures of a run, or else its doubts.
+func symptomsOf(result runfolder.Result) []trial.Symptom {
+	all := trial.Symptoms(result.Findings)
+	for _, f := range result.Findings {
+		if result.Verdict == check.Unknown && f.Verdict == check.Unknown && f.Excuse != "" {
+			all = append(all, trial.SymptomOf(f))
+		}
+	}
+	return all
+}
+
+// isLike reports whether a finding has one of some symptoms, in the wide sense of a repeat.
+func (f finding) isLike(symptoms []trial.Symptom) bool {
+	return slices.ContainsFunc(symptoms, func(s trial.Symptom) bool {
+		return slices.ContainsFunc(f.symptoms, func(own trial.Symptom) bool { return trial.SameFailure(s, own.Identity) })
+	})
+}
+
+// saysAll reports whether a finding has each of some symptoms, in the same words.
+func (f finding) saysAll(symptoms []trial.Symptom) bool {
+	return !slices.ContainsFunc(symptoms, func(s trial.Symptom) bool {
+		return !slices.ContainsFunc(f.symptoms, func(own trial.Symptom) bool { return huntfolder.SameWords(s.Summary, own.Summary) })
+	})
+}
+
+func (l *listing) suspect(s *suspicion, named []checklist.Item) {
+	l.suspicions = append(l.suspicions, s)
+	l.board.Suspect(s.items, named)
+}
+
+// narrow takes a run that has failed or is in doubt after some faults. The caller holds mu.
+func (r *listRun) narrow(ran trial.Case, round *checklist.Round, suspects []checklist.Item) error {
+	h, l := r.hunt, r.hunt.list
+	symptoms := symptomsOf(ran.Result)
+	for _, f := range l.findings {
+		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
+		if f.saysAll(symptoms) && !slices.ContainsFunc(suspects, isElsewhere) {
+			l.board.LeaveOut(f.item, suspects...)
+			return nil
+		}
+	}
+	if round.IsAlone && len(suspects) == 1 {
+		return r.confirm(ran, finding{item: suspects[0], symptoms: symptoms})
+	}
+	s := &suspicion{items: suspects, since: time.Now(), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
+	r.run.At = h.elapsed().Seconds()
+	named := r.named(symptoms[0].Summary, ran, suspects)
+	s.ran.Spec.Dir += ".suspect"
+	if !s.isPart && h.o.Suspected != nil {
+		h.o.Suspected(len(suspects), symptoms[0].Summary)
+	}
+	l.suspect(s, named)
+	return os.Rename(ran.Spec.Dir, s.ran.Spec.Dir)
+}
+
+// confirm takes a run of one fault on a new system that has gone wrong, like the round in which that fault was before.
+func (r *listRun) confirm(ran trial.Case, f finding) (err error) {
+	h, l := r.hunt, r.hunt.list
+	news := slices.DeleteFunc(slices.Clone(f.symptoms), h.known)
+	switch {
+	case len(news) == 0:
+		l.board.Blame(f.item, checklist.Outcome{Standing: checklist.Known, Text: f.symptoms[0].Summary})
+	case ran.Result.Verdict != check.Fail:
+		err = h.keepFor(f.item, checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true}, ran.Spec.Dir)
+	default:
+		f.failure, err = r.keepFinding(ran, f.item, news[0])
+	}
+	l.findings = append(l.findings, f)
+	isExplained := func(s *suspicion) bool { return s.run != nil && has(s.items, f.item) && f.isLike(s.symptoms) }
+	hasRun := false
+	for _, s := range l.suspicions {
+		if isExplained(s) {
+			hasRun = hasRun || !s.isPart
+			err = errors.Join(err, h.closeExplained(s, f))
+		}
+	}
+	l.suspicions = slices.DeleteFunc(l.suspicions, isExplained)
+	if !hasRun && len(news) == 0 {
+		err = errors.Join(err, r.record(ran, ran.Result.Faults, h.noteFailure))
+	}
+	return err
+}
+
+// keepFinding adds the failure of an item to the hunt. Its scenario has one fault, so it needs no shrinking.
+func (r *listRun) keepFinding(ran trial.Case, i checklist.Item, s trial.Symptom) (*huntfolder.Failure, error) {
+	h := r.hunt
+	f := huntfolder.Failure{
+		Cause: s.Cause + ", after " + i.Name(), Broad: s.Broad, Former: s.Cause, Key: s.Key, Item: i.Name(), Summary: s.Summary,
+		Run: r.run.Number, At: h.elapsed().Seconds(),
+	}
+	for _, earlier := range h.list.suspicions {
+		if earlier.isFailure() && !earlier.isPart && has(earlier.items, i) {
+			f.Run = earlier.run.run.Number
+		}
+	}
+	example := h.outcomeOf(ran.Result, f, ran.Spec.Dir)
+	f.Triggers = []huntfolder.Trigger{h.triggerOf(example)}
+	p := *ran.Spec.Plan
+	p.Description = phrase.Capital(i.String()) + "."
+	var err error
+	f.Found, err = h.keep(&f, found, shrink.Result{Plan: &p, Example: example, Failed: 1, Tried: 1})
+	if err != nil {
+		return nil, err
+	}
+	f.Smallest = new(f.Found)
+	h.failures = append(h.failures, f)
+	h.printedAt[f.Cause] = time.Now()
+	o := checklist.Outcome{Standing: checklist.Failed, Text: s.Summary, Cause: f.Cause}
+	h.list.board.Blame(i, o)
+	h.o.Found(f)
+	return &f, h.o.Folder.SaveFailure(f)
+}
+
+// closeExplained records the run of a suspicion under a finding, and lets its other items share rounds again.
+func (h *Hunt) closeExplained(s *suspicion, f finding) error {
+	h.list.board.Clear(s.items...)
+	if s.isPart {
+		return os.RemoveAll(s.ran.Spec.Dir)
+	}
+	count := func(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
+		if f.failure == nil {
+			return h.noteFailure(run, p, result, dir)
+		}
+		first := h.describeFailure(run, result)[0]
+		run.Check, run.Summary, run.Cause, run.Broad = first.Check, first.Summary, first.Cause, first.Broad
+		run.CountUnder(*f.failure)
+		return nil
+	}
+	return errors.Join(s.run.record(s.ran, s.ran.Result.Faults, count), os.RemoveAll(s.ran.Spec.Dir))
+}
+
+// closeSuspicions ends those that no single fault has explained, or all if the search is over. Their runs count as those of any hunt do.
+// The caller holds mu.
+func (h *Hunt) closeSuspicions(all bool) (err error) {
+	l := h.list
+	if l == nil {
+		return nil
+	}
+	for at, s := range slices.Backward(l.suspicions) { // a part is smaller, and so the better example
+		if !all && len(s.open(l.board)) > 0 {
+			continue
+		}
+		l.suspicions = slices.Delete(l.suspicions, at, at+1)
+		l.board.Clear(s.items...)
+		if s.run != nil {
+			err = errors.Join(err, h.closeUnexplained(s))
+		}
+	}
+	return err
+}
+
+func (h *Hunt) closeUnexplained(s *suspicion) error {
+	for _, f := range h.list.findings {
+		isRepeated := func(i checklist.Item) bool {
+			o := h.list.board.Outcome(i)
+			return o.Standing == checklist.LeftOut && i.Place == f.item.Place
+		}
+		if slices.ContainsFunc(s.items, isRepeated) && f.isLike(s.symptoms) {
+			return h.closeExplained(s, f)
+		}
+	}
+	before := len(h.failures)
+	err := s.run.record(s.ran, s.ran.Result.Faults, h.noteFailure)
+	if len(h.failures) > before { // the time for it has begun with its round
+		h.printedAt[h.failures[before].Cause] = s.since
+	}
+	return errors.Join(err, os.RemoveAll(s.ran.Spec.Dir))
+}
+
+// needsNoControl reports whether the list itself shows that a failure needs its fault, and no instrument. The caller holds mu.
+func (h *Hunt) needsNoControl(f huntfolder.Failure) bool {
+	if f.Item == "" || h.list == nil || h.list.board == nil {
+		return f.Item != ""
+	}
+	isInstrumented := slices.ContainsFunc(h.list.findings, func(one finding) bool { return one.item.Name() == f.Item && one.item.Kind.HasInstrument() })
+	return h.list.hasSurvived() && !isInstrumented
+}

@@ -26,7 +26,7 @@ type Source struct {
 	Survey    *Survey
 	Totals    request.Summary
 	Completed []string // the services that have ended by themselves
-	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass.
+	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass. Without passes, it is 0.
 	Since int64
 	// WithForgotten adds forgotten connections even if the user has not asked for them. They then only give warnings.
 	WithForgotten bool
@@ -59,6 +59,7 @@ func newLister(s Source) *lister {
 
 // List returns the distinct faults of a system, and the effects that were too rare to aim at.
 func List(s Source) (items []Item, rare []string) {
+	s.Since = cmp.Or(s.Since, s.Survey.middleOfLoad())
 	l := newLister(s)
 	for _, one := range s.Survey.links() {
 		l.addLink(one)
@@ -292,13 +293,37 @@ func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
 		if u.effects == 0 || u.inStart || slices.ContainsFunc(listed, func(i Item) bool { return routeOf(i.Aim) == one }) {
 			continue
 		}
-		for _, f := range slices.Backward(faults) {
-			hit := f.Request
-			if hit != nil && routeOf(hit.Aim) == u.after && hit.Then.Breaks() && !hit.FirstStart && f.From <= u.first {
-				l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: &hit.Aim, IsOptional: true})
-				break
-			}
+		if trigger := triggerOf(u, faults); trigger != nil {
+			l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: trigger, IsOptional: true})
 		}
 	}
 	return l.items
+}
+
+// triggerOf returns the fault that has brought a request out; nil if none has. Without a common identifier, the request must never have come unprompted.
+func triggerOf(u *usage, faults []check.Fault) *request.Aim {
+	hasIdentifier := slices.ContainsFunc(u.causes, func(c cause) bool { return c.sharesIdentifier })
+	for _, c := range u.causes {
+		if c.sharesIdentifier != hasIdentifier || (!hasIdentifier && u.unprompted > 0) {
+			continue
+		}
+		for _, f := range slices.Backward(faults) {
+			if hit := f.Request; hit != nil && routeOf(hit.Aim) == c.route && hit.Then.Breaks() && !hit.FirstStart && f.From <= c.at {
+				return &hit.Aim
+			}
+		}
+	}
+	return nil
+}
+
+// middleOfLoad returns the moment by which the tests had run for half of their time; 0 without any.
+func (s *Survey) middleOfLoad() int64 {
+	var first, last int64
+	for one, u := range s.routes {
+		if one.from == selector.Clients && u.first != 0 {
+			first = min(cmp.Or(first, u.first), u.first)
+			last = max(last, u.last)
+		}
+	}
+	return first + (last-first)/2
 }

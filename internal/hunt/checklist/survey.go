@@ -39,9 +39,10 @@ func routeOf(a request.Aim) route { return route{link{a.From, a.To}, a.Name} }
 
 // usage counts the requests of a route after the start.
 type usage struct {
-	first, last int64 // when they were sent; those that have failed count too
-	after       route // the request of its caller that had failed before it was first made; the zero value: none
-	inStart     bool  // it was also made during the start
+	first, last int64   // when they were sent; those that have failed count too
+	causes      []cause // the first few
+	unprompted  int     // requests that have followed no failure
+	inStart     bool    // it was also made during the start
 
 	effects int // after which the callee held something new
 	found   int // reads
@@ -68,6 +69,13 @@ type failure struct {
 	route
 	marks []request.Mark
 	ended int64
+}
+
+// cause is a failed request after which its caller has made another.
+type cause struct {
+	route
+	at               int64 // when it made the other
+	sharesIdentifier bool
 }
 
 // Survey is what the requests of a run show about a system.
@@ -97,7 +105,7 @@ func (s *Survey) Add(r request.Record) {
 	}
 	u := s.routes[one]
 	if u == nil {
-		u = &usage{after: s.causeOf(r)}
+		u = &usage{}
 		s.routes[one] = u
 	}
 	isStart := r.Phase == request.Starting
@@ -108,6 +116,7 @@ func (s *Survey) Add(r request.Record) {
 	u.first = cmp.Or(u.first, r.Sent)
 	u.last = r.Sent
 	if r.Outcome == request.OK {
+		s.noteCause(u, r)
 		s.follow(s.sessionOf(r.Connection), one, u, r, isStart)
 	} else if r.Outcome != request.Error || protocols.Meaning(r).IsRefusal() {
 		latest := s.failures[r.From]
@@ -115,19 +124,25 @@ func (s *Survey) Add(r request.Record) {
 	}
 }
 
-// causeOf returns the failed request to which one may be its caller's answer: the latest that shares an identifier with it, or else the latest.
-func (s *Survey) causeOf(r request.Record) (cause route) {
-	const soon = int64(3 * time.Second)
+// noteCause looks for the failed request to which one may be its caller's answer: the latest that shares an identifier with it, or else the latest.
+func (s *Survey) noteCause(u *usage, r request.Record) {
+	const soon, most = int64(3 * time.Second), 8
+	var found cause
 	for _, f := range slices.Backward(s.failures[r.From]) {
-		if r.Sent-f.ended > soon {
+		if r.Sent-f.ended > soon || found.sharesIdentifier {
 			break
 		}
-		if slices.ContainsFunc(f.marks, func(m request.Mark) bool { return slices.Contains(r.Marks, m) }) {
-			return f.route
+		shares := slices.ContainsFunc(f.marks, func(m request.Mark) bool { return slices.Contains(r.Marks, m) })
+		if shares || found.at == 0 {
+			found = cause{f.route, r.Sent, shares}
 		}
-		cause = cmp.Or(cause, f.route)
 	}
-	return cause
+	isSame := func(c cause) bool { return c.route == found.route && c.sharesIdentifier == found.sharesIdentifier }
+	if found.at == 0 {
+		u.unprompted++
+	} else if len(u.causes) < most && !slices.ContainsFunc(u.causes, isSame) {
+		u.causes = append(u.causes, found)
+	}
 }
 
 func (s *Survey) sessionOf(connection int) *session {

@@ -206,11 +206,11 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 	return err
 }
 
-// endNarrowing counts the failed rounds for which no time is left as failures of their own.
+// endNarrowing counts the failed rounds for which no time is left as failures of their own, and saves the list.
 func (h *Hunt) endNarrowing() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.closeSuspicions(true)
+	return errors.Join(h.closeSuspicions(true), h.saveList())
 }
 
 // nextWork returns the index of the first failure that waits for control runs or shrinking, or -1, and which of them comes next.

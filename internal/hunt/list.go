@@ -22,6 +22,8 @@ const mostSurveys = 3
 type listing struct {
 	board *checklist.Board // nil until a run has shown the requests
 	rare  []string
+	// ofOthers has the names of the faults that belong to other shards.
+	ofOthers []string
 
 	isSurveyed bool // such a run is under way
 	surveys    int
@@ -31,6 +33,7 @@ type listing struct {
 	hasOneRound bool                     // a checkpoint cannot make all checks
 	startTime   time.Duration            // of the system, with the watch of its services
 
+	showsLate  bool // a failure has come to light only in a later round, so suspects would never be told apart within one run
 	suspicions []*suspicion
 	findings   []finding
 	narrowed   []string // the warnings that have been searched for
@@ -46,6 +49,7 @@ func newListing(o Options) (*listing, error) {
 	if earlier != nil {
 		l.board = checklist.NewBoard(o.Drawer.System, earlier.Entries)
 		l.rare = earlier.Rare
+		l.ofOthers = earlier.OfOthers
 	}
 	return l, err
 }
@@ -104,7 +108,10 @@ func (h *Hunt) isNarrowing() bool {
 
 // survey reads the requests of a run.
 func (h *Hunt) survey(folder *runfolder.Folder) (checklist.Source, error) {
-	sys := h.o.Drawer.System
+	h.mu.Lock()
+	drawer := h.o.Drawer // another run may take the disk faults out
+	h.mu.Unlock()
+	sys := drawer.System
 	services := map[string]string{}
 	s := checklist.NewSurvey(func(node string) string {
 		if _, known := services[node]; !known {
@@ -116,7 +123,7 @@ func (h *Hunt) survey(folder *runfolder.Folder) (checklist.Source, error) {
 	s.End()
 	reached, reachedErr := requestsIn(folder)
 	commands, err := folder.Commands()
-	source := checklist.Source{Drawer: h.o.Drawer, Survey: s, Totals: reached.requests, WithForgotten: h.o.OnlyList}
+	source := checklist.Source{Drawer: drawer, Survey: s, Totals: reached.requests, WithForgotten: h.o.OnlyList}
 	for _, name := range slices.Sorted(maps.Keys(reached.services)) {
 		if reached.services[name].Completed {
 			source.Completed = append(source.Completed, name)
@@ -135,7 +142,13 @@ func (h *Hunt) makeList(source checklist.Source) error {
 	l := h.list
 	items, rare := checklist.List(source)
 	l.board = checklist.NewBoard(h.o.Drawer.System, nil)
-	l.board.Add(slices.DeleteFunc(items, func(i checklist.Item) bool { return !h.isOwn(i) })...)
+	for _, i := range items {
+		if h.isOwn(i) {
+			l.board.Add(i)
+		} else {
+			l.ofOthers = append(l.ofOthers, i.Name())
+		}
+	}
 	l.rare = rare
 	if h.o.Listed != nil {
 		h.o.Listed(Listed{Faults: len(l.board.Entries()), Start: l.startTime, Suite: h.knowledge.suiteTime, Length: l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)})
@@ -178,10 +191,10 @@ func (l *listing) learnStarts(folder *runfolder.Folder, whole time.Duration) {
 }
 
 func (h *Hunt) saveList() error {
-	if h.list.board == nil {
+	if h.list == nil || h.list.board == nil {
 		return nil
 	}
-	return h.o.Folder.SaveChecklist(huntfolder.Checklist{Entries: h.list.board.Entries(), Rare: h.list.rare})
+	return h.o.Folder.SaveChecklist(huntfolder.Checklist{Entries: h.list.board.Entries(), Rare: h.list.rare, OfOthers: h.list.ofOthers})
 }
 
 // hasSurvived reports whether the system has survived any fault of the list. The caller holds mu.

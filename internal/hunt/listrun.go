@@ -144,5 +144,6 @@ func (r *listRun) isOver() bool {
 	}
 	last := r.rounds[len(r.rounds)-1]
 	isOld := r.turn.sinceStarted() > roundsPerStart*r.turn.length()
-	return isOld || last.IsAlone || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() })
+	needsOwnVerdict := last.IsAlone || (last.IsSuspect && r.hunt.list.showsLate)
+	return isOld || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() })
 }

@@ -64,6 +64,7 @@ func (r *listRun) conclude(ran trial.Case, source checklist.Source) error {
 		first = troubledRound(r.plan, result)
 		last = max(first, roundAt(r.plan, result, shownAt(result)))
 	}
+	h.list.showsLate = h.list.showsLate || first < last
 	var suspects, others []checklist.Item
 	for n, round := range r.rounds {
 		hit, missed := made(round, result.Faults, math.MaxInt64)
@@ -144,7 +145,7 @@ func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) err
 			return nil
 		case len(hit) == 1:
 			return h.keepFor(hit[0], o, ran.Spec.Dir)
-		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect):
+		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect && !hit[0].OnlyWarns):
 		case w.Check != plan.FindCommand || r.rounds[n].IsSuspect || hit[0].Kind == checklist.Dead:
 			l.narrowed = append(l.narrowed, o.Text)
 			l.suspect(&suspicion{items: hit, since: time.Now()}, r.named(w.Text, ran, hit))
@@ -182,7 +183,8 @@ func (r *listRun) concludeTrouble(ran trial.Case, source checklist.Source, round
 	isInDoubt := runfolder.KindOfUnknown(result) == runfolder.InDoubt
 	unjudged := checklist.Outcome{Standing: checklist.Unjudged, Text: phrase.Cut(result.Summary, maxSummary)}
 	isNoise := result.Verdict != check.Fail && (!isInDoubt || result.Starved || judge.NeedsLongerWatch(result))
-	if len(suspects) == 0 && result.Verdict != check.Fail && !isInDoubt && !trial.FailedToStart(result) {
+	hit, _ := made(round, result.Faults, math.MaxInt64)
+	if len(suspects)+len(hit) == 0 && result.Verdict != check.Fail && !isInDoubt && !trial.FailedToStart(result) {
 		r.retryMissed(others, source, result)
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -67,6 +68,22 @@ func (f finding) saysAll(symptoms []trial.Symptom) bool {
 	})
 }
 
+// covers reports whether a run may count under a finding. One that is known or in doubt must not hide a new failure.
+func (h *Hunt) covers(f finding, s *suspicion) bool {
+	isNew := func(one trial.Symptom) bool { return !h.known(one) }
+	return f.failure != nil || !s.isFailure() || !slices.ContainsFunc(s.symptoms, isNew)
+}
+
+// drop ends a suspicion. Its items share rounds again, unless another still waits for them.
+func (l *listing) drop(s *suspicion) {
+	l.suspicions = slices.DeleteFunc(l.suspicions, func(other *suspicion) bool { return other == s })
+	for _, i := range s.items {
+		if !slices.ContainsFunc(l.suspicions, func(other *suspicion) bool { return has(other.items, i) }) {
+			l.board.Clear(i)
+		}
+	}
+}
+
 func (l *listing) suspect(s *suspicion, named []checklist.Item) {
 	l.suspicions = append(l.suspicions, s)
 	l.board.Suspect(s.items, named)
@@ -76,17 +93,17 @@ func (l *listing) suspect(s *suspicion, named []checklist.Item) {
 func (r *listRun) narrow(ran trial.Case, round *checklist.Round, suspects []checklist.Item) error {
 	h, l := r.hunt, r.hunt.list
 	symptoms := symptomsOf(ran.Result)
+	s := &suspicion{items: suspects, since: time.Now(), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
 	for _, f := range l.findings {
 		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
-		if f.saysAll(symptoms) && !slices.ContainsFunc(suspects, isElsewhere) {
+		if f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
 			l.board.LeaveOut(f.item, suspects...)
-			return nil
+			return h.closeExplained(s, f)
 		}
 	}
 	if round.IsAlone && len(suspects) == 1 {
 		return r.confirm(ran, finding{item: suspects[0], symptoms: symptoms})
 	}
-	s := &suspicion{items: suspects, since: time.Now(), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
 	r.run.At = h.elapsed().Seconds()
 	named := r.named(symptoms[0].Summary, ran, suspects)
 	s.ran.Spec.Dir += ".suspect"
@@ -110,15 +127,14 @@ func (r *listRun) confirm(ran trial.Case, f finding) (err error) {
 		f.failure, err = r.keepFinding(ran, f.item, news[0])
 	}
 	l.findings = append(l.findings, f)
-	isExplained := func(s *suspicion) bool { return s.run != nil && has(s.items, f.item) && f.isLike(s.symptoms) }
 	hasRun := false
-	for _, s := range l.suspicions {
-		if isExplained(s) {
+	for _, s := range slices.Clone(l.suspicions) {
+		if s.run != nil && has(s.items, f.item) && f.isLike(s.symptoms) && h.covers(f, s) {
 			hasRun = hasRun || !s.isPart
+			l.drop(s)
 			err = errors.Join(err, h.closeExplained(s, f))
 		}
 	}
-	l.suspicions = slices.DeleteFunc(l.suspicions, isExplained)
 	if !hasRun && len(news) == 0 {
 		err = errors.Join(err, r.record(ran, ran.Result.Faults, h.noteFailure))
 	}
@@ -155,9 +171,8 @@ func (r *listRun) keepFinding(ran trial.Case, i checklist.Item, s trial.Symptom)
 	return &f, h.o.Folder.SaveFailure(f)
 }
 
-// closeExplained records the run of a suspicion under a finding, and lets its other items share rounds again.
+// closeExplained records the run of a suspicion under a finding.
 func (h *Hunt) closeExplained(s *suspicion, f finding) error {
-	h.list.board.Clear(s.items...)
 	if s.isPart {
 		return os.RemoveAll(s.ran.Spec.Dir)
 	}
@@ -180,12 +195,11 @@ func (h *Hunt) closeSuspicions(all bool) (err error) {
 	if l == nil {
 		return nil
 	}
-	for at, s := range slices.Backward(l.suspicions) { // a part is smaller, and so the better example
+	for _, s := range slices.Backward(slices.Clone(l.suspicions)) { // a part is smaller, and so the better example
 		if !all && len(s.open(l.board)) > 0 {
 			continue
 		}
-		l.suspicions = slices.Delete(l.suspicions, at, at+1)
-		l.board.Clear(s.items...)
+		l.drop(s)
 		if s.run != nil {
 			err = errors.Join(err, h.closeUnexplained(s))
 		}
@@ -199,16 +213,39 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 			o := h.list.board.Outcome(i)
 			return o.Standing == checklist.LeftOut && i.Place == f.item.Place
 		}
-		if slices.ContainsFunc(s.items, isRepeated) && f.isLike(s.symptoms) {
+		if slices.ContainsFunc(s.items, isRepeated) && f.isLike(s.symptoms) && h.covers(f, s) {
 			return h.closeExplained(s, f)
 		}
 	}
+	s.ran.Doubts = h.doubtsLeftBy(s)
 	before := len(h.failures)
 	err := s.run.record(s.ran, s.ran.Result.Faults, h.noteFailure)
 	if len(h.failures) > before { // the time for it has begun with its round
 		h.printedAt[h.failures[before].Cause] = s.since
 	}
 	return errors.Join(err, os.RemoveAll(s.ran.Spec.Dir))
+}
+
+// doubtsLeftBy returns the doubts of a round that its smaller rounds have not dispelled: they have recurred after several faults together,
+// or no time was left to try them. A list that is all of its hunt says the latter itself, and can be continued.
+func (h *Hunt) doubtsLeftBy(s *suspicion) (all []trial.Doubt) {
+	for _, f := range s.ran.Result.Findings {
+		if s.isFailure() || !runfolder.IsDoubt(f) || judge.BlamesHost(f.Excuse) {
+			continue
+		}
+		d := trial.Doubt{Symptom: trial.SymptomOf(f), Excuse: f.Excuse}
+		hadIt := func(whole *suspicion) bool {
+			return has(whole.items, s.items[0]) && finding{symptoms: whole.symptoms}.isLike([]trial.Symptom{d.Symptom})
+		}
+		if slices.ContainsFunc(h.list.suspicions, hadIt) {
+			d.Repeats = 1
+			d.Recurred = 1
+		}
+		if d.Recurred > 0 || (!h.o.OnlyList && len(s.open(h.list.board)) > 0) {
+			all = append(all, d)
+		}
+	}
+	return all
 }
 
 // needsNoControl reports whether the list itself shows that a failure needs its fault, and no instrument. The caller holds mu.

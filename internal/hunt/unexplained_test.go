@@ -72,7 +72,7 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 			calm.NewAims = append(calm.NewAims, request.Aim{From: "api", To: "pay", Name: name, Then: then})
 		}
 	}
-	if err := folder.Add(calm); err != nil {
+	if err := errors.Join(folder.Add(calm), folder.SaveChecklist(huntfolder.Checklist{})); err != nil { // only drawn plans are left
 		t.Fatal(err)
 	}
 	ctx, runner := scriptedRunner(t)

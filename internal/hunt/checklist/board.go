@@ -74,11 +74,14 @@ func (b *Board) Outcome(i Item) Outcome { return b.byName[i.Name()].Outcome }
 
 // Estimate returns about how long the untried items take, with so many runs at a time.
 func (b *Board) Estimate(t Timing, parallel int) time.Duration {
-	var counted []Item
+	var counted []Item // one of each kind
 	var faults time.Duration
 	for _, e := range b.entries {
-		if e.Standing == Untried {
-			faults += t.cost(e.Item, counted)
+		if e.Standing != Untried {
+			continue
+		}
+		faults += t.cost(e.Item, counted)
+		if !slices.ContainsFunc(counted, func(i Item) bool { return i.Kind == e.Kind }) {
 			counted = append(counted, e.Item)
 		}
 	}
@@ -96,10 +99,14 @@ type Demand struct {
 
 func (d Demand) isNewSystem() bool { return d.Number == 0 && !d.HasStarted }
 
+func (d Demand) takes(e *entry) bool {
+	needsNewSystem := e.Kind.needsNewSystem() || e.isNamed
+	return e.Standing == Untried && !e.isBusy && (d.isNewSystem() || !needsNewSystem) && (e.group > 0 || !d.OnlySuspects)
+}
+
 func (b *Board) candidates(d Demand) (all []*entry) {
 	for _, e := range b.entries {
-		needsNewSystem := e.Kind.needsNewSystem() || e.isNamed
-		if e.Standing == Untried && !e.isBusy && (d.isNewSystem() || !needsNewSystem) && (e.group > 0 || !d.OnlySuspects) {
+		if d.takes(e) {
 			all = append(all, e)
 		}
 	}
@@ -110,7 +117,7 @@ func (b *Board) candidates(d Demand) (all []*entry) {
 }
 
 // Has reports whether Next would return a round.
-func (b *Board) Has(d Demand) bool { return len(b.candidates(d)) > 0 }
+func (b *Board) Has(d Demand) bool { return slices.ContainsFunc(b.entries, d.takes) }
 
 // IsDone reports whether each item has its outcome.
 func (b *Board) IsDone() bool {
@@ -127,8 +134,11 @@ func (b *Board) Next(d Demand) *Round {
 	w := writer{Round: &Round{IsSuspect: first.group > 0}, sys: b.sys, timing: d.Timing, number: d.Number, needsCalm: d.isNewSystem()}
 	var spent time.Duration
 	for _, e := range all {
+		if len(w.Items) == mostInRound {
+			break
+		}
 		cost := d.Timing.cost(e.Item, w.Items)
-		hasRoom := len(w.Items) < mostInRound && (spent+cost <= d.Timing.budget() || first.group > 0)
+		hasRoom := spent+cost <= d.Timing.budget() || first.group > 0
 		if e == first || (hasRoom && b.belongTogether(first, e) && !slices.ContainsFunc(w.Items, func(i Item) bool { return b.conflict(i, e.Item) })) {
 			e.isBusy = true
 			spent += cost

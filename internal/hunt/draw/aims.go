@@ -55,20 +55,23 @@ func (d Drawer) Aims(seen request.Summary, completed []string) (all []request.Ai
 	}
 	limited := d.rateLimited(seen.Totals)
 	for _, t := range seen.Totals {
+		purpose := protocols.Purpose(t.Kind)
+		a := d.aimAt(t.Kind, "")
 		for _, then := range request.Actions() {
-			a := d.aimAt(t.Kind, then)
+			a.Then = then
 			haltsJob := then.Is(request.KillCallee, request.PauseCallee) && isJob(a.To)
-			isNoticedLate := then == request.LeaveDead && protocols.Purpose(t.Kind).HasHeartbeat && !d.promisesToNotice()
+			isNoticedLate := then == request.LeaveDead && purpose.HasHeartbeat && !d.promisesToNotice()
 			inventsLimit := then == request.Throttle && !limited[a.To] && !d.isAsked(then)
-			if isPossible(t, then) && d.isFair(a) && !haltsJob && !isNoticedLate && !inventsLimit {
+			if isPossible(t, purpose, then) && d.isFair(a) && !haltsJob && !isNoticedLate && !inventsLimit {
 				all = append(all, d.occasions(a, t, isJob(a.From))...)
 			}
 		}
 	}
 	for _, k := range seen.Resting {
+		a := d.aimAt(k, "")
+		a.Resting = k.Name != request.AnyName
 		for _, then := range request.Actions() {
-			a := d.aimAt(k, then)
-			a.Resting = k.Name != request.AnyName
+			a.Then = then
 			if then.WhileIdle() && d.isFair(a) && !isJob(a.From) {
 				all = append(all, a)
 			}
@@ -93,8 +96,8 @@ func (d Drawer) aimAt(k request.Kind, then request.Action) request.Aim {
 }
 
 // isPossible reports whether an action can hit the requests of a kind.
-func isPossible(t request.Total, then request.Action) bool {
-	switch purpose := protocols.Purpose(t.Kind); {
+func isPossible(t request.Total, purpose request.Purpose, then request.Action) bool {
+	switch {
 	case t.Protocol == "", then.WhileIdle():
 		return false
 	case then.Answers(), then == request.CutReply:

@@ -16,6 +16,8 @@ const checklistFile = "checklist.json"
 type Checklist struct {
 	Entries []checklist.Entry `json:"entries"`        // of this shard
 	Rare    []string          `json:"rare,omitempty"` // the effects that the load caused too seldom to aim at them
+	// OfOthers has the names of the faults that a shard has left to the others.
+	OfOthers []string `json:"of_others,omitempty"`
 }
 
 // SaveChecklist writes or replaces the list, atomically.
@@ -50,16 +52,49 @@ func (c *Checklist) with(other *Checklist) *Checklist {
 		return cmp.Or(c, other)
 	}
 	union := &Checklist{Entries: slices.Clone(c.Entries), Rare: seen{}.add(slices.Concat(c.Rare, other.Rare))}
-	gravity := func(e checklist.Entry) int { return slices.Index(checklist.Standings(), e.Standing) }
+	union.OfOthers = seen{}.add(slices.Concat(c.OfOthers, other.OfOthers))
+	places := c.places()
 	for _, e := range other.Entries {
-		i := slices.IndexFunc(union.Entries, func(own checklist.Entry) bool { return own.Name() == e.Name() })
-		if i < 0 {
+		if i, found := places[e.Name()]; !found {
 			union.Entries = append(union.Entries, e)
 		} else if gravity(e) > gravity(union.Entries[i]) {
 			union.Entries[i] = e
 		}
 	}
 	return union
+}
+
+// places returns the index of each entry by its name.
+func (c *Checklist) places() map[string]int {
+	places := map[string]int{}
+	for i, e := range c.Entries {
+		places[e.Name()] = i
+	}
+	return places
+}
+
+// gravity puts an unjudged fault below all verdicts, because a list that is continued tries it again.
+func gravity(e checklist.Entry) int {
+	if e.Standing == checklist.Unjudged && !e.InDoubt {
+		return 1
+	}
+	return 2 * slices.Index(checklist.Standings(), e.Standing)
+}
+
+// notesOfList names the faults that only other shards than their own have listed. Each shard learns the requests from its own run.
+func (s *Summary) notesOfList(m Manifest) []string {
+	if s.Checklist == nil || m.Shard != 0 || len(s.Missing) > 0 {
+		return nil
+	}
+	places := s.Checklist.places()
+	lost := slices.DeleteFunc(slices.Clone(s.Checklist.OfOthers), func(name string) bool {
+		_, found := places[name]
+		return found
+	})
+	if len(lost) == 0 {
+		return nil
+	}
+	return []string{"the shards have seen different requests, so none has tried " + some(lost)}
 }
 
 // doubtsOfList returns why a list keeps its hunt from passing. If there is nothing but the list, all of it must have been survived.

@@ -140,7 +140,9 @@ func (u *union) add(f *Folder) error {
 	u.list = u.list.with(list)
 	u.folders = append(u.folders, f)
 	u.addManifest(f.Manifest)
-	u.addShards(f.Manifest, runs)
+	if list != nil || !f.Manifest.OnlyList { // otherwise nobody knows the faults of that shard
+		u.addShards(f.Manifest, runs)
+	}
 	renamed := map[string]Failure{}
 	for _, own := range failures {
 		failure := own

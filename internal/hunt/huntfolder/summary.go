@@ -101,6 +101,11 @@ func (f *Folder) Summary() (Summary, error) {
 	failures = s.groupDoubts(runs, failures)
 	failures = s.setAside(runs, failures)
 	s.count(runs, m.Faults)
+	for _, f := range failures {
+		if f.Item != "" { // the run that has confirmed it has no record
+			s.Seconds = max(s.Seconds, f.At)
+		}
+	}
 	s.cover(all)
 	s.group(runs, failures)
 	s.Properties, s.Requests = tallies(all, runs), attempts(all, runs, failures)
@@ -110,6 +115,7 @@ func (f *Folder) Summary() (Summary, error) {
 	if err != nil {
 		return Summary{}, err
 	}
+	s.Notes = append(s.Notes, s.notesOfList(m)...)
 	s.Warnings = s.Checklist.withoutAttributed(f.groupWarnings(runs))
 	if m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)

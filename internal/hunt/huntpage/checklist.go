@@ -63,8 +63,11 @@ func (h *Hunt) cellOf(e checklist.Entry) listCell {
 			c.Report, c.Link, c.Again = example.Report, example.ReportLink, example.Command
 		}
 	}
+	if !filepath.IsLocal(e.Folder) {
+		return c
+	}
 	report := filepath.Join(e.Folder, runfolder.ReportFile)
-	if _, err := os.Stat(filepath.Join(h.dir, report)); e.Folder != "" && filepath.IsLocal(e.Folder) && err == nil {
+	if _, err := os.Stat(filepath.Join(h.dir, report)); err == nil {
 		c.Report, c.Link = filepath.Join(h.dir, report), (&url.URL{Path: report}).EscapedPath()
 		c.Again = e.Command + " " + shell.Quote(filepath.Join(h.dir, e.Folder, runfolder.ScenarioFile))
 	}
@@ -179,12 +182,13 @@ func (h *Hunt) listOnPage() *pageList {
 
 // listResults returns a result for each fault, as a test runner has one for each test.
 func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
+	seconds := h.Seconds / float64(h.Checklist.Size())
 	for _, e := range h.Checklist.Entries {
 		if e.Standing == checklist.NotApplicable {
 			continue
 		}
 		c, r := h.cellOf(e), whole
-		r.Scenario, r.Seconds = line(e.Name()), h.Seconds/float64(h.Checklist.Size())
+		r.Scenario, r.Seconds = line(e.Name()), seconds
 		r.Summary = line(cmp.Or(e.Text, c.Look.Word))
 		r.Story = line(c.Happened()) + ": " + r.Summary
 		r.Report, r.Again = cmp.Or(c.Report, r.Report), cmp.Or(c.Again, r.Again)
@@ -192,6 +196,10 @@ func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 		switch e.Standing {
 		case checklist.Failed:
 			r.Verdict = check.Fail
+			if slices.ContainsFunc(h.Instrumented, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) {
+				r.Verdict = check.Unknown
+				r.Findings = inDoubt(runfolder.Instruments, r.Summary)
+			}
 		case checklist.Untried, checklist.Unjudged:
 			r.Verdict = check.Unknown
 		case checklist.LeftOut:

@@ -45,7 +45,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	}
 	failed := h.Failures
 	if h.isList() {
-		failed = slices.DeleteFunc(slices.Clone(failed), func(g huntfolder.Group) bool { return h.faultOf(g) != "" && g.Control == nil })
+		failed = slices.DeleteFunc(slices.Clone(failed), func(g huntfolder.Group) bool {
+			return h.faultOf(g) != "" && (g.Control == nil || g.Control.Outcome == runfolder.NeedsFaults)
+		})
 		lines = slices.Concat([]string{""}, h.listTable(), h.listFindings(checklist.Known), h.listFindings(checklist.Unjudged), h.listFindings(checklist.Failed))
 	}
 	for _, g := range cut(h.Instrumented, maxPrinted).Shown {

@@ -112,7 +112,11 @@ func (l *Line) Listed(list hunt.Listed) {
 
 // Suspected announces that a round of the checklist has gone wrong.
 func (l *Line) Suspected(faults int, symptom string) {
-	l.show(fmt.Sprintf("after a round of %s, which are now tried apart: %s", count(faults, "fault"), line(symptom)), true)
+	next := "which are now tried apart"
+	if faults == 1 {
+		next = "which is now tried on a new system"
+	}
+	l.show(fmt.Sprintf("after a round of %s, %s: %s", count(faults, "fault"), next, line(symptom)), true)
 }
 
 // Settled announces the warning or the doubt of a fault.

@@ -1,0 +1,144 @@
+package checklist_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/checklist/checklisttest"
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/plan"
+)
+
+var survived = checklist.Outcome{Standing: checklist.Survived}
+
+func boardOf(d draw.Drawer, items []checklist.Item) *checklist.Board {
+	b := checklist.NewBoard(d.System, nil)
+	b.Add(items...)
+	return b
+}
+
+func drawTiming(t *rapid.T) checklist.Timing {
+	return checklist.Timing{Suite: rapid.SampledFrom([]time.Duration{0, time.Second, time.Minute}).Draw(t, "suite")}
+}
+
+// eachRound hands out all items, in runs of up to three rounds.
+func eachRound(t *rapid.T, b *checklist.Board, visit func(checklist.Demand, *checklist.Round)) {
+	d := checklist.Demand{Timing: drawTiming(t)}
+	for left := 10 * len(b.Entries()); !b.IsDone(); left-- {
+		round := b.Next(d)
+		if left == 0 || (round == nil && d.Number == 0) {
+			t.Fatalf("the list does not end: %v", b.Entries())
+		}
+		if round == nil {
+			d.Number = 0
+			continue
+		}
+		visit(d, round)
+		d.Number = (d.Number + 1) % 3
+	}
+}
+
+func TestBoard_HandsOutEachItemOnceInValidPlans(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	d := checklisttest.Drawer(t)
+	rapid.Check(t, func(t *rapid.T) {
+		items, _ := listOf(d, checklisttest.Passes(3, drawConnections(t)...))
+		b := boardOf(d, items)
+		var p *plan.Plan
+		tried := 0
+		eachRound(t, b, func(demand checklist.Demand, round *checklist.Round) {
+			var err error
+			if demand.Number == 0 {
+				p, err = d.Around(round.Steps)
+			} else {
+				p, err = draw.WithRound(p, round.Steps).Checked()
+			}
+			if err != nil || len(plan.Rounds(p)) != demand.Number+1 {
+				t.Fatalf("round %d with %v: %v", demand.Number, round.Items, err)
+			}
+			tried += len(round.Items)
+			b.Settle(survived, round.Items...)
+		})
+		if tried != len(items) {
+			t.Fatalf("%d of %d items were tried", tried, len(items))
+		}
+	})
+}
+
+func TestBoard_NoRestartFollowsAFaultThatItWouldMend(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	restarts := func(i checklist.Item) bool {
+		return slices.Contains([]checklist.Kind{checklist.Crash, checklist.Kill, checklist.Restart, checklist.Power, checklist.StartAlone}, i.Kind)
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		items, _ := listOf(d, checklisttest.Passes(3, drawConnections(t)...))
+		calls := func(from, to string) bool {
+			return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Aim.From == from && i.Aim.To == to })
+		}
+		b := boardOf(d, items)
+		eachRound(t, b, func(_ checklist.Demand, round *checklist.Round) {
+			for n, later := range round.Items {
+				for _, earlier := range round.Items[:n] {
+					if restarts(later) && (!restarts(earlier) || calls(later.Service, earlier.Service)) {
+						t.Fatalf("%s follows %s", later.Name(), earlier.Name())
+					}
+				}
+			}
+			b.Settle(survived, round.Items...)
+		})
+	})
+}
+
+func TestBoard_NarrowsARoundDownToItsCulprit(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	items := shopList(d)
+	rapid.Check(t, func(t *rapid.T) {
+		culprit := rapid.SampledFrom(items).Draw(t, "culprit")
+		b := boardOf(d, items)
+		failures := 0
+		eachRound(t, b, func(_ checklist.Demand, round *checklist.Round) {
+			switch {
+			case !slices.ContainsFunc(round.Items, func(i checklist.Item) bool { return i.Name() == culprit.Name() }):
+				b.Settle(survived, round.Items...)
+			case round.IsAlone:
+				b.Blame(culprit, checklist.Outcome{Standing: checklist.Failed})
+			default:
+				failures++
+				guesses := rapid.IntRange(0, len(round.Items)).Draw(t, "guesses")
+				b.Suspect(round.Items, round.Items[:guesses])
+			}
+		})
+		if b.Outcome(culprit).Standing != checklist.Failed || failures > 5 {
+			t.Fatalf("after %d failed rounds, the culprit has %+v", failures, b.Outcome(culprit))
+		}
+		for _, e := range b.Entries() {
+			if e.Standing == checklist.LeftOut && (e.Place != culprit.Place || e.Aim.Name != culprit.Aim.Name) {
+				t.Fatalf("%s was left out", e.Name())
+			}
+		}
+	})
+}
+
+func TestBoard_GivesUpAnItemAndTriesItAgainInTheNextCall(t *testing.T) {
+	d := checklisttest.Drawer(t, "lose-reply")
+	items := shopList(d)
+	b := boardOf(d, items)
+	b.Settle(survived, items[1:]...)
+	attempts := 0
+	for ; b.Next(checklist.Demand{}) != nil && attempts < 10; attempts++ {
+		b.Retry(items[0], checklist.Outcome{Standing: checklist.Unjudged})
+	}
+	if attempts != 3 || b.Outcome(items[0]).Standing != checklist.Unjudged {
+		t.Errorf("after %d attempts, it has %+v", attempts, b.Outcome(items[0]))
+	}
+	round := checklist.NewBoard(d.System, b.Entries()).Next(checklist.Demand{})
+	if round == nil || len(round.Items) != 1 || round.Items[0].Name() != items[0].Name() {
+		t.Errorf("the next call begins with %+v", round)
+	}
+}

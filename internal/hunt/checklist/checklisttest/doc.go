@@ -1,0 +1,2 @@
+// Package checklisttest gives tests the requests of a shop, without any process.
+package checklisttest

@@ -1,0 +1,207 @@
+package checklist_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/checklist/checklisttest"
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/network/request"
+)
+
+// listOf takes all requests for those of the last pass.
+func listOf(d draw.Drawer, records []request.Record) (items []checklist.Item, rare []string) {
+	s := checklist.NewSurvey(func(node string) string { return node })
+	for _, r := range records {
+		s.Add(r)
+	}
+	s.End()
+	return checklist.List(checklist.Source{Drawer: d, Survey: s, Totals: checklisttest.Totals(records), Since: 1, WithForgotten: true})
+}
+
+func shopList(d draw.Drawer) []checklist.Item {
+	items, _ := listOf(d, checklisttest.Passes(3, checklisttest.Shop()...))
+	return items
+}
+
+func subjectsOf(items []checklist.Item, kind checklist.Kind) (all []string) {
+	for _, i := range items {
+		if i.Kind == kind {
+			all = append(all, i.Subject)
+		}
+	}
+	return slices.Compact(all)
+}
+
+func TestSurvey_FindsTheEffects(t *testing.T) {
+	const commit = "COMMIT after INSERT INTO a"
+	d := checklisttest.Drawer(t)
+	for _, c := range []struct{ name, to, requests, want string }{
+		{"a transaction that wrote", "db", "BEGIN, INSERT INTO a, UPDATE b, " + commit, commit},
+		{"one without a BEGIN", "db", "INSERT INTO a, " + commit, commit},
+		{"one that has only read", "db", "BEGIN, SELECT FROM a, COMMIT", ""},
+		{"one that is rolled back", "db", "BEGIN, INSERT INTO a, ROLLBACK", ""},
+		{"one that never ends", "db", "BEGIN, INSERT INTO a", ""},
+		{"writes outside of one", "db", "INSERT INTO a, UPDATE b", "INSERT INTO a, UPDATE b"},
+		{"a write before one", "db", "UPDATE b, BEGIN, INSERT INTO a, " + commit, commit + ", UPDATE b"},
+		{"a write that finds nothing", "db", "UPDATE b?", ""},
+		{"calls", "pay", "GET /a, POST /b, DELETE /c", "DELETE /c, POST /b"},
+	} {
+		items, _ := listOf(d, checklisttest.Passes(3, checklisttest.Connection("api", c.to, strings.Split(c.requests, ", ")...)))
+		if got := strings.Join(subjectsOf(items, checklist.LostReply), ", "); got != c.want {
+			t.Errorf("%s: the effects are %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestList_NamesAnEffectThatIsTooRare(t *testing.T) {
+	items, rare := listOf(checklisttest.Drawer(t), checklisttest.Passes(1, checklisttest.Connection("api", "pay", "POST /refunds")))
+	if !slices.Equal(rare, []string{"api → pay: POST /refunds"}) || len(subjectsOf(items, checklist.LostReply)) > 0 {
+		t.Errorf("rare: %q; items: %v", rare, items)
+	}
+}
+
+func TestList_HasThreeCrashesForAMigrationOfAnyLength(t *testing.T) {
+	var names []string
+	for n := range 50 {
+		names = append(names, fmt.Sprint("CREATE TABLE t", n))
+	}
+	records := checklisttest.Passes(1, checklisttest.Connection("api", "db", names...))
+	for n := range records {
+		records[n].Phase = request.Starting
+	}
+	items, _ := listOf(checklisttest.Drawer(t), records)
+	var got []string
+	for _, i := range items {
+		if i.Aim.Name != "" {
+			got = append(got, i.Aim.Name)
+		}
+	}
+	if slices.Sort(got); !slices.Equal(got, []string{names[0], names[25], names[49]}) {
+		t.Errorf("the list aims at %q", got)
+	}
+}
+
+// drawConnections draws the connections of one pass. Only transactions write to the tables "inner".
+func drawConnections(t *rapid.T) [][]request.Record {
+	parts := []string{
+		"SELECT FROM t#", "SELECT FROM t#?", "INSERT INTO t#", "UPDATE t#", "UPDATE t#?",
+		"BEGIN, SELECT FROM t#, INSERT INTO inner#, COMMIT after INSERT INTO inner#", "BEGIN, UPDATE inner#, ROLLBACK",
+	}
+	one := rapid.Custom(func(t *rapid.T) []request.Record {
+		link := rapid.SampledFrom([][2]string{{"clients", "api"}, {"api", "pay"}, {"pay", "api"}, {"api", "db"}, {"pay", "db"}}).Draw(t, "link")
+		choices := []string{"GET /t#", "POST /t#"}
+		if link[1] == "db" {
+			choices = parts
+		}
+		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(choices), 1, 4).Draw(t, "requests"), ", ")
+		text = strings.ReplaceAll(text, "#", fmt.Sprint(rapid.IntRange(0, 2).Draw(t, "table")))
+		return checklisttest.Connection(link[0], link[1], strings.Split(text, ", ")...)
+	})
+	return rapid.SliceOfN(one, 1, 6).Draw(t, "connections")
+}
+
+func TestList_IsTheSameForAnyOrderOfConnections(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	rapid.Check(t, func(t *rapid.T) {
+		connections := drawConnections(t)
+		want, _ := listOf(d, checklisttest.Passes(3, connections...))
+		got, _ := listOf(d, checklisttest.Passes(3, rapid.Permutation(connections).Draw(t, "order")...))
+		if !reflect.DeepEqual(got, want) {
+			t.Fatalf("got %v, want %v", got, want)
+		}
+	})
+}
+
+func TestList_HasDistinctNamesAndNoFaultAtAWriteInATransaction(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	rapid.Check(t, func(t *rapid.T) {
+		items, _ := listOf(d, checklisttest.Passes(3, drawConnections(t)...))
+		names := map[string]bool{}
+		for _, i := range items {
+			isInside := strings.Contains(i.Aim.Name, "inner") && !strings.HasPrefix(i.Aim.Name, "COMMIT")
+			if names[i.Name()] || isInside {
+				t.Fatalf("the list has %s", i.Name())
+			}
+			names[i.Name()] = true
+		}
+	})
+}
+
+func TestList_ObeysTheChoiceOfFaults(t *testing.T) {
+	for _, then := range request.Actions() {
+		for _, i := range shopList(checklisttest.Drawer(t, "-"+string(then))) {
+			if i.Aim.Then == then || (i.After != nil && i.After.Then == then) {
+				t.Errorf("without %s, the list has %s", then, i.Name())
+			}
+		}
+	}
+	for _, i := range shopList(checklisttest.Drawer(t, "lose-reply")) {
+		if i.Aim.Then != request.LoseReply {
+			t.Errorf("with only lose-reply, the list has %s", i.Name())
+		}
+	}
+	for _, i := range shopList(checklisttest.Drawer(t, "-kill")) {
+		if i.Aim.Then.Kills() || i.Kind == checklist.Kill || i.Kind == checklist.StartAlone {
+			t.Errorf("without kill, the list has %s", i.Name())
+		}
+	}
+}
+
+func TestList_SparesAService(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	for n := range d.System.Roles {
+		d.System.Roles[n].Spared = d.System.Roles[n].Name == "pay"
+	}
+	for _, i := range shopList(d) {
+		losesRequest := i.Aim.From == "pay" && !i.Aim.Then.Is(request.LoseReply, request.KillCallee)
+		if i.Service == "pay" || i.Away == "pay" || losesRequest {
+			t.Errorf("the list has %s", i.Name())
+		}
+	}
+}
+
+// BenchmarkChecklist makes a list, and hands all of it out.
+func BenchmarkChecklist(b *testing.B) {
+	d := checklisttest.Drawer(b)
+	for _, effects := range []int{100, 1000} {
+		var connections [][]request.Record
+		for n := range effects {
+			connections = append(connections, checklisttest.Connection("api", "db", fmt.Sprint("SELECT FROM t", n), fmt.Sprint("INSERT INTO t", n)))
+		}
+		records := checklisttest.Passes(3, connections...)
+		items, _ := listOf(d, records)
+		measure := func(part string, work func()) {
+			b.Run(fmt.Sprintf("%s/%d", part, effects), func(b *testing.B) {
+				b.ReportAllocs()
+				for b.Loop() {
+					work()
+				}
+			})
+		}
+		var survey *checklist.Survey
+		takeSurvey := func() {
+			survey = checklist.NewSurvey(func(node string) string { return node })
+			for _, r := range records {
+				survey.Add(r)
+			}
+			survey.End()
+		}
+		takeSurvey()
+		measure("survey", takeSurvey)
+		source := checklist.Source{Drawer: d, Survey: survey, Totals: checklisttest.Totals(records), Since: 1}
+		measure("list", func() { checklist.List(source) })
+		measure("board", func() {
+			board := boardOf(d, items)
+			for round := board.Next(checklist.Demand{}); round != nil; round = board.Next(checklist.Demand{}) {
+				board.Settle(checklist.Outcome{Standing: checklist.Survived}, round.Items...)
+			}
+		})
+	}
+}

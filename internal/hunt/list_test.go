@@ -1,0 +1,217 @@
+package hunt_test
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/hunt"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/hunt/huntpage"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/runfolder"
+)
+
+const (
+	charge, chargeLost   = "POST /charges", "api → pay: POST /charges: reply lost"
+	receipt, receiptLost = "POST /receipts", "api → pay: POST /receipts: reply lost"
+	commit, commitLost   = "COMMIT after INSERT INTO orders", "api → db: COMMIT after INSERT INTO orders: reply lost"
+)
+
+func (w world) list(t *testing.T) *huntfolder.Folder {
+	t.Helper()
+	folder := listFolder(t, 1, 1)
+	w.hunt(t, folder)
+	return folder
+}
+
+func doubtAt(summary string, requests ...string) bug {
+	b := bugAt(summary, requests...)
+	b.Verdict = check.Unknown
+	b.Excuse = "no-promise"
+	return b
+}
+
+func merged(t *testing.T, out string, shards ...*huntfolder.Folder) *huntfolder.Folder {
+	t.Helper()
+	folder, err := huntfolder.Merge(out, shards, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return folder
+}
+
+func TestList_ASoundSystemSurvivesAll(t *testing.T) {
+	h := wantList(t, world{faults: []string{}}.list(t), check.Pass, checklist.Untried)
+	if size := h.Checklist.Size(); size < 50 || h.Checklist.Count(checklist.Survived) != size || len(h.Results()) != size {
+		t.Errorf("%d results for %+v", len(h.Results()), h.Checklist)
+	}
+}
+
+func TestList_NamesEachCulprit(t *testing.T) {
+	for name, c := range map[string]struct {
+		world
+		want []string
+	}{
+		"one":                     {world{bugs: []bug{bugAt("twice", charge)}}, []string{chargeLost}},
+		"among all faults":        {world{bugs: []bug{bugAt("twice", commit)}, faults: []string{}}, []string{commitLost}},
+		"that shows only late":    {world{bugs: []bug{bugAt("twice", commit)}, isLate: true}, []string{commitLost}},
+		"two with one symptom":    {world{bugs: []bug{bugAt("twice", charge), bugAt("twice", commit)}}, []string{commitLost, chargeLost}},
+		"two on one link":         {world{bugs: []bug{bugAt("twice", charge), bugAt("unsent", receipt)}}, []string{chargeLost, receiptLost}},
+		"in the words of a doubt": {world{bugs: []bug{doubtAt("twice", charge), bugAt("twice", receipt)}}, []string{receiptLost}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			h := wantList(t, c.list(t), check.Fail, checklist.Failed, c.want...)
+			if len(h.Failures) != len(c.want) || h.Checklist.Count(checklist.Untried) > 0 {
+				t.Errorf("the failures are %+v, and the list is %+v", h.Failures, h.Checklist)
+			}
+		})
+	}
+}
+
+func TestList_TwoFaultsTogetherAccuseNeither(t *testing.T) {
+	h := wantList(t, world{bugs: []bug{bugAt("twice", charge, commit)}}.list(t), check.Fail, checklist.Failed)
+	if len(h.Failures) != 1 || h.Failures[0].Failure.Smallest == nil {
+		t.Errorf("the failures are %+v", h.Failures)
+	}
+}
+
+func TestList_ADoubtThatRecursIsNoPass(t *testing.T) {
+	wantList(t, world{bugs: []bug{doubtAt("slow", charge)}}.list(t), check.Unknown, checklist.Unjudged, chargeLost)
+	h := wantList(t, world{bugs: []bug{doubtAt("slow", charge, receipt)}}.list(t), check.Unknown, checklist.Unjudged)
+	if len(h.InDoubt) != 1 {
+		t.Errorf("after two faults together, the doubts are %+v", h.InDoubt)
+	}
+}
+
+func TestList_AWarningGetsItsFault(t *testing.T) {
+	slow := bugAt("api has stopped polling", charge)
+	slow.Verdict = check.Pass
+	h := wantList(t, world{bugs: []bug{slow}}.list(t), check.Pass, checklist.Warned, chargeLost)
+	if len(h.Warnings) > 0 {
+		t.Errorf("the warning is shown twice: %+v", h.Warnings)
+	}
+}
+
+func TestList_AFaultThatMeetsNothingIsNotSurvived(t *testing.T) {
+	folder := world{faults: []string{"lose-reply"}, misses: charge}.list(t)
+	wantList(t, folder, check.Unknown, checklist.Unjudged, chargeLost)
+	out := t.TempDir()
+	wantList(t, merged(t, out, folder), check.Unknown, checklist.Unjudged, chargeLost)
+
+	world{faults: []string{"lose-reply"}}.hunt(t, folder)
+	wantList(t, folder, check.Pass, checklist.Unjudged)
+	wantList(t, merged(t, out, folder), check.Pass, checklist.Unjudged)
+}
+
+func TestList_ASystemThatFailsWithoutFaultsAccusesNone(t *testing.T) {
+	h, err := huntpage.Read(world{bugs: []bug{bugAt("always")}}.list(t))
+	if err != nil || h.Verdict != check.Fail || h.Failures[0].Failure.Item != "" {
+		t.Errorf("%v: %+v", err, h)
+	}
+}
+
+func TestList_IsContinued(t *testing.T) {
+	for name, cut := range map[string]func(*hunt.Options){
+		"--for":      func(o *hunt.Options) { o.For = time.Second },
+		"--deadline": func(o *hunt.Options) { o.Stop = time.Now().Add(8 * time.Second) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			folder := world{faults: []string{}, change: cut}.list(t)
+			if h := wantList(t, folder, check.Unknown, checklist.Failed); !strings.Contains(h.Reason, "not yet tried") {
+				t.Errorf("the reason is %q", h.Reason)
+			}
+			world{faults: []string{}}.hunt(t, folder)
+			wantList(t, folder, check.Pass, checklist.Untried)
+		})
+	}
+}
+
+func TestList_FirstEndsWithOneCulprit(t *testing.T) {
+	w := world{bugs: []bug{bugAt("twice", charge)}, change: func(o *hunt.Options) { o.First = true }}
+	wantList(t, w.list(t), check.Fail, checklist.Failed, chargeLost)
+}
+
+func TestList_ShardsShareTheFaults(t *testing.T) {
+	one, other := listFolder(t, 1, 2), listFolder(t, 2, 2)
+	world{}.hunt(t, one)
+	wantList(t, merged(t, t.TempDir(), one), check.Unknown, checklist.Untried)
+	if err := other.Add(huntfolder.Run{Number: 2, Verdict: check.Unknown}); err != nil { // it has ended before it had a list
+		t.Fatal(err)
+	}
+	wantList(t, merged(t, t.TempDir(), one, other), check.Unknown, checklist.Untried)
+
+	world{}.hunt(t, other)
+	sizes := 0
+	for _, shard := range []*huntfolder.Folder{one, other} {
+		sizes += wantList(t, shard, check.Pass, checklist.Untried).Checklist.Size()
+	}
+	whole := wantList(t, world{}.list(t), check.Pass, checklist.Untried).Checklist.Size()
+	h := wantList(t, merged(t, t.TempDir(), one, other), check.Pass, checklist.Untried)
+	if sizes != whole || h.Checklist.Size() != whole || len(h.Notes) > 0 {
+		t.Errorf("of %d faults, the shards have %d, and their merge has %d: %q", whole, sizes, h.Checklist.Size(), h.Notes)
+	}
+
+	if err := other.SaveChecklist(huntfolder.Checklist{}); err != nil {
+		t.Fatal(err)
+	}
+	h = wantList(t, merged(t, t.TempDir(), one, other), check.Pass, checklist.Untried)
+	if len(h.Notes) != 1 || !strings.Contains(h.Notes[0], "none has tried") {
+		t.Errorf("one shard has seen no request, and the notes are %q", h.Notes)
+	}
+}
+
+func TestHunt_BeginsWithTheListAndPassesAKnownFault(t *testing.T) {
+	folder := newFolder(t, 1, 1)
+	w := world{bugs: []bug{bugAt("the old bug", charge), bugAt("twice", commit)}, change: func(o *hunt.Options) {
+		o.For = 90 * time.Second
+		o.Parallel = 1 // a second run would have a drawn plan
+		o.Known = []*regexp.Regexp{regexp.MustCompile("old bug")}
+	}}
+	w.bugs[0].Check = "mail"
+	w.hunt(t, folder)
+	h := wantList(t, folder, check.Fail, checklist.Failed, commitLost)
+	wantList(t, folder, check.Fail, checklist.Known, chargeLost)
+	if !strings.HasSuffix(h.Failures[0].Cause, commitLost) {
+		t.Errorf("the failures are %+v", h.Failures)
+	}
+}
+
+func TestList_AFailureOfTheInstrumentsIsUnknown(t *testing.T) {
+	folder := world{bugs: []bug{bugAt("twice", charge)}}.list(t)
+	failures, err := folder.Failures()
+	if err != nil {
+		t.Fatal(err)
+	}
+	instrumented := listFolder(t, 1, 1)
+	failures[0].Control = &runfolder.Control{Outcome: runfolder.OnlyInstrumented}
+	list, err := folder.Checklist()
+	if err := errors.Join(err, instrumented.SaveChecklist(*list), instrumented.SaveFailure(failures[0])); err != nil {
+		t.Fatal(err)
+	}
+	wantList(t, instrumented, check.Unknown, checklist.Failed, chargeLost)
+}
+
+func TestList_IsShownAsText(t *testing.T) {
+	h := wantList(t, world{bugs: []bug{bugAt("<b>cart</b> \x1b[2Jis paid twice", charge)}}.list(t), check.Fail, checklist.Failed, chargeLost)
+	var ending, page, junit strings.Builder
+	if err := errors.Join(h.WriteEnding(&ending), h.WritePage(&page), terminal.WriteJUnit(&junit, h.Results())); err != nil {
+		t.Fatal(err)
+	}
+	const happened = "the reply to `POST /charges` from api to pay was lost"
+	for got, wanted := range map[string][]string{
+		ending.String(): {"✓ not done   ✗ reply lost", "✗ " + happened, "is paid twice", "again:  harness test shop.yaml ", " survived, 1 failed"},
+		page.String():   {"Checklist of shop", happened, "&lt;b&gt;cart"},
+		junit.String():  {`name="` + chargeLost + `"`, `name="` + commitLost + `"`, `failures="1"`},
+	} {
+		lacks := slices.DeleteFunc(wanted, func(text string) bool { return strings.Contains(got, text) })
+		if len(lacks) > 0 || strings.Contains(got, "\x1b") {
+			t.Errorf("this lacks %q, or has a control character:\n%.3000s", lacks, got)
+		}
+	}
+}

@@ -22,6 +22,7 @@ const mostSurveys = 3
 type listing struct {
 	board *checklist.Board // nil until a run has shown the requests
 	rare  []string
+	pass  time.Duration // of the suite, when the list was made
 	// ofOthers has the names of the faults that belong to other shards.
 	ofOthers []string
 
@@ -49,6 +50,7 @@ func newListing(o Options) (*listing, error) {
 	if earlier != nil {
 		l.board = checklist.NewBoard(o.Drawer.System, earlier.Entries)
 		l.rare = earlier.Rare
+		l.pass = seconds(earlier.Pass)
 		l.ofOthers = earlier.OfOthers
 	}
 	return l, err
@@ -150,6 +152,7 @@ func (h *Hunt) makeList(source checklist.Source) error {
 		}
 	}
 	l.rare = rare
+	l.pass = h.knowledge.suiteTime
 	if h.o.Listed != nil {
 		h.o.Listed(Listed{Faults: len(l.board.Entries()), Start: l.startTime, Suite: h.knowledge.suiteTime, Length: l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)})
 	}
@@ -194,7 +197,7 @@ func (h *Hunt) saveList() error {
 	if h.list == nil || h.list.board == nil {
 		return nil
 	}
-	return h.o.Folder.SaveChecklist(huntfolder.Checklist{Entries: h.list.board.Entries(), Rare: h.list.rare, OfOthers: h.list.ofOthers})
+	return h.o.Folder.SaveChecklist(huntfolder.Checklist{Entries: h.list.board.Entries(), Rare: h.list.rare, Pass: h.list.pass.Seconds(), OfOthers: h.list.ofOthers})
 }
 
 // hasSurvived reports whether the system has survived any fault of the list. The caller holds mu.

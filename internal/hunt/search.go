@@ -86,8 +86,7 @@ func (h *Hunt) search(ctx context.Context) error {
 // listPause is the time between two looks at a list whose next round depends on a run that is under way.
 const listPause = 100 * time.Millisecond
 
-// nextIsListed reports whether the next run is one of the checklist, or whether none may begin now. Drawn plans follow when the list has
-// nothing to hand out.
+// nextIsListed reports whether the next run is one of the checklist, or whether none may begin now. Drawn plans follow when the list is over.
 func (h *Hunt) nextIsListed() (isListed, mustWait bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -95,7 +94,7 @@ func (h *Hunt) nextIsListed() (isListed, mustWait bool) {
 		return false, h.o.OnlyList
 	}
 	isListed = h.hasListWork()
-	return isListed, !isListed && (h.o.OnlyList || h.list.board == nil || !h.hasTimeForRun() || len(h.list.suspicions) > 0)
+	return isListed, !isListed
 }
 
 // makeRoomForFinding ends the other runs of the search in time, if a run has had a finding.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
@@ -156,7 +155,7 @@ func (r *listRun) keepFinding(ran trial.Case, i checklist.Item, s trial.Symptom)
 	example := h.outcomeOf(ran.Result, f, ran.Spec.Dir)
 	f.Triggers = []huntfolder.Trigger{h.triggerOf(example)}
 	p := *ran.Spec.Plan
-	p.Description = phrase.Capital(i.String()) + "."
+	p.Description = "One fault of a checklist: " + i.String() + "."
 	var err error
 	f.Found, err = h.keep(&f, found, shrink.Result{Plan: &p, Example: example, Failed: 1, Tried: 1})
 	if err != nil {
@@ -213,7 +212,9 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 			o := h.list.board.Outcome(i)
 			return o.Standing == checklist.LeftOut && i.Place == f.item.Place
 		}
-		if slices.ContainsFunc(s.items, isRepeated) && f.isLike(s.symptoms) && h.covers(f, s) {
+		hasRepeated := slices.ContainsFunc(s.items, isRepeated) && f.isLike(s.symptoms) && h.covers(f, s)
+		isCutShort := len(s.open(h.list.board)) > 0 && f.failure != nil && f.saysAll(s.symptoms) // its untried faults stay on the list
+		if hasRepeated || isCutShort {
 			return h.closeExplained(s, f)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 type options struct {
 	harnesses                       []string
 	sound, broken, timeouts, memory string
+	checklists                      []string
 	length, limit                   time.Duration
 	rounds                          int
 	out                             string
@@ -29,6 +30,7 @@ type figure struct{ what, value string }
 func main() {
 	var o options
 	pflag.StringSliceVar(&o.harnesses, "harness", []string{"bin/harness"}, "the harnesses to measure")
+	pflag.StringArrayVar(&o.checklists, "checklist", nil, `a line such as '"$HARNESS" checklist compose.yaml --suite "pytest e2e"'; can be given several times`)
 	pflag.StringVar(&o.sound, "sound", "", `a line such as '"$HARNESS" hunt compose.yaml --suite "pytest e2e"'`)
 	pflag.StringVar(&o.broken, "broken", "", "likewise, for a system with a bug")
 	pflag.StringVar(&o.timeouts, "timeouts", "", `a line such as '"$HARNESS" test queue.yaml kill.yaml --longest-timeout 4h'`)
@@ -48,8 +50,8 @@ func main() {
 }
 
 func (o options) run(ctx context.Context) error {
-	if o.sound+o.broken+o.timeouts+o.memory == "" {
-		return errors.New("give at least one of --sound, --broken, --timeouts and --memory; --help has examples")
+	if o.sound+o.broken+o.timeouts+o.memory == "" && len(o.checklists) == 0 {
+		return errors.New("give at least one of --checklist, --sound, --broken, --timeouts and --memory; --help has examples")
 	}
 	out, err := filepath.Abs(o.out)
 	if err != nil {
@@ -75,12 +77,19 @@ func (o options) measure(ctx context.Context, harness, out string) (column []fig
 	if err != nil {
 		return nil, err
 	}
-	for _, row := range []struct {
+	type row struct {
 		name, line string
 		measure    func(context.Context, command) ([]figure, error)
-	}{
-		{"sound", o.sound, o.measureSound}, {"broken", o.broken, o.measureBroken}, {"timeouts", o.timeouts, measureVerdict}, {"memory", o.memory, o.measureMemory},
-	} {
+	}
+	var rows []row
+	for _, line := range o.checklists {
+		rows = append(rows, row{"checklist", line, measureChecklist})
+	}
+	rows = append(rows,
+		row{"sound", o.sound, o.measureSound}, row{"broken", o.broken, o.measureBroken},
+		row{"timeouts", o.timeouts, measureVerdict}, row{"memory", o.memory, o.measureMemory},
+	)
+	for _, row := range rows {
 		if row.line == "" {
 			continue
 		}

@@ -131,7 +131,7 @@ func (b *Board) Next(d Demand) *Round {
 		return nil
 	}
 	first := all[0]
-	w := writer{Round: &Round{IsSuspect: first.group > 0}, sys: b.sys, timing: d.Timing, number: d.Number, needsCalm: d.isNewSystem()}
+	w := writer{Round: &Round{IsSuspect: first.group > 0}, sys: b.sys, timing: d.Timing, depth: b.depthOf, number: d.Number, needsCalm: d.isNewSystem()}
 	var spent time.Duration
 	for _, e := range all {
 		if len(w.Items) == mostInRound {
@@ -170,14 +170,20 @@ func (b *Board) belongTogether(x, y *entry) bool {
 func (b *Board) inOrder(x, y Item) int {
 	byService := 0
 	if x.Kind.restarts() && y.Kind.restarts() {
-		byService = cmp.Or(cmp.Compare(b.depth(x.Service, nil), b.depth(y.Service, nil)), cmp.Compare(x.Service, y.Service))
+		byService = cmp.Or(cmp.Compare(b.depthOf(x.Service), b.depthOf(y.Service)), cmp.Compare(x.Service, y.Service))
 	}
 	byAction := 0
 	if x.Kind.is(NotDone, Idle) {
 		byAction = cmp.Compare(y.Aim.Then, x.Aim.Then)
 	}
-	return cmp.Or(byService, cmp.Compare(x.Kind.position(), y.Kind.position()), byAction)
+	byCaller := 0
+	if x.Kind.isQuick() && y.Kind.isQuick() {
+		byCaller = cmp.Compare(b.depthOf(x.Aim.From), b.depthOf(y.Aim.From))
+	}
+	return cmp.Or(byService, byCaller, cmp.Compare(x.Kind.position(), y.Kind.position()), byAction, cmp.Compare(b.depthOf(x.Aim.From), b.depthOf(y.Aim.From)))
 }
+
+func (b *Board) depthOf(service string) int { return b.depth(service, nil) }
 
 // depth returns the length of the longest chain of calls that ends at a service.
 func (b *Board) depth(service string, path []string) (depth int) {

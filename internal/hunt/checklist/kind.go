@@ -50,6 +50,9 @@ func (k Kind) is(some ...Kind) bool { return slices.Contains(some, k) }
 // restarts reports whether the fault ends a process of its service, after the first start.
 func (k Kind) restarts() bool { return k.is(Crash, Kill, Restart, Power, StartAlone) }
 
+// isQuick reports whether the fault is over within a second, and ends no process. Their positions follow each other.
+func (k Kind) isQuick() bool { return k.is(Held, LostReply, NotDone, OnLink) }
+
 // needsNewSystem reports whether the fault is possible only in the first round of a run.
 func (k Kind) needsNewSystem() bool { return k.is(Migration, FollowUp) || k.HasInstrument() }
 

@@ -36,12 +36,14 @@ type Source struct {
 type lister struct {
 	Source
 	sys     *system.System
+	routes  []route
+	links   []link
 	allowed map[request.Aim]bool
 	items   []Item
 }
 
 func newLister(s Source) *lister {
-	l := &lister{Source: s, sys: s.Drawer.System, allowed: map[request.Aim]bool{}}
+	l := &lister{Source: s, sys: s.Drawer.System, routes: s.Survey.sortedRoutes(), links: s.Survey.links(), allowed: map[request.Aim]bool{}}
 	d := s.Drawer
 	if s.WithForgotten {
 		d.Asked = append(slices.Clone(d.Asked), request.Forget)
@@ -61,14 +63,14 @@ func newLister(s Source) *lister {
 func List(s Source) (items []Item, rare []string) {
 	s.Since = cmp.Or(s.Since, s.Survey.middleOfLoad())
 	l := newLister(s)
-	for _, one := range s.Survey.links() {
+	for _, one := range l.links {
 		l.addLink(one)
 	}
 	for _, role := range l.sys.Roles {
 		l.addService(role)
 		l.addMigration(role.Name)
 	}
-	for _, one := range s.Survey.sortedRoutes() {
+	for _, one := range l.routes {
 		if u := s.Survey.routes[one]; u.effects > 0 && !u.inStart && !l.recurs(one, u.effects) && l.allowed[one.aim(request.LoseReply)] {
 			rare = append(rare, one.String()+": "+one.name)
 		}
@@ -102,7 +104,7 @@ func (l *lister) add(i Item) bool {
 
 func (l *lister) addLink(on link) {
 	var all, effects, reads []route
-	for _, one := range l.Survey.sortedRoutes() {
+	for _, one := range l.routes {
 		u := l.Survey.routes[one]
 		if one.link != on || u.last < l.Since {
 			continue
@@ -159,7 +161,7 @@ func (l *lister) addEffect(one route, u *usage) {
 }
 
 func (l *lister) isCalled(service string) bool {
-	return slices.ContainsFunc(l.Survey.links(), func(one link) bool { return one.to == service })
+	return slices.ContainsFunc(l.links, func(one link) bool { return one.to == service })
 }
 
 // addDecision adds the faults at a read by which its caller decides to write. What it has read can go stale.
@@ -253,7 +255,7 @@ func (l *lister) addService(role system.Role) {
 	if role.HasData() {
 		add(check.FaultPower, Item{Kind: Power, Fault: "power loss", IsOptional: true})
 	}
-	for _, one := range l.Survey.links() {
+	for _, one := range l.links {
 		// Without a restart policy, a service is started only by somebody who waits for its dependencies.
 		if one.from == role.Name && one.to != role.Name && role.IsSupervised() && l.sys.Roles.Named(one.to).IsExposed() && l.Drawer.Has(check.FaultKill) {
 			add(check.FaultPartition, Item{Kind: StartAlone, Fault: "start without " + one.to, Away: one.to, IsOptional: true})
@@ -288,9 +290,13 @@ func (l *lister) addMigration(service string) {
 // FollowUps returns an item for each effect that a run has made only as its caller's answer to one of some faults.
 func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
 	l := newLister(s)
-	for _, one := range s.Survey.sortedRoutes() {
+	isListed := map[route]bool{}
+	for _, i := range listed {
+		isListed[routeOf(i.Aim)] = true
+	}
+	for _, one := range l.routes {
 		u := s.Survey.routes[one]
-		if u.effects == 0 || u.inStart || slices.ContainsFunc(listed, func(i Item) bool { return routeOf(i.Aim) == one }) {
+		if u.effects == 0 || u.inStart || isListed[one] {
 			continue
 		}
 		if trigger := triggerOf(u, faults); trigger != nil {

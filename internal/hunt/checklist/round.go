@@ -77,6 +77,7 @@ type writer struct {
 	*Round
 	sys       *system.System
 	timing    Timing
+	depth     func(service string) int
 	number    int  // of the round
 	needsCalm bool // the load has not yet run
 	patient   bool
@@ -108,11 +109,12 @@ func (w *writer) beginLoad() {
 
 // shareStep reports whether two items can wait for their requests in one list. With a long suite, each list takes a pass.
 func (w *writer) shareStep(a, b Item) bool {
-	isQuick := func(i Item) bool { return i.Kind.is(Held, LostReply, NotDone, OnLink) }
 	switch {
 	case a.Aim.Then == "" || b.Aim.Then == "" || a.After != nil || a.Kind == LongPause:
 		return false
-	case w.timing.Suite >= longSuite && isQuick(a) && isQuick(b):
+	case !a.Kind.is(Migration, Crash, Idle) && w.depth(a.Aim.From) != w.depth(b.Aim.From): // one would hide the other's outcome from its caller
+		return false
+	case w.timing.Suite >= longSuite && a.Kind.isQuick() && b.Kind.isQuick():
 		return true
 	case a.Kind.is(NotDone, Idle): // the second would only hit the retry after the first
 		return a.Kind == b.Kind && a.Aim.Then == b.Aim.Then

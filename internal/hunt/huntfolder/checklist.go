@@ -16,6 +16,8 @@ const checklistFile = "checklist.json"
 type Checklist struct {
 	Entries []checklist.Entry `json:"entries"`        // of this shard
 	Rare    []string          `json:"rare,omitempty"` // the effects that the load caused too seldom to aim at them
+	// Pass is the seconds of one pass of the suite without faults; 0: there is no suite.
+	Pass float64 `json:"pass,omitempty"`
 	// OfOthers has the names of the faults that a shard has left to the others.
 	OfOthers []string `json:"of_others,omitempty"`
 }

@@ -135,18 +135,28 @@ func (h *Hunt) listShare() string {
 	return fmt.Sprintf("%s of the checklist's %s tried", digits(size-h.Checklist.Count(checklist.Untried)), count(size, "fault"))
 }
 
-// rareNote names the effects at which the list has no fault; "" if there are none.
-func (h *Hunt) rareNote() string {
+// gapsOfList says which faults the list lacks.
+func (h *Hunt) gapsOfList() (notes []string) {
+	if h.Checklist == nil {
+		return nil
+	}
+	rare := slices.Clone(h.Checklist.Rare)
+	for _, e := range h.Checklist.Entries {
+		if name := e.Place + ": " + e.Subject; e.Standing == checklist.NotApplicable && !e.IsOptional && !slices.Contains(rare, name) {
+			rare = append(rare, name)
+		}
+	}
 	const most = 3
-	if h.Checklist == nil || len(h.Checklist.Rare) == 0 {
-		return ""
+	if shown := cut(rare, most); shown.More > 0 {
+		rare = append(shown.Shown, fmt.Sprintf("and %d more", shown.More))
 	}
-	rare := cut(h.Checklist.Rare, most)
-	text := "the load caused these too seldom to aim at them: " + strings.Join(rare.Shown, "; ")
-	if rare.More > 0 {
-		text += fmt.Sprintf("; and %d more", rare.More)
+	if len(rare) > 0 {
+		notes = append(notes, "the load caused these too seldom to aim at them: "+strings.Join(rare, "; "))
 	}
-	return text
+	if why := h.Manifest.Unavailable[check.FaultPower]; why != "" && h.Manifest.OnlyList && !slices.Contains(h.Manifest.Without, check.FaultPower) {
+		notes = append(notes, "the list has no power loss: "+why)
+	}
+	return notes
 }
 
 // pageList is the checklist on the page.

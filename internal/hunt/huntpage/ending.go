@@ -138,10 +138,7 @@ func (h *Hunt) remarks() []string {
 	if h.Untraced != "" && h.Watched == 0 {
 		doubts = append(doubts, "no function was held: "+h.Untraced)
 	}
-	if note := h.rareNote(); note != "" {
-		doubts = append(doubts, note)
-	}
-	return append(doubts, h.Notes...)
+	return slices.Concat(doubts, h.gapsOfList(), h.Notes)
 }
 
 func (e *example) lines() []string {

@@ -1,0 +1,39 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+)
+
+func measureChecklist(ctx context.Context, c command) ([]figure, error) {
+	e, err := c.run(ctx, []string{"--dir=" + c.path("list")}, func(time.Duration) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+	folder, err := huntfolder.Open(c.path("list"))
+	if err != nil {
+		return nil, err
+	}
+	list, err := folder.Checklist()
+	if list == nil {
+		return nil, errors.Join(errors.New("the command has made no list"), err)
+	}
+	return figuresOf(list, e), err
+}
+
+func figuresOf(list *huntfolder.Checklist, e ended) []figure {
+	whole := verdictAfter(e)
+	if list.Pass > 0 {
+		whole += fmt.Sprintf(", the time of %.0f passes of the suite", e.took.Seconds()/list.Pass)
+	}
+	open := list.Count(checklist.Unjudged, checklist.Untried)
+	return []figure{
+		{"the whole checklist", whole},
+		{"its faults without a verdict", fmt.Sprintf("%d of %d, %.0f %%", open, list.Size(), 100*float64(open)/float64(max(1, list.Size())))},
+	}
+}

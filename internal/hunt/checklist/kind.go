@@ -28,12 +28,12 @@ const (
 	Forgotten  Kind = "forgotten"   // all packets of a connection vanish
 )
 
-// priority is the order in which items are tried: first those that can leave wrong data, then crashes, and hangs last. The kinds of
-// which a round can have only few come early, too.
+// priority is the order in which items are tried: first those that can leave wrong data, then those of links and of whole services, and
+// last those that end their run. The kinds of which a round can have only few come early, too.
 func (k Kind) priority() int {
 	return slices.Index([]Kind{
-		Migration, LostReply, NotDone, Crash, StartAlone, FollowUp, Held, Paused, OnLink, Series, Late, LateLogin, Kill, Restart, Idle, Power,
-		Dead, LongPause, Forgotten,
+		Migration, LostReply, NotDone, Crash, StartAlone, FollowUp, Held, Paused, OnLink, Series, Late, Dead, LateLogin, Kill, Restart, Idle,
+		Power, LongPause, Forgotten,
 	}, k)
 }
 

@@ -61,7 +61,7 @@ func (p *probe) claimOn(path string) claim {
 // noteChanges compares each resource with what the client had read. Only those fields count that never change in the resources which
 // clients have read after the faults. That leaves out times, counters, and the work of workers.
 func noteChanges(probes []probe, calm Calm) {
-	stays := stableFields(probes, calm)
+	stays, isUsual := stableFields(probes, calm)
 	numbers := map[claim]int{}
 	numberOf := func(c claim) int {
 		if numbers[c] == 0 {
@@ -85,6 +85,7 @@ func noteChanges(probes []probe, calm Calm) {
 			case then == now, p.hasReverted():
 			case isSet && then.meaning != now.meaning && (before == nil || *before == now):
 				p.Change = &Change{Field: nameOfField(path), Claim: numberOf(p.claimOn(path))}
+			case isUsual[claim{p.Group, path, now.timeless}] && !isUsual[claim{p.Group, path, then.timeless}]: // a fault had only delayed it
 			case then.timeless != now.timeless && p.Change == nil:
 				p.Change = &Change{Field: nameOfField(path)}
 			}
@@ -92,18 +93,20 @@ func noteChanges(probes []probe, calm Calm) {
 	}
 }
 
-// stableFields says for each field of a group whether it has stayed the same without faults.
-func stableFields(probes []probe, calm Calm) map[claim]bool {
-	stays := map[claim]bool{}
+// stableFields says for each field of a group whether it has stayed the same without faults, and which values it has had then.
+func stableFields(probes []probe, calm Calm) (stays, isUsual map[claim]bool) {
+	stays = map[claim]bool{}
+	isUsual = map[claim]bool{}
 	for _, p := range probes {
 		if !p.isCompared() || p.Read.Sent < calm.After {
 			continue
 		}
 		for path, then := range p.read.shows {
 			field := claim{group: p.Group, path: path}
+			isUsual[claim{p.Group, path, then.timeless}] = true
 			soFar, known := stays[field]
 			stays[field] = then == p.shows[path] && (soFar || !known)
 		}
 	}
-	return stays
+	return stays, isUsual
 }

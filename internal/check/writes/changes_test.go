@@ -39,6 +39,7 @@ func TestLost_TellsARevertFromOtherChanges(t *testing.T) {
 		"a worker goes on":      {open, 200, "", both(open), both(paid), "pass"},
 		"a worker was late":     {open, 200, "", texts{open, paid}, both(paid), "pass"},
 		"a counter":             {paid, 200, "", both(`{"views": 1}`), both(`{"views": 2}`), "pass"},
+		"a replica has lagged":  {"", 200, "", texts{"null", "tea"}, both("tea"), "pass"},
 		"a time":                {paid, 200, "", both(`{"at": "10:01:07"}`), texts{`{"at": "10:01:09"}`, `{"at": "10:01:07"}`}, "pass"},
 		"only echoed":           {paid, 200, paid, both(paid), texts{open, paid}, "pass allowed"},
 		"a set in a new order":  {ab, 200, "", both(ab), texts{`{"tags": ["b", "a"]}`, ab}, "pass allowed"},

@@ -37,7 +37,7 @@ func TestLost_TellsARevertFromOtherChanges(t *testing.T) {
 		"not set by the client": {"", 200, "", both(paid), texts{open, paid}, "pass allowed"},
 		"only accepted":         {paid, 202, "", both(paid), texts{open, paid}, "pass allowed"},
 		"a worker goes on":      {open, 200, "", both(open), both(paid), "pass"},
-		"a worker was late":     {open, 200, "", texts{open, paid}, both(paid), "pass"},
+		"a worker was late":     {open, 200, "", texts{open, paid}, both(paid), "pass allowed"},
 		"a counter":             {paid, 200, "", both(`{"views": 1}`), both(`{"views": 2}`), "pass"},
 		"a replica has lagged":  {"", 200, "", texts{"null", "tea"}, both("tea"), "pass"},
 		"a time":                {paid, 200, "", both(`{"at": "10:01:07"}`), texts{`{"at": "10:01:09"}`, `{"at": "10:01:07"}`}, "pass"},

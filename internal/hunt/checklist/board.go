@@ -111,9 +111,17 @@ func (b *Board) candidates(d Demand) (all []*entry) {
 		}
 	}
 	slices.SortStableFunc(all, func(x, y *entry) int {
-		return cmp.Or(cmp.Compare(y.group, x.group), cmp.Compare(x.Kind.priority(), y.Kind.priority()))
+		return cmp.Or(cmp.Compare(y.group, x.group), cmp.Compare(b.priority(x.Kind), b.priority(y.Kind)))
 	})
 	return all
+}
+
+// priority puts dead connections off if the system promises no time. They then need rounds of their own, which often end their run.
+func (b *Board) priority(k Kind) int {
+	if k == Dead && !b.sys.PromisesTime() {
+		return LongPause.priority()
+	}
+	return k.priority()
 }
 
 // Has reports whether Next would return a round.

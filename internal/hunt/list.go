@@ -104,7 +104,7 @@ func (h *Hunt) hasListWork() bool {
 
 // isNarrowing reports whether a round has failed, and there is still time to find the fault that is to blame. The caller holds mu.
 func (h *Hunt) isNarrowing() bool {
-	hasTime := func(s *suspicion) bool { return time.Since(s.since) < h.o.ShrinkFor }
+	hasTime := func(s *suspicion) bool { return s.run != nil && time.Since(s.since) < h.o.ShrinkFor }
 	return h.list != nil && !h.list.isMoot && slices.ContainsFunc(h.list.suspicions, hasTime)
 }
 

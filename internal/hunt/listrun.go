@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
@@ -126,6 +128,7 @@ func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
 	if !mayGoOn || r.err != nil || r.isOver() {
 		return nil
 	}
+	r.handBackMissed(past)
 	d := h.demand(len(r.rounds), true)
 	d.OnlySuspects = len(r.rounds) > 0 && !r.endsInTime(took)
 	round := h.list.board.Next(d)
@@ -135,6 +138,20 @@ func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
 	r.rounds = append(r.rounds, round)
 	r.plan, r.err = draw.WithRound(r.plan, round.Steps).Checked()
 	return r.plan
+}
+
+// handBackMissed lets the next round try the faults again that have met nothing in the last, for the first time. The caller holds mu.
+func (r *listRun) handBackMissed(faults []check.Fault) {
+	if len(r.rounds) == 0 {
+		return
+	}
+	last := r.rounds[len(r.rounds)-1]
+	_, missed := made(last, faults, math.MaxInt64)
+	for _, i := range missed {
+		if !i.IsOptional && r.hunt.list.board.RetryOnce(i) {
+			last.Items = slices.DeleteFunc(last.Items, func(other checklist.Item) bool { return other.Name() == i.Name() })
+		}
+	}
 }
 
 // isOver reports whether the run should get no further round. Its faults are judged only at its end. The caller holds mu.

@@ -132,7 +132,7 @@ func (r *listRun) retryMissed(missed []checklist.Item, source checklist.Source, 
 // concludeRound takes the items of a round that has passed.
 func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) error {
 	h, l := r.hunt, r.hunt.list
-	for _, w := range ran.Result.Warnings {
+	for _, w := range ofTestsLast(ran.Result.Warnings) {
 		if w.When == 0 || w.Check == check.NameLoad || roundAt(r.plan, ran.Result, w.When) != n || len(hit) == 0 {
 			continue
 		}
@@ -154,6 +154,19 @@ func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) err
 	}
 	l.board.Settle(checklist.Outcome{Standing: checklist.Survived}, hit...)
 	return nil
+}
+
+// ofTestsLast puts the warnings about a test behind the others, which say more about the cause.
+func ofTestsLast(all []runfolder.Warning) []runfolder.Warning {
+	var ofTests, others []runfolder.Warning
+	for _, w := range all {
+		if w.Check == plan.FindCommand {
+			ofTests = append(ofTests, w)
+		} else {
+			others = append(others, w)
+		}
+	}
+	return append(others, ofTests...)
 }
 
 // keepFor settles an item with a warning or a doubt, and keeps its run. The caller holds mu.

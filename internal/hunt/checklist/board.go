@@ -245,6 +245,17 @@ func (b *Board) Retry(i Item, last Outcome) {
 	}
 }
 
+// RetryOnce is Retry for the first attempt. It reports whether that was the first, and otherwise changes nothing.
+func (b *Board) RetryOnce(i Item) bool {
+	e := b.byName[i.Name()]
+	if e.attempts > 0 {
+		return false
+	}
+	e.isBusy = false
+	e.attempts++
+	return true
+}
+
 // Suspect splits the items of a round that has gone wrong into smaller rounds. The named ones come first, each on a new system.
 func (b *Board) Suspect(items, named []Item) {
 	const mostNamed, mostSingly = 2, 4

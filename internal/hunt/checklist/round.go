@@ -3,6 +3,7 @@ package checklist
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -38,6 +39,11 @@ type Timing struct {
 	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
 	// NewSystem is the time for a start, if each round needs a run of its own.
 	NewSystem time.Duration
+}
+
+// isSlow reports whether a service starts so slowly that a further attempt at a fault costs more than a longer wait for its request.
+func (t Timing) isSlow() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(t.Starts)), func(start time.Duration) bool { return start > 5*time.Second })
 }
 
 // Round is some items, and the steps that try them.
@@ -203,7 +209,7 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 	case kind == Migration:
 	case kind == Idle:
 		st.Within = yamlfile.Duration(500 * time.Millisecond)
-	case w.patient:
+	case w.patient, w.timing.isSlow(): // a client may need seconds to connect again
 		st.Within = yamlfile.Duration(8 * time.Second)
 	default:
 		st.Within = yamlfile.Duration(1500 * time.Millisecond)

@@ -232,7 +232,8 @@ func (h *Hunt) nextWork() (i int, isControl bool) {
 }
 
 func (h *Hunt) needsShrinking(f huntfolder.Failure) bool {
-	return h.o.ShrinkFor > 0 && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.o.Known.Lists(f)
+	endsList := h.o.OnlyList && h.list.isMoot // it needs no fault, so there is nothing to leave out
+	return h.o.ShrinkFor > 0 && !endsList && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.o.Known.Lists(f)
 }
 
 // mustPause reports whether a finding waits for the search to pause.

@@ -146,7 +146,10 @@ func (r *listRun) handBackMissed(faults []check.Fault) {
 		return
 	}
 	last := r.rounds[len(r.rounds)-1]
-	_, missed := made(last, faults, math.MaxInt64)
+	hit, missed := made(last, faults, math.MaxInt64)
+	if len(hit) == 0 { // another round would hardly do better
+		return
+	}
 	for _, i := range missed {
 		if !i.IsOptional && r.hunt.list.board.RetryOnce(i) {
 			last.Items = slices.DeleteFunc(last.Items, func(other checklist.Item) bool { return other.Name() == i.Name() })

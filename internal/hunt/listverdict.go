@@ -6,6 +6,7 @@ import (
 	"math"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"whitewater/internal/base/phrase"
@@ -176,6 +177,7 @@ func (h *Hunt) keepFor(i checklist.Item, o checklist.Outcome, dir string) (err e
 		return err
 	}
 	o.Command = h.o.Command
+	o.Text = strings.ReplaceAll(o.Text, dir, filepath.Join(h.o.Folder.Dir, o.Folder))
 	h.list.board.Blame(i, o)
 	h.announce(checklist.Entry{Item: i, Outcome: o})
 	kept := filepath.Join(h.o.Folder.Dir, o.Folder)

@@ -90,6 +90,9 @@ func (t *Tracker) markPolls(service string) {
 		if f := t.flowOf(route{service, p.To, p.Name}); f != nil {
 			f.every = p.Every
 			f.errs = f.errs || p.Error
+			n := t.anyNode(service)
+			isOfStart := func(one sample) bool { return one.ended < max(n.life.readyAt, n.life.firstRequest)+int64(lull/2) }
+			f.latest = slices.DeleteFunc(f.latest, isOfStart)
 			f.usual = f.latest.vigour()
 			f.latest = nil
 		}

@@ -2,7 +2,7 @@
 // hunt does. docs/concepts/checklist.md is the manual.
 //
 // Two faults are the same if they leave the same behind. So the list has a few faults for each effect, each service and each link, and
-// none for the statements inside of a transaction. It knows nothing about particular systems or bugs, and does not depend on a seed.
+// only one for all statements inside of a transaction. It knows nothing about particular systems or bugs, and does not depend on a seed.
 //
 //	survey.go  learns the effects from the requests of a run
 //	list.go    turns them into items, of the kinds in kind.go

@@ -147,6 +147,7 @@ func (l *lister) addEffect(one route, u *usage) {
 	isPop := u.empty > 0 // its caller then holds a job
 	l.add(Item{Kind: NotDone, Fault: "not done", Aim: one.aim(request.Lose)})
 	l.add(Item{Kind: NotDone, Fault: "closed", Aim: one.aim(request.Close)})
+	l.add(Item{Kind: NotDone, Subject: one.name, Fault: "closed inside", Aim: u.statement.aim(request.Close)}) // callers handle the error of a commit apart
 	l.add(Item{Kind: LostReply, Fault: "reply lost", Aim: one.aim(request.LoseReply)})
 	crash := Item{Kind: Crash, Fault: "caller crashes", Aim: one.aim(request.KillCaller)}
 	if isPop && l.isCalled(one.from) { // the process may die before it has acknowledged that job

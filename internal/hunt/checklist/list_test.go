@@ -119,13 +119,13 @@ func TestList_IsTheSameForAnyOrderOfConnections(t *testing.T) {
 	})
 }
 
-func TestList_HasDistinctNamesAndNoFaultAtAWriteInATransaction(t *testing.T) {
+func TestList_HasDistinctNamesAndOneFaultInsideATransaction(t *testing.T) {
 	d := checklisttest.Drawer(t)
 	rapid.Check(t, func(t *rapid.T) {
 		items, _ := listOf(d, checklisttest.Passes(3, drawConnections(t)...))
 		names := map[string]bool{}
 		for _, i := range items {
-			isInside := strings.Contains(i.Aim.Name, "inner") && !strings.HasPrefix(i.Aim.Name, "COMMIT")
+			isInside := strings.Contains(i.Aim.Name, "inner") && !strings.HasPrefix(i.Aim.Name, "COMMIT") && i.Fault != "closed inside"
 			if names[i.Name()] || isInside {
 				t.Fatalf("the list has %s", i.Name())
 			}

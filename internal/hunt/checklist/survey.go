@@ -44,18 +44,20 @@ type usage struct {
 	unprompted  int     // requests that have followed no failure
 	inStart     bool    // it was also made during the start
 
-	effects int // after which the callee held something new
-	found   int // reads
-	empty   int // reads and writes that have found nothing
+	statement route // of a commit: the last write before it
+	effects   int   // after which the callee held something new
+	found     int   // reads
+	empty     int   // reads and writes that have found nothing
 	// A write has followed so many reads directly. Those outside of a transaction that found something are counted again.
 	foundThenWrote, emptyThenWrote, aloneThenWrote int
 }
 
 // session is the state of one connection.
 type session struct {
-	isOpen  bool    // a transaction has begun
-	pending []route // writes that may belong to a transaction without a BEGIN
-	wrote   bool
+	isOpen    bool    // a transaction has begun
+	pending   []route // writes that may belong to a transaction without a BEGIN
+	wrote     bool
+	lastWrite route
 
 	read      *usage // the last request, if it was a read
 	wasEmpty  bool
@@ -180,10 +182,12 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 	case p.Commits:
 		if c.wrote || (head.Name != r.Name && p.MayWrite) {
 			s.noteEffect(one, isStart)
+			u.statement = c.lastWrite
 		}
 		*c = session{hasWorked: true}
 	case (p.MayWrite || p.ByServer) && !isEmpty:
 		c.noteWrite()
+		c.lastWrite = one
 		if c.isOpen {
 			return
 		}

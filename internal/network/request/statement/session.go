@@ -24,7 +24,7 @@ type Run struct {
 	Commits         bool
 	MayDeadlock     bool
 	MayNotSerialize bool
-	HoldsLock       bool // an earlier statement of its transaction has taken one
+	HoldsLock       bool // an earlier statement of its transaction has taken one, or it changes every row of a table
 
 	secret       bool
 	mayOverwrite bool
@@ -123,7 +123,7 @@ func (s *Session) resolved(p part) part {
 func (s *Session) describeAlone(run *Run, p part) {
 	run.Begins = p.name == begin
 	run.Commits = p.name == commit
-	run.HoldsLock = s.transaction.holdsLocks
+	run.HoldsLock = s.transaction.holdsLocks || p.locksTable
 	run.MayDeadlock = !s.isDistributed && s.transaction.mayDeadlock(p)
 	run.MayNotSerialize = s.transaction.mayNotSerialize(p, cmp.Or(s.transaction.isolation, s.isolation))
 }

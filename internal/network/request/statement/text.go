@@ -39,6 +39,7 @@ type part struct {
 	prepares *part
 
 	locks      locking
+	locksTable bool      // it locks one row after the other
 	isolation  isolation // that it asks for
 	isDefault  bool      // the isolation is for all later transactions
 	isPlain    bool      // a COMMIT without options
@@ -153,6 +154,7 @@ func outlined(all tokens) part {
 	p.overwrites = all.has("DO", "UPDATE") || all.has("DUPLICATE", "KEY")
 	p.maySkip = verbOf(name) == "INSERT" && (all.has("NOTHING") || all.has("IGNORE") || all.has("SELECT"))
 	p.locks = lockingOf(p)
+	p.locksTable = isOneOf(verbOf(name), "UPDATE", "DELETE") && !all.has("WHERE") && !all.has("LIMIT")
 	return p
 }
 

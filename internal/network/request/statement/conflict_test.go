@@ -1,0 +1,18 @@
+package statement
+
+import "testing"
+
+func TestRun_OnlyAStatementOnAllRowsHoldsALockByItself(t *testing.T) {
+	for text, want := range map[string]bool{
+		"UPDATE stock SET sold = sold + 1":       true,
+		"DELETE FROM carts":                      true,
+		"UPDATE stock SET sold = 1 WHERE id = 7": false,
+		"DELETE FROM carts ORDER BY id LIMIT 1":  false,
+		"INSERT INTO carts VALUES (1)":           false,
+	} {
+		var s Session
+		if got := s.Run(Dialect{}.Read(text)).HoldsLock; got != want {
+			t.Errorf("%s: %v", text, got)
+		}
+	}
+}

@@ -128,7 +128,8 @@ func TestProtocol_Begins(t *testing.T) {
 func TestProtocol_Purpose(t *testing.T) {
 	for want, names := range map[request.Purpose][]string{
 		{}:                              {"GET a", "ZRANGEBYSCORE a", "XREAD a", "EVALSHA_RO e0e1f9 a", "FCALL_RO f", "SUBSCRIBE a", "PTTL a"},
-		{Prepares: true}:                {"HELLO", "SCRIPT LOAD", "WATCH a"},
+		{Prepares: true, Greets: true}:  {"HELLO"},
+		{Prepares: true}:                {"SCRIPT LOAD", "WATCH a"},
 		{Prepares: true, Begins: true}:  {"MULTI"},
 		{MayWrite: true}:                {"GETSET a", "GETEX a", "EVALSHA e0e1f9 a", "FCALL f", "PUBLISH a", "ZUNIONSTORE a", "SCRIPT FLUSH"},
 		{MayWrite: true, Removes: true}: {"BRPOP a", "BLMOVE a", "BZPOPMIN a", "GETDEL a", "XREADGROUP a"},

@@ -11,7 +11,7 @@ func TestRun_OnlyAStatementOnAllRowsHoldsALockByItself(t *testing.T) {
 		"INSERT INTO carts VALUES (1)":           false,
 	} {
 		var s Session
-		if got := s.Run(Dialect{}.Read(text)).HoldsLock; got != want {
+		if got := s.Run(PostgreSQL.Read(text)).HoldsLock; got != want {
 			t.Errorf("%s: %v", text, got)
 		}
 	}

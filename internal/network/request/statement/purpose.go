@@ -17,8 +17,6 @@ func Purpose(name string) request.Purpose {
 		Commits:  verbOf(name) == commit,
 		Aborts:   name == rollback,
 		Greets:   name == "login",
-
-		MayBeUncommitted: true,
 	}
 	for one := range strings.SplitSeq(name, "; ") {
 		if !onlyPrepares(one) {
@@ -26,6 +24,7 @@ func Purpose(name string) request.Purpose {
 			p.MayWrite = p.MayWrite || !onlyReads(one)
 		}
 	}
+	p.MayBeUncommitted = p.MayWrite && !p.Commits
 	return p
 }
 

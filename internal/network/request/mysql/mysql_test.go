@@ -119,7 +119,7 @@ func TestRefusal_DeadlockIsUsualOnlyWithALock(t *testing.T) {
 		w := loggedIn()
 		w.Send(caller, query(before))
 		w.Send(callee, ok(1, inTransaction))
-		if got := w.Send(caller, query("update t"))[0].Answer(request.Abort); !got.IsPossible() || got.IsUsual() != want {
+		if got := w.Send(caller, query("update t set a = 1 where id = 7"))[0].Answer(request.Abort); !got.IsPossible() || got.IsUsual() != want {
 			t.Errorf("after %s: %+v", before, got)
 		}
 		w.Records()

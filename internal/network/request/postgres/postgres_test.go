@@ -192,7 +192,7 @@ func TestRefusal_DeadlockIsUsualOnlyWithALock(t *testing.T) {
 		w := loggedIn()
 		w.Send(caller, query(before[0]))
 		w.Send(callee, ready(before[1]))
-		w.Send(caller, query("update t"))
+		w.Send(caller, query("update t set a = 1 where id = 7"))
 		records := w.Records()
 		if got := records[len(records)-1].Allows; slices.Contains(got, request.Abort) != want {
 			t.Errorf("after %s, an update allows %v", before[0], got)

@@ -25,7 +25,7 @@ func (q inquiry) absence(f *flow) []Lack {
 	switch {
 	case f.after.slots == 0 && !q.isSilent(f.hangsAt) && f.failedAt < q.deadline && !q.isSpent():
 		lack, isMissing = Lack{IsAwaited: true}, true // it shows as a refusal when the load gives up
-	case f.getsOnlyErrors() && !q.idleRequests[signature{f.from, f.to, f.name, Error}]: // an error may say that a queue is empty
+	case f.getsOnlyErrors() && !(f.every > 0 && q.idleRequests[signature{f.from, f.to, f.name, Error}]): // an error may say that a queue is empty
 		text := fmt.Sprintf("`%s` from %s to %s to get anything but errors", f.name, cmp.Or(f.from, "the load"), f.to)
 		lack, isMissing = Lack{Text: text, But: "a few of them got errors without faults, too", IsAwaited: q.now <= q.deadline}, true
 	case f.every > 0:

@@ -64,6 +64,19 @@ func TestRule_AnExemptionEndsWithItsReason(t *testing.T) {
 				return running(), []Request{r}
 			},
 		},
+		"one error in the start, and nothing else after the faults": {
+			app: func(m moment) (Look, []Request) {
+				r := write
+				if m.phase != loaded {
+					r.Answer = Error
+				}
+				if m.age == 0 {
+					return serving(), []Request{r}
+				}
+				return underLoad(always, func(moment) []Request { return []Request{r} })(m)
+			},
+			warning: "`INSERT orders` from app to db",
+		},
 		"one of two equal polls comes back later": {
 			app: func(m moment) (Look, []Request) {
 				isBack := m.phase < disturbed || (m.phase == healed && m.age > m.healed+5*second)

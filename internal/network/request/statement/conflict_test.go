@@ -1,6 +1,11 @@
 package statement
 
-import "testing"
+import (
+	"strings"
+	"testing"
+
+	"whitewater/internal/network/request"
+)
 
 func TestRun_OnlyAStatementOnAllRowsHoldsALockByItself(t *testing.T) {
 	for text, want := range map[string]bool{
@@ -14,5 +19,13 @@ func TestRun_OnlyAStatementOnAllRowsHoldsALockByItself(t *testing.T) {
 		if got := s.Run(PostgreSQL.Read(text)).HoldsLock; got != want {
 			t.Errorf("%s: %v", text, got)
 		}
+	}
+}
+
+func TestRun_AStatementThatIsCutOffHoldsNoLockByItself(t *testing.T) {
+	text := "UPDATE pages SET body = '" + strings.Repeat("a", request.MaxHead) + "' WHERE id = 7"
+	var s Session
+	if s.Run(MySQL.Read(text[:request.MaxHead-1])).HoldsLock {
+		t.Error("it counts as a statement on all rows")
 	}
 }

@@ -53,6 +53,7 @@ func (d Dialect) Read(text string) Text {
 	t := Text{isRead: true}
 	for all := range d.statements(text) {
 		p := d.readPart(all)
+		p.locksTable = p.locksTable && len(text) < request.MaxHead/2 // a long text may have been cut off before its WHERE
 		if p.prepares != nil {
 			p.prepares.secret = request.MentionsSecret([]byte(text[:min(len(text), request.MaxScanned)]))
 		}

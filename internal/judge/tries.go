@@ -38,10 +38,14 @@ func (t *commandTries) triedAgain(f check.Finding) []trouble {
 func (t *commandTries) notYetNoticed(f check.Finding) []trouble {
 	x, found := t.commands.tryOf(f)
 	isLast := f.Check == plan.FindRecovery || (found && x.Kind.IsLast() && x.Round == t.commands.lastRound())
-	if t.steady.Unnoticed == "" || !isLast {
+	fault := t.steady.Unnoticed
+	if f.Check == plan.FindRecovery {
+		fault = cmp.Or(fault, t.steady.NoticedLate)
+	}
+	if fault == "" || !isLast {
 		return nil
 	}
-	return because("but " + t.steady.Unnoticed + ", and the caller still waited on it: give its client a timeout, and state `recovery` to demand that")
+	return because("but " + fault + ", and the caller still waited on it: give its client a timeout, and state `recovery` to demand that")
 }
 
 func isOfLastCheck(f check.Finding) bool {

@@ -83,6 +83,14 @@ func TestTries_ACallerThatStillWaitsOnADeadConnectionGivesAWarning(t *testing.T)
 	}
 }
 
+func TestTries_AConnectionThatWasNoticedLateExcusesOnlyTheRecovery(t *testing.T) {
+	r := triedRun(t, false, try{Outcome: runfolder.Failed})
+	r.steady.NoticedLate = "the connection of `SADD done` from worker to db went dead"
+	if found := r.decide(r.tests.findings(nil)); found[0].Verdict != check.Fail {
+		t.Errorf("got %+v", found)
+	}
+}
+
 // Whatever the tries are, each bad one is a failure until the rule sees it, and afterwards it still is one, or names a row of the table.
 func TestTries_EachFailureMeetsTheRule(t *testing.T) {
 	outcomes := []runfolder.Outcome{runfolder.Succeeded, runfolder.Tolerated, runfolder.Failed, runfolder.Hung}

@@ -6,13 +6,13 @@ func atCharge(action string) string {
 	return `name: plan
 needs: tests
 timeline:
-  - await: {ops: 4}
+  - await: {ops: 12}
   - request: {from: app, to: db, name: PUT /charges/*, then: ` + action + `}
   - await: {ops: 2}
 `
 }
 
-// No check of the shop sees these failures. Only the rule for recovery does.
+// The rule for recovery must name these failures, whether a check of the shop sees them or not.
 func TestZoo_Recovery(t *testing.T) {
 	for name, c := range map[string]struct {
 		combination

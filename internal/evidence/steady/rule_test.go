@@ -198,3 +198,23 @@ func TestRule_APollThatIsTooSlowForTheWatchIsLearnedUntilTheFirstFault(t *testin
 		t.Errorf("this is missing: %+v", lacks)
 	}
 }
+
+func TestRule_AWorkerThatFollowsTheLoadIsRegular(t *testing.T) {
+	for jobs, isFailure := range map[int]bool{2: false, leastHits: true} {
+		r := newSuiteRun()
+		r.BeginLoad(origin(r.age), Drivers, false)
+		r.pass()
+		for range jobs {
+			r.pass("PUT charges")
+		}
+		r.fault()
+		deadline := origin(r.age + recoveryTime)
+		for range 8 {
+			r.pass("PUT failed")
+		}
+		lacks := r.Missing(origin(r.age), deadline, Ended)
+		if len(lacks) != 1 || lacks[0].Text == "" || lacks[0].IsFailure() != isFailure {
+			t.Errorf("after %d jobs, this is missing: %+v", jobs, lacks)
+		}
+	}
+}

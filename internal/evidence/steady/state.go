@@ -117,6 +117,8 @@ type Record struct {
 	Warnings []Warning `json:"warnings,omitempty"`
 	// Unnoticed describes the fault of the last round that has left a dead connection, if its caller had any time to notice that, and has not.
 	Unnoticed string `json:"unnoticed,omitempty"`
+	// NoticedLate is such a fault if its caller has noticed it only after the time for recovery, and all has then come back.
+	NoticedLate string `json:"noticed_late,omitempty"`
 	// Silent has the replicas that have made no request since the faults, while others of their service have. Only releases up to bee8d125 wrote it.
 	Silent []string `json:"silent,omitempty"`
 	// Left has the nodes that had stayed, and exited with code 0 after a fault.

@@ -44,6 +44,7 @@ type Steady struct {
 	deadline      int64 // when the time for recovery has ended or will end
 	warnings      []steady.Warning
 	unnoticed     string // see [steady.Record.Unnoticed]
+	unnoticedThen string // likewise, when the time for recovery ran out
 	dead          deadConnections
 	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
@@ -244,6 +245,7 @@ func (s *Steady) blame(late []steady.Lack, within time.Duration) error {
 	}
 	s.tracker.Blame(late)
 	s.missing = textsOf(late)
+	s.unnoticedThen = s.dead.unnoticed(s.on)
 	s.unsure = !slices.ContainsFunc(late, func(l steady.Lack) bool { return !l.Unsure })
 	s.lacksRequests = !slices.ContainsFunc(late, func(l steady.Lack) bool { return l.OfProcess })
 	return stage.TimedOut(context.DeadlineExceeded, "the steady state after all faults ended: "+strings.Join(s.missing, ", and "), within, stage.MustHappen)
@@ -414,6 +416,9 @@ func (s *Steady) Write() error {
 	seen.Unsure = s.unsure
 	seen.Warnings = s.warnings
 	seen.Unnoticed = s.unnoticed
+	if s.lacksRequests && len(s.missing) == 0 {
+		seen.NoticedLate = s.unnoticedThen
+	}
 	if err := s.on.Stage.Folder.WriteJSON(runfolder.SteadyFile, seen); err != nil {
 		return fmt.Errorf("record the steady state: %w", err)
 	}

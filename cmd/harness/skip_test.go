@@ -81,7 +81,7 @@ func TestSkip_AHuntKeepsALatePass(t *testing.T) {
 	harness, dir := needMachines(t), filepath.Join(t.TempDir(), "hunt")
 	system := skipProject(t, "", "echo >/dev/tcp/b/7000", "work, 3600")[1]
 	said, _ := exec.Command(harness, "hunt", system, "--longest-timeout=1h", "--faults=pause", "--for=1s", "--parallel=1", "--seed=1", "--dir", dir).CombinedOutput()
-	if kept, err := filepath.Glob(dir + "/warnings/command-*/report.html"); len(kept) == 0 || !strings.Contains(string(said), "finally_check passed only after") {
+	if kept, err := filepath.Glob(dir + "/warnings/test-command-*/report.html"); len(kept) == 0 || !strings.Contains(string(said), "finally_check passed only after") || strings.Contains(string(said), "no fault had an effect") {
 		t.Errorf("seed 1: %v\n%s", err, said)
 	}
 }

@@ -117,6 +117,7 @@ type Hunt struct {
 	unserved       int           // runs that ended at the start
 	knowledge      *knowledge
 	list           *listing // nil: the hunt has no checklist
+	owesRun        bool     // its list is empty and no plan is drawn yet, so one run may begin after the time of search
 	failures       []huntfolder.Failure
 	doubted        []string // the causes of the doubts that have recurred
 
@@ -248,14 +249,14 @@ func (h *Hunt) mayBeginRun() bool {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.hasTimeForRun() || h.isNarrowing()
+	return h.hasTimeForRun() || h.isNarrowing() || h.owesRun
 }
 
 func (h *Hunt) over() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	isListOver := h.o.OnlyList && h.list.isOver()
-	return (h.elapsed() >= h.o.For && !h.isNarrowing()) || isListOver || h.closing() || h.endsWithFailure()
+	return (h.elapsed() >= h.o.For && !h.isNarrowing() && !h.owesRun) || isListOver || h.closing() || h.endsWithFailure()
 }
 
 // endsWithFailure reports whether a failure has ended the search. The caller holds mu.

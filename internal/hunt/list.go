@@ -153,7 +153,9 @@ func (h *Hunt) makeList(source checklist.Source) error {
 	}
 	l.rare = rare
 	l.pass = h.knowledge.suiteTime
-	if h.o.Listed != nil {
+	isEmpty := len(l.board.Entries()) == 0
+	h.owesRun = isEmpty && !h.o.OnlyList
+	if h.o.Listed != nil && !isEmpty {
 		h.o.Listed(Listed{Faults: len(l.board.Entries()), Start: l.startTime, Suite: h.knowledge.suiteTime, Length: l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)})
 	}
 	return h.saveList()

@@ -143,6 +143,7 @@ func (h *Hunt) drawNext() (huntfolder.Run, *plan.Plan, error) {
 	m := h.o.Folder.Manifest
 	h.number += m.Shards
 	h.progress.UnderWay++
+	h.owesRun = false
 	run := huntfolder.Run{Number: h.number, Seed: seedOf(m.Seed, h.number), Identified: len(m.Files) > 0}
 	if h.o.Strategy == Fixed {
 		p, err := h.o.Drawer.Fixed(run.Seed)

@@ -176,7 +176,7 @@ func (h *Hunt) totals() string {
 	if len(h.Known) > 0 {
 		text += fmt.Sprintf(" and %d known", len(h.Known))
 	}
-	if h.Checklist != nil {
+	if h.Checklist != nil && h.Checklist.Size() > 0 {
 		text += "; " + h.listShare()
 	}
 	return text

@@ -144,7 +144,7 @@ func scenario(c combination) string {
 		steps = append(steps, "await: {ops: 2}")
 	}
 	if oneOf(c.style, "pushed", "stalls") { // only its jobs show that it works
-		steps = append(steps, "await: {ops: 6}")
+		steps = append(steps, "{await: {ops: 6}, after: 1s}")
 	}
 	begin, end := faultSteps(c)
 	steps = append(steps, begin)

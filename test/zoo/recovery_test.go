@@ -6,13 +6,14 @@ func atCharge(action string) string {
 	return `name: plan
 needs: tests
 timeline:
-  - await: {ops: 12}
+  - await: {ops: 4}
+  - {await: {ops: 4}, after: 2s}
   - request: {from: app, to: db, name: PUT /charges/*, then: ` + action + `}
   - await: {ops: 2}
 `
 }
 
-// The rule for recovery must name these failures, whether a check of the shop sees them or not.
+// No check of the shop sees these failures. Only the rule for recovery does.
 func TestZoo_Recovery(t *testing.T) {
 	for name, c := range map[string]struct {
 		combination
@@ -30,7 +31,7 @@ func TestZoo_Recovery(t *testing.T) {
 			fail("each third order is refused for ever").saying("app to serve"),
 		},
 		"a worker that drops its jobs": {
-			combination{kind: "worker", reaction: "drops-jobs", recovery: "3s"},
+			combination{kind: "worker", reaction: "drops-jobs", check: "none", recovery: "3s"},
 			"lose",
 			fail("it polls, but never charges again").saying("`PUT /charges/{}` from app to db to succeed again"),
 		},

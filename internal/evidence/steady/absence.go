@@ -86,7 +86,7 @@ func (q inquiry) mayHaveFinished(f *flow) bool {
 func (q inquiry) absentWork(f *flow) (Lack, bool) {
 	clock, ok := f.pace()
 	p := f.paces[clock]
-	isFrequentWrite := f.writes && (p.follows() || (f.loaded.slots >= leastHits && f.pause() <= lull))
+	isFrequentWrite := f.writes && (p.follows() || p.followsLate() || (f.loaded.slots >= leastHits && f.pause() <= lull))
 	if !ok || !(p.keepsUp() || isFrequentWrite) {
 		return Lack{}, false
 	}

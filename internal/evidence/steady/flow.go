@@ -94,12 +94,15 @@ func (p *pace) add(clock int, isCalm bool) {
 
 // keepsUp reports whether the flow has succeeded for nine of ten ticks, or has followed several. The rest may have been under way.
 func (p pace) keepsUp() bool {
-	isRegular := 10*p.hits >= 9*(p.ticks+1) || (p.follows() && p.hits >= leastHits)
+	isRegular := 10*p.hits >= 9*(p.ticks+1) || (p.follows() && p.hits >= leastHits && p.longestGap <= 2)
 	return p.longestGap > 0 && isRegular
 }
 
 // follows reports whether the flow has succeeded for each tick that is over. A worker does its job only after the tick.
 func (p pace) follows() bool { return p.hits >= p.ticks }
+
+// followsLate reports whether the flow has succeeded for each tick since its first success.
+func (p pace) followsLate() bool { return p.hits > p.ticks-p.first }
 
 // pace returns the clock that the flow keeps up with, or else the one that has ticked between its successes; ok is false if none has.
 func (f *flow) pace() (clock int, ok bool) {

@@ -1,6 +1,7 @@
 package steady
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -200,21 +201,28 @@ func TestRule_APollThatIsTooSlowForTheWatchIsLearnedUntilTheFirstFault(t *testin
 }
 
 func TestRule_AWorkerThatFollowsTheLoadIsRegular(t *testing.T) {
-	for jobs, isFailure := range map[int]bool{2: false, leastHits: true} {
+	for name, c := range map[string]struct {
+		jobs      []int // in each pass
+		isFailure bool
+	}{
+		"one pass behind":   {[]int{0, 1, 1, 1, 1}, true},
+		"few jobs":          {[]int{0, 1, 1}, false},
+		"two passes behind": {[]int{0, 0, 1, 1, 1, 1}, false},
+		"two bursts":        {[]int{2, 0, 0, 0, 2}, false},
+	} {
 		r := newSuiteRun()
 		r.BeginLoad(origin(r.age), Drivers, false)
-		r.pass()
-		for range jobs {
-			r.pass("PUT charges")
+		for _, jobs := range c.jobs {
+			r.pass(slices.Repeat([]string{"PUT charges"}, jobs)...)
 		}
 		r.fault()
 		deadline := origin(r.age + recoveryTime)
-		for range 8 {
+		for range 16 {
 			r.pass("PUT failed")
 		}
 		lacks := r.Missing(origin(r.age), deadline, Ended)
-		if len(lacks) != 1 || lacks[0].Text == "" || lacks[0].IsFailure() != isFailure {
-			t.Errorf("after %d jobs, this is missing: %+v", jobs, lacks)
+		if len(lacks) != 1 || lacks[0].Text == "" || lacks[0].IsFailure() != c.isFailure {
+			t.Errorf("%s: this is missing: %+v", name, lacks)
 		}
 	}
 }

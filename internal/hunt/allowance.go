@@ -4,16 +4,21 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
+	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 )
 
-// An allowance is the time for all that follows one finding: the wait for the other runs, the control runs, the shrinking and the counting.
-// It lasts for Options.ShrinkFor. If that is 0, nothing is shrunk, and the rest has no limit.
+// An allowance is the time for all that follows one finding: the wait for the other runs, the search for the fault that is to blame,
+// the control runs, the shrinking and the counting. It lasts for Options.ShrinkFor. If that is 0, nothing is shrunk, and the rest has no limit.
 
 // errFinding is the cause with which a run is cancelled so that another run's finding gets most of its allowance.
 var errFinding = errors.New("the finding of another run ended the run before its verdict")
+
+// errNoTimeToNarrow is the cause with which a run is cancelled that tries a part of a failed round.
+var errNoTimeToNarrow = errors.New("the time to find the fault of a failed round is over")
 
 // until returns a context that is cancelled with a cause at a time; never, if that is zero. It has no deadline, which a run could take for a
 // timeout of the system.
@@ -104,4 +109,38 @@ func (h *Hunt) endOfRepeats() time.Time {
 		return time.Time{}
 	}
 	return time.Now().Add(max(0, h.o.For-h.elapsed()) + h.o.ShrinkFor)
+}
+
+// endOfOvertime returns when the last run of the search should have ended. The caller holds mu.
+func (h *Hunt) endOfOvertime() time.Time {
+	return time.Now().Add(h.o.For - h.elapsed()).Add(overtime)
+}
+
+// beginningFor returns when the allowance for a round of the checklist begins that has just gone wrong. A part of an earlier round shares
+// the allowance of that one. Rounds that outlast the search share one too, but the first finding of a hunt gets its whole time.
+// The caller holds mu.
+func (h *Hunt) beginningFor(items []checklist.Item) time.Time {
+	isFirst := len(h.failures) == 0
+	for _, s := range h.list.suspicions {
+		if s.run != nil && has(s.items, items[0]) {
+			return s.since
+		}
+		isFirst = isFirst && s.run == nil
+	}
+	end := h.endOfOvertime()
+	if isFirst || time.Now().Before(end) {
+		return time.Now()
+	}
+	return end
+}
+
+// endOfNarrowing returns when a run is cancelled that begins with a part of a failed round; zero: never. That round counts without it.
+// The caller holds mu.
+func (h *Hunt) endOfNarrowing(part []checklist.Item) time.Time {
+	for _, s := range h.list.suspicions {
+		if h.o.ShrinkFor > 0 && s.run != nil && has(s.items, part[0]) {
+			return slices.MaxFunc([]time.Time{h.endOfOvertime(), s.since.Add(h.o.ShrinkFor)}, time.Time.Compare)
+		}
+	}
+	return time.Time{}
 }

@@ -33,7 +33,7 @@ func (h *Hunt) hasTimeForRun() bool {
 
 // whyStopped returns why the hunt itself has cancelled a run; nil if it has not.
 func whyStopped(ctx context.Context) error {
-	if cause := context.Cause(ctx); errors.Is(cause, errStop) || errors.Is(cause, errFinding) {
+	if cause := context.Cause(ctx); errors.Is(cause, errStop) || errors.Is(cause, errFinding) || errors.Is(cause, errNoTimeToNarrow) {
 		return cause
 	}
 	return nil

@@ -87,7 +87,13 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 		timing.NewSystem = l.startTime
 	}
 	onlySuspects := !h.hasTimeForRun() || (h.o.First && slices.ContainsFunc(l.suspicions, (*suspicion).isFailure))
-	return checklist.Demand{Number: number, HasStarted: hasStarted, OnlySuspects: onlySuspects, Timing: timing}
+	d := checklist.Demand{Number: number, HasStarted: hasStarted, OnlySuspects: onlySuspects, Timing: timing}
+	if !h.hasTimeForRun() {
+		d.HasTime = func(i checklist.Item) bool {
+			return slices.ContainsFunc(l.suspicions, func(s *suspicion) bool { return h.hasTimeFor(s) && has(s.items, i) })
+		}
+	}
+	return d
 }
 
 // hasListWork reports whether a new run could do something for the list. The caller holds mu.
@@ -104,8 +110,12 @@ func (h *Hunt) hasListWork() bool {
 
 // isNarrowing reports whether a round has failed, and there is still time to find the fault that is to blame. The caller holds mu.
 func (h *Hunt) isNarrowing() bool {
-	hasTime := func(s *suspicion) bool { return s.run != nil && time.Since(s.since) < h.o.ShrinkFor }
-	return h.list != nil && !h.list.isMoot && slices.ContainsFunc(h.list.suspicions, hasTime)
+	return h.list != nil && !h.list.isMoot && slices.ContainsFunc(h.list.suspicions, h.hasTimeFor)
+}
+
+// hasTimeFor reports whether the faults of a round may be tried after the time of search.
+func (h *Hunt) hasTimeFor(s *suspicion) bool {
+	return s.run != nil && time.Since(s.since) < h.o.ShrinkFor
 }
 
 // survey reads the requests of a run.

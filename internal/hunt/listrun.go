@@ -28,7 +28,8 @@ type listRun struct {
 	course
 	rounds   []*checklist.Round
 	isSurvey bool
-	err      error // of the hunt's own files, between two rounds
+	end      time.Time // when it is cancelled; zero: never
+	err      error     // of the hunt's own files, between two rounds
 }
 
 // beginListRun takes the first round of a run; nil if there is none. The caller holds mu.
@@ -48,6 +49,7 @@ func (h *Hunt) beginListRun(place *turn) (*listRun, error) {
 	} else {
 		r.rounds = append(r.rounds, l.board.Next(h.demand(0, false)))
 		steps = r.rounds[0].Steps
+		r.end = h.endOfNarrowing(r.rounds[0].Items)
 	}
 	m := h.o.Folder.Manifest
 	h.number += m.Shards
@@ -71,6 +73,8 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	report, done := h.follow(fmt.Sprint("run ", r.run.Number))
 	defer done()
+	ctx, cancel := until(ctx, r.end, errNoTimeToNarrow)
+	defer cancel()
 	began := time.Now()
 	ran, err := r.carryOut(ctx, dir, report, r.nextRound)
 	isWhole := err == nil && r.err == nil && !trial.IsCutOff(ran.Result)
@@ -165,5 +169,6 @@ func (r *listRun) isOver() bool {
 	last := r.rounds[len(r.rounds)-1]
 	isOld := r.turn.sinceStarted() > roundsPerStart*r.turn.length()
 	needsOwnVerdict := last.IsAlone || (last.IsSuspect && r.hunt.list.showsLate)
-	return isOld || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() })
+	isUnbounded := r.end.IsZero() && r.hunt.elapsed() >= r.hunt.o.For // suspects then need a run that their allowance ends
+	return isOld || isUnbounded || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() })
 }

@@ -19,7 +19,7 @@ import (
 // suspicion is a round of the checklist that has gone wrong, while its faults are tried in smaller rounds.
 type suspicion struct {
 	items []checklist.Item
-	since time.Time
+	since time.Time // when its allowance began
 
 	// These are empty for a warning. The run is recorded only when it is known which failure it belongs to.
 	run      *listRun
@@ -92,7 +92,7 @@ func (l *listing) suspect(s *suspicion, named []checklist.Item) {
 func (r *listRun) narrow(ran trial.Case, round *checklist.Round, suspects []checklist.Item) error {
 	h, l := r.hunt, r.hunt.list
 	symptoms := symptomsOf(ran.Result)
-	s := &suspicion{items: suspects, since: time.Now(), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
+	s := &suspicion{items: suspects, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
 	for _, f := range l.findings {
 		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
 		if f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
@@ -164,6 +164,9 @@ func (r *listRun) keepFinding(ran trial.Case, i checklist.Item, s trial.Symptom)
 	f.Smallest = new(f.Found)
 	h.failures = append(h.failures, f)
 	h.printedAt[f.Cause] = time.Now()
+	if h.elapsed() >= h.o.For { // until then, the search has paid for finding its fault
+		h.printedAt[f.Cause] = h.beginningFor([]checklist.Item{i})
+	}
 	o := checklist.Outcome{Standing: checklist.Failed, Text: s.Summary, Cause: f.Cause}
 	h.list.board.Blame(i, o)
 	h.o.Found(f)

@@ -42,8 +42,9 @@ func bugAt(summary string, requests ...string) bug {
 type world struct {
 	faults []string // as --faults has them; by default, replies and requests are lost
 	bugs   []bug
-	isLate bool   // only the end of a run shows its bugs, and does not say when they happened
-	misses string // no fault hits the request of this name
+	isLate bool          // only the end of a run shows its bugs, and does not say when they happened
+	misses string        // no fault hits the request of this name
+	hang   time.Duration // a run that has gone wrong takes so much longer
 	change func(*hunt.Options)
 }
 
@@ -143,7 +144,11 @@ func (w world) run(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
 			break
 		}
 	}
-	return w.judge(faults), nil
+	outcome := w.judge(faults)
+	if outcome.Result.Verdict != check.Pass && sleep.For(ctx, w.hang) != nil {
+		return interrupted(), nil
+	}
+	return outcome, nil
 }
 
 func listFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
@@ -156,7 +161,7 @@ func listFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
 }
 
 // hunt makes one call in a folder. It must end by itself, long before its time is over.
-func (w world) hunt(t *testing.T, folder *huntfolder.Folder) {
+func (w world) hunt(t *testing.T, folder *huntfolder.Folder) (took time.Duration) {
 	t.Helper()
 	if w.faults == nil {
 		w.faults = []string{"lose-reply", "lose"}
@@ -175,10 +180,13 @@ func (w world) hunt(t *testing.T, folder *huntfolder.Folder) {
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
 		defer cancel()
+		began := time.Now()
 		if _, _, err := run(ctx, t, o); err != nil || ctx.Err() != nil {
 			t.Fatalf("the hunt ended with %v, and its context with %v", err, ctx.Err())
 		}
+		took = time.Since(began)
 	})
+	return took
 }
 
 // wantList demands a verdict, also as the exit code, and the names of all faults that have a standing.

@@ -94,6 +94,7 @@ type Demand struct {
 	Number       int  // of the round in its run, from 0
 	HasStarted   bool // the system runs already, although it has had no round
 	OnlySuspects bool
+	HasTime      func(Item) bool // for a suspect; nil: for all
 	Timing       Timing
 }
 
@@ -101,7 +102,11 @@ func (d Demand) isNewSystem() bool { return d.Number == 0 && !d.HasStarted }
 
 func (d Demand) takes(e *entry) bool {
 	needsNewSystem := e.Kind.needsNewSystem() || e.isNamed
-	return e.Standing == Untried && !e.isBusy && (d.isNewSystem() || !needsNewSystem) && (e.group > 0 || !d.OnlySuspects)
+	isWanted := !d.OnlySuspects
+	if e.group > 0 {
+		isWanted = d.HasTime == nil || d.HasTime(e.Item)
+	}
+	return e.Standing == Untried && !e.isBusy && (d.isNewSystem() || !needsNewSystem) && isWanted
 }
 
 func (b *Board) candidates(d Demand) (all []*entry) {

@@ -101,7 +101,8 @@ type Demand struct {
 func (d Demand) isNewSystem() bool { return d.Number == 0 && !d.HasStarted }
 
 func (d Demand) takes(e *entry) bool {
-	needsNewSystem := e.Kind.needsNewSystem() || e.isNamed
+	isLastAttempt := e.attempts == mostAttempts-1 // a request may come only until a stock is used up, or a cache is warm
+	needsNewSystem := e.Kind.needsNewSystem() || e.isNamed || isLastAttempt
 	isWanted := !d.OnlySuspects
 	if e.group > 0 {
 		isWanted = d.HasTime == nil || d.HasTime(e.Item)

@@ -35,15 +35,17 @@ type Source struct {
 // lister collects the items of a source.
 type lister struct {
 	Source
-	sys     *system.System
-	routes  []route
-	links   []link
-	allowed map[request.Aim]bool
-	items   []Item
+	sys      *system.System
+	routes   []route
+	links    []link
+	allowed  map[request.Aim]bool
+	items    []Item
+	isListed map[string]bool // by the names of those at requests
 }
 
 func newLister(s Source) *lister {
 	l := &lister{Source: s, sys: s.Drawer.System, routes: s.Survey.sortedRoutes(), links: s.Survey.links(), allowed: map[request.Aim]bool{}}
+	l.isListed = map[string]bool{}
 	d := s.Drawer
 	if s.WithForgotten {
 		d.Asked = append(slices.Clone(d.Asked), request.Forget)
@@ -98,7 +100,10 @@ func (l *lister) add(i Item) bool {
 	if i.Aim.Then.Halts() {
 		i.Service = i.Aim.Then.Victim(one.from, one.to)
 	}
-	l.items = append(l.items, i)
+	if !l.isListed[i.Name()] {
+		l.isListed[i.Name()] = true
+		l.items = append(l.items, i)
+	}
 	return true
 }
 
@@ -147,7 +152,7 @@ func (l *lister) addEffect(one route, u *usage) {
 	isPop := u.empty > 0 // its caller then holds a job
 	l.add(Item{Kind: NotDone, Fault: "not done", Aim: one.aim(request.Lose)})
 	l.add(Item{Kind: NotDone, Fault: "closed", Aim: one.aim(request.Close)})
-	l.add(Item{Kind: NotDone, Subject: one.name, Fault: "closed inside", Aim: u.statement.aim(request.Close)}) // callers handle the error of a commit apart
+	l.addInside(one)
 	l.add(Item{Kind: LostReply, Fault: "reply lost", Aim: one.aim(request.LoseReply)})
 	crash := Item{Kind: Crash, Fault: "caller crashes", Aim: one.aim(request.KillCaller)}
 	if isPop && l.isCalled(one.from) { // the process may die before it has acknowledged that job
@@ -159,6 +164,18 @@ func (l *lister) addEffect(one route, u *usage) {
 	if isPop && l.Drawer.Skips() {
 		l.add(Item{Kind: LongPause, Fault: "caller sleeps long", Aim: one.aim(request.PauseCaller)})
 	}
+}
+
+// addInside closes the connection within a transaction, because callers handle the error of a commit apart. A fault that may hit
+// another transaction is named after its write.
+func (l *lister) addInside(commit route) {
+	write, isOwn := l.Survey.writeInside(commit)
+	i := Item{Kind: NotDone, Fault: "closed", Aim: write.aim(request.Close)}
+	if isOwn {
+		i.Subject = commit.name
+		i.Fault = "closed inside"
+	}
+	l.add(i)
 }
 
 func (l *lister) isCalled(service string) bool {

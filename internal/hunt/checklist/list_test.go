@@ -205,3 +205,21 @@ func BenchmarkChecklist(b *testing.B) {
 		})
 	}
 }
+
+func TestList_ClosesEachTransactionAtAWriteOfItsOwn(t *testing.T) {
+	transaction := func(writes ...string) []request.Record {
+		return checklisttest.Connection("api", "db", slices.Concat([]string{"BEGIN"}, writes, []string{"COMMIT after " + writes[0]})...)
+	}
+	records := checklisttest.Passes(3, transaction("UPDATE a", "UPDATE log"), transaction("UPDATE b", "UPDATE c", "UPDATE log"), transaction("UPDATE log"))
+	items, _ := listOf(checklisttest.Drawer(t), records)
+	got := map[string]string{}
+	for _, i := range items {
+		if i.Kind == checklist.NotDone && strings.HasPrefix(i.Aim.Name, "UPDATE") {
+			got[i.Subject] += i.Aim.Name
+		}
+	}
+	want := map[string]string{"COMMIT after UPDATE a": "UPDATE a", "COMMIT after UPDATE b": "UPDATE c", "UPDATE log": "UPDATE log"}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

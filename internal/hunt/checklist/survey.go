@@ -44,20 +44,21 @@ type usage struct {
 	unprompted  int     // requests that have followed no failure
 	inStart     bool    // it was also made during the start
 
-	statement route // of a commit: the last write before it
-	effects   int   // after which the callee held something new
-	found     int   // reads
-	empty     int   // reads and writes that have found nothing
+	writes   []route // of a commit: those of its last transaction
+	commit   route   // of a write: the first commit that has followed it
+	isShared bool    // the write belongs to transactions with different commits
+	effects  int     // after which the callee held something new
+	found    int     // reads
+	empty    int     // reads and writes that have found nothing
 	// A write has followed so many reads directly. Those outside of a transaction that found something are counted again.
 	foundThenWrote, emptyThenWrote, aloneThenWrote int
 }
 
 // session is the state of one connection.
 type session struct {
-	isOpen    bool    // a transaction has begun
-	pending   []route // writes that may belong to a transaction without a BEGIN
-	wrote     bool
-	lastWrite route
+	isOpen  bool    // a transaction has begun
+	pending []route // writes that may belong to a transaction without a BEGIN
+	writes  []route // all different ones since the last commit, the latest last
 
 	read      *usage // the last request, if it was a read
 	wasEmpty  bool
@@ -180,14 +181,15 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 	switch {
 	case p.Prepares:
 	case p.Commits:
-		if c.wrote || (head.Name != r.Name && p.MayWrite) {
+		if len(c.writes) > 0 || (head.Name != r.Name && p.MayWrite) {
 			s.noteEffect(one, isStart)
-			u.statement = c.lastWrite
+			if !isStart {
+				s.noteTransaction(one, c.writes)
+			}
 		}
 		*c = session{hasWorked: true}
 	case (p.MayWrite || p.ByServer) && !isEmpty:
-		c.noteWrite()
-		c.lastWrite = one
+		c.noteWrite(one)
 		if c.isOpen {
 			return
 		}
@@ -211,8 +213,29 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 	}
 }
 
-func (c *session) noteWrite() {
-	c.wrote = true
+func (s *Survey) noteTransaction(commit route, writes []route) {
+	s.routes[commit].writes = writes
+	for _, one := range writes {
+		u := s.routes[one]
+		u.commit = cmp.Or(u.commit, commit)
+		u.isShared = u.isShared || u.commit != commit
+	}
+}
+
+// writeInside returns the last write that only one transaction makes, so that a fault at it can hit no other. Failing that, it returns the last.
+func (s *Survey) writeInside(commit route) (write route, isOwn bool) {
+	for _, one := range slices.Backward(s.routes[commit].writes) {
+		if u := s.routes[one]; !u.isShared && u.effects == 0 {
+			return one, true
+		}
+		write = cmp.Or(write, one)
+	}
+	return write, false
+}
+
+func (c *session) noteWrite(one route) {
+	c.writes = slices.DeleteFunc(c.writes, func(earlier route) bool { return earlier == one })
+	c.writes = append(c.writes[max(0, len(c.writes)+1-mostPending):], one)
 	switch {
 	case c.read == nil:
 	case c.wasEmpty:
@@ -232,7 +255,7 @@ func (s *Survey) settle(c *session) {
 		s.noteEffect(one, false)
 	}
 	c.pending = nil
-	c.wrote = false
+	c.writes = nil
 }
 
 func (s *Survey) noteEffect(one route, isStart bool) {

@@ -141,11 +141,6 @@ func (h *Hunt) gapsOfList() (notes []string) {
 		return nil
 	}
 	rare := slices.Clone(h.Checklist.Rare)
-	for _, e := range h.Checklist.Entries {
-		if name := e.Place + ": " + e.Subject; e.Standing == checklist.NotApplicable && !e.IsOptional && !slices.Contains(rare, name) {
-			rare = append(rare, name)
-		}
-	}
 	const most = 3
 	if shown := cut(rare, most); shown.More > 0 {
 		rare = append(shown.Shown, fmt.Sprintf("and %d more", shown.More))

@@ -223,9 +223,7 @@ func (h *Hunt) showList(p *Progress) {
 	if l == nil || l.board == nil {
 		return
 	}
-	list := huntfolder.Checklist{Entries: l.board.Entries()}
-	p.Listed = list.Size()
-	p.ListedLeft = list.Count(checklist.Untried)
+	p.Listed, p.ListedLeft = l.board.Count()
 	p.ListedRest = l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)
 	for _, s := range l.suspicions {
 		p.Suspects = max(p.Suspects, len(s.open(l.board)))

@@ -55,6 +55,9 @@ func (h *Hunt) beginListRun(place *turn) (*listRun, error) {
 	h.number += m.Shards
 	h.progress.UnderWay++
 	p, err := h.o.Drawer.Around(steps)
+	if err == nil && !r.isSurvey && r.rounds[0].Items[0].NeedsOneClient {
+		p.Load.Clients = 1
+	}
 	// All runs have the same seed, so that they choose the same test commands.
 	r.course = course{hunt: h, plan: p, turn: place, run: &huntfolder.Run{Number: h.number, Seed: seedOf(m.Seed, 1), Identified: len(m.Files) > 0}}
 	return r, err
@@ -120,6 +123,10 @@ func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
 		return nil
 	}
 	r.noteRound(reached, past, took)
+	for _, round := range r.rounds {
+		hit, _ := made(round, past, math.MaxInt64)
+		h.list.board.NoteMade(hit...)
+	}
 	if len(r.rounds) == 0 {
 		h.list.learnStarts(folder, r.turn.length())
 		h.list.hasOneRound = h.o.Drawer.System.Has(system.Clients) || h.o.Drawer.System.Tests.Destructive
@@ -170,5 +177,5 @@ func (r *listRun) isOver() bool {
 	isOld := r.turn.sinceStarted() > roundsPerStart*r.turn.length()
 	needsOwnVerdict := last.IsAlone || (last.IsSuspect && r.hunt.list.showsLate)
 	isUnbounded := r.end.IsZero() && r.hunt.elapsed() >= r.hunt.o.For // suspects then need a run that their allowance ends
-	return isOld || isUnbounded || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() })
+	return isOld || isUnbounded || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() || i.NeedsOneClient })
 }

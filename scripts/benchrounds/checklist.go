@@ -11,7 +11,11 @@ import (
 )
 
 func measureChecklist(ctx context.Context, c command) ([]figure, error) {
-	e, err := c.run(ctx, []string{"--dir=" + c.path("list")}, func(time.Duration) bool { return true })
+	var peak uint64
+	e, err := c.run(ctx, []string{"--dir=" + c.path("list")}, func(time.Duration) bool {
+		peak = max(peak, memoryOf(c.harness))
+		return true
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -23,7 +27,7 @@ func measureChecklist(ctx context.Context, c command) ([]figure, error) {
 	if list == nil {
 		return nil, errors.Join(errors.New("the command has made no list"), err)
 	}
-	return figuresOf(list, e), err
+	return append(figuresOf(list, e), figure{"the harness's memory for it", fmt.Sprintf("%d MiB", peak>>20)}), err
 }
 
 func figuresOf(list *huntfolder.Checklist, e ended) []figure {

@@ -2,7 +2,7 @@
 //
 // The application is the user's. Each of these flags is a line for the shell that calls "$HARNESS", and each gives rows of the table:
 //
-//	--checklist tries the whole list: its time, also in passes of the suite, and the share of its faults without a verdict
+//	--checklist tries the whole list: its time, also in passes of the suite, the share of its faults without a verdict, and the memory
 //	--sound     hunts a correct system: the faults at requests that get a verdict in --for, and the time before the first fault
 //	--broken    hunts a system with a bug: the time until it is found, and from then until a scenario of one fault has failed
 //	--timeouts  tests a system with a long time-out: the time until the verdict

@@ -1,12 +1,18 @@
 package zoo
 
 import (
+	"flag"
+	"os"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
 
 	"whitewater/cmd/cmdtest"
+	"whitewater/internal/system/image"
 )
+
+var checklistFlag = flag.Bool("zoo.checklist", false, "run the checklist on each kind of service that has load and a check")
 
 // The server charges an order again if its first request fails. That is a bug only with a new key, and only if the first has arrived.
 func TestChecklist(t *testing.T) {
@@ -14,6 +20,10 @@ func TestChecklist(t *testing.T) {
 		t.Skip("slow")
 	}
 	z := newZoo(t)
+	if *checklistFlag {
+		runEach(t, servicesOf(choose(t)), 2*runtime.GOMAXPROCS(0), z.compareChecklist)
+		return
+	}
 	for reaction, want := range map[string]verdicts{
 		"retries":       pass("the second charge has the key of the first").saying("✓ not done   ✓ reply lost"),
 		"charges-again": fail("the second charge has another key").saying("✗ the reply to `PUT /charges/{}` from app to db was lost"),
@@ -38,5 +48,37 @@ func TestChecklist(t *testing.T) {
 			}
 			t.Logf("%s", said)
 		})
+	}
+}
+
+// servicesOf returns one combination for each style and reaction. Each has a crash of the database as its fault. The checklist has that
+// fault too, and no other brings out more in these services.
+func servicesOf(all []combination) (chosen []combination) {
+	seen := map[[2]string]bool{}
+	for _, c := range all {
+		c.fault = "kill"
+		c.target = "db"
+		service := [2]string{c.style, c.reaction}
+		isChecked := c.hasLoad() && oneOf(c.check, "instant", "patient")
+		if !seen[service] && isChecked && c.reacts() && !c.hasSuite() && !c.isPooled() && c.nonsense() == "" {
+			seen[service] = true
+			chosen = append(chosen, c)
+		}
+	}
+	return chosen
+}
+
+func (z zoo) compareChecklist(t *testing.T, c combination) {
+	dir := folder(t, c)
+	args := []string{"checklist", z.write(t, c, dir), "--first", "--parallel", "2"}
+	if c.file == "compose" {
+		args = append(args, "--load", z.archive)
+	}
+	cmd := exec.CommandContext(t.Context(), z.harness, args...)
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), image.CacheVariable+"="+z.cache)
+	said, err := cmd.CombinedOutput()
+	if want := oracle(c); !want.allow(verdictOf(cmd)) {
+		t.Errorf("%s (%v), want %s: %s\n%s", verdictOf(cmd), err, want.right[0], want.why, said)
 	}
 }

@@ -39,14 +39,16 @@ func TestZoo(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	chosen := choose(t)
-	z := newZoo(t)
+	runEach(t, choose(t), *parallelFlag, newZoo(t).compare)
+}
+
+func runEach(t *testing.T, chosen []combination, parallel int, test func(*testing.T, combination)) {
 	queue := make(chan combination)
 	var runners sync.WaitGroup
-	for range *parallelFlag { // not t.Parallel, whose limit suits tests that compute
+	for range parallel { // not t.Parallel, whose limit suits tests that compute
 		runners.Go(func() {
 			for c := range queue {
-				t.Run(c.String(), func(t *testing.T) { z.compare(t, c) })
+				t.Run(c.String(), func(t *testing.T) { test(t, c) })
 			}
 		})
 	}

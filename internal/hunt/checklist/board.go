@@ -6,12 +6,15 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/plan/fault"
 	"whitewater/internal/system"
 )
 
 const (
-	// mostInRound keeps a list of requests within its limit, and the search for the fault that is to blame short.
+	// mostInRound keeps the search for the fault that is to blame short.
 	mostInRound = 60
+	// mostWithLongSuite is higher, because each list of requests waits some passes for its rarest.
+	mostWithLongSuite = 120
 	// mostAttempts is how often an item is tried in vain until it is given up.
 	mostAttempts = 3
 )
@@ -20,6 +23,7 @@ const (
 type entry struct {
 	Entry
 	isBusy   bool
+	isMade   bool // it is busy, and its round is over
 	attempts int  // that have not made or not judged it
 	group    int  // of the suspects that are tried together, later ones first; 0: it is no suspect
 	isNamed  bool // a failure points at it, so it gets a new system at once
@@ -72,12 +76,34 @@ func (b *Board) Entries() (all []Entry) {
 // Outcome returns that of an item.
 func (b *Board) Outcome(i Item) Outcome { return b.byName[i.Name()].Outcome }
 
-// Estimate returns about how long the untried items take, with so many runs at a time.
+// NoteMade says that the round of some items is over. They get their outcomes at the end of its run.
+func (b *Board) NoteMade(items ...Item) {
+	for _, i := range items {
+		b.byName[i.Name()].isMade = true
+	}
+}
+
+func (e *entry) isLeft() bool { return e.Standing == Untried && !(e.isBusy && e.isMade) }
+
+// Count returns how many items are applicable, and how many of these are still to be made.
+func (b *Board) Count() (all, left int) {
+	for _, e := range b.entries {
+		if e.Standing != NotApplicable {
+			all++
+		}
+		if e.isLeft() {
+			left++
+		}
+	}
+	return all, left
+}
+
+// Estimate returns about how long the items take that are still to be made, with so many runs at a time.
 func (b *Board) Estimate(t Timing, parallel int) time.Duration {
 	var counted []Item // one of each kind
 	var faults time.Duration
 	for _, e := range b.entries {
-		if e.Standing != Untried {
+		if !e.isLeft() {
 			continue
 		}
 		faults += t.cost(e.Item, counted)
@@ -102,7 +128,7 @@ func (d Demand) isNewSystem() bool { return d.Number == 0 && !d.HasStarted }
 
 func (d Demand) takes(e *entry) bool {
 	isLastAttempt := e.attempts == mostAttempts-1 // a request may come only until a stock is used up, or a cache is warm
-	needsNewSystem := e.Kind.needsNewSystem() || e.isNamed || isLastAttempt
+	needsNewSystem := e.Kind.needsNewSystem() || e.NeedsOneClient || e.isNamed || isLastAttempt
 	isWanted := !d.OnlySuspects
 	if e.group > 0 {
 		isWanted = d.HasTime == nil || d.HasTime(e.Item)
@@ -147,15 +173,18 @@ func (b *Board) Next(d Demand) *Round {
 	first := all[0]
 	w := writer{Round: &Round{IsSuspect: first.group > 0}, sys: b.sys, timing: d.Timing, depth: b.depthOf, number: d.Number, needsCalm: d.isNewSystem()}
 	var spent time.Duration
+	rules := 0
 	for _, e := range all {
-		if len(w.Items) == mostInRound {
+		if len(w.Items) == d.Timing.mostItems() || rules+e.rules() > fault.MaxRequests {
 			break
 		}
 		cost := d.Timing.cost(e.Item, w.Items)
 		hasRoom := spent+cost <= d.Timing.budget() || first.group > 0
 		if e == first || (hasRoom && b.belongTogether(first, e) && !slices.ContainsFunc(w.Items, func(i Item) bool { return b.conflict(i, e.Item) })) {
 			e.isBusy = true
+			e.isMade = false
 			spent += cost
+			rules += e.rules()
 			w.Items = append(w.Items, e.Item)
 			w.patient = w.patient || e.attempts > 0
 		}
@@ -170,7 +199,7 @@ func (b *Board) Next(d Demand) *Round {
 func (b *Board) belongTogether(x, y *entry) bool {
 	class := func(e *entry) string {
 		switch {
-		case e.Kind.is(Power, LongPause, Forgotten), e.Kind == Dead && !b.sys.PromisesTime():
+		case e.Kind.is(Power, LongPause, Forgotten), e.NeedsOneClient, e.Kind == Dead && !b.sys.PromisesTime():
 			return string(e.Kind)
 		case e.isWary:
 			return e.Place

@@ -142,3 +142,31 @@ func TestBoard_GivesUpAnItemAndTriesItAgainInTheNextCall(t *testing.T) {
 		t.Errorf("the next call begins with %+v", round)
 	}
 }
+
+func TestBoard_CountsARoundBeforeItsVerdict(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	b := boardOf(d, shopList(d))
+	round := b.Next(checklist.Demand{})
+	b.NoteMade(round.Items...)
+	if all, left := b.Count(); left != all-len(round.Items) {
+		t.Errorf("after a round of %d, %d of %d are left", len(round.Items), left, all)
+	}
+	b.Suspect(round.Items, nil)
+	b.Next(checklist.Demand{})
+	if all, left := b.Count(); left != all {
+		t.Errorf("after its run has failed, %d of %d are left", left, all)
+	}
+}
+
+func TestBoard_AnItemForOneClientBeginsARunOfItsOwn(t *testing.T) {
+	d := checklisttest.Drawer(t, "lose-reply")
+	items := shopList(d)
+	items[1].NeedsOneClient = true
+	b := boardOf(d, items)
+	others := b.Next(checklist.Demand{})
+	later := b.Next(checklist.Demand{Number: 1})
+	own := b.Next(checklist.Demand{})
+	if len(others.Items) != len(items)-1 || later != nil || own == nil || !own.Items[0].NeedsOneClient {
+		t.Errorf("the rounds are %+v, %+v and %+v", others, later, own)
+	}
+}

@@ -25,6 +25,8 @@ type Item struct {
 
 	// IsOptional means that the system may never give it a chance. It is then not applicable.
 	IsOptional bool `json:"optional,omitempty"`
+	// NeedsOneClient means that it aims at a retry. Beside other drivers, that would find one of their connections in the pool.
+	NeedsOneClient bool `json:"one_client,omitempty"`
 	// OnlyWarns means that sound systems may fail under it, and the user has not asked for it.
 	OnlyWarns bool `json:"only_warns,omitempty"`
 }
@@ -57,6 +59,9 @@ func (i Item) String() string {
 	}
 	return i.Aim.String()
 }
+
+// rules returns how many entries the item has in a list of requests.
+func (i Item) rules() int { return max(1, i.Tries) }
 
 // repeats reports whether an item leaves the two sides of a request as another does, so that it would show the same bug.
 func (i Item) repeats(other Item) bool {

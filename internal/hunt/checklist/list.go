@@ -242,7 +242,10 @@ func (l *lister) addLateLogin(on link, routes []route) {
 	first := routes[0].aim(request.Late)
 	if hasOne && l.allowed[first] {
 		l.allowed[greeting.aim(request.LateReply)] = l.allowed[routes[0].aim(request.LateReply)] // it may have been seen only in the start
-		l.add(Item{Kind: LateLogin, Subject: OfConnections, Fault: "late request, late login", Aim: greeting.aim(request.LateReply), After: &first, IsOptional: true})
+		l.add(Item{
+			Kind: LateLogin, Subject: OfConnections, Fault: "late request, late login", Aim: greeting.aim(request.LateReply), After: &first,
+			IsOptional: true, NeedsOneClient: l.sys.Tests.Suite == "",
+		})
 	}
 }
 

@@ -120,7 +120,7 @@ func (w *writer) shareStep(a, b Item) bool {
 		return false
 	case !a.Kind.is(Migration, Crash, Idle) && w.depth(a.Aim.From) != w.depth(b.Aim.From): // one would hide the other's outcome from its caller
 		return false
-	case w.timing.Suite >= longSuite && a.Kind.isQuick() && b.Kind.isQuick():
+	case w.timing.sharePass(a, b):
 		return true
 	case a.Kind.is(NotDone, Idle): // the second would only hit the retry after the first
 		return a.Kind == b.Kind && a.Aim.Then == b.Aim.Then
@@ -184,7 +184,7 @@ func (w *writer) writeStep(items []Item) {
 		w.writeRequests(items)
 	}
 	if i.Kind != Migration {
-		w.add("load", 0, &step.Await{Ops: 3}).Within = yamlfile.Duration(2*time.Second + w.timing.Suite)
+		w.add("load", 0, &step.Await{Ops: 3}).Within = yamlfile.Duration(2*time.Second + min(w.timing.Suite, longSuite))
 	}
 }
 
@@ -192,7 +192,7 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 	name := w.name(string(items[0].Kind))
 	var each []fault.Request
 	for _, i := range items {
-		for range max(1, i.Tries) {
+		for range i.rules() {
 			w.rules[rule{name, len(each)}] = i
 			each = append(each, w.request(i))
 		}
@@ -266,10 +266,25 @@ func (t Timing) cost(i Item, others []Item) time.Duration {
 	case i.Kind.is(Series, Late):
 		cost = 500 * time.Millisecond
 	}
-	if !slices.ContainsFunc(others, func(other Item) bool { return other.Kind == i.Kind }) && i.Aim.Then != "" {
-		return time.Duration(max(1, i.Tries))*cost + 500*time.Millisecond + t.Suite
+	cost *= time.Duration(i.rules())
+	sharesStep := func(other Item) bool { return other.Kind == i.Kind || t.sharePass(i, other) }
+	if i.Aim.Then == "" || slices.ContainsFunc(others, sharesStep) {
+		return cost
 	}
-	return time.Duration(max(1, i.Tries)) * cost
+	return cost + 500*time.Millisecond + t.Suite
+}
+
+// sharePass reports whether two items wait for their requests together, whatever their kinds, because each wait takes a long pass.
+func (t Timing) sharePass(a, b Item) bool {
+	return t.Suite >= longSuite && a.Kind.isQuick() && b.Kind.isQuick()
+}
+
+// mostItems returns how many can share a round.
+func (t Timing) mostItems() int {
+	if t.Suite >= longSuite {
+		return mostWithLongSuite
+	}
+	return mostInRound
 }
 
 // budget returns how long the faults of a round may take. The more a checkpoint costs, the more faults share one.

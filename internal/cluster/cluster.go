@@ -289,6 +289,7 @@ func (c *Cluster) close() error {
 		asker.Close()
 	}
 	c.watcher.close()
+	errs = append(errs, c.starter.closeSuiteHost())
 	for _, n := range c.nodes {
 		errs = append(errs, n.proofs.close(), n.host.Close(), c.starter.closeTracer(n))
 		if n.disk != nil {

@@ -32,7 +32,7 @@ func HostNames(s *system.System, nodes int) (all [][]string) {
 func (s *starter) newHost(i int, id, dir string) (host.Owned, error) {
 	c := local.Config{
 		Programs: local.Programs{System: s.opts.System.Of(i), Bin: s.opts.Bin}, Launcher: s.launcher, Logger: s.opts.Logger,
-		Place: system.Place{Name: id, Dir: dir, Listen: map[string]string{}},
+		Place: system.Place{Name: id, Dir: dir, Listen: map[string]string{}, Shielded: s.opts.System.Compose},
 	}
 	if c.System.HasImage() {
 		return s.newContainer(i, c)
@@ -50,7 +50,7 @@ func (s *starter) newHost(i int, id, dir string) (host.Owned, error) {
 
 // newContainer returns the host of a node that has an image.
 func (s *starter) newContainer(i int, c local.Config) (host.Owned, error) {
-	sys, size := s.opts.System, s.opts.Nodes+s.opts.Spares
+	sys := s.opts.System
 	img, err := imageOf(c.System)
 	if err != nil {
 		return nil, &SettingsError{err}
@@ -61,16 +61,27 @@ func (s *starter) newContainer(i int, c local.Config) (host.Owned, error) {
 	}
 	h, err := container.NewHost(container.Config{
 		Config: c, Image: img, Path: sys.PathVariable(i), Shared: shared, Storage: &s.storage, Job: sys.Roles.Of(i).Once,
-		Keeper: func(v system.Volume) (system.Place, system.Volume) {
-			keeper, kept := sys.Home(v, i, size)
-			return system.Place{Dir: filepath.Join(filepath.Dir(c.Place.Dir), system.NodeNames(sys, size)[keeper])}, kept
-		},
-		Name: hostName(sys, i), Address: firstAddress(sys, i), Network: func() *os.File { return s.network.lan.Namespace(c.Place.Name) },
+		Keeper: s.keeperFor(i, c.Place),
+		Name:   hostName(sys, i), Address: firstAddress(sys, i), Network: func() *os.File { return s.network.lan.Namespace(c.Place.Name) },
 	})
 	if err != nil {
 		return nil, &SettingsError{fmt.Errorf("%s: %w", c.Place.Name, err)}
 	}
 	return h, nil
+}
+
+// keeperFor returns [container.Config.Keeper] for the i-th node, which has this place.
+func (s *starter) keeperFor(i int, own system.Place) func(system.Volume) (system.Place, system.Volume) {
+	sys := system.WithSuiteNode(s.opts.System)
+	size := s.opts.Nodes + s.opts.Spares
+	if sys.Tests.SuiteService != "" {
+		size = sys.Nodes
+	}
+	return func(v system.Volume) (system.Place, system.Volume) {
+		keeper, kept := sys.Home(v, i, size)
+		dir := filepath.Join(filepath.Dir(own.Dir), system.NodeNames(sys, size)[keeper])
+		return system.Place{Dir: dir, Shielded: own.Shielded}, kept
+	}
 }
 
 // imageOf returns the image of the system of one node.

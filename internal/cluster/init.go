@@ -40,12 +40,12 @@ func (s *starter) inOrder(nodes []*Node) [][]*Node {
 // initialize runs the init commands of a node and writes its files_once, unless that has been done.
 func (s *starter) initialize(ctx context.Context, n *Node) error {
 	spec := s.spec(n)
-	if len(spec.Init)+len(spec.FilesOnce) == 0 || n.host.Files().Has(initMark) && n.host.Files().Has(dataDir) {
+	if len(spec.Init)+len(spec.FilesOnce) == 0 || n.host.Files().Has(initMark) && n.host.Files().Has(n.DataDir()) {
 		return nil
 	}
 	// Programs such as initdb demand a data directory that is empty and private.
 	maps.DeleteFunc(spec.Files, func(name, _ string) bool { return strings.HasPrefix(filepath.Join(n.Dir, name), n.DataDir()+"/") })
-	if err := errors.Join(n.writeFiles(spec.Files), n.host.Files().Protect(dataDir)); err != nil {
+	if err := errors.Join(n.writeFiles(spec.Files), n.host.Files().Protect(n.DataDir())); err != nil {
 		return err
 	}
 	for _, step := range spec.Init {

@@ -11,7 +11,7 @@ import (
 // startsInstaller reports whether a program is the entrypoint script of an image, and meets a new node. Such a script does what the key init
 // does, so what it writes counts as long synced. That of PostgreSQL never syncs the rule that lets clients in.
 func (n *Node) startsInstaller(program string) bool {
-	return n.system.HasImage() && !(n.served && n.host.Files().Has(dataDir)) && n.isScript(program)
+	return n.system.HasImage() && !(n.served && n.host.Files().Has(n.DataDir())) && n.isScript(program)
 }
 
 func (n *Node) isScript(program string) bool {

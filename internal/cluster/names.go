@@ -42,7 +42,12 @@ func (s *starter) writeNames(i int) error {
 	if !s.opts.System.Compose {
 		hosts = allNames(s.opts.System, s.opts.System.StackOf(i))
 	}
-	return h.SetNames(hosts, fmt.Sprintf("nameserver %s\noptions ndots:0\n", lan.NameServer().Addr()))
+	return h.SetNames(hosts, resolverSettings())
+}
+
+// resolverSettings returns the text of /etc/resolv.conf.
+func resolverSettings() string {
+	return fmt.Sprintf("nameserver %s\noptions ndots:0\n", lan.NameServer().Addr())
 }
 
 // ownNames returns the /etc/hosts that Docker would give the i-th node. Only the name server knows the other nodes.

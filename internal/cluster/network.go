@@ -72,6 +72,9 @@ func layoutOf(o *Options, nodes []*Node) network.Layout {
 			y.Containers = append(y.Containers, names[stack])
 		}
 	}
+	if s.Tests.SuiteService != "" {
+		y.Containers = append(y.Containers, network.Clients)
+	}
 	return y
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -78,11 +77,10 @@ type Node struct {
 	starting, acting string // see label; only the goroutine that changes nodes uses them
 }
 
-// dataDir is the name of the data directory in a node's folder.
-const dataDir = "data"
-
 // DataDir returns the node's data directory.
-func (n *Node) DataDir() string { return filepath.Join(n.Dir, dataDir) }
+func (n *Node) DataDir() string {
+	return system.Place{Dir: n.Dir, Shielded: n.place.Shielded}.DataDir()
+}
 
 // EventLog returns the path of the node's event log.
 func (n *Node) EventLog() string { return n.spec.Events }
@@ -110,7 +108,7 @@ func (c *Cluster) Join(ctx context.Context, ids []string) error {
 		if s := c.State(n.ID); s != Absent {
 			return fmt.Errorf("cannot start %s to join: it is %s, and only spare and wiped nodes can join", n.ID, s)
 		}
-		switch files, err := n.host.Files().List(dataDir); {
+		switch files, err := n.host.Files().List(n.DataDir()); {
 		case err != nil:
 			return err
 		case len(files) > 0:
@@ -125,7 +123,7 @@ func (c *Cluster) Join(ctx context.Context, ids []string) error {
 
 // writeFiles creates the node's folder, its data directory, and the files that the system file defines.
 func (n *Node) writeFiles(files map[string]string) error {
-	if err := n.host.Files().Make(dataDir); err != nil {
+	if err := n.host.Files().Make(n.DataDir()); err != nil {
 		return err
 	}
 	for name, text := range files {

@@ -33,6 +33,7 @@ type starter struct {
 	caller   action.Caller
 	skipper  *skip.Skipper // nil without Options.Skips
 	storage  container.Storage
+	suite    *container.Host         // of the service that is the suite; nil: none
 	watches  sync.WaitGroup          // for watchExit, one per process
 	crashed  atomic.Pointer[Crashed] // by Options.FirstCrash
 	untraced atomic.Pointer[error]   // why Options.Functions has no effect
@@ -49,6 +50,9 @@ func (s *starter) connect(ctx context.Context) error {
 		s.roster.mu.Lock()
 		n.spec = spec
 		s.roster.mu.Unlock()
+	}
+	if err := s.makeSuiteHost(); err != nil {
+		return err
 	}
 	return errors.Join(s.serveNames(), s.prepareSkips())
 }

@@ -38,7 +38,7 @@ func (c *Cluster) Wipe(ids []string, directories map[string]string) error {
 
 func (n *Node) wipe(directory string) error {
 	files := n.host.Files()
-	if err := errors.Join(files.Remove(dataDir), files.Remove(initMark)); err != nil {
+	if err := errors.Join(files.Remove(n.DataDir()), files.Remove(initMark)); err != nil {
 		return err
 	}
 	if n.disk != nil {

@@ -19,6 +19,7 @@ type zone struct {
 	roster *roster
 	lan    *lan.LAN
 	names  [][][]string // by node and attachment
+	suite  []string     // the names of the service that is the suite
 	// hidesClients says that a service has the name of the clients' machine.
 	hidesClients bool
 	// starting has the last process of each node that is about to get a new one. The roster's mutex guards it.
@@ -39,7 +40,7 @@ func (s *starter) serveNames() (err error) {
 			return err
 		}
 	}
-	w.zone = &zone{roster: s.roster, lan: w.lan, starting: map[*Node]host.Process{}}
+	w.zone = &zone{roster: s.roster, lan: w.lan, suite: namesOfSuite(s.opts.System), starting: map[*Node]host.Process{}}
 	for i, n := range s.roster.nodes {
 		w.zone.names = append(w.zone.names, namesByNetwork(s.opts.System, i))
 		if err := s.writeNames(i); err != nil {
@@ -49,7 +50,7 @@ func (s *starter) serveNames() (err error) {
 	w.zone.hidesClients = slices.Contains(slices.Concat(slices.Concat(w.zone.names...)...), network.Clients)
 	if s.opts.System.Compose {
 		w.lan.SilenceAbsent(func(id string) bool {
-			return slices.ContainsFunc(s.roster.nodes, func(n *Node) bool { return n.ID == id && w.zone.lives(n) })
+			return id == network.Clients || slices.ContainsFunc(s.roster.nodes, func(n *Node) bool { return n.ID == id && w.zone.lives(n) })
 		})
 	}
 	if w.names, err = dns.Listen(lan.NameServer(), w.zone, s.opts.Seed); err != nil {
@@ -127,6 +128,12 @@ func (z *zone) Records(machine string) []dns.Record {
 	var all []dns.Record
 	if !z.hidesClients {
 		all = append(all, dns.Record{Machine: network.Clients, Address: now.Address(len(z.names)), Names: []string{network.Clients}})
+	}
+	if len(z.suite) > 0 {
+		all = append(all, dns.Record{Machine: network.Clients, Address: now.Address(len(z.names)), Names: z.suite})
+		if machine == "" { // no node asks
+			return append(all, z.recordsForSuite()...)
+		}
 	}
 	for i, n := range z.roster.nodes {
 		if n.ID != machine && !z.lives(n) {

@@ -65,7 +65,11 @@ func CreateNew(out string, name func(n int) string) (string, error) {
 	}
 	for n := 1; ; n++ {
 		folder := filepath.Join(out, name(n))
-		if err := os.Mkdir(folder, 0o755); !errors.Is(err, fs.ErrExist) {
+		err := os.Mkdir(folder, 0o755)
+		if err == nil {
+			return folder, runfolder.HideFromGit(folder)
+		}
+		if !errors.Is(err, fs.ErrExist) {
 			return folder, err
 		}
 	}

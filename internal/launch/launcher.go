@@ -75,6 +75,9 @@ func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ 
 	if err := c.Apply(sys); err != nil {
 		return nil, err
 	}
+	if err := s.addSecretsOfTests(); err != nil {
+		return nil, err
+	}
 	for _, warning := range sys.Warnings {
 		fmt.Fprintln(out, shell.Visible(warning))
 	}

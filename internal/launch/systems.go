@@ -84,7 +84,7 @@ func (v Variant) loadCompose(paths ...string) (*system.System, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := compose.Load(paths, compose.Options{Profiles: v.Profiles, EnvFiles: v.EnvFiles, Without: v.Without, Tests: tests})
+	s, err := compose.Load(paths, compose.Options{Profiles: v.Profiles, EnvFiles: v.EnvFiles, Without: v.Without, Tests: tests, SuiteService: v.SuiteService})
 	if err != nil {
 		return nil, shell.Usage("the compose file cannot be used:\n%w", err)
 	}
@@ -98,6 +98,9 @@ func (v Variant) parseSystem(file string, text []byte) (*system.System, error) {
 	}
 	if len(v.Profiles)+len(v.EnvFiles)+len(v.Without) > 0 {
 		return nil, shell.Usage("--profile, --env-file and --without are for compose files, and %s is a system file: leave them out", file)
+	}
+	if v.SuiteService != "" {
+		return nil, shell.Usage("--suite-service is for compose files, and %s is a system file: write `tests: {suite_service: %s}` there", file, v.SuiteService)
 	}
 	s, err := system.ParseWithSuite(file, text, tests, v.Suite)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
+	"whitewater/internal/system/compose"
 )
 
 // testsFolder returns the absolute path of the folder that --tests names; "" without the flag.
@@ -19,6 +20,14 @@ func (v Variant) testsFolder() (string, error) {
 		return "", nil
 	}
 	return filepath.Abs(v.Tests)
+}
+
+// addSecretsOfTests hides what only the tests read.
+func (s *Launcher) addSecretsOfTests() error {
+	if s.Standing || !s.System.Has(system.TestCommands) {
+		return nil
+	}
+	return compose.AddSecretsOfTests(s.System, s.EnvFiles)
 }
 
 // readTests finds the templates of the system's tests, before any node starts.
@@ -32,6 +41,9 @@ func (s *Launcher) readTests(out io.Writer) error {
 	if s.System.Has(system.NoLoad) {
 		fmt.Fprintf(out, "%s has no tests, so runs check only crashes and health: add a load with --suite 'COMMAND' for your existing tests, "+
 			"with --tests FOLDER, or with a client under x-whitewater\n", s.System.Name)
+		for _, name := range s.System.LikelySuites {
+			fmt.Fprintf(out, "the service %s seems to run tests: to run them before, during and after the faults, add --suite-service %[1]s\n", shell.Quote(name))
+		}
 	}
 	if !s.System.Has(system.TestCommands) {
 		return nil

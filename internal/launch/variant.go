@@ -33,6 +33,7 @@ type Variant struct {
 	Files    []string // compose files, in place of the argument that names the system
 	Without  []string // services of a compose file that do not start
 
+	SuiteService   string        // of a compose file; see system.Tests.SuiteService
 	LongestTimeout time.Duration // 0: that of the system file
 }
 
@@ -186,6 +187,9 @@ func (v Variant) flags() string {
 	}
 	if v.Suite != "" {
 		text.WriteString(" --suite " + shell.Quote(v.Suite))
+	}
+	if v.SuiteService != "" {
+		text.WriteString(" --suite-service " + shell.Quote(v.SuiteService))
 	}
 	if v.Tests != "" {
 		text.WriteString(" --tests " + shell.Quote(v.Tests))

@@ -44,7 +44,7 @@ func (a Abilities) Allow(changes chaos.Changes) error {
 		case !a.Has(Sockets):
 			return fmt.Errorf("%s needs the proxy: run the scenario with harness test --maelstrom", what)
 		case a.Has(Packets):
-			return fmt.Errorf("%s does not run on machines: set `machines: false` in the system file", what)
+			return fmt.Errorf("%s does not run on machines: choose another fault or, if no node has an image, set `machines: false` in the system file", what)
 		default:
 			return fmt.Errorf("%s needs messages that the proxy understands: write `protocol` in the system file", what)
 		}

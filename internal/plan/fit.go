@@ -38,7 +38,7 @@ func (s *Plan) missing(sys *system.System) []string {
 		}
 	}
 	for _, need := range needs {
-		text := need.Describe()
+		text := system.DescribeLack(sys, need)
 		if need == system.Elections && sys.Has(system.Services) { // none of them is a fixed leader
 			text = system.Leader.Describe()
 		}

@@ -26,6 +26,10 @@ func (f *Folder) DeleteData() error {
 	for _, n := range course.Nodes {
 		errs = append(errs, deleteExcept(system.Place{Dir: f.Path(n.ID)}.DataDir(), needed), os.RemoveAll(system.Place{Dir: f.Path(n.ID)}.ImageDir()))
 	}
+	if sys, err := f.System(); err == nil && system.IsServiceName(sys.Tests.SuiteService) { // old folders have no system
+		suite := system.Place{Dir: f.Path(sys.Tests.SuiteService)}
+		errs = append(errs, os.RemoveAll(suite.Dir), os.RemoveAll(suite.ImageDir()))
+	}
 	return errors.Join(errs...)
 }
 

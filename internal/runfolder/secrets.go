@@ -60,7 +60,8 @@ func (f *Folder) HideSecrets(s *system.System) error {
 		return failsAlike(line, hidden) && ignoredAlike(line, hidden) && crash.IsReport(line) == crash.IsReport(hidden)
 	}
 	own := []string{f.Path(SystemFile), f.Path(PlanFile), f.Path(ScenarioFile), f.Path(filepath.Join(CommandsDir, CommandsWork))}
-	for _, node := range system.NodeNames(s, s.Nodes) {
+	whole := system.WithSuiteNode(s)
+	for _, node := range system.NodeNames(whole, whole.Nodes) {
 		place := system.Place{Dir: f.Path(node)}
 		own = append(own, place.DataDir(), place.ImageDir())
 	}

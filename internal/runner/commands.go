@@ -32,8 +32,9 @@ func ReadTests(sys *system.System) (f testcmd.Folder, err error) {
 			err = f.AddService(name, files)
 		}
 	}
-	if err == nil && len(f.Templates) == 0 && (sys.Tests.Suite == "" || len(sys.Tests.Services) > 0) {
-		err = errors.New("the services have no test command in " + testcmd.InImage + ": add one, or name other services")
+	if err == nil && len(f.Templates) == 0 && (!system.HasSuite(sys) || len(sys.Tests.Services) > 0) {
+		err = errors.New("the services have no test command in " + testcmd.InImage +
+			": add one, or name other services; if the command of a service runs the tests, name it under `suite_service` instead")
 	}
 	return f, err
 }

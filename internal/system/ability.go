@@ -161,7 +161,7 @@ func (s *System) hasPeers() bool {
 
 // hasClientFaults is false if all load comes from within services, where only the faults between nodes reach it.
 func (s *System) hasClientFaults() bool {
-	return s.Network().Has(network.ClientFaults) && !s.Traits().Piped && (s.hasClients() || s.Tests.Folder != "" || s.Tests.Suite != "")
+	return s.Network().Has(network.ClientFaults) && !s.Traits().Piped && (s.hasClients() || s.Tests.Folder != "" || HasSuite(s))
 }
 
 // bearsLongJumps needs a promise of an application. Its sessions and keys would rightly expire, and its test commands cannot know why.
@@ -219,6 +219,18 @@ func (a Ability) Key() string { return a.definition().key }
 
 // Describe returns words that complete "SYSTEM does not have …".
 func (a Ability) Describe() string { return a.definition().what + " (" + a.Key() + ")" }
+
+// DescribeLack is like [Ability.Describe], but names no key that the system's file cannot have.
+func DescribeLack(s *System, a Ability) string {
+	onlyInSystemFiles := []Ability{Messages, Heartbeats, Applied, EventLog, Flags, FixedLeader, Maelstrom, Copies}
+	switch why := s.NeedsMachines(); {
+	case a == Proxy && why != "":
+		return a.definition().what + " (" + why + ", so choose another fault)"
+	case s.Compose && slices.Contains(onlyInSystemFiles, a):
+		return a.definition().what + " (not possible with a compose file)"
+	}
+	return a.Describe()
+}
 
 // Has reports whether the system has all of the abilities.
 func (s *System) Has(all ...Ability) bool {

@@ -128,6 +128,7 @@ func (s *System) Images() []*Container {
 	for i := range s.Roles {
 		all = append(all, &s.Roles[i].Container)
 	}
+	all = append(all, &s.suite.Container)
 	return slices.DeleteFunc(all, func(c *Container) bool { return !c.HasImage() })
 }
 

@@ -119,8 +119,11 @@ type System struct {
 	Environment map[string]string
 	// Secrets are the values that no report or message may show, by the variable or file that each has come from.
 	Secrets map[string]string
+	// LikelySuites are the services of such a file that seem to run its tests.
+	LikelySuites []string
 
 	folder string
+	suite  Role // the service that Tests.SuiteService names; it is not among Roles
 }
 
 // List is a text with a part for each node, such as the addresses of all members.
@@ -230,6 +233,7 @@ func parse(name, tests string, read func(*System, func(yamlfile.Value)) error) (
 		return nil, err
 	}
 	s.upgrade()
+	s.takeOutSuite()
 	for i, word := range s.Client.Command {
 		s.Client.Command[i] = yamlfile.Expand(word, func(string) string { return s.folder })
 	}

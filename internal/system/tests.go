@@ -32,6 +32,8 @@ type Tests struct {
 	Destructive bool `yaml:"destructive"`
 	// Suite is a line for the shell that runs existing tests. It must pass before and after the faults, and is the load during them.
 	Suite string `yaml:"suite"`
+	// SuiteService names the service whose command is the suite. With Suite, that line runs in this service.
+	SuiteService string `yaml:"suite_service"`
 }
 
 const (
@@ -75,7 +77,7 @@ func (s *System) hasClients() bool {
 }
 
 func (s *System) hasTests() bool {
-	return s.Tests.Folder != "" || s.Tests.Suite != "" || len(s.Tests.Services) > 0
+	return s.Tests.Folder != "" || HasSuite(s) || len(s.Tests.Services) > 0
 }
 
 // OnlyHealth says what a pass means for a system that has the ability [NoLoad].
@@ -95,6 +97,7 @@ func validateLoad(s *System, file yamlfile.Value) {
 	if !v.Given() {
 		return
 	}
+	validateSuiteService(s, v.At("suite_service"))
 	for _, name := range s.Tests.Services {
 		if role := s.Roles.Named(name); role.Name == "" || role.Once || !s.Roles.areServices() || !s.containerOf(role).HasImage() {
 			v.At("services").Unresolved("%q: name a service that has an image, and keeps running", name)

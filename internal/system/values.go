@@ -17,7 +17,13 @@ type Place struct {
 	Dir    string            // the node's folder
 	Listen map[string]string // host:port by name of the port
 	Host   string            // the address of the node's own machine; "": it has none, and listens on loopback
+	// Shielded puts the data below [Shield], because it may hold copies of the project's tests.
+	Shielded bool
 }
+
+// Shield is a path that test runners do not search. Go skips its first part. pytest, Jest and Vitest skip the second, which is the only name
+// that `node --test` skips.
+const Shield = "_/node_modules"
 
 // Cluster is what the placeholders of one node can refer to.
 type Cluster struct {
@@ -33,7 +39,12 @@ type Cluster struct {
 }
 
 // DataDir returns the folder in which the node must keep its data. Disk faults apply to this folder.
-func (p Place) DataDir() string { return p.Dir + "/data" }
+func (p Place) DataDir() string {
+	if p.Shielded {
+		return p.Dir + "/data/" + Shield
+	}
+	return p.Dir + "/data"
+}
 
 // ImageDir returns the folder for what a node has changed in its image. It is beside the node's folder, which the node can see.
 func (p Place) ImageDir() string { return p.Dir + ".image" }

@@ -72,7 +72,7 @@ func isMountPoint(target string) bool { return path.IsAbs(target) && path.Clean(
 func (s *System) Portable() *System {
 	portable := *s
 	portable.Roles = slices.Clone(s.Roles)
-	all := []*Container{&portable.Container}
+	all := []*Container{&portable.Container, &portable.suite.Container}
 	for i := range portable.Roles {
 		all = append(all, &portable.Roles[i].Container)
 		portable.Roles[i].Publish = nil // no run opens these ports

@@ -33,6 +33,17 @@ func Of(name, value string) []string {
 	return passwords(value)
 }
 
+// clearName matches the names in which a whole word says that they are secrets. AUTHOR and KEYMAP do not.
+var clearName = regexp.MustCompile(`(?i)(pass(word|wd|phrase)|secret|token|apikey|(^|_)(pass|pw|key|auth|credential|cookie|salt)|_pwd)s?(_|\d|$)`)
+
+// OfInherited is like [Of] for a variable that a program only inherits. A shell has many long values that are no secrets.
+func OfInherited(name, value string) []string {
+	if clearName.MatchString(name) {
+		return In(value)
+	}
+	return passwords(value)
+}
+
 // IsPlain reports whether the name of a variable suggests no secret, and its value is short and needs no quotes in a shell.
 func IsPlain(name, value string) bool {
 	return !secretName.MatchString(name) && plainValue.MatchString(value)

@@ -2,6 +2,7 @@ package yamlfile
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -63,6 +64,36 @@ func explainSyntax(text []byte, problems []Problem) []Problem {
 		return suspects
 	}
 	return explain(suspects, problems)
+}
+
+// Pasted returns the pasted characters that break the syntax of a text or change its structure, for a file that another parser reads.
+func Pasted(text []byte) []Problem {
+	suspects := pasted(text)
+	if len(suspects) == 0 {
+		return nil
+	}
+	lines := map[int]bool{}
+	var root yaml.Node
+	if err := yaml.Load(text, &root); err != nil {
+		for _, p := range explainSyntax(text, loadProblems(err, nil)) {
+			lines[p.Line] = true
+		}
+	}
+	markMisread(&root, lines)
+	return slices.DeleteFunc(suspects, func(p Problem) bool { return !lines[p.Line] })
+}
+
+// misread matches a word that has a special character at an edge, or in place of the space after a key or a dash.
+var misread = regexp.MustCompile("^(```|~~~|[“„‘])|" + `(^|^-|^[\w.-]+:)[^\PZ ]|^\p{Cf}|[\pZ\p{Cf}]$`)
+
+// markMisread notes the lines of such words, unless they have quotes.
+func markMisread(n *yaml.Node, lines map[int]bool) {
+	if n.Kind == yaml.ScalarNode && n.Style == 0 && misread.MatchString(n.Value) {
+		lines[n.Line] = true
+	}
+	for _, inner := range n.Content {
+		markMisread(inner, lines)
+	}
 }
 
 // explain replaces the problems of each line that has a suspect with that suspect.

@@ -17,6 +17,7 @@ import (
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/identity"
 	"whitewater/internal/launch"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 )
 
@@ -60,7 +61,7 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 	if err == nil && sys.TestsFolder() != "" {
 		maps.Copy(files, identity.OfTests(sys.TestsFolder()))
 	}
-	for _, role := range sys.Roles {
+	for _, role := range system.WithSuiteNode(sys).Roles {
 		for _, v := range sys.VolumesOf(role.Container) {
 			if err == nil && sys.Compose && strings.HasPrefix(v.HostPath, here+"/") { // other paths belong to the machine
 				maps.Copy(files, identity.OfMount(role.Name+":"+v.Target, v.HostPath))
@@ -149,5 +150,5 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 	if err != nil {
 		return nil, shell.Usage("%w", err)
 	}
-	return folder, nil
+	return folder, runfolder.HideFromGit(folder.Dir)
 }

@@ -20,6 +20,7 @@ import (
 	"whitewater/internal/command/logs"
 	"whitewater/internal/launch"
 	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
@@ -76,7 +77,7 @@ func serve(ctx context.Context, f Options, s *launch.Launcher, out io.Writer) (e
 	defer func() { err = errors.Join(err, ports.Close(), removeState(f.Dir)) }()
 	v.Ports, v.State.Grace = ports.Ports, longestGrace(s.System)
 	dir := clusterDir(f.Dir)
-	if err := errors.Join(ids.RemoveAll(dir), os.Mkdir(dir, 0o755), rosterOf(s.System, v.size(), dir).write(f.Dir)); err != nil {
+	if err := errors.Join(ids.RemoveAll(dir), os.Mkdir(dir, 0o755), runfolder.HideFromGit(dir), rosterOf(s.System, v.size(), dir).write(f.Dir)); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, logs.Hide(dir, s.System.Secrets)) }()

@@ -18,6 +18,9 @@ const rowPartition = "partition"
 
 func (r *run) traffic() Row {
 	const name = rowPartition
+	if r.sys.Compose && r.sys.Nodes == 1 {
+		return Row{Name: name, Result: Untried, Seen: "the file has only one container to test"}
+	}
 	if !r.sys.Has(system.Peers) || r.sys.Nodes == 1 {
 		return Row{Name: name, Result: Undescribed, Advice: "write `peer`, and more than one under `nodes`", Ability: system.Peers}
 	}

@@ -69,7 +69,7 @@ func opens(a system.Ability, sys *system.System, catalogue []*plan.Plan) string 
 		if p.Part != "" || p.ExpectFail != nil || !slices.Contains(p.Needs(sys), a) {
 			continue
 		}
-		if others := slices.DeleteFunc(p.Missing(sys), func(m string) bool { return m == a.Describe() }); len(others) == 0 {
+		if others := slices.DeleteFunc(p.Missing(sys), func(m string) bool { return m == system.DescribeLack(sys, a) }); len(others) == 0 {
 			alone = append(alone, p.Name)
 		} else if p.Failover != 0 {
 			together = append(together, p.Name)

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/cluster"
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/cluster/publish"
 	"whitewater/internal/network"
@@ -63,6 +64,10 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 	if err != nil {
 		return nil, err
 	}
+	service, err := cluster.PrepareSuiteService(s.Cluster, c.host)
+	if err != nil {
+		return nil, errors.Join(err, c.host.Close())
+	}
 	c.file, err = os.Create(s.Folder.Path(runfolder.CommandsFile))
 	if err != nil {
 		return nil, errors.Join(err, c.host.Close())
@@ -74,7 +79,7 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 		Env:      func() []string { return sys.TestsEnv(s.Cluster.SeenByClients()) },
 		Parallel: parallel, Pause: pause, Paused: on.Plan.Load.Off, Timeout: sys.TestsTimeout(), Recovery: on.recovery(),
 		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: o.Settling.wasSettling, Timeouts: o.Timeouts,
-		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here,
+		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service,
 		Record: c.file, OnDone: c.commandEnded, Doing: on.Doing,
 	})
 	if err != nil {
@@ -98,7 +103,7 @@ func (c *Commands) followDrivers() {
 			for _, node := range role.NodeNames() {
 				callers[node] = true
 			}
-		case c.on.Stage.System.Tests.Suite == "":
+		case !system.HasSuite(c.on.Stage.System):
 			return
 		}
 	}
@@ -131,7 +136,7 @@ func (c *Commands) countPass(x runfolder.Execution) {
 	if x.Suite {
 		c.o.Steady.notePass()
 	}
-	if c.on.Stage.System.Tests.Suite != "" || !isRepeated(x.Kind) {
+	if system.HasSuite(c.on.Stage.System) || !isRepeated(x.Kind) {
 		return
 	}
 	var drivers int64

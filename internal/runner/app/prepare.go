@@ -15,6 +15,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/system"
 )
 
 // usualSuiteLimit is how long a suite may run on the calm system, unless the system file says otherwise.
@@ -47,7 +48,7 @@ func (c *Commands) Prepare(ctx context.Context) error {
 // publishForSuite opens the published ports on the machine of the clients, which each run has for itself.
 func (c *Commands) publishForSuite() error {
 	sys, nodes := c.on.Stage.System, c.on.Stage.Cluster
-	if sys.Tests.Suite == "" {
+	if !system.SuiteCallsLocalhost(sys) {
 		return nil
 	}
 	ports, err := publish.Of(sys)

@@ -255,7 +255,7 @@ func (s *Steady) kindOfLoad() steady.Load {
 	switch sys := s.on.Stage.System; {
 	case sys.Has(system.Clients):
 		return steady.SelfChecked
-	case sys.Tests.Suite != "":
+	case system.HasSuite(sys):
 		return steady.Suite
 	}
 	return steady.Drivers

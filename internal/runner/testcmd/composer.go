@@ -44,6 +44,8 @@ type Options struct {
 
 	Suite    string // a line for the shell that runs the user's tests
 	SuiteDir string // where it runs
+	// SuiteService runs in place of that line, unless it is nil. It sees Dir.
+	SuiteService *host.Job
 	// Open returns the requests of the suite's machine that were sent since a moment, and have no reply yet. It may be nil.
 	Open     func(since int64) []request.Record
 	Recovery time.Duration // how long the system may need until the suite or an eventually_ command passes
@@ -111,7 +113,7 @@ func New(o Options) (*Composer, error) {
 	for _, command := range o.Commands {
 		chosen = append(chosen, command.Command)
 	}
-	if o.Suite != "" {
+	if o.hasSuite() {
 		chosen = append(chosen, runfolder.SuiteCommand(runfolder.First), runfolder.SuiteCommand(runfolder.ParallelDriver), runfolder.SuiteCommand(runfolder.Eventually))
 	}
 	if err := errors.Join(o.Dir.Make(runfolder.CommandsWork), c.meter.create(), c.lines.Write(runfolder.CommandsEntry{Chosen: chosen})); err != nil {
@@ -119,7 +121,8 @@ func New(o Options) (*Composer, error) {
 	}
 	var err error
 	c.Quiet, err = newQuiet(o.Dir.Path("quiet"), func(q runfolder.Quiet) { c.write(runfolder.CommandsEntry{Quiet: &q}) })
-	if err == nil && slices.ContainsFunc(chosen, func(c runfolder.Command) bool { return c.Service != "" }) { // services have users of their own
+	inServices := o.SuiteService != nil || slices.ContainsFunc(chosen, func(c runfolder.Command) bool { return c.Service != "" })
+	if err == nil && inServices { // services have users of their own
 		if err = errors.Join(os.Chmod(c.Quiet.dir, 0o777|os.ModeSticky), os.Chmod(o.Dir.Path(runfolder.CommandsWork), 0o777)); err != nil {
 			c.Quiet.stop()
 		}
@@ -158,7 +161,7 @@ func (c *Composer) runAlone(ctx context.Context, command Command, started func()
 
 // Begin starts the drivers and the anytime_ commands. They are killed when ctx ends.
 func (c *Composer) Begin(ctx context.Context) {
-	if c.endLoad = c.recordLoad(); c.o.Suite != "" {
+	if c.endLoad = c.recordLoad(); c.o.hasSuite() {
 		c.beginSuite(ctx)
 	}
 	ctx, c.kill = context.WithCancelCause(ctx)
@@ -254,7 +257,7 @@ func (c *Composer) EndLoad(ctx context.Context) (cut bool) {
 	endWait := c.waitForLoad(grace)
 	c.lanes.Wait()
 	endWait()
-	if c.endLoad(); c.o.Suite != "" {
+	if c.endLoad(); c.o.hasSuite() {
 		c.finishSuite(ctx)
 	}
 	cut = c.wasCut()
@@ -269,7 +272,7 @@ func (c *Composer) EndLoad(ctx context.Context) (cut bool) {
 
 // waitForLoad shows the user that the commands which still run have a time to end.
 func (c *Composer) waitForLoad(grace time.Duration) (end func()) {
-	if c.o.Suite != "" {
+	if c.o.hasSuite() {
 		return c.o.Doing.Linger("waiting for the present pass of the suite to end, " + activity.About(c.suiteTime))
 	}
 	return c.o.Doing.Wait("the drivers to end", grace)
@@ -342,14 +345,14 @@ func (c *Composer) Driven() int {
 
 // AwaitDriven waits until more than n drivers have succeeded, or ctx ends. It returns at once if no drivers are repeated.
 func (c *Composer) AwaitDriven(ctx context.Context, n int) {
-	if c.o.Suite != "" || len(ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver)) > 0 {
+	if c.o.hasSuite() || len(ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver)) > 0 {
 		c.gate.await(ctx, func() bool { return c.Driven() > n })
 	}
 }
 
 // OnlyDrives reports whether no command but a driver can look at the system after a fault.
 func (c *Composer) OnlyDrives() bool {
-	return c.o.Suite == "" && len(ofKind(c.o.Commands, runfolder.Anytime, runfolder.Eventually, runfolder.Finally)) == 0
+	return !c.o.hasSuite() && len(ofKind(c.o.Commands, runfolder.Anytime, runfolder.Eventually, runfolder.Finally)) == 0
 }
 
 // HasLastChecks reports whether there is an eventually_ or a finally_ command.

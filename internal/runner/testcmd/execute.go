@@ -43,8 +43,12 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
 	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, work: c.o.Dir.Path(runfolder.CommandsWork)}
+	if command.Suite && c.o.SuiteService != nil {
+		on = c.o.SuiteService.Host
+		results.written = c.o.SuiteService.Written
+	}
 	if command.Suite {
-		results.before = reportsIn(results.work)
+		results.before = results.reports()
 	}
 	began := time.Now()
 	before := c.meter.answers()
@@ -131,15 +135,17 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 		return x, nil, err
 	}
 	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program(), "WHITEWATER_SERVED=" + c.meter.path}
-	dir := "" // a service has its own
-	var args []string
+	process := host.Command{Program: command.Path} // a service has its own folder
 	if command.Suite {
-		dir, args, own = c.o.SuiteDir, []string{"-c", c.o.Suite}, append(own, "PWD="+c.o.SuiteDir)
-		own = append(own, pytestEnv(os.Getenv(pytestOptions), c.o.Suite, dir, work)...)
+		process = c.o.suiteProcess(work)
 	} else if command.Service == "" {
-		dir, own = work, append(own, "PWD="+work)
+		process.Dir = work
+		process.Env = []string{"PWD=" + work}
 	}
-	p, err := on.Start(host.Command{Name: command.Name, Dir: dir, Logs: logs, Program: command.Path, Args: args, Env: slices.Concat(own, c.o.Env(), forSDKs)})
+	process.Name = command.Name
+	process.Logs = logs
+	process.Env = slices.Concat(process.Env, own, c.o.Env(), forSDKs)
+	p, err := on.Start(process)
 	return x, p, err
 }
 

@@ -90,7 +90,16 @@ type suiteResults struct {
 	reader         *suite.Reader
 	stdout, stderr output
 	work           string
+	written        []string // further folders that may get reports
 	before         reportFiles
+}
+
+func (r suiteResults) reports() reportFiles {
+	files := reportsIn(r.work)
+	for _, dir := range r.written {
+		maps.Copy(files, reportsIn(dir))
+	}
+	return files
 }
 
 // addTo gives a try that has ended its failures.
@@ -98,9 +107,9 @@ func (r suiteResults) addTo(x *runfolder.Execution) {
 	said := strings.Join([]string{string(r.stdout.end(mostOutput)), string(r.stderr.end(mostOutput))}, "\n")
 	switch x.Outcome {
 	case runfolder.Succeeded:
-		x.Seen.Tests = r.reader.Passed(said, reportsIn(r.work).readSince(r.before))
+		x.Seen.Tests = r.reader.Passed(said, r.reports().readSince(r.before))
 	case runfolder.Failed:
-		x.Seen.Failures = r.reader.Failed(said, reportsIn(r.work).readSince(r.before))
+		x.Seen.Failures = r.reader.Failed(said, r.reports().readSince(r.before))
 		x.Said = suite.Describe(x.Seen.Failures)
 	}
 	_ = os.Remove(filepath.Join(r.work, pytestReport)) // it may quote secrets, and they are not hidden in this folder

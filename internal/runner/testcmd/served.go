@@ -20,7 +20,7 @@ const (
 // Observe counts a request that a command has made.
 func (c *Composer) Observe(r request.Record) {
 	c.meter.observe(r)
-	if c.o.Suite != "" {
+	if c.o.hasSuite() {
 		c.tape.add(r)
 	}
 }
@@ -84,7 +84,7 @@ func (c *Composer) awaitService(ctx context.Context) (err error) {
 func (c *Composer) IsDriving() bool {
 	c.gate.mu.Lock()
 	defer c.gate.mu.Unlock()
-	repeats := c.o.Suite != ""
+	repeats := c.o.hasSuite()
 	for _, d := range ofKind(c.o.Commands, runfolder.ParallelDriver, runfolder.SerialDriver) {
 		repeats = repeats || !c.isRetired(d)
 	}

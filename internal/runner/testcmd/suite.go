@@ -37,14 +37,14 @@ func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, late)
 	defer cancel()
 	c.tape.begin()
-	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as), Path: "/bin/sh"}, 0, nil)
+	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as)}, 0, nil)
 }
 
 // TrySuite returns an error unless the suite, if any, passes twice: one that cannot be repeated would fail after any fault. It waits for a
 // system that still refuses requests, or lacks data. "limit" is for one run. "disturbed" says that a fault has hit the start.
 func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed bool) error {
 	const longRun = time.Minute // nobody wants to wait for its third failure
-	if c.o.Suite == "" {
+	if !c.o.hasSuite() {
 		return nil
 	}
 	began := time.Now()
@@ -103,6 +103,9 @@ func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bo
 	}
 	what := "it did not"
 	remedy := "correct the suite, or the ports that the services publish"
+	if c.o.SuiteService != nil {
+		remedy = "correct the command of its service, or the names and ports that it calls"
+	}
 	if passes > 0 {
 		what = "it passed only the first time"
 		remedy = "let its tests use new names each time, or remove their old data first"

@@ -33,7 +33,9 @@ func (r *reader) nameRoles() {
 			for slices.Contains(slices.AppendSeq(r.ServiceNames(), maps.Values(r.names)), name) {
 				name += "-x"
 			}
-			r.warnings.add("scenarios and reports call it "+name, service)
+			if service != r.suite {
+				r.warnings.add("scenarios and reports call it "+name, service)
+			}
 		}
 		r.names[service] = name
 	}
@@ -63,7 +65,10 @@ func (r *reader) describe(source *yaml.Node) (*yaml.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return top, r.extend(top, r.Extensions[extension], source, "")
+	if err := r.extend(top, r.Extensions[extension], source, ""); err != nil {
+		return nil, err
+	}
+	return top, r.nameSuite(top, source)
 }
 
 // extend lays the value of the extension over a mapping. "origin" is the mapping of the source that has the extension.

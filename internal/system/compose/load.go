@@ -1,6 +1,7 @@
 package compose
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,8 @@ type Options struct {
 	EnvFiles []string // default: .env beside the file
 	Without  []string // services that are left out
 	Tests    string   // see [system.ParseWithTests]
+
+	SuiteService string // replaces [system.Tests.SuiteService]
 }
 
 var topKey = regexp.MustCompile(`(?m)^\x{FEFF}?(services?|include):`)
@@ -41,6 +44,7 @@ func Is(text []byte) bool {
 type reader struct {
 	*types.Project
 	names map[string]string // of the roles, by service
+	suite string            // the service that is the suite; "": none
 	used  map[string]string // the variables of the environment that the file has read
 
 	label       string            // stands before each message: the first file
@@ -63,9 +67,14 @@ func Load(paths []string, o Options) (*system.System, error) {
 	defer logrus.SetFormatter(logrus.StandardLogger().Formatter)
 	logrus.SetFormatter(r.warnings)
 	s, err := r.read(paths, o)
+	pasted := r.findPasted()
 	if err != nil {
-		return nil, errors.New(r.withoutSecrets(err.Error()))
+		return nil, errors.New(r.withoutSecrets(cmp.Or(pasted, err).Error()))
 	}
+	if pasted != nil { // Docker accepts the file too
+		s.Warnings = strings.Split(pasted.Error(), "\n")
+	}
+	s.LikelySuites = r.likelySuites()
 	s.Environment, s.Secrets = r.used, r.secrets()
 	keepNames(s)
 	hider := secret.New(s.Secrets)
@@ -143,6 +152,9 @@ func (r *reader) load(files []string, o Options) error {
 	}
 	options.WithListeners(r.checkIncluded)
 	if r.Project, err = options.LoadProject(context.Background()); err != nil {
+		return err
+	}
+	if err := r.chooseSuite(o); err != nil {
 		return err
 	}
 	if err := r.chooseServices(o); err != nil {

@@ -77,7 +77,7 @@ func (r *reader) isPublic(value string) bool {
 			return true
 		}
 	}
-	if _, err := os.Stat(value); err == nil && strings.Contains(value, "/") {
+	if namesFile(value) {
 		return true
 	}
 	if r.Project == nil {
@@ -89,6 +89,11 @@ func (r *reader) isPublic(value string) bool {
 		}
 	}
 	return value == r.Name
+}
+
+func namesFile(value string) bool {
+	_, err := os.Stat(value)
+	return err == nil && strings.Contains(value, "/")
 }
 
 // keepNames drops the secrets that name a node, a promise or a series of a metric. The judge must find these in a run's records.

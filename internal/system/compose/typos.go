@@ -14,6 +14,17 @@ import (
 	"whitewater/internal/base/yamlfile"
 )
 
+// findPasted returns an error for the tabs, special spaces and Markdown fences that YAML misreads; nil if there are none.
+func (r *reader) findPasted() error {
+	var all []error
+	for _, file := range slices.Sorted(maps.Keys(r.texts)) {
+		if problems := yamlfile.Pasted(r.texts[file]); len(problems) > 0 {
+			all = append(all, &yamlfile.Error{File: file, Problems: problems})
+		}
+	}
+	return errors.Join(all...)
+}
+
 // findTypos returns an error for the keys that the compose specification does not have, in the first file that has some; nil if it finds
 // none. compose-go refuses them without a line, and only with the words "false schema".
 func (r *reader) findTypos() error {

@@ -89,7 +89,7 @@ func NewHost(c Config) (_ *Host, err error) {
 
 // prepare makes what lasts as long as the host.
 func (h *Host) prepare(c Config) (err error) {
-	if err := errors.Join(h.Files().Make("."), h.site.open(h.Place().ImageDir())); err != nil {
+	if err := errors.Join(h.Files().Make("."), h.site.open(path.Join(h.Place().ImageDir(), system.Shield))); err != nil {
 		return err
 	}
 	h.root = mount{Target: "/", ReadOnly: c.System.ReadOnly}
@@ -142,6 +142,9 @@ func (h *Host) setVariables(c Config) {
 		h.defaults = slices.Insert(h.defaults, 0, "TERM=xterm")
 	}
 }
+
+// Defaults returns the working folder and the variables of a command that has none of its own.
+func (h *Host) Defaults() (dir string, env []string) { return h.dir, h.defaults }
 
 // adjust shows the only id as that of the container's user.
 func (h *Host) adjust(attr *syscall.SysProcAttr) {

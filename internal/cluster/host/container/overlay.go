@@ -11,9 +11,10 @@ import (
 
 // mounts are what the site has mounted for one node.
 type mounts struct {
-	dir    string // beside the node's folder, without symbolic links
-	points []string
-	work   []string // folders of overlays that mean nothing afterwards
+	dir     string // beside the node's folder, without symbolic links
+	points  []string
+	work    []string          // folders of overlays that mean nothing afterwards
+	changes map[string]string // the folder with the changed files of each overlay, by its mount point
 
 	terminals string // the container's /dev/pts; "": the host allows none
 }
@@ -30,6 +31,7 @@ func (m *mounts) open(dir string) (err error) {
 		return err
 	}
 	m.points = append(m.points, m.memory())
+	m.changes = map[string]string{}
 	if dir := filepath.Join(m.memory(), "pts"); os.Mkdir(dir, 0o755) == nil && mountTerminals(dir) == nil { // few servers need terminals
 		m.terminals = dir
 	}
@@ -57,6 +59,7 @@ func (m *mounts) overlay(name, lower string) (string, error) {
 		m.work = append(m.work, work)
 		if err = mountOverlay(lower, upper, work, point); err == nil {
 			m.points = append(m.points, point)
+			m.changes[point] = upper
 			return point, nil
 		}
 	}

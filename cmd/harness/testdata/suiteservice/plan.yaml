@@ -1,0 +1,3 @@
+name: plan
+needs: tests
+timeline: [kill: web, restart: web]

@@ -1,0 +1,10 @@
+package host
+
+// Job is the command of a container that can be started again and again.
+type Job struct {
+	Host    Host     // its maker closes it
+	Words   []string // the program and its arguments
+	Env     []string // all its variables
+	Dir     string   // where the harness finds its working folder
+	Written []string // the folders in which the harness finds the files that it writes
+}

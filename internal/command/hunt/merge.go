@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -10,6 +9,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/launch"
+	"whitewater/internal/runfolder"
 )
 
 // Merge merges the hunts in and below some folders into one; if "into" is "", into a new one.
@@ -18,7 +18,15 @@ func Merge(dirs []string, into string, out, warnings io.Writer) (check.Verdict, 
 	if err != nil {
 		return "", err
 	}
-	return mergeHunts(out, cmp.Or(into, launch.MergedFolder(inputs[0].Manifest.Seed)), inputs, "")
+	if into != "" { // it may have files of the user, so git must go on seeing it
+		return mergeHunts(out, into, inputs, "")
+	}
+	dir := launch.MergedFolder(inputs[0].Manifest.Seed)
+	verdict, err := mergeHunts(out, dir, inputs, "")
+	if err != nil {
+		return verdict, err
+	}
+	return verdict, runfolder.HideFromGit(dir)
 }
 
 // findHunts opens the hunts in and below some folders. A folder without one is only a warning while there are others, because a shard

@@ -17,15 +17,12 @@ func Availability(least float64) Check {
 		Name: NameAvailability, Needs: "requests", From: Clients,
 		Examine: func(_ context.Context, r *Result) string {
 			var failed []load.Operation
-			cuts := newClientCuts(r.Run.Faults)
-			for _, s := range r.Run.Skips { // the clients were silent for long, so a server may have closed their connections
-				cuts.faults = append(cuts.faults, Fault{From: s.From, To: s.To})
-			}
+			wasCut := CutOff(r.Run)
 			for _, op := range r.Run.History {
 				if op.Requested() || op.Final && op.Outcome == load.OK { // some loads end during the last fault
 					r.Observed.Answer(&op)
 				}
-				if cuts.met(op) {
+				if wasCut(op) {
 					continue
 				}
 				if op.Requested() {
@@ -43,6 +40,15 @@ func Availability(least float64) Check {
 			return summary
 		},
 	}
+}
+
+// CutOff returns a function that reports whether an operation met a skip or a fault of the clients. It must see the whole history, in order.
+func CutOff(run *Run) func(load.Operation) bool {
+	cuts := newClientCuts(run.Faults)
+	for _, s := range run.Skips { // the clients were silent for long, so a server may have closed their connections
+		cuts.faults = append(cuts.faults, Fault{From: s.From, To: s.To})
+	}
+	return cuts.met
 }
 
 // clientCuts finds the operations that met a fault of the clients' links.

@@ -67,7 +67,7 @@ func rowsOfTheWorkload() Table {
 		{"bank", Safety, Answers, RankOther, "", "the balances of all accounts must add up to 0"},
 		{"responses", Safety, Answers, rankVague, "", "every response follows the rules of the protocol"},
 		{"convergence", Liveness, Answers, RankOther, "", "after the faults, all replicas must come to agree"},
-		{"availability", Liveness, Answers, RankOther, "", "the demanded share of all requests must succeed"},
+		{"availability", Liveness, Answers, RankOther, "", "the demanded share of the requests must succeed in time, and no outage may exceed its limit"},
 		{"failover", Liveness, Answers, RankOther, "", "after the loss of one node, every key must be served again within the promised time"},
 
 		{"election-safety", Safety, Protocol, 8, "", "at most one leader is elected in a term"},

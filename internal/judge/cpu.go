@@ -42,7 +42,10 @@ func (c *cpuWaits) measureScrapes(samples map[string][]observe.Sample) {
 func (c *cpuWaits) starved() bool { return c.waited >= c.starvation() }
 
 func (c *cpuWaits) busyHost(f check.Finding) []trouble {
-	if c.hadTimeToRecover(f) {
+	if f.RestsOn == excuseCPU {
+		return because(tooBusy(c.longestWait()))
+	}
+	if isAboutLimits(f) || c.hadTimeToRecover(f) {
 		return nil
 	}
 	if c.upsets(f) {
@@ -59,11 +62,15 @@ func (c *cpuWaits) busyHostMetric(f check.Finding) []trouble {
 	if f.RestsOn != excuseCPUMetric {
 		return nil
 	}
+	return because(tooBusy(c.longestWait()))
+}
+
+func (c *cpuWaits) longestWait() time.Duration {
 	longest := c.waited
 	for _, s := range c.lostToWaits() {
 		longest = max(longest, s.length())
 	}
-	return because(tooBusy(longest))
+	return longest
 }
 
 // withoutCPU returns all the time in which some process waited for a processor.

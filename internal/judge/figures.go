@@ -8,7 +8,7 @@ import (
 // figures returns what was measured by the checks that the scenario asks for. Other checks run in every scenario, and their figures would
 // crowd every line.
 func figures(p *plan.Plan, findings []check.Finding) []string {
-	asked := map[string]bool{"heartbeat-rate": p.CheckHeartbeats}
+	asked := map[string]bool{"heartbeat-rate": p.CheckHeartbeats, check.NameAvailability: true}
 	var measured []string
 	for _, f := range findings {
 		if asked[f.Check] && f.Measured != "" {

@@ -30,6 +30,7 @@ type judgment struct {
 	disks    *diskFaults
 	steady   *steadyState
 	rules    *metricRules
+	limits   *availability
 
 	// These are about the user's tests.
 	commands *commandLog
@@ -109,6 +110,7 @@ func newJudgment(folder *runfolder.Folder, known *facts, more records) *judgment
 	j.suite.seen = j.suite.sightings()
 	j.tests = &testCommands{facts: known, commands: j.commands, coverage: j.coverage, steady: j.steady, suite: j.suite, tries: j.tries}
 	j.writes = &writtenData{facts: known, folder: folder, commands: j.commands}
+	j.limits = &availability{facts: known, cpu: j.cpu, requests: &testRequests{facts: known, folder: folder, commands: j.commands}}
 
 	j.bug = &plantedBug{facts: known, table: j.table, timing: j.timing, cpu: j.cpu, witness: more.witness}
 	return j

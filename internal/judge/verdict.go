@@ -34,7 +34,8 @@ func (j *judgment) collect(ctx context.Context, e *check.Run, checks []check.Che
 	}
 	course, err := j.judgeCourse(e, result)
 	writes, writesErr := j.writes.findings()
-	return slices.Concat(j.tests.findings(result.Properties), answers, writes, course, j.reader.flaws, j.reach.flaws), errors.Join(err, writesErr)
+	limits, limitsErr := j.limits.findings(ctx, e)
+	return slices.Concat(j.tests.findings(result.Properties), answers, writes, limits, course, j.reader.flaws, j.reach.flaws), errors.Join(err, writesErr, limitsErr)
 }
 
 // decide is where the judge changes the verdict of a finding. A failure may have an excuse, and a pass may lack evidence. Findings

@@ -45,8 +45,8 @@ func (a *answers) checks(e *check.Run) []check.Check {
 	if a.system.Client.Driver == registry.NameMaelstrom || slices.ContainsFunc(e.History, hasInvalidResponse) { // a driver of a Go test may report one
 		own = slices.Insert(own, 0, check.Responses())
 	}
-	if least := a.plan.Expect.Availability; least > 0 {
-		own = append(own, check.Availability(least))
+	if a.demandsOnlyShareOfClients() {
+		own = append(own, check.Availability(a.plan.Expect.Availability))
 	}
 	own = append(own, a.failover.checks(e)...)
 	const ofNodes = check.EventLog | check.Applied | check.Heartbeats

@@ -64,11 +64,11 @@ func Choose(args []string) ([]Scenario, error) {
 	return chosen, nil
 }
 
-// partOf returns the scenarios of a part of the course's lab. If part is "", it returns the scenarios that are not in the lab.
+// partOf returns the scenarios of a part of the course's lab. If part is "", it returns the scenarios that run by default.
 func partOf(all []*plan.Plan, part string) []Scenario {
 	var chosen []Scenario
 	for _, s := range all {
-		if s.Part == part {
+		if s.Part == part && !plan.LimitsErrors(s) {
 			chosen = append(chosen, Scenario{Plan: s, Optional: part == ""})
 		}
 	}

@@ -49,7 +49,7 @@ func withFixedNames(steps []Step) []Step {
 		st := &steps[i]
 		st.ID, st.numbered = st.Seed(), ""
 		if r := st.Repeat; r != nil {
-			st.Repeat = &Repeat{Times: r.Times, For: r.For, Steps: withFixedNames(r.Steps)}
+			st.Repeat = r.with(withFixedNames(r.Steps))
 		}
 	}
 	return steps

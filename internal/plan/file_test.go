@@ -77,7 +77,7 @@ func TestCatalogue_IsSound(t *testing.T) {
 	var names []string
 	for _, s := range all {
 		names = append(names, s.Name)
-		if len(s.Expect.OK) == 0 && !s.Load.Off {
+		if len(s.Expect.OK) == 0 && !s.Load.Off && !LimitsErrors(s) { // limits imply a minimum
 			t.Errorf("%s has no minimum number of operations", s.Name)
 		}
 		Walk(s.Timeline, func(st *Step) {

@@ -52,6 +52,12 @@ func (s *Plan) missing(sys *system.System) []string {
 			missing = append(missing, text)
 		}
 	}
+	if LimitsErrors(s) && !sys.Has(system.Clients) && !sys.Has(system.TestCommands, system.Packets) {
+		missing = append(missing, "requests that it can count (client, or tests with machines: true)")
+	}
+	if fitted.lacksReplicas(sys) {
+		missing = append(missing, "a service with several replicas (count, nodes, or deploy.replicas in a compose file)")
+	}
 	var options cluster.Options
 	if fitted.Prepare(&options); options.Disks && sys.Traits().Generated {
 		missing = append(missing, "disks that can fail, which only a system file gives")
@@ -107,7 +113,7 @@ func (s *Plan) needs(nodes int) []system.Ability {
 		{len(s.Cluster.Flags) > 0 || s.Cluster.Mutant != "", system.Flags},
 		{nodes > 1, system.Peers},
 		{s.Load.SharedClient, system.GoClient},
-		{s.Load.Workload != "" || s.Expect.Availability > 0, system.Clients},
+		{s.Load.Workload != "", system.Clients},
 		{s.Load.Template != "", system.TestCommands},
 		{s.CheckQuorum, system.CheckQuorum},
 		{s.Cluster.Snapshots > 0, system.Snapshots},
@@ -121,6 +127,9 @@ func (s *Plan) needs(nodes int) []system.Ability {
 	Walk(s.Timeline, func(st *Step) {
 		if st.Action != nil {
 			all = append(all, st.Action.Needs()...)
+		}
+		if st.Repeat != nil {
+			all = append(all, st.Repeat.EachReplica.Needs()...)
 		}
 		if st.Process != "" {
 			all = append(all, system.HasProcess(st.Process))
@@ -200,7 +209,7 @@ func (f *fitting) steps(steps []Step) (fitted []Step) {
 			st.Action = a.Stretched(f.stretch)
 		}
 		if r := st.Repeat; r != nil {
-			st.Repeat = &Repeat{Times: r.Times, For: r.For, Steps: f.steps(r.Steps)}
+			st.Repeat = r.with(f.steps(r.Steps))
 			if len(st.Repeat.Steps) == 0 {
 				continue
 			}

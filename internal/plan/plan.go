@@ -100,6 +100,10 @@ type Expect struct {
 	Recovery  yamlfile.Duration `yaml:"recovery"`  // time for every node to catch up after the timeline; default 10s
 	// Availability is the share of all requests that must succeed, from 0 to 1.
 	Availability float64 `yaml:"availability"`
+	// Latency is the time after which a request no longer counts as a success for Availability; 0: no limit.
+	Latency yamlfile.Duration `yaml:"latency"`
+	// LongestOutage is how long a service may serve none of its requests; 0: no limit.
+	LongestOutage yamlfile.Duration `yaml:"longest_outage"`
 }
 
 // Bounds are inclusive.

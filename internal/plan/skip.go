@@ -31,7 +31,7 @@ func WithoutStrides(p *Plan) *Plan {
 		if k, ok := st.Action.(*step.Skip); ok {
 			st.Action = &step.Skip{For: k.For}
 		} else if r := st.Repeat; r != nil {
-			st.Repeat = &Repeat{Times: r.Times, For: r.For, Steps: slices.Clone(r.Steps)}
+			st.Repeat = r.with(slices.Clone(r.Steps))
 		}
 	})
 	return &exact

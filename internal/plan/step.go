@@ -38,6 +38,14 @@ type Repeat struct {
 	Times int               `yaml:"times"`
 	For   yamlfile.Duration `yaml:"for"`
 	Steps []Step            `yaml:"steps"`
+	// EachReplica makes one round for each of these nodes that [IsReplica]. The step's As names the node of the round.
+	EachReplica selector.Selector `yaml:"each_replica"`
+}
+
+// with returns a copy that repeats other steps.
+func (r Repeat) with(steps []Step) *Repeat {
+	r.Steps = steps
+	return &r
 }
 
 const (
@@ -154,7 +162,11 @@ func (st *Step) readAction(v stage.Value) bool {
 	if r := st.Repeat; r != nil {
 		at := v.At(keyRepeat)
 		at.At("times").Between(r.Times, 0, maxRounds)
-		if r.Times == 0 && r.For == 0 || len(r.Steps) == 0 {
+		if st.isForEachReplica() {
+			(&step.Bind{Targeted: stage.Targeted{Selector: r.EachReplica}}).Validate(at.At("each_replica"))
+		}
+		endless := r.Times == 0 && r.For == 0 && !st.isForEachReplica()
+		if endless || len(r.Steps) == 0 {
 			at.Wrong("needs steps, and times or for, as in {times: 10, steps: […]}")
 		}
 		for _, key := range st.MoreKeys() {
@@ -225,7 +237,9 @@ func (st *Step) validateProcess(v stage.Value) {
 }
 
 func (st *Step) validateAs(v stage.Value) {
-	if b, ok := st.Action.(stage.Binding); !ok || !b.Binds() {
+	b, ok := st.Action.(stage.Binding)
+	binds := ok && b.Binds()
+	if !binds && !st.isForEachReplica() {
 		v.Wrong("%s selects no nodes: remove the key `as`", st.Key())
 	}
 	if !selector.IsBound(st.As) {

@@ -123,6 +123,9 @@ func (e Expect) validate(v stage.Value, noClients bool) {
 	if !(e.Availability >= 0 && e.Availability <= 1) {
 		v.At("availability").Wrong("%v: must be from 0 to 1", e.Availability)
 	}
+	if e.Latency > 0 && e.Availability == 0 {
+		v.At("latency").Wrong("needs the share of requests that must be so fast: add one, such as availability: 0.99")
+	}
 	if b := e.Elections; b != nil && (b.Min < 0 || b.Max != nil && *b.Max < b.Min) {
 		v.At("elections").Wrong("must be 0 ≤ min ≤ max")
 	}

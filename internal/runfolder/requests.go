@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/network/request"
 )
 
-// The files about the requests between machines. No verdict depends on them, only on WritesFile.
+// The files about the requests between machines. Of the checks, only that of availability reads them.
 const (
 	RequestsFile      = "requests.jsonl" // the last ones, each a [request.Record]
 	OlderRequestsFile = "requests-older.jsonl"

@@ -55,7 +55,7 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 			return errUnwatched
 		}
 		if st.Repeat != nil {
-			if err := r.repeat(ctx, st.Repeat, round); err != nil {
+			if err := r.repeat(ctx, st, round); err != nil {
 				return err
 			}
 		} else if err := r.stepUnlessQuiet(ctx, st, round); err != nil {
@@ -68,14 +68,42 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 	return nil
 }
 
-func (r *run) repeat(ctx context.Context, x *plan.Repeat, outer string) error {
+func (r *run) repeat(ctx context.Context, st *plan.Step, outer string) error {
+	x := st.Repeat
+	replicas, err := r.replicasOf(ctx, st, outer)
+	if err != nil {
+		return &stepError{st, err, fmt.Sprintf("step %s: %v", st.Name, err)}
+	}
 	start := time.Now()
 	for round := 1; len(x.Steps) > 0 && (x.Times == 0 || round <= x.Times) && (x.For == 0 || time.Since(start) < time.Duration(x.For)); round++ {
+		if x.EachReplica.Given() {
+			if round > len(replicas) {
+				break
+			}
+			r.stage.Bind(st.As, []string{replicas[round-1]})
+		}
 		if err := r.steps(ctx, x.Steps, fmt.Sprintf("%s/%d", outer, round)); err != nil {
 			return fmt.Errorf("round %d: %w", round, err)
 		}
 	}
 	return nil
+}
+
+// replicasOf returns the nodes that get one round each; nil if the repetition names none.
+func (r *run) replicasOf(ctx context.Context, st *plan.Step, round string) ([]string, error) {
+	each := st.Repeat.EachReplica
+	if !each.Given() {
+		return nil, nil
+	}
+	nodes, err := r.stage.Pick(ctx, stage.Step{ID: st.Seed() + round, Within: r.patienceOf(st)}, each, stage.IsPresent)
+	if err != nil {
+		return nil, err
+	}
+	nodes = slices.DeleteFunc(nodes, func(node string) bool { return !plan.IsReplica(r.o.System, node) })
+	if len(nodes) == 0 {
+		return nil, fmt.Errorf("`each_replica: %s` selects no replica: name a service with several nodes", each)
+	}
+	return nodes, nil
 }
 
 // stepUnlessQuiet carries out a step, unless a quiet period has made it pointless. Once a fault has been ended early, no step demands anything.

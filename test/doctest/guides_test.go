@@ -40,6 +40,7 @@ func runnable(doctor string) map[string][]need {
 		"docs/raftnode/raftnode.md":       nil,
 		"docs/raftnode/operations.md":     nil,
 		"docs/guides/assertions.md":       {python, machines},
+		"docs/guides/availability.md":     {python, program("nginx", "curl"), machines},
 		"docs/guides/ci.md":               {machines, disks, redisImage, compose},
 		"docs/guides/client-program.md":   {python, redis},
 		"docs/guides/clock-faults.md":     {redis, tracer},

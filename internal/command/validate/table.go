@@ -66,7 +66,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 func opens(a system.Ability, sys *system.System, catalogue []*plan.Plan) string {
 	var alone, together []string
 	for _, p := range catalogue {
-		if p.Part != "" || p.ExpectFail != nil || !slices.Contains(p.Needs(sys), a) {
+		if p.Part != "" || p.ExpectFail != nil || plan.LimitsErrors(p) || !slices.Contains(p.Needs(sys), a) {
 			continue
 		}
 		if others := slices.DeleteFunc(p.Missing(sys), func(m string) bool { return m == system.DescribeLack(sys, a) }); len(others) == 0 {

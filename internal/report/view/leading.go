@@ -11,7 +11,9 @@ import (
 func Leading(findings []check.Finding) int { return check.Rows().Leading(findings) }
 
 // inWords reports whether the summary of a check reads as a whole sentence.
-func (c Check) inWords() bool { return check.Rows().Row(c.Name).Source.InWords() || c.Name == "set" }
+func (c Check) inWords() bool {
+	return check.Rows().Row(c.Name).Source.InWords() || c.Name == "set" || c.Name == check.NameAvailability
+}
 
 // telling returns the failed check that the story is about; nil: none failed. For a planted bug, this is the check that caught it.
 func (r *reader) telling() *Check {

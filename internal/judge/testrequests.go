@@ -1,0 +1,218 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/check/uptime"
+	"whitewater/internal/network"
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/load"
+)
+
+// A caller that ends leaves requests behind. These are not overdue until they have waited so long, and longer than any before the faults.
+const (
+	overdueAtExit = 50 * time.Millisecond
+	overdueAtKill = time.Second // if the harness has ended the caller
+)
+
+// testRequests reads the requests that a suite or test commands have made as the load.
+type testRequests struct {
+	*facts
+	folder   *runfolder.Folder
+	commands *commandLog
+}
+
+// reply is what requests with the same end have in common.
+type reply struct {
+	request.Kind
+	status string
+}
+
+// usualReplies is what the tests get without faults.
+type usualReplies struct {
+	slowest time.Duration
+	errors  map[reply]bool // in a suite that passes, so a test may provoke them
+}
+
+func (t *testRequests) read() (uptime.Load, error) {
+	callers, unseen := t.callers()
+	if unseen != "" {
+		return uptime.Load{Unseen: unseen}, nil
+	}
+	summary, err := t.folder.RequestTotals()
+	if err != nil {
+		return uptime.Load{}, err
+	}
+	if len(summary.Totals) == 0 {
+		return uptime.Load{Unseen: "no request was recorded: the nodes need machines, and the tests must call them over TCP"}, nil
+	}
+	missing := int(summary.Missed)
+	for _, total := range summary.Totals {
+		for _, count := range total.Outcomes {
+			missing += count
+		}
+	}
+	var records []request.Record
+	err = t.folder.EachRequest(func(r request.Record) {
+		missing--
+		if slices.Contains(callers, r.From) {
+			records = append(records, r)
+		}
+	})
+	if missing > 0 {
+		return uptime.Load{Unseen: fmt.Sprintf("the record lacks %d requests: send fewer, or shorten the scenario", missing)}, err
+	}
+	return uptime.Load{Requests: t.classify(records)}, err
+}
+
+// callers returns the machines of the tests, or why their requests cannot be told from others.
+func (t *testRequests) callers() (machines []string, unseen string) {
+	machines = []string{network.Clients}
+	for _, c := range t.commands.Chosen {
+		if c.Service == "" || !c.Kind.Drives() {
+			continue
+		}
+		role := t.system.Roles.Named(c.Service)
+		if !role.Spared || len(role.Ports) > 0 {
+			return nil, fmt.Sprintf("the requests of %s look like those of its service: move it to a spared service without ports", c)
+		}
+		machines = append(machines, role.NodeNames()...)
+	}
+	return machines, ""
+}
+
+// classify returns the requests of the load with their outcomes. Logins and the like count only if they fail.
+func (t *testRequests) classify(records []request.Record) (all []uptime.Request) {
+	usual := t.usual(records)
+	services := map[string]string{}
+	for _, role := range t.system.Roles {
+		for _, node := range role.NodeNames() {
+			services[node] = role.Name
+		}
+	}
+	pauses := t.pausesOfLoad()
+	lastUsed := map[int]int64{} // by connection
+	for _, r := range records {
+		idleSince := cmp.Or(lastUsed[r.Connection], r.Sent)
+		lastUsed[r.Connection] = r.Sent
+		if isWithin(pauses, r.Sent) {
+			continue
+		}
+		q := uptime.Request{Service: services[r.To], Name: fmt.Sprintf("`%s` to %s", r.Name, r.To), Sent: r.Sent, Ended: r.Ended}
+		if hasReply(r) && r.Replied != 0 {
+			q.Ended = r.Replied // the caller's kernel may delay its acknowledgement
+		}
+		q.Outcome, q.How = t.outcome(r, usual)
+		if t.wasCutOff(span{idleSince, r.Ended}) {
+			q.Outcome = uptime.LeftOut
+		}
+		if q.Outcome != uptime.Served || !protocols.Purpose(r.Kind).Prepares {
+			all = append(all, q)
+		}
+	}
+	return all
+}
+
+// pausesOfLoad returns the times without a driver or an anytime_ command, in order.
+func (t *testRequests) pausesOfLoad() []span {
+	var running []span
+	for _, x := range t.commands.Executions {
+		if x.Kind.Drives() || x.Kind == runfolder.Anytime {
+			running = append(running, span{x.From, cmp.Or(x.To, load.Forever)})
+		}
+	}
+	return span{0, load.Forever}.without(running)
+}
+
+// isWithin reports whether a moment lies in one of the spans, which are in order and do not overlap.
+func isWithin(spans []span, when int64) bool {
+	i, _ := slices.BinarySearchFunc(spans, when, func(s span, when int64) int { return cmp.Compare(s.to, when) })
+	return i < len(spans) && spans[i].from <= when
+}
+
+func (t *testRequests) usual(records []request.Record) usualReplies {
+	var passes []span
+	for _, x := range t.commands.succeeded() {
+		if x.Suite && x.Kind == runfolder.First {
+			passes = append(passes, span{x.From, x.To})
+		}
+	}
+	usual := usualReplies{errors: map[reply]bool{}}
+	for _, r := range records {
+		isCalm := !slices.ContainsFunc(t.course.Faults, func(f check.Fault) bool { return t.course.Start <= f.From && f.From <= r.Ended })
+		if isCalm && hasReply(r) {
+			usual.slowest = max(usual.slowest, span{r.Sent, r.Replied}.length())
+		}
+		if errorOf(r) != "" && isWithin(passes, r.Sent) {
+			usual.errors[reply{r.Kind, r.Status}] = true
+		}
+	}
+	return usual
+}
+
+func (t *testRequests) outcome(r request.Record, usual usualReplies) (outcome uptime.Outcome, how string) {
+	how = errorOf(r)
+	switch {
+	case r.IsTurn(), r.Outcome == request.Unseen:
+		return uptime.Unclear, "cannot be read: turn TLS off, or use a protocol that the harness knows"
+	case how != "" && usual.errors[reply{r.Kind, r.Status}]:
+		return uptime.Unclear, how + ", as it did before the faults: leave out the test that provokes this"
+	case how != "":
+		return uptime.Failed, how
+	case hasReply(r):
+		return uptime.Served, ""
+	}
+	overdue := overdueAtExit
+	if r.Outcome == request.Open || t.wasKilledAt(r.Ended) {
+		overdue = overdueAtKill
+	}
+	waited := span{r.Sent, r.Ended}.length()
+	if waited <= max(overdue, usual.slowest) {
+		return uptime.LeftOut, ""
+	}
+	return uptime.Failed, fmt.Sprintf("got no reply in %v", waited.Round(time.Millisecond))
+}
+
+// hasReply reports whether the whole reply was sent while the caller still waited. The caller need not have read it.
+func hasReply(r request.Record) bool {
+	unread := r.Outcome == request.Abandoned && r.Replied != 0 && r.Replied <= r.Ended
+	return r.Outcome == request.OK || r.Outcome == request.Error || unread
+}
+
+// errorOf says how a server has failed a request; "" if it has served it, or may still do so.
+func errorOf(r request.Record) string {
+	switch {
+	case r.Outcome == request.Closed && r.Name == request.Connect:
+		return "was refused"
+	case r.Outcome == request.Closed, r.Outcome == request.Dead:
+		return "lost its connection"
+	case r.Status == "401", r.Status == "grpc 16": // the right answer to a caller that has not logged in
+		return ""
+	case protocols.Meaning(r).IsRefusal():
+		return "got " + r.Status
+	}
+	return ""
+}
+
+// wasKilledAt reports whether the harness killed a command at about this moment.
+func (t *testRequests) wasKilledAt(when int64) bool {
+	return slices.ContainsFunc(t.commands.Executions, func(x runfolder.Execution) bool {
+		return x.Outcome == runfolder.Killed && span{when, x.To}.length().Abs() < time.Second
+	})
+}
+
+// wasCutOff reports whether the harness itself may have broken a connection of the tests, by a fault of their links or by a skip.
+func (t *testRequests) wasCutOff(used span) bool {
+	for _, s := range t.course.Skips {
+		if s.From <= used.to && used.from < s.To {
+			return true
+		}
+	}
+	return slices.ContainsFunc(t.course.Faults, func(f check.Fault) bool { return f.HitsClients() && f.From <= used.to && used.from < f.End() })
+}

@@ -40,7 +40,7 @@ func (h *Hunt) beginListRun(place *turn) (*listRun, error) {
 	}
 	r := &listRun{isSurvey: l.board == nil}
 	steps := checklist.Calm(surveyTime)
-	if h.o.Drawer.System.Tests.Suite != "" && h.o.Drawer.System.TestsFolder() == "" {
+	if system.HasSuite(h.o.Drawer.System) && h.o.Drawer.System.TestsFolder() == "" {
 		steps = checklist.Calm(surveyTime / 4)
 	}
 	if r.isSurvey {

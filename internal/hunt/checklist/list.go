@@ -244,7 +244,7 @@ func (l *lister) addLateLogin(on link, routes []route) {
 		l.allowed[greeting.aim(request.LateReply)] = l.allowed[routes[0].aim(request.LateReply)] // it may have been seen only in the start
 		l.add(Item{
 			Kind: LateLogin, Subject: OfConnections, Fault: "late request, late login", Aim: greeting.aim(request.LateReply), After: &first,
-			IsOptional: true, NeedsOneClient: l.sys.Tests.Suite == "",
+			IsOptional: true, NeedsOneClient: !system.HasSuite(l.sys),
 		})
 	}
 }
@@ -321,10 +321,21 @@ func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
 			continue
 		}
 		if trigger := triggerOf(u, faults); trigger != nil {
-			l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: trigger, IsOptional: true})
+			l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: l.lasting(*trigger), IsOptional: true})
 		}
 	}
 	return l.items
+}
+
+// lasting returns a fault that leaves the same behind as a trigger, and outlasts quick retries. The caller may have given up only because
+// another fault of that round has hit its retry.
+func (l *lister) lasting(trigger request.Aim) *request.Aim {
+	at := routeOf(trigger)
+	isUndone := trigger.Then == request.Close || (trigger.Then.AtReply() && l.Survey.routes[at].effects == 0)
+	if isUndone && l.allowed[at.aim(request.Lose)] {
+		return new(at.aim(request.Lose))
+	}
+	return &trigger
 }
 
 // triggerOf returns the fault that has brought a request out; nil if none has. Without a common identifier, the request must never have come unprompted.

@@ -9,20 +9,25 @@ import (
 
 	"pgregory.net/rapid"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/checklist/checklisttest"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/network/request"
 )
 
-// listOf takes all requests for those of the last pass.
-func listOf(d draw.Drawer, records []request.Record) (items []checklist.Item, rare []string) {
+func surveyOf(records []request.Record) *checklist.Survey {
 	s := checklist.NewSurvey(func(node string) string { return node })
 	for _, r := range records {
 		s.Add(r)
 	}
 	s.End()
-	return checklist.List(checklist.Source{Drawer: d, Survey: s, Totals: checklisttest.Totals(records), Since: 1, WithForgotten: true})
+	return s
+}
+
+// listOf takes all requests for those of the last pass.
+func listOf(d draw.Drawer, records []request.Record) (items []checklist.Item, rare []string) {
+	return checklist.List(checklist.Source{Drawer: d, Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1, WithForgotten: true})
 }
 
 func shopList(d draw.Drawer) []checklist.Item {
@@ -221,5 +226,19 @@ func TestList_ClosesEachTransactionAtAWriteOfItsOwn(t *testing.T) {
 	want := map[string]string{"COMMIT after UPDATE a": "UPDATE a", "COMMIT after UPDATE b": "UPDATE c", "UPDATE log": "UPDATE log"}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestFollowUps_BringTheirEffectOutWithAFaultThatOutlastsRetries(t *testing.T) {
+	calls := checklisttest.Connection("api", "pay", "GET /rates", "GET /rates", "POST /refunds")
+	calls[1].Outcome = request.Closed
+	records := checklisttest.Passes(1, calls)
+	source := checklist.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records)}
+	for hit, want := range map[request.Action]request.Action{request.Close: request.Lose, request.CutReply: request.Lose, request.Refuse: request.Refuse} {
+		faults := []check.Fault{{Request: &request.Hit{Aim: request.Aim{From: "api", To: "pay", Name: "GET /rates", Then: hit}}}}
+		items := checklist.FollowUps(source, nil, faults)
+		if len(items) != 1 || items[0].Subject != "POST /refunds" || items[0].After.Then != want {
+			t.Errorf("after %s: %v", hit, items)
+		}
 	}
 }

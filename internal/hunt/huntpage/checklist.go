@@ -140,18 +140,32 @@ func (h *Hunt) gapsOfList() (notes []string) {
 	if h.Checklist == nil {
 		return nil
 	}
-	rare := slices.Clone(h.Checklist.Rare)
-	const most = 3
-	if shown := cut(rare, most); shown.More > 0 {
-		rare = append(shown.Shown, fmt.Sprintf("and %d more", shown.More))
+	if len(h.Checklist.Rare) > 0 {
+		notes = append(notes, "the load caused these too seldom to aim at them: "+firstFew(h.Checklist.Rare))
 	}
-	if len(rare) > 0 {
-		notes = append(notes, "the load caused these too seldom to aim at them: "+strings.Join(rare, "; "))
+	var idle []string
+	for _, e := range h.Checklist.Entries {
+		if e.Standing == checklist.NotApplicable && e.Subject != checklist.OfConnections {
+			idle = append(idle, e.Name())
+		}
+	}
+	if len(idle) > 0 {
+		notes = append(notes, "these faults found nothing to act on, and are not counted: "+firstFew(idle))
 	}
 	if why := h.Manifest.Unavailable[check.FaultPower]; why != "" && h.Manifest.OnlyList && !slices.Contains(h.Manifest.Without, check.FaultPower) {
 		notes = append(notes, "the list has no power loss: "+why)
 	}
 	return notes
+}
+
+func firstFew(names []string) string {
+	const most = 3
+	few := cut(names, most)
+	text := strings.Join(few.Shown, "; ")
+	if few.More > 0 {
+		text += fmt.Sprintf("; and %d more", few.More)
+	}
+	return text
 }
 
 // pageList is the checklist on the page.

@@ -19,7 +19,7 @@ func newChecklistCommand() *cobra.Command {
 		Long: "Learn what the services do under your tests, try each distinct fault, and end. Each finding has a scenario of one fault.\n" +
 			"SYSTEM is a compose file or its folder, or a system file with roles. Give it your tests with --suite or --tests.\n" +
 			"Ctrl-C keeps the results, and --dir continues the list.\n\n" +
-			"Exit codes: 0 the whole list was survived, 1 fail, 2 some faults were not tried or not judged, 3 usage, 4 an error of the harness itself.",
+			"Exit codes: 0 the whole list was survived or is known, 1 fail, 2 some faults were not tried or not judged, 3 usage, 4 an error of the harness itself.",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args)+min(1, len(f.Files)) != 1 {
 				return usage("name one system, as in: %s checklist compose.yaml --suite 'pytest e2e'", shell.Program())
@@ -34,6 +34,7 @@ func newChecklistCommand() *cobra.Command {
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+draw.Choices())
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the faults")
 	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of systems at the same time; without this flag, up to three times as many while the machine is idle")
+	addKnownFindings(cmd, &f.Choices)
 	addServices(cmd, &f.Variant)
 	f.Out = launch.DefaultOut
 	f.Machines = launch.MachinesAuto

@@ -47,6 +47,7 @@ func newHuntCommand() *cobra.Command {
 	flags.IntVar(&f.Jobs, "jobs", 0, "number of tasks with --on slurm")
 	flags.StringVar(&f.Strategy, "strategy", hunt.DefaultStrategy, "how plans are drawn: plain, or fixed (at fixed intervals, for comparison)")
 	flags.StringVar(&f.Bin, "nodes-bin", "", binUsage)
+	addKnownFindings(cmd, &f.Choices)
 	addMachines(cmd, &f.Choices)
 	addVariant(cmd, &f.Variant)
 	f.Nodes.AddFlags(flags)

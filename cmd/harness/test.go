@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/launch"
 	"whitewater/internal/launch/labnode"
 	"whitewater/internal/system"
+	"whitewater/internal/trial/known"
 )
 
 func newTestCommand() *cobra.Command {
@@ -35,6 +36,8 @@ func newTestCommand() *cobra.Command {
 	cmd.Flags().BoolVar(&c.Control, "control", false, controlUsage)
 	cmd.Flags().StringVar(&labDir, "lab", "", "folder of package raft in the code of MIT's lab, such as ~/6.5840/src/raft1")
 	addHold(cmd)
+	addKnownFindings(cmd, &c)
+	cmd.MarkFlagsMutuallyExclusive("must-fail", known.Flag)
 	m.AddFlags(cmd.Flags())
 	cmd.ValidArgsFunction = completeSystem
 	cmd.MarkFlagsMutuallyExclusive("lab", "maelstrom", "program")

@@ -60,6 +60,8 @@ type Finding struct {
 	What     string    `json:"what,omitempty"`     // Summary without the time and the kind at its beginning; "": it begins with neither
 	Property string    `json:"property,omitempty"` // what a failed [Check] demands. If it is set, the first line of Evidence says so
 	More     []Finding `json:"more,omitempty"`     // the node's further exits or alarms, which may have other causes
+	// Gists has, for a test command, each distinct way in which it or one of its tests has failed, without the values.
+	Gists []string `json:"gists,omitempty"`
 
 	Class    Class    `json:"class,omitempty"`   // of a failure; the judge takes it from the check's [Row] unless it is set
 	Excuse   string   `json:"excuse,omitempty"`  // the name of the excuse that has made a failure unknown or allowed

@@ -16,7 +16,7 @@ import (
 )
 
 func (h *Hunt) needsControl(f huntfolder.Failure) bool {
-	return h.o.Control && f.Control == nil && !h.o.Known.Lists(f) && !h.needsNoControl(f)
+	return h.o.Control && f.Control == nil && !h.isKnown(f) && !h.needsNoControl(f)
 }
 
 // control makes the control runs of a failure.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/judge"
@@ -15,7 +16,7 @@ import (
 
 // failureOf returns the record under which the hunt lists a doubt. Its cause differs from that of the same finding without an excuse.
 func failureOf(d trial.Doubt) huntfolder.Failure {
-	return huntfolder.Failure{Cause: d.Cause + " (in doubt: " + d.Excuse + ")", Broad: d.Broad, Former: d.Cause, Summary: d.Summary, Excuse: d.Excuse}
+	return huntfolder.Failure{Cause: d.Cause + " (in doubt: " + d.Excuse + ")", Broad: d.Broad, Former: d.Cause, Summary: d.Summary, Excuse: d.Excuse, Sightings: d.Sightings}
 }
 
 var errNoTimeToRepeat = errors.New("the time for repeats is over")
@@ -35,7 +36,8 @@ func (c *course) settle(ctx context.Context, ran trial.Case) (trial.Case, error)
 		Spares: func(d trial.Doubt) bool {
 			h.mu.Lock()
 			defer h.mu.Unlock()
-			return h.lists(d) || h.o.Known.Lists(failureOf(d))
+			d.Symptom = d.After(h.system, ran.Result.Faults)
+			return h.lists(d) || h.isKnown(failureOf(d))
 		},
 		HasTime: func() bool {
 			h.mu.Lock()
@@ -64,12 +66,13 @@ func (h *Hunt) recurrenceOf(d trial.Doubt) runfolder.Recurrence {
 
 // noteDoubts records the doubts of a run. It keeps the run's folder for the first that recurs and is new, and reports whether it has.
 // The caller holds mu.
-func (c *course) noteDoubts(doubts []trial.Doubt, p *plan.Plan, dir string) (kept bool, err error) {
+func (c *course) noteDoubts(doubts []trial.Doubt, faults []check.Fault, p *plan.Plan, dir string) (kept bool, err error) {
 	h, run := c.hunt, c.run
 	for _, d := range doubts {
+		d.Symptom = d.After(h.system, faults)
 		f := failureOf(d)
 		run.Doubts = append(run.Doubts, huntfolder.Doubt{
-			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Former: f.Former, Summary: f.Summary, Known: h.o.Known.Lists(f)},
+			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Former: f.Former, Summary: f.Summary, Known: h.isKnown(f), Sightings: f.Sightings},
 			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: h.recurrenceOf(d),
 			OutOfTime: h.recurrenceOf(d) == runfolder.NotRepeated && (c.isOutOfTime || d.Recurred > 0),
 		})

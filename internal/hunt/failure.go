@@ -26,10 +26,11 @@ const (
 
 // describeFailure adds the findings to the record of a run. It returns the symptoms that are not known, or else all.
 func (h *Hunt) describeFailure(run *huntfolder.Run, result runfolder.Result) []trial.Symptom {
-	all := trial.Symptoms(result.Findings)
+	all := h.failuresIn(result)
 	for _, s := range all {
 		run.Findings = append(run.Findings, huntfolder.Finding{
 			Check: s.Check, Subject: s.Subject, Cause: s.Cause, Broad: s.Broad, Former: s.Former, Summary: s.Summary, Known: h.known(s),
+			Sightings: s.Sightings,
 		})
 	}
 	news := slices.DeleteFunc(slices.Clone(all), h.known)
@@ -60,6 +61,7 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 		return nil
 	}
 	f := huntfolder.Failure{Cause: s.Cause, Broad: s.Broad, Former: s.Former, Key: s.Key, Summary: s.Summary, Run: run.Number, At: run.At}
+	f.Sightings = sightingsOf(all)
 	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: h.outcomeOf(result, f, dir), Failed: 1, Tried: 1}); err != nil {
 		return err
 	}
@@ -67,10 +69,6 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 	h.printedAt[f.Cause] = time.Now()
 	h.o.Found(f)
 	return h.o.Folder.SaveFailure(f)
-}
-
-func (h *Hunt) known(s trial.Symptom) bool {
-	return h.o.Known.Match(s.Cause, s.Broad, s.Former, s.Summary)
 }
 
 func identityOf(f huntfolder.Failure) trial.Identity {
@@ -92,7 +90,7 @@ func (h *Hunt) recognize(all []trial.Symptom) (s trial.Symptom, old bool) {
 	for _, belongs := range tests {
 		for _, s := range all {
 			i := slices.IndexFunc(h.failures, func(f huntfolder.Failure) bool {
-				return belongs(s, identityOf(f)) && (s.Cause == f.Cause || !h.o.Known.Lists(f))
+				return belongs(s, identityOf(f)) && (s.Cause == f.Cause || !h.isKnown(f))
 			})
 			if i >= 0 && (s.Tells() == trial.TellsReason || all[0].Tells() != trial.TellsReason) {
 				s.Cause, s.Broad = h.failures[i].Cause, h.failures[i].Broad
@@ -105,7 +103,7 @@ func (h *Hunt) recognize(all []trial.Symptom) (s trial.Symptom, old bool) {
 
 // outcomeOf tells the shrinker whether a run has shown a failure, and after which faults.
 func (h *Hunt) outcomeOf(result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
-	return h.outcomeAmong(trial.Symptoms(result.Findings), result, failure, dir)
+	return h.outcomeAmong(h.failuresIn(result), result, failure, dir)
 }
 
 func (h *Hunt) outcomeAmong(all []trial.Symptom, result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
@@ -118,6 +116,10 @@ func (h *Hunt) outcomeAmong(all []trial.Symptom, result runfolder.Result, failur
 		return o
 	}
 	o.Failed, o.Folder, o.Message = true, dir, all[i].Summary
+	o.HasKnown = slices.ContainsFunc(h.failuresIn(result), func(s trial.Symptom) bool {
+		matched, _ := h.accepted.Split(s.Sightings)
+		return h.known(s) || len(matched) > 0
+	})
 	for _, f := range slices.SortedStableFunc(slices.Values(result.Faults), func(a, b check.Fault) int { return cmp.Compare(a.From, b.From) }) {
 		if o.Begun = append(o.Begun, f.Name); all[i].Shown == 0 || f.From <= all[i].Shown {
 			o.Suspect = f.Name
@@ -136,6 +138,9 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 		Scenario: name + ".yaml", Report: filepath.Join(name, runfolder.ReportFile), Command: h.o.Command,
 		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Took.Seconds(),
 		Failed: r.Failed, Tried: r.Tried, Otherwise: len(r.Others), OtherCauses: slices.Compact(slices.Sorted(slices.Values(r.Others))),
+	}
+	if name == smallest {
+		h.narrowSightings(f, r.Example.Faults)
 	}
 	named := *r.Plan
 	const failsWith = " It fails with: "
@@ -162,7 +167,9 @@ func (h *Hunt) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfo
 		}
 	}
 	story, err := h.o.Report(dir, h.o.Command+" "+shell.Quote(file))
-	if !strings.HasPrefix(f.Cause, runfolder.CrashCause) { // a story tells of wrong answers first
+	if r.Example.HasKnown { // the story may be about that
+		f.Story = ""
+	} else if !strings.HasPrefix(f.Cause, runfolder.CrashCause) { // a story tells of wrong answers first
 		f.Story = story
 	}
 	return e, err

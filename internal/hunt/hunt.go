@@ -11,7 +11,9 @@ import (
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/system"
 	"whitewater/internal/trial"
+	"whitewater/internal/trial/known"
 )
 
 // Strategy is a way to draw plans.
@@ -102,6 +104,8 @@ type Hunt struct {
 	o         Options
 	starts    starts
 	hasRounds bool
+	system    *system.System
+	accepted  known.List
 
 	mu             sync.Mutex // guards all below, and the writes to the folder
 	progress       Progress
@@ -134,6 +138,8 @@ type Hunt struct {
 func New(o Options) (*Hunt, error) {
 	m := o.Folder.Manifest
 	h := &Hunt{o: o, began: time.Now(), number: m.Shard - m.Shards, knowledge: newKnowledge(), printedAt: map[string]time.Time{}}
+	h.system = o.Drawer.System
+	h.accepted = m.Accepted
 	h.hasRounds = o.Strategy != Fixed && o.Drawer.HasRounds()
 	h.starts = starts{busy: o.Busy, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
@@ -234,7 +240,7 @@ func (h *Hunt) nextWork() (i int, isControl bool) {
 
 func (h *Hunt) needsShrinking(f huntfolder.Failure) bool {
 	endsList := h.o.OnlyList && h.list.isMoot // it needs no fault, so there is nothing to leave out
-	return h.o.ShrinkFor > 0 && !endsList && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.o.Known.Lists(f)
+	return h.o.ShrinkFor > 0 && !endsList && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.isKnown(f)
 }
 
 // mustPause reports whether a finding waits for the search to pause.
@@ -262,7 +268,7 @@ func (h *Hunt) over() bool {
 // endsWithFailure reports whether a failure has ended the search. The caller holds mu.
 func (h *Hunt) endsWithFailure() bool {
 	return h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
-		return !h.o.Known.Lists(f) && !f.Control.BlamesInstruments()
+		return !h.isKnown(f) && !f.Control.BlamesInstruments()
 	})
 }
 

@@ -97,7 +97,7 @@ func (c *course) record(ran trial.Case, faults []check.Fault, noteFailure failur
 	if judge.IsUnconfirmed(result) {
 		p = plan.WithExactSkips(p)
 	}
-	kept, err := c.noteDoubts(ran.Doubts, plan.WithoutStrides(p), dir)
+	kept, err := c.noteDoubts(ran.Doubts, result.Faults, plan.WithoutStrides(p), dir)
 	if err == nil && !kept {
 		err = h.keepExample(run, result, dir)
 	}

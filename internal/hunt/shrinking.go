@@ -95,8 +95,10 @@ func (h *Hunt) tryFor(f huntfolder.Failure, work string) func(context.Context, *
 		if testcmd.IsUnfitSuite(err) { // it has passed before, so it is only flaky
 			return shrink.Outcome{}, os.RemoveAll(run.Dir)
 		}
-		isKnownBug := func(s trial.Symptom) bool { return h.o.Known.Match(s.Summary) && !h.o.Known.Lists(f) } // it may fail the same check
-		outcome := h.outcomeAmong(slices.DeleteFunc(trial.Symptoms(result.Findings), isKnownBug), result, f, run.Dir)
+		isKnownBug := func(s trial.Symptom) bool { // it may fail the same check
+			return (h.o.Known.Match(s.Summary) || h.accepted.Covers(s.Sightings)) && !h.isKnown(f)
+		}
+		outcome := h.outcomeAmong(slices.DeleteFunc(h.failuresIn(result), isKnownBug), result, f, run.Dir)
 		if err != nil || !outcome.Failed {
 			return outcome, errors.Join(err, os.RemoveAll(run.Dir))
 		}

@@ -43,12 +43,10 @@ type finding struct {
 }
 
 // symptomsOf returns the failures of a run, or else its doubts.
-func symptomsOf(result runfolder.Result) []trial.Symptom {
-	all := trial.Symptoms(result.Findings)
-	for _, f := range result.Findings {
-		if result.Verdict == check.Unknown && f.Verdict == check.Unknown && f.Excuse != "" {
-			all = append(all, trial.SymptomOf(f))
-		}
+func (h *Hunt) symptomsOf(result runfolder.Result) []trial.Symptom {
+	all := h.failuresIn(result)
+	if result.Verdict == check.Unknown {
+		all = append(all, h.doubtsIn(result)...)
 	}
 	return all
 }
@@ -91,11 +89,12 @@ func (l *listing) suspect(s *suspicion, named []checklist.Item) {
 // narrow takes a run that has failed or is in doubt after some faults. The caller holds mu.
 func (r *listRun) narrow(ran trial.Case, round *checklist.Round, suspects []checklist.Item) error {
 	h, l := r.hunt, r.hunt.list
-	symptoms := symptomsOf(ran.Result)
+	symptoms := h.symptomsOf(ran.Result)
 	s := &suspicion{items: suspects, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
 	for _, f := range l.findings {
 		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
-		if f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
+		isKnown := l.board.Outcome(f.item).Standing == checklist.Known // see settleKnown
+		if !isKnown && f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
 			l.board.LeaveOut(f.item, suspects...)
 			return h.closeExplained(s, f)
 		}
@@ -104,10 +103,11 @@ func (r *listRun) narrow(ran trial.Case, round *checklist.Round, suspects []chec
 		return r.confirm(ran, finding{item: suspects[0], symptoms: symptoms})
 	}
 	r.run.At = h.elapsed().Seconds()
-	named := r.named(symptoms[0].Summary, ran, suspects)
+	leading := symptoms[max(0, slices.IndexFunc(symptoms, func(one trial.Symptom) bool { return !h.known(one) }))]
+	named := r.named(leading.Summary, ran, suspects)
 	s.ran.Spec.Dir += ".suspect"
 	if !s.isPart && h.o.Suspected != nil {
-		h.o.Suspected(len(suspects), symptoms[0].Summary)
+		h.o.Suspected(len(suspects), leading.Summary)
 	}
 	l.suspect(s, named)
 	return os.Rename(ran.Spec.Dir, s.ran.Spec.Dir)
@@ -119,9 +119,9 @@ func (r *listRun) confirm(ran trial.Case, f finding) (err error) {
 	news := slices.DeleteFunc(slices.Clone(f.symptoms), h.known)
 	switch {
 	case len(news) == 0:
-		l.board.Blame(f.item, checklist.Outcome{Standing: checklist.Known, Text: f.symptoms[0].Summary})
+		h.settleKnown(f, ran.Result)
 	case ran.Result.Verdict != check.Fail:
-		err = h.keepFor(f.item, checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true}, ran.Spec.Dir)
+		err = h.keepFor(f.item, checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: sightingsOf(f.symptoms)}, ran.Spec.Dir)
 	default:
 		f.failure, err = r.keepFinding(ran, f.item, news[0])
 	}
@@ -145,7 +145,7 @@ func (r *listRun) keepFinding(ran trial.Case, i checklist.Item, s trial.Symptom)
 	h := r.hunt
 	f := huntfolder.Failure{
 		Cause: s.Cause + ", after " + i.Name(), Broad: s.Broad, Former: s.Cause, Key: s.Key, Item: i.Name(), Summary: s.Summary,
-		Run: r.run.Number, At: h.elapsed().Seconds(),
+		Run: r.run.Number, At: h.elapsed().Seconds(), Sightings: sightingsOf(h.failuresIn(ran.Result)),
 	}
 	for _, earlier := range h.list.suspicions {
 		if earlier.isFailure() && !earlier.isPart && has(earlier.items, i) {

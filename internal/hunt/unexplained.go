@@ -47,7 +47,7 @@ func (h *Hunt) explain(run *huntfolder.Run, p *plan.Plan, result runfolder.Resul
 	if byMessage >= 0 {
 		run.CountUnder(h.failures[byMessage])
 		most = mostRepeats
-	} else if byFaults >= 0 && !h.o.Known.Lists(h.failures[byFaults]) { // a known failure must not hide a new message
+	} else if byFaults >= 0 && !h.isKnown(h.failures[byFaults]) { // a known failure must not hide a new message
 		run.CountUnder(h.failures[byFaults])
 	}
 	if byFaults >= 0 || first.InVain >= most || h.unexplained != nil || h.o.ShrinkFor == 0 || len(h.failures) >= MaxCauses {
@@ -74,6 +74,11 @@ func (h *Hunt) shrinkUnexplained(ctx context.Context) (err error) {
 	}
 	first := &h.failures[i]
 	f := huntfolder.Failure{Cause: first.Cause, Broad: first.Broad, Key: first.Key, Summary: u.run.Summary, Run: u.run.Number, At: u.run.At}
+	for _, one := range u.run.Findings {
+		if !one.Known {
+			f.Sightings = append(f.Sightings, one.Sightings...)
+		}
+	}
 	end := h.allowanceOfUnexplained()
 	if !time.Now().Before(end) { // a later run may get more time, so this one must not count as shrunk in vain
 		return nil

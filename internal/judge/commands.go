@@ -89,6 +89,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 	switch outcome {
 	case runfolder.Failed:
 		f.Verdict = check.Fail
+		f.Gists = t.gistsOf(x)
 		if x.Said == "" {
 			f.Summary = fmt.Sprintf("%s failed without any output (%s)", x, x.How)
 		} else {
@@ -110,6 +111,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		f.Verdict = check.Fail
 		f.Class = check.Liveness
 		f.Since = x.From
+		f.Gists = []string{x.String() + ": hangs"}
 		f.Summary = fmt.Sprintf("%s hangs: it %s, and was killed", x, x.How)
 		if t.steady.waitedInVain(x) {
 			f.Summary += "; until then the harness had waited in vain for " + strings.Join(t.steady.Missing, ", and ")

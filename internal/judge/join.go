@@ -72,6 +72,7 @@ func announcedExit(findings []check.Finding, alarm check.Finding, said quotes) i
 // merge adds a later finding to the first. "news" says that it is an alarm of a new kind.
 func merge(first *check.Finding, f check.Finding, news bool) {
 	first.Count += f.Count
+	first.Gists = withGists(first.Gists, f.Gists...)
 	first.Nodes = check.WithNode(first.Nodes, f.Node)
 	switch f.Check {
 	case plan.FindExit:

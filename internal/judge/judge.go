@@ -40,6 +40,7 @@ func FolderWithin(ctx context.Context, folder *runfolder.Folder, limits check.Li
 		result.Messages = []string{"they cannot be read: " + err.Error()}
 	}
 	j.conclude(&result)
+	j.bug.concludeOthers(&result)
 	return result, nil
 }
 
@@ -61,6 +62,9 @@ func Caught(ctx context.Context, folder *runfolder.Folder) bool {
 	e, err := j.evidence()
 	if err != nil {
 		return false // a file may be half written
+	}
+	if len(j.tests.commands.Chosen) > 0 { // the last checks of the user must still run, because they may find another bug
+		return false
 	}
 	named := slices.DeleteFunc(j.answers.checks(e), func(c check.Check) bool { return !slices.Contains(j.plan.ExpectFail.Checks, c.Name) })
 	result, err := j.judge(ctx, e, named)

@@ -21,8 +21,8 @@ type plantedBug struct {
 	witness *witness.Report // nil: not known
 }
 
-// concludePlantedBug sets the verdict of a run with a planted bug. The run passes if one of the named checks failed in time, whatever else
-// was found. If the run could not show the bug, the verdict is unknown.
+// concludePlantedBug sets the verdict of a run with a planted bug. The run passes if one of the named checks failed in time.
+// If the run could not show the bug, the verdict is unknown.
 func (b *plantedBug) concludePlantedBug(result *runfolder.Result) {
 	x := b.plan.ExpectFail
 	result.Caught = b.firstCatch(result.Findings)

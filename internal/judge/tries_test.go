@@ -130,7 +130,7 @@ func TestTries_EachFailureMeetsTheRule(t *testing.T) {
 func TestOnlyTheRuleChangesAVerdict(t *testing.T) {
 	allowed := map[string]string{
 		"decide": "the rule", "conclude": "the verdict of the run", "concludePlantedBug": "likewise", "concludeWitness": "likewise",
-		"doubtElections": "it weakens only a pass",
+		"concludeOthers": "likewise", "doubtElections": "it weakens only a pass",
 	}
 	files, _ := filepath.Glob("*.go")
 	for _, path := range slices.DeleteFunc(files, func(path string) bool { return strings.HasSuffix(path, "_test.go") }) {

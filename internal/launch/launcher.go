@@ -15,6 +15,7 @@ import (
 	"whitewater/internal/system"
 	"whitewater/internal/system/image"
 	"whitewater/internal/trial"
+	"whitewater/internal/trial/known"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/chaos/ctl"
 	"whitewater/pkg/harness/load"
@@ -41,6 +42,8 @@ type Choices struct {
 	Notes      map[int]string  // notes about the lab, by number
 	Skipped    int             // scenarios that the caller has left out; for the summary
 
+	KnownFindings string // the file with the findings that the user accepts
+
 	Driver load.Driver              // replaces the driver that the system file names
 	Proxy  []string                 // starts the proxy in a program that is not the harness; nothing is then looked up beside it
 	Again  func(seed uint64) string // returns the command that repeats a run, if that is not Command
@@ -63,6 +66,7 @@ type Launcher struct {
 	Scenarios []Scenario    // those that can run
 	Templates []string      // of the system's tests
 	Trials    *trial.Trials // makes every run
+	Accepted  known.List    // from KnownFindings
 
 	images *image.Cache // stays open as long as the launcher exists; nil without images
 }
@@ -76,6 +80,9 @@ func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ 
 		return nil, err
 	}
 	if err := s.addSecretsOfTests(); err != nil {
+		return nil, err
+	}
+	if s.Accepted, err = known.Read(c.KnownFindings); err != nil {
 		return nil, err
 	}
 	for _, warning := range sys.Warnings {

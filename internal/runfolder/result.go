@@ -58,6 +58,9 @@ func (r Result) Name() string {
 	return cmp.Or(r.File, r.Scenario) + r.Settings
 }
 
+// MoreThanExpected begins the summary of a run that has shown its expected failure and another bug.
+const MoreThanExpected = "more has failed than expected: "
+
 // Caught says how a planted bug was found.
 type Caught struct {
 	By    string  `json:"by"`    // name of the check that failed first

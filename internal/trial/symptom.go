@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial/known"
 )
 
 // Identity is what tells one failure from another. Hunt folders store these names.
@@ -26,6 +27,9 @@ type Symptom struct {
 	Subject string // see runfolder.Subject
 	Summary string
 	Shown   int64 // when it came to light, by the clock of the run; 0: unknown
+
+	Sightings []known.Sighting // set by After
+	gists     []string
 }
 
 // SameFailure reports whether a symptom in a further run shows a failure again. Repeats, control runs and the shrinker all ask this.
@@ -102,6 +106,7 @@ func SymptomOf(f check.Finding) Symptom {
 			s.Cause += ": " + kind
 		}
 	}
+	s.gists = gistsOf(f, s.Identity)
 	return s
 }
 

@@ -78,6 +78,9 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	if err := errors.Join(o.Folder.SetSearch(huntfolder.Search{Planned: f.For.Seconds()}), o.Folder.SetKnown(f.Known)); err != nil {
 		return "", err
 	}
+	if err := o.Folder.SetAccepted(f.launcher.Accepted, f.KnownFindings != ""); err != nil {
+		return "", err
+	}
 	o.Command = f.launcher.Typed()
 	if f.Bin != "" {
 		o.Command += " --nodes-bin " + shell.Quote(f.Bin)

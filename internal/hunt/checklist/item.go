@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/trial/known"
 )
 
 // Item is one distinct fault.
@@ -106,6 +107,8 @@ type Outcome struct {
 	Folder   string   `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
 	Command  string   `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
 	InDoubt  bool     `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
+
+	Sightings []known.Sighting `json:"sightings,omitempty"` // of one that is known or in doubt
 }
 
 // Entry is an item with its outcome.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/internal/trial/known"
 )
 
 // Patterns are the regular expressions for the failures that the user knows.
@@ -31,24 +32,25 @@ func (f *Folder) results() ([]Run, []Failure, error) {
 		return runs, failures, err
 	}
 	claimFirstRuns(runs, failures)
-	var known Patterns
+	var patterns Patterns
 	for _, text := range f.Manifest.Known {
 		pattern, err := regexp.Compile(text)
 		if err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", f.path(manifestFile), err)
 		}
-		known = append(known, pattern)
+		patterns = append(patterns, pattern)
 	}
 	for i := range runs {
-		known.mark(&runs[i])
+		patterns.mark(&runs[i], f.Manifest.Accepted)
 	}
-	return runs, slices.DeleteFunc(failures, known.Lists), nil
+	isKnown := func(one Failure) bool { return patterns.Lists(one) || f.Manifest.Accepted.Covers(one.Sightings) }
+	return runs, slices.DeleteFunc(failures, isKnown), nil
 }
 
 // mark decides which findings of a run are known. While one of them is not, the run counts under that one.
-func (p Patterns) mark(r *Run) {
+func (p Patterns) mark(r *Run, accepted known.List) {
 	for i, d := range r.Doubts {
-		r.Doubts[i].Known = p.Match(d.Cause, d.Broad, d.Former, d.Summary)
+		r.Doubts[i].Known = p.Match(d.Cause, d.Broad, d.Former, d.Summary) || accepted.Covers(d.Sightings)
 	}
 	if r.Verdict != check.Fail {
 		return
@@ -58,7 +60,7 @@ func (p Patterns) mark(r *Run) {
 		return
 	}
 	for i, f := range r.Findings {
-		r.Findings[i].Known = p.Match(f.Cause, f.Broad, f.Former, f.Summary)
+		r.Findings[i].Known = p.Match(f.Cause, f.Broad, f.Former, f.Summary) || accepted.Covers(f.Sightings)
 	}
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Known })
 	listed := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Known && f.Summary == r.Summary })

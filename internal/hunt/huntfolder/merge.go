@@ -68,6 +68,8 @@ func Merge(out string, inputs []*Folder, again string) (*Folder, error) {
 	if like.Manifest.identified() {
 		all.manifest.Files, all.manifest.Portable = like.Manifest.Files, like.Manifest.Portable
 	}
+	all.manifest.Accepted = like.Manifest.Accepted
+	all.manifest.Proposes = like.Manifest.Proposes
 	all.manifest.Again = cmp.Or(again, all.manifest.Again)
 	for _, in := range append([]*Folder{merged}, inputs...) { // out comes first, so that an equal example is not copied again
 		if err := all.add(in); err != nil {

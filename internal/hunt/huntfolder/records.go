@@ -7,6 +7,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial/known"
 )
 
 // Format is the version of the folders that this harness writes. It rises when an older harness would misread a folder.
@@ -34,7 +35,9 @@ type Manifest struct {
 
 	Searches map[int]Search `json:"searches,omitempty"` // by shard
 
-	Known []string `json:"known,omitempty"` // regular expressions for the failures that the user has listed last
+	Known    []string   `json:"known,omitempty"`    // regular expressions for the failures that the user has listed last
+	Accepted known.List `json:"accepted,omitempty"` // the known findings of the last call
+	Proposes bool       `json:"proposes,omitempty"` // that call had a file for them, so new entries are printed
 
 	Faults      []string          `json:"faults"`                // the kinds that plans can have
 	Unavailable map[string]string `json:"unavailable,omitempty"` // why each other kind is left out
@@ -98,6 +101,8 @@ type Finding struct {
 	Former  string `json:"former,omitempty"`
 	Summary string `json:"summary"`
 	Known   bool   `json:"known,omitempty"`
+
+	Sightings []known.Sighting `json:"sightings,omitempty"`
 }
 
 // Reached is what runs have shown of a system.
@@ -129,6 +134,8 @@ type Failure struct {
 	// with the same Key, and with this Cause as Former.
 	Triggers []Trigger `json:"triggers,omitempty"`
 	InVain   int       `json:"in_vain,omitempty"` // further runs of this cause that were shrunk, and showed no other bug
+
+	Sightings []known.Sighting `json:"sightings,omitempty"` // of its first run
 }
 
 // Example is a scenario that has failed.

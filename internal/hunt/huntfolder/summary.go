@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial/known"
 )
 
 // Summary is what the runs of a hunt show together.
@@ -57,6 +58,8 @@ type Summary struct {
 	Untraced string   `json:"untraced,omitempty"` // why a run could not watch functions
 
 	Unrepeated []string `json:"-"` // a sentence for each doubt that the hunt has not resolved
+
+	Unlisted []known.Sighting `json:"-"` // what Manifest.Accepted would need for a pass
 }
 
 // Group is the runs that failed, or were unknown, for one cause.
@@ -117,6 +120,7 @@ func (f *Folder) Summary() (Summary, error) {
 	}
 	s.Notes = append(s.Notes, s.notesOfList(m)...)
 	s.Warnings = s.Checklist.withoutAttributed(f.groupWarnings(runs))
+	s.compareWithAccepted(m, runs)
 	if m.Scope != "" {
 		s.Notes = append(s.Notes, m.Scope)
 	}

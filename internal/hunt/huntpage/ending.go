@@ -66,6 +66,7 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	if h.Checklist != nil {
 		lines = append(lines, h.listFindings(checklist.Warned)...)
 	}
+	lines = append(lines, h.proposal()...)
 	lines = append(lines, "")
 	known := cut(h.Known, maxPrinted)
 	for _, g := range known.Shown {

@@ -21,6 +21,8 @@ type Outcome struct {
 	Faults  []check.Fault // those that had an effect, in the order in which they began
 	Message string        // of the check
 	Named   []check.Fault // those of Faults that have hit a request with an identifier of Message, the likeliest cause first
+
+	HasKnown bool // it has also failed in a way that the user has listed
 }
 
 // Options of [Shrink].

@@ -41,7 +41,10 @@ func Read(dir string) (*Run, error) {
 		f := &r.run.Faults[i]
 		f.Text, f.On = words.happened(f), words.touched(f)
 	}
-	failed := r.telling()
+	failed := r.unexpected()
+	if failed == nil {
+		failed = r.telling()
+	}
 	r.requests(failed)
 	r.writes(failed)
 	r.logs(failed)

@@ -1,0 +1,23 @@
+package suite
+
+import (
+	"regexp"
+	"strings"
+)
+
+// bytesLiteral matches one of Python, whose prefix would keep it from counting as a quoted value.
+var bytesLiteral = regexp.MustCompile(`\bb'[^']*'`)
+
+// Gist is like Form, for people. It keeps the direction, so that one invoice too many never stands for one too few.
+func (f Failure) Gist() string {
+	said := Failure{Assertion: bytesLiteral.ReplaceAllString(f.Assertion, "''")}
+	plain := Failure{Test: f.Test, Heading: Failure{Assertion: f.Heading}.template(), Assertion: said.template()}
+	text := strings.Join(strings.Fields(strings.ReplaceAll(plain.String(), "{}", "#")), " ")
+	switch f.direction() {
+	case 1:
+		return text + " (the first number is larger)"
+	case -1:
+		return text + " (the first number is smaller)"
+	}
+	return text
+}

@@ -1,0 +1,77 @@
+package huntfolder
+
+import (
+	"slices"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/trial/known"
+)
+
+// SetAccepted replaces Manifest.Accepted and Proposes. If the entries change, the faults whose outcome may depend on it are tried again.
+// The caller must have the lock.
+func (f *Folder) SetAccepted(accepted known.List, proposes bool) error {
+	list, err := f.Checklist()
+	if err != nil {
+		return err
+	}
+	if list != nil && !slices.Equal(accepted, f.Manifest.Accepted) {
+		for i, e := range list.Entries {
+			if e.InDoubt || slices.Contains([]checklist.Standing{checklist.Failed, checklist.Known, checklist.LeftOut}, e.Standing) {
+				list.Entries[i].Outcome = checklist.Outcome{}
+			}
+		}
+		if err := f.SaveChecklist(*list); err != nil {
+			return err
+		}
+	}
+	return f.Update(func(m *Manifest) {
+		m.Accepted = accepted
+		m.Proposes = proposes
+	})
+}
+
+// compareWithAccepted finds the entries that the user's list lacks, and notes what has become of those that it has.
+func (s *Summary) compareWithAccepted(m Manifest, runs []Run) {
+	var open, seen []known.Sighting
+	for _, g := range slices.Concat(s.Failures, s.InDoubt) {
+		if g.Failure != nil {
+			open = append(open, g.Failure.Sightings...)
+		} else if i := slices.IndexFunc(runs, func(r Run) bool { return r.Number == g.First }); i >= 0 {
+			open = append(open, runs[i].sightings()...)
+		}
+	}
+	if s.Checklist != nil {
+		for _, e := range s.Checklist.Entries {
+			seen = append(seen, e.Sightings...)
+			if e.InDoubt {
+				open = append(open, e.Sightings...)
+			}
+		}
+	}
+	for _, r := range runs {
+		seen = append(seen, r.sightings()...)
+	}
+	s.Unlisted = m.Accepted.Unlisted(open)
+	matched, stale := m.Accepted.Split(append(seen, open...))
+	for _, e := range matched {
+		s.Notes = append(s.Notes, "accepted: "+e.String())
+	}
+	isOneShard := m.Shard != 0 && m.Shards > 1
+	hasGaps := s.Checklist != nil && s.Checklist.Count(checklist.Untried, checklist.LeftOut) > 0
+	if isOneShard || hasGaps || len(s.Missing) > 0 || s.Passed+s.Failed == 0 {
+		return
+	}
+	for _, e := range stale {
+		s.Notes = append(s.Notes, e.StaleNote())
+	}
+}
+
+func (r Run) sightings() (all []known.Sighting) {
+	for _, f := range r.Findings {
+		all = append(all, f.Sightings...)
+	}
+	for _, d := range r.Doubts {
+		all = append(all, d.Sightings...)
+	}
+	return all
+}

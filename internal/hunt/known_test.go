@@ -1,0 +1,80 @@
+package hunt_test
+
+import (
+	"strings"
+	"testing"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
+	"whitewater/internal/hunt"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/trial/known"
+)
+
+func chargedTwice() known.Entry {
+	return known.Entry{Fault: "api → pay: POST /charges: lose-reply", Failed: "books: cart # twice", Reason: "later"}
+}
+
+func (w world) accepting(t *testing.T, folder *huntfolder.Folder, entries ...known.Entry) *huntfolder.Folder {
+	t.Helper()
+	for i, b := range w.bugs {
+		if b.Gists == nil { // as a test command has them
+			w.bugs[i].Gists = []string{"books: " + phrase.WithoutValues(b.Summary)}
+		}
+	}
+	if err := folder.SetAccepted(entries, true); err != nil {
+		t.Fatal(err)
+	}
+	w.hunt(t, folder)
+	return folder
+}
+
+func TestKnown_HidesNothingElse(t *testing.T) {
+	old := bugAt("cart 7 twice", charge)
+	twoTests := bugAt("cart 7 twice", charge)
+	twoTests.Gists = []string{chargedTwice().Failed, "books: unsent"}
+	for name, c := range map[string]struct {
+		bugs            []bug
+		fault, headline string
+	}{
+		"the same words at another fault": {[]bug{old, bugAt("cart 8 twice", receipt)}, receiptLost, "cart 8 twice"},
+		"another failure in the same run": {[]bug{old, bugAt("unsent", charge)}, chargeLost, "unsent"},
+		"another test of the same suite":  {[]bug{twoTests}, chargeLost, "unsent"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := world{bugs: c.bugs, change: func(o *hunt.Options) {
+				o.Report = func(string, string) (string, error) { return "cart 8 twice", nil }
+			}}
+			h := wantList(t, w.accepting(t, listFolder(t, 1, 1), chargedTwice()), check.Fail, checklist.Failed, c.fault)
+			if got := strings.TrimPrefix(h.Failures[0].Summary, "books: "); got != c.headline || len(h.Unlisted) != 1 {
+				t.Errorf("the headline is %q, and the proposals are %v", got, h.Unlisted)
+			}
+		})
+	}
+}
+
+func TestKnown_TheLifeOfAnEntry(t *testing.T) {
+	for verdict, b := range map[check.Verdict]bug{check.Fail: bugAt("cart 7 twice", charge), check.Unknown: doubtAt("cart 7 twice", charge)} {
+		w := world{bugs: []bug{b}, faults: []string{"lose-reply", "close-reply"}}
+		folder := w.accepting(t, listFolder(t, 1, 1))
+		var ending strings.Builder
+		err := wantList(t, folder, verdict, checklist.Known).WriteEnding(&ending)
+		if err != nil || !strings.Contains(ending.String(), "\n- fault: \""+chargedTwice().Fault+"\"\n  failed: \"books: cart # twice\"\n") {
+			t.Errorf("%v: no entry in %s", err, &ending)
+		}
+
+		w.accepting(t, folder, chargedTwice())
+		for _, f := range []*huntfolder.Folder{folder, merged(t, t.TempDir(), folder)} {
+			h := wantList(t, f, check.Pass, checklist.Known, chargeLost)
+			if h.Checklist.Count(checklist.LeftOut) > 0 || strings.Contains(strings.Join(h.Notes, ""), "did not show") {
+				t.Errorf("the notes are %q, and the list is %+v", h.Notes, h.Checklist)
+			}
+		}
+		wantList(t, w.accepting(t, folder), verdict, checklist.Known)
+	}
+	h := wantList(t, world{}.accepting(t, listFolder(t, 1, 1), chargedTwice()), check.Pass, checklist.Known)
+	if !strings.Contains(strings.Join(h.Notes, ""), chargedTwice().StaleNote()) {
+		t.Errorf("after the fix, the notes are %q", h.Notes)
+	}
+}

@@ -1,0 +1,71 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
+	"whitewater/internal/runfolder"
+)
+
+// concludeOthers looks at what else has failed in a run that has shown its expected failure. A failure that cannot be the same bug
+// fails the run. Each other one is a warning, so none passes in silence.
+func (b *plantedBug) concludeOthers(result *runfolder.Result) {
+	if result.Caught == nil {
+		return
+	}
+	first := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return b.demands(f) && f.Check == result.Caught.By })
+	hasWrongState := slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return b.demands(f) && b.showsWrongState(f) })
+	var news []string
+	for i, f := range result.Findings {
+		if f.Verdict != check.Fail {
+			continue
+		}
+		if text := b.unexpectedIn(f, hasWrongState); text != "" {
+			news = append(news, f.Check+": "+text)
+			continue
+		}
+		others := f.Gists[min(1, len(f.Gists)):]
+		if i != first {
+			others = append([]string{f.Summary}, others...)
+		}
+		for _, text := range others {
+			result.Warnings = append(result.Warnings, runfolder.Warning{Check: f.Check, Text: "beside the expected failure: " + text, When: f.When})
+		}
+	}
+	if len(news) == 0 {
+		return
+	}
+	result.Verdict = check.Fail
+	result.Summary = runfolder.MoreThanExpected + strings.Join(news, "; ")
+	result.Caught = nil
+}
+
+// unexpectedIn returns the part of a failure that the expected bug does not account for, or "". Any bug can end in a crash or a timeout,
+// and wrong state breaks several built-in checks at once. But each of the user's own checks stands for itself.
+func (b *plantedBug) unexpectedIn(f check.Finding, hasWrongState bool) string {
+	if b.demands(f) {
+		saying := phrase.WithoutValues(b.plan.ExpectFail.Saying)
+		for _, gist := range f.Gists[min(1, len(f.Gists)):] { // the summary is about the first
+			if !strings.Contains(phrase.WithoutValues(gist), saying) {
+				return gist
+			}
+		}
+		return ""
+	}
+	if !b.breaksSafety(f) || (hasWrongState && b.showsWrongState(f)) {
+		return ""
+	}
+	return f.Summary
+}
+
+func (b *plantedBug) breaksSafety(f check.Finding) bool {
+	return cmp.Or(f.Class, b.table.Row(f.Check).Class) == check.Safety
+}
+
+// showsWrongState reports whether a failure is of a built-in check of safety.
+func (b *plantedBug) showsWrongState(f check.Finding) bool {
+	return b.breaksSafety(f) && slices.Contains([]check.Source{check.Answers, check.Protocol, check.Requests}, b.table.Row(f.Check).Source)
+}

@@ -1,0 +1,109 @@
+package launch
+
+import (
+	"slices"
+	"strings"
+
+	"whitewater/internal/check"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
+	"whitewater/internal/trial/known"
+)
+
+// excuseKnown marks a finding that the list accepts, and its warning.
+const excuseKnown = "known"
+
+// sightingsOf returns what a list needs to accept a finding; nil if it is neither a failure nor a doubt about the system.
+func (s *Launcher) sightingsOf(f check.Finding, faults []check.Fault) (all []known.Sighting) {
+	isDoubt := runfolder.IsDoubt(f) && !judge.BlamesHost(f.Excuse)
+	if isDoubt || f.Excuse == excuseKnown {
+		f.Verdict = check.Fail
+	}
+	for _, symptom := range trial.Symptoms([]check.Finding{f}) {
+		all = append(all, symptom.After(s.System, faults).Sightings...)
+	}
+	return all
+}
+
+// acceptKnown turns the listed findings of a result into warnings, and draws its verdict from the others. The run's folder keeps its own.
+func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result) {
+	if p.ExpectFail != nil || !r.Listed || r.Interrupted { // more than its findings has decided
+		return
+	}
+	var seen []known.Sighting
+	mayBeCutShort := len(plan.Rounds(p)) > 1 || p.BestEffort
+	r.Findings = slices.Clone(r.Findings)
+	for i, f := range r.Findings {
+		own := s.sightingsOf(f, r.Faults)
+		seen = append(seen, own...)
+		r.Findings[i].Summary = s.Accepted.Headline(f.Summary, own)
+		if s.Accepted.Covers(own) {
+			r.Findings[i].Verdict = check.Allowed
+			r.Findings[i].Excuse = excuseKnown
+			mayBeCutShort = mayBeCutShort || plan.OfTimeline(f) || f.Check == plan.FindStart
+		}
+	}
+	matched, _ := s.Accepted.Split(seen)
+	if len(matched) == 0 {
+		return
+	}
+	var warnings []runfolder.Warning
+	for _, e := range matched {
+		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: e.String()})
+	}
+	if mayBeCutShort {
+		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: "a failure can end this scenario early, so its later faults may be untried"})
+	}
+	r.Warnings = append(warnings, r.Warnings...)
+	concludeAgain(r)
+}
+
+func concludeAgain(r *runfolder.Result) {
+	r.Story = ""                                                                           // it may be about a known finding
+	r.Verdict = check.Worst(append([]check.Finding{{Verdict: check.Pass}}, r.Findings...)) // the known one may be the only finding
+	if r.Verdict == check.Pass {
+		r.Summary = "only known findings"
+		r.Listed = false
+		return
+	}
+	var words []string
+	for _, f := range r.Findings {
+		if f.Verdict == r.Verdict {
+			words = append(words, f.Check+": "+f.Summary)
+		}
+	}
+	r.Summary = strings.Join(words, "; ")
+}
+
+// adviseOnKnown prints an entry for each new finding, and names the entries whose fault was made without their failure.
+func (s *Launcher) adviseOnKnown(results []runfolder.Result, screen *terminal.Terminal) {
+	if s.KnownFindings == "" {
+		return
+	}
+	var seen, news []known.Sighting
+	var made []string
+	for _, r := range results {
+		if r.Verdict != check.Unknown {
+			made = append(made, known.FaultNames(s.System, r.Faults, 0)...)
+		}
+		for _, f := range r.Findings {
+			own := s.sightingsOf(f, r.Faults)
+			seen = append(seen, own...)
+			if r.Listed {
+				news = append(news, s.Accepted.Unlisted(own)...)
+			}
+		}
+	}
+	if text := known.Proposal(news); text != "" {
+		screen.Table(text)
+	}
+	_, stale := s.Accepted.Split(seen)
+	for _, e := range stale {
+		if e.HasFault(made) {
+			screen.Warn(e.StaleNote())
+		}
+	}
+}

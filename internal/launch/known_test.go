@@ -1,0 +1,38 @@
+package launch
+
+import (
+	"strings"
+	"testing"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan"
+	"whitewater/internal/report/terminal"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial/known"
+)
+
+func TestKnownFindings(t *testing.T) {
+	s := &Launcher{Choices: Choices{KnownFindings: "known.yaml"}, Accepted: known.List{{Fault: "kill", Failed: "a: old", Reason: "later"}}}
+	failed := func(when int64, gists ...string) check.Finding {
+		return check.Finding{Check: plan.FindCommand, Verdict: check.Fail, When: when, Gists: gists}
+	}
+	for name, c := range map[string]struct {
+		findings []check.Finding
+		want     check.Verdict
+		advice   string
+	}{
+		"known":            {[]check.Finding{failed(9, "a: old")}, check.Pass, ""},
+		"and new":          {[]check.Finding{failed(9, "a: old", "a: new")}, check.Fail, `failed: "a: new"`},
+		"and unjudged":     {[]check.Finding{failed(9, "a: old"), {Check: "load", Verdict: check.Unknown}}, check.Unknown, ""},
+		"before its fault": {[]check.Finding{failed(1, "a: old")}, check.Fail, `fault: "none"`},
+		"fixed":            {[]check.Finding{{Verdict: check.Pass}}, check.Pass, "did not show"},
+	} {
+		r := runfolder.Result{Verdict: check.Worst(c.findings), Listed: true, Findings: c.findings, Faults: []check.Fault{{Kind: "kill", From: 5}}}
+		s.acceptKnown(&plan.Plan{}, &r)
+		var out strings.Builder
+		s.adviseOnKnown([]runfolder.Result{r}, terminal.NewTerminal(&out, terminal.Style{}))
+		if r.Verdict != c.want || !strings.Contains(out.String(), c.advice) || (c.advice == "" && out.Len() > 0) {
+			t.Errorf("%s: %s, %q", name, r.Verdict, &out)
+		}
+	}
+}

@@ -1,0 +1,60 @@
+package known_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"whitewater/internal/trial/known"
+)
+
+func read(t *testing.T, text string) (known.List, error) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "known.yaml")
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return known.Read(path)
+}
+
+func TestProposal_CanBePasted(t *testing.T) {
+	seen := []known.Sighting{{Failed: "check: \"a\" \\ # \x1b[2J {x}: é", Faults: []string{"api → db: SELECT *: lose", "kill:\ndb"}}}
+	text := known.Proposal(seen)
+	for _, file := range []string{text, "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n")} {
+		if list, err := read(t, file); err != nil || !list.Covers(seen) {
+			t.Errorf("%q gives %v, %v", file, list, err)
+		}
+	}
+}
+
+func TestRead(t *testing.T) {
+	for text, want := range map[string]string{
+		"": "", "\ufeff# none\r\n\r\n": "", "[]": "",
+		"- {fault: a, failed: b}":              "say why",
+		"- {fault: a, failed: '*', reason: c}": "name what has failed",
+		"- {failed: b, reason: c}":             "name the fault",
+		"- {fault: a, fails: b, reason: c}":    "fails",
+		"fault: a":                             "list",
+	} {
+		_, err := read(t, text)
+		if (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
+			t.Errorf("%q gives %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestList_Covers(t *testing.T) {
+	seen := []known.Sighting{{Failed: "count: orders are lost", Faults: []string{"pause: api", "kill: db-copy"}}}
+	for e, want := range map[known.Entry]bool{
+		{Fault: "kill: db-copy", Failed: "count: orders are lost"}: true,
+		{Fault: "*", Failed: "count: * are *"}:                     true,
+		{Fault: "kill: db", Failed: "count: orders are lost"}:      false,
+		{Fault: "*", Failed: "count: orders"}:                      false,
+		{Fault: "*", Failed: "count: *lost*lost"}:                  false,
+	} {
+		if got := (known.List{e}).Covers(seen); got != want {
+			t.Errorf("%v: %v", e, got)
+		}
+	}
+}

@@ -1,0 +1,79 @@
+package known
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Entry accepts one failure after one fault. In Fault and Failed, * stands for any text.
+type Entry struct {
+	Fault  string `yaml:"fault" json:"fault"`
+	Failed string `yaml:"failed" json:"failed"`
+	Reason string `yaml:"reason" json:"reason"`
+}
+
+// String describes the entry in one line.
+func (e Entry) String() string { return fmt.Sprintf("%q after %q (%s)", e.Failed, e.Fault, e.Reason) }
+
+// StaleNote tells the user that the entry has matched nothing.
+func (e Entry) StaleNote() string {
+	return "a known finding did not show: " + e.String() + "; if it is fixed, remove its entry"
+}
+
+// HasFault reports whether the entry names one of some faults.
+func (e Entry) HasFault(faults []string) bool {
+	return slices.ContainsFunc(faults, func(fault string) bool { return fits(e.Fault, fault) })
+}
+
+func (e Entry) matches(s Sighting) bool { return fits(e.Failed, s.Failed) && e.HasFault(s.Faults) }
+
+// fits reports whether a pattern matches a whole text.
+func fits(pattern, text string) bool {
+	parts := strings.Split(pattern, "*")
+	if len(parts) == 1 {
+		return pattern == text
+	}
+	rest, found := strings.CutPrefix(text, parts[0])
+	for _, part := range parts[1 : len(parts)-1] {
+		if found {
+			_, rest, found = strings.Cut(rest, part)
+		}
+	}
+	return found && strings.HasSuffix(rest, parts[len(parts)-1])
+}
+
+// List is the entries of a file. The zero value accepts nothing.
+type List []Entry
+
+// Unlisted returns the sightings that no entry matches.
+func (l List) Unlisted(all []Sighting) []Sighting {
+	return slices.DeleteFunc(slices.Clone(all), func(s Sighting) bool {
+		return slices.ContainsFunc(l, func(e Entry) bool { return e.matches(s) })
+	})
+}
+
+// Covers reports whether there are sightings, and each has an entry.
+func (l List) Covers(all []Sighting) bool { return len(all) > 0 && len(l.Unlisted(all)) == 0 }
+
+// Split returns the entries that match one of some sightings, and the others.
+func (l List) Split(all []Sighting) (matched, stale List) {
+	for _, e := range l {
+		if slices.ContainsFunc(all, e.matches) {
+			matched = append(matched, e)
+		} else {
+			stale = append(stale, e)
+		}
+	}
+	return matched, stale
+}
+
+// Headline returns the summary of a finding with some sightings. If only a part of them is listed, the summary may be about that part,
+// so it returns the first new one instead.
+func (l List) Headline(summary string, all []Sighting) string {
+	news := l.Unlisted(all)
+	if len(news) == 0 || len(news) == len(all) {
+		return summary
+	}
+	return news[0].Failed
+}

@@ -1,0 +1,56 @@
+package known
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/system"
+)
+
+// noFault is the fault of a failure that came before any.
+const noFault = "none"
+
+// Sighting is one failure in one run.
+type Sighting struct {
+	Failed string   `json:"failed"`
+	Faults []string `json:"faults"` // see FaultNames
+}
+
+// FaultNames names the faults that had an effect until a moment, the latest first. With 0, it takes all. It returns at least one name.
+func FaultNames(sys *system.System, faults []check.Fault, until int64) (names []string) {
+	latestFirst := slices.SortedStableFunc(slices.Values(faults), func(a, b check.Fault) int { return cmp.Compare(b.From, a.From) })
+	for _, f := range latestFirst {
+		if !f.HadEffect() || (until != 0 && f.From > until) {
+			continue
+		}
+		for _, name := range namesOf(sys, f) {
+			if !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	if len(names) == 0 {
+		return []string{noFault}
+	}
+	return names
+}
+
+// namesOf returns a name for each service that a fault has hit. It names no node, because runs choose among replicas at random.
+func namesOf(sys *system.System, f check.Fault) (names []string) {
+	r := f.Request
+	switch {
+	case r != nil && r.Then.WhileIdle():
+		return []string{fmt.Sprintf("%s → %s: %s", r.From, r.To, r.Then)}
+	case r != nil:
+		return []string{fmt.Sprintf("%s → %s: %s: %s", r.From, r.To, r.Name, r.Then)}
+	case len(f.Nodes) == 0 || !sys.Has(system.Services):
+		return []string{f.Kind}
+	}
+	for _, node := range f.Nodes {
+		names = append(names, f.Kind+": "+stage.ServiceOf(sys, node))
+	}
+	return names
+}

@@ -55,7 +55,7 @@ func failed(n int, cause string) Run {
 	return Run{Number: n, At: float64(n), Verdict: check.Fail, Cause: cause}
 }
 
-func known(n int, cause string) Run {
+func knownRun(n int, cause string) Run {
 	return Run{Number: n, At: float64(n), Verdict: check.Fail, Cause: cause, Known: true}
 }
 

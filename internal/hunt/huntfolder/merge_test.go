@@ -58,7 +58,7 @@ func TestMerge_MissingShards(t *testing.T) {
 }
 
 func TestMerge_ShardRanTwice(t *testing.T) {
-	a := shard(t, 1, 1, passed(1), failed(2, "x"), passed(3), failed(4, "z"), known(5, "k"), unknown(6, ""))
+	a := shard(t, 1, 1, passed(1), failed(2, "x"), passed(3), failed(4, "z"), knownRun(5, "k"), unknown(6, ""))
 	b := shard(t, 1, 1, passed(1), passed(2), failed(3, "y"), failed(4, "w"), failed(5, "k"), passed(6), passed(7))
 	for _, merged := range []*Folder{merge(t, a, b), merge(t, b, a), merge(t, merge(t, a, b), a, b, b)} {
 		s := must(merged.Summary())

@@ -18,9 +18,9 @@ func TestSummary_Verdict(t *testing.T) {
 		"no runs":       {nil, check.Unknown, "no run has ended"},
 		"a pass":        {[]Run{passed(1)}, check.Pass, ""},
 		"a failure":     {[]Run{passed(1), failed(2, "c"), unknown(3, "")}, check.Fail, ""},
-		"a known one":   {[]Run{passed(1), known(2, "c")}, check.Pass, ""},
-		"partly known":  {[]Run{passed(1), known(2, "c"), failed(3, "c")}, check.Fail, ""},
-		"only known":    {[]Run{known(1, "c")}, check.Unknown, "every run ended with a known failure"},
+		"a known one":   {[]Run{passed(1), knownRun(2, "c")}, check.Pass, ""},
+		"partly known":  {[]Run{passed(1), knownRun(2, "c"), failed(3, "c")}, check.Fail, ""},
+		"only known":    {[]Run{knownRun(1, "c")}, check.Unknown, "every run ended with a known failure"},
 		"half unknown":  {[]Run{passed(1), unknown(2, "")}, check.Pass, ""},
 		"without fault": {[]Run{idle}, check.Unknown, "no fault had an effect"},
 		"most unknown": {
@@ -50,7 +50,7 @@ func TestSummary_Counts(t *testing.T) {
 	a, b := passed(1), passed(2)
 	a.New, a.Hit = Reached{States: []string{"s"}, Points: []string{"sync", "rename"}}, []string{"sync", "sync"}
 	b.New, b.Hit = Reached{Lines: []string{"l"}}, []string{"sync"}
-	s := must(shard(t, 1, 1, a, b, failed(3, "x"), failed(4, "x"), known(5, "y")).Summary())
+	s := must(shard(t, 1, 1, a, b, failed(3, "x"), failed(4, "x"), knownRun(5, "y")).Summary())
 	want := Summary{
 		Verdict: check.Fail, Runs: 5, Passed: 2, Failed: 3, Seconds: 5,
 		Notes:    []string{"an older harness made these runs, and did not record the contents of their programs"},

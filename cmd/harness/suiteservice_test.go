@@ -32,6 +32,7 @@ func TestCompose_SuiteService(t *testing.T) {
 		t.Fatal("the run has kept no copy of the tests")
 	}
 	for program, line := range map[string]string{
+		"find":   `[ "$(umask)" != 0022 ] || ! find ./* -name node_modules -prune -o -type d ! -perm -005 -print | grep .`, // the suite may be another user
 		"git":    `git init -q && [ -z "$(git status --porcelain)" ]`,
 		"node":   "node --test",
 		"pytest": "pytest -q; [ $? = 5 ]", // it has found no test

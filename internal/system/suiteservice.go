@@ -38,11 +38,14 @@ func WithSuiteNode(s *System) *System {
 // SuiteCallsLocalhost reports whether the suite expects the published ports at localhost. A service does so only with network_mode: host.
 func SuiteCallsLocalhost(s *System) bool { return HasSuite(s) && len(s.suite.Networks) == 0 }
 
-// SuiteNode returns the command and the variables of the service that is the suite. Tests.Suite replaces its command, but not its entrypoint.
+// SuiteNode returns the command and the variables of the service that is the suite. Tests.Suite replaces its command, and also its
+// entrypoint, which may be a test runner or ignore its arguments.
 func SuiteNode(s *System, c Cluster, place Place) Node {
 	whole := WithSuiteNode(s)
 	if s.Tests.Suite != "" {
-		whole.Roles[len(s.Roles)].Command = []string{"/bin/sh", "-c", yamlfile.Escape(s.Tests.Suite)}
+		role := &whole.Roles[len(s.Roles)]
+		role.Entrypoint = &[]string{}
+		role.Command = []string{"/bin/sh", "-c", yamlfile.Escape(s.Tests.Suite)}
 	}
 	c.Nodes = append(slices.Clip(c.Nodes), place)
 	return whole.Node(c, s.Nodes, Choice{})

@@ -17,6 +17,7 @@ import (
 	"whitewater/internal/base/secret"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/launch"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/system"
 )
@@ -108,10 +109,21 @@ func claim(dir string) (string, error) {
 	} else if running {
 		return "", shell.Usage("a cluster is already up (process %d): stop it with %s", state.Pid, withDir("down", dir))
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := makeDir(dir); err != nil {
 		return "", shell.Usage("--dir %s: %w: choose a folder that you can create or write to", dir, err)
 	}
 	return dir, nil
+}
+
+// makeDir makes the folder of a cluster. It gets the console's token, so it is hidden from git unless it may have files of the user.
+func makeDir(dir string) error {
+	if info, err := os.Stat(dir); err == nil && info.IsDir() && filepath.Base(dir) != DefaultDir {
+		return nil
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	return runfolder.HideFromGit(dir)
 }
 
 // failure is an error as text, so that it can be masked, or sent to another process.

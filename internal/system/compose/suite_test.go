@@ -13,7 +13,7 @@ const withTests = `services:
   web: {image: a, expose: [80]}
   browser: {image: a, profiles: [test]}
   lint: {image: a, profiles: [test]}
-  tests: {image: b, profiles: [test], command: [pytest], depends_on: [web, browser]}
+  tests: {image: b, profiles: [test], entrypoint: [pytest], depends_on: [web, browser]}
 `
 
 func TestSuiteService(t *testing.T) {
@@ -77,6 +77,30 @@ func TestSecretsOfTests(t *testing.T) {
 	}
 	if got := secret.New(s.Secrets).Hide("from-the-shell madeup7Yh3 somebody quick"); got != "XXXXXXXXXXXXXX XXXXXXXXXX somebody quick" {
 		t.Error(got)
+	}
+}
+
+func TestSecretsOfTests_PartOfASecretOfAService(t *testing.T) {
+	const file = "services: {web: {image: a, environment: {TOKENS: $TOKENS}}}"
+	s, err := load(t, file, Options{}, ".env", "TOKENS=madeup7Yh3,madeup8Zi4\nE2E_TOKEN=madeup7Yh3\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := AddSecretsOfTests(s, nil); err != nil {
+		t.Fatal(err)
+	}
+	if got := secret.New(s.Secrets).Hide("madeup7Yh3"); got != "XXXXXXXXXX" {
+		t.Error(got)
+	}
+}
+
+func TestSecretsOfTests_WarnsOfOneInTheLine(t *testing.T) {
+	t.Setenv("E2E_TOKEN", "madeup7Yh3")
+	for line, want := range map[string]int{"e2e madeup7Yh3": 1, "e2e $E2E_TOKEN": 0} {
+		s := &system.System{Tests: system.Tests{Suite: line}}
+		if err := AddSecretsOfTests(s, nil); err != nil || len(s.Warnings) != want {
+			t.Errorf("%s: %q (%v)", line, s.Warnings, err)
+		}
 	}
 }
 

@@ -1,8 +1,8 @@
 package compose
 
 import (
-	"bytes"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -16,16 +16,17 @@ import (
 // AddSecretsOfTests adds the secrets that tests on the host can read although no service uses them: those of the shell, of "envFiles", and
 // of .env in the working directory and beside the system's file.
 func AddSecretsOfTests(s *system.System, envFiles []string) error {
-	public, err := s.Marshal() // its own secrets are known already
+	text, err := s.Marshal()
 	if err != nil {
 		return err
 	}
+	public := secret.New(s.Secrets).Hide(string(text)) // a token may be a part of a service's secret
 	if s.Secrets == nil {
 		s.Secrets = map[string]string{}
 	}
 	note := func(name string, values []string) {
 		for _, value := range values {
-			if !bytes.Contains(public, []byte(value)) && !namesFile(value) {
+			if !strings.Contains(public, value) && !namesFile(value) {
 				s.Secrets[fmt.Sprint(name, " of the tests ", len(s.Secrets))] = value
 			}
 		}
@@ -52,5 +53,20 @@ func AddSecretsOfTests(s *system.System, envFiles []string) error {
 		}
 	}
 	keepNames(s)
+	warnOfSecretsInSuite(s, shell)
 	return nil
+}
+
+// warnOfSecretsInSuite names the variables whose secrets stay visible, because the user's shell has put them into the line of the suite.
+func warnOfSecretsInSuite(s *system.System, shell types.Mapping) {
+	const shortest = 10 // a password such as "postgres" may be there by chance
+	line := secret.New(s.Secrets).Hide(s.Tests.Suite)
+	isShown := func(value string) bool {
+		return len(value) >= shortest && strings.Contains(line, value) && !namesFile(value)
+	}
+	for _, name := range slices.Sorted(maps.Keys(shell)) {
+		if slices.ContainsFunc(secret.OfInherited(name, shell[name]), isShown) {
+			s.Warnings = append(s.Warnings, "the line of the suite has the value of "+name+", so reports show it: write $"+name+", and put the line in single quotes")
+		}
+	}
 }

@@ -19,8 +19,12 @@ type mounts struct {
 	terminals string // the container's /dev/pts; "": the host allows none
 }
 
-// open makes the folder, and a file system in memory within it.
+// open makes the folder, and a file system in memory within it. Only that folder is private: a test runner in a container may walk
+// those above it as another user, and pytest fails at one that it cannot read.
 func (m *mounts) open(dir string) (err error) {
+	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
+		return err
+	}
 	if err := os.MkdirAll(filepath.Join(dir, "memory"), 0o700); err != nil {
 		return err
 	}

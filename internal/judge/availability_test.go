@@ -21,6 +21,7 @@ import (
 // limitedRun has 20 requests that are served during a fault. A test changes the last one, which is sent in second 20.
 type limitedRun struct {
 	*judgment
+	all    []request.Record
 	last   *request.Record
 	missed uint64
 }
@@ -33,6 +34,11 @@ func (r *limitedRun) end(outcome request.Outcome, status string, after time.Dura
 
 func (r *limitedRun) starve(from int64) {
 	r.course.Troubles = []runfolder.Trouble{{Kind: runfolder.NodesWaited, From: from, To: from + 2*sec, Lost: 2 * time.Second}}
+}
+
+// cut adds a fault of these links that lasts from a moment to the end.
+func (r *limitedRun) cut(from int64, links ...[2]string) {
+	r.course.Faults = append(r.course.Faults, check.Fault{From: from, Links: links})
 }
 
 func judgeLimits(t *testing.T, change func(*limitedRun)) check.Finding {
@@ -50,7 +56,7 @@ func judgeLimits(t *testing.T, change func(*limitedRun)) check.Finding {
 		all = append(all, request.Record{Kind: kind, Connection: int(i), Sent: i * sec, Ended: i*sec + 1, Outcome: request.OK})
 	}
 	folder := &runfolder.Folder{Dir: t.TempDir()}
-	r := &limitedRun{last: &all[len(all)-1]}
+	r := &limitedRun{all: all, last: &all[len(all)-1]}
 	r.judgment = newJudgment(folder, known, records{commands: runfolder.Commands{Executions: []runfolder.Execution{driver}}})
 	change(r)
 
@@ -93,6 +99,16 @@ func TestAvailability_OfTests(t *testing.T) {
 			"timed out":    func(r *limitedRun) { r.end(request.Abandoned, "", slow) },
 			"still open":   func(r *limitedRun) { r.end(request.Open, "", slow) },
 			"busy earlier": func(r *limitedRun) { r.starve(5 * sec); r.end(request.OK, "200", slow) },
+			"the clients are cut off from another node": func(r *limitedRun) {
+				r.cut(15*sec, [2]string{network.Clients, "db"})
+				r.end(request.Error, "503", 1)
+			},
+			"timed out, and another route is always slow": func(r *limitedRun) {
+				r.course.Faults[0].From = 5 * sec
+				r.all[0].Name = "GET /export"
+				r.all[0].Replied = r.all[0].Sent + sec
+				r.end(request.Abandoned, "", time.Second/2)
+			},
 			"refused": func(r *limitedRun) {
 				r.last.Protocol = request.TCP
 				r.last.Name = request.Connect
@@ -100,10 +116,25 @@ func TestAvailability_OfTests(t *testing.T) {
 			},
 		},
 		check.Unknown: {
-			"unreadable":         func(r *limitedRun) { r.last.Protocol = request.TCP },
-			"not recorded":       func(r *limitedRun) { r.missed = 1 },
-			"busy and slow":      func(r *limitedRun) { r.starve(20 * sec); r.end(request.OK, "200", slow) },
-			"busy and timed out": func(r *limitedRun) { r.starve(20 * sec); r.end(request.Abandoned, "", slow) },
+			"a fault between nodes hides all requests": func(r *limitedRun) {
+				r.cut(15*sec, [2]string{network.Clients, "api"}, [2]string{"api", "db"})
+			},
+			"the suite always hangs up": func(r *limitedRun) {
+				first := runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), From: 1, To: sec + 2, Outcome: runfolder.Succeeded}
+				r.commands.Executions = append(r.commands.Executions, first)
+				r.all[0].Outcome = request.Abandoned
+				r.end(request.Abandoned, "", slow)
+			},
+			"messages are no successes": func(r *limitedRun) {
+				for i := range 15 {
+					r.all[i].Lone = true
+				}
+			},
+			"a message needs no reply": func(r *limitedRun) { r.last.Lone = true; r.end(request.Abandoned, "", slow) },
+			"unreadable":               func(r *limitedRun) { r.last.Protocol = request.TCP },
+			"not recorded":             func(r *limitedRun) { r.missed = 1 },
+			"busy and slow":            func(r *limitedRun) { r.starve(20 * sec); r.end(request.OK, "200", slow) },
+			"busy and timed out":       func(r *limitedRun) { r.starve(20 * sec); r.end(request.Abandoned, "", slow) },
 		},
 	} {
 		for name, change := range cases {

@@ -15,7 +15,7 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// A caller that ends leaves requests behind. These are not overdue until they have waited so long, and longer than any before the faults.
+// A caller that ends leaves requests behind. These are not overdue until they have waited so long, and longer than usual.
 const (
 	overdueAtExit = 50 * time.Millisecond
 	overdueAtKill = time.Second // if the harness has ended the caller
@@ -31,13 +31,19 @@ type testRequests struct {
 // reply is what requests with the same end have in common.
 type reply struct {
 	request.Kind
-	status string
+	status    string
+	isGivenUp bool
+}
+
+func replyTo(r request.Record) reply {
+	return reply{Kind: r.Kind, status: r.Status, isGivenUp: r.Outcome == request.Abandoned && !hasReply(r)}
 }
 
 // usualReplies is what the tests get without faults.
 type usualReplies struct {
-	slowest time.Duration
-	errors  map[reply]bool // in a suite that passes, so a test may provoke them
+	slowest       time.Duration
+	slowestByName map[string]time.Duration
+	errors        map[reply]bool // in a suite that passes, so a test may provoke them
 }
 
 func (t *testRequests) read() (uptime.Load, error) {
@@ -87,7 +93,7 @@ func (t *testRequests) callers() (machines []string, unseen string) {
 	return machines, ""
 }
 
-// classify returns the requests of the load with their outcomes. Logins and the like count only if they fail.
+// classify returns the requests of the load with their outcomes. Logins, messages without a reply and the like are no successes.
 func (t *testRequests) classify(records []request.Record) (all []uptime.Request) {
 	usual := t.usual(records)
 	services := map[string]string{}
@@ -109,10 +115,11 @@ func (t *testRequests) classify(records []request.Record) (all []uptime.Request)
 			q.Ended = r.Replied // the caller's kernel may delay its acknowledgement
 		}
 		q.Outcome, q.How = t.outcome(r, usual)
-		if t.wasCutOff(span{idleSince, r.Ended}) {
+		if t.wasCutOff(r.To, span{idleSince, r.Ended}) {
 			q.Outcome = uptime.LeftOut
 		}
-		if q.Outcome != uptime.Served || !protocols.Purpose(r.Kind).Prepares {
+		isWork := !r.Lone && !protocols.Purpose(r.Kind).Prepares
+		if isWork || q.Outcome != uptime.Served {
 			all = append(all, q)
 		}
 	}
@@ -143,40 +150,53 @@ func (t *testRequests) usual(records []request.Record) usualReplies {
 			passes = append(passes, span{x.From, x.To})
 		}
 	}
-	usual := usualReplies{errors: map[reply]bool{}}
+	usual := usualReplies{slowestByName: map[string]time.Duration{}, errors: map[reply]bool{}}
 	for _, r := range records {
 		isCalm := !slices.ContainsFunc(t.course.Faults, func(f check.Fault) bool { return t.course.Start <= f.From && f.From <= r.Ended })
 		if isCalm && hasReply(r) {
-			usual.slowest = max(usual.slowest, span{r.Sent, r.Replied}.length())
+			took := span{r.Sent, r.Replied}.length()
+			usual.slowest = max(usual.slowest, took)
+			usual.slowestByName[r.Name] = max(usual.slowestByName[r.Name], took)
 		}
-		if errorOf(r) != "" && isWithin(passes, r.Sent) {
-			usual.errors[reply{r.Kind, r.Status}] = true
+		isUnserved := errorOf(r) != "" || !hasReply(r)
+		if isUnserved && isWithin(passes, r.Sent) {
+			usual.errors[replyTo(r)] = true
 		}
 	}
 	return usual
 }
 
 func (t *testRequests) outcome(r request.Record, usual usualReplies) (outcome uptime.Outcome, how string) {
-	how = errorOf(r)
+	how = cmp.Or(errorOf(r), t.timeoutOf(r, usual))
 	switch {
 	case r.IsTurn(), r.Outcome == request.Unseen:
 		return uptime.Unclear, "cannot be read: turn TLS off, or use a protocol that the harness knows"
-	case how != "" && usual.errors[reply{r.Kind, r.Status}]:
+	case how != "" && r.Lone:
+		return uptime.Unclear, "needs no reply, and may not have arrived"
+	case how != "" && usual.errors[replyTo(r)]:
 		return uptime.Unclear, how + ", as it did before the faults: leave out the test that provokes this"
 	case how != "":
 		return uptime.Failed, how
 	case hasReply(r):
 		return uptime.Served, ""
 	}
-	overdue := overdueAtExit
+	return uptime.LeftOut, ""
+}
+
+// timeoutOf says how long a caller has waited in vain; "" if it got a reply, or none was overdue.
+func (t *testRequests) timeoutOf(r request.Record, usual usualReplies) string {
+	if hasReply(r) {
+		return ""
+	}
+	overdue := max(overdueAtExit, usual.slowestByName[r.Name])
 	if r.Outcome == request.Open || t.wasKilledAt(r.Ended) {
-		overdue = overdueAtKill
+		overdue = max(overdueAtKill, usual.slowest)
 	}
 	waited := span{r.Sent, r.Ended}.length()
-	if waited <= max(overdue, usual.slowest) {
-		return uptime.LeftOut, ""
+	if waited <= overdue {
+		return ""
 	}
-	return uptime.Failed, fmt.Sprintf("got no reply in %v", waited.Round(time.Millisecond))
+	return fmt.Sprintf("got no reply in %v", waited.Round(time.Millisecond))
 }
 
 // hasReply reports whether the whole reply was sent while the caller still waited. The caller need not have read it.
@@ -207,12 +227,15 @@ func (t *testRequests) wasKilledAt(when int64) bool {
 	})
 }
 
-// wasCutOff reports whether the harness itself may have broken a connection of the tests, by a fault of their links or by a skip.
-func (t *testRequests) wasCutOff(used span) bool {
+// wasCutOff reports whether the harness itself may have broken a connection of the tests to a node, by a fault of that link or by a skip.
+func (t *testRequests) wasCutOff(node string, used span) bool {
 	for _, s := range t.course.Skips {
 		if s.From <= used.to && used.from < s.To {
 			return true
 		}
 	}
-	return slices.ContainsFunc(t.course.Faults, func(f check.Fault) bool { return f.HitsClients() && f.From <= used.to && used.from < f.End() })
+	return slices.ContainsFunc(t.course.Faults, func(f check.Fault) bool {
+		hitsLink := slices.Contains(f.Links, [2]string{network.Clients, node}) || slices.Contains(f.Links, [2]string{node, network.Clients})
+		return hitsLink && f.From <= used.to && used.from < f.End()
+	})
 }

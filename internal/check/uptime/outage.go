@@ -34,9 +34,13 @@ func (x *examination) judgeOutages() (longest time.Duration) {
 			longest = max(longest, seen.length())
 			if x.exceeds(seen.from, seen.to, limit) {
 				x.result.FailAs(KindOutage, seen.from+int64(limit), "", "%s served no request for %v, but the limit is %v", name, rounded(seen.length()), limit)
-			} else if g.hasError && g.length() > limit {
+			}
+		}
+		counted := slices.DeleteFunc(byService[name], func(q Request) bool { return q.Outcome == LeftOut }) // these prove no end of an outage
+		for _, g := range gapsOf(counted) {
+			if g.hasError && g.length() > limit {
 				x.result.Unknown("an outage of %s lasted between %v and %v, and the limit is %v: send requests more often",
-					name, rounded(seen.length()), rounded(g.length()), limit)
+					name, rounded(g.outage(limit).length()), rounded(g.length()), limit)
 			}
 		}
 	}
@@ -45,6 +49,9 @@ func (x *examination) judgeOutages() (longest time.Duration) {
 
 // gapsOf sorts the requests of a service, and returns its gaps. A request that is unclear or left out may have been served, so it ends one.
 func gapsOf(requests []Request) (all []gap) {
+	if len(requests) == 0 {
+		return nil
+	}
 	slices.SortFunc(requests, func(a, b Request) int { return cmp.Compare(a.Ended, b.Ended) })
 	g := gap{period: period{from: requests[0].Sent}}
 	for _, q := range requests {

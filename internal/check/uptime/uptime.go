@@ -106,11 +106,28 @@ func (x *examination) examine() (summary string) {
 	if left := len(x.Requests) - len(counted); left > 0 {
 		summary += fmt.Sprintf(" (%d left out)", left)
 	}
+	if x.stoppedOnlyWhenIdle(counted) {
+		summary += ", but none was under way at a stop, so draining is untested"
+	}
 	x.result.Measure("%s", summary)
 	return summary
 }
 
 func (q Request) meets(f check.Fault) bool { return f.From <= q.Ended && q.Sent <= f.End() }
+
+// stoppedOnlyWhenIdle reports whether nodes were stopped, but never in the middle of a request.
+func (x *examination) stoppedOnlyWhenIdle(requests []Request) (stopped bool) {
+	for _, f := range x.Faults {
+		if f.Kind != check.FaultStop {
+			continue
+		}
+		if slices.ContainsFunc(requests, func(q Request) bool { return q.Sent <= f.From && f.From <= q.Ended }) {
+			return false
+		}
+		stopped = true
+	}
+	return stopped
+}
 
 // demandLoad makes the verdict unknown if there were too few requests for a pass.
 func (x *examination) demandLoad(s share, underFaults []Request) {

@@ -36,6 +36,20 @@ func loadOf(picture string) (l Load) {
 	return l
 }
 
+func TestCheck_SaysIfNoStopMetARequest(t *testing.T) {
+	for _, idle := range []bool{false, true} {
+		l := loadOf("[..........]")
+		l.Faults[0].Kind = check.FaultStop
+		if !idle {
+			l.Faults[0].From = l.Requests[0].Sent + 1
+		}
+		got := Check(l, Limits{Share: 1}).Judge(t.Context(), &check.Run{})
+		if strings.Contains(got.Measured, "draining is untested") != idle {
+			t.Errorf("idle %v: %s", idle, got.Measured)
+		}
+	}
+}
+
 func TestCheck(t *testing.T) {
 	all := Limits{Share: 1}
 	most := Limits{Share: 0.9}
@@ -61,6 +75,8 @@ func TestCheck(t *testing.T) {
 		"short outages":                {"[.xxx.xxx...]", brief, check.Pass},
 		"a long outage":                {"[.xxxxxxx...]", brief, check.Fail},
 		"an outage until the end":      {"[...xxxxxxx]", brief, check.Fail},
+		"left out within an outage":    {"[.xxx-xxx....]", brief, check.Unknown},
+		"all left out":                 {"[---]", brief, check.Unknown},
 		"a hang":                       {"[....s.....]", brief, check.Fail},
 		"another service hides none":   {"[.xoxoxoxo..]", brief, check.Fail},
 		"a pause of the load":          {"[.....         .....]", brief, check.Pass},

@@ -144,3 +144,14 @@ func TestAvailability_OfTests(t *testing.T) {
 		}
 	}
 }
+
+func TestAvailability_IsEnoughOfACheckForDrivers(t *testing.T) {
+	drivers := runfolder.Commands{Chosen: []runfolder.Command{{Kind: runfolder.ParallelDriver}}}
+	for share, enough := range map[float64]bool{0: false, 1: true} {
+		known := &facts{plan: &plan.Plan{Expect: plan.Expect{Availability: share}}, system: &system.System{Tests: system.Tests{Folder: "tests"}}}
+		r := newJudgment(&runfolder.Folder{}, known, records{commands: drivers})
+		if why := r.tests.uncheckedBecause(nil); (why == "") != enough {
+			t.Errorf("availability %v: unchecked because %q", share, why)
+		}
+	}
+}

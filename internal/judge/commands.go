@@ -57,6 +57,9 @@ func (t *testCommands) observedByCommands(properties []runfolder.Property) check
 	if t.system.Has(system.Clients) && !t.plan.Load.Off { // their checks answer for the faults
 		return t.coverage.wholeRun("test commands")
 	}
+	if t.hasOnlyLimits() {
+		return t.coverage.wholeRun("test commands")
+	}
 	o := check.Observed{What: "checks by test commands", Remedy: "let the tests run longer, or " + addCheck}
 	asserts := slices.ContainsFunc(properties, hasChecked)
 	if asserts && t.plan.Load.Off { // no driver runs
@@ -144,12 +147,17 @@ func (t *testCommands) uncheckedBecause(properties []runfolder.Property) string 
 		return ""
 	case i >= 0:
 		return fmt.Sprintf("no check ran after a fault: %s did not get to its end", t.commands.Chosen[i])
-	case t.system.Has(system.Clients) && !t.plan.Load.Off, slices.ContainsFunc(properties, hasChecked):
+	case t.system.Has(system.Clients) && !t.plan.Load.Off, slices.ContainsFunc(properties, hasChecked), t.hasOnlyLimits():
 		return ""
 	case len(checks) > 0:
 		return fmt.Sprintf("no check ran after a fault: %s ended before the first; let it run longer, or %s", checks[0], addCheck)
 	}
 	return "no check ran: " + addCheck
+}
+
+// hasOnlyLimits reports whether no command is a check, and the scenario's limits on errors do the checking.
+func (t *testCommands) hasOnlyLimits() bool {
+	return plan.LimitsErrors(t.plan) && !slices.ContainsFunc(t.commands.Chosen, func(c runfolder.Command) bool { return c.Kind.Checks() })
 }
 
 // endUnseenBecause names a check of the state after the last fault that did not run; "" if all did.

@@ -28,8 +28,13 @@ func TestCompose_SuiteService(t *testing.T) {
 	if !strings.Contains(forgetful.said.String(), "--suite-service tests") {
 		t.Errorf("the command lacks its flag: %s", &forgetful.said)
 	}
-	if forgetful.file("service-tests/data/_/node_modules/_e2e/test_copy.py") == "" {
+	if forgetful.file("service-tests/data/node_modules/_/_e2e/test_copy.py") == "" {
 		t.Fatal("the run has kept no copy of the tests")
+	}
+	beside := exec.Command("sh", "-c", `for data in */plan/service-tests/data/*/*; do cp -R "$data" "$data.removed"; done`) // as in a power loss
+	beside.Dir = forgetful.out
+	if said, err := beside.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, said)
 	}
 	for program, line := range map[string]string{
 		"find":   `[ "$(umask)" != 0022 ] || ! find ./* -name node_modules -prune -o -type d ! -perm -005 -print | grep .`, // the suite may be another user

@@ -21,9 +21,9 @@ type Place struct {
 	Shielded bool
 }
 
-// Shield is a path that test runners do not search. Go skips its first part. pytest, Jest and Vitest skip the second, which is the only name
-// that `node --test` skips.
-const Shield = "_/node_modules"
+// Shield is a path that test runners do not search. pytest, Jest and Vitest skip its first part, which is the only name that `node --test`
+// skips. Go skips each name that begins like the second. In this order, it also covers the folder that the disk model makes beside it.
+const Shield = "node_modules/_"
 
 // Cluster is what the placeholders of one node can refer to.
 type Cluster struct {

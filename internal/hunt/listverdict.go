@@ -96,10 +96,9 @@ func (r *listRun) hasWritingCheck(dir string) bool {
 
 // softened turns what has gone wrong into a warning, if only faults that the user has not asked for can have caused it.
 func (r *listRun) softened(result runfolder.Result) runfolder.Result {
-	last := len(r.rounds) - 1
 	isTroubled := result.Verdict == check.Fail || (runfolder.KindOfUnknown(result) == runfolder.InDoubt && !result.Starved)
-	hit, _ := made(r.rounds[last], result.Faults, shownAt(result))
-	if !isTroubled || len(hit) == 0 || !hit[0].OnlyWarns || troubledRound(r.plan, result) != last {
+	hit, _ := made(r.rounds[0], result.Faults, shownAt(result)) // such faults have a run of their own
+	if !isTroubled || len(hit) == 0 || !hit[0].OnlyWarns {
 		return result
 	}
 	at := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict && f.Check == plan.FindRecovery })

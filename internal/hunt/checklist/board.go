@@ -128,7 +128,7 @@ func (d Demand) isNewSystem() bool { return d.Number == 0 && !d.HasStarted }
 
 func (d Demand) takes(e *entry) bool {
 	isLastAttempt := e.attempts == mostAttempts-1 // a request may come only until a stock is used up, or a cache is warm
-	needsNewSystem := e.Kind.needsNewSystem() || e.NeedsOneClient || e.isNamed || isLastAttempt
+	needsNewSystem := e.needsNewSystem() || e.isNamed || isLastAttempt
 	isWanted := !d.OnlySuspects
 	if e.group > 0 {
 		isWanted = d.HasTime == nil || d.HasTime(e.Item)

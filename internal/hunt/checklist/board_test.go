@@ -62,6 +62,9 @@ func TestBoard_HandsOutEachItemOnceInValidPlans(t *testing.T) {
 			if err != nil || len(plan.Rounds(p)) != demand.Number+1 {
 				t.Fatalf("round %d with %v: %v", demand.Number, round.Items, err)
 			}
+			if round.Items[0].OnlyWarns && demand.Number > 0 {
+				t.Fatalf("%v follows another round", round.Items)
+			}
 			tried += len(round.Items)
 			b.Settle(survived, round.Items...)
 		})

@@ -61,6 +61,12 @@ func (i Item) String() string {
 	return i.Aim.String()
 }
 
+// needsNewSystem reports whether the item must be in the first round of a run. What goes wrong after one that only warns could otherwise
+// count against an earlier round.
+func (i Item) needsNewSystem() bool {
+	return i.Kind.needsNewSystem() || i.NeedsOneClient || i.OnlyWarns
+}
+
 // rules returns how many entries the item has in a list of requests.
 func (i Item) rules() int { return max(1, i.Tries) }
 

@@ -114,7 +114,7 @@ func (r *listRun) softened(result runfolder.Result) runfolder.Result {
 
 // retryMissed takes the items whose faults have met nothing.
 func (r *listRun) retryMissed(missed []checklist.Item, source checklist.Source, result runfolder.Result) {
-	for _, i := range missed {
+	for _, i := range checklist.Retargeted(source, missed) {
 		o := checklist.Outcome{Standing: checklist.NotApplicable, Text: "the system gave it no chance"}
 		switch {
 		case i.IsOptional:

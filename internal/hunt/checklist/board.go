@@ -272,6 +272,7 @@ func (b *Board) Release(items ...Item) {
 // Retry is Release for an item that a round has not made or not judged. After some attempts, it gets an outcome instead.
 func (b *Board) Retry(i Item, last Outcome) {
 	e := b.byName[i.Name()]
+	e.Item = i // see Retargeted
 	e.isBusy = false
 	e.attempts++
 	hasHadItsChance := last.Standing == NotApplicable && i.IsOptional && (e.attempts > 1 || i.Kind.is(Idle, Power, Migration, LateLogin, StartAlone))

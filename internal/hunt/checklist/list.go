@@ -80,6 +80,24 @@ func List(s Source) (items []Item, rare []string) {
 	return l.items, rare
 }
 
+// Retargeted returns some items that have met nothing in a run. Any request can stand for its link, so the faults of links now aim at
+// one that was still made late in that run.
+func Retargeted(s Source, missed []Item) []Item {
+	if len(missed) == 0 {
+		return nil
+	}
+	s.Since = 0
+	latest, _ := List(s)
+	missed = slices.Clone(missed)
+	for n, i := range missed {
+		at := slices.IndexFunc(latest, func(other Item) bool { return other.Name() == i.Name() })
+		if i.Subject == OfConnections && at >= 0 {
+			missed[n] = latest[at]
+		}
+	}
+	return missed
+}
+
 func (l *lister) recurs(one route, times int) bool {
 	return times >= leastSeen && l.Survey.routes[one].last >= l.Since
 }
@@ -306,52 +324,6 @@ func (l *lister) addMigration(service string) {
 		}
 		l.add(i)
 	}
-}
-
-// FollowUps returns an item for each effect that a run has made only as its caller's answer to one of some faults.
-func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
-	l := newLister(s)
-	isListed := map[route]bool{}
-	for _, i := range listed {
-		isListed[routeOf(i.Aim)] = true
-	}
-	for _, one := range l.routes {
-		u := s.Survey.routes[one]
-		if u.effects == 0 || u.inStart || isListed[one] {
-			continue
-		}
-		if trigger := triggerOf(u, faults); trigger != nil {
-			l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: l.lasting(*trigger), IsOptional: true})
-		}
-	}
-	return l.items
-}
-
-// lasting returns a fault that leaves the same behind as a trigger, and outlasts quick retries. The caller may have given up only because
-// another fault of that round has hit its retry.
-func (l *lister) lasting(trigger request.Aim) *request.Aim {
-	at := routeOf(trigger)
-	isUndone := trigger.Then == request.Close || (trigger.Then.AtReply() && l.Survey.routes[at].effects == 0)
-	if isUndone && l.allowed[at.aim(request.Lose)] {
-		return new(at.aim(request.Lose))
-	}
-	return &trigger
-}
-
-// triggerOf returns the fault that has brought a request out; nil if none has. Without a common identifier, the request must never have come unprompted.
-func triggerOf(u *usage, faults []check.Fault) *request.Aim {
-	hasIdentifier := slices.ContainsFunc(u.causes, func(c cause) bool { return c.sharesIdentifier })
-	for _, c := range u.causes {
-		if c.sharesIdentifier != hasIdentifier || (!hasIdentifier && u.unprompted > 0) {
-			continue
-		}
-		for _, f := range slices.Backward(faults) {
-			if hit := f.Request; hit != nil && routeOf(hit.Aim) == c.route && hit.Then.Breaks() && !hit.FirstStart && f.From <= c.at {
-				return &hit.Aim
-			}
-		}
-	}
-	return nil
 }
 
 // middleOfLoad returns the moment by which the tests had run for half of their time; 0 without any.

@@ -242,3 +242,18 @@ func TestFollowUps_BringTheirEffectOutWithAFaultThatOutlastsRetries(t *testing.T
 		}
 	}
 }
+
+func TestRetargeted_MovesOnlyTheFaultsOfALink(t *testing.T) {
+	d := checklisttest.Drawer(t, "lose")
+	items, _ := listOf(d, checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /old", "POST /old")))
+	later := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /new", "POST /new"))
+	moved := checklist.Retargeted(checklist.Source{Drawer: d, Survey: surveyOf(later), Totals: checklisttest.Totals(later)}, items)
+	if len(items) < 2 || len(moved) != len(items) {
+		t.Fatalf("%v have become %v", items, moved)
+	}
+	for _, i := range moved {
+		if strings.HasSuffix(i.Aim.Name, "/new") != (i.Subject == checklist.OfConnections) {
+			t.Errorf("%s aims at %s", i.Name(), i.Aim.Name)
+		}
+	}
+}

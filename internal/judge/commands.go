@@ -39,6 +39,10 @@ func (t *testCommands) findings(properties []runfolder.Property) []check.Finding
 	if why := cmp.Or(t.uncheckedBecause(properties), t.endUnseenBecause(), t.undrivenBecause(), t.unservedBecause(), t.idleSuiteBecause()); why != "" {
 		f.Verdict, f.Summary = check.Unknown, why
 	}
+	hasEarlierRounds := t.commands.lastRound() > 0 && len(t.course.Faults) > 0
+	if hasEarlierRounds && f.Summary == t.endUnseenBecause() { // without a time, it would also count against those
+		f.When = t.course.Faults[len(t.course.Faults)-1].From
+	}
 	return append([]check.Finding{f}, all...)
 }
 

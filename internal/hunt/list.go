@@ -86,7 +86,7 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 	if l.hasOneRound {
 		timing.NewSystem = l.startTime
 	}
-	onlySuspects := !h.hasTimeForRun() || (h.o.First && slices.ContainsFunc(l.suspicions, (*suspicion).isFailure))
+	onlySuspects := !h.hasTimeForRun() || h.hasFirstFailure()
 	d := checklist.Demand{Number: number, HasStarted: hasStarted, OnlySuspects: onlySuspects, Timing: timing}
 	if !h.hasTimeForRun() {
 		d.HasTime = func(i checklist.Item) bool {
@@ -94,6 +94,11 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 		}
 	}
 	return d
+}
+
+// hasFirstFailure reports whether a round has failed, and the hunt ends once its fault is found. The caller holds mu.
+func (h *Hunt) hasFirstFailure() bool {
+	return h.o.First && slices.ContainsFunc(h.list.suspicions, (*suspicion).isFailure)
 }
 
 // hasListWork reports whether a new run could do something for the list. The caller holds mu.

@@ -141,7 +141,7 @@ func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
 	}
 	r.handBackMissed(past)
 	d := h.demand(len(r.rounds), true)
-	d.OnlySuspects = len(r.rounds) > 0 && !r.endsInTime(took)
+	d.OnlySuspects = len(r.rounds) > 0 && (!r.endsInTime(took) || h.hasFirstFailure())
 	round := h.list.board.Next(d)
 	if round == nil {
 		return nil

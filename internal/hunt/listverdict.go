@@ -123,7 +123,7 @@ func (r *listRun) retryMissed(missed []checklist.Item, source checklist.Source, 
 		case len(result.Faults) > 0 && source.Survey.CameSince(i, result.Faults[0].From):
 			o = checklist.Outcome{Standing: checklist.Unjudged, Text: "no such request came while the fault waited for one: let the tests make it more often"}
 		default:
-			o = checklist.Outcome{Standing: checklist.Unjudged, Text: "the tests cause this request only at their beginning: let them use new data each time"}
+			o = checklist.Outcome{Standing: checklist.Unjudged, Text: "this request has stopped coming: let the tests cause it in each pass, for example with new data"}
 		}
 		r.hunt.list.board.Retry(i, o)
 	}

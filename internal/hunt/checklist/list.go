@@ -184,18 +184,6 @@ func (l *lister) addEffect(one route, u *usage) {
 	}
 }
 
-// addInside closes the connection within a transaction, because callers handle the error of a commit apart. A fault that may hit
-// another transaction is named after its write.
-func (l *lister) addInside(commit route) {
-	write, isOwn := l.Survey.writeInside(commit)
-	i := Item{Kind: NotDone, Fault: "closed", Aim: write.aim(request.Close)}
-	if isOwn {
-		i.Subject = commit.name
-		i.Fault = "closed inside"
-	}
-	l.add(i)
-}
-
 func (l *lister) isCalled(service string) bool {
 	return slices.ContainsFunc(l.links, func(one link) bool { return one.to == service })
 }

@@ -213,9 +213,9 @@ func BenchmarkChecklist(b *testing.B) {
 
 func TestList_ClosesEachTransactionAtAWriteOfItsOwn(t *testing.T) {
 	transaction := func(writes ...string) []request.Record {
-		return checklisttest.Connection("api", "db", slices.Concat([]string{"BEGIN"}, writes, []string{"COMMIT after " + writes[0]})...)
+		return checklisttest.Connection("api", "db", slices.Concat([]string{"BEGIN"}, writes, []string{"COMMIT after " + writes[len(writes)-1]})...)
 	}
-	records := checklisttest.Passes(3, transaction("UPDATE a", "UPDATE log"), transaction("UPDATE b", "UPDATE c", "UPDATE log"), transaction("UPDATE log"))
+	records := checklisttest.Passes(3, transaction("UPDATE a", "UPDATE log"), transaction("UPDATE b", "UPDATE c", "UPDATE log"), transaction("UPDATE d"))
 	items, _ := listOf(checklisttest.Drawer(t), records)
 	got := map[string]string{}
 	for _, i := range items {
@@ -223,7 +223,7 @@ func TestList_ClosesEachTransactionAtAWriteOfItsOwn(t *testing.T) {
 			got[i.Subject] += i.Aim.Name
 		}
 	}
-	want := map[string]string{"COMMIT after UPDATE a": "UPDATE a", "COMMIT after UPDATE b": "UPDATE c", "UPDATE log": "UPDATE log"}
+	want := map[string]string{"UPDATE a": "UPDATE a", "UPDATE c": "UPDATE c", "COMMIT after UPDATE d": "UPDATE d"}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -44,12 +44,12 @@ type usage struct {
 	unprompted  int     // requests that have followed no failure
 	inStart     bool    // it was also made during the start
 
-	writes   []route // of a commit: those of its last transaction
-	commit   route   // of a write: the first commit that has followed it
-	isShared bool    // the write belongs to transactions with different commits
-	effects  int     // after which the callee held something new
-	found    int     // reads
-	empty    int     // reads and writes that have found nothing
+	transactions []*transaction // that end with this commit
+	inside       int            // the transactions that have had this write
+
+	effects int // after which the callee held something new
+	found   int // reads
+	empty   int // reads and writes that have found nothing
 	// A write has followed so many reads directly. Those outside of a transaction that found something are counted again.
 	foundThenWrote, emptyThenWrote, aloneThenWrote int
 }
@@ -58,7 +58,7 @@ type usage struct {
 type session struct {
 	isOpen  bool    // a transaction has begun
 	pending []route // writes that may belong to a transaction without a BEGIN
-	writes  []route // all different ones since the last commit, the latest last
+	writes  []route // all different ones since the last commit, in order
 
 	read      *usage // the last request, if it was a read
 	wasEmpty  bool
@@ -183,7 +183,7 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 	case p.Commits:
 		if len(c.writes) > 0 || (head.Name != r.Name && p.MayWrite) {
 			s.noteEffect(one, isStart)
-			if !isStart {
+			if !isStart && len(c.writes) > 0 {
 				s.noteTransaction(one, c.writes)
 			}
 		}
@@ -213,29 +213,10 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 	}
 }
 
-func (s *Survey) noteTransaction(commit route, writes []route) {
-	s.routes[commit].writes = writes
-	for _, one := range writes {
-		u := s.routes[one]
-		u.commit = cmp.Or(u.commit, commit)
-		u.isShared = u.isShared || u.commit != commit
-	}
-}
-
-// writeInside returns the last write that only one transaction makes, so that a fault at it can hit no other. Failing that, it returns the last.
-func (s *Survey) writeInside(commit route) (write route, isOwn bool) {
-	for _, one := range slices.Backward(s.routes[commit].writes) {
-		if u := s.routes[one]; !u.isShared && u.effects == 0 {
-			return one, true
-		}
-		write = cmp.Or(write, one)
-	}
-	return write, false
-}
-
 func (c *session) noteWrite(one route) {
-	c.writes = slices.DeleteFunc(c.writes, func(earlier route) bool { return earlier == one })
-	c.writes = append(c.writes[max(0, len(c.writes)+1-mostPending):], one)
+	if !slices.Contains(c.writes, one) && len(c.writes) < mostPending {
+		c.writes = append(c.writes, one)
+	}
 	switch {
 	case c.read == nil:
 	case c.wasEmpty:

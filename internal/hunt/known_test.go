@@ -23,7 +23,7 @@ func (w world) accepting(t *testing.T, folder *huntfolder.Folder, entries ...kno
 			w.bugs[i].Gists = []string{"books: " + phrase.WithoutValues(b.Summary)}
 		}
 	}
-	if err := folder.SetAccepted(entries, true); err != nil {
+	if err := folder.SetAccepted(entries, len(entries) > 0); err != nil {
 		t.Fatal(err)
 	}
 	w.hunt(t, folder)

@@ -16,7 +16,7 @@ func (t *testCommands) gistsOf(x runfolder.Execution) (gists []string) {
 		failures = append(failures, x.Seen.Failures...)
 	}
 	for _, f := range failures {
-		gists = withGists(gists, "suite: "+f.Gist())
+		gists = withGists(gists, f.Gist())
 	}
 	if len(gists) == 0 {
 		return []string{x.String() + ": " + cmp.Or(phrase.WithoutValues(x.Said), x.How)}

@@ -74,14 +74,19 @@ func Caught(ctx context.Context, folder *runfolder.Folder) bool {
 
 // Failed reports whether a run that is still going on has already broken a promise.
 func Failed(ctx context.Context, folder *runfolder.Folder) bool {
+	result, err := SoFar(ctx, folder)
+	return err == nil && check.Worst(result.Findings) == check.Fail
+}
+
+// SoFar returns the findings and faults of a run that is still going on. An error may only mean that a file is half written.
+func SoFar(ctx context.Context, folder *runfolder.Folder) (runfolder.Result, error) {
 	j, err := open(folder)
 	if err != nil {
-		return false
+		return runfolder.Result{}, err
 	}
 	e, err := j.evidence()
 	if err != nil {
-		return false // a file may be half written
+		return runfolder.Result{}, err
 	}
-	result, err := j.judge(ctx, e, j.answers.checks(e))
-	return err == nil && check.Worst(result.Findings) == check.Fail
+	return j.judge(ctx, e, j.answers.checks(e))
 }

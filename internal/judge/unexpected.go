@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
@@ -19,6 +20,7 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 	first := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return b.demands(f) && f.Check == result.Caught.By })
 	hasWrongState := slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return b.demands(f) && b.showsWrongState(f) })
 	var news []string
+	var beside []runfolder.Warning
 	for i, f := range result.Findings {
 		if f.Verdict != check.Fail {
 			continue
@@ -32,9 +34,14 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 			others = append([]string{f.Summary}, others...)
 		}
 		for _, text := range others {
-			result.Warnings = append(result.Warnings, runfolder.Warning{Check: f.Check, Text: "beside the expected failure: " + text, When: f.When})
+			beside = append(beside, runfolder.Warning{Check: f.Check, Text: "beside the expected failure: " + text, When: f.When})
 		}
 	}
+	if len(beside) > 0 && first >= 0 && result.Findings[first].Check == plan.FindCommand { // the first may be the new one
+		f := result.Findings[first]
+		beside = slices.Insert(beside, 0, runfolder.Warning{Check: f.Check, Text: "taken for the expected failure: " + f.Summary, When: f.When})
+	}
+	result.Warnings = append(beside, result.Warnings...) // the terminal shows only the first few
 	if len(news) == 0 {
 		return
 	}
@@ -55,7 +62,8 @@ func (b *plantedBug) unexpectedIn(f check.Finding, hasWrongState bool) string {
 		}
 		return ""
 	}
-	if !b.breaksSafety(f) || (hasWrongState && b.showsWrongState(f)) {
+	mayFollow := b.showsWrongState(f) || b.table.Row(f.Check).Source == check.Harness // a step can meet the wrong state too
+	if !b.breaksSafety(f) || (hasWrongState && mayFollow) {
 		return ""
 	}
 	return f.Summary

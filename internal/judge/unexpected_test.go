@@ -1,6 +1,8 @@
 package judge
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"whitewater/internal/check"
@@ -21,6 +23,7 @@ func TestExpectFail_HidesNoOtherBug(t *testing.T) {
 		"a loss beside a crash":     {[]check.Finding{failed(plan.FindExit, "old"), failed("durability", "new")}, check.Fail},
 		"a loss beside a command":   {[]check.Finding{failed(plan.FindCommand, "old"), failed("lost-writes", "new")}, check.Fail},
 		"a timeout after a crash":   {[]check.Finding{failed(plan.FindExit, "old"), failed(plan.FindRecovery, "new")}, check.Pass},
+		"a step after a loss":       {[]check.Finding{failed("durability", "old"), {Check: plan.FindTimeline, Verdict: check.Fail, Class: check.Safety}}, check.Pass},
 		"a wrong read after a loss": {[]check.Finding{failed("durability", "old"), failed("linearizability", "new")}, check.Pass},
 	} {
 		result := runfolder.Result{Findings: c.findings}
@@ -30,5 +33,18 @@ func TestExpectFail_HidesNoOtherBug(t *testing.T) {
 		if result.Verdict != c.want || (c.want == check.Pass && len(result.Warnings) != 1) {
 			t.Errorf("%s: %s, %q, %v", name, result.Verdict, result.Summary, result.Warnings)
 		}
+	}
+}
+
+func TestExpectFail_NamesEachOfSeveralCommands(t *testing.T) {
+	result := runfolder.Result{Findings: []check.Finding{
+		{Check: plan.FindCommand, Verdict: check.Fail, Summary: "lost data"},
+		{Check: plan.FindCommand, Verdict: check.Fail, Summary: "old bug"},
+	}}
+	r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{plan.FindCommand}}})
+	r.conclude(&result)
+	r.bug.concludeOthers(&result)
+	if said := fmt.Sprint(result.Warnings); !strings.Contains(said, "lost data") || !strings.Contains(said, "old bug") {
+		t.Error(said)
 	}
 }

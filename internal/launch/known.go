@@ -29,12 +29,12 @@ func (s *Launcher) sightingsOf(f check.Finding, faults []check.Fault) (all []kno
 }
 
 // acceptKnown turns the listed findings of a result into warnings, and draws its verdict from the others. The run's folder keeps its own.
-func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result) {
+// "undone" is [leftUndone].
+func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result, undone func(*plan.Plan, string) error) {
 	if p.ExpectFail != nil || !r.Listed || r.Interrupted { // more than its findings has decided
 		return
 	}
 	var seen []known.Sighting
-	mayBeCutShort := len(plan.Rounds(p)) > 1 || p.BestEffort
 	r.Findings = slices.Clone(r.Findings)
 	for i, f := range r.Findings {
 		own := s.sightingsOf(f, r.Faults)
@@ -43,7 +43,6 @@ func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result) {
 		if s.Accepted.Covers(own) {
 			r.Findings[i].Verdict = check.Allowed
 			r.Findings[i].Excuse = excuseKnown
-			mayBeCutShort = mayBeCutShort || plan.OfTimeline(f) || f.Check == plan.FindStart
 		}
 	}
 	matched, _ := s.Accepted.Split(seen)
@@ -51,18 +50,22 @@ func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result) {
 		return
 	}
 	var warnings []runfolder.Warning
+	if s.Accepted.CoversWholeSuite(seen) {
+		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: known.WholeSuiteNote})
+	}
 	for _, e := range matched {
 		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: e.String()})
 	}
-	if mayBeCutShort {
-		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: "a failure can end this scenario early, so its later faults may be untried"})
+	if err := undone(p, r.Folder); err != nil {
+		r.Findings = append(r.Findings, check.Finding{Check: plan.FindTimeline, Verdict: check.Unknown, Summary: "after a known finding, " + err.Error()})
 	}
 	r.Warnings = append(warnings, r.Warnings...)
 	concludeAgain(r)
 }
 
 func concludeAgain(r *runfolder.Result) {
-	r.Story = ""                                                                           // it may be about a known finding
+	r.Story = "" // it may be about a known finding
+
 	r.Verdict = check.Worst(append([]check.Finding{{Verdict: check.Pass}}, r.Findings...)) // the known one may be the only finding
 	if r.Verdict == check.Pass {
 		r.Summary = "only known findings"

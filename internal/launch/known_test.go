@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
@@ -28,11 +29,35 @@ func TestKnownFindings(t *testing.T) {
 		"fixed":            {[]check.Finding{{Verdict: check.Pass}}, check.Pass, "did not show"},
 	} {
 		r := runfolder.Result{Verdict: check.Worst(c.findings), Listed: true, Findings: c.findings, Faults: []check.Fault{{Kind: "kill", From: 5}}}
-		s.acceptKnown(&plan.Plan{}, &r)
+		s.acceptKnown(&plan.Plan{}, &r, func(*plan.Plan, string) error { return nil })
 		var out strings.Builder
 		s.adviseOnKnown([]runfolder.Result{r}, terminal.NewTerminal(&out, terminal.Style{}))
 		if r.Verdict != c.want || !strings.Contains(out.String(), c.advice) || (c.advice == "" && out.Len() > 0) {
 			t.Errorf("%s: %s, %q", name, r.Verdict, &out)
+		}
+	}
+}
+
+func TestKnownFindings_SayWhatTheyMayHide(t *testing.T) {
+	s := &Launcher{Accepted: known.List{{Fault: "*", Failed: "*old"}}}
+	for name, c := range map[string]struct {
+		problem runfolder.Problem
+		chosen  []runfolder.Command
+		want    check.Verdict
+	}{
+		"at the end":           {runfolder.Problem{Where: plan.FindRecovery}, nil, check.Pass},
+		"at a checkpoint":      {runfolder.Problem{Kind: runfolder.Abandoned}, nil, check.Unknown},
+		"in a step":            {runfolder.Problem{Where: plan.FindTimeline}, nil, check.Unknown},
+		"without a last check": {runfolder.Problem{}, []runfolder.Command{{Kind: runfolder.Finally}}, check.Unknown},
+	} {
+		course := runfolder.Course{State: runfolder.State{Ending: runfolder.Completed}, Problems: []runfolder.Problem{c.problem}}
+		failure := check.Finding{Verdict: check.Fail, Gists: []string{suite.Failure{Assertion: "old"}.Gist()}}
+		r := runfolder.Result{Listed: true, Findings: []check.Finding{failure}}
+		s.acceptKnown(&plan.Plan{}, &r, func(p *plan.Plan, _ string) error {
+			return undoneIn(p, course, runfolder.Commands{Chosen: c.chosen})
+		})
+		if r.Verdict != c.want || r.Warnings[0].Text != known.WholeSuiteNote {
+			t.Errorf("%s: %s, %v", name, r.Verdict, r.Warnings)
 		}
 	}
 }

@@ -108,7 +108,7 @@ func New(c Choices, sys *system.System, scenarios []Scenario, out io.Writer) (_ 
 	if s.Programs, err = findPrograms(c.Bin, c.Proxy, s.System); err != nil {
 		return nil, err
 	}
-	s.Trials = trial.New(&trial.Processes{Shared: s.Options(runner.Options{})}, s.System)
+	s.Trials = trial.New(&trial.Processes{Shared: s.Options(runner.Options{}), Accepted: s.Accepted}, s.System)
 	if scenarios != nil {
 		err = s.keepInstalled(out)
 	}

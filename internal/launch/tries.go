@@ -120,7 +120,7 @@ func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 	result.Notes = labnode.Cite(s.Notes, t.one.Notes)
 	if hasRun && result.Folder != "" {
 		WriteReport(&result, t.screen)
-		s.acceptKnown(t.one.Plan, &result)
+		s.acceptKnown(t.one.Plan, &result, leftUndone)
 		s.deleteData(result, t.screen)
 	}
 	t.tellRepeats(c.Doubts)

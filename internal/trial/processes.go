@@ -11,10 +11,12 @@ import (
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/trial/known"
 )
 
 // Processes is the [Runner] that starts a real system.
 type Processes struct {
+	Accepted known.List // these failures do not end a run early
 	// Shared has the options that all runs have in common: the system, its programs and its driver.
 	Shared runner.Options
 
@@ -26,6 +28,10 @@ func (r *Processes) Run(ctx context.Context, s Spec) (Outcome, error) {
 	o := r.options(s)
 	if s.Experiment != nil {
 		return experiment(ctx, s.Plan, o, *s.Experiment)
+	}
+	if o.Decided == nil && len(r.Accepted) > 0 && s.Plan.BestEffort && s.Plan.ExpectFail == nil {
+		o.Decided = r.hasFailedAnew
+		o.NextRound = untilFailure(ctx, o.NextRound)
 	}
 	result, err := s.Holder.run(ctx, s.Plan, o)
 	r.learned.add(s.Dir)

@@ -1,8 +1,14 @@
 package trial
 
 import (
+	"context"
+	"slices"
+
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/internal/trial/known"
 )
@@ -29,4 +35,29 @@ func (s Symptom) After(sys *system.System, faults []check.Fault) Symptom {
 		s.Sightings = append(s.Sightings, known.Sighting{Failed: gist, Faults: names})
 	}
 	return s
+}
+
+// hasFailedAnew is like [judge.Failed], but lets a run go on after a known failure, because its last checks may find a new one.
+func (r *Processes) hasFailedAnew(ctx context.Context, folder *runfolder.Folder) bool {
+	result, err := judge.SoFar(ctx, folder)
+	return err == nil && r.hasUnlisted(result)
+}
+
+func (r *Processes) hasUnlisted(result runfolder.Result) bool {
+	return slices.ContainsFunc(Symptoms(result.Findings), func(s Symptom) bool {
+		return !r.Accepted.Covers(s.After(r.Shared.System, result.Faults).Sightings)
+	})
+}
+
+// untilFailure adds no round after a known failure, because the new faults would get the blame. It returns nil for nil.
+func untilFailure(ctx context.Context, next func(*runfolder.Folder) *plan.Plan) func(*runfolder.Folder) *plan.Plan {
+	if next == nil {
+		return nil
+	}
+	return func(folder *runfolder.Folder) *plan.Plan {
+		if judge.Failed(ctx, folder) {
+			return nil
+		}
+		return next(folder)
+	}
 }

@@ -8,11 +8,18 @@ import (
 // bytesLiteral matches one of Python, whose prefix would keep it from counting as a quoted value.
 var bytesLiteral = regexp.MustCompile(`\bb'[^']*'`)
 
+// WholeSuite begins the gist of a failure that stands for all tests.
+const WholeSuite = "suite without a report: "
+
 // Gist is like Form, for people. It keeps the direction, so that one invoice too many never stands for one too few.
 func (f Failure) Gist() string {
 	said := Failure{Assertion: bytesLiteral.ReplaceAllString(f.Assertion, "''")}
 	plain := Failure{Test: f.Test, Heading: Failure{Assertion: f.Heading}.template(), Assertion: said.template()}
-	text := strings.Join(strings.Fields(strings.ReplaceAll(plain.String(), "{}", "#")), " ")
+	start := "suite: "
+	if f.Test == "" {
+		start = WholeSuite
+	}
+	text := start + strings.Join(strings.Fields(strings.ReplaceAll(plain.String(), "{}", "#")), " ")
 	switch f.direction() {
 	case 1:
 		return text + " (the first number is larger)"

@@ -7,10 +7,10 @@ import (
 	"whitewater/internal/trial/known"
 )
 
-// proposal returns a paragraph with the entries that would accept the findings, if the user has named a file for them.
+// proposal returns a paragraph with the entries that would accept the findings. A hunt has it only if the user has named a file for them.
 func (h *Hunt) proposal() []string {
 	text := known.Proposal(h.Unlisted)
-	if text == "" || !h.Manifest.Proposes {
+	if text == "" || (!h.Manifest.Proposes && !h.Manifest.OnlyList) {
 		return nil
 	}
 	if h.Checklist != nil && h.Checklist.Count(checklist.LeftOut) > 0 {

@@ -86,5 +86,5 @@ func Proposal(all []Sighting) string {
 	if more := len(entries) - mostEntries; more > 0 {
 		entries = append(entries[:mostEntries], fmt.Sprintf("# and %d more\n", more))
 	}
-	return "# To accept a finding for now, add its entry to the file of --" + Flag + ":\n" + strings.Join(entries, "")
+	return "# To accept a finding for now, add its entry to a file that you name with --" + Flag + ":\n" + strings.Join(entries, "")
 }

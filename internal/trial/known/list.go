@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"whitewater/internal/evidence/suite"
 )
 
 // Entry accepts one failure after one fault. In Fault and Failed, * stands for any text.
@@ -55,6 +57,16 @@ func (l List) Unlisted(all []Sighting) []Sighting {
 
 // Covers reports whether there are sightings, and each has an entry.
 func (l List) Covers(all []Sighting) bool { return len(all) > 0 && len(l.Unlisted(all)) == 0 }
+
+// WholeSuiteNote is for the user if [List.CoversWholeSuite].
+const WholeSuiteNote = "a known finding can hide another failed test, because the suite has left no report: " + suite.NoReport
+
+// CoversWholeSuite reports whether an entry matches the failure of a suite that has not said which of its tests failed.
+func (l List) CoversWholeSuite(all []Sighting) bool {
+	return slices.ContainsFunc(all, func(s Sighting) bool {
+		return strings.HasPrefix(s.Failed, suite.WholeSuite) && l.Covers([]Sighting{s})
+	})
+}
 
 // Split returns the entries that match one of some sightings, and the others.
 func (l List) Split(all []Sighting) (matched, stale List) {

@@ -33,7 +33,7 @@ func newChecklistCommand() *cobra.Command {
 	flags.StringVar(&f.Dir, "dir", "", "folder for the results; a list that is in it is continued (default: a new one in "+launch.DefaultOut+")")
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+draw.Choices())
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the faults")
-	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of systems at the same time; without this flag, up to three times as many while the machine is idle")
+	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of systems at the same time; without this flag, up to three times as many while the host is idle")
 	addKnownFindings(cmd, &f.Choices)
 	addServices(cmd, &f.Variant)
 	f.Out = launch.DefaultOut

@@ -27,7 +27,7 @@ func addRunFlags(cmd *cobra.Command, c *launch.Choices) {
 	cmd.Flags().StringVar(&c.Out, "out", launch.DefaultOut, "folder for results; each run creates a subfolder")
 	cmd.Flags().BoolVar(&c.KeepData, "keep-data", false, "keep the nodes' data folders also after a scenario has passed")
 	cmd.Flags().IntVar(&c.Parallel, "parallel", runtime.NumCPU(), "number of scenarios that run at the same time")
-	cmd.Flags().IntVar(&c.Tries, "tries", trial.DefaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy machine")
+	cmd.Flags().IntVar(&c.Tries, "tries", trial.DefaultTries, "maximum number of tries for a scenario whose verdict is unknown, for example on a busy host")
 	cmd.Flags().DurationVar(&c.StepPause, "step-pause", 0, "wait this long between an await and a step that does something, such as 2s to watch the run")
 	cmd.Flags().StringVar(&c.Bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd, &c.TokenFile)
@@ -48,7 +48,7 @@ func addServices(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringSliceVar(&v.Services, "service", nil, "the services that get --arg and --program (default: those with the top-level command, or else those that elect a leader)")
 	addLoad(cmd, v)
 	cmd.Flags().StringSliceVar(&v.Promises, "promises", nil, promisesHelp())
-	cmd.Flags().DurationVar(&v.LongestTimeout, "longest-timeout", 0, "the system's longest time-out, such as 1h: so much time can be skipped in a hunt's faults, and before a last check fails")
+	cmd.Flags().DurationVar(&v.LongestTimeout, "longest-timeout", 0, "the system's longest timeout, such as 1h: time can be fast-forwarded by this much during faults, and before a final check fails")
 	addTests(cmd, v)
 }
 
@@ -64,7 +64,7 @@ func promisesHelp() string {
 
 func addMachines(cmd *cobra.Command, c *launch.Choices) {
 	cmd.Flags().StringVar(&c.Machines, "machines", launch.MachinesAuto,
-		"give each node a machine of its own: on, off, or auto (if the system file asks for it and namespaces are allowed)")
+		"give each node its own namespaces, with an address and a host name: on, off, or auto (if the system file asks for it and namespaces are allowed)")
 }
 
 // addTokenFile defines the flag for the token of the proxy. The default comes from the environment variable that chaosproxy also reads.

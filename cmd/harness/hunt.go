@@ -17,8 +17,8 @@ func newHuntCommand() *cobra.Command {
 	var f hunt.Command
 	cmd := &cobra.Command{
 		Use:   "hunt SYSTEM|--maelstrom PROGRAM",
-		Short: "Search for bugs of a system with random plans, and reduce each to a small scenario",
-		Long: "Run a system under faults that are drawn at random, judge each run, and shrink each failure to a small scenario file.\n" +
+		Short: "Search for bugs of a system with random faults, and reduce each to a small scenario",
+		Long: "Run a system under random faults, judge each run, and shrink each failure to a small scenario file.\n" +
 			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(launch.SystemNames(), ", ") + ".\n" +
 			"Ctrl-C keeps the results, and --dir continues the hunt.\n\n" +
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
@@ -41,11 +41,11 @@ func newHuntCommand() *cobra.Command {
 	flags.Uint64Var(&f.Seed, "seed", 0, "seed of all random choices; 0: choose one")
 	flags.StringVar(&f.Out, "out", launch.DefaultOut, "folder for results; each hunt creates a subfolder")
 	flags.StringVar(&f.Dir, "dir", "", "the hunt's own folder; a hunt that is in it is continued")
-	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of runs at the same time; the default follows the limits on processors and memory; without this flag, up to three times as many while the machine is idle")
+	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of runs at the same time; the default follows the limits on processors and memory; without this flag, up to three times as many while the host is idle")
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the runs; all shards need the same --seed")
 	flags.StringVar(&f.On, "on", "local", "where to hunt: local or slurm")
 	flags.IntVar(&f.Jobs, "jobs", 0, "number of tasks with --on slurm")
-	flags.StringVar(&f.Strategy, "strategy", hunt.DefaultStrategy, "how plans are drawn: plain, or fixed (at fixed intervals, for comparison)")
+	flags.StringVar(&f.Strategy, "strategy", hunt.DefaultStrategy, "how scenarios are generated: plain, or fixed (at fixed intervals, for comparison)")
 	flags.StringVar(&f.Bin, "nodes-bin", "", binUsage)
 	addKnownFindings(cmd, &f.Choices)
 	addMachines(cmd, &f.Choices)

@@ -8,8 +8,9 @@ import (
 	"whitewater/pkg/completion"
 )
 
-const rootExamples = `  harness test etcd leader-kill                        # run one scenario against etcd
-  harness hunt compose.yaml --tests ./tests --for 10m  # search your own services for bugs
+const rootExamples = `  harness checklist compose.yaml --suite 'pytest e2e'  # try each fault once
+  harness hunt compose.yaml --suite 'pytest e2e'       # try random faults
+  harness test etcd leader-kill                        # run one scenario
   harness open                                         # open the newest report`
 
 // newRootCommand returns the program's commands, in the groups that its help shows.
@@ -23,7 +24,7 @@ func newRootCommand(program string) *cobra.Command {
 		SilenceErrors: true,
 		Args:          cobra.NoArgs,
 		RunE: command(func(*cobra.Command, []string) error {
-			return usage("no command: use doctor to check this host, init to describe your system, then test or hunt; %s --help lists all commands", shell.Program())
+			return usage("no command: use doctor to check this host, init to describe your system, then checklist, test or hunt; %s --help lists all commands", shell.Program())
 		}).run,
 	}
 	root.SetVersionTemplate("harness {{.Version}}\n")
@@ -42,6 +43,7 @@ func newRootCommand(program string) *cobra.Command {
 	group("Work with results", newOpenCommand(), newCheckCommand(), newExportCommand(), newMergeCommand())
 	group("Explore a live cluster", newUpCommand(), newExecCommand(), newLogsCommand(), newNodeCommand(), newLoadCommand(), newDownCommand())
 	group(others, newSchemaCommand(), newImagesCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))
+	root.SetHelpFunc(printHelp)
 	root.SetHelpCommandGroupID(others)
 	completion.AddValues(root)
 	return root

@@ -36,8 +36,8 @@ help-all: ## list all targets: more tests, benchmarks, packages, and the bugs of
 
 .PHONY: build
 build: ## build raftnode, chaosproxy, harness, and a raftnode with planted bugs into bin/
-	@echo 'building raftnode, chaosproxy and the example service; the first build also downloads and compiles their libraries'
-	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/raftnode ./cmd/chaosproxy ./examples/orders
+	@echo 'building raftnode, chaosproxy and the example services; the first build also downloads and compiles their libraries'
+	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/raftnode ./cmd/chaosproxy ./examples/orders ./examples/shop
 	@echo 'building harness, with the clients of the databases that it tests'
 	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/harness
 	@echo 'building raftnode-mutants, a raftnode with planted bugs'

@@ -51,29 +51,48 @@ func TestManual_HasNoDeadLink(t *testing.T) {
 	}
 }
 
-// The installed order service passes, and fails with its planted bug, away from the source.
-func TestManual_FirstExampleRuns(t *testing.T) {
+// The installed examples show their planted bugs, away from the source.
+func TestManual_ExamplesRun(t *testing.T) {
 	if testing.Short() {
-		t.Skip("runs PostgreSQL twice")
-	}
-	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres"); len(found) == 0 {
-		t.Skip("needs postgres: apt-get install postgresql")
-	}
-	if _, err := exec.LookPath("curl"); err != nil {
-		t.Skip("needs curl")
+		t.Skip("runs a checklist and PostgreSQL")
 	}
 	prefix := t.TempDir()
 	runScript(t, "packaging/install", prefix, cmdtest.Bin(t))
-	scenario, err := filepath.Abs("testdata/late.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	system := filepath.Join(prefix, "share/doc/whitewater/examples/orders/orders.yaml")
-	for flag, want := range map[string]string{"--book-twice=false": "1 passed", "--book-twice": "orders booked twice"} {
-		cmd := exec.Command(filepath.Join(prefix, "bin/harness"), "test", system, scenario, "--seed=1", "--arg="+flag)
+	harness := func(t *testing.T, args ...string) string {
+		cmd := exec.Command(filepath.Join(prefix, "bin/harness"), args...)
 		cmd.Dir = t.TempDir()
-		if output, err := cmd.CombinedOutput(); !strings.Contains(string(output), want) {
-			t.Errorf("with %s: %v, want %q in\n%s", flag, err, want, output)
-		}
+		output, err := cmd.CombinedOutput()
+		t.Logf("harness %s: %v\n%s", args[0], err, output)
+		return string(output)
 	}
+	examples := filepath.Join(prefix, "share/doc/whitewater/examples")
+	t.Run("shop", func(t *testing.T) {
+		t.Parallel()
+		if regexp.MustCompile(`(?m)^no +machines `).MatchString(harness(t, "doctor")) {
+			t.Skip("needs user namespaces")
+		}
+		output := harness(t, "checklist", filepath.Join(examples, "shop/shop.yaml"), "--faults=lose-reply", "--first")
+		if !strings.Contains(output, "was charged twice") {
+			t.Error("the checklist missed the planted bug")
+		}
+	})
+	t.Run("orders", func(t *testing.T) {
+		t.Parallel()
+		if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres"); len(found) == 0 {
+			t.Skip("needs postgres: apt-get install postgresql")
+		}
+		if _, err := exec.LookPath("curl"); err != nil {
+			t.Skip("needs curl")
+		}
+		scenario, err := filepath.Abs("testdata/late.yaml")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for flag, want := range map[string]string{"--book-twice=false": "1 passed", "--book-twice": "orders booked twice"} {
+			output := harness(t, "test", filepath.Join(examples, "orders/orders.yaml"), scenario, "--seed=1", "--arg="+flag)
+			if !strings.Contains(output, want) {
+				t.Errorf("with %s, the output lacks %q", flag, want)
+			}
+		}
+	})
 }

@@ -1,4 +1,4 @@
-// Orders is a small order service on PostgreSQL, as an example of a system under test. docs/getting-started.md tests it.
+// Orders is a small order service on PostgreSQL, as an example of a system under test. orders.yaml and compose.yaml start it.
 //
 //	orders migrate    makes the tables, and exits
 //	orders api        takes orders at $LISTEN: POST /orders/CART, with the header Idempotency-Key

@@ -34,7 +34,7 @@ func rareTests() rareList {
 			folders: []string{"test/differential", "internal/system/compose", "internal/system/image", "internal/cluster/host/container"},
 		},
 		{name: "the probes of Linux", pattern: "^TestProbes$", folders: []string{"test/conformance", "internal/instrument"}},
-		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders"}},
+		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders", "examples/shop"}},
 		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},
 	}
 	list = append(list, rareCommands()...)

@@ -35,8 +35,8 @@ func runnable(doctor string) map[string][]need {
 	machines, disks, tracer := allowed(doctor, "machines"), allowed(doctor, "seccomp listener"), allowed(doctor, "own clocks")
 	compose := filesOf("docs/guides/compose.md")
 	return map[string][]need{
-		"README.md":                       nil,
-		"docs/getting-started.md":         {python, postgres, program("curl"), machines, disks},
+		"README.md":                       {machines},
+		"docs/getting-started.md":         {python, machines, disks},
 		"docs/raftnode/raftnode.md":       nil,
 		"docs/raftnode/operations.md":     nil,
 		"docs/guides/assertions.md":       {python, machines},
@@ -128,13 +128,6 @@ func program(names ...string) need {
 				s.t.Skip("needs " + name)
 			}
 		}
-	}
-}
-
-func postgres(s *shell) {
-	debian, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
-	if _, err := exec.LookPath("initdb"); err != nil && len(debian) == 0 {
-		s.t.Skip("needs postgres: apt-get install postgresql")
 	}
 }
 

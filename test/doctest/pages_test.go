@@ -45,7 +45,7 @@ var varying = []struct{ pattern, replacement string }{
 	{`get \d+, put \d+, append \d+, cas \d+, delete \d+(; \d+ elections)?`, "operations, elections"},
 	{`generate \d+`, "ids"},
 	{`first_\w+ 1, .*`, "commands"},
-	{`\d+ orders booked`, "orders booked"},
+	{`order-\d+ was charged`, "an order was charged"},
 	{`\+\S+s n\d returned the id \d+, which n\d had`, "another node had"},
 	{`(ok +\texample.com/shop\t)\d+\.\d+s`, "$1 seconds"},
 	{`after \d+\.\ds`, "after seconds"},
@@ -87,9 +87,12 @@ func TestPages(t *testing.T) {
 // TestExamples: the files that a page shows are those of examples/.
 func TestExamples(t *testing.T) {
 	page := read(t, "docs/getting-started.md")
-	for _, file := range []string{"orders/orders.yaml", "orders/tests/parallel_driver_order", "orders/tests/finally_booked_once"} {
-		if !strings.Contains(page, "\n"+read(t, "examples/"+file)+"```\n") {
-			t.Errorf("docs/getting-started.md does not show examples/%s as it is", file)
+	if !strings.Contains(page, "\n"+read(t, "examples/shop/shop.yaml")+"```\n") {
+		t.Error("docs/getting-started.md does not show examples/shop/shop.yaml as it is")
+	}
+	for _, block := range fence.FindAllStringSubmatch(page, -1) {
+		if language, code := block[1], block[3]; language == "go" && !strings.Contains(read(t, "examples/shop/api.go"), code) {
+			t.Errorf("docs/getting-started.md shows code that examples/shop/api.go does not have:\n%s", code)
 		}
 	}
 }

@@ -61,6 +61,7 @@ var importRules = []importRule{
 	{"pkg/harness", []string{"internal", "pkg/bearer", "pkg/harness/load", "pkg/harness/record", "scenarios", "examples"}, "it must test nodes only through their processes and APIs"},
 	{"pkg/harness/load", []string{"internal/base", "pkg/harness/record"}, "every layer of the harness may import it"},
 	{"pkg/harness/record", nil, "every layer of the harness may import it"},
+	{"examples/shop", nil, "it is a system under test"},
 	{"examples/orders", nil, "it is a system under test"},
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},

@@ -32,7 +32,7 @@ func TestControl_SaysWhatAFailureNeeds(t *testing.T) {
 	for name, c := range map[string]struct{ condition, verdict, says string }{
 		"faults":      {`test -e "${dir}/started"`, "fail", "it needs the faults"},
 		"nothing":     {"true", "fail", "it fails without any fault, also without"},
-		"instruments": {`grep -q "TracerPid:.[1-9]" /proc/self/status`, "unknown", "5 of 5 control runs failed with them"},
+		"instruments": {`grep -q "TracerPid:.[1-9]" /proc/self/status`, "unknown", "5 of 5 control runs failed with it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -166,6 +166,6 @@ func (s *starter) shareClock(n *Node) {
 	if _, traced := n.proofs.clock.(*clock.Clock); traced {
 		n.host.ShareClock(n.tracer)
 	} else if n.spec.Ready.Run != nil {
-		s.differ(record.Difference{Node: n.ID, What: "the health check keeps the true time, because this host allows no tracer", Slight: true})
+		s.differ(record.Difference{Node: n.ID, What: "the health check keeps real time, because this host allows no tracer", Slight: true})
 	}
 }

@@ -22,7 +22,7 @@ import (
 func SkipError(s *system.System) error {
 	switch {
 	case s.Has(system.Applied):
-		return errors.New("its logs of events are judged by the true time")
+		return errors.New("its logs of events are judged by real time")
 	case !s.Machines:
 		return errors.New("only on machines can the harness see the packets in flight: add --machines on")
 	}
@@ -47,7 +47,7 @@ func (s *starter) prepareSkips() (err error) {
 func (c *Cluster) Skip(ctx context.Context, length time.Duration, how record.Skip) (skipped time.Duration, stuck *record.Difference) {
 	s := &c.starter
 	if s.skipper == nil {
-		why := cmp.Or(SkipError(c.opts.System), errors.New("the nodes run with the true time"))
+		why := cmp.Or(SkipError(c.opts.System), errors.New("the nodes run with real time"))
 		return 0, &record.Difference{Node: c.nodes[0].ID, What: fmt.Sprintf("%v could not be skipped: %v", length, why)}
 	}
 	for _, n := range c.nodes {

@@ -66,7 +66,7 @@ func (h *Hunt) settleKnown(f finding, result runfolder.Result) {
 	doubts := h.doubtsIn(result)
 	o.Sightings = sightingsOf(slices.Concat(h.failuresIn(result), doubts))
 	for _, d := range slices.DeleteFunc(doubts, h.known) {
-		o.Text += "; also in doubt: " + d.Summary
+		o.Text += "; also unconfirmed: " + d.Summary
 	}
 	h.list.board.Settle(o, f.item)
 }

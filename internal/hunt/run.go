@@ -25,7 +25,7 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	run, p, err := h.drawNext()
 	if err != nil {
 		place.end()
-		return fmt.Errorf("draw the plan of run %d: %w", run.Number, err)
+		return fmt.Errorf("generate the scenario of run %d: %w", run.Number, err)
 	}
 	dir := filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(run.Number))
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()

@@ -21,7 +21,7 @@ type skips struct {
 func (sk *skips) mergedTicks(f check.Finding) (all []trouble) {
 	for _, s := range sk.course.Skips {
 		if s.Stride > 0 {
-			all = append(all, canCause(fmt.Sprintf("a stride let timers fire up to %v late", s.Stride), since(s.From, f)...)...)
+			all = append(all, canCause(fmt.Sprintf("fast-forwarding in coarse steps let timers fire up to %v late", s.Stride), since(s.From, f)...)...)
 		}
 	}
 	return all
@@ -44,7 +44,7 @@ func (sk *skips) lingeringPort(f check.Finding) []trouble {
 	for _, s := range sk.course.Skips {
 		spans = append(spans, span{s.From, s.To + int64(time.Minute)})
 	}
-	return canCause("closed connections linger by the true time", spans...)
+	return canCause("closed connections linger by real time", spans...)
 }
 
 // doubtElections keeps an upper bound from passing if a skip can hide elections. No status is read in it, so only the terms tell.

@@ -54,13 +54,13 @@ func (st *steadyState) findings() (all []check.Finding) {
 // shortWatch explains the end of what may be a long job.
 func (st *steadyState) shortWatch(f check.Finding) []trouble {
 	if f.Check == plan.FindRecovery && st.Unsure {
-		return because("but that may have been work which ends by itself. The next try watches it for longer")
+		return because("but that may have been work which ends by itself. The next try observes it for longer")
 	}
 	isUnconfirmed := func(left steady.Departure) bool { return left.Node == f.Node && left.When == f.When && !left.Confirmed }
 	if f.Check != plan.FindExit || !slices.ContainsFunc(st.Left, isUnconfirmed) {
 		return nil
 	}
-	return because("but it may be a job that takes longer than it was watched. The next try watches it for longer; `once: false` says that it must stay")
+	return because("but it may be a job that takes longer than it was observed. The next try observes it for longer; `once: false` says that it must stay")
 }
 
 // NeedsLongerWatch reports whether another try can decide, because it will watch a service for longer before the faults.

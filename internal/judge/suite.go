@@ -40,7 +40,7 @@ func (u *userSuite) study() suite.Study {
 	return u.record.Study.With(calm)
 }
 
-const studyCancelled = "but the experiments that could explain it were cancelled"
+const studyCancelled = "but the calibration that could explain it was cancelled"
 
 func (u *userSuite) isStudied() bool { return u.record != nil && len(u.record.Study.Calm) > 0 }
 
@@ -79,10 +79,10 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 	case !u.isStudied() || u.record.Study.NoKills:
 		return because(u.doubtWithoutStudy(x))
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
-		return because("but on a calm system, too, the suite never passes again after it was interrupted: " + ownData +
+		return because("but without faults, too, the suite never passes again after it was interrupted: " + ownData +
 			"; or check the same in an eventually_ command")
 	case u.luck(x) != suite.NoLuck:
-		return because("but the suite may be flaky: its runs on a calm system are not clearly better")
+		return because("but the suite may be flaky: its runs without faults are not clearly better")
 	}
 	return nil
 }
@@ -125,7 +125,7 @@ func (u *userSuite) doubtWithoutStudy(last runfolder.Execution) string {
 	case last.Answers.Refused-last.Answers.Denied > calm.Refused-calm.Denied:
 		return ""
 	case mayHaveLeftovers || last.Answers.Denied > calm.Denied:
-		return "but no experiment has shown that the suite passes after an interrupted run, and when it is repeated without a pause"
+		return "but calibration has not shown that the suite passes after an interrupted run, and when it is repeated without a pause"
 	}
 	return ""
 }

@@ -55,7 +55,7 @@ func isOfLastCheck(f check.Finding) bool {
 // lostEvidence explains a failure of a last check whose tries differ, although the system may not have changed for better or worse.
 func (t *commandTries) lostEvidence(f check.Finding) []trouble {
 	if x, found := t.commands.tryOf(f); found && x.Early && x.Outcome != runfolder.Tolerated { // no other try could follow
-		return because("but the system still had time to notice a forgotten connection: let the load use that connection before the last checks")
+		return because("but the system still had time to notice a forgotten connection: let the load use that connection before the final checks")
 	}
 	tries, at, found := t.commands.triesOfLastCheck(f)
 	if !found {
@@ -107,7 +107,7 @@ func (t *commandTries) doubtLaterFailure(passed, turn, last runfolder.Execution)
 	case passed.Removed > 0:
 		return "but an earlier try had passed, and had removed data"
 	case !turn.Idle && turn.Answers.Missing > passed.Answers.Missing:
-		return "but it had passed before time was skipped for another check, and what it misses may have expired"
+		return "but it had passed before time was fast-forwarded for another check, and what it misses may have expired"
 	}
 	return ""
 }
@@ -119,7 +119,7 @@ func (t *commandTries) expiredInSkip(f check.Finding) []trouble {
 		return nil
 	}
 	if _, turn, flipped := turnToFailure(tries, at); flipped && turn.Idle {
-		return because("that is allowed, because it had passed before time was skipped for another check, and only time had passed since")
+		return because("that is allowed, because it had passed before time was fast-forwarded for another check, and only time had passed since")
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func (t *commandTries) latePasses() (all []runfolder.Warning) {
 			how = fmt.Sprintf(", in which timers fired up to %v late", t.course.Skips[k].Stride)
 		}
 		x := tries[i-1]
-		text := fmt.Sprintf("%s passed only after the longest time-out%s; before it: %s", x.Name, how, cmp.Or(x.Said, x.How, "a false assertion"))
+		text := fmt.Sprintf("%s passed only after the longest timeout%s; before it: %s", x.Name, how, cmp.Or(x.Said, x.How, "a false assertion"))
 		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: text, When: x.To})
 	}
 	return all

@@ -119,7 +119,7 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 	case u.record.Cancelled:
 		return because(studyCancelled)
 	case !u.record.Study.Complete:
-		return because("but the experiments could not show how the test fails when a service is merely slow")
+		return because("but calibration could not show how the test fails when a service is merely slow")
 	}
 	repeats := u.record.Repeats[wrong.Form()]
 	return because(fmt.Sprintf("but it recurred in only %d of %d further runs, which a flaky test can explain",
@@ -239,7 +239,7 @@ func (u *userSuite) doubtAbout(s Sighting) string {
 	case u.controlOf(s) == suite.AlsoClean:
 		return "no error stopped it, but it also fails so if the request is lost before any work is done"
 	case !u.isStudied():
-		return "no experiment has shown whether a service that is slow or away causes that"
+		return "calibration has not shown whether a service that is slow or down causes that"
 	}
-	return "a failed request may have caused that, but no experiment had this failure"
+	return "a failed request may have caused that, but calibration never showed this failure"
 }

@@ -86,7 +86,7 @@ func (f *Folder) AddControl(r *Result) error {
 	}
 	stands := func(f check.Finding) bool { return f.Verdict == check.Fail && !r.Control.Explains(Subject(f)) }
 	if r.Control.BlamesInstruments() && !slices.ContainsFunc(r.Findings, stands) {
-		r.Verdict, r.Summary, r.Listed = check.Unknown, "it fails only under the harness's instruments: "+r.Summary, false
+		r.Verdict, r.Summary, r.Listed = check.Unknown, "it fails only under the harness's instrumentation: "+r.Summary, false
 	}
 	return nil
 }

@@ -39,7 +39,7 @@ type round struct {
 var (
 	errLastRound    = errors.New("a command or a wait of this round has not ended well, so the later steps were left out")
 	errUnrepeatable = errors.New("a command cannot start again: it is a singleton_driver_, or had to be killed")
-	errCheckWrote   = errors.New("a last check has changed data, so further tries leave the last checks out of their checkpoints; `tests: destructive` does that from the first")
+	errCheckWrote   = errors.New("a final check has changed data, so further tries leave the final checks out of their checkpoints; `tests: destructive` does that from the first")
 )
 
 // timeline carries out the steps of the plan, and those that Options.NextRound adds.

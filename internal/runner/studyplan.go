@@ -29,7 +29,7 @@ func StudyPlan(like *plan.Plan, slowest time.Duration) (_ *plan.Plan, patience t
 
 // study takes the place of the timeline.
 func (r *run) study(ctx context.Context) error {
-	r.phase("study of the suite", 0)
+	r.phase("calibration of the suite", 0)
 	study := app.Study(ctx, r.setting(), app.StudyOptions{
 		Suite: r.commands, Requests: &r.requests, Patience: r.o.StudyPatience, NoKills: r.o.StudyNoKills, EndFaults: r.endFaults,
 	})

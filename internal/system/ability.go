@@ -141,7 +141,7 @@ func abilities() []ability {
 		{Maelstrom, "nodes that were written for Maelstrom", "client: {driver: maelstrom}", (*System).isMaelstrom},
 		{GoClient, "nodes that raftnode's Go client can call", "client: {driver: raftnode}", func(s *System) bool { return s.Client.IsRaftNode() && s.hasClients() }},
 		{Copies, "nodes that are all copies of one program", "no services", func(s *System) bool { return !s.Roles.areServices() }},
-		{Services, "unlike services", "roles without nodes", func(s *System) bool { return s.Roles.areServices() }},
+		{Services, "different services", "roles without nodes", func(s *System) bool { return s.Roles.areServices() }},
 		{Majority, "a service of three or more nodes that elect a leader", "status: leader", func(s *System) bool { return !s.Roles.areServices() || s.Voters() >= 3 }},
 		{Data, "a service with data that is not spared", "data: true", (*System).hasData},
 		{Clients, "built-in clients", "client", (*System).hasClients},

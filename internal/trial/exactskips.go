@@ -14,7 +14,7 @@ func (q *inquiry) failedAfterStride() bool {
 
 // repeatWithExactSkips leaves the run unknown if the repeat finds nothing: its failure may be real, and rare.
 func (q *inquiry) repeatWithExactSkips(ctx context.Context) error {
-	s := q.Spec.withPurpose("it failed after a skip with a stride, so it runs again with exact skips, which take longer", runfolder.Result{})
+	s := q.Spec.withPurpose("it failed after a fast-forward in coarse steps, so it runs again with exact steps, which take longer", runfolder.Result{})
 	s.Plan = plan.WithExactSkips(s.Plan)
 	_, _, err := q.repeatInPlace(ctx, s, ofASuite(), ".stride")
 	return err

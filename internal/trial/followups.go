@@ -28,8 +28,8 @@ func FollowUps() []FollowUp { return slices.Concat(ofEachRun(), ofAVerdict()) }
 func ofEachRun() []FollowUp {
 	exactSkips := FollowUp{
 		Name:    "exact skips",
-		When:    "A run has failed after a skip with a stride.",
-		Runs:    "The same plan with exact skips, once.",
+		When:    "A run has failed after a fast-forward in coarse steps.",
+		Runs:    "The same scenario with exact steps, once.",
 		Outcome: "If that fails, it replaces the run. Otherwise the run stays unknown.",
 		applies: (*inquiry).failedAfterStride, make: (*inquiry).repeatWithExactSkips,
 	}
@@ -46,14 +46,14 @@ func ofEachRun() []FollowUp {
 // ofASuite returns the follow-ups for a run in which the user's suite has failed.
 func ofASuite() []FollowUp {
 	return []FollowUp{{
-		Name:    "study of the suite",
+		Name:    "calibration of the suite",
 		When:    "Only the suite has failed, and its own behaviour may explain that.",
-		Runs:    fmt.Sprintf("[Experiments](../guides/suite.md#experiments) on a new system, at most %d times to their end in the whole command.", mostStudies),
+		Runs:    fmt.Sprintf("[Calibration](../guides/suite.md#calibration) on a fresh copy of the system. A command completes at most %d calibrations.", mostStudies),
 		Outcome: "The run is judged again. A failure that the suite also has on a sound system does not count.",
 		applies: (*inquiry).needsStudy, make: (*inquiry).study,
 	}, {
 		Name:    "clean failure",
-		When:    "A test has failed as in no experiment, and a fault at a request has left work half done.",
+		When:    "A test has failed in a way that calibration never showed, and a fault at a request has left work half done.",
 		Runs:    "The rounds with such failures, with `lose` or `close` in place of those faults, once. The result holds for the whole command.",
 		Outcome: "If the test passes then, or fails in another way, it had a [wrong result](../guides/suite.md#wrong-results).",
 		applies: (*inquiry).lacksCleanFailure, make: (*inquiry).failCleanly,
@@ -69,12 +69,12 @@ func ofASuite() []FollowUp {
 // ofAVerdict returns the follow-ups of [Trials.Settle].
 func ofAVerdict() []FollowUp {
 	const (
-		nextTry  = "The next try, with a new seed, up to `--tries`. A hunt goes on with its next plan instead."
+		nextTry  = "The next try, with a new seed, up to `--tries`. A hunt goes on with its next scenario instead."
 		replaces = "The new try replaces the run."
 	)
 	return []FollowUp{{
-		Name: "longer watch", Runs: nextTry, Outcome: replaces,
-		When:    "The run is unknown, and has shown that a service must be watched for longer, or that a last check changes data.",
+		Name: "longer observation", Runs: nextTry, Outcome: replaces,
+		When:    "The run is unknown, and has shown that a service must be observed for longer, or that a final check changes data.",
 		applies: (*inquiry).hasTaught, make: (*inquiry).tryAgain, isTry: true,
 	}, {
 		Name: "busy host", Runs: nextTry, Outcome: replaces,
@@ -82,8 +82,8 @@ func ofAVerdict() []FollowUp {
 		applies: (*inquiry).wasStarved, make: (*inquiry).tryAgain, isTry: true,
 	}, {
 		Name: "recurrence",
-		When: "The run is in doubt. In a scenario, a try must be left.",
-		Runs: fmt.Sprintf("The same plan and seed, at most %d times, or %d if the excuse blames the host.", repeatsOfDoubt, repeatsOfHostDoubt),
+		When: "The run has an unconfirmed failure. Outside a hunt, `--tries` must allow another try.",
+		Runs: fmt.Sprintf("The same scenario and seed, at most %d times, or %d if the host may be the cause.", repeatsOfDoubt, repeatsOfHostDoubt),
 		Outcome: "A repeat that fails replaces the run. If the finding comes back in one repeat, or in all if the host is blamed, it *recurs*, " +
 			"and the command cannot pass. Otherwise it was noise. The run itself stays unknown.",
 		applies: (*inquiry).isInDoubt, make: (*inquiry).repeatDoubts,
@@ -94,8 +94,8 @@ func ofAVerdict() []FollowUp {
 	}, {
 		Name:    "control runs",
 		When:    "The run has failed, and `--control` is on, as it is in a hunt.",
-		Runs:    "The same load without the faults, usually once. If that fails too, about ten more, by turns with and without the instruments.",
-		Outcome: "They say [what the failure needs](control-runs.md). If it shows only under the instruments, the run is unknown.",
+		Runs:    "The same load without the faults, usually once. If that fails too, about ten more, by turns with and without the instrumentation.",
+		Outcome: "They say [what the failure needs](../concepts/control-runs.md). If it shows only under the instrumentation, the run is unknown.",
 		applies: (*inquiry).needsControl, make: (*inquiry).control,
 	}}
 }

@@ -122,7 +122,7 @@ func (q *inquiry) hasTime(ctx context.Context) bool {
 }
 
 func (q *inquiry) repeatOf(p *plan.Plan, n int) Spec {
-	s := q.Spec.withPurpose(fmt.Sprintf("repeat %d, to see whether a failure in doubt recurs", n), q.Result)
+	s := q.Spec.withPurpose(fmt.Sprintf("repeat %d, to see whether an unconfirmed failure recurs", n), q.Result)
 	s.Plan = p
 	return s
 }

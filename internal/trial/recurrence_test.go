@@ -88,7 +88,7 @@ func TestSettle_SaysWhyItRunsAgain(t *testing.T) {
 	spec := specOf(t, "kill: n1")
 	spec.Progress = func(now stage.Progress) { said = append(said, now.Purpose) }
 	_, err := newScripted(t, "dpp").settle(spec, trial.Terms{})
-	const again = ", to see whether a failure in doubt recurs, about 1 s"
+	const again = ", to see whether an unconfirmed failure recurs, about 1 s"
 	if want := []string{"", "repeat 1" + again, "repeat 2" + again}; err != nil || !slices.Equal(said, want) {
 		t.Errorf("%q, %v", said, err)
 	}

@@ -67,7 +67,7 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	if err != nil {
 		return err
 	}
-	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so experiments on a new system show how it fails without a bug", runfolder.Result{})
+	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so calibration on a fresh copy of the system shows how it fails without a bug", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
 	s.Experiment.NoKills = q.outcome.Need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
 	outcome, err := q.trials.runner.Run(ctx, s)

@@ -4,7 +4,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -12,14 +11,18 @@ import (
 	"whitewater/pkg/raft/sim"
 )
 
-var update = flag.Bool("update", false, "rewrite the planted bugs and the trace in docs/project/testing.md")
+var update = flag.Bool("update", false, "rewrite the planted bugs and the trace in docs")
 
 // mutantSeeds limits the simulated clusters per bug.
 const mutantSeeds = 500
 
-var testingPage = filepath.Join("..", "..", "docs", "project", "testing.md")
+// The pages with generated parts.
+const (
+	bugsPage  = "../../docs/reference/catalogue.md"
+	tracePage = "../../docs/project/testing.md"
+)
 
-// The commands that write parts of testingPage.
+// The commands that write those parts.
 const (
 	writeBugs  = "go run ./mutants/overlay test ./pkg/kv -run Mutants_Simulated -update"
 	writeTrace = "go run ./mutants/overlay test ./pkg/kv -run Traces -update"
@@ -51,27 +54,27 @@ func TestMutants_Simulated(t *testing.T) {
 				t.Logf("seed %d: %s: %s", failed.Plan.Seed, failed.Failure.Check, message)
 				caughtBy, seeds = fmt.Sprintf("`%s` | ", failed.Failure.Check), fmt.Sprint(failed.Plan.Seed, " ")
 			}
-			if row := mutantRow(m) + caughtBy; !*update && !strings.Contains(readPage(t), row) {
-				t.Errorf("docs/project/testing.md lacks %q: run %s", row, writeBugs)
+			if row := mutantRow(m) + caughtBy; !*update && !strings.Contains(readPage(t, bugsPage), row) {
+				t.Errorf("docs/reference/catalogue.md lacks %q: run %s", row, writeBugs)
 			}
 		})
 		table += mutantRow(m) + caughtBy + seeds + "|\n"
 	}
 	if *update && !t.Failed() {
-		writePart(t, "bugs", writeBugs, table)
+		writePart(t, bugsPage, "bugs", writeBugs, table)
 	}
 }
 
-// TestMutants_Page: docs/project/testing.md has a row for each planted bug, and no others.
+// TestMutants_Page: docs/reference/catalogue.md has a row for each planted bug, and no others.
 func TestMutants_Page(t *testing.T) {
-	all, page := allMutants(t), readPage(t)
+	all, page := allMutants(t), readPage(t, bugsPage)
 	for _, m := range all {
 		if row := mutantRow(m); !strings.Contains(page, "\n"+row) {
-			t.Errorf("docs/project/testing.md lacks %q: run %s", row, writeBugs)
+			t.Errorf("docs/reference/catalogue.md lacks %q: run %s", row, writeBugs)
 		}
 	}
-	if rows := strings.Count(page, "\n| ["); rows != len(all) {
-		t.Errorf("docs/project/testing.md has %d bugs, want %d: run %s", rows, len(all), writeBugs)
+	if rows := strings.Count(page, "`](../../mutants/"); rows != len(all) {
+		t.Errorf("docs/reference/catalogue.md has %d bugs, want %d: run %s", rows, len(all), writeBugs)
 	}
 }
 
@@ -89,9 +92,9 @@ func mutantRow(m mutants.Mutant) string {
 	return fmt.Sprintf("| [`%s`](../../mutants/%s.txt) | %s | %s | ", m.Name, m.Name, m.What, m.Seen)
 }
 
-func readPage(t *testing.T) string {
+func readPage(t *testing.T, page string) string {
 	t.Helper()
-	text, err := os.ReadFile(testingPage)
+	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,15 +102,15 @@ func readPage(t *testing.T) string {
 }
 
 // writePart replaces the part of the page that is marked with name and with the command that writes it.
-func writePart(t *testing.T, name, command, text string) {
+func writePart(t *testing.T, page, name, command, text string) {
 	t.Helper()
 	begins, ends := "<!-- "+name+": written by "+command+" -->\n", "<!-- end -->\n"
-	before, rest, opened := strings.Cut(readPage(t), begins)
+	before, rest, opened := strings.Cut(readPage(t, page), begins)
 	_, after, closed := strings.Cut(rest, ends)
 	if !opened || !closed {
-		t.Fatalf("docs/project/testing.md must have the lines %q and %q", begins, ends)
+		t.Fatalf("%s must have the lines %q and %q", page, begins, ends)
 	}
-	if err := os.WriteFile(testingPage, []byte(before+begins+text+ends+after), 0o644); err != nil {
+	if err := os.WriteFile(page, []byte(before+begins+text+ends+after), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -40,11 +40,11 @@ func TestTraces(t *testing.T) {
 			continue
 		}
 		if *update {
-			writePart(t, "trace", writeTrace, fmt.Sprintf("Seed %d failed the check %s. Of its run, %d of %d faults and %d of %d requests are left:\n\n```text\n%s\n```\n",
+			writePart(t, tracePage, "trace", writeTrace, fmt.Sprintf("Seed %d failed the check %s. Of its run, %d of %d faults and %d of %d requests are left:\n\n```text\n%s\n```\n",
 				failed.Plan.Seed, report.Failure.Check,
 				len(plan.Faults), len(failed.Plan.Faults), len(plan.Requests), len(failed.Plan.Requests), shown))
 		}
-		if broken := fmt.Sprint("BROKEN: ", report.Failure.Check); !strings.Contains(readPage(t), broken) {
+		if broken := fmt.Sprint("BROKEN: ", report.Failure.Check); !strings.Contains(readPage(t, tracePage), broken) {
 			t.Errorf("the trace of %s in docs/project/testing.md lacks %q: run %s", trace.mutant, broken, writeTrace)
 		}
 	}

@@ -38,7 +38,7 @@ func TestReference_Checks(t *testing.T) {
 	for _, r := range crash.Reports() {
 		crashes += reference.Row(r.Name, reference.Code(r.Example), map[bool]string{true: "yes", false: "no"}[r.CanSurvive])
 	}
-	compare(t, "checks.md", map[string]string{"checks": table, "crashes": crashes})
+	compare(t, "checks.md", map[string]string{"checks": table, "crashes": crashes, "excuses": excusesTable(), "follow-ups": followUpsTable()})
 }
 
 func listOf[T ~string](items []T) string {
@@ -49,24 +49,18 @@ func listOf[T ~string](items []T) string {
 	return strings.Join(words, ", ")
 }
 
-func TestReference_Verdicts(t *testing.T) {
-	classes := reference.Head("class", "checks")
-	for _, class := range []check.Class{check.Safety, check.Crash, check.Liveness, check.Precondition} {
-		var names []string
-		for _, r := range check.Rows() {
-			if r.Class == class {
-				names = append(names, reference.Code(r.Name))
-			}
-		}
-		classes += reference.Row(string(class), listOf(names))
-	}
-	excuses := reference.Head("excuse", "when it holds", "classes", "checks that look at", "result")
+func excusesTable() string {
+	excuses := reference.Head("reason", "when it holds", "classes", "checks that look at", "result")
 	for _, x := range judge.Excuses() {
 		excuses += reference.Row(reference.Code(x.Name), x.When, listOf(x.Classes), cmp.Or(listOf(x.Sources), "anything"), string(x.Result))
 	}
+	return excuses
+}
+
+func followUpsTable() string {
 	followUps := reference.Head("follow-up", "when", "what runs", "what follows from it")
 	for _, f := range trial.FollowUps() {
 		followUps += reference.Row(f.Name, f.When, f.Runs, f.Outcome)
 	}
-	compare(t, "../concepts/verdicts.md", map[string]string{"classes": classes, "excuses": excuses, "follow-ups": followUps})
+	return followUps
 }

@@ -13,7 +13,7 @@ import (
 func (r Run) lost() outcome {
 	o := outcome{
 		name: NameLost, promise: check.PromiseNoLostWrites,
-		lacking: "no resource could be compared with the calm system: let the tests read what they write with GET, and leave some of it",
+		lacking: "no resource could be compared with the baseline: let the tests read what they write with GET, and leave some of it",
 	}
 	lasting := writelog.Lasting(r.Resources, r.Calm)
 	kept, unexplained := 0, 0

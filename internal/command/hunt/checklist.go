@@ -27,7 +27,7 @@ func (f *Command) checkList(d draw.Drawer, name string) error {
 	case !sys.Has(system.Services):
 		return shell.Usage("a checklist needs a compose file, or a system file with `roles`, and the nodes of %s are all alike: use %s", sys.Name, other)
 	case !sys.Has(system.Packets):
-		return shell.Usage("a checklist aims at requests, and sees them only if each service has a machine: %s doctor says whether this host allows machines", shell.Program())
+		return shell.Usage("a checklist targets requests, and sees them only if each service has a machine: %s doctor says whether this host allows machines", shell.Program())
 	}
 	return shell.Usage("the nodes of %s elect a leader or need a majority, so their bugs need several faults at once: use %s", d.System.Name, other)
 }

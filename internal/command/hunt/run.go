@@ -62,7 +62,7 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 		NoDisks: doctor.ProbeDisk(), NoClocks: f.launcher.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.launcher.System),
 	}
 	if why := o.Drawer.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {
-		fmt.Fprintf(f.Stdout, "no fault will last for longest_timeout, because time cannot be skipped: %v\n", why)
+		fmt.Fprintf(f.Stdout, "no fault will last for longest_timeout, because time cannot be fast-forwarded: %v\n", why)
 	}
 	if err := cmp.Or(f.checkList(o.Drawer, name), f.checkFaults(o.Drawer)); err != nil {
 		return "", err

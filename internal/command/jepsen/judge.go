@@ -146,7 +146,7 @@ func (h *history) remark(v *verdict) {
 		v.Summary += "; the clients' clocks differ, so the order is that of the lines"
 	}
 	if v.Verdict == check.Fail && h.timedOut != 0 {
-		v.Evidence = append(v.Evidence, fmt.Sprintf("line %d has a time-out of the type fail, which means no effect: if it may have had one, its type is info", h.timedOut))
+		v.Evidence = append(v.Evidence, fmt.Sprintf("line %d has a timeout of the type fail, which means no effect: if it may have had one, its type is info", h.timedOut))
 	}
 	if text := h.ignored.remark(); v.Verdict != check.Pass && text != "" {
 		v.Evidence = append(v.Evidence, text[len("; "):])

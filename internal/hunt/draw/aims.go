@@ -171,6 +171,7 @@ func (d Drawer) isFair(a request.Aim) bool {
 }
 
 // promisesToNotice reports whether the user has said how long the system may take to notice a broken connection.
+// Without that, a dead connection of AMQP is not tried, because its heartbeat notices it only after minutes.
 func (d Drawer) promisesToNotice() bool { return d.System.PromisesTime() || d.Skips() }
 
 // leastWorn returns up to so many of the aims that have a property, the most promising first. Among those that are equally worn, it

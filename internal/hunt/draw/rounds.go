@@ -32,7 +32,7 @@ func (d Drawer) Round(p *plan.Plan, seed uint64, known Known) *plan.Plan {
 		d.NoDisks = errors.New("the run has begun without the disk model")
 	}
 	if !slices.Contains(have, "clocks") {
-		d.NoClocks = errors.New("the run has begun with the true clocks")
+		d.NoClocks = errors.New("the run has begun with the real clocks")
 	}
 	dice := source(seed, uint64(1000+len(p.Timeline)))
 	for range attempts {

@@ -107,7 +107,7 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 	}
 	for _, e := range c.Entries {
 		if e.InDoubt && !m.OnlyList {
-			all = append(all, fmt.Sprintf("a failure that has an excuse recurs after %s: %s", e.Item, e.Text))
+			all = append(all, fmt.Sprintf("an unconfirmed failure recurs after %s: %s", e.Item, e.Text))
 		}
 	}
 	untried, unjudged := c.Count(checklist.Untried), c.Count(checklist.Unjudged)

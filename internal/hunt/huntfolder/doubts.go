@@ -12,13 +12,13 @@ import (
 // doubts returns every reason why a hunt would not pass even without failures.
 func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 	for _, g := range s.InDoubt {
-		all = append(all, "a failure that has an excuse recurs: "+g.Cause)
+		all = append(all, "an unconfirmed failure recurs: "+g.Cause)
 	}
 	if len(s.InDoubt) == 0 && len(s.Unrepeated) > 0 {
 		all = append(all, s.Unrepeated[0])
 	}
 	for _, g := range s.Instrumented {
-		all = append(all, "a failure showed only under the harness's instruments: "+g.Cause)
+		all = append(all, "a failure showed only under the harness's instrumentation: "+g.Cause)
 	}
 	all = append(all, s.doubtsOfList(m)...)
 	switch {

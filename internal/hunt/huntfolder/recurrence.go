@@ -32,7 +32,7 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 			case d.Outcome == runfolder.Recurs:
 				recurring.add(d.Cause, g, r)
 			case d.Outcome == runfolder.NotRepeated && (!d.OfHost || d.OutOfTime):
-				s.Unrepeated = append(s.Unrepeated, fmt.Sprintf("run %d is in doubt, and was not repeated: %s", r.Number, g.Text()))
+				s.Unrepeated = append(s.Unrepeated, fmt.Sprintf("run %d has an unconfirmed failure, and was not repeated: %s", r.Number, g.Text()))
 			}
 		}
 	}

@@ -141,7 +141,7 @@ func (h *Hunt) gapsOfList() (notes []string) {
 		return nil
 	}
 	if len(h.Checklist.Rare) > 0 {
-		notes = append(notes, "the load caused these too seldom to aim at them: "+firstFew(h.Checklist.Rare))
+		notes = append(notes, "the load caused these too seldom to inject a fault into them: "+firstFew(h.Checklist.Rare))
 	}
 	var idle []string
 	for _, e := range h.Checklist.Entries {

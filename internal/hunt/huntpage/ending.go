@@ -31,7 +31,7 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 			add("", "its only fault: "+fault)
 		}
 		if g.Excuse != "" {
-			add("", "in doubt: it has the excuse "+line(g.Excuse)+", but recurred when its plan was repeated")
+			add("", "in doubt: it is unconfirmed because of "+line(g.Excuse)+", but recurred when its scenario was repeated")
 		}
 		if len(g.Also) > 0 {
 			add("", "in the same run: "+line(strings.Join(g.Also, " | ")))

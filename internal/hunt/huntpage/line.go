@@ -172,7 +172,7 @@ func progressText(p hunt.Progress) string {
 	case p.Shrinking != "":
 		text += fmt.Sprintf("; shrinking, at %s now: %s", count(p.Faults, "fault"), p.Shrinking)
 	case p.InDoubt > 0:
-		text += fmt.Sprintf("; repeating %s in doubt", count(p.InDoubt, "run"))
+		text += fmt.Sprintf("; repeating %s to confirm a failure", count(p.InDoubt, "run"))
 	case p.Left == 0:
 		text += fmt.Sprintf("; waiting for %s to end", count(p.UnderWay, "run"))
 		if p.Usual > 0 {

@@ -12,11 +12,11 @@ import (
 
 func TestLine_SaysWhatTheHuntDoes(t *testing.T) {
 	for want, p := range map[string]hunt.Progress{
-		"1m0s left; 7 runs, 1 unknown; 0 distinct failures\n":            {Left: time.Minute, Runs: 7, Unknown: 1},
-		"2 of 9 faults at requests tried; repeating 1 run in doubt\n":    {UnderWay: 1, InDoubt: 1, Aims: 9, Tried: 2, Rest: time.Hour},
-		"; waiting for 2 runs to end\n":                                  {UnderWay: 2},
-		"; shrinking, at 3 faults now: crash: no log\n":                  {Shrinking: "crash: no\x1b\nlog", Faults: 3},
-		"; up to ten runs count how often it fails with 1 fault: lost\n": {Shrinking: "lost", Faults: 1, Measuring: true},
+		"1m0s left; 7 runs, 1 unknown; 0 distinct failures\n":                     {Left: time.Minute, Runs: 7, Unknown: 1},
+		"2 of 9 faults at requests tried; repeating 1 run to confirm a failure\n": {UnderWay: 1, InDoubt: 1, Aims: 9, Tried: 2, Rest: time.Hour},
+		"; waiting for 2 runs to end\n":                                           {UnderWay: 2},
+		"; shrinking, at 3 faults now: crash: no log\n":                           {Shrinking: "crash: no\x1b\nlog", Faults: 3},
+		"; up to ten runs count how often it fails with 1 fault: lost\n":          {Shrinking: "lost", Faults: 1, Measuring: true},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var out strings.Builder

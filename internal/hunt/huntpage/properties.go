@@ -25,7 +25,7 @@ func (h *Hunt) properties() (rows []property) {
 		}
 		add("broken", t.Broken)
 		add("held", t.Held)
-		add("false but excused", t.Excused)
+		add("false but inconclusive", t.Excused)
 		add("never true", t.NeverTrue)
 		rows = append(rows, property{t, classes[t.Outcome], strings.Join(parts, ", ")})
 	}
@@ -40,7 +40,7 @@ func (h *Hunt) propertyCounts() string {
 	}
 	text := fmt.Sprintf("%d held, %d broken, %d never reached", n[huntfolder.Held], n[huntfolder.Broken], n[huntfolder.NeverReached])
 	if n[huntfolder.Excused] > 0 {
-		text += fmt.Sprintf(", %d excused", n[huntfolder.Excused])
+		text += fmt.Sprintf(", %d inconclusive", n[huntfolder.Excused])
 	}
 	return text
 }

@@ -55,7 +55,7 @@ func (o *tool) searchCounter(p *tracer.Process) {
 	if v := (fileVersion{s.Dev, s.Ino, s.Ctim}); !o.searched[v] {
 		o.searched[v] = true
 		if path, _ := os.Readlink(link); programReadsCounter(file) && !hasPlainTimers(file) {
-			o.loop.Differ(filepath.Base(path) + " can read the CPU's counter, which keeps the true time")
+			o.loop.Differ(filepath.Base(path) + " can read the CPU's counter, which keeps real time")
 		}
 	}
 }

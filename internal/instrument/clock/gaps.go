@@ -78,14 +78,14 @@ func gapRules(config Config) []rule {
 		}
 		return all
 	}
-	all := options(gap{what: "the time stamps of packets keep the true time", matters: (*tool).isMoved}, 4,
+	all := options(gap{what: "the time stamps of packets keep real time", matters: (*tool).isMoved}, 4,
 		unix.SO_TIMESTAMP, unix.SO_TIMESTAMPNS, unix.SO_TIMESTAMPING, unix.SO_TIMESTAMP_NEW, unix.SO_TIMESTAMPNS_NEW, unix.SO_TIMESTAMPING_NEW)
 	all = append(all, rule{unix.SYS_IO_URING_SETUP, nil, (*call).setUpRing})
 	all = append(all, rule{unix.SYS_CLOCK_SETTIME, []test{equals(0, uint32(realtime))}, (*call).setClock}, rule{unix.SYS_SETTIMEOFDAY, []test{given(0)}, (*call).setClock})
 	if !config.Drift {
 		return all
 	}
-	sockets := gap{what: "the time limits of sockets keep the true time", matters: (*tool).outrunsSockets, slight: true, hides: true}
+	sockets := gap{what: "the time limits of sockets keep real time", matters: (*tool).outrunsSockets, slight: true, hides: true}
 	all = append(all, options(sockets, timeSize, unix.SO_RCVTIMEO, unix.SO_SNDTIMEO, unix.SO_RCVTIMEO_NEW, unix.SO_SNDTIMEO_NEW)...)
 	return append(all, rule{unix.SYS_OPEN, nil, func(c *call) { c.open(0) }}, rule{unix.SYS_OPENAT, nil, func(c *call) { c.open(1) }})
 }
@@ -99,9 +99,9 @@ func (c *call) meet(g gap) {
 // setUpRing handles io_uring. Runtimes such as Node.js make a ring at every start, and a jump alone misses only its rarest timers.
 // Under a fast clock its timers only end late.
 func (c *call) setUpRing() {
-	c.meet(gap{what: "the timers of io_uring keep the true time", matters: (*tool).lags})
+	c.meet(gap{what: "the timers of io_uring keep real time", matters: (*tool).lags})
 	c.meet(gap{what: "the timers of io_uring end late", matters: func(o *tool) bool { return o.isFaulty() && o.hasDrifted() && !o.lags() }, slight: true})
-	c.meet(gap{what: "the wall-clock timers of io_uring keep the true time", matters: (*tool).isFaulty, slight: true})
+	c.meet(gap{what: "the wall-clock timers of io_uring keep real time", matters: (*tool).isFaulty, slight: true})
 	if program, err := os.Open(fmt.Sprintf("/proc/%d/exe", c.thread.ID)); err == nil {
 		defer program.Close()
 		if hasPlainTimers(program) {
@@ -128,7 +128,7 @@ func ptraceRules() (all []rule) {
 func (c *call) open(arg int) {
 	const uptime = "/proc/uptime\x00"
 	if path := make([]byte, len(uptime)); c.thread.Process.Read(*c.arg(arg), path) == nil && string(path) == uptime {
-		c.meet(gap{what: "/proc/uptime keeps the true time", matters: (*tool).hasDrifted})
+		c.meet(gap{what: "/proc/uptime keeps real time", matters: (*tool).hasDrifted})
 	}
 }
 

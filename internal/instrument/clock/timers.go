@@ -75,7 +75,7 @@ func (c *call) clockOfTimer(file string, labels ...string) id {
 }
 
 func hiddenTimer() gap {
-	return gap{what: "a timer that the tracer cannot reach keeps the true time", matters: (*tool).isMoved}
+	return gap{what: "a timer that the tracer cannot reach keeps real time", matters: (*tool).isMoved}
 }
 
 func (c *call) descriptor() descriptor { return descriptor{c.thread.Process, int(int32(*c.arg(0)))} }

@@ -172,7 +172,7 @@ func ioGetEvents(c *aioCall) answer {
 			return answer{errno: unix.EINTR}
 		} else if changed == nil {
 			if a.run && 0 < limit && limit < Forever && (c.session.disk.rate() != 1 || c.session.disk.owner().skips) {
-				c.session.disk.differ("the time limit of io_getevents for polls keeps the true time")
+				c.session.disk.differ("the time limit of io_getevents for polls keeps real time")
 			}
 			return a
 		}

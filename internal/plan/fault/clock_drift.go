@@ -78,7 +78,7 @@ func setRates(s *stage.Stage, nodes []string, ending *stage.Entry) error {
 func (*Drift) Moves() []stage.Move {
 	unfair := func(s *system.System) string {
 		if s.IsForeign() && s.Has(system.EventLog) {
-			return "checks compare the times of its events with the true time"
+			return "checks compare the times of its events with real time"
 		}
 		return ""
 	}

@@ -18,7 +18,7 @@ func (*Checkpoint) Key() string { return "checkpoint" }
 
 // Does implements [stage.Action].
 func (*Checkpoint) Does() string {
-	return "ends all faults, waits for the steady state, and runs the suite and the last checks; the run goes on only if these pass"
+	return "ends all faults, waits for the steady state, and runs the suite and the final checks; the run goes on only if these pass"
 }
 
 // Needs implements [stage.Action].

@@ -56,7 +56,7 @@ func (k *Skip) Validate(v stage.Value) {
 	if most := 2 * system.MostLongestTimeout; k.For == 0 || time.Duration(k.For) > most {
 		v.Wrong("write a time up to %v, as in `skip: 1h` or `skip: {for: 1h, stride: 100ms}`", most)
 	} else if k.Stride > k.For {
-		v.Wrong("the stride is longer than the skip: keep it far below the shortest time-out, as in `stride: 100ms`")
+		v.Wrong("the stride is longer than the skip: keep it far below the shortest timeout, as in `stride: 100ms`")
 	}
 }
 

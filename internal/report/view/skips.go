@@ -18,7 +18,7 @@ type Skip struct {
 func (r *reader) skips() {
 	for _, s := range r.course.Skips {
 		text := fmt.Sprintf("%s passed for the programs in %s", spell(s.Length()), seconds(time.Duration(s.To-s.From)))
-		text += map[string]string{record.SkipForCheck: ", while a check waited", record.SkipForTimeouts: ", more than their longest time-out"}[s.For]
+		text += map[string]string{record.SkipForCheck: ", while a check waited", record.SkipForTimeouts: ", more than their longest timeout"}[s.For]
 		if s.Skipped > 0 {
 			r.run.Skips = append(r.run.Skips, Skip{Range{r.since(s.From), r.since(s.To)}, s.Skipped, text})
 		}

@@ -87,14 +87,14 @@ func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
 		err = e.tryRefusals(ctx)
 	}
 	if err != nil {
-		on.Stage.Log.Warn("the study of the suite ends early", "err", err)
+		on.Stage.Log.Warn("the calibration of the suite ends early", "err", err)
 	}
 	return e.study
 }
 
 // announce shows the user an experiment that takes about as long as so many passes of the suite.
 func (e *experiments) announce(what string, passes time.Duration) (end func()) {
-	return e.on.Doing.Begin(fmt.Sprintf("study of the suite: %s, %s", what, activity.About(passes*e.Suite.SuiteTime())))
+	return e.on.Doing.Begin(fmt.Sprintf("calibration of the suite: %s, %s", what, activity.About(passes*e.Suite.SuiteTime())))
 }
 
 // tryCalm adds to the tries with which the system was set up.

@@ -73,8 +73,8 @@ func TestStudy_TellsEachExperiment(t *testing.T) {
 			t.Errorf("a clean suite has the study %+v (%v)", e.study, err)
 		}
 		for _, want := range []string{
-			"study of the suite: pass 3 of at least 5 without faults, about 6 s",
-			"study of the suite: kill 5 of 5, and a pass after it, about 12 s",
+			"calibration of the suite: pass 3 of at least 5 without faults, about 6 s",
+			"calibration of the suite: kill 5 of 5, and a pass after it, about 12 s",
 		} {
 			if !slices.Contains(s.told, want) {
 				t.Errorf("%q is not in %q", want, s.told)

@@ -142,7 +142,7 @@ func (s *Steady) Learn(ctx context.Context) error {
 	if s == nil {
 		return nil
 	}
-	defer s.on.Doing.Linger("watching the services without load, " + learningTime)()
+	defer s.on.Doing.Linger("observing the services without load, " + learningTime)()
 	s.looker = cluster.NewLooker(s.on.Stage.Cluster)
 	if err := s.await(ctx, s.tracker.Unsettled); err != nil {
 		return err
@@ -162,7 +162,7 @@ func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 		return nil
 	}
 	s.faulted = true
-	defer s.on.Doing.Linger("watching the services under load before the first fault, " + learningTime)()
+	defer s.on.Doing.Linger("observing the services under load before the first fault, " + learningTime)()
 	err := s.await(ctx, s.tracker.NotWorking)
 	s.tracker.BeginFaults(record.Monotonic())
 	s.tracker.NoteFault(record.Monotonic())

@@ -87,11 +87,11 @@ func (t *series) decide(ctx context.Context) (runfolder.ControlOutcome, string) 
 	case !instrumented:
 		return runfolder.WithoutFaults, fails
 	case len(t.Result.Skips) > 0:
-		return runfolder.WithoutFaults, fails + "; it is open whether the harness's instruments matter, because no time can be skipped without them"
+		return runfolder.WithoutFaults, fails + "; it is open whether the harness's instrumentation matters, because time cannot be fast-forwarded without it"
 	}
 	for t.answer(ctx, bare) && bare.Failed+bare.Otherwise == 0 { // by turns, so that a busy spell of the host hits both kinds
 		if faultless.Failed >= repeats {
-			return runfolder.OnlyInstrumented, fmt.Sprintf("it fails only under the harness's instruments: %s. They may disturb the program, or slow it and so "+
+			return runfolder.OnlyInstrumented, fmt.Sprintf("it fails only under the harness's instrumentation: %s. That may disturb the program, or slow it and so "+
 				"expose a real race. If the program is sound, report this to Whitewater, with the folder %s and the output of `harness doctor`",
 				t.counts(), filepath.Base(t.Dir)+folderSuffix)
 		}
@@ -100,9 +100,9 @@ func (t *series) decide(ctx context.Context) (runfolder.ControlOutcome, string) 
 		}
 	}
 	if bare.Failed > 0 {
-		return runfolder.WithoutFaults, fails + ", also without the harness's instruments"
+		return runfolder.WithoutFaults, fails + ", also without the harness's instrumentation"
 	}
-	return runfolder.WithoutFaults, fails + "; it is open whether the harness's instruments matter: " + t.counts()
+	return runfolder.WithoutFaults, fails + "; it is open whether the harness's instrumentation matters: " + t.counts()
 }
 
 // endEarly completes the result of a series whose time has run out. If all points to the instruments so far, the system is not accused.
@@ -110,14 +110,14 @@ func (t *series) endEarly() {
 	faultless, bare := t.c.Faultless, t.c.Bare
 	if faultless.Failed > 0 && faultless.Passed <= 1 && bare.Passed > 0 && bare.Failed+bare.Otherwise == 0 {
 		t.c.Outcome = runfolder.OnlyInstrumented
-		t.c.Summary = "so far it fails only under the harness's instruments: " + t.counts()
+		t.c.Summary = "so far it fails only under the harness's instrumentation: " + t.counts()
 	}
 	t.c.Summary += "; " + ErrNoTime.Error()
 }
 
 func (t *series) counts() string {
 	c := t.c
-	return fmt.Sprintf("%d of %d control runs failed with them (%s), and %d of %d passed without them",
+	return fmt.Sprintf("%d of %d control runs failed with it (%s), and %d of %d passed without it",
 		c.Faultless.Failed, c.Faultless.Runs(), strings.Join(c.Instruments, ", "), c.Bare.Passed, c.Bare.Runs())
 }
 

@@ -11,7 +11,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the tables in docs")
 
-// TestDocs_Checks: docs/project/testing.md lists the checks.
+// TestDocs_Checks: docs/reference/checks.md lists the checks.
 func TestDocs_Checks(t *testing.T) {
 	const begins, ends = "<!-- checks: written by go test ./pkg/raft/sim -run Docs -update -->\n", "<!-- end -->\n"
 	var table strings.Builder
@@ -19,7 +19,7 @@ func TestDocs_Checks(t *testing.T) {
 	for _, c := range Checks {
 		fmt.Fprintf(&table, "| `%s` | %s | %s |\n", c.Name, c.Says, c.When)
 	}
-	page := filepath.Join("..", "..", "..", "docs", "project", "testing.md")
+	page := filepath.Join("..", "..", "..", "docs", "reference", "checks.md")
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

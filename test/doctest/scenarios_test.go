@@ -12,8 +12,8 @@ func TestScenarios(t *testing.T) {
 	count := 0
 	for _, page := range pages(t) {
 		for _, block := range fence.FindAllStringSubmatch(read(t, page), -1) {
-			language, text := block[1], block[3]
-			if strings.HasPrefix(text, "- ") {
+			language, file, text := block[1], block[2], block[3]
+			if file == "" && strings.HasPrefix(text, "- ") { // a whole file that is a list has known findings, not steps
 				text = "name: steps\nneeds: tests\ntimeline:\n" + text
 			}
 			if language != "yaml" || !strings.Contains(text, "\ntimeline:") {

@@ -76,13 +76,18 @@ type Options struct {
 	StopTimeout  time.Duration // time limit for a node to exit after SIGTERM; default 10s
 	Logger       *slog.Logger  // nil discards
 
-	onWait  func(node, why string)                     // see ReportWaits
-	askerOf func(registry.Spec) (registry.Asker, bool) // see AskWith
+	onWait        func(node, why string)                     // see ReportWaits
+	askerOf       func(registry.Spec) (registry.Asker, bool) // see AskWith
+	onFaultyStart func(processes func() []int)               // see FollowFaultyStart
 }
 
 // AskWith gives a cluster the function that makes the driver for the key "ask" of a system file. Without it, such calls fail.
 // The caller passes it in so that this package links no database's client.
 func AskWith(o *Options, askerOf func(registry.Spec) (registry.Asker, bool)) { o.askerOf = askerOf }
+
+// FollowFaultyStart makes a cluster pass on [Cluster.ProcessIDs] before a first start that gets a fault. Such a start is judged, so it
+// matters whether its processes have had to wait for a processor.
+func FollowFaultyStart(o *Options, follow func(processes func() []int)) { o.onFaultyStart = follow }
 
 // ReportWaits makes a cluster say, from any goroutine, why a process is not ready yet. "why" is empty once the wait for it is over.
 func ReportWaits(o *Options, report func(node, why string)) { o.onWait = report }
@@ -152,6 +157,10 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 	}
 	if err == nil && !c.opts.NoEvents {
 		err = c.poller.start()
+	}
+	isFaulty := opts.FirstRequests != nil || opts.FirstCrash != nil
+	if err == nil && isFaulty && opts.onFaultyStart != nil {
+		opts.onFaultyStart(c.ProcessIDs)
 	}
 	if err == nil {
 		err = c.disturb(ctx, c.startNodes)

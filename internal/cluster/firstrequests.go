@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/cluster/host"
@@ -36,6 +37,15 @@ func (f *FirstRequests) Strikes() []*trap.Strike {
 func (c *Cluster) FirstStrikes() []*trap.Strike { return c.opts.FirstRequests.Strikes() }
 
 func (f *FirstRequests) lasts() bool { return f != nil && !f.over.Load() }
+
+// extend returns the time for a node's start, with as much again if a fault may make it begin anew. f may be nil.
+func (f *FirstRequests) extend(node string, limit time.Duration) time.Duration {
+	hitsIt := func(r trap.Rule) bool { return slices.Contains(r.From, node) }
+	if f.lasts() && slices.ContainsFunc(f.Rules, hitsIt) {
+		return 2 * limit
+	}
+	return limit
+}
 
 // forgives reports whether a fault may be why a process has just failed.
 func (f *FirstRequests) forgives(end host.End) bool {

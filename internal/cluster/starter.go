@@ -127,7 +127,7 @@ func (s *starter) spawn(ctx context.Context, nodes []*Node) (spawned, error) {
 
 func (s *starter) awaitAll(ctx context.Context, nodes []*Node, from spawned) error {
 	for _, n := range nodes {
-		ctx, cancel := context.WithDeadline(ctx, from.began.Add(s.startTime(n)))
+		ctx, cancel := context.WithDeadline(ctx, from.began.Add(s.opts.FirstRequests.extend(n.ID, s.startTime(n))))
 		defer cancel()
 		wait, stop := s.whileHopeful(ctx, n, from.began)
 		if err := s.awaitReady(wait, n, from.before.Views[n.ID].Starts); err != nil {

@@ -260,6 +260,9 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 	})
 	prepare(&o)
 	cluster.AskWith(&o, builtin.AskerOf)
+	if r.record != nil {
+		cluster.FollowFaultyStart(&o, r.record.Machine.Follow)
+	}
 	r.requests.Enter(request.Starting)
 	r.stage.Cluster, err = cluster.Start(ctx, o)
 	r.requests.Enter("")

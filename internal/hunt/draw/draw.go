@@ -162,7 +162,7 @@ func (d Drawer) whyNot(m move) string {
 	var lacks []string
 	for _, a := range m.Needs {
 		if !d.System.Has(a) {
-			lacks = append(lacks, a.Describe())
+			lacks = append(lacks, system.DescribeLack(d.System, a))
 		}
 	}
 	switch {

@@ -20,9 +20,10 @@ const mostSurveys = 3
 
 // listing is the state of the checklist with which a hunt of services begins. The hunt's lock guards it.
 type listing struct {
-	board *checklist.Board // nil until a run has shown the requests
-	rare  []string
-	pass  time.Duration // of the suite, when the list was made
+	board   *checklist.Board // nil until a run has shown the requests
+	rare    []string
+	pass    time.Duration // of the suite, when the list was made
+	earlier time.Duration // what the calls before this one have taken
 	// ofOthers has the names of the faults that belong to other shards.
 	ofOthers []string
 
@@ -51,6 +52,7 @@ func newListing(o Options) (*listing, error) {
 		l.board = checklist.NewBoard(o.Drawer.System, earlier.Entries)
 		l.rare = earlier.Rare
 		l.pass = seconds(earlier.Pass)
+		l.earlier = seconds(earlier.Seconds)
 		l.ofOthers = earlier.OfOthers
 	}
 	return l, err
@@ -214,7 +216,10 @@ func (h *Hunt) saveList() error {
 	if h.list == nil || h.list.board == nil {
 		return nil
 	}
-	return h.o.Folder.SaveChecklist(huntfolder.Checklist{Entries: h.list.board.Entries(), Rare: h.list.rare, Pass: h.list.pass.Seconds(), OfOthers: h.list.ofOthers})
+	return h.o.Folder.SaveChecklist(huntfolder.Checklist{
+		Entries: h.list.board.Entries(), Rare: h.list.rare, Pass: h.list.pass.Seconds(), OfOthers: h.list.ofOthers,
+		Seconds: (h.list.earlier + time.Since(h.began)).Seconds(),
+	})
 }
 
 // hasSurvived reports whether the system has survived any fault of the list. The caller holds mu.

@@ -215,3 +215,11 @@ func TestList_IsShownAsText(t *testing.T) {
 		}
 	}
 }
+
+func TestList_CountsTheTimeAfterItsLastRun(t *testing.T) {
+	folder := listFolder(t, 1, 1)
+	took := world{bugs: []bug{bugAt("twice", charge, commit)}}.hunt(t, folder)
+	if h := wantList(t, folder, check.Fail, checklist.Failed); h.Checklist.Seconds != took.Seconds() {
+		t.Errorf("the list took %v, and says %v s", took, h.Checklist.Seconds)
+	}
+}

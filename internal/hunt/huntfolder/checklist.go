@@ -20,6 +20,8 @@ type Checklist struct {
 	Pass float64 `json:"pass,omitempty"`
 	// OfOthers has the names of the faults that a shard has left to the others.
 	OfOthers []string `json:"of_others,omitempty"`
+	// Seconds is how long all calls have taken, with their control runs and repeats.
+	Seconds float64 `json:"seconds,omitempty"`
 }
 
 // SaveChecklist writes or replaces the list, atomically.

@@ -167,7 +167,7 @@ func (h *Hunt) isList() bool { return h.Manifest.OnlyList && h.Checklist != nil 
 
 func (h *Hunt) totals() string {
 	if h.isList() {
-		return fmt.Sprintf("%s in %s: %s", count(h.Checklist.Size(), "fault"), duration(h.Seconds), h.listCounts())
+		return fmt.Sprintf("%s in %s: %s", count(h.Checklist.Size(), "fault"), duration(max(h.Seconds, h.Checklist.Seconds)), h.listCounts())
 	}
 	text := fmt.Sprintf("%s in %s of search (%s passed, %s failed, %s unknown), %s", count(h.Runs, "run"), duration(h.Seconds),
 		digits(h.Passed), digits(h.Failed), digits(h.Unknown), count(len(h.Failures), "distinct failure"))

@@ -129,7 +129,10 @@ func listText(p hunt.Progress) string {
 	if p.Listed == 0 {
 		return "learning what the system does"
 	}
-	text := fmt.Sprintf("%d of %s tried, the rest in about %s", p.Listed-p.ListedLeft, count(p.Listed, "fault"), roughly(p.ListedRest))
+	text := fmt.Sprintf("%d of %s tried", p.Listed-p.ListedLeft, count(p.Listed, "fault"))
+	if p.ListedLeft > 0 {
+		text += ", the rest in about " + roughly(p.ListedRest)
+	}
 	if p.Failures > 0 {
 		text += "; " + count(p.Failures, "finding")
 	}

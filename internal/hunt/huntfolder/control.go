@@ -14,7 +14,7 @@ func (s *Summary) setAside(runs []Run, failures []Failure) (others []Failure) {
 		has := func(r Run) bool { return r.Verdict == check.Fail && !r.Known && r.cause() == f.Cause }
 		if f.Control.BlamesInstruments() && slices.ContainsFunc(runs, func(r Run) bool { return has(r) && !r.Instrumented }) {
 			f.Control.Outcome = runfolder.Undecided
-			f.Control.Summary = "without faults it fails only under the harness's instrumentation, but a run of the search may have failed without them"
+			f.Control.Summary = "without faults it fails only under the harness's instrumentation, but a run of the search may have failed without it"
 		}
 		if !f.Control.BlamesInstruments() {
 			others = append(others, f)

@@ -78,7 +78,7 @@ func (c command) run(args []string, stdout, stderr io.Writer) int {
 	err := flags.Parse(args)
 	switch {
 	case errors.Is(err, pflag.ErrHelp):
-		fmt.Fprintf(stdout, "usage: %s\n\n%s.\n\n%s", c.usage(), strings.ToUpper(c.about[:1])+c.about[1:], flags.FlagUsages())
+		fmt.Fprintf(stdout, "usage: %s\n\n%s.\n\n%s", c.usage(), strings.ToUpper(c.about[:1])+c.about[1:], flags.FlagUsagesWrapped(helpWidth))
 		return exitOK
 	case err == nil && (flags.NArg() < c.least || c.most >= 0 && flags.NArg() > c.most):
 		err = fmt.Errorf("got %d arguments: write %s", flags.NArg(), c.usage())

@@ -43,6 +43,9 @@ func orDash(value string) string {
 // versionLine is the output of --version and the first line that a node prints.
 func versionLine() string { return "raftnode " + version.String() }
 
+// helpWidth is the column at which --help wraps.
+const helpWidth = 100
+
 // usage prints the text of --help.
 func usage(w io.Writer, f *pflag.FlagSet) {
 	fmt.Fprint(w, `Runs one node of a replicated key-value store:
@@ -55,8 +58,8 @@ or does something else; raftnode COMMAND --help shows the flags of a command:
 `)
 	listCommands(w)
 	fmt.Fprintf(w, `
-Flags of a node. Each can also be set by an environment variable: RAFTNODE_RPC_LISTEN stands for --rpc-listen. The flag
-takes precedence.
+Flags of a node. Each can also be set by an environment variable: RAFTNODE_RPC_LISTEN stands for
+--rpc-listen. The flag takes precedence.
 
-%s`, f.FlagUsages())
+%s`, f.FlagUsagesWrapped(helpWidth))
 }

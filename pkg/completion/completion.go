@@ -39,7 +39,7 @@ func NewCommand(name string) *cobra.Command {
 	return &cobra.Command{
 		Use:   Name + " " + strings.Join(shells, "|"),
 		Short: "Print a script that lets a shell complete commands and flags",
-		Long: fmt.Sprintf("Print a script that lets a shell complete the commands and flags of %[1]s. To use it, add a line to the shell's start-up file:\n\n"+
+		Long: fmt.Sprintf("Print a script that lets a shell complete the commands and flags of %[1]s.\nTo use it, add a line to the shell's start-up file:\n\n"+
 			"  ~/.bashrc                   . <(%[1]s completion bash)\n"+
 			"  ~/.zshrc, after compinit    . <(%[1]s completion zsh)\n"+
 			"  ~/.config/fish/config.fish  %[1]s completion fish | source", name),

@@ -22,6 +22,9 @@ import (
 	"whitewater/pkg/completion"
 )
 
+// helpWidth is the column at which --help wraps.
+const helpWidth = 100
+
 // config is the settings from flags, environment and config file.
 type config struct {
 	listen       string
@@ -60,7 +63,7 @@ func parse(args, environ []string, stdout io.Writer) (config, error) {
 	}
 	switch {
 	case *help:
-		_, err := fmt.Fprintf(stdout, "Usage: chaosproxy [flags]\n       chaosproxy ctl COMMAND, to control a running one (see chaosproxy ctl --help)\n       chaosproxy completion bash|zsh|fish, to complete commands and flags in a shell\n\n%s\nEach flag can be given as an environment variable, --log-level as %sLOG_LEVEL.\n", flags.FlagUsages(), envPrefix)
+		_, err := fmt.Fprintf(stdout, "Usage: chaosproxy [flags]\n       chaosproxy ctl COMMAND, to control a running one (see chaosproxy ctl --help)\n       chaosproxy completion bash|zsh|fish, to complete commands and flags in a shell\n\n%s\nEach flag can be given as an environment variable, --log-level as %sLOG_LEVEL.\n", flags.FlagUsagesWrapped(helpWidth), envPrefix)
 		return c, errors.Join(errAnswered, err)
 	case *printVersion:
 		_, err := fmt.Fprintf(stdout, "chaosproxy %s\n", version.String())

@@ -73,6 +73,9 @@ func find(args []string) (command, []string, error) {
 	return command{}, nil, usagef("unknown command %q", args[0])
 }
 
+// helpWidth is the column at which --help wraps.
+const helpWidth = 100
+
 // help returns the help of c.
 func (c command) help(flags *pflag.FlagSet) string {
 	usage := "chaosproxy ctl " + c.name() + " [flags]"
@@ -80,7 +83,7 @@ func (c command) help(flags *pflag.FlagSet) string {
 		usage += " " + c.args
 	}
 	about := strings.ToUpper(c.about[:1]) + c.about[1:]
-	return fmt.Sprintf("Usage: %s\n\n%s.\n\n%s", usage, about, flags.FlagUsages())
+	return fmt.Sprintf("Usage: %s\n\n%s.\n\n%s", usage, about, flags.FlagUsagesWrapped(helpWidth))
 }
 
 // checkArguments reports too few or too many arguments.
@@ -105,7 +108,7 @@ func overview(flags *pflag.FlagSet) string {
 		rows = append(rows, []string{"  " + c.name() + " " + c.args, c.about})
 	}
 	b.WriteString(aligned(rows))
-	fmt.Fprintf(&b, "\nFlags of every command:\n%s", flags.FlagUsages())
+	fmt.Fprintf(&b, "\nFlags of every command:\n%s", flags.FlagUsagesWrapped(helpWidth))
 	b.WriteString("\nExit codes: 0 done, 1 rejected or failed, 3 bad command line.\n")
 	return b.String()
 }

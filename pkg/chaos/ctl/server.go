@@ -17,8 +17,8 @@ import (
 
 func serverCommands() []command {
 	return []command{
-		{"change", "KIND [FIELD…]", "make one change of any kind that a batch accepts; a FIELD is NAME=TEXT or NAME:=JSON", 1, -1, noFlags(change)},
-		{"batch", "FILE", "make all changes in a file in one step; the file is a body of POST /batch, - is standard input", 1, 1, noFlags(batch)},
+		{"change", "KIND [FIELD…]", "make one change as in a batch; a FIELD is NAME=TEXT or NAME:=JSON", 1, -1, noFlags(change)},
+		{"batch", "FILE", "make all changes in a body of POST /batch at once; - is standard input", 1, 1, noFlags(batch)},
 		{"watch", "", "print events as they happen", 0, 0, setupWatch},
 		{"reset", "", "enable every link and remove all faults, partitions and triggers", 0, 0, noFlags(reset)},
 		{"version", "", "print the server's version", 0, 0, noFlags(version)},

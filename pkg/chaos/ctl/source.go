@@ -9,7 +9,7 @@ import (
 
 func sourceCommands() []command {
 	return []command{
-		{"source set|s", "NAME PID", "name the process of a node, so that links with different sources can share an address", 2, 2, noFlags(setSource)},
+		{"source set|s", "NAME PID", "name a node's process, so links of several sources can share an address", 2, 2, noFlags(setSource)},
 		{"source remove|r|delete|d", "NAME", "remove a source", 1, 1, noFlags(removeSource)},
 		{"source list|l|li|ls", "", "list the sources", 0, 0, noFlags(listSources)},
 	}

@@ -10,7 +10,7 @@ import (
 
 func triggerCommands() []command {
 	return []command{
-		{"trigger add|a", "FILE", "add the trigger in a file; the file is a body of POST /triggers, - is standard input", 1, 1, noFlags(addTrigger)},
+		{"trigger add|a", "FILE", "add the trigger in a body of POST /triggers; - is standard input", 1, 1, noFlags(addTrigger)},
 		{"trigger remove|r|delete|d", "NAME", "remove a trigger", 1, 1, noFlags(removeTrigger)},
 		{"trigger list|l|li|ls", "", "list the triggers and how often they fired", 0, 0, noFlags(listTriggers)},
 	}

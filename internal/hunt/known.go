@@ -1,11 +1,14 @@
 package hunt
 
 import (
+	"cmp"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/judge"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/known"
@@ -59,14 +62,43 @@ func (h *Hunt) narrowSightings(f *huntfolder.Failure, left []check.Fault) {
 	}
 }
 
+// outcomeOfKnown returns the outcome of a fault whose run has only known symptoms. These do not stand in for the other checks: if one
+// has a new doubt, or could not look, the fault is unjudged.
+func (h *Hunt) outcomeOfKnown(ran trial.Case, first trial.Symptom) checklist.Outcome {
+	result := ran.Result
+	o := checklist.Outcome{Standing: checklist.Known, Text: first.Summary}
+	o.Sightings = sightingsOf(slices.Concat(h.failuresIn(result), h.doubtsIn(result)))
+	gap := ""
+	commands, _ := (&runfolder.Folder{Dir: ran.Spec.Dir}).Commands() // the judge has read them
+	if err := trial.MissedFinalCheck(commands); err != nil {
+		gap = err.Error()
+	}
+	for _, f := range result.Findings {
+		isDoubt := runfolder.IsDoubt(f)
+		if f.Verdict != check.Unknown || (isDoubt && h.known(trial.SymptomOf(f).After(h.system, result.Faults))) {
+			continue
+		}
+		if isDoubt && !judge.BlamesHost(f.Excuse) && !result.Starved {
+			o.InDoubt = true
+			gap = f.Summary
+			break
+		}
+		gap = cmp.Or(gap, f.Summary)
+	}
+	if gap != "" {
+		o.Standing = checklist.Unjudged
+		o.Text = phrase.Cut("beside a known finding: "+gap, maxSummary)
+	}
+	return o
+}
+
 // settleKnown gives an item its outcome after a run with only known symptoms. It leaves out no similar fault: nobody is going to fix
 // this bug and run the list again, so a new bug there would stay hidden. The caller holds mu.
-func (h *Hunt) settleKnown(f finding, result runfolder.Result) {
-	o := checklist.Outcome{Standing: checklist.Known, Text: f.symptoms[0].Summary}
-	doubts := h.doubtsIn(result)
-	o.Sightings = sightingsOf(slices.Concat(h.failuresIn(result), doubts))
-	for _, d := range slices.DeleteFunc(doubts, h.known) {
-		o.Text += "; also unconfirmed: " + d.Summary
+func (h *Hunt) settleKnown(i checklist.Item, o checklist.Outcome, dir string) error {
+	settle := func(i checklist.Item, o checklist.Outcome) { h.list.board.Settle(o, i) }
+	if o.Standing == checklist.Known {
+		settle(i, o)
+		return nil
 	}
-	h.list.board.Settle(o, f.item)
+	return h.keepFor(i, o, dir, settle)
 }

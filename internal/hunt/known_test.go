@@ -9,6 +9,7 @@ import (
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/trial/known"
 )
 
@@ -77,4 +78,38 @@ func TestKnown_TheLifeOfAnEntry(t *testing.T) {
 	if !strings.Contains(strings.Join(h.Notes, ""), chargedTwice().StaleNote()) {
 		t.Errorf("after the fix, the notes are %q", h.Notes)
 	}
+}
+
+func TestKnown_DoesNotStandInForOtherChecks(t *testing.T) {
+	old := bugAt("cart 7 twice", charge)
+	blind := doubtAt("nothing was read", charge)
+	blind.Excuse = ""
+	last := runfolder.Command{Kind: runfolder.Finally, Name: "finally_count"}
+	chosen := runfolder.CommandsEntry{Chosen: []runfolder.Command{last}}
+	early := []runfolder.CommandsEntry{chosen, {Execution: &runfolder.Execution{Command: last}}, {Execution: &runfolder.Execution{Round: 1}}}
+	for name, c := range map[string]struct {
+		world
+		says      string
+		proposals int
+	}{
+		"a new doubt":                 {world{bugs: []bug{old, doubtAt("slow", charge)}}, "slow", 1},
+		"a check that could not look": {world{bugs: []bug{old, blind}}, "nothing was read", 0},
+		"no final check":              {world{bugs: []bug{old}, afterFailure: early[:1]}, "finally_count did not run", 0},
+		"one in an earlier round":     {world{bugs: []bug{old}, afterFailure: early}, "finally_count did not run", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.faults = []string{"lose-reply", "close-reply"}
+			folder := c.accepting(t, listFolder(t, 1, 1), chargedTwice())
+			c.hunt(t, folder) // a second call changes nothing
+			h := wantList(t, folder, check.Unknown, checklist.Unjudged, chargeLost)
+			var ending strings.Builder
+			err := h.WriteEnding(&ending)
+			if err != nil || !strings.Contains(ending.String(), c.says) || len(h.Unlisted) != c.proposals || h.Checklist.Count(checklist.LeftOut) > 0 {
+				t.Errorf("%v: %s", err, &ending)
+			}
+		})
+	}
+	slow := known.Entry{Fault: "*", Failed: "books: slow", Reason: "later"}
+	both := world{bugs: []bug{old, doubtAt("slow", charge)}}
+	wantList(t, both.accepting(t, listFolder(t, 1, 1), chargedTwice(), slow), check.Pass, checklist.Known, chargeLost)
 }

@@ -144,7 +144,7 @@ func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) err
 			l.board.Release(hit...)
 			return nil
 		case len(hit) == 1:
-			return h.keepFor(hit[0], o, ran.Spec.Dir)
+			return h.keepFor(hit[0], o, ran.Spec.Dir, l.board.Blame)
 		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect && !hit[0].OnlyWarns):
 		case w.Check != plan.FindCommand || r.rounds[n].IsSuspect || hit[0].Kind == checklist.Dead:
 			l.narrowed = append(l.narrowed, o.Text)
@@ -170,14 +170,14 @@ func ofTestsLast(all []runfolder.Warning) []runfolder.Warning {
 }
 
 // keepFor settles an item with a warning or a doubt, and keeps its run. The caller holds mu.
-func (h *Hunt) keepFor(i checklist.Item, o checklist.Outcome, dir string) (err error) {
+func (h *Hunt) keepFor(i checklist.Item, o checklist.Outcome, dir string, settle func(checklist.Item, checklist.Outcome)) (err error) {
 	o.Folder, err = h.o.Folder.KeepFor(i.Name(), dir)
 	if err != nil {
 		return err
 	}
 	o.Command = h.o.Command
 	o.Text = strings.ReplaceAll(o.Text, dir, filepath.Join(h.o.Folder.Dir, o.Folder))
-	h.list.board.Blame(i, o)
+	settle(i, o)
 	h.announce(checklist.Entry{Item: i, Outcome: o})
 	kept := filepath.Join(h.o.Folder.Dir, o.Folder)
 	_, err = h.o.Report(kept, h.o.Command+" "+shell.Quote(filepath.Join(kept, runfolder.ScenarioFile)))

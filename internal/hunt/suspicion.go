@@ -40,6 +40,7 @@ type finding struct {
 	item     checklist.Item
 	symptoms []trial.Symptom
 	failure  *huntfolder.Failure // nil: it is known, or in doubt
+	isKnown  bool                // see settleKnown
 }
 
 // symptomsOf returns the failures of a run, or else its doubts.
@@ -93,8 +94,7 @@ func (r *listRun) narrow(ran trial.Case, round *checklist.Round, suspects []chec
 	s := &suspicion{items: suspects, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
 	for _, f := range l.findings {
 		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
-		isKnown := l.board.Outcome(f.item).Standing == checklist.Known // see settleKnown
-		if !isKnown && f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
+		if !f.isKnown && f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
 			l.board.LeaveOut(f.item, suspects...)
 			return h.closeExplained(s, f)
 		}
@@ -119,9 +119,15 @@ func (r *listRun) confirm(ran trial.Case, f finding) (err error) {
 	news := slices.DeleteFunc(slices.Clone(f.symptoms), h.known)
 	switch {
 	case len(news) == 0:
-		h.settleKnown(f, ran.Result)
+		o := h.outcomeOfKnown(ran, f.symptoms[0])
+		if o.Standing == checklist.Unjudged && l.board.RetryOnce(f.item) { // it may have been chance
+			return nil
+		}
+		f.isKnown = true
+		err = h.settleKnown(f.item, o, ran.Spec.Dir)
 	case ran.Result.Verdict != check.Fail:
-		err = h.keepFor(f.item, checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: sightingsOf(f.symptoms)}, ran.Spec.Dir)
+		o := checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: sightingsOf(f.symptoms)}
+		err = h.keepFor(f.item, o, ran.Spec.Dir, l.board.Blame)
 	default:
 		f.failure, err = r.keepFinding(ran, f.item, news[0])
 	}
@@ -134,7 +140,7 @@ func (r *listRun) confirm(ran trial.Case, f finding) (err error) {
 			err = errors.Join(err, h.closeExplained(s, f))
 		}
 	}
-	if !hasRun && len(news) == 0 {
+	if !hasRun && l.board.Outcome(f.item).Standing == checklist.Known {
 		err = errors.Join(err, r.record(ran, ran.Result.Faults, h.noteFailure))
 	}
 	return err

@@ -46,6 +46,8 @@ type world struct {
 	misses string        // no fault hits the request of this name
 	hang   time.Duration // a run that has gone wrong takes so much longer
 	change func(*hunt.Options)
+
+	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
 }
 
 func writeLines[T any](path string, values ...T) error {
@@ -148,7 +150,10 @@ func (w world) run(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
 	if outcome.Result.Verdict != check.Pass && sleep.For(ctx, w.hang) != nil {
 		return interrupted(), nil
 	}
-	return outcome, nil
+	if outcome.Result.Verdict == check.Fail && w.afterFailure != nil {
+		err = writeLines(folder.Path(runfolder.CommandsFile), w.afterFailure...)
+	}
+	return outcome, err
 }
 
 func listFolder(t *testing.T, shard, shards int) *huntfolder.Folder {

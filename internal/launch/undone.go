@@ -2,11 +2,11 @@ package launch
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
 )
 
 var errEndedEarly = errors.New("the scenario ended early, so its later steps are untried: give that fault a scenario of its own, or use `harness checklist`")
@@ -36,11 +36,5 @@ func undoneIn(p *plan.Plan, course runfolder.Course, commands runfolder.Commands
 	if course.Ending != runfolder.Completed || slices.ContainsFunc(course.Problems, endsSteps) {
 		return errEndedEarly
 	}
-	for _, c := range commands.Chosen {
-		hasRun := slices.ContainsFunc(commands.Executions, func(x runfolder.Execution) bool { return x.Command == c })
-		if c.Kind.IsLast() && !hasRun {
-			return fmt.Errorf("%s did not run, so it has not checked the end of the run", c)
-		}
-	}
-	return nil
+	return trial.MissedFinalCheck(commands)
 }

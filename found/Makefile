@@ -9,9 +9,22 @@ found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current relea
 	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
 	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(CRASHES) --out $(OUT) --seed $(SEED)
 
+LIBRARIES := dbos dbos-ts docket go-workflows minion openworkflow platformatic rascal
+run-scenario = PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test $(APPS)/$(1)/system.yaml found/$(1)/scenarios/$(2).yaml --out $(OUT) --seed $(SEED)
+
 # $(call shows,APPLICATION,SCENARIO,TEXT) demands that a scenario fails, and that the harness then prints the text.
-shows = PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test found/$(1)/system.yaml found/$(1)/scenarios/$(2).yaml --out $(OUT) --seed $(SEED) | \
-	awk '{ print } /^fail / { failed = 1 } /$(3)/ { shown = 1 } END { exit !(failed && shown) }'
+# With FIXED=1 it demands a pass, from the corrected copy that $(call prepare,APPLICATION) has made.
+ifeq ($(FIXED),1)
+APPS := $(BIN)/.fixed
+prepare = rm -rf $(APPS)/$(1) && GO=$(GO) found/fix $(1) $(APPS)
+shows = $(run-scenario)
+UNCORRECTED := $(filter-out $(LIBRARIES:%=found-%),$(filter found-%,$(MAKECMDGOALS)))
+$(if $(UNCORRECTED),$(error there is no correction for $(UNCORRECTED): leave out FIXED=1))
+else
+APPS := found
+prepare = $(if $(filter-out 0,$(FIXED)),$(error FIXED is $(FIXED): set it to 1, or leave it out))
+shows = $(run-scenario) | awk '{ print } /^fail / { failed = 1 } /$(3)/ { shown = 1 } END { exit !(failed && shown) }'
+endif
 
 found/%/node_modules: found/%/package.json
 	npm install --prefix found/$* --no-package-lock --no-audit --no-fund --ignore-scripts
@@ -21,35 +34,47 @@ lint: $(patsubst %/package.json,%/node_modules,$(wildcard found/*/package.json))
 
 .PHONY: found-dbos
 found-dbos: build ## find two ways in which DBOS for Go fails or strands a workflow after one lost connection
-	$(GO) build -C found/dbos -o $(abspath $(BIN))/found-dbos .
+	$(call prepare,dbos)
+	$(GO) build -C $(APPS)/dbos -o $(abspath $(BIN))/found-dbos .
 	$(call shows,dbos,closed-connection,has not succeeded: .* ERROR)
 	$(call shows,dbos,lost-commit,has not succeeded: .* PENDING)
 
 .PHONY: found-dbos-ts
 found-dbos-ts: build found/dbos-ts/node_modules ## find workflows that DBOS for TypeScript strands after one lost reply
+	$(call prepare,dbos-ts)
 	$(call shows,dbos-ts,lost-commit,has not succeeded: .* PENDING)
 
 .PHONY: found-openworkflow
 found-openworkflow: build found/openworkflow/node_modules ## find a workflow that OpenWorkflow fails for good after one closed connection
+	$(call prepare,openworkflow)
 	$(call shows,openworkflow,closed-connection,has not completed: .* failed)
 
 .PHONY: found-platformatic
 found-platformatic: build found/platformatic/node_modules ## find that Platformatic's job queue stops after a restart of Redis, and two ways in which it strands a job
+	$(call prepare,platformatic)
 	$(call shows,platformatic,restart,api to serve .* it has refused)
 	$(call shows,platformatic,crash-at-dequeue,has not completed: .* queued)
 	$(call shows,platformatic,late-crash,has not completed: .* processing)
 
+.PHONY: found-rascal
+found-rascal: build found/rascal/node_modules ## find that Rascal never connects again if its connection breaks at the end of a reconnect
+	$(call prepare,rascal)
+	$(call shows,rascal,broken-reconnect,a new message was not confirmed|api to serve)
+
 .PHONY: found-minion
 found-minion: build ## find a job that Minion leaves active after a crash of PostgreSQL 15 or later; perl must have Minion and Mojo::Pg
+	$(call prepare,minion)
 	$(call shows,minion,crash,has not ended: .* active with worker 1)
 
 .PHONY: found-go-workflows
 found-go-workflows: build ## find that go-workflows 1.2.0 completes no workflow after a restart of Redis
-	$(GO) build -C found/go-workflows -o $(abspath $(BIN))/found-go-workflows .
+	$(call prepare,go-workflows)
+	$(GO) build -C $(APPS)/go-workflows -o $(abspath $(BIN))/found-go-workflows .
 	$(call shows,go-workflows,restart,a new workflow has not completed)
 
 .PHONY: found-docket
 found-docket: build ## find that a worker of Docket 0.18.2 exits instead of reconnecting; the python3 of PATH must have it
+	$(call prepare,docket)
 	$(call shows,docket,lost-reply,worker exited by itself: .*ConnectionError)
 
 .PHONY: found-mongodb

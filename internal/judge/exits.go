@@ -110,14 +110,21 @@ func (x *exits) restarts() []check.Finding {
 	}
 	f := check.Finding{Check: plan.FindExit, Verdict: check.Pass}
 	counts := map[string]int{}
+	first := map[string]string{}
+	last := map[string]string{}
 	for _, e := range x.course.Exits {
 		if counts[e.Node]++; counts[e.Node] == 1 {
-			f.Evidence = append(f.Evidence, e.Node+" first exited with "+e.How)
+			first[e.Node] = e.How
 		}
+		last[e.Node] = e.How
 	}
 	var words []string
 	for _, node := range slices.Sorted(maps.Keys(counts)) {
 		words = append(words, fmt.Sprintf("%s %d", node, counts[node]))
+		f.Evidence = append(f.Evidence, node+" first exited with "+first[node])
+		if last[node] != first[node] { // the first error is often only that of the fault
+			f.Evidence = append(f.Evidence, node+" last exited with "+last[node])
+		}
 	}
 	f.Summary = "nothing crashed; restarts by the supervisor: " + strings.Join(words, ", ")
 	return []check.Finding{f}

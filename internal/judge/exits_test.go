@@ -29,6 +29,17 @@ func TestExits_ASupervisedServiceMayExitButNotCrash(t *testing.T) {
 	}
 }
 
+func TestExits_QuotesTheLastErrorOfARestartedService(t *testing.T) {
+	r := &exits{facts: &facts{system: &system.System{}}}
+	for _, how := range []string{"no database", "no database", "bad sequence"} {
+		r.course.Exits = append(r.course.Exits, cluster.Exit{Node: "worker", Restarted: true, How: how})
+	}
+	got := r.restarts()[0].Evidence
+	if len(got) != 2 || got[1] != "worker last exited with bad sequence" {
+		t.Errorf("%q", got)
+	}
+}
+
 func TestExits_ASupervisedExitHidesNoPanic(t *testing.T) {
 	r := printing(t, map[int64]string{2: "panic: nil map"})
 	r.course.Exits = []cluster.Exit{{Node: "n1", Mono: 2*sec + 1, Restarted: true}}

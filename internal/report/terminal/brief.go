@@ -73,8 +73,14 @@ func brief(r runfolder.Result) []string {
 		}
 	}
 	for _, f := range r.Findings {
-		if f.Check == "node-exit" {
-			add("  ", f.Summary)
+		if f.Check != "node-exit" {
+			continue
+		}
+		add("  ", f.Summary)
+		if f.Verdict == check.Pass { // the summary only counts the allowed exits, but their errors may explain the failure
+			for _, e := range f.Evidence[:min(len(f.Evidence), maxEvidence)] {
+				add("    ", e)
+			}
 		}
 	}
 	if len(all) > 0 && r.Verdict == check.Fail {

@@ -11,6 +11,7 @@ import (
 func TestTerminal_SaysEachThingOnce(t *testing.T) {
 	late := check.Finding{Check: "timeline", Verdict: check.Fail, Summary: "no leader in time"}
 	exit := check.Finding{Check: "node-exit", Verdict: check.Fail, Summary: "n1 exited by itself: panic: boom"}
+	allowed := check.Finding{Check: "node-exit", Verdict: check.Pass, Summary: "restarts: n1 3", Evidence: []string{"n1: bad sequence"}}
 	lost := check.Finding{Check: "durability", Verdict: check.Fail, Summary: "r0 is lost", Evidence: []string{"broken: x", "r0 is lost", "r1 is lost"}}
 	for _, c := range []struct {
 		story    string
@@ -18,6 +19,7 @@ func TestTerminal_SaysEachThingOnce(t *testing.T) {
 		want     string
 	}{
 		{exit.Summary + ".", []check.Finding{late, exit}, "node-exit, timeline n1 exited by itself: panic: boom. again: x"},
+		{"r0 is lost.", []check.Finding{allowed, lost}, "durability r0 is lost. restarts: n1 3 n1: bad sequence again: x"},
 		{"Two are gone.", []check.Finding{late, exit, lost}, "durability, timeline, node-exit Two are gone. r0 is lost n1 exited by itself: panic: boom again: x"},
 	} {
 		var b strings.Builder

@@ -16,12 +16,14 @@ run-scenario = PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test $(APPS)/$(1)/
 # With FIXED=1 it demands a pass, from the corrected copy that $(call prepare,APPLICATION) has made.
 ifeq ($(FIXED),1)
 APPS := $(BIN)/.fixed
+APPS_BIN := $(APPS)
 prepare = rm -rf $(APPS)/$(1) && GO=$(GO) found/fix $(1) $(APPS)
 shows = $(run-scenario)
 UNCORRECTED := $(filter-out $(LIBRARIES:%=found-%),$(filter found-%,$(MAKECMDGOALS)))
 $(if $(UNCORRECTED),$(error there is no correction for $(UNCORRECTED): leave out FIXED=1))
 else
 APPS := found
+APPS_BIN := $(BIN)
 prepare = $(if $(filter-out 0,$(FIXED)),$(error FIXED is $(FIXED): set it to 1, or leave it out))
 shows = $(run-scenario) | awk '{ print } /^fail / { failed = 1 } /$(3)/ { shown = 1 } END { exit !(failed && shown) }'
 endif
@@ -35,7 +37,7 @@ lint: $(patsubst %/package.json,%/node_modules,$(wildcard found/*/package.json))
 .PHONY: found-dbos
 found-dbos: build ## find two ways in which DBOS for Go fails or strands a workflow after one lost connection
 	$(call prepare,dbos)
-	$(GO) build -C $(APPS)/dbos -o $(abspath $(BIN))/found-dbos .
+	$(GO) build -C $(APPS)/dbos -o $(abspath $(APPS_BIN))/found-dbos .
 	$(call shows,dbos,closed-connection,has not succeeded: .* ERROR)
 	$(call shows,dbos,lost-commit,has not succeeded: .* PENDING)
 
@@ -69,7 +71,7 @@ found-minion: build ## find a job that Minion leaves active after a crash of Pos
 .PHONY: found-go-workflows
 found-go-workflows: build ## find that go-workflows 1.2.0 completes no workflow after a restart of Redis
 	$(call prepare,go-workflows)
-	$(GO) build -C $(APPS)/go-workflows -o $(abspath $(BIN))/found-go-workflows .
+	$(GO) build -C $(APPS)/go-workflows -o $(abspath $(APPS_BIN))/found-go-workflows .
 	$(call shows,go-workflows,restart,a new workflow has not completed)
 
 .PHONY: found-docket

@@ -15,6 +15,7 @@ import (
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
+	"whitewater/cmd/cmdtest"
 	"whitewater/internal/runner"
 	"whitewater/internal/system"
 	"whitewater/internal/system/image"
@@ -50,7 +51,7 @@ func runnable(doctor string) map[string][]need {
 		"docs/guides/debug-a-failure.md":  {machines, disks, redisImage, compose},
 		"docs/guides/disk-faults.md":      {redis, disks},
 		"docs/guides/failpoints.md":       {redis, etcd, machines, disks, tracer},
-		"docs/guides/go.md":               nil,
+		"docs/guides/go.md":               {moduleGraph},
 		"docs/guides/histories.md":        nil,
 		"docs/guides/http-client.md":      {python, disks},
 		"docs/guides/hunt.md":             {redis, disks},
@@ -193,4 +194,11 @@ func redisImage(s *shell) {
 	t.Cleanup(barrier.Close)
 	s.run("export WHITEWATER_CACHE='" + folder + "' NO_PROXY= no_proxy= HTTPS_PROXY=" + strings.Replace(barrier.URL, pageAddress, "localhost", 1))
 	s.run("mkdir .engines && ln -s /bin/false .engines/docker && ln -s /bin/false .engines/podman && PATH=$PWD/.engines:$PATH")
+}
+
+// moduleGraph downloads the go.mod files of all modules. A workspace reads them, also those that no build for this host needs.
+func moduleGraph(s *shell) {
+	if said, err := cmdtest.Go(s.t, "mod", "graph").CombinedOutput(); err != nil {
+		s.t.Fatalf("go mod graph: %v\n%s", err, said)
+	}
 }

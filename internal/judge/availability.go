@@ -73,7 +73,8 @@ func (a *availability) load(e *check.Run) (seen uptime.Load, err error) {
 func (a *availability) faults() (all []check.Fault) {
 	const shortest = int64(time.Second)
 	for _, f := range a.course.Faults {
-		if f.From < a.course.Start || f.HitsClients() && !f.BetweenNodes() {
+		hitsOnlyClients := f.HitsClients() && !f.BetweenNodes()
+		if f.From < a.course.Start || hitsOnlyClients {
 			continue
 		}
 		if !f.Kills() {

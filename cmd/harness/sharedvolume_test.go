@@ -38,3 +38,8 @@ func TestCompose_APowerLossKeepsTheSetup(t *testing.T) {
 	hook.ends(t, exitPass, "1 passed")
 	job.ends(t, exitPass, "1 passed")
 }
+
+func TestCompose_AWipedServiceRestartsByItsName(t *testing.T) {
+	const web = "\n  web: {BOX, expose: [80], volumes: [files:/s]}\nvolumes: {files: {}}"
+	busyboxProjects(t)(web, "[kill: web, wipe: web, restart: web]").ends(t, exitPass, "1 passed")
+}

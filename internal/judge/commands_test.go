@@ -63,6 +63,23 @@ func TestCommands_Verdicts(t *testing.T) {
 	}
 }
 
+func TestCommands_AFinalCheckThatDidNotRunConcernsOnlyTheLastRound(t *testing.T) {
+	driver := runfolder.Command{Name: "parallel_driver_x", Kind: runfolder.ParallelDriver}
+	final := runfolder.Command{Name: "finally_x", Kind: runfolder.Finally}
+	r := completed(t, &plan.Plan{})
+	r.system = &system.System{Tests: system.Tests{Folder: "tests"}}
+	r.course.Faults = []check.Fault{{From: 10, To: 15}, {From: 30, To: 35}}
+	r.commands.Chosen = []runfolder.Command{driver, final}
+	r.commands.Executions = []runfolder.Execution{
+		{Command: driver, To: 20, Outcome: runfolder.Succeeded},
+		{Command: final, To: 25, Outcome: runfolder.Succeeded},
+		{Command: driver, To: 40, Outcome: runfolder.Succeeded, Round: 1},
+	}
+	if got := r.tests.findings(nil)[0]; got.Verdict != check.Unknown || got.When != 30 {
+		t.Errorf("want unknown at 30, got %+v", got)
+	}
+}
+
 func TestCommands_ASuiteMustOutlastTheFaults(t *testing.T) {
 	for end, want := range map[int64]check.Verdict{20: check.Unknown, 35: check.Unknown, 45: check.Pass} {
 		r := completed(t, &plan.Plan{})

@@ -14,6 +14,7 @@ import (
 type subject struct {
 	check, about string
 	verdict      check.Verdict
+	isUsual      bool // its excuse gives no warning, so it must not take in a finding that needs one
 }
 
 // join makes one finding of those with the same subject and the same verdict.
@@ -24,7 +25,7 @@ func join(findings []check.Finding, said quotes) (joined []check.Finding) {
 			addEvidence(&joined[i], f.Evidence...)
 			continue
 		}
-		key := subject{f.Check, about(f), f.Verdict}
+		key := subject{f.Check, about(f), f.Verdict, isUsual(f.Excuse)}
 		i, again := first[key]
 		news := false
 		if f.Check == plan.FindOutput {

@@ -14,7 +14,7 @@ import (
 // warnings returns what deserves a look in a run, whatever its verdict is. Each text comes once.
 func (j *judgment) warnings(findings []check.Finding) (all []runfolder.Warning) {
 	for _, w := range slices.Concat(
-		j.steady.warnings(), j.suite.warnings(), allowedFailures(findings), j.tries.latePasses(), notedPasses(findings), j.untestedNodes(),
+		j.steady.warnings(), allowedFailures(findings), j.suite.warnings(), j.tries.latePasses(), notedPasses(findings), j.untestedNodes(),
 		j.instruments.stuckSkips(),
 	) {
 		if !slices.ContainsFunc(all, func(known runfolder.Warning) bool { return known.Text == w.Text }) {

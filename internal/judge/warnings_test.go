@@ -34,3 +34,14 @@ func TestWarnings_NameATimeOutThatCouldNotPass(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestWarnings_AnEarlierTryHidesNoExcuseOfTheLast(t *testing.T) {
+	try := func(excuse string) check.Finding {
+		return check.Finding{Check: "c", Verdict: check.Allowed, Excuse: excuse, Summary: excuse, Kind: check.KindCommand, Place: check.Place{Code: "suite"}}
+	}
+	j := completed(t, &plan.Plan{})
+	joined := join([]check.Finding{try("tried-again"), try("tried-again"), try("not-yet-noticed")}, quotesOf(&j.course))
+	if got := fmt.Sprint(j.warnings(joined)); got != "[c: not-yet-noticed]" {
+		t.Error(got)
+	}
+}

@@ -3,6 +3,7 @@ package trial
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
@@ -94,7 +95,7 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 // SymptomOf describes a finding, whatever its verdict is.
 func SymptomOf(f check.Finding) Symptom {
 	broad := causeOf(f)
-	s := Symptom{Identity: Identity{Cause: broad, Broad: broad, Key: broad}, Check: f.Check, Subject: runfolder.Subject(f), Summary: phrase.Cut(f.Summary, maxSummary)}
+	s := Symptom{Identity: Identity{Cause: broad, Broad: broad, Key: broad}, Check: f.Check, Subject: runfolder.Subject(f), Summary: summaryOf(f)}
 	if f.Then != "" {
 		s.Former = runfolder.CrashCause + phrase.Cut(phrase.Kind(f.Then), maxMessage)
 	}
@@ -108,6 +109,15 @@ func SymptomOf(f check.Finding) Symptom {
 	}
 	s.gists = gistsOf(f, s.Identity)
 	return s
+}
+
+// summaryOf shortens that of a finding. It keeps the end of an excuse, which says what to do.
+func summaryOf(f check.Finding) string {
+	at := strings.LastIndex(f.Summary, "; ")
+	if f.Excuse == "" || at < 0 || len(f.Summary)-at > maxSummary {
+		return phrase.Cut(f.Summary, maxSummary)
+	}
+	return phrase.Cut(f.Summary[:at], maxSummary) + f.Summary[at:]
 }
 
 // causeOf returns the broad cause of a failure. Hunt folders store it, and users' patterns match it, so its form must stay.

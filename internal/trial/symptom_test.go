@@ -1,6 +1,7 @@
 package trial_test
 
 import (
+	"strings"
 	"testing"
 
 	"whitewater/internal/check"
@@ -36,5 +37,12 @@ func TestSameFailure(t *testing.T) {
 		if got := trial.SameFailure(trial.SymptomOf(c.again), trial.SymptomOf(c.first).Identity); got != c.want {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
+	}
+}
+
+func TestSymptomOf_KeepsTheRemedyOfALongExcusedFinding(t *testing.T) {
+	f := check.Finding{Check: "recovery", Excuse: "no-promised-time", Summary: strings.Repeat("late ", 500) + "; state `recovery`"}
+	if got := trial.SymptomOf(f).Summary; !strings.HasSuffix(got, "…; state `recovery`") {
+		t.Error(got)
 	}
 }

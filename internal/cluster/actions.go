@@ -155,8 +155,13 @@ func (c *Cluster) Restart(ctx context.Context, ids []string) error {
 			return err
 		}
 	}
+	c.restarting.Store(true)
+	defer c.restarting.Store(false)
 	return c.starter.launch(ctx, nodes)
 }
+
+// IsRestarting reports whether [Cluster.Restart] waits for nodes to become ready. Any goroutine may call it.
+func IsRestarting(c *Cluster) bool { return c.restarting.Load() }
 
 // Pause stops nodes with SIGSTOP and returns once the kernel has stopped all their processes.
 func (c *Cluster) Pause(ctx context.Context, ids []string) error {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -79,6 +80,7 @@ type Options struct {
 	onWait        func(node, why string)                     // see ReportWaits
 	askerOf       func(registry.Spec) (registry.Asker, bool) // see AskWith
 	onFaultyStart func(processes func() []int)               // see FollowFaultyStart
+	endsSlowLoops bool                                       // see EndSlowLoops
 }
 
 // AskWith gives a cluster the function that makes the driver for the key "ask" of a system file. Without it, such calls fail.
@@ -88,6 +90,9 @@ func AskWith(o *Options, askerOf func(registry.Spec) (registry.Asker, bool)) { o
 // FollowFaultyStart makes a cluster pass on [Cluster.ProcessIDs] before a first start that gets a fault. Such a start is judged, so it
 // matters whether its processes have had to wait for a processor.
 func FollowFaultyStart(o *Options, follow func(processes func() []int)) { o.onFaultyStart = follow }
+
+// EndSlowLoops makes a cluster give up a node that crashes in a loop after a fault in its first start, even if each crash takes long.
+func EndSlowLoops(o *Options) { o.endsSlowLoops = true }
 
 // ReportWaits makes a cluster say, from any goroutine, why a process is not ready yet. "why" is empty once the wait for it is over.
 func ReportWaits(o *Options, report func(node, why string)) { o.onWait = report }
@@ -120,6 +125,8 @@ type Cluster struct {
 	poller   poller
 	once     sync.Once // for Close
 	closeErr error
+
+	restarting atomic.Bool
 }
 
 // Start starts the proxy and the nodes. After an error no process is left, unless Options.KeepUnstarted takes them.

@@ -16,7 +16,8 @@ const (
 
 	stallTime     = 10 * time.Second // without a node that may still become ready
 	stallPoll     = time.Second
-	loopsAtLength = 3 // restarts that make a crash loop
+	loopsAtLength = 3           // restarts that make a crash loop
+	slowLoopTime  = time.Minute // in which the lock of a killed migration may expire: see EndSlowLoops
 )
 
 // errNoServer ends the wait for a node that only its image makes look like a server.
@@ -58,7 +59,7 @@ func (s *starter) whileHopeful(parent context.Context, n *Node, began time.Time)
 		for sleep.For(ctx, stallPoll) == nil {
 			age, stalled := time.Since(began), time.Duration(record.Monotonic()-s.hope.Load()) > stallTime
 			switch watched, ok := process.(*supervisor); {
-			case ok && watched.life.Load().restarts >= loopsAtLength && time.Since(watched.life.Load().began) < 3*settleTime:
+			case ok && s.isLooping(watched.life.Load(), age):
 				if stalled && age > loopTime {
 					cancel(nil)
 				}
@@ -70,6 +71,15 @@ func (s *starter) whileHopeful(parent context.Context, n *Node, began time.Time)
 		}
 	})
 	return ctx, func() { cancel(nil) }
+}
+
+// isLooping reports whether a process is one of many in a row, and has not clearly outlived the others. "age" is that of the start.
+func (s *starter) isLooping(l *life, age time.Duration) bool {
+	longest := 3 * settleTime
+	if s.opts.endsSlowLoops && s.opts.FirstRequests.lasts() && age > slowLoopTime {
+		longest = max(longest, 2*l.lastedBefore)
+	}
+	return l.restarts >= loopsAtLength && time.Since(l.began) < longest
 }
 
 // loopTime returns how long a node may at least crash in a loop. In its first start, it may lack what a job is still making.

@@ -36,12 +36,13 @@ type supervisor struct {
 // life is one process of a supervisor.
 type life struct {
 	host.Process
-	began    time.Time
-	beganAt  int64 // the same by CLOCK_MONOTONIC; it identifies the process
-	restarts int
-	before   string // how the previous process ended
-	ready    atomic.Bool
-	replaced chan struct{}
+	began        time.Time
+	beganAt      int64 // the same by CLOCK_MONOTONIC; it identifies the process
+	restarts     int
+	before       string        // how the previous process ended
+	lastedBefore time.Duration // from the start of that one
+	ready        atomic.Bool
+	replaced     chan struct{}
 }
 
 // supervise takes over a process that has just been started. Call run to let it act.
@@ -89,7 +90,10 @@ func (s *supervisor) replace(old *life, after time.Duration) bool {
 	if err != nil {
 		return false
 	}
-	s.life.Store(&life{Process: p, began: time.Now(), beganAt: record.Monotonic(), restarts: old.restarts + 1, before: old.End().StartErr("").Error(), replaced: make(chan struct{})})
+	s.life.Store(&life{
+		Process: p, began: time.Now(), beganAt: record.Monotonic(), restarts: old.restarts + 1, replaced: make(chan struct{}),
+		before: old.End().StartErr("").Error(), lastedBefore: time.Since(old.began),
+	})
 	close(old.replaced)
 	return true
 }

@@ -263,6 +263,9 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 	if r.record != nil {
 		cluster.FollowFaultyStart(&o, r.record.Machine.Follow)
 	}
+	if r.plan.BestEffort && !r.o.System.PromisesTime() { // giving up early then accuses nobody
+		cluster.EndSlowLoops(&o)
+	}
 	r.requests.Enter(request.Starting)
 	r.stage.Cluster, err = cluster.Start(ctx, o)
 	r.requests.Enter("")

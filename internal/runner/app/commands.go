@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/cluster/publish"
 	"whitewater/internal/network"
 	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
@@ -42,6 +43,7 @@ type Commands struct {
 	ports *publish.Forwarder // nil: none are published
 
 	driven       atomic.Int64 // repeated drivers that have succeeded
+	refusesLate  atomic.Bool  // see refusalDelay
 	seesDrivers  bool         // their requests are counted
 	failedBefore int          // see failedCalls
 }
@@ -80,7 +82,7 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 		Parallel: parallel, Pause: pause, Paused: on.Plan.Load.Off, Timeout: sys.TestsTimeout(), Recovery: on.recovery(),
 		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: o.Settling.wasSettling, Timeouts: o.Timeouts,
 		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service,
-		Record: c.file, OnDone: c.commandEnded, Doing: on.Doing,
+		Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting,
 	})
 	if err != nil {
 		return nil, errors.Join(err, c.file.Close(), c.host.Close())
@@ -90,6 +92,14 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 	}
 	c.followDrivers()
 	return c, nil
+}
+
+// maySlowSuite reports whether the suite may make fewer requests in an outage. A written scenario may count them.
+func (c *Commands) maySlowSuite() bool { return c.on.Plan.BestEffort && !plan.LimitsErrors(c.on.Plan) }
+
+// isRestarting implements [testcmd.Options.IsRestarting].
+func (c *Commands) isRestarting() bool {
+	return c.maySlowSuite() && cluster.IsRestarting(c.on.Stage.Cluster)
 }
 
 // followDrivers shows the composer the requests from the machines of the drivers. If one runs inside a server, it may call that unseen, and

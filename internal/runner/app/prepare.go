@@ -21,6 +21,10 @@ import (
 // usualSuiteLimit is how long a suite may run on the calm system, unless the system file says otherwise.
 const usualSuiteLimit = 10 * time.Minute
 
+// refusalDelay is how late a long suite learns that a service takes no connection. Otherwise all its other tests fail within even the
+// shortest restart, and each crash costs a pass.
+const refusalDelay = 100 * time.Millisecond
+
 // AwaitSetup waits until a node has reported that the tests may begin, if the system file says that one will.
 func AwaitSetup(ctx context.Context, on Setting) (err error) {
 	const pause = 50 * time.Millisecond
@@ -61,7 +65,11 @@ func (c *Commands) publishForSuite() error {
 	}
 	return entrance.Run(func() (err error) {
 		c.ports, err = publish.Open(ports, func(ctx context.Context, protocol, node string, port int) (net.Conn, error) {
-			return entrance.DialContext(ctx, protocol, net.JoinHostPort(nodes.Host(node).Place().Host, strconv.Itoa(port)))
+			conn, err := entrance.DialContext(ctx, protocol, net.JoinHostPort(nodes.Host(node).Place().Host, strconv.Itoa(port)))
+			if err != nil && c.refusesLate.Load() {
+				_ = sleep.For(ctx, refusalDelay)
+			}
+			return conn, err
 		})
 		return err
 	})
@@ -71,6 +79,7 @@ func (c *Commands) publishForSuite() error {
 // only that run, so that a flaky test does not end a hunt.
 func (c *Commands) trySuite(ctx context.Context) error {
 	err := c.TrySuite(ctx, c.on.Stage.System.Tests.Timeout.Or(usualSuiteLimit), len(c.on.Stage.Ledger.Faults()) > 0)
+	c.refusesLate.Store(c.maySlowSuite() && c.SuiteSize().IsLong())
 	drawn := c.on.Plan.BestEffort && slices.ContainsFunc(c.on.Plan.Timeline, func(st plan.Step) bool {
 		_, is := st.Action.(stage.Fault)
 		return is

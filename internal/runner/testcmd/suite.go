@@ -156,11 +156,13 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	c.lanes.Go(func() {
 		for c.gate.enter(ctx, kind) {
 			runs := false
+			var x runfolder.Execution
 			if c.gate.change(func() { runs = !c.gate.resting; c.gate.suite = runs }); runs {
-				c.runSuite(ctx, kind, c.suiteLimit(), context.Canceled)
+				x = c.runSuite(ctx, kind, c.suiteLimit(), context.Canceled)
 			}
 			c.gate.change(func() { c.gate.suite = false })
 			c.gate.leave(kind)
+			c.yieldToRestart(ctx, x)
 		}
 	})
 	starting, cancel := context.WithTimeout(ctx, c.suiteLimit())
@@ -168,6 +170,19 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	defer c.o.Doing.Wait("the first request of the suite, which is now the load", c.suiteLimit())()
 	for starting.Err() == nil && !c.o.Paused && before > 0 && c.meter.answers().Heard() == before {
 		_ = sleep.For(starting, servedPoll)
+	}
+}
+
+// yieldToRestart pauses after a failed try while a node starts. The pause is limited, so that such a node still gets requests.
+func (c *Composer) yieldToRestart(ctx context.Context, last runfolder.Execution) {
+	const longest = 5 * time.Second
+	if c.o.IsRestarting == nil || last.Outcome != runfolder.Tolerated {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, min(4*time.Duration(last.To-last.From), longest))
+	defer cancel()
+	for ctx.Err() == nil && c.o.IsRestarting() {
+		_ = sleep.For(ctx, servedPoll)
 	}
 }
 

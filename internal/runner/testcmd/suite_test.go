@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"whitewater/internal/evidence/suite"
@@ -57,6 +58,27 @@ func TestSuite_AKilledRunLeavesNoCheckOut(t *testing.T) {
 	b.Finish(t.Context())
 	if all := b.recorded().Executions; all[0].Outcome != runfolder.Killed || all[len(all)-1].Name != "finally_x" {
 		t.Errorf("%+v", all)
+	}
+}
+
+func TestSuite_YieldsToARestartForALimitedTime(t *testing.T) {
+	for name, c := range map[string]struct {
+		outcome       runfolder.Outcome
+		restart, want time.Duration
+	}{
+		"a short restart": {runfolder.Tolerated, 2 * time.Second, 2 * time.Second},
+		"a long restart":  {runfolder.Tolerated, time.Hour, 4 * time.Second},
+		"no restart":      {runfolder.Tolerated, 0, 0},
+		"it still passes": {runfolder.Succeeded, time.Hour, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			began := time.Now()
+			composer := &Composer{o: Options{IsRestarting: func() bool { return time.Since(began) < c.restart }}}
+			composer.yieldToRestart(t.Context(), runfolder.Execution{To: int64(time.Second), Outcome: c.outcome})
+			if got := time.Since(began).Round(time.Second); got != c.want {
+				t.Errorf("%s: it paused for %v, want %v", name, got, c.want)
+			}
+		})
 	}
 }
 

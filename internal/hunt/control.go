@@ -16,7 +16,7 @@ import (
 )
 
 func (h *Hunt) needsControl(f huntfolder.Failure) bool {
-	return h.o.Control && f.Control == nil && !h.isKnown(f) && !h.needsNoControl(f)
+	return h.o.Control && f.Control == nil && !h.isKnown(f) && !h.needsNoControl(f) && !h.isSideFinding(f)
 }
 
 // control makes the control runs of a failure.

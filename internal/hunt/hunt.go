@@ -240,7 +240,14 @@ func (h *Hunt) nextWork() (i int, isControl bool) {
 
 func (h *Hunt) needsShrinking(f huntfolder.Failure) bool {
 	endsList := h.o.OnlyList && h.list.isMoot // it needs no fault, so there is nothing to leave out
-	return h.o.ShrinkFor > 0 && !endsList && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.isKnown(f)
+	return h.o.ShrinkFor > 0 && !endsList && !h.isSideFinding(f) && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.isKnown(f)
+}
+
+// isSideFinding reports whether a failure is that of a whole round, while the list has named the one fault that the user waits for.
+func (h *Hunt) isSideFinding(f huntfolder.Failure) bool {
+	return h.o.OnlyList && h.o.First && f.Item == "" && slices.ContainsFunc(h.failures, func(other huntfolder.Failure) bool {
+		return other.Item != "" && !h.isKnown(other) && !other.Control.BlamesInstruments()
+	})
 }
 
 // mustPause reports whether a finding waits for the search to pause.

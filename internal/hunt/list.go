@@ -90,6 +90,7 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 	}
 	onlySuspects := !h.hasTimeForRun() || h.hasFirstFailure()
 	d := checklist.Demand{Number: number, HasStarted: hasStarted, OnlySuspects: onlySuspects, Timing: timing}
+	d.SavesStarts = h.goesToEnd() && h.starts.costly() > 0
 	if !h.hasTimeForRun() {
 		d.HasTime = func(i checklist.Item) bool {
 			return slices.ContainsFunc(l.suspicions, func(s *suspicion) bool { return h.hasTimeFor(s) && has(s.items, i) })
@@ -97,6 +98,9 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 	}
 	return d
 }
+
+// goesToEnd reports whether the time for the whole list matters more than that until the first finding.
+func (h *Hunt) goesToEnd() bool { return h.o.OnlyList && !h.o.First }
 
 // hasFirstFailure reports whether a round has failed, and the hunt ends once its fault is found. The caller holds mu.
 func (h *Hunt) hasFirstFailure() bool {
@@ -173,9 +177,19 @@ func (h *Hunt) makeList(source checklist.Source) error {
 	isEmpty := len(l.board.Entries()) == 0
 	h.owesRun = isEmpty && !h.o.OnlyList
 	if h.o.Listed != nil && !isEmpty {
-		h.o.Listed(Listed{Faults: len(l.board.Entries()), Start: l.startTime, Suite: h.knowledge.suiteTime, Length: l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)})
+		h.o.Listed(Listed{Faults: len(l.board.Entries()), Start: l.startTime, Suite: h.knowledge.suiteTime, Length: h.estimateRest()})
 	}
 	return h.saveList()
+}
+
+// estimateRest returns about how long the list still takes. Systems whose starts are costly gain little by running beside each other.
+// The caller holds mu.
+func (h *Hunt) estimateRest() time.Duration {
+	parallel := h.o.Parallel
+	if h.starts.costly() > 0 {
+		parallel = 1
+	}
+	return h.list.board.Estimate(h.demand(0, false).Timing, parallel)
 }
 
 // Listed says how large a checklist is.
@@ -234,7 +248,7 @@ func (h *Hunt) showList(p *Progress) {
 		return
 	}
 	p.Listed, p.ListedLeft = l.board.Count()
-	p.ListedRest = l.board.Estimate(h.demand(0, false).Timing, h.o.Parallel)
+	p.ListedRest = h.estimateRest()
 	for _, s := range l.suspicions {
 		p.Suspects = max(p.Suspects, len(s.open(l.board)))
 	}

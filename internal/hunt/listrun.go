@@ -8,8 +8,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/draw"
@@ -79,7 +81,12 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
 	ctx, cancel := until(ctx, r.end, errNoTimeToNarrow)
 	defer cancel()
 	began := time.Now()
+	var counting sync.WaitGroup
+	running, stopCounting := context.WithCancel(ctx)
+	counting.Go(func() { r.countMade(running, &runfolder.Folder{Dir: dir}) })
 	ran, err := r.carryOut(ctx, dir, report, r.nextRound)
+	stopCounting()
+	counting.Wait()
 	isWhole := err == nil && r.err == nil && !trial.IsCutOff(ran.Result)
 	var source checklist.Source
 	if isWhole {
@@ -105,6 +112,25 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
 	return errors.Join(err, r.err)
 }
 
+// countMade keeps the progress up to date within a round, which takes minutes with a long suite.
+func (r *listRun) countMade(ctx context.Context, folder *runfolder.Folder) {
+	const pause = 10 * time.Second
+	for sleep.For(ctx, pause) == nil {
+		past, _ := folder.Course() // the end of the round reports the error
+		r.hunt.mu.Lock()
+		r.noteMade(past.Faults)
+		r.hunt.mu.Unlock()
+	}
+}
+
+// noteMade takes the faults of the run so far. The caller holds mu.
+func (r *listRun) noteMade(faults []check.Fault) {
+	for _, round := range r.rounds {
+		hit, _ := made(round, faults, math.MaxInt64)
+		r.hunt.list.board.NoteMade(hit...)
+	}
+}
+
 // nextRound is called after the survey, and after each round that has ended well. It returns the plan with one more, or nil.
 func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
 	h := r.hunt
@@ -123,10 +149,7 @@ func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
 		return nil
 	}
 	r.noteRound(reached, past, took)
-	for _, round := range r.rounds {
-		hit, _ := made(round, past, math.MaxInt64)
-		h.list.board.NoteMade(hit...)
-	}
+	r.noteMade(past)
 	if len(r.rounds) == 0 {
 		h.list.learnStarts(folder, r.turn.length())
 		h.list.hasOneRound = h.o.Drawer.System.Has(system.Clients) || h.o.Drawer.System.Tests.Destructive
@@ -175,7 +198,8 @@ func (r *listRun) isOver() bool {
 	}
 	last := r.rounds[len(r.rounds)-1]
 	isOld := r.turn.sinceStarted() > roundsPerStart*r.turn.length()
-	needsOwnVerdict := last.IsAlone || (last.IsSuspect && r.hunt.list.showsLate)
+	beginsCalibration := r.isSurvey && r.hunt.goesToEnd() && system.HasSuite(r.hunt.o.Drawer.System) // it then runs beside the other rounds
+	needsOwnVerdict := last.IsAlone || beginsCalibration || (last.IsSuspect && r.hunt.list.showsLate)
 	isUnbounded := r.end.IsZero() && r.hunt.elapsed() >= r.hunt.o.For // suspects then need a run that their allowance ends
 	return isOld || isUnbounded || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() || i.NeedsOneClient })
 }

@@ -38,7 +38,7 @@ func (c *course) carryOut(ctx context.Context, dir string, report func(stage.Pro
 	h := c.hunt
 	defer c.turn.end()
 	c.roundBegan = time.Now()
-	s := trial.Spec{Plan: c.plan, Dir: dir, Seed: c.run.Seed, Progress: report}
+	s := trial.Spec{Plan: c.plan, Dir: dir, Seed: c.run.Seed, Progress: report, IsOneOfMany: h.goesToEnd()}
 	if h.hasRounds {
 		s.NextRound = nextRound
 		s.Progress = func(now stage.Progress) {

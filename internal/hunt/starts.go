@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -14,6 +15,14 @@ const (
 	busyShare = 0.3
 )
 
+// Another costly start has room if the processors have been less busy than roomyShare at some looks in a row, and if all starts together
+// ask for no more than mostShares of them.
+const (
+	roomyShare = 0.8
+	roomyLooks = 3
+	mostShares = 1.25
+)
+
 // starts staggers the starts of an application. Several at once would starve each other.
 type starts struct {
 	// busy returns for how long all processors have worked so far; nil: that is not known.
@@ -24,7 +33,8 @@ type starts struct {
 	mu                sync.Mutex // guards the fields below
 	starting, running int
 	cost              time.Duration // the length of the shortest start; 0: none has ended yet
-	share             float64       // of the processors, during that start
+	share             float64       // of the processors, during the first start, which is alone
+	lastBegan         time.Time
 }
 
 // turn is the place of one run.
@@ -57,17 +67,20 @@ func (s *starts) isCostly() bool {
 }
 
 // await returns when a run may start; nil if none should any more. The first starts alone, which shows its cost. After a costly start,
-// another run begins only when none is starting, half of the processors are idle, and "left" has time for its rounds.
+// another run begins only when the processors have room for it, and "left" has time for its rounds.
 func (s *starts) await(ctx context.Context, goesOn func() bool, left func() time.Duration) *turn {
-	for isIdle := false; goesOn(); {
-		if t := s.take(isIdle, left()); t != nil {
+	for idleLooks := 0; goesOn(); {
+		if t := s.take(idleLooks >= roomyLooks, left()); t != nil {
 			return t
 		}
 		before, began := s.busySoFar(), time.Now()
 		if sleep.For(ctx, s.lookPause) != nil {
 			break
 		}
-		isIdle = s.busySoFar()-before < time.Since(began)/2
+		idleLooks++
+		if float64(s.busySoFar()-before) >= roomyShare*float64(time.Since(began)) {
+			idleLooks = 0
+		}
 	}
 	return nil
 }
@@ -78,11 +91,15 @@ func (s *starts) take(isIdle bool, left time.Duration) *turn {
 	defer s.mu.Unlock()
 	isAlone := s.starting+s.running == 0
 	isCheap := s.cost > 0 && !s.isCostly()
-	hasRoom := s.cost > 0 && s.starting == 0 && isIdle && left > leastStarts*s.cost
+	isLastSeen := time.Since(s.lastBegan) >= 2*roomyLooks*s.lookPause // in the use of the processors
+	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.share <= mostShares
+	fits := s.starting == 0 || fitsBeside
+	hasRoom := s.cost > 0 && fits && isIdle && left > leastStarts*s.cost
 	if !isAlone && !isCheap && !hasRoom {
 		return nil
 	}
 	s.starting++
+	s.lastBegan = time.Now()
 	return &turn{starts: s, began: time.Now(), busy: s.busySoFar()}
 }
 
@@ -97,10 +114,11 @@ func (t *turn) started() {
 	t.startedAt = time.Now()
 	s.starting--
 	s.running++
-	if took := t.startedAt.Sub(t.began); s.cost == 0 || took < s.cost {
-		s.cost = took
+	took := t.startedAt.Sub(t.began)
+	if s.cost == 0 {
 		s.share = float64(s.busySoFar()-t.busy) / float64(took)
 	}
+	s.cost = min(cmp.Or(s.cost, took), took)
 }
 
 // end says that the run has ended, with or without a start. t may be nil.

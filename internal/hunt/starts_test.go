@@ -18,6 +18,7 @@ func TestStarts_FollowWhatTheFirstCosts(t *testing.T) {
 	}{
 		"quick":          {time.Second, 1, 3, 3},
 		"slow, but idle": {time.Minute, 0.1, 3, 3},
+		"half as costly": {time.Minute, 0.5, 0, 2},
 		"costly":         {time.Minute, 0.9, 0, 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {

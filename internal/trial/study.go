@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"sync"
+	"time"
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
@@ -16,6 +17,9 @@ import (
 
 // mostStudies limits the attempts of one command to get a whole study.
 const mostStudies = 2
+
+// usualSlowest is how long a request of the suite may take under a late request, or until a common timeout of tests.
+const usualSlowest = 10 * time.Second
 
 // studied is what a command has learned about the user's suite. Runs that need it wait for each other.
 type studied struct {
@@ -63,13 +67,17 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 
 // learn makes a study. One that is cancelled does not count as an attempt.
 func (q *inquiry) learn(ctx context.Context, k *studied) error {
-	p, patience, err := runner.StudyPlan(q.Spec.Plan, q.outcome.Need.Slowest)
+	need := q.outcome.Need
+	if q.Spec.IsOneOfMany {
+		need = judge.StudyNeed{Slowest: max(need.Slowest, usualSlowest)}
+	}
+	p, patience, err := runner.StudyPlan(q.Spec.Plan, need.Slowest)
 	if err != nil {
 		return err
 	}
 	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so calibration on a fresh copy of the system shows how it fails without a bug", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
-	s.Experiment.NoKills = q.outcome.Need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
+	s.Experiment.NoKills = need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
 	outcome, err := q.trials.runner.Run(ctx, s)
 	if ctx.Err() == nil {
 		k.attempts++

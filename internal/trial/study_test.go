@@ -100,6 +100,31 @@ func TestRun_StudiesTheSuiteAndRepeatsWrongResults(t *testing.T) {
 	}
 }
 
+func TestRun_TheStudyForOneOfManyRunsServesTheLaterOnes(t *testing.T) {
+	for isOneOfMany, want := range map[bool]int{true: 1, false: 2} {
+		var need judge.StudyNeed
+		studies := 0
+		run := func(_ context.Context, s trial.Spec) (trial.Outcome, error) {
+			if s.Experiment == nil {
+				return trial.Outcome{NeedsStudy: true, Need: need}, nil
+			}
+			studies++
+			return trial.Outcome{Study: suite.Study{Complete: true, Patience: s.Experiment.Patience, NoKills: s.Experiment.NoKills}}, nil
+		}
+		trials := trial.New(&trialtest.Script{OnRun: run, OnRejudge: new(failingSuite).rejudge}, nil)
+		for _, need = range []judge.StudyNeed{{NoKills: true}, {Slowest: 11 * time.Second}} {
+			spec := specOf(t, "kill: n1")
+			spec.IsOneOfMany = isOneOfMany
+			if _, err := trials.Run(t.Context(), spec); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if studies != want {
+			t.Errorf("IsOneOfMany is %v: %d studies, want %d", isOneOfMany, studies, want)
+		}
+	}
+}
+
 func TestRun_ASuiteThatFailsInTheStudyEndsAScenario(t *testing.T) {
 	f := failingSuite{studyErr: testcmd.UnfitError("flaky")}
 	if _, err := f.trials().Run(t.Context(), specOf(t, "kill: n1")); !testcmd.IsUnfitSuite(err) {

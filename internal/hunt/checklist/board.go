@@ -23,7 +23,7 @@ const (
 type entry struct {
 	Entry
 	isBusy   bool
-	isMade   bool // it is busy, and its round is over
+	isMade   bool // it is busy, and has had its effect
 	attempts int  // that have not made or not judged it
 	group    int  // of the suspects that are tried together, later ones first; 0: it is no suspect
 	isNamed  bool // a failure points at it, so it gets a new system at once
@@ -76,7 +76,7 @@ func (b *Board) Entries() (all []Entry) {
 // Outcome returns that of an item.
 func (b *Board) Outcome(i Item) Outcome { return b.byName[i.Name()].Outcome }
 
-// NoteMade says that the round of some items is over. They get their outcomes at the end of its run.
+// NoteMade says that some items have had their effect. They get their outcomes at the end of its run.
 func (b *Board) NoteMade(items ...Item) {
 	for _, i := range items {
 		b.byName[i.Name()].isMade = true
@@ -120,6 +120,7 @@ type Demand struct {
 	Number       int  // of the round in its run, from 0
 	HasStarted   bool // the system runs already, although it has had no round
 	OnlySuspects bool
+	SavesStarts  bool            // a new system takes the items first that only a new one can have, so that none is started for them in the end
 	HasTime      func(Item) bool // for a suspect; nil: for all
 	Timing       Timing
 }
@@ -136,6 +137,17 @@ func (d Demand) takes(e *entry) bool {
 	return e.Standing == Untried && !e.isBusy && (d.isNewSystem() || !needsNewSystem) && isWanted
 }
 
+// rank comes before the priority. A forgotten connection takes longest, but needs hardly any processor, so it runs beside the rest.
+func (d Demand) rank(e *entry) int {
+	switch {
+	case !d.SavesStarts || !e.needsNewSystem():
+		return 2
+	case e.Kind == Forgotten:
+		return 0
+	}
+	return 1
+}
+
 func (b *Board) candidates(d Demand) (all []*entry) {
 	for _, e := range b.entries {
 		if d.takes(e) {
@@ -143,7 +155,7 @@ func (b *Board) candidates(d Demand) (all []*entry) {
 		}
 	}
 	slices.SortStableFunc(all, func(x, y *entry) int {
-		return cmp.Or(cmp.Compare(y.group, x.group), cmp.Compare(b.priority(x.Kind), b.priority(y.Kind)))
+		return cmp.Or(cmp.Compare(y.group, x.group), cmp.Compare(d.rank(x), d.rank(y)), cmp.Compare(b.priority(x.Kind), b.priority(y.Kind)))
 	})
 	return all
 }

@@ -173,3 +173,13 @@ func TestBoard_AnItemForOneClientBeginsARunOfItsOwn(t *testing.T) {
 		t.Errorf("the rounds are %+v, %+v and %+v", others, later, own)
 	}
 }
+
+func TestBoard_ACostlySystemFirstTakesWhatNeedsANewOne(t *testing.T) {
+	d := checklisttest.Drawer(t)
+	for _, saves := range []bool{true, false} {
+		round := boardOf(d, shopList(d)).Next(checklist.Demand{SavesStarts: saves})
+		if got := round.Items[0].Kind == checklist.Forgotten; got != saves {
+			t.Errorf("SavesStarts is %v, and the round begins with %s", saves, round.Items[0].Name())
+		}
+	}
+}

@@ -61,3 +61,6 @@ func (k Kind) HasInstrument() bool { return k.is(Power, LongPause) }
 
 // EndsRun reports whether the fault outlasts its round, so that no other can follow.
 func (k Kind) EndsRun() bool { return k.is(LongPause, Forgotten) }
+
+// Hangs reports whether the fault leaves a caller waiting on a connection until its own timeout.
+func (k Kind) Hangs() bool { return k.is(Dead, Forgotten) }

@@ -3,7 +3,6 @@ package checklist
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -42,8 +41,13 @@ type Timing struct {
 }
 
 // isSlow reports whether a service starts so slowly that a further attempt at a fault costs more than a longer wait for its request.
-func (t Timing) isSlow() bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(t.Starts)), func(start time.Duration) bool { return start > 5*time.Second })
+func (t Timing) isSlow() bool { return t.slowestStart() > 5*time.Second }
+
+func (t Timing) slowestStart() (slowest time.Duration) {
+	for _, start := range t.Starts {
+		slowest = max(slowest, start)
+	}
+	return slowest
 }
 
 // Round is some items, and the steps that try them.
@@ -288,4 +292,11 @@ func (t Timing) mostItems() int {
 }
 
 // budget returns how long the faults of a round may take. The more a checkpoint costs, the more faults share one.
-func (t Timing) budget() time.Duration { return 10*time.Second + 6*t.Suite + 2*t.NewSystem }
+func (t Timing) budget() time.Duration {
+	const crashes = 4 // of a slow service, which would otherwise have a round for each
+	budget := 10*time.Second + 6*t.Suite + 2*t.NewSystem
+	if t.isSlow() {
+		budget += crashes * t.slowestStart()
+	}
+	return budget
+}

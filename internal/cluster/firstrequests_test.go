@@ -18,22 +18,21 @@ func TestFirstRequests_GiveOnlyTheirCallerTimeForASecondStart(t *testing.T) {
 	}
 }
 
-func TestStarter_GivesUpASlowLoopOnlyAfterAFaultInTheFirstStart(t *testing.T) {
-	disturbed := Options{FirstRequests: &FirstRequests{}, endsSlowLoops: true}
+func TestLife_ASlowLoopCountsOnlyLongAfterAFault(t *testing.T) {
+	const now = int64(24 * time.Hour)
+	unstruck := &starter{opts: &Options{FirstRequests: &FirstRequests{}, endsSlowLoops: true}}
 	for name, c := range map[string]struct {
-		opts       Options
-		age, lived time.Duration
-		want       bool
+		slowFrom int64
+		lived    time.Duration
+		want     bool
 	}{
-		"a slow loop":         {disturbed, 2 * slowLoopTime, time.Minute, true},
-		"it has only begun":   {disturbed, slowLoopTime / 2, time.Minute, false},
-		"it gets further now": {disturbed, 2 * slowLoopTime, time.Hour, false},
-		"without a fault":     {Options{endsSlowLoops: true}, 2 * slowLoopTime, time.Minute, false},
-		"a written scenario":  {Options{FirstRequests: &FirstRequests{}}, 2 * slowLoopTime, time.Minute, false},
+		"a slow loop":                  {0, time.Minute, true},
+		"a lock may just have expired": {now - int64(90*time.Second), time.Minute, false},
+		"it gets further now":          {0, time.Hour, false},
+		"without a fault":              {unstruck.endOfSlowLoops(), time.Minute, false},
 	} {
-		s := &starter{opts: &c.opts}
-		l := &life{restarts: loopsAtLength, began: time.Now().Add(-c.lived), lastedBefore: time.Minute}
-		if got := s.isLooping(l, c.age); got != c.want {
+		l := &life{restarts: loopsAtLength, began: time.Now().Add(-c.lived), beganAt: now - int64(c.lived), lastedBefore: time.Minute}
+		if got := l.isLooping(c.slowFrom); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

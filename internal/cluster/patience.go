@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"math"
 	"time"
 
 	"whitewater/internal/base/sleep"
@@ -59,7 +60,7 @@ func (s *starter) whileHopeful(parent context.Context, n *Node, began time.Time)
 		for sleep.For(ctx, stallPoll) == nil {
 			age, stalled := time.Since(began), time.Duration(record.Monotonic()-s.hope.Load()) > stallTime
 			switch watched, ok := process.(*supervisor); {
-			case ok && s.isLooping(watched.life.Load(), age):
+			case ok && watched.life.Load().isLooping(s.endOfSlowLoops()):
 				if stalled && age > loopTime {
 					cancel(nil)
 				}
@@ -73,13 +74,23 @@ func (s *starter) whileHopeful(parent context.Context, n *Node, began time.Time)
 	return ctx, func() { cancel(nil) }
 }
 
-// isLooping reports whether a process is one of many in a row, and has not clearly outlived the others. "age" is that of the start.
-func (s *starter) isLooping(l *life, age time.Duration) bool {
+// isLooping reports whether a process is one of many in a row, and has not clearly outlived the others. Long lives count only if one has
+// ended that began after "slowFrom".
+func (l *life) isLooping(slowFrom int64) bool {
 	longest := 3 * settleTime
-	if s.opts.endsSlowLoops && s.opts.FirstRequests.lasts() && age > slowLoopTime {
+	if l.beganAt-int64(l.lastedBefore) > slowFrom {
 		longest = max(longest, 2*l.lastedBefore)
 	}
 	return l.restarts >= loopsAtLength && time.Since(l.began) < longest
+}
+
+// endOfSlowLoops returns the moment for [life.isLooping].
+func (s *starter) endOfSlowLoops() int64 {
+	strikes := s.opts.FirstRequests.Strikes()
+	if !s.opts.endsSlowLoops || !s.opts.FirstRequests.lasts() || len(strikes) == 0 {
+		return math.MaxInt64
+	}
+	return strikes[len(strikes)-1].At + int64(slowLoopTime)
 }
 
 // loopTime returns how long a node may at least crash in a loop. In its first start, it may lack what a job is still making.

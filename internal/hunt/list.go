@@ -90,7 +90,7 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 	}
 	onlySuspects := !h.hasTimeForRun() || h.hasFirstFailure()
 	d := checklist.Demand{Number: number, HasStarted: hasStarted, OnlySuspects: onlySuspects, Timing: timing}
-	d.SavesStarts = h.goesToEnd() && h.starts.costly() > 0
+	d.SavesStarts = h.overlapsWaits() && h.starts.costly() > 0
 	if !h.hasTimeForRun() {
 		d.HasTime = func(i checklist.Item) bool {
 			return slices.ContainsFunc(l.suspicions, func(s *suspicion) bool { return h.hasTimeFor(s) && has(s.items, i) })
@@ -101,6 +101,9 @@ func (h *Hunt) demand(number int, hasStarted bool) checklist.Demand {
 
 // goesToEnd reports whether the time for the whole list matters more than that until the first finding.
 func (h *Hunt) goesToEnd() bool { return h.o.OnlyList && !h.o.First }
+
+// overlapsWaits reports whether runs that mostly wait should begin early, beside the others.
+func (h *Hunt) overlapsWaits() bool { return h.goesToEnd() && h.o.Parallel > 1 }
 
 // hasFirstFailure reports whether a round has failed, and the hunt ends once its fault is found. The caller holds mu.
 func (h *Hunt) hasFirstFailure() bool {

@@ -83,7 +83,7 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
 	began := time.Now()
 	var counting sync.WaitGroup
 	running, stopCounting := context.WithCancel(ctx)
-	counting.Go(func() { r.countMade(running, &runfolder.Folder{Dir: dir}) })
+	counting.Go(func() { r.countMade(running, dir) })
 	ran, err := r.carryOut(ctx, dir, report, r.nextRound)
 	stopCounting()
 	counting.Wait()
@@ -113,9 +113,13 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
 }
 
 // countMade keeps the progress up to date within a round, which takes minutes with a long suite.
-func (r *listRun) countMade(ctx context.Context, folder *runfolder.Folder) {
+func (r *listRun) countMade(ctx context.Context, dir string) {
 	const pause = 10 * time.Second
 	for sleep.For(ctx, pause) == nil {
+		folder, err := runfolder.Open(dir)
+		if err != nil { // the run has not made it yet
+			continue
+		}
 		past, _ := folder.Course() // the end of the round reports the error
 		r.hunt.mu.Lock()
 		r.noteMade(past.Faults)
@@ -198,7 +202,7 @@ func (r *listRun) isOver() bool {
 	}
 	last := r.rounds[len(r.rounds)-1]
 	isOld := r.turn.sinceStarted() > roundsPerStart*r.turn.length()
-	beginsCalibration := r.isSurvey && r.hunt.goesToEnd() && system.HasSuite(r.hunt.o.Drawer.System) // it then runs beside the other rounds
+	beginsCalibration := r.isSurvey && r.hunt.overlapsWaits() && system.HasSuite(r.hunt.o.Drawer.System) // it then runs beside the other rounds
 	needsOwnVerdict := last.IsAlone || beginsCalibration || (last.IsSuspect && r.hunt.list.showsLate)
 	isUnbounded := r.end.IsZero() && r.hunt.elapsed() >= r.hunt.o.For // suspects then need a run that their allowance ends
 	return isOld || isUnbounded || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() || i.NeedsOneClient })

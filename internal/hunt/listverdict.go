@@ -145,7 +145,7 @@ func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) err
 			return nil
 		case len(hit) == 1:
 			return h.keepFor(hit[0], o, ran.Spec.Dir, l.board.Blame)
-		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect && !hit[0].OnlyWarns):
+		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect && !hit[0].Kind.Hangs()):
 		case w.Check != plan.FindCommand || r.rounds[n].IsSuspect || hit[0].Kind.Hangs():
 			l.narrowed = append(l.narrowed, o.Text)
 			l.suspect(&suspicion{items: hit, since: time.Now()}, r.named(w.Text, ran, hit))

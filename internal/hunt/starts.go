@@ -20,7 +20,7 @@ const (
 const (
 	roomyShare = 0.8
 	roomyLooks = 3
-	mostShares = 1.25
+	mostShares = 1.4
 )
 
 // starts staggers the starts of an application. Several at once would starve each other.
@@ -33,7 +33,8 @@ type starts struct {
 	mu                sync.Mutex // guards the fields below
 	starting, running int
 	cost              time.Duration // the length of the shortest start; 0: none has ended yet
-	share             float64       // of the processors, during the first start, which is alone
+	share             float64       // of the processors, during that start
+	firstShare        float64       // likewise, during the first start, which is alone
 	lastBegan         time.Time
 }
 
@@ -92,7 +93,7 @@ func (s *starts) take(isIdle bool, left time.Duration) *turn {
 	isAlone := s.starting+s.running == 0
 	isCheap := s.cost > 0 && !s.isCostly()
 	isLastSeen := time.Since(s.lastBegan) >= 2*roomyLooks*s.lookPause // in the use of the processors
-	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.share <= mostShares
+	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.firstShare <= mostShares
 	fits := s.starting == 0 || fitsBeside
 	hasRoom := s.cost > 0 && fits && isIdle && left > leastStarts*s.cost
 	if !isAlone && !isCheap && !hasRoom {
@@ -115,10 +116,11 @@ func (t *turn) started() {
 	s.starting--
 	s.running++
 	took := t.startedAt.Sub(t.began)
-	if s.cost == 0 {
+	if s.cost == 0 || took < s.cost {
+		s.cost = took
 		s.share = float64(s.busySoFar()-t.busy) / float64(took)
 	}
-	s.cost = min(cmp.Or(s.cost, took), took)
+	s.firstShare = cmp.Or(s.firstShare, s.share)
 }
 
 // end says that the run has ended, with or without a start. t may be nil.

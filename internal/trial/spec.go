@@ -24,7 +24,7 @@ type Spec struct {
 	Try   int    // counts from 1
 	Again string // the command that repeats the run
 
-	// IsOneOfMany means that runs with all other faults follow. Its study of the suite is then made to serve those, too.
+	// IsOneOfMany means that runs with all other faults follow. Its study of the suite then waits long enough for those, too.
 	IsOneOfMany bool
 
 	// See [runner.Options] for these. Each may be nil.

@@ -69,7 +69,7 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	need := q.outcome.Need
 	if q.Spec.IsOneOfMany {
-		need = judge.StudyNeed{Slowest: max(need.Slowest, usualSlowest)}
+		need.Slowest = max(need.Slowest, usualSlowest)
 	}
 	p, patience, err := runner.StudyPlan(q.Spec.Plan, need.Slowest)
 	if err != nil {

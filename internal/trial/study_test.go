@@ -109,10 +109,13 @@ func TestRun_TheStudyForOneOfManyRunsServesTheLaterOnes(t *testing.T) {
 				return trial.Outcome{NeedsStudy: true, Need: need}, nil
 			}
 			studies++
+			if studies == 1 && !s.Experiment.NoKills {
+				t.Error("the first study kills the suite without need, and may get stuck")
+			}
 			return trial.Outcome{Study: suite.Study{Complete: true, Patience: s.Experiment.Patience, NoKills: s.Experiment.NoKills}}, nil
 		}
 		trials := trial.New(&trialtest.Script{OnRun: run, OnRejudge: new(failingSuite).rejudge}, nil)
-		for _, need = range []judge.StudyNeed{{NoKills: true}, {Slowest: 11 * time.Second}} {
+		for _, need = range []judge.StudyNeed{{NoKills: true}, {NoKills: true, Slowest: 11 * time.Second}} {
 			spec := specOf(t, "kill: n1")
 			spec.IsOneOfMany = isOneOfMany
 			if _, err := trials.Run(t.Context(), spec); err != nil {

@@ -191,7 +191,7 @@ func (b *Board) Next(d Demand) *Round {
 			break
 		}
 		cost := d.Timing.cost(e.Item, w.Items)
-		hasRoom := spent+cost <= d.Timing.budget() || first.group > 0
+		hasRoom := spent+cost <= d.Timing.budget(e.Item) || first.group > 0
 		if e == first || (hasRoom && b.belongTogether(first, e) && !slices.ContainsFunc(w.Items, func(i Item) bool { return b.conflict(i, e.Item) })) {
 			e.isBusy = true
 			e.isMade = false

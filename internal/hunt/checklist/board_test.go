@@ -183,3 +183,12 @@ func TestBoard_ACostlySystemFirstTakesWhatNeedsANewOne(t *testing.T) {
 		}
 	}
 }
+
+func TestBoard_CrashesOfASlowServiceShareARound(t *testing.T) {
+	d := checklisttest.Drawer(t, "kill-caller")
+	round := boardOf(d, shopList(d)).Next(checklist.Demand{Timing: checklist.Timing{Starts: map[string]time.Duration{"api": time.Minute}}})
+	ofAPI := slices.DeleteFunc(round.Items, func(i checklist.Item) bool { return i.Service != "api" })
+	if len(ofAPI) < 2 || len(ofAPI) > 4 {
+		t.Errorf("the round has %v", ofAPI)
+	}
+}

@@ -291,11 +291,11 @@ func (t Timing) mostItems() int {
 	return mostInRound
 }
 
-// budget returns how long the faults of a round may take. The more a checkpoint costs, the more faults share one.
-func (t Timing) budget() time.Duration {
+// budget returns how long the faults of a round may take, up to an item. The more a checkpoint costs, the more faults share one.
+func (t Timing) budget(last Item) time.Duration {
 	const crashes = 4 // of a slow service, which would otherwise have a round for each
 	budget := 10*time.Second + 6*t.Suite + 2*t.NewSystem
-	if t.isSlow() {
+	if t.isSlow() && last.Kind == Crash {
 		budget += crashes * t.slowestStart()
 	}
 	return budget

@@ -63,9 +63,6 @@ func (l List) validate(v yamlfile.Value) {
 	}
 }
 
-// pathOfLogs matches the part of a message that depends on the folder of its run.
-var pathOfLogs = regexp.MustCompile(`(; its (?:logs are|output is) in )[^;]*`)
-
 // Proposal returns an entry for each sighting under a heading, or "". All of it can be appended to a file.
 func Proposal(all []Sighting) string {
 	const mostEntries, mostOthers = 40, 5
@@ -78,8 +75,7 @@ func Proposal(all []Sighting) string {
 		if others := s.Faults[1:min(len(s.Faults), 1+mostOthers)]; len(others) > 0 {
 			remark = fmt.Sprintf(" # the last one; before it came %q", others)
 		}
-		failed := pathOfLogs.ReplaceAllString(s.Failed, "${1}*")
-		entry := fmt.Sprintf("- fault: %q%s\n  failed: %q\n  reason: not yet fixed\n", s.Faults[0], remark, failed)
+		entry := fmt.Sprintf("- fault: %q%s\n  failed: %q\n  reason: not yet fixed\n", s.Faults[0], remark, s.inAnyFolder())
 		if !slices.Contains(entries, entry) {
 			entries = append(entries, entry)
 		}

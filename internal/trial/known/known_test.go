@@ -30,10 +30,10 @@ func TestProposal_CanBePasted(t *testing.T) {
 
 func TestProposal_HoldsInAnotherFolder(t *testing.T) {
 	seen := func(dir, cause string) []known.Sighting {
-		return []known.Sighting{{Failed: "api was not ready in time; its logs are in " + dir + "/api; " + cause, Faults: []string{"kill: api"}}}
+		return []known.Sighting{{Failed: "api was not ready in time; its logs are in " + dir + "/api" + cause, Faults: []string{"kill: api"}}}
 	}
-	list, err := read(t, known.Proposal(seen("runs", "no table")))
-	if err != nil || !list.Covers(seen("ci", "no table")) || list.Covers(seen("runs", "no memory")) {
+	list, err := read(t, known.Proposal(seen("runs", "")))
+	if err != nil || !list.Covers(seen("ci", "")) || list.Covers(seen("runs", "; it has been restarted")) {
 		t.Errorf("got %v, %v", list, err)
 	}
 }

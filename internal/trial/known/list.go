@@ -28,7 +28,10 @@ func (e Entry) HasFault(faults []string) bool {
 	return slices.ContainsFunc(faults, func(fault string) bool { return fits(e.Fault, fault) })
 }
 
-func (e Entry) matches(s Sighting) bool { return fits(e.Failed, s.Failed) && e.HasFault(s.Faults) }
+func (e Entry) matches(s Sighting) bool {
+	hasWords := fits(e.Failed, s.Failed) || fits(e.Failed, s.inAnyFolder())
+	return hasWords && e.HasFault(s.Faults)
+}
 
 // fits reports whether a pattern matches a whole text.
 func fits(pattern, text string) bool {

@@ -3,6 +3,7 @@ package known
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"whitewater/internal/check"
@@ -18,6 +19,11 @@ type Sighting struct {
 	Failed string   `json:"failed"`
 	Faults []string `json:"faults"` // see FaultNames
 }
+
+var pathOfLogs = regexp.MustCompile(`; its (?:logs are|output is) in [^;]*`)
+
+// inAnyFolder returns what has failed, without the part that depends on the folder of the run.
+func (s Sighting) inAnyFolder() string { return pathOfLogs.ReplaceAllString(s.Failed, "") }
 
 // FaultNames names the faults that had an effect until a moment, the latest first. With 0, it takes all. It returns at least one name.
 func FaultNames(sys *system.System, faults []check.Fault, until int64) (names []string) {

@@ -94,6 +94,7 @@ func (c *course) noteRound(reached reached, faults []check.Fault, took time.Dura
 	h := c.hunt
 	h.longestRound = max(h.longestRound, took)
 	h.knowledge.learnServices(reached.services)
+	h.starts.notePass(reached.suiteTime)
 	c.learn(reached, faults)
 }
 

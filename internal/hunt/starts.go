@@ -23,6 +23,10 @@ const (
 	mostShares = 1.4
 )
 
+// mostSlowdown is how many times the processors all runs together may ask for, if they stay as busy as in their starts. A pass of the suite
+// that takes three times as long as usual is killed.
+const mostSlowdown = 2
+
 // starts staggers the starts of an application. Several at once would starve each other.
 type starts struct {
 	// busy returns for how long all processors have worked so far; nil: that is not known.
@@ -35,6 +39,7 @@ type starts struct {
 	cost              time.Duration // the length of the shortest start; 0: none has ended yet
 	share             float64       // of the processors, during that start
 	firstShare        float64       // likewise, during the first start, which is alone
+	staysBusy         bool          // see notePass
 	lastBegan         time.Time
 }
 
@@ -67,6 +72,13 @@ func (s *starts) isCostly() bool {
 	return s.cost >= slowStart && (s.busy == nil || s.share >= busyShare)
 }
 
+// notePass takes the length of a pass of the suite. If its two passes are half of a start, a run stays about that busy, apart from lulls.
+func (s *starts) notePass(pass time.Duration) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.staysBusy = s.staysBusy || 2*pass >= s.cost/2
+}
+
 // await returns when a run may start; nil if none should any more. The first starts alone, which shows its cost. After a costly start,
 // another run begins only when the processors have room for it, and "left" has time for its rounds.
 func (s *starts) await(ctx context.Context, goesOn func() bool, left func() time.Duration) *turn {
@@ -95,7 +107,8 @@ func (s *starts) take(isIdle bool, left time.Duration) *turn {
 	isLastSeen := time.Since(s.lastBegan) >= 2*roomyLooks*s.lookPause // in the use of the processors
 	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.firstShare <= mostShares
 	fits := s.starting == 0 || fitsBeside
-	hasRoom := s.cost > 0 && fits && isIdle && left > leastStarts*s.cost
+	isCrowded := s.staysBusy && float64(s.starting+s.running+1)*s.firstShare > mostSlowdown
+	hasRoom := s.cost > 0 && fits && !isCrowded && isIdle && left > leastStarts*s.cost
 	if !isAlone && !isCheap && !hasRoom {
 		return nil
 	}

@@ -47,6 +47,20 @@ func TestStarts_FollowWhatTheFirstCosts(t *testing.T) {
 	}
 }
 
+func TestStarts_ALullCrowdsNoSuiteThatKeepsTheProcessorsBusy(t *testing.T) {
+	for pass, want := range map[time.Duration]int{time.Second: 4, 20 * time.Second: 2} {
+		s := &starts{cost: 50 * time.Second, share: 0.8, firstShare: 0.8}
+		s.notePass(pass)
+		for s.running < 4 && s.take(true, time.Hour) != nil {
+			s.starting--
+			s.running++
+		}
+		if s.running != want {
+			t.Errorf("with a pass of %v, %d systems run, want %d", pass, s.running, want)
+		}
+	}
+}
+
 func TestRounds_AfterAFailureProveNothing(t *testing.T) {
 	p, err := plan.Parse("p.yaml", []byte(`name: p
 needs: tests

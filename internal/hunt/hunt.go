@@ -243,10 +243,13 @@ func (h *Hunt) needsShrinking(f huntfolder.Failure) bool {
 	return h.o.ShrinkFor > 0 && !endsList && !h.isSideFinding(f) && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.isKnown(f)
 }
 
-// isSideFinding reports whether a failure is that of a whole round, while the list has named the one fault that the user waits for.
-func (h *Hunt) isSideFinding(f huntfolder.Failure) bool {
-	return h.o.OnlyList && h.o.First && f.Item == "" && slices.ContainsFunc(h.failures, func(other huntfolder.Failure) bool {
-		return other.Item != "" && !h.isKnown(other) && !other.Control.BlamesInstruments()
+// isSideFinding reports whether a failure is that of a whole round, and nobody waits for its fault.
+func (h *Hunt) isSideFinding(f huntfolder.Failure) bool { return f.Item == "" && h.hasNamedFirst() }
+
+// hasNamedFirst reports whether the list has named the one fault that the user waits for.
+func (h *Hunt) hasNamedFirst() bool {
+	return h.o.OnlyList && h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
+		return f.Item != "" && !h.isKnown(f) && !f.Control.BlamesInstruments()
 	})
 }
 

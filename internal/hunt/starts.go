@@ -107,7 +107,7 @@ func (s *starts) take(isIdle bool, left time.Duration) *turn {
 	isLastSeen := time.Since(s.lastBegan) >= 2*roomyLooks*s.lookPause // in the use of the processors
 	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.firstShare <= mostShares
 	fits := s.starting == 0 || fitsBeside
-	isCrowded := s.staysBusy && float64(s.starting+s.running+1)*s.firstShare > mostSlowdown
+	isCrowded := s.staysBusy && float64(s.starting+s.running+1)*max(s.firstShare, s.share) > mostSlowdown
 	hasRoom := s.cost > 0 && fits && !isCrowded && isIdle && left > leastStarts*s.cost
 	if !isAlone && !isCheap && !hasRoom {
 		return nil

@@ -60,7 +60,7 @@ func (h *Hunt) explain(run *huntfolder.Run, p *plan.Plan, result runfolder.Resul
 func (h *Hunt) hasUnexplained() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.unexplained != nil
+	return h.unexplained != nil && !h.hasNamedFirst()
 }
 
 // shrinkUnexplained makes the run a failure of its own, or adds its trigger to the failure that it resembles.

@@ -174,7 +174,7 @@ func (r *run) endedBy(st *plan.Step) []*stage.Entry {
 // patienceOf returns how long a step may wait without progress. A request may come only once in each run of a suite.
 func (r *run) patienceOf(st *plan.Step) time.Duration {
 	within := st.Within.Or(r.o.System.Patience())
-	if r.plan.BestEffort && !r.commands.IsSuiteTheLoad() { // it rests, so no pass is worth waiting for
+	if r.plan.BestEffort && r.commands != nil && r.commands.IsDrained() { // no pass will come
 		return within
 	}
 	switch st.Action.(type) {

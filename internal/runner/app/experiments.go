@@ -108,7 +108,7 @@ func (e *experiments) tryCalm(ctx context.Context) {
 	least = max(least, first+1) // the writes and the links are not known yet
 	began := time.Now()
 	for n := first; ctx.Err() == nil && n < mostCalmTries && (n < least || time.Since(began) < calmTime); n++ {
-		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, least), 1)
+		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, max(least, n+1)), 1)
 		x, writes := e.Suite.ExperimentWithSuite(ctx)
 		end()
 		e.study.Calm = append(e.study.Calm, x.Seen)

@@ -327,6 +327,13 @@ func (c *Composer) IsPaused() bool {
 	return c.gate.paused
 }
 
+// IsDrained reports whether no driver runs, and none may start.
+func (c *Composer) IsDrained() bool {
+	c.gate.mu.Lock()
+	defer c.gate.mu.Unlock()
+	return c.gate.paused && c.gate.drivers == 0
+}
+
 // Resume ends a pause.
 func (c *Composer) Resume() { c.gate.change(func() { c.gate.paused = false }) }
 

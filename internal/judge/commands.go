@@ -97,6 +97,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 	case runfolder.Failed:
 		f.Verdict = check.Fail
 		f.Gists = t.gistsOf(x)
+		f.FormerGist = x.Seen.FormerGist
 		if x.Said == "" {
 			f.Summary = fmt.Sprintf("%s failed without any output (%s)", x, x.How)
 		} else {

@@ -29,6 +29,7 @@ const (
 	excuseAccepted    = "only-accepted"
 	excuseDependency  = "lost-dependency"
 	excusePrinted     = "only-printed"
+	excuseLeftovers   = "leftovers"
 	excusePower       = "shared-power"
 	excuseNeverServed = "never-served"
 	excuseNeverRead   = "never-read"
@@ -59,6 +60,8 @@ func (j *judgment) excuses() []Excuse {
 			"The recovery or a final check failed while a caller still waited on a dead or forgotten connection, and the file has neither `recovery` nor `longest_timeout`."),
 		excuse("flaky-suite", wrong, sources{check.Commands}, check.Allowed, j.suite.flakySuite,
 			"After the faults, the suite passed several times. It also failed, but in the same way and about as often as without faults."),
+		excuse(excuseLeftovers, wrong, sources{check.Commands}, check.Allowed, j.suite.leftovers,
+			"After the faults, at most a tenth of the tests failed, each just as it does on [the data of an interrupted run](../guides/suite.md#tests-that-leave-data-behind). All others passed."),
 		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, j.suite.suiteItself,
 			"[Calibration](../guides/suite.md#calibration) was cancelled, or showed that the suite is not idempotent or is too flaky to judge."),
 		excuse("hung-command", late, sources{check.Commands}, check.Unknown, j.tries.hungCommand,

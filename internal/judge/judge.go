@@ -88,5 +88,7 @@ func SoFar(ctx context.Context, folder *runfolder.Folder) (runfolder.Result, err
 	if err != nil {
 		return runfolder.Result{}, err
 	}
-	return j.judge(ctx, e, j.answers.checks(e))
+	result, err := j.judge(ctx, e, j.answers.checks(e))
+	result.Findings = slices.DeleteFunc(result.Findings, j.suite.maySetAside)
+	return result, err
 }

@@ -93,7 +93,7 @@ func (u *userSuite) wasInterrupted(last runfolder.Execution) bool {
 	study := u.study()
 	for _, x := range slices.Backward(u.commands.suiteTries()) {
 		if x.Command != last.Command || hasSucceeded(x) {
-			return !hasSucceeded(x)
+			return !isCleanPass(x, study)
 		}
 		if x.Kind.IsLast() && !study.MayTrip(x.Seen) {
 			return true

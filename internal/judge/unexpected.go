@@ -56,7 +56,7 @@ func (b *plantedBug) unexpectedIn(f check.Finding, hasWrongState bool) string {
 	if b.demands(f) {
 		saying := phrase.WithoutValues(b.plan.ExpectFail.Saying)
 		for _, gist := range f.Gists[min(1, len(f.Gists)):] { // the summary is about the first
-			if !strings.Contains(phrase.WithoutValues(gist), saying) {
+			if f.FormerGist == "" && !strings.Contains(phrase.WithoutValues(gist), saying) { // scenarios may rely on a single gist
 				return gist
 			}
 		}

@@ -52,7 +52,7 @@ func warningOf(f check.Finding) runfolder.Warning {
 	if advice := writes.Advice(f); advice != "" {
 		w.Text += ". " + strings.TrimSuffix(advice, ".")
 	}
-	if f.Seen == 0 { // otherwise it may have happened at any time in between
+	if f.Seen == 0 && f.Excuse != excuseLeftovers { // otherwise it may have happened at any time in between
 		w.When = f.When
 	}
 	return w

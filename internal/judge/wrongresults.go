@@ -51,7 +51,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 				all = append(all, s)
 			}
 		}
-		afterPass = hasSucceeded(x)
+		afterPass = isCleanPass(x, study)
 	}
 	return all
 }

@@ -11,6 +11,7 @@ import (
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/crash"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/child"
@@ -31,6 +32,7 @@ type runRequest struct {
 	Salt           uint64
 	StudyPatience  time.Duration
 	StudyNoKills   bool
+	StudyAim       *suite.Try
 	Ask            bool // Options.Decided is set
 	Rounds         bool // Options.NextRound is set
 	Hold           bool // Options.Hold is set, and the child inherits its socket
@@ -69,7 +71,7 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 	stop, _ := process.Request(ctx, runRequest{ // if the child has ended, its reports show that
 		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
 		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
-		Learned: o.Learned, Salt: o.Salt, StudyPatience: o.StudyPatience, StudyNoKills: o.StudyNoKills,
+		Learned: o.Learned, Salt: o.Salt, StudyPatience: o.StudyPatience, StudyNoKills: o.StudyNoKills, StudyAim: o.StudyAim,
 	})
 	defer stop()
 	last := relay(ctx, process, o, folder)

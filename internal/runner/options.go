@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/steady"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -58,6 +59,7 @@ type Options struct {
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
 	StudyPatience time.Duration // see [StudyPlan]; 0: the run is no study
 	StudyNoKills  bool          // the study interrupts no run of the suite
+	StudyAim      *suite.Try    // the study only interrupts the tests that have failed in this try; may be nil
 
 	socket *os.File                       // with Hold: see [attach.Listen]
 	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system

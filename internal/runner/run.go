@@ -263,7 +263,7 @@ func (r *run) startCluster(ctx context.Context, prepare func(*cluster.Options)) 
 	if r.record != nil {
 		cluster.FollowFaultyStart(&o, r.record.Machine.Follow)
 	}
-	if r.plan.BestEffort && !r.o.System.PromisesTime() { // giving up early then accuses nobody
+	if r.o.more != nil && !r.o.System.PromisesTime() { // in a hunt, giving up early then accuses nobody
 		cluster.EndSlowLoops(&o)
 	}
 	r.requests.Enter(request.Starting)

@@ -52,6 +52,12 @@ func ofASuite() []FollowUp {
 		Outcome: "The run is judged again. A failure that the suite also has on a sound system does not count.",
 		applies: (*inquiry).needsStudy, make: (*inquiry).study,
 	}, {
+		Name:    "leftovers",
+		When:    "A test has failed after the suite was interrupted, and calibration has interrupted only some tests.",
+		Runs:    "The suite on a fresh copy of the system, where that test [cannot clean up](../guides/suite.md#tests-that-leave-data-behind). Once for each such failure in a command.",
+		Outcome: "If the test fails there too, its failure does not count against the system.",
+		applies: (*inquiry).mayHaveTripped, make: (*inquiry).seekLeftovers,
+	}, {
 		Name:    "clean failure",
 		When:    "A test has failed in a way that calibration never showed, and a fault at a request has left work half done.",
 		Runs:    "The rounds with such failures, with `lose` or `close` in place of those faults, once. The result holds for the whole command.",

@@ -60,6 +60,7 @@ func experiment(ctx context.Context, p *plan.Plan, o runner.Options, e Experimen
 	o.Salt = uint64(e.Salt)
 	o.StudyPatience = e.Patience
 	o.StudyNoKills = e.NoKills
+	o.StudyAim = e.Aim
 	folder, err := runner.Run(ctx, p, o)
 	if e.Patience > 0 {
 		if err != nil {
@@ -106,9 +107,13 @@ func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) 
 		return Outcome{}, err
 	}
 	result, err := judge.Rewrite(ctx, dir)
-	if err != nil || result.Verdict == check.Fail {
-		return Outcome{Result: result}, err
+	outcome := Outcome{Result: result}
+	if err == nil && record.Study.FewKills {
+		outcome.Trips, err = judge.PossibleTrips(folder)
 	}
-	wrong, uncontrolled, err := judge.Suspects(folder)
-	return Outcome{Result: result, Wrong: wrong, Uncontrolled: uncontrolled}, err
+	if err != nil || result.Verdict == check.Fail {
+		return outcome, err
+	}
+	outcome.Wrong, outcome.Uncontrolled, err = judge.Suspects(folder)
+	return outcome, err
 }

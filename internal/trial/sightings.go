@@ -32,7 +32,7 @@ func (s Symptom) After(sys *system.System, faults []check.Fault) Symptom {
 	names := known.FaultNames(sys, faults, s.Shown)
 	s.Sightings = nil
 	for _, gist := range s.gists {
-		s.Sightings = append(s.Sightings, known.Sighting{Failed: gist, Faults: names})
+		s.Sightings = append(s.Sightings, known.Sighting{Failed: gist, Former: s.formerGist, Faults: names})
 	}
 	return s
 }

@@ -45,7 +45,8 @@ type Experiment struct {
 
 	// Patience makes the run a study: see [runner.StudyPlan].
 	Patience time.Duration
-	NoKills  bool // see [judge.StudyNeed]
+	NoKills  bool       // see [judge.StudyNeed]
+	Aim      *suite.Try // see [runner.Options.StudyAim]
 
 	// Seek has the wrong results for which the run is searched. Study says which results are wrong.
 	Seek  []judge.Sighting
@@ -63,6 +64,7 @@ type Outcome struct {
 	Need         judge.StudyNeed  // likewise
 	Wrong        []judge.Sighting // only from [Runner.Rejudge]: see [judge.Suspects]
 	Uncontrolled []judge.Sighting // likewise
+	Trips        []suite.Try      // likewise: see [judge.PossibleTrips]
 
 	Study    suite.Study     // of a study
 	Tries    []int           // for each of Experiment.Seek: see [judge.TriesUntil]

@@ -29,8 +29,9 @@ type Symptom struct {
 	Summary string
 	Shown   int64 // when it came to light, by the clock of the run; 0: unknown
 
-	Sightings []known.Sighting // set by After
-	gists     []string
+	Sightings  []known.Sighting // set by After
+	gists      []string
+	formerGist string
 }
 
 // SameFailure reports whether a symptom in a further run shows a failure again. Repeats, control runs and the shrinker all ask this.
@@ -108,6 +109,7 @@ func SymptomOf(f check.Finding) Symptom {
 		}
 	}
 	s.gists = gistsOf(f, s.Identity)
+	s.formerGist = f.FormerGist
 	return s
 }
 

@@ -205,6 +205,9 @@ func faultSteps(c combination) (begin, end string) {
 	case "kill", "stop", "power", "readdress":
 		return c.fault + ": " + target, "restart: " + target
 	case "request":
+		if c.suite == "many" && c.reaction == "reconnects" {
+			return "requests: {each: [{from: app, then: lose-reply}, {from: clients, name: DELETE /orders, then: lose}]}", ""
+		}
 		if c.target == "app" {
 			return fmt.Sprintf("request: {from: %s, to: db, then: kill-caller, for: 500ms}", first), ""
 		}

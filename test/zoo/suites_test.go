@@ -13,6 +13,7 @@ func suites() []combination {
 		{suite: "slow", kind: "server", reaction: "charges-again", fault: "request"},
 		{suite: "cleans-first", kind: "server", reaction: "charges-again", fault: "request"},
 		{suite: "flaky", kind: "server", reaction: "charges-again", fault: "request"},
+		{suite: "many", kind: "server", reaction: "charges-again", fault: "request"},
 		{suite: "retries-anew", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "fresh", kind: "server", reaction: "hangs", fault: "kill"},
 		{suite: "fresh", kind: "servers", reaction: "hangs", fault: "request", style: "refuses"},
@@ -25,6 +26,7 @@ func suites() []combination {
 		{suite: "polling", kind: "worker", reaction: "reconnects", fault: "partition"},
 		{suite: "retries", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "polling", kind: "worker", reaction: "reconnects-late", fault: "partition", recovery: "15s"},
+		{suite: "many", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "cleans-last", kind: "server", reaction: "reconnects", fault: "request"},
 	}
 	usual := combination{
@@ -53,6 +55,8 @@ func suiteOracle(c combination) verdicts {
 		return pass("a test gives up waiting for a worker that comes back in time").saying("may only have waited too briefly")
 	case c.reaction == "hangs":
 		return fail("the suite never again passes several times in a row")
+	case c.suite == "many":
+		return pass("one test of many trips over its own order").saying("only the other 40 tests have judged")
 	case c.suite == "cleans-last":
 		return unknown("the system is sound, but an interrupted test leaves an order behind").saying("never passes again after it was interrupted")
 	}

@@ -25,7 +25,7 @@ type goTest struct {
 }
 
 // decodeGoTest returns the failed tests among the events in an output, how many have passed, and the output with the text of each
-// event in its place. A test that has failed only because one of its subtests has is left out.
+// event in its place. A test that has failed only because one of its subtests has counts as passed.
 func decodeGoTest(output string) (failed []goTest, passed int, plain string) {
 	var text strings.Builder
 	said := map[[2]string][]string{}
@@ -40,11 +40,12 @@ func decodeGoTest(output string) (failed []goTest, passed int, plain string) {
 		if !strings.HasPrefix(e.Output, "=== ") && !strings.HasPrefix(strings.TrimSpace(e.Output), "--- ") {
 			said[key] = append(said[key], e.Output)
 		}
-		if e.Action == "pass" && e.Test != "" {
-			passed++
-		}
 		isSubtest := func(t goTest) bool { return t.Package == e.Package && strings.HasPrefix(t.Test, e.Test+"/") }
-		if e.Action == "fail" && e.Test != "" && len(failed) < mostFailures && !slices.ContainsFunc(failed, isSubtest) {
+		switch {
+		case e.Test == "":
+		case e.Action == "pass", e.Action == "fail" && slices.ContainsFunc(failed, isSubtest):
+			passed++
+		case e.Action == "fail" && len(failed) < mostFailures:
 			failed = append(failed, goTest{e, withoutColours(strings.Join(said[key], ""))})
 		}
 	}

@@ -28,16 +28,17 @@ type Circumstances struct {
 func (s Study) Judge(t Try, f Failure, c Circumstances) Meaning {
 	f = f.withShape()
 	hasIt := func(other Try) bool { return other.has(f) }
-	if s.isFlaky(f) || s.isRefused(t, f, c) || (!c.AfterPass && slices.ContainsFunc(s.Tripped, hasIt)) {
+	isTrip := !c.AfterPass && (slices.ContainsFunc(s.Tripped, hasIt) || s.IsLastingTrip(f))
+	if s.isFlaky(f) || s.isRefused(t, f, c) || isTrip {
 		return Expected
 	}
 	withError, withoutError := s.recall(f)
 	switch {
 	case withError && !withoutError && !s.isAnswered(t):
 		return Expected
-	case withError, withoutError, s.mayHaveGivenUp(t, f), s.mayHaveTimedOut(t, f):
+	case withError, withoutError, s.mayHaveGivenUp(t, f), s.mayHaveTimedOut(t, f), s.missedOutages(f):
 		return Waited
-	case !c.AfterPass && len(s.Tripped) > 0:
+	case !c.AfterPass && (len(s.Tripped) > 0 || s.canTrip(f)):
 		return Tripped
 	case s.MayBeStopped(t):
 		return Stopped
@@ -63,7 +64,11 @@ func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 	if t.Retried > 0 { // the next test may have sent the same request
 		errors = append(errors, slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool { return !serverError.MatchString(text) })...)
 	}
-	return fatal >= len(t.Failures) || f.quotesOneOf(errors)
+	failed := t.Failures
+	if !c.AfterPass {
+		failed = slices.DeleteFunc(slices.Clone(failed), s.IsLastingTrip)
+	}
+	return fatal >= len(failed) || f.quotesOneOf(errors)
 }
 
 // recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.
@@ -108,16 +113,13 @@ const shortestSleep = 200 * time.Millisecond
 // later one can fail in other words.
 func (s Study) mayHaveGivenUp(t Try, f Failure) bool {
 	var inVain time.Duration // the shortest such wait
-	hasTest := func(other Try) bool {
-		return slices.ContainsFunc(other.Failures, func(known Failure) bool { return known.Test == f.Test })
-	}
-	isReached := slices.ContainsFunc(slices.Concat(s.Slow, s.Away), hasTest)
+	isReached := hasTest(slices.Concat(s.Slow, s.Away), f)
 	waits := false
 	for _, slow := range s.Slow {
 		if !slow.HasFailed() || !s.isAnswered(slow) {
 			continue
 		}
-		waits = waits || hasTest(slow)
+		waits = waits || hasTest([]Try{slow}, f)
 		if inVain == 0 || slow.Waited < inVain {
 			inVain = slow.Waited
 		}

@@ -15,9 +15,9 @@ func failuresOfFile(t *testing.T, name string) []Failure {
 	}
 	var r Reader
 	if filepath.Ext(name) == ".xml" {
-		return r.Failed("", [][]byte{text})
+		return r.Failed(Try{}, "", [][]byte{text}).Failures
 	}
-	return r.Failed(string(text), nil)
+	return r.Failed(Try{}, string(text), nil).Failures
 }
 
 func TestReader_QuotesRealRunners(t *testing.T) {
@@ -56,7 +56,7 @@ func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
 	var r Reader
 	r.Passed(`{"Action":"output","Test":"TestCharges/once","Output":"    shop_test.go:9: placing an order\n"}`, nil)
 	text, _ := os.ReadFile("testdata/go.jsonl")
-	if got := r.Failed(string(text), [][]byte{[]byte("<damaged")}); len(got) != 1 || got[0].Assertion != "got 2 charges, want 1" {
+	if got := r.Failed(Try{}, string(text), [][]byte{[]byte("<damaged")}).Failures; len(got) != 1 || got[0].Assertion != "got 2 charges, want 1" {
 		t.Errorf("%+v", got)
 	}
 }
@@ -64,7 +64,7 @@ func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
 func TestSameFailure_OfWholeOutputs(t *testing.T) {
 	var r Reader
 	r.Passed("..\nRan 2 tests", nil)
-	of := func(output string) Failure { return r.Failed(output, nil)[0] }
+	of := func(output string) Failure { return r.Failed(Try{}, output, nil).Failures[0] }
 	const pay, ship = "FAIL: pay\nAssertionError: 0 != 1\n", "FAIL: ship\nValueError: no parcel p-17\n"
 	known := of("FF\n" + pay + ship + "2 failures")
 	for output, want := range map[string]bool{
@@ -86,7 +86,7 @@ func TestSameFailure_OfWholeOutputs(t *testing.T) {
 
 func TestReader_NamesATestAsPytestDoes(t *testing.T) {
 	const report = `<testsuite name="pytest"><testcase classname="e2e.test_shop.TestPay" name="test_once[1.5]"><failure/></testcase></testsuite>`
-	if got := new(Reader).Failed("", [][]byte{[]byte(report)})[0].Test; got != "e2e/test_shop.py::TestPay::test_once[1.5]" {
+	if got := new(Reader).Failed(Try{}, "", [][]byte{[]byte(report)}).Failures[0].Test; got != "e2e/test_shop.py::TestPay::test_once[1.5]" {
 		t.Error(got)
 	}
 }
@@ -95,7 +95,7 @@ func TestReader_LimitsAReport(t *testing.T) {
 	nested := func(depth int, name string) Failure {
 		test := `<testcase name="` + name + `"><failure/></testcase>`
 		report := strings.Repeat("<testsuite>", depth) + test + strings.Repeat("</testsuite>", depth)
-		return new(Reader).Failed("no", [][]byte{[]byte(report)})[0]
+		return new(Reader).Failed(Try{}, "no", [][]byte{[]byte(report)}).Failures[0]
 	}
 	if got := nested(2000, "deep"); got.Test != "" {
 		t.Errorf("it has read %+v", got)

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -12,7 +13,7 @@ const (
 )
 
 // NoReport is the advice for a suite whose failure names no test.
-const NoReport = "for the name and the assertion of each test, let the suite write JUnit XML into $WHITEWATER_WORK, or use `go test -json`"
+const NoReport = "for the name and the assertion of each test, let the suite write JUnit XML into $WHITEWATER_WORK, or use `go test -v`"
 
 // Reader finds the failures in the tries of one suite. Its zero value is ready for use.
 type Reader struct {
@@ -31,30 +32,46 @@ func (r *Reader) Passed(output string, reports [][]byte) (tests int) {
 			r.usual[fingerprint(line)] = true
 		}
 	}
+	_, inText := decodeVerboseGoTest(withoutColours(plain))
+	return max(testsIn(reports), cmp.Or(inOutput, inText))
+}
+
+func testsIn(reports [][]byte) (tests int) {
 	for _, report := range reports {
 		if n, isFit := surveyJUnit(report); isFit {
 			tests += n
 		}
 	}
-	return max(tests, inOutput)
+	return tests
 }
 
-// Failed returns the failures of a try that has failed, at least one. "reports" are the XML files that it has written.
-func (r *Reader) Failed(output string, reports [][]byte) (all []Failure) {
+// Failed returns a try that has failed with the results of its tests: at least one failure. "reports" are the XML files that it has written.
+func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
+	var inReports []Failure
 	for _, report := range reports {
-		all = append(all, failuresInJUnit(report)...)
+		inReports = append(inReports, failuresInJUnit(report)...)
 	}
-	tests, _, plain := decodeGoTest(output)
-	if len(all) == 0 {
-		for _, t := range tests {
-			all = append(all, t.failure(r.unusual(t.lines)))
+	if len(inReports) > 0 {
+		try.Failures = inReports[:min(len(inReports), mostFailures)]
+		try.Tests = max(0, testsIn(reports)-len(inReports))
+		return try
+	}
+	failed, passed, plain := decodeGoTest(output)
+	if len(failed) == 0 {
+		lines := slices.DeleteFunc(withoutColours(plain), func(line string) bool { return strings.TrimSpace(line) == "" })
+		whole := failureOfOutput(lines, r.unusual(lines))
+		failed, passed = decodeVerboseGoTest(lines)
+		if len(failed) == 0 {
+			try.Failures = []Failure{whole}
+			return try
 		}
+		try.FormerGist = whole.Gist()
 	}
-	if len(all) > 0 {
-		return all[:min(len(all), mostFailures)]
+	for _, t := range failed {
+		try.Failures = append(try.Failures, t.failure(r.unusual(t.lines)))
 	}
-	lines := slices.DeleteFunc(withoutColours(plain), func(line string) bool { return strings.TrimSpace(line) == "" })
-	return []Failure{failureOfOutput(lines, r.unusual(lines))}
+	try.Tests = passed
+	return try
 }
 
 func (r *Reader) unusual(lines []string) []string {

@@ -10,8 +10,11 @@ type Study struct {
 	Calm []Try `json:"calm,omitempty"` // without any fault; none: the study did not get so far
 
 	Tripped []Try `json:"tripped,omitempty"`  // they have failed after a try that was killed halfway
-	Stuck   bool  `json:"stuck,omitempty"`    // the suite has not passed again after those, so no other experiment was made
+	Stuck   bool  `json:"stuck,omitempty"`    // the suite has not passed again after those; other experiments follow only if few tests fail
 	NoKills bool  `json:"no_kills,omitempty"` // no try was killed, because nothing depended on that
+
+	FewKills  bool       `json:"few_kills,omitempty"` // the kills have left out some writes of the suite
+	Leftovers []Leftover `json:"leftovers,omitempty"` // from further systems, on which the tests in question were interrupted
 
 	Slow []Try `json:"slow,omitempty"` // each while one service was paused
 	Away []Try `json:"away,omitempty"` // each while one service refused all connections
@@ -73,9 +76,4 @@ func (s Study) isFlaky(f Failure) bool {
 // IsFlake reports whether calm tries have all the failures and the errors of a try.
 func (s Study) IsFlake(t Try) bool {
 	return t.hasOnlyErrorsOf(s.Calm) && !slices.ContainsFunc(t.Failures, func(f Failure) bool { return !s.isFlaky(f) })
-}
-
-// MayTrip reports whether what an interrupted try has left behind can explain a failure that lasts.
-func (s Study) MayTrip(t Try) bool {
-	return s.Stuck && t.hasOnlyErrorsOf(slices.Concat(s.Calm, s.Tripped))
 }

@@ -135,7 +135,7 @@ func TestTape(t *testing.T) {
 		tape.Add(r)
 	}
 	try := tape.Try()
-	if !try.Legible || try.Waited != 60 || try.Idle != 45 || len(try.Errors) != 1 || !slices.Equal(tape.Writes(), []Write{{"POST", 1}, {"POST", 2}}) {
+	if !try.Legible || try.Waited != 60 || try.Idle != 45 || len(try.Errors) != 1 || !slices.Equal(tape.Writes(), []Write{{"POST", 1, false}, {"POST", 2, false}}) {
 		t.Errorf("%+v, %v", try, tape.Writes())
 	}
 	tape.Add(Request{Name: "HEAD", Sent: 600, Ended: 601})

@@ -11,7 +11,11 @@ type Try struct {
 	Errors   []string  `json:"errors,omitempty"`   // describes each kind of request that got an error or no reply
 	Stops    []Stop    `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
 	Retried  int       `json:"retried,omitempty"`  // how many it has repeated so
-	Tests    int       `json:"tests,omitempty"`    // how many have passed, if all have; 0: unknown
+	Tests    int       `json:"tests,omitempty"`    // how many have passed; 0: unknown
+	// Writes counts the requests that may have changed something, by name. Only a try that has failed keeps it.
+	Writes map[string]int `json:"writes,omitempty"`
+	// FormerGist is the gist of all output of "go test -v". Users' files have it from releases that did not read its single tests.
+	FormerGist string `json:"former_gist,omitempty"`
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.
@@ -59,6 +63,7 @@ func (t Try) hasOnlyErrorsOf(others []Try) bool {
 type Request struct {
 	Name        string
 	Writes      bool
+	Removes     bool
 	Opaque      bool   // its protocol is unknown, so an error looks like any other reply
 	Error       string // describes the request if it has not succeeded
 	Refused     bool   // see [Stop]
@@ -68,8 +73,9 @@ type Request struct {
 
 // Write is the nth request with a name in a try.
 type Write struct {
-	Name string
-	Nth  int
+	Name    string
+	Nth     int
+	Removes bool
 }
 
 // The limits of a tape.
@@ -106,7 +112,7 @@ func (t *Tape) Add(r Request) {
 	}
 	nth := t.count(r.Name)
 	if r.Writes && len(t.writes) < mostWrites {
-		t.writes = append(t.writes, Write{r.Name, nth})
+		t.writes = append(t.writes, Write{r.Name, nth, r.Removes})
 	}
 	if r.Error == "" {
 		t.noteSuccess(r)
@@ -177,6 +183,10 @@ func (t *Tape) Try() Try {
 	try := t.try
 	try.Stops = slices.Clone(try.Stops)
 	try.Legible = t.requests > 0 && !t.opaque
+	try.Writes = map[string]int{}
+	for _, w := range t.writes {
+		try.Writes[w.Name]++
+	}
 	return try
 }
 

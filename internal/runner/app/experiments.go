@@ -51,6 +51,7 @@ type StudyOptions struct {
 	Requests  Requests
 	Patience  time.Duration               // how long a request may wait for its reply at least
 	NoKills   bool                        // leaves out the experiments with interrupted tries
+	Aim       *suite.Try                  // only interrupts the tests that have failed in this try; may be nil
 	EndFaults func(context.Context) error // ends all active faults
 }
 
@@ -73,23 +74,35 @@ func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
 		o.Requests.Follow(e.links.add)
 	}
 	e.tryCalm(ctx)
-	var err error
-	if !o.NoKills {
-		err = e.tryLeftovers(ctx)
-	}
-	if err == nil && !e.study.Stuck {
-		err = e.tryLostRequests(ctx)
-	}
-	if err == nil && !e.study.Stuck {
-		err = e.tryPauses(ctx)
-	}
-	if err == nil && !e.study.Stuck {
-		err = e.tryRefusals(ctx)
-	}
-	if err != nil {
+	if err := e.tryFaults(ctx); err != nil {
 		on.Stage.Log.Warn("the calibration of the suite ends early", "err", err)
 	}
 	return e.study
+}
+
+func (e *experiments) tryFaults(ctx context.Context) error {
+	if e.Aim != nil {
+		return e.tryAimedLeftovers(ctx, *e.Aim)
+	}
+	if !e.NoKills {
+		if err := e.tryLeftovers(ctx); err != nil {
+			return err
+		}
+	}
+	if trips := e.study.Tripped; e.study.Stuck && !e.study.OnlyTrips(trips[len(trips)-1]) {
+		return nil
+	}
+	for _, try := range []func(context.Context) error{e.tryLostRequests, e.tryPauses, e.tryRefusals} {
+		if err := try(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasPassed overlooks the few tests that the kills have left stuck.
+func (e *experiments) hasPassed(x runfolder.Execution) bool {
+	return x.Outcome == runfolder.Succeeded || e.study.OnlyTrips(x.Seen)
 }
 
 // announce shows the user an experiment that takes about as long as so many passes of the suite.
@@ -107,7 +120,13 @@ func (e *experiments) tryCalm(ctx context.Context) {
 	}
 	least = max(least, first+1) // the writes and the links are not known yet
 	began := time.Now()
-	for n := first; ctx.Err() == nil && n < mostCalmTries && (n < least || time.Since(began) < calmTime); n++ {
+	needsMore := func(n int) bool {
+		if e.Aim != nil { // it needs only the writes
+			return n < leastCalmTries+first && len(e.writes) == 0
+		}
+		return n < least || time.Since(began) < calmTime
+	}
+	for n := first; ctx.Err() == nil && n < mostCalmTries && needsMore(n); n++ {
 		end := e.announce(fmt.Sprintf("pass %d of at least %d without faults", n+1, max(least, n+1)), 1)
 		x, writes := e.Suite.ExperimentWithSuite(ctx)
 		end()
@@ -120,6 +139,7 @@ func (e *experiments) tryCalm(ctx context.Context) {
 
 // tryLeftovers kills the suite at some points of its course, and sees whether it passes afterwards.
 func (e *experiments) tryLeftovers(ctx context.Context) error {
+	e.study.FewKills = e.seesRequests() && (e.isLong || len(e.writes) > mostKills)
 	if e.isLong {
 		return e.tryLeftoversAtOnce(ctx)
 	}
@@ -211,7 +231,7 @@ func (e *experiments) tryUntilPass(ctx context.Context, patience time.Duration) 
 			late++
 		}
 		x, _ := e.Suite.ExperimentWithSuite(ctx)
-		if x.Outcome == runfolder.Succeeded {
+		if e.hasPassed(x) {
 			return failed, true
 		}
 		failed = append(failed, x.Seen)
@@ -304,7 +324,7 @@ func (e *experiments) tryEach(ctx context.Context, all []outage) error {
 	for _, o := range all {
 		end := e.announce(o.what+", and a pass after it", 2)
 		x, err := e.tryUnder(ctx, o, forever)
-		if err == nil && x.Outcome != runfolder.Succeeded {
+		if err == nil && !e.hasPassed(x) {
 			err = e.awaitPass(ctx)
 		}
 		end()

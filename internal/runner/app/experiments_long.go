@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
-	"whitewater/internal/runfolder"
 )
 
 // The size of the study of a long suite, in passes.
@@ -80,7 +79,7 @@ func (e *experiments) tryInARow(ctx context.Context, all []outage, limit time.Du
 			return err
 		}
 		unproven = append(unproven, func() { *o.tries = append(*o.tries, x.Seen) })
-		hasPassed := x.Outcome == runfolder.Succeeded
+		hasPassed := e.hasPassed(x)
 		if isSound || hasPassed {
 			callAll(unproven)
 			unproven = nil

@@ -109,8 +109,11 @@ func (r suiteResults) addTo(x *runfolder.Execution) {
 	case runfolder.Succeeded:
 		x.Seen.Tests = r.reader.Passed(said, r.reports().readSince(r.before))
 	case runfolder.Failed:
-		x.Seen.Failures = r.reader.Failed(said, r.reports().readSince(r.before))
+		x.Seen = r.reader.Failed(x.Seen, said, r.reports().readSince(r.before))
 		x.Said = suite.Describe(x.Seen.Failures)
+	}
+	if !x.Seen.HasFailed() {
+		x.Seen.Writes = nil
 	}
 	_ = os.Remove(filepath.Join(r.work, pytestReport)) // it may quote secrets, and they are not hidden in this folder
 }

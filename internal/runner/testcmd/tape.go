@@ -39,6 +39,7 @@ func (t *tape) add(r request.Record) {
 	t.lastSent = max(t.lastSent, r.Sent)
 	p := t.purposes.of(r.Kind)
 	one := suite.Request{Name: r.Name, Writes: p.MayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
+	one.Removes = p.Removes
 	if r.Outcome == request.Error || (r.Outcome != request.OK && r.IsAwaited()) {
 		one.Error = describe(r)
 		one.Unsent = r.Name == request.Connect

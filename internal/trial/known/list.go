@@ -30,7 +30,8 @@ func (e Entry) HasFault(faults []string) bool {
 
 func (e Entry) matches(s Sighting) bool {
 	hasWords := fits(e.Failed, s.Failed) || fits(e.Failed, s.inAnyFolder())
-	return hasWords && e.HasFault(s.Faults)
+	hasFormerWords := s.Former != "" && fits(e.Failed, s.Former)
+	return (hasWords || hasFormerWords) && e.HasFault(s.Faults)
 }
 
 // fits reports whether a pattern matches a whole text.
@@ -67,7 +68,8 @@ const WholeSuiteNote = "a known finding can hide another failed test, because th
 // CoversWholeSuite reports whether an entry matches the failure of a suite that has not said which of its tests failed.
 func (l List) CoversWholeSuite(all []Sighting) bool {
 	return slices.ContainsFunc(all, func(s Sighting) bool {
-		return strings.HasPrefix(s.Failed, suite.WholeSuite) && l.Covers([]Sighting{s})
+		onlyFormerly := !l.Covers([]Sighting{{Failed: s.Failed, Faults: s.Faults}})
+		return (onlyFormerly || strings.HasPrefix(s.Failed, suite.WholeSuite)) && l.Covers([]Sighting{s})
 	})
 }
 

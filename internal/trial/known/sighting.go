@@ -17,7 +17,8 @@ const noFault = "none"
 // Sighting is one failure in one run.
 type Sighting struct {
 	Failed string   `json:"failed"`
-	Faults []string `json:"faults"` // see FaultNames
+	Former string   `json:"former,omitempty"` // what earlier releases had in place of Failed, if that differs
+	Faults []string `json:"faults"`           // see FaultNames
 }
 
 var pathOfLogs = regexp.MustCompile(`; its (?:logs are|output is) in [^;]*`)

@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first or cleans-last")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last or many")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -49,6 +49,9 @@ func runSuite(args []string) error {
 		time.Sleep(slowStart)
 	} else {
 		time.Sleep(quickStart)
+	}
+	if s.style == "many" {
+		return s.runManyTests()
 	}
 	err = s.testOrder()
 	switch {

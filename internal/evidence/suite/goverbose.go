@@ -1,0 +1,49 @@
+package suite
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// The lines by which "go test -v" says whose output follows, how a test has ended, and that its program has.
+var (
+	goTurn   = regexp.MustCompile(`^=== (RUN|CONT|NAME|PAUSE) *(\S*)$`)
+	goResult = regexp.MustCompile(`--- (PASS|FAIL): (\S+) \(([\d.]+)s\)$`)
+	goAbort  = regexp.MustCompile(`^panic: |^fatal error: |^FAIL\s.*\[\w+ failed\]$`)
+)
+
+// decodeVerboseGoTest returns the failed tests in the output of "go test -v", the last first, and how many have passed.
+// It returns nothing if a program has ended early, because the cause then belongs to no test.
+func decodeVerboseGoTest(lines []string) (failed []goTest, passed int) {
+	if !slices.ContainsFunc(lines, goTurn.MatchString) || slices.ContainsFunc(lines, goAbort.MatchString) {
+		return nil, 0
+	}
+	said := map[string][]string{}
+	var speaker string
+	for _, line := range lines {
+		turn, result := goTurn.FindStringSubmatch(line), goResult.FindStringSubmatch(line)
+		switch {
+		case turn != nil:
+			speaker = turn[2]
+			if turn[1] == "RUN" { // another package may have had a test of that name
+				delete(said, speaker)
+			}
+		case result == nil:
+			said[speaker] = append(said[speaker], line)
+		case result[1] == "PASS":
+			passed++
+		case len(failed) < mostFailures:
+			name := result[2]
+			seconds, _ := strconv.ParseFloat(result[3], 64)                                           // 0 means unknown
+			if last := len(failed) - 1; last >= 0 && strings.HasPrefix(name, failed[last].Test+"/") { // as in decodeGoTest
+				failed = failed[:last]
+				passed++
+			}
+			failed = append(failed, goTest{goEvent{Test: name, Elapsed: seconds}, said[name]})
+		}
+	}
+	slices.Reverse(failed)
+	return failed, passed
+}

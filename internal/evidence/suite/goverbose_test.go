@@ -1,0 +1,47 @@
+package suite
+
+import (
+	"strings"
+	"testing"
+)
+
+const parallelTests = `=== RUN   TestImport
+=== PAUSE TestImport
+=== RUN   TestPay
+=== RUN   TestPay/once
+    shop_test.go:7: got 2 charges, want 1
+=== RUN   TestPay/never
+--- FAIL: TestPay (0.00s)
+    --- FAIL: TestPay/once (0.00s)
+    --- PASS: TestPay/never (0.00s)
+=== RUN   TestIcon
+=== PAUSE TestIcon
+=== CONT  TestImport
+=== CONT  TestIcon
+=== NAME  TestImport
+    shop_test.go:12: it exists
+--- FAIL: TestImport (0.25s)
+=== NAME  TestIcon
+    shop_test.go:30: no icon here
+--- SKIP: TestIcon (0.30s)
+FAIL
+`
+
+func TestReader_TellsParallelGoTestsApart(t *testing.T) {
+	got := new(Reader).Failed(Try{}, parallelTests, nil)
+	if Describe(got.Failures) != "TestImport failed: it exists; so did TestPay/once" || got.Tests != 2 {
+		t.Errorf("%+v", got)
+	}
+	if got.FormerGist != WholeSuite+"TestImport failed: no icon here" {
+		t.Errorf("the former gist is %q", got.FormerGist)
+	}
+	if tests := new(Reader).Passed(strings.ReplaceAll(parallelTests, "FAIL", "PASS"), nil); tests != 4 {
+		t.Errorf("a pass has %d tests", tests)
+	}
+}
+
+func TestReader_TakesAllOutputAfterAPanic(t *testing.T) {
+	if got := new(Reader).Failed(Try{}, parallelTests+"panic: test timed out after 1s\n", nil); !got.LacksReport() {
+		t.Errorf("%+v", got)
+	}
+}

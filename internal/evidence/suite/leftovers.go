@@ -1,0 +1,91 @@
+package suite
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Leftover is a try that has failed on a sound system, after tests were kept from cleaning up.
+type Leftover struct {
+	Try
+	Lasts bool `json:"lasts,omitempty"` // the suite has not passed again
+}
+
+// leastPassedShare is how many of its tests a suite must still pass, so that it can judge a system without the others.
+const leastPassedShare = 0.9
+
+// HasFewFailures reports whether all tests of a failed try have run, and nearly all have passed.
+func (s Study) HasFewFailures(t Try) bool {
+	usual := 0
+	for _, calm := range s.calmPasses() {
+		usual = max(usual, calm.Tests)
+	}
+	hasAll := t.Tests+len(t.Failures) >= usual
+	return t.HasFailed() && !t.LacksReport() && usual > 0 && hasAll && float64(t.Tests) >= leastPassedShare*float64(usual)
+}
+
+// lastingTrips returns the tries with which the suite has got stuck on a sound system.
+func (s Study) lastingTrips() (all []Try) {
+	if s.Stuck && len(s.Tripped) > 0 {
+		all = append(all, s.Tripped[len(s.Tripped)-1])
+	}
+	for _, left := range s.Leftovers {
+		if left.Lasts {
+			all = append(all, left.Try)
+		}
+	}
+	return all
+}
+
+// IsLastingTrip reports whether a test fails just so for good, once a try was interrupted.
+func (s Study) IsLastingTrip(f Failure) bool {
+	return !s.isFlaky(f) && slices.ContainsFunc(s.lastingTrips(), func(trip Try) bool { return trip.has(f) })
+}
+
+// OnlyTrips reports whether a try has passed, apart from a few tests that have a lasting trip.
+func (s Study) OnlyTrips(t Try) bool {
+	isOther := func(f Failure) bool { return !s.IsLastingTrip(f) }
+	return s.HasFewFailures(t) && !slices.ContainsFunc(t.Failures, isOther) && t.hasOnlyErrorsOf(slices.Concat(s.Calm, s.lastingTrips()))
+}
+
+// MayTrip reports whether what an interrupted try has left behind can explain a failure that lasts. The kills of a study end when the
+// suite is stuck, so then any test may trip.
+func (s Study) MayTrip(t Try) bool {
+	trips := s.lastingTrips()
+	isOther := func(f Failure) bool { return !hasTest(trips, f) && !s.isFlaky(f) }
+	hasOnlyThose := len(trips) > 0 && !slices.ContainsFunc(t.Failures, isOther)
+	return (s.Stuck || hasOnlyThose) && t.hasOnlyErrorsOf(slices.Concat(s.Calm, s.Tripped, trips))
+}
+
+// canTrip reports whether the test of a failure is among the leftovers, in any words.
+func (s Study) canTrip(f Failure) bool {
+	return slices.ContainsFunc(s.Leftovers, func(left Leftover) bool { return hasTest([]Try{left.Try}, f) })
+}
+
+// missedOutages reports whether a test was stuck during the outages of the study, which then do not show how it fails in one.
+func (s Study) missedOutages(f Failure) bool { return s.Stuck && s.Complete && hasTest(s.Tripped, f) }
+
+func hasTest(tries []Try, f Failure) bool {
+	return slices.ContainsFunc(tries, func(t Try) bool {
+		return slices.ContainsFunc(t.Failures, func(known Failure) bool { return known.Test == f.Test })
+	})
+}
+
+// HasUnusualStop reports whether a request of a try has failed, unlike in the calm passes. A test may pass although its cleanup has failed.
+func (s Study) HasUnusualStop(t Try) bool { return len(s.stops(t)) > 0 }
+
+// MissingWrites returns the positions of those writes of a calm pass that the failed tests of a try may have left out, the likeliest first.
+func MissingWrites(t Try, calm []Write) (positions []int) {
+	usual := map[string]int{}
+	for _, w := range calm {
+		usual[w.Name]++
+	}
+	madeShare := func(at int) float64 { return float64(t.Writes[calm[at].Name]) / float64(usual[calm[at].Name]) }
+	for at := range calm {
+		if madeShare(at) < 1 {
+			positions = append(positions, at)
+		}
+	}
+	slices.SortStableFunc(positions, func(a, b int) int { return cmp.Compare(madeShare(a), madeShare(b)) })
+	return positions
+}

@@ -1,0 +1,62 @@
+package trial
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
+	"whitewater/internal/runner/testcmd"
+)
+
+func (q *inquiry) mayHaveTripped() bool {
+	return q.err == nil && len(q.outcome.Trips) > 0
+}
+
+// seekLeftovers interrupts the tests that have failed, unless that was done for an earlier run. It then judges the run again.
+func (q *inquiry) seekLeftovers(ctx context.Context) error {
+	k := &q.trials.studied
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	record := q.record
+	for _, try := range q.outcome.Trips {
+		if k.hasAimedAt(try) {
+			continue
+		}
+		aimed, err := q.aimAt(ctx, try)
+		if err != nil {
+			return err
+		}
+		if ctx.Err() != nil || len(aimed.Calm) == 0 {
+			return q.rejudge(ctx, suite.Record{Cancelled: true})
+		}
+		k.aimedAt = append(k.aimedAt, try.Failures...)
+		k.study.Leftovers = slices.Concat(k.study.Leftovers, aimed.Leftovers)
+	}
+	record.Study.Leftovers = k.study.Leftovers
+	return q.rejudge(ctx, record)
+}
+
+func (k *studied) hasAimedAt(try suite.Try) bool {
+	return !slices.ContainsFunc(try.Failures, func(f suite.Failure) bool {
+		isSame := func(earlier suite.Failure) bool { return suite.SameFailure(f, earlier) }
+		return !k.study.IsLastingTrip(f) && !slices.ContainsFunc(k.aimedAt, isSame)
+	})
+}
+
+func (q *inquiry) aimAt(ctx context.Context, try suite.Try) (suite.Study, error) {
+	p, patience, err := runner.StudyPlan(q.Spec.Plan, 0)
+	if err != nil {
+		return suite.Study{}, err
+	}
+	s := q.Spec.beside(p, ".study").withPurpose("a control run, to see whether a test only fails on its own old data", runfolder.Result{})
+	s.Experiment = &Experiment{Salt: mostStudies + 1, Patience: patience, Aim: &try}
+	outcome, err := q.trials.runner.Run(ctx, s)
+	if ctx.Err() != nil || testcmd.IsUnfitSuite(err) {
+		err = nil
+	}
+	return outcome.Study, errors.Join(err, os.RemoveAll(s.Dir))
+}

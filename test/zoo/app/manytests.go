@@ -1,0 +1,30 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+)
+
+// runManyTests prints its results as "go test -v" does. One test has a fixed name, and removes its data at its end.
+// It comes so late that the kills of a calibration miss it.
+func (s suite) runManyTests() (all error) {
+	const others = 40
+	for i := range others {
+		id := fmt.Sprint("order-", s.run*others+i)
+		all = errors.Join(all, runTest(fmt.Sprint("TestOrder", i), func() error { return s.order(id) }))
+	}
+	return errors.Join(all, runTest("TestFirstOrder", func() error {
+		return inTurn(func() error { return s.firstOrder("order-1") }, removeOrders)
+	}))
+}
+
+func runTest(name string, test func() error) error {
+	fmt.Println("=== RUN  ", name)
+	err := test()
+	if err != nil {
+		fmt.Printf("    shop_test.go:1: %v\n--- FAIL: %s (0.00s)\n", err, name)
+		return err
+	}
+	fmt.Printf("--- PASS: %s (0.00s)\n", name)
+	return nil
+}

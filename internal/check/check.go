@@ -62,8 +62,9 @@ type Finding struct {
 	More     []Finding `json:"more,omitempty"`     // the node's further exits or alarms, which may have other causes
 	// Gists has, for a test command, each distinct way in which it or one of its tests has failed, without the values.
 	Gists []string `json:"gists,omitempty"`
-	// FormerGist is the one that earlier releases had in place of all these, if they differ.
-	FormerGist string `json:"former_gist,omitempty"`
+	// FormerGist and FormerSummary are what earlier releases have said instead, if that differs.
+	FormerSummary string `json:"former_summary,omitempty"`
+	FormerGist    string `json:"former_gist,omitempty"`
 
 	Class    Class    `json:"class,omitempty"`   // of a failure; the judge takes it from the check's [Row] unless it is set
 	Excuse   string   `json:"excuse,omitempty"`  // the name of the excuse that has made a failure unknown or allowed

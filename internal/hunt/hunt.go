@@ -240,7 +240,12 @@ func (h *Hunt) nextWork() (i int, isControl bool) {
 
 func (h *Hunt) needsShrinking(f huntfolder.Failure) bool {
 	endsList := h.o.OnlyList && h.list.isMoot // it needs no fault, so there is nothing to leave out
-	return h.o.ShrinkFor > 0 && !endsList && !h.isSideFinding(f) && f.Smallest == nil && !f.Control.BlamesInstruments() && !h.isKnown(f)
+	return h.o.ShrinkFor > 0 && !endsList && !h.isSideFinding(f) && f.Smallest == nil && h.isNews(f)
+}
+
+// isNews reports whether a failure is the system's own, and unknown to the user.
+func (h *Hunt) isNews(f huntfolder.Failure) bool {
+	return !h.isKnown(f) && !f.Control.BlamesInstruments()
 }
 
 // isSideFinding reports whether a failure is that of a whole round, and nobody waits for its fault.
@@ -249,7 +254,7 @@ func (h *Hunt) isSideFinding(f huntfolder.Failure) bool { return f.Item == "" &&
 // hasNamedFirst reports whether the list has named the one fault that the user waits for.
 func (h *Hunt) hasNamedFirst() bool {
 	return h.o.OnlyList && h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
-		return f.Item != "" && !h.isKnown(f) && !f.Control.BlamesInstruments()
+		return f.Item != "" && h.isNews(f)
 	})
 }
 
@@ -277,9 +282,7 @@ func (h *Hunt) over() bool {
 
 // endsWithFailure reports whether a failure has ended the search. The caller holds mu.
 func (h *Hunt) endsWithFailure() bool {
-	return h.o.First && slices.ContainsFunc(h.failures, func(f huntfolder.Failure) bool {
-		return !h.isKnown(f) && !f.Control.BlamesInstruments()
-	})
+	return h.o.First && slices.ContainsFunc(h.failures, h.isNews)
 }
 
 // elapsed returns the time of search so far. The caller holds mu.

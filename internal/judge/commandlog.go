@@ -13,17 +13,22 @@ import (
 // commandLog looks up the executions of the test commands. It judges nothing.
 type commandLog struct {
 	runfolder.Commands
+	asPassed []int // the numbers of executions that count as successes: see [userSuite.passesButForLeftovers]
 }
 
 // succeeded returns the commands that have succeeded.
 func (l *commandLog) succeeded() []runfolder.Execution {
-	return slices.DeleteFunc(slices.Clone(l.Executions), func(x runfolder.Execution) bool { return x.Outcome != runfolder.Succeeded })
+	return slices.DeleteFunc(slices.Clone(l.Executions), func(x runfolder.Execution) bool { return !l.countsAsPassed(x) })
+}
+
+func (l *commandLog) countsAsPassed(x runfolder.Execution) bool {
+	return hasSucceeded(x) || slices.Contains(l.asPassed, x.Number)
 }
 
 // isFinalFailure reports whether a command has ended badly, and has never passed as a last check.
 func (l *commandLog) isFinalFailure(x runfolder.Execution) bool {
 	bad := slices.Contains([]runfolder.Outcome{runfolder.Failed, runfolder.Hung, runfolder.NotStarted, runfolder.NoMemory}, x.Outcome)
-	return bad && !(x.Kind.IsLast() && slices.ContainsFunc(l.triesOf(x), hasSucceeded))
+	return bad && !(x.Kind.IsLast() && slices.ContainsFunc(l.triesOf(x), l.countsAsPassed))
 }
 
 func (l *commandLog) lastRound() int {

@@ -97,7 +97,10 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 	case runfolder.Failed:
 		f.Verdict = check.Fail
 		f.Gists = t.gistsOf(x)
-		f.FormerGist = x.Seen.FormerGist
+		if former := x.Seen.Former; former != nil {
+			f.FormerGist = former.Gist()
+			f.FormerSummary = fmt.Sprintf("%s (%s, %s)", former, x, x.How)
+		}
 		if x.Said == "" {
 			f.Summary = fmt.Sprintf("%s failed without any output (%s)", x, x.How)
 		} else {

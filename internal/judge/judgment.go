@@ -107,7 +107,7 @@ func newJudgment(folder *runfolder.Folder, known *facts, more records) *judgment
 	j.commands = &commandLog{Commands: more.commands}
 	j.tries = &commandTries{course: course, commands: j.commands, steady: j.steady}
 	j.suite = &userSuite{course: course, commands: j.commands, record: more.suite}
-	j.suite.seen = j.suite.sightings()
+	j.suite.review()
 	j.tests = &testCommands{facts: known, commands: j.commands, coverage: j.coverage, steady: j.steady, suite: j.suite, tries: j.tries}
 	j.writes = &writtenData{facts: known, folder: folder, commands: j.commands}
 	j.limits = &availability{facts: known, cpu: j.cpu, requests: &testRequests{facts: known, folder: folder, commands: j.commands}}

@@ -17,6 +17,7 @@ func TestSuite_GoesOnWithoutATestThatTrips(t *testing.T) {
 	pass, trips := try(40), try(39, exists)
 	failedCleanup := pass
 	failedCleanup.Errors = []string{"DELETE got 503"}
+	failedCleanup.Writes = suite.Writes{Errors: failedCleanup.Errors, OfRemovals: failedCleanup.Errors}
 	withError := trips
 	withError.Errors = []string{"POST got 500"}
 	study := suite.Study{Calm: slices.Repeat([]suite.Try{pass}, 40), Complete: true, Leftovers: []suite.Leftover{{Try: trips, Lasts: true}}}
@@ -29,6 +30,7 @@ func TestSuite_GoesOnWithoutATestThatTrips(t *testing.T) {
 		"other checks were cut":  {failedCleanup, trips, true, check.Unknown},
 		"in other words":         {failedCleanup, try(39, suite.Failure{Test: "import", Assertion: "it is gone"}), false, check.Unknown},
 		"later tests do not run": {failedCleanup, try(37, exists), false, check.Unknown},
+		"another test was hit":   {try(39, lost), trips, false, check.Unknown},
 		"with a new error":       {failedCleanup, withError, false, check.Fail},
 		"beside another test":    {failedCleanup, try(38, exists, lost), false, check.Fail},
 		"its cleanup had worked": {pass, trips, false, check.Fail},
@@ -38,6 +40,7 @@ func TestSuite_GoesOnWithoutATestThatTrips(t *testing.T) {
 		if c.endsEarly {
 			r.course.Ending = runfolder.Decided
 		}
+		r.suite.review()
 		got := r.decide(r.tests.findings(nil))
 		if check.Worst(got) != c.want || (c.want == check.Pass) != (len(allowedFailures(got)) == 1) {
 			t.Errorf("%s: %+v", name, got)

@@ -66,7 +66,8 @@ func (b *plantedBug) canFail(name string, findings []check.Finding) bool {
 // expected reports whether f is a failure that the scenario expects.
 func expected(x *plan.ExpectFail, f check.Finding) bool {
 	named := slices.Contains(x.Checks, f.Check) || slices.Contains(x.Checks, plan.FindTimeline) && plan.OfTimeline(f)
-	return f.Verdict == check.Fail && named && strings.Contains(f.Summary, x.Saying)
+	says := strings.Contains(f.Summary, x.Saying) || strings.Contains(f.FormerSummary, x.Saying)
+	return f.Verdict == check.Fail && named && says
 }
 
 // firstCatch returns the earliest failure of a named check; nil if none failed.

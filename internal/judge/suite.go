@@ -19,6 +19,12 @@ type userSuite struct {
 	seen     []Sighting
 }
 
+// review must be called before the run is judged.
+func (u *userSuite) review() {
+	u.seen = u.sightings()
+	u.commands.asPassed = u.passesButForLeftovers()
+}
+
 // isCalm reports whether a command has ended before the first fault.
 func (u *userSuite) isCalm(x runfolder.Execution) bool {
 	return !slices.ContainsFunc(u.course.Faults, func(f check.Fault) bool { return f.From < x.To })
@@ -40,7 +46,7 @@ func (u *userSuite) study() suite.Study {
 	return u.record.Study.With(calm)
 }
 
-const studyCancelled = "but the calibration that could explain it was cancelled"
+const studyCancelled = "but the calibration that could explain it was cancelled, or did not get to its end"
 
 func (u *userSuite) isStudied() bool { return u.record != nil && len(u.record.Study.Calm) > 0 }
 

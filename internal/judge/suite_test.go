@@ -34,7 +34,7 @@ func suiteCourse(t *testing.T, record *suite.Record, during suite.Try, after ...
 		all[i].Number = i
 	}
 	r.commands.Executions, r.suite.record = all, record
-	r.suite.seen = r.suite.sightings()
+	r.suite.review()
 	return r
 }
 

@@ -153,7 +153,7 @@ func (t *commandTries) latePasses() (all []runfolder.Warning) {
 		}
 		tries := t.commands.triesOf(passed)
 		i := slices.IndexFunc(tries, hasSucceeded)
-		if i == 0 || tries[i].Number != passed.Number {
+		if i <= 0 || tries[i].Number != passed.Number {
 			continue
 		}
 		waited := func(s record.Skip) bool {

@@ -69,7 +69,8 @@ func (j *judgment) applies(x Excuse, f check.Finding, source check.Source) strin
 	if !slices.Contains(x.Classes, f.Class) || len(x.Sources) > 0 && !slices.Contains(x.Sources, source) {
 		return ""
 	}
-	if x.Result == check.Unknown && x.Name != excusePower && j.demands(f) && j.plan.ExpectFail.Saying != "" {
+	doubts := x.Result == check.Unknown || x.Name == excuseLeftovers
+	if doubts && x.Name != excusePower && j.demands(f) && j.plan.ExpectFail.Saying != "" {
 		return "" // with `saying`, the scenario causes this failure on purpose, however the host behaves
 	}
 	for _, t := range x.held(f) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/writes"
 	"whitewater/internal/plan"
@@ -52,7 +53,10 @@ func warningOf(f check.Finding) runfolder.Warning {
 	if advice := writes.Advice(f); advice != "" {
 		w.Text += ". " + strings.TrimSuffix(advice, ".")
 	}
-	if f.Seen == 0 && f.Excuse != excuseLeftovers { // otherwise it may have happened at any time in between
+	if f.Excuse == excuseLeftovers { // it is about no fault, and its remedy must not be cut off
+		const longestQuote = 170
+		w.Text = strings.Replace(w.Text, f.Said, phrase.Cut(f.Said, longestQuote), 1)
+	} else if f.Seen == 0 { // otherwise it may have happened at any time in between
 		w.When = f.When
 	}
 	return w

@@ -54,8 +54,8 @@ func ofASuite() []FollowUp {
 	}, {
 		Name:    "leftovers",
 		When:    "A test has failed after the suite was interrupted, and calibration has interrupted only some tests.",
-		Runs:    "The suite on a fresh copy of the system, where that test [cannot clean up](../guides/suite.md#tests-that-leave-data-behind). Once for each such failure in a command.",
-		Outcome: "If the test fails there too, its failure does not count against the system.",
+		Runs:    "The suite on a fresh copy of the system, where that test [cannot clean up](../guides/suite.md#tests-that-leave-data-behind). Once for each test in a command, and at most twice after a run.",
+		Outcome: "A failure that old data can explain does not count against the system.",
 		applies: (*inquiry).mayHaveTripped, make: (*inquiry).seekLeftovers,
 	}, {
 		Name:    "clean failure",

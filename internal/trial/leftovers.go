@@ -12,6 +12,9 @@ import (
 	"whitewater/internal/runner/testcmd"
 )
 
+// mostAims limits the searches for leftovers after one run.
+const mostAims = 2
+
 func (q *inquiry) mayHaveTripped() bool {
 	return q.err == nil && len(q.outcome.Trips) > 0
 }
@@ -22,15 +25,17 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	record := q.record
+	made := 0
 	for _, try := range q.outcome.Trips {
-		if k.hasAimedAt(try) {
+		if k.hasAimedAt(try) || made == mostAims {
 			continue
 		}
+		made++
 		aimed, err := q.aimAt(ctx, try)
 		if err != nil {
 			return err
 		}
-		if ctx.Err() != nil || len(aimed.Calm) == 0 {
+		if ctx.Err() != nil || !aimed.Complete {
 			return q.rejudge(ctx, suite.Record{Cancelled: true})
 		}
 		k.aimedAt = append(k.aimedAt, try.Failures...)
@@ -42,7 +47,7 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 
 func (k *studied) hasAimedAt(try suite.Try) bool {
 	return !slices.ContainsFunc(try.Failures, func(f suite.Failure) bool {
-		isSame := func(earlier suite.Failure) bool { return suite.SameFailure(f, earlier) }
+		isSame := func(earlier suite.Failure) bool { return f.Test == earlier.Test && f.Heading == earlier.Heading }
 		return !k.study.IsLastingTrip(f) && !slices.ContainsFunc(k.aimedAt, isSame)
 	})
 }

@@ -157,3 +157,34 @@ func TestRun_ARunWhoseStudyIsCancelledHasNoVerdict(t *testing.T) {
 		t.Errorf("%+v, %v", got.Result, err)
 	}
 }
+
+func TestRun_SeeksTheLeftoversOfATestOnce(t *testing.T) {
+	trips := suite.Try{Failures: []suite.Failure{{Test: "import"}}}
+	for isComplete, want := range map[bool]check.Verdict{true: check.Pass, false: check.Unknown} {
+		aims := 0
+		run := func(_ context.Context, s trial.Spec) (trial.Outcome, error) {
+			outcome := letters()['f']
+			outcome.NeedsStudy = true
+			outcome.Study = suite.Study{Complete: true, Patience: time.Minute}
+			if s.Experiment != nil && s.Experiment.Aim != nil {
+				aims++
+				outcome.Study = suite.Study{Complete: isComplete, Leftovers: []suite.Leftover{{Try: trips, Lasts: true}}}
+			}
+			return outcome, nil
+		}
+		rejudge := func(record suite.Record) trial.Outcome {
+			outcome := letters()['f']
+			if record.Cancelled {
+				outcome = letters()['n']
+			} else if len(record.Study.Leftovers) > 0 {
+				outcome = letters()['p']
+			}
+			outcome.Trips = []suite.Try{trips, trips}
+			return outcome
+		}
+		got, err := trial.New(&trialtest.Script{OnRun: run, OnRejudge: rejudge}, nil).Run(t.Context(), specOf(t, "kill: n1"))
+		if err != nil || got.Result.Verdict != want || aims != 1 {
+			t.Errorf("%s after %d searches (%v), want %s", got.Result.Verdict, aims, err, want)
+		}
+	}
+}

@@ -2,7 +2,6 @@ package suite
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
 	"time"
 
@@ -25,7 +24,7 @@ type goTest struct {
 }
 
 // decodeGoTest returns the failed tests among the events in an output, how many have passed, and the output with the text of each
-// event in its place. A test that has failed only because one of its subtests has counts as passed.
+// event in its place.
 func decodeGoTest(output string) (failed []goTest, passed int, plain string) {
 	var text strings.Builder
 	said := map[[2]string][]string{}
@@ -40,16 +39,19 @@ func decodeGoTest(output string) (failed []goTest, passed int, plain string) {
 		if !strings.HasPrefix(e.Output, "=== ") && !strings.HasPrefix(strings.TrimSpace(e.Output), "--- ") {
 			said[key] = append(said[key], e.Output)
 		}
-		isSubtest := func(t goTest) bool { return t.Package == e.Package && strings.HasPrefix(t.Test, e.Test+"/") }
 		switch {
 		case e.Test == "":
-		case e.Action == "pass", e.Action == "fail" && slices.ContainsFunc(failed, isSubtest):
+		case e.Action == "pass":
 			passed++
 		case e.Action == "fail" && len(failed) < mostFailures:
 			failed = append(failed, goTest{e, withoutColours(strings.Join(said[key], ""))})
 		}
 	}
 	return failed, passed, text.String()
+}
+
+func (t goTest) isParentOf(other goTest) bool {
+	return other.Package == t.Package && strings.HasPrefix(other.Test, t.Test+"/")
 }
 
 // failure leaves out what the test also logs when it passes.

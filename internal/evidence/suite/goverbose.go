@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 )
 
 // The lines by which "go test -v" says whose output follows, how a test has ended, and that its program has.
@@ -36,11 +35,7 @@ func decodeVerboseGoTest(lines []string) (failed []goTest, passed int) {
 			passed++
 		case len(failed) < mostFailures:
 			name := result[2]
-			seconds, _ := strconv.ParseFloat(result[3], 64)                                           // 0 means unknown
-			if last := len(failed) - 1; last >= 0 && strings.HasPrefix(name, failed[last].Test+"/") { // as in decodeGoTest
-				failed = failed[:last]
-				passed++
-			}
+			seconds, _ := strconv.ParseFloat(result[3], 64) // 0 means unknown
 			failed = append(failed, goTest{goEvent{Test: name, Elapsed: seconds}, said[name]})
 		}
 	}

@@ -32,8 +32,8 @@ func TestReader_TellsParallelGoTestsApart(t *testing.T) {
 	if Describe(got.Failures) != "TestImport failed: it exists; so did TestPay/once" || got.Tests != 2 {
 		t.Errorf("%+v", got)
 	}
-	if got.FormerGist != WholeSuite+"TestImport failed: no icon here" {
-		t.Errorf("the former gist is %q", got.FormerGist)
+	if got.Former.Gist() != WholeSuite+"TestImport failed: no icon here" {
+		t.Errorf("the former gist is %q", got.Former.Gist())
 	}
 	if tests := new(Reader).Passed(strings.ReplaceAll(parallelTests, "FAIL", "PASS"), nil); tests != 4 {
 		t.Errorf("a pass has %d tests", tests)
@@ -42,6 +42,13 @@ func TestReader_TellsParallelGoTestsApart(t *testing.T) {
 
 func TestReader_TakesAllOutputAfterAPanic(t *testing.T) {
 	if got := new(Reader).Failed(Try{}, parallelTests+"panic: test timed out after 1s\n", nil); !got.LacksReport() {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestReader_KeepsTheOwnFailureOfAParent(t *testing.T) {
+	output := strings.Replace(parallelTests, "--- FAIL: TestPay ", "=== NAME  TestPay\n    shop_test.go:9: no money\n--- FAIL: TestPay ", 1)
+	if got := new(Reader).Failed(Try{}, output, nil); len(got.Failures) != 3 || got.Failures[2].Assertion != "no money" {
 		t.Errorf("%+v", got)
 	}
 }

@@ -1,7 +1,6 @@
 package suite
 
 import (
-	"cmp"
 	"slices"
 )
 
@@ -69,23 +68,4 @@ func hasTest(tries []Try, f Failure) bool {
 	return slices.ContainsFunc(tries, func(t Try) bool {
 		return slices.ContainsFunc(t.Failures, func(known Failure) bool { return known.Test == f.Test })
 	})
-}
-
-// HasUnusualStop reports whether a request of a try has failed, unlike in the calm passes. A test may pass although its cleanup has failed.
-func (s Study) HasUnusualStop(t Try) bool { return len(s.stops(t)) > 0 }
-
-// MissingWrites returns the positions of those writes of a calm pass that the failed tests of a try may have left out, the likeliest first.
-func MissingWrites(t Try, calm []Write) (positions []int) {
-	usual := map[string]int{}
-	for _, w := range calm {
-		usual[w.Name]++
-	}
-	madeShare := func(at int) float64 { return float64(t.Writes[calm[at].Name]) / float64(usual[calm[at].Name]) }
-	for at := range calm {
-		if madeShare(at) < 1 {
-			positions = append(positions, at)
-		}
-	}
-	slices.SortStableFunc(positions, func(a, b int) int { return cmp.Compare(madeShare(a), madeShare(b)) })
-	return positions
 }

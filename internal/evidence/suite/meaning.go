@@ -50,7 +50,7 @@ func (s Study) Judge(t Try, f Failure, c Circumstances) Meaning {
 var serverError = regexp.MustCompile(` got 5\d\d$`)
 
 // isRefused reports whether the try itself shows that a failure is due to a refused request, so that it needs no experiment: the test
-// quotes the status, or there is a refusal for each failed test. After work that was half done, a test that went on may have seen more.
+// quotes the error, or there is a refusal for each failed test. After work that was half done, a test that went on may have seen more.
 func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 	refusals := slices.DeleteFunc(s.stops(t), func(stop Stop) bool { return !stop.Refused })
 	var errors []string
@@ -68,7 +68,8 @@ func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 	if !c.AfterPass {
 		failed = slices.DeleteFunc(slices.Clone(failed), s.IsLastingTrip)
 	}
-	return fatal >= len(failed) || f.quotesOneOf(errors)
+	unusual := slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool { return !s.HasUnusual([]string{text}) })
+	return fatal >= len(failed) || f.quotesOneOf(errors) || f.endsWithOneOf(unusual)
 }
 
 // recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.

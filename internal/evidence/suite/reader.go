@@ -13,7 +13,7 @@ const (
 )
 
 // NoReport is the advice for a suite whose failure names no test.
-const NoReport = "for the name and the assertion of each test, let the suite write JUnit XML into $WHITEWATER_WORK, or use `go test -v`"
+const NoReport = "for the name and the assertion of each test, let the suite write JUnit XML into $WHITEWATER_WORK, or use `go test -json`"
 
 // Reader finds the failures in the tries of one suite. Its zero value is ready for use.
 type Reader struct {
@@ -65,12 +65,22 @@ func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 			try.Failures = []Failure{whole}
 			return try
 		}
-		try.FormerGist = whole.Gist()
-	}
-	for _, t := range failed {
-		try.Failures = append(try.Failures, t.failure(r.unusual(t.lines)))
+		try.Former = &whole
 	}
 	try.Tests = passed
+	var parents []Failure
+	for _, t := range failed {
+		own := r.unusual(t.lines)
+		switch {
+		case !slices.ContainsFunc(failed, t.isParentOf):
+			try.Failures = append(try.Failures, t.failure(own))
+		case !slices.ContainsFunc(own, placed.MatchString): // it has failed only because its subtest has
+			try.Tests++
+		case try.Former != nil: // otherwise users' files have no entry for it
+			parents = append(parents, t.failure(own))
+		}
+	}
+	try.Failures = append(try.Failures, parents...)
 	return try
 }
 

@@ -24,7 +24,7 @@ type Study struct {
 	// Patience is how long a request could wait in those, until the try was killed.
 	Patience time.Duration `json:"patience,omitempty"`
 
-	Complete bool `json:"complete,omitempty"` // Slow has every service
+	Complete bool `json:"complete,omitempty"` // Slow has every service, or a study that only seeks Leftovers has got to its end
 }
 
 // With returns the study with further tries on a calm system. It is quick to ask about many failures.

@@ -12,10 +12,9 @@ type Try struct {
 	Stops    []Stop    `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
 	Retried  int       `json:"retried,omitempty"`  // how many it has repeated so
 	Tests    int       `json:"tests,omitempty"`    // how many have passed; 0: unknown
-	// Writes counts the requests that may have changed something, by name. Only a try that has failed keeps it.
-	Writes map[string]int `json:"writes,omitempty"`
-	// FormerGist is the gist of all output of "go test -v". Users' files have it from releases that did not read its single tests.
-	FormerGist string `json:"former_gist,omitempty"`
+	Writes   Writes    `json:"writes,omitzero"`
+	// Former stands for all output of "go test -v". Users' files quote it from releases that did not read its single tests.
+	Former *Failure `json:"former,omitempty"`
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.
@@ -156,6 +155,7 @@ func (t *Tape) count(name string) int {
 }
 
 func (t *Tape) noteError(r Request, nth int) {
+	t.try.Writes.noteError(r)
 	if !r.Unsent && r.Name != t.failing {
 		t.failing = r.Name
 		t.failingFrom = len(t.try.Stops)
@@ -183,9 +183,9 @@ func (t *Tape) Try() Try {
 	try := t.try
 	try.Stops = slices.Clone(try.Stops)
 	try.Legible = t.requests > 0 && !t.opaque
-	try.Writes = map[string]int{}
+	try.Writes.Sent = map[string]int{}
 	for _, w := range t.writes {
-		try.Writes[w.Name]++
+		try.Writes.Sent[w.Name]++
 	}
 	return try
 }

@@ -82,7 +82,9 @@ func Study(ctx context.Context, on Setting, o StudyOptions) suite.Study {
 
 func (e *experiments) tryFaults(ctx context.Context) error {
 	if e.Aim != nil {
-		return e.tryAimedLeftovers(ctx, *e.Aim)
+		err := e.tryAimedLeftovers(ctx, *e.Aim)
+		e.study.Complete = err == nil && len(e.writes) > 0
+		return err
 	}
 	if !e.NoKills {
 		if err := e.tryLeftovers(ctx); err != nil {
@@ -139,7 +141,7 @@ func (e *experiments) tryCalm(ctx context.Context) {
 
 // tryLeftovers kills the suite at some points of its course, and sees whether it passes afterwards.
 func (e *experiments) tryLeftovers(ctx context.Context) error {
-	e.study.FewKills = e.seesRequests() && (e.isLong || len(e.writes) > mostKills)
+	e.study.FewKills = e.seesRequests() && len(e.writes) > 0 && (e.isLong || len(e.writes) > mostKills)
 	if e.isLong {
 		return e.tryLeftoversAtOnce(ctx)
 	}

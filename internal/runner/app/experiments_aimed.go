@@ -21,9 +21,6 @@ const (
 
 // tryAimedLeftovers keeps the tests that have failed in a try from cleaning up, and sees whether they fail then, too.
 func (e *experiments) tryAimedLeftovers(ctx context.Context, failed suite.Try) error {
-	if len(e.writes) == 0 || !e.seesRequests() {
-		return nil
-	}
 	defer e.announce("interrupting the tests that have failed", passesForKills+suite.DecidingFailures)()
 	points := e.aimedPoints(failed)
 	for _, at := range points {

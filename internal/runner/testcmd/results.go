@@ -113,7 +113,7 @@ func (r suiteResults) addTo(x *runfolder.Execution) {
 		x.Said = suite.Describe(x.Seen.Failures)
 	}
 	if !x.Seen.HasFailed() {
-		x.Seen.Writes = nil
+		x.Seen.Writes.Sent = nil
 	}
 	_ = os.Remove(filepath.Join(r.work, pytestReport)) // it may quote secrets, and they are not hidden in this folder
 }

@@ -68,3 +68,13 @@ func TestList_Covers(t *testing.T) {
 		}
 	}
 }
+
+func TestList_MatchesTheWordsOfEarlierReleases(t *testing.T) {
+	seen := []known.Sighting{{Failed: "suite: TestPay failed", Former: "suite without a report: no money", Faults: []string{"kill: db"}}}
+	if !(known.List{{Fault: "*", Failed: seen[0].Former}}).CoversWholeSuite(seen) {
+		t.Error("an old entry does not match, or gets no note")
+	}
+	if (known.List{{Fault: "*", Failed: seen[0].Failed}}).CoversWholeSuite(seen) {
+		t.Error("a new entry gets the note")
+	}
+}

@@ -1,0 +1,22 @@
+package suite
+
+import "testing"
+
+func TestFailure_EndsWithAnErrorOfItsTry(t *testing.T) {
+	const reset = `Get "http://127.0.0.1:80/v1/feeds/7": read tcp 127.0.0.1:3395->127.0.0.1:80: read: connection reset by peer`
+	for _, c := range []struct {
+		assertion, error string
+		want             bool
+	}{
+		{reset, "`GET /` to app got no reply", true},
+		{reset, "`GET /` to app got 500", false},
+		{"shop: internal server error", "`GET /` to app got 500", true},
+		{"shop: not found", "`GET /` to app got 404", false},
+		{reset + "\nit was charged twice", "`GET /` to app got no reply", false},
+		{"got 2 charges, want 1, after connection refused", "app took no connection on port 80", false},
+	} {
+		if got := (Failure{Test: "pay", Assertion: c.assertion}).endsWithOneOf([]string{c.error}); got != c.want {
+			t.Errorf("%+v", c)
+		}
+	}
+}

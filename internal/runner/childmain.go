@@ -80,7 +80,8 @@ func (told runRequest) carryOut(ctx context.Context, parent *child.Parent, got r
 	o := Options{
 		System: sys, Dir: told.Dir, Bin: told.Bin, TokenFile: told.TokenFile, ProxyCommand: told.ProxyCommand, Seed: folder.Manifest.Seed,
 		StepPause: told.StepPause, Progress: func(p Progress) { tell(parent, report{Progress: &p}) },
-		Learned: told.Learned, Salt: told.Salt, StudyPatience: told.StudyPatience, StudyNoKills: told.StudyNoKills, StudyAim: told.StudyAim,
+		Learned: told.Learned, Salt: told.Salt, NoLastChecks: told.NoLastChecks,
+		StudyPatience: told.StudyPatience, StudyNoKills: told.StudyNoKills, StudyAim: told.StudyAim,
 	}
 	if told.Hold {
 		o.Hold = hold

@@ -31,6 +31,7 @@ type runRequest struct {
 	Learned        Learned
 	Salt           uint64
 	StudyPatience  time.Duration
+	NoLastChecks   bool
 	StudyNoKills   bool
 	StudyAim       *suite.Try
 	Ask            bool // Options.Decided is set
@@ -71,7 +72,8 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 	stop, _ := process.Request(ctx, runRequest{ // if the child has ended, its reports show that
 		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
 		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
-		Learned: o.Learned, Salt: o.Salt, StudyPatience: o.StudyPatience, StudyNoKills: o.StudyNoKills, StudyAim: o.StudyAim,
+		Learned: o.Learned, Salt: o.Salt, NoLastChecks: o.NoLastChecks,
+		StudyPatience: o.StudyPatience, StudyNoKills: o.StudyNoKills, StudyAim: o.StudyAim,
 	})
 	defer stop()
 	last := relay(ctx, process, o, folder)

@@ -57,6 +57,7 @@ type Options struct {
 
 	Learned       Learned
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
+	NoLastChecks  bool          // the run only observes the suite under faults, and is not judged
 	StudyPatience time.Duration // see [StudyPlan]; 0: the run is no study
 	StudyNoKills  bool          // the study interrupts no run of the suite
 	StudyAim      *suite.Try    // the study only interrupts the tests that have failed in this try; may be nil

@@ -162,6 +162,10 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 		return nil
 	}
 	r.phase("final", 0)
+	if r.o.NoLastChecks && r.commands != nil {
+		r.commands.EndDrivers()
+		return nil
+	}
 	r.requests.Enter(request.Checking)
 	r.final(ctx, notRecovered == nil)
 	return nil

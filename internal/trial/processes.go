@@ -58,6 +58,7 @@ func (r *Processes) options(s Spec) runner.Options {
 
 func experiment(ctx context.Context, p *plan.Plan, o runner.Options, e Experiment) (Outcome, error) {
 	o.Salt = uint64(e.Salt)
+	o.NoLastChecks = true
 	o.StudyPatience = e.Patience
 	o.StudyNoKills = e.NoKills
 	o.StudyAim = e.Aim
@@ -108,6 +109,7 @@ func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) 
 	}
 	result, err := judge.Rewrite(ctx, dir)
 	outcome := Outcome{Result: result}
+	outcome.Need, outcome.NeedsStudy = judge.NeedsStudy(result)
 	if err == nil && record.Study.FewKills {
 		outcome.Trips, err = judge.PossibleTrips(folder)
 	}

@@ -38,6 +38,11 @@ func (q *inquiry) study(ctx context.Context) error {
 	k := &q.trials.studied
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	if k.study.Complete && k.lacks(q.outcome.Need) { // it may still explain all failures
+		if err := q.rejudge(ctx, k.record()); err != nil || !q.needsStudy() {
+			return err
+		}
+	}
 	if k.lacks(q.outcome.Need) && ctx.Err() == nil {
 		if err := q.learn(ctx, k); err != nil {
 			return err
@@ -46,7 +51,11 @@ func (q *inquiry) study(ctx context.Context) error {
 	if k.lacks(q.outcome.Need) && ctx.Err() != nil {
 		return q.rejudge(ctx, suite.Record{Cancelled: true})
 	}
-	return q.rejudge(ctx, suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed), Controls: maps.Clone(k.controls)})
+	return q.rejudge(ctx, k.record())
+}
+
+func (k *studied) record() suite.Record {
+	return suite.Record{Study: k.study, Repeats: maps.Clone(k.confirmed), Controls: maps.Clone(k.controls)}
 }
 
 // lacks reports whether another study is possible, and none so far is whole and meets a need.

@@ -50,6 +50,13 @@ func (f *failingSuite) run(_ context.Context, s trial.Spec) (trial.Outcome, erro
 }
 
 func (f *failingSuite) rejudge(record suite.Record) trial.Outcome {
+	outcome := f.judge(record)
+	outcome.NeedsStudy = true
+	outcome.Need.Slowest = time.Second
+	return outcome
+}
+
+func (f *failingSuite) judge(record suite.Record) trial.Outcome {
 	wrong := judge.Sighting{Failure: suite.Failure{Test: "test_once", Assertion: "assert 2 == 1"}}
 	switch {
 	case !record.Study.Complete:
@@ -114,8 +121,11 @@ func TestRun_TheStudyForOneOfManyRunsServesTheLaterOnes(t *testing.T) {
 			}
 			return trial.Outcome{Study: suite.Study{Complete: true, Patience: s.Experiment.Patience, NoKills: s.Experiment.NoKills}}, nil
 		}
-		trials := trial.New(&trialtest.Script{OnRun: run, OnRejudge: new(failingSuite).rejudge}, nil)
-		for _, need = range []judge.StudyNeed{{NoKills: true}, {NoKills: true, Slowest: 11 * time.Second}} {
+		rejudge := func(suite.Record) trial.Outcome {
+			return trial.Outcome{NeedsStudy: need.Slowest < time.Hour, Need: need}
+		}
+		trials := trial.New(&trialtest.Script{OnRun: run, OnRejudge: rejudge}, nil)
+		for _, need = range []judge.StudyNeed{{NoKills: true}, {NoKills: true, Slowest: 11 * time.Second}, {Slowest: time.Hour}} {
 			spec := specOf(t, "kill: n1")
 			spec.IsOneOfMany = isOneOfMany
 			if _, err := trials.Run(t.Context(), spec); err != nil {

@@ -213,6 +213,8 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 	case kind == Migration:
 	case kind == Idle:
 		st.Within = yamlfile.Duration(500 * time.Millisecond)
+	case w.patient && slices.ContainsFunc(items, func(i Item) bool { return !i.IsOptional }): // other runs can slow a pass down
+		st.Within = yamlfile.Duration(max(8*time.Second, 4*w.timing.Suite).Round(time.Second))
 	case w.patient, w.timing.isSlow(): // a client may need seconds to connect again
 		st.Within = yamlfile.Duration(8 * time.Second)
 	default:

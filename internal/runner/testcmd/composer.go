@@ -250,16 +250,8 @@ func (c *Composer) EndLoad(ctx context.Context) (cut bool) {
 	if c.gate.isClosed() {
 		return c.wasCut()
 	}
-	c.Quiet.Allow()
-	c.gate.close()
-	grace, why := c.grace()
-	kill := c.kill
-	timer := time.AfterFunc(grace, func() { kill(why) })
-	defer timer.Stop()
-	endWait := c.waitForLoad(grace)
-	c.lanes.Wait()
-	endWait()
-	if c.endLoad(); c.o.hasSuite() {
+	c.EndDrivers()
+	if c.o.hasSuite() {
 		c.finishSuite(ctx)
 	}
 	cut = c.wasCut()
@@ -270,6 +262,20 @@ func (c *Composer) EndLoad(ctx context.Context) (cut bool) {
 		}
 	}
 	return cut
+}
+
+// EndDrivers lets the commands that run get to their end, and starts no further ones.
+func (c *Composer) EndDrivers() {
+	c.Quiet.Allow()
+	c.gate.close()
+	grace, why := c.grace()
+	kill := c.kill
+	timer := time.AfterFunc(grace, func() { kill(why) })
+	defer timer.Stop()
+	endWait := c.waitForLoad(grace)
+	c.lanes.Wait()
+	endWait()
+	c.endLoad()
 }
 
 // waitForLoad shows the user that the commands which still run have a time to end.

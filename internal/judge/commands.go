@@ -88,6 +88,7 @@ func (t *testCommands) beforeOutage(when int64) int64 {
 }
 
 func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, bad bool) {
+	x = t.suite.withTripsLast(x)
 	f := check.Finding{Check: plan.FindCommand, Verdict: check.Unknown, Kind: check.KindCommand, When: x.To, Said: x.Said, Place: check.Place{Code: x.String()}}
 	outcome := x.Outcome
 	if outcome == runfolder.Tolerated {

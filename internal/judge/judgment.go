@@ -106,7 +106,7 @@ func newJudgment(folder *runfolder.Folder, known *facts, more records) *judgment
 
 	j.commands = &commandLog{Commands: more.commands}
 	j.tries = &commandTries{course: course, commands: j.commands, steady: j.steady}
-	j.suite = &userSuite{course: course, commands: j.commands, record: more.suite}
+	j.suite = &userSuite{system: j.system, course: course, commands: j.commands, record: more.suite}
 	j.suite.review()
 	j.tests = &testCommands{facts: known, commands: j.commands, coverage: j.coverage, steady: j.steady, suite: j.suite, tries: j.tries}
 	j.writes = &writtenData{facts: known, folder: folder, commands: j.commands}

@@ -6,6 +6,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )
 
@@ -42,17 +43,55 @@ func (u *userSuite) passesButForLeftovers() (numbers []int) {
 // missedCleanup reports whether a test may have been kept from cleaning up, right before its failure began to last. Otherwise the system
 // may have brought back what the test had removed.
 func (u *userSuite) missedCleanup(f suite.Failure, study suite.Study) bool {
-	for _, x := range slices.Backward(u.commands.suiteTries()) {
-		at := slices.IndexFunc(x.Seen.Failures, func(other suite.Failure) bool { return other.Test == f.Test })
-		if at < 0 {
-			hasNoResults := !hasSucceeded(x) && x.Seen.Tests == 0
-			return hasNoResults || study.HasUnusual(x.Seen.Writes.OfRemovals)
-		}
-		if !suite.SameFailure(x.Seen.Failures[at], f) {
-			return true
+	tries := u.commands.suiteTries()
+	first := len(tries) - 1 // of the tries with the failure, since the test has last passed
+	passed := first
+	for ; passed >= 0 && !hasPassedTest(tries[passed], f); passed-- {
+		if hasFailure(tries[passed], f) {
+			first = passed
 		}
 	}
-	return false
+	if passed < 0 || first == passed || u.hasStoreStopped(tries[passed].From, tries[first].To) {
+		return false
+	}
+	if first > passed+1 { // it did not get to its end in between
+		return true
+	}
+	isOld := func(other suite.Failure) bool {
+		return !study.IsLastingTrip(other) || hasFailure(tries[passed], other)
+	}
+	isAlone := len(slices.DeleteFunc(slices.Clone(tries[first].Seen.Failures), isOld)) == 1 // a failed removal excuses only one test
+	return isAlone && study.HasUnusual(tries[passed].Seen.Writes.OfRemovals)
+}
+
+func hasFailure(x runfolder.Execution, f suite.Failure) bool {
+	return slices.ContainsFunc(x.Seen.Failures, func(other suite.Failure) bool { return suite.SameFailure(other, f) })
+}
+
+func hasPassedTest(x runfolder.Execution, f suite.Failure) bool {
+	hasResults := hasSucceeded(x) || x.Seen.Tests > 0
+	return hasResults && !slices.ContainsFunc(x.Seen.Failures, func(other suite.Failure) bool { return other.Test == f.Test })
+}
+
+// hasStoreStopped reports whether a fault has ended a service with data of its own between two moments.
+func (u *userSuite) hasStoreStopped(from, to int64) bool {
+	hasData := func(node string) bool { return u.system.Roles.Named(stage.ServiceOf(u.system, node)).HasData() }
+	return slices.ContainsFunc(u.course.Faults, func(f check.Fault) bool {
+		return f.Kills() && from <= f.From && f.From <= to && slices.ContainsFunc(f.Nodes, hasData)
+	})
+}
+
+// withTripsLast returns an execution whose message begins with a failure that counts, if it has any.
+func (u *userSuite) withTripsLast(x runfolder.Execution) runfolder.Execution {
+	if u.record == nil || len(u.record.Study.AimedAt) == 0 || x.Outcome != runfolder.Failed {
+		return x
+	}
+	all := x.Seen.Failures
+	if at := slices.IndexFunc(all, func(f suite.Failure) bool { return !u.record.Study.IsLastingTrip(f) }); at > 0 {
+		x.Seen.Failures = slices.Concat(all[at:], all[:at])
+		x.Said = suite.Describe(x.Seen.Failures)
+	}
+	return x
 }
 
 // isCleanPass reports whether a try has left nothing behind. A test may pass although its cleanup has failed.

@@ -21,24 +21,28 @@ func TestSuite_GoesOnWithoutATestThatTrips(t *testing.T) {
 	withError := trips
 	withError.Errors = []string{"POST got 500"}
 	study := suite.Study{Calm: slices.Repeat([]suite.Try{pass}, 40), Complete: true, Leftovers: []suite.Leftover{{Try: trips, Lasts: true}}}
+	endEarly := func(c *runfolder.Course) { c.Ending = runfolder.Decided }
+	killStore := func(c *runfolder.Course) { c.Faults[0].Kind, c.Faults[0].Nodes = check.FaultKill, []string{"n1"} }
 	for name, c := range map[string]struct {
 		during, after suite.Try
-		endsEarly     bool
+		change        func(*runfolder.Course)
 		want          check.Verdict
 	}{
-		"only that test":         {failedCleanup, trips, false, check.Pass},
-		"other checks were cut":  {failedCleanup, trips, true, check.Unknown},
-		"in other words":         {failedCleanup, try(39, suite.Failure{Test: "import", Assertion: "it is gone"}), false, check.Unknown},
-		"later tests do not run": {failedCleanup, try(37, exists), false, check.Unknown},
-		"another test was hit":   {try(39, lost), trips, false, check.Unknown},
-		"with a new error":       {failedCleanup, withError, false, check.Fail},
-		"beside another test":    {failedCleanup, try(38, exists, lost), false, check.Fail},
-		"its cleanup had worked": {pass, trips, false, check.Fail},
+		"only that test":         {failedCleanup, trips, nil, check.Pass},
+		"other checks were cut":  {failedCleanup, trips, endEarly, check.Unknown},
+		"in other words":         {failedCleanup, try(39, suite.Failure{Test: "import", Assertion: "it is gone"}), nil, check.Unknown},
+		"later tests do not run": {failedCleanup, try(37, exists), nil, check.Unknown},
+		"another test was hit":   {try(39, lost), trips, nil, check.Unknown},
+		"a store has crashed":    {failedCleanup, trips, killStore, check.Unknown},
+		"with a new error":       {failedCleanup, withError, nil, check.Fail},
+		"beside another test":    {failedCleanup, try(38, exists, lost), nil, check.Fail},
+		"its cleanup had worked": {pass, trips, nil, check.Fail},
 	} {
 		r := suiteCourse(t, &suite.Record{Study: study}, c.during, c.after, c.after, c.after)
+		r.course.Faults[0].Kind = check.FaultPause
 		r.course.Ending = runfolder.Completed
-		if c.endsEarly {
-			r.course.Ending = runfolder.Decided
+		if c.change != nil {
+			c.change(&r.course)
 		}
 		r.suite.review()
 		got := r.decide(r.tests.findings(nil))

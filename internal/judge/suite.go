@@ -7,12 +7,14 @@ import (
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 )
 
 const ownData = "let its tests use new names each time, or remove their old data first"
 
 // userSuite tells the failures of the user's suite that count from those that the suite itself causes.
 type userSuite struct {
+	system   *system.System
 	course   *runfolder.Course
 	commands *commandLog
 	record   *suite.Record // nil: no experiments were made

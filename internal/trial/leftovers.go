@@ -38,17 +38,17 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 		if ctx.Err() != nil || !aimed.Complete {
 			return q.rejudge(ctx, suite.Record{Cancelled: true})
 		}
-		k.aimedAt = append(k.aimedAt, try.Failures...)
+		k.study.AimedAt = slices.Concat(k.study.AimedAt, try.Failures)
 		k.study.Leftovers = slices.Concat(k.study.Leftovers, aimed.Leftovers)
 	}
+	record.Study.AimedAt = k.study.AimedAt
 	record.Study.Leftovers = k.study.Leftovers
 	return q.rejudge(ctx, record)
 }
 
 func (k *studied) hasAimedAt(try suite.Try) bool {
 	return !slices.ContainsFunc(try.Failures, func(f suite.Failure) bool {
-		isSame := func(earlier suite.Failure) bool { return f.Test == earlier.Test && f.Heading == earlier.Heading }
-		return !k.study.IsLastingTrip(f) && !slices.ContainsFunc(k.aimedAt, isSame)
+		return !k.study.IsLastingTrip(f) && !k.study.HasAimedAt(f)
 	})
 }
 

@@ -28,7 +28,6 @@ type studied struct {
 	study     suite.Study
 	confirmed map[string]suite.Repeats // by form; these wrong results need no more repeats
 	controls  map[string]suite.Control // by the key of a sighting
-	aimedAt   []suite.Failure          // their tests were interrupted: see seekLeftovers
 }
 
 func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy }
@@ -93,6 +92,7 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 		k.attempts++
 	}
 	if study := outcome.Study; study.Complete || study.Stuck || (len(study.Calm) > 0 && !k.study.Complete) {
+		study.AimedAt = k.study.AimedAt
 		study.Leftovers = k.study.Leftovers
 		k.study = study
 	}

@@ -48,12 +48,19 @@ func (s Study) OnlyTrips(t Try) bool {
 }
 
 // MayTrip reports whether what an interrupted try has left behind can explain a failure that lasts. The kills of a study end when the
-// suite is stuck, so then any test may trip.
+// suite is stuck, so then any test may trip that was not aimed at.
 func (s Study) MayTrip(t Try) bool {
 	trips := s.lastingTrips()
-	isOther := func(f Failure) bool { return !hasTest(trips, f) && !s.isFlaky(f) }
-	hasOnlyThose := len(trips) > 0 && !slices.ContainsFunc(t.Failures, isOther)
-	return (s.Stuck || hasOnlyThose) && t.hasOnlyErrorsOf(slices.Concat(s.Calm, s.Tripped, trips))
+	isOther := func(f Failure) bool {
+		isUntried := s.Stuck && !s.HasAimedAt(f)
+		return !isUntried && !hasTest(trips, f) && !s.isFlaky(f)
+	}
+	return len(trips) > 0 && !slices.ContainsFunc(t.Failures, isOther) && t.hasOnlyErrorsOf(slices.Concat(s.Calm, s.Tripped, trips))
+}
+
+// HasAimedAt reports whether an experiment was made to interrupt the test of a failure.
+func (s Study) HasAimedAt(f Failure) bool {
+	return slices.ContainsFunc(s.AimedAt, func(aim Failure) bool { return f.Test == aim.Test && f.Heading == aim.Heading })
 }
 
 // canTrip reports whether the test of a failure is among the leftovers, in any words.

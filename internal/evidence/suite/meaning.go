@@ -69,7 +69,8 @@ func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 		failed = slices.DeleteFunc(slices.Clone(failed), s.IsLastingTrip)
 	}
 	unusual := slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool { return !s.HasUnusual([]string{text}) })
-	return fatal >= len(failed) || f.quotesOneOf(errors) || f.endsWithOneOf(unusual)
+	onlySaysSo := (!c.HalfDone || ofClient.MatchString(f.Assertion)) && f.endsWithOneOf(unusual)
+	return fatal >= len(failed) || f.quotesOneOf(errors) || onlySaysSo
 }
 
 // recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.
@@ -80,7 +81,7 @@ func (s Study) recall(f Failure) (withError, withoutError bool) {
 		hasError := !t.hasOnlyErrorsOf(passes)
 		for _, known := range t.Failures {
 			inThisTest := known
-			if hasError && known.direction() == 0 {
+			if hasError && !known.comparesValues() {
 				inThisTest.Test = f.Test
 			}
 			if SameFailure(f, inThisTest) && !known.quotesOneOf(t.Errors) {

@@ -13,14 +13,23 @@ var (
 	noAnswer = regexp.MustCompile(` got no reply$| took no connection on port \d+$`)
 	// brokenConnection matches how the usual clients say that.
 	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|broken pipe|socket hang up|fetch failed|: (unexpected )?EOF$`)
-	address          = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
+	// ofClient matches the error of an HTTP client in Go, Node.js or Python, to which the test has added no words.
+	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|[\w.]*(Connect\w*|URL)Error: .*)$`)
+	address  = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
 )
+
+// comparesValues reports whether a failure has two different numbers, apart from those of addresses.
+func (f Failure) comparesValues() bool {
+	if f.shape != nil {
+		return f.shape.comparesValues
+	}
+	return Failure{Assertion: address.ReplaceAllString(f.Assertion, "")}.direction() != 0
+}
 
 // endsWithOneOf reports whether the last words of a test only put one of some errors of its try into words, as in "connection reset".
 func (f Failure) endsWithOneOf(errors []string) bool {
 	last := f.Assertion[strings.LastIndex(f.Assertion, "\n")+1:]
-	comparesValues := Failure{Assertion: address.ReplaceAllString(last, "")}.direction() != 0
-	if f.Test == "" || comparesValues {
+	if f.Test == "" || (Failure{Assertion: last}).comparesValues() {
 		return false
 	}
 	return slices.ContainsFunc(errors, func(text string) bool {

@@ -20,3 +20,16 @@ func TestFailure_EndsWithAnErrorOfItsTry(t *testing.T) {
 		}
 	}
 }
+
+func TestJudge_AfterHalfDoneWorkOnlyABareErrorIsExpected(t *testing.T) {
+	for assertion, want := range map[string]Meaning{
+		`Post "http://shop/pay": EOF`:           Expected,
+		`charged twice after: connection reset`: Stopped,
+	} {
+		f := Failure{Test: "pay", Assertion: assertion}
+		try := Try{Legible: true, Failures: []Failure{f}, Errors: []string{"`POST /pay` to shop got no reply"}, Retried: 1}
+		if got := (Study{}).Judge(try, f, Circumstances{AfterPass: true, HalfDone: true}); got != want {
+			t.Errorf("%s: %v", assertion, got)
+		}
+	}
+}

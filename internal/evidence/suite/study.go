@@ -14,7 +14,8 @@ type Study struct {
 	NoKills bool  `json:"no_kills,omitempty"` // no try was killed, because nothing depended on that
 
 	FewKills  bool       `json:"few_kills,omitempty"` // the kills have left out some writes of the suite
-	Leftovers []Leftover `json:"leftovers,omitempty"` // from further systems, on which the tests in question were interrupted
+	AimedAt   []Failure  `json:"aimed_at,omitempty"`  // their tests were interrupted on further systems
+	Leftovers []Leftover `json:"leftovers,omitempty"` // what that has shown
 
 	Slow []Try `json:"slow,omitempty"` // each while one service was paused
 	Away []Try `json:"away,omitempty"` // each while one service refused all connections

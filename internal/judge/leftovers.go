@@ -73,11 +73,11 @@ func hasPassedTest(x runfolder.Execution, f suite.Failure) bool {
 	return hasResults && !slices.ContainsFunc(x.Seen.Failures, func(other suite.Failure) bool { return other.Test == f.Test })
 }
 
-// hasStoreStopped reports whether a fault has ended a service with data of its own between two moments.
+// hasStoreStopped reports whether a fault has kept a service with data of its own down between two moments.
 func (u *userSuite) hasStoreStopped(from, to int64) bool {
 	hasData := func(node string) bool { return u.system.Roles.Named(stage.ServiceOf(u.system, node)).HasData() }
 	return slices.ContainsFunc(u.course.Faults, func(f check.Fault) bool {
-		return f.Kills() && from <= f.From && f.From <= to && slices.ContainsFunc(f.Nodes, hasData)
+		return f.Kills() && (f.To == 0 || from <= f.To) && f.From <= to && slices.ContainsFunc(f.Nodes, hasData)
 	})
 }
 

@@ -103,7 +103,8 @@ func (u *userSuite) wasInterrupted(last runfolder.Execution) bool {
 		if x.Command != last.Command || hasSucceeded(x) {
 			return !isCleanPass(x, study)
 		}
-		if x.Kind.IsLast() && !study.MayTrip(x.Seen) {
+		hasOtherWords := study.OnlyTrips(last.Seen) && !study.OnlyTrips(x.Seen)
+		if x.Kind.IsLast() && (hasOtherWords || !study.MayTrip(x.Seen)) {
 			return true
 		}
 	}

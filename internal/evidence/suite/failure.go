@@ -26,14 +26,13 @@ type Failure struct {
 
 // shape is what comparing needs of an assertion. It is slow to compute, and a long suite has thousands of failures in a study.
 type shape struct {
-	template       string
-	direction      int
-	comparesValues bool
+	template  string
+	direction int
 }
 
 // withShape returns the failure in a state in which it is quick to compare.
 func (f Failure) withShape() Failure {
-	f.shape = &shape{f.template(), f.direction(), f.comparesValues()}
+	f.shape = &shape{f.template(), f.direction()}
 	return f
 }
 

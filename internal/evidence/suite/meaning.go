@@ -81,7 +81,7 @@ func (s Study) recall(f Failure) (withError, withoutError bool) {
 		hasError := !t.hasOnlyErrorsOf(passes)
 		for _, known := range t.Failures {
 			inThisTest := known
-			if hasError && !known.comparesValues() {
+			if hasError && known.direction() == 0 {
 				inThisTest.Test = f.Test
 			}
 			if SameFailure(f, inThisTest) && !known.quotesOneOf(t.Errors) {

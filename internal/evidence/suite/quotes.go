@@ -20,9 +20,6 @@ var (
 
 // comparesValues reports whether a failure has two different numbers, apart from those of addresses.
 func (f Failure) comparesValues() bool {
-	if f.shape != nil {
-		return f.shape.comparesValues
-	}
 	return Failure{Assertion: address.ReplaceAllString(f.Assertion, "")}.direction() != 0
 }
 

@@ -3,7 +3,6 @@ package runner
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -72,7 +71,7 @@ func (w *watcher) report(ctx context.Context) {
 }
 
 // outlook returns [Progress.Outlook]. The caller holds mu. An outlook takes the place of the step, the operations and the faults in the
-// terminal, so it repeats them during a step whose load is a suite.
+// terminal, so it repeats the step and the faults while the load is a suite.
 func (w *watcher) outlook() string {
 	p := w.progress
 	doing := cmp.Or(w.doing.Current(), p.Outlook, w.load)
@@ -82,7 +81,7 @@ func (w *watcher) outlook() string {
 	if w.load == "" {
 		return doing
 	}
-	text := fmt.Sprintf("%d ops, at the step %s", p.OK, p.Phase)
+	text := "at the step " + p.Phase
 	if active := p.Active(); active != "" {
 		text += ", under " + active
 	}

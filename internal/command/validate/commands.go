@@ -51,6 +51,9 @@ func (r *run) testCommand(c runfolder.Command) Row {
 		if ends[runfolder.Killed] > 0 {
 			row.Seen += "; the others were killed at the end"
 		}
+		if at := slices.IndexFunc(own, func(x runfolder.Execution) bool { return x.Seen.HasFailed() }); at >= 0 {
+			row.Seen += "; the first failure: " + own[at].Said
+		}
 	case len(own) > 0:
 		row.Result, row.Seen = Untried, "it ran until it was killed at the end"
 	default:

@@ -179,17 +179,21 @@ func (r *run) disk() Row {
 			return row
 		}
 	}
+	stored := fmt.Sprintf("%d files under ${data}", files)
+	if r.sys.Compose { // the folders of a container's user cannot always be read
+		stored = "the volumes are watched"
+	}
 	switch syncs := f.Effect[stage.EffectHits]; {
 	case syncs > 0:
-		row.Result, row.Seen = Works, fmt.Sprintf("%d files under ${data}; %.0f syncs in %v", files, syncs, rounded(f.To-f.From))
+		row.Result, row.Seen = Works, fmt.Sprintf("%s; %.0f syncs in %v", stored, syncs, rounded(f.To-f.From))
 	case !r.course.Served:
 		row.Result, row.Seen = Unknown, "only a working client can show it"
 	case r.sys.Has(system.NoLoad):
 		row.Result, row.Seen = Untried, "without tests, nothing was synced"
 	case !r.sys.Has(system.Clients):
-		row.Result, row.Seen = Untried, fmt.Sprintf("%d files under ${data}, but no sync in %v; the drivers may not have written then", files, rounded(f.To-f.From))
+		row.Result, row.Seen = Untried, fmt.Sprintf("%s, but no sync in %v; the tests may not have written then", stored, rounded(f.To-f.From))
 	default:
-		row.Seen = fmt.Sprintf("%d files under ${data}, but no sync in %v of writes", files, rounded(f.To-f.From))
+		row.Seen = fmt.Sprintf("%s, but no sync in %v of writes", stored, rounded(f.To-f.From))
 		row.Advice, row.Ability = "turn the system's syncs on in `command` or `files`; without them, power-loss fails and slow-disk has no effect", ""
 	}
 	return row

@@ -151,6 +151,8 @@ func (r *run) awaited() string {
 	recent := slices.DeleteFunc(slices.Clone(r.history), func(op load.Operation) bool { return op.Call < since })
 	text := "the step " + step + " is not over"
 	switch {
+	case r.course.Ready == 0 && r.sys.Compose:
+		return "waiting for the services to start; their logs are in " + r.folder.Dir
 	case r.course.Ready == 0:
 		return "waiting for `ready` of the nodes, and for `setup`; their logs are in " + r.folder.Dir
 	case r.course.Start == 0 && len(r.course.Leaders) == 0 && r.sys.Has(system.Leader):

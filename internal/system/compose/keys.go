@@ -70,6 +70,7 @@ func (r *reader) reportOthers(all []loader.UnsupportedAttribute) {
 		}
 		switch _, starts := r.Services[service]; {
 		case service != "" && !starts:
+		case one.Path.Matches("volumes.*.driver") && one.Value == "local": // the default
 		case remedy(key) != "":
 			r.refuse(service, key, remedy(key))
 		default:

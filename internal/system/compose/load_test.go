@@ -123,6 +123,13 @@ func TestLoad_NamesWhatItCannotDo(t *testing.T) {
 	}
 }
 
+func TestLoad_WarnsOnlyOfAnUnusualVolumeDriver(t *testing.T) {
+	s, err := load(t, "services: {a: {image: x}}\nvolumes: {near: {driver: local}, far: {driver: nfs}}", Options{})
+	if err != nil || fmt.Sprint(s.Warnings) != "[c.yaml: volumes.far.driver is ignored]" {
+		t.Errorf("%+v (%v)", s, err)
+	}
+}
+
 func TestLoad_IncludesTheExample(t *testing.T) {
 	example, _ := filepath.Abs("../../../examples/orders/compose.yaml")
 	s, err := load(t, fmt.Sprintf("include: [%q]\nx-whitewater: {roles: {worker: {once: false}}}", example), Options{})

@@ -32,8 +32,7 @@ type runRequest struct {
 	Salt           uint64
 	StudyPatience  time.Duration
 	NoLastChecks   bool
-	StudyNoKills   bool
-	StudyAim       *suite.Try
+	StudyScope     suite.Scope
 	Ask            bool // Options.Decided is set
 	Rounds         bool // Options.NextRound is set
 	Hold           bool // Options.Hold is set, and the child inherits its socket
@@ -73,7 +72,7 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
 		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
 		Learned: o.Learned, Salt: o.Salt, NoLastChecks: o.NoLastChecks,
-		StudyPatience: o.StudyPatience, StudyNoKills: o.StudyNoKills, StudyAim: o.StudyAim,
+		StudyPatience: o.StudyPatience, StudyScope: o.StudyScope,
 	})
 	defer stop()
 	last := relay(ctx, process, o, folder)

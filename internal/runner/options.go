@@ -59,8 +59,7 @@ type Options struct {
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
 	NoLastChecks  bool          // the run only observes the suite under faults, and is not judged
 	StudyPatience time.Duration // see [StudyPlan]; 0: the run is no study
-	StudyNoKills  bool          // the study interrupts no run of the suite
-	StudyAim      *suite.Try    // the study only interrupts the tests that have failed in this try; may be nil
+	StudyScope    suite.Scope
 
 	socket *os.File                       // with Hold: see [attach.Listen]
 	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system

@@ -31,7 +31,7 @@ func StudyPlan(like *plan.Plan, slowest time.Duration) (_ *plan.Plan, patience t
 func (r *run) study(ctx context.Context) error {
 	r.phase("calibration of the suite", 0)
 	study := app.Study(ctx, r.setting(), app.StudyOptions{
-		Suite: r.commands, Requests: &r.requests, Patience: r.o.StudyPatience, NoKills: r.o.StudyNoKills, Aim: r.o.StudyAim, EndFaults: r.endFaults,
+		Suite: r.commands, Requests: &r.requests, Patience: r.o.StudyPatience, Scope: r.o.StudyScope, EndFaults: r.endFaults,
 	})
 	if ctx.Err() != nil {
 		return nil

@@ -22,8 +22,7 @@ func (q *inquiry) lacksCleanFailure() bool {
 
 // failCleanly makes one control run for all failures of tests that lack one. It then judges the run again.
 func (q *inquiry) failCleanly(ctx context.Context) error {
-	k := &q.trials.studied
-	k.mu.Lock()
+	k := q.lockStudied()
 	defer k.mu.Unlock()
 	open := q.outcome.Uncontrolled
 	p, err := cleanPlan(q.Spec.Plan, open)

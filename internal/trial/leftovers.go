@@ -21,8 +21,7 @@ func (q *inquiry) mayHaveTripped() bool {
 
 // seekLeftovers interrupts the tests that have failed, unless that was done for an earlier run. It then judges the run again.
 func (q *inquiry) seekLeftovers(ctx context.Context) error {
-	k := &q.trials.studied
-	k.mu.Lock()
+	k := q.lockStudied()
 	defer k.mu.Unlock()
 	record := q.record
 	made := 0
@@ -58,7 +57,7 @@ func (q *inquiry) aimAt(ctx context.Context, try suite.Try) (suite.Study, error)
 		return suite.Study{}, err
 	}
 	s := q.Spec.beside(p, ".study").withPurpose("a control run, to see whether a test only fails on its own old data", runfolder.Result{})
-	s.Experiment = &Experiment{Salt: mostStudies + 1, Patience: patience, Aim: &try}
+	s.Experiment = &Experiment{Salt: mostStudies + 1, Patience: patience, Scope: suite.Scope{Aim: &try}}
 	outcome, err := q.trials.runner.Run(ctx, s)
 	if ctx.Err() != nil || testcmd.IsUnfitSuite(err) {
 		err = nil

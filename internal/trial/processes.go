@@ -60,8 +60,7 @@ func experiment(ctx context.Context, p *plan.Plan, o runner.Options, e Experimen
 	o.Salt = uint64(e.Salt)
 	o.NoLastChecks = true
 	o.StudyPatience = e.Patience
-	o.StudyNoKills = e.NoKills
-	o.StudyAim = e.Aim
+	o.StudyScope = e.Scope
 	folder, err := runner.Run(ctx, p, o)
 	if e.Patience > 0 {
 		if err != nil {

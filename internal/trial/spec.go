@@ -45,8 +45,7 @@ type Experiment struct {
 
 	// Patience makes the run a study: see [runner.StudyPlan].
 	Patience time.Duration
-	NoKills  bool       // see [judge.StudyNeed]
-	Aim      *suite.Try // see [runner.Options.StudyAim]
+	suite.Scope
 
 	// Seek has the wrong results for which the run is searched. Study says which results are wrong.
 	Seek  []judge.Sighting

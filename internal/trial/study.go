@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/testcmd"
@@ -30,12 +31,24 @@ type studied struct {
 	controls  map[string]suite.Control // by the key of a sighting
 }
 
+// lockStudied waits until no other run makes experiments with the suite. The caller must unlock the result.
+func (q *inquiry) lockStudied() *studied {
+	k := &q.trials.studied
+	if k.mu.TryLock() {
+		return k
+	}
+	if report := q.Spec.Progress; report != nil {
+		report(stage.Progress{Phase: "judge", Outlook: "its verdict waits for the calibration or the control of another run"})
+	}
+	k.mu.Lock()
+	return k
+}
+
 func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy }
 
 // study judges the run again with a study of the suite.
 func (q *inquiry) study(ctx context.Context) error {
-	k := &q.trials.studied
-	k.mu.Lock()
+	k := q.lockStudied()
 	defer k.mu.Unlock()
 	if k.study.Complete && k.lacks(q.outcome.Need) { // it may still explain all failures
 		if err := q.rejudge(ctx, k.record()); err != nil || !q.needsStudy() {
@@ -87,11 +100,15 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so calibration on a fresh copy of the system shows how it fails without a bug", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
 	s.Experiment.NoKills = need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
+	s.Experiment.OnlyKills = k.study.Complete && need.Slowest < k.study.Patience
 	outcome, err := q.trials.runner.Run(ctx, s)
 	if ctx.Err() == nil {
 		k.attempts++
 	}
-	if study := outcome.Study; study.Complete || study.Stuck || (len(study.Calm) > 0 && !k.study.Complete) {
+	switch study := outcome.Study; {
+	case study.Complete && s.Experiment.OnlyKills:
+		k.study = k.study.WithKillsOf(study)
+	case study.Complete, study.Stuck, len(study.Calm) > 0 && !k.study.Complete:
 		study.AimedAt = k.study.AimedAt
 		study.Leftovers = k.study.Leftovers
 		k.study = study

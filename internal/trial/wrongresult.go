@@ -19,8 +19,7 @@ func (q *inquiry) hasWrongResult() bool {
 
 // repeatWrongResults runs the plan again until one of its wrong results is confirmed, or none will be. It then judges the run again.
 func (q *inquiry) repeatWrongResults(ctx context.Context) error {
-	k := &q.trials.studied
-	k.mu.Lock()
+	k := q.lockStudied()
 	defer k.mu.Unlock()
 	wrong := q.outcome.Wrong
 	record := suite.Record{Study: q.record.Study, Repeats: map[string]suite.Repeats{}, Controls: q.record.Controls}

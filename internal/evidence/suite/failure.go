@@ -15,6 +15,7 @@ import (
 type Failure struct {
 	Test      string        `json:"test,omitempty"`      // "": the suite has left no report
 	Assertion string        `json:"assertion,omitempty"` // what it has said, in one line or a few
+	Detail    string        `json:"detail,omitempty"`    // the line that an assertion announces with a colon; it is only quoted
 	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
 
 	// These are set only without a report.
@@ -38,6 +39,9 @@ func (f Failure) withShape() Failure {
 
 func (f Failure) String() string {
 	said := strings.ReplaceAll(f.Assertion, "\n", "; ")
+	if f.Detail != "" {
+		said += " " + f.Detail
+	}
 	switch {
 	case f.Heading != "":
 		return f.Heading + " failed: " + said

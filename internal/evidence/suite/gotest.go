@@ -59,6 +59,10 @@ func (t goTest) failure(unusual []string) Failure {
 	if len(unusual) == 0 {
 		unusual = t.lines
 	}
-	assertion, _ := telling(unusual)
-	return Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
+	assertion, at := telling(unusual)
+	f := Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
+	if strings.HasSuffix(assertion, ":") && at >= 0 && at+1 < len(unusual) {
+		f.Detail = phrase.Cut(strings.TrimSpace(unusual[at+1]), longestMessage)
+	}
+	return f
 }

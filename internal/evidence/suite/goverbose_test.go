@@ -52,3 +52,11 @@ func TestReader_KeepsTheOwnFailureOfAParent(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestReader_QuotesTheLineAfterAColon(t *testing.T) {
+	const output = "=== RUN   TestPay\n\tError: Received unexpected error:\n\t\tno money\n--- FAIL: TestPay (0.00s)\n"
+	got := new(Reader).Failed(Try{}, output, nil).Failures[0]
+	if !strings.HasSuffix(got.String(), "error: no money") || strings.Contains(got.Gist(), "money") {
+		t.Errorf("%s, with the gist %s", got, got.Gist())
+	}
+}

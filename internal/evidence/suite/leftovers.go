@@ -69,7 +69,7 @@ func (s Study) canTrip(f Failure) bool {
 }
 
 // missedOutages reports whether a test was stuck during the outages of the study, which then do not show how it fails in one.
-func (s Study) missedOutages(f Failure) bool { return s.Stuck && s.Complete && hasTest(s.Tripped, f) }
+func (s Study) missedOutages(f Failure) bool { return s.StuckEarly && hasTest(s.Tripped, f) }
 
 func hasTest(tries []Try, f Failure) bool {
 	return slices.ContainsFunc(tries, func(t Try) bool {

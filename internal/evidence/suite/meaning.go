@@ -68,17 +68,17 @@ func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 	if !c.AfterPass {
 		failed = slices.DeleteFunc(slices.Clone(failed), s.IsLastingTrip)
 	}
-	unusual := slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool { return !s.HasUnusual([]string{text}) })
-	onlySaysSo := (!c.HalfDone || ofClient.MatchString(f.Assertion)) && f.endsWithOneOf(unusual)
+	onlySaysSo := (!c.HalfDone || ofClient.MatchString(f.Assertion)) && f.endsWithOneOf(s.unusualErrors(t))
 	return fatal >= len(failed) || f.quotesOneOf(errors) || onlySaysSo
 }
 
 // recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.
 // The words for a failed call are the same in each test.
 func (s Study) recall(f Failure) (withError, withoutError bool) {
-	passes := s.calmPasses()
+	isLegible := slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.Legible })
 	for _, t := range slices.Concat(s.Slow, s.Away, s.Cut, s.Lost) {
-		hasError := !t.hasOnlyErrorsOf(passes)
+		gotNowhere := isLegible && !t.Legible && t.Slowest == 0 // as when a paused server does not answer the greeting of HTTP/2
+		hasError := gotNowhere || len(s.unusualErrors(t)) > 0
 		for _, known := range t.Failures {
 			inThisTest := known
 			if hasError && known.direction() == 0 {

@@ -14,7 +14,7 @@ var (
 	// brokenConnection matches how the usual clients say that.
 	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|broken pipe|socket hang up|fetch failed|: (unexpected )?EOF$`)
 	// ofClient matches the error of an HTTP client in Go, Node.js or Python, to which the test has added no words.
-	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|[\w.]*(Connect\w*|URL)Error: .*)$`)
+	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*|URL)Error: .*)$`)
 	address  = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
 )
 

@@ -33,3 +33,30 @@ func TestJudge_AfterHalfDoneWorkOnlyABareErrorIsExpected(t *testing.T) {
 		}
 	}
 }
+
+func TestJudge_CountsARefusalThatCalmPassesHaveToo(t *testing.T) {
+	f := Failure{Test: "shorten", Assertion: "it was not created"}
+	with := func(refusals int) Try {
+		var tape Tape
+		for range refusals {
+			tape.Add(Request{Name: "POST /links", Error: "`POST /links` to app got 500", Refused: true})
+		}
+		return tape.Try()
+	}
+	for refusals, want := range map[int]Meaning{1: Wrong, 2: Expected} {
+		try := with(refusals)
+		try.Failures = []Failure{f}
+		if got := (Study{Calm: []Try{with(1)}}).Judge(try, f, Circumstances{AfterPass: true}); got != want {
+			t.Errorf("with %d refusals: %v", refusals, got)
+		}
+	}
+}
+
+func TestJudge_ATryThatGotNowhereShowsAnOutage(t *testing.T) {
+	failures := []Failure{{Test: "check", Assertion: "unexpected error"}}
+	study := Study{Calm: []Try{{Legible: true}}, Slow: []Try{{Failures: failures}}}
+	try := Try{Legible: true, Failures: failures, Errors: []string{"got grpc 4000"}, Stops: []Stop{{Error: "got grpc 4000"}}}
+	if got := study.Judge(try, failures[0], Circumstances{AfterPass: true}); got != Expected {
+		t.Error(got)
+	}
+}

@@ -13,9 +13,10 @@ type Study struct {
 	Stuck   bool  `json:"stuck,omitempty"`    // the suite has not passed again after those; other experiments follow only if few tests fail
 	NoKills bool  `json:"no_kills,omitempty"` // no try was killed, because nothing depended on that
 
-	FewKills  bool       `json:"few_kills,omitempty"` // the kills have left out some writes of the suite
-	AimedAt   []Failure  `json:"aimed_at,omitempty"`  // their tests were interrupted on further systems
-	Leftovers []Leftover `json:"leftovers,omitempty"` // what that has shown
+	StuckEarly bool       `json:"stuck_early,omitempty"` // the tests in Tripped were stuck during the outages
+	FewKills   bool       `json:"few_kills,omitempty"`   // the kills have left out some writes of the suite
+	AimedAt    []Failure  `json:"aimed_at,omitempty"`    // their tests were interrupted on further systems
+	Leftovers  []Leftover `json:"leftovers,omitempty"`   // what that has shown
 
 	Slow []Try `json:"slow,omitempty"` // each while one service was paused
 	Away []Try `json:"away,omitempty"` // each while one service refused all connections
@@ -25,7 +26,7 @@ type Study struct {
 	// Patience is how long a request could wait in those, until the try was killed.
 	Patience time.Duration `json:"patience,omitempty"`
 
-	Complete bool `json:"complete,omitempty"` // Slow has every service, or a study that only seeks Leftovers has got to its end
+	Complete bool `json:"complete,omitempty"` // Slow has every service, or a study that only interrupts tests has got to its end
 }
 
 // With returns the study with further tries on a calm system. It is quick to ask about many failures.
@@ -49,10 +50,19 @@ func withShapes(tries []Try) []Try {
 
 // isAnswered reports whether all requests of a try have ended as in some calm try that has passed.
 func (s Study) isAnswered(t Try) bool {
-	return t.Legible && t.hasOnlyErrorsOf(s.calmPasses())
+	return t.Legible && len(s.unusualErrors(t)) == 0
 }
 
-// stops returns those of a try whose errors no calm pass has.
+// unusualErrors returns those of a try that no calm pass has, or not so often. A test may well expect a 500 at one of its requests.
+func (s Study) unusualErrors(t Try) []string {
+	return slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool {
+		return slices.ContainsFunc(s.Calm, func(calm Try) bool {
+			return !calm.HasFailed() && slices.Contains(calm.Errors, text) && calm.Refusals[text] >= t.Refusals[text]
+		})
+	})
+}
+
+// stops returns those of a try beyond what a calm pass has.
 func (s Study) stops(t Try) []Stop {
 	stops := slices.Clone(t.Stops)
 	if len(stops)+t.Retried == 0 { // an earlier release has recorded only the errors
@@ -60,8 +70,13 @@ func (s Study) stops(t Try) []Stop {
 			stops = append(stops, Stop{Error: text, Refused: true, IsLast: true})
 		}
 	}
-	passes := s.calmPasses()
-	return slices.DeleteFunc(stops, func(stop Stop) bool { return Try{Errors: []string{stop.Error}}.hasOnlyErrorsOf(passes) })
+	unusual := s.unusualErrors(t)
+	seen := map[string]int{}
+	return slices.DeleteFunc(stops, func(stop Stop) bool {
+		seen[stop.Error]++
+		isAsOften := func(calm Try) bool { return !calm.HasFailed() && calm.Refusals[stop.Error] >= seen[stop.Error] }
+		return !slices.Contains(unusual, stop.Error) || slices.ContainsFunc(s.Calm, isAsOften)
+	})
 }
 
 // MayBeStopped reports whether an error may have ended a test of a try. What looks like the repetition of a failed request may be the
@@ -77,4 +92,20 @@ func (s Study) isFlaky(f Failure) bool {
 // IsFlake reports whether calm tries have all the failures and the errors of a try.
 func (s Study) IsFlake(t Try) bool {
 	return t.hasOnlyErrorsOf(s.Calm) && !slices.ContainsFunc(t.Failures, func(f Failure) bool { return !s.isFlaky(f) })
+}
+
+// WithKillsOf returns a study without kills, completed by one that has made nothing else.
+func (s Study) WithKillsOf(other Study) Study {
+	s.Tripped = other.Tripped
+	s.Stuck = other.Stuck
+	s.FewKills = other.FewKills
+	s.NoKills = false
+	return s
+}
+
+// Scope says which experiments a study makes. The zero value means all.
+type Scope struct {
+	NoKills   bool // it interrupts no try
+	OnlyKills bool // it makes what an earlier one with NoKills has left out
+	Aim       *Try // it only interrupts the tests that have failed in this try; may be nil
 }

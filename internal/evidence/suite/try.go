@@ -1,18 +1,20 @@
 package suite
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
 
 // Try is what one run of the suite has shown.
 type Try struct {
-	Failures []Failure `json:"failures,omitempty"` // none if it has passed or was killed
-	Errors   []string  `json:"errors,omitempty"`   // describes each kind of request that got an error or no reply
-	Stops    []Stop    `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
-	Retried  int       `json:"retried,omitempty"`  // how many it has repeated so
-	Tests    int       `json:"tests,omitempty"`    // how many have passed; 0: unknown
-	Writes   Writes    `json:"writes,omitzero"`
+	Failures []Failure      `json:"failures,omitempty"` // none if it has passed or was killed
+	Errors   []string       `json:"errors,omitempty"`   // describes each kind of request that got an error or no reply
+	Stops    []Stop         `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
+	Retried  int            `json:"retried,omitempty"`  // how many it has repeated so
+	Refusals map[string]int `json:"refusals,omitempty"` // how often each error has come that blames the service
+	Tests    int            `json:"tests,omitempty"`    // how many have passed; 0: unknown
+	Writes   Writes         `json:"writes,omitzero"`
 	// Former stands for all output of "go test -v". Users' files quote it from releases that did not read its single tests.
 	Former *Failure `json:"former,omitempty"`
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
@@ -156,6 +158,12 @@ func (t *Tape) count(name string) int {
 
 func (t *Tape) noteError(r Request, nth int) {
 	t.try.Writes.noteError(r)
+	if t.try.Refusals == nil {
+		t.try.Refusals = map[string]int{}
+	}
+	if r.Refused && slices.Contains(t.try.Errors, r.Error) {
+		t.try.Refusals[r.Error]++
+	}
 	if !r.Unsent && r.Name != t.failing {
 		t.failing = r.Name
 		t.failingFrom = len(t.try.Stops)
@@ -182,6 +190,7 @@ func (t *Tape) noteSuccess(r Request) {
 func (t *Tape) Try() Try {
 	try := t.try
 	try.Stops = slices.Clone(try.Stops)
+	try.Refusals = maps.Clone(try.Refusals)
 	try.Legible = t.requests > 0 && !t.opaque
 	try.Writes.Sent = map[string]int{}
 	for _, w := range t.writes {

@@ -65,6 +65,7 @@ func newLister(s Source) *lister {
 func List(s Source) (items []Item, rare []string) {
 	s.Since = cmp.Or(s.Since, s.Survey.middleOfLoad())
 	l := newLister(s)
+	l.routes = s.Survey.withoutValues(l.routes, s.Since)
 	for _, one := range l.links {
 		l.addLink(one)
 	}

@@ -257,3 +257,14 @@ func TestRetargeted_MovesOnlyTheFaultsOfALink(t *testing.T) {
 		}
 	}
 }
+
+func TestList_TakesARandomWordForAValue(t *testing.T) {
+	usual := checklisttest.Connection("api", "pay", "PUT /links/{}", "PUT /links/all", "PUT /links/{}", "PUT /links/{}")
+	records := checklisttest.Passes(3, usual)
+	records[6].Name, records[7].Name = "PUT /links/ZrXbUt", "PUT /links/ZrXbUt"
+	source := checklist.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: records[4].Sent}
+	items, _ := checklist.List(source)
+	if got := subjectsOf(items, checklist.LostReply); !slices.Equal(got, []string{"PUT /links/all", "PUT /links/{}"}) {
+		t.Error(got)
+	}
+}

@@ -66,11 +66,15 @@ func (o outside) installed() {
 // claim matches the files by which a program shows that it runs, and the kernel's own.
 var claim = regexp.MustCompile(`(?i)[./_-](pid|lock|lck)(file|\.[^/]*)?$|/(pids|run/lock)/[^/]+$|^/proc/`)
 
-// mayBeData reports whether a file is more than a process id, or than the settings that each start writes anew.
+// byProduct matches the folders in which runtimes and package managers keep their logs and caches.
+var byProduct = regexp.MustCompile(`/(\.npm|__pycache__|(node|v8)-compile-cache[^/]*|hsperfdata_[^/]*)/`)
+
+// mayBeData reports whether a file is more than a process id, a by-product, or the settings that each start writes anew.
 func (f *outsideFile) mayBeData(path string, starts int) bool {
 	const longestClaim = 256
 	isClaim := claim.MatchString(path) && f.size < longestClaim
-	return !isClaim && !sdkfile.Is(path) && f.replaced+f.writes > f.setup*starts
+	isByProduct := byProduct.MatchString(path) && f.syncs == 0
+	return !isClaim && !isByProduct && !sdkfile.Is(path) && f.replaced+f.writes > f.setup*starts
 }
 
 // unsynced reports whether a file was written after its last sync.

@@ -47,11 +47,10 @@ type Suite interface {
 
 // StudyOptions describe a study.
 type StudyOptions struct {
+	suite.Scope
 	Suite     Suite
 	Requests  Requests
 	Patience  time.Duration               // how long a request may wait for its reply at least
-	NoKills   bool                        // leaves out the experiments with interrupted tries
-	Aim       *suite.Try                  // only interrupts the tests that have failed in this try; may be nil
 	EndFaults func(context.Context) error // ends all active faults
 }
 
@@ -91,9 +90,14 @@ func (e *experiments) tryFaults(ctx context.Context) error {
 			return err
 		}
 	}
+	if e.OnlyKills {
+		e.study.Complete = true
+		return nil
+	}
 	if trips := e.study.Tripped; e.study.Stuck && !e.study.OnlyTrips(trips[len(trips)-1]) {
 		return nil
 	}
+	e.study.StuckEarly = e.study.Stuck
 	for _, try := range []func(context.Context) error{e.tryLostRequests, e.tryPauses, e.tryRefusals} {
 		if err := try(ctx); err != nil {
 			return err

@@ -1,9 +1,11 @@
 package testcmd
 
 import (
+	"regexp"
 	"time"
 
 	"whitewater/internal/evidence/steady"
+	"whitewater/internal/network"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
 )
@@ -11,9 +13,13 @@ import (
 // Reader tells what requests mean for the steady state. Its zero value is ready for use by one goroutine at a time.
 type Reader struct{ purposes purposes }
 
+// asksVersion matches what SQL libraries send on each new connection. It comes as their pools grow, which can look like a poll.
+var asksVersion = regexp.MustCompile(`(?i)^SELECT (pg_catalog\.|@@)?version$`)
+
 // Read returns false for a request that shows neither work nor a failure to work.
 func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	p := reader.purposes.of(r.Kind)
+	p.Prepares = p.Prepares || (r.From != network.Clients && asksVersion.MatchString(r.Name))
 	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Opaque: r.IsTurn(), Writes: p.MayWrite, Removes: p.Removes, Ended: r.Ended}
 	if !r.Lone { // nobody waits for that, and a kernel may delay its acknowledgement
 		one.Took = time.Duration(r.Ended - r.Sent)

@@ -12,9 +12,9 @@ var (
 	// noAnswer matches an error of a try that the client sees as a broken connection.
 	noAnswer = regexp.MustCompile(` got no reply$| took no connection on port \d+$`)
 	// brokenConnection matches how the usual clients say that.
-	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|broken pipe|socket hang up|fetch failed|: (unexpected )?EOF$`)
+	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|closed connection|broken pipe|socket hang up|fetch failed|: (unexpected )?EOF$`)
 	// ofClient matches the error of an HTTP client in Go, Node.js or Python, to which the test has added no words.
-	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*|URL)Error: .*)$`)
+	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*Error|URLError|RemoteDisconnected): .*)$`)
 	address  = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
 )
 

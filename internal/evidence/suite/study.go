@@ -57,7 +57,7 @@ func (s Study) isAnswered(t Try) bool {
 func (s Study) unusualErrors(t Try) []string {
 	return slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool {
 		return slices.ContainsFunc(s.Calm, func(calm Try) bool {
-			return !calm.HasFailed() && slices.Contains(calm.Errors, text) && calm.Refusals[text] >= t.Refusals[text]
+			return !calm.HasFailed() && slices.Contains(calm.Errors, text) && calm.ErrorCounts[text] >= t.ErrorCounts[text]
 		})
 	})
 }
@@ -74,7 +74,7 @@ func (s Study) stops(t Try) []Stop {
 	seen := map[string]int{}
 	return slices.DeleteFunc(stops, func(stop Stop) bool {
 		seen[stop.Error]++
-		isAsOften := func(calm Try) bool { return !calm.HasFailed() && calm.Refusals[stop.Error] >= seen[stop.Error] }
+		isAsOften := func(calm Try) bool { return !calm.HasFailed() && calm.ErrorCounts[stop.Error] >= seen[stop.Error] }
 		return !slices.Contains(unusual, stop.Error) || slices.ContainsFunc(s.Calm, isAsOften)
 	})
 }

@@ -8,13 +8,13 @@ import (
 
 // Try is what one run of the suite has shown.
 type Try struct {
-	Failures []Failure      `json:"failures,omitempty"` // none if it has passed or was killed
-	Errors   []string       `json:"errors,omitempty"`   // describes each kind of request that got an error or no reply
-	Stops    []Stop         `json:"stops,omitempty"`    // those requests, unless the suite has repeated them with success
-	Retried  int            `json:"retried,omitempty"`  // how many it has repeated so
-	Refusals map[string]int `json:"refusals,omitempty"` // how often each error has come that blames the service
-	Tests    int            `json:"tests,omitempty"`    // how many have passed; 0: unknown
-	Writes   Writes         `json:"writes,omitzero"`
+	Failures    []Failure      `json:"failures,omitempty"`     // none if it has passed or was killed
+	Errors      []string       `json:"errors,omitempty"`       // describes each kind of request that got an error or no reply
+	Stops       []Stop         `json:"stops,omitempty"`        // those requests, unless the suite has repeated them with success
+	Retried     int            `json:"retried,omitempty"`      // how many it has repeated so
+	ErrorCounts map[string]int `json:"error_counts,omitempty"` // without those of reads that were answered, since a test may poll
+	Tests       int            `json:"tests,omitempty"`        // how many have passed; 0: unknown
+	Writes      Writes         `json:"writes,omitzero"`
 	// Former stands for all output of "go test -v". Users' files quote it from releases that did not read its single tests.
 	Former *Failure `json:"former,omitempty"`
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
@@ -158,11 +158,12 @@ func (t *Tape) count(name string) int {
 
 func (t *Tape) noteError(r Request, nth int) {
 	t.try.Writes.noteError(r)
-	if t.try.Refusals == nil {
-		t.try.Refusals = map[string]int{}
+	if t.try.ErrorCounts == nil {
+		t.try.ErrorCounts = map[string]int{}
 	}
-	if r.Refused && slices.Contains(t.try.Errors, r.Error) {
-		t.try.Refusals[r.Error]++
+	isCounted := r.Refused || r.Writes
+	if isCounted && slices.Contains(t.try.Errors, r.Error) {
+		t.try.ErrorCounts[r.Error]++
 	}
 	if !r.Unsent && r.Name != t.failing {
 		t.failing = r.Name
@@ -190,7 +191,7 @@ func (t *Tape) noteSuccess(r Request) {
 func (t *Tape) Try() Try {
 	try := t.try
 	try.Stops = slices.Clone(try.Stops)
-	try.Refusals = maps.Clone(try.Refusals)
+	try.ErrorCounts = maps.Clone(try.ErrorCounts)
 	try.Legible = t.requests > 0 && !t.opaque
 	try.Writes.Sent = map[string]int{}
 	for _, w := range t.writes {

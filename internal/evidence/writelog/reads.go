@@ -121,10 +121,10 @@ func (s *reads) noteRead(r *request.Record, values request.Values, sent map[requ
 // noteCreation takes a client's request that may write. If the reply names a new resource on the same server, that counts as read.
 func (s *reads) noteCreation(r *request.Record, values request.Values, sent map[request.Token]*sending) {
 	x := values.Exchange
-	if x == nil || r.Outcome != request.OK {
+	if x == nil || r.Outcome != request.OK || r.Status != "201" {
 		return
 	}
-	created, err := url.Parse(x.Created)
+	created, err := url.Parse(x.Location)
 	if err != nil || !strings.HasPrefix(created.Path, "/") || (created.Host != "" && created.Host != x.Host) {
 		return
 	}

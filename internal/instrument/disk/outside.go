@@ -5,6 +5,7 @@ package disk
 import (
 	"cmp"
 	"maps"
+	"path/filepath"
 	"regexp"
 	"slices"
 
@@ -73,7 +74,8 @@ var byProduct = regexp.MustCompile(`/(\.npm|__pycache__|(node|v8)-compile-cache[
 func (f *outsideFile) mayBeData(path string, starts int) bool {
 	const longestClaim = 256
 	isClaim := claim.MatchString(path) && f.size < longestClaim
-	isByProduct := byProduct.MatchString(path) && f.syncs == 0
+	isScratch := filepath.Dir(path) == "/tmp" && f.replaced+f.writes == 1 // as when Python tries whether it may write there
+	isByProduct := (isScratch || byProduct.MatchString(path)) && f.syncs == 0
 	return !isClaim && !isByProduct && !sdkfile.Is(path) && f.replaced+f.writes > f.setup*starts
 }
 

@@ -17,7 +17,7 @@ type Exchange struct {
 	Target       string // the path and the query
 	Header       http.Header
 	Body, Reply  []byte // up to MaxScanned bytes of each
-	Created      string // the header Location of a reply with the status 201
+	Location     string // that header of the reply
 }
 
 // Has implements [Pending].
@@ -28,10 +28,10 @@ func (c *Content) Keeps(head *http.Request) {
 	c.exchange = &Exchange{Method: head.Method, Host: head.Host, Target: head.URL.RequestURI(), Header: head.Header}
 }
 
-// Creates implements [Pending].
-func (c *Content) Creates(location string) {
+// PointsTo implements [Pending].
+func (c *Content) PointsTo(location string) {
 	if c.exchange != nil {
-		c.exchange.Created = location
+		c.exchange.Location = location
 	}
 }
 

@@ -1,6 +1,7 @@
 package testcmd
 
 import (
+	"fmt"
 	"regexp"
 	"sync"
 
@@ -44,6 +45,9 @@ func (t *tape) add(r request.Record) {
 		one.Error = describe(r)
 		one.Unsent = r.Name == request.Connect
 		one.Refused = r.Outcome != request.Error || protocols.Meaning(r) == request.Unavailable || serverError.MatchString(r.Status)
+	} else if text, blamesServer := errorInside(request.ValuesOf(&r).Exchange, r.Name); text != "" {
+		one.Error = fmt.Sprintf("`%s` to %s got %s", r.Name, r.To, text)
+		one.Refused = blamesServer
 	}
 	t.present.Add(one)
 }

@@ -104,8 +104,8 @@ func (p *parser) readReply(s *request.Stream) error {
 	if r.StatusCode < http.StatusOK { // the reply itself follows
 		return nil
 	}
-	if r.StatusCode == http.StatusCreated {
-		c.Creates(r.Header.Get("Location"))
+	if location := r.Header.Get("Location"); location != "" {
+		c.PointsTo(location)
 	}
 	c.Begin()
 	if err := readBody(cuttable(r, s, c.Pending), c.Returns); err != nil {

@@ -1,0 +1,46 @@
+package testcmd
+
+import (
+	"encoding/json"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"whitewater/internal/network/request"
+)
+
+// blamesClient matches the errors of OAuth and OpenID Connect that a server gives although it works.
+var blamesClient = regexp.MustCompile(`^(invalid|unsupported|unauthorized)_|_(denied|required|not_supported)$`)
+
+// internalErrorOfRPC is that of JSON-RPC.
+const internalErrorOfRPC = -32603
+
+// errorInside finds the errors that OAuth, JSON-RPC and GraphQL send with a status of success. It returns "" if a reply has none.
+// Its text has nothing of the reply, which may hold a secret.
+func errorInside(x *request.Exchange, name string) (text string, blamesServer bool) {
+	if x == nil {
+		return "", false
+	}
+	if to, err := url.Parse(x.Location); err == nil {
+		parameters, _ := url.ParseQuery(to.RawQuery + "&" + to.Fragment) // it returns those that are well-formed
+		if code := parameters.Get("error"); blamesClient.MatchString(code) {
+			return "a redirect with an error of the client", false
+		} else if code != "" {
+			return "a redirect with an error", true
+		}
+	}
+	var reply struct {
+		JSONRPC string
+		Error   *struct{ Code int }
+		Errors  []json.RawMessage
+	}
+	isGraphQL := strings.Contains(name, " query ") || strings.Contains(name, " mutation ")
+	switch {
+	case json.Unmarshal(x.Reply, &reply) != nil:
+	case reply.JSONRPC != "" && reply.Error != nil:
+		return "an error of JSON-RPC", reply.Error.Code == internalErrorOfRPC
+	case isGraphQL && len(reply.Errors) > 0:
+		return "an error of GraphQL", false
+	}
+	return "", false
+}

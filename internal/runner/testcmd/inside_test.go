@@ -1,0 +1,36 @@
+package testcmd
+
+import (
+	"testing"
+
+	"whitewater/internal/network/request"
+)
+
+func TestErrorInside(t *testing.T) {
+	for _, c := range []struct {
+		name, location, reply string
+		isError, blamesServer bool
+	}{
+		{"GET /auth", "/back?error=server_error", "", true, true},
+		{"GET /auth", "/back#error=access_denied", "", true, false},
+		{"GET /auth", "/back?code=error", "", false, false},
+		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "error": {"code": -32603}}`, true, true},
+		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "result": 1, "error": null}`, false, false},
+		{"POST /graphql mutation Pay", "", `{"errors": [{"message": "no"}]}`, true, false},
+		{"GET /jobs/{}", "", `{"errors": [{}], "error": {"code": 1}}`, false, false},
+	} {
+		text, blamesServer := errorInside(&request.Exchange{Location: c.location, Reply: []byte(c.reply)}, c.name)
+		if (text != "") != c.isError || blamesServer != c.blamesServer {
+			t.Errorf("%+v: got %q and %v", c, text, blamesServer)
+		}
+	}
+}
+
+func TestReader_TakesAQuestionForTheVersionForNoWork(t *testing.T) {
+	for name, want := range map[string]bool{"SELECT version": false, "SELECT FROM jobs": true} {
+		r := request.Record{Kind: request.Kind{From: "api", To: "db", Protocol: "postgres", Name: name}, Outcome: request.OK}
+		if _, isWork := new(Reader).Read(r); isWork != want {
+			t.Error(name)
+		}
+	}
+}

@@ -71,6 +71,7 @@ func (r *listRun) conclude(ran trial.Case, source checklist.Source) error {
 		hit, missed := made(round, result.Faults, math.MaxInt64)
 		switch {
 		case n < first:
+			board.Forgive(missed, hit)
 			r.retryMissed(missed, source, result)
 			if err := r.concludeRound(n, hit, ran); err != nil {
 				return err

@@ -205,6 +205,9 @@ func faultSteps(c combination) (begin, end string) {
 	case "kill", "stop", "power", "readdress":
 		return c.fault + ": " + target, "restart: " + target
 	case "request":
+		if oneOf(c.suite, "expects-error", "redirected") {
+			return "request: {from: app, name: PUT /charges/gift, then: lose}", ""
+		}
 		if c.suite == "many" && c.reaction == "reconnects" {
 			return "requests: {each: [{from: app, then: lose-reply}, {from: clients, name: DELETE /orders, then: lose}]}", ""
 		}

@@ -20,6 +20,8 @@ func suites() []combination {
 		{suite: "polling", kind: "worker", reaction: "hangs", fault: "partition", style: "stalls"},
 
 		{suite: "fresh", kind: "server", reaction: "retries", fault: "request"},
+		{suite: "expects-error", kind: "server", reaction: "reconnects", fault: "request"},
+		{suite: "redirected", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "fixed", kind: "server", reaction: "reconnects", fault: "power", file: "compose"},
 		{suite: "slow", kind: "server", reaction: "reconnects", fault: "partition"},
 		{suite: "flaky", kind: "server", reaction: "reconnects", fault: "kill"},

@@ -293,6 +293,18 @@ func (b *Board) Retry(i Item, last Outcome) {
 	}
 }
 
+// Forgive gives an item its last attempt back if another fault of that round has hit its link. After one failure, a caller may avoid
+// its callee for a long time.
+func (b *Board) Forgive(missed, hit []Item) {
+	for _, i := range missed {
+		e := b.byName[i.Name()]
+		isShadowed := slices.ContainsFunc(hit, func(other Item) bool { return other.Place == i.Place })
+		if isShadowed && !i.IsOptional && e.attempts == mostAttempts-1 {
+			e.attempts--
+		}
+	}
+}
+
 // RetryOnce is Retry for the first attempt. It reports whether that was the first, and otherwise changes nothing.
 func (b *Board) RetryOnce(i Item) bool {
 	e := b.byName[i.Name()]

@@ -192,3 +192,18 @@ func TestBoard_CrashesOfASlowServiceShareARound(t *testing.T) {
 		t.Errorf("the round has %v", ofAPI)
 	}
 }
+
+func TestBoard_AMissBesideAHitOnTheSameLinkIsNotTheLast(t *testing.T) {
+	for place, want := range map[string]checklist.Standing{"api → db": checklist.Untried, "api → pay": checklist.Unjudged} {
+		missed := checklist.Item{Kind: checklist.NotDone, Place: "api → db", Fault: "closed"}
+		b := checklist.NewBoard(checklisttest.Drawer(t).System, nil)
+		b.Add(missed)
+		for range 3 {
+			b.Forgive([]checklist.Item{missed}, []checklist.Item{{Place: place}})
+			b.Retry(missed, checklist.Outcome{Standing: checklist.Unjudged})
+		}
+		if got := b.Outcome(missed).Standing; got != want {
+			t.Errorf("after hits at %s: %q", place, got)
+		}
+	}
+}

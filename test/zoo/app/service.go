@@ -68,6 +68,7 @@ func runService(args []string) error {
 		}
 		mux := http.NewServeMux()
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
+		mux.HandleFunc("PUT /gift", s.serveGift)
 		return http.ListenAndServe(serverPort, mux)
 	case "poll":
 		if s.style == "backfills" {

@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last or many")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, expects-error or redirected")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -84,6 +84,8 @@ func (s suite) testOrder() error {
 		return inTurn(removeOrders, func() error { return s.firstOrder(fixedID) })
 	case "cleans-last":
 		return inTurn(func() error { return s.firstOrder(fixedID) }, removeOrders)
+	case "expects-error", "redirected":
+		return inTurn(func() error { return s.order(freshID) }, s.testGift)
 	case "retries":
 		return orderTwice(freshID, "first")
 	case "retries-anew":

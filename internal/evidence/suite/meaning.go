@@ -78,10 +78,11 @@ func (s Study) recall(f Failure) (withError, withoutError bool) {
 	isLegible := slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.Legible })
 	for _, t := range slices.Concat(s.Slow, s.Away, s.Cut, s.Lost) {
 		gotNowhere := isLegible && !t.Legible && t.Slowest == 0 // as when a paused server does not answer the greeting of HTTP/2
-		hasError := gotNowhere || len(s.unusualErrors(t)) > 0
+		sawError := len(s.unusualErrors(t)) > 0
+		hasError := gotNowhere || sawError
 		for _, known := range t.Failures {
 			inThisTest := known
-			if hasError && known.direction() == 0 {
+			if sawError && known.direction() == 0 {
 				inThisTest.Test = f.Test
 			}
 			if SameFailure(f, inThisTest) && !known.quotesOneOf(t.Errors) {
@@ -98,7 +99,7 @@ func (s Study) recall(f Failure) (withError, withoutError bool) {
 func (s Study) mayHaveTimedOut(t Try, f Failure) bool {
 	const shortestLimit = time.Second
 	switch {
-	case s.Patience > 0 && t.Slowest >= s.Patience:
+	case s.Patience > 0 && t.Slowest >= s.Patience, t.Slowest >= shortestLimit && s.hasGivenUpARequest(t, f):
 		return true
 	case f.direction() != 0: // it has compared two values
 		return false

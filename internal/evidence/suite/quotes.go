@@ -12,9 +12,10 @@ var (
 	// noAnswer matches an error of a try that the client sees as a broken connection.
 	noAnswer = regexp.MustCompile(` got no reply$| took no connection on port \d+$`)
 	// brokenConnection matches how the usual clients say that.
-	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|closed connection|broken pipe|socket hang up|fetch failed|: (unexpected )?EOF$`)
+	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|closed connection|broken pipe|TimeoutError: timed out"?$|socket hang up|fetch failed|: (unexpected )?EOF$`)
 	// ofClient matches the error of an HTTP client in Go, Node.js or Python, to which the test has added no words.
-	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*Error|URLError|RemoteDisconnected): .*)$`)
+	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*Error|URLError|TimeoutError|RemoteDisconnected): .*)$`)
+	timeout  = regexp.MustCompile(`(?i)timed? ?out|deadline exceeded`)
 	address  = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
 )
 
@@ -36,4 +37,10 @@ func (f Failure) endsWithOneOf(errors []string) bool {
 		}
 		return noAnswer.MatchString(text) && brokenConnection.MatchString(last)
 	})
+}
+
+// hasGivenUpARequest reports whether a test speaks of a timeout, in a try with a request that got no reply.
+func (s Study) hasGivenUpARequest(t Try, f Failure) bool {
+	isUnanswered := func(text string) bool { return t.ErrorCounts[text] > 0 && noAnswer.MatchString(text) }
+	return timeout.MatchString(f.Assertion) && !f.comparesValues() && slices.ContainsFunc(s.unusualErrors(t), isUnanswered)
 }

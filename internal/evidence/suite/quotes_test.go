@@ -60,3 +60,20 @@ func TestJudge_ATryThatGotNowhereShowsAnOutage(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestJudge_ATimeoutOfAClientIsNoWrongResult(t *testing.T) {
+	var tape Tape
+	tape.Add(Request{Name: "POST /links", Error: "`POST /links` to app got no reply", Refused: true, Ended: 10e9})
+	tape.Add(Request{Name: "POST /links", Sent: 10e9, Ended: 10e9 + 1}) // of the next test
+	for assertion, want := range map[string]Meaning{
+		"TimeoutError: timed out":              Expected,
+		"the operation was ended by a timeout": Waited,
+		"after a timeout: got 2 links, want 1": Stopped,
+	} {
+		try := tape.Try()
+		try.Failures = []Failure{{Test: "shorten", Assertion: assertion}}
+		if got := (Study{}).Judge(try, try.Failures[0], Circumstances{AfterPass: true, HalfDone: true}); got != want {
+			t.Errorf("%s: %v", assertion, got)
+		}
+	}
+}

@@ -96,6 +96,7 @@ func (s Study) IsFlake(t Try) bool {
 
 // WithKillsOf returns a study without kills, completed by one that has made nothing else.
 func (s Study) WithKillsOf(other Study) Study {
+	s.Calm = slices.Concat(s.Calm, other.Calm)
 	s.Tripped = other.Tripped
 	s.Stuck = other.Stuck
 	s.FewKills = other.FewKills

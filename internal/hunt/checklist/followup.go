@@ -1,6 +1,7 @@
 package checklist
 
 import (
+	"cmp"
 	"slices"
 
 	"whitewater/internal/check"
@@ -9,7 +10,11 @@ import (
 
 // FollowUps returns an item for each effect that a run has made only as its caller's answer to one of some faults.
 func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
+	const manyWords = 3 // one or two may well be the caller's answers, such as "refund"
 	l := newLister(s)
+	if len(faults) > 0 {
+		l.routes = s.Survey.withoutValues(l.routes, cmp.Or(s.Since, faults[0].From), manyWords)
+	}
 	isListed := map[route]bool{}
 	for _, i := range listed {
 		isListed[routeOf(i.Aim)] = true

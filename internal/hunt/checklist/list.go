@@ -63,9 +63,12 @@ func newLister(s Source) *lister {
 
 // List returns the distinct faults of a system, and the effects that were too rare to aim at.
 func List(s Source) (items []Item, rare []string) {
+	hasPasses := s.Since != 0
 	s.Since = cmp.Or(s.Since, s.Survey.middleOfLoad())
 	l := newLister(s)
-	l.routes = s.Survey.withoutValues(l.routes, s.Since)
+	if hasPasses {
+		l.routes = s.Survey.withoutValues(l.routes, s.Since, 1)
+	}
 	for _, one := range l.links {
 		l.addLink(one)
 	}

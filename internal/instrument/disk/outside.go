@@ -74,8 +74,7 @@ var byProduct = regexp.MustCompile(`/(\.npm|__pycache__|(node|v8)-compile-cache[
 func (f *outsideFile) mayBeData(path string, starts int) bool {
 	const longestClaim = 256
 	isClaim := claim.MatchString(path) && f.size < longestClaim
-	isScratch := filepath.Dir(path) == "/tmp" && f.replaced+f.writes == 1 // as when Python tries whether it may write there
-	isByProduct := (isScratch || byProduct.MatchString(path)) && f.syncs == 0
+	isByProduct := byProduct.MatchString(path) && f.syncs == 0
 	return !isClaim && !isByProduct && !sdkfile.Is(path) && f.replaced+f.writes > f.setup*starts
 }
 
@@ -95,6 +94,20 @@ func (o outside) data(inside int64, starts int) []string {
 			paths = append(paths, path)
 		}
 	}
+	paths = o.withoutProbes(paths, starts)
 	slices.SortFunc(paths, func(a, b string) int { return cmp.Or(o[b].writes-o[a].writes, cmp.Compare(a, b)) })
 	return paths[:min(most, len(paths))]
+}
+
+// withoutProbes leaves out the few files by which programs try whether they may write to /tmp, as Python does.
+func (o outside) withoutProbes(paths []string, starts int) []string {
+	const mostInAStart = 4
+	others := slices.DeleteFunc(slices.Clone(paths), func(path string) bool {
+		f := o[path]
+		return filepath.Dir(path) == "/tmp" && f.replaced+f.writes == 1 && f.syncs == 0
+	})
+	if len(paths)-len(others) > mostInAStart*max(1, starts) {
+		return paths
+	}
+	return others
 }

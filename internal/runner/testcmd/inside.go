@@ -9,8 +9,8 @@ import (
 	"whitewater/internal/network/request"
 )
 
-// blamesClient matches the errors of OAuth and OpenID Connect that a server gives although it works.
-var blamesClient = regexp.MustCompile(`^(invalid|unsupported|unauthorized)_|_(denied|required|not_supported)$`)
+// ofServer matches the errors of OAuth by which a server says that it cannot work. Some give no more than the word itself.
+var ofServer = regexp.MustCompile(`^(server_error|temporarily_unavailable|error)$`)
 
 // internalErrorOfRPC is that of JSON-RPC.
 const internalErrorOfRPC = -32603
@@ -23,10 +23,10 @@ func errorInside(x *request.Exchange, name string) (text string, blamesServer bo
 	}
 	if to, err := url.Parse(x.Location); err == nil {
 		parameters, _ := url.ParseQuery(to.RawQuery + "&" + to.Fragment) // it returns those that are well-formed
-		if code := parameters.Get("error"); blamesClient.MatchString(code) {
-			return "a redirect with an error of the client", false
+		if code := parameters.Get("error"); ofServer.MatchString(code) {
+			return "a redirect with an error of the server", true
 		} else if code != "" {
-			return "a redirect with an error", true
+			return "a redirect with an error", false
 		}
 	}
 	var reply struct {
@@ -34,7 +34,7 @@ func errorInside(x *request.Exchange, name string) (text string, blamesServer bo
 		Error   *struct{ Code int }
 		Errors  []json.RawMessage
 	}
-	isGraphQL := strings.Contains(name, " query ") || strings.Contains(name, " mutation ")
+	isGraphQL := strings.Contains(name, " query ") || strings.Contains(name, " mutation ") || strings.Contains(name, " persisted ")
 	switch {
 	case json.Unmarshal(x.Reply, &reply) != nil:
 	case reply.JSONRPC != "" && reply.Error != nil:

@@ -79,6 +79,10 @@ found-docket: build ## find that a worker of Docket 0.18.2 exits instead of reco
 	$(call prepare,docket)
 	$(call shows,docket,lost-reply,worker exited by itself: .*ConnectionError)
 
+.PHONY: found-hydra
+found-hydra: build ## find that Ory Hydra 2.3.0 confirms a revocation that has failed; PATH must have hydra
+	$(call shows,hydra,lost-delete,a revoked token is still active)
+
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority
 	$(BIN)/harness test mongodb found/leader-cut-off.yaml --client write_concern=1 --must-fail durability --out $(OUT) --seed $(SEED)

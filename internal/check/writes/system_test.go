@@ -65,7 +65,7 @@ func (s *script) call(line, body string, status int, reply string) {
 	r.Content.Keeps(&http.Request{Method: method, URL: address, Header: http.Header{"Authorization": {s.login}}})
 	r.Content.Carries([]byte(body))
 	if status == http.StatusCreated {
-		r.Content.PointsTo(s.location)
+		r.Content.Creates(s.location)
 	}
 	r.Content.Returns([]byte(reply))
 	s.add(r)

@@ -73,8 +73,8 @@ type Pending interface {
 	Has(Effect)
 	// Keeps takes the head of a request of HTTP/1, after Targets and before its body.
 	Keeps(head *http.Request)
-	// PointsTo takes the header Location of a reply.
-	PointsTo(location string)
+	// Creates takes the header Location of a reply.
+	Creates(location string)
 }
 
 // ErrOpaque says that the next bytes are not what a parser can read: they are wrong, encrypted, or of another protocol.

@@ -28,8 +28,8 @@ func (c *Content) Keeps(head *http.Request) {
 	c.exchange = &Exchange{Method: head.Method, Host: head.Host, Target: head.URL.RequestURI(), Header: head.Header}
 }
 
-// PointsTo implements [Pending].
-func (c *Content) PointsTo(location string) {
+// Creates implements [Pending].
+func (c *Content) Creates(location string) {
 	if c.exchange != nil {
 		c.exchange.Location = location
 	}

@@ -105,7 +105,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		return nil
 	}
 	if location := r.Header.Get("Location"); location != "" {
-		c.PointsTo(location)
+		c.Creates(location)
 	}
 	c.Begin()
 	if err := readBody(cuttable(r, s, c.Pending), c.Returns); err != nil {

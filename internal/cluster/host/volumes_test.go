@@ -116,7 +116,7 @@ func tellsDataFromOtherFiles(t *testing.T, c containers) {
 	a.disk.PlanSync(func() bool { return false })
 	a.runs(t, setup, "")
 	a.disk.SyncIfPlanned()
-	a.runs(t, setup+"echo | tee /tmp/db.pid /tmp/.db.lock /tmp/x /dev/shm/cache /tmp/rapid; mv /tmp/x /RUNNING_PID", "")
+	a.runs(t, setup+"echo | tee /tmp/db.pid /tmp/.db.lock /tmp/x /dev/shm/cache /tmp/rapid /tmp/probe; rm /tmp/probe; mv /tmp/x /RUNNING_PID", "")
 	if got := a.loses(t); got != "/tmp/rapid" {
 		t.Errorf("the data outside the volumes is %q", got)
 	}

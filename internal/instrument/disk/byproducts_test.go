@@ -10,7 +10,7 @@ import (
 func TestOutside_ByProductsAreNoData(t *testing.T) {
 	files := outside{
 		"/root/.npm/_logs/debug.log": {writes: 30},
-		"/tmp/0vhy7y7k":              {writes: 1},
+		"/tmp/0vhy7y7k":              {writes: 1, isRemoved: true},
 		"/tmp/orders":                {writes: 2},
 		"/tmp/synced":                {writes: 1, syncs: 1},
 	}

@@ -61,8 +61,14 @@ func (s *session) open(n *notification, dir, arg int, flags uint64) answer {
 // name returns the handler of a call that creates or removes the name in its arguments.
 func name(k kind, dir, arg int) handler {
 	return func(s *session, n *notification) answer {
-		if path, ok := s.path(n, dir, arg); ok && s.disk.contains(path) {
+		path, ok := s.path(n, dir, arg)
+		if ok && s.disk.contains(path) {
 			return s.changeName(n, k, nameChange{path: path})
+		}
+		if ok && k == kindRemove {
+			s.disk.mu.Lock()
+			defer s.disk.mu.Unlock()
+			s.disk.outside.removed(path)
 		}
 		return proceed
 	}

@@ -24,6 +24,7 @@ type outsideFile struct {
 	size          int64 // before the last write
 	readable      bool  // it is open for reading too, which a log is not
 	dirty         bool  // it was written after its last sync
+	isRemoved     bool
 }
 
 func (o outside) written(f *openFile) {
@@ -56,6 +57,12 @@ func (o outside) renamed(from, to string) {
 		file.setup, file.replaced = old.setup, old.replaced+old.writes
 	}
 	o[to] = file
+}
+
+func (o outside) removed(path string) {
+	if file := o[path]; file != nil {
+		file.isRemoved = true
+	}
 }
 
 func (o outside) installed() {
@@ -99,12 +106,12 @@ func (o outside) data(inside int64, starts int) []string {
 	return paths[:min(most, len(paths))]
 }
 
-// withoutProbes leaves out the few files by which programs try whether they may write to /tmp, as Python does.
+// withoutProbes leaves out the few files by which programs try whether they may write to /tmp, as Python does. They remove them.
 func (o outside) withoutProbes(paths []string, starts int) []string {
 	const mostInAStart = 4
 	others := slices.DeleteFunc(slices.Clone(paths), func(path string) bool {
 		f := o[path]
-		return filepath.Dir(path) == "/tmp" && f.replaced+f.writes == 1 && f.syncs == 0
+		return filepath.Dir(path) == "/tmp" && f.isRemoved && f.replaced+f.writes == 1 && f.syncs == 0
 	})
 	if len(paths)-len(others) > mostInAStart*max(1, starts) {
 		return paths

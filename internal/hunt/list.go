@@ -35,10 +35,11 @@ type listing struct {
 	hasOneRound bool                     // a checkpoint cannot make all checks
 	startTime   time.Duration            // of the system, with the watch of its services
 
-	showsLate  bool // a failure has come to light only in a later round, so suspects would never be told apart within one run
-	suspicions []*suspicion
-	findings   []finding
-	narrowed   []string // the warnings that have been searched for
+	showsLate   bool // a failure has come to light only in a later round, so suspects would never be told apart within one run
+	suspicions  []*suspicion
+	findings    []finding
+	narrowed    []string // the warnings that have been searched for
+	oddSearches int      // see mostOddSearches
 }
 
 // newListing returns nil if the hunt has no list.
@@ -158,6 +159,9 @@ func (h *Hunt) survey(folder *runfolder.Folder) (checklist.Source, error) {
 	for _, x := range commands.Executions {
 		if x.Suite && x.Kind == runfolder.First {
 			source.Since = x.From
+		}
+		if x.Suite && !x.Kind.IsLast() {
+			source.Passes++
 		}
 	}
 	return source, errors.Join(requestsErr, reachedErr, err)

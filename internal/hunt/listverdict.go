@@ -7,13 +7,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -59,6 +57,9 @@ func (r *listRun) conclude(ran trial.Case, source checklist.Source) error {
 	h.list.hasOneRound = h.list.hasOneRound || r.hasWritingCheck(ran.Spec.Dir)
 	h.addFollowUps(source, ran.Result.Faults)
 	ran.Result = r.softened(ran.Result)
+	if wrong := r.onlyWrongResults(ran); len(wrong) > 0 {
+		return r.concludeWrongResults(ran, source, wrong)
+	}
 	result := ran.Result
 	first, last := len(r.rounds), len(r.rounds) // the rounds that may have caused what has gone wrong
 	if result.Verdict != check.Pass {
@@ -73,13 +74,14 @@ func (r *listRun) conclude(ran trial.Case, source checklist.Source) error {
 		case n < first:
 			board.Forgive(missed, hit)
 			r.retryMissed(missed, source, result)
-			if err := r.concludeRound(n, hit, ran); err != nil {
+			if err := r.concludeRound(n, hit, nil, ran); err != nil {
 				return err
 			}
 		case n <= last:
-			hit, missed = made(round, result.Faults, shownAt(result))
+			isLater := func(f check.Fault) bool { return f.From > shownAt(result) }
+			hit = within(round.Items, r.itemsOf(slices.DeleteFunc(slices.Clone(result.Faults), isLater)))
 			suspects = append(suspects, hit...)
-			others = append(others, missed...)
+			others = append(others, without(round.Items, hit)...)
 		default:
 			board.Release(round.Items...)
 		}
@@ -128,46 +130,6 @@ func (r *listRun) retryMissed(missed []checklist.Item, source checklist.Source, 
 		}
 		r.hunt.list.board.Retry(i, o)
 	}
-}
-
-// concludeRound takes the items of a round that has passed.
-func (r *listRun) concludeRound(n int, hit []checklist.Item, ran trial.Case) error {
-	h, l := r.hunt, r.hunt.list
-	for _, w := range ofTestsLast(ran.Result.Warnings) {
-		if w.When == 0 || w.Check == check.NameLoad || roundAt(r.plan, ran.Result, w.When) != n || len(hit) == 0 {
-			continue
-		}
-		text := phrase.Cut(w.Text, maxSummary)
-		o := checklist.Outcome{Standing: checklist.Warned, Text: w.Check + ": " + text}
-		isNarrowed := slices.ContainsFunc(l.narrowed, func(known string) bool { return huntfolder.SameWords(known, o.Text) })
-		switch {
-		case w.Check == plan.FindCommand && ran.Result.Verdict == check.Fail: // the suite was not studied, because the run had failed anyway
-			l.board.Release(hit...)
-			return nil
-		case len(hit) == 1:
-			return h.keepFor(hit[0], o, ran.Spec.Dir, l.board.Blame)
-		case h.o.ShrinkFor == 0 || (isNarrowed && !r.rounds[n].IsSuspect && !hit[0].Kind.Hangs()):
-		case w.Check != plan.FindCommand || r.rounds[n].IsSuspect || hit[0].Kind.Hangs():
-			l.narrowed = append(l.narrowed, o.Text)
-			l.suspect(&suspicion{items: hit, since: time.Now()}, r.named(w.Text, ran, hit))
-			return nil
-		}
-	}
-	l.board.Settle(checklist.Outcome{Standing: checklist.Survived}, hit...)
-	return nil
-}
-
-// ofTestsLast puts the warnings about a test behind the others, which say more about the cause.
-func ofTestsLast(all []runfolder.Warning) []runfolder.Warning {
-	var ofTests, others []runfolder.Warning
-	for _, w := range all {
-		if w.Check == plan.FindCommand {
-			ofTests = append(ofTests, w)
-		} else {
-			others = append(others, w)
-		}
-	}
-	return append(others, ofTests...)
 }
 
 // keepFor settles an item with a warning or a doubt, and keeps its run. The caller holds mu.
@@ -220,11 +182,11 @@ func (r *listRun) concludeTrouble(ran trial.Case, source checklist.Source, round
 		l.board.Settle(unjudged, suspects...)
 		return r.record(ran, result.Faults, h.noteFailure)
 	}
-	return r.narrow(ran, round, suspects)
+	return r.narrow(ran, trouble{round: round, suspects: suspects})
 }
 
 // named returns the items that a message points at: by an identifier that their requests have carried, or else as the last before a crash.
-func (r *listRun) named(message string, ran trial.Case, among []checklist.Item) (named []checklist.Item) {
+func (r *listRun) named(message string, ran trial.Case, among []checklist.Item) []checklist.Item {
 	faults := faultsNamedBy(message, ran.Spec.Dir, ran.Result.Faults)
 	if i := slices.IndexFunc(ran.Result.Findings, func(f check.Finding) bool { return f.Kind == check.KindCrash && f.Verdict != check.Pass }); i >= 0 {
 		for _, f := range slices.Backward(ran.Result.Faults) {
@@ -234,15 +196,5 @@ func (r *listRun) named(message string, ran trial.Case, among []checklist.Item) 
 			}
 		}
 	}
-	for _, f := range faults {
-		i, found := r.rounds[min(plan.RoundOf(r.plan, f.Name), len(r.rounds)-1)].ItemOf(f)
-		if found && has(among, i) && !has(named, i) {
-			named = append(named, i)
-		}
-	}
-	return named
-}
-
-func has(items []checklist.Item, one checklist.Item) bool {
-	return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Name() == one.Name() })
+	return within(r.itemsOf(faults), among)
 }

@@ -36,13 +36,15 @@ func faultsNamedBy(message, dir string, faults []check.Fault) (named []check.Fau
 			named = append(named, f)
 		}
 	}
-	slices.SortStableFunc(named, func(a, b check.Fault) int { return doubtOfCause(a) - doubtOfCause(b) })
+	slices.SortStableFunc(named, byDoubtOfCause)
 	return named
 }
 
+func byDoubtOfCause(a, b check.Fault) int { return doubtOfCause(a) - doubtOfCause(b) }
+
 // doubtOfCause puts the faults first after which work was done although its caller cannot know.
 func doubtOfCause(f check.Fault) int {
-	if f.Request.Then.AtReply() && !f.Request.Then.Is(request.HoldReply) {
+	if f.Request != nil && f.Request.Then.AtReply() && !f.Request.Then.Is(request.HoldReply) {
 		return 0
 	}
 	return 1

@@ -47,7 +47,7 @@ func (u *userSuite) missedCleanup(f suite.Failure, study suite.Study) bool {
 	first := len(tries) - 1 // of the tries with the failure, since the test has last passed
 	passed := first
 	for ; passed >= 0 && !hasPassedTest(tries[passed], f); passed-- {
-		if hasFailure(tries[passed], f) {
+		if tries[passed].Seen.Has(f) {
 			first = passed
 		}
 	}
@@ -58,14 +58,10 @@ func (u *userSuite) missedCleanup(f suite.Failure, study suite.Study) bool {
 		return true
 	}
 	isOld := func(other suite.Failure) bool {
-		return !study.IsLastingTrip(other) || hasFailure(tries[passed], other)
+		return !study.IsLastingTrip(other) || tries[passed].Seen.Has(other)
 	}
 	isAlone := len(slices.DeleteFunc(slices.Clone(tries[first].Seen.Failures), isOld)) == 1 // a failed removal excuses only one test
-	return isAlone && study.HasUnusual(tries[passed].Seen.Writes.OfRemovals)
-}
-
-func hasFailure(x runfolder.Execution, f suite.Failure) bool {
-	return slices.ContainsFunc(x.Seen.Failures, func(other suite.Failure) bool { return suite.SameFailure(other, f) })
+	return isAlone && study.HasUnusual(tries[passed].Seen, tries[passed].Seen.Writes.OfRemovals)
 }
 
 func hasPassedTest(x runfolder.Execution, f suite.Failure) bool {
@@ -96,7 +92,7 @@ func (u *userSuite) withTripsLast(x runfolder.Execution) runfolder.Execution {
 
 // isCleanPass reports whether a try has left nothing behind. A test may pass although its cleanup has failed.
 func isCleanPass(x runfolder.Execution, study suite.Study) bool {
-	return hasSucceeded(x) && !study.HasUnusual(x.Seen.Writes.Errors)
+	return hasSucceeded(x) && !study.HasUnusual(x.Seen, x.Seen.Writes.Errors)
 }
 
 // maySetAside reports whether calibration may yet show that a finding is about leftovers. The other checks must then have run.
@@ -105,21 +101,20 @@ func (u *userSuite) maySetAside(f check.Finding) bool {
 	return is && u.course.Ending == "" && u.study().HasFewFailures(x.Seen)
 }
 
-// PossibleTrips returns the tries of a run whose failures would count, although they may be due to the data of an interrupted test.
+// possibleTrips returns the tries of a run whose failures would count, although they may be due to the data of an interrupted test.
 // Each has only those failures.
-func PossibleTrips(folder *runfolder.Folder) (all []suite.Try, err error) {
-	j, err := open(folder)
-	if err != nil {
-		return nil, err
+func (u *userSuite) possibleTrips() (all []suite.Try) {
+	study := u.study()
+	if !study.FewKills {
+		return nil
 	}
-	u, study := j.suite, j.suite.study()
 	for _, x := range u.commands.suiteTries() {
 		if try := u.possibleTrip(x, study); try.HasFailed() {
 			all = append(all, try)
 		}
 	}
 	slices.Reverse(all) // the last try is the least disturbed
-	return all, nil
+	return all
 }
 
 func (u *userSuite) possibleTrip(x runfolder.Execution, study suite.Study) suite.Try {

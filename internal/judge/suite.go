@@ -12,6 +12,8 @@ import (
 
 const ownData = "let its tests use new names each time, or remove their old data first"
 
+const notInterrupted = "but it may have found its own old data, and the suite is too long to interrupt it everywhere: run fewer tests, with this one"
+
 // userSuite tells the failures of the user's suite that count from those that the suite itself causes.
 type userSuite struct {
 	system   *system.System
@@ -89,6 +91,8 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
 		return because("but without faults, too, the suite never passes again after it was interrupted: " + ownData +
 			"; or check the same in an eventually_ command")
+	case u.study().MayTripUnseen(x.Seen) && u.wasInterrupted(x):
+		return because(notInterrupted)
 	case u.luck(x) != suite.NoLuck:
 		return because("but the suite may be flaky: its runs without faults are not clearly better")
 	}

@@ -8,7 +8,6 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
-	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
@@ -18,12 +17,15 @@ type Sighting struct {
 	Round int
 	// Hits are the requests at which faults have left work half done meanwhile. Without any, it can have no control.
 	Hits []request.Aim
+	// Next names the first step whose faults have all begun after its pass; "" if there is none.
+	Next string
 
 	try       suite.Try
 	meaning   suite.Meaning
 	afterPass bool
 	execution int
 	fault     string // the last that had begun
+	rejection string // see [suite.Study.Rejection]
 }
 
 // Key is equal for sightings that one control settles.
@@ -39,7 +41,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 				break
 			}
 			s := Sighting{
-				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x),
+				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x), Next: u.firstStepAfter(x.To),
 				try: x.Seen, afterPass: afterPass, execution: x.Number, fault: u.lastFaultBefore(x.To),
 			}
 			s.meaning = study.Judge(x.Seen, f, suite.Circumstances{AfterPass: afterPass, HalfDone: len(s.Hits) > 0})
@@ -48,6 +50,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 			}
 			isClean := s.meaning == suite.Stopped && u.controlOf(s) == suite.AlsoClean
 			if s.meaning != suite.Expected && !isClean {
+				s.rejection = study.Rejection(x.Seen, f)
 				all = append(all, s)
 			}
 		}
@@ -82,6 +85,16 @@ func (u *userSuite) lastFaultBefore(when int64) (name string) {
 	return name
 }
 
+func (u *userSuite) firstStepAfter(when int64) string {
+	for _, f := range u.course.Faults {
+		hadBegun := func(other check.Fault) bool { return other.Name == f.Name && other.From <= when }
+		if f.From > when && !slices.ContainsFunc(u.course.Faults, hadBegun) {
+			return f.Name
+		}
+	}
+	return ""
+}
+
 // wrongResultIn returns the wrong result of an execution, and prefers one that has recurred. Only a study can tell that it is one.
 // If the study was cancelled, any sighting may be one that no error has stopped.
 func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
@@ -114,7 +127,11 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 	x, found := u.commands.tryOf(f)
 	wrong, isWrong := u.wrongResultIn(x)
 	switch {
-	case !found || !isWrong || u.isConfirmed(wrong):
+	case !found || !isWrong:
+		return nil
+	case !wrong.afterPass && u.record.Study.HasMissed(wrong.Failure):
+		return because(notInterrupted)
+	case u.isConfirmed(wrong):
 		return nil
 	case u.record.Cancelled:
 		return because(studyCancelled)
@@ -162,23 +179,32 @@ func NeedsStudy(result runfolder.Result) (need StudyNeed, needs bool) {
 	return need, len(j.suite.seen) > 0 || lasts
 }
 
-// Suspects returns what is left to settle in a run that has a study: the first wrong result of each form, and the first sighting of each
-// key that lacks its control.
-func Suspects(folder *runfolder.Folder) (wrong, uncontrolled []Sighting, err error) {
+// Questions are what is left to settle in a run that has a study.
+type Questions struct {
+	Wrong        []Sighting  // the first wrong result of each form
+	Uncontrolled []Sighting  // the first sighting of each key that lacks its control
+	Trips        []suite.Try // see possibleTrips
+	Oddities     []Oddity
+}
+
+// QuestionsOf returns those of a run.
+func QuestionsOf(folder *runfolder.Folder) (q Questions, err error) {
 	j, err := open(folder)
 	if err != nil {
-		return nil, nil, err
+		return q, err
 	}
 	for _, s := range j.suite.seen {
-		if j.suite.isWrong(s) && !slices.ContainsFunc(wrong, s.isLike) {
-			wrong = append(wrong, s)
+		if j.suite.isWrong(s) && !slices.ContainsFunc(q.Wrong, s.isLike) {
+			q.Wrong = append(q.Wrong, s)
 		}
 		hasKey := func(other Sighting) bool { return other.Key() == s.Key() }
-		if j.suite.lacksControl(s) && !slices.ContainsFunc(uncontrolled, hasKey) {
-			uncontrolled = append(uncontrolled, s)
+		if j.suite.lacksControl(s) && !slices.ContainsFunc(q.Uncontrolled, hasKey) {
+			q.Uncontrolled = append(q.Uncontrolled, s)
 		}
 	}
-	return wrong, uncontrolled, nil
+	q.Trips = j.suite.possibleTrips()
+	q.Oddities = j.suite.oddities()
+	return q, nil
 }
 
 func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() }
@@ -209,37 +235,4 @@ func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error
 		}
 	}
 	return tries, nil
-}
-
-// warnings returns the failures of tests that neither fail the run nor are explained: one for each form in each round.
-func (u *userSuite) warnings() (all []runfolder.Warning) {
-	const most = 3 // in a round
-	var quoted []Sighting
-	for _, s := range u.seen {
-		quoted = slices.DeleteFunc(quoted, func(other Sighting) bool { return other.Round != s.Round })
-		x := u.commands.Executions[s.execution]
-		isFinding := u.record != nil && u.isWrong(s)
-		if isFinding || len(quoted) == most || slices.ContainsFunc(quoted, s.isLike) {
-			continue
-		}
-		quoted = append(quoted, s)
-		text := fmt.Sprintf("under a fault, %s; %s", s.Failure, u.doubtAbout(s))
-		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: text, When: x.To})
-	}
-	return all
-}
-
-// doubtAbout says why a sighting is only a warning.
-func (u *userSuite) doubtAbout(s Sighting) string {
-	switch {
-	case s.meaning == suite.Waited:
-		return "it may only have waited too briefly, or its work was lost: check that in an eventually_ command"
-	case s.meaning == suite.Tripped:
-		return "it may have found the data of an interrupted run: " + ownData
-	case u.controlOf(s) == suite.AlsoClean:
-		return "no error stopped it, but it also fails so if the request is lost before any work is done"
-	case !u.isStudied():
-		return "calibration has not shown whether a service that is slow or down causes that"
-	}
-	return "a failed request may have caused that, but calibration never showed this failure"
 }

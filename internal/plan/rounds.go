@@ -50,3 +50,15 @@ func OnlyRounds(p *Plan, first, last int) *Plan {
 	}
 	return &part
 }
+
+// Before returns a plan that ends in front of a step. Without such a step, or if it is the first, the plan stays whole.
+func Before(p *Plan, name string) *Plan {
+	at := slices.IndexFunc(p.Timeline, func(st Step) bool { return st.Name == name })
+	if name == "" || at <= 0 {
+		return p
+	}
+	part := *p
+	part.source = nil
+	part.Timeline = slices.Clone(p.Timeline[:at])
+	return &part
+}

@@ -52,7 +52,7 @@ func (q *inquiry) failCleanly(ctx context.Context) error {
 	return q.rejudge(ctx, record)
 }
 
-// cleanPlan returns the rounds of some sightings. Their faults at requests leave no work half done.
+// cleanPlan returns the rounds of some sightings, as far as they had got. Their faults at requests leave no work half done.
 func cleanPlan(p *plan.Plan, sightings []judge.Sighting) (*plan.Plan, error) {
 	clean, err := p.Checked() // a deep copy
 	if err != nil {
@@ -77,13 +77,19 @@ func cleanPlan(p *plan.Plan, sightings []judge.Sighting) (*plan.Plan, error) {
 	}
 	clean.Timeline = nil
 	for i, steps := range rounds {
-		if !slices.ContainsFunc(sightings, func(s judge.Sighting) bool { return s.Round == i }) {
+		needed := 0
+		for _, s := range sightings {
+			if s.Round == i {
+				needed = max(needed, len(plan.Before(&plan.Plan{Timeline: steps}, s.Next).Timeline))
+			}
+		}
+		if needed == 0 {
 			continue
 		}
 		if len(clean.Timeline) > 0 {
 			clean.Timeline = append(clean.Timeline, plan.Step{Action: step.NewCheckpoint()})
 		}
-		clean.Timeline = append(clean.Timeline, steps...)
+		clean.Timeline = append(clean.Timeline, steps[:needed]...)
 	}
 	return clean.Checked()
 }

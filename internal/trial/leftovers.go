@@ -25,8 +25,13 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 	defer k.mu.Unlock()
 	record := q.record
 	made := 0
+	var untried []suite.Failure
 	for _, try := range q.outcome.Trips {
-		if k.hasAimedAt(try) || made == mostAims {
+		if k.hasAimedAt(try) {
+			continue
+		}
+		if made == mostAims {
+			untried = append(untried, try.Failures...)
 			continue
 		}
 		made++
@@ -39,7 +44,9 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 		}
 		k.study.AimedAt = slices.Concat(k.study.AimedAt, try.Failures)
 		k.study.Leftovers = slices.Concat(k.study.Leftovers, aimed.Leftovers)
+		k.study.Missed = slices.Concat(k.study.Missed, aimed.Missed)
 	}
+	record.Study.Missed = slices.Concat(k.study.Missed, untried)
 	record.Study.AimedAt = k.study.AimedAt
 	record.Study.Leftovers = k.study.Leftovers
 	return q.rejudge(ctx, record)

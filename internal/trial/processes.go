@@ -3,7 +3,6 @@ package trial
 import (
 	"context"
 
-	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
@@ -109,12 +108,13 @@ func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) 
 	result, err := judge.Rewrite(ctx, dir)
 	outcome := Outcome{Result: result}
 	outcome.Need, outcome.NeedsStudy = judge.NeedsStudy(result)
-	if err == nil && record.Study.FewKills {
-		outcome.Trips, err = judge.PossibleTrips(folder)
-	}
-	if err != nil || result.Verdict == check.Fail {
+	if err != nil {
 		return outcome, err
 	}
-	outcome.Wrong, outcome.Uncontrolled, err = judge.Suspects(folder)
+	open, err := judge.QuestionsOf(folder)
+	outcome.Wrong = open.Wrong
+	outcome.Uncontrolled = open.Uncontrolled
+	outcome.Trips = open.Trips
+	outcome.Oddities = open.Oddities
 	return outcome, err
 }

@@ -61,9 +61,10 @@ type Outcome struct {
 
 	NeedsStudy   bool             // see [judge.NeedsStudy]
 	Need         judge.StudyNeed  // likewise
-	Wrong        []judge.Sighting // only from [Runner.Rejudge]: see [judge.Suspects]
+	Wrong        []judge.Sighting // only from [Runner.Rejudge]: see [judge.Questions]
 	Uncontrolled []judge.Sighting // likewise
-	Trips        []suite.Try      // likewise: see [judge.PossibleTrips]
+	Trips        []suite.Try      // likewise
+	Oddities     []judge.Oddity   // likewise
 
 	Study    suite.Study     // of a study
 	Tries    []int           // for each of Experiment.Seek: see [judge.TriesUntil]

@@ -82,6 +82,7 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 		return err
 	}
 	q.Result = outcome.Result
+	q.Oddities = outcome.Oddities
 	q.outcome = outcome
 	q.record = record
 	return nil
@@ -111,6 +112,7 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	case study.Complete, study.Stuck, len(study.Calm) > 0 && !k.study.Complete:
 		study.AimedAt = k.study.AimedAt
 		study.Leftovers = k.study.Leftovers
+		study.Missed = k.study.Missed
 		k.study = study
 	}
 	if ctx.Err() != nil || (testcmd.IsUnfitSuite(err) && q.Spec.Plan.BestEffort) { // a flaky test must not end a hunt

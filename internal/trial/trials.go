@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
+	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -35,6 +36,10 @@ type Case struct {
 	Spec   Spec // of the run whose result this is; its plan has all its rounds
 	Result runfolder.Result
 	Doubts []Doubt // see [Trials.Settle]
+
+	Oddities []judge.Oddity // only if the suite was studied
+	// PassesOtherwise means that the run had passed until follow-ups looked at the failures of tests under faults.
+	PassesOtherwise bool
 }
 
 // Terms say how far [Trials.Settle] may go.
@@ -86,6 +91,7 @@ func (t *Trials) runWith(ctx context.Context, s Spec, table []FollowUp) (Case, e
 	}
 	q.outcome, q.err = t.runner.Run(ctx, s)
 	q.Result = q.outcome.Result
+	q.PassesOtherwise = q.Result.Verdict == check.Pass
 	if q.err == nil && !q.Result.Interrupted && !FailedToStart(q.Result) {
 		t.hasStarted.Store(true)
 	}
@@ -143,6 +149,8 @@ func (q *inquiry) repeatInPlace(ctx context.Context, s Spec, table []FollowUp, a
 		return repeat, false, errors.Join(err, os.RemoveAll(s.Dir), os.Rename(aside, s.Dir))
 	}
 	q.Result = repeat.Result
+	q.Oddities = repeat.Oddities
+	q.PassesOtherwise = repeat.PassesOtherwise
 	q.Doubts = nil
 	return repeat, true, os.RemoveAll(aside)
 }

@@ -48,7 +48,7 @@ func (q *inquiry) repeatWrongResults(ctx context.Context) error {
 	return q.rejudge(ctx, record)
 }
 
-// roundsFor returns the round of a wrong result, and after a miss all rounds up to it.
+// roundsFor returns the round of a wrong result as far as it had got, and after a miss all rounds up to it.
 func roundsFor(p *plan.Plan, w judge.Sighting, all map[string]suite.Repeats) *plan.Plan {
 	if w.Round >= len(plan.Rounds(p)) || plan.HasStep(p, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
 		return p
@@ -56,7 +56,7 @@ func roundsFor(p *plan.Plan, w judge.Sighting, all map[string]suite.Repeats) *pl
 	if all[w.Form()].Missed > 0 {
 		return plan.OnlyRounds(p, 0, w.Round)
 	}
-	return plan.OnlyRounds(p, w.Round, w.Round)
+	return plan.Before(plan.OnlyRounds(p, w.Round, w.Round), w.Next)
 }
 
 // seek makes one repeat, and counts for each wrong result whether it has recurred.

@@ -24,15 +24,21 @@ func TestChecklist(t *testing.T) {
 		runEach(t, servicesOf(choose(t)), 2*runtime.GOMAXPROCS(0), z.compareChecklist)
 		return
 	}
-	for reaction, want := range map[string]verdicts{
-		"retries":       pass("the second charge has the key of the first").saying("✓ not done   ✓ reply lost"),
-		"charges-again": fail("the second charge has another key").saying("✗ the reply to `PUT /charges/{}` from app to db was lost"),
+	const chargeLost = "✗ the reply to `PUT /charges/{}` from app to db was lost"
+	for name, want := range map[string]verdicts{
+		"charges-again,pair": fail("another test gets an error in the same pass").saying(chargeLost),
+		"retries":            pass("the second charge has the key of the first").saying("✓ not done   ✓ reply lost"),
+		"charges-again":      fail("the second charge has another key").saying(chargeLost),
 	} {
-		t.Run(reaction, func(t *testing.T) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			reaction, suite, hasSuite := strings.Cut(name, ",")
 			c := combination{
 				kind: "server", style: "plain", start: "at-once", reaction: reaction, language: "go", restart: "no", load: "drivers", check: "instant",
 				file: "system", recovery: "10s", longestTimeout: "none", fault: "request", target: "db",
+			}
+			if hasSuite {
+				c.suite, c.load, c.check = suite, "suite", "none"
 			}
 			dir := folder(t, c)
 			cmd := exec.CommandContext(t.Context(), z.harness, "checklist", z.write(t, c, dir), "--faults", "lose,lose-reply", "--parallel", "2", "--for", "3m")

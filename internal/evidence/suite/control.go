@@ -24,7 +24,7 @@ func (s Study) Compare(t Try, f Failure, control []Try) Control {
 		})
 	}
 	switch {
-	case slices.ContainsFunc(control, func(other Try) bool { return other.has(f) }):
+	case slices.ContainsFunc(control, func(other Try) bool { return other.Has(f) }):
 		return AlsoClean
 	case s.MayBeStopped(t) && slices.ContainsFunc(control, isInAnyTest): // the fault has hit another test
 		return Unlike

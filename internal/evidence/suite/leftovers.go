@@ -38,7 +38,7 @@ func (s Study) lastingTrips() (all []Try) {
 
 // IsLastingTrip reports whether a test fails just so for good, once a try was interrupted.
 func (s Study) IsLastingTrip(f Failure) bool {
-	return !s.isFlaky(f) && slices.ContainsFunc(s.lastingTrips(), func(trip Try) bool { return trip.has(f) })
+	return slices.ContainsFunc(s.lastingTrips(), func(trip Try) bool { return trip.Has(f) }) && !s.isFlaky(f)
 }
 
 // OnlyTrips reports whether a try has passed, apart from a few tests that have a lasting trip.
@@ -60,7 +60,22 @@ func (s Study) MayTrip(t Try) bool {
 
 // HasAimedAt reports whether an experiment was made to interrupt the test of a failure.
 func (s Study) HasAimedAt(f Failure) bool {
-	return slices.ContainsFunc(s.AimedAt, func(aim Failure) bool { return f.Test == aim.Test && f.Heading == aim.Heading })
+	return slices.ContainsFunc(s.AimedAt, f.isOfSameTest)
+}
+
+// HasMissed reports whether the experiments may not have interrupted the test of a failure.
+func (s Study) HasMissed(f Failure) bool { return slices.ContainsFunc(s.Missed, f.isOfSameTest) }
+
+func (f Failure) isOfSameTest(other Failure) bool {
+	return f.Test == other.Test && f.Heading == other.Heading
+}
+
+// MayTripUnseen reports whether a failure that lasts looks like the trip of a few tests that no experiment has reached.
+func (s Study) MayTripUnseen(t Try) bool {
+	isOther := func(f Failure) bool { return !s.HasMissed(f) && !s.IsLastingTrip(f) }
+	isRefused := slices.ContainsFunc(s.stops(t), func(stop Stop) bool { return stop.Refused })
+	areFew := len(t.Failures) == 1 || s.HasFewFailures(t)
+	return areFew && !isRefused && slices.ContainsFunc(t.Failures, s.HasMissed) && !slices.ContainsFunc(t.Failures, isOther)
 }
 
 // canTrip reports whether the test of a failure is among the leftovers, in any words.

@@ -27,9 +27,9 @@ type Circumstances struct {
 // Judge returns the meaning of a failure in a try.
 func (s Study) Judge(t Try, f Failure, c Circumstances) Meaning {
 	f = f.withShape()
-	hasIt := func(other Try) bool { return other.has(f) }
+	hasIt := func(other Try) bool { return other.Has(f) }
 	isTrip := !c.AfterPass && (slices.ContainsFunc(s.Tripped, hasIt) || s.IsLastingTrip(f))
-	if s.isFlaky(f) || s.isRefused(t, f, c) || isTrip {
+	if s.isFlaky(f) || s.isRefused(t, f, c) || f.isTimeoutOfClient(t) || isTrip {
 		return Expected
 	}
 	withError, withoutError := s.recall(f)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 var (
@@ -39,8 +40,27 @@ func (f Failure) endsWithOneOf(errors []string) bool {
 	})
 }
 
+// isTimeoutOfClient reports whether a test has spent its time on one slow request, and says only that. The reply may still have come.
+func (f Failure) isTimeoutOfClient(t Try) bool {
+	hasWaited := f.Took >= time.Second && t.Slowest >= f.Took*3/4
+	return hasWaited && ofClient.MatchString(f.Assertion) && timeout.MatchString(f.Assertion) && !f.comparesValues()
+}
+
 // hasGivenUpARequest reports whether a test speaks of a timeout, in a try with a request that got no reply.
 func (s Study) hasGivenUpARequest(t Try, f Failure) bool {
 	isUnanswered := func(text string) bool { return t.ErrorCounts[text] > 0 && noAnswer.MatchString(text) }
 	return timeout.MatchString(f.Assertion) && !f.comparesValues() && slices.ContainsFunc(s.unusualErrors(t), isUnanswered)
+}
+
+// rejection matches an error of a try whose status tells the client that a retry is useless.
+var rejection = regexp.MustCompile(` got 4(0[0-79]|1\d|22)$`)
+
+// Rejection returns the unusual error of a try that a test quotes, if that blames the client; or else "".
+func (s Study) Rejection(t Try, f Failure) string {
+	for _, text := range s.unusualErrors(t) {
+		if rejection.MatchString(text) && f.quotesOneOf([]string{text}) {
+			return text
+		}
+	}
+	return ""
 }

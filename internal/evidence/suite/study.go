@@ -17,6 +17,7 @@ type Study struct {
 	FewKills   bool       `json:"few_kills,omitempty"`   // the kills have left out some writes of the suite
 	AimedAt    []Failure  `json:"aimed_at,omitempty"`    // their tests were interrupted on further systems
 	Leftovers  []Leftover `json:"leftovers,omitempty"`   // what that has shown
+	Missed     []Failure  `json:"missed,omitempty"`      // there was no time to interrupt the suite at each write that may be from their tests
 
 	Slow []Try `json:"slow,omitempty"` // each while one service was paused
 	Away []Try `json:"away,omitempty"` // each while one service refused all connections
@@ -86,7 +87,7 @@ func (s Study) MayBeStopped(t Try) bool { return !s.isAnswered(t) }
 func (s Study) calmPasses() []Try { return slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed) }
 
 func (s Study) isFlaky(f Failure) bool {
-	return slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.has(f) })
+	return slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.Has(f) })
 }
 
 // IsFlake reports whether calm tries have all the failures and the errors of a try.

@@ -42,11 +42,24 @@ type Stop struct {
 	Nth     int    `json:"nth"`               // of the requests with its name
 	Refused bool   `json:"refused,omitempty"` // it got no reply, or one that blames the service
 	IsLast  bool   `json:"last,omitempty"`    // no request has succeeded after it
+	Sent    int64  `json:"sent,omitempty"`
+	Ended   int64  `json:"ended,omitempty"`
+}
+
+// RefusalsBetween counts the stops that blame the service, and whose requests were under way between two moments.
+func (t Try) RefusalsBetween(from, to int64) (n int) {
+	for _, stop := range t.Stops {
+		if stop.Refused && stop.Sent <= to && stop.Ended >= from {
+			n++
+		}
+	}
+	return n
 }
 
 func (s Stop) isAt(other Stop) bool { return s.Error == other.Error && s.Nth == other.Nth }
 
-func (t Try) has(f Failure) bool {
+// Has reports whether a test has failed just so in the try.
+func (t Try) Has(f Failure) bool {
 	return slices.ContainsFunc(t.Failures, func(known Failure) bool { return SameFailure(f, known) })
 }
 
@@ -170,7 +183,7 @@ func (t *Tape) noteError(r Request, nth int) {
 		t.failingFrom = len(t.try.Stops)
 	}
 	if len(t.try.Stops) < mostErrors {
-		t.try.Stops = append(t.try.Stops, Stop{Error: r.Error, Nth: nth, Refused: r.Refused, IsLast: true})
+		t.try.Stops = append(t.try.Stops, Stop{Error: r.Error, Nth: nth, Refused: r.Refused, IsLast: true, Sent: r.Sent, Ended: r.Ended})
 	}
 }
 

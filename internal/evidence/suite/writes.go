@@ -26,9 +26,10 @@ func (w *Writes) noteError(r Request) {
 	}
 }
 
-// HasUnusual reports whether one of some errors occurs in no calm pass.
-func (s Study) HasUnusual(errors []string) bool {
-	return !Try{Errors: errors}.hasOnlyErrorsOf(s.calmPasses())
+// HasUnusual reports whether one of some errors of a try occurs in no calm pass, or not so often.
+func (s Study) HasUnusual(t Try, errors []string) bool {
+	t.Errors = errors
+	return len(s.unusualErrors(t)) > 0
 }
 
 // MissingWrites returns the positions of those writes of a calm pass that the failed tests of a try may have left out, the likeliest first.

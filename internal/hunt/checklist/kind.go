@@ -53,6 +53,9 @@ func (k Kind) restarts() bool { return k.is(Crash, Kill, Restart, Power, StartAl
 // isQuick reports whether the fault is over within a second, and ends no process. Their positions follow each other.
 func (k Kind) isQuick() bool { return k.is(Held, LostReply, NotDone, OnLink) }
 
+// IsInstant reports whether the fault only breaks a connection or answers in its callee's place, and so keeps nobody waiting.
+func (k Kind) IsInstant() bool { return k.is(LostReply, NotDone, OnLink) }
+
 // needsNewSystem reports whether the fault is possible only in the first round of a run.
 func (k Kind) needsNewSystem() bool { return k.is(Migration, FollowUp) || k.HasInstrument() }
 

@@ -27,7 +27,8 @@ type Source struct {
 	Totals    request.Summary
 	Completed []string // the services that have ended by themselves
 	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass. Without passes, it is 0.
-	Since int64
+	Since  int64
+	Passes int // of the suite, in that run
 	// WithForgotten adds forgotten connections even if the user has not asked for them. They then only give warnings.
 	WithForgotten bool
 }
@@ -118,6 +119,9 @@ func (l *lister) add(i Item) bool {
 	i.Subject = cmp.Or(i.Subject, one.name)
 	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
 		i.Finds = u.empty > 0 && i.Aim.Then.AtReply() && !i.Aim.Empty
+		if l.Passes > 0 {
+			i.PerPass = (u.served + l.Passes/2) / l.Passes
+		}
 	}
 	if i.Aim.Then.Halts() {
 		i.Service = i.Aim.Then.Victim(one.from, one.to)

@@ -66,15 +66,21 @@ type rule struct {
 	index int
 }
 
-// ItemOf returns the item to which a fault of a run belongs.
+// ItemOf returns the item that a fault of a run has made.
 func (r *Round) ItemOf(f check.Fault) (Item, bool) {
+	i, found := r.Behind(f)
+	isWhole := i.Kind != Series || f.Effect[stage.EffectHits] >= leastOfSeries
+	return i, found && isWhole
+}
+
+// Behind is like ItemOf, but also takes a series that was too short. That proves nothing, but can do harm.
+func (r *Round) Behind(f check.Fault) (Item, bool) {
 	at := rule{step: f.Name}
 	if f.Request != nil {
 		at.index = f.Request.Rule
 	}
 	i, found := r.rules[at]
-	isWhole := i.Kind != Series || f.Effect[stage.EffectHits] >= leastOfSeries
-	return i, found && f.HadEffect() && isWhole && (f.Request != nil) == (i.Aim.Then != "")
+	return i, found && f.HadEffect() && (f.Request != nil) == (i.Aim.Then != "")
 }
 
 // Calm returns the steps that let the load run for some time before the first fault of a run.
@@ -91,6 +97,7 @@ type writer struct {
 	number    int  // of the round
 	needsCalm bool // the load has not yet run
 	patient   bool
+	spread    []string // the names of some items: see [Board.Spread]
 }
 
 // write fills in the steps. Its items must be in the order of their steps.
@@ -186,6 +193,7 @@ func (w *writer) writeStep(items []Item) {
 		w.heal(pause, time.Second)
 	default:
 		w.writeRequests(items)
+		w.writeSpread(items)
 	}
 	if i.Kind != Migration {
 		w.add("load", 0, &step.Await{Ops: 3}).Within = yamlfile.Duration(2*time.Second + min(w.timing.Suite, longSuite))
@@ -221,6 +229,28 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 		st.Within = yamlfile.Duration(1500 * time.Millisecond)
 	}
 	return st
+}
+
+// writeSpread makes faults again, from the beginning of a pass. They hit every second request, so that a retry gets through.
+func (w *writer) writeSpread(items []Item) {
+	const mostHits = 8
+	items = slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return !slices.Contains(w.spread, i.Name()) })
+	if len(items) == 0 {
+		return
+	}
+	w.rest()
+	w.add("go-on", 0, new(step.LoadResume))
+	all := &fault.Requests{}
+	st := w.add("spread", 0, all)
+	st.Within = yamlfile.Duration(1500 * time.Millisecond)
+	for _, i := range items {
+		for n := range min(i.PerPass, mostHits, fault.MaxRequests/len(items)) {
+			w.rules[rule{st.Name, len(all.Each)}] = i
+			r := w.request(i)
+			r.Nth = n + 1 // a rule counts only the requests that no earlier one has hit
+			all.Each = append(all.Each, r)
+		}
+	}
 }
 
 func (w *writer) request(i Item) fault.Request {

@@ -47,6 +47,7 @@ type usage struct {
 	transactions []*transaction // that end with this commit
 	inside       int            // the transactions that have had this write
 
+	served  int
 	effects int // after which the callee held something new
 	found   int // reads
 	empty   int // reads and writes that have found nothing
@@ -119,6 +120,7 @@ func (s *Survey) Add(r request.Record) {
 	u.first = cmp.Or(u.first, r.Sent)
 	u.last = r.Sent
 	if r.Outcome == request.OK {
+		u.served++
 		s.noteCause(u, r)
 		s.follow(s.sessionOf(r.Connection), one, u, r, isStart)
 	} else if r.Outcome != request.Error || protocols.Meaning(r).IsRefusal() {

@@ -38,6 +38,9 @@ func (e *experiments) tryAimedLeftovers(ctx context.Context, failed suite.Try) e
 		}
 		e.noteLeftovers(ctx)
 	}
+	if len(points) < len(suite.MissingWrites(failed, e.writes)) {
+		e.study.Missed = slices.DeleteFunc(slices.Clone(failed.Failures), e.study.IsLastingTrip)
+	}
 	return ctx.Err()
 }
 

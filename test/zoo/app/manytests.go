@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"time"
 )
 
 // runManyTests prints its results as "go test -v" does. One test has a fixed name, and removes its data at its end.
@@ -15,6 +16,16 @@ func (s suite) runManyTests() (all error) {
 	}
 	return errors.Join(all, runTest("TestFirstOrder", func() error {
 		return inTurn(func() error { return s.firstOrder("order-1") }, removeOrders)
+	}))
+}
+
+// runPair has two tests, far enough apart for two faults. An error in the second makes a wrong result of the first look harmless.
+func (s suite) runPair() error {
+	err := runTest("TestOrder", s.testOrder)
+	time.Sleep(quickStart)
+	return errors.Join(err, runTest("TestGift", func() error {
+		_, err := call("PUT", publishedServer+"/gift")
+		return err
 	}))
 }
 

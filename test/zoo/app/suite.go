@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, expects-error or redirected")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, expects-error or redirected")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -52,6 +52,9 @@ func runSuite(args []string) error {
 	}
 	if s.style == "many" {
 		return s.runManyTests()
+	}
+	if s.style == "pair" {
+		return s.runPair()
 	}
 	err = s.testOrder()
 	switch {

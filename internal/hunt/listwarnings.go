@@ -1,0 +1,146 @@
+package hunt
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
+	"whitewater/internal/check/writes"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
+)
+
+// mostOddSearches limits the searches for the faults behind the warnings about tests. A suite may have other words in each test.
+const mostOddSearches = 6
+
+// passedRound is a round whose checkpoint has passed, while its warnings are traced to their faults.
+type passedRound struct {
+	*listRun
+	number int
+	ran    trial.Case
+	hit    []checklist.Item
+	open   []checklist.Item // those of them that are no suspects
+}
+
+// concludeRound takes the items of a round that has passed. The caller deals with the "taken" ones.
+func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Case) error {
+	board := r.hunt.list.board
+	p := &passedRound{listRun: r, number: n, ran: ran, hit: hit, open: without(hit, taken)}
+	warnings := p.warnings()
+	isUnstudied := ran.Result.Verdict == check.Fail && !ran.PassesOtherwise // the run had failed anyway
+	switch {
+	case len(p.open) == 0:
+		return nil
+	case isUnstudied && slices.ContainsFunc(warnings, isOfTest):
+		board.Release(p.open...)
+		return nil
+	case len(hit) == 1 && len(warnings) > 0:
+		return r.hunt.keepFor(hit[0], checklist.Outcome{Standing: checklist.Warned, Text: textOf(warnings[0])}, ran.Spec.Dir, board.Blame)
+	case r.hunt.o.ShrinkFor > 0:
+		for _, w := range warnings {
+			p.trace(w)
+		}
+	}
+	board.Settle(checklist.Outcome{Standing: checklist.Survived}, p.open...)
+	return nil
+}
+
+func isOfTest(w runfolder.Warning) bool { return w.Check == plan.FindCommand }
+
+func textOf(w runfolder.Warning) string { return w.Check + ": " + phrase.Cut(w.Text, maxSummary) }
+
+// warnings returns those of the round, also if an earlier one has had them. Those about a test come last, because they say least about the cause.
+func (p *passedRound) warnings() []runfolder.Warning {
+	all := slices.Clone(p.ran.Result.Warnings)
+	for _, o := range p.ran.Oddities {
+		if o.Grade != judge.WrongResult && !slices.Contains(all, o.Warning) {
+			all = append(all, o.Warning)
+		}
+	}
+	var ofTests, others []runfolder.Warning
+	for _, w := range all {
+		switch {
+		case w.When == 0 || w.Check == check.NameLoad || roundAt(p.plan, p.ran.Result, w.When) != p.number:
+		case isOfTest(w):
+			ofTests = append(ofTests, w)
+		default:
+			others = append(others, w)
+		}
+	}
+	return append(others, ofTests...)
+}
+
+// trace makes suspects of the items that may have caused a warning, if that is worth the time.
+func (p *passedRound) trace(w runfolder.Warning) {
+	l := p.hunt.list
+	isNew := !slices.ContainsFunc(l.narrowed, func(known string) bool { return huntfolder.SameWords(known, textOf(w)) })
+	isSought := p.rounds[p.number].IsSuspect || p.hit[0].Kind.Hangs()
+	at := slices.IndexFunc(p.ran.Oddities, func(o judge.Oddity) bool { return o.Warning == w })
+	switch {
+	case at >= 0 && !p.hit[0].Kind.Hangs():
+		p.traceOddity(p.ran.Oddities[at], isNew)
+	case !isSought && (!isNew || isOfTest(w)):
+	case len(p.behindDoubledWrite(w)) > 0:
+		p.suspectLikely(w, p.behindDoubledWrite(w), p.open)
+	case len(p.open) > 0:
+		l.narrowed = append(l.narrowed, textOf(w))
+		l.suspect(&suspicion{items: p.open, since: time.Now()}, p.named(w.Text, p.ran, p.open))
+		p.open = nil
+	}
+}
+
+// traceOddity follows the failure of a test. Alone, its fault may give a wrong result.
+func (p *passedRound) traceOddity(o judge.Oddity, isNew bool) {
+	l := p.hunt.list
+	likely := p.itemsOf(o.Unnoticed)
+	isSlow := func(i checklist.Item) bool { return !i.Kind.IsInstant() }
+	switch {
+	case o.Grade == judge.Excusable && slices.ContainsFunc(p.itemsOf(o.During), isSlow):
+	case p.rounds[p.number].IsSuspect, slices.ContainsFunc(l.findings, func(f finding) bool { return f.quotes(o) }):
+		p.suspectLikely(o.Warning, likely, nil)
+	case isNew && l.oddSearches < mostOddSearches && len(within(likely, p.open)) > 0:
+		l.oddSearches++
+		p.suspectLikely(o.Warning, likely, nil)
+	}
+}
+
+// quotes reports whether a finding is a wrong result in the words of an oddity.
+func (f finding) quotes(o judge.Oddity) bool {
+	return slices.ContainsFunc(f.symptoms, func(s trial.Symptom) bool {
+		said, _, _ := strings.Cut(s.Summary, " ("+runfolder.SuiteCommand(runfolder.ParallelDriver).String())
+		return huntfolder.SameWords(said, o.Said)
+	})
+}
+
+// behindDoubledWrite returns the item that has last kept an outcome from its caller, if a warning is about a single write that was repeated.
+func (p *passedRound) behindDoubledWrite(w runfolder.Warning) []checklist.Item {
+	isSingle := func(f check.Finding) bool { return f.Check == w.Check && f.When == w.When && f.Count == 1 }
+	if w.Check != writes.NameDoubled || !slices.ContainsFunc(p.ran.Result.Findings, isSingle) {
+		return nil
+	}
+	for _, f := range slices.Backward(p.ran.Result.Faults) {
+		if f.From <= w.When && doubtOfCause(f) == 0 {
+			return within(p.itemsOf([]check.Fault{f}), p.hit)
+		}
+	}
+	return nil
+}
+
+// suspectLikely has some items tried again. The reserve follows only if those show nothing.
+func (p *passedRound) suspectLikely(w runfolder.Warning, likely, reserve []checklist.Item) {
+	l := p.hunt.list
+	likely = within(likely, p.open)
+	if len(likely) == 0 {
+		return
+	}
+	l.narrowed = append(l.narrowed, textOf(w))
+	l.suspect(&suspicion{items: likely, reserve: without(reserve, likely), since: time.Now()}, p.named(w.Text, p.ran, likely))
+	l.board.Spread(likely...)
+	p.open = without(p.open, likely)
+}

@@ -1,0 +1,107 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+)
+
+// Grade says how much the failure of a test speaks against the system.
+type Grade int
+
+// The grades, the gravest last.
+const (
+	Excusable   Grade = iota // a slow service or old data can cause it
+	Unexplained              // only an error in the same pass keeps it from being a wrong result
+	WrongResult
+)
+
+// Oddity is a sighting as the search for its fault needs it.
+type Oddity struct {
+	Warning runfolder.Warning // its time is the end of the pass
+	Said    string            // by the test
+	Grade   Grade
+	// During are the faults that have acted in its pass, and Unnoticed those of them for which the suite has got no refusal.
+	During, Unnoticed []check.Fault
+}
+
+// oddities returns one for each sighting, the gravest first.
+func (u *userSuite) oddities() (all []Oddity) {
+	for _, s := range u.gravestFirst() {
+		x := u.commands.Executions[s.execution]
+		o := Oddity{Warning: u.warningAbout(s), Said: s.Failure.String(), Grade: u.gradeOf(s)}
+		for _, f := range u.course.Faults {
+			if !actsIn(f, x) || !f.HadEffect() {
+				continue
+			}
+			o.During = append(o.During, f)
+			if x.Seen.RefusalsBetween(f.From, cmp.Or(f.To, x.To)) < max(1, int(f.Effect[stage.EffectHits])) {
+				o.Unnoticed = append(o.Unnoticed, f)
+			}
+		}
+		all = append(all, o)
+	}
+	return all
+}
+
+func actsIn(f check.Fault, x runfolder.Execution) bool {
+	return f.From <= x.To && (f.To == 0 || f.To >= x.From)
+}
+
+func (u *userSuite) gradeOf(s Sighting) Grade {
+	switch {
+	case u.record != nil && u.isWrong(s):
+		return WrongResult
+	case s.meaning == suite.Waited, s.meaning == suite.Tripped:
+		return Excusable
+	}
+	return Unexplained
+}
+
+func (u *userSuite) gravestFirst() []Sighting {
+	return slices.SortedStableFunc(slices.Values(u.seen), func(a, b Sighting) int { return cmp.Compare(u.gradeOf(b), u.gradeOf(a)) })
+}
+
+// warnings returns the failures of tests that neither fail the run nor are explained: one for each form in each round.
+func (u *userSuite) warnings() (all []runfolder.Warning) {
+	const most = 3 // in a round
+	quoted := map[int][]Sighting{}
+	for _, s := range u.gravestFirst() {
+		inRound := quoted[s.Round]
+		if u.gradeOf(s) == WrongResult || len(inRound) == most || slices.ContainsFunc(inRound, s.isLike) {
+			continue
+		}
+		quoted[s.Round] = append(inRound, s)
+		all = append(all, u.warningAbout(s))
+	}
+	return all
+}
+
+func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {
+	text := fmt.Sprintf("under a fault, %s; %s", s.Failure, u.doubtAbout(s))
+	if s.rejection != "" && s.meaning == suite.Stopped { // the same for each test that meets it
+		text = fmt.Sprintf("under a fault, %s, and a test failed on that; this status blames the client, who will not try again", s.rejection)
+	}
+	return runfolder.Warning{Check: plan.FindCommand, Text: text, When: u.commands.Executions[s.execution].To}
+}
+
+// doubtAbout says why a sighting is only a warning.
+func (u *userSuite) doubtAbout(s Sighting) string {
+	switch {
+	case s.meaning == suite.Waited:
+		return "it may only have waited too briefly, or its work was lost: check that in an eventually_ command"
+	case s.meaning == suite.Tripped:
+		return "it may have found the data of an interrupted run: " + ownData
+	case u.controlOf(s) == suite.AlsoClean:
+		return "no error stopped it, but it also fails so if the request is lost before any work is done"
+	case !u.isStudied():
+		return "calibration has not shown whether a service that is slow or down causes that"
+	}
+	return "a failed request may have caused that, but calibration never showed this failure"
+}

@@ -40,6 +40,9 @@ type listing struct {
 	findings    []finding
 	narrowed    []string // the warnings that have been searched for
 	oddSearches int      // see mostOddSearches
+	leads       []lead
+	untraced    []lead // of warnings about tests; they matter if a finding has their words
+	reopened    []checklist.Item
 }
 
 // newListing returns nil if the hunt has no list.

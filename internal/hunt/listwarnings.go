@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"whitewater/internal/base/phrase"
@@ -87,7 +86,9 @@ func (p *passedRound) trace(w runfolder.Warning) {
 		p.traceOddity(p.ran.Oddities[at], isNew)
 	case !isSought && (!isNew || isOfTest(w)):
 	case len(p.behindDoubledWrite(w)) > 0:
-		p.suspectLikely(w, p.behindDoubledWrite(w), p.open)
+		likely := p.behindDoubledWrite(w)
+		p.suspectLikely(w, likely)
+		l.leads = append(l.leads, lead{w.Check, likely, p.open})
 	case len(p.open) > 0:
 		l.narrowed = append(l.narrowed, textOf(w))
 		l.suspect(&suspicion{items: p.open, since: time.Now()}, p.named(w.Text, p.ran, p.open))
@@ -102,20 +103,14 @@ func (p *passedRound) traceOddity(o judge.Oddity, isNew bool) {
 	isSlow := func(i checklist.Item) bool { return !i.Kind.IsInstant() }
 	switch {
 	case o.Grade == judge.Excusable && slices.ContainsFunc(p.itemsOf(o.During), isSlow):
-	case p.rounds[p.number].IsSuspect, slices.ContainsFunc(l.findings, func(f finding) bool { return f.quotes(o) }):
-		p.suspectLikely(o.Warning, likely, nil)
+	case p.rounds[p.number].IsSuspect, l.hasFound(o.Said):
+		p.suspectLikely(o.Warning, likely)
 	case isNew && l.oddSearches < mostOddSearches && len(within(likely, p.open)) > 0:
 		l.oddSearches++
-		p.suspectLikely(o.Warning, likely, nil)
+		p.suspectLikely(o.Warning, likely)
+	case o.Grade == judge.Unexplained:
+		l.untraced = append(l.untraced, lead{words: o.Said, likely: likely})
 	}
-}
-
-// quotes reports whether a finding is a wrong result in the words of an oddity.
-func (f finding) quotes(o judge.Oddity) bool {
-	return slices.ContainsFunc(f.symptoms, func(s trial.Symptom) bool {
-		said, _, _ := strings.Cut(s.Summary, " ("+runfolder.SuiteCommand(runfolder.ParallelDriver).String())
-		return huntfolder.SameWords(said, o.Said)
-	})
 }
 
 // behindDoubledWrite returns the item that has last kept an outcome from its caller, if a warning is about a single write that was repeated.
@@ -132,15 +127,15 @@ func (p *passedRound) behindDoubledWrite(w runfolder.Warning) []checklist.Item {
 	return nil
 }
 
-// suspectLikely has some items tried again. The reserve follows only if those show nothing.
-func (p *passedRound) suspectLikely(w runfolder.Warning, likely, reserve []checklist.Item) {
+// suspectLikely has some items tried again.
+func (p *passedRound) suspectLikely(w runfolder.Warning, likely []checklist.Item) {
 	l := p.hunt.list
 	likely = within(likely, p.open)
 	if len(likely) == 0 {
 		return
 	}
 	l.narrowed = append(l.narrowed, textOf(w))
-	l.suspect(&suspicion{items: likely, reserve: without(reserve, likely), since: time.Now()}, p.named(w.Text, p.ran, likely))
+	l.suspect(&suspicion{items: likely, since: time.Now()}, p.named(w.Text, p.ran, likely))
 	l.board.Spread(likely...)
 	p.open = without(p.open, likely)
 }

@@ -5,9 +5,11 @@ import (
 	"math"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
+	"whitewater/internal/plan"
 	"whitewater/internal/trial"
 )
 
@@ -42,7 +44,8 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 	l, result := r.hunt.list, ran.Result
 	var taken, repeating []checklist.Item
 	var repeated finding
-	t := trouble{isInOnePass: true}
+	var t trouble
+	last := 0 // of the rounds with a suspect
 	for _, o := range wrong {
 		likely := r.behind(o)
 		taken = union(taken, likely)
@@ -52,11 +55,12 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 			l.board.LeaveOut(f.item, likely...)
 			continue
 		}
-		round := r.rounds[roundAt(r.plan, result, o.Warning.When)]
-		earlier, _ := made(round, result.Faults, o.Warning.When)
-		t.round = cmp.Or(t.round, round)
+		last = roundAt(r.plan, result, o.Warning.When)
+		earlier, _ := made(r.rounds[last], result.Faults, o.Warning.When)
+		t.round = cmp.Or(t.round, r.rounds[last])
+		t.wrongResult = cmp.Or(t.wrongResult, phrase.Cut(o.Said, maxSummary))
 		t.suspects = union(t.suspects, likely)
-		t.reserve = union(t.reserve, earlier)
+		l.leads = append(l.leads, lead{o.Said, likely, without(earlier, likely)})
 	}
 	for n, round := range r.rounds {
 		hit, missed := made(round, result.Faults, math.MaxInt64)
@@ -66,11 +70,10 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 			return err
 		}
 	}
-	ran.Spec.Plan = untilShown(r.plan, result)
 	if len(t.suspects) == 0 {
 		return r.hunt.closeExplained(&suspicion{run: r, ran: ran}, repeated)
 	}
-	t.reserve = without(t.reserve, taken)
+	ran.Spec.Plan = plan.OnlyRounds(r.plan, 0, last)
 	l.board.Reopen(within(repeating, t.suspects)...) // they may have caused another wrong result, too
 	l.board.Spread(t.suspects...)
 	return r.narrow(ran, t)
@@ -79,7 +82,7 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 // repeatedBy returns the finding that a single item has shown again, on the same link.
 func (l *listing) repeatedBy(o judge.Oddity, likely []checklist.Item) (finding, bool) {
 	for _, f := range l.findings {
-		if len(likely) == 1 && f.failure != nil && f.item.Place == likely[0].Place && f.quotes(o) {
+		if len(likely) == 1 && f.failure != nil && f.item.Place == likely[0].Place && f.says(o.Said) {
 			return f, true
 		}
 	}

@@ -66,7 +66,7 @@ func (w *tested) oddityAfter(f check.Fault, all []check.Fault) judge.Oddity {
 		o.Grade = judge.Unexplained
 	}
 	if w.misleads {
-		o.Unnoticed = slices.DeleteFunc(slices.Clone(pass), func(other check.Fault) bool { return other.From == f.From })
+		o.Unnoticed = slices.DeleteFunc(slices.Clone(pass), func(other check.Fault) bool { return w.says[other.Request.Name] != "" })
 	}
 	return o
 }
@@ -77,11 +77,12 @@ func TestList_TracesTheFailureOfATestToItsFault(t *testing.T) {
 		*tested
 		want []string
 	}{
-		"plain":                    {&tested{says: one}, []string{chargeLost}},
-		"hidden by other errors":   {&tested{says: one, isHidden: true}, []string{chargeLost}},
-		"not among the likely":     {&tested{says: one, misleads: true}, []string{chargeLost}},
-		"two on one link":          {&tested{says: two}, []string{chargeLost, receiptLost}},
-		"two that hide each other": {&tested{says: two, isHidden: true}, []string{chargeLost, receiptLost}},
+		"plain":                     {&tested{says: one}, []string{chargeLost}},
+		"hidden by other errors":    {&tested{says: one, isHidden: true}, []string{chargeLost}},
+		"not among the likely":      {&tested{says: one, misleads: true}, []string{chargeLost}},
+		"two, not among the likely": {&tested{says: map[string]string{charge: "twice", commit: "unsent"}, misleads: true}, []string{commitLost, chargeLost}},
+		"two on one link":           {&tested{says: two}, []string{chargeLost, receiptLost}},
+		"two that hide each other":  {&tested{says: two, isHidden: true}, []string{chargeLost, receiptLost}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			folder := world{change: func(o *hunt.Options) { o.Trials = trial.New(c.tested, o.Drawer.System) }}.list(t)

@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"slices"
@@ -18,9 +19,8 @@ import (
 
 // suspicion is a round of the checklist that has gone wrong, while its faults are tried in smaller rounds.
 type suspicion struct {
-	items   []checklist.Item
-	reserve []checklist.Item // they count as survived, unless those show nothing
-	since   time.Time        // when its allowance began
+	items []checklist.Item
+	since time.Time // when its allowance began
 
 	// These are empty for a warning. The run is recorded only when it is known which failure it belongs to.
 	run      *listRun
@@ -90,10 +90,10 @@ func (l *listing) suspect(s *suspicion, named []checklist.Item) {
 
 // trouble says which faults of a run may have made it go wrong.
 type trouble struct {
-	round             *checklist.Round // the first with a suspect
-	suspects, reserve []checklist.Item // see [suspicion]
-	// isInOnePass means that the system has worked again after each wrong result. One bug then hides no other, and the likeliest suspect is first.
-	isInOnePass bool
+	round    *checklist.Round // the first with a suspect
+	suspects []checklist.Item
+	// wrongResult is set if the system has worked again after it. One bug then hides no other, and the likeliest suspect is first.
+	wrongResult string
 }
 
 // narrow takes a run that has failed or is in doubt after some faults. The caller holds mu.
@@ -101,10 +101,10 @@ func (r *listRun) narrow(ran trial.Case, t trouble) error {
 	h, l := r.hunt, r.hunt.list
 	round, suspects := t.round, t.suspects
 	symptoms := h.symptomsOf(ran.Result)
-	s := &suspicion{items: suspects, reserve: t.reserve, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
+	s := &suspicion{items: suspects, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
 	for _, f := range l.findings {
 		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
-		if !t.isInOnePass && !f.isKnown && f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
+		if t.wrongResult == "" && !f.isKnown && f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
 			l.board.LeaveOut(f.item, suspects...)
 			return h.closeExplained(s, f)
 		}
@@ -114,13 +114,14 @@ func (r *listRun) narrow(ran trial.Case, t trouble) error {
 	}
 	r.run.At = h.elapsed().Seconds()
 	leading := symptoms[max(0, slices.IndexFunc(symptoms, func(one trial.Symptom) bool { return !h.known(one) }))]
-	named := r.named(leading.Summary, ran, suspects)
-	if t.isInOnePass && len(named) == 0 {
+	message := cmp.Or(t.wrongResult, leading.Summary)
+	named := r.named(message, ran, suspects)
+	if t.wrongResult != "" && len(named) == 0 {
 		named = suspects[:1]
 	}
 	s.ran.Spec.Dir += ".suspect"
 	if !s.isPart && h.o.Suspected != nil {
-		h.o.Suspected(len(suspects), leading.Summary)
+		h.o.Suspected(len(suspects), message)
 	}
 	l.suspect(s, named)
 	return os.Rename(ran.Spec.Dir, s.ran.Spec.Dir)
@@ -216,10 +217,8 @@ func (h *Hunt) closeSuspicions(all bool) (err error) {
 	if l == nil {
 		return nil
 	}
+	l.followLeads(all)
 	for _, s := range slices.Backward(slices.Clone(l.suspicions)) { // a part is smaller, and so the better example
-		if all || len(s.open(l.board)) == 0 {
-			l.callReserve(s)
-		}
 		if !all && len(s.open(l.board)) > 0 {
 			continue
 		}
@@ -229,21 +228,6 @@ func (h *Hunt) closeSuspicions(all bool) (err error) {
 		}
 	}
 	return err
-}
-
-// callReserve makes suspects of the reserve of a suspicion whose likelier items have shown nothing.
-func (l *listing) callReserve(s *suspicion) {
-	hasShown := func(i checklist.Item) bool {
-		return slices.Contains([]checklist.Standing{checklist.Warned, checklist.LeftOut, checklist.Known, checklist.Failed}, l.board.Outcome(i).Standing)
-	}
-	reserve := slices.DeleteFunc(s.reserve, func(i checklist.Item) bool { return l.board.Outcome(i).Standing != checklist.Survived })
-	s.reserve = nil
-	if len(reserve) == 0 || slices.ContainsFunc(s.items, hasShown) {
-		return
-	}
-	s.items = union(s.items, reserve)
-	l.board.Reopen(reserve...)
-	l.board.Suspect(reserve, nil)
 }
 
 func (h *Hunt) closeUnexplained(s *suspicion) error {

@@ -48,7 +48,7 @@ func (j *judgment) excuses() []Excuse {
 		excuse("suite-as-load", wrong, sources{check.Commands}, check.Allowed, j.suite.suiteAsLoad,
 			"The suite failed while it was the load, and no test got a [wrong result](../guides/suite.md#wrong-results). A failure that no error explains gives a warning."),
 		excuse("not-repeated", wrong, sources{check.Commands}, check.Unknown, j.suite.notRepeated,
-			"A test got a wrong result under faults, but repeats of the scenario did not confirm it."),
+			"A test got a wrong result under faults, but repeats of the scenario did not confirm it, or it may have found its own old data."),
 		excuse("expired-in-skip", all, tests, check.Allowed, j.tries.expiredInSkip,
 			"A final check passed, and failed only after time was fast-forwarded for another check. Its data has probably expired."),
 		excuse("lost-evidence", all, tests, check.Unknown, j.tries.lostEvidence,

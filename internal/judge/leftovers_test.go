@@ -51,3 +51,26 @@ func TestSuite_GoesOnWithoutATestThatTrips(t *testing.T) {
 		}
 	}
 }
+
+func TestSuite_ATestThatNoControlHasReachedAccusesNobody(t *testing.T) {
+	exists := []suite.Failure{{Test: "import", Assertion: "it exists"}}
+	pass, stuck := suite.Try{Legible: true, Tests: 40}, suite.Try{Legible: true, Tests: 39, Failures: exists}
+	refused := stuck
+	refused.Errors = []string{"POST got 500"}
+	for name, c := range map[string]struct {
+		during, after suite.Try
+		missed        []suite.Failure
+		want          check.Verdict
+	}{
+		"missed":            {refused, stuck, exists, check.Unknown},
+		"reached":           {refused, stuck, nil, check.Fail},
+		"never interrupted": {pass, stuck, exists, check.Fail},
+		"still refused":     {refused, refused, exists, check.Fail},
+	} {
+		study := suite.Study{Calm: slices.Repeat([]suite.Try{pass}, 40), Complete: true, AimedAt: exists, Missed: c.missed}
+		r := suiteCourse(t, &suite.Record{Study: study}, c.during, c.after, c.after, c.after)
+		if got := r.decide(r.tests.findings(nil)); check.Worst(got) != c.want {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}

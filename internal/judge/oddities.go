@@ -36,22 +36,34 @@ func (u *userSuite) oddities() (all []Oddity) {
 	for _, s := range u.gravestFirst() {
 		x := u.commands.Executions[s.execution]
 		o := Oddity{Warning: u.warningAbout(s), Said: s.Failure.String(), Grade: u.gradeOf(s)}
-		for _, f := range u.course.Faults {
-			if !actsIn(f, x) || !f.HadEffect() {
-				continue
-			}
-			o.During = append(o.During, f)
-			if x.Seen.RefusalsBetween(f.From, cmp.Or(f.To, x.To)) < max(1, int(f.Effect[stage.EffectHits])) {
-				o.Unnoticed = append(o.Unnoticed, f)
-			}
-		}
+		o.During = slices.DeleteFunc(slices.Clone(u.course.Faults), func(f check.Fault) bool { return !actsBetween(f, x.From, x.To) || !f.HadEffect() })
+		o.Unnoticed = unnoticed(o.During, x.Seen.Stops)
 		all = append(all, o)
 	}
 	return all
 }
 
-func actsIn(f check.Fault, x runfolder.Execution) bool {
-	return f.From <= x.To && (f.To == 0 || f.To >= x.From)
+// unnoticed returns the faults with more hits than refusals. A refusal belongs to the last fault that has acted during its request.
+func unnoticed(faults []check.Fault, stops []suite.Stop) (all []check.Fault) {
+	refusals := make([]float64, len(faults))
+	for _, stop := range stops {
+		for n, f := range slices.Backward(faults) {
+			if stop.Refused && actsBetween(f, stop.Sent, stop.Ended) {
+				refusals[n]++
+				break
+			}
+		}
+	}
+	for n, f := range faults {
+		if refusals[n] < max(1, f.Effect[stage.EffectHits]) {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+func actsBetween(f check.Fault, from, to int64) bool {
+	return f.From <= to && (f.To == 0 || f.To >= from)
 }
 
 func (u *userSuite) gradeOf(s Sighting) Grade {

@@ -108,7 +108,8 @@ func (u *userSuite) wasInterrupted(last runfolder.Execution) bool {
 			return !isCleanPass(x, study)
 		}
 		hasOtherWords := study.OnlyTrips(last.Seen) && !study.OnlyTrips(x.Seen)
-		if x.Kind.IsLast() && (hasOtherWords || !study.MayTrip(x.Seen)) {
+		mayTrip := study.MayTrip(x.Seen) || study.MayTripUnseen(x.Seen)
+		if x.Kind.IsLast() && (hasOtherWords || !mayTrip) {
 			return true
 		}
 	}

@@ -21,7 +21,7 @@ func CleanAction(a request.Action) (request.Action, bool) {
 // halfDoneIn returns the requests at which faults have left work half done during a try.
 func (u *userSuite) halfDoneIn(x runfolder.Execution) (hits []request.Aim) {
 	for _, f := range u.course.Faults {
-		if f.Request == nil || !actsIn(f, x) {
+		if f.Request == nil || !actsBetween(f, x.From, x.To) {
 			continue
 		}
 		if _, isHalfDone := CleanAction(f.Request.Then); isHalfDone && !slices.Contains(hits, f.Request.Aim) {

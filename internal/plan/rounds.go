@@ -51,10 +51,10 @@ func OnlyRounds(p *Plan, first, last int) *Plan {
 	return &part
 }
 
-// Before returns a plan that ends in front of a step. Without such a step, or if it is the first, the plan stays whole.
+// Before returns a plan that ends in front of a step. The plan stays whole if that is its first, or waits while earlier faults last.
 func Before(p *Plan, name string) *Plan {
 	at := slices.IndexFunc(p.Timeline, func(st Step) bool { return st.Name == name })
-	if name == "" || at <= 0 {
+	if name == "" || at <= 0 || p.Timeline[at].After > 0 || p.Timeline[at].At > 0 {
 		return p
 	}
 	part := *p

@@ -17,7 +17,8 @@ import (
 )
 
 func (q *inquiry) lacksCleanFailure() bool {
-	return q.err == nil && q.Result.Verdict != check.Fail && q.record.Study.Complete && len(q.outcome.Uncontrolled) > 0
+	isOpen := q.Result.Verdict != check.Fail || (q.PassesOtherwise && q.Spec.Plan.BestEffort) // a list judges the other faults of such a run
+	return q.err == nil && isOpen && q.record.Study.Complete && len(q.outcome.Uncontrolled) > 0
 }
 
 // failCleanly makes one control run for all failures of tests that lack one. It then judges the run again.

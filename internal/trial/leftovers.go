@@ -46,7 +46,7 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 		k.study.Leftovers = slices.Concat(k.study.Leftovers, aimed.Leftovers)
 		k.study.Missed = slices.Concat(k.study.Missed, aimed.Missed)
 	}
-	record.Study.Missed = slices.Concat(k.study.Missed, untried)
+	record.Study.Missed = slices.Concat(k.study.Missed, slices.DeleteFunc(untried, k.study.HasAimedAt))
 	record.Study.AimedAt = k.study.AimedAt
 	record.Study.Leftovers = k.study.Leftovers
 	return q.rejudge(ctx, record)

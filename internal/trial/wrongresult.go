@@ -31,7 +31,7 @@ func (q *inquiry) repeatWrongResults(ctx context.Context) error {
 	for n := 1; slices.ContainsFunc(wrong, isOpen) && !slices.ContainsFunc(wrong, isConfirmed) && ctx.Err() == nil; n++ {
 		next := wrong[slices.IndexFunc(wrong, isOpen)]
 		purpose := fmt.Sprintf("repeat %d, to see whether a test gets its wrong result again", n)
-		s := q.Spec.beside(roundsFor(q.Spec.Plan, next, record.Repeats), ".study").withPurpose(purpose, q.Result)
+		s := q.Spec.beside(roundsFor(q.Spec.Plan, lastInRound(wrong, next.Round), record.Repeats[next.Form()]), ".study").withPurpose(purpose, q.Result)
 		s.Experiment = &Experiment{Salt: -n, Seek: wrong, Study: record.Study}
 		if err := errors.Join(q.seek(ctx, s, record.Repeats), os.RemoveAll(s.Dir)); err != nil {
 			return err
@@ -48,12 +48,21 @@ func (q *inquiry) repeatWrongResults(ctx context.Context) error {
 	return q.rejudge(ctx, record)
 }
 
+func lastInRound(all []judge.Sighting, round int) (last judge.Sighting) {
+	for _, s := range all {
+		if s.Round == round {
+			last = s
+		}
+	}
+	return last
+}
+
 // roundsFor returns the round of a wrong result as far as it had got, and after a miss all rounds up to it.
-func roundsFor(p *plan.Plan, w judge.Sighting, all map[string]suite.Repeats) *plan.Plan {
+func roundsFor(p *plan.Plan, w judge.Sighting, earlier suite.Repeats) *plan.Plan {
 	if w.Round >= len(plan.Rounds(p)) || plan.HasStep(p, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
 		return p
 	}
-	if all[w.Form()].Missed > 0 {
+	if earlier.Missed > 0 {
 		return plan.OnlyRounds(p, 0, w.Round)
 	}
 	return plan.Before(plan.OnlyRounds(p, w.Round, w.Round), w.Next)

@@ -15,9 +15,10 @@ var (
 	// brokenConnection matches how the usual clients say that.
 	brokenConnection = regexp.MustCompile(`(?i)connection (reset|refused|aborted)|ECONNRE(SET|FUSED)|closed connection|broken pipe|TimeoutError: timed out"?$|socket hang up|fetch failed|: (unexpected )?EOF$`)
 	// ofClient matches the error of an HTTP client in Go, Node.js or Python, to which the test has added no words.
-	ofClient = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*Error|URLError|TimeoutError|RemoteDisconnected): .*)$`)
-	timeout  = regexp.MustCompile(`(?i)timed? ?out|deadline exceeded`)
-	address  = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
+	ofClient        = regexp.MustCompile(`^((Get|Head|Post|Put|Patch|Delete) "\w+://\S+": .*|(TypeError: )?fetch failed|(failed on \w+ with ")?[\w.]*(Connect\w*Error|URLError|TimeoutError|RemoteDisconnected): .*)$`)
+	timeout         = regexp.MustCompile(`(?i)timed? ?out|deadline exceeded`)
+	timeoutOfClient = regexp.MustCompile(`(: |urlopen error )timed out>?"?$|Client\.Timeout exceeded|": context deadline exceeded$`)
+	address         = regexp.MustCompile(`\w+://\S+|[\d.]+:\d+|\[[\da-f:]+\]:\d+|port=\d+|Errno \d+`)
 )
 
 // comparesValues reports whether a failure has two different numbers, apart from those of addresses.
@@ -43,7 +44,7 @@ func (f Failure) endsWithOneOf(errors []string) bool {
 // isTimeoutOfClient reports whether a test has spent its time on one slow request, and says only that. The reply may still have come.
 func (f Failure) isTimeoutOfClient(t Try) bool {
 	hasWaited := f.Took >= time.Second && t.Slowest >= f.Took*3/4
-	return hasWaited && ofClient.MatchString(f.Assertion) && timeout.MatchString(f.Assertion) && !f.comparesValues()
+	return hasWaited && ofClient.MatchString(f.Assertion) && timeoutOfClient.MatchString(f.Assertion) && !f.comparesValues()
 }
 
 // hasGivenUpARequest reports whether a test speaks of a timeout, in a try with a request that got no reply.

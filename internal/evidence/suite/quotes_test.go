@@ -77,3 +77,23 @@ func TestJudge_ATimeoutOfAClientIsNoWrongResult(t *testing.T) {
 		}
 	}
 }
+
+func TestJudge_AClientMayGiveUpJustBeforeItsReply(t *testing.T) {
+	for assertion, want := range map[string]bool{"TimeoutError: timed out": true, "TimeoutError: no invoice came": false} {
+		f := Failure{Test: "pay", Assertion: assertion, Took: 5e9}
+		try := Try{Legible: true, Failures: []Failure{f}, Slowest: 6e9}
+		if got := (Study{}).Judge(try, f, Circumstances{AfterPass: true}); (got == Expected) != want {
+			t.Errorf("%s: %v", assertion, got)
+		}
+	}
+}
+
+func TestRejection_IsAnUnusualStatusThatATestQuotes(t *testing.T) {
+	study := Study{Calm: []Try{{Errors: []string{"GET got 404"}}}}
+	try := Try{Errors: []string{"GET got 404", "GET got 429", "POST got 401"}}
+	for assertion, want := range map[string]string{"status 401": "POST got 401", "status 404": "", "status 429": "", "2 == 1": ""} {
+		if got := study.Rejection(try, Failure{Assertion: assertion}); got != want {
+			t.Errorf("%s: %q", assertion, got)
+		}
+	}
+}

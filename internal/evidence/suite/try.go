@@ -46,16 +46,6 @@ type Stop struct {
 	Ended   int64  `json:"ended,omitempty"`
 }
 
-// RefusalsBetween counts the stops that blame the service, and whose requests were under way between two moments.
-func (t Try) RefusalsBetween(from, to int64) (n int) {
-	for _, stop := range t.Stops {
-		if stop.Refused && stop.Sent <= to && stop.Ended >= from {
-			n++
-		}
-	}
-	return n
-}
-
 func (s Stop) isAt(other Stop) bool { return s.Error == other.Error && s.Nth == other.Nth }
 
 // Has reports whether a test has failed just so in the try.

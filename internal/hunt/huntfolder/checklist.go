@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"whitewater/internal/hunt/checklist"
 )
@@ -142,4 +143,9 @@ func (c *Checklist) withoutAttributed(all []WarningGroup) []WarningGroup {
 // SameWords reports whether two texts differ only in numbers and identifiers.
 func SameWords(a, b string) bool {
 	return value.ReplaceAllString(a, "0") == value.ReplaceAllString(b, "0")
+}
+
+// HasWords reports whether a text has some words, apart from their values.
+func HasWords(text, words string) bool {
+	return strings.Contains(value.ReplaceAllString(text, "0"), value.ReplaceAllString(words, "0"))
 }

@@ -1,0 +1,74 @@
+package hunt
+
+import (
+	"slices"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/trial"
+)
+
+// lead is a guess at the faults behind a symptom.
+type lead struct {
+	words   string
+	likely  []checklist.Item
+	reserve []checklist.Item // they count as survived, unless the likely ones do not show the symptom
+}
+
+// followLeads makes suspects of the items that have got their tick too early. With "all", the search is over.
+func (l *listing) followLeads(all bool) {
+	isOpen := func(i checklist.Item) bool { return l.board.Outcome(i).Standing == checklist.Untried }
+	l.leads = slices.DeleteFunc(l.leads, func(d lead) bool {
+		if l.isBorneOut(d) {
+			return true
+		}
+		if !all && slices.ContainsFunc(d.likely, isOpen) {
+			return false
+		}
+		reopened := l.reopen(d.reserve)
+		for _, s := range l.suspicions {
+			if len(within(d.likely, s.items)) > 0 {
+				s.items = union(s.items, reopened)
+			}
+		}
+		return true
+	})
+	l.untraced = slices.DeleteFunc(l.untraced, func(d lead) bool {
+		isWrong := l.hasFound(d.words)
+		if isWrong {
+			l.reopen(d.likely)
+		}
+		return isWrong
+	})
+}
+
+// isBorneOut reports whether a likely item has the symptom of a lead, or keeps the list from passing anyway.
+func (l *listing) isBorneOut(d lead) bool {
+	return slices.ContainsFunc(d.likely, func(i checklist.Item) bool {
+		o := l.board.Outcome(i)
+		return o.Standing == checklist.Failed || o.Standing == checklist.LeftOut || o.InDoubt || hasWords(o.Text, d.words)
+	})
+}
+
+// reopen makes suspects of those items that count as survived, and returns them. That happens only once to each, so the list ends.
+func (l *listing) reopen(items []checklist.Item) []checklist.Item {
+	items = slices.DeleteFunc(without(items, l.reopened), func(i checklist.Item) bool { return l.board.Outcome(i).Standing != checklist.Survived })
+	l.reopened = append(l.reopened, items...)
+	l.board.Reopen(items...)
+	l.board.Suspect(items, nil)
+	l.board.Spread(items...)
+	return items
+}
+
+func (l *listing) hasFound(words string) bool {
+	return slices.ContainsFunc(l.findings, func(f finding) bool { return f.says(words) })
+}
+
+func (f finding) says(words string) bool {
+	return slices.ContainsFunc(f.symptoms, func(s trial.Symptom) bool { return hasWords(s.Summary, words) })
+}
+
+// hasWords allows for a text that was cut short.
+func hasWords(text, words string) bool {
+	return huntfolder.HasWords(text, words[:min(len(words), maxSummary/2)])
+}

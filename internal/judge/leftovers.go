@@ -127,7 +127,8 @@ func (u *userSuite) possibleTrip(x runfolder.Execution, study suite.Study) suite
 	}
 	try.Failures = nil
 	for _, s := range u.seen {
-		if s.execution == x.Number && !s.afterPass && u.isWrong(s) {
+		needsNoOldData := func(other Sighting) bool { return other.afterPass && u.isWrong(other) && s.isLike(other) }
+		if s.execution == x.Number && u.isWrong(s) && !slices.ContainsFunc(u.seen, needsNoOldData) {
 			try.Failures = append(try.Failures, s.Failure)
 		}
 	}

@@ -36,11 +36,15 @@ func (u *userSuite) oddities() (all []Oddity) {
 	for _, s := range u.gravestFirst() {
 		x := u.commands.Executions[s.execution]
 		o := Oddity{Warning: u.warningAbout(s), Said: s.Failure.String(), Grade: u.gradeOf(s)}
-		o.During = slices.DeleteFunc(slices.Clone(u.course.Faults), func(f check.Fault) bool { return !actsBetween(f, x.From, x.To) || !f.HadEffect() })
+		o.During = u.faultsIn(x)
 		o.Unnoticed = unnoticed(o.During, x.Seen.Stops)
 		all = append(all, o)
 	}
 	return all
+}
+
+func (u *userSuite) faultsIn(x runfolder.Execution) []check.Fault {
+	return slices.DeleteFunc(slices.Clone(u.course.Faults), func(f check.Fault) bool { return !actsBetween(f, x.From, x.To) || !f.HadEffect() })
 }
 
 // unnoticed returns the faults with more hits than refusals. A refusal belongs to the last fault that has acted during its request.

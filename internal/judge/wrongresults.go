@@ -19,6 +19,8 @@ type Sighting struct {
 	Hits []request.Aim
 	// Next names the first step whose faults have all begun after its pass; "" if there is none.
 	Next string
+	// Over names the steps whose faults had all ended before its pass, unless none has acted in that.
+	Over []string
 
 	try       suite.Try
 	meaning   suite.Meaning
@@ -41,7 +43,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 				break
 			}
 			s := Sighting{
-				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x), Next: u.firstStepAfter(x.To),
+				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x),
 				try: x.Seen, afterPass: afterPass, execution: x.Number, fault: u.lastFaultBefore(x.To),
 			}
 			s.meaning = study.Judge(x.Seen, f, suite.Circumstances{AfterPass: afterPass, HalfDone: len(s.Hits) > 0})
@@ -50,6 +52,8 @@ func (u *userSuite) sightings() (all []Sighting) {
 			}
 			isClean := s.meaning == suite.Stopped && u.controlOf(s) == suite.AlsoClean
 			if s.meaning != suite.Expected && !isClean {
+				s.Next = u.firstStepAfter(x.To)
+				s.Over = u.stepsBefore(x)
 				s.rejection = study.Rejection(x.Seen, f)
 				all = append(all, s)
 			}
@@ -83,6 +87,17 @@ func (u *userSuite) lastFaultBefore(when int64) (name string) {
 		}
 	}
 	return name
+}
+
+func (u *userSuite) stepsBefore(x runfolder.Execution) (names []string) {
+	acting := u.faultsIn(x)
+	for _, f := range u.course.Faults {
+		isSameStep := func(other check.Fault) bool { return other.Name == f.Name }
+		if len(acting) > 0 && f.From < x.From && !slices.ContainsFunc(acting, isSameStep) {
+			names = append(names, f.Name)
+		}
+	}
+	return slices.Compact(names)
 }
 
 func (u *userSuite) firstStepAfter(when int64) string {

@@ -62,3 +62,14 @@ func Before(p *Plan, name string) *Plan {
 	part.Timeline = slices.Clone(p.Timeline[:at])
 	return &part
 }
+
+// Without returns a plan that lacks some steps.
+func Without(p *Plan, isLeftOut func(Step) bool) *Plan {
+	if !slices.ContainsFunc(p.Timeline, isLeftOut) {
+		return p
+	}
+	part := *p
+	part.source = nil
+	part.Timeline = slices.DeleteFunc(slices.Clone(p.Timeline), isLeftOut)
+	return &part
+}

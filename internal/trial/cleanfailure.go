@@ -23,8 +23,6 @@ func (q *inquiry) lacksCleanFailure() bool {
 
 // failCleanly makes one control run for all failures of tests that lack one. It then judges the run again.
 func (q *inquiry) failCleanly(ctx context.Context) error {
-	k := q.lockStudied()
-	defer k.mu.Unlock()
 	open := q.outcome.Uncontrolled
 	p, err := cleanPlan(q.Spec.Plan, open)
 	if err != nil { // these rounds cannot stand alone, so the failures stay as they are judged
@@ -39,6 +37,8 @@ func (q *inquiry) failCleanly(ctx context.Context) error {
 	if err := errors.Join(err, os.RemoveAll(s.Dir)); err != nil {
 		return err
 	}
+	k := q.lockStudied()
+	defer k.mu.Unlock()
 	if k.controls == nil {
 		k.controls = map[string]suite.Control{}
 	}

@@ -66,7 +66,7 @@ func ofASuite() []FollowUp {
 	}, {
 		Name:    "wrong result",
 		When:    "A test has got a [wrong result](../guides/suite.md#wrong-results) under faults.",
-		Runs:    fmt.Sprintf("The round with that result, or after a miss all rounds up to it. At most %d times for each result.", suite.MostRepeats),
+		Runs:    fmt.Sprintf("The part of the round with that result, or after a miss all rounds up to it. At most %d times for each result.", suite.MostRepeats),
 		Outcome: "If it recurs too soon to be chance, the run fails. Otherwise it is unknown.",
 		applies: (*inquiry).hasWrongResult, make: (*inquiry).repeatWrongResults,
 	}}

@@ -29,19 +29,25 @@ type studied struct {
 	study     suite.Study
 	confirmed map[string]suite.Repeats // by form; these wrong results need no more repeats
 	controls  map[string]suite.Control // by the key of a sighting
+	repeating map[string]*sync.Mutex   // by form; only one run repeats each wrong result at a time
 }
 
 // lockStudied waits until no other run makes experiments with the suite. The caller must unlock the result.
 func (q *inquiry) lockStudied() *studied {
 	k := &q.trials.studied
-	if k.mu.TryLock() {
-		return k
+	q.lock(&k.mu)
+	return k
+}
+
+// lock tells the user if it has to wait.
+func (q *inquiry) lock(mu *sync.Mutex) {
+	if mu.TryLock() {
+		return
 	}
 	if report := q.Spec.Progress; report != nil {
 		report(stage.Progress{Phase: "judge", Outlook: "its verdict waits for the calibration or the control of another run"})
 	}
-	k.mu.Lock()
-	return k
+	mu.Lock()
 }
 
 func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy }

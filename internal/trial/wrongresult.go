@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"sync"
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
 )
 
 func (q *inquiry) hasWrongResult() bool {
@@ -19,24 +21,29 @@ func (q *inquiry) hasWrongResult() bool {
 
 // repeatWrongResults runs the plan again until one of its wrong results is confirmed, or none will be. It then judges the run again.
 func (q *inquiry) repeatWrongResults(ctx context.Context) error {
-	k := q.lockStudied()
-	defer k.mu.Unlock()
 	wrong := q.outcome.Wrong
+	turn := q.turnFor(wrong[0].Form())
+	q.lock(turn)
+	defer turn.Unlock()
+	k := q.lockStudied()
 	record := suite.Record{Study: q.record.Study, Repeats: map[string]suite.Repeats{}, Controls: q.record.Controls}
 	for _, w := range wrong {
 		record.Repeats[w.Form()] = k.confirmed[w.Form()]
 	}
+	k.mu.Unlock()
 	isOpen := func(w judge.Sighting) bool { return !record.Repeats[w.Form()].AreEnough(record.Study) }
 	isConfirmed := func(w judge.Sighting) bool { return record.Repeats[w.Form()].Confirm(record.Study) }
 	for n := 1; slices.ContainsFunc(wrong, isOpen) && !slices.ContainsFunc(wrong, isConfirmed) && ctx.Err() == nil; n++ {
 		next := wrong[slices.IndexFunc(wrong, isOpen)]
 		purpose := fmt.Sprintf("repeat %d, to see whether a test gets its wrong result again", n)
-		s := q.Spec.beside(roundsFor(q.Spec.Plan, lastInRound(wrong, next.Round), record.Repeats[next.Form()]), ".study").withPurpose(purpose, q.Result)
+		s := q.Spec.beside(roundsFor(q.Spec.Plan, inRound(wrong, next.Round), record.Repeats[next.Form()]), ".study").withPurpose(purpose, q.Result)
 		s.Experiment = &Experiment{Salt: -n, Seek: wrong, Study: record.Study}
 		if err := errors.Join(q.seek(ctx, s, record.Repeats), os.RemoveAll(s.Dir)); err != nil {
 			return err
 		}
 	}
+	q.lock(&k.mu)
+	defer k.mu.Unlock()
 	if k.confirmed == nil {
 		k.confirmed = map[string]suite.Repeats{}
 	}
@@ -48,24 +55,37 @@ func (q *inquiry) repeatWrongResults(ctx context.Context) error {
 	return q.rejudge(ctx, record)
 }
 
-func lastInRound(all []judge.Sighting, round int) (last judge.Sighting) {
-	for _, s := range all {
-		if s.Round == round {
-			last = s
-		}
+// turnFor returns the lock for the repeats of a form.
+func (q *inquiry) turnFor(form string) *sync.Mutex {
+	k := q.lockStudied()
+	defer k.mu.Unlock()
+	if k.repeating == nil {
+		k.repeating = map[string]*sync.Mutex{}
 	}
-	return last
+	if k.repeating[form] == nil {
+		k.repeating[form] = new(sync.Mutex)
+	}
+	return k.repeating[form]
 }
 
-// roundsFor returns the round of a wrong result as far as it had got, and after a miss all rounds up to it.
-func roundsFor(p *plan.Plan, w judge.Sighting, earlier suite.Repeats) *plan.Plan {
+func inRound(all []judge.Sighting, round int) []judge.Sighting {
+	return slices.DeleteFunc(slices.Clone(all), func(s judge.Sighting) bool { return s.Round != round })
+}
+
+// roundsFor returns the part of a round in which its wrong results came, and after a miss all rounds up to it.
+func roundsFor(p *plan.Plan, wrong []judge.Sighting, earlier suite.Repeats) *plan.Plan {
+	w := wrong[len(wrong)-1]
 	if w.Round >= len(plan.Rounds(p)) || plan.HasStep(p, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
 		return p
 	}
 	if earlier.Missed > 0 {
 		return plan.OnlyRounds(p, 0, w.Round)
 	}
-	return plan.Before(plan.OnlyRounds(p, w.Round, w.Round), w.Next)
+	round := plan.Before(plan.OnlyRounds(p, w.Round, w.Round), w.Next)
+	return plan.Without(round, func(st plan.Step) bool {
+		list, isList := st.Action.(*fault.Requests) // its faults end by themselves, so no other step needs it
+		return p.BestEffort && isList && !list.InFirstStart() && slices.Contains(wrong[0].Over, st.Name)
+	})
 }
 
 // seek makes one repeat, and counts for each wrong result whether it has recurred.

@@ -142,11 +142,15 @@ func (r *run) programs() Row {
 			found = append(found, p.Path)
 		}
 	}
-	return Row{Name: "programs", Result: Works, Seen: cmp.Or(strings.Join(found, ", "), "found")}
+	slices.Sort(found)
+	return Row{Name: "programs", Result: Works, Seen: cmp.Or(strings.Join(slices.Compact(found), ", "), "found")}
 }
 
 func (r *run) nodes(refused error) Row {
 	row := Row{Name: "nodes", Result: Fails, Advice: "correct `command`, `files` or `ready`; nothing else can be tried before that"}
+	if r.sys.Compose {
+		row.Advice = "correct that service's image, `command`, `environment` or `healthcheck`; nothing else can be tried before that"
+	}
 	switch problems := r.startProblems(); {
 	case len(problems) > 0 && problems[0].About == check.KindSetup:
 		row.Seen, row.Advice = problems[0].What, "correct `setup`; nothing else can be tried before that"

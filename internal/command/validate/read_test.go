@@ -143,7 +143,7 @@ func TestRead_DoesNotBlameAnIdleSystem(t *testing.T) {
 
 func TestRead_BlamesTheSetupIfItFails(t *testing.T) {
 	for problem, want := range map[string]string{check.KindSetup: "correct `setup`", "": "correct `command`"} {
-		r := &run{}
+		r := &run{sys: &system.System{}}
 		r.course.Problems = []runfolder.Problem{{Where: plan.FindStart, About: problem}}
 		for _, refused := range []error{nil, errors.New("refused")} {
 			if row := r.nodes(refused); row.Result != Fails || !strings.HasPrefix(row.Advice, want) {

@@ -68,7 +68,9 @@ func (s Service) String() string {
 	}
 	callees := strings.Join(s.Calls, " and ")
 	switch {
-	case len(s.Polls) > 1:
+	case len(s.Polls) == 2:
+		words = append(words, fmt.Sprintf("polls %s, and with one more request", s.Polls[0]))
+	case len(s.Polls) > 2:
 		words = append(words, fmt.Sprintf("polls %s, and with %d more requests", s.Polls[0], len(s.Polls)-1))
 	case len(s.Polls) == 1:
 		words = append(words, fmt.Sprint("polls ", s.Polls[0]))

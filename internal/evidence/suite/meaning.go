@@ -69,7 +69,7 @@ func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
 		failed = slices.DeleteFunc(slices.Clone(failed), s.IsLastingTrip)
 	}
 	onlySaysSo := (!c.HalfDone || ofClient.MatchString(f.Assertion)) && f.endsWithOneOf(s.unusualErrors(t))
-	return fatal >= len(failed) || f.quotesOneOf(errors) || onlySaysSo
+	return fatal >= len(failed) || f.quotesOneOf(errors) || f.quotesRedirect(errors) || onlySaysSo
 }
 
 // recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.

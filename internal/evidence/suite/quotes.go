@@ -9,7 +9,15 @@ import (
 	"time"
 )
 
+const (
+	// OAuthErrorsOfServer matches those by which a server says that it cannot work. Some give no more than the word itself.
+	OAuthErrorsOfServer = `(server_error|temporarily_unavailable|error)`
+	// RedirectOfServer ends the error of a request that has got one of them.
+	RedirectOfServer = "a redirect with an error of the server"
+)
+
 var (
+	quoteOfRedirect = regexp.MustCompile(`\berror(=|['"]: ?\[?['"])` + OAuthErrorsOfServer + `\b`)
 	// noAnswer matches an error of a try that the client sees as a broken connection.
 	noAnswer = regexp.MustCompile(` got no reply$| took no connection on port \d+$`)
 	// brokenConnection matches how the usual clients say that.
@@ -39,6 +47,12 @@ func (f Failure) endsWithOneOf(errors []string) bool {
 		}
 		return noAnswer.MatchString(text) && brokenConnection.MatchString(last)
 	})
+}
+
+// quotesRedirect reports whether a test names the error of OAuth that one of some errors of its try stands for.
+func (f Failure) quotesRedirect(errors []string) bool {
+	isRedirect := func(text string) bool { return strings.HasSuffix(text, RedirectOfServer) }
+	return slices.ContainsFunc(errors, isRedirect) && quoteOfRedirect.MatchString(f.Assertion)
 }
 
 // isTimeoutOfClient reports whether a test has spent its time on one slow request, and says only that. The reply may still have come.

@@ -97,3 +97,14 @@ func TestRejection_IsAnUnusualStatusThatATestQuotes(t *testing.T) {
 		}
 	}
 }
+
+func TestJudge_AQuotedRedirectIsLikeAQuotedStatus(t *testing.T) {
+	for assertion, want := range map[string]Meaning{"/back?error=server_error": Expected, "no code in {'error': ['error']}": Expected, "2 == 1": Stopped} {
+		f := Failure{Test: "login", Assertion: assertion}
+		const got = "GET got " + RedirectOfServer
+		try := Try{Legible: true, Failures: []Failure{f}, Errors: []string{got}, Stops: []Stop{{Error: got, Refused: true}}}
+		if got := (Study{}).Judge(try, f, Circumstances{AfterPass: true, HalfDone: true}); got != want {
+			t.Errorf("%s: %v", assertion, got)
+		}
+	}
+}

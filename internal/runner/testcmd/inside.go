@@ -6,11 +6,11 @@ import (
 	"regexp"
 	"strings"
 
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 )
 
-// ofServer matches the errors of OAuth by which a server says that it cannot work. Some give no more than the word itself.
-var ofServer = regexp.MustCompile(`^(server_error|temporarily_unavailable|error)$`)
+var ofServer = regexp.MustCompile("^" + suite.OAuthErrorsOfServer + "$")
 
 // internalErrorOfRPC is that of JSON-RPC.
 const internalErrorOfRPC = -32603
@@ -24,7 +24,7 @@ func errorInside(x *request.Exchange, name string) (text string, blamesServer bo
 	if to, err := url.Parse(x.Location); err == nil {
 		parameters, _ := url.ParseQuery(to.RawQuery + "&" + to.Fragment) // it returns those that are well-formed
 		if code := parameters.Get("error"); ofServer.MatchString(code) {
-			return "a redirect with an error of the server", true
+			return suite.RedirectOfServer, true
 		} else if code != "" {
 			return "a redirect with an error", false
 		}

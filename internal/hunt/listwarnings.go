@@ -40,6 +40,7 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 		board.Release(p.open...)
 		return nil
 	case len(hit) == 1 && len(warnings) > 0:
+		p.reopenCleanFault(warnings)
 		return r.hunt.keepFor(hit[0], checklist.Outcome{Standing: checklist.Warned, Text: textOf(warnings[0])}, ran.Spec.Dir, board.Blame)
 	case r.hunt.o.ShrinkFor > 0:
 		for _, w := range warnings {
@@ -48,6 +49,20 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 	}
 	board.Settle(checklist.Outcome{Standing: checklist.Survived}, p.open...)
 	return nil
+}
+
+// reopenCleanFault takes back the tick for a lost request if the control of the round's only item has shown a wrong result with that.
+func (p *passedRound) reopenCleanFault(warnings []runfolder.Warning) {
+	if !slices.ContainsFunc(p.ran.Oddities, func(o judge.Oddity) bool { return o.IsAlsoClean && slices.Contains(warnings, o.Warning) }) {
+		return
+	}
+	clean := p.hit[0].Aim
+	clean.Then, _ = judge.CleanAction(clean.Then)
+	for _, e := range p.hunt.list.board.Entries() {
+		if e.Aim == clean {
+			p.hunt.list.reopen([]checklist.Item{e.Item})
+		}
+	}
 }
 
 func isOfTest(w runfolder.Warning) bool { return w.Check == plan.FindCommand }

@@ -79,10 +79,13 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 	return r.narrow(ran, t)
 }
 
-// repeatedBy returns the finding that a single item has shown again, on the same link.
+// repeatedBy returns the finding that a single item has shown again: with a like fault, or in the same words on the same link.
 func (l *listing) repeatedBy(o judge.Oddity, likely []checklist.Item) (finding, bool) {
 	for _, f := range l.findings {
-		if len(likely) == 1 && f.failure != nil && f.item.Place == likely[0].Place && f.says(o.Said) {
+		i := likely[0]
+		isAlike := f.item.LeavesAs(i.Aim) || (i.After != nil && f.item.LeavesAs(*i.After))
+		saysTheSame := f.item.Place == i.Place && f.says(o.Said)
+		if len(likely) == 1 && f.failure != nil && (isAlike || saysTheSame) {
 			return f, true
 		}
 	}

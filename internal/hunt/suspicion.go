@@ -110,7 +110,7 @@ func (r *listRun) narrow(ran trial.Case, t trouble) error {
 		}
 	}
 	if round.IsAlone && len(suspects) == 1 {
-		return r.confirm(ran, finding{item: suspects[0], symptoms: symptoms})
+		return r.confirm(ran, finding{item: asMade(round, suspects[0], ran.Result), symptoms: symptoms})
 	}
 	r.run.At = h.elapsed().Seconds()
 	leading := symptoms[max(0, slices.IndexFunc(symptoms, func(one trial.Symptom) bool { return !h.known(one) }))]
@@ -125,6 +125,15 @@ func (r *listRun) narrow(ran trial.Case, t trouble) error {
 	}
 	l.suspect(s, named)
 	return os.Rename(ran.Spec.Dir, s.ran.Spec.Dir)
+}
+
+// asMade returns an item of two faults as its first, if the second has not hit.
+func asMade(round *checklist.Round, i checklist.Item, result runfolder.Result) checklist.Item {
+	if hit, _ := made(round, result.Faults, shownAt(result)); i.After != nil && len(hit) == 0 {
+		i.Aim = *i.After
+		i.After = nil
+	}
+	return i
 }
 
 // confirm takes a run of one fault on a new system that has gone wrong, like the round in which that fault was before.
@@ -217,6 +226,9 @@ func (h *Hunt) closeSuspicions(all bool) (err error) {
 	if l == nil {
 		return nil
 	}
+	if l.board != nil {
+		l.board.LeaveOutSequels()
+	}
 	l.followLeads(all)
 	for _, s := range slices.Backward(slices.Clone(l.suspicions)) { // a part is smaller, and so the better example
 		if !all && len(s.open(l.board)) > 0 {
@@ -234,7 +246,7 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 	for _, f := range h.list.findings {
 		isRepeated := func(i checklist.Item) bool {
 			o := h.list.board.Outcome(i)
-			return o.Standing == checklist.LeftOut && i.Place == f.item.Place
+			return o.Standing == checklist.LeftOut && (i.Place == f.item.Place || i.After != nil)
 		}
 		hasRepeated := slices.ContainsFunc(s.items, isRepeated) && f.isLike(s.symptoms) && h.covers(f, s)
 		isCutShort := len(s.open(h.list.board)) > 0 && f.failure != nil && f.saysAll(s.symptoms) // its untried faults stay on the list

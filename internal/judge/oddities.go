@@ -27,6 +27,10 @@ type Oddity struct {
 	Warning runfolder.Warning // its time is the end of the pass
 	Said    string            // by the test
 	Grade   Grade
+	// AfterPass means that the pass before it has left nothing behind.
+	AfterPass bool
+	// IsAlsoClean means that the test has got the same result in its control, where the request was lost.
+	IsAlsoClean bool
 	// During are the faults that have acted in its pass, and Unnoticed those of them for which the suite has got no refusal.
 	During, Unnoticed []check.Fault
 }
@@ -35,7 +39,8 @@ type Oddity struct {
 func (u *userSuite) oddities() (all []Oddity) {
 	for _, s := range u.gravestFirst() {
 		x := u.commands.Executions[s.execution]
-		o := Oddity{Warning: u.warningAbout(s), Said: s.Failure.String(), Grade: u.gradeOf(s)}
+		o := Oddity{Warning: u.warningAbout(s), Said: s.Failure.String(), Grade: u.gradeOf(s), AfterPass: s.afterPass}
+		o.IsAlsoClean = u.controlOf(s) == suite.AlsoClean
 		o.During = u.faultsIn(x)
 		o.Unnoticed = unnoticed(o.During, x.Seen.Stops)
 		all = append(all, o)

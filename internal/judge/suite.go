@@ -12,7 +12,7 @@ import (
 
 const ownData = "let its tests use new names each time, or remove their old data first"
 
-const notInterrupted = "but it may have found its own old data, and the suite is too long to interrupt it everywhere: run fewer tests, with this one"
+const notInterrupted = "but it may have found its own old data, and no control run has ruled that out: run fewer tests, with this one"
 
 // userSuite tells the failures of the user's suite that count from those that the suite itself causes.
 type userSuite struct {

@@ -78,6 +78,11 @@ func (u *userSuite) isWrong(s Sighting) bool {
 	return (s.meaning == suite.Wrong && control != suite.AlsoClean) || (s.meaning == suite.Stopped && control == suite.Mishandled)
 }
 
+// mayHaveOldData reports whether a sighting has followed an interrupted try, and no experiment has shown how its test behaves then.
+func (u *userSuite) mayHaveOldData(s Sighting) bool {
+	return !s.afterPass && u.record != nil && u.record.Study.HasMissed(s.Failure)
+}
+
 func nameOfFault(f check.Fault) string { return f.Name + ": " + f.Target }
 
 func (u *userSuite) lastFaultBefore(when int64) (name string) {
@@ -118,7 +123,7 @@ func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found 
 	}
 	for _, s := range u.seen {
 		mayBeWrong := u.isWrong(s) || (u.record.Cancelled && !u.study().MayBeStopped(s.try))
-		if s.execution == x.Number && mayBeWrong && (!found || u.isConfirmed(s)) {
+		if s.execution == x.Number && mayBeWrong && (!found || (u.isConfirmed(s) && !u.mayHaveOldData(s))) {
 			wrong, found = s, true
 		}
 	}
@@ -144,7 +149,7 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 	switch {
 	case !found || !isWrong:
 		return nil
-	case !wrong.afterPass && u.record.Study.HasMissed(wrong.Failure):
+	case u.mayHaveOldData(wrong):
 		return because(notInterrupted)
 	case u.isConfirmed(wrong):
 		return nil
@@ -209,7 +214,7 @@ func QuestionsOf(folder *runfolder.Folder) (q Questions, err error) {
 		return q, err
 	}
 	for _, s := range j.suite.seen {
-		if j.suite.isWrong(s) && !slices.ContainsFunc(q.Wrong, s.isLike) {
+		if j.suite.isWrong(s) && !j.suite.mayHaveOldData(s) && !slices.ContainsFunc(q.Wrong, s.isLike) {
 			q.Wrong = append(q.Wrong, s)
 		}
 		hasKey := func(other Sighting) bool { return other.Key() == s.Key() }

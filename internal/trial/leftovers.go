@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/evidence/suite"
+	"whitewater/internal/judge"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/testcmd"
@@ -30,7 +31,7 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 		if k.hasAimedAt(try) {
 			continue
 		}
-		if made == mostAims {
+		if made == mostAims || q.hasClearerResult() {
 			untried = append(untried, try.Failures...)
 			continue
 		}
@@ -50,6 +51,12 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 	record.Study.AimedAt = k.study.AimedAt
 	record.Study.Leftovers = k.study.Leftovers
 	return q.rejudge(ctx, record)
+}
+
+// hasClearerResult reports whether a drawn plan has a wrong result that old data cannot explain. The others are then not worth a start each.
+func (q *inquiry) hasClearerResult() bool {
+	isClear := func(o judge.Oddity) bool { return o.Grade == judge.WrongResult && o.AfterPass }
+	return q.Spec.Plan.BestEffort && q.PassesOtherwise && slices.ContainsFunc(q.Oddities, isClear)
 }
 
 func (k *studied) hasAimedAt(try suite.Try) bool {

@@ -130,3 +130,21 @@ func TestDoubled_OnlyWarnsOfARowForEachAttempt(t *testing.T) {
 		}
 	}
 }
+
+func TestLost_SparesAChangeForWhichAClientHasPolled(t *testing.T) {
+	for reads, want := range map[int]string{2: "pass allowed", 5: "pass"} {
+		s := newScript()
+		s.call("PUT "+pathOf(0), "", 200, "")
+		for range reads {
+			s.call("GET "+pathOf(0), "", 200, `{"sent": []}`)
+		}
+		s.fault(check.FaultKill)
+		s.call("PUT "+pathOf(1), "", 200, "")
+		s.call("GET "+pathOf(1), "", 200, `{"sent": [1]}`)
+		s.call("PUT /posts/9", "", 200, "")
+		s.serve = func(target string) (int, string) { return 200, `{"sent": [` + target[len(target)-1:] + `]}` }
+		if got := verdicts(s.end(t), check.PromiseNoLostWrites); got != want {
+			t.Errorf("after %d reads: got %q, want %q", reads, got, want)
+		}
+	}
+}

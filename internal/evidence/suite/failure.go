@@ -17,6 +17,7 @@ type Failure struct {
 	Assertion string        `json:"assertion,omitempty"` // what it has said, in one line or a few
 	Detail    string        `json:"detail,omitempty"`    // the line that an assertion announces with a colon; it is only quoted
 	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
+	IsBrief   bool          `json:"brief,omitempty"`     // other tests have made all the waits of its try
 
 	// These are set only without a report.
 	Heading string `json:"heading,omitempty"` // the line that seems to name the test

@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/joshdk/go-junit"
@@ -50,8 +51,8 @@ func surveyJUnit(report []byte) (tests int, isFit bool) {
 	return 0, false
 }
 
-// failuresInJUnit returns the failed tests of a report; none if it is no JUnit XML.
-func failuresInJUnit(report []byte) []Failure {
+// suitesInJUnit returns none if a report is no JUnit XML.
+func suitesInJUnit(report []byte) []junit.Suite {
 	if _, isFit := surveyJUnit(report); !isFit {
 		return nil
 	}
@@ -62,7 +63,17 @@ func failuresInJUnit(report []byte) []Failure {
 	if err != nil {
 		return nil
 	}
-	return failuresInSuites(suites)
+	return suites
+}
+
+func timesInSuites(suites []junit.Suite) (all []time.Duration) {
+	for _, s := range suites {
+		for _, t := range s.Tests {
+			all = append(all, t.Duration)
+		}
+		all = append(all, timesInSuites(s.Suites)...)
+	}
+	return all
 }
 
 func failuresInSuites(suites []junit.Suite) (all []Failure) {

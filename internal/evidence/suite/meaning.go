@@ -128,7 +128,7 @@ func (s Study) mayHaveGivenUp(t Try, f Failure) bool {
 		}
 	}
 	if inVain == 0 { // whatever does the work also answers the requests
-		return t.Idle >= shortestSleep && s.explainsIdle(t)
+		return t.Idle >= shortestSleep && !f.IsBrief && s.explainsIdle(t)
 	}
 	return (waits || !isReached) && t.Waited >= inVain/2
 }

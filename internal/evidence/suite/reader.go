@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // The limits of a reader.
@@ -48,12 +49,16 @@ func testsIn(reports [][]byte) (tests int) {
 // Failed returns a try that has failed with the results of its tests: at least one failure. "reports" are the XML files that it has written.
 func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 	var inReports []Failure
+	var times []time.Duration
 	for _, report := range reports {
-		inReports = append(inReports, failuresInJUnit(report)...)
+		suites := suitesInJUnit(report)
+		inReports = append(inReports, failuresInSuites(suites)...)
+		times = append(times, timesInSuites(suites)...)
 	}
 	if len(inReports) > 0 {
 		try.Failures = inReports[:min(len(inReports), mostFailures)]
 		try.Tests = max(0, testsIn(reports)-len(inReports))
+		try.markBrief(times)
 		return try
 	}
 	failed, passed, plain := decodeGoTest(output)

@@ -20,11 +20,12 @@ type Try struct {
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.
-	Waited  time.Duration `json:"waited,omitempty"`
-	Idle    time.Duration `json:"idle,omitempty"`
-	Slowest time.Duration `json:"slowest,omitempty"` // of its requests
-	Served  time.Duration `json:"served,omitempty"`  // the time of all that succeeded
-	Polls   int           `json:"polls,omitempty"`   // reads that are repeated after a pause, without a write between
+	Waited  time.Duration   `json:"waited,omitempty"`
+	Idle    time.Duration   `json:"idle,omitempty"`
+	Waits   []time.Duration `json:"waits,omitempty"`   // each such idle time that is long enough for a sleep
+	Slowest time.Duration   `json:"slowest,omitempty"` // of its requests
+	Served  time.Duration   `json:"served,omitempty"`  // the time of all that succeeded
+	Polls   int             `json:"polls,omitempty"`   // reads that are repeated after a pause, without a write between
 }
 
 // HasFailed reports whether the suite has ended by itself with an error.
@@ -124,6 +125,7 @@ func (t *Tape) Add(r Request) {
 		t.noteError(r, nth)
 	}
 	if r.Writes || t.requests == 1 {
+		t.try.Waits = t.waits()
 		t.since = r.Ended
 		t.idle = 0
 	} else {
@@ -193,6 +195,7 @@ func (t *Tape) noteSuccess(r Request) {
 // Try returns all but the failures.
 func (t *Tape) Try() Try {
 	try := t.try
+	try.Waits = t.waits()
 	try.Stops = slices.Clone(try.Stops)
 	try.ErrorCounts = maps.Clone(try.ErrorCounts)
 	try.Legible = t.requests > 0 && !t.opaque

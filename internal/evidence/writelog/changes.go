@@ -5,6 +5,9 @@ import (
 	"slices"
 )
 
+// leastPolls is how often a client repeats a read in vain if it waits for something.
+const leastPolls = 3
+
 // claim says that a field of the resources in a group keeps what a client's write has put there.
 type claim struct {
 	group int
@@ -29,6 +32,9 @@ func (s *reads) noteContent(one, earlier *read, reply []byte) {
 	one.set = map[string]*value{}
 	isSameWrite := earlier != nil && earlier.lastWrite == last.last
 	isOnlyWrite := earlier != nil && !isSameWrite && earlier.lastWrite >= last.previous
+	if isSameWrite && maps.Equal(earlier.shows, one.shows) {
+		one.repeats = earlier.repeats + 1
+	}
 	var before fields
 	if isSameWrite || isOnlyWrite {
 		before = earlier.shows
@@ -86,6 +92,7 @@ func noteChanges(probes []probe, calm Calm) {
 			case isSet && then.meaning != now.meaning && (before == nil || *before == now):
 				p.Change = &Change{Field: nameOfField(path), Claim: numberOf(p.claimOn(path))}
 			case isUsual[claim{p.Group, path, now.timeless}] && !isUsual[claim{p.Group, path, then.timeless}]: // a fault had only delayed it
+			case p.read.repeats >= leastPolls: // the client has waited for a change, and has given up too early
 			case then.timeless != now.timeless && p.Change == nil:
 				p.Change = &Change{Field: nameOfField(path)}
 			}

@@ -53,6 +53,7 @@ type read struct {
 	written []request.Token // identifiers in the reply that a client had sent once
 
 	shows     fields // nil: no GET has shown all of it
+	repeats   int    // how many GETs in a row had shown the same before
 	lastWrite int64  // when the last request had ended that may have written it
 	// set has the fields that this request has set. The value is nil if its body had that field. Otherwise only a GET before it and one
 	// after it suggest so, and the value is what the first has shown.

@@ -49,6 +49,7 @@ func NewBoard(sys *system.System, earlier []Entry) *Board {
 			b.byName[e.Name()].Outcome = e.Outcome
 		}
 	}
+	b.LeaveOutSequels()
 	return b
 }
 
@@ -379,6 +380,21 @@ func (b *Board) Blame(i Item, o Outcome) {
 			b.LeaveOut(i, e.Item)
 		default:
 			e.isWary = true
+		}
+	}
+}
+
+// LeaveOutSequels settles the items that begin with a fault that has failed by itself.
+func (b *Board) LeaveOutSequels() {
+	for _, e := range b.entries {
+		if e.After == nil || e.Standing != Untried || e.isBusy {
+			continue
+		}
+		at := slices.IndexFunc(b.entries, func(first *entry) bool {
+			return first.Standing == Failed && first.After == nil && first.LeavesAs(*e.After)
+		})
+		if at >= 0 {
+			b.LeaveOut(b.entries[at].Item, e.Item)
 		}
 	}
 }

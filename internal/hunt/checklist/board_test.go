@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/checklist/checklisttest"
 	"whitewater/internal/hunt/draw"
+	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 )
 
@@ -204,6 +205,22 @@ func TestBoard_AMissBesideAHitOnTheSameLinkIsNotTheLast(t *testing.T) {
 		}
 		if got := b.Outcome(missed).Standing; got != want {
 			t.Errorf("after hits at %s: %q", place, got)
+		}
+	}
+}
+
+func TestBoard_LeavesOutWhatBeginsWithAFailedFault(t *testing.T) {
+	at := func(then request.Action) request.Aim {
+		return request.Aim{From: "api", To: "pay", Name: "POST /charges", Then: then}
+	}
+	failed := checklist.Item{Kind: checklist.LostReply, Fault: "reply lost", Aim: at(request.LoseReply)}
+	for first, want := range map[request.Action]checklist.Standing{request.CloseReply: checklist.LeftOut, request.Lose: checklist.Untried} {
+		b, sequel := checklist.NewBoard(nil, nil), checklist.Item{Kind: checklist.FollowUp, After: new(at(first))}
+		b.Add(failed, sequel)
+		b.Blame(failed, checklist.Outcome{Standing: checklist.Failed})
+		b.LeaveOutSequels()
+		if got := b.Outcome(sequel).Standing; got != want {
+			t.Errorf("after %s: %q", first, got)
 		}
 	}
 }

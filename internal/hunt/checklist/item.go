@@ -86,6 +86,12 @@ func (i Item) repeats(other Item) bool {
 	return a.From == b.From && a.To == b.To && a.Name == b.Name && class(i) == class(other)
 }
 
+// LeavesAs reports whether the item and another fault both break the same request, and on the same side of its work.
+func (i Item) LeavesAs(other request.Aim) bool {
+	own := i.Aim
+	return routeOf(own) == routeOf(other) && own.Then.Breaks() && other.Then.Breaks() && own.Then.AtReply() == other.Then.AtReply()
+}
+
 // Standing is what has become of an item. Folders store these names.
 type Standing string
 

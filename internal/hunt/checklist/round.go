@@ -57,7 +57,8 @@ type Round struct {
 	// IsSuspect means that its items have been in a round that went wrong. IsAlone means that it is one item, in a run that has no other round.
 	IsSuspect, IsAlone bool
 
-	rules map[rule]Item
+	rules    map[rule]Item
+	preludes map[rule]bool // see [Item.After]
 }
 
 // rule is an entry in the list of a step. Other steps have only the first.
@@ -70,10 +71,11 @@ type rule struct {
 func (r *Round) ItemOf(f check.Fault) (Item, bool) {
 	i, found := r.Behind(f)
 	isWhole := i.Kind != Series || f.Effect[stage.EffectHits] >= leastOfSeries
-	return i, found && isWhole
+	isPrelude := f.Request != nil && r.preludes[rule{f.Name, f.Request.Rule}]
+	return i, found && isWhole && !isPrelude
 }
 
-// Behind is like ItemOf, but also takes a series that was too short. That proves nothing, but can do harm.
+// Behind is like ItemOf, but also takes a series that was too short, and the first of two faults. That proves nothing, but can do harm.
 func (r *Round) Behind(f check.Fault) (Item, bool) {
 	at := rule{step: f.Name}
 	if f.Request != nil {
@@ -103,6 +105,7 @@ type writer struct {
 // write fills in the steps. Its items must be in the order of their steps.
 func (w *writer) write() {
 	w.rules = map[rule]Item{}
+	w.preludes = map[rule]bool{}
 	for rest := w.Items; len(rest) > 0; {
 		n := 1
 		for n < len(rest) && w.shareStep(rest[0], rest[n]) {
@@ -209,6 +212,8 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 			each = append(each, w.request(i))
 		}
 		if i.After != nil {
+			w.rules[rule{name, len(each)}] = i
+			w.preludes[rule{name, len(each)}] = true
 			each = append(each, w.request(Item{Aim: *i.After}))
 		}
 	}

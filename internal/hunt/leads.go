@@ -5,6 +5,7 @@ import (
 
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/network/request"
 	"whitewater/internal/trial"
 )
 
@@ -50,14 +51,40 @@ func (l *listing) isBorneOut(d lead) bool {
 	})
 }
 
-// reopen makes suspects of those items that count as survived, and returns them. That happens only once to each, so the list ends.
+// reopen makes suspects of those items that count as survived, and returns them. That happens only a few times to each, so the list ends.
 func (l *listing) reopen(items []checklist.Item) []checklist.Item {
-	items = slices.DeleteFunc(without(items, l.reopened), func(i checklist.Item) bool { return l.board.Outcome(i).Standing != checklist.Survived })
-	l.reopened = append(l.reopened, items...)
+	const mostTimes = 3
+	items = slices.DeleteFunc(slices.Clone(items), func(i checklist.Item) bool {
+		return l.board.Outcome(i).Standing != checklist.Survived || l.reopened[i.Name()] == mostTimes
+	})
+	for _, i := range items {
+		l.reopened[i.Name()]++
+	}
 	l.board.Reopen(items...)
 	l.board.Suspect(items, nil)
 	l.board.Spread(items...)
 	return items
+}
+
+// certainEntries returns those of the board, without the ticks that a lead may yet take back.
+func (l *listing) certainEntries() []checklist.Entry {
+	all := l.board.Entries()
+	for n, e := range all {
+		if e.Standing == checklist.Survived && slices.ContainsFunc(l.leads, func(d lead) bool { return has(d.reserve, e.Item) }) {
+			all[n].Outcome = checklist.Outcome{}
+		}
+	}
+	return all
+}
+
+// itemsAt returns those that consist of one fault.
+func (l *listing) itemsAt(a request.Aim) (all []checklist.Item) {
+	for _, e := range l.board.Entries() {
+		if e.After == nil && e.Aim == a {
+			all = append(all, e.Item)
+		}
+	}
+	return all
 }
 
 func (l *listing) hasFound(words string) bool {

@@ -41,8 +41,8 @@ type listing struct {
 	narrowed    []string // the warnings that have been searched for
 	oddSearches int      // see mostOddSearches
 	leads       []lead
-	untraced    []lead // of warnings about tests; they matter if a finding has their words
-	reopened    []checklist.Item
+	untraced    []lead         // of warnings about tests; they matter if a finding has their words
+	reopened    map[string]int // by name
 }
 
 // newListing returns nil if the hunt has no list.
@@ -50,7 +50,7 @@ func newListing(o Options) (*listing, error) {
 	if o.Strategy == Fixed || !o.Drawer.HasRounds() {
 		return nil, nil
 	}
-	l := &listing{starts: map[string]time.Duration{}}
+	l := &listing{starts: map[string]time.Duration{}, reopened: map[string]int{}}
 	earlier, err := o.Folder.Checklist()
 	if earlier != nil {
 		l.board = checklist.NewBoard(o.Drawer.System, earlier.Entries)
@@ -241,7 +241,7 @@ func (h *Hunt) saveList() error {
 		return nil
 	}
 	return h.o.Folder.SaveChecklist(huntfolder.Checklist{
-		Entries: h.list.board.Entries(), Rare: h.list.rare, Pass: h.list.pass.Seconds(), OfOthers: h.list.ofOthers,
+		Entries: h.list.certainEntries(), Rare: h.list.rare, Pass: h.list.pass.Seconds(), OfOthers: h.list.ofOthers,
 		Seconds: (h.list.earlier + time.Since(h.began)).Seconds(),
 	})
 }

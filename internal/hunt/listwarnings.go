@@ -53,16 +53,15 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 
 // reopenCleanFault takes back the tick for a lost request if the control of the round's only item has shown a wrong result with that.
 func (p *passedRound) reopenCleanFault(warnings []runfolder.Warning) {
-	if !slices.ContainsFunc(p.ran.Oddities, func(o judge.Oddity) bool { return o.IsAlsoClean && slices.Contains(warnings, o.Warning) }) {
+	l := p.hunt.list
+	at := slices.IndexFunc(p.ran.Oddities, func(o judge.Oddity) bool { return o.IsAlsoClean && slices.Contains(warnings, o.Warning) })
+	if at < 0 {
 		return
 	}
 	clean := p.hit[0].Aim
 	clean.Then, _ = judge.CleanAction(clean.Then)
-	for _, e := range p.hunt.list.board.Entries() {
-		if e.Aim == clean {
-			p.hunt.list.reopen([]checklist.Item{e.Item})
-		}
-	}
+	items := l.itemsAt(clean)
+	l.leads = append(l.leads, lead{p.ran.Oddities[at].Said, items, items}) // they may not have their ticks yet
 }
 
 func isOfTest(w runfolder.Warning) bool { return w.Check == plan.FindCommand }

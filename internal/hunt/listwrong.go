@@ -75,6 +75,11 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 	}
 	ran.Spec.Plan = plan.OnlyRounds(r.plan, 0, last)
 	l.board.Reopen(within(repeating, t.suspects)...) // they may have caused another wrong result, too
+	for _, i := range t.suspects {
+		if i.After != nil { // its first fault may be enough
+			t.suspects = union(l.reopen(l.itemsAt(*i.After)), t.suspects)
+		}
+	}
 	l.board.Spread(t.suspects...)
 	return r.narrow(ran, t)
 }

@@ -127,8 +127,7 @@ func (u *userSuite) possibleTrip(x runfolder.Execution, study suite.Study) suite
 	}
 	try.Failures = nil
 	for _, s := range u.seen {
-		needsNoOldData := func(other Sighting) bool { return other.afterPass && u.isWrong(other) && s.isLike(other) }
-		if s.execution == x.Number && u.isWrong(s) && !slices.ContainsFunc(u.seen, needsNoOldData) {
+		if s.execution == x.Number && !s.afterPass && u.isWrong(s) {
 			try.Failures = append(try.Failures, s.Failure)
 		}
 	}

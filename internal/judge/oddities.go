@@ -95,7 +95,8 @@ func (u *userSuite) warnings() (all []runfolder.Warning) {
 	quoted := map[int][]Sighting{}
 	for _, s := range u.gravestFirst() {
 		inRound := quoted[s.Round]
-		if u.gradeOf(s) == WrongResult || len(inRound) == most || slices.ContainsFunc(inRound, s.isLike) {
+		isSaid := func(other Sighting) bool { return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection) }
+		if u.gradeOf(s) == WrongResult || len(inRound) == most || slices.ContainsFunc(inRound, isSaid) {
 			continue
 		}
 		quoted[s.Round] = append(inRound, s)

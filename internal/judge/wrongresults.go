@@ -78,9 +78,10 @@ func (u *userSuite) isWrong(s Sighting) bool {
 	return (s.meaning == suite.Wrong && control != suite.AlsoClean) || (s.meaning == suite.Stopped && control == suite.Mishandled)
 }
 
-// mayHaveOldData reports whether a sighting has followed an interrupted try, and no experiment has shown how its test behaves then.
+// mayHaveOldData reports whether a wrong result has come only after interrupted tries, and no experiment has shown how its test behaves then.
 func (u *userSuite) mayHaveOldData(s Sighting) bool {
-	return !s.afterPass && u.record != nil && u.record.Study.HasMissed(s.Failure)
+	needsNone := func(other Sighting) bool { return other.afterPass && u.isWrong(other) && s.isLike(other) }
+	return u.record != nil && u.record.Study.HasMissed(s.Failure) && !slices.ContainsFunc(u.seen, needsNone)
 }
 
 func nameOfFault(f check.Fault) string { return f.Name + ": " + f.Target }

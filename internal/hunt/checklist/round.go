@@ -196,7 +196,8 @@ func (w *writer) writeStep(items []Item) {
 		w.heal(pause, time.Second)
 	default:
 		w.writeRequests(items)
-		w.writeSpread(items)
+		w.writeSpread(items, 1)
+		w.writeSpread(items, 2)
 	}
 	if i.Kind != Migration {
 		w.add("load", 0, &step.Await{Ops: 3}).Within = yamlfile.Duration(2*time.Second + min(w.timing.Suite, longSuite))
@@ -236,9 +237,9 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 	return st
 }
 
-// writeSpread makes faults again, from the beginning of a pass. They hit every second request, so that a retry gets through.
-func (w *writer) writeSpread(items []Item) {
-	const mostHits = 8
+// writeSpread makes faults again, in a new pass. They hit every second request from "first" on, so that a retry gets through.
+func (w *writer) writeSpread(items []Item, first int) {
+	const mostHits = 4
 	items = slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return !slices.Contains(w.spread, i.Name()) })
 	if len(items) == 0 {
 		return
@@ -249,10 +250,10 @@ func (w *writer) writeSpread(items []Item) {
 	st := w.add("spread", 0, all)
 	st.Within = yamlfile.Duration(1500 * time.Millisecond)
 	for _, i := range items {
-		for n := range min(i.PerPass, mostHits, fault.MaxRequests/len(items)) {
+		for n := range min((i.PerPass-first)/2+1, mostHits, fault.MaxRequests/len(items)) {
 			w.rules[rule{st.Name, len(all.Each)}] = i
 			r := w.request(i)
-			r.Nth = n + 1 // a rule counts only the requests that no earlier one has hit
+			r.Nth = first + n // a rule counts only the requests that no earlier one has hit
 			all.Each = append(all.Each, r)
 		}
 	}

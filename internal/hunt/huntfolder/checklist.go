@@ -145,7 +145,13 @@ func SameWords(a, b string) bool {
 	return value.ReplaceAllString(a, "0") == value.ReplaceAllString(b, "0")
 }
 
-// HasWords reports whether a text has some words, apart from their values.
+// HasWords reports whether a text has some words, apart from their values. Single digits count: "0 == 1" is another bug than "2 == 1".
 func HasWords(text, words string) bool {
-	return strings.Contains(value.ReplaceAllString(text, "0"), value.ReplaceAllString(words, "0"))
+	general := func(v string) string {
+		if len(v) == 1 {
+			return v
+		}
+		return "#"
+	}
+	return strings.Contains(value.ReplaceAllStringFunc(text, general), value.ReplaceAllStringFunc(words, general))
 }

@@ -9,7 +9,7 @@ found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current relea
 	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
 	$(BIN)/harness test etcd --program $(BIN)/etcd-current $(CRASHES) --out $(OUT) --seed $(SEED)
 
-LIBRARIES := dbos dbos-ts docket go-workflows minion openworkflow platformatic rascal
+LIBRARIES := dbos dbos-ts docket go-workflows minion openworkflow platformatic rascal unleash
 run-scenario = PATH="$(abspath $(BIN)):$$PATH" $(BIN)/harness test $(APPS)/$(1)/system.yaml found/$(1)/scenarios/$(2).yaml --out $(OUT) --seed $(SEED)
 
 # $(call shows,APPLICATION,SCENARIO,TEXT) demands that a scenario fails, and that the harness then prints the text.
@@ -32,7 +32,7 @@ found/%/node_modules: found/%/package.json
 	npm install --prefix found/$* --no-package-lock --no-audit --no-fund --ignore-scripts
 	touch $@
 
-lint: $(patsubst %/package.json,%/node_modules,$(wildcard found/*/package.json)) # the type checker reads their types
+lint: $(patsubst %/package.json,%/node_modules,$(filter-out found/unleash/%,$(wildcard found/*/package.json))) # for the types that our sources use
 
 .PHONY: found-dbos
 found-dbos: build ## find two ways in which DBOS for Go fails or strands a workflow after one lost connection
@@ -82,6 +82,11 @@ found-docket: build ## find that a worker of Docket 0.18.2 exits instead of reco
 .PHONY: found-hydra
 found-hydra: build ## find that Ory Hydra 2.3.0 confirms a revocation that has failed; PATH must have hydra
 	$(call shows,hydra,lost-delete,a revoked token is still active)
+
+.PHONY: found-unleash
+found-unleash: build found/unleash/node_modules ## find that Unleash exits after one lost connection; it needs Node.js 22
+	$(call prepare,unleash)
+	$(call shows,unleash,lost-insert,api exited by itself)
 
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority

@@ -95,7 +95,9 @@ func (u *userSuite) warnings() (all []runfolder.Warning) {
 	quoted := map[int][]Sighting{}
 	for _, s := range u.gravestFirst() {
 		inRound := quoted[s.Round]
-		isSaid := func(other Sighting) bool { return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection) }
+		isSaid := func(other Sighting) bool {
+			return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection)
+		}
 		if u.gradeOf(s) == WrongResult || len(inRound) == most || slices.ContainsFunc(inRound, isSaid) {
 			continue
 		}

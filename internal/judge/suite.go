@@ -88,6 +88,8 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 		return because(studyCancelled)
 	case !u.isStudied() || u.record.Study.NoKills:
 		return because(u.doubtWithoutStudy(x))
+	case u.study().MayTrip(x.Seen) && slices.Contains(x.Seen.Errors, u.study().RateLimit()):
+		return because("but it meets that limit without faults, too: " + suite.RaiseLimit)
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
 		return because("but without faults, too, the suite never passes again after it was interrupted: " + ownData +
 			"; or check the same in an eventually_ command")

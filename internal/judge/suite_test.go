@@ -51,6 +51,8 @@ func TestSuite_Verdicts(t *testing.T) {
 	sound := &suite.Record{Study: suite.Study{Calm: calm, Complete: true}}
 	confirmed := &suite.Record{Study: sound.Study, Repeats: map[string]suite.Repeats{twice.Failures[0].Form(): {Recurred: []int{1}}}}
 	trips := &suite.Record{Study: suite.Study{Calm: calm, Tripped: tries{exists}, Stuck: true}}
+	tooMany := fails("too many", "GET got 429")
+	limited := &suite.Record{Study: suite.Study{Calm: calm, Tripped: tries{tooMany}, Stuck: true}}
 	flaky := &suite.Record{Study: suite.Study{Calm: slices.Repeat(tries{pass, pass, twice}, 10), Complete: true}}
 	for name, c := range map[string]struct {
 		record *suite.Record
@@ -62,6 +64,7 @@ func TestSuite_Verdicts(t *testing.T) {
 		"a wrong result that recurs":       {confirmed, twice, thrice(pass), check.Fail},
 		"a wrong result that does not":     {sound, twice, thrice(pass), check.Unknown},
 		"a wrong result that is a flake":   {flaky, twice, thrice(pass), check.Pass},
+		"a rate limit":                     {limited, pass, thrice(tooMany), check.Unknown},
 		"damage":                           {sound, refused, thrice(exists), check.Fail},
 		"leftovers":                        {trips, refused, thrice(exists), check.Unknown},
 		"could trip, but had no leftovers": {trips, pass, thrice(exists), check.Fail},

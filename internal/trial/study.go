@@ -3,6 +3,7 @@ package trial
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"sync"
@@ -65,6 +66,9 @@ func (q *inquiry) study(ctx context.Context) error {
 		if err := q.learn(ctx, k); err != nil {
 			return err
 		}
+	}
+	if limit := k.study.RateLimit(); limit != "" && q.Spec.IsOneOfMany { // hardly any of the runs would get a verdict
+		return fmt.Errorf("the suite stops passing without any fault, because %s: %s", limit, suite.RaiseLimit)
 	}
 	if k.lacks(q.outcome.Need) && ctx.Err() != nil {
 		return q.rejudge(ctx, suite.Record{Cancelled: true})

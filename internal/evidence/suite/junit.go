@@ -80,7 +80,7 @@ func failuresInSuites(suites []junit.Suite) (all []Failure) {
 	for _, s := range suites {
 		for _, t := range s.Tests {
 			if cause, hasFailed := errors.AsType[junit.Error](t.Error); hasFailed {
-				all = append(all, Failure{Test: phrase.Cut(nameOf(s, t), longestMessage), Assertion: assertionOf(cause), Took: t.Duration})
+				all = append(all, Failure{Test: phrase.Cut(nameOf(s, t), longestMessage), Assertion: assertionOf(cause, t.Name), Took: t.Duration})
 			}
 		}
 		all = append(all, failuresInSuites(s.Suites)...)
@@ -113,9 +113,13 @@ func pytestPlace(class string) string {
 }
 
 // assertionOf returns the first line of the message, or else of the details, with its values.
-func assertionOf(cause junit.Error) string {
+func assertionOf(cause junit.Error, test string) string {
 	for _, text := range []string{cause.Message, cause.Body} {
 		lines := slices.DeleteFunc(withoutColours(text), func(line string) bool { return strings.TrimSpace(line) == "" })
+		method, _, _ := strings.Cut(test, " with data set ")
+		if len(lines) > 1 && strings.HasSuffix(strings.Fields(lines[0])[0], "::"+method) { // PHPUnit begins with the name of the test
+			lines = lines[1:]
+		}
 		if len(lines) > 0 {
 			return withOperands(lines[0], lines[1:])
 		}

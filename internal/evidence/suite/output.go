@@ -19,7 +19,6 @@ const (
 )
 
 var (
-	colour = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
 	// plainWord matches a word that is neither a value nor a row of marks, as in "..F.E".
 	plainWord = regexp.MustCompile(`^[^\d]*[a-z]{2}[^\d]*$`)
 
@@ -32,7 +31,7 @@ var (
 
 // withoutColours returns the lines of a text.
 func withoutColours(text string) []string {
-	text = strings.ToValidUTF8(colour.ReplaceAllString(text, ""), "\uFFFD")
+	text = strings.ToValidUTF8(phrase.WithoutColours(text), "\uFFFD")
 	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' })
 }
 

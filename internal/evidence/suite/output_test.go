@@ -113,3 +113,11 @@ func TestReader_CountsTheTestsThatHaveRun(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestReader_SkipsTheNameThatPHPUnitPrintsFirst(t *testing.T) {
+	const report = `<testsuite><testcase name="testPay"><failure>Shop\PayTest::testPay
+Failed asserting that 2 matches expected 1.</failure></testcase></testsuite>`
+	if got := new(Reader).Failed(Try{}, "", [][]byte{[]byte(report)}).Failures[0]; got.Assertion != "Failed asserting that 2 matches expected 1." {
+		t.Errorf("%+v", got)
+	}
+}

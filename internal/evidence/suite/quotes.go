@@ -79,3 +79,19 @@ func (s Study) Rejection(t Try, f Failure) string {
 	}
 	return ""
 }
+
+// RaiseLimit is the advice for a suite that meets a rate limit.
+const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the test"
+
+// RateLimit returns the error of a request that has met one in a study, and has kept the suite from passing again; or else "".
+func (s Study) RateLimit() string {
+	if !s.Stuck || len(s.Tripped) == 0 {
+		return ""
+	}
+	for _, text := range s.unusualErrors(s.Tripped[len(s.Tripped)-1]) {
+		if strings.HasSuffix(text, " got 429") {
+			return text
+		}
+	}
+	return ""
+}

@@ -202,7 +202,8 @@ func (l *lister) addDecision(one route, u *usage) {
 	if decides(u.emptyThenWrote, u.empty) {
 		aim := one.aim(request.HoldReply)
 		aim.Empty = true
-		l.add(Item{Kind: Held, Fault: "empty reply held", Aim: aim, Tries: raceTries, IsOptional: u.emptyThenWrote < leastSeen})
+		isOver := u.lastEmpty < l.Since // the first pass has created what was missing
+		l.add(Item{Kind: Held, Fault: "empty reply held", Aim: aim, Tries: raceTries, IsOptional: u.emptyThenWrote < leastSeen || isOver})
 	}
 	isRare := u.foundThenWrote < leastSeen
 	if decides(u.foundThenWrote, u.found) {

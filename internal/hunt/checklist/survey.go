@@ -40,6 +40,7 @@ func routeOf(a request.Aim) route { return route{link{a.From, a.To}, a.Name} }
 // usage counts the requests of a route after the start.
 type usage struct {
 	first, last int64   // when they were sent; those that have failed count too
+	lastEmpty   int64   // when the last was sent that has found nothing
 	causes      []cause // the first few
 	unprompted  int     // requests that have followed no failure
 	inStart     bool    // it was also made during the start
@@ -203,6 +204,7 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 	default:
 		if isEmpty {
 			u.empty++
+			u.lastEmpty = r.Sent
 		} else {
 			u.found++
 		}

@@ -1,10 +1,12 @@
 package testcmd
 
 import (
+	"bytes"
 	"encoding/json"
 	"net/url"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
@@ -31,16 +33,28 @@ func errorInside(x *request.Exchange, name string) (text string, blamesServer bo
 	}
 	var reply struct {
 		JSONRPC string
-		Error   *struct{ Code int }
+		Error   *struct{ Code any }
 		Errors  []json.RawMessage
 	}
 	isGraphQL := strings.Contains(name, " query ") || strings.Contains(name, " mutation ") || strings.Contains(name, " persisted ")
 	switch {
+	case isTextInPlaceOfRPC(x):
+		return "no reply of JSON-RPC", true
 	case json.Unmarshal(x.Reply, &reply) != nil:
 	case reply.JSONRPC != "" && reply.Error != nil:
-		return "an error of JSON-RPC", reply.Error.Code == internalErrorOfRPC
+		code, isNumber := reply.Error.Code.(float64) // any other is that of an exception which the server has not caught
+		return "an error of JSON-RPC", !isNumber || code == internalErrorOfRPC
 	case isGraphQL && len(reply.Errors) > 0:
 		return "an error of GraphQL", false
 	}
 	return "", false
+}
+
+// isTextInPlaceOfRPC reports whether a call of JSON-RPC has got a page with an error, as PHP prints one.
+func isTextInPlaceOfRPC(x *request.Exchange) bool {
+	key := []byte(`"jsonrpc"`)
+	if !bytes.Contains(x.Body, key) || !bytes.Contains(x.Body, []byte(`"id"`)) || bytes.Contains(x.Reply, key) {
+		return false
+	}
+	return len(x.Reply) < request.MaxScanned && utf8.Valid(x.Reply) && !json.Valid(x.Reply) && bytes.Contains(bytes.ToLower(x.Reply), []byte("error"))
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/evidence/crash"
 )
@@ -322,7 +323,7 @@ func (p *Process) exit(c crash.Cause, errLine, outLine string) crash.Exit {
 		e.Text = how + ", without any output"
 	} else if errLine != "" && outLine != "" && !IsReadyLine(outLine+" ") {
 		e.Stdout = outLine
-		e.Text += "; on standard output: " + outLine
+		e.Text += "; on standard output: " + phrase.WithoutColours(outLine)
 	}
 	return e
 }

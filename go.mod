@@ -77,3 +77,6 @@ require (
 )
 
 ignore ./scripts/apicheck
+
+// A package of npm may have sources in Go.
+ignore node_modules

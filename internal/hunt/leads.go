@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"slices"
+	"strings"
 
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
@@ -72,6 +73,7 @@ func (l *listing) certainEntries() []checklist.Entry {
 	for n, e := range all {
 		if e.Standing == checklist.Survived && slices.ContainsFunc(l.leads, func(d lead) bool { return has(d.reserve, e.Item) }) {
 			all[n].Outcome = checklist.Outcome{}
+			all[n].IsSpread = true
 		}
 	}
 	return all
@@ -97,5 +99,9 @@ func (f finding) says(words string) bool {
 
 // hasWords allows for a text that was cut short.
 func hasWords(text, words string) bool {
-	return huntfolder.HasWords(text, words[:min(len(words), maxSummary/2)])
+	const most = maxSummary / 2
+	if len(words) > most {
+		words = words[:max(most/2, strings.LastIndexByte(words[:most], ' '))]
+	}
+	return huntfolder.HasWords(text, words)
 }

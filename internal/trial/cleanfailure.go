@@ -17,7 +17,7 @@ import (
 )
 
 func (q *inquiry) lacksCleanFailure() bool {
-	isOpen := q.Result.Verdict != check.Fail || (q.PassesOtherwise && q.Spec.IsOneOfMany) // a list judges the other faults of such a run
+	isOpen := q.Result.Verdict != check.Fail || (q.PassesOtherwise && q.Spec.Plan.BestEffort) // a list judges the other faults of such a run
 	return q.err == nil && isOpen && q.record.Study.Complete && len(q.outcome.Uncontrolled) > 0
 }
 

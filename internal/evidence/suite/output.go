@@ -25,7 +25,7 @@ var (
 	// The patterns below only choose what to quote.
 	raised  = regexp.MustCompile(`^\s*(?:E {3,}|=> )?((?:[\w.$:/]*(?:Error|Exception|Failure|thrown)\b(?: \[\w+\])?:|(?i:assert|expect)\w*[ (:]).*)`)
 	placed  = regexp.MustCompile(`^\s+\w+\.\w+:\d+: (.*)`)
-	operand = regexp.MustCompile(`(?i)^\s*(expected|actual|received|left|right|got|want)( \w+)?\s*:|^\s*\S+ !==? \S+$`)
+	operand = regexp.MustCompile(`(?i)^\s*(expected|actual|received|left|right|got|want)( \w+)?\s*:|^\s*\S+ !==? \S+$|^Failed asserting `)
 	heading = regexp.MustCompile(`^\s*(?:(?:--- )?(?:FAIL|ERROR)\b:? +|not ok \d+ (?:- )?|[●✕✖×] |\d+\) |_{3,} )(.*?\w.*?)(?: _{3,}| \([^()]*\))?$`)
 )
 

@@ -85,7 +85,7 @@ const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the t
 
 // RateLimit returns the error of a request that has met one in a study, and has kept the suite from passing again; or else "".
 func (s Study) RateLimit() string {
-	if !s.Stuck || len(s.Tripped) == 0 {
+	if !s.Stuck || len(s.Tripped) == 0 || s.OnlyTrips(s.Tripped[len(s.Tripped)-1]) {
 		return ""
 	}
 	for _, text := range s.unusualErrors(s.Tripped[len(s.Tripped)-1]) {

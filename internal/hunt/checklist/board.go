@@ -28,7 +28,6 @@ type entry struct {
 	group    int  // of the suspects that are tried together, later ones first; 0: it is no suspect
 	isNamed  bool // a failure points at it, so it gets a new system at once
 	isWary   bool // its link or service has had a finding, so it is kept from the others
-	isSpread bool // see [Board.Spread]
 }
 
 // Board has the items of a list, and what has become of them. It is not safe for concurrent use.
@@ -200,9 +199,6 @@ func (b *Board) Next(d Demand) *Round {
 			spent += cost
 			rules += e.rules()
 			w.Items = append(w.Items, e.Item)
-			if e.isSpread && e.PerPass > 1 && e.Kind.IsInstant() {
-				w.spread = append(w.spread, e.Name())
-			}
 			w.patient = w.patient || e.attempts > 0
 		}
 	}
@@ -285,7 +281,7 @@ func (b *Board) Reopen(items ...Item) { b.Settle(Outcome{}, items...) }
 // Spread makes items hit several tests from now on. Of those that cause a request, only some check what became of it.
 func (b *Board) Spread(items ...Item) {
 	for _, i := range items {
-		b.byName[i.Name()].isSpread = true
+		b.byName[i.Name()].IsSpread = true
 	}
 }
 

@@ -25,6 +25,8 @@ type Item struct {
 	After   *request.Aim `json:"after,omitempty"`    // the fault that brings the request out
 	PerPass int          `json:"per_pass,omitempty"` // about how often a pass of the suite causes the request; 0: there is no suite
 
+	// IsSpread means that it hits several tests: see [Board.Spread].
+	IsSpread bool `json:"spread,omitempty"`
 	// IsOptional means that the system may never give it a chance. It is then not applicable.
 	IsOptional bool `json:"optional,omitempty"`
 	// NeedsOneClient means that it aims at a retry. Beside other drivers, that would find one of their connections in the pool.

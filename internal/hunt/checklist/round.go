@@ -99,7 +99,6 @@ type writer struct {
 	number    int  // of the round
 	needsCalm bool // the load has not yet run
 	patient   bool
-	spread    []string // the names of some items: see [Board.Spread]
 }
 
 // write fills in the steps. Its items must be in the order of their steps.
@@ -239,8 +238,8 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 
 // writeSpread makes faults again, in a new pass. They hit every second request from "first" on, so that a retry gets through.
 func (w *writer) writeSpread(items []Item, first int) {
-	const mostHits = 4
-	items = slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return !slices.Contains(w.spread, i.Name()) })
+	const mostHits = 8
+	items = slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return !i.IsSpread || i.PerPass < 2 || !i.Kind.IsInstant() })
 	if len(items) == 0 {
 		return
 	}
@@ -250,7 +249,7 @@ func (w *writer) writeSpread(items []Item, first int) {
 	st := w.add("spread", 0, all)
 	st.Within = yamlfile.Duration(1500 * time.Millisecond)
 	for _, i := range items {
-		for n := range min((i.PerPass-first)/2+1, mostHits, fault.MaxRequests/len(items)) {
+		for n := range min(min(i.PerPass, mostHits)/first, fault.MaxRequests/len(items)) {
 			w.rules[rule{st.Name, len(all.Each)}] = i
 			r := w.request(i)
 			r.Nth = first + n // a rule counts only the requests that no earlier one has hit

@@ -14,6 +14,9 @@ import (
 
 var ofServer = regexp.MustCompile("^" + suite.OAuthErrorsOfServer + "$")
 
+// lostDatabase matches the states of SQL for a connection that has failed. A server may pass one on as its own code.
+var lostDatabase = regexp.MustCompile(`^(HY000|08\w{3}|57P0\d)$`)
+
 // internalErrorOfRPC is that of JSON-RPC.
 const internalErrorOfRPC = -32603
 
@@ -42,8 +45,8 @@ func errorInside(x *request.Exchange, name string) (text string, blamesServer bo
 		return "no reply of JSON-RPC", true
 	case json.Unmarshal(x.Reply, &reply) != nil:
 	case reply.JSONRPC != "" && reply.Error != nil:
-		code, isNumber := reply.Error.Code.(float64) // any other is that of an exception which the server has not caught
-		return "an error of JSON-RPC", !isNumber || code == internalErrorOfRPC
+		state, _ := reply.Error.Code.(string)
+		return "an error of JSON-RPC", reply.Error.Code == float64(internalErrorOfRPC) || lostDatabase.MatchString(state)
 	case isGraphQL && len(reply.Errors) > 0:
 		return "an error of GraphQL", false
 	}

@@ -17,7 +17,7 @@ func TestErrorInside(t *testing.T) {
 		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "error": {"code": -32603}}`, true, true},
 		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "result": 1, "error": null}`, false, false},
 		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "error": {"code": "HY000"}}`, true, true},
-		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "error": {"code": 7}}`, true, false},
+		{"POST /rpc pay", "", `{"jsonrpc": "2.0", "error": {"code": "NOT_FOUND"}}`, true, false},
 		{"POST /rpc pay", "", `Internal Error: no database`, true, true},
 		{"POST /rpc pay", "", `Accepted`, false, false},
 		{"POST /graphql mutation Pay", "", `{"errors": [{"message": "no"}]}`, true, false},

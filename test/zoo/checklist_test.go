@@ -41,7 +41,7 @@ func TestChecklist(t *testing.T) {
 				c.suite, c.load, c.check = suite, "suite", "none"
 			}
 			dir := folder(t, c)
-			cmd := exec.CommandContext(t.Context(), z.harness, "checklist", z.write(t, c, dir), "--faults", "lose,lose-reply", "--parallel", "2", "--for", "3m")
+			cmd := exec.CommandContext(t.Context(), z.harness, "checklist", z.write(t, c, dir), "--faults", "lose,lose-reply", "--parallel", "2", "--for", "4m")
 			cmd.Dir = dir
 			said, err := cmd.CombinedOutput()
 			verdict := verdictOf(cmd)

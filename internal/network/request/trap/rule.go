@@ -20,6 +20,7 @@ const (
 type Rule struct {
 	From, To  []string      // machines
 	Name      string        // {} stands for a word, and * for any text; "": any name
+	Narrow    bool          // {} stands for no word that was seen there before, once a request has had a value there
 	New       bool          // no such request was seen before the trap was armed
 	Finds     string        // Nothing, Something, or "" for both
 	Nth       int           // of the requests that match; 0 is like 1

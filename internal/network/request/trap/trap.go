@@ -2,6 +2,7 @@ package trap
 
 import (
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -91,6 +92,12 @@ func (s *Set) hadChance(r *armed, m request.Moment) bool {
 	return !r.New || s.trap.isNew(m.Port, m.FirstName)
 }
 
+// isSibling reports whether a request fits a narrow rule only as "GET /users/me" fits "GET /users/{}".
+func (s *Set) isSibling(r *armed, m request.Moment) bool {
+	isOther := r.Narrow && m.Name != r.Name && strings.Contains(r.Name, request.Value) && !r.namesFormerly(m)
+	return isOther && s.trap.seen[sort{m.Port, m.Name}] && s.trap.seen[sort{m.Port, r.Name}]
+}
+
 // again returns the strike that hits a retry of its request.
 func (s *Set) again(m request.Moment) *Strike {
 	for _, r := range s.rules {
@@ -119,7 +126,7 @@ func (s *Set) choose(m request.Moment, isNew bool) *Strike {
 		busy = busy || lasts
 	}
 	for i, r := range s.rules {
-		if r.strike != nil || (r.New && !isNew) || (busy && r.Then.Halts()) || s.hadChance(r, m) || !r.fits(m) {
+		if r.strike != nil || (r.New && !isNew) || (busy && r.Then.Halts()) || s.hadChance(r, m) || !r.fits(m) || s.isSibling(r, m) {
 			continue
 		}
 		if r.matches++; r.matches >= r.Nth {

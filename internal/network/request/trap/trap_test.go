@@ -151,3 +151,23 @@ func TestRule_OnlyACutActsWithinAReply(t *testing.T) {
 		}
 	}
 }
+
+func TestTrap_ANarrowRuleLeavesAKnownSiblingAlone(t *testing.T) {
+	at := func(name string) request.Moment {
+		var m request.Moment
+		m.From, m.To, m.Name = "a", "b", name
+		return m
+	}
+	for _, c := range []struct {
+		name         string
+		narrow, want bool
+	}{{"GET /users/me", true, false}, {"GET /users/me", false, true}, {"GET /users/{}", true, true}, {"GET /users/qwxz", true, true}} {
+		var trap Trap
+		trap.Offer(at("GET /users/me"))
+		trap.Offer(at("GET /users/{}"))
+		trap.Arm([]Rule{{From: []string{"a"}, To: []string{"b"}, Name: "GET /users/{}", Narrow: c.narrow, Then: request.Lose}})
+		if got := trap.Offer(at(c.name)) != nil; got != c.want {
+			t.Errorf("%+v", c)
+		}
+	}
+}

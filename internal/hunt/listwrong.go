@@ -76,8 +76,9 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 	ran.Spec.Plan = plan.OnlyRounds(r.plan, 0, last)
 	l.board.Reopen(within(repeating, t.suspects)...) // they may have caused another wrong result, too
 	for _, i := range t.suspects {
-		if i.After != nil && !i.IsSpread { // its first fault may be enough, unless it has been a suspect before
-			t.suspects = union(l.reopen(l.itemsAt(*i.After)), t.suspects)
+		if i.After != nil { // its first fault may be enough
+			wasReopened := func(first checklist.Item) bool { return l.reopened[first.Name()] > 0 }
+			t.suspects = union(l.reopen(slices.DeleteFunc(l.itemsAt(*i.After), wasReopened)), t.suspects)
 		}
 	}
 	l.board.Spread(t.suspects...)

@@ -98,6 +98,7 @@ func Retargeted(s Source, missed []Item) []Item {
 		at := slices.IndexFunc(latest, func(other Item) bool { return other.Name() == i.Name() })
 		if i.Subject == OfConnections && at >= 0 {
 			missed[n] = latest[at]
+			missed[n].IsSpread = i.IsSpread
 		}
 	}
 	return missed

@@ -37,6 +37,7 @@ type armed struct {
 	name    *regexp.Regexp
 	matches int
 	strike  *Strike
+	struck  string // the name of its request
 }
 
 func arm(r Rule) *armed {

@@ -47,8 +47,26 @@ func (t *Trap) Arm(rules []Rule) *Set {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	for _, r := range s.rules {
+		r.Narrow = r.Narrow && strings.Contains(r.Name, request.Value) && !t.hasManyWords(r)
+	}
 	t.set = s
 	return s
+}
+
+// hasManyWords reports whether so many names fit a rule that their words are values, too.
+func (t *Trap) hasManyWords(r *armed) bool {
+	const most = 8
+	fitting := 0
+	for known := range t.seen {
+		if r.name.MatchString(known.name) {
+			fitting++
+		}
+		if fitting > most {
+			return true
+		}
+	}
+	return false
 }
 
 // Offer returns the strike that acts at a moment, or nil.
@@ -94,7 +112,7 @@ func (s *Set) hadChance(r *armed, m request.Moment) bool {
 
 // isSibling reports whether a request fits a narrow rule only as "GET /users/me" fits "GET /users/{}".
 func (s *Set) isSibling(r *armed, m request.Moment) bool {
-	isOther := r.Narrow && m.Name != r.Name && strings.Contains(r.Name, request.Value) && !r.namesFormerly(m)
+	isOther := r.Narrow && m.Name != r.Name && !r.namesFormerly(m)
 	return isOther && s.trap.seen[sort{m.Port, m.Name}] && s.trap.seen[sort{m.Port, r.Name}]
 }
 
@@ -105,7 +123,7 @@ func (s *Set) again(m request.Moment) *Strike {
 		if k == nil || k.Ended() != 0 || k.isSpent() {
 			continue
 		}
-		isRetry := k.repeats() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m)
+		isRetry := k.repeats() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m) && (m.Name == r.struck || !s.isSibling(r, m))
 		if k.endsRestart(m) || (isRetry && r.fits(m)) {
 			k.count()
 			return k
@@ -131,6 +149,7 @@ func (s *Set) choose(m request.Moment, isNew bool) *Strike {
 		}
 		if r.matches++; r.matches >= r.Nth {
 			r.strike = newStrike(r, i, m)
+			r.struck = m.Name
 			s.strikes = append(s.strikes, r.strike)
 			return r.strike
 		}

@@ -171,3 +171,17 @@ func TestTrap_ANarrowRuleLeavesAKnownSiblingAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestTrap_ANarrowRuleTakesManyWordsForValues(t *testing.T) {
+	var trap Trap
+	var m request.Moment
+	m.From, m.To = "a", "b"
+	for _, word := range []string{"{}", "a", "b", "c", "d", "e", "f", "g", "h"} {
+		m.Name = "GET /" + word
+		trap.Offer(m)
+	}
+	trap.Arm([]Rule{{From: []string{"a"}, To: []string{"b"}, Name: "GET /{}", Narrow: true, Then: request.Lose}})
+	if trap.Offer(m) == nil {
+		t.Error("it has spared", m.Name)
+	}
+}

@@ -161,7 +161,7 @@ func TestTracker(t *testing.T) {
 			app: func(m moment) (Look, []Request) {
 				return running(), append(poll(m.phase < disturbed), Request{From: "app", To: "db", Name: "BEAT"})
 			},
-			watched: calmWatch, says: "1 more", missing: "app to poll db with `POP`",
+			watched: calmWatch, says: "one more", missing: "app to poll db with `POP`",
 		},
 		"a poller that gets only errors": {
 			app: func(m moment) (Look, []Request) {

@@ -205,7 +205,7 @@ func faultSteps(c combination) (begin, end string) {
 	case "kill", "stop", "power", "readdress":
 		return c.fault + ": " + target, "restart: " + target
 	case "request":
-		if oneOf(c.suite, "expects-error", "redirected") {
+		if oneOf(c.suite, "expects-error", "redirected", "rpc") {
 			return "request: {from: app, name: PUT /charges/gift, then: lose}", ""
 		}
 		if c.suite == "many" && c.reaction == "reconnects" {

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"html"
 	"time"
 )
 
@@ -27,6 +28,28 @@ func (s suite) runPair() error {
 		_, err := call("PUT", publishedServer+"/gift")
 		return err
 	}))
+}
+
+// runAfterSleeper has a test that waits for its result, and then one that does not.
+func (s suite) runAfterSleeper() error {
+	sleeper, first := runAsPHPUnit("testSleeps", func() error {
+		_, err := call("PUT", publishedDatabase+"/charges/gift?key=gift")
+		time.Sleep(2 * pace)
+		return errors.Join(err, expectCharges("gift", "1", 0))
+	})
+	order, second := runAsPHPUnit("testOrder", s.testOrder)
+	return errors.Join(first, second, saveReport("<testsuite>"+sleeper+order+"</testsuite>"))
+}
+
+// runAsPHPUnit returns the result of a test in JUnit XML. A failure has no message, and its text begins with the name of the test.
+func runAsPHPUnit(name string, test func() error) (string, error) {
+	began := time.Now()
+	err := test()
+	failure := ""
+	if err != nil {
+		failure = fmt.Sprintf("<failure>ShopTest::%s\n%s</failure>", name, html.EscapeString(err.Error()))
+	}
+	return fmt.Sprintf(`<testcase name="%s" time="%f">%s</testcase>`, name, time.Since(began).Seconds(), failure), err
 }
 
 func runTest(name string, test func() error) error {

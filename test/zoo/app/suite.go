@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, expects-error or redirected")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, sleeps-first, expects-error, redirected or rpc")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -50,11 +50,13 @@ func runSuite(args []string) error {
 	} else {
 		time.Sleep(quickStart)
 	}
-	if s.style == "many" {
+	switch s.style {
+	case "many":
 		return s.runManyTests()
-	}
-	if s.style == "pair" {
+	case "pair":
 		return s.runPair()
+	case "sleeps-first":
+		return s.runAfterSleeper()
 	}
 	err = s.testOrder()
 	switch {
@@ -64,7 +66,11 @@ func runSuite(args []string) error {
 		return fmt.Errorf("--- FAIL: TestOrder (0.00s)\n    shop_test.go:1: %w", err)
 	}
 	report := fmt.Sprintf(`<testsuite><testcase name="TestOrder"><failure message="%s"/></testcase></testsuite>`, html.EscapeString(err.Error()))
-	return errors.Join(err, os.WriteFile(filepath.Join(os.Getenv("WHITEWATER_WORK"), "junit.xml"), []byte(report), 0o644))
+	return errors.Join(err, saveReport(report))
+}
+
+func saveReport(report string) error {
+	return os.WriteFile(filepath.Join(os.Getenv("WHITEWATER_WORK"), "junit.xml"), []byte(report), 0o644)
 }
 
 // countRun adds a byte to a file, and returns its size.
@@ -87,7 +93,7 @@ func (s suite) testOrder() error {
 		return inTurn(removeOrders, func() error { return s.firstOrder(fixedID) })
 	case "cleans-last":
 		return inTurn(func() error { return s.firstOrder(fixedID) }, removeOrders)
-	case "expects-error", "redirected":
+	case "expects-error", "redirected", "rpc":
 		return inTurn(func() error { return s.order(freshID) }, s.testGift)
 	case "retries":
 		return orderTwice(freshID, "first")

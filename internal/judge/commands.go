@@ -109,7 +109,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		}
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()
-			f.Summary = fmt.Sprintf("%s (%s, %s)", f.Said, x, t.suite.whyWrong(wrong))
+			f.Summary = fmt.Sprintf("%s (%s, %s)", f.Said, x, wrong.whyWrong())
 		}
 		if x.Seen.LacksReport() {
 			f.Evidence = append(f.Evidence, suite.NoReport)

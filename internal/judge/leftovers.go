@@ -127,7 +127,7 @@ func (u *userSuite) possibleTrip(x runfolder.Execution, study suite.Study) suite
 	}
 	try.Failures = nil
 	for _, s := range u.seen {
-		if s.execution == x.Number && !s.afterPass && u.isWrong(s) {
+		if s.execution == x.Number && !s.afterPass && s.isWrong() {
 			try.Failures = append(try.Failures, s.Failure)
 		}
 	}

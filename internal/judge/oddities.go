@@ -40,7 +40,7 @@ func (u *userSuite) oddities() (all []Oddity) {
 	for _, s := range u.gravestFirst() {
 		x := u.commands.Executions[s.execution]
 		o := Oddity{Warning: u.warningAbout(s), Said: s.Failure.String(), Grade: u.gradeOf(s), AfterPass: s.afterPass}
-		o.IsAlsoClean = u.controlOf(s) == suite.AlsoClean
+		o.IsAlsoClean = s.control == suite.AlsoClean
 		o.During = u.faultsIn(x)
 		o.Unnoticed = unnoticed(o.During, x.Seen.Stops)
 		all = append(all, o)
@@ -77,7 +77,7 @@ func actsBetween(f check.Fault, from, to int64) bool {
 
 func (u *userSuite) gradeOf(s Sighting) Grade {
 	switch {
-	case u.record != nil && u.isWrong(s):
+	case u.record != nil && s.isWrong():
 		return WrongResult
 	case s.meaning == suite.Waited, s.meaning == suite.Tripped:
 		return Excusable
@@ -122,7 +122,7 @@ func (u *userSuite) doubtAbout(s Sighting) string {
 		return "it may only have waited too briefly, or its work was lost: check that in an eventually_ command"
 	case s.meaning == suite.Tripped:
 		return "it may have found the data of an interrupted run: " + ownData
-	case u.controlOf(s) == suite.AlsoClean:
+	case s.control == suite.AlsoClean:
 		return "no error stopped it, but it also fails so if the request is lost before any work is done"
 	case !u.isStudied():
 		return "calibration has not shown whether a service that is slow or down causes that"

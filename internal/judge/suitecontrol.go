@@ -39,14 +39,14 @@ func (u *userSuite) controlOf(s Sighting) suite.Control {
 }
 
 // lacksControl reports whether a control is possible, and could change what a sighting means.
-func (u *userSuite) lacksControl(s Sighting) bool {
+func (s Sighting) lacksControl() bool {
 	isOpen := s.meaning == suite.Wrong || s.meaning == suite.Stopped
-	return isOpen && s.try.Legible && len(s.Hits) > 0 && u.controlOf(s) == ""
+	return isOpen && s.try.Legible && len(s.Hits) > 0 && s.control == ""
 }
 
 // whyWrong ends the headline of a wrong result.
-func (u *userSuite) whyWrong(s Sighting) string {
-	if u.controlOf(s) == suite.Mishandled {
+func (s Sighting) whyWrong() string {
+	if s.control == suite.Mishandled {
 		return "but not if the request is lost before any work is done"
 	}
 	return "although no error stopped it"

@@ -24,6 +24,7 @@ type Sighting struct {
 
 	try       suite.Try
 	meaning   suite.Meaning
+	control   suite.Control
 	afterPass bool
 	execution int
 	fault     string // the last that had begun
@@ -46,11 +47,12 @@ func (u *userSuite) sightings() (all []Sighting) {
 				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x),
 				try: x.Seen, afterPass: afterPass, execution: x.Number, fault: u.lastFaultBefore(x.To),
 			}
+			s.control = u.controlOf(s)
 			s.meaning = study.Judge(x.Seen, f, suite.Circumstances{AfterPass: afterPass, HalfDone: len(s.Hits) > 0})
 			if s.meaning == suite.Wrong && u.wasExcused(s) {
 				s.meaning = suite.Waited
 			}
-			isClean := s.meaning == suite.Stopped && u.controlOf(s) == suite.AlsoClean
+			isClean := s.meaning == suite.Stopped && s.control == suite.AlsoClean
 			if s.meaning != suite.Expected && !isClean {
 				s.Next = u.firstStepAfter(x.To)
 				s.Over = u.stepsBefore(x)
@@ -73,14 +75,13 @@ func (u *userSuite) wasExcused(s Sighting) bool {
 }
 
 // isWrong reports whether a sighting is a wrong result, as far as the experiments and its control have shown.
-func (u *userSuite) isWrong(s Sighting) bool {
-	control := u.controlOf(s)
-	return (s.meaning == suite.Wrong && control != suite.AlsoClean) || (s.meaning == suite.Stopped && control == suite.Mishandled)
+func (s Sighting) isWrong() bool {
+	return (s.meaning == suite.Wrong && s.control != suite.AlsoClean) || (s.meaning == suite.Stopped && s.control == suite.Mishandled)
 }
 
 // mayHaveOldData reports whether a wrong result has come only after interrupted tries, and no experiment has shown how its test behaves then.
 func (u *userSuite) mayHaveOldData(s Sighting) bool {
-	needsNone := func(other Sighting) bool { return other.afterPass && u.isWrong(other) && s.isLike(other) }
+	needsNone := func(other Sighting) bool { return other.afterPass && other.isWrong() && s.isLike(other) }
 	return u.record != nil && u.record.Study.HasMissed(s.Failure) && !slices.ContainsFunc(u.seen, needsNone)
 }
 
@@ -123,7 +124,7 @@ func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found 
 		return wrong, false
 	}
 	for _, s := range u.seen {
-		mayBeWrong := u.isWrong(s) || (u.record.Cancelled && !u.study().MayBeStopped(s.try))
+		mayBeWrong := s.isWrong() || (u.record.Cancelled && !u.study().MayBeStopped(s.try))
 		if s.execution == x.Number && mayBeWrong && (!found || (u.isConfirmed(s) && !u.mayHaveOldData(s))) {
 			wrong, found = s, true
 		}
@@ -215,11 +216,11 @@ func QuestionsOf(folder *runfolder.Folder) (q Questions, err error) {
 		return q, err
 	}
 	for _, s := range j.suite.seen {
-		if j.suite.isWrong(s) && !j.suite.mayHaveOldData(s) && !slices.ContainsFunc(q.Wrong, s.isLike) {
+		if s.isWrong() && !j.suite.mayHaveOldData(s) && !slices.ContainsFunc(q.Wrong, s.isLike) {
 			q.Wrong = append(q.Wrong, s)
 		}
 		hasKey := func(other Sighting) bool { return other.Key() == s.Key() }
-		if j.suite.lacksControl(s) && !slices.ContainsFunc(q.Uncontrolled, hasKey) {
+		if s.lacksControl() && !slices.ContainsFunc(q.Uncontrolled, hasKey) {
 			q.Uncontrolled = append(q.Uncontrolled, s)
 		}
 	}
@@ -230,6 +231,17 @@ func QuestionsOf(folder *runfolder.Folder) (q Questions, err error) {
 
 func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() }
 
+// recursAs reports whether a sighting in a repeat is this one again. A fault hits the test that runs at that moment, so another test
+// counts too, if only the same half-done work can explain both.
+func (s Sighting) recursAs(again Sighting, study suite.Study) bool {
+	if suite.SameFailure(again.Failure, s.Failure) {
+		return true
+	}
+	hasSameCause := s.control == suite.Mishandled && slices.Equal(s.Hits, again.Hits)
+	isWrong := again.meaning == suite.Wrong && again.afterPass
+	return hasSameCause && isWrong && suite.SameAssertion(again.Failure, s.Failure) && !suite.IsInAnyTest(s.Failure, study.Calm)
+}
+
 // TriesUntil returns how many tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the
 // fault after which that had come before, or else from the first, and leaves out other tries that an error may have stopped.
 func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error) {
@@ -237,7 +249,8 @@ func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error
 	if err != nil {
 		return 0, err
 	}
-	at := slices.IndexFunc(j.suite.seen, func(s Sighting) bool { return suite.SameFailure(s.Failure, before.Failure) })
+	study := j.suite.study()
+	at := slices.IndexFunc(j.suite.seen, func(s Sighting) bool { return before.recursAs(s, study) })
 	if at < 0 {
 		return 0, nil
 	}
@@ -249,7 +262,6 @@ func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error
 			break
 		}
 	}
-	study := j.suite.study()
 	for _, x := range j.commands.suiteTries() {
 		if from < x.To && x.To <= again.To && (x.Number == again.Number || !study.MayBeStopped(x.Seen)) {
 			tries++

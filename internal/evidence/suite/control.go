@@ -17,19 +17,19 @@ const (
 func (s Study) Compare(t Try, f Failure, control []Try) Control {
 	stops := s.stops(t)
 	hasSameStops := func(other Try) bool { return slices.EqualFunc(stops, s.stops(other), Stop.isAt) }
-	isInAnyTest := func(other Try) bool {
-		return slices.ContainsFunc(other.Failures, func(known Failure) bool {
-			known.Test = f.Test
-			return SameFailure(f, known)
-		})
-	}
 	switch {
 	case slices.ContainsFunc(control, func(other Try) bool { return other.Has(f) }):
 		return AlsoClean
-	case s.MayBeStopped(t) && slices.ContainsFunc(control, isInAnyTest): // the fault has hit another test
+	case IsInAnyTest(f, control): // the fault has hit another test
 		return Unlike
 	case len(control) > 0 && (len(stops) == 0 || slices.ContainsFunc(control, hasSameStops)):
 		return Mishandled
 	}
 	return Unlike
+}
+
+// IsInAnyTest reports whether some tries have a failure, in its own test or in another.
+func IsInAnyTest(f Failure, tries []Try) bool {
+	isSame := func(known Failure) bool { return SameAssertion(f, known) }
+	return slices.ContainsFunc(tries, func(t Try) bool { return slices.ContainsFunc(t.Failures, isSame) })
 }

@@ -68,6 +68,12 @@ func SameFailure(f, known Failure) bool {
 	return len(lines) > 0 && !slices.ContainsFunc(lines, isNew)
 }
 
+// SameAssertion is like [SameFailure], but the tests may differ.
+func SameAssertion(f, known Failure) bool {
+	known.Test = f.Test
+	return SameFailure(f, known)
+}
+
 // Describe quotes the first failure, and names some of the other tests.
 func Describe(all []Failure) string {
 	const most = 4

@@ -1,0 +1,36 @@
+package judge
+
+import (
+	"testing"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+)
+
+func TestSighting_RecursInAnotherTest(t *testing.T) {
+	in := func(test string) Sighting {
+		return Sighting{
+			Failure: suite.Failure{Test: test, Assertion: "got 2, want 1"}, Hits: []request.Aim{{Name: "POST /pay"}},
+			meaning: suite.Wrong, control: suite.Mishandled, afterPass: true,
+		}
+	}
+	if !in("a").recursAs(in("b"), suite.Study{}) {
+		t.Error("the same assertion after the same fault does not count")
+	}
+	if in("a").recursAs(in("b"), suite.Study{Calm: []suite.Try{{Failures: []suite.Failure{in("c").Failure}}}}) {
+		t.Error("it counts although a third test has that flake")
+	}
+	for name, change := range map[string]func(first, again *Sighting){
+		"a control without an answer": func(first, _ *Sighting) { first.control = suite.Unlike },
+		"another fault":               func(_, again *Sighting) { again.Hits = nil },
+		"another assertion":           func(_, again *Sighting) { again.Assertion = "got 0, want 1" },
+		"an error":                    func(_, again *Sighting) { again.meaning = suite.Stopped },
+		"possible leftovers":          func(_, again *Sighting) { again.afterPass = false },
+	} {
+		first, again := in("a"), in("b")
+		change(&first, &again)
+		if first.recursAs(again, suite.Study{}) {
+			t.Errorf("it counts in spite of %s", name)
+		}
+	}
+}

@@ -118,7 +118,7 @@ func (q *inquiry) needsCall(ctx context.Context, calls string) (bool, error) {
 		p.Cluster = q.Spec.Plan.Cluster
 		p.Cluster.Instruments = nil
 		p.Load.Workload = q.Spec.Plan.Load.Workload
-		s := q.Spec.beside(p, suffix).withPurpose("a short run shows whether the nodes need "+calls, q.Result)
+		s := q.Spec.beside(p, suffix).withPurpose("no write has succeeded, so a short run shows whether the nodes need "+calls, q.Result)
 		outcome, _ := q.trials.runner.Run(ctx, s) // nodes that do not start have written nothing
 		return wrote(outcome.Result), os.RemoveAll(s.Dir)
 	}

@@ -15,7 +15,7 @@ import (
 type Failure struct {
 	Test      string        `json:"test,omitempty"`      // "": the suite has left no report
 	Assertion string        `json:"assertion,omitempty"` // what it has said, in one line or a few
-	Detail    string        `json:"detail,omitempty"`    // the line that an assertion announces with a colon; it is only quoted
+	Detail    string        `json:"detail,omitempty"`    // a line that explains an assertion; it is only quoted
 	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
 	IsBrief   bool          `json:"brief,omitempty"`     // other tests have made all the waits of its try
 

@@ -80,7 +80,8 @@ func failuresInSuites(suites []junit.Suite) (all []Failure) {
 	for _, s := range suites {
 		for _, t := range s.Tests {
 			if cause, hasFailed := errors.AsType[junit.Error](t.Error); hasFailed {
-				all = append(all, Failure{Test: phrase.Cut(nameOf(s, t), longestMessage), Assertion: assertionOf(cause, t.Name), Took: t.Duration})
+				name := phrase.Cut(nameOf(s, t), longestMessage)
+				all = append(all, Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Took: t.Duration})
 			}
 		}
 		all = append(all, failuresInSuites(s.Suites)...)
@@ -125,4 +126,17 @@ func assertionOf(cause junit.Error, test string) string {
 		}
 	}
 	return phrase.Cut(cause.Type, longestMessage)
+}
+
+// whyNotCollected returns the error for which pytest could not load a file, or "". Its message does not have that.
+func whyNotCollected(cause junit.Error) string {
+	if cause.Message != "collection failure" {
+		return ""
+	}
+	for _, line := range slices.Backward(withoutColours(cause.Body)) {
+		if text, isError := strings.CutPrefix(line, "E "); isError {
+			return "after " + phrase.Cut(strings.TrimSpace(text), longestMessage)
+		}
+	}
+	return ""
 }

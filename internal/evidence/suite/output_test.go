@@ -121,3 +121,13 @@ Failed asserting that 2 matches expected 1.</failure></testcase></testsuite>`
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestReader_SaysWhyPytestCouldNotLoadAFile(t *testing.T) {
+	const report = `<testsuite><testcase name="test_pay"><error message="collection failure">Traceback:
+    import requests
+E   ModuleNotFoundError: No module named 'requests'</error></testcase></testsuite>`
+	const want = "test_pay failed: collection failure after ModuleNotFoundError: No module named 'requests'"
+	if got := new(Reader).Failed(Try{}, "", [][]byte{[]byte(report)}).Failures[0]; got.String() != want {
+		t.Error(got)
+	}
+}

@@ -200,6 +200,14 @@ func (c Container) commandLine(command []string) []string {
 	return slices.Concat(yamlfile.EscapeAll(c.Pinned.Entrypoint), command)
 }
 
+// TurnsCheckOff reports whether a health check is there only to turn off that of the image.
+func TurnsCheckOff(h *Healthcheck) bool {
+	if h == nil {
+		return false
+	}
+	return h.Disable || (len(h.Test) > 0 && h.Test[0] == testNone)
+}
+
 // orHealthcheck returns r or, if that names no way to tell, the health check. The harness tests more often than the interval, which only decides
 // when the node would have become unhealthy.
 func (c Container) orHealthcheck(r Ready) Ready {

@@ -108,7 +108,7 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	if err != nil {
 		return err
 	}
-	s := q.Spec.beside(p, ".study").withPurpose("the suite has failed, so calibration on a fresh copy of the system shows how it fails without a bug", runfolder.Result{})
+	s := q.Spec.beside(p, ".study").withPurpose("a fault may make tests fail without a bug, so calibration on a fresh copy of the system shows how", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
 	s.Experiment.NoKills = need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
 	s.Experiment.OnlyKills = k.study.Complete && need.Slowest < k.study.Patience

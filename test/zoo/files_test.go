@@ -90,6 +90,9 @@ func composeFile(c combination) object {
 	if c.hasReplicas() {
 		app["scale"] = 2
 	}
+	if c.kind == "job" { // as in the image of a server
+		app["healthcheck"] = object{"disable": true}
+	}
 	db := object{"image": imageTag, "command": []string{"/bin/app", "database", "/data"}, "expose": []int{5000}, "volumes": []string{"data:/data"}}
 	if c.hasSuite() {
 		publish(c, "ports", db, app)

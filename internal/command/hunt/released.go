@@ -26,7 +26,7 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		then, _, err := f.subject(sys)
 		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)
 	}
-	now = withoutStartIntervalsOfImages(now)
+	now = withoutUncheckedJobs(withoutStartIntervalsOfImages(now))
 	if isSubject(now) {
 		return true
 	}
@@ -62,6 +62,24 @@ func withoutStartIntervalsOfImages(now *system.System) *system.System {
 		keys.Pinned = new(*keys.Pinned)
 		keys.Pinned.Healthcheck = new(*keys.Pinned.Healthcheck)
 		keys.Pinned.Healthcheck.StartInterval = 0
+	}
+	return &then
+}
+
+// withoutUncheckedJobs returns a system as release bee8d125 described it, which took a service whose health check is off for a server.
+func withoutUncheckedJobs(now *system.System) *system.System {
+	then := *now
+	then.Roles = slices.Clone(now.Roles)
+	for i := range then.Roles {
+		r := &then.Roles[i]
+		if !now.Compose || !system.TurnsCheckOff(r.Healthcheck) {
+			continue
+		}
+		r.MayEnd = r.MayEnd && !r.PresumedEnd
+		r.PresumedEnd = false
+		if time.Duration(r.EndWithin) == compose.JobTime {
+			r.EndWithin = 0
+		}
 	}
 	return &then
 }

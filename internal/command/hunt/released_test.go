@@ -95,3 +95,20 @@ func TestWithoutStartIntervalsOfImages(t *testing.T) {
 		t.Error("only the copy must lose the interval")
 	}
 }
+
+func TestWithoutUncheckedJobs(t *testing.T) {
+	for check, isJob := range map[string]bool{"disable: true": true, "test: [NONE]": true, "test: [CMD, ping]": false} {
+		file := filepath.Join(t.TempDir(), "compose.yaml")
+		if err := os.WriteFile(file, []byte("services: {setup: {image: a, healthcheck: {"+check+"}}}"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		now, err := compose.Load([]string{file}, compose.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		then := withoutUncheckedJobs(now).Roles[0]
+		if now.Roles[0].MayEnd != isJob || then.MayEnd || then.PresumedEnd || then.EndWithin != 0 {
+			t.Errorf("%s: it is %+v, and was %+v", check, now.Roles[0], then)
+		}
+	}
+}

@@ -17,6 +17,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
 	"whitewater/internal/trial"
 	"whitewater/scenarios"
 )
@@ -42,7 +43,11 @@ func Run(ctx context.Context, s *launch.Launcher, out, warnings io.Writer) (chec
 	if err != nil {
 		return "", err
 	}
-	fmt.Fprintf(out, "%s: the file has no mistakes; trying the system usually takes less than a minute\n\n", s.System.Name)
+	takes := "less than a minute"
+	if system.HasSuite(s.System) {
+		takes = "one to three minutes"
+	}
+	fmt.Fprintf(out, "%s: the file has no mistakes; trying the system usually takes %s\n\n", s.System.Name, takes)
 	hider := secret.New(s.System.Secrets) // the first rows come from a folder that still has the secrets
 	rows := &printer{out: hider.Writer(out), notes: hider.Writer(warnings), sys: s.System, catalogue: catalogue}
 	table, folder, refused, err := try(ctx, s, rows, filepath.Join(dir, "validate"), true)

@@ -136,8 +136,10 @@ func TestRead_DoesNotBlameAnIdleSystem(t *testing.T) {
 	r := sound(t)
 	r.sys = &system.System{Compose: true, Machines: true, Nodes: 2, Roles: system.Roles{{Name: "front"}, {Name: "back"}}, Peer: []string{"http"}}
 	r.course.Faults[0].Effect["hits"] = 0
-	if row := r.traffic(); row.Result != Untried {
-		t.Errorf("%+v", row)
+	for _, r.sys.Tests.Suite = range []string{"", "pytest"} {
+		if row := r.traffic(); row.Result != Untried {
+			t.Errorf("%+v", row)
+		}
 	}
 }
 

@@ -124,5 +124,6 @@ func (r *reader) setLife(role *system.Role, s types.ServiceConfig) {
 		policy = cmp.Or(s.Deploy.RestartPolicy.Condition, "any")
 	}
 	role.Restart = cmp.Or(map[string]string{"any": system.RestartAlways, "none": system.RestartNo}[policy], policy)
-	role.MayEnd = !role.Once && !role.Restarts(0) && len(s.Ports)+len(s.Expose) == 0 && s.HealthCheck == nil
+	isChecked := role.Healthcheck != nil && !system.TurnsCheckOff(role.Healthcheck)
+	role.MayEnd = !role.Once && !role.Restarts(0) && len(s.Ports)+len(s.Expose) == 0 && !isChecked
 }

@@ -47,6 +47,7 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 			p.trace(w)
 		}
 	}
+	p.spreadMasked()
 	board.Settle(checklist.Outcome{Standing: checklist.Survived}, p.open...)
 	return nil
 }

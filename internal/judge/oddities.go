@@ -71,6 +71,17 @@ func unnoticed(faults []check.Fault, stops []suite.Stop) (all []check.Fault) {
 	return all
 }
 
+// Masked returns the faults of a run during which no request of the suite was refused.
+func Masked(faults []check.Fault, commands runfolder.Commands) []check.Fault {
+	var stops []suite.Stop
+	for _, x := range commands.Executions {
+		stops = append(stops, x.Seen.Stops...)
+	}
+	return slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool {
+		return slices.ContainsFunc(stops, func(stop suite.Stop) bool { return stop.Refused && actsBetween(f, stop.Sent, stop.Ended) })
+	})
+}
+
 func actsBetween(f check.Fault, from, to int64) bool {
 	return f.From <= to && (f.To == 0 || f.To >= from)
 }

@@ -239,7 +239,7 @@ func (s Sighting) recursAs(again Sighting, study suite.Study) bool {
 	}
 	hasSameCause := s.control == suite.Mishandled && slices.Equal(s.Hits, again.Hits)
 	isWrong := again.meaning == suite.Wrong && again.afterPass
-	return hasSameCause && isWrong && suite.SameAssertion(again.Failure, s.Failure) && !suite.IsInAnyTest(s.Failure, study.Calm)
+	return hasSameCause && isWrong && suite.SameNumbers(again.Failure, s.Failure) && !suite.IsInAnyTest(s.Failure, study.Calm)
 }
 
 // TriesUntil returns how many tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the

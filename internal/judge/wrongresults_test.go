@@ -23,7 +23,7 @@ func TestSighting_RecursInAnotherTest(t *testing.T) {
 	for name, change := range map[string]func(first, again *Sighting){
 		"a control without an answer": func(first, _ *Sighting) { first.control = suite.Unlike },
 		"another fault":               func(_, again *Sighting) { again.Hits = nil },
-		"another assertion":           func(_, again *Sighting) { again.Assertion = "got 0, want 1" },
+		"another assertion":           func(_, again *Sighting) { again.Assertion = "got 3, want 1" },
 		"an error":                    func(_, again *Sighting) { again.meaning = suite.Stopped },
 		"possible leftovers":          func(_, again *Sighting) { again.afterPass = false },
 	} {

@@ -26,12 +26,14 @@ func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, na
 		then, _, err := f.subject(sys)
 		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)
 	}
-	now = withoutUncheckedJobs(withoutStartIntervalsOfImages(now))
+	now = withoutStartIntervalsOfImages(now)
 	if isSubject(now) {
 		return true
 	}
 	if now.Compose {
-		return isSubject(withoutMemLimits(withJobsByName(now))) || isSubject(releasedTranslation(now))
+		return slices.ContainsFunc([]*system.System{now, withoutUncheckedJobs(now)}, func(then *system.System) bool {
+			return isSubject(then) || isSubject(withoutMemLimits(withJobsByName(then))) || isSubject(releasedTranslation(then))
+		})
 	}
 	name = launch.ShippedName(name)
 	releases, _ := fs.Glob(released, "released/*") // the pattern is correct
@@ -66,13 +68,13 @@ func withoutStartIntervalsOfImages(now *system.System) *system.System {
 	return &then
 }
 
-// withoutUncheckedJobs returns a system as release bee8d125 described it, which took a service whose health check is off for a server.
+// withoutUncheckedJobs returns a compose file's system as release bee8d125 described it, which took a service whose health check is off for a server.
 func withoutUncheckedJobs(now *system.System) *system.System {
 	then := *now
 	then.Roles = slices.Clone(now.Roles)
 	for i := range then.Roles {
 		r := &then.Roles[i]
-		if !now.Compose || !system.TurnsCheckOff(r.Healthcheck) {
+		if !system.TurnsCheckOff(r.Healthcheck) {
 			continue
 		}
 		r.MayEnd = r.MayEnd && !r.PresumedEnd

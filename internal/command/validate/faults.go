@@ -34,7 +34,7 @@ func (r *run) traffic() Row {
 	case hits == 0 && r.sys.Has(system.NoLoad):
 		row.Result = Untried
 		row.Seen = "without a load, the services did not call each other"
-	case hits == 0 && system.HasSuite(r.sys) && r.course.Served: // its runner may take longer to start than the cut lasts
+	case hits == 0 && system.HasSuite(r.sys) && r.course.Served && r.sys.Network().Has(network.Packets): // a runner may start slowly
 		row.Result = Untried
 		row.Seen = fmt.Sprintf("no service called another in %v; the suite may have made no request then", rounded(f.To-f.From))
 	case hits == 0 && r.sys.Network().Has(network.Packets):

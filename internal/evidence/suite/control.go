@@ -30,6 +30,9 @@ func (s Study) Compare(t Try, f Failure, control []Try) Control {
 
 // IsInAnyTest reports whether some tries have a failure, in its own test or in another.
 func IsInAnyTest(f Failure, tries []Try) bool {
-	isSame := func(known Failure) bool { return SameAssertion(f, known) }
+	isSame := func(known Failure) bool {
+		known.Test = f.Test
+		return SameFailure(f, known)
+	}
 	return slices.ContainsFunc(tries, func(t Try) bool { return slices.ContainsFunc(t.Failures, isSame) })
 }

@@ -68,11 +68,8 @@ func SameFailure(f, known Failure) bool {
 	return len(lines) > 0 && !slices.ContainsFunc(lines, isNew)
 }
 
-// SameAssertion is like [SameFailure], but the tests may differ.
-func SameAssertion(f, known Failure) bool {
-	known.Test = f.Test
-	return SameFailure(f, known)
-}
+// SameNumbers reports whether two failures, of any tests, compare the very same numbers in the same words.
+func SameNumbers(f, other Failure) bool { return f.direction() != 0 && f.wording() == other.wording() }
 
 // Describe quotes the first failure, and names some of the other tests.
 func Describe(all []Failure) string {

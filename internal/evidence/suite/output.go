@@ -104,7 +104,25 @@ func withOperands(assertion string, next []string) string {
 			words = append(words, strings.Fields(line)...)
 		}
 	}
-	return phrase.Cut(strings.Join(words, " "), longestMessage)
+	return shortened(strings.Join(words, " "))
+}
+
+// quotedValue matches a quoted text, which may have escapes. Its group is the beginning, up to the first of those.
+var quotedValue = regexp.MustCompile(`"([^"\\]{0,40})(?:[^"\\]|\\.)*"`)
+
+// shortened first cuts the values in an assertion that is too long, because what it says of them often comes last.
+func shortened(assertion string) string {
+	const longestValue = 100
+	if len(assertion) <= longestMessage {
+		return assertion
+	}
+	assertion = quotedValue.ReplaceAllStringFunc(assertion, func(value string) string {
+		if len(value) <= longestValue {
+			return value
+		}
+		return quotedValue.ReplaceAllString(value, `"$1…"`)
+	})
+	return phrase.Cut(assertion, longestMessage)
 }
 
 // headingAbove returns the last line that seems to name a test; "" if none does.

@@ -131,3 +131,10 @@ E   ModuleNotFoundError: No module named 'requests'</error></testcase></testsuit
 		t.Error(got)
 	}
 }
+
+func TestReader_KeepsWhatAnAssertionSaysOfALongValue(t *testing.T) {
+	output := "=== RUN   TestList\n    a_test.go:1:\n\tError: \"[" + strings.Repeat(`id:\"x\" `, 200) + "]\" should have 2 item(s), but has 3\n--- FAIL: TestList (0.00s)\n"
+	if got := new(Reader).Failed(Try{}, output, nil).Failures[0]; got.Assertion != `Error: "[id:…" should have 2 item(s), but has 3` {
+		t.Error(got)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"whitewater/internal/network/request"
+	"whitewater/internal/plan/selector"
 	"whitewater/internal/trial/known"
 )
 
@@ -130,4 +131,10 @@ type Outcome struct {
 type Entry struct {
 	Item
 	Outcome
+}
+
+// MayShowInAnotherTest reports whether it loses an effect of a service, or its reply, in only one of the tests that cause that effect.
+func (i Item) MayShowInAnotherTest() bool {
+	losesEffect := i.Kind.is(LostReply, NotDone) && i.Aim.Then.Is(request.LoseReply, request.Lose)
+	return losesEffect && i.Aim.From != selector.Clients && i.PerPass > 1 && !i.IsSpread
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"whitewater/internal/base/yamlfile"
@@ -260,6 +261,7 @@ func (w *writer) writeSpread(items []Item, first int) {
 
 func (w *writer) request(i Item) fault.Request {
 	r := fault.RequestAt(i.Aim)
+	r.Narrow = strings.Contains(r.Name, request.Value) // a name with a fixed word there has its own items
 	if i.Nth > 1 {
 		r.Nth = i.Nth
 	}

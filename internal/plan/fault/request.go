@@ -22,6 +22,7 @@ type Request struct {
 	From      selector.Selector `yaml:"from"`       // the callers; default: all nodes
 	To        selector.Selector `yaml:"to"`         // the nodes that they call; default: all
 	Name      string            `yaml:"name"`       // as it is recorded; * stands for any text
+	Narrow    bool              `yaml:"narrow"`     // {} stands only for a value, and not for a fixed word
 	New       bool              `yaml:"new"`        // no request of its name was seen before the step
 	Finds     string            `yaml:"finds"`      // something or nothing
 	Nth       int               `yaml:"nth"`        // of the matching requests; default 1
@@ -160,6 +161,7 @@ func (r *Request) needsHeal() bool {
 func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Selector) ([]string, error)) (trap.Rule, error) {
 	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Idle: time.Duration(r.Idle), Then: r.Then, For: time.Duration(r.For)}
 	rule.NeedsLock = r.NeedsLock
+	rule.Narrow = r.Narrow
 	rule.Times = r.Times
 	if r.Then.Is(request.Late, request.LateReply) {
 		rule.For = r.For.Or(longestLate)

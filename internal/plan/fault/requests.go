@@ -76,9 +76,6 @@ func (all *Requests) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]s
 	if err != nil {
 		return nil, err
 	}
-	for i := range rules {
-		rules[i].Narrow = s.Lenient // a drawn plan has its own faults for the other name
-	}
 	c := &course{Requests: all, stage: s, step: st, set: s.Cluster.LAN().Trap().Arm(rules)}
 	if err := c.follow(ctx); err != nil {
 		c.set.End()

@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, sleeps-first, expects-error, redirected or rpc")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, sleeps-first, expects-error, redirected or rpc")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -95,6 +95,9 @@ func (s suite) testOrder() error {
 		return inTurn(func() error { return s.firstOrder(fixedID) }, removeOrders)
 	case "expects-error", "redirected", "rpc":
 		return inTurn(func() error { return s.order(freshID) }, s.testGift)
+	case "checks-last":
+		_, err := call("PUT", publishedServer+"/orders/"+freshID+"-0")
+		return errors.Join(err, s.order(freshID))
 	case "retries":
 		return orderTwice(freshID, "first")
 	case "retries-anew":

@@ -57,12 +57,12 @@ func (t *Trap) Arm(rules []Rule) *Set {
 // hasManyWords reports whether so many names fit a rule that their words are values, too.
 func (t *Trap) hasManyWords(r *armed) bool {
 	const most = 8
-	fitting := 0
+	fitting := map[uint16]int{} // by port
 	for known := range t.seen {
 		if r.name.MatchString(known.name) {
-			fitting++
+			fitting[known.port]++
 		}
-		if fitting > most {
+		if fitting[known.port] > most {
 			return true
 		}
 	}

@@ -27,7 +27,8 @@ func (l *listing) followLeads(all bool) {
 		if !all && slices.ContainsFunc(d.likely, isOpen) {
 			return false
 		}
-		reopened := l.reopen(d.reserve)
+		l.reopen(d.reserve)
+		reopened := slices.DeleteFunc(slices.Clone(d.reserve), func(i checklist.Item) bool { return !isOpen(i) }) // now, or to be spread
 		for _, s := range l.suspicions {
 			if len(within(d.likely, s.items)) > 0 {
 				s.items = union(s.items, reopened)

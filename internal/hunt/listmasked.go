@@ -18,7 +18,7 @@ func (p *passedRound) spreadMasked() {
 	}
 	commands, _ := (&runfolder.Folder{Dir: p.ran.Spec.Dir}).Commands() // the judge has read them
 	items = within(items, p.itemsOf(judge.Masked(p.ran.Result.Faults, commands)))
-	board.Release(items...)
+	board.Reopen(items...)
 	board.Spread(items...)
 	p.open = without(p.open, items)
 }

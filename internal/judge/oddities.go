@@ -52,17 +52,23 @@ func (u *userSuite) faultsIn(x runfolder.Execution) []check.Fault {
 	return slices.DeleteFunc(slices.Clone(u.course.Faults), func(f check.Fault) bool { return !actsBetween(f, x.From, x.To) || !f.HadEffect() })
 }
 
-// unnoticed returns the faults with more hits than refusals. A refusal belongs to the last fault that has acted during its request.
-func unnoticed(faults []check.Fault, stops []suite.Stop) (all []check.Fault) {
+// countRefusals returns a number for each fault. A refusal belongs to the last fault that has acted during its request.
+func countRefusals(faults []check.Fault, stops []suite.Stop) []float64 {
 	refusals := make([]float64, len(faults))
 	for _, stop := range stops {
 		for n, f := range slices.Backward(faults) {
-			if stop.Refused && actsBetween(f, stop.Sent, stop.Ended) {
+			if stop.Refused && f.HadEffect() && actsBetween(f, stop.Sent, stop.Ended) {
 				refusals[n]++
 				break
 			}
 		}
 	}
+	return refusals
+}
+
+// unnoticed returns the faults with more hits than refusals.
+func unnoticed(faults []check.Fault, stops []suite.Stop) (all []check.Fault) {
+	refusals := countRefusals(faults, stops)
 	for n, f := range faults {
 		if refusals[n] < max(1, f.Effect[stage.EffectHits]) {
 			all = append(all, f)
@@ -71,15 +77,18 @@ func unnoticed(faults []check.Fault, stops []suite.Stop) (all []check.Fault) {
 	return all
 }
 
-// Masked returns the faults of a run during which no request of the suite was refused.
-func Masked(faults []check.Fault, commands runfolder.Commands) []check.Fault {
+// Masked returns the faults of a run for which no request of the suite was refused.
+func Masked(faults []check.Fault, commands runfolder.Commands) (all []check.Fault) {
 	var stops []suite.Stop
 	for _, x := range commands.Executions {
 		stops = append(stops, x.Seen.Stops...)
 	}
-	return slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool {
-		return slices.ContainsFunc(stops, func(stop suite.Stop) bool { return stop.Refused && actsBetween(f, stop.Sent, stop.Ended) })
-	})
+	for n, refusals := range countRefusals(faults, stops) {
+		if refusals == 0 {
+			all = append(all, faults[n])
+		}
+	}
+	return all
 }
 
 func actsBetween(f check.Fault, from, to int64) bool {

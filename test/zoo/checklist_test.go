@@ -27,7 +27,7 @@ func TestChecklist(t *testing.T) {
 	const chargeLost = "✗ the reply to `PUT /charges/{}` from app to db was lost"
 	for name, want := range map[string]verdicts{
 		"charges-again,pair":        fail("another test gets an error in the same pass").saying(chargeLost),
-		"charges-again,checks-last": fail("only the second order of a pass is checked").saying(chargeLost),
+		"charges-again,checks-last": fail("only the third order of a pass is checked").saying(chargeLost),
 		"retries":                   pass("the second charge has the key of the first").saying("✓ not done   ✓ reply lost"),
 		"charges-again":             fail("the second charge has another key").saying(chargeLost),
 	} {

@@ -28,6 +28,8 @@ const (
 	longestSeries = 8 * time.Second
 	// leastOfSeries is how many hits make a series.
 	leastOfSeries = 8
+	// mostHits is how many requests of one pass a fault is spread over.
+	mostHits = 8
 	// longSuite is the length of a pass from which on more faults share one.
 	longSuite = 5 * time.Second
 )
@@ -196,8 +198,9 @@ func (w *writer) writeStep(items []Item) {
 		w.heal(pause, time.Second)
 	default:
 		w.writeRequests(items)
-		w.writeSpread(items, 1)
-		w.writeSpread(items, 2)
+		for n := range w.timing.spreadPasses() {
+			w.writeSpread(items, n+1)
+		}
 	}
 	if i.Kind != Migration {
 		w.add("load", 0, &step.Await{Ops: 3}).Within = yamlfile.Duration(2*time.Second + min(w.timing.Suite, longSuite))
@@ -239,8 +242,7 @@ func (w *writer) writeRequests(items []Item) *plan.Step {
 
 // writeSpread makes faults again, in a new pass. They hit every second request from "first" on, so that a retry gets through.
 func (w *writer) writeSpread(items []Item, first int) {
-	const mostHits = 8
-	items = slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return !i.IsSpread || i.PerPass < 2 || !i.Kind.IsInstant() })
+	items = slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return !i.IsSpread || i.PerPass < max(2, first) || !i.Kind.IsInstant() })
 	if len(items) == 0 {
 		return
 	}
@@ -320,6 +322,11 @@ func (t Timing) cost(i Item, others []Item) time.Duration {
 // sharePass reports whether two items wait for their requests together, whatever their kinds, because each wait takes a long pass.
 func (t Timing) sharePass(a, b Item) bool {
 	return t.Suite >= longSuite && a.Kind.isQuick() && b.Kind.isQuick()
+}
+
+// spreadPasses returns in how many passes a fault is made again. A quick suite needs more, because a caller is left alone after each hit.
+func (t Timing) spreadPasses() int {
+	return min(max(2, int(longSuite/max(1, t.Suite))), mostHits)
 }
 
 // mostItems returns how many can share a round.

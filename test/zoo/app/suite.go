@@ -96,8 +96,9 @@ func (s suite) testOrder() error {
 	case "expects-error", "redirected", "rpc":
 		return inTurn(func() error { return s.order(freshID) }, s.testGift)
 	case "checks-last":
-		_, err := call("PUT", publishedServer+"/orders/"+freshID+"-0")
-		return errors.Join(err, s.order(freshID))
+		_, first := call("PUT", publishedServer+"/orders/"+freshID+"-1")
+		_, second := call("PUT", publishedServer+"/orders/"+freshID+"-2")
+		return errors.Join(first, second, s.order(freshID))
 	case "retries":
 		return orderTwice(freshID, "first")
 	case "retries-anew":

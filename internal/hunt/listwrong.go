@@ -61,6 +61,9 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 		t.wrongResult = cmp.Or(t.wrongResult, phrase.Cut(o.Said, maxSummary))
 		t.suspects = union(t.suspects, likely)
 		l.leads = append(l.leads, lead{o.Said, likely, without(earlier, likely)})
+		if len(likely) == 1 {
+			t.sole = append(t.sole, lead{words: o.Said, likely: likely})
+		}
 	}
 	for n, round := range r.rounds {
 		hit, missed := made(round, result.Faults, math.MaxInt64)
@@ -83,6 +86,23 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 	}
 	l.board.Spread(t.suspects...)
 	return r.narrow(ran, t)
+}
+
+// warnOfSoleSuspects takes back the ticks of the items at which a failed round points, although they have passed alone. A test may see
+// the damage only if it loses a race.
+func (l *listing) warnOfSoleSuspects(s *suspicion) {
+	for _, d := range s.sole {
+		items := d.likely
+		if first := items[0].After; first != nil {
+			items = union(l.itemsAt(*first), items)
+		}
+		text := plan.FindCommand + ": " + phrase.Cut(d.words, maxSummary) + "; a failed round had that in the pass with this fault, but a run with it alone did not"
+		for _, i := range items {
+			if l.board.Outcome(i).Standing == checklist.Survived {
+				l.board.Settle(checklist.Outcome{Standing: checklist.Warned, Text: text, Cause: s.run.run.Cause}, i)
+			}
+		}
+	}
 }
 
 // repeatedBy returns the finding that a single item has shown again: with a like fault, or in the same words on the same link.

@@ -22,6 +22,7 @@ import (
 type tested struct {
 	says     map[string]string // by the request whose reply is lost
 	isHidden bool              // beside another fault, a wrong result is only a warning
+	isRacy   bool              // it does not show with one fault
 	misleads bool              // the other faults of that pass look guilty, if there are any
 
 	faults sync.Map // by folder
@@ -47,6 +48,9 @@ func (w *tested) Rejudge(_ context.Context, dir string, _ suite.Record) (trial.O
 			continue
 		}
 		o := w.oddityAfter(f, faults)
+		if w.isRacy && len(o.During) == 1 {
+			continue
+		}
 		oddities = append(oddities, o)
 		if o.Grade == judge.WrongResult {
 			findings = append(findings, check.Finding{Check: plan.FindCommand, Verdict: check.Fail, Summary: o.Said, When: o.Warning.When})
@@ -55,7 +59,7 @@ func (w *tested) Rejudge(_ context.Context, dir string, _ suite.Record) (trial.O
 	outcome := trialtest.Finding(findings...)
 	outcome.Result.Faults = faults
 	outcome.Oddities = oddities
-	return outcome, nil
+	return outcome, (&runfolder.Folder{Dir: dir}).WriteResult(outcome.Result)
 }
 
 func (w *tested) oddityAfter(f check.Fault, all []check.Fault) judge.Oddity {
@@ -64,6 +68,9 @@ func (w *tested) oddityAfter(f check.Fault, all []check.Fault) judge.Oddity {
 	o.Warning = runfolder.Warning{Check: plan.FindCommand, Text: o.Said, When: pass[len(pass)-1].From}
 	if w.isHidden && len(pass) > 1 {
 		o.Grade = judge.Unexplained
+	}
+	if w.isRacy {
+		o.Unnoticed = []check.Fault{f}
 	}
 	if w.misleads {
 		o.Unnoticed = slices.DeleteFunc(slices.Clone(pass), func(other check.Fault) bool { return w.says[other.Request.Name] != "" })
@@ -91,5 +98,14 @@ func TestList_TracesTheFailureOfATestToItsFault(t *testing.T) {
 				t.Errorf("the failures are %+v, and the list is %+v", h.Failures, h.Checklist)
 			}
 		})
+	}
+}
+
+func TestList_GivesNoTickToTheOnlySuspectOfAFailedRound(t *testing.T) {
+	racy := &tested{says: map[string]string{charge: "twice"}, isRacy: true}
+	folder := world{change: func(o *hunt.Options) { o.Trials = trial.New(racy, o.Drawer.System) }}.list(t)
+	h := wantList(t, folder, check.Fail, checklist.Warned, chargeLost)
+	if !slices.ContainsFunc(h.Checklist.Entries, func(e checklist.Entry) bool { return e.Cause == h.Failures[0].Cause }) {
+		t.Error("the warning does not lead to the failure")
 	}
 }

@@ -26,7 +26,8 @@ type suspicion struct {
 	run      *listRun
 	ran      trial.Case
 	symptoms []trial.Symptom
-	isPart   bool // of another suspicion
+	isPart   bool   // of another suspicion
+	sole     []lead // see [trouble]
 }
 
 func (s *suspicion) isFailure() bool { return s.run != nil && s.ran.Result.Verdict == check.Fail }
@@ -94,6 +95,7 @@ type trouble struct {
 	suspects []checklist.Item
 	// wrongResult is set if the system has worked again after it. One bug then hides no other, and the likeliest suspect is first.
 	wrongResult string
+	sole        []lead // the wrong results that point at only one item
 }
 
 // narrow takes a run that has failed or is in doubt after some faults. The caller holds mu.
@@ -101,7 +103,7 @@ func (r *listRun) narrow(ran trial.Case, t trouble) error {
 	h, l := r.hunt, r.hunt.list
 	round, suspects := t.round, t.suspects
 	symptoms := h.symptomsOf(ran.Result)
-	s := &suspicion{items: suspects, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect}
+	s := &suspicion{items: suspects, since: h.beginningFor(suspects), run: r, ran: ran, symptoms: symptoms, isPart: round.IsSuspect, sole: t.sole}
 	for _, f := range l.findings {
 		isElsewhere := func(i checklist.Item) bool { return i.Place != f.item.Place }
 		if t.wrongResult == "" && !f.isKnown && f.saysAll(symptoms) && h.covers(f, s) && !slices.ContainsFunc(suspects, isElsewhere) {
@@ -259,6 +261,9 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 	err := s.run.record(s.ran, s.ran.Result.Faults, h.noteFailure)
 	if len(h.failures) > before { // the time for it has begun with its round
 		h.printedAt[h.failures[before].Cause] = s.since
+	}
+	if s.isFailure() {
+		h.list.warnOfSoleSuspects(s)
 	}
 	return errors.Join(err, os.RemoveAll(s.ran.Spec.Dir))
 }

@@ -262,7 +262,7 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 	if len(h.failures) > before { // the time for it has begun with its round
 		h.printedAt[h.failures[before].Cause] = s.since
 	}
-	if s.isFailure() {
+	if s.isFailure() && !s.run.run.Known {
 		h.list.warnOfSoleSuspects(s)
 	}
 	return errors.Join(err, os.RemoveAll(s.ran.Spec.Dir))

@@ -116,7 +116,7 @@ func (l *Line) Suspected(faults int, symptom string) {
 	if faults == 1 {
 		next = "which is now tried on a new system"
 	}
-	l.show(fmt.Sprintf("after a round of %s, %s: %s", count(faults, "fault"), next, line(symptom)), true)
+	l.show(fmt.Sprintf("a round points at %s, %s: %s", count(faults, "fault"), next, line(symptom)), true)
 }
 
 // Settled announces the warning or the doubt of a fault.

@@ -163,7 +163,7 @@ func (h *Hunt) survey(folder *runfolder.Folder) (checklist.Source, error) {
 		if x.Suite && x.Kind == runfolder.First {
 			source.Since = x.From
 		}
-		if x.Suite && !x.Kind.IsLast() {
+		if x.Suite && !x.Kind.IsLast() && x.To != 0 {
 			source.Passes++
 		}
 	}

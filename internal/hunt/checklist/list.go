@@ -28,7 +28,7 @@ type Source struct {
 	Completed []string // the services that have ended by themselves
 	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass. Without passes, it is 0.
 	Since  int64
-	Passes int // of the suite, in that run
+	Passes int // of the suite that have ended in that run
 	// WithForgotten adds forgotten connections even if the user has not asked for them. They then only give warnings.
 	WithForgotten bool
 }
@@ -121,7 +121,7 @@ func (l *lister) add(i Item) bool {
 	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
 		i.Finds = u.empty > 0 && i.Aim.Then.AtReply() && !i.Aim.Empty
 		if l.Passes > 0 {
-			i.PerPass = (u.served + l.Passes/2) / l.Passes
+			i.PerPass = perPass(u.served, l.Passes)
 		}
 	}
 	if i.Aim.Then.Halts() {
@@ -334,4 +334,12 @@ func (s *Survey) middleOfLoad() int64 {
 		}
 	}
 	return first + (last-first)/2
+}
+
+// perPass rounds up for a request that a pass makes several times. With one too few, no fault would reach the last test.
+func perPass(requests, passes int) int {
+	if nearest := (requests + passes/2) / passes; nearest < 2 {
+		return nearest
+	}
+	return (requests + passes - 1) / passes
 }

@@ -268,3 +268,11 @@ func TestList_TakesARandomWordForAValue(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestList_CountsEachRequestOfAPassAlthoughSomeAreNotYetRecorded(t *testing.T) {
+	records := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "POST /pay", "POST /pay", "POST /pay"))
+	items, _ := checklist.List(checklist.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1, Passes: 4})
+	if !slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Kind == checklist.LostReply && i.PerPass == 3 }) {
+		t.Errorf("%+v", items)
+	}
+}

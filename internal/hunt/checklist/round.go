@@ -326,7 +326,7 @@ func (t Timing) sharePass(a, b Item) bool {
 
 // spreadPasses returns in how many passes a fault is made again. A quick suite needs more, because a caller is left alone after each hit.
 func (t Timing) spreadPasses() int {
-	return min(max(2, int(longSuite/max(1, t.Suite))), mostHits)
+	return min(max(3, int(longSuite/max(1, t.Suite))), mostHits)
 }
 
 // mostItems returns how many can share a round.

@@ -107,7 +107,7 @@ func (h *Host) Disk() (*disk.Disk, error) {
 func (h *Host) Close() error {
 	var errs []error
 	for _, port := range h.ports {
-		errs = append(errs, port.release())
+		errs = append(errs, port.close())
 	}
 	return errors.Join(errs...)
 }

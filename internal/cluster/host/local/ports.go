@@ -3,6 +3,7 @@ package local
 import (
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"net"
 	"slices"
@@ -25,22 +26,32 @@ const (
 // reservation holds a node's loopback port while the node is down, so that no other cluster on this machine takes the port.
 type reservation struct {
 	port   int
-	socket int // bound, but not listening; -1 while the node may use the port
+	socket int       // bound, but not listening; -1 while the node may use the port
+	claim  io.Closer // see claimPort; nil once it is closed
 }
 
 // reservePort reserves a free port.
 func reservePort() (*reservation, error) {
 	for range portTries {
-		r := &reservation{port: firstPort + rand.IntN(lastPort-firstPort), socket: -1}
-		err := r.hold(false)
-		if err == nil {
-			return r, nil
-		}
+		r, err := reserve(firstPort + rand.IntN(lastPort-firstPort))
 		if !errors.Is(err, unix.EADDRINUSE) {
-			return nil, err
+			return r, err
 		}
 	}
 	return nil, fmt.Errorf("no free port from %d to %d in %d tries", firstPort, lastPort, portTries)
+}
+
+// reserve fails with EADDRINUSE if the port is not free.
+func reserve(port int) (*reservation, error) {
+	claim, err := claimPort(port)
+	if err != nil {
+		return nil, fmt.Errorf("reserve port %d: %w", port, err)
+	}
+	r := &reservation{port: port, socket: -1, claim: claim}
+	if err := r.hold(false); err != nil {
+		return nil, errors.Join(err, r.close())
+	}
+	return r, nil
 }
 
 // hold binds a socket to the port. If "again" is true, hold sets SO_REUSEADDR, because old connections of the node may still use the port.
@@ -74,7 +85,19 @@ func (r *reservation) release() error {
 	}
 	socket := r.socket
 	r.socket = -1
-	return unix.Close(socket)
+	// Any child that is starting has a copy of the socket until its exec. With this option, that does not block a node that sets it too.
+	err := unix.SetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_REUSEADDR, 1)
+	return errors.Join(err, unix.Close(socket))
+}
+
+// close lets other clusters choose the port.
+func (r *reservation) close() error {
+	err := r.release()
+	if r.claim != nil {
+		err = errors.Join(err, r.claim.Close())
+		r.claim = nil
+	}
+	return err
 }
 
 func (r *reservation) address() string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(r.port)) }

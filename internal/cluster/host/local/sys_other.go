@@ -4,6 +4,7 @@ package local
 
 import (
 	"errors"
+	"io"
 	"os/exec"
 	"syscall"
 )
@@ -17,3 +18,6 @@ func signalThread(int, int, syscall.Signal) error { return errLinuxOnly }
 
 // ProbeOrdinaryUser fails.
 func ProbeOrdinaryUser() error { return errLinuxOnly }
+
+// claimPort does nothing: no node can start here.
+func claimPort(int) (io.Closer, error) { return io.NopCloser(nil), nil }

@@ -166,7 +166,7 @@ func TestTable_NamesTheScenariosThatAKeyOpens(t *testing.T) {
 	if err := (&run{sys: sys, plan: &plan.Plan{}}).actions().Write(&text, sys, catalogue); err != nil {
 		t.Fatal(err)
 	}
-	if got := strings.Join(strings.Fields(text.String()), " "); !strings.Contains(got, "write `actions: transfer` that opens hand-over") {
+	if got := strings.Join(strings.Fields(text.String()), " "); !strings.Contains(got, "write `actions: transfer` that adds the scenarios: hand-over") {
 		t.Errorf("the table is:\n%s", &text)
 	}
 }

@@ -77,9 +77,9 @@ func opens(a system.Ability, sys *system.System, catalogue []*plan.Plan) string 
 	}
 	switch {
 	case len(alone) > 0:
-		return "that opens " + some(alone)
+		return "that adds the scenarios: " + some(alone)
 	case len(together) > 0:
-		return "with other keys, that opens " + some(together)
+		return "with other keys, that adds the scenarios: " + some(together)
 	}
 	return ""
 }

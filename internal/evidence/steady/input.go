@@ -51,14 +51,15 @@ const (
 
 // Request is one that asks for work. A caller that is no node is the load.
 type Request struct {
-	From, To string
-	Name     string
-	Answer   Answer
-	Opaque   bool // its protocol is not understood
-	Writes   bool // it is not known to be a read
-	Removes  bool // it takes data away, as DELETE and LPOP do
-	Took     time.Duration
-	Ended    int64
+	From, To  string
+	Name      string
+	StandsFor string // the name of another request that does the same work, if there is one
+	Answer    Answer
+	Opaque    bool // its protocol is not understood
+	Writes    bool // it is not known to be a read
+	Removes   bool // it takes data away, as DELETE and LPOP do
+	Took      time.Duration
+	Ended     int64
 }
 
 // signature is equal for requests that do the same.

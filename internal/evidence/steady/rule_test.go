@@ -226,3 +226,22 @@ func TestRule_AWorkerThatFollowsTheLoadIsRegular(t *testing.T) {
 		}
 	}
 }
+
+func TestRule_ARequestMayComeBackInAnotherForm(t *testing.T) {
+	for standsFor, want := range map[string]int{"EVALSHA a": 0, "EVALSHA b": 1} {
+		r := newSuiteRun()
+		r.BeginLoad(origin(r.age), Drivers, false)
+		for range 5 {
+			r.pass("EVALSHA a")
+		}
+		r.fault()
+		deadline := origin(r.age + recoveryTime)
+		for range 16 {
+			r.pass()
+			r.Note(Request{From: "app", To: "db", Name: "EVAL", StandsFor: standsFor, Writes: true, Ended: origin(r.age)})
+		}
+		if lacks := r.Missing(origin(r.age), deadline, Ended); len(lacks) != want {
+			t.Errorf("%s: this is missing: %+v", standsFor, lacks)
+		}
+	}
+}

@@ -251,6 +251,11 @@ func (t *Tracker) note(r Request) {
 	if f != nil && (one.from != "" || t.phase != idle) { // until then, only the harness calls from outside
 		t.noteFlow(f, r)
 	}
+	if r.StandsFor != "" && t.phase == healed {
+		if usual := t.flows[route{one.from, one.to, r.StandsFor}]; usual != nil {
+			t.noteFlow(usual, r)
+		}
+	}
 	if one.from != "" {
 		t.noteCaller(t.nodes[r.From], one, r, f != nil && f.every > 0)
 	} else if r.Writes && r.Answer == Served && t.phase != idle && !t.hasSuite {

@@ -16,6 +16,8 @@ type Purpose struct {
 	OneWay           bool // it needs no reply, so only the actions before a reply can hit it
 	// HasHeartbeat says that the protocol itself ends a wait on a dead connection, though only after minutes.
 	HasHeartbeat bool
+	// StandsFor names another request that does the same work, and in whose place a new connection sends this one.
+	StandsFor string
 }
 
 // Meaning is what the status of a reply says. The zero value is any other answer of a working server.

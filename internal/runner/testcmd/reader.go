@@ -20,7 +20,7 @@ var asksVersion = regexp.MustCompile(`(?i)^SELECT (pg_catalog\.|@@)?version$`)
 func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	p := reader.purposes.of(r.Kind)
 	p.Prepares = p.Prepares || (r.From != network.Clients && asksVersion.MatchString(r.Name))
-	one := steady.Request{From: r.From, To: r.To, Name: r.Name, Opaque: r.IsTurn(), Writes: p.MayWrite, Removes: p.Removes, Ended: r.Ended}
+	one := steady.Request{From: r.From, To: r.To, Name: r.Name, StandsFor: p.StandsFor, Opaque: r.IsTurn(), Writes: p.MayWrite, Removes: p.Removes, Ended: r.Ended}
 	if !r.Lone { // nobody waits for that, and a kernel may delay its acknowledgement
 		one.Took = time.Duration(r.Ended - r.Sent)
 	}

@@ -34,6 +34,7 @@ func (Protocol) Purpose(name string) request.Purpose {
 	return request.Purpose{
 		Prepares: only, MayWrite: !only && !reads.MatchString(name), Removes: removes.MatchString(name),
 		Begins: name == "MULTI", Commits: commits.MatchString(name), Aborts: name == "DISCARD", Greets: greets.MatchString(name),
+		StandsFor: byDigest(name),
 	}
 }
 

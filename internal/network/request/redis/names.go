@@ -69,6 +69,17 @@ func (w words) action() string {
 	}
 }
 
+// byDigest returns the name that a request with the text of a script has once Redis knows that script; "" for other requests.
+func byDigest(name string) string {
+	before, after, _ := strings.Cut(name, "EVAL")
+	isCommand := before == "" || before == "EXEC after "
+	hasText := strings.HasPrefix(after, " ") || strings.HasPrefix(after, "_RO ")
+	if !isCommand || !hasText {
+		return ""
+	}
+	return before + "EVALSHA" + after
+}
+
 func (w words) hasSubcommands() bool {
 	switch w[0] {
 	case "ACL", "CLIENT", "CLUSTER", "COMMAND", "CONFIG", "FUNCTION", "MEMORY", "OBJECT", "PUBSUB", "SCRIPT", "SENTINEL", "XGROUP", "XINFO":

@@ -134,6 +134,8 @@ func TestProtocol_Purpose(t *testing.T) {
 		{MayWrite: true}:                {"GETSET a", "GETEX a", "EVALSHA e0e1f9 a", "FCALL f", "PUBLISH a", "ZUNIONSTORE a", "SCRIPT FLUSH"},
 		{MayWrite: true, Removes: true}: {"BRPOP a", "BLMOVE a", "BZPOPMIN a", "GETDEL a", "XREADGROUP a"},
 		{MayWrite: true, Commits: true}: {"EXEC after SET a"},
+
+		{MayWrite: true, StandsFor: "EVALSHA e0e1f9 a"}: {"EVAL e0e1f9 a"},
 	} {
 		for _, name := range names {
 			if got := (redis.Protocol{}).Purpose(name); got != want {

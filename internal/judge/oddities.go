@@ -131,6 +131,9 @@ func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {
 	text := fmt.Sprintf("under a fault, %s; %s", s.Failure, u.doubtAbout(s))
 	if s.rejection != "" && s.meaning == suite.Stopped { // the same for each test that meets it
 		text = fmt.Sprintf("under a fault, %s, and a test failed on that; this status blames the client, who will not try again", s.rejection)
+		if s.followsRefusal {
+			text += "; but an earlier request of that pass had failed, which the test may have overlooked"
+		}
 	}
 	return runfolder.Warning{Check: plan.FindCommand, Text: text, When: u.commands.Executions[s.execution].To}
 }

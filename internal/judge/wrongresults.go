@@ -29,6 +29,8 @@ type Sighting struct {
 	execution int
 	fault     string // the last that had begun
 	rejection string // see [suite.Study.Rejection]
+
+	followsRefusal bool // that rejection does
 }
 
 // Key is equal for sightings that one control settles.
@@ -57,6 +59,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 				s.Next = u.firstStepAfter(x.To)
 				s.Over = u.stepsBefore(x)
 				s.rejection = study.Rejection(x.Seen, f)
+				s.followsRefusal = study.FollowsRefusal(x.Seen, s.rejection)
 				all = append(all, s)
 			}
 		}

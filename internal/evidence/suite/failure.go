@@ -16,6 +16,7 @@ type Failure struct {
 	Test      string        `json:"test,omitempty"`      // "": the suite has left no report
 	Assertion string        `json:"assertion,omitempty"` // what it has said, in one line or a few
 	Detail    string        `json:"detail,omitempty"`    // a line that explains an assertion; it is only quoted
+	Status    string        `json:"status,omitempty"`    // of HTTP, if the test has compared one but says only its own message
 	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
 	IsBrief   bool          `json:"brief,omitempty"`     // other tests have made all the waits of its try
 
@@ -107,7 +108,7 @@ func (f Failure) namesItsTime() bool {
 
 // quotesOneOf reports whether the test names the status of one of some errors of a try, as in "assert 503 == 200".
 func (f Failure) quotesOneOf(errors []string) bool {
-	return slices.ContainsFunc(number.FindAllString(f.wording(), -1), func(status string) bool {
+	return slices.ContainsFunc(number.FindAllString(f.wording()+" "+f.Status, -1), func(status string) bool {
 		return slices.ContainsFunc(errors, func(text string) bool { return strings.HasSuffix(text, " got "+status) })
 	})
 }

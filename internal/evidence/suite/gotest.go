@@ -2,6 +2,8 @@ package suite
 
 import (
 	"encoding/json"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -63,6 +65,11 @@ func (t goTest) failure(unusual []string) Failure {
 	f := Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
 	if strings.HasSuffix(assertion, ":") && at >= 0 && at+1 < len(unusual) {
 		f.Detail = phrase.Cut(strings.TrimSpace(unusual[at+1]), longestMessage)
+	} else if slices.ContainsFunc(unusual[:max(0, at)], unexpectedError.MatchString) {
+		f.Detail = "(the test had gone on after an unexpected error)"
 	}
 	return f
 }
+
+// unexpectedError matches the failure of testify's assert.NoError, which does not end its test.
+var unexpectedError = regexp.MustCompile(`^\s+Error:\s+Received unexpected error:$`)

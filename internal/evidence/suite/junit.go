@@ -6,6 +6,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -81,7 +82,7 @@ func failuresInSuites(suites []junit.Suite) (all []Failure) {
 		for _, t := range s.Tests {
 			if cause, hasFailed := errors.AsType[junit.Error](t.Error); hasFailed {
 				name := phrase.Cut(nameOf(s, t), longestMessage)
-				all = append(all, Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Took: t.Duration})
+				all = append(all, Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Status: comparedStatus(cause), Took: t.Duration})
 			}
 		}
 		all = append(all, failuresInSuites(s.Suites)...)
@@ -126,6 +127,16 @@ func assertionOf(cause junit.Error, test string) string {
 		}
 	}
 	return phrase.Cut(cause.Type, longestMessage)
+}
+
+// statusAfterMessage matches what pytest adds to the message of `assert reply.status_code == 200, reply.text`.
+var statusAfterMessage = regexp.MustCompile(`\nassert ([45]\d\d) (?:== |< |in [(\[{])[2-5]\d\d\b`)
+
+func comparedStatus(cause junit.Error) string {
+	if found := statusAfterMessage.FindStringSubmatch(cause.Message); found != nil {
+		return found[1]
+	}
+	return ""
 }
 
 // whyNotCollected returns the error for which pytest could not load a file, or "". Its message does not have that.

@@ -138,3 +138,14 @@ func TestReader_KeepsWhatAnAssertionSaysOfALongValue(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestReader_SaysThatATestWentOnAfterAnError(t *testing.T) {
+	const unexpected = "    a_test.go:1:\n\tError: \tReceived unexpected error:\n\t\tEOF\n"
+	for before, want := range map[string]bool{unexpected: true, "": false} {
+		output := "=== RUN   TestList\n" + before + "    a_test.go:2:\n\tError: \tShould be true\n--- FAIL: TestList (0.00s)\n"
+		got := new(Reader).Failed(Try{}, output, nil).Failures[0]
+		if got.Assertion != "Error: Should be true" || strings.Contains(got.String(), "had gone on") != want {
+			t.Error(got)
+		}
+	}
+}

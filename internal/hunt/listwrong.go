@@ -88,23 +88,6 @@ func (r *listRun) concludeWrongResults(ran trial.Case, source checklist.Source, 
 	return r.narrow(ran, t)
 }
 
-// warnOfSoleSuspects takes back the ticks of the items at which a failed round points, although they have passed since. A test may see
-// the damage only if it loses a race.
-func (l *listing) warnOfSoleSuspects(s *suspicion) {
-	for _, d := range s.sole {
-		items := d.likely
-		if first := items[0].After; first != nil {
-			items = union(l.itemsAt(*first), items)
-		}
-		text := plan.FindCommand + ": " + phrase.Cut(d.words, maxSummary) + "; a failed round points at this fault, but that did not recur when it was tried again"
-		for _, i := range items {
-			if l.board.Outcome(i).Standing == checklist.Survived {
-				l.board.Settle(checklist.Outcome{Standing: checklist.Warned, Text: text, Cause: s.run.run.Cause}, i)
-			}
-		}
-	}
-}
-
 // repeatedBy returns the finding that a single item has shown again: with a like fault, or in the same words on the same link.
 func (l *listing) repeatedBy(o judge.Oddity, likely []checklist.Item) (finding, bool) {
 	for _, f := range l.findings {

@@ -257,13 +257,18 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 		}
 	}
 	s.ran.Doubts = h.doubtsLeftBy(s)
+	if !s.isFailure() {
+		if err := h.warnOfUnconfirmed(s); err != nil {
+			return err
+		}
+	}
 	before := len(h.failures)
 	err := s.run.record(s.ran, s.ran.Result.Faults, h.noteFailure)
 	if len(h.failures) > before { // the time for it has begun with its round
 		h.printedAt[h.failures[before].Cause] = s.since
 	}
 	if s.isFailure() && !s.run.run.Known {
-		h.list.warnOfSoleSuspects(s)
+		err = errors.Join(err, h.warnOfSoleSuspects(s))
 	}
 	return errors.Join(err, os.RemoveAll(s.ran.Spec.Dir))
 }

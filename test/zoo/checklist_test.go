@@ -28,6 +28,8 @@ func TestChecklist(t *testing.T) {
 	for name, want := range map[string]verdicts{
 		"charges-again,pair":        fail("another test gets an error in the same pass").saying(chargeLost),
 		"charges-again,checks-last": fail("only the third order of a pass is checked").saying(chargeLost),
+		"charges-again,racy":        pass("a double charge that never shows again is not confirmed").saying("! reply lost"),
+		"limits-rate,fresh":         {right: []string{noVerdict}, why: "the suite uses up the quota of a sound server", says: "raise that rate limit"},
 		"retries":                   pass("the second charge has the key of the first").saying("✓ not done   ✓ reply lost"),
 		"charges-again":             fail("the second charge has another key").saying(chargeLost),
 	} {

@@ -198,7 +198,7 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 	said, err := cmd.CombinedOutput()
 	got := outcome{output: string(said), idleSuite: strings.Contains(string(said), "may only have waited too briefly")}
 	got.verdict = verdictOf(cmd)
-	if got.verdict == "" {
+	if got.verdict == noVerdict {
 		t.Fatalf("the harness gave no verdict: %v\n%s", err, details(c, got))
 	}
 	must(t, os.WriteFile(filepath.Join(dir, "output.txt"), said, 0o644))
@@ -214,7 +214,9 @@ func (z zoo) run(t *testing.T, c combination) outcome {
 	return got
 }
 
-// verdictOf returns "" if the harness has ended without one.
+// noVerdict means that the harness has ended with an error.
+const noVerdict = ""
+
 func verdictOf(ended *exec.Cmd) string {
 	return map[int]string{0: "pass", 1: "fail", 2: "unknown"}[ended.ProcessState.ExitCode()]
 }

@@ -10,11 +10,13 @@ import (
 
 // answersByItself counts an order, and answers it without the database if the reaction says so.
 func (s *service) answersByItself(w http.ResponseWriter) bool {
-	const poolSize = 3
+	const poolSize, quota = 3, 8
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.orders++
 	switch {
+	case s.reaction == "limits-rate" && s.orders > quota:
+		http.Error(w, "try again tomorrow", http.StatusTooManyRequests)
 	case s.lost && s.reaction == "hides-errors":
 		fmt.Fprintln(w, `{"errors": ["the connection is closed"]}`)
 	case s.lost && s.reaction == "keeps-dead-connection" && s.orders%poolSize == 0:

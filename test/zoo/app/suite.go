@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, sleeps-first, expects-error, redirected or rpc")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, racy, sleeps-first, expects-error, redirected or rpc")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -99,6 +99,8 @@ func (s suite) testOrder() error {
 		_, first := call("PUT", publishedServer+"/orders/"+freshID+"-1")
 		_, second := call("PUT", publishedServer+"/orders/"+freshID+"-2")
 		return errors.Join(first, second, s.order(freshID))
+	case "racy":
+		return s.racyOrder(freshID)
 	case "retries":
 		return orderTwice(freshID, "first")
 	case "retries-anew":
@@ -131,6 +133,18 @@ func (s suite) firstOrder(id string) error {
 		return err
 	}
 	return s.order(id)
+}
+
+// racyOrder stands for a test that seldom looks in time. On all systems together, it sees a double charge only once.
+func (s suite) racyOrder(id string) error {
+	err := s.order(id)
+	if err == nil || !strings.HasPrefix(err.Error(), "got 2") {
+		return err
+	}
+	if errors.Is(os.Mkdir("seen", 0o755), os.ErrExist) {
+		return nil
+	}
+	return err
 }
 
 // orderTwice is a client that repeats the charge of a failed order itself. With another key than "first", it pays twice if only a reply was lost.

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -86,6 +87,15 @@ func TestList_ADoubtThatRecursIsNoPass(t *testing.T) {
 	h := wantList(t, world{bugs: []bug{doubtAt("slow", charge, receipt)}}.list(t), check.Unknown, checklist.Unjudged)
 	if len(h.InDoubt) != 1 {
 		t.Errorf("after two faults together, the doubts are %+v", h.InDoubt)
+	}
+}
+
+func TestList_ADoubtThatDoesNotRecurIsAWarning(t *testing.T) {
+	w := world{bugs: []bug{doubtAt("slow", charge)}, shown: new(atomic.Bool)}
+	h := wantList(t, w.list(t), check.Pass, checklist.Unjudged)
+	var ending strings.Builder
+	if err := h.WriteEnding(&ending); err != nil || strings.Count(ending.String(), "slow; no single fault") != 1 {
+		t.Errorf("%v:\n%s", err, &ending)
 	}
 }
 

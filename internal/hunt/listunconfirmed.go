@@ -7,7 +7,6 @@ import (
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -15,14 +14,11 @@ import (
 
 // This file reports what a round has shown, although its faults have passed since. A test may see the damage only if it loses a race.
 
-// warnOfUnconfirmed takes a round in doubt, before its run is recorded. The caller holds mu.
+// warnOfUnconfirmed takes a round before its run is recorded. The caller holds mu.
 func (h *Hunt) warnOfUnconfirmed(s *suspicion) error {
 	const remark = "; no single fault of its round has confirmed that"
 	var warnings []runfolder.Warning
-	for _, f := range s.ran.Result.Findings {
-		if !runfolder.IsDoubt(f) || judge.BlamesHost(f.Excuse) {
-			continue
-		}
+	for _, f := range s.unconfirmed() {
 		d := trial.Doubt{Symptom: trial.SymptomOf(f).After(h.system, s.ran.Result.Faults), Excuse: f.Excuse}
 		isLeft := slices.ContainsFunc(s.ran.Doubts, func(left trial.Doubt) bool { return left.Cause == d.Cause })
 		if !isLeft && !h.lists(d) && !h.isKnown(failureOf(d)) {

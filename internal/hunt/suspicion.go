@@ -32,6 +32,16 @@ type suspicion struct {
 
 func (s *suspicion) isFailure() bool { return s.run != nil && s.ran.Result.Verdict == check.Fail }
 
+// unconfirmed returns the doubts of a round that has not failed, apart from those that a busy host explains.
+func (s *suspicion) unconfirmed() (all []check.Finding) {
+	for _, f := range s.ran.Result.Findings {
+		if !s.isFailure() && runfolder.IsDoubt(f) && !judge.BlamesHost(f.Excuse) {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
 // open returns the items that have no outcome yet.
 func (s *suspicion) open(board *checklist.Board) []checklist.Item {
 	return slices.DeleteFunc(slices.Clone(s.items), func(i checklist.Item) bool { return board.Outcome(i).Standing != checklist.Untried })
@@ -257,10 +267,8 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 		}
 	}
 	s.ran.Doubts = h.doubtsLeftBy(s)
-	if !s.isFailure() {
-		if err := h.warnOfUnconfirmed(s); err != nil {
-			return err
-		}
+	if err := h.warnOfUnconfirmed(s); err != nil {
+		return err
 	}
 	before := len(h.failures)
 	err := s.run.record(s.ran, s.ran.Result.Faults, h.noteFailure)
@@ -276,10 +284,7 @@ func (h *Hunt) closeUnexplained(s *suspicion) error {
 // doubtsLeftBy returns the doubts of a round that its smaller rounds have not dispelled: they have recurred after several faults together,
 // or no time was left to try them. A list that is all of its hunt says the latter itself, and can be continued.
 func (h *Hunt) doubtsLeftBy(s *suspicion) (all []trial.Doubt) {
-	for _, f := range s.ran.Result.Findings {
-		if s.isFailure() || !runfolder.IsDoubt(f) || judge.BlamesHost(f.Excuse) {
-			continue
-		}
+	for _, f := range s.unconfirmed() {
 		d := trial.Doubt{Symptom: trial.SymptomOf(f), Excuse: f.Excuse}
 		hadIt := func(whole *suspicion) bool {
 			return has(whole.items, s.items[0]) && finding{symptoms: whole.symptoms}.isLike([]trial.Symptom{d.Symptom})

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"os"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -46,6 +47,7 @@ type world struct {
 	misses string        // no fault hits the request of this name
 	hang   time.Duration // a run that has gone wrong takes so much longer
 	change func(*hunt.Options)
+	shown  *atomic.Bool // if it is not nil, only one run shows the bugs
 
 	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
 }
@@ -147,6 +149,9 @@ func (w world) run(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
 		}
 	}
 	outcome := w.judge(faults)
+	if outcome.Result.Verdict != check.Pass && w.shown != nil && w.shown.Swap(true) {
+		outcome = world{}.judge(faults)
+	}
 	if outcome.Result.Verdict != check.Pass && sleep.For(ctx, w.hang) != nil {
 		return interrupted(), nil
 	}

@@ -63,7 +63,7 @@ func (j *judgment) excuses() []Excuse {
 		excuse(excuseLeftovers, wrong, sources{check.Commands}, check.Allowed, j.suite.leftovers,
 			"After the faults, at most a tenth of the tests failed, each just as it does on [the data of an interrupted run](../guides/suite.md#tests-that-leave-data-behind). All others passed."),
 		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, j.suite.suiteItself,
-			"[Calibration](../guides/suite.md#calibration) was cancelled, or showed that the suite is not idempotent or is too flaky to judge."),
+			"[Calibration](../guides/suite.md#calibration) was cancelled, or showed that the suite is not idempotent or is too flaky to judge. Or it did not rule out that the suite has used up a rate limit."),
 		excuse("hung-command", late, sources{check.Commands}, check.Unknown, j.tries.hungCommand,
 			"A test command was killed at its time limit. A final check still fails if the steady state never came back."),
 		excuse(excuseShortWatch, []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.steady.shortWatch,

@@ -116,7 +116,7 @@ func (u *userSuite) warnings() (all []runfolder.Warning) {
 	for _, s := range u.gravestFirst() {
 		inRound := quoted[s.Round]
 		isSaid := func(other Sighting) bool {
-			return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection)
+			return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection) || (s.limit != "" && s.limit == other.limit)
 		}
 		if u.gradeOf(s) == WrongResult || len(inRound) == most || slices.ContainsFunc(inRound, isSaid) {
 			continue
@@ -134,6 +134,9 @@ func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {
 		if s.followsRefusal {
 			text += "; but an earlier request of that pass had failed, which the test may have overlooked"
 		}
+	}
+	if s.limit != "" && s.meaning == suite.Stopped {
+		text = fmt.Sprintf("%s, and a test failed on that, which may need no fault: %s", s.limit, suite.RaiseLimit)
 	}
 	return runfolder.Warning{Check: plan.FindCommand, Text: text, When: u.commands.Executions[s.execution].To}
 }

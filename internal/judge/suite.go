@@ -88,8 +88,8 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 		return because(studyCancelled)
 	case !u.isStudied() || u.record.Study.NoKills:
 		return because(u.doubtWithoutStudy(x))
-	case u.study().MayTrip(x.Seen) && slices.Contains(x.Seen.Errors, u.study().RateLimit()):
-		return because("but it meets that limit without faults, too: " + suite.RaiseLimit)
+	case u.spentLimit(x) != "":
+		return because("but " + u.spentLimit(x) + ", which may need no fault: " + suite.RaiseLimit)
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
 		return because("but without faults, too, the suite never passes again after it was interrupted: " + ownData +
 			"; or check the same in an eventually_ command")
@@ -99,6 +99,18 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 		return because("but the suite may be flaky: its runs without faults are not clearly better")
 	}
 	return nil
+}
+
+// spentLimit returns the error of a rate limit that the tries up to "last" may have used up; or else "". The calm tries of this run
+// do not add to those of the study, whose system had a limit of its own.
+func (u *userSuite) spentLimit(last runfolder.Execution) string {
+	var tries []suite.Try
+	for _, x := range u.commands.suiteTries() {
+		if x.Number <= last.Number {
+			tries = append(tries, x.Seen)
+		}
+	}
+	return u.record.Study.LimitSpentBy(tries)
 }
 
 // wasInterrupted reports whether a try has not got to its end since the last pass, and before the tries that end with "last". If a fault

@@ -65,6 +65,8 @@ func TestSuite_Verdicts(t *testing.T) {
 		"a wrong result that does not":     {sound, twice, thrice(pass), check.Unknown},
 		"a wrong result that is a flake":   {flaky, twice, thrice(pass), check.Pass},
 		"a rate limit":                     {limited, pass, thrice(tooMany), check.Unknown},
+		"a limit beyond the study":         {sound, pass, slices.Concat(calm, thrice(tooMany)), check.Unknown},
+		"a limit that the fault has spent": {sound, pass, thrice(tooMany), check.Fail},
 		"damage":                           {sound, refused, thrice(exists), check.Fail},
 		"leftovers":                        {trips, refused, thrice(exists), check.Unknown},
 		"could trip, but had no leftovers": {trips, pass, thrice(exists), check.Fail},

@@ -29,6 +29,7 @@ type Sighting struct {
 	execution int
 	fault     string // the last that had begun
 	rejection string // see [suite.Study.Rejection]
+	limit     string // see [suite.Study.QuotedLimit]
 
 	followsRefusal bool // that rejection does
 }
@@ -59,7 +60,8 @@ func (u *userSuite) sightings() (all []Sighting) {
 				s.Next = u.firstStepAfter(x.To)
 				s.Over = u.stepsBefore(x)
 				s.rejection = study.Rejection(x.Seen, f)
-				s.followsRefusal = study.FollowsRefusal(x.Seen, s.rejection)
+				s.followsRefusal = s.rejection != "" && study.FollowsRefusal(x.Seen, s.rejection)
+				s.limit = study.QuotedLimit(x.Seen, f)
 				all = append(all, s)
 			}
 		}

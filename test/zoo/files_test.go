@@ -173,6 +173,9 @@ func scenario(c combination) string {
 	if behaviour(c) == "repeats-write" {
 		steps = append(steps, awaitLine(hitReplicas(c)[0], "repeated a write"))
 	}
+	if c.reaction == "limits-burst" {
+		steps = append(steps, "{await: {printed: {of: app, line: over the limit}}, within: 2m}")
+	}
 	if c.hasLoad() && c.polls() {
 		steps = append(steps, "await: {ops: 2}") // these orders stay open if the service is stuck
 	}

@@ -6,7 +6,8 @@ import "fmt"
 const allSuites = "suites"
 
 // suites returns the combinations whose load and check is a plain test suite. Many need a study, so they are not crossed with other values.
-// Two reactions occur only here: a server sends a failed charge again, with the same key if it "retries", or a new one if it "charges-again".
+// Some reactions occur only here: a server sends a failed charge again, with the same key if it "retries", or a new one if it "charges-again".
+// One that "limits-burst" answers 429 after many orders, and one that "leaks-slots" after its first error.
 func suites() []combination {
 	all := []combination{
 		{suite: "fresh", kind: "server", reaction: "charges-again", fault: "request", file: "compose"},
@@ -32,6 +33,9 @@ func suites() []combination {
 		{suite: "polling", kind: "worker", reaction: "reconnects-late", fault: "partition", recovery: "15s"},
 		{suite: "many", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "cleans-last", kind: "server", reaction: "reconnects", fault: "request"},
+
+		{suite: "fresh", kind: "server", reaction: "limits-burst", fault: "request"},
+		{suite: "fresh", kind: "server", reaction: "leaks-slots", fault: "request"},
 	}
 	usual := combination{
 		style: "plain", start: "at-once", language: "go", restart: "no", load: "suite", check: "none",
@@ -59,6 +63,10 @@ func suiteOracle(c combination) verdicts {
 		return pass("a test gives up waiting for a worker that comes back in time").saying("may only have waited too briefly")
 	case c.reaction == "hangs":
 		return fail("the suite never again passes several times in a row")
+	case c.reaction == "limits-burst":
+		return unknown("the system is sound, but the suite uses up a limit that calibration does not reach").saying("raise that rate limit")
+	case c.reaction == "leaks-slots":
+		return fail("after one error, the server takes each order for one too many").saying("429")
 	case c.suite == "many":
 		return pass("one test of many trips over its own order").saying("only the other 40 tests have judged")
 	case c.suite == "cleans-last":

@@ -86,19 +86,3 @@ func (s Study) FollowsRefusal(t Try, text string) bool {
 	at := slices.IndexFunc(stops, func(stop Stop) bool { return stop.Error == text })
 	return at >= 0 && slices.ContainsFunc(stops, func(stop Stop) bool { return stop.Refused && stop.Ended < stops[at].Sent })
 }
-
-// RaiseLimit is the advice for a suite that meets a rate limit.
-const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the test"
-
-// RateLimit returns the error of a request that has met one in a study, and has kept the suite from passing again; or else "".
-func (s Study) RateLimit() string {
-	if !s.Stuck || len(s.Tripped) == 0 || s.OnlyTrips(s.Tripped[len(s.Tripped)-1]) {
-		return ""
-	}
-	for _, text := range s.unusualErrors(s.Tripped[len(s.Tripped)-1]) {
-		if strings.HasSuffix(text, " got 429") {
-			return text
-		}
-	}
-	return ""
-}

@@ -17,6 +17,9 @@ func (s *service) answersByItself(w http.ResponseWriter) bool {
 	switch {
 	case s.reaction == "limits-rate" && s.orders > quota:
 		http.Error(w, "try again tomorrow", http.StatusTooManyRequests)
+	case s.reaction == "limits-burst" && s.isOverLimit(), s.lost && s.reaction == "leaks-slots":
+		fmt.Println("over the limit")
+		http.Error(w, "try again later", http.StatusTooManyRequests)
 	case s.lost && s.reaction == "hides-errors":
 		fmt.Fprintln(w, `{"errors": ["the connection is closed"]}`)
 	case s.lost && s.reaction == "keeps-dead-connection" && s.orders%poolSize == 0:
@@ -25,6 +28,19 @@ func (s *service) answersByItself(w http.ResponseWriter) bool {
 		return false
 	}
 	return true
+}
+
+// isOverLimit allows more orders than a calibration makes. A minute after the last of them, it allows as many again. The caller holds mu.
+func (s *service) isOverLimit() bool {
+	const burst = 70
+	if s.orders == burst {
+		time.AfterFunc(time.Minute, func() {
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.orders = 0
+		})
+	}
+	return s.orders > burst
 }
 
 // greet makes a write for ever fewer orders, and then for none, as a service does that mails each customer once.

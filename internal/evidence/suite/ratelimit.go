@@ -1,0 +1,75 @@
+package suite
+
+import (
+	"regexp"
+	"slices"
+)
+
+// RaiseLimit is the advice for a suite that meets a rate limit.
+const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the test"
+
+// tooManyRequests matches an error of a try with the status of a rate limit, in HTTP or gRPC.
+var tooManyRequests = regexp.MustCompile(` got (429|grpc 8)$`)
+
+// limitIn returns the unusual error of a try that has the status of a rate limit; or else "".
+func (s Study) limitIn(t Try) string {
+	for _, text := range s.unusualErrors(t) {
+		if tooManyRequests.MatchString(text) {
+			return text
+		}
+	}
+	return ""
+}
+
+// QuotedLimit returns that error only if the failure of a test names it.
+func (s Study) QuotedLimit(t Try, f Failure) string {
+	if limit := s.limitIn(t); limit != "" && f.quotesOneOf([]string{limit}) {
+		return limit
+	}
+	return ""
+}
+
+// RateLimit returns the error of a request that has met one in a study, and has kept the suite from passing again; or else "".
+func (s Study) RateLimit() string {
+	if !s.Stuck || len(s.Tripped) == 0 {
+		return ""
+	}
+	last := s.Tripped[len(s.Tripped)-1]
+	if s.OnlyTrips(last) {
+		return ""
+	}
+	return s.limitIn(last)
+}
+
+// LimitSpentBy takes the tries of a run up to a lasting failure. It returns the error of a rate limit that these may have used up
+// themselves; or else "". A fault is to blame only if the error has never gone away, and the calm system has served as much.
+func (s Study) LimitSpentBy(tries []Try) string {
+	last := tries[len(tries)-1]
+	limit := s.limitIn(last)
+	isOtherRefusal := func(stop Stop) bool { return stop.Refused && !tooManyRequests.MatchString(stop.Error) }
+	if limit == "" || slices.ContainsFunc(s.stops(last), isOtherRefusal) {
+		return ""
+	}
+	isLimited := func(t Try) bool { return s.limitIn(t) != "" }
+	isPass := func(t Try) bool { return !t.HasFailed() && t.Served > 0 && len(s.unusualErrors(t)) == 0 }
+	first := slices.IndexFunc(tries, isLimited)
+	hasRefilled := slices.ContainsFunc(tries[first:], isPass)
+	isKnown := slices.ContainsFunc(slices.Concat(s.Calm, s.Tripped), isLimited)
+	if hasRefilled || isKnown || asksMore(tries[:first+1], s.calmPasses()) {
+		return limit
+	}
+	return ""
+}
+
+// asksMore reports whether some tries may have sent a request more often than some others.
+func asksMore(tries, others []Try) bool {
+	return len(tries) > len(others) || repetitions(tries) > repetitions(others)
+}
+
+// repetitions counts the requests that tests have sent again.
+func repetitions(tries []Try) (n int) {
+	for _, t := range tries {
+		n += t.Polls + t.Retried
+	}
+	return n
+}

@@ -1,0 +1,30 @@
+package suite
+
+import (
+	"slices"
+	"testing"
+)
+
+func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testing.T) {
+	const tooMany = "GET got 429"
+	pass := Try{Served: 1}
+	limited := Try{Failures: []Failure{{Test: "search"}}, Errors: []string{tooMany}, Stops: []Stop{{Error: tooMany}}}
+	broken := Try{Failures: limited.Failures, Errors: []string{tooMany, "PUT got 500"}, Stops: []Stop{{Error: "PUT got 500", Refused: true}}}
+	passes := func(n int, then ...Try) []Try { return append(slices.Repeat([]Try{pass}, n), then...) }
+	for name, c := range map[string]struct {
+		calm, run []Try
+		want      string
+	}{
+		"one try more than in the study": {passes(8), passes(8, limited), tooMany},
+		"as many tries":                  {passes(8), passes(7, limited, limited), ""},
+		"the limit refills":              {passes(8), passes(2, limited, pass, limited), tooMany},
+		"a test has polled":              {passes(8), passes(2, Try{Polls: 50}, limited), tooMany},
+		"the study has met it":           {passes(8, limited), passes(2, limited), tooMany},
+		"a service fails as well":        {passes(8), passes(20, broken), ""},
+		"a test expects the status":      {[]Try{{Errors: limited.Errors}}, passes(20, limited), ""},
+	} {
+		if got := (Study{Calm: c.calm}).LimitSpentBy(c.run); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}

@@ -29,7 +29,7 @@ func TestChecklist(t *testing.T) {
 		"charges-again,pair":        fail("another test gets an error in the same pass").saying(chargeLost),
 		"charges-again,checks-last": fail("only the third order of a pass is checked").saying(chargeLost),
 		"charges-again,racy":        pass("a double charge that never shows again is not confirmed").saying("! reply lost"),
-		"limits-rate,fresh":         {right: []string{noVerdict}, why: "the suite uses up the quota of a sound server", says: "raise that rate limit"},
+		"limits-rate,fresh":         {right: []string{noVerdict}, why: "the suite uses up the quota of a sound server", says: []string{"raise that rate limit"}},
 		"retries":                   pass("the second charge has the key of the first").saying("✓ not done   ✓ reply lost"),
 		"charges-again":             fail("the second charge has another key").saying(chargeLost),
 	} {
@@ -52,7 +52,7 @@ func TestChecklist(t *testing.T) {
 				cmdtest.SkipOnBusyHost(t, "the list did not end in time")
 			}
 			accused := strings.Count(string(said), "\n✗ ")
-			if !want.allow(verdict) || !strings.Contains(string(said), want.says) || accused > 1 {
+			if !want.allow(verdict) || want.flawsIn(string(said)) != "" || accused > 1 {
 				t.Fatalf("%s (%v), want %s with %q: %s\n%s", verdict, err, want.right[0], want.says, want.why, said)
 			}
 			t.Logf("%s", said)

@@ -12,5 +12,6 @@
 //   - zoo_test.go runs them.
 //
 // The fault abort needs transactions, so abort_test.go runs the program in bank on a real PostgreSQL.
-// nodejs_test.go skips time in a real Node.js, and servers_test.go and recovery_test.go have services with scenarios of their own.
+// nodejs_test.go skips time in a real Node.js, and redis_test.go sends scripts to a real Redis.
+// servers_test.go and recovery_test.go have services with scenarios of their own.
 package zoo

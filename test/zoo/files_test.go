@@ -214,6 +214,12 @@ func faultSteps(c combination) (begin, end string) {
 		if oneOf(c.suite, "expects-error", "redirected", "rpc") {
 			return "request: {from: app, name: PUT /charges/gift, then: lose}", ""
 		}
+		if c.suite == "own-message" {
+			return "request: {from: app, name: PUT /locks/session, then: lose-reply}", ""
+		}
+		if c.suite == "goes-on" {
+			return "request: {from: app, name: PUT /locks/session, then: lose}", ""
+		}
 		if c.suite == "many" && c.reaction == "reconnects" {
 			return "requests: {each: [{from: app, then: lose-reply}, {from: clients, name: DELETE /orders, then: lose}]}", ""
 		}

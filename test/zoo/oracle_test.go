@@ -1,19 +1,45 @@
 package zoo
 
-import "testing"
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
 
 // verdicts is the right verdict of a run, and the reason. It has two only where the rules allow both.
 type verdicts struct {
 	right []string
 	why   string
-	says  string // the output of the harness must contain it
+	says  []string // the output of the harness must contain each
+	omits []string // and none of these
 }
 
 func (v verdicts) allow(verdict string) bool { return oneOf(verdict, v.right...) }
 
 func (v verdicts) saying(text string) verdicts {
-	v.says = text
+	v.says = append(v.says, text)
 	return v
+}
+
+func (v verdicts) notSaying(text string) verdicts {
+	v.omits = append(v.omits, text)
+	return v
+}
+
+// flawsIn says what is wrong with the words of an output; "" if nothing is.
+func (v verdicts) flawsIn(output string) string {
+	var flaws []string
+	for _, text := range v.says {
+		if !strings.Contains(output, text) {
+			flaws = append(flaws, fmt.Sprintf("it does not say %q", text))
+		}
+	}
+	for _, text := range v.omits {
+		if strings.Contains(output, text) {
+			flaws = append(flaws, fmt.Sprintf("it says %q", text))
+		}
+	}
+	return strings.Join(flaws, ", and ")
 }
 
 func pass(why string) verdicts    { return verdicts{right: []string{"pass"}, why: why} }

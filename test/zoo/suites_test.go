@@ -36,6 +36,9 @@ func suites() []combination {
 
 		{suite: "fresh", kind: "server", reaction: "limits-burst", fault: "request"},
 		{suite: "fresh", kind: "server", reaction: "leaks-slots", fault: "request"},
+
+		{suite: "own-message", kind: "server", reaction: "reconnects", fault: "request"},
+		{suite: "goes-on", kind: "server", reaction: "reconnects", fault: "request"},
 	}
 	usual := combination{
 		style: "plain", start: "at-once", language: "go", restart: "no", load: "suite", check: "none",
@@ -71,6 +74,12 @@ func suiteOracle(c combination) verdicts {
 		return pass("one test of many trips over its own order").saying("only the other 40 tests have judged")
 	case c.suite == "cleans-last":
 		return unknown("the system is sound, but an interrupted test leaves an order behind").saying("never passes again after it was interrupted")
+	case c.suite == "own-message":
+		return pass("the test has compared a 503, which needs no experiment").notSaying("calibrat")
+	case c.suite == "goes-on":
+		return pass("the system is sound, but two tests go on after a refused login").
+			saying("the test had gone on after an unexpected error").
+			saying("an earlier request of that pass had failed")
 	}
 	return pass("the system is sound, and the suite fails only by itself, or while a service is away")
 }

@@ -129,15 +129,16 @@ func (z zoo) compare(t *testing.T, c combination) {
 			got = z.run(t, c)
 		}
 	}
+	flaws := want.flawsIn(got.output)
 	switch {
 	case want.allow(got.verdict) && got.slowStart:
 		t.Errorf("%s, but the system did not start\n%s", got.verdict, details(c, got))
 	case want.allow(got.verdict) && c.reacts() && !got.reacted:
 		t.Errorf("%s, but the service never lost its database\n%s", got.verdict, details(c, got))
-	case want.allow(got.verdict) && got.busyHost && !strings.Contains(got.output, want.says):
-		cmdtest.ExcuseOnBusyHost(t, fmt.Sprintf("it does not say %q", want.says))
-	case want.allow(got.verdict) && !strings.Contains(got.output, want.says):
-		t.Errorf("%s, but it does not say %q\n%s", got.verdict, want.says, details(c, got))
+	case want.allow(got.verdict) && got.busyHost && flaws != "":
+		cmdtest.ExcuseOnBusyHost(t, flaws)
+	case want.allow(got.verdict) && flaws != "":
+		t.Errorf("%s, but %s\n%s", got.verdict, flaws, details(c, got))
 	case want.allow(got.verdict):
 	case got.busyHost:
 		cmdtest.SkipOnBusyHost(t, "each call gave unknown")
@@ -156,7 +157,7 @@ func compareFolder(t *testing.T, harness, dir string, want verdicts) {
 	if verdict == "unknown" && hasBusyHost(lastFindings(t, dir)) {
 		cmdtest.SkipOnBusyHost(t, "each try gave unknown")
 	}
-	if !want.allow(verdict) || !strings.Contains(string(said), want.says) {
+	if !want.allow(verdict) || want.flawsIn(string(said)) != "" {
 		t.Fatalf("%s (%v), want %s: %s\n%s", verdict, err, want.right[0], want.why, said)
 	}
 }

@@ -26,7 +26,7 @@ const (
 func main() {
 	log.SetFlags(0)
 	if len(os.Args) < 2 {
-		log.Fatal("usage: app database|service|pooled|drive|check|suite [ARGUMENT]…")
+		log.Fatal("usage: app database|service|pooled|scripts|drive|check|suite [ARGUMENT]…")
 	}
 	go exitOnSIGTERM()
 	err := runPart(os.Args[1], os.Args[2:])
@@ -50,6 +50,9 @@ func runPart(part string, args []string) error {
 	case part == "drive":
 		drive(args[0])
 		return nil
+	case part == "scripts":
+		runScripts(args[0])
+		return nil
 	case part == "check":
 		return check(args[0])
 	}
@@ -62,6 +65,11 @@ func exitOnSIGTERM() {
 	<-signals
 	os.Exit(0)
 }
+
+// statusError is a status of HTTP other than 200.
+type statusError int
+
+func (e statusError) Error() string { return fmt.Sprint(int(e), " ", http.StatusText(int(e))) }
 
 // call makes one request, and returns the body of a successful reply.
 func call(method, url string) (string, error) {
@@ -83,7 +91,7 @@ func call(method, url string) (string, error) {
 		return "", err
 	}
 	if reply.StatusCode != http.StatusOK {
-		return "", fmt.Errorf("%s %s: %s", method, url, reply.Status)
+		return "", fmt.Errorf("%s %s: %w", method, url, statusError(reply.StatusCode))
 	}
 	return strings.TrimSpace(string(body)), nil
 }

@@ -69,6 +69,8 @@ func runService(args []string) error {
 		mux := http.NewServeMux()
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
 		mux.HandleFunc("PUT /gift", s.serveGift)
+		mux.HandleFunc("PUT /session", s.serveLogin)
+		mux.HandleFunc("GET /account", serveAccount)
 		return http.ListenAndServe(serverPort, mux)
 	case "poll":
 		if s.style == "backfills" {

@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, racy, sleeps-first, expects-error, redirected or rpc")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, racy, sleeps-first, expects-error, redirected, rpc, own-message or goes-on")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -57,6 +57,8 @@ func runSuite(args []string) error {
 		return s.runPair()
 	case "sleeps-first":
 		return s.runAfterSleeper()
+	case "goes-on":
+		return s.runPastLogin()
 	}
 	err = s.testOrder()
 	switch {
@@ -95,6 +97,8 @@ func (s suite) testOrder() error {
 		return inTurn(func() error { return s.firstOrder(fixedID) }, removeOrders)
 	case "expects-error", "redirected", "rpc":
 		return inTurn(func() error { return s.order(freshID) }, s.testGift)
+	case "own-message":
+		return inTurn(func() error { return s.order(freshID) }, testLoginAsPytest)
 	case "checks-last":
 		_, first := call("PUT", publishedServer+"/orders/"+freshID+"-1")
 		_, second := call("PUT", publishedServer+"/orders/"+freshID+"-2")

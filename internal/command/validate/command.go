@@ -54,6 +54,9 @@ func Run(ctx context.Context, s *launch.Launcher, out, warnings io.Writer) (chec
 	if err != nil {
 		return "", err
 	}
+	if table, err = confirm(ctx, s, rows, table, filepath.Join(dir, "validate-try-2")); err != nil {
+		return "", err
+	}
 	if err := rows.print(table); err != nil {
 		return "", err
 	}

@@ -13,9 +13,11 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
+const rowFailover = "failover"
+
 // failover compares the time from the loss of the leader to the next acknowledged write with the stated one.
 func (r *run) failover() Row {
-	row, stated := Row{Name: "failover", Result: Fails}, time.Duration(r.sys.Failover)
+	row, stated := Row{Name: rowFailover, Result: Fails}, time.Duration(r.sys.Failover)
 	const promise = "without it, a system that never recovers is unknown instead of failed"
 	if r.sys.FixedLeader != "" {
 		return Row{Name: row.Name, Result: Untried, Seen: "the leader is fixed"}
@@ -54,6 +56,7 @@ func (r *run) failover() Row {
 		if r.course.Machine.Waited > r.sys.ElectionTimeout(nil)/2 {
 			row.Result, row.Advice = Unknown, "the machine was too busy to judge that"
 		}
+		row.isLate = row.Result == Fails
 	default:
 		row.Result, row.Seen = Works, fmt.Sprintf("measured %v, stated %v", took, stated)
 	}
@@ -104,7 +107,7 @@ func (r *run) leadersShown() bool {
 	if len(calm) < 2 {
 		return true // nothing speaks against it
 	}
-	_, works := oneLeader(calm)
+	_, works := r.oneLeader(calm)
 	return works
 }
 

@@ -112,11 +112,11 @@ func (p *printer) printSettled(ctx context.Context, r *run) {
 func (r *run) settled(t Table) Table {
 	last := map[string]string{
 		"client": stepCalm, system.Leader.Key(): stepCalm, system.Commit.Key(): stepCalm, system.Term.Key(): stepReplaced,
-		rowDisk: stepDisk, rowPartition: stepHealed, "pause": stepResumed, "failover": stepReplaced, "kill": stepRestart,
+		rowDisk: stepDisk, rowPartition: stepHealed, "pause": stepResumed, rowFailover: stepReplaced, "kill": stepRestart,
 	}
 	return slices.DeleteFunc(t, func(row Row) bool {
 		switch {
-		case row.Result != Works && row.Result != Fails:
+		case row.Result != Works && row.Result != Fails, row.isLate:
 			return true
 		case row.Name == "programs", row.Name == "nodes", strings.HasPrefix(row.Name, "action "): // an action has a row once it has failed
 			return false

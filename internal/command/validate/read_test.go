@@ -170,3 +170,16 @@ func TestTable_NamesTheScenariosThatAKeyOpens(t *testing.T) {
 		t.Errorf("the table is:\n%s", &text)
 	}
 }
+
+func TestStatus_MayShowNoLeaderWhileNoWriteSucceeds(t *testing.T) {
+	for outcome, want := range map[load.Outcome]Result{load.Unknown: Works, load.OK: Fails} {
+		r := sound(t)
+		for _, s := range r.states[1:] {
+			s.Nodes[0].Leads = false
+			r.history = append(r.history, load.Operation{Kind: load.Put, Outcome: outcome, Return: s.At})
+		}
+		if row := r.status()[0]; row.Result != want {
+			t.Errorf("with writes that are %v: %+v, want %s", outcome, row, want)
+		}
+	}
+}

@@ -6,9 +6,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/pkg/harness/load"
 )
 
 // calm returns the states between the start of the nodes and the first fault.
@@ -28,7 +30,7 @@ func (r *run) status() Table {
 	for _, part := range []struct {
 		ability system.Ability
 		look    func([]runfolder.State) (seen string, works bool)
-	}{{system.Leader, oneLeader}, {system.Term, r.terms}, {system.Commit, commits}} {
+	}{{system.Leader, r.oneLeader}, {system.Term, r.terms}, {system.Commit, commits}} {
 		row := Row{Name: part.ability.Key(), Result: Works, Ability: part.ability}
 		if !r.sys.Has(part.ability) {
 			row = undescribed(row.Name, part.ability)
@@ -59,20 +61,34 @@ func unread(states []runfolder.State) string {
 }
 
 // oneLeader demands exactly one leader, or one in each group, in most states. The others may show an election.
-func oneLeader(states []runfolder.State) (string, bool) {
-	var good int
+// A state that rightly shows no leader does not count, because a stall of the host can make an election last.
+func (r *run) oneLeader(states []runfolder.State) (string, bool) {
+	var good, bad int
 	var one, other string
 	for _, s := range states {
 		if seen, ok := leadersOf(s); ok {
 			good, one = good+1, seen
 		} else {
 			other = seen
+			if !r.isLeaderless(s) {
+				bad++
+			}
 		}
 	}
-	if 2*good <= len(states) {
+	if good <= bad {
 		return other, false
 	}
 	return one, unread(states) == ""
+}
+
+// isLeaderless reports whether no node says that it leads, and the clients agree: no write succeeded around that time.
+func (r *run) isLeaderless(s runfolder.State) bool {
+	const around = int64(time.Second / 2) // the journal has a state each second
+	leads := func(n runfolder.Node) bool { return n.Leads }
+	wrote := func(op load.Operation) bool {
+		return op.Kind.Write() && op.Outcome == load.OK && op.Return > s.At-around && op.Return < s.At+around
+	}
+	return r.sys.Has(system.Clients) && !slices.ContainsFunc(s.Nodes, leads) && !slices.ContainsFunc(r.history, wrote)
 }
 
 // leadersOf describes who leads in a state, and reports whether that is as it should be.

@@ -29,6 +29,8 @@ type Row struct {
 	Seen    string
 	Advice  string         // what to write in the system file; "": nothing
 	Ability system.Ability // what scenarios call it; "": all need it, or none
+
+	isLate bool // it fails only because one failover took too long, which can be chance
 }
 
 // Table has a row for each ability.

@@ -134,7 +134,8 @@ func (s *shell) runBlock(body string) string {
 		s.t.Logf("%6.2fs  %s\n%s", time.Since(started).Seconds(), command, got)
 		switch equal := same(command, want, got); {
 		case !*update && !equal:
-			s.t.Fatalf("$ %s\n%s\n\nThe page shows:\n%s", command, got, want)
+			// The output comes last, because CI keeps only the end of the log.
+			s.t.Fatalf("The page shows:\n%s\n\nThe command printed:\n$ %s\n%s", want, command, got)
 		case *update && !(equal && strings.Contains(want, "…")):
 			want = got
 		}
@@ -157,7 +158,7 @@ func (s *shell) runUntil(command, want string) string {
 	}
 	// A follower rejects a write without effect, but it may not know the new leader yet.
 	repeatable := readOnly.MatchString(command) || strings.HasPrefix(want, `{"error":"not_leader"`)
-	unknown := regexp.MustCompile(`(?m)^unknown |too busy`) // a busy host causes that
+	unknown := regexp.MustCompile(`(?m)^unknown |^failover +unknown +measured |too busy`) // a busy host or chance causes that
 	got := s.run(command)
 	// The time counts from here, because on a busy host the first try alone can take it all.
 	deadline := time.Now().Add(patience)

@@ -207,6 +207,22 @@ func TestList_AFailureOfTheInstrumentsIsUnknown(t *testing.T) {
 	wantList(t, instrumented, check.Unknown, checklist.Failed, chargeLost)
 }
 
+func TestList_AFaultKeepsItsScenarioBesideALikeFailure(t *testing.T) {
+	folder := world{bugs: []bug{bugAt("twice", charge)}}.list(t)
+	failures, err := folder.Failures()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := folder.SaveFailure(huntfolder.Failure{Cause: "books", Key: failures[0].Key, Triggers: failures[0].Triggers}); err != nil {
+		t.Fatal(err)
+	}
+	var ending strings.Builder
+	err = wantList(t, folder, check.Fail, checklist.Failed, chargeLost).WriteEnding(&ending)
+	if err != nil || !strings.Contains(ending.String(), "\n  again:  harness test shop.yaml ") {
+		t.Errorf("%v:\n%s", err, &ending)
+	}
+}
+
 func TestList_IsShownAsText(t *testing.T) {
 	h := wantList(t, world{bugs: []bug{bugAt("<b>cart</b> \x1b[2Jis paid twice", charge)}}.list(t), check.Fail, checklist.Failed, chargeLost)
 	var ending, page, junit strings.Builder

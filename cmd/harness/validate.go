@@ -16,8 +16,8 @@ func newValidateCommand() *cobra.Command {
 	var c launch.Choices
 	cmd := &cobra.Command{
 		Use:   "validate SYSTEM|FILE",
-		Short: "Check a system file, start the system once, and say which capabilities work",
-		Long: "Check a system file, start the system once, and try each capability that the file describes. For what fails or is not " +
+		Short: "Check a system file, start the system, and say which capabilities work",
+		Long: "Check a system file, start the system, and try each capability that the file describes. For what fails or is not " +
 			"described, the table names the key to write. A scenario file is only checked.\n" +
 			"SYSTEM is one that comes with the harness: " + strings.Join(launch.SystemNames(), ", ") + ".\n\n" +
 			"Exit codes: 0 all that is described works, 1 something fails, 2 unknown or interrupted,\n" +

@@ -11,14 +11,34 @@ const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the t
 // tooManyRequests matches an error of a try with the status of a rate limit, in HTTP or gRPC.
 var tooManyRequests = regexp.MustCompile(` got (429|grpc 8)$`)
 
-// limitIn returns the unusual error of a try that has the status of a rate limit; or else "".
+// quoteOfLimit matches how a test names that status.
+var quoteOfLimit = regexp.MustCompile(`(?i)\b429\b|too many requests`)
+
+// limitIn returns the error of a try that has the status of a rate limit, unless a test expects it; or else "".
 func (s Study) limitIn(t Try) string {
-	for _, text := range s.unusualErrors(t) {
-		if tooManyRequests.MatchString(text) {
+	for _, text := range t.Errors {
+		isAsOften := func(calm Try) bool {
+			return slices.Contains(calm.Errors, text) && calm.stopsWith(text) >= t.stopsWith(text)
+		}
+		if tooManyRequests.MatchString(text) && !slices.ContainsFunc(s.calmPasses(), isAsOften) {
 			return text
 		}
 	}
+	namesLimit := func(f Failure) bool { return quoteOfLimit.MatchString(f.wording() + " " + f.Status) }
+	if !t.Legible && slices.ContainsFunc(t.Failures, namesLimit) { // as under TLS
+		return "a test says that it got 429"
+	}
 	return ""
+}
+
+// stopsWith counts reads too, unlike ErrorCounts.
+func (t Try) stopsWith(text string) (n int) {
+	for _, stop := range t.Stops {
+		if stop.Error == text {
+			n++
+		}
+	}
+	return n
 }
 
 // QuotedLimit returns that error only if the failure of a test names it.
@@ -55,15 +75,20 @@ func (s Study) LimitSpentBy(tries []Try) string {
 	first := slices.IndexFunc(tries, isLimited)
 	hasRefilled := slices.ContainsFunc(tries[first:], isPass)
 	isKnown := slices.ContainsFunc(slices.Concat(s.Calm, s.Tripped), isLimited)
-	if hasRefilled || isKnown || asksMore(tries[:first+1], s.calmPasses()) {
+	if hasRefilled || isKnown || !last.Legible || !s.hasServed(tries[:first+1]) {
 		return limit
 	}
 	return ""
 }
 
-// asksMore reports whether some tries may have sent a request more often than some others.
-func asksMore(tries, others []Try) bool {
-	return len(tries) > len(others) || repetitions(tries) > repetitions(others)
+// hasServed reports whether one calm system has served as many requests as some tries may have sent.
+func (s Study) hasServed(tries []Try) bool {
+	isEnough := func(calm []Try) bool {
+		passes := Study{Calm: calm}.calmPasses()
+		return len(passes) >= len(tries) && repetitions(passes) >= repetitions(tries)
+	}
+	second := min(max(s.SecondCalm, 0), len(s.Calm)) // it comes from a file
+	return isEnough(s.Calm[:second]) || isEnough(s.Calm[second:])
 }
 
 // repetitions counts the requests that tests have sent again.

@@ -8,8 +8,14 @@ import (
 func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testing.T) {
 	const tooMany = "GET got 429"
 	pass := Try{Served: 1}
-	limited := Try{Failures: []Failure{{Test: "search"}}, Errors: []string{tooMany}, Stops: []Stop{{Error: tooMany}}}
+	limited := Try{Legible: true, Failures: []Failure{{Test: "search"}}, Errors: []string{tooMany}, Stops: []Stop{{Error: tooMany}}}
 	broken := Try{Failures: limited.Failures, Errors: []string{tooMany, "PUT got 500"}, Stops: []Stop{{Error: "PUT got 500", Refused: true}}}
+	expects := Try{Errors: limited.Errors, Stops: limited.Stops}
+	twice := limited
+	twice.Stops = slices.Repeat(limited.Stops, 2)
+	besideLoad := limited
+	besideLoad.Legible = false
+	encrypted := Try{Failures: []Failure{{Test: "search", Assertion: "assert 429 == 200"}}}
 	passes := func(n int, then ...Try) []Try { return append(slices.Repeat([]Try{pass}, n), then...) }
 	for name, c := range map[string]struct {
 		calm, run []Try
@@ -21,10 +27,17 @@ func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testin
 		"a test has polled":              {passes(8), passes(2, Try{Polls: 50}, limited), tooMany},
 		"the study has met it":           {passes(8, limited), passes(2, limited), tooMany},
 		"a service fails as well":        {passes(8), passes(20, broken), ""},
-		"a test expects the status":      {[]Try{{Errors: limited.Errors}}, passes(20, limited), ""},
+		"a test expects the status":      {[]Try{expects}, passes(20, limited), ""},
+		"and another gets it too":        {[]Try{expects}, passes(20, twice), tooMany},
+		"other commands make requests":   {passes(8), passes(2, besideLoad), tooMany},
+		"only the test sees it":          {passes(8), passes(2, encrypted), "a test says that it got 429"},
 	} {
 		if got := (Study{Calm: c.calm}).LimitSpentBy(c.run); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
+	}
+	ofTwo := Study{Calm: passes(8)}.WithKillsOf(Study{Calm: passes(8)})
+	if got := ofTwo.LimitSpentBy(passes(10, limited)); got != tooMany {
+		t.Errorf("the passes of two systems add up: got %q", got)
 	}
 }

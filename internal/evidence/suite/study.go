@@ -8,6 +8,8 @@ import (
 // Study has the tries of the experiments with a suite. They run on a system of their own, which they may damage.
 type Study struct {
 	Calm []Try `json:"calm,omitempty"` // without any fault; none: the study did not get so far
+	// SecondCalm is the index from which on those are of a second system; 0: there was only one.
+	SecondCalm int `json:"second_calm,omitempty"`
 
 	Tripped []Try `json:"tripped,omitempty"`  // they have failed after a try that was killed halfway
 	Stuck   bool  `json:"stuck,omitempty"`    // the suite has not passed again after those; other experiments follow only if few tests fail
@@ -97,6 +99,7 @@ func (s Study) IsFlake(t Try) bool {
 
 // WithKillsOf returns a study without kills, completed by one that has made nothing else.
 func (s Study) WithKillsOf(other Study) Study {
+	s.SecondCalm = len(s.Calm)
 	s.Calm = slices.Concat(s.Calm, other.Calm)
 	s.Tripped = other.Tripped
 	s.Stuck = other.Stuck

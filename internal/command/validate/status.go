@@ -88,7 +88,8 @@ func (r *run) isLeaderless(s runfolder.State) bool {
 	wrote := func(op load.Operation) bool {
 		return op.Kind.Write() && op.Outcome == load.OK && op.Return > s.At-around && op.Return < s.At+around
 	}
-	return r.sys.Has(system.Clients) && !slices.ContainsFunc(s.Nodes, leads) && !slices.ContainsFunc(r.history, wrote)
+	hasClients := r.sys.Has(system.Clients) && r.course.Served
+	return hasClients && !slices.ContainsFunc(s.Nodes, leads) && !slices.ContainsFunc(r.history, wrote)
 }
 
 // leadersOf describes who leads in a state, and reports whether that is as it should be.

@@ -11,34 +11,21 @@ const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the t
 // tooManyRequests matches an error of a try with the status of a rate limit, in HTTP or gRPC.
 var tooManyRequests = regexp.MustCompile(` got (429|grpc 8)$`)
 
-// quoteOfLimit matches how a test names that status.
-var quoteOfLimit = regexp.MustCompile(`(?i)\b429\b|too many requests`)
+// quoteOfLimit matches how a test names that status, or compares it with one of success.
+var quoteOfLimit = regexp.MustCompile(`(?i)too many requests|(status|code|http|error|got)\W{1,4}429\b|\b429\D{1,24}20\d\b|\b20\d\D{1,24}429\b`)
 
 // limitIn returns the error of a try that has the status of a rate limit, unless a test expects it; or else "".
 func (s Study) limitIn(t Try) string {
-	for _, text := range t.Errors {
-		isAsOften := func(calm Try) bool {
-			return slices.Contains(calm.Errors, text) && calm.stopsWith(text) >= t.stopsWith(text)
-		}
-		if tooManyRequests.MatchString(text) && !slices.ContainsFunc(s.calmPasses(), isAsOften) {
+	for _, text := range s.unusualErrors(t) {
+		if tooManyRequests.MatchString(text) {
 			return text
 		}
 	}
-	namesLimit := func(f Failure) bool { return quoteOfLimit.MatchString(f.wording() + " " + f.Status) }
+	namesLimit := func(f Failure) bool { return f.Status == "429" || quoteOfLimit.MatchString(f.Assertion) }
 	if !t.Legible && slices.ContainsFunc(t.Failures, namesLimit) { // as under TLS
 		return "a test says that it got 429"
 	}
 	return ""
-}
-
-// stopsWith counts reads too, unlike ErrorCounts.
-func (t Try) stopsWith(text string) (n int) {
-	for _, stop := range t.Stops {
-		if stop.Error == text {
-			n++
-		}
-	}
-	return n
 }
 
 // QuotedLimit returns that error only if the failure of a test names it.

@@ -10,9 +10,12 @@ func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testin
 	pass := Try{Served: 1}
 	limited := Try{Legible: true, Failures: []Failure{{Test: "search"}}, Errors: []string{tooMany}, Stops: []Stop{{Error: tooMany}}}
 	broken := Try{Failures: limited.Failures, Errors: []string{tooMany, "PUT got 500"}, Stops: []Stop{{Error: "PUT got 500", Refused: true}}}
-	expects := Try{Errors: limited.Errors, Stops: limited.Stops}
-	twice := limited
-	twice.Stops = slices.Repeat(limited.Stops, 2)
+	var tape Tape
+	tape.Add(Request{Name: "GET", Error: tooMany})
+	expects := tape.Try()
+	tape.Add(Request{Name: "GET", Error: tooMany})
+	twice := tape.Try()
+	twice.Failures = limited.Failures
 	besideLoad := limited
 	besideLoad.Legible = false
 	encrypted := Try{Failures: []Failure{{Test: "search", Assertion: "assert 429 == 200"}}}
@@ -30,6 +33,7 @@ func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testin
 		"a test expects the status":      {[]Try{expects}, passes(20, limited), ""},
 		"and another gets it too":        {[]Try{expects}, passes(20, twice), tooMany},
 		"other commands make requests":   {passes(8), passes(2, besideLoad), tooMany},
+		"a number that is no status":     {passes(8), passes(20, Try{Failures: []Failure{{Assertion: "assert 429 == 430"}}}), ""},
 		"only the test sees it":          {passes(8), passes(2, encrypted), "a test says that it got 429"},
 	} {
 		if got := (Study{Calm: c.calm}).LimitSpentBy(c.run); got != c.want {

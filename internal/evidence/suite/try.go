@@ -12,7 +12,7 @@ type Try struct {
 	Errors      []string       `json:"errors,omitempty"`       // describes each kind of request that got an error or no reply
 	Stops       []Stop         `json:"stops,omitempty"`        // those requests, unless the suite has repeated them with success
 	Retried     int            `json:"retried,omitempty"`      // how many it has repeated so
-	ErrorCounts map[string]int `json:"error_counts,omitempty"` // without those of reads that were answered, since a test may poll
+	ErrorCounts map[string]int `json:"error_counts,omitempty"` // without those of reads that were answered, apart from 429, since a test may poll
 	Tests       int            `json:"tests,omitempty"`        // how many have passed; 0: unknown
 	Writes      Writes         `json:"writes,omitzero"`
 	// Former stands for all output of "go test -v". Users' files quote it from releases that did not read its single tests.
@@ -166,7 +166,7 @@ func (t *Tape) noteError(r Request, nth int) {
 	if t.try.ErrorCounts == nil {
 		t.try.ErrorCounts = map[string]int{}
 	}
-	isCounted := r.Refused || r.Writes
+	isCounted := r.Refused || r.Writes || tooManyRequests.MatchString(r.Error)
 	if isCounted && slices.Contains(t.try.Errors, r.Error) {
 		t.try.ErrorCounts[r.Error]++
 	}

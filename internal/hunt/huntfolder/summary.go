@@ -223,7 +223,7 @@ func (s *Summary) group(runs []Run, failures []Failure) {
 		isSame := func(o Failure) bool {
 			return o.Key != "" && o.Key == f.Key && !o.differs(f) && failed[o.Cause].Failure != nil
 		}
-		isListed := f.Item != "" // the checklist leads to its scenario
+		isListed := f.Item != ""                                              // the checklist leads to its scenario
 		if j := slices.IndexFunc(failures[:i], isSame); j >= 0 && !isListed { // another shard found it first
 			same := failed[failures[j].Cause]
 			same.Runs += g.Runs

@@ -65,10 +65,23 @@ func (t goTest) failure(unusual []string) Failure {
 	f := Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
 	if strings.HasSuffix(assertion, ":") && at >= 0 && at+1 < len(unusual) {
 		f.Detail = phrase.Cut(strings.TrimSpace(unusual[at+1]), longestMessage)
-	} else if slices.ContainsFunc(unusual[:max(0, at)], unexpectedError.MatchString) {
-		f.Detail = "(the test had gone on after an unexpected error)"
+	} else {
+		f.Detail = earlierError(unusual[:max(0, at)])
 	}
 	return f
+}
+
+// earlierError takes the lines above a failure. It returns a remark if the same test has got an error there.
+func earlierError(above []string) string {
+	for _, line := range slices.Backward(above) {
+		if goTurn.MatchString(line) || goResult.MatchString(line) {
+			break
+		}
+		if unexpectedError.MatchString(line) {
+			return "(the test had gone on after an unexpected error)"
+		}
+	}
+	return ""
 }
 
 // unexpectedError matches the failure of testify's assert.NoError, which does not end its test.

@@ -68,6 +68,7 @@ func failureOfOutput(lines, unusual []string) Failure {
 		f.Assertion, _ = telling(unusual)
 	}
 	f.Heading = headingAbove(lines[:max(0, at)])
+	f.Detail = earlierError(lines[:max(0, at)])
 	return f
 }
 

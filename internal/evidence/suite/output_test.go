@@ -141,11 +141,13 @@ func TestReader_KeepsWhatAnAssertionSaysOfALongValue(t *testing.T) {
 
 func TestReader_SaysThatATestWentOnAfterAnError(t *testing.T) {
 	const unexpected = "    a_test.go:1:\n\tError: \tReceived unexpected error:\n\t\tEOF\n"
-	for before, want := range map[string]bool{unexpected: true, "": false} {
+	for before, want := range map[string]bool{unexpected: true, "": false, unexpected + "=== RUN   TestList\n": false} {
 		output := "=== RUN   TestList\n" + before + "    a_test.go:2:\n\tError: \tShould be true\n--- FAIL: TestList (0.00s)\n"
-		got := new(Reader).Failed(Try{}, output, nil).Failures[0]
-		if got.Assertion != "Error: Should be true" || strings.Contains(got.String(), "had gone on") != want {
-			t.Error(got)
+		for _, end := range []string{"", "panic: runtime error: index out of range [0] with length 0\n"} {
+			got := new(Reader).Failed(Try{}, output+end, nil).Failures[0]
+			if got.Assertion != "Error: Should be true" || strings.Contains(got.String(), "had gone on") != want {
+				t.Error(got)
+			}
 		}
 	}
 }

@@ -80,9 +80,9 @@ func (s Study) Rejection(t Try, f Failure) string {
 	return ""
 }
 
-// FollowsRefusal reports whether a try has got an error only after a service had failed at another of its requests.
+// FollowsRefusal reports whether a try has got an error right after a service had failed at another of its requests.
 func (s Study) FollowsRefusal(t Try, text string) bool {
 	stops := s.stops(t)
 	at := slices.IndexFunc(stops, func(stop Stop) bool { return stop.Error == text })
-	return at >= 0 && slices.ContainsFunc(stops, func(stop Stop) bool { return stop.Refused && stop.Ended < stops[at].Sent })
+	return at >= 0 && stops[at].AfterRefusal
 }

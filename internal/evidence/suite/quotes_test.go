@@ -110,13 +110,23 @@ func TestJudge_AQuotedRedirectIsLikeAQuotedStatus(t *testing.T) {
 }
 
 func TestFollowsRefusal_GoesByTheOrderOfRequests(t *testing.T) {
-	for ended, want := range map[int64]bool{4: true, 9: false} {
-		try := Try{
-			Errors: []string{"GET got 401", "POST got 503"},
-			Stops:  []Stop{{Error: "GET got 401", Sent: 5, Ended: 6}, {Error: "POST got 503", Refused: true, Ended: ended}},
+	refused := Request{Name: "POST", Error: "POST got 503", Refused: true, Ended: 2}
+	for name, c := range map[string]struct {
+		before []Request
+		sent   int64
+		want   bool
+	}{
+		"right after it":          {[]Request{refused}, 5, true},
+		"beside it":               {[]Request{refused}, 1, false},
+		"after a further success": {[]Request{refused, {Name: "PUT", Sent: 3, Ended: 4}}, 5, false},
+	} {
+		var tape Tape
+		for _, r := range c.before {
+			tape.Add(r)
 		}
-		if got := (Study{}).FollowsRefusal(try, "GET got 401"); got != want {
-			t.Errorf("a refusal at %d: %v", ended, got)
+		tape.Add(Request{Name: "GET", Error: "GET got 404", Sent: c.sent, Ended: 6})
+		if got := (Study{}).FollowsRefusal(tape.Try(), "GET got 404"); got != c.want {
+			t.Errorf("%s: %v", name, got)
 		}
 	}
 }

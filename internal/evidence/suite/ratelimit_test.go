@@ -5,6 +5,14 @@ import (
 	"testing"
 )
 
+func TestStudy_KnowsTheWordsForALimitThatItCannotSee(t *testing.T) {
+	for _, said := range []string{"429 Client Error:  for url", "HTTP/1.1 429", "a status of 429", "server returned 429", "assert 429 == 404"} {
+		if (Study{}).LimitSpentBy([]Try{{Failures: []Failure{{Assertion: said}}}}) == "" {
+			t.Errorf("%q names no limit", said)
+		}
+	}
+}
+
 func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testing.T) {
 	const tooMany = "GET got 429"
 	pass := Try{Served: 1}

@@ -45,6 +45,8 @@ type Stop struct {
 	IsLast  bool   `json:"last,omitempty"`    // no request has succeeded after it
 	Sent    int64  `json:"sent,omitempty"`
 	Ended   int64  `json:"ended,omitempty"`
+	// AfterRefusal means that a request was refused before it, and that none has succeeded since.
+	AfterRefusal bool `json:"after_refusal,omitempty"`
 }
 
 func (s Stop) isAt(other Stop) bool { return s.Error == other.Error && s.Nth == other.Nth }
@@ -175,7 +177,9 @@ func (t *Tape) noteError(r Request, nth int) {
 		t.failingFrom = len(t.try.Stops)
 	}
 	if len(t.try.Stops) < mostErrors {
-		t.try.Stops = append(t.try.Stops, Stop{Error: r.Error, Nth: nth, Refused: r.Refused, IsLast: true, Sent: r.Sent, Ended: r.Ended})
+		stop := Stop{Error: r.Error, Nth: nth, Refused: r.Refused, IsLast: true, Sent: r.Sent, Ended: r.Ended}
+		stop.AfterRefusal = slices.ContainsFunc(t.try.Stops, func(s Stop) bool { return s.Refused && s.IsLast && s.Ended < r.Sent })
+		t.try.Stops = append(t.try.Stops, stop)
 	}
 }
 

@@ -87,7 +87,7 @@ found-hydra: build ## find that Ory Hydra 2.3.0 confirms a revocation that has f
 found-unleash: build found/unleash/node_modules ## find that Unleash exits after one lost connection, and loses a confirmed write; it needs Node.js 22
 	$(call prepare,unleash)
 	$(call shows,unleash,lost-insert,api exited by itself)
-	$(call shows,unleash,aborted-event,but gives 404)
+	$(call shows,unleash,aborted-event,context.*but gives 404)
 
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority

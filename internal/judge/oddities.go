@@ -135,8 +135,10 @@ func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {
 			text += "; but an earlier request of that pass had failed, which the test may have overlooked"
 		}
 	}
-	if s.limit != "" && !s.isWrong() {
+	if s.limit != "" && s.meaning == suite.Stopped {
 		text = fmt.Sprintf("%s, and a test failed on that, which may need no fault: %s", s.limit, suite.RaiseLimit)
+	} else if s.limit != "" {
+		text += "; " + suite.RaiseLimit
 	}
 	return runfolder.Warning{Check: plan.FindCommand, Text: text, When: u.commands.Executions[s.execution].To}
 }

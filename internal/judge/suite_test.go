@@ -92,6 +92,20 @@ func TestSuite_Verdicts(t *testing.T) {
 	}
 }
 
+func TestSuite_ThatMeetsARateLimitUnderFaultsGetsAdvice(t *testing.T) {
+	pass := suite.Try{Legible: true}
+	for idle, want := range map[time.Duration]string{0: "may need no fault", time.Second: "its work was lost"} {
+		limited := suite.Try{
+			Legible: true, Failures: []suite.Failure{{Test: "job", Assertion: "status 429"}}, Idle: idle, Polls: 1,
+			Errors: []string{"GET got 429"}, Stops: []suite.Stop{{Error: "GET got 429"}},
+		}
+		got := suiteCourse(t, &suite.Record{Study: suite.Study{Calm: []suite.Try{pass}, Complete: true}}, limited, pass).suite.warnings()
+		if len(got) != 1 || !strings.Contains(got[0].Text, want) || !strings.HasSuffix(got[0].Text, suite.RaiseLimit) {
+			t.Errorf("%+v, want %q", got, want)
+		}
+	}
+}
+
 func TestSuite_ThatGaveUpWaitingIsAWarning(t *testing.T) {
 	pass := suite.Try{Legible: true}
 	queued := suite.Try{Legible: true, Failures: []suite.Failure{{Test: "job", Assertion: "still queued"}}}

@@ -11,6 +11,11 @@ func TestStudy_KnowsTheWordsForALimitThatItCannotSee(t *testing.T) {
 			t.Errorf("%q names no limit", said)
 		}
 	}
+	for _, said := range []string{"HTTP 500 after 429 ms", "http://api/x/429", "at http_test.go:429", "response has 429 rows"} {
+		if (Study{}).LimitSpentBy([]Try{{Failures: []Failure{{Assertion: said}}}}) != "" {
+			t.Errorf("%q names a limit", said)
+		}
+	}
 }
 
 func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testing.T) {

@@ -116,7 +116,8 @@ func (u *userSuite) warnings() (all []runfolder.Warning) {
 	for _, s := range u.gravestFirst() {
 		inRound := quoted[s.Round]
 		isSaid := func(other Sighting) bool {
-			return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection) || (s.limit != "" && s.limit == other.limit)
+			hasSameLimit := s.limit != "" && s.limit == other.limit && s.meaning == other.meaning
+			return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection) || hasSameLimit
 		}
 		if u.gradeOf(s) == WrongResult || len(inRound) == most || slices.ContainsFunc(inRound, isSaid) {
 			continue

@@ -12,7 +12,8 @@ const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the t
 var tooManyRequests = regexp.MustCompile(` got (429|grpc 8)$`)
 
 // quoteOfLimit matches how a test names that status, or compares it with a usual one.
-var quoteOfLimit = regexp.MustCompile(`(?i)too many requests|429 client error|(status( of)?|code|http[/\d.]*|response|returned|error|got)\W{1,4}429\b|` +
+var quoteOfLimit = regexp.MustCompile(`(?i)too many requests|429 client error|` +
+	`(status|code|http[/\d.]*|respon\w+|return\w*|error|exception|got)( (of|is|was|with|a)){0,2}\W{1,8}429\b|` +
 	`\b429\D{1,24}[234]0\d\b|\b[234]0\d\D{1,24}429\b`)
 
 // limitIn returns the error of a try that has the status of a rate limit, unless a test expects it; or else "".

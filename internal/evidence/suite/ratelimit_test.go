@@ -6,7 +6,10 @@ import (
 )
 
 func TestStudy_KnowsTheWordsForALimitThatItCannotSee(t *testing.T) {
-	for _, said := range []string{"429 Client Error:  for url", "HTTP/1.1 429", "a status of 429", "server returned 429", "assert 429 == 404"} {
+	for _, said := range []string{
+		"responded with 429", "the status code was 429", "returns a 429", "HTTPException: 429", "status:     429",
+		"429 Client Error:  for url", "HTTP/1.1 429", "a status of 429", "server returned 429", "assert 429 == 404",
+	} {
 		if (Study{}).LimitSpentBy([]Try{{Failures: []Failure{{Assertion: said}}}}) == "" {
 			t.Errorf("%q names no limit", said)
 		}

@@ -88,8 +88,10 @@ func (u *userSuite) suiteItself(f check.Finding) []trouble {
 		return because(studyCancelled)
 	case !u.isStudied() || u.record.Study.NoKills:
 		return because(u.doubtWithoutStudy(x))
-	case u.spentLimit(x) != "":
-		return because("but " + u.spentLimit(x) + ", which may need no fault: " + suite.RaiseLimit)
+	}
+	switch limit := u.spentLimit(x); {
+	case limit != "":
+		return because("but " + limit + ", which may need no fault: " + suite.RaiseLimit)
 	case u.study().MayTrip(x.Seen) && u.wasInterrupted(x):
 		return because("but without faults, too, the suite never passes again after it was interrupted: " + ownData +
 			"; or check the same in an eventually_ command")

@@ -39,7 +39,7 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 	case isUnstudied && slices.ContainsFunc(warnings, isOfTest):
 		board.Release(p.open...)
 		return nil
-	case len(hit) == 1 && len(warnings) > 0:
+	case len(warnings) > 0 && r.rounds[n].IsOnly(hit[0], ran.Result.Faults):
 		p.reopenCleanFault(warnings)
 		return r.hunt.keepFor(hit[0], checklist.Outcome{Standing: checklist.Warned, Text: textOf(warnings[0])}, ran.Spec.Dir, board.Blame)
 	case r.hunt.o.ShrinkFor > 0:

@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"path/filepath"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )
 
@@ -48,6 +50,9 @@ func faultsBefore(p *plan.Plan, result runfolder.Result, when int64) (names []st
 // nameOfFault leaves out the name of its step, which the hunt has made up.
 func nameOfFault(f check.Fault) string {
 	f.Name = ""
+	if f.Request != nil && f.Request.Times > 1 {
+		f.Target += fmt.Sprintf(", %.0f times in a row", f.Effect[stage.EffectHits])
+	}
 	return phrase.Cut(f.String(), maxSummary/4)
 }
 

@@ -36,28 +36,45 @@ func TestChecklist(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			reaction, suite, hasSuite := strings.Cut(name, ",")
-			c := combination{
-				kind: "server", style: "plain", start: "at-once", reaction: reaction, language: "go", restart: "no", load: "drivers", check: "instant",
-				file: "system", recovery: "10s", longestTimeout: "none", fault: "request", target: "db",
-			}
+			c := listedServer(reaction)
 			if hasSuite {
 				c.suite, c.load, c.check = suite, "suite", "none"
 			}
-			dir := folder(t, c)
-			cmd := exec.CommandContext(t.Context(), z.harness, "checklist", z.write(t, c, dir), "--faults", "lose,lose-reply", "--parallel", "2", "--for", "4m")
-			cmd.Dir = dir
-			said, err := cmd.CombinedOutput()
-			verdict := verdictOf(cmd)
-			if verdict == "unknown" && strings.Contains(string(said), "not yet tried") {
-				cmdtest.SkipOnBusyHost(t, "the list did not end in time")
-			}
-			accused := strings.Count(string(said), "\n✗ ")
-			if !want.allow(verdict) || want.flawsIn(string(said)) != "" || accused > 1 {
-				t.Fatalf("%s (%v), want %s with %q: %s\n%s", verdict, err, want.right[0], want.says, want.why, said)
-			}
-			t.Logf("%s", said)
+			z.wantList(t, c, "lose,lose-reply", want)
 		})
 	}
+	t.Run("fails-over", func(t *testing.T) {
+		t.Parallel()
+		want := pass("the failover ends a series of resets early, and a single reset causes none").
+			saying("✓ not done").
+			saying("app now sends that to standby").
+			saying("times in a row")
+		z.wantList(t, listedServer("fails-over"), "lose", want)
+	})
+}
+
+func listedServer(reaction string) combination {
+	return combination{
+		kind: "server", style: "plain", start: "at-once", reaction: reaction, language: "go", restart: "no", load: "drivers", check: "instant",
+		file: "system", recovery: "10s", longestTimeout: "none", fault: "request", target: "db",
+	}
+}
+
+// wantList runs a checklist with some kinds of faults. It may accuse at most one.
+func (z zoo) wantList(t *testing.T, c combination, faults string, want verdicts) {
+	dir := folder(t, c)
+	cmd := exec.CommandContext(t.Context(), z.harness, "checklist", z.write(t, c, dir), "--faults", faults, "--parallel", "2", "--for", "4m")
+	cmd.Dir = dir
+	said, err := cmd.CombinedOutput()
+	verdict := verdictOf(cmd)
+	if verdict == "unknown" && strings.Contains(string(said), "not yet tried") {
+		cmdtest.SkipOnBusyHost(t, "the list did not end in time")
+	}
+	accused := strings.Count(string(said), "\n✗ ")
+	if !want.allow(verdict) || want.flawsIn(string(said)) != "" || accused > 1 {
+		t.Fatalf("%s (%v), want %s with %q: %s\n%s", verdict, err, want.right[0], want.says, want.why, said)
+	}
+	t.Logf("%s", said)
 }
 
 // servicesOf returns one combination for each style and reaction. Each has a crash of the database as its fault. The checklist has that

@@ -71,7 +71,11 @@ func systemFile(c combination, program string) object {
 		publish(c, "publish", db, app)
 	}
 	file["name"] = "zoo"
-	file["roles"] = object{"db": db, "app": app}
+	roles := object{"db": db, "app": app}
+	if c.reaction == "fails-over" {
+		roles["standby"] = object{"command": db["command"], "ports": db["ports"], "spared": true}
+	}
+	file["roles"] = roles
 	return file
 }
 

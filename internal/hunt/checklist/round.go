@@ -88,6 +88,14 @@ func (r *Round) Behind(f check.Fault) (Item, bool) {
 	return i, found && f.HadEffect() && (f.Request != nil) == (i.Aim.Then != "")
 }
 
+// IsOnly reports whether no other item of the round is behind any of some faults. A fault that was made only in part can do harm, too.
+func (r *Round) IsOnly(one Item, faults []check.Fault) bool {
+	return !slices.ContainsFunc(faults, func(f check.Fault) bool {
+		i, found := r.Behind(f)
+		return found && i.Name() != one.Name()
+	})
+}
+
 // Calm returns the steps that let the load run for some time before the first fault of a run.
 func Calm(length time.Duration) []plan.Step {
 	return []plan.Step{{Name: "calm", Action: &step.Await{Ops: 5}, After: yamlfile.Duration(length), Within: yamlfile.Duration(5 * time.Second)}}

@@ -39,6 +39,9 @@ type service struct {
 	resumeAt    time.Time // no request is made before this time
 	mustRewrite bool
 	orders      int // that it has got as a server
+
+	failuresInARow int
+	hasFailedOver  bool
 }
 
 func runService(args []string) error {
@@ -219,7 +222,8 @@ func (s *service) ask(method, path string) (string, error) {
 	if !s.connected() {
 		return "", errors.New("not connected")
 	}
-	answer, err := call(method, databaseURL+path)
+	answer, err := call(method, s.database()+path)
+	s.countFailures(err)
 	if err == nil {
 		err = s.rewrite()
 	}

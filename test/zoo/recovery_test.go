@@ -13,6 +13,20 @@ timeline:
 `
 }
 
+// afterUpkeep has its first fault as soon as a start-up job has ended.
+const afterUpkeep = `name: plan
+needs: tests
+timeline:
+  - {await: {printed: {of: app, line: tidied}}, within: 1m}
+  - request: {from: app, to: db, name: PUT /charges/*, then: lose}
+  - await: {ops: 2}
+`
+
+func TestZoo_StartUpJob(t *testing.T) {
+	server := combination{style: "tidies", reaction: "reconnects", suite: "fresh", load: "suite", check: "none", recovery: "3s"}
+	compareServer(t, server, afterUpkeep, pass("the job has run beside the load, which has not caused it").notSaying("in vain"))
+}
+
 // No check of the shop sees these failures. Only the rule for recovery does.
 func TestZoo_Recovery(t *testing.T) {
 	for name, c := range map[string]struct {

@@ -73,8 +73,7 @@ func (q inquiry) absentPoll(f *flow) (Lack, bool) {
 
 // mayHaveFinished reports whether a poll has stopped without a sign of trouble, at an age that no run has seen it outlive.
 func (q inquiry) mayHaveFinished(f *flow) bool {
-	known := q.known[f.from]
-	if known.LateEnd > 0 && known.outlives(q.learned[f.from].Watched) {
+	if q.hasOutlivedLateEnd(f.from) {
 		return false
 	}
 	hasRestarted := q.anyReplica(f.from, func(n *node) bool { return n.last.Began > f.last })
@@ -82,14 +81,19 @@ func (q inquiry) mayHaveFinished(f *flow) bool {
 	return f.wasQuiet || !q.hadTroubleSince(f.from, f.last) || mayBeTroubleOfAnother
 }
 
+// hasOutlivedLateEnd reports whether some work of a service has ended in an earlier run, at an age that it has since passed without faults.
+func (q inquiry) hasOutlivedLateEnd(service string) bool {
+	known := q.known[service]
+	return known.LateEnd > 0 && known.outlives(q.learned[service].Watched)
+}
+
 // absentWork is about a request that the load causes. It is missing once the load has gone on without it for three of its longest gaps.
 func (q inquiry) absentWork(f *flow) (Lack, bool) {
-	clock, ok := f.pace()
-	p := f.paces[clock]
-	isFrequentWrite := f.writes && (p.follows() || p.followsLate() || (f.loaded.slots >= leastHits && f.pause() <= lull))
-	if !ok || !(p.keepsUp() || isFrequentWrite) {
+	if !f.hasRecurred || !f.followsLoad() {
 		return Lack{}, false
 	}
+	clock, _ := f.pace()
+	p := f.paces[clock]
 	ticks := q.clock[clock] - q.clockAtHeal[clock]
 	isDue := ticks >= 3*p.longestGap
 	// The load must have asked for it after the time for recovery.
@@ -104,6 +108,7 @@ func (q inquiry) absentWork(f *flow) (Lack, bool) {
 	lack.Text = fmt.Sprintf("`%s` from %s to %s to succeed again, as it did under load", f.name, cmp.Or(f.from, "the load"), f.to)
 	lack.IsAwaited = lack.IsAwaited || q.now <= lastChance
 	lack.OfWork = true
+	lack.Unsure = q.mayHaveBeenJob(f)
 	lack.But = q.explainWork(f, p, hasHadChance)
 	if !isDue && lack.But == "" {
 		lack.But = "the suite has run too seldom after the faults to be sure"

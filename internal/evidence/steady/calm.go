@@ -108,6 +108,7 @@ func (t *Tracker) BeginLoad(now int64, load Load, disturbed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.phase = loaded
+	t.loadBegan = now
 	t.tainted = disturbed
 	t.hasSuite = load == Suite
 	for _, n := range t.all() {

@@ -31,6 +31,10 @@ type flow struct {
 
 	calmErrors int // of calm.served
 
+	seen        sightings
+	hasRecurred bool // in a later tick before the first fault, or in several ticks without a restart of its caller
+	hadLasted   bool // see hasLasted; at the first fault
+
 	every  time.Duration // the longest pause of a poll; 0: it is none
 	usual  vigour        // of a poll without faults
 	latest samples
@@ -183,6 +187,8 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 		f.loaded.add(r.Ended)
 	}
 	if t.phase >= loaded {
+		f.seen.add(t.clock)
+		f.hasRecurred = f.hasRecurred || f.seen.count >= leastHits
 		for clock := range clocks {
 			f.paces[clock].add(t.clock[clock], t.phase == loaded || (f.loaded.slots > 0 && f.epoch == t.epoch))
 		}

@@ -27,6 +27,8 @@ type Tracker struct {
 	names          []string // of the nodes, sorted
 	learned        State
 	tainted        bool // see Record.Disturbed
+	loadBegan      int64
+	doubtBegan     int64 // see Undecided
 	firstFault     int64
 	firstLook      int64
 	longestRefusal time.Duration // a request to a server that hangs shows only after so long
@@ -175,6 +177,7 @@ func (t *Tracker) noteExits(n *node, look Look, now int64) {
 func (t *Tracker) replaceLife(n *node, look Look, now int64) {
 	if t.phase >= disturbed && look.CleanExits == 0 {
 		t.epoch++
+		t.forgetSightings(n.Service)
 	}
 	hasCalledBefore := n.firstRequest != 0 && n.firstRequest < look.Began
 	if t.phase == idle && hasCalledBefore && look.CleanExits == 0 { // a loop polls once in each process

@@ -54,6 +54,23 @@ func (s *service) greet(id string) {
 	}
 }
 
+// beginUpkeep starts a job that runs once in each process. Its timer happens to fire during the twelfth order.
+func (s *service) beginUpkeep() {
+	const firesAt, writes = 12, 40
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.style != "tidies" || s.orders != firesAt {
+		return
+	}
+	go func() {
+		for range writes {
+			_, _ = call("DELETE", databaseURL+"/leases")
+			time.Sleep(pace / 20)
+		}
+		fmt.Println("tidied")
+	}()
+}
+
 // work does a job of a worker. After its first error, one that "drops-jobs" only files them under another name.
 func (s *service) work(id string) error {
 	if s.lost && s.reaction == "drops-jobs" { // only this goroutine has changed it

@@ -152,6 +152,7 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 	}
 	err := s.charge(id)
 	s.greet(id)
+	s.beginUpkeep()
 	switch {
 	case err != nil && s.reaction == "retries":
 		err = s.charge(id)

@@ -50,7 +50,7 @@ func faultsBefore(p *plan.Plan, result runfolder.Result, when int64) (names []st
 // nameOfFault leaves out the name of its step, which the hunt has made up.
 func nameOfFault(f check.Fault) string {
 	f.Name = ""
-	if f.Request != nil && f.Request.Times > 1 {
+	if f.Request != nil && f.Request.Times > 0 && f.Effect[stage.EffectHits] > 1 {
 		f.Target += fmt.Sprintf(", %.0f times in a row", f.Effect[stage.EffectHits])
 	}
 	return phrase.Cut(f.String(), maxSummary/4)

@@ -22,20 +22,17 @@ type stepError struct {
 func (e *stepError) Error() string { return e.text }
 func (e *stepError) Unwrap() error { return e.err }
 
-// delay returns for how long the harness has held up the timeline. The times of later steps move by as much.
-func (r *run) delay() time.Duration { return r.quiet.Held() + r.steady.Waited() }
-
 // steps carries out steps in order, up to the first that fails. "round" tells the rounds of repetitions apart, so that each makes its own
 // random choices.
 func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error {
-	start := time.Now().Add(-r.delay())
+	start := time.Now().Add(-r.quiet.Held())
 	for i := range steps {
 		st := &steps[i]
 		r.phase(st.Name, st.Line())
 		if r.commands.IsSuiteTheLoad() {
 			r.watch.showSuiteAsLoad(r.commands.SuiteTime())
 		}
-		wait := max(time.Duration(st.After), pauseBefore(steps, i, r.o.StepPause), time.Until(start.Add(r.delay()+time.Duration(st.At))))
+		wait := max(time.Duration(st.After), pauseBefore(steps, i, r.o.StepPause), time.Until(start.Add(r.quiet.Held()+time.Duration(st.At))))
 		if err := r.quiet.Sleep(ctx, wait); err != nil {
 			return err
 		}

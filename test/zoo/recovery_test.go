@@ -13,18 +13,24 @@ timeline:
 `
 }
 
-// afterUpkeep has its first fault as soon as a start-up job has ended.
-const afterUpkeep = `name: plan
+// afterJob has its first fault as soon as a start-up job has ended, and the step's other conditions hold.
+func afterJob(conditions string) string {
+	return `name: plan
 needs: tests
 timeline:
-  - {await: {printed: {of: app, line: tidied}}, within: 1m}
+  - {await: {printed: {of: app, line: tidied}, ` + conditions + `}, within: 1m}
   - request: {from: app, to: db, name: PUT /charges/*, then: lose}
   - await: {ops: 2}
 `
+}
 
 func TestZoo_StartUpJob(t *testing.T) {
 	server := combination{style: "tidies", reaction: "reconnects", suite: "fresh", load: "suite", check: "none", recovery: "3s"}
-	compareServer(t, server, afterUpkeep, pass("the job has run beside the load, which has not caused it").notSaying("in vain"))
+	sound := pass("the job has run beside the load, which has not caused it")
+	t.Run("the scenario waits", func(t *testing.T) {
+		compareServer(t, server, afterJob("steady: true"), sound.notSaying("DELETE /leases"))
+	})
+	t.Run("a second try decides", func(t *testing.T) { compareServer(t, server, afterJob("steady: false"), sound) })
 }
 
 // No check of the shop sees these failures. Only the rule for recovery does.

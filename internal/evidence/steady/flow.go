@@ -187,7 +187,7 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 		f.loaded.add(r.Ended)
 	}
 	if t.phase >= loaded {
-		f.seen.add(t.clock)
+		f.seen.add(t.clock, r.Ended)
 		f.hasRecurred = f.hasRecurred || f.seen.count >= leastHits
 		for clock := range clocks {
 			f.paces[clock].add(t.clock[clock], t.phase == loaded || (f.loaded.slots > 0 && f.epoch == t.epoch))

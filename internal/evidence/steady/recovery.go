@@ -149,7 +149,7 @@ func (t *Tracker) Blame(lacks []Lack) {
 		n := t.nodes[lack.Node]
 		n.blamed = n.blamed || lack.IsFailure()
 		if lack.IsFailure() && !isSure {
-			n.stoppedAt = t.ageAt(n, lack.flow.last)
+			n.stoppedAt = t.ageAt(n, max(lack.flow.last, n.last.Began)) // an earlier process may have made the request
 		}
 	}
 }

@@ -1,27 +1,27 @@
 package steady
 
 import (
-	"cmp"
 	"fmt"
 	"time"
 )
 
 // This file tells the requests that the load causes from those of a service's start-up jobs, which may run during the first passes.
 
-// longestDoubt is how long the load goes on, at most, only to show whether a request is regular.
-const longestDoubt = 15 * time.Second
+// leastWork is how long a request must have recurred until it is no longer taken for a job.
+const leastWork = 2 * time.Second
 
-// sightings counts the ticks of the load in which a flow has succeeded since its caller was started. A burst counts once.
+// sightings counts the ticks of the load in which a flow has succeeded since its caller was started. A brief burst counts once.
 type sightings struct {
 	count int
 	tick  [clocks]int // of the latest
+	when  int64       // likewise
 }
 
-func (s *sightings) add(tick [clocks]int) {
-	if s.count == 0 || tick != s.tick {
-		s.count++
+func (s *sightings) add(tick [clocks]int, when int64) {
+	isNew := tick != s.tick && time.Duration(when-s.when) >= slot
+	if s.count == 0 || isNew {
+		*s = sightings{s.count + 1, tick, when}
 	}
-	s.tick = tick
 }
 
 // forgetSightings takes a restart of a service. Its start-up jobs run again, which makes them no more regular.
@@ -41,25 +41,26 @@ func (f *flow) followsLoad() bool {
 	return ok && (p.keepsUp() || (f.writes && isFrequent))
 }
 
-// hasLasted reports whether the flow has come in several ticks, and for as many passes as it was absent at first.
+// hasLasted reports whether the flow has come for some time, in several ticks, and for as many passes as it was absent at first.
 func (f *flow) hasLasted() bool {
 	p := f.paces[passes]
-	return f.seen.count >= regularSlots && p.last >= 2*p.first
+	span := time.Duration(f.loaded.last - f.loaded.first)
+	return span >= leastWork && f.seen.count >= regularSlots && p.last >= 2*p.first
 }
 
 // Undecided names a request that may be caused by the load or by a start-up job; "" if there is none, or a decision would take too long.
-// The load should go on without faults until then.
+// The load should go on without faults until then. A request is given some time, because a worker may only have a slow job.
 func (t *Tracker) Undecided(now int64) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.doubtBegan = cmp.Or(t.doubtBegan, now)
 	onePass := time.Duration(now-t.loadBegan) / time.Duration(max(1, t.clock[passes]))
-	if onePass > longestPoll || time.Duration(now-t.doubtBegan) > longestDoubt {
+	if t.phase != loaded || onePass > longestPoll {
 		return ""
 	}
 	for _, f := range t.allFlows {
 		isWork := f.from != "" && f.every == 0 && f.isDemanded() && f.followsLoad()
-		if isWork && !f.hasLasted() && !t.hasStopped(f, now) {
+		hasEnded := t.hasStopped(f, now) && time.Duration(now-f.last) > calmWatch
+		if isWork && !f.hasLasted() && !hasEnded {
 			return fmt.Sprintf("`%s` from %s to %s", f.name, f.from, f.to)
 		}
 	}

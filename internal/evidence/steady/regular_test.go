@@ -33,9 +33,9 @@ func TestUndecided_TellsAStartUpJobFromWorkOfTheLoad(t *testing.T) {
 		later      int   // in each further pass
 		mostPasses int
 	}{
-		"two jobs, in both first passes":   {[]int{2, 2}, 0, 2},
-		"a job across the end of a pass":   {[]int{0, 5, 5}, 0, 2},
-		"a job that outlasts quick passes": {[]int{0, 0, 0, 0, 0, 0, 5, 5, 5, 5}, 0, 3},
+		"two jobs, in both first passes":   {[]int{2, 2}, 0, 4},
+		"a job across the end of a pass":   {[]int{0, 5, 5}, 0, 4},
+		"a job that outlasts quick passes": {[]int{0, 0, 0, 0, 0, 0, 5, 5, 5, 5}, 0, 4},
 		"work in each of two passes":       {[]int{2, 2}, 2, 1},
 		"work in each of three passes":     {[]int{2, 2, 2}, 2, 0},
 		"a worker that lags":               {[]int{0, 0, 0, 5, 5}, 5, 2},
@@ -58,13 +58,25 @@ func TestUndecided_TellsAStartUpJobFromWorkOfTheLoad(t *testing.T) {
 	}
 }
 
-func TestUndecided_EndsIfTheLoadHangs(t *testing.T) {
+func TestUndecided_OutlastsASlowJobOfAWorker(t *testing.T) {
 	r := newSuiteRun()
 	r.BeginLoad(origin(r.age), Suite, false)
-	r.passWith(tick, 1)
-	r.passWith(tick, 1)
-	if r.Undecided(origin(r.age)) == "" || r.Undecided(origin(r.age+longestDoubt+tick)) != "" {
-		t.Error("the first fault must wait, but not for ever")
+	for _, jobs := range []int{2, 2, 0, 0, 0} {
+		r.passWith(second/2, jobs)
+	}
+	if r.Undecided(origin(r.age)) == "" {
+		t.Error("the first fault may begin, and the worker's request is never demanded")
+	}
+}
+
+func TestMissing_ABurstAcrossATickIsNoProofOfWork(t *testing.T) {
+	r := newSuiteRun()
+	r.BeginLoad(origin(r.age), Suite, false)
+	r.passWith(second, 2)
+	r.passWith(slot/5, 2)
+	r.passWith(3*second, 2)
+	if lacks := r.lacksAfterRound(); len(lacks) != 1 || !lacks[0].Unsure {
+		t.Errorf("this is missing: %+v", lacks)
 	}
 }
 
@@ -81,6 +93,9 @@ func TestMissing_ABriefRequestOfALongSuiteNeedsASecondRun(t *testing.T) {
 		if what := r.Undecided(origin(r.age)); what != "" {
 			t.Errorf("the first fault waits for %s", what)
 		}
+		r.fault()
+		r.age += time.Minute
+		r.See(origin(r.age), []Look{{Node: "app", Began: origin(r.age), Runs: true}})
 		return r, r.lacksAfterRound()
 	}
 	r, first := run(nil)

@@ -28,7 +28,6 @@ type Tracker struct {
 	learned        State
 	tainted        bool // see Record.Disturbed
 	loadBegan      int64
-	doubtBegan     int64 // see Undecided
 	firstFault     int64
 	firstLook      int64
 	longestRefusal time.Duration // a request to a server that hangs shows only after so long

@@ -98,7 +98,8 @@ func (r *Round) IsOnly(one Item, faults []check.Fault) bool {
 
 // Calm returns the steps that let the load run for some time before the first fault of a run.
 func Calm(length time.Duration) []plan.Step {
-	return []plan.Step{{Name: "calm", Action: &step.Await{Ops: 5}, After: yamlfile.Duration(length), Within: yamlfile.Duration(5 * time.Second)}}
+	wait := &step.Await{Ops: 5, Steady: true}
+	return []plan.Step{{Name: "calm", Action: wait, After: yamlfile.Duration(length), Within: yamlfile.Duration(5 * time.Second)}}
 }
 
 // writer writes the steps of a round.

@@ -28,6 +28,12 @@ type Drivers interface {
 // Flooding is [Drivers] of which many more can start at once, each for one time.
 type Flooding interface{ Flood() error }
 
+// SteadyState learns what services do under load, until the first fault.
+type SteadyState interface {
+	// AwaitRegular waits, for a limited time, until the load has shown which of their requests are regular.
+	AwaitRegular(context.Context) error
+}
+
 // Meter sees the requests of the drivers.
 type Meter interface {
 	// Served returns how many are known to have been served.

@@ -37,7 +37,8 @@ type Await struct {
 	CaughtUp    selector.Selector `yaml:"caught_up"` // all of these have committed everything that any node has committed
 	Printed     Printed           `yaml:"printed"`
 	Exited      Exited            `yaml:"exited"`
-	Quiet       yamlfile.Duration `yaml:"quiet"` // no term begins for this long, counted from when everything else holds
+	Quiet       yamlfile.Duration `yaml:"quiet"`  // no term begins for this long, counted from when everything else holds
+	Steady      bool              `yaml:"steady"` // the load has shown which requests of services are regular
 }
 
 func (*Await) Key() string  { return "await" }
@@ -50,6 +51,7 @@ func (a *Await) Needs() []system.Ability {
 		need  system.Ability
 	}{
 		{a.Fired != "", system.Messages},
+		{a.Steady, system.Services},
 		{a.Receiving.Given(), system.Receiving},
 		{a.Terms > 0 || a.LostTerms > 0 || a.Quiet > 0, system.Term},
 		{a.Leader.Given() || a.Elected.Given() || a.NotLeader.Given() || a.LostTerms > 0 || a.Quiet > 0, system.Leader},
@@ -177,6 +179,11 @@ func (a *Await) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 	}
 	if err := awaitQuiet(ctx, s, time.Duration(a.Quiet)); err != nil {
 		return nil, err
+	}
+	if a.Steady && s.Steady != nil {
+		if err := s.Steady.AwaitRegular(ctx); err != nil {
+			return nil, err
+		}
 	}
 	if printer != "" {
 		return []string{printer}, nil

@@ -33,9 +33,6 @@ func (l *Load) Validate(v stage.Value) {
 	yamlfile.OneOf(v.Value, "word", *l, []Load{LoadPause, LoadDrain, LoadResume, LoadBurst, LoadTrickle, LoadFlood})
 }
 
-// Stops reports whether clients begin no operation after the step.
-func (l *Load) Stops() bool { return *l == LoadPause || *l == LoadDrain }
-
 func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
 	switch {
 	case s.Load == nil: // test commands have their own pace
@@ -48,10 +45,10 @@ func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string,
 		s.Load.Pace().Burst()
 	}
 	for _, load := range s.Loads() {
-		if l.Stops() {
-			load.Pause()
-		} else {
+		if *l != LoadPause && *l != LoadDrain {
 			load.Resume()
+		} else {
+			load.Pause()
 		}
 	}
 	if drivers, can := s.Drivers.(stage.Flooding); can && *l == LoadFlood {

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -16,7 +15,6 @@ import (
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
-	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
@@ -45,9 +43,8 @@ type Steady struct {
 	faulted       bool
 	deadline      int64 // when the time for recovery has ended or will end
 	warnings      []steady.Warning
-	waited        time.Duration // see Waited
-	unnoticed     string        // see [steady.Record.Unnoticed]
-	unnoticedThen string        // likewise, when the time for recovery ran out
+	unnoticed     string // see [steady.Record.Unnoticed]
+	unnoticedThen string // likewise, when the time for recovery ran out
 	dead          deadConnections
 	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
@@ -154,50 +151,27 @@ func (s *Steady) Learn(ctx context.Context) error {
 	return s.Write()
 }
 
-// Before ends the learning if a step begins the first fault, or ends a round without any. A step that stops the load waits for what only
-// the load can show.
+// Before ends the learning if a step begins the first fault, or ends a round without any.
 func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 	_, begins := st.Action.(stage.Fault)
 	if s != nil && begins && s.faulted {
 		now, _ := s.look()
 		s.tracker.NoteFault(now)
 	}
-	endsLearning := begins || IsSkip(st) || plan.IsCheckpoint(*st)
-	if s == nil || s.faulted || !(endsLearning || stopsLoad(st)) {
+	if s == nil || s.faulted || !(begins || IsSkip(st) || plan.IsCheckpoint(*st)) {
 		return nil
 	}
-	defer s.on.Doing.Linger("observing the services under load before the first fault, " + learningTime)()
-	began := time.Now()
-	defer func() { s.waited += time.Since(began) }()
-	if !endsLearning {
-		return s.await(ctx, s.undecided)
+	if s.hasAwaitBehind(st) {
+		if err := s.AwaitRegular(ctx); err != nil {
+			return err
+		}
 	}
 	s.faulted = true
-	err := s.await(ctx, func(now int64) string { return cmp.Or(s.tracker.NotWorking(now), s.undecided(now)) })
+	defer s.on.Doing.Linger("observing the services under load before the first fault, " + learningTime)()
+	err := s.await(ctx, s.tracker.NotWorking)
 	s.tracker.BeginFaults(record.Monotonic())
 	s.tracker.NoteFault(record.Monotonic())
 	return err
-}
-
-// Waited returns for how long Before has held up the timeline.
-func (s *Steady) Waited() time.Duration {
-	if s == nil {
-		return 0
-	}
-	return s.waited
-}
-
-func stopsLoad(st *plan.Step) bool {
-	load, isOfLoad := st.Action.(*step.Load)
-	return isOfLoad && load.Stops()
-}
-
-// undecided names a request that only further load can show to be regular.
-func (s *Steady) undecided(now int64) string {
-	if load := s.load(); load == steady.Ended || load == steady.SelfChecked {
-		return ""
-	}
-	return s.tracker.Undecided(now)
 }
 
 // AwaitReturn waits until the steady state has come back after the faults, and has lasted. "longestStart" is that of any node so far.

@@ -54,21 +54,16 @@ func (s *service) greet(id string) {
 	}
 }
 
-// beginUpkeep starts a job that runs once in each process. Its timer happens to fire during the twelfth order.
-func (s *service) beginUpkeep() {
-	const firesAt, writes = 12, 40
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.style != "tidies" || s.orders != firesAt {
-		return
+// tidiesAfter is the age at which a server "tidies". The harness has begun the load by then.
+const tidiesAfter = 7 * time.Second
+
+// tidy is a job that runs once in each process, and lasts for a few passes of a suite.
+func tidy() {
+	for range 40 {
+		_, _ = call("DELETE", databaseURL+"/leases")
+		time.Sleep(pace / 20)
 	}
-	go func() {
-		for range writes {
-			_, _ = call("DELETE", databaseURL+"/leases")
-			time.Sleep(pace / 20)
-		}
-		fmt.Println("tidied")
-	}()
+	fmt.Println("tidied")
 }
 
 // work does a job of a worker. After its first error, one that "drops-jobs" only files them under another name.

@@ -69,6 +69,9 @@ func runService(args []string) error {
 		if s.style == "sweeps" {
 			go sweep()
 		}
+		if s.style == "tidies" {
+			time.AfterFunc(tidiesAfter, tidy)
+		}
 		mux := http.NewServeMux()
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
 		mux.HandleFunc("PUT /gift", s.serveGift)
@@ -152,7 +155,6 @@ func (s *service) serveOrder(w http.ResponseWriter, r *http.Request) {
 	}
 	err := s.charge(id)
 	s.greet(id)
-	s.beginUpkeep()
 	switch {
 	case err != nil && s.reaction == "retries":
 		err = s.charge(id)

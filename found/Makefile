@@ -84,10 +84,11 @@ found-hydra: build ## find that Ory Hydra 2.3.0 confirms a revocation that has f
 	$(call shows,hydra,lost-delete,a revoked token is still active)
 
 .PHONY: found-unleash
-found-unleash: build found/unleash/node_modules ## find that Unleash exits after one lost connection, and loses a confirmed write; it needs Node.js 22
+found-unleash: build found/unleash/node_modules ## find that Unleash exits after one lost connection, and loses confirmed writes; it needs Node.js 22
 	$(call prepare,unleash)
 	$(call shows,unleash,lost-insert,api exited by itself)
 	$(call shows,unleash,aborted-event,context.*but gives 404)
+	$(call shows,unleash,lost-delete,was removed.*is still there)
 
 .PHONY: found-mongodb
 found-mongodb: build ## find writes that MongoDB loses with w: 1, and none with w: majority

@@ -47,7 +47,7 @@ func (t *tries) settle(ctx context.Context) (c trial.Case, err error) {
 			err = fmt.Errorf("%s: panic: %v\n%s", t.one.Name, p, debug.Stack())
 		}
 	}()
-	t.present = t.spec(1)
+	t.present = t.spec(1, seedOfTry(t.launcher.Seed, 1))
 	if ctx.Err() != nil {
 		c.Result = runfolder.Result{Verdict: check.Unknown, Summary: "not run: interrupted", Interrupted: true}
 		return c, nil
@@ -84,15 +84,20 @@ func (t *tries) terms() trial.Terms {
 
 func (t *tries) next(ended trial.Case) trial.Spec {
 	_, _ = t.end(ended, nil) // only a try that could not run has an error
-	t.present = t.spec(t.present.Try + 1)
+	try := t.present.Try + 1
+	seed := seedOfTry(t.launcher.Seed, try)
+	if ended.KeepsSeed() {
+		seed = t.present.Seed
+	}
+	t.present = t.spec(try, seed)
 	t.screen.Started(t.name())
 	return t.present
 }
 
-func (t *tries) spec(try int) trial.Spec {
+func (t *tries) spec(try int, seed uint64) trial.Spec {
 	s := t.launcher
 	spec := trial.Spec{
-		Plan: t.one.Plan, Dir: folderOfTry(t.folder, t.one, try), Seed: seedOfTry(s.Seed, try), Try: try,
+		Plan: t.one.Plan, Dir: folderOfTry(t.folder, t.one, try), Seed: seed, Try: try,
 		StepPause: s.StepPause, Watch: s.Watch, Holder: s.Holder,
 		Progress: func(p stage.Progress) { t.screen.Progress(t.name(), p) },
 	}

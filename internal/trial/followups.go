@@ -79,7 +79,8 @@ func ofAVerdict() []FollowUp {
 		replaces = "The new try replaces the run."
 	)
 	return []FollowUp{{
-		Name: "longer observation", Runs: nextTry, Outcome: replaces,
+		Name: "longer observation", Outcome: replaces,
+		Runs:    "The next try, up to `--tries`. To observe a service, it keeps the seed. A hunt goes on with its next scenario instead.",
 		When:    "The run is unknown, and has shown that a service must be observed for longer, or that a final check changes data.",
 		applies: (*inquiry).hasTaught, make: (*inquiry).tryAgain, isTry: true,
 	}, {

@@ -12,7 +12,7 @@ import (
 // DefaultTries is the usual maximum number of tries.
 const DefaultTries = 5
 
-// Tries are the terms on which a scenario may run again, as a new try with its own folder, seed and report.
+// Tries are the terms on which a scenario may run again, as a new try with its own folder and report.
 type Tries struct {
 	Most int
 	// Judgeable says that the scenario usually reaches a verdict, because it is in the catalogue or plants a bug.
@@ -20,6 +20,9 @@ type Tries struct {
 	// Next is called with a try that has ended, and returns the next one.
 	Next func(ended Case) Spec
 }
+
+// KeepsSeed reports whether the next try must make the same random choices. It decides on a failure that others could miss.
+func (c Case) KeepsSeed() bool { return judge.NeedsLongerWatch(c.Result) }
 
 // mayTryAgain reports whether the run is unknown, another could tell more, and a try is left.
 func (q *inquiry) mayTryAgain() bool {

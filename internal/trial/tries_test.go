@@ -39,3 +39,13 @@ func TestSettle_Tries(t *testing.T) {
 		})
 	}
 }
+
+func TestCase_KeepsSeedOnlyForALongerWatch(t *testing.T) {
+	for letter, want := range map[byte]bool{'w': true, 'c': false, 's': false, 'n': false} {
+		var c trial.Case
+		c.Result = letters()[letter].Result
+		if c.KeepsSeed() != want {
+			t.Errorf("after %c, the next try keeps the seed: %v", letter, !want)
+		}
+	}
+}

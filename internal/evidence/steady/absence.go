@@ -89,7 +89,7 @@ func (q inquiry) hasOutlivedLateEnd(service string) bool {
 
 // absentWork is about a request that the load causes. It is missing once the load has gone on without it for three of its longest gaps.
 func (q inquiry) absentWork(f *flow) (Lack, bool) {
-	if !f.hasRecurred || !f.followsLoad() {
+	if f.mayBeOfStart || !f.followsLoad() {
 		return Lack{}, false
 	}
 	clock, _ := f.pace()

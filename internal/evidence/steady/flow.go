@@ -31,9 +31,9 @@ type flow struct {
 
 	calmErrors int // of calm.served
 
-	seen        sightings
-	hasRecurred bool // in a later tick before the first fault, or in several ticks without a restart of its caller
-	hadLasted   bool // see hasLasted; at the first fault
+	seen         sightings
+	mayBeOfStart bool // see noteRestart
+	hadLasted    bool // see hasLasted; at the first fault
 
 	every  time.Duration // the longest pause of a poll; 0: it is none
 	usual  vigour        // of a poll without faults
@@ -188,7 +188,7 @@ func (t *Tracker) noteFlow(f *flow, r Request) {
 	}
 	if t.phase >= loaded {
 		f.seen.add(t.clock, r.Ended)
-		f.hasRecurred = f.hasRecurred || f.seen.count >= leastHits
+		f.mayBeOfStart = f.mayBeOfStart && f.seen.count < leastHits
 		for clock := range clocks {
 			f.paces[clock].add(t.clock[clock], t.phase == loaded || (f.loaded.slots > 0 && f.epoch == t.epoch))
 		}

@@ -108,7 +108,6 @@ func (t *Tracker) settleFlows(now int64) {
 		if loaded := f.latest.vigour(); loaded != (vigour{}) {
 			f.usual = vigour{min(f.usual.rate, loaded.rate), min(f.usual.waiters, loaded.waiters)}
 		}
-		_, f.hasRecurred = f.pace()
 		f.hadLasted = f.hasLasted()
 		habit := t.learned[f.from].Habit
 		if f.every == 0 {

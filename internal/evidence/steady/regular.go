@@ -24,12 +24,18 @@ func (s *sightings) add(tick [clocks]int, when int64) {
 	}
 }
 
-// forgetSightings takes a restart of a service. Its start-up jobs run again, which makes them no more regular.
-func (t *Tracker) forgetSightings(service string) {
+// noteRestart keeps start-up jobs from looking regular because each start repeats them. A request that has not followed the load so far,
+// although it had the chance, must from now on come in several ticks of one process.
+func (t *Tracker) noteRestart(service string) {
 	for _, f := range t.allFlows {
-		if f.from == service {
-			f.seen = sightings{}
+		if f.from != service {
+			continue
 		}
+		hasMissedPasses := f.seen.count < t.clock[passes]
+		if hasMissedPasses && !f.followsLoad() {
+			f.mayBeOfStart = true
+		}
+		f.seen = sightings{}
 	}
 }
 

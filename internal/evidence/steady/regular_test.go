@@ -131,3 +131,21 @@ func TestMissing_RestartsMakeNoJobRegular(t *testing.T) {
 		}
 	}
 }
+
+func TestMissing_AFaultInTheFirstPassHidesNoWorker(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		r := newSuiteRun()
+		r.BeginLoad(origin(r.age), Drivers, false)
+		r.passWith(second, 2)
+		r.fault()
+		if restarts {
+			r.See(origin(r.age), []Look{{Node: "app", Began: origin(r.age), Runs: true}})
+		}
+		r.passWith(second, 2)
+		r.passWith(second, 2)
+		r.BeginRound(origin(r.age))
+		if lacks := r.lacksAfterRound(); len(lacks) != 1 || !lacks[0].IsFailure() {
+			t.Errorf("with a restart: %v, this is missing: %+v", restarts, lacks)
+		}
+	}
+}

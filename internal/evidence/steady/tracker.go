@@ -176,7 +176,7 @@ func (t *Tracker) noteExits(n *node, look Look, now int64) {
 func (t *Tracker) replaceLife(n *node, look Look, now int64) {
 	if t.phase >= disturbed && look.CleanExits == 0 {
 		t.epoch++
-		t.forgetSightings(n.Service)
+		t.noteRestart(n.Service)
 	}
 	hasCalledBefore := n.firstRequest != 0 && n.firstRequest < look.Began
 	if t.phase == idle && hasCalledBefore && look.CleanExits == 0 { // a loop polls once in each process

@@ -95,6 +95,9 @@ func (t *timeline) drawSteps() {
 	default:
 		t.fill()
 	}
+	if t.round == 0 && t.drawer.HasRounds() {
+		t.awaitSteadyState()
+	}
 }
 
 func drawnFrom(seed uint64) string { return fmt.Sprintf("Drawn by a hunt from the seed %d.", seed) }

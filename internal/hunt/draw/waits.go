@@ -93,3 +93,13 @@ func forLine(t *timeline, begun *episode) {
 	}
 	t.await(&step.Await{Printed: step.Printed{Of: selector.Of(selector.Any), Line: strings.Join(lines, "|")}}, 0.7)
 }
+
+// awaitSteadyState lets the start-up jobs of services end in the wait with which a plan begins. Only a fault of the first start precedes that.
+func (t *timeline) awaitSteadyState() {
+	for _, st := range t.steps[:min(2, len(t.steps))] {
+		if first, waits := st.Action.(*step.Await); waits {
+			first.Steady = true
+			return
+		}
+	}
+}

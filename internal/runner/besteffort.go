@@ -44,7 +44,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 		err = do(ctx)
 	case begins: // a fault limits its own waits, and must not be left half done
 		err = do(ctx)
-	case app.IsSkip(st): // it has its own limit
+	case app.IsSkip(st), app.AwaitsSteady(st): // it has its own limit
 		err = do(ctx)
 	case b.mayStartNodes(st):
 		err = b.start(ctx, time.Duration(st.Within), do)

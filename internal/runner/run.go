@@ -98,9 +98,6 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	defer r.watch.stop()
 	r.settling = app.NewSettling(r.setting())
 	r.steady = app.NewSteady(r.setting(), r.settling, o.Learned.Steady)
-	if r.steady != nil {
-		r.stage.Steady = r.steady
-	}
 	r.timeouts = app.NewTimeouts(r.setting(), r.settling, r.steady, r.watch)
 	ctx, end := context.WithCancelCause(parent)
 	defer end(nil)

@@ -13,12 +13,14 @@ timeline:
 `
 }
 
-// afterJob has its first fault as soon as a start-up job has ended, and the step's other conditions hold.
-func afterJob(conditions string) string {
+// afterJob has a start-up job, then one step, and then the first fault.
+func afterJob(step string) string {
 	return `name: plan
 needs: tests
+best_effort: true
 timeline:
-  - {await: {printed: {of: app, line: tidied}, ` + conditions + `}, within: 1m}
+  - {await: {printed: {of: app, line: tidied}}, within: 1m}
+  - ` + step + `
   - request: {from: app, to: db, name: PUT /charges/*, then: lose}
   - await: {ops: 2}
 `
@@ -28,9 +30,9 @@ func TestZoo_StartUpJob(t *testing.T) {
 	server := combination{style: "tidies", reaction: "reconnects", suite: "fresh", load: "suite", check: "none", recovery: "3s"}
 	sound := pass("the job has run beside the load, which has not caused it")
 	t.Run("the scenario waits", func(t *testing.T) {
-		compareServer(t, server, afterJob("steady: true"), sound.notSaying("DELETE /leases"))
+		compareServer(t, server, afterJob("{await: {steady: true}, within: 10ms}"), sound.notSaying("DELETE /leases"))
 	})
-	t.Run("a second try decides", func(t *testing.T) { compareServer(t, server, afterJob("steady: false"), sound) })
+	t.Run("a second try decides", func(t *testing.T) { compareServer(t, server, afterJob("load: resume"), sound) })
 }
 
 // No check of the shop sees these failures. Only the rule for recovery does.

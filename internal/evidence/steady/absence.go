@@ -89,7 +89,8 @@ func (q inquiry) hasOutlivedLateEnd(service string) bool {
 
 // absentWork is about a request that the load causes. It is missing once the load has gone on without it for three of its longest gaps.
 func (q inquiry) absentWork(f *flow) (Lack, bool) {
-	if f.mayBeOfStart || !f.followsLoad() {
+	isOnlyOfStart := f.mayBeOfStart && f.seen.count < regularSlots
+	if isOnlyOfStart || !f.followsLoad() {
 		return Lack{}, false
 	}
 	clock, _ := f.pace()
@@ -126,7 +127,7 @@ func (q inquiry) explainWork(f *flow, p pace, hasHadChance bool) string {
 	switch {
 	case f.from == "" || q.isLoadMissing:
 		return "the load may have changed what it does"
-	case !p.keepsUp() || (isLinkBack && p.hits < leastHits):
+	case !p.keepsUp() || f.mayBeOfStart || (isLinkBack && p.hits < leastHits):
 		return "it was not seen in enough passes of the load"
 	case !hasHadChance:
 		return "the load ended before the time for recovery"

@@ -108,11 +108,12 @@ func TestMissing_ABriefRequestOfALongSuiteNeedsASecondRun(t *testing.T) {
 
 func TestMissing_RestartsMakeNoJobRegular(t *testing.T) {
 	for name, c := range map[string]struct {
-		jobs   []int // in each pass after a restart
-		isWork bool
+		jobs []int // in each pass after a restart
+		want string
 	}{
-		"start-up jobs":      {[]int{2, 2, 0, 2}, false},
-		"a worker that lags": {[]int{2, 2, 2, 2}, true},
+		"start-up jobs":      {[]int{2, 0, 2}, ""},
+		"either":             {[]int{2, 2, 2}, "warning"},
+		"a worker that lags": {[]int{2, 2, 2, 2}, "failure"},
 	} {
 		r := newSuiteRun()
 		r.BeginLoad(origin(r.age), Suite, false)
@@ -126,8 +127,12 @@ func TestMissing_RestartsMakeNoJobRegular(t *testing.T) {
 			}
 			r.BeginRound(origin(r.age))
 		}
-		if lacks := r.lacksAfterRound(); (len(lacks) > 0) != c.isWork {
-			t.Errorf("%s: this is missing: %+v", name, lacks)
+		got := ""
+		for _, lack := range r.lacksAfterRound() {
+			got += map[bool]string{true: "failure", false: "warning"}[lack.IsFailure()]
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }

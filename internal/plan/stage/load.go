@@ -28,9 +28,9 @@ type Drivers interface {
 // Flooding is [Drivers] of which many more can start at once, each for one time.
 type Flooding interface{ Flood() error }
 
-// SteadyState learns what services do under load, until the first fault.
-type SteadyState interface {
-	// AwaitRegular waits, for a limited time, until the load has shown which of their requests are regular.
+// Observed is implemented by [Drivers] whose services are observed until the first fault.
+type Observed interface {
+	// AwaitRegular waits, for a limited time, until the load has shown which requests of the services are regular.
 	AwaitRegular(context.Context) error
 }
 

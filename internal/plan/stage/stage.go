@@ -49,7 +49,6 @@ type Stage struct {
 	Surveys  []runfolder.Survey // so far
 	Commands Rester             // nil: there are no test commands
 	Meter    Meter              // nil: the requests of the drivers are not seen
-	Steady   SteadyState        // nil: the nodes are no services
 
 	AroundSkip time.Duration // the time that the metric rules need for a reading before and after a skip
 }

@@ -180,8 +180,8 @@ func (a *Await) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string
 	if err := awaitQuiet(ctx, s, time.Duration(a.Quiet)); err != nil {
 		return nil, err
 	}
-	if a.Steady && s.Steady != nil {
-		if err := s.Steady.AwaitRegular(ctx); err != nil {
+	if drivers, can := s.Drivers.(stage.Observed); can && a.Steady {
+		if err := drivers.AwaitRegular(ctx); err != nil {
 			return nil, err
 		}
 	}

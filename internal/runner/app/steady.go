@@ -162,7 +162,7 @@ func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 		return nil
 	}
 	if s.hasAwaitBehind(st) {
-		if err := s.AwaitRegular(ctx); err != nil {
+		if err := s.awaitRegular(ctx); err != nil {
 			return err
 		}
 	}

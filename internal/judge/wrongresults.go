@@ -35,7 +35,13 @@ type Sighting struct {
 }
 
 // Key is equal for sightings that one control settles.
-func (s Sighting) Key() string { return fmt.Sprint(s.Form(), " ", s.Hits) }
+func (s Sighting) Key() string {
+	key := fmt.Sprint(s.Form(), " ", s.Hits)
+	if s.Course != "" {
+		key += " " + s.Course
+	}
+	return key
+}
 
 // sightings returns all whose meaning is not expected, in order.
 func (u *userSuite) sightings() (all []Sighting) {

@@ -39,6 +39,7 @@ func suites() []combination {
 
 		{suite: "own-message", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "goes-on", kind: "server", reaction: "reconnects", fault: "request"},
+		{suite: "asserts-softly", kind: "server", reaction: "reconnects", fault: "request"},
 	}
 	usual := combination{
 		style: "plain", start: "at-once", language: "go", restart: "no", load: "suite", check: "none",
@@ -76,6 +77,8 @@ func suiteOracle(c combination) verdicts {
 		return unknown("the system is sound, but an interrupted test leaves an order behind").saying("never passes again after it was interrupted")
 	case c.suite == "own-message":
 		return pass("the test has compared a 503, which needs no experiment").notSaying("calibrat")
+	case c.suite == "asserts-softly":
+		return pass("the test misses its receipt after a 503, whether the order was charged or not")
 	case c.suite == "goes-on":
 		return pass("the system is sound, but two tests go on after a refused login").
 			saying("the test had gone on after an unexpected error").

@@ -18,7 +18,7 @@ func (s Study) Compare(t Try, f Failure, control []Try) Control {
 	stops := s.stops(t)
 	hasSameStops := func(other Try) bool { return slices.EqualFunc(stops, s.stops(other), Stop.isAt) }
 	switch {
-	case slices.ContainsFunc(control, func(other Try) bool { return other.Has(f) }):
+	case slices.ContainsFunc(control, func(other Try) bool { return other.Has(f) || other.hasGoneOnPast(f) }):
 		return AlsoClean
 	case IsInAnyTest(f, control): // the fault has hit another test
 		return Unlike

@@ -1,0 +1,36 @@
+package suite
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestCompare_SeesTheAssertionsThatTheControlHasGonePast(t *testing.T) {
+	const unexpected = "    a_test.go:1: \n\tError: \tReceived unexpected error:\n\t\tEOF\n"
+	const status = "    a_test.go:1: got the status 500\n"
+	const empty = "    a_test.go:4: \n\tError: \tShould NOT be empty\n"
+	const last = "    a_test.go:9: \n\tError: \tShould be true\n"
+	count := func(line, got int) string {
+		return fmt.Sprintf("    a_test.go:%d: \n\tError: \tNot equal:\n\t\texpected: 1\n\t\tactual  : %d\n", line, got)
+	}
+	try := func(failures string) Try {
+		return new(Reader).Failed(Try{}, "=== RUN   TestList\n"+failures+"--- FAIL: TestList (0.00s)\n", nil)
+	}
+	control := []Try{try(unexpected + count(2, 0) + empty + last), try(status + count(2, 0) + last)}
+	for name, c := range map[string]struct {
+		failures string
+		want     Control
+	}{
+		"the empty result of the failed call": {unexpected + count(2, 0), AlsoClean},
+		"likewise, without testify's NoError": {status + count(2, 0), AlsoClean},
+		"a double charge":                     {unexpected + count(2, 2), Mishandled},
+		"a double charge, and a later lapse":  {unexpected + count(2, 2) + empty, Mishandled},
+		"the same words at another line":      {unexpected + count(3, 0), Mishandled},
+		"a lost charge, without any error":    {count(2, 0), Mishandled},
+	} {
+		halfDone := try(c.failures)
+		if got := (Study{}).Compare(halfDone, halfDone.Failures[0], control); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}

@@ -13,8 +13,8 @@ import (
 // longestCourse limits the failed assertions that are kept of a test.
 const longestCourse = 12
 
-// goMessage matches the first line of what a Go test reports. Its groups are the place and the text, which testify leaves empty.
-var goMessage = regexp.MustCompile(`^\s+([\w.-]+\.go:\d+):\s*(.*)`)
+// goMessage matches the first line of what a Go test reports, or of its panic. Its groups are the place and the text.
+var goMessage = regexp.MustCompile(`^(\s+[\w.-]+\.go:\d+|panic):\s*(.*)`)
 
 // courseOf returns [Failure.Course] for the lines of a test. It leaves out what the test also logs when it passes.
 func courseOf(lines, unusual []string) string {
@@ -23,38 +23,60 @@ func courseOf(lines, unusual []string) string {
 		isUnusual[line] = true
 	}
 	var words []string
-	place := "" // of a message whose text is still to come
-	for i, line := range lines {
-		text := ""
-		switch found := goMessage.FindStringSubmatch(line); {
-		case found != nil:
-			place = found[1]
-			text = found[2]
-		case strings.HasPrefix(line, "panic: "):
-			place = "panic"
-			text = line
-		case strings.HasPrefix(strings.TrimSpace(line), "Error:"):
-			text = line
+	for _, message := range goMessages(lines) {
+		isNews := slices.ContainsFunc(message, func(line string) bool { return isUnusual[line] })
+		if isNews && len(words) < longestCourse {
+			words = append(words, wordFor(message))
 		}
-		if place == "" || text == "" {
-			continue
-		}
-		if isUnusual[line] && len(words) < longestCourse {
-			words = append(words, wordFor(place, withOperands(text, lines[i+1:])))
-		}
-		place = ""
 	}
 	return strings.Join(words, " ")
 }
 
-// wordFor is equal for assertions that fail at the same place, and differ only in their values.
-func wordFor(place, assertion string) string {
-	form := Failure{Assertion: assertion}.Form()
-	return fmt.Sprintf("%s=%08x", place, crc32.ChecksumIEEE([]byte(form)))
+// goMessages returns the lines of each message of a test. Lines without indentation are its own output.
+func goMessages(lines []string) (all [][]string) {
+	for _, line := range lines {
+		last := len(all) - 1
+		isIndented := strings.TrimLeft(line, " \t") != line
+		if goMessage.MatchString(line) {
+			all = append(all, []string{line})
+		} else if last >= 0 && isIndented {
+			all[last] = append(all[last], line)
+		}
+	}
+	return all
 }
 
-// hasGoneOnPast reports whether the try has had all failed assertions of a test, in the same order, and then further ones.
+// wordFor is equal for messages from the same place that differ only in their values.
+func wordFor(message []string) string {
+	found := goMessage.FindStringSubmatch(message[0])
+	assertion := withOperands(found[2], message[1:])
+	at := slices.IndexFunc(message, func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), "Error:") })
+	if at >= 0 { // testify's
+		assertion = withOperands(message[at], message[at+1:])
+	}
+	form := Failure{Assertion: assertion}.Form()
+	return fmt.Sprintf("%s=%08x", strings.TrimSpace(found[1]), crc32.ChecksumIEEE([]byte(form)))
+}
+
+// coursesUntilAbort returns a line with the course of each failed test in the output of "go test -v", although that has ended early.
+func (r *Reader) coursesUntilAbort(lines []string) string {
+	failed, _ := splitVerboseGoTest(lines)
+	var courses []string
+	for _, t := range failed {
+		courses = append(courses, courseOf(t.lines, r.unusual(t.lines)))
+	}
+	return strings.Join(courses, "\n")
+}
+
+// hasGoneOnPast reports whether the try has had all failed assertions of a test, in the same order, and then further ones or a panic.
 func (t Try) hasGoneOnPast(f Failure) bool {
-	beginsSo := func(known Failure) bool { return known.Test == f.Test && strings.HasPrefix(known.Course, f.Course+" ") }
-	return f.Course != "" && slices.ContainsFunc(t.Failures, beginsSo)
+	isWhole := f.Course != "" && len(strings.Fields(f.Course)) < longestCourse
+	if f.Test == "" || !isWhole {
+		return false
+	}
+	beginsSo := func(course string) bool { return strings.HasPrefix(course+" ", f.Course+" ") }
+	return slices.ContainsFunc(t.Failures, func(known Failure) bool {
+		mayBeSameTest := known.Test == f.Test || known.Test == ""
+		return mayBeSameTest && slices.ContainsFunc(strings.Split(known.Course, "\n"), beginsSo)
+	})
 }

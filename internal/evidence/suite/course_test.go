@@ -16,13 +16,16 @@ func TestCompare_SeesTheAssertionsThatTheControlHasGonePast(t *testing.T) {
 	try := func(failures string) Try {
 		return new(Reader).Failed(Try{}, "=== RUN   TestList\n"+failures+"--- FAIL: TestList (0.00s)\n", nil)
 	}
-	control := []Try{try(unexpected + count(2, 0) + empty + last), try(status + count(2, 0) + last)}
+	panicked := "=== RUN   TestList\n" + status + count(2, 0) + last + "--- FAIL: TestList (0.00s)\npanic: runtime error: nil map\n"
+	control := []Try{try(unexpected + count(2, 0) + empty + last), new(Reader).Failed(Try{}, panicked, nil)}
 	for name, c := range map[string]struct {
 		failures string
 		want     Control
 	}{
 		"the empty result of the failed call": {unexpected + count(2, 0), AlsoClean},
-		"likewise, without testify's NoError": {status + count(2, 0), AlsoClean},
+		"likewise, and the control panics":    {status + count(2, 0), AlsoClean},
+		"a message of one line":               {status, AlsoClean},
+		"a message that begins in a new line": {status + "    a_test.go:7: \n        got: 2\n        want: 1\n", Mishandled},
 		"a double charge":                     {unexpected + count(2, 2), Mishandled},
 		"a double charge, and a later lapse":  {unexpected + count(2, 2) + empty, Mishandled},
 		"the same words at another line":      {unexpected + count(3, 0), Mishandled},

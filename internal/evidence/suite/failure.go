@@ -20,7 +20,8 @@ type Failure struct {
 	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
 	IsBrief   bool          `json:"brief,omitempty"`     // other tests have made all the waits of its try
 
-	Course string `json:"course,omitempty"` // a word for each of the first failed assertions of a Go test: see [wordFor]
+	// Course has a word for each of the first failed assertions of a Go test: see [wordFor]. Without a report, it has a line for each test.
+	Course string `json:"course,omitempty"`
 
 	// These are set only without a report.
 	Heading string `json:"heading,omitempty"` // the line that seems to name the test

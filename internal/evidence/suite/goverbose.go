@@ -16,7 +16,15 @@ var (
 // decodeVerboseGoTest returns the failed tests in the output of "go test -v", the last first, and how many have passed.
 // It returns nothing if a program has ended early, because the cause then belongs to no test.
 func decodeVerboseGoTest(lines []string) (failed []goTest, passed int) {
-	if !slices.ContainsFunc(lines, goTurn.MatchString) || slices.ContainsFunc(lines, goAbort.MatchString) {
+	if slices.ContainsFunc(lines, goAbort.MatchString) {
+		return nil, 0
+	}
+	return splitVerboseGoTest(lines)
+}
+
+// splitVerboseGoTest is decodeVerboseGoTest, also for a program that has ended early.
+func splitVerboseGoTest(lines []string) (failed []goTest, passed int) {
+	if !slices.ContainsFunc(lines, goTurn.MatchString) {
 		return nil, 0
 	}
 	said := map[string][]string{}

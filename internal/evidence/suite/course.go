@@ -22,10 +22,10 @@ func courseOf(lines, unusual []string) string {
 	for _, line := range unusual {
 		isUnusual[line] = true
 	}
+	isNews := func(line string) bool { return isUnusual[line] && fingerprint(line) != "" } // a line of mere values is never usual
 	var words []string
 	for _, message := range goMessages(lines) {
-		isNews := slices.ContainsFunc(message, func(line string) bool { return isUnusual[line] })
-		if isNews && len(words) < longestCourse {
+		if slices.ContainsFunc(message, isNews) && len(words) < longestCourse {
 			words = append(words, wordFor(message))
 		}
 	}
@@ -51,19 +51,19 @@ func wordFor(message []string) string {
 	found := goMessage.FindStringSubmatch(message[0])
 	assertion := withOperands(found[2], message[1:])
 	at := slices.IndexFunc(message, func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), "Error:") })
-	if at >= 0 { // testify's
+	if at >= 0 && found[2] == "" { // testify's
 		assertion = withOperands(message[at], message[at+1:])
 	}
 	form := Failure{Assertion: assertion}.Form()
 	return fmt.Sprintf("%s=%08x", strings.TrimSpace(found[1]), crc32.ChecksumIEEE([]byte(form)))
 }
 
-// coursesUntilAbort returns a line with the course of each failed test in the output of "go test -v", although that has ended early.
+// coursesUntilAbort returns a line with the name and the course of each failed test in the output of "go test -v", although that has ended early.
 func (r *Reader) coursesUntilAbort(lines []string) string {
 	failed, _ := splitVerboseGoTest(lines)
 	var courses []string
 	for _, t := range failed {
-		courses = append(courses, courseOf(t.lines, r.unusual(t.lines)))
+		courses = append(courses, t.Test+" "+courseOf(t.lines, r.unusual(t.lines)))
 	}
 	return strings.Join(courses, "\n")
 }
@@ -74,9 +74,11 @@ func (t Try) hasGoneOnPast(f Failure) bool {
 	if f.Test == "" || !isWhole {
 		return false
 	}
-	beginsSo := func(course string) bool { return strings.HasPrefix(course+" ", f.Course+" ") }
+	beginsSo := func(line string) bool { return strings.HasPrefix(line+" ", f.Test+" "+f.Course+" ") }
 	return slices.ContainsFunc(t.Failures, func(known Failure) bool {
-		mayBeSameTest := known.Test == f.Test || known.Test == ""
-		return mayBeSameTest && slices.ContainsFunc(strings.Split(known.Course, "\n"), beginsSo)
+		if known.Test != "" {
+			return beginsSo(known.Test + " " + known.Course)
+		}
+		return slices.ContainsFunc(strings.Split(known.Course, "\n"), beginsSo)
 	})
 }

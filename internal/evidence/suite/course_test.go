@@ -37,3 +37,14 @@ func TestCompare_SeesTheAssertionsThatTheControlHasGonePast(t *testing.T) {
 		}
 	}
 }
+
+func TestCompare_TakesNoOtherTestForTheOneThatHasGoneOn(t *testing.T) {
+	output := func(test string) string {
+		return "=== RUN   " + test + "\n    a_test.go:40: the order is missing\n--- FAIL: " + test + " (0.00s)\n"
+	}
+	halfDone := new(Reader).Failed(Try{}, output("TestCard"), nil)
+	control := new(Reader).Failed(Try{}, output("TestBank")+"panic: runtime error: nil map\n", nil)
+	if got := (Study{}).Compare(halfDone, halfDone.Failures[0], []Try{control}); got == AlsoClean {
+		t.Errorf("got %s", got)
+	}
+}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/phrase"
 )
 
 // This file is about Go tests that go on after a failed assertion, as t.Errorf and testify's assert let them.
@@ -25,7 +27,8 @@ func courseOf(lines, unusual []string) string {
 	isNews := func(line string) bool { return isUnusual[line] && fingerprint(line) != "" } // a line of mere values is never usual
 	var words []string
 	for _, message := range goMessages(lines) {
-		if slices.ContainsFunc(message, isNews) && len(words) < longestCourse {
+		isFailure := isUnusual[message[0]] || slices.ContainsFunc(message, isNews)
+		if isFailure && len(words) < longestCourse {
 			words = append(words, wordFor(message))
 		}
 	}
@@ -63,7 +66,7 @@ func (r *Reader) coursesUntilAbort(lines []string) string {
 	failed, _ := splitVerboseGoTest(lines)
 	var courses []string
 	for _, t := range failed {
-		courses = append(courses, t.Test+" "+courseOf(t.lines, r.unusual(t.lines)))
+		courses = append(courses, phrase.Cut(t.Test, longestMessage)+" "+courseOf(t.lines, r.unusual(t.lines)))
 	}
 	return strings.Join(courses, "\n")
 }

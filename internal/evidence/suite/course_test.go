@@ -24,6 +24,7 @@ func TestCompare_SeesTheAssertionsThatTheControlHasGonePast(t *testing.T) {
 	}{
 		"the empty result of the failed call": {unexpected + count(2, 0), AlsoClean},
 		"likewise, and the control panics":    {status + count(2, 0), AlsoClean},
+		"a message of mere values":            {status + "    e2e_test.go:52: 20 != 10\n", Mishandled},
 		"a message of one line":               {status, AlsoClean},
 		"a message that begins in a new line": {status + "    a_test.go:7: \n        got: 2\n        want: 1\n", Mishandled},
 		"a double charge":                     {unexpected + count(2, 2), Mishandled},

@@ -55,7 +55,8 @@ func isOfLastCheck(f check.Finding) bool {
 // lostEvidence explains a failure of a last check whose tries differ, although the system may not have changed for better or worse.
 func (t *commandTries) lostEvidence(f check.Finding) []trouble {
 	if x, found := t.commands.tryOf(f); found && x.Early && x.Outcome != runfolder.Tolerated { // no other try could follow
-		return because("but the system still had time to notice a forgotten connection: let the load use that connection before the final checks")
+		return because("but the system still had time to notice a forgotten connection, or to catch up after a dead one: " +
+			"state `recovery`, and let the load use that connection before the final checks")
 	}
 	tries, at, found := t.commands.triesOfLastCheck(f)
 	if !found {

@@ -97,7 +97,7 @@ type Execution struct {
 	// These are set only for a last check.
 	Idle    bool `json:"idle,omitempty"`    // until its end, the system had done nothing new since the last skip, or since the last checks began
 	Removed int  `json:"removed,omitempty"` // its requests that took data away
-	Early   bool `json:"early,omitempty"`   // it began while the system still had time to notice a forgotten connection
+	Early   bool `json:"early,omitempty"`   // it began while the system still had time to notice a forgotten connection, or to catch up after a dead one
 
 	Ended Outcome `json:"ended,omitempty"` // with Tolerated: the outcome that counts if no other try follows
 

@@ -72,6 +72,16 @@ func TestZoo_Recovery(t *testing.T) {
 			"dead",
 			pass("nobody has said how soon it must notice a dead connection").saying("warning"),
 		},
+		"a patient client that backs off": {
+			combination{kind: "worker", style: "patient", reaction: "reconnects-late", recovery: "none"},
+			"dead",
+			pass("it gives up just before the checks would end, and then needs time to catch up").saying("warning"),
+		},
+		"a patient client that then hangs": {
+			combination{kind: "worker", style: "patient", reaction: "hangs", recovery: "none"},
+			"dead",
+			fail("it has given up, and has had its time").saying("orders are not charged"),
+		},
 	} {
 		t.Run(name, func(t *testing.T) { compareServer(t, c.combination, atCharge(c.action), c.want) })
 	}

@@ -80,7 +80,7 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 		Commands: o.Chosen, Host: c.host, Enter: s.Cluster.Enter, Dir: c.host.Files(), Seed: o.Seed, Open: o.Requests.OfClients,
 		Env:      func() []string { return sys.TestsEnv(s.Cluster.SeenByClients()) },
 		Parallel: parallel, Pause: pause, Paused: on.Plan.Load.Off, Timeout: sys.TestsTimeout(), Recovery: on.recovery(),
-		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: o.Settling.wasSettling, Timeouts: o.Timeouts,
+		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: c.wasSettling, Timeouts: o.Timeouts,
 		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service,
 		Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting,
 	})
@@ -92,6 +92,11 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 	}
 	c.followDrivers()
 	return c, nil
+}
+
+// wasSettling implements [testcmd.Options.WasSettling].
+func (c *Commands) wasSettling(when time.Time) bool {
+	return c.o.Settling.wasSettling(when) || c.o.Steady.wasCatchingUp(when)
 }
 
 // maySlowSuite reports whether the suite may make fewer requests in an outage. A written scenario may count them.

@@ -52,7 +52,7 @@ func (s *Settling) settles() time.Time {
 	return since.Add(s.on.recovery())
 }
 
-// wasSettling implements [testcmd.Options.WasSettling].
+// wasSettling reports whether the system still had that time at some moment.
 func (s *Settling) wasSettling(when time.Time) bool { return when.Before(s.settles()) }
 
 // Await gives the system its time to notice a forgotten connection, if the last checks cannot be repeated during that time.

@@ -179,6 +179,7 @@ func (s *Steady) AwaitReturn(ctx context.Context, within, longestStart time.Dura
 	if s == nil {
 		return nil
 	}
+	defer s.dead.endWait()
 	now, _ := s.look()
 	var ended int64
 	for _, f := range s.on.Stage.Ledger.Faults() {
@@ -315,6 +316,7 @@ func (s *Steady) NoteStillMissing(ctx context.Context) {
 	if s == nil {
 		return
 	}
+	s.awaitCatchingUp(ctx)
 	now, _ := s.look()
 	if s.lacksRequests || s.lacksHealth { // no connection explains a process that does not last
 		s.unnoticed = s.dead.unnoticed(s.on)
@@ -325,6 +327,23 @@ func (s *Steady) NoteStillMissing(ctx context.Context) {
 			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
 		}
 	}
+}
+
+// awaitCatchingUp gives a caller that has just noticed a dead connection its time. The last checks may pass before it polls again.
+func (s *Steady) awaitCatchingUp(ctx context.Context) {
+	defer s.on.Doing.Wait("the steady state to come back after a dead connection", s.on.recovery())()
+	_ = s.await(ctx, func(now int64) string { // the caller looks at ctx
+		lacks := s.tracker.Missing(now, s.deadline, s.load())
+		i := slices.IndexFunc(lacks, func(l steady.Lack) bool { return l.Text != "" })
+		if i < 0 || !s.wasCatchingUp(time.Now()) {
+			return ""
+		}
+		return lacks[i].Node
+	})
+}
+
+func (s *Steady) wasCatchingUp(when time.Time) bool {
+	return s != nil && s.dead.wasCatchingUp(s.on, when)
 }
 
 // AwaitAfterRelapse ends a round. It waits for the steady state once more if a process has failed since that came back.

@@ -38,7 +38,7 @@ type Options struct {
 	// a check has removed data since BeginTry. Set both or neither.
 	Work     func() (happened bool, removed int)
 	BeginTry func()
-	// WasSettling reports whether, at some moment, the system still had time to notice something that a fault has left behind.
+	// WasSettling reports whether, at some moment, the system still had time to get over something that a fault has left behind.
 	WasSettling func(time.Time) bool
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 

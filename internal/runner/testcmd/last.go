@@ -24,14 +24,19 @@ const (
 func (c *Composer) runLast(ctx context.Context, commands []Command) {
 	deadline := time.Now().Add(c.o.Recovery)
 	tries := make([]runfolder.Execution, len(commands))
+	ended := make([]time.Time, len(commands))
 	for first := 0; ; {
 		began := time.Now()
 		for i := first; i < len(commands) && ctx.Err() == nil; i++ {
 			tries[i] = c.runUntil(ctx, commands[i], tries[i], deadline)
+			ended[i] = time.Now()
 		}
 		first = slices.IndexFunc(tries, func(x runfolder.Execution) bool { return x.Outcome == runfolder.Tolerated })
 		if first < 0 || ctx.Err() != nil {
 			return
+		}
+		if !c.o.Destructive && c.o.WasSettling(ended[first]) { // the system has begun to settle during a later check
+			continue
 		}
 		if !c.canWaitLonger() {
 			break

@@ -1,6 +1,7 @@
 package testcmd
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -28,5 +29,26 @@ func TestLast_WhileTheSystemIsSettling(t *testing.T) {
 				t.Errorf("%+v", tries)
 			}
 		})
+	}
+}
+
+func TestLast_RepeatsAFailedCheckIfTheSystemBeginsToSettleDuringALaterOne(t *testing.T) {
+	b := newBed(t, time.Minute, "finally_a", "false", "finally_b", "true")
+	hasLaterOneRun := func(x runfolder.Execution) bool { return x.Name == "finally_b" }
+	var settles time.Time
+	b.o.WasSettling = func(when time.Time) bool {
+		if settles.IsZero() && slices.ContainsFunc(b.recorded().Executions, hasLaterOneRun) {
+			settles = time.Now()
+		}
+		return when.Before(settles)
+	}
+	b.Begin(t.Context())
+	b.Finish(t.Context())
+	var names []string
+	for _, x := range b.recorded().Executions {
+		names = append(names, x.Name)
+	}
+	if want := []string{"finally_a", "finally_b", "finally_a", "finally_b"}; !slices.Equal(names, want) {
+		t.Errorf("got %v, want %v", names, want)
 	}
 }

@@ -73,13 +73,17 @@ func (e statusError) Error() string { return fmt.Sprint(int(e), " ", http.Status
 
 // call makes one request, and returns the body of a successful reply.
 func call(method, url string) (string, error) {
+	client := http.Client{Timeout: requestLimit, Transport: &http.Transport{DisableKeepAlives: true}}
+	if strings.Contains(url, "wait=") {
+		client.Timeout = 0
+	}
+	return callWith(&client, method, url)
+}
+
+func callWith(client *http.Client, method, url string) (string, error) {
 	request, err := http.NewRequest(method, url, nil)
 	if err != nil {
 		return "", err
-	}
-	client := http.Client{Timeout: requestLimit, Transport: &http.Transport{DisableKeepAlives: true}}
-	if request.URL.Query().Has("wait") {
-		client.Timeout = 0
 	}
 	reply, err := client.Do(request)
 	if err != nil {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"net"
 	"net/http"
 	"time"
 )
@@ -73,10 +74,30 @@ func (s *service) work(id string) error {
 		return err
 	}
 	if s.style == "patient" {
-		_, err := call("PUT", databaseURL+"/charges/"+id+"?key=first&wait=yes")
-		return err
+		return s.chargePatiently(id)
 	}
 	return s.charge(id)
+}
+
+// patience is the timeout of a "patient" worker. It ends during the last checks of a run whose system promises no time.
+const patience = 18 * time.Second
+
+func (s *service) chargePatiently(id string) error {
+	withoutProbes := net.Dialer{KeepAlive: -1} // a probe would find a dead connection sooner
+	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true, DialContext: withoutProbes.DialContext}}
+	_, err := callWith(&client, "PUT", databaseURL+"/charges/"+id+"?key=first")
+	if err != nil {
+		s.react(err)
+	}
+	return err
+}
+
+// rest lets the last checks pass before a "patient" worker that has caught up polls again.
+func (s *service) rest() {
+	if s.style == "patient" && s.lost && !s.hasRested { // only this goroutine has changed them
+		s.hasRested = true
+		time.Sleep(3 * time.Second)
+	}
 }
 
 // warmCache makes the same request three times, at uneven intervals.

@@ -28,11 +28,12 @@ const (
 
 // service is the part under test.
 type service struct {
-	style    string
-	reaction string
-	language string
-	jobs     int    // only the goroutine that polls uses it
-	owner    string // identifies this process
+	style     string
+	reaction  string
+	language  string
+	jobs      int    // only the goroutine that polls uses it
+	hasRested bool   // likewise
+	owner     string // identifies this process
 
 	mu          sync.Mutex
 	lost        bool      // a request has failed at some time
@@ -212,6 +213,7 @@ func (s *service) chargeOpenOrders() error {
 		}
 	}
 	fmt.Println("worked")
+	s.rest()
 	return nil
 }
 

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+
+	"whitewater/internal/base/phrase"
 )
 
 // The lines by which "go test -v" says whose output follows, how a test has ended, and that its program has.
@@ -49,4 +51,19 @@ func splitVerboseGoTest(lines []string) (failed []goTest, passed int) {
 	}
 	slices.Reverse(failed)
 	return failed, passed
+}
+
+// goTestOfFailure names the test that has printed the telling line in the output of "go test -v"; "" if none has.
+// The last result above that line is of another test, because a result follows the messages.
+func goTestOfFailure(lines []string) string {
+	_, at := telling(lines)
+	for _, line := range slices.Backward(lines[:max(0, at)]) {
+		if turn := goTurn.FindStringSubmatch(line); turn != nil {
+			return phrase.Cut(turn[2], longestMessage)
+		}
+		if goResult.MatchString(line) || goAbort.MatchString(line) {
+			break
+		}
+	}
+	return ""
 }

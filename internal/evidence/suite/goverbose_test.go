@@ -46,6 +46,24 @@ func TestReader_TakesAllOutputAfterAPanic(t *testing.T) {
 	}
 }
 
+func TestReader_NamesTheTestThatHasFailedAlthoughAProgramHasPanicked(t *testing.T) {
+	const panics = "=== RUN   TestMilestone\n    a_test.go:4: no reply\n--- FAIL: TestMilestone (0.00s)\npanic: nil map\n"
+	const fails = "=== RUN   TestRelease\n    b_test.go:8: no title\n--- FAIL: TestRelease (0.00s)\n"
+	const passes = "=== RUN   TestIssue\n--- PASS: TestIssue (0.00s)\n"
+	for output, want := range map[string]string{
+		panics + fails:            "TestRelease failed: no title",
+		fails + panics + passes:   "TestMilestone failed: no reply",
+		passes + "Error: no user": "Error: no user",
+	} {
+		if got := Describe(new(Reader).Failed(Try{}, output, nil).Failures); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	if got := new(Reader).Failed(Try{}, panics+fails, nil).Former.Gist(); got != WholeSuite+"TestMilestone failed: no title" {
+		t.Errorf("the former gist is %q", got)
+	}
+}
+
 func TestReader_KeepsTheOwnFailureOfAParent(t *testing.T) {
 	output := strings.Replace(parallelTests, "--- FAIL: TestPay ", "=== NAME  TestPay\n    shop_test.go:9: no money\n--- FAIL: TestPay ", 1)
 	if got := new(Reader).Failed(Try{}, output, nil); len(got.Failures) != 3 || got.Failures[2].Assertion != "no money" {

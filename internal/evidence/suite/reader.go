@@ -67,6 +67,11 @@ func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 		whole := failureOfOutput(lines, r.unusual(lines))
 		failed, passed = decodeVerboseGoTest(lines)
 		if len(failed) == 0 {
+			if name := goTestOfFailure(lines); name != "" {
+				former := whole
+				try.Former = &former
+				whole.Heading = name
+			}
 			whole.Course = r.coursesUntilAbort(lines)
 			try.Failures = []Failure{whole}
 			return try

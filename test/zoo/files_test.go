@@ -221,7 +221,7 @@ func faultSteps(c combination) (begin, end string) {
 		if c.suite == "own-message" {
 			return "request: {from: app, name: PUT /locks/session, then: lose-reply}", ""
 		}
-		if c.suite == "goes-on" {
+		if oneOf(c.suite, "goes-on", "logs-out") {
 			return "request: {from: app, name: PUT /locks/session, then: lose}", ""
 		}
 		if c.suite == "many" && c.reaction == "reconnects" {

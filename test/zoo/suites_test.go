@@ -39,6 +39,7 @@ func suites() []combination {
 
 		{suite: "own-message", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "goes-on", kind: "server", reaction: "reconnects", fault: "request"},
+		{suite: "logs-out", kind: "server", reaction: "reconnects", fault: "request"},
 		{suite: "asserts-softly", kind: "server", reaction: "reconnects", fault: "request"},
 	}
 	usual := combination{
@@ -79,6 +80,8 @@ func suiteOracle(c combination) verdicts {
 		return pass("the test has compared a 503, which needs no experiment").notSaying("calibrat")
 	case c.suite == "asserts-softly":
 		return pass("the test misses its receipt after a 503, whether the order was charged or not")
+	case c.suite == "logs-out":
+		return pass("a cleanup gets the same status as a test, but fails none").saying("TestAccount failed").notSaying("DELETE /session")
 	case c.suite == "goes-on":
 		return pass("the system is sound, but two tests go on after a refused login").
 			saying("the test had gone on after an unexpected error").

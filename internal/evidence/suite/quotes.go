@@ -71,13 +71,14 @@ func (s Study) hasGivenUpARequest(t Try, f Failure) bool {
 var rejection = regexp.MustCompile(` got 4(0[0-79]|1\d|22)$`)
 
 // Rejection returns the unusual error of a try that a test quotes, if that blames the client; or else "".
+// It is also "" if several requests have got that status, because a cleanup or another test may have made all but one.
 func (s Study) Rejection(t Try, f Failure) string {
-	for _, text := range s.unusualErrors(t) {
-		if rejection.MatchString(text) && f.quotesOneOf([]string{text}) {
-			return text
-		}
+	isOther := func(text string) bool { return !rejection.MatchString(text) || !f.quotesOneOf([]string{text}) }
+	fitting := slices.DeleteFunc(s.unusualErrors(t), isOther)
+	if len(fitting) != 1 {
+		return ""
 	}
-	return ""
+	return fitting[0]
 }
 
 // FollowsRefusal reports whether a try has got an error right after a service had failed at another of its requests.

@@ -90,8 +90,8 @@ func TestJudge_AClientMayGiveUpJustBeforeItsReply(t *testing.T) {
 
 func TestRejection_IsAnUnusualStatusThatATestQuotes(t *testing.T) {
 	study := Study{Calm: []Try{{Errors: []string{"GET got 404"}}}}
-	try := Try{Errors: []string{"GET got 404", "GET got 429", "POST got 401"}}
-	for assertion, want := range map[string]string{"status 401": "POST got 401", "status 404": "", "status 429": "", "2 == 1": ""} {
+	try := Try{Errors: []string{"GET got 404", "GET got 429", "POST got 401", "DELETE got 403", "PUT got 403"}}
+	for assertion, want := range map[string]string{"status 401": "POST got 401", "status 404": "", "status 429": "", "status 403": "", "2 == 1": ""} {
 		if got := study.Rejection(try, Failure{Assertion: assertion}); got != want {
 			t.Errorf("%s: %q", assertion, got)
 		}

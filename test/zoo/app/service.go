@@ -77,7 +77,8 @@ func runService(args []string) error {
 		mux.HandleFunc("PUT /orders/{id}", s.serveOrder)
 		mux.HandleFunc("PUT /gift", s.serveGift)
 		mux.HandleFunc("PUT /session", s.serveLogin)
-		mux.HandleFunc("GET /account", serveAccount)
+		mux.HandleFunc("DELETE /session", demandToken)
+		mux.HandleFunc("GET /account", demandToken)
 		return http.ListenAndServe(serverPort, mux)
 	case "poll":
 		if s.style == "backfills" {

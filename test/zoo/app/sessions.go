@@ -16,7 +16,7 @@ func (s *service) serveLogin(w http.ResponseWriter, _ *http.Request) {
 	fmt.Fprintln(w, token)
 }
 
-func serveAccount(w http.ResponseWriter, r *http.Request) {
+func demandToken(w http.ResponseWriter, r *http.Request) {
 	if r.FormValue("token") == "" {
 		http.Error(w, "log in first", http.StatusUnauthorized)
 	}
@@ -54,6 +54,9 @@ func (s suite) runPastLogin() error {
 		}
 		return nil
 	})
+	if s.style == "logs-out" { // a cleanup, whose error fails no test
+		_, _ = call("DELETE", publishedServer+"/session?token="+token)
+	}
 	account := runTest("TestAccount", func() error {
 		_, err := call("GET", publishedServer+"/account?token="+token)
 		return err

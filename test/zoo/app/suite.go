@@ -35,7 +35,7 @@ type suite struct {
 func runSuite(args []string) error {
 	var s suite
 	flags := flag.NewFlagSet("suite", flag.ExitOnError)
-	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, racy, sleeps-first, expects-error, redirected, rpc, own-message, goes-on or asserts-softly")
+	flags.StringVar(&s.style, "style", "fresh", "fresh, fixed, slow, flaky, polling, retries, retries-anew, cleans-first, cleans-last, many, pair, checks-last, racy, sleeps-first, expects-error, redirected, rpc, own-message, goes-on, logs-out or asserts-softly")
 	flags.StringVar(&s.kind, "kind", "server", "the kind of service: server, servers or worker")
 	err := flags.Parse(args)
 	if err != nil {
@@ -59,7 +59,7 @@ func runSuite(args []string) error {
 		return s.runAfterSleeper()
 	case "asserts-softly":
 		return runTest("TestOrder", s.testOrderSoftly)
-	case "goes-on":
+	case "goes-on", "logs-out":
 		return s.runPastLogin()
 	}
 	err = s.testOrder()

@@ -24,7 +24,7 @@ func courseOf(lines, unusual []string) string {
 	for _, line := range unusual {
 		isUnusual[line] = true
 	}
-	isNews := func(line string) bool { return isUnusual[line] && fingerprint(line) != "" } // a line of mere values is never usual
+	isNews := func(line string) bool { return isUnusual[line] && fingerprint(line) != "" } // further lines of mere values always look unusual
 	var words []string
 	for _, message := range goMessages(lines) {
 		isFailure := isUnusual[message[0]] || slices.ContainsFunc(message, isNews)

@@ -18,7 +18,7 @@ const NoReport = "for the name and the assertion of each test, let the suite wri
 
 // Reader finds the failures in the tries of one suite. Its zero value is ready for use.
 type Reader struct {
-	usual map[string]bool // the fingerprints of the lines of tries that have passed
+	usual map[string]bool // the marks of the lines of tries that have passed
 }
 
 // Passed takes the output of a try that has passed. Such lines say nothing about a failure. It returns how many tests have run;
@@ -30,7 +30,7 @@ func (r *Reader) Passed(output string, reports [][]byte) (tests int) {
 	_, inOutput, plain := decodeGoTest(output)
 	for _, line := range withoutColours(plain) {
 		if len(r.usual) < mostUsualLines {
-			r.usual[fingerprint(line)] = true
+			r.usual[markOf(line)] = true
 		}
 	}
 	_, inText := decodeVerboseGoTest(withoutColours(plain))
@@ -97,8 +97,20 @@ func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 
 func (r *Reader) unusual(lines []string) []string {
 	isUsual := func(line string) bool {
-		mark := fingerprint(line)
+		mark := markOf(line)
 		return mark != "" && r.usual[mark]
 	}
 	return slices.DeleteFunc(slices.Clone(lines), isUsual)
+}
+
+// markOf is the [fingerprint] of a line. A message of a Go test that has only values is known by its place.
+func markOf(line string) string {
+	mark := fingerprint(line)
+	if mark != "" {
+		return mark
+	}
+	if found := goMessage.FindStringSubmatch(line); found != nil {
+		return strings.TrimSpace(found[1])
+	}
+	return ""
 }

@@ -41,6 +41,8 @@ func (t *commandTries) notYetNoticed(f check.Finding) []trouble {
 	fault := t.steady.Unnoticed
 	if f.Check == plan.FindRecovery {
 		fault = cmp.Or(fault, t.steady.NoticedLate)
+	} else if x.To < t.steady.GaveUp.When { // the run has gone on, but that try was not repeated
+		fault = cmp.Or(fault, t.steady.GaveUp.Fault)
 	}
 	if fault == "" || !isLast {
 		return nil
@@ -56,7 +58,7 @@ func isOfLastCheck(f check.Finding) bool {
 func (t *commandTries) lostEvidence(f check.Finding) []trouble {
 	if x, found := t.commands.tryOf(f); found && x.Early && x.Outcome != runfolder.Tolerated { // no other try could follow
 		return because("but the system still had time to notice a forgotten connection, or to catch up after a dead one: " +
-			"state `recovery`, and let the load use that connection before the final checks")
+			"let the load use a forgotten connection before the final checks, and state `recovery` for a dead one")
 	}
 	tries, at, found := t.commands.triesOfLastCheck(f)
 	if !found {

@@ -91,6 +91,17 @@ func TestTries_AConnectionThatWasNoticedLateExcusesOnlyTheRecovery(t *testing.T)
 	}
 }
 
+func TestTries_ALateNoticeExcusesOnlyATryThatHadEnded(t *testing.T) {
+	for after, want := range map[int64]check.Verdict{1: check.Allowed, -1: check.Fail} {
+		r := triedRun(t, false, try{Outcome: runfolder.Failed})
+		r.steady.GaveUp.Fault = "the connection of `SADD done` from worker to db went dead"
+		r.steady.GaveUp.When = r.commands.Executions[0].To + after
+		if found := r.decide(r.tests.findings(nil)); found[0].Verdict != want {
+			t.Errorf("%d: got %+v", after, found)
+		}
+	}
+}
+
 // Whatever the tries are, each bad one is a failure until the rule sees it, and afterwards it still is one, or names a row of the table.
 func TestTries_EachFailureMeetsTheRule(t *testing.T) {
 	outcomes := []runfolder.Outcome{runfolder.Succeeded, runfolder.Tolerated, runfolder.Failed, runfolder.Hung}

@@ -121,10 +121,18 @@ type Record struct {
 	Unnoticed string `json:"unnoticed,omitempty"`
 	// NoticedLate is such a fault if its caller has noticed it only after the time for recovery, and all has then come back.
 	NoticedLate string `json:"noticed_late,omitempty"`
+	// GaveUp says until when a caller has waited on such a connection, if that was beyond the wait for the steady state.
+	GaveUp Notice `json:"gave_up,omitzero"`
 	// Silent has the replicas that have made no request since the faults, while others of their service have. Only releases up to bee8d125 wrote it.
 	Silent []string `json:"silent,omitempty"`
 	// Left has the nodes that had stayed, and exited with code 0 after a fault.
 	Left []Departure `json:"left,omitempty"`
+}
+
+// Notice says when a caller has given up on a dead connection.
+type Notice struct {
+	Fault string `json:"fault"`
+	When  int64  `json:"when"` // 0: it still waits
 }
 
 // Warning is a lack that fails no run.

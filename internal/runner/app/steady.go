@@ -43,8 +43,9 @@ type Steady struct {
 	faulted       bool
 	deadline      int64 // when the time for recovery has ended or will end
 	warnings      []steady.Warning
-	unnoticed     string // see [steady.Record.Unnoticed]
-	unnoticedThen string // likewise, when the time for recovery ran out
+	unnoticed     string        // see [steady.Record.Unnoticed]
+	unnoticedThen string        // likewise, when the time for recovery ran out
+	gaveUp        steady.Notice // see [steady.Record.GaveUp]
 	dead          deadConnections
 	unsure        bool             // see [steady.Record.Unsure]
 	lacksRequests bool             // all processes run, but the requests have not come back
@@ -319,7 +320,7 @@ func (s *Steady) NoteStillMissing(ctx context.Context) {
 	s.awaitCatchingUp(ctx)
 	now, _ := s.look()
 	if s.lacksRequests || s.lacksHealth { // no connection explains a process that does not last
-		s.unnoticed = s.dead.unnoticed(s.on)
+		s.noteDeadConnections()
 	}
 	if len(s.missing) > 0 {
 		s.missing = textsOf(s.tracker.Missing(now, s.deadline, s.load()))
@@ -327,6 +328,11 @@ func (s *Steady) NoteStillMissing(ctx context.Context) {
 			_ = s.awaitHealth(ctx, now, time.Second) // it notes what is missing
 		}
 	}
+}
+
+func (s *Steady) noteDeadConnections() {
+	s.unnoticed = s.dead.unnoticed(s.on)
+	s.gaveUp = s.dead.lateNotice(s.on)
 }
 
 // awaitCatchingUp gives a caller that has just noticed a dead connection its time. The last checks may pass before it polls again.
@@ -357,7 +363,7 @@ func (s *Steady) AwaitAfterRelapse(ctx context.Context) error {
 			return err
 		}
 	}
-	s.unnoticed = s.dead.unnoticed(s.on)
+	s.noteDeadConnections()
 	now, _ := s.look()
 	lacks := s.tracker.Missing(now, s.deadline, s.load())
 	s.warnings = append(s.warnings, s.tracker.Warn(now, lacks)...)
@@ -440,6 +446,7 @@ func (s *Steady) Write() error {
 	seen.Unsure = s.unsure
 	seen.Warnings = s.warnings
 	seen.Unnoticed = s.unnoticed
+	seen.GaveUp = s.gaveUp
 	if s.lacksRequests && len(s.missing) == 0 {
 		seen.NoticedLate = s.unnoticedThen
 	}

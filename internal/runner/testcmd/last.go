@@ -90,7 +90,7 @@ func (c *Composer) mayBeTriedAgain(x runfolder.Execution) bool {
 	case x.Outcome == runfolder.Failed:
 		return x.Suite || x.Kind.IsLast()
 	case x.Outcome == runfolder.Hung:
-		return x.Kind.IsLast() && c.canWaitLonger()
+		return x.Kind.IsLast() && (c.canWaitLonger() || (x.Early && !c.o.Destructive))
 	}
 	return x.Outcome == runfolder.Succeeded && x.Kind.IsLast() && c.hasFalseAssertion(x)
 }

@@ -192,7 +192,7 @@ func (c *Composer) finishSuite(ctx context.Context) {
 	deadline := time.Now().Add(c.o.Recovery)
 	row := newStreak(c.SuiteSize())
 	for failures := 0; ctx.Err() == nil; {
-		isLate := !time.Now().Before(deadline) && !c.o.WasSettling(time.Now())
+		isPastDeadline := !time.Now().Before(deadline)
 		end := c.announcePass(fmt.Sprintf("pass %d of at least %d of the suite after the faults", row.passes+1, row.least()), failures, limit)
 		x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit))
 		end()
@@ -203,11 +203,12 @@ func (c *Composer) finishSuite(ctx context.Context) {
 			}
 			continue
 		}
+		isLate := isPastDeadline && !x.Early
 		row.fail(isLate)
 		if isLate {
 			failures++
 		}
-		isOver := failures >= suite.DecidingFailures || x.Ended == runfolder.Hung
+		isOver := failures >= suite.DecidingFailures || (x.Ended == runfolder.Hung && !x.Early)
 		switch {
 		case x.Outcome != runfolder.Tolerated:
 			return

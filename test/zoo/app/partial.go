@@ -92,9 +92,9 @@ func (s *service) chargePatiently(id string) error {
 	return err
 }
 
-// rest lets the last checks pass before a "patient" worker that has caught up polls again.
+// rest lets the last checks pass before a "patient" worker that "reconnects" polls again.
 func (s *service) rest() {
-	if s.style == "patient" && s.lost && !s.hasRested { // only this goroutine has changed them
+	if s.style == "patient" && s.reaction == "reconnects" && s.lost && !s.hasRested { // only this goroutine has changed them
 		s.hasRested = true
 		time.Sleep(3 * time.Second)
 	}

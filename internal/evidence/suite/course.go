@@ -19,7 +19,7 @@ const longestCourse = 12
 var goMessage = regexp.MustCompile(`^(\s+[\w.-]+\.go:\d+|panic):\s*(.*)`)
 
 // courseOf returns [Failure.Course] for the lines of a test. It leaves out what the test also logs when it passes.
-func courseOf(lines, unusual []string) string {
+func (r *Reader) courseOf(lines, unusual []string) string {
 	isUnusual := map[string]bool{}
 	for _, line := range unusual {
 		isUnusual[line] = true
@@ -27,12 +27,24 @@ func courseOf(lines, unusual []string) string {
 	isNews := func(line string) bool { return isUnusual[line] && fingerprint(line) != "" } // further lines of mere values always look unusual
 	var words []string
 	for _, message := range goMessages(lines) {
-		isFailure := isUnusual[message[0]] || slices.ContainsFunc(message, isNews)
+		mark := markOfValues(message[0])
+		isLogOfValues := mark != "" && r.usual[mark]
+		isFailure := (isUnusual[message[0]] && !isLogOfValues) || slices.ContainsFunc(message, isNews)
 		if isFailure && len(words) < longestCourse {
 			words = append(words, wordFor(message))
 		}
 	}
 	return strings.Join(words, " ")
+}
+
+// markOfValues stands in for the [fingerprint] that a message of mere values lacks; "" if a line is no message. It keeps the punctuation, because a
+// helper's log and its failure have the same place.
+func markOfValues(line string) string {
+	found := goMessage.FindStringSubmatch(line)
+	if found == nil {
+		return ""
+	}
+	return strings.TrimSpace(found[1]) + " " + word.ReplaceAllString(found[2], "#")
 }
 
 // goMessages returns the lines of each message of a test. Lines without indentation are its own output.
@@ -66,7 +78,7 @@ func (r *Reader) coursesUntilAbort(lines []string) string {
 	failed, _ := splitVerboseGoTest(lines)
 	var courses []string
 	for _, t := range failed {
-		courses = append(courses, phrase.Cut(t.Test, longestMessage)+" "+courseOf(t.lines, r.unusual(t.lines)))
+		courses = append(courses, phrase.Cut(t.Test, longestMessage)+" "+r.courseOf(t.lines, r.unusual(t.lines)))
 	}
 	return strings.Join(courses, "\n")
 }

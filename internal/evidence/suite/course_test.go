@@ -58,7 +58,7 @@ func TestCompare_TakesNoUsualLogOfMereValuesForAnAssertion(t *testing.T) {
 		try := func(failures string) Try {
 			return r.Failed(Try{}, "=== RUN   TestList\n"+failures+log+"--- FAIL: TestList (0.00s)\n", nil)
 		}
-		for failures, want := range map[string]Control{status: AlsoClean, status + "    e2e_test.go:9: 20 != 10\n": Mishandled} {
+		for failures, want := range map[string]Control{status: AlsoClean, status + "    e2e_test.go:20: 20 != 10\n": Mishandled} {
 			halfDone := try(failures)
 			if got := (Study{}).Compare(halfDone, halfDone.Failures[0], []Try{try(status + missing)}); got != want {
 				t.Errorf("%q: got %s, want %s", failures+log, got, want)

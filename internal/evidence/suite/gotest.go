@@ -56,14 +56,14 @@ func (t goTest) isParentOf(other goTest) bool {
 	return other.Package == t.Package && strings.HasPrefix(other.Test, t.Test+"/")
 }
 
-// failure leaves out what the test also logs when it passes.
-func (t goTest) failure(unusual []string) Failure {
+// failureOf leaves out what the test also logs when it passes.
+func (r *Reader) failureOf(t goTest, unusual []string) Failure {
 	if len(unusual) == 0 {
 		unusual = t.lines
 	}
 	assertion, at := telling(unusual)
 	f := Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
-	f.Course = courseOf(t.lines, unusual)
+	f.Course = r.courseOf(t.lines, unusual)
 	if strings.HasSuffix(assertion, ":") && at >= 0 && at+1 < len(unusual) {
 		f.Detail = phrase.Cut(strings.TrimSpace(unusual[at+1]), longestMessage)
 	} else {

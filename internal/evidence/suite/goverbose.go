@@ -53,16 +53,14 @@ func splitVerboseGoTest(lines []string) (failed []goTest, passed int) {
 	return failed, passed
 }
 
-// goTestOfFailure names the test that has printed the telling line in the output of "go test -v"; "" if none has.
+// goTestOfFailure names the test that has printed the telling line in the output of "go test -v"; "" if none has, or one that has not failed.
 // The last result above that line is of another test, because a result follows the messages.
 func goTestOfFailure(lines []string) string {
 	_, at := telling(lines)
-	for _, line := range slices.Backward(lines[:max(0, at)]) {
-		if turn := goTurn.FindStringSubmatch(line); turn != nil {
-			return phrase.Cut(turn[2], longestMessage)
-		}
-		if goResult.MatchString(line) || goAbort.MatchString(line) {
-			break
+	failed, _ := splitVerboseGoTest(lines)
+	for _, t := range failed {
+		if at >= 0 && slices.Contains(t.lines, lines[at]) {
+			return phrase.Cut(t.Test, longestMessage)
 		}
 	}
 	return ""

@@ -49,11 +49,13 @@ func TestReader_TakesAllOutputAfterAPanic(t *testing.T) {
 func TestReader_NamesTheTestThatHasFailedAlthoughAProgramHasPanicked(t *testing.T) {
 	const panics = "=== RUN   TestMilestone\n    a_test.go:4: no reply\n--- FAIL: TestMilestone (0.00s)\npanic: nil map\n"
 	const fails = "=== RUN   TestRelease\n    b_test.go:8: no title\n--- FAIL: TestRelease (0.00s)\n"
+	const logs = "=== RUN   TestPay\n    c_test.go:2: paid\n--- PASS: TestPay (0.00s)\n"
 	const passes = "=== RUN   TestIssue\n--- PASS: TestIssue (0.00s)\n"
 	for output, want := range map[string]string{
 		panics + fails:            "TestRelease failed: no title",
 		fails + panics + passes:   "TestMilestone failed: no reply",
 		passes + "Error: no user": "Error: no user",
+		logs + "=== RUN   TestPrice\n--- FAIL: TestPrice (0.00s)\npanic: nil map\n": "paid",
 	} {
 		if got := Describe(new(Reader).Failed(Try{}, output, nil).Failures); got != want {
 			t.Errorf("got %q, want %q", got, want)

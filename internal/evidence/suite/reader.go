@@ -18,7 +18,7 @@ const NoReport = "for the name and the assertion of each test, let the suite wri
 
 // Reader finds the failures in the tries of one suite. Its zero value is ready for use.
 type Reader struct {
-	usual map[string]bool // the marks of the lines of tries that have passed
+	usual map[string]bool // of the lines of tries that have passed: their fingerprint, or else markOfValues
 }
 
 // Passed takes the output of a try that has passed. Such lines say nothing about a failure. It returns how many tests have run;
@@ -30,7 +30,7 @@ func (r *Reader) Passed(output string, reports [][]byte) (tests int) {
 	_, inOutput, plain := decodeGoTest(output)
 	for _, line := range withoutColours(plain) {
 		if len(r.usual) < mostUsualLines {
-			r.usual[markOf(line)] = true
+			r.usual[cmp.Or(fingerprint(line), markOfValues(line))] = true
 		}
 	}
 	_, inText := decodeVerboseGoTest(withoutColours(plain))
@@ -84,11 +84,11 @@ func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 		own := r.unusual(t.lines)
 		switch {
 		case !slices.ContainsFunc(failed, t.isParentOf):
-			try.Failures = append(try.Failures, t.failure(own))
+			try.Failures = append(try.Failures, r.failureOf(t, own))
 		case !slices.ContainsFunc(own, placed.MatchString): // it has failed only because its subtest has
 			try.Tests++
 		case try.Former != nil: // otherwise users' files have no entry for it
-			parents = append(parents, t.failure(own))
+			parents = append(parents, r.failureOf(t, own))
 		}
 	}
 	try.Failures = append(try.Failures, parents...)
@@ -97,20 +97,8 @@ func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 
 func (r *Reader) unusual(lines []string) []string {
 	isUsual := func(line string) bool {
-		mark := markOf(line)
+		mark := fingerprint(line)
 		return mark != "" && r.usual[mark]
 	}
 	return slices.DeleteFunc(slices.Clone(lines), isUsual)
-}
-
-// markOf is the [fingerprint] of a line. A message of a Go test that has only values is known by its place.
-func markOf(line string) string {
-	mark := fingerprint(line)
-	if mark != "" {
-		return mark
-	}
-	if found := goMessage.FindStringSubmatch(line); found != nil {
-		return strings.TrimSpace(found[1])
-	}
-	return ""
 }

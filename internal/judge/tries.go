@@ -56,7 +56,7 @@ func isOfLastCheck(f check.Finding) bool {
 
 // lostEvidence explains a failure of a last check whose tries differ, although the system may not have changed for better or worse.
 func (t *commandTries) lostEvidence(f check.Finding) []trouble {
-	if x, found := t.commands.tryOf(f); found && x.Early && x.Outcome != runfolder.Tolerated { // no other try could follow
+	if x, found := t.commands.tryOf(f); found && t.wasOnlyEarly(x) {
 		return because("but the system still had time to notice a forgotten connection, or to catch up after a dead one: " +
 			"let the load use a forgotten connection before the final checks, and state `recovery` for a dead one")
 	}
@@ -75,6 +75,13 @@ func (t *commandTries) lostEvidence(f check.Finding) []trouble {
 		return because("but it had removed data in a try at which an earlier check was still waiting for the system")
 	}
 	return nil
+}
+
+// wasOnlyEarly reports whether a try began while the system was settling, and no other could follow. That has not mattered if a
+// caller has had its time to catch up, and has never come back.
+func (t *commandTries) wasOnlyEarly(x runfolder.Execution) bool {
+	neverCaughtUp := t.steady.GaveUp.When != 0 && t.steady.waitedInVain(x)
+	return x.Early && x.Outcome != runfolder.Tolerated && !neverCaughtUp
 }
 
 // turnToFailure returns the last try before tries[at] that has passed, and the one after it.

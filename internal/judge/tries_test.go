@@ -102,6 +102,17 @@ func TestTries_ALateNoticeExcusesOnlyATryThatHadEnded(t *testing.T) {
 	}
 }
 
+func TestTries_AnEarlyCheckThatHangsFailsIfTheCallerNeverCatchesUp(t *testing.T) {
+	for want, missing := range map[check.Verdict][]string{check.Fail: {"worker to poll db again"}, check.Unknown: nil} {
+		r := triedRun(t, false, try{Outcome: runfolder.Hung, Early: true})
+		r.steady.GaveUp.When = r.commands.Executions[0].To - 1
+		r.steady.Missing = missing
+		if found := r.decide(r.tests.findings(nil)); found[0].Verdict != want {
+			t.Errorf("%v: got %+v", missing, found)
+		}
+	}
+}
+
 // Whatever the tries are, each bad one is a failure until the rule sees it, and afterwards it still is one, or names a row of the table.
 func TestTries_EachFailureMeetsTheRule(t *testing.T) {
 	outcomes := []runfolder.Outcome{runfolder.Succeeded, runfolder.Tolerated, runfolder.Failed, runfolder.Hung}

@@ -132,7 +132,7 @@ type Record struct {
 // Notice says when a caller has given up on a dead connection.
 type Notice struct {
 	Fault string `json:"fault"`
-	When  int64  `json:"when"` // 0: it still waits
+	When  int64  `json:"when"` // 0: it has not
 }
 
 // Warning is a lack that fails no run.

@@ -31,12 +31,14 @@ func (c *Composer) runLast(ctx context.Context, commands []Command) {
 			tries[i] = c.runUntil(ctx, commands[i], tries[i], deadline)
 			ended[i] = time.Now()
 		}
+		for i := first; i < len(commands) && ctx.Err() == nil; i++ { // the system may have begun to settle during a later check
+			if tries[i].Outcome == runfolder.Tolerated && !c.o.Destructive && c.o.WasSettling(ended[i]) {
+				tries[i] = c.runUntil(ctx, commands[i], tries[i], deadline)
+			}
+		}
 		first = slices.IndexFunc(tries, func(x runfolder.Execution) bool { return x.Outcome == runfolder.Tolerated })
 		if first < 0 || ctx.Err() != nil {
 			return
-		}
-		if !c.o.Destructive && c.o.WasSettling(ended[first]) { // the system has begun to settle during a later check
-			continue
 		}
 		if !c.canWaitLonger() {
 			break
@@ -90,7 +92,7 @@ func (c *Composer) mayBeTriedAgain(x runfolder.Execution) bool {
 	case x.Outcome == runfolder.Failed:
 		return x.Suite || x.Kind.IsLast()
 	case x.Outcome == runfolder.Hung:
-		return x.Kind.IsLast() && (c.canWaitLonger() || (x.Early && !c.o.Destructive))
+		return x.Kind.IsLast() && c.canWaitLonger()
 	}
 	return x.Outcome == runfolder.Succeeded && x.Kind.IsLast() && c.hasFalseAssertion(x)
 }

@@ -48,18 +48,7 @@ func TestLast_RepeatsAFailedCheckIfTheSystemBeginsToSettleDuringALaterOne(t *tes
 	for _, x := range b.recorded().Executions {
 		names = append(names, x.Name)
 	}
-	if want := []string{"finally_a", "finally_b", "finally_a", "finally_b"}; !slices.Equal(names, want) {
+	if want := []string{"finally_a", "finally_b", "finally_a"}; !slices.Equal(names, want) {
 		t.Errorf("got %v, want %v", names, want)
-	}
-}
-
-func TestLast_RepeatsACheckThatHasHungWhileTheSystemWasSettling(t *testing.T) {
-	b := newBed(t, 100*time.Millisecond, "finally_x", "sleep 60")
-	b.o.WasSettling = func(time.Time) bool { return len(b.recorded().Executions) <= 1 }
-	b.Begin(t.Context())
-	b.Finish(t.Context())
-	tries := b.recorded().Executions
-	if last := tries[len(tries)-1]; len(tries) != 2 || last.Outcome != runfolder.Hung || last.Early {
-		t.Errorf("%+v", tries)
 	}
 }

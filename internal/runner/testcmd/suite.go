@@ -208,7 +208,7 @@ func (c *Composer) finishSuite(ctx context.Context) {
 		if isLate {
 			failures++
 		}
-		isOver := failures >= suite.DecidingFailures || (x.Ended == runfolder.Hung && !x.Early)
+		isOver := failures >= suite.DecidingFailures || x.Ended == runfolder.Hung
 		switch {
 		case x.Outcome != runfolder.Tolerated:
 			return

@@ -50,6 +50,12 @@ func TestCompare_TakesNoOtherTestForTheOneThatHasGoneOn(t *testing.T) {
 	}
 }
 
+func TestMarkOfValues_IgnoresWhatIsQuoted(t *testing.T) {
+	if one, other := markOfValues(`    e2e_test.go:2: "a/b c"`), markOfValues(`    e2e_test.go:2: ""`); one != other {
+		t.Errorf("%q differs from %q", one, other)
+	}
+}
+
 func TestCompare_TakesNoUsualLogOfMereValuesForAnAssertion(t *testing.T) {
 	const status, missing = "    e2e_test.go:1: got the status 500\n", "    e2e_test.go:2: the order is missing\n"
 	for _, log := range []string{"    e2e_test.go:20: 1.2s\n", "    e2e_test.go:20: \n        [1 2 3]\n"} {

@@ -54,7 +54,7 @@ func (j *judgment) excuses() []Excuse {
 		excuse("lost-evidence", all, tests, check.Unknown, j.tries.lostEvidence,
 			"A [final check](../concepts/steady-state.md#final-checks) both failed and passed, but it had deleted data, or its data may have expired. "+
 				"Or the check could not be retried, and began while the system still had time to notice a [forgotten connection](../guides/request-faults.md#idle-connections), "+
-				"or to catch up after a dead one."),
+				"or to catch up after a dead one, unless it never did."),
 		excuse("tried-again", all, tests, check.Allowed, j.tries.triedAgain,
 			"The suite or a final check failed while the system still had time to recover. The last retry decides."),
 		excuse("not-yet-noticed", []check.Class{check.Safety, check.Liveness}, sources{check.Commands, check.Harness}, check.Allowed, j.tries.notYetNoticed,

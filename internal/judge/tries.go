@@ -101,12 +101,20 @@ func (t *commandTries) doubtLaterPass(failed, before, passed runfolder.Execution
 	switch {
 	case failed.Removed > 0 && (onlyRemoved || failed.Removed > 2*passed.Removed):
 		return "a later try passed, but this one or a server had removed data, perhaps its evidence: " + remedy + "; best read only from the database"
+	case t.steady.GaveUp.When != 0 && t.otherRemovedBetween(failed, passed):
+		return "a later try passed, but another check had removed data until then, perhaps its evidence: " + remedy
 	case passed.Idle && t.skippedBetween(before.To, passed.From):
 		return "a later try passed, but only time had passed until then, so its evidence may have expired: " + remedy
 	case passed.Idle && before.Answers.Writes > 0:
 		return "a later try passed, but nothing except the check had acted until then: " + remedy
 	}
 	return ""
+}
+
+func (t *commandTries) otherRemovedBetween(failed, passed runfolder.Execution) bool {
+	return slices.ContainsFunc(t.commands.Executions, func(x runfolder.Execution) bool {
+		return x.Command != failed.Command && x.Removed > 0 && failed.To <= x.From && x.From <= passed.From
+	})
 }
 
 // doubtLaterFailure says why a check may fail only because it has run before, or because time was skipped; "" if nothing suggests that.

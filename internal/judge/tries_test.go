@@ -113,6 +113,18 @@ func TestTries_AnEarlyCheckThatHangsFailsIfTheCallerNeverCatchesUp(t *testing.T)
 	}
 }
 
+func TestTries_APassAfterALateNoticeIsInDoubtIfAnotherCheckHasRemovedData(t *testing.T) {
+	for removed, want := range map[int]check.Verdict{0: check.Pass, 1: check.Unknown} {
+		r := triedRun(t, false, try{Outcome: runfolder.Tolerated}, try{Outcome: runfolder.Succeeded, Removed: removed}, try{Outcome: runfolder.Succeeded})
+		cleanup := &r.commands.Executions[1]
+		cleanup.Command = runfolder.Command{Name: "finally_clean", Kind: runfolder.Finally}
+		r.steady.GaveUp.When = cleanup.To
+		if found := r.decide(r.tests.findings(nil)); check.Worst(found) != want {
+			t.Errorf("%d: got %+v", removed, found)
+		}
+	}
+}
+
 // Whatever the tries are, each bad one is a failure until the rule sees it, and afterwards it still is one, or names a row of the table.
 func TestTries_EachFailureMeetsTheRule(t *testing.T) {
 	outcomes := []runfolder.Outcome{runfolder.Succeeded, runfolder.Tolerated, runfolder.Failed, runfolder.Hung}

@@ -44,7 +44,7 @@ func markOfValues(line string) string {
 	if found == nil {
 		return ""
 	}
-	return strings.TrimSpace(found[1]) + " " + word.ReplaceAllString(quoted.ReplaceAllString(found[2], "#"), "#")
+	return strings.TrimSpace(found[1]) + " " + word.ReplaceAllString(quoted.ReplaceAllString(found[2], `""`), "#")
 }
 
 // goMessages returns the lines of each message of a test. Lines without indentation are its own output.

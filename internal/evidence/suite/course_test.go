@@ -54,6 +54,9 @@ func TestMarkOfValues_IgnoresWhatIsQuoted(t *testing.T) {
 	if one, other := markOfValues(`    e2e_test.go:2: "a/b c"`), markOfValues(`    e2e_test.go:2: ""`); one != other {
 		t.Errorf("%q differs from %q", one, other)
 	}
+	if bare := markOfValues(`    e2e_test.go:2: 200`); bare == markOfValues(`    e2e_test.go:2: "charged twice"`) {
+		t.Errorf("a quoted value also has the mark %q", bare)
+	}
 }
 
 func TestCompare_TakesNoUsualLogOfMereValuesForAnAssertion(t *testing.T) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/localnodes"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/certs"
 	"whitewater/pkg/kv/httpclient"
@@ -88,7 +89,7 @@ func (s *session) prepare(addresses, authorities, tokenFile string) (err error) 
 // localAddresses returns the client addresses of nodes that were started with --local, separated by commas.
 func localAddresses() string {
 	var all []string
-	for i := range maxLocal {
+	for i := range localnodes.Max {
 		all = append(all, fmt.Sprintf("127.0.0.1:%d", 8101+i))
 	}
 	return strings.Join(all, ",")

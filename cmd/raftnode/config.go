@@ -23,6 +23,7 @@ type config struct {
 	access    access
 
 	local         int
+	proxied       bool
 	peerList      string // --peers
 	voterList     string // --bootstrap
 	join          bool

@@ -17,7 +17,6 @@ import (
 )
 
 const (
-	localRPCPort = 7101 // RPC port of n1 with --local; n2 has the next port
 	httpPortStep = 1000 // default HTTP port = RPC port + httpPortStep
 
 	// derivedCluster marks a default --cluster-id in config.sources. An id stored in the data directory overrides that default.
@@ -51,16 +50,14 @@ func (c *config) derivePeers(f *pflag.FlagSet) (err error) {
 		return errors.New("--id is missing: name this node, for example --id n1")
 	case !kv.ValidMember(string(c.raft.ID)):
 		return fmt.Errorf("--id %q must be 1 to 32 letters, digits, dots, dashes or underscores", c.raft.ID)
+	case c.proxied && !local:
+		return errors.New("--proxied needs --local: add --local 3; or list the proxy's links in --peers, and use --fixed-peers instead")
 	case local && peers:
 		return errors.New("--local and --peers are both given: use one of them")
 	case !local && !peers && !c.join:
 		return errors.New("--peers is missing: give the address of every node, for example --peers n1=127.0.0.1:7101; or use --local 3, or --join")
 	case local:
-		var entries []string
-		for i := range c.local {
-			entries = append(entries, fmt.Sprintf("n%d=127.0.0.1:%d", i+1, localRPCPort+i))
-		}
-		if err := c.set(f, "peers", strings.Join(entries, ","), fmt.Sprintf("--local %d", c.local)); err != nil {
+		if err := c.deriveLocal(f); err != nil {
 			return err
 		}
 	case !peers:

@@ -11,12 +11,13 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/kubeenv"
+	"whitewater/internal/base/localnodes"
 	"whitewater/pkg/completion"
 	"whitewater/pkg/kv"
 )
 
 const (
-	maxLocal      = 9
 	maxTimer      = time.Hour
 	maxSessionTTL = 10 * 365 * 24 * time.Hour
 	maxMaxBatch   = 4096 // a larger AppendEntries would exceed wire.Limits.MaxValues
@@ -29,7 +30,8 @@ func (c *config) flagSet() *pflag.FlagSet {
 	toggle := func(v pflag.Value, name, usage string) { f.VarPF(v, name, "", usage).NoOptDefVal = "true" }
 
 	f.StringVar((*string)(&c.raft.ID), "id", "", "`NAME` of this node; required")
-	f.Var(number(&c.local, 1, maxLocal), "local", "run as one of `N` nodes on this machine: n1, n2, … with RPC ports from 7101 and HTTP ports from 8101; replaces --peers")
+	f.Var(number(&c.local, 1, localnodes.Max), "local", "run as one of `N` nodes on this machine: n1, n2, … with RPC ports from 7101 and HTTP ports from 8101; replaces --peers")
+	toggle(boolean(&c.proxied, true), "proxied", "with --local N: reach the other nodes only through chaosproxy --local N")
 	f.StringVar(&c.peerList, "peers", "", "RPC addresses at which this node first looks for the others: `n1=HOST:PORT,…`")
 	toggle(boolean(&c.transport.FixedPeers, true), "fixed-peers", "reach the nodes in --peers only at these addresses, as behind a proxy, and not at those that they advertise")
 	f.StringVar(&c.voterList, "bootstrap", "", "voters of a new cluster: `n1,n2,…` (default all names in --peers)")
@@ -101,7 +103,7 @@ func (c *config) parse(f *pflag.FlagSet, args, environ []string) (problems, err 
 		problems = errors.Join(problems, fmt.Errorf("unknown argument %q: all settings are flags, see --help", f.Arg(0)))
 	}
 	variables := map[string]string{}
-	for _, variable := range environ {
+	for _, variable := range kubeenv.WithoutServices(environ) {
 		if name, text, _ := strings.Cut(variable, "="); strings.HasPrefix(name, envPrefix) {
 			variables[name] = text
 		}

@@ -66,9 +66,9 @@ var importRules = []importRule{
 	{"pkg/harness/labnode/node", []string{"pkg/wire"}, "it is a part of the tested nodes"},
 	{"mutants", nil, "planted bugs are applied to the source text and must not be linked"},
 	{"internal/base/logwriter", nil, ""},
-	{"cmd/raftnode", []string{"internal/base/logwriter", "internal/base/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
+	{"cmd/raftnode", []string{"internal/base/kubeenv", "internal/base/localnodes", "internal/base/logwriter", "internal/base/version", "pkg/bearer", "pkg/certs", "pkg/completion", "pkg/raft", "pkg/kv", "pkg/wire"}, ""},
 	{"cmd/chaosproxy", []string{"internal/command/proxy"}, ""},
-	{"internal/command/proxy", []string{"internal/base/logwriter", "internal/base/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
+	{"internal/command/proxy", []string{"internal/base/kubeenv", "internal/base/localnodes", "internal/base/logwriter", "internal/base/version", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion", "pkg/wire"}, "the proxy must work for any system; only the witness knows Raft's messages"},
 	{"cmd/harness", []string{"internal", "pkg/bearer", "pkg/completion", "pkg/harness/load", "pkg/chaos", "scenarios", "schemas", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 

@@ -16,6 +16,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/kubeenv"
+	"whitewater/internal/base/localnodes"
 	"whitewater/internal/base/version"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/ctl"
@@ -29,6 +31,7 @@ const helpWidth = 100
 type config struct {
 	listen       string
 	file         string
+	local        int
 	links        []chaos.Proxy
 	seed         uint64
 	proxyMetrics bool
@@ -93,6 +96,8 @@ func (c *config) flagSet(problems *[]error) *pflag.FlagSet {
 	check("listen", "host:port; 0.0.0.0 is every interface", c.listenOn)
 	c.toxiproxy.add(flags, check)
 	c.access.addFlags(flags, check)
+	flags.IntVar(&c.local, "local", 0, "create the links between `N` nodes on this machine; start each with raftnode --local N --proxied")
+	check("local", fmt.Sprintf("a number of nodes from 2 to %d", localnodes.Max), func() bool { return c.local >= 2 && c.local <= localnodes.Max })
 	flags.StringVar(&c.file, "config", "", "file with links to create at the start: a body of POST /populate")
 	flags.Uint64Var(&c.seed, "seed", 0, "seed of all random decisions; 0 chooses a random seed and logs it")
 	check("seed", "a whole number from 0 to 18446744073709551615", nil)
@@ -131,7 +136,7 @@ func (c *config) listenOn() bool {
 // fromEnvironment sets the flags that are not given, and reports variables that belong to no flag.
 func fromEnvironment(flags *pflag.FlagSet, environ []string) error {
 	given := make(map[string]string)
-	for _, variable := range environ {
+	for _, variable := range kubeenv.WithoutServices(environ) {
 		if name, value, _ := strings.Cut(variable, "="); strings.HasPrefix(name, envPrefix) {
 			given[name] = value
 		}

@@ -30,13 +30,16 @@ func (r *records) addFlags(flags *pflag.FlagSet) {
 // recordedFields are the fields of a message that a record contains. They show where the replay of a Raft cluster diverges.
 func recordedFields() []string { return []string{"Term", "Entries"} }
 
-// read reads the file of --replay. That file supplies the seed and the links, so read rejects --config and a different --seed.
+// read reads the file of --replay. That file supplies the seed and the links, so read rejects --config, --local and a different --seed.
 func (r *records) read(c *config) error {
 	if r.replay == "" {
 		return nil
 	}
 	if c.file != "" {
 		return errors.New("--config and --replay: give only one, because a record contains its links")
+	}
+	if c.local > 0 {
+		return errors.New("--local and --replay: give only one, because a record contains its links")
 	}
 	f, err := os.Open(r.replay)
 	if err != nil {

@@ -68,8 +68,8 @@ func (c *config) runServer(ctx context.Context, streams logwriter.Streams) int {
 	server, done := newServer(options, c.witness, log)
 	defer done()
 	session.Start(server)
-	if _, err := server.Populate(c.links); err != nil {
-		say(stderr, errors.Join(fmt.Errorf("--config %s: %w", c.file, err), api.Close(), server.Close(), c.records.close(session, log)))
+	if err := c.createLinks(server); err != nil {
+		say(stderr, errors.Join(err, api.Close(), server.Close(), c.records.close(session, log)))
 		return exitUsage
 	}
 	if err := errors.Join(serve(ctx, server, api, stdout), c.records.close(session, log)); err != nil {

@@ -24,7 +24,7 @@ type action func(ctx context.Context, s *session, args []string) error
 
 // commands returns all commands in the order of the help.
 func commands() []command {
-	return slices.Concat(linkCommands(), toxicCommands(), faultCommands(), partitionCommands(), sourceCommands(), triggerCommands(), serverCommands())
+	return slices.Concat(nodeCommands(), linkCommands(), toxicCommands(), faultCommands(), partitionCommands(), sourceCommands(), triggerCommands(), serverCommands())
 }
 
 // name returns the command without short forms.

@@ -18,7 +18,7 @@ import (
 
 func linkCommands() []command {
 	return []command{
-		{"list|l|li|ls", "", "list the links", 0, 0, noFlags(list)},
+		{"list|l|li|ls", "", "list the links and all faults that are active on them", 0, 0, noFlags(list)},
 		{"inspect|i|ins", "NAME", "show a link, its toxics and its message faults", 1, 1, noFlags(inspect)},
 		{"create|c|new", "NAME", "create a link", 1, 1, setupCreate},
 		{"toggle|tog", "NAME", "enable a disabled link, disable an enabled one", 1, 1, noFlags(toggle)},
@@ -39,12 +39,31 @@ func list(ctx context.Context, s *session, _ []string) error {
 	if err != nil {
 		return err
 	}
+	if s.json {
+		return s.encode(links)
+	}
+	active, err := s.activeFaults(ctx)
+	if err != nil {
+		return err
+	}
 	rows := [][]string{{"NAME", "LISTEN", "UPSTREAM", "STATE", "PROTOCOL", "SOURCE", "TARGET", "TOXICS"}}
 	for _, name := range slices.Sorted(maps.Keys(links)) {
 		p := links[name]
 		rows = append(rows, []string{p.Name, p.Listen, p.Upstream, state(p), protocol(p), p.Source, p.Target, toxicNames(p.Toxics)})
 	}
-	return s.list(links, rows)
+	return s.list(links, withFaults(rows, active.byLink()))
+}
+
+// withFaults adds a last column to the table of links if any has a fault. Scripts rely on one row for each link.
+func withFaults(rows [][]string, faults map[string][]string) [][]string {
+	if len(faults) == 0 {
+		return rows
+	}
+	wider := [][]string{append(rows[0], "FAULTS")}
+	for _, row := range rows[1:] {
+		wider = append(wider, append(row, strings.Join(faults[row[0]], "; ")))
+	}
+	return wider
 }
 
 func state(p chaos.Proxy) string {

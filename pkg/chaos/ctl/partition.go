@@ -3,8 +3,10 @@ package ctl
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -13,7 +15,7 @@ import (
 
 func partitionCommands() []command {
 	return []command{
-		{"partition", "NODE… / NODE…", "separate groups of nodes", 1, -1, setupPartition},
+		{"partition", "NODE… / NODE…", "separate groups of nodes, or a single node from all others", 1, -1, setupPartition},
 		{"partitions", "", "list the partitions", 0, 0, noFlags(listPartitions)},
 		{"heal", "[NAME]", "end a partition, or --all", 0, 1, setupHeal},
 		{"group set|s", "NAME NODE…", "create a group: a name for several nodes", 2, -1, noFlags(setGroup)},
@@ -22,43 +24,71 @@ func partitionCommands() []command {
 	}
 }
 
+// partitionFlags are the flags of every command that starts a partition.
+type partitionFlags struct {
+	name, oneWay string
+	refuse       bool
+	duration     time.Duration
+}
+
+func newPartitionFlags(flags *pflag.FlagSet) *partitionFlags {
+	f := &partitionFlags{}
+	flags.StringVarP(&f.name, "name", "n", "", "the partition's name; default the groups, such as n1,n2/n3")
+	flags.StringVar(&f.oneWay, "one-way", "", "the first group cannot reach the second: call (blocks its requests) or packets (blocks its replies too)")
+	flags.BoolVar(&f.refuse, "refuse", false, "reset connections; default: everything that is sent is lost")
+	flags.DurationVar(&f.duration, "duration", 0, "heal it after this time, such as 500ms or 1m; 0 = never")
+	return f
+}
+
+// start starts a partition with the shape and the nodes of p.
+func (f *partitionFlags) start(ctx context.Context, s *session, p chaos.Partition) error {
+	p.OneWay = f.oneWay
+	if p.OneWay != "" {
+		p.Direction = chaos.DirectionOneWay
+	}
+	if f.refuse {
+		p.Mode = chaos.ModeRefuse
+	}
+	p.Name = cmp.Or(f.name, nameOf(p.Groups), strings.Join(p.Nodes, ","))
+	p.DurationMS = milliseconds(f.duration)
+	made, err := chaos.Do(ctx, s.client, p)
+	if err != nil {
+		return err
+	}
+	return s.answer(made, "Partition '%s' cuts %s", made.Name, shown(made.Links))
+}
+
+// isolate separates the node in args from all others.
+func (f *partitionFlags) isolate(ctx context.Context, s *session, args []string) error {
+	n, err := s.neighbourhood(ctx, args[0])
+	if err != nil {
+		return err
+	}
+	if len(n.peers) == 0 {
+		return fmt.Errorf("no link of %s names its other node: create links with --source and --target, or disable them", args[0])
+	}
+	return f.start(ctx, s, chaos.Partition{Groups: [][]string{args, n.peers}})
+}
+
 func setupPartition(flags *pflag.FlagSet) action {
-	var p chaos.Partition
-	flags.StringVarP(&p.Name, "name", "n", "", "the partition's name; default the groups, such as n1,n2/n3")
-	flags.StringVar(&p.OneWay, "one-way", "", "the first group cannot reach the second: call (blocks its requests) or packets (blocks its replies too)")
-	refuse := flags.Bool("refuse", false, "reset connections; default: everything that is sent is lost")
+	f := newPartitionFlags(flags)
 	bridge := flags.Bool("bridge", false, "three groups, of which the second reaches both others")
 	ring := flags.Bool("ring", false, "the nodes are a ring, in which each reaches its own majority; give nodes without /")
-	duration := flags.Duration("duration", 0, "heal it after this time, such as 500ms or 1m; 0 = never")
 	return func(ctx context.Context, s *session, args []string) error {
-		if *bridge && *ring {
-			return usagef("--bridge and --ring: give one")
-		}
 		groups := groupsOf(args)
 		switch {
-		case *ring:
-			p.Shape, p.Nodes = chaos.ShapeRing, args
-		case *bridge:
-			p.Shape, p.Groups = chaos.ShapeBridge, groups
-		default:
-			p.Groups = groups
-		}
-		if slices.ContainsFunc(groups, func(g []string) bool { return len(g) == 0 }) {
+		case *bridge && *ring:
+			return usagef("--bridge and --ring: give one")
+		case slices.ContainsFunc(groups, func(g []string) bool { return len(g) == 0 }):
 			return usagef("%q: write a / between two groups of at least one node", strings.Join(args, " "))
+		case *ring:
+			return f.start(ctx, s, chaos.Partition{Shape: chaos.ShapeRing, Nodes: args})
+		case *bridge:
+			return f.start(ctx, s, chaos.Partition{Shape: chaos.ShapeBridge, Groups: groups})
+		case len(args) == 1:
+			return f.isolate(ctx, s, args)
 		}
-		if p.OneWay != "" {
-			p.Direction = chaos.DirectionOneWay
-		}
-		if *refuse {
-			p.Mode = chaos.ModeRefuse
-		}
-		p.Name = cmp.Or(p.Name, nameOf(groups))
-		p.DurationMS = milliseconds(*duration)
-		made, err := chaos.Do(ctx, s.client, p)
-		if err != nil {
-			return err
-		}
-		return s.answer(made, "Partition '%s' cuts %s", made.Name, shown(made.Links))
+		return f.start(ctx, s, chaos.Partition{Groups: groups})
 	}
 }
 
@@ -99,7 +129,7 @@ func listPartitions(ctx context.Context, s *session, _ []string) error {
 }
 
 func setupHeal(flags *pflag.FlagSet) action {
-	all := flags.Bool("all", false, "every partition, in one step")
+	all := flags.Bool("all", false, "every partition, in one step; reset also ends all other faults")
 	return func(ctx context.Context, s *session, args []string) error {
 		switch {
 		case *all == (len(args) == 1):
@@ -113,6 +143,7 @@ func setupHeal(flags *pflag.FlagSet) action {
 			for _, p := range healed {
 				names = append(names, p.Name)
 			}
+			defer s.noteRemaining(ctx)
 			return s.answer(healed, "Healed %s", cmp.Or(strings.Join(names, ", "), "nothing: there is no partition"))
 		}
 		p, err := chaos.Do(ctx, s.client, chaos.Heal{Name: args[0]})

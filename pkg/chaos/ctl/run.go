@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -54,6 +55,7 @@ type globals struct {
 	host      string
 	tokenFile string
 	caFile    string
+	wait      time.Duration
 	json      bool
 	help      bool
 }
@@ -63,6 +65,7 @@ func (g *globals) define(flags *pflag.FlagSet, env Environment) {
 	flags.StringVar(&g.host, "host", cmp.Or(g.host, host), "URL of the server; or set "+URLVariable+" or "+theirVariable)
 	flags.StringVar(&g.tokenFile, TokenFlag, cmp.Or(g.tokenFile, env.Getenv(TokenVariable)), "file with the token that the server requires; or set "+TokenVariable)
 	flags.StringVar(&g.caFile, "tls-ca", cmp.Or(g.caFile, env.Getenv(CAVariable)), "PEM file with the authority that signed the server's certificate; or set "+CAVariable)
+	flags.DurationVar(&g.wait, "wait", g.wait, "how long to wait for a server that does not listen yet")
 	flags.BoolVar(&g.json, "json", g.json, "print the response of the server, as JSON")
 	flags.BoolVarP(&g.help, "help", "h", g.help, "print this and exit")
 	flags.Lookup("host").DefValue, flags.Lookup(TokenFlag).DefValue, flags.Lookup("tls-ca").DefValue = defaultURL, "", ""
@@ -86,7 +89,7 @@ func Run(ctx context.Context, args []string, env Environment) int {
 
 // run parses and runs a command line. It stores the command's name in *name, so that Run can use it in error messages.
 func run(ctx context.Context, args []string, env Environment, name *string) error {
-	var g globals
+	g := globals{wait: defaultWait}
 	before := newFlags()
 	g.define(before, env)
 	before.SetInterspersed(false)
@@ -130,7 +133,8 @@ func run(ctx context.Context, args []string, env Environment, name *string) erro
 	if client.Token, err = bearer.ReadFile(g.tokenFile); err != nil {
 		return usagef("--%s: %v", TokenFlag, err)
 	}
-	return do(ctx, &session{client: client, url: base, json: g.json, in: env.Stdin, out: env.Stdout}, flags.Args())
+	s := &session{client: client, url: base, json: g.json, in: env.Stdin, out: env.Stdout, notes: env.Stderr}
+	return retryWhileRefused(ctx, g.wait, func() error { return do(ctx, s, flags.Args()) })
 }
 
 func newFlags() *pflag.FlagSet {

@@ -21,6 +21,15 @@ type session struct {
 	json   bool
 	in     io.Reader
 	out    io.Writer
+	notes  io.Writer
+	input  []byte // the command's file, kept because a repeated command cannot read a pipe again
+}
+
+// note prints advice to standard error, where it does not disturb a program that reads the output.
+func (s *session) note(format string, args ...any) {
+	if s.notes != nil {
+		_, _ = fmt.Fprintf(s.notes, format+"\n", args...) // if this fails, there is no place to report it
+	}
 }
 
 // answer prints the formatted message. With --json it prints v instead.
@@ -58,17 +67,18 @@ func (s *session) encode(v any) error {
 
 // read reads the JSON in a file into v. The file "-" is standard input.
 func (s *session) read(file string, v any) error {
-	var text []byte
 	var err error
-	if file == "-" {
-		text, err = io.ReadAll(s.in)
-	} else {
-		text, err = os.ReadFile(file)
+	switch {
+	case s.input != nil:
+	case file == "-":
+		s.input, err = io.ReadAll(s.in)
+	default:
+		s.input, err = os.ReadFile(file)
 	}
 	if err != nil {
 		return err
 	}
-	d := json.NewDecoder(bytes.NewReader(text))
+	d := json.NewDecoder(bytes.NewReader(s.input))
 	d.DisallowUnknownFields()
 	if err := d.Decode(v); err != nil {
 		return fmt.Errorf("%s: %w", file, err)

@@ -115,6 +115,9 @@ func (r *Result) finding(c Check, summary string) Finding {
 		}
 	case len(r.unknowns) > 0:
 		f.Verdict, f.Summary, f.Evidence = Unknown, r.unknowns[0], r.unknowns
+	case r.lacksClients(c):
+		f.Verdict = NotObserved
+		f.Summary = noClients
 	case r.Idle:
 		f.Verdict, f.Summary = NotObserved, "the load has no operations that show "+c.Needs
 	case r.Judged == 0:
@@ -123,6 +126,13 @@ func (r *Result) finding(c Check, summary string) Finding {
 		f.Measured = r.measured
 	}
 	return f
+}
+
+// lacksClients reports whether a check of the nodes' logs had nothing to judge in a run without clients. An idle cluster need not append
+// or commit anything.
+func (r *Result) lacksClients(c Check) bool {
+	readsLogs := c.From&(EventLog|Applied) != 0
+	return readsLogs && r.Judged == 0 && r.Run.Missing&Clients != 0
 }
 
 // Note adds lines to the evidence of a failure.

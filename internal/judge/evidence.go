@@ -85,10 +85,13 @@ func (r *evidenceReader) readEvents(e *check.Run) {
 func (r *evidenceReader) missingEvidence() check.Evidence {
 	missing := check.Evidence(0)
 	if r.plan.Load.Off || !r.system.Has(system.Clients) {
-		missing = check.EventLog | check.Clients | check.Applied
+		missing = check.Clients
 	}
 	if r.system.Has(system.EventLog) {
 		return missing
+	}
+	if missing&check.Clients != 0 {
+		missing |= check.Applied // such nodes log only the commands of clients
 	}
 	missing |= check.EventLog
 	if !r.system.Has(system.Applied) {

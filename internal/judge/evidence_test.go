@@ -39,3 +39,13 @@ func TestEvidence_AsksOnlyForKeysThatASystemCanHave(t *testing.T) {
 		}
 	}
 }
+
+func TestEvidence_IdleRunKeepsTheEventLog(t *testing.T) {
+	known := &facts{system: &system.System{}, plan: &plan.Plan{}}
+	known.system.Events.File = "events.jsonl"
+	known.plan.Load.Off = true
+	r := evidenceReader{facts: known}
+	if missing := r.missingEvidence(); missing != check.Clients {
+		t.Errorf("missing evidence is %05b, want only the clients", missing)
+	}
+}

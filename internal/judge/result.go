@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/raft"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/pkg/harness/load"
@@ -19,7 +20,7 @@ func (j *judgment) describe(e *check.Run) runfolder.Result {
 		Scenario: m.Scenario, Seed: m.Seed, Again: m.Again, Try: m.Try, Folder: j.folder.Dir, Started: m.Started, Clock: m.Clock,
 		Seconds: time.Duration(max(0, c.At-m.Clock)).Seconds(), Interrupted: j.cutShort() && c.Ending != runfolder.Decided,
 		Load: map[string]int{}, Faults: c.Faults, Leaders: c.Leaders, Clocks: c.Clocks, Skips: c.Skips, Start: c.Start, End: c.End,
-		Workload: j.answers.workload.Name, Still: j.cpu.waited.Seconds(),
+		Workload: j.answers.workload.Name, Still: j.cpu.waited.Seconds(), HeartbeatPeak: raft.HeartbeatPeak(e.Samples),
 	}
 	result.Promises = append(j.answers.workload.Concerning(j.system.Promises), j.writes.promises()...)
 	for _, op := range e.History {

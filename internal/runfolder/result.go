@@ -51,6 +51,9 @@ type Result struct {
 	Clock       int64           `json:"clock"` // CLOCK_MONOTONIC at Started
 	Start       int64           `json:"start"`
 	End         int64           `json:"end"`
+
+	// HeartbeatPeak is the most heartbeats that a node sent to one peer within one second, by the nodes' metrics; 0: not known.
+	HeartbeatPeak int `json:"heartbeat_peak,omitempty"`
 }
 
 // Name returns the arguments for "harness run": the scenario's name in the catalogue, or its file, and the settings.

@@ -19,6 +19,10 @@ import (
 // stall too. The limit applies only while faults and members do not change, a majority is connected by links without losses,
 // and undisturbed clients attempt writes on that majority.
 func commitProgress(_ context.Context, r *check.Result) string {
+	if r.Run.Missing&check.Clients != 0 {
+		r.Idle = true
+		return ""
+	}
 	limit := int64(max(10*electionTimeout(r.Run), 5*time.Second))
 	advances := commitAdvances(r.Run)
 	if len(advances) == 0 {

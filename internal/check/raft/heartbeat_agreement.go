@@ -123,7 +123,7 @@ func heartbeatsIn(r *check.Run, ns int64) float64 {
 	}
 	interval := float64(r.HeartbeatInterval)
 	if interval <= 0 {
-		interval = 1e9 / heartbeatLimit
+		interval = 1e9 / HeartbeatLimit
 	}
 	return math.Ceil(float64(ns) / interval)
 }

@@ -12,20 +12,24 @@ import (
 	"whitewater/internal/evidence/observe"
 )
 
-// heartbeatLimit is the most heartbeats that a node may send to one peer in any second.
-const heartbeatLimit = 10
+// HeartbeatLimit is the most heartbeats that a node may send to one peer in any second.
+const HeartbeatLimit = 10
 
 // heartbeatsSent is the metric that counts a node's heartbeats, with the label peer.
 const heartbeatsSent = "raft_heartbeats_sent_total"
 
 // heartbeatRate: no node sends a peer more than ten heartbeats in any second. AppendEntries with entries are not heartbeats.
 //
-// Between two samples of one process that are d seconds apart, the counter may grow by at most 10 × ceil(d). A correct node never exceeds
-// this bound, at any scrape interval. A process starts with 0 heartbeats at 0 s.
+// A node notes the time of each heartbeat, and reports its busiest second. That figure does not depend on when it is scraped.
 //
-// For a system without this metric, the proxy counts (heartbeatsOnWire).
+// The counter is judged too, in case the figure is missing or wrong. Between two samples of one process that are d seconds apart, it may
+// grow by at most 10 × ceil(d). A process starts with 0 heartbeats at 0 s.
+//
+// The check needs only samples. For a system without these metrics, the proxy counts (heartbeatsOnWire).
 func heartbeatRate(_ context.Context, r *check.Result) string {
-	if r.Run.Missing&check.EventLog != 0 {
+	peak := HeartbeatPeak(r.Run.Samples)
+	nodesCount := peak > 0 || r.Run.Missing&check.EventLog == 0
+	if !nodesCount {
 		return heartbeatsOnWire(r)
 	}
 	fastest := 0.0
@@ -36,11 +40,7 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 			for _, key := range heartbeatCounters(samples) {
 				counters++
 				fastest = max(fastest, rate.PerSecond(readingsOf(samples, key)))
-				if a, b, found := aboveLimit(samples, key, 0); found {
-					peer, _ := observe.Label(key, "peer")
-					r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.3f s, but at most ten in any second are allowed (%s rose from %.0f at %.3f s to %.0f at %.3f s of its process)",
-						node, b.Value-a.Value, peer, b.Seconds-a.Seconds, key, a.Value, a.Seconds, b.Value, b.Seconds)
-				}
+				judgeHeartbeats(r, node, samples, key)
 			}
 		}
 		if counters == 0 && hasPeers(r.Run, node) {
@@ -48,14 +48,32 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 		}
 		r.Judged += counters
 	}
-	measureHeartbeats(r, fastest)
-	return fmt.Sprintf("no pair of samples of %d counters shows more than ten heartbeats in a second", r.Judged)
+	if peak == 0 {
+		measureMeanRate(r, fastest)
+		return fmt.Sprintf("no pair of samples of %d counters shows more than ten heartbeats in a second", r.Judged)
+	}
+	r.Measure("at most %d heartbeats a second (limit %d)", peak, HeartbeatLimit)
+	return fmt.Sprintf("no node sent a peer more than %d heartbeats in any second (limit %d)", peak, HeartbeatLimit)
 }
 
-// measureHeartbeats reports the mean rate on the link with the most heartbeats, unless the run was too short to measure one.
-func measureHeartbeats(r *check.Result, perSecond float64) {
+// judgeHeartbeats judges what one process has sent to one peer. key is that of the counter.
+func judgeHeartbeats(r *check.Result, node string, samples []observe.Sample, key string) {
+	peer, _ := observe.Label(key, "peer")
+	peakKey := heartbeatsMax + strings.TrimPrefix(key, heartbeatsSent)
+	if peak, mono, found := peakAboveLimit(samples, peakKey); found {
+		r.Fail(mono, node, "%s sent %.0f heartbeats to %s within one second, but at most ten are allowed", node, peak, peer)
+		return
+	}
+	if a, b, found := aboveLimit(samples, key, 0); found {
+		r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.3f s, but at most ten in any second are allowed (%s rose from %.0f at %.3f s to %.0f at %.3f s of its process)",
+			node, b.Value-a.Value, peer, b.Seconds-a.Seconds, key, a.Value, a.Seconds, b.Value, b.Seconds)
+	}
+}
+
+// measureMeanRate reports the mean rate on the link with the most heartbeats, unless the run was too short to measure one.
+func measureMeanRate(r *check.Result, perSecond float64) {
 	if perSecond > 0 {
-		r.Measure("%.1f heartbeats a second (limit %d)", perSecond, heartbeatLimit)
+		r.Measure("%.1f heartbeats a second on average (limit %d)", perSecond, HeartbeatLimit)
 	}
 }
 
@@ -98,7 +116,7 @@ func heartbeatCounters(samples []observe.Sample) []string {
 // aboveLimit finds the first two readings between which the counter grew by more than the limit. The parameter "late" is the longest delay
 // between sending a heartbeat and counting it.
 func aboveLimit(samples []observe.Sample, key string, late time.Duration) (a, b rate.Reading, found bool) {
-	return rate.Limit{Rise: heartbeatLimit, Per: time.Second, Late: late}.Exceeded(readingsOf(samples, key))
+	return rate.Limit{Rise: HeartbeatLimit, Per: time.Second, Late: late}.Exceeded(readingsOf(samples, key))
 }
 
 // readingsOf returns the values of a counter in order. If the process reports its own clock, the first reading is 0 at 0 s.
@@ -152,6 +170,6 @@ func heartbeatsOnWire(r *check.Result) string {
 			r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.1f s, but at most ten a second are allowed", node, b.Value-a.Value, peer, b.Seconds-a.Seconds)
 		}
 	}
-	measureHeartbeats(r, fastest)
+	measureMeanRate(r, fastest)
 	return fmt.Sprintf("no node sent a peer more than ten heartbeats a second, on %d links", r.Judged)
 }

@@ -60,6 +60,8 @@ func (c *Samples) thin(series map[string]float64, changed bool) map[string]float
 		switch name, _, _ := strings.Cut(key, "{"); name {
 		case monotonicSeconds, heartbeatsSent, "raft_term":
 			keep = true
+		case heartbeatsMax:
+			keep = value > 0
 		case watchedFrames:
 			watch, _ := observe.Label(key, "watch")
 			keep = watch == "heartbeat"

@@ -151,6 +151,9 @@ func (f Fault) Affects(node string) bool {
 
 // ActiveFaults names the faults that were active at a moment, for a finding.
 func (r *Run) ActiveFaults(mono int64) string {
+	if r.OnlyMetrics {
+		return "faults are not known"
+	}
 	var names []string
 	for _, f := range r.Faults {
 		if f.From <= mono && mono < f.End() {

@@ -30,6 +30,8 @@ type Run struct {
 	Machines bool
 	// NoLoad means that the system has neither clients nor tests.
 	NoLoad bool
+	// OnlyMetrics means that the harness has only scraped a cluster that it did not start. It knows neither events nor faults.
+	OnlyMetrics bool
 
 	Nodes             []string
 	ElectionTimeout   time.Duration // the lower end of the random range

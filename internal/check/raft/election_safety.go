@@ -15,7 +15,9 @@ import (
 // Two leaders at the same time are correct if their terms differ: an old leader may be cut off and not know of the new one.
 // The metric raft_last_won_term shows winners whose event is missing.
 func electionSafety(_ context.Context, r *check.Result) string {
-	needEvents(r)
+	if !r.Run.OnlyMetrics {
+		needEvents(r)
+	}
 	winners := map[uint64]winner{}
 	var events []observe.Event
 	for _, node := range r.Run.Nodes {
@@ -33,6 +35,9 @@ func electionSafety(_ context.Context, r *check.Result) string {
 				won(r, winners, uint64(term), winner{node: node, mono: s.Mono, source: "raft_last_won_term"})
 			}
 		}
+	}
+	if len(winners) == 1 {
+		return "1 term with one leader"
 	}
 	return fmt.Sprintf("%d terms with one leader each", len(winners))
 }

@@ -95,8 +95,8 @@ up: build ## start three nodes, a proxy and a light load on the standard ports, 
 	$(BIN)/harness up --nodes-bin $(BIN)
 
 .PHONY: watch
-watch: ## run Prometheus with alerts for the cluster of make up, at LISTEN (default 127.0.0.1:9090), until Ctrl-C
-	@scripts/watch $(LISTEN)
+watch: ## run Prometheus with alerts for make up, raftnode --local or NODES, at LISTEN (default 127.0.0.1:9090), until Ctrl-C
+	@BIN=$(BIN) scripts/watch $(LISTEN)
 
 .PHONY: down
 down: ## stop what make up has started

@@ -1,0 +1,77 @@
+package deploy_test
+
+import (
+	"encoding/pem"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+)
+
+func putExecutables(t *testing.T, folder string, files map[string]string) {
+	t.Helper()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestWatch_ScrapesNamedNodesWithTLSAndToken(t *testing.T) {
+	if testing.Short() {
+		t.Skip("Prometheus begins to scrape only after 5 s")
+	}
+	findPrometheus(t)
+	t.Parallel()
+	node := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") == "Bearer new" {
+			fmt.Fprintln(w, "raft_term 7")
+		}
+	}))
+	defer node.Close()
+	root := layOut(t, nil)
+	authority := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: node.Certificate().Raw})
+	putExecutables(t, root, map[string]string{"our team's.crt": string(authority), "tokens": "\nnew\nold\n"})
+	address := reservePort(t)
+	command := watch(t, root, address)
+	command.Env = append(os.Environ(), "NODES=a="+node.Listener.Addr().String(), "RAFTNODE_TLS_CA=our team's.crt", "RAFTNODE_TOKEN_FILE=tokens")
+	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGINT) }
+	if err := command.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = command.Wait() }) // the end of the test interrupts it
+	s := &server{t: t, url: "http://" + address, client: &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}}
+	s.awaitReady()
+	s.await("the node's term", func() bool { return len(s.now(`raft_term{job="raft", cluster="by-hand", node="a"} == 7`)) == 1 })
+}
+
+func TestWatch_ChoosesTargetsByHand(t *testing.T) {
+	root := layOut(t, nil)
+	if err := os.RemoveAll(filepath.Join(root, ".up")); err != nil {
+		t.Fatal(err)
+	}
+	programs := t.TempDir()
+	putExecutables(t, programs, map[string]string{
+		"prometheus": "#!/bin/sh\ncat \"$2\"\n",
+		"chaosproxy": "#!/bin/sh\n",
+		"raftnode":   "#!/bin/sh\nprintf 'NODE  ROLE\\nn1    follower\\nn2    no answer\\n\\nn2 does not answer\\n'\nexit 1\n",
+	})
+	for variable, want := range map[string]string{
+		"NODES=":                   "It scrapes n1=127.0.0.1:8101,n2=127.0.0.1:8102 and the proxy at 127.0.0.1:8474.",
+		"NODES=a=[::1]:1,b=host:2": "{targets: ['[::1]:1'], labels: {cluster: by-hand, node: 'a'}}",
+		"NODES=127.0.0.1:8101":     "give each node's id",
+		"PROXY_API=8474":           "give the HOST:PORT",
+		"RAFTNODE_TLS_CA=none":     "correct RAFTNODE_TLS_CA",
+		"RAFTNODE_TOKEN_FILE=none": "correct RAFTNODE_TOKEN_FILE",
+	} {
+		command := watch(t, root)
+		command.Env = []string{"PATH=" + programs + ":" + os.Getenv("PATH"), "BIN=" + programs, variable}
+		if output, err := command.CombinedOutput(); !strings.Contains(string(output), want) {
+			t.Errorf("with %s: %v, want %q in:\n%s", variable, err, want, output)
+		}
+	}
+}

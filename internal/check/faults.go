@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/methodname"
 	requests "whitewater/internal/network/request"
 	"whitewater/pkg/harness/record"
 )
@@ -58,6 +59,9 @@ type Fault struct {
 	Effect    map[string]float64 `json:"effect,omitempty"`     // measured effects by name: frames dropped, leader changes, …
 	MinEffect map[string]float64 `json:"min_effect,omitempty"` // with a smaller Effect, the run is unknown
 	Bypassed  bool               `json:"bypassed,omitempty"`   // the nodes had a way around this fault of links
+
+	// UnseenMethod is set if the fault selects a method that no message of the run had until the fault ended.
+	UnseenMethod *methodname.Miss `json:"unseen_method,omitempty"`
 
 	// Request is the one at which the fault acted. A kill or a pause can have one, too.
 	Request *requests.Hit `json:"request,omitempty"`

@@ -83,6 +83,8 @@ func likelyCause(f Fault, effect string, run *Run) string {
 	switch {
 	case f.Effect[effect] > 0:
 		return ""
+	case f.UnseenMethod != nil:
+		return "; " + f.UnseenMethod.String()
 	case run.NoLoad && slices.Contains([]string{"hits", "readers", "bytes"}, effect) && f.Kind != FaultDamage && f.Kind != FaultDNS:
 		return "; the system was idle: add a load with --suite or --tests"
 	case effect == "readers" && (f.Kind == FaultClock || f.Kind == FaultDrift):

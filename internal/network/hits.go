@@ -15,6 +15,8 @@ type Hits struct {
 	ByName map[string]uint64             // by the name of the fault
 	ByLink map[string]map[string]float64 // by the name of the link, and by the kind of fault
 	Calls  float64                       // rises while nodes send each other messages; 0 if the network sees none
+
+	Methods []string // of all messages so far, sorted; empty if the network reads none
 }
 
 // Of returns the sum of the counts that belong to a fault.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"whitewater/internal/base/methodname"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -26,6 +27,8 @@ func letters() map[byte]trial.Outcome {
 	starved.Result.Starved = true
 	killed := trialtest.Finding(check.Finding{Check: plan.FindExit, Verdict: check.Fail}) // by the signal that ends the run
 	killed.Result.Interrupted = true
+	misspelt := starved
+	misspelt.Result.Faults = []check.Fault{{UnseenMethod: methodname.Check("Put", []string{"A.Put"})}}
 	return map[byte]trial.Outcome{
 		'p': trialtest.Finding(),
 		'f': trialtest.Finding(check.Finding{Check: "recovery", Verdict: check.Fail}),
@@ -39,6 +42,7 @@ func letters() map[byte]trial.Outcome {
 		'w': unknown("node-exit", "short-watch", ""),
 		'c': unknown("timeline", "", runfolder.AboutCheckThatWrote),
 		's': starved,
+		'M': misspelt,
 		'k': killed,
 		'i': {Result: runfolder.Result{Verdict: check.Unknown, Interrupted: true}},
 	}

@@ -27,8 +27,16 @@ func (c Case) KeepsSeed() bool { return judge.NeedsLongerWatch(c.Result) }
 // mayTryAgain reports whether the run is unknown, another could tell more, and a try is left.
 func (q *inquiry) mayTryAgain() bool {
 	r := q.Result
+	if slices.ContainsFunc(r.Faults, missedByMisspelling) {
+		return false
+	}
 	isOpen := r.Verdict == check.Unknown && !r.Interrupted && !r.Unproven && r.Control == nil
 	return isOpen && q.terms.Tries != nil && q.Spec.Try < q.terms.Tries.Most
+}
+
+// missedByMisspelling reports whether a fault misspells its method, so that it would miss in every try.
+func missedByMisspelling(f check.Fault) bool {
+	return f.UnseenMethod != nil && f.UnseenMethod.Correction() != ""
 }
 
 func (q *inquiry) hasTaught() bool {

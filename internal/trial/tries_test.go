@@ -21,6 +21,7 @@ func TestSettle_Tries(t *testing.T) {
 		"sound nodes on a busy machine":              {false, "sp", check.Pass, 2},
 		"a machine that stays busy":                  {false, "sssss", check.Unknown, 5},
 		"a fault without effect in a user's file":    {false, "n", check.Unknown, 1},
+		"a misspelt method on a busy machine":        {true, "M", check.Unknown, 1},
 		"never shown":                                {true, "nnnnn", check.Unknown, trial.DefaultTries},
 		"the harness failed":                         {true, "nx", "", 2},
 		"an interruption":                            {true, "i", check.Unknown, 1},

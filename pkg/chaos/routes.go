@@ -63,6 +63,7 @@ func (a *api) reads() map[string]func(r *http.Request) (any, error) {
 			return p.Toxics, err
 		},
 		"/faults":          always(func() any { return s.Faults() }),
+		"/traffic":         always(func() any { return s.Traffic() }),
 		"/presets":         always(func() any { return s.Presets() }),
 		"/partitions":      always(func() any { return s.Partitions() }),
 		"/groups":          always(func() any { return s.Groups() }),

@@ -54,7 +54,7 @@ var importRules = []importRule{
 	{"pkg/chaos/link", []string{"pkg/chaos/stream", "pkg/chaos/event", "pkg/chaos/fault", "pkg/chaos/match", "pkg/chaos/socket", "pkg/chaos/toxic", "pkg/chaos/trigger", "pkg/wire"}, ""},
 	{"pkg/chaos", []string{"pkg/bearer", "pkg/chaos/random", "pkg/chaos/stream", "pkg/chaos/event", "pkg/chaos/fault", "pkg/chaos/link", "pkg/chaos/match", "pkg/chaos/process", "pkg/chaos/socket", "pkg/chaos/toxic", "pkg/chaos/trigger"}, ""},
 	{"pkg/chaos/record", []string{"pkg/chaos", "pkg/wire"}, ""},
-	{"pkg/chaos/ctl", []string{"pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion"}, ""},
+	{"pkg/chaos/ctl", []string{"internal/base/methodname", "pkg/bearer", "pkg/certs", "pkg/chaos", "pkg/completion"}, ""},
 	{"pkg/chaos/chaostest", []string{"pkg/chaos"}, ""},
 	{"pkg/chaos/witness", []string{"pkg/chaos", "pkg/wire"}, "it must judge Raft by the messages alone, independently of our implementation"},
 	{"internal/network/maelstrom", []string{"pkg/wire", "pkg/harness/record"}, "it does not know what clients do or what must hold"},

@@ -123,6 +123,10 @@ func hitsByLink(series map[string]float64) network.Hits {
 	for key, value := range series {
 		if strings.HasPrefix(key, trafficSeries+"{") {
 			hits.Calls += value
+			method, _ := observe.Label(key, "method")
+			if value > 0 && !slices.Contains(hits.Methods, method) {
+				hits.Methods = append(hits.Methods, method)
+			}
 		}
 		if !strings.HasPrefix(key, hitSeries+"{") {
 			continue
@@ -134,6 +138,7 @@ func hitsByLink(series map[string]float64) network.Hits {
 		}
 		hits.ByLink[link][kind] += value
 	}
+	slices.Sort(hits.Methods)
 	return hits
 }
 

@@ -83,3 +83,15 @@ func TestHitsByLink(t *testing.T) {
 		t.Errorf("hits %v", hits)
 	}
 }
+
+// The proxy creates the series of a fault's method before any message has it.
+func TestHitsByLink_ListsOnlyMethodsThatPassed(t *testing.T) {
+	hits := hitsByLink(map[string]float64{
+		`chaosproxy_frames_total{kind="request",link="n1->n2",method="Put"}`:   0,
+		`chaosproxy_frames_total{kind="request",link="n1->n2",method="A.Put"}`: 3,
+		`chaosproxy_frames_total{kind="request",link="n2->n1",method="A.Put"}`: 1,
+	})
+	if len(hits.Methods) != 1 || hits.Methods[0] != "A.Put" {
+		t.Errorf("methods %q, want only A.Put", hits.Methods)
+	}
+}

@@ -41,6 +41,9 @@ func (f *Message) Does() string            { return f.texts()[0] }
 func (f *Message) Words() stage.Words      { return networkWords(f.texts()[1]) }
 func (f *Message) Needs() []system.Ability { return append(f.needs(), system.Messages) }
 
+// SelectedMethod implements [stage.OfMethod].
+func (f *Message) SelectedMethod() string { return f.Method }
+
 // texts returns what the type of fault does, for the manual and for reports.
 func (f *Message) texts() [2]string {
 	return map[string][2]string{

@@ -150,6 +150,9 @@ func nameOfFiring(trigger string, i int) string {
 	return fmt.Sprintf("%s%d.$n", proxy.FiringsOf(trigger), i+1)
 }
 
+// SelectedMethod implements [stage.OfMethod].
+func (t *Trigger) SelectedMethod() string { return t.When.Method }
+
 // Count implements [stage.Counting].
 func (*Trigger) Count(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 	t, err := s.Net.Trigger(ctx, e.Name)

@@ -69,6 +69,12 @@ type Outlasting interface {
 	Outlasts() bool
 }
 
+// OfMethod is a fault that can select messages by their method.
+type OfMethod interface {
+	// SelectedMethod returns the method; "" for any.
+	SelectedMethod() string
+}
+
 // Counting is like [Measuring], for effects that must be asked from another process. That happens only if the run ends during the fault.
 type Counting interface {
 	// Count sets the effects that the fault has had so far.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/base/methodname"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/network"
@@ -98,6 +99,7 @@ func (e *Entry) count(now cluster.Snapshot, counts network.Hits) {
 	if len(e.Affected) > 0 {
 		e.Effect[EffectHits] = counts.Of(e.OnLinks) - e.Baseline
 	}
+	e.UnseenMethod = methodname.Check(e.method(), counts.Methods)
 	e.Effect[EffectLeaders] = 0
 	for _, election := range now.Elections {
 		if election.Mono >= e.From && election.Mono <= e.End() {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/network"
 	"whitewater/internal/network/request"
@@ -114,5 +115,31 @@ func TestLedger_BlamesNoStepForTheEndOfAFaultAtARequest(t *testing.T) {
 	e.end(cluster.Snapshot{}, network.Hits{})
 	if _, err := l.Active("lost"); err == nil || !strings.Contains(err.Error(), "ends by itself") {
 		t.Errorf("got %v", err)
+	}
+}
+
+type ofMethod struct{ endedBy }
+
+func (ofMethod) SelectedMethod() string { return "Put" }
+
+func TestLedger_ExplainsAMethodThatMatchesNothing(t *testing.T) {
+	for seen, wantAdvice := range map[string]bool{"A.Put": true, "Put": false} {
+		var l Ledger
+		e := l.begin(ofMethod{}, Step{Name: "lost"}, Target{}, cluster.Snapshot{}, network.Hits{})
+		e.end(cluster.Snapshot{}, network.Hits{Methods: []string{seen}})
+		f := check.Load().Judge(t.Context(), &check.Run{Nodes: []string{"n1"}, Missing: check.Clients, Faults: []check.Fault{e.Fault}})
+		if f.Verdict != check.Unknown || strings.Contains(f.Summary, `(seen: "`+seen+`")`) != wantAdvice {
+			t.Errorf("with %s: %s: %s", seen, f.Verdict, f.Summary)
+		}
+	}
+}
+
+func TestLate_OnlyAMisspeltMethodExcusesTheSystem(t *testing.T) {
+	for seen, wantBlame := range map[string]bool{"A.Put": false, "A.Get": true} {
+		late := &Late{MustHappen: MustHappen}
+		late.addMisses([]*Entry{{Action: ofMethod{}}}, []string{seen})
+		if late.MustHappen != wantBlame || !strings.Contains(late.Text, seen) {
+			t.Errorf("with %s: %+v", seen, *late)
+		}
 	}
 }

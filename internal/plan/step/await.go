@@ -143,6 +143,11 @@ func validateConditions(v stage.Value, of reflect.Value) {
 
 // Do waits for each condition in turn. Each may take the step's time limit, and longer while the cluster gets nearer to it.
 func (a *Await) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
+	nodes, err := a.awaitAll(ctx, s, st)
+	return nodes, stage.ExplainMisses(ctx, s, err)
+}
+
+func (a *Await) awaitAll(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {
 	if err := awaitOps(ctx, s, a.Ops, st.Within); err != nil {
 		return nil, err
 	}

@@ -81,6 +81,7 @@ func setupFaultAdd(flags *pflag.FlagSet) action {
 		if err != nil {
 			return err
 		}
+		defer s.noteMisses(ctx)
 		return s.answer(chaos.AffectedLinks{Links: added.Links}, "Added fault '%s' on %s", added.Fault.Name, shown(added.Links))
 	}
 }
@@ -108,12 +109,14 @@ func listFaults(ctx context.Context, s *session, args []string) error {
 		if err != nil {
 			return err
 		}
+		defer s.noteMisses(ctx)
 		return s.list(faults, faultRows(map[string][]fault.Fault{args[0]: faults}))
 	}
 	all, err := s.client.Faults(ctx)
 	if err != nil {
 		return err
 	}
+	defer s.noteMisses(ctx)
 	return s.list(all, faultRows(all))
 }
 

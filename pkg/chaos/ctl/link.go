@@ -51,6 +51,7 @@ func list(ctx context.Context, s *session, _ []string) error {
 		p := links[name]
 		rows = append(rows, []string{p.Name, p.Listen, p.Upstream, state(p), protocol(p), p.Source, p.Target, toxicNames(p.Toxics)})
 	}
+	defer s.noteMisses(ctx)
 	return s.list(links, withFaults(rows, active.byLink()))
 }
 

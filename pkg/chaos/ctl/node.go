@@ -126,6 +126,7 @@ func (f *nodeFault) start(ctx context.Context, s *session, node, verb string) er
 	if _, err := s.client.Apply(ctx, changes...); err != nil {
 		return err
 	}
+	defer s.noteMisses(ctx)
 	return s.answer(chaos.AffectedLinks{Links: links}, "%s messages to and from %s%s on %s", verb, node, settingsOf(f.Fault), shown(links))
 }
 

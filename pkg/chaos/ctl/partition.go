@@ -55,6 +55,7 @@ func (f *partitionFlags) start(ctx context.Context, s *session, p chaos.Partitio
 	if err != nil {
 		return err
 	}
+	defer s.noteMisses(ctx)
 	return s.answer(made, "Partition '%s' cuts %s", made.Name, shown(made.Links))
 }
 

@@ -25,6 +25,7 @@ func addTrigger(ctx context.Context, s *session, args []string) error {
 	if err != nil {
 		return err
 	}
+	defer s.noteMisses(ctx)
 	return s.answer(added, "Added trigger '%s' on %s", added.Name, shown(added.Links))
 }
 
@@ -47,5 +48,6 @@ func listTriggers(ctx context.Context, s *session, _ []string) error {
 			strconv.FormatUint(t.Fired, 10), strconv.FormatUint(t.Failed, 10), strings.Join(t.Links, ","),
 		})
 	}
+	defer s.noteMisses(ctx)
 	return s.list(all, rows)
 }

@@ -1,9 +1,11 @@
 package link
 
 import (
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 	"unicode/utf8"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -70,6 +72,7 @@ type linkMetrics struct {
 	all        *vectors
 	name       string
 	maxMethods int
+	created    time.Time
 
 	received, sent [2]atomic.Uint64 // bytes by direction
 
@@ -82,6 +85,7 @@ type linkMetrics struct {
 	mu      sync.Mutex // guards the fields below
 	removed bool       // a connection that ends late must not create the series again
 	methods map[string]bool
+	seen    map[string]bool // those of methods that a frame has had
 	frames  map[frameKey]prometheus.Counter
 	watches map[string]prometheus.Counter
 }
@@ -111,6 +115,8 @@ func (v *vectors) addLink(name string, maxMethods int) *linkMetrics {
 		matched:        make(map[string]prometheus.Counter),
 		affected:       make(map[affectedKey]prometheus.Counter),
 		methods:        make(map[string]bool),
+		seen:           make(map[string]bool),
+		created:        time.Now(),
 		frames:         make(map[frameKey]prometheus.Counter),
 		watches:        make(map[string]prometheus.Counter),
 	}
@@ -172,6 +178,22 @@ func (l *linkMetrics) frameCounter(kind wire.Kind, method string) prometheus.Cou
 		l.frames[key] = c
 	}
 	return c
+}
+
+// markSeen records that a frame has had this method. Call it after frameCounter, which limits the number of methods.
+func (l *linkMetrics) markSeen(method string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.methods[method] {
+		l.seen[method] = true
+	}
+}
+
+// SeenMethods returns the sorted methods of the frames that the link has received, and the time at which it began to count them.
+func (l *Link) SeenMethods() (methods []string, since time.Time) {
+	l.metrics.mu.Lock()
+	defer l.metrics.mu.Unlock()
+	return slices.Sorted(maps.Keys(l.metrics.seen)), l.metrics.created
 }
 
 // ExpectMethod creates the series of a method, so that they exist before its first frame. "" creates none.

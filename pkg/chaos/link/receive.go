@@ -63,6 +63,7 @@ func (f *frameFlow) count(m *message) {
 	counter := f.counters[key]
 	if counter == nil {
 		counter = f.metrics.frameCounter(m.frame.Kind, m.method)
+		f.metrics.markSeen(m.method)
 		if len(f.counters) < 2*f.metrics.maxMethods {
 			f.counters[key] = counter
 		}

@@ -135,3 +135,29 @@ func TestRequests_FromCopiesOfOneDirectory(t *testing.T) {
 		}
 	}
 }
+
+func TestSetMembers_LogsABypassOnce(t *testing.T) {
+	for name, c := range map[string]struct {
+		given string
+		fixed bool
+		want  int
+	}{
+		"another address":  {"127.0.0.1:2", false, 1},
+		"fixed peers":      {"127.0.0.1:2", true, 0},
+		"the same address": {closedPort, false, 0},
+		"no address":       {"", false, 0},
+	} {
+		log := &lines{}
+		caller := New(Options{
+			Cluster: "c", ID: "n1", Peers: map[protocol.NodeID]string{"n2": c.given}, FixedPeers: c.fixed,
+			Logger: slog.New(slog.NewTextHandler(log, nil)),
+		})
+		for _, advertised := range []string{closedPort, "", closedPort} {
+			caller.SetMembers(at(map[protocol.NodeID]string{"n2": advertised}))
+		}
+		caller.Close()
+		if got := strings.Count(log.String(), "--fixed-peers"); got != c.want {
+			t.Errorf("%s: %d warnings, want %d:\n%s", name, got, c.want, log)
+		}
+	}
+}

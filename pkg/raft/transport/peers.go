@@ -123,6 +123,19 @@ func (t *Transport) connectLocked(id protocol.NodeID) {
 		t.removeLocked(id, p)
 	}
 	t.peers[id] = t.newPeer(id, addresses, 0)
+	t.logBypassLocked(id, addresses[0])
+}
+
+// logBypassLocked warns once that a peer is not dialled at its address in Options.Peers. The transport cannot tell whether that address
+// is a proxy's or is out of date.
+func (t *Transport) logBypassLocked(id protocol.NodeID, address string) {
+	given := t.opts.Peers[id]
+	if given == "" || given == address || t.bypassed[id] {
+		return
+	}
+	t.bypassed[id] = true
+	t.opts.Logger.Warn("calls to peer bypass its address in --peers: if that is a proxy, add --fixed-peers",
+		"peer", string(id), "given", given, "advertised", address)
 }
 
 func (t *Transport) removeLaterLocked(id protocol.NodeID, p *peer) {

@@ -80,6 +80,7 @@ type Transport struct {
 	duplicates map[protocol.NodeID]duplicate
 	timings    map[protocol.NodeID]Timing // of the members that have another one than this node
 	slow       map[protocol.NodeID]*slowCalls
+	bypassed   map[protocol.NodeID]bool // peers for which logBypassLocked has warned
 	closed     bool
 
 	closing sync.WaitGroup // removed peers whose connections are being closed
@@ -111,6 +112,7 @@ func New(opts Options) *Transport {
 		peers:   make(map[protocol.NodeID]*peer), addresses: make(map[protocol.NodeID]announcement),
 		contacts: make(map[protocol.NodeID]*contact), duplicates: make(map[protocol.NodeID]duplicate),
 		timings: make(map[protocol.NodeID]Timing), slow: make(map[protocol.NodeID]*slowCalls),
+		bypassed: make(map[protocol.NodeID]bool),
 	}
 	t.SetMembers(nil)
 	server := wire.ServerOptions{

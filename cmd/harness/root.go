@@ -41,7 +41,7 @@ func newRootCommand(program string) *cobra.Command {
 	group("Get started", newDoctorCommand(), newInitCommand(), newValidateCommand())
 	group("Find bugs", newChecklistCommand(), newTestCommand(), newHuntCommand(), newRunCommand(), newListCommand(), newMaelstromCommand())
 	group("Work with results", newOpenCommand(), newCheckCommand(), newExportCommand(), newMergeCommand())
-	group("Explore a live cluster", newUpCommand(), newExecCommand(), newLogsCommand(), newNodeCommand(), newLoadCommand(), newDownCommand())
+	group("Explore a live cluster", newUpCommand(), newExecCommand(), newLogsCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newObserveCommand())
 	group(others, newSchemaCommand(), newImagesCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))
 	root.SetHelpFunc(printHelp)
 	root.SetHelpCommandGroupID(others)

@@ -1,0 +1,114 @@
+package observer
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/check/raft"
+	"whitewater/internal/evidence/observe"
+)
+
+// judge returns the findings, in the order in which they are printed.
+func judge(ctx context.Context, seen *observation) []check.Finding {
+	findings := coverage(seen)
+	if len(seen.run.Nodes) == 0 {
+		return findings
+	}
+	findings = append(findings, leadership(seen))
+	for _, c := range raft.With() {
+		switch c.Name {
+		case "heartbeat-rate":
+			findings = append(findings, heartbeats(seen, c.Judge(ctx, seen.run)))
+		case "commit-progress":
+			findings = append(findings, progress(seen, c.Judge(ctx, seen.run)))
+		case "commit-monotonic", "applied-behind-commit", "election-safety", "term-monotonic":
+			findings = append(findings, c.Judge(ctx, seen.run))
+		}
+	}
+	return findings
+}
+
+func finding(name string, verdict check.Verdict, format string, args ...any) check.Finding {
+	return check.Finding{Check: name, Verdict: verdict, Summary: fmt.Sprintf(format, args...)}
+}
+
+// coverage names each node that was not seen all the time. It may have broken any rule.
+func coverage(seen *observation) []check.Finding {
+	var gaps []check.Finding
+	gap := func(format string, args ...any) {
+		gaps = append(gaps, finding("nodes", check.Unknown, format, args...))
+	}
+	for _, n := range seen.nodes {
+		samples := seen.run.Samples[n.name]
+		failed := slices.DeleteFunc(slices.Clone(samples), func(s observe.Sample) bool { return s.Err == "" })
+		if n.err != nil {
+			gap("%s did not answer at %s (%s): start it, or correct the address", n.name, n.url, cause(n.err.Error()))
+		} else if len(failed) > 0 {
+			gap("%s did not answer %d of %d scrapes, first at %s (%s)", n.name, len(failed), len(samples), seen.run.Offset(failed[0].Mono), cause(failed[0].Err))
+		}
+	}
+	for _, member := range seen.members {
+		if !slices.ContainsFunc(seen.nodes, func(n node) bool { return n.name == member }) {
+			gap("the member %s answered at none of the addresses: give the address of each member", member)
+		}
+	}
+	if seen.interrupted {
+		gap("interrupted after %.1fs", time.Duration(seen.run.End-seen.run.Start).Seconds())
+	}
+	if len(gaps) > 0 {
+		return gaps
+	}
+	return []check.Finding{finding("nodes", check.Pass, "every member answered every scrape")}
+}
+
+// leadership keeps a cluster without a leader from passing, although it breaks no rule.
+func leadership(seen *observation) check.Finding {
+	leader := seen.leader()
+	if leader == "" {
+		return finding("leader", check.Unknown, "no leader was seen with a majority at the end: raftnode status says what is wrong")
+	}
+	return finding("leader", check.Pass, "a majority follows %s at the end", leader)
+}
+
+// heartbeats corrects the finding for a cluster of one node. Without events, the check assumes that each node has peers.
+func heartbeats(seen *observation, f check.Finding) check.Finding {
+	if len(seen.members) == 1 && f.Verdict == check.Unknown {
+		return finding(f.Check, check.NotObserved, "a single node sends no heartbeats")
+	}
+	return f
+}
+
+// progress tells an idle cluster from one that cannot commit. The check cannot, because it has no history of the clients.
+func progress(seen *observation, f check.Finding) check.Finding {
+	before := seen.commitAt(seen.run.Start)
+	after := seen.commitAt(seen.run.End)
+	leader := seen.leader()
+	switch {
+	case seen.writes.lastErr != nil:
+		return finding(f.Check, check.Unknown, "after %d acknowledged writes, %v", seen.writes.acknowledged, seen.writes.lastErr)
+	case leader == "":
+		return finding(f.Check, check.Unknown, "the commit index is %.0f, and cannot advance without a leader", after)
+	case overdueIndex(seen, leader) > after:
+		return finding(f.Check, check.Unknown, "the commit index stays at %.0f, although the leader %s has further entries", after, leader)
+	case after == before:
+		return finding(f.Check, check.NotObserved, "nothing was committed meanwhile: --write KEY tests whether writes commit")
+	case f.Verdict == check.Pass:
+		f.Measured = fmt.Sprintf("the commit index advanced from %.0f to %.0f", before, after)
+	}
+	return f
+}
+
+// overdueIndex returns the leader's last index at a time so long before the end that this entry should be committed by then.
+func overdueIndex(seen *observation, leader string) float64 {
+	due := seen.run.End - min(int64(patience), (seen.run.End-seen.run.Start)/2)
+	index := 0.0
+	for _, s := range seen.run.Samples[leader] {
+		if s.Err == "" && s.End() <= due {
+			index = s.Series[lastIndexMetric]
+		}
+	}
+	return min(index, seen.final(leader)[lastIndexMetric]) // another leader may have truncated its log
+}

@@ -1,0 +1,90 @@
+package observer
+
+import (
+	"strings"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
+)
+
+const (
+	termMetric      = "raft_term"
+	roleMetric      = "raft_role"
+	leaderMetric    = "raft_known_leader"
+	membersMetric   = "raft_members"
+	commitMetric    = "raft_commit_index"
+	lastIndexMetric = "raft_last_log_index"
+)
+
+// judgedMetrics returns the metrics that this package and its checks read.
+func judgedMetrics() []string {
+	return []string{
+		termMetric, roleMetric, leaderMetric, membersMetric, commitMetric, lastIndexMetric,
+		"process_start_time_seconds", "raft_monotonic_seconds", "raft_last_won_term", "raft_applied_index", "raft_snapshot_index",
+		"raft_heartbeats_sent_total", "raft_heartbeats_per_second_max",
+	}
+}
+
+// observation is everything that the command has seen of a cluster.
+type observation struct {
+	nodes       []node
+	members     []string
+	run         *check.Run // has the samples
+	writes      writes
+	interrupted bool
+}
+
+// final returns a node's metrics at the end; nil if it did not answer then.
+func (o *observation) final(name string) map[string]float64 {
+	samples := o.run.Samples[name]
+	if len(samples) == 0 {
+		return nil
+	}
+	return samples[len(samples)-1].Series
+}
+
+// commitAt returns the highest commit index that any node had reported by a moment.
+func (o *observation) commitAt(mono int64) float64 {
+	highest := 0.0
+	for _, samples := range o.run.Samples {
+		for _, s := range samples {
+			if s.End() <= mono {
+				highest = max(highest, s.Series[commitMetric])
+			}
+		}
+	}
+	return highest
+}
+
+// leader returns the node that a majority of the voters follows at the end; "" if there is none.
+func (o *observation) leader() string {
+	for _, name := range o.run.Nodes {
+		own := o.final(name)
+		if current(own, roleMetric, "role") != observe.RoleLeader {
+			continue
+		}
+		supporters := 0.0
+		for _, other := range o.run.Nodes {
+			series := o.final(other)
+			follows := current(series, leaderMetric, "leader") == name && series[termMetric] == own[termMetric]
+			if follows && current(series, roleMetric, "role") != "learner" {
+				supporters++
+			}
+		}
+		if supporters > own[observe.Key(membersMetric, "suffrage", "voter")]/2 {
+			return name
+		}
+	}
+	return ""
+}
+
+// current reads a metric that has one series for each possible value. It returns the label of the series that is 1, or "".
+func current(series map[string]float64, metric, label string) string {
+	for key, value := range series {
+		if value == 1 && strings.HasPrefix(key, metric+"{") {
+			text, _ := observe.Label(key, label)
+			return text
+		}
+	}
+	return ""
+}

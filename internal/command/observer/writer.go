@@ -1,0 +1,52 @@
+package observer
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/sleep"
+)
+
+// writes is the result of --write.
+type writes struct {
+	acknowledged int
+	lastErr      error // nil: the last write was acknowledged
+}
+
+// writeUntil overwrites a key until the time is over. If the last write has failed, it goes on for a while and tries each node again,
+// because an election may be under way.
+func writeUntil(ctx context.Context, c *client, nodes []node, key string, end time.Time) writes {
+	var w writes
+	lateTries := 0
+	for turn := 0; ; {
+		target := nodes[turn%len(nodes)]
+		answer, err := c.send(context.WithoutCancel(ctx), http.MethodPut, target.url+"/v1/kv/"+url.PathEscape(key), strconv.Itoa(w.acknowledged))
+		isRedirect := answer.Status == http.StatusTemporaryRedirect
+		switch {
+		case err != nil:
+			w.lastErr = fmt.Errorf("%s did not answer (%s)", target.name, cause(err.Error()))
+		case answer.Status == http.StatusOK:
+			w.lastErr = nil
+			w.acknowledged++
+		case !isRedirect || w.lastErr == nil: // the leader's error tells more than a follower's redirect
+			w.lastErr = fmt.Errorf("%s answered %d %s", target.name, answer.Status, phrase.Cut(string(bytes.TrimSpace(answer.Body)), phrase.MaxLine))
+		}
+		done := time.Now().After(end)
+		if done {
+			lateTries++
+		}
+		if w.lastErr != nil {
+			turn++
+			done = lateTries > len(nodes) && time.Since(end) > patience
+		}
+		if done || sleep.For(ctx, pollInterval) != nil {
+			return w
+		}
+	}
+}

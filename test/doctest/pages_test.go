@@ -106,6 +106,7 @@ func (s *shell) runPage(name string) {
 		parts := fence.FindStringSubmatch(block)
 		language, file, body := parts[1], parts[2], parts[3]
 		switch {
+		case name == "README.md" && isClusterByHand(body): // TestReadme_ClusterByHand pastes it whole
 		case language == "console":
 			return "```console\n" + s.runBlock(body) + "```"
 		case file != "":

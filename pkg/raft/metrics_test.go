@@ -81,8 +81,8 @@ func seriesOf(t *testing.T, registry *prometheus.Registry) map[string]int {
 	return series
 }
 
-// TestMetrics_HeartbeatRing: the metric is the highest number of heartbeats in any second.
-func TestMetrics_HeartbeatRing(t *testing.T) {
+// TestMetrics_HeartbeatPeak: the metric is the highest number of heartbeats in any second.
+func TestMetrics_HeartbeatPeak(t *testing.T) {
 	s := newStats(time.Unix(0, 0))
 	for i := range 30 {
 		s.heartbeatSent("n2", time.Unix(0, 0).Add(time.Duration(i)*50*time.Millisecond))
@@ -93,7 +93,24 @@ func TestMetrics_HeartbeatRing(t *testing.T) {
 	for i := range 200 {
 		s.heartbeatSent("n3", time.Unix(0, int64(i)))
 	}
-	if got := s.peer("n3").perSecondMax; got != ring {
-		t.Errorf("a burst of 200 shows as %d, want %d", got, ring)
+	if got := s.peer("n3").perSecondMax; got != 200 {
+		t.Errorf("a burst of 200 shows as %d, want 200", got)
+	}
+}
+
+func TestMetrics_EleventhHeartbeatOfASecondShows(t *testing.T) {
+	for interval, want := range map[time.Duration]int{100 * time.Millisecond: 10, 100*time.Millisecond - 1: 11} {
+		now := time.Unix(0, 5e8)
+		s := newStats(now)
+		for range 11 {
+			now = now.Add(interval)
+			s.heartbeatSent("n2", now)
+		}
+		if last, peak := s.heartbeatRate(now); last != want || peak != want {
+			t.Errorf("every %v: rate %d and peak %d, want %d", interval, last, peak, want)
+		}
+		if last, peak := s.heartbeatRate(now.Add(time.Second)); last != 0 || peak != want {
+			t.Errorf("every %v, a second later: rate %d and peak %d, want 0 and %d", interval, last, peak, want)
+		}
 	}
 }

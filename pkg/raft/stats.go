@@ -59,12 +59,9 @@ type peerStats struct {
 	heartbeats, suppressed, appends, entries, bytes, snapshots uint64
 
 	replies      map[string]uint64 // result
-	recent       []time.Time       // times of the last heartbeats, oldest first
+	recent       []time.Time       // times of the heartbeats within a second of the last, oldest first
 	perSecondMax int
 }
-
-// ring is the number of heartbeat timestamps that are kept.
-const ring = 64
 
 func newStats(now time.Time) stats {
 	s := stats{
@@ -251,18 +248,6 @@ func (s *stats) sending(m protocol.Message) {
 	p.bytes += uint64(size)
 	s.batchEntries.Observe(float64(len(request.Entries)))
 	s.batchBytes.Observe(float64(size))
-}
-
-// heartbeatSent counts a sent heartbeat, and updates the highest number of heartbeats sent within one second.
-func (s *stats) heartbeatSent(to protocol.NodeID, now time.Time) {
-	p := s.peer(to)
-	p.heartbeats++
-	p.recent = append(p.recent, now)
-	if len(p.recent) > ring {
-		p.recent = slices.Delete(p.recent, 0, 1)
-	}
-	first := slices.IndexFunc(p.recent, func(at time.Time) bool { return now.Sub(at) < time.Second })
-	p.perSecondMax = max(p.perSecondMax, len(p.recent)-first)
 }
 
 // replied counts the result of a request of this node.

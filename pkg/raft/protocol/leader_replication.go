@@ -51,8 +51,11 @@ func (n *Node) ReplicateDeadline(peer NodeID) time.Time {
 }
 
 // HeartbeatWritten reports that a heartbeat was written to the connection. The interval to the next one starts now.
+//
+// A blocked connection may still hold a heartbeat that has timed out, and write it together with the next. Each of them then uses up an
+// interval, so that the following second stays within the limit.
 func (n *Node) HeartbeatWritten(now time.Time, to NodeID, requestID uint64) {
-	n.lastHeartbeat[to] = now
+	n.lastHeartbeat[to] = maxTime(now, n.lastHeartbeat[to].Add(n.opts.HeartbeatInterval))
 	if p := n.progress[to]; p != nil {
 		if i := p.find(requestID); i >= 0 {
 			p.inflight[i].written = true

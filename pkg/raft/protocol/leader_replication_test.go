@@ -178,3 +178,35 @@ func TestRepair_ByHeartbeatsAlone(t *testing.T) {
 		c.fail("the log of n3 ends at %v, the leader's at %v", c.nodes["n3"].log.last(), c.nodes[leader].log.last())
 	}
 }
+
+func TestHeartbeats_StayWithinTheLimitAfterABlockedConnection(t *testing.T) {
+	n := leaderOf(t, 1)
+	n.opts.HeartbeatInterval = 100 * time.Millisecond
+	heartbeatAt := func(now time.Time) (requestID uint64, found bool) {
+		for _, m := range n.Replicate(now, "n2").Send {
+			if IsHeartbeat(m.Body) {
+				return m.RequestID, true
+			}
+		}
+		return 0, false
+	}
+	n.Replicate(n.now, "n2") // the entry
+	blocked, _ := heartbeatAt(n.now.Add(time.Second))
+	n.Failed(n.now.Add(time.Second), "n2", blocked)
+	queued, _ := heartbeatAt(n.now.Add(time.Second))
+
+	unblocked := n.now
+	n.HeartbeatWritten(unblocked, "n2", blocked)
+	n.HeartbeatWritten(unblocked, "n2", queued)
+	written := 2
+	for now := unblocked; now.Sub(unblocked) < time.Second; now = now.Add(time.Millisecond) {
+		if requestID, found := heartbeatAt(now); found {
+			written++
+			n.HeartbeatWritten(now, "n2", requestID)
+			n.Failed(now, "n2", requestID)
+		}
+	}
+	if written != 10 {
+		t.Errorf("%d heartbeats within a second, want 10", written)
+	}
+}

@@ -104,6 +104,8 @@ const rateInterval = "4s"
 func substitute(expr, cluster string, nodes []string) string {
 	return strings.NewReplacer(
 		"$__rate_interval", rateInterval,
+		"$__interval", "1s",
+		"$__range", "5m",
 		"$cluster", cluster,
 		"$node", "("+strings.Join(nodes, "|")+")",
 	).Replace(expr)

@@ -88,7 +88,8 @@ func (s *server) replayPanels(start time.Time, nodes []string, answers map[strin
 			if q.drawing == "" {
 				step, at = 1, times[0] // an annotation has its own step, and may mark only a moment
 			}
-			expr := substitute(strings.ReplaceAll(q.expr, "$__rate_interval", fmt.Sprint(4*step, "s")), clusterName, nodes)
+			intervals := strings.NewReplacer("$__rate_interval", fmt.Sprint(4*step, "s"), "$__interval", fmt.Sprint(step, "s"))
+			expr := substitute(intervals.Replace(q.expr), clusterName, nodes)
 			r.expect(true, (int(at)-int(start.Unix())+1)*seconds, fmt.Sprintf("count_over_time(((%s) > -Inf)[%ds:%ds])", expr, 6*seconds, seconds))
 		}
 		t.Logf("%d of %d queries must have data", len(r.Checks), len(queries))

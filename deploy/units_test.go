@@ -67,6 +67,8 @@ func measured(expr parser.Expr) quantity {
 		return named(e.Name)
 	case *parser.MatrixSelector:
 		return measured(e.VectorSelector)
+	case *parser.SubqueryExpr:
+		return measured(e.Expr)
 	case *parser.ParenExpr:
 		return measured(e.Expr)
 	case *parser.AggregateExpr:
@@ -78,6 +80,8 @@ func measured(expr parser.Expr) quantity {
 			return quantity{left.bytes + right.bytes, left.seconds + right.seconds, left.total || right.total}
 		case parser.DIV:
 			return quantity{left.bytes - right.bytes, left.seconds - right.seconds, left.total || right.total}
+		case parser.LOR: // the total of a process that has just started may stand in for a difference
+			left.total = right.total
 		case parser.SUB:
 			left.total = left.total && !right.total
 		}

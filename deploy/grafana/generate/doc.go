@@ -6,8 +6,8 @@
 // which every Grafana since version 10 can load. The files are committed, and a test fails if they differ from the tables.
 //
 // Tests hold every dashboard to these rules: a fixed uid; the variables datasource, cluster and node; every query uses
-// ${datasource}; every panel has a unit and a description; $__rate_interval is a panel's only range; no two panels have the same
-// query.
+// ${datasource}; every panel has a unit and a description; no range depends on the scrape interval; no two panels have the same
+// query; series get their colours by position.
 //
 // This is a module of its own, so the programs do not depend on Grafana's SDK. The tests in deploy/ verify the queries against a
 // running cluster.

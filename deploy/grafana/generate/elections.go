@@ -27,7 +27,12 @@ func elections() (dashboard.Dashboard, error) {
 func causes() []panel {
 	return []panel{
 		{
-			title: "Roles", unit: units.NoUnit, width: 24, height: 6, drawing: lanes,
+			title: "Elections", unit: units.NoUnit, width: 4, height: 6, drawing: number,
+			description: "Elections of the whole cluster in the chosen time, won or not. Each begins a new term. Pre-votes do not count.",
+			queries:     []query{{electionsInRange(), "elections"}},
+		},
+		{
+			title: "Roles", unit: units.NoUnit, width: 20, height: 6, drawing: lanes,
 			description: "The role that each node reports. In a gap the node did not answer. Two leaders are normal for a moment, because the old one does not know yet that there is a new one. In the same term, they are a bug.",
 			queries: []query{{
 				expr: `sum by (node) (` + of("raft_role", `role="pre_candidate"`) +
@@ -45,10 +50,7 @@ func causes() []panel {
 		{
 			title: "Elections started", unit: units.Short, width: 12, drawing: bars,
 			description: "How often each node tried to become the leader, by reason. timeout: it received nothing from the leader for an election timeout. leader_lost: the leader's connections closed. transfer: the leader asked it to.",
-			queries: []query{{
-				`max by (node, reason) (increase(` + of("raft_elections_started_total") + `[$__rate_interval])) > 0`,
-				"{{node}}, {{reason}}",
-			}},
+			queries:     []query{{attemptsInStep(), "{{node}}, {{reason}}"}},
 		},
 		{
 			title: "Fsync, p99", unit: units.Seconds, width: 12, drawing: lines,
@@ -73,22 +75,22 @@ func electionPanels() []panel {
 		{
 			title: "Elections finished", unit: units.Short, width: 8, drawing: bars,
 			description: "Pre-votes and elections that ended, by outcome. Many timeouts in a row mean split votes, or that no majority is connected.",
-			queries:     []query{{happened("kind, outcome", of("raft_elections_finished_total")), "{{kind}}, {{outcome}}"}},
+			queries:     []query{{happenedInStep("kind, outcome", of("raft_elections_finished_total")), "{{kind}}, {{outcome}}"}},
 		},
 		{
 			title: "Refused votes", unit: units.Short, width: 8, drawing: bars,
 			description: "Votes and pre-votes that nodes refused, by reason.",
-			queries:     []query{{happened("kind, decision", of("raft_votes_total", `decision!="granted"`)), "{{kind}}, {{decision}}"}},
+			queries:     []query{{happenedInStep("kind, decision", of("raft_votes_total", `decision!="granted"`)), "{{kind}}, {{decision}}"}},
 		},
 		{
 			title: "Leader changes seen", unit: units.Short, width: 8, drawing: bars,
 			description: "How often the leader that a node knows changed.",
-			queries:     []query{{happened("node", of("raft_leader_changes_total")), "{{node}}"}},
+			queries:     []query{{happenedInStep("node", of("raft_leader_changes_total")), "{{node}}"}},
 		},
 		{
 			title: "Step-downs", unit: units.Short, width: 8, drawing: bars,
 			description: "Leaders that stepped down, by node and reason. Killed leaders are not counted.",
-			queries:     []query{{happened("node, reason", of("raft_stepdowns_total")), "{{node}}, {{reason}}"}},
+			queries:     []query{{happenedInStep("node, reason", of("raft_stepdowns_total")), "{{node}}, {{reason}}"}},
 		},
 		{
 			title: "Time from campaign to win", unit: units.Seconds, width: 8, drawing: points,

@@ -3,12 +3,14 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/grafana/grafana-foundation-sdk/go/cog"
 	"github.com/grafana/grafana-foundation-sdk/go/common"
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 	"github.com/grafana/grafana-foundation-sdk/go/heatmap"
 	"github.com/grafana/grafana-foundation-sdk/go/prometheus"
+	"github.com/grafana/grafana-foundation-sdk/go/stat"
 	"github.com/grafana/grafana-foundation-sdk/go/statetimeline"
 	"github.com/grafana/grafana-foundation-sdk/go/timeseries"
 )
@@ -23,6 +25,7 @@ const (
 	points         // for values that exist only sometimes
 	lanes          // one lane for each series, with its state over time
 	heat           // the buckets of a histogram over time; the query must return them by le
+	number         // one value for the whole chosen time
 )
 
 // panel is one panel of a dashboard.
@@ -69,6 +72,8 @@ func (p panel) build(id uint32) cog.Builder[dashboard.Panel] {
 		return p.buildLanes(id)
 	case heat:
 		return p.buildHeat(id)
+	case number:
+		return p.buildNumber(id)
 	default:
 		return p.buildSeries(id)
 	}
@@ -76,14 +81,16 @@ func (p panel) build(id uint32) cog.Builder[dashboard.Panel] {
 
 func (p panel) buildSeries(id uint32) *timeseries.PanelBuilder {
 	description := p.description
-	if p.drawing == bars {
+	windowsOverlap := strings.Contains(p.queries[0].expr, "$__rate_interval")
+	if p.drawing == bars && windowsOverlap {
 		description += " One event can make several bars side by side, each about 1 high. Do not add them up."
 	}
 	b := timeseries.NewPanelBuilder().
 		Id(id).Title(p.title).Description(description).Datasource(datasource()).
 		Height(cmp.Or(p.height, standardHeight)).Span(p.width).
 		Unit(p.unit).
-		ColorScheme(dashboard.NewFieldColorBuilder().Mode(dashboard.FieldColorModeIdPaletteClassicByName)).
+		// Colours go by position. A colour by name is a hash, which often is the same for two series.
+		ColorScheme(dashboard.NewFieldColorBuilder().Mode(dashboard.FieldColorModeIdPaletteClassic)).
 		Legend(common.NewVizLegendOptionsBuilder().
 			DisplayMode(common.LegendDisplayModeList).Placement(common.LegendPlacementBottom).ShowLegend(true)).
 		Tooltip(common.NewVizTooltipOptionsBuilder().
@@ -115,6 +122,22 @@ func (p panel) buildSeries(id uint32) *timeseries.PanelBuilder {
 	}
 	for i, q := range p.queries {
 		b.WithTarget(q.build(i))
+	}
+	return b
+}
+
+// numberSteps is into how many steps Grafana divides the time of a number. By default, a narrow panel would get only a few.
+const numberSteps = 2000
+
+func (p panel) buildNumber(id uint32) *stat.PanelBuilder {
+	b := stat.NewPanelBuilder().
+		Id(id).Title(p.title).Description(p.description).Datasource(datasource()).
+		Height(cmp.Or(p.height, standardHeight)).Span(p.width).
+		Unit(p.unit).Decimals(0).MaxDataPoints(numberSteps).
+		ColorMode(common.BigValueColorModeNone).GraphMode(common.BigValueGraphModeNone).
+		ReduceOptions(common.NewReduceDataOptionsBuilder().Calcs([]string{"lastNotNull"}))
+	for i, q := range p.queries {
+		b.WithTarget(q.build(i).Instant())
 	}
 	return b
 }

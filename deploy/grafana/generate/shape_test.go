@@ -112,13 +112,25 @@ func TestEachQueryKeepsToTheRules(t *testing.T) {
 
 func checkExpr(t *testing.T, name string, ranges *regexp.Regexp, expr string) {
 	t.Helper()
-	for _, r := range ranges.FindAllStringSubmatch(strings.ReplaceAll(expr, "[5m] offset $__rate_interval", ""), -1) {
-		if r[1] != "$__rate_interval" {
+	lastValues := regexp.MustCompile(`last_over_time\([^)]*\)`) // their ranges only bridge gaps
+	for _, r := range ranges.FindAllStringSubmatch(lastValues.ReplaceAllString(expr, ""), -1) {
+		if r[1] != "$__rate_interval" && r[1] != "$__range:$__interval" {
 			t.Errorf("%s: %q looks back over %s, want $__rate_interval", name, expr, r[1])
 		}
 	}
 	if selectors := strings.Count(expr, "{"); selectors == 0 || strings.Count(expr, `{cluster="$cluster"`) != selectors {
 		t.Errorf("%s: %q has a selector that is not bound to $cluster", name, expr)
+	}
+}
+
+// By name, Grafana gives "n1, timeout" and "n1, transfer" the same colour.
+func TestSeriesGetTheirColoursByPosition(t *testing.T) {
+	for name, d := range readDashboards(t) {
+		for _, p := range panelsOf(d) {
+			if p.Type == "timeseries" && p.FieldConfig.Defaults.Color.Mode != dashboard.FieldColorModeIdPaletteClassic {
+				t.Errorf("%s: panel %q has the colour mode %s", name, text(p.Title), p.FieldConfig.Defaults.Color.Mode)
+			}
+		}
 	}
 }
 

@@ -45,6 +45,10 @@ function draw(row, panel) {
   const series = panel.targets.flatMap((target) => answer(target.expr, target.legendFormat));
   element.dataset.drawn = panel.fieldConfig.defaults.noValue !== undefined;
   if (!series.length) return add(element, "p", panel.fieldConfig.defaults.noValue ?? "No data", "empty");
+  if (panel.type === "stat") {
+    element.dataset.drawn = true;
+    return add(element, "p", series[0].values.findLast((value) => value !== null), "number");
+  }
   const { legend, under, over, ...drawing } = { timeseries: lines, "state-timeline": lanes, heatmap: heat }[panel.type](panel, series, colors);
   let before; // the panel is drawn if the series change the picture
   chart(element, axis, {

@@ -1,0 +1,65 @@
+package deploy_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// panelExpr returns the query of a panel of Elections, for a step and a range in seconds.
+func panelExpr(t *testing.T, title string, step, chosen int) string {
+	t.Helper()
+	queries := readDashboards(t)
+	i := slices.IndexFunc(queries, func(q query) bool { return q.dashboard == "elections.json" && q.title == title })
+	if i < 0 {
+		t.Fatalf("no panel %q", title)
+	}
+	times := strings.NewReplacer("$__interval", fmt.Sprint(step, "s"), "$__range", fmt.Sprint(chosen, "s"))
+	return substitute(times.Replace(queries[i].expr), "c", []string{"n1", "n2"})
+}
+
+func TestElectionsAreCountedOnce(t *testing.T) {
+	t.Parallel()
+	if testing.Short() {
+		t.Skip("runs promtool")
+	}
+	cases := []struct {
+		name, n1, n2 string // the term at each scrape
+		from, want   int    // the chosen time lasts from this scrape to scrape 20
+	}{
+		{"none", "7x20", "7x20", 0, 0},
+		{"several between two scrapes", "7 7 10 10 16x16", "7 7 9 10 16x16", 0, 9},
+		{"some before the chosen time", "1 5 5 5 5 5 6x14", "1 5 5 5 5 5 6x14", 4, 1},
+		{"all nodes restart twice", "3 3 stale _x8 4 stale 5x7", "3 3 stale _x8 4 stale 5x7", 0, 2},
+		{"all are down at the beginning", "3 3 stale _x8 4x9", "3 3 stale _x8 4x9", 8, 1},
+		{"a node catches up", "9x20", "2 2 2 9x17", 0, 0},
+		{"the highest term misses a scrape", "9 9 stale 9x17", "8x20", 0, 0},
+		{"a new cluster of the same name", "8 8 9 9 0 0 1 2x13", "8 8 9 9 0 0 1 2x13", 0, 3},
+	}
+	atEachInterval(t, func(t *testing.T, seconds int) {
+		var tests []replay
+		for _, c := range cases {
+			r := replay{Name: c.name, Interval: fmt.Sprint(seconds, "s")}
+			r.add(`raft_term{cluster="c",node="n1"}`, []string{c.n1})
+			r.add(`raft_term{cluster="c",node="n2"}`, []string{c.n2})
+			for _, step := range []int{seconds, 2 * seconds} {
+				r.expect(true, 20*seconds, fmt.Sprintf("%s == %d", panelExpr(t, "Elections", step, (20-c.from)*seconds), c.want))
+			}
+			tests = append(tests, r)
+		}
+		runReplays(t, append(tests, attemptsAcrossRestart(t, seconds)))
+	})
+}
+
+// attemptsAcrossRestart has two attempts before a restart and two after it. One vote is scraped later than its pre-vote.
+func attemptsAcrossRestart(t *testing.T, seconds int) replay {
+	t.Helper()
+	r := replay{Name: "the bars add up", Interval: fmt.Sprint(seconds, "s")}
+	r.add(`process_start_time_seconds{cluster="c",job="raft",node="n1"}`, []string{"1 1 1 1 stale 9x15"})
+	r.add(`raft_elections_started_total{cluster="c",node="n1",reason="timeout",kind="pre_vote"}`, []string{"0 1 1 2 stale 2x15"})
+	r.add(`raft_elections_started_total{cluster="c",node="n1",reason="timeout",kind="vote"}`, []string{"0 0 1 2 stale 1x15"})
+	bars := panelExpr(t, "Elections started", seconds, 20*seconds)
+	r.expect(true, 20*seconds, fmt.Sprintf("sum_over_time((%s)[1h:%ds]) == 4", bars, seconds))
+	return r
+}

@@ -1,0 +1,51 @@
+package main
+
+import "fmt"
+
+// The queries in this file give whole numbers that add up. increase() does not: it extrapolates, and its windows overlap.
+
+// stepBefore moves a selector back to the previous point of a chart.
+const stepBefore = " offset $__interval"
+
+// lastKnown returns the last value of each series, also if its node is down.
+func lastKnown(selector, within, offset string) string {
+	return fmt.Sprintf("last_over_time(%s[%s]%s)", selector, within, offset)
+}
+
+// highestTerm returns the term of the cluster. It looks back further while all nodes are down.
+func highestTerm(offset string) string {
+	term := inCluster("raft_term")
+	return fmt.Sprintf("(max(%s) or max(%s))", lastKnown(term, "5m", offset), lastKnown(term, "1d", offset))
+}
+
+// electionsInStep returns the number of elections since the previous point. Each election begins a term, and unlike a counter, the term
+// survives a restart. It falls only if a new cluster takes the name of an old one.
+func electionsInStep() string {
+	return fmt.Sprintf("clamp_min(%s - %s, 0)", highestTerm(""), highestTerm(stepBefore))
+}
+
+// electionsInRange returns the number of elections in the time that the user has chosen.
+func electionsInRange() string {
+	return fmt.Sprintf("sum_over_time(%s[$__range:$__interval])", electionsInStep())
+}
+
+// happenedInStep returns how much a counter of the nodes rose since the previous point, by labels. There is no value where it did not.
+func happenedInStep(labels, selector string) string {
+	value := func(offset string) string { return lastKnown(selector, "1h", offset) }
+	return fmt.Sprintf("sum by (%s) (%s) > 0", labels, riseInStep(value))
+}
+
+// attemptsInStep returns how often each node tried to become the leader. A pre-vote and the vote after it are one attempt.
+func attemptsInStep() string {
+	attempts := func(offset string) string {
+		return fmt.Sprintf("max by (node, instance, reason) (%s)", lastKnown(of("raft_elections_started_total"), "1h", offset))
+	}
+	return fmt.Sprintf("sum by (node, reason) (%s) > 0", riseInStep(attempts))
+}
+
+// riseInStep subtracts the previous value of a counter. If the node has restarted since then, the whole value is new.
+func riseInStep(value func(offset string) string) string {
+	start := of("process_start_time_seconds", `job="raft"`)
+	restarted := lastKnown(start, "1h", "") + " > " + lastKnown(start, "1h", stepBefore)
+	return fmt.Sprintf("(%[1]s and on (node, instance) %[2]s) or (%[1]s - %[3]s)", value(""), restarted, value(stepBefore))
+}

@@ -105,7 +105,7 @@ func TestStatus(t *testing.T) {
 		t.Errorf("got %+v", view)
 	}
 	for _, n := range view.Nodes {
-		if n.URL != c.nodes[string(n.ID)].http || n.DiskFreeBytes == 0 || n.ContactMS == nil {
+		if n.URL != c.nodes[string(n.ID)].http || n.DiskFreeBytes == 0 || n.ContactMS == nil || n.Heartbeats == nil {
 			t.Errorf("%s: %+v", n.ID, n.State)
 		}
 	}

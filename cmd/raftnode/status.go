@@ -152,18 +152,18 @@ func table(c overview.Cluster) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "cluster %s\n", c.ID)
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "NODE\tROLE\tTERM\tLEADER\tLAST\tCOMMIT\tAPPLIED\tLAG\tCONTACT\tDISK FREE")
+	fmt.Fprintln(w, "NODE\tROLE\tTERM\tLEADER\tLAST\tCOMMIT\tAPPLIED\tLAG\tCONTACT\tDISK FREE\tHEARTBEATS")
 	for _, n := range c.Nodes {
 		if n.State == nil {
-			fmt.Fprintf(w, "%s\tno answer\t-\t-\t-\t-\t-\t-\t-\t-\n", n.ID)
+			fmt.Fprintf(w, "%s\tno answer\t-\t-\t-\t-\t-\t-\t-\t-\t-\n", n.ID)
 			continue
 		}
 		role := n.Role
 		if n.Suffrage != protocol.Voter {
 			role = fmt.Sprintf("%s (%s)", role, cmp.Or(string(n.Suffrage), "no member"))
 		}
-		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%d\t%d\t%d\t%d\t%s\t%s\n",
-			n.ID, role, n.Term, orDash(string(n.Leader)), n.LastIndex, n.CommitIndex, n.AppliedIndex, n.Lag, n.Contact(), n.DiskFree())
+		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%d\t%d\t%d\t%d\t%s\t%s\t%s\n",
+			n.ID, role, n.Term, orDash(string(n.Leader)), n.LastIndex, n.CommitIndex, n.AppliedIndex, n.Lag, n.Contact(), n.DiskFree(), n.HeartbeatRate())
 	}
 	w.Flush()
 	for i, problem := range c.Problems {

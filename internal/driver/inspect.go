@@ -24,4 +24,12 @@ type NodeState struct {
 	Commit  uint64   `json:"commit_index"`
 	Applied uint64   `json:"applied_index"`
 	Members []string `json:"members"`
+
+	Heartbeats Heartbeats `json:"heartbeats"`
+}
+
+// Heartbeats counts the heartbeats of a node to the peer that got the most.
+type Heartbeats struct {
+	LastSecond int `json:"last_second"`
+	Peak       int `json:"peak"` // in any second since the node started
 }

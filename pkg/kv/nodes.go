@@ -46,7 +46,7 @@ func (s *Service) state(st raft.Status) *overview.State {
 		URL: s.options.URL, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
 		LastIndex: st.LastIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
 		DiskFreeBytes: s.options.DiskFree(), DiskFull: st.DiskFull,
-		Timing: s.options.Timing, SlowCalls: s.options.SlowCalls(),
+		Timing: s.options.Timing, SlowCalls: s.options.SlowCalls(), Heartbeats: s.heartbeats(),
 	}
 	if st.DiskHangs {
 		state.DiskHangsMS = max(1, time.Since(st.DiskWaiting).Milliseconds())

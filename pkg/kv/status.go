@@ -6,6 +6,7 @@ import (
 	"net/http/pprof"
 	"strings"
 
+	"whitewater/pkg/kv/overview"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -26,6 +27,8 @@ type statusBody struct {
 	AppliedIndex protocol.Index    `json:"applied_index"`
 	Members      []protocol.NodeID `json:"members"`
 	Incarnation  string            `json:"incarnation"`
+
+	Heartbeats *overview.Heartbeats `json:"heartbeats,omitempty"`
 }
 
 func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
@@ -33,7 +36,7 @@ func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
 	writeJSON(w, http.StatusOK, statusBody{
 		ID: st.ID, Cluster: s.options.Cluster, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
 		LastIndex: st.LastIndex, DurableIndex: st.DurableIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
-		Members: st.Configuration.IDs(), Incarnation: s.options.Incarnation,
+		Members: st.Configuration.IDs(), Incarnation: s.options.Incarnation, Heartbeats: s.heartbeats(),
 	})
 	return nil
 }

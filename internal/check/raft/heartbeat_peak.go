@@ -12,17 +12,34 @@ const heartbeatsMax = "raft_heartbeats_per_second_max"
 // HeartbeatPeak returns the most heartbeats that any node has sent to one peer within one second, by the nodes' own metric.
 // It returns 0 if no sample shows any.
 func HeartbeatPeak(byNode map[string][]observe.Sample) int {
-	peak := 0.0
+	peak := 0
 	for _, samples := range byNode {
 		for _, s := range samples {
-			for key, value := range s.Series {
-				if value > peak && strings.HasPrefix(key, heartbeatsMax+"{") {
-					peak = value
-				}
-			}
+			peak = max(peak, peakOf(s))
+		}
+	}
+	return peak
+}
+
+func peakOf(s observe.Sample) int {
+	peak := 0.0
+	for key, value := range s.Series {
+		if value > peak && strings.HasPrefix(key, heartbeatsMax+"{") {
+			peak = value
 		}
 	}
 	return int(peak)
+}
+
+// HeartbeatsBetween returns the mean rate to the peer that got the most heartbeats between two samples of one process, and the peak of
+// that process so far. The times of scrapes are inexact, so the rate is capped at the peak.
+func HeartbeatsBetween(first, last observe.Sample) (perSecond float64, peak int) {
+	seconds := max(1, float64(last.End()-first.End())/1e9)
+	for _, key := range heartbeatCounters([]observe.Sample{last}) {
+		perSecond = max(perSecond, (last.Series[key]-first.Series[key])/seconds)
+	}
+	peak = peakOf(last)
+	return min(perSecond, float64(peak)), peak
 }
 
 // peakAboveLimit reports whether a process has counted too many heartbeats to a peer within one second. It returns the highest count,

@@ -159,6 +159,7 @@ func (o *observer) inspect(ctx context.Context, n *Node) error {
 		return err
 	}
 	n.Role, n.Term, n.Leader, n.Last, n.Commit, n.Applied, n.Members = roleOf(s.Role), s.Term, s.Leader, s.Last, s.Commit, s.Applied, s.Members
+	n.Heartbeats = s.Heartbeats
 	return nil
 }
 

@@ -3,6 +3,8 @@ package console
 import (
 	"slices"
 	"time"
+
+	"whitewater/internal/driver"
 )
 
 // State is everything that the page shows.
@@ -71,6 +73,8 @@ type Node struct {
 	Members []string `json:"members"` // the members according to this node
 	Member  bool     `json:"member"`  // whether this node is a member
 	Past    []Span   `json:"past"`    // its roles in the last minute
+
+	Heartbeats driver.Heartbeats `json:"heartbeats,omitzero"` // zero if it does not answer
 }
 
 // answers reports whether the node is running and not silent.

@@ -36,6 +36,7 @@ func Read(dir string) (*Run, error) {
 	r.commands()
 	r.run.dateLoss()
 	r.nodes()
+	r.heartbeats()
 	words := faultWords{r.run.nodeIDs()}
 	for i := range r.run.Faults {
 		f := &r.run.Faults[i]

@@ -53,6 +53,7 @@ type Run struct {
 	Refused       int            `json:"refused,omitempty"`    // operations that had no effect
 	Unanswered    int            `json:"unanswered,omitempty"` // operations of unknown outcome
 	Elections     []Election     `json:"elections"`
+	Heartbeats    *Heartbeats    `json:"heartbeats,omitempty"`
 	Operations    []Operation    `json:"operations"`              // by the time of their call
 	Sampled       int            `json:"sampled"`                 // n: Operations keeps only every n-th of the acknowledged ones
 	Lost          []LostWrite    `json:"lost,omitempty"`          // by time

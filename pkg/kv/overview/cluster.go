@@ -28,6 +28,14 @@ type State struct {
 
 	Timing    *Timing    `json:"timing,omitempty"`     // nil: the node runs an older release
 	SlowCalls *SlowCalls `json:"slow_calls,omitempty"` // nil: its calls are fast enough for its settings
+
+	Heartbeats *Heartbeats `json:"heartbeats,omitempty"` // nil: the node runs an older release
+}
+
+// Heartbeats counts the heartbeats of a node to the peer that got the most.
+type Heartbeats struct {
+	LastSecond int `json:"last_second"`
+	Peak       int `json:"peak"` // in any second since the node started
 }
 
 // Timing has the settings that all nodes should share, as they are written in flags.

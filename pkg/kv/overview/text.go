@@ -31,3 +31,11 @@ func (s *State) DiskFree() string {
 	}
 	return fmt.Sprintf("%.1f %s", size, unit)
 }
+
+// HeartbeatRate formats the heartbeats to one peer, such as "8/s, peak 9". It returns "-" if the node has reported none.
+func (s *State) HeartbeatRate() string {
+	if s.Heartbeats == nil || s.Heartbeats.Peak == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%d/s, peak %d", s.Heartbeats.LastSecond, s.Heartbeats.Peak)
+}

@@ -45,6 +45,7 @@ function row(parent, id, request) {
   const title = element(article, "h3");
   element(title, "b", {}, id);
   const role = element(title, "span");
+  const rate = element(title, "small", { class: "rate" });
   const facts = element(article, "p", { class: "facts" });
   const lane = element(article, "div", { class: "past", "aria-hidden": "true" });
   const bar = element(article, "div", { class: "buttons" });
@@ -69,6 +70,8 @@ function row(parent, id, request) {
     const numbers = { term: node.term, committed: node.commit, applied: node.applied };
     const shown = Object.keys(numbers).filter((fact) => known?.includes(fact)).map((fact) => `${fact} ${numbers[fact]}`).join(" · ");
     set(facts, {}, shown && !runs(node.role) ? `last: ${shown}` : shown);
+    const sent = node.role === "leader" && node.heartbeats;
+    set(rate, {}, sent ? `${sent.last_second} heartbeats/s, peak ${sent.peak}` : "");
     buttons.forEach((show) => show(node.role, alone, node.member, actions));
     const ago = (time) => Math.max(0, (now - Date.parse(time)) / 1000);
     draw(lane, past.map((s, i) => [ago(s.from), i + 1 < past.length ? ago(past[i + 1].from) : 0, s.role, name(s)])

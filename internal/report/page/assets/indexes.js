@@ -47,7 +47,7 @@ export function indexes(parent, axis, run, colors) {
 }
 
 /** steps adds a line with steps to the path. While the node was down, there is a gap. Points within a pixel become one. */
-function steps(ctx, points, x, y, end) {
+export function steps(ctx, points, x, y, end) {
   let level = null, drawn = -Infinity;
   points.forEach(({ at, value }, i) => {
     const left = x(seconds(at));

@@ -4,6 +4,7 @@ import { TimeAxis } from "./axis.js";
 import { commands, links } from "./commands.js";
 import { controls } from "./controls.js";
 import { formatTime, lastBefore, seconds } from "./data.js";
+import { heartbeats } from "./heartbeats.js";
 import { indexes } from "./indexes.js";
 import { lanes } from "./lanes.js";
 import { load } from "./load.js";
@@ -30,6 +31,7 @@ export function timeline(section, run, colors) {
   commands(place, axis, run, colors);
   indexes(place, axis, run, colors);
   load(place, axis, run, colors);
+  heartbeats(place, axis, run, colors);
   first.hooks.setCursor = [(u) => { line.textContent = u.cursor.left < 0 ? hint : state(run, u.posToVal(u.cursor.left, "x"), axis.width); }];
 
   for (const button of document.querySelectorAll("[data-at]")) {

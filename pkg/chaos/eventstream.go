@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,6 +47,9 @@ func eventFilter(r *http.Request) event.Filter {
 	return f
 }
 
+// messageBatchTime is how long the events of messages gather before they are sent. A write for each would cost as much as its message.
+const messageBatchTime = 10 * time.Millisecond
+
 // sendEvents writes events as they come. It returns what ended the stream.
 func (a *api) sendEvents(w http.ResponseWriter, r *http.Request, sub *event.Subscription) error {
 	control := http.NewResponseController(w)
@@ -56,6 +60,7 @@ func (a *api) sendEvents(w http.ResponseWriter, r *http.Request, sub *event.Subs
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.Header().Set("Cache-Control", "no-store")
 	text := fmt.Appendf(nil, "id: %s\n\n", sub.After) // so that a reader can resume even before its first event
+	wantsMessages := slices.Contains(eventFilter(r).Kinds, event.Message)
 	for {
 		if err := control.SetWriteDeadline(time.Now().Add(eventWriteTimeout)); err != nil {
 			return err
@@ -65,6 +70,9 @@ func (a *api) sendEvents(w http.ResponseWriter, r *http.Request, sub *event.Subs
 		}
 		if err := control.Flush(); err != nil {
 			return err
+		}
+		if wantsMessages && len(text) < eventBatchBytes {
+			time.Sleep(messageBatchTime)
 		}
 		var err error
 		if text, err = a.appendEvents(r.Context(), text[:0], sub); err != nil {

@@ -51,6 +51,9 @@ type growingLog struct {
 
 // read handles the events written since the last call.
 func (l *growingLog) read(handle func(Event)) error {
+	if info, err := os.Stat(l.path); err == nil && info.Size() == l.offset {
+		return nil
+	}
 	file, err := os.Open(l.path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -9,9 +9,11 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -202,7 +204,7 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	} else {
 		sample.setSeries(series)
 	}
-	if err := s.record.Write(sample); err != nil {
+	if err := s.record.Write(withoutIdleFaults(sample)); err != nil {
 		s.options.Logger.Error("cannot record a sample", "node", target.Node, "err", err)
 	}
 	if s.options.Forget {
@@ -212,6 +214,17 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	defer s.mu.Unlock()
 	s.samples[target.Node] = append(s.samples[target.Node], sample)
 	return sample
+}
+
+// withoutIdleFaults leaves out the proxy's series of faults that are 0. There is one for each link, direction and type, which makes them
+// most of a run's samples.
+func withoutIdleFaults(s Sample) Sample {
+	s.Series = maps.Clone(s.Series)
+	maps.DeleteFunc(s.Series, func(key string, value float64) bool {
+		isOfFault := strings.HasPrefix(key, "chaosproxy_faults_") || strings.HasPrefix(key, "chaosproxy_frames_affected_total")
+		return isOfFault && value == 0
+	})
+	return s
 }
 
 func (s *Scraper) fetch(ctx context.Context, target Target) (map[string]float64, error) {
@@ -237,7 +250,15 @@ func fetch(ctx context.Context, client *http.Client, target Target, names []stri
 	}
 	target.URL += "?" + url.Values{"name[]": names}.Encode()
 	return get(ctx, client, target, "", func(page io.Reader) (map[string]float64, error) {
-		return parsePage(page, func(name string) bool { return names == nil || slices.Contains(names, name) })
+		var text strings.Builder
+		if _, err := io.Copy(&text, page); err != nil {
+			return nil, err
+		}
+		keep := func(name string) bool { return names == nil || slices.Contains(names, name) }
+		if series, ok := parsePlainPage(text.String(), keep); ok {
+			return series, nil
+		}
+		return parsePage(strings.NewReader(text.String()), keep)
 	})
 }
 

@@ -20,11 +20,18 @@ const scrapeTime = 3 * time.Second
 // sparsestScrapes is the time between two samples late in a long run. Counters lose nothing by it, and a node is also sampled before a kill.
 const sparsestScrapes = 5 * time.Second
 
+// scrapesBesideEvents is the time between two samples of nodes with an event log. That log has every term and commit, and such nodes
+// report their busiest second of heartbeats themselves. Scrapes are the largest cost of watching a cluster.
+const scrapesBesideEvents = 500 * time.Millisecond
+
 // scrapeInterval returns the time between the first samples; 0: the default. A hunt would spend a tenth of its processor time on the
 // proxy's metrics, of which only the last sample is judged unless the nodes have metrics, too.
 func scrapeInterval(p *plan.Plan, sys *system.System) time.Duration {
 	if p.BestEffort && sys.Metrics == "" && !p.CheckHeartbeats {
 		return sparsestScrapes
+	}
+	if sys.Has(system.EventLog) {
+		return scrapesBesideEvents
 	}
 	return 0
 }

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/prometheus/procfs"
+
+	"whitewater/pkg/chaos/process"
 )
 
 // family is a started process and everything that it has started, however that was done. A process belongs to it if it is in the first
@@ -45,6 +47,9 @@ func (f *family) members() (alive []procfs.ProcStat) {
 	var found []procfs.ProcStat
 	all, _ := procfs.AllProcs() // without /proc, only the process group can be reached
 	for _, p := range all {
+		if brief, err := process.Read(p.PID); err == nil && brief.Start < f.known[f.first] { // most are older, and Stat is slow
+			continue
+		}
 		started, wasMember := f.known[p.PID]
 		switch e, err := p.Stat(); {
 		case err != nil || e.Starttime < f.known[f.first]:

@@ -35,13 +35,12 @@ help-all: ## list all targets: more tests, benchmarks, packages, and the bugs of
 	@$(LIST) $(MAKEFILE_LIST)
 
 .PHONY: build
-build: ## build raftnode, chaosproxy, harness, and a raftnode with planted bugs into bin/
-	@echo 'building raftnode, chaosproxy and the example services; the first build also downloads and compiles their libraries'
-	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/raftnode ./cmd/chaosproxy ./examples/orders ./examples/shop
-	@echo 'building harness, with the clients of the databases that it tests'
-	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./cmd/harness
-	@echo 'building raftnode-mutants, a raftnode with planted bugs'
-	@$(ROOMY) $(GO) run ./mutants/overlay build -ldflags "$(STAMP)" -o $(BIN)/raftnode-mutants ./cmd/raftnode
+build: programs ## build raftnode, chaosproxy, harness, a raftnode with planted bugs, and the example services into bin/
+	@$(ROOMY) $(GO) build -ldflags "$(STAMP)" -o $(BIN)/ ./examples/orders ./examples/shop
+
+.PHONY: programs
+programs:
+	@$(ROOMY) GO='$(GO)' scripts/build-programs $(BIN) "$(STAMP)"
 
 # Under sudo, go is often not in PATH. Then this installs what make build has left.
 .PHONY: install
@@ -49,9 +48,8 @@ install: $(if $(shell command -v $(GO)),build) ## install the programs, completi
 	packaging/install "$(INSTALLED)" $(BIN)
 
 .PHONY: cluster-test
-cluster-test: build ## hunt for a planted bug, then run every scenario on real clusters, and judge them
-	@scripts/hunt-planted $(BIN)/harness $(OUT) $(SEED)
-	$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(SCENARIOS_AT_ONCE)
+cluster-test: programs ## run every scenario on real clusters, and judge them
+	@$(BIN)/harness run --nodes-bin $(BIN) --out $(OUT) --seed $(SEED) --parallel $(SCENARIOS_AT_ONCE)
 
 # The same seeds every time, so that a result depends only on the code. make fuzz tries new ones.
 SEEDED := RAPID_SEED=$${RAPID_SEED:-1} LAB_SEED=$${LAB_SEED:-1}

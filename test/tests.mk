@@ -9,6 +9,14 @@ release-check: ## run all that .ci/run leaves out, or runs only in part: docs/pr
 upgrade-test: ## upgrade a cluster of each release (NEWEST=1: of the newest) under writes, and compare the harness's results with the last release: docs/project/upgrading.md
 	$(ROOMY) $(GO) test -vet=off -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./test/upgrade -releases $(if $(NEWEST),-newest)
 
+.PHONY: cluster-test-output
+cluster-test-output: ## run make cluster-test, and check the shape of its output
+	@bash -o pipefail -c '$(MAKE) --no-print-directory cluster-test | scripts/cluster-test-output'
+
+.PHONY: hunt-test
+hunt-test: programs ## let a short hunt find and shrink a bug that is planted in raftnode
+	@scripts/hunt-planted $(BIN)/harness $(OUT) $(SEED)
+
 .PHONY: slurm-test
 slurm-test: build ## hunt on a real Slurm, with a task that is killed: deploy/hunt/README.md
 	$(GO) test -vet=off -count=1 -v -run '^TestSlurm$$' ./deploy/hunt -engines

@@ -28,6 +28,7 @@ const (
 	excuseCPUMetric   = "busy-host-metric"
 	excuseAccepted    = "only-accepted"
 	excuseDependency  = "lost-dependency"
+	excuseDisk        = "failed-disk"
 	excusePrinted     = "only-printed"
 	excuseLeftovers   = "leftovers"
 	excusePower       = "shared-power"
@@ -71,7 +72,7 @@ func (j *judgment) excuses() []Excuse {
 			"A service exited with code 0, or stopped polling without any error. The harness has never observed this service for that long without faults, so that may be normal."),
 		excuse("out-of-memory", all, nil, check.Unknown, j.host.outOfMemory,
 			"The kernel killed a node for lack of memory. This covers that exit, timeouts until the node is back, and later wrong answers of a `volatile` system."),
-		excuse("failed-disk", []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, j.disks.failedDisk,
+		excuse(excuseDisk, []check.Class{check.Safety, check.Crash}, sources{check.Programs}, check.Allowed, j.disks.failedDisk,
 			"A fault made a call of this node fail, or damaged its files. It applies from then until the disk is healed, and for an exit for the time of `recovery` more. "+
 				"A failed call covers a false assertion only if the node exits at once. A slow disk covers nothing, and no disk covers a sanitizer's report."),
 		excuse("disturbed-start", []check.Class{check.Crash}, sources{check.Programs}, check.Allowed, j.starts.retriedStart,

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/runfolder"
@@ -21,6 +22,7 @@ func (j *judgment) describe(e *check.Run) runfolder.Result {
 		Seconds: time.Duration(max(0, c.At-m.Clock)).Seconds(), Interrupted: j.cutShort() && c.Ending != runfolder.Decided,
 		Load: map[string]int{}, Faults: c.Faults, Leaders: c.Leaders, Clocks: c.Clocks, Skips: c.Skips, Start: c.Start, End: c.End,
 		Workload: j.answers.workload.Name, Still: j.cpu.waited.Seconds(), HeartbeatPeak: raft.HeartbeatPeak(e.Samples),
+		Committed: raft.Committed(e.Samples), ElectionsWon: raft.ElectionsWon(e.Samples), ExpectsFailure: j.plan.ExpectFail != nil,
 	}
 	result.Promises = append(j.answers.workload.Concerning(j.system.Promises), j.writes.promises()...)
 	for _, op := range e.History {
@@ -56,7 +58,7 @@ func (j *judgment) summaryOfPass(result *runfolder.Result) string {
 	}
 	summary := strings.Join(words, ", ")
 	if j.system.Has(system.Leader) && j.system.Has(system.Elections) {
-		summary = strings.TrimPrefix(fmt.Sprintf("%s; %d elections", summary, result.Elections), "; ")
+		summary = strings.TrimPrefix(summary+"; "+phrase.Count(result.Elections, "election"), "; ")
 	}
 	for _, figure := range figures(j.plan, result.Findings) {
 		summary = strings.TrimPrefix(summary+"; "+figure, "; ")

@@ -12,14 +12,14 @@ import (
 )
 
 // concludeOthers looks at what else has failed in a run that has shown its expected failure. A failure that cannot be the same bug
-// fails the run. Each other one is a warning, so none passes in silence.
+// fails the run. The summary names those that the scenario intends, and each other one is a warning. So none passes in silence.
 func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 	if result.Caught == nil {
 		return
 	}
 	first := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return b.demands(f) && f.Check == result.Caught.By })
 	hasWrongState := slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return b.demands(f) && b.showsWrongState(f) })
-	var news []string
+	var news, intended []string
 	var beside []runfolder.Warning
 	for i, f := range result.Findings {
 		if f.Verdict != check.Fail {
@@ -27,6 +27,12 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 		}
 		if text := b.unexpectedIn(f, hasWrongState); text != "" {
 			news = append(news, f.Check+": "+text)
+			continue
+		}
+		if b.isIntended(f) {
+			if f.Check != result.Caught.By && !slices.Contains(intended, f.Check) {
+				intended = append(intended, f.Check)
+			}
 			continue
 		}
 		others := f.Gists[min(1, len(f.Gists)):]
@@ -42,6 +48,9 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 		beside = slices.Insert(beside, 0, runfolder.Warning{Check: f.Check, Text: "taken for the expected failure: " + f.Summary, When: f.When})
 	}
 	result.Warnings = append(beside, result.Warnings...) // the terminal shows only the first few
+	if len(intended) > 0 {
+		result.Summary += "; also shown by " + strings.Join(intended, ", ")
+	}
 	if len(news) == 0 {
 		return
 	}

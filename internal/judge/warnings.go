@@ -14,6 +14,7 @@ import (
 
 // warnings returns what deserves a look in a run, whatever its verdict is. Each text comes once.
 func (j *judgment) warnings(findings []check.Finding) (all []runfolder.Warning) {
+	findings = slices.DeleteFunc(slices.Clone(findings), j.disks.isIntendedExit)
 	for _, w := range slices.Concat(
 		j.steady.warnings(), allowedFailures(findings), j.suite.warnings(), j.tries.latePasses(), notedPasses(findings), j.untestedNodes(),
 		j.instruments.stuckSkips(),

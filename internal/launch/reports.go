@@ -69,6 +69,9 @@ func WriteIndex(run page.Index, folder string, results []runfolder.Result, scree
 		}
 		run.Entries = append(run.Entries, e)
 	}
+	for _, total := range terminal.Totals(results) {
+		run.Totals = append(run.Totals, page.Total(total))
+	}
 	run.Warnings = terminal.WarningLines(results...)
 	path := filepath.Join(folder, indexFile)
 	if err := WriteFile(path, func(w io.Writer) error { return page.WriteIndex(w, run) }); err != nil {

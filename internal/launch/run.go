@@ -28,6 +28,7 @@ func (s *Launcher) Run(ctx context.Context, out io.Writer) (check.Verdict, error
 	style.Brief = s.sweeps()
 	screen := terminal.NewTerminal(out, style)
 	screen.Planned(len(s.Scenarios))
+	terminal.Divide(screen, parts(s.Scenarios)...)
 	results := make([]runfolder.Result, len(s.Scenarios))
 	var group errgroup.Group
 	var unfit atomic.Bool // further scenarios would only repeat that error

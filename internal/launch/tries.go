@@ -24,6 +24,7 @@ import (
 func (s *Launcher) Judge(ctx context.Context, one Scenario, folder string, screen *terminal.Terminal) (runfolder.Result, error) {
 	t := &tries{launcher: s, one: one, folder: folder, screen: screen}
 	result, err := t.end(t.settle(ctx))
+	screen.Ended(result)
 	if _, ok := errors.AsType[*runfolder.NeedError](err); ok { // it ends the tries of this scenario, and nothing else
 		err = nil
 	}
@@ -83,7 +84,8 @@ func (t *tries) terms() trial.Terms {
 }
 
 func (t *tries) next(ended trial.Case) trial.Spec {
-	_, _ = t.end(ended, nil) // only a try that could not run has an error
+	result, _ := t.end(ended, nil) // only a try that could not run has an error
+	terminal.Retried(t.screen, result)
 	try := t.present.Try + 1
 	seed := seedOfTry(t.launcher.Seed, try)
 	if ended.KeepsSeed() {
@@ -109,7 +111,7 @@ func (t *tries) spec(try int, seed uint64) trial.Spec {
 	return spec
 }
 
-// end reports and prints the present try.
+// end writes the report of the present try.
 func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 	s := t.launcher
 	result := c.Result
@@ -118,6 +120,7 @@ func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 		result, err = s.notRun(t.one, t.present.Dir, err)
 	}
 	result.Scenario = t.one.Name
+	result.ExpectsFailure = t.one.ExpectFail != nil
 	result.File = t.one.File
 	result.Settings = t.one.settings
 	result.Seed = t.present.Seed
@@ -129,7 +132,6 @@ func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 		s.deleteData(result, t.screen)
 	}
 	t.tellRepeats(c.Doubts)
-	t.screen.Ended(result)
 	return result, err
 }
 

@@ -54,6 +54,11 @@ type Result struct {
 
 	// HeartbeatPeak is the most heartbeats that a node sent to one peer within one second, by the nodes' metrics; 0: not known.
 	HeartbeatPeak int `json:"heartbeat_peak,omitempty"`
+	// Committed is the highest commit index, and ElectionsWon the number of elections that were won, both by the nodes' metrics.
+	Committed    int `json:"committed,omitempty"`
+	ElectionsWon int `json:"elections_won,omitempty"`
+	// ExpectsFailure says that the scenario has expect_fail.
+	ExpectsFailure bool `json:"expects_failure,omitempty"`
 }
 
 // Name returns the arguments for "harness run": the scenario's name in the catalogue, or its file, and the settings.

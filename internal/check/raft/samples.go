@@ -62,6 +62,8 @@ func (c *Samples) thin(series map[string]float64, changed bool) map[string]float
 			keep = true
 		case heartbeatsMax:
 			keep = value > 0
+		case "raft_elections_finished_total":
+			keep = key == electionsWon && value > 0
 		case watchedFrames:
 			watch, _ := observe.Label(key, "watch")
 			keep = watch == "heartbeat"

@@ -25,7 +25,11 @@ type Index struct {
 	Entries []Entry
 
 	Warnings []string // one line each, with its scenario
+	Totals   []Total
 }
+
+// Total is one figure of the whole run.
+type Total struct{ Name, Text string }
 
 // Entry is a scenario in an Index.
 type Entry struct {

@@ -7,12 +7,18 @@ import (
 
 func TestTerminal_CountsScenariosButNotTries(t *testing.T) {
 	var out strings.Builder
-	terminal := NewTerminal(&out, Style{})
+	terminal := NewTerminal(&out, Style{Live: true})
 	terminal.Planned(60)
 	for _, name := range []string{"a", "b", "a", "c"} {
+		out.Reset()
 		terminal.Started(name)
 	}
-	if got := strings.Join(strings.Fields(out.String()), " "); got != "run a 1/60 run b 2/60 run a 1/60 run c 3/60" {
+	_, screen, _ := strings.Cut(out.String(), "\x1b[J")
+	var got []string
+	for line := range strings.Lines(screen) {
+		got = append(got, strings.Fields(line)[:2]...)
+	}
+	if strings.Join(got, " ") != "1/60 a 2/60 b 1/60 a 3/60 c" {
 		t.Error(got)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 
 	"golang.org/x/term"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
@@ -33,7 +33,7 @@ type Style struct {
 	Live  bool // lines can be redrawn
 	Color bool
 	Width int  // columns; 0: unlimited
-	Brief bool // only the verdicts, and no table of them at the end
+	Brief bool // only the verdicts, and no totals at the end
 }
 
 // StyleOf returns the style for an output. It reads TERM and NO_COLOR from getenv.
@@ -62,6 +62,7 @@ type Terminal struct {
 	begun   []string    // their names, in order
 	err     error       // first error of out
 	silence *time.Timer // see watchSilence
+	parts   parts
 }
 
 type line struct {
@@ -78,7 +79,8 @@ type line struct {
 // NewTerminal returns a Terminal that writes to out.
 func NewTerminal(out io.Writer, style Style) *Terminal { return &Terminal{out: out, style: style} }
 
-// Planned says how many scenarios will start, so that each can be shown with its number.
+// Planned says how many scenarios will start, so that each can be shown with its number. Of many scenarios, plain text
+// shows only the results.
 func (t *Terminal) Planned(n int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -93,15 +95,21 @@ func (t *Terminal) Started(name string) {
 	if !slices.Contains(t.begun, name) { // another try keeps its number
 		t.begun = append(t.begun, name)
 	}
-	if t.planned >= leastCounted {
+	if t.hasMany() {
 		l.count = fmt.Sprintf("%d/%d", slices.Index(t.begun, name)+1, t.planned)
 	}
-	if t.running = append(t.running, l); !t.style.Live {
-		t.print(strings.TrimSpace(fmt.Sprintf("run   %-28s %s", name, l.count)) + "\n")
-		return
+	t.running = append(t.running, l)
+	switch {
+	case t.style.Live:
+		t.draw(true)
+	case t.hasMany():
+		t.watchSilence()
+	default:
+		t.print("run   " + name + "\n")
 	}
-	t.draw(true)
 }
+
+func (t *Terminal) hasMany() bool { return t.planned >= leastCounted }
 
 // Progress updates the line of a running scenario. Without Style.Live it prints only why a run takes long, and how long.
 func (t *Terminal) Progress(name string, p stage.Progress) {
@@ -158,25 +166,44 @@ func (t *Terminal) explain(l *line, now stage.Progress) {
 func (t *Terminal) Ended(r runfolder.Result) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for i := range t.running {
-		if t.running[i].name == r.Scenario+r.Settings {
-			t.running = append(t.running[:i], t.running[i+1:]...)
-			break
-		}
+	t.endTry(r, t.resultText(r), true)
+}
+
+// Retried prints a try that another one follows. Among many scenarios, it gets only a remark, so that each has one result.
+func Retried(t *Terminal, r runfolder.Result) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	text := t.resultText(r)
+	if t.hasMany() {
+		const longestReason = 160
+		text = fmt.Sprintf("        (%s runs again, because try %d was unknown: %s)\n", r.Name(), r.Try, phrase.Cut(oneLine(r.Summary), longestReason))
+	}
+	t.endTry(r, text, false)
+}
+
+func (t *Terminal) endTry(r runfolder.Result, text string, isLast bool) {
+	name := r.Scenario + r.Settings
+	if i := slices.IndexFunc(t.running, func(l line) bool { return l.name == name }); i >= 0 {
+		t.running = slices.Delete(t.running, i, i+1)
 	}
 	t.erase()
-	t.print(t.verdictLine(r) + "\n")
-	if len(r.Notes) > 0 {
-		t.print("      lab notes: " + strings.Join(r.Notes, "; ") + "\n")
-	}
-	if r.Verdict != check.Pass && !t.style.Brief {
-		for _, d := range brief(r) {
-			t.print("      " + strings.TrimRight(shell.Visible(d), " ") + "\n")
-		}
-	}
+	t.print(t.parts.add(name, text, isLast))
 	if t.style.Live {
 		t.draw(true)
 	}
+}
+
+func (t *Terminal) resultText(r runfolder.Result) string {
+	text := t.verdictLine(r) + "\n"
+	if len(r.Notes) > 0 {
+		text += "      lab notes: " + strings.Join(r.Notes, "; ") + "\n"
+	}
+	if r.Verdict != check.Pass && !t.style.Brief {
+		for _, d := range brief(r) {
+			text += "      " + strings.TrimRight(shell.Visible(d), " ") + "\n"
+		}
+	}
+	return text
 }
 
 // verdictLine returns one row of the table.
@@ -236,40 +263,6 @@ func (t *Terminal) Skipped(n int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.skipped += n
-}
-
-// Summary prints a table of all scenarios, their warnings, and the count of each verdict. It omits the table for a single scenario and with Style.Brief.
-// The argument "where" is the path of the run's folder or report.
-func (t *Terminal) Summary(results []runfolder.Result, where string, took time.Duration) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.erase()
-	counts := map[check.Verdict]int{}
-	for _, r := range results {
-		counts[r.Verdict]++
-	}
-	if len(results) > 1 && !t.style.Brief { // a single one has just been printed
-		t.print("\n")
-		for _, r := range results {
-			t.print(t.verdictLine(r) + "\n")
-		}
-	}
-	missing := notObserved(results)
-	if len(missing) > 0 {
-		t.print("\n")
-	}
-	for _, reason := range slices.Sorted(maps.Keys(missing)) {
-		t.print("not observed, because " + reason + ": " + strings.Join(missing[reason], ", ") + "\n")
-	}
-	if lines := WarningLines(results...); len(lines) > 0 {
-		t.print("\n" + strings.Join(lines, "\n") + "\n")
-	}
-	skipped := ""
-	if t.skipped > 0 {
-		skipped = fmt.Sprintf(", %d skipped", t.skipped)
-	}
-	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown%s in %.1fs; %s\n",
-		counts[check.Pass], counts[check.Fail], counts[check.Unknown], skipped, took.Seconds(), where))
 }
 
 // Err returns the first error of the output.

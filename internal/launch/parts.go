@@ -1,0 +1,28 @@
+package launch
+
+import (
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/report/terminal"
+)
+
+// parts separates the catalogue's scenarios with a planted bug from the others. It returns nil unless a run has both kinds.
+func parts(all []Scenario) []terminal.Part {
+	var sound, broken []string
+	for _, one := range all {
+		switch {
+		case one.ExpectFail == nil:
+			sound = append(sound, one.Name+one.settings)
+		case one.Own: // it may expect a real bug
+			return nil
+		default:
+			broken = append(broken, one.Name+one.settings)
+		}
+	}
+	if len(sound) == 0 || len(broken) == 0 {
+		return nil
+	}
+	return []terminal.Part{
+		{Scenarios: sound, Heading: "Correct nodes, " + phrase.Count(len(sound), "scenario") + ". Each passes if the cluster keeps its promises."},
+		{Scenarios: broken, Heading: "Nodes that are broken on purpose, " + phrase.Count(len(broken), "scenario") + ". Each passes if a check catches the planted bug."},
+	}
+}

@@ -58,18 +58,20 @@ func TestCheckRefusesWhatNothingExports(t *testing.T) {
 		"process_cpu_seconds_ok": {kind: gauge, labels: map[string][]string{}},
 	}
 	for expr, want := range map[string]string{
-		`raft_trem`:                                             "nothing exports raft_trem",
-		`raft_role{role="boss"}`:                                `raft_role never has role="boss"`,
-		`raft_term{role="leader"}`:                              "raft_term has no label role",
-		`sum by (rank) (raft_role)`:                             "raft_role has no label rank",
-		`raft_term * on (cluster, kind) raft_term`:              "raft_term has no label kind",
-		`rate(raft_term[4s])`:                                   "rate needs a counter, raft_term is a gauge",
-		`increase(raft_role[4s])`:                               "increase needs a counter, raft_role is a gauge",
-		`delta(raft_votes_total[4s])`:                           "delta needs a gauge, raft_votes_total is a counter",
-		`raft_wait_seconds`:                                     "raft_wait_seconds is a histogram: use its _bucket, _sum or _count",
-		`sum by (node) (rate(raft_votes_total{kind!="x"}[4s]))`: "ok",
-		`delta(raft_term[4s]) > on (cluster, node) raft_term`:   "ok",
-		`rate(raft_wait_seconds_sum[4s])`:                       "ok",
+		`raft_trem`:                                                              "nothing exports raft_trem",
+		`raft_role{role="boss"}`:                                                 `raft_role never has role="boss"`,
+		`raft_term{role="leader"}`:                                               "raft_term has no label role",
+		`sum by (rank) (raft_role)`:                                              "raft_role has no label rank",
+		`raft_term * on (cluster, kind) raft_term`:                               "raft_term has no label kind",
+		`sum by (role) (raft_role and on (node) raft_term)`:                      "ok",
+		`raft_role and on (role) raft_term`:                                      "raft_term has no label role",
+		`rate(raft_term[4s])`:                                                    "rate needs a counter, raft_term is a gauge",
+		`increase(raft_role[4s])`:                                                "increase needs a counter, raft_role is a gauge",
+		`delta(raft_votes_total[4s])`:                                            "delta needs a gauge, raft_votes_total is a counter",
+		`raft_wait_seconds`:                                                      "raft_wait_seconds is a histogram: use its _bucket, _sum or _count",
+		`sum by (node) (rate(raft_votes_total{kind!="x"}[4s]))`:                  "ok",
+		`delta(raft_term[4s]) > on (cluster, node) raft_term`:                    "ok",
+		`rate(raft_wait_seconds_sum[4s])`:                                        "ok",
 		`sum by (rank) (label_replace(raft_term, "rank", "$1", "node", "n(.)"))`: "ok",
 	} {
 		parsed, err := parse(expr)
@@ -143,7 +145,7 @@ func checkSelector(selector *parser.VectorSelector, exported exposition) []error
 func checkLabels(node parser.Node, names []string, exported exposition) []error {
 	var errs []error
 	added := labelsAdded(node)
-	for _, selected := range metricsBelow(node) {
+	for _, selected := range labelSources(node) {
 		metric, ok := exported[selected]
 		if !ok {
 			continue
@@ -155,6 +157,22 @@ func checkLabels(node parser.Node, names []string, exported exposition) []error 
 		}
 	}
 	return errs
+}
+
+// labelSources returns the metrics whose labels reach node. The right side of an "and" below it only filters.
+func labelSources(node parser.Node) []string {
+	if selector, ok := node.(*parser.VectorSelector); ok {
+		return []string{selector.Name}
+	}
+	var names []string
+	for _, child := range parser.Children(node) {
+		if filter, ok := child.(*parser.BinaryExpr); ok && filter.Op == parser.LAND {
+			child = filter.LHS
+		}
+		names = append(names, labelSources(child)...)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 func checkCall(call *parser.Call, exported exposition) []error {

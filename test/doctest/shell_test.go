@@ -112,5 +112,24 @@ func (s *shell) here(text string) string {
 		"--local 3", fmt.Sprintf("--peers n1=%[1]s:7101,n2=%[1]s:7102,n3=%[1]s:7103", s.address),
 		"../whitewater", root,
 		"make build", "true", // it has run already
-	).Replace(text)
+	).Replace(spellOutProxied(text))
+}
+
+// spellOutProxied replaces the flags of a local cluster behind the proxy by its addresses, so that the shell can move them.
+func spellOutProxied(text string) string {
+	const link = `{"name":"n%[1]d->n%[2]d","source":"n%[1]d","target":"n%[2]d",` +
+		`"listen":"%[3]s:71%[1]d%[2]d","upstream":"%[3]s:710%[2]d","protocol":"msgpack-rpc"}`
+	var links []string
+	for from := 1; from <= 3; from++ {
+		peers := fmt.Sprintf("n%[1]d=%[2]s:710%[1]d", from, pageAddress)
+		for to := 1; to <= 3; to++ {
+			if to != from {
+				peers += fmt.Sprintf(",n%[2]d=%[3]s:71%[1]d%[2]d", from, to, pageAddress)
+				links = append(links, fmt.Sprintf(link, from, to, pageAddress))
+			}
+		}
+		id := fmt.Sprintf("--id n%d ", from)
+		text = strings.ReplaceAll(text, id+"--local 3 --proxied", id+"--fixed-peers --peers "+peers)
+	}
+	return strings.ReplaceAll(text, "chaosproxy --local 3", "chaosproxy --config <(echo '["+strings.Join(links, ",")+"]')")
 }

@@ -33,6 +33,8 @@ func (b *plantedBug) isIntended(f check.Finding) bool {
 	switch {
 	case source == check.Commands, source == check.Metrics, f.Check == plan.FindAssertions:
 		return false
+	case f.Check == "heartbeat-rate": // wrong state does not make heartbeats faster
+		return b.demands(f)
 	case b.plan.Cluster.Mutant != "":
 		return true
 	case f.Check == "witness" && b.witness != nil && !b.demands(f):

@@ -16,6 +16,7 @@ func TestExpectFail_WarnsOnlyOfWhatTheScenarioDoesNotIntend(t *testing.T) {
 	}{
 		"the same rule at another peer":   {"", "heartbeat-rate", "heartbeat-rate", false},
 		"an effect of the planted bug":    {"fsync-skipped", "durability", "linearizability", false},
+		"fast heartbeats beside a plant":  {"fsync-skipped", "durability", "heartbeat-rate", true},
 		"another rule, nothing planted":   {"", "heartbeat-rate", "linearizability", true},
 		"a crash, nothing planted":        {"", "heartbeat-rate", plan.FindExit, true},
 		"a second loss, nothing planted":  {"", "durability", "durability", true},

@@ -6,7 +6,7 @@ OUT ?= runs
 SEED ?= 0
 PARALLEL ?= 2
 # Scenarios of cluster-test at a time. With more, a slow machine spends its two cores on watching the clusters.
-SCENARIOS_AT_ONCE ?= $(if $(filter file,$(origin PARALLEL)),3,$(PARALLEL))
+SCENARIOS_AT_ONCE ?= $(if $(filter file,$(origin PARALLEL)),6,$(PARALLEL))
 SEEDS ?= 1500
 PREFIX ?= /usr/local
 ARCHS ?= amd64 arm64

@@ -41,6 +41,9 @@ func newRunCommand() *cobra.Command {
 			return err
 		}
 		chosen = slices.DeleteFunc(chosen, func(s launch.Scenario) bool { return s.Optional && len(s.Missing(sys)) > 0 }) // without a word
+		if err := shareProcessors(min(c.Parallel, len(chosen))); err != nil {
+			return err
+		}
 		return runScenarios(cmd, c, sys, chosen)
 	}).run
 	return cmd

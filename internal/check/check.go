@@ -127,8 +127,8 @@ const (
 // shownBy maps each kind of evidence to the key in a system file that provides it.
 var shownBy = map[Evidence]string{EventLog: "events", Leaders: "applied", Applied: "applied", Heartbeats: "heartbeat"}
 
-// noClients is the summary of a check that an idle run gives nothing to judge.
-const noClients = "the scenario has no clients"
+// NoClients is the summary of a check that an idle run gives nothing to judge.
+const NoClients = "the scenario has no clients"
 
 // Judge runs the checks, except those whose evidence is in Run.Irrelevant. Checks that have not started when the context ends return Unknown.
 func Judge(ctx context.Context, run *Run, checks []Check) []Finding {
@@ -149,7 +149,7 @@ func (c Check) Judge(ctx context.Context, run *Run) Finding {
 	switch lacks := shownBy[c.From]; {
 	case run.Missing&c.From == 0:
 	case run.Missing&Clients != 0:
-		return Finding{Check: c.Name, Verdict: NotObserved, Summary: noClients}
+		return Finding{Check: c.Name, Verdict: NotObserved, Summary: NoClients}
 	default:
 		return Finding{Check: c.Name, Verdict: NotObserved, Summary: fmt.Sprintf("no %s: the system file has no key %s", c.Needs, lacks), Lacks: lacks}
 	}

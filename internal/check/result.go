@@ -117,7 +117,7 @@ func (r *Result) finding(c Check, summary string) Finding {
 		f.Verdict, f.Summary, f.Evidence = Unknown, r.unknowns[0], r.unknowns
 	case r.lacksClients(c):
 		f.Verdict = NotObserved
-		f.Summary = noClients
+		f.Summary = NoClients
 	case r.Idle:
 		f.Verdict, f.Summary = NotObserved, "the load has no operations that show "+c.Needs
 	case r.Judged == 0:

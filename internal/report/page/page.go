@@ -61,7 +61,7 @@ type content struct {
 func pack(run *view.Run) (string, error) {
 	var b bytes.Buffer
 	encoder := base64.NewEncoder(base64.StdEncoding, &b)
-	compressor := gzip.NewWriter(encoder)
+	compressor, _ := gzip.NewWriterLevel(encoder, gzip.BestSpeed) // the level is valid
 	if err := json.NewEncoder(compressor).Encode(run); err != nil {
 		return "", err
 	}

@@ -64,6 +64,8 @@ func notObserved(results []runfolder.Result) map[string][]string {
 		reason := "the system does not show enough"
 		if f.Lacks != "" {
 			reason = "the system file has no key " + f.Lacks
+		} else if f.Summary == check.NoClients {
+			reason = f.Summary
 		}
 		if !judged[f.Check] {
 			names[reason] = append(names[reason], f.Check)

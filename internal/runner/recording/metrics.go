@@ -22,7 +22,7 @@ const sparsestScrapes = 5 * time.Second
 
 // scrapesBesideEvents is the time between two samples of nodes with an event log. That log has every term and commit, and such nodes
 // report their busiest second of heartbeats themselves. Scrapes are the largest cost of watching a cluster.
-const scrapesBesideEvents = 500 * time.Millisecond
+const scrapesBesideEvents = time.Second
 
 // scrapeInterval returns the time between the first samples; 0: the default. A hunt would spend a tenth of its processor time on the
 // proxy's metrics, of which only the last sample is judged unless the nodes have metrics, too.

@@ -43,5 +43,6 @@ func lostToOthers(before, after map[string]threadTime, period time.Duration) tim
 		ran += max(0, t.ran-before[thread].ran)
 		waited = max(waited, t.waited-before[thread].waited)
 	}
-	return max(0, min(waited, period-ran/time.Duration(runtime.GOMAXPROCS(0))))
+	processors := min(runtime.GOMAXPROCS(0), runtime.NumCPU())
+	return max(0, min(waited, period-ran/time.Duration(processors)))
 }

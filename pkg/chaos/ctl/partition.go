@@ -3,6 +3,7 @@ package ctl
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -52,6 +53,9 @@ func (f *partitionFlags) start(ctx context.Context, s *session, p chaos.Partitio
 	p.Name = cmp.Or(f.name, nameOf(p.Groups), strings.Join(p.Nodes, ","))
 	p.DurationMS = milliseconds(f.duration)
 	made, err := chaos.Do(ctx, s.client, p)
+	if errors.Is(err, chaos.ErrPartitionExists) {
+		return fmt.Errorf("%w: %q is active; heal it first to change it", err, p.Name)
+	}
 	if err != nil {
 		return err
 	}

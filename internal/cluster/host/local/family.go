@@ -47,7 +47,7 @@ func (f *family) members() (alive []procfs.ProcStat) {
 	var found []procfs.ProcStat
 	all, _ := procfs.AllProcs() // without /proc, only the process group can be reached
 	for _, p := range all {
-		if brief, err := process.Read(p.PID); err == nil && brief.Start < f.known[f.first] { // most are older, and Stat is slow
+		if f.isUnrelated(p.PID) {
 			continue
 		}
 		started, wasMember := f.known[p.PID]
@@ -66,6 +66,20 @@ func (f *family) members() (alive []procfs.ProcStat) {
 		}
 	}
 	return alive
+}
+
+// isUnrelated rules out most processes at a small part of the cost of procfs: the kernel's threads, which have no group, and those
+// that are older than the family.
+func (f *family) isUnrelated(pid int) bool {
+	_, wasMember := f.known[pid]
+	if wasMember {
+		return false
+	}
+	if group, err := syscall.Getpgid(pid); err == nil && group == 0 && f.init == 0 {
+		return true
+	}
+	p, err := process.Read(pid)
+	return err == nil && p.Start < f.known[f.first]
 }
 
 // claims reports whether a process has the family's mark, or is an orphan on its machine that has no other.

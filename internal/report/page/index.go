@@ -68,6 +68,30 @@ func WriteIndex(w io.Writer, index Index) error {
 		slices.SortStableFunc(g.Entries, func(a, b Entry) int { return cmp.Compare(a.Name, b.Name) })
 	}
 	return indexTemplate.Execute(w, map[string]any{
-		"Index": index, "Groups": groups, "Class": class, "Style": template.CSS(styleCSS), "StyleHash": hash(styleCSS),
+		"Index": index, "Groups": groups, "Sections": sections(groups), "Class": class,
+		"Style": template.CSS(styleCSS), "StyleHash": hash(styleCSS),
 	})
+}
+
+// section is a list of scenarios on the page.
+type section struct {
+	ID string
+	group
+}
+
+// sections gives the caught bugs a list of their own, because their stories tell of lost writes and broken rules.
+func sections(groups []group) (all []section) {
+	caught := section{"caught", group{Word: "broken on purpose, and caught", Class: "pass"}}
+	for _, g := range groups {
+		rest := section{g.Class, group{Word: g.Word, Class: g.Class}}
+		for _, e := range g.Entries {
+			if e.Planted && e.Verdict == check.Pass {
+				caught.Entries = append(caught.Entries, e)
+			} else {
+				rest.Entries = append(rest.Entries, e)
+			}
+		}
+		all = append(all, rest)
+	}
+	return append(all, caught)
 }

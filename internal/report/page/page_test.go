@@ -151,3 +151,15 @@ func TestWriteIndex(t *testing.T) {
 		t.Error("the list shows how to repeat a scenario that passed")
 	}
 }
+
+func TestWriteIndex_ListsCaughtBugsLast(t *testing.T) {
+	var b bytes.Buffer
+	err := WriteIndex(&b, Index{Totals: []Total{{"elections", "7 won"}}, Entries: []Entry{
+		{Name: "a-planted", Verdict: check.Pass, Planted: true},
+		{Name: "b-sound", Verdict: check.Pass},
+	}})
+	before, after, _ := strings.Cut(b.String(), "1 broken on purpose, and caught")
+	if err != nil || !strings.Contains(before, "7 won") || !strings.Contains(before, "b-sound") || !strings.Contains(after, "a-planted") {
+		t.Errorf("%v:\n%s", err, &b)
+	}
+}

@@ -9,5 +9,5 @@
 // fdatasync, which no durable write can beat. The fourth has the long measurements of raftnode and etcd: how fast a follower catches up,
 // and how fast writes are with many keys. Two more tables say which goals are met.
 //
-// With --harness it measures long runs of the harness instead.
+// With --harness it measures long runs of the harness instead. With --earlier it compares raftnode with another build of itself.
 package main

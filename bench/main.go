@@ -16,6 +16,7 @@ import (
 type options struct {
 	raftnode, etcd     string
 	harness            string   // path; "": compare raftnode and pkg/raft with their peers
+	earlier            string   // path of another raftnode; "": none
 	ops                []int    // numbers of operations of the harness
 	chart              string   // path; "": none
 	only               []string // names of systems; none: all
@@ -40,6 +41,7 @@ func start() error {
 	o := options{}
 	pflag.StringVar(&o.raftnode, "raftnode", "bin/raftnode", "`PROGRAM` to measure")
 	pflag.StringVar(&o.etcd, "etcd", "bin/etcd-current", "`PROGRAM` to compare it with")
+	pflag.StringVar(&o.earlier, "earlier", "", "measure only raftnode, etcd and this earlier raftnode `PROGRAM`; the ratios are to that one")
 	pflag.StringVar(&o.chart, "chart", "", "SVG `FILE` to write, with the ratios to the peers")
 	pflag.StringArrayVar(&o.only, "only", nil, "measure only the system with this `NAME`, as in the tables; can be given several times")
 	pflag.IntVar(&o.rounds, "rounds", 5, "`NUMBER` of times that each system runs; 0: only the long part")
@@ -72,6 +74,12 @@ func run(ctx context.Context, o options) error {
 		return compareHarness(ctx, o)
 	}
 	protocol, etcd := protocolOf(o.raftnode), etcdOf(o.etcd)
+	if o.earlier != "" {
+		earlier := protocolOf(o.earlier)
+		earlier.name = "earlier raftnode"
+		all := &results{peers: []string{earlier.name}}
+		return comparison{o.rounds, measure, []system{protocol, earlier, etcd}, all}.run(ctx, o)
+	}
 	machine, network := &results{peers: []string{theMachine}}, &results{peers: []string{"etcd"}}
 	embedded, long := &results{peers: []string{"hashicorp/raft", "dragonboat"}}, &results{peers: network.peers}
 	comparisons := []comparison{

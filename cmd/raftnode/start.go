@@ -144,6 +144,7 @@ func (n *node) startReplica() error {
 	n.loops.Go(n.watchLeadership)
 	n.loops.Go(n.watchMembers)
 	n.loops.Go(func() { n.service.WatchClock(n.replica.Done()) })
+	n.loops.Go(func() { n.service.WatchCommits(n.replica.Done()) })
 	return nil
 }
 

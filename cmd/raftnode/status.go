@@ -28,7 +28,7 @@ const (
 	viewGrace = 500 * time.Millisecond
 )
 
-// statusCommand shows all nodes. The exit code is 1 if no leader has a quorum.
+// statusCommand shows all nodes. The exit code is 1 if no leader has a quorum, or if the leader commits nothing.
 func statusCommand(flags *pflag.FlagSet) action {
 	var every time.Duration
 	flags.DurationVar(&every, "watch", 0, "repeat this every second, or every `TIME`: --watch=5s")
@@ -55,7 +55,7 @@ func statusCommand(flags *pflag.FlagSet) action {
 }
 
 func exitCode(c overview.Cluster) int {
-	if c.Quorum {
+	if c.Quorum && c.Stall() == nil {
 		return exitOK
 	}
 	return exitFailed

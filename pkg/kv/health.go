@@ -60,6 +60,7 @@ func (s *Service) readyChecks() []check {
 			defer cancel()
 			return s.linearize(ctx)
 		}},
+		{"commit", s.checkCommit},
 	}
 }
 

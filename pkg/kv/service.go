@@ -25,6 +25,7 @@ type Service struct {
 	deadlines  deadlines        // timeouts for reads and writes
 	stopping   atomic.Bool
 	leadership *broadcast // sends when the leader changes
+	commits    commitWatch
 }
 
 // route has the handler for each method of a path.

@@ -30,6 +30,8 @@ type State struct {
 	SlowCalls *SlowCalls `json:"slow_calls,omitempty"` // nil: its calls are fast enough for its settings
 
 	Heartbeats *Heartbeats `json:"heartbeats,omitempty"` // nil: the node runs an older release
+
+	CommitStall *CommitStall `json:"commit_stall,omitempty"` // only on a leader that commits nothing
 }
 
 // Heartbeats counts the heartbeats of a node to the peer that got the most.

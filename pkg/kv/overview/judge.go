@@ -27,6 +27,9 @@ func (c *Cluster) Judge() {
 	if !c.Quorum {
 		c.Problems = append(c.Problems, c.whyNoQuorum())
 	}
+	if stall := c.Stall(); stall != nil {
+		c.Problems = append(c.Problems, stall.Describe(c.Leader))
+	}
 	c.Problems = append(c.Problems, c.slowCalls()...)
 	c.Problems = append(c.Problems, c.unequalTiming()...)
 	for i := range c.Nodes {

@@ -57,7 +57,7 @@ type view struct {
 func Write(w http.ResponseWriter, c overview.Cluster) {
 	v := view{State: "good", Cluster: c, Self: c.Node(c.Asked)}
 	switch {
-	case !c.Quorum:
+	case !c.Quorum, c.Stall() != nil:
 		v.State = "bad"
 	case len(c.Problems) > 0:
 		v.State = "warning"
@@ -100,6 +100,8 @@ func (v view) Headline() string {
 		return "Not a member"
 	case !v.Quorum:
 		return "No leader, so nothing can be written"
+	case v.Stall() != nil:
+		return fmt.Sprintf("Leader %s commits nothing, so writes fail", v.Leader)
 	case answering < len(v.Nodes):
 		return fmt.Sprintf("Leader %s, %d of %d nodes answer", v.Leader, answering, len(v.Nodes))
 	case len(v.Nodes) == 1:

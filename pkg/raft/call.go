@@ -20,10 +20,13 @@ func (r *Replica) send(m protocol.Message) {
 	}
 	r.stats.sending(m)
 	c := &call{r: r, to: r.peerLocked(m.To), message: m, event: r.eventPos, sent: make(chan struct{})}
+	c.queue = &c.to.chunkCalls
 	if _, ok := m.Body.(protocol.InstallSnapshotRequest); !ok {
 		// Requests on the control connection keep their order. Chunks have a connection of their own.
 		c.previous, c.to.sent = c.to.sent, c.sent
+		c.queue = &c.to.calls
 	}
+	*c.queue = append(*c.queue, c)
 	r.wg.Go(c.run)
 }
 
@@ -36,16 +39,24 @@ type call struct {
 	previous <-chan struct{} // closed when the previous request to this peer was sent; nil if this one need not wait
 	sent     chan struct{}   // closed when this request was sent, or never will be
 	once     sync.Once       // closes sent
+	ctx      callContext
+
+	// Guarded by Replica.mu.
+	queue    *[]*call  // the peer's list that holds this call
+	extended time.Time // the deadline after the last progress; zero: there was none
+	narrow   bool      // the peer has reported that this request, or one ahead of it, arrives slowly
 }
 
 // run makes the call and reports the result to the protocol.
 func (c *call) run() {
 	r, m := c.r, c.message
-	ctx, cancel := context.WithTimeout(r.ctx, c.timeout())
-	defer cancel()
+	timer := c.startTimeout()
+	defer timer.Stop()
+	defer c.ctx.cancel(nil)
 	defer c.giveWay()
-	reply, err := c.make(ctx)
+	reply, err := c.make(&c.ctx)
 	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only if the replica has stopped
+		c.endLocked(now, err == nil)
 		if r.peers[m.To] == c.to { // otherwise the peer and its metrics were removed
 			r.stats.replied(m, reply, err)
 		}

@@ -32,6 +32,7 @@ type (
 type Transport interface {
 	// Call sends a request to a peer and returns its reply. It calls written() when the whole request has left this process,
 	// and never otherwise. It must return when ctx ends. Calls run concurrently. The caller owns the reply.
+	// On a narrow link, ctx can end later than its deadline: see Arrival.
 	Call(ctx context.Context, to protocol.NodeID, request protocol.Body, written func()) (protocol.Body, error)
 }
 
@@ -49,7 +50,7 @@ type Options struct {
 	Applied   func(protocol.Position)
 	Transport Transport // required, except for a cluster of one
 
-	RPCTimeout      time.Duration // timeout of a call, plus 1 s for each 256 KiB of data; see DefaultRPCTimeout
+	RPCTimeout      time.Duration // timeout of a call without progress, plus 1 s for each 256 KiB of data; see DefaultRPCTimeout
 	MaxCommandBytes int           // maximum size of one command; 2 MiB
 
 	// Configured is called when a configuration takes effect, and again when it is committed. The first call is before New returns. The

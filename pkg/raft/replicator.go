@@ -15,6 +15,9 @@ type peer struct {
 	sent   <-chan struct{}     // closed when the last request on the control connection was sent; guarded by Replica.mu
 	chunks *engine.ChunkReader // reads the snapshot that is being sent
 
+	// The calls in flight on each connection, in the order of sending; guarded by Replica.mu.
+	calls, chunkCalls []*call
+
 	// What the replicator saw when it last asked the protocol; guarded by Replica.mu.
 	due        time.Time // its timer fires then; zero: it has no timer
 	installing bool      // a snapshot is being sent

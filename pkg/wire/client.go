@@ -128,6 +128,24 @@ func (c *Client) Go(ctx context.Context, method string, args, reply any, sent fu
 	return call
 }
 
+// Connect starts to dial, unless there is a connection or the Client waits after a failure. It never blocks.
+func (c *Client) Connect() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.closed && c.conn == nil && !c.retryAt.After(c.options.Now()) {
+		c.dialLocked()
+	}
+}
+
+// ExtendWrite starts WriteTimeout again for the request that is being written. Call it when the peer is known to receive data.
+func (c *Client) ExtendWrite() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.conn != nil && c.conn.socket != nil {
+		_ = c.conn.socket.SetWriteDeadline(time.Now().Add(c.options.WriteTimeout)) // fails only on a closed connection
+	}
+}
+
 // Close ends all calls in flight, closes the connection and waits for the Client's goroutines.
 func (c *Client) Close() error {
 	c.mu.Lock()

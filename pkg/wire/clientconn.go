@@ -14,6 +14,7 @@ import (
 // queued calls to net/rpc in order. A goroutine of net/rpc reads the responses. Client.mu guards all fields.
 type clientConn struct {
 	client *Client
+	socket net.Conn // nil until the dial has succeeded
 	queue  []*Call
 	wake   chan struct{} // capacity 1: receives when a call was queued
 }
@@ -65,6 +66,7 @@ func (cc *clientConn) run() {
 		return
 	}
 	c.mu.Lock()
+	cc.socket = conn
 	if c.conn == cc {
 		c.options.Metrics.State(Connected)
 	}

@@ -59,6 +59,9 @@ func (e *encoder) appendReflected(v any) error {
 		e.buf = make([]byte, n, headRoom+cap(body))
 	}
 	copy(e.buf[headRoom:], body)
+	if bulky, ok := v.(Bulky); ok {
+		moveToEnd(e.buf[headRoom:], bulky.BulkField())
+	}
 	return nil
 }
 

@@ -71,6 +71,14 @@ func (r *frameReader) updateDeadline() error {
 	return r.setDeadlineLocked()
 }
 
+// extend gives the current frame its whole timeout again.
+func (r *frameReader) extend(now time.Time) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.deadline = now.Add(r.frameTimeout)
+	_ = r.setDeadlineLocked() // fails only on a closed connection, where reads fail anyway
+}
+
 // interrupt makes the current and all later reads return errInterrupted, until resume is called.
 func (r *frameReader) interrupt() {
 	r.mu.Lock()

@@ -38,6 +38,11 @@ type ServerOptions struct {
 	// OnClose, unless nil, is called once for each connection when no more requests can arrive over it. Methods may still
 	// be running, but no call of Arrived follows. It must not block.
 	OnClose func(*Conn)
+	// OnArriving, unless nil, is called while a request arrives slowly, each time that more of it has come. If it returns true,
+	// FrameTimeout starts again. It must not block.
+	OnArriving func(Arriving) bool
+	// ArrivingInterval is the least time between two calls of OnArriving for one connection; 0: 100 ms.
+	ArrivingInterval time.Duration
 	// HTTPAddress is where HTTP clients should connect instead. An HTTP request to this server gets a response with that address. If it
 	// is "", no response is sent.
 	HTTPAddress string
@@ -49,6 +54,7 @@ func (o ServerOptions) withDefaults() ServerOptions {
 	o.Limits = o.Limits.WithDefaults()
 	o.Metrics = o.Metrics.withDefaults()
 	setDefault(&o.MaxConns, 1024)
+	setDefault(&o.ArrivingInterval, 100*time.Millisecond)
 	setDefault(&o.MaxInflight, 1024)
 	setDefault(&o.FrameTimeout, 30*time.Second)
 	setDefault(&o.WriteTimeout, 10*time.Second)
@@ -170,13 +176,25 @@ func (s *Server) serveConn(netConn net.Conn) {
 	}
 	go func() {
 		defer s.serving.Done()
-		if s.passOn(conn) && s.authenticate(conn) {
-			s.rpc.ServeCodec(newServerCodec(s, conn))
+		if s.passOn(conn) {
+			s.serveRequests(conn)
 		}
 		s.mu.Lock()
 		delete(s.conns, conn)
 		s.mu.Unlock()
 	}()
+}
+
+// serveRequests returns when the connection has ended.
+func (s *Server) serveRequests(conn *Conn) {
+	watch := &arrivalWatch{Conn: conn.conn}
+	if s.options.OnArriving != nil {
+		conn.conn = watch
+	}
+	if s.authenticate(conn) {
+		watch.codec = newServerCodec(s, conn)
+		s.rpc.ServeCodec(watch.codec)
+	}
 }
 
 // authenticate returns false if the client is not allowed to call. Then the connection is closed.

@@ -201,6 +201,7 @@ func (n *Node) handleAppendEntriesReply(m Message, reply AppendEntriesReply) {
 	if !ok {
 		return
 	}
+	n.pauseAfterQueuedHeartbeat(m.From, p, f)
 	if n.now.Sub(p.contact) > 2*n.opts.HeartbeatInterval {
 		p.abandonChunk(f.sent)
 	}

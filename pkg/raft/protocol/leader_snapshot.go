@@ -82,10 +82,10 @@ func (n *Node) chunkFailed(p *progress) {
 
 // abandonChunk stops waiting for a chunk that was sent before the given time, so that the leader sends it again. The peer has
 // just replied after a silence, so the chunk was most likely lost. Waiting for its deadline would delay the snapshot by more
-// than a second. A chunk that arrives twice does no harm.
+// than a second. A chunk that the peer has reported as arriving is not lost.
 func (p *progress) abandonChunk(before time.Time) {
 	for _, f := range p.inflight {
-		if f.kind == sentChunk && f.sent.Before(before) {
+		if f.kind == sentChunk && f.sent.Before(before) && !p.wasReceiving(f) {
 			p.lose(f.requestID)
 			return
 		}

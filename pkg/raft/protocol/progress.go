@@ -54,7 +54,8 @@ type progress struct {
 	inflight       []inflight       // requests without a reply
 	limit          int              // entries in the next batch: halved by a failure, doubled by a success
 	retryAt        time.Time        // after a failure, nothing is sent before this time
-	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot
+	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot, or report that one is arriving
+	receiving      time.Time        // time of the last such report
 	replied        bool             // false: contact is only the time at which this leader began to send to the peer
 	advanced       time.Time        // when the peer last acknowledged new entries
 	lastSent       time.Time        // send time of the last AppendEntries, including heartbeats
@@ -122,6 +123,9 @@ func (p *progress) succeeded(f inflight, maxBatch int) {
 	}
 	p.match = max(p.match, f.last)
 	if f.epoch == p.epoch && f.prev == p.next-1 && p.state != StateSnapshot {
+		if p.state == StateProbe {
+			p.skipArrivingProbe(f)
+		}
 		p.become(logsMatch)
 	}
 	p.next = max(p.next, p.match+1)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"syscall"
+	"time"
 
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/wire"
@@ -17,15 +18,23 @@ type (
 	DescribeReply struct{ Text string }
 )
 
-// NodeService has the methods that net/rpc serves under the name Node. They do not concern Raft.
+// NodeService has the methods that net/rpc serves under the name Node. They are not messages of Raft.
 type NodeService struct{ raft *Service }
+
+// admit lets the connection's later requests go on, and checks the header.
+func (s *NodeService) admit(h *Header) error {
+	h.conn.Enter(h.seq)
+	h.conn.Leave(h.seq)
+	if err := s.raft.check(h); err != nil {
+		return codes.Encode(err)
+	}
+	return nil
+}
 
 // Describe serves Node.Describe.
 func (s *NodeService) Describe(args *DescribeArgs, reply *DescribeReply) error {
-	args.conn.Enter(args.seq)
-	args.conn.Leave(args.seq)
-	if err := s.raft.check(&args.Header); err != nil {
-		return codes.Encode(err)
+	if err := s.admit(&args.Header); err != nil {
+		return err
 	}
 	if describe := s.raft.t.opts.Describe; describe != nil {
 		reply.Text = describe()
@@ -40,8 +49,12 @@ func (t *Transport) Describe(ctx context.Context, peer protocol.NodeID) (string,
 		return "", err
 	}
 	defer p.calls.Done()
+	client := p.control
+	if p.receivedSince(time.Now().Add(-t.opts.RPCTimeout)) {
+		client = p.snapshots
+	}
 	var reply DescribeReply
-	err = p.control.Call(ctx, describe, DescribeArgs{t.header(peer)}, &reply, nil)
+	err = client.Call(ctx, describe, DescribeArgs{t.header(peer)}, &reply, nil)
 	if unreachable, ok := errors.AsType[*wire.UnreachableError](err); ok {
 		err = unreachable.Cause
 		if system, ok := errors.AsType[syscall.Errno](err); ok {

@@ -11,6 +11,9 @@
 // connection for those other requests closes, the transport tells the replica. So followers notice the death of a leader within
 // milliseconds.
 //
+// While a request arrives slowly, the receiver reports that to the sender, over its own connection for snapshots. This keeps the request
+// from timing out, and stands in for the heartbeats that wait behind it.
+//
 // The transport finds a peer whose address has changed. It first dials the peer at the address in the peer's own requests, then at the one
 // in the members' configuration, then at the one in Options.Peers. With Options.FixedPeers it dials only Options.Peers, so that a proxy
 // can be put between any two nodes.

@@ -8,7 +8,8 @@ import (
 	"whitewater/pkg/wire"
 )
 
-// AppendMsgpack implements wire.Appender. It writes the same bytes as go-msgpack, which sorts the fields by name.
+// AppendMsgpack implements wire.Appender. It writes the same bytes as go-msgpack, which sorts the fields by name, except that
+// Entries comes last: see requestHead.
 func (a AppendEntriesArgs) AppendMsgpack(dst []byte) []byte {
 	text := func(name, value string) { dst = wire.AppendString(wire.AppendString(dst, name), value) }
 	number := func(name string, value uint64) { dst = wire.AppendUint(wire.AppendString(dst, name), value) }
@@ -17,7 +18,6 @@ func (a AppendEntriesArgs) AppendMsgpack(dst []byte) []byte {
 	text("Cluster", a.Cluster)
 	text("Directory", a.Directory)
 	number("ElectionTimeout", a.ElectionTimeout)
-	dst = appendLog(wire.AppendString(dst, "Entries"), a.Entries)
 	text("From", string(a.From))
 	number("HeartbeatInterval", a.HeartbeatInterval)
 	number("LeaderCommit", uint64(a.LeaderCommit))
@@ -29,7 +29,7 @@ func (a AppendEntriesArgs) AppendMsgpack(dst []byte) []byte {
 	number("Term", uint64(a.Term))
 	text("To", string(a.To))
 	text("ToDirectory", a.ToDirectory)
-	return dst
+	return appendLog(wire.AppendString(dst, "Entries"), a.Entries)
 }
 
 func appendLog(dst []byte, entries []protocol.Entry) []byte {

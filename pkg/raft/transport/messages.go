@@ -16,6 +16,7 @@ const (
 	installSnapshot = "Raft.InstallSnapshot"
 	timeoutNow      = "Raft.TimeoutNow"
 	describe        = "Node.Describe"
+	progress        = "Node.Progress"
 )
 
 var (

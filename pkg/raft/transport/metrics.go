@@ -12,7 +12,7 @@ import (
 
 // All values of the labels. Every series is created with the value 0, so that the first scrape has it.
 var (
-	methods     = []string{appendEntries, requestVote, confirmLeader, readIndex, installSnapshot, timeoutNow, describe}
+	methods     = []string{appendEntries, requestVote, confirmLeader, readIndex, installSnapshot, timeoutNow, describe, progress}
 	clientCodes = []string{
 		"ok", "remote_error", "timeout", "canceled", "unreachable", "closed", "too_large", "malformed", "overloaded", "error",
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"whitewater/pkg/raft/protocol"
@@ -18,9 +19,12 @@ type peer struct {
 	address   string   // the one that is used
 	created   time.Time
 	control   *wire.Client // all requests except snapshot chunks, in order
-	snapshots *wire.Client // snapshot chunks, which would delay the other requests
+	snapshots *wire.Client // snapshot chunks, which would delay the other requests, and calls that must not wait behind entries
 	calls     sync.WaitGroup
 	removal   *time.Timer // removes the peer after Options.Linger; nil for a member. Transport.mu guards it
+
+	receiving atomic.Pointer[time.Time] // when the peer last reported that entries arrive slowly; nil: never
+	leads     atomic.Bool               // the peer has answered this node's last such report as the leader
 
 	mu      sync.Mutex // guards removed
 	removed bool       // stops updates of the connection metric, which a new peer with the same id might now use

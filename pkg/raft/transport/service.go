@@ -81,7 +81,9 @@ func (s *Service) admit(h *Header, request protocol.Body) (*raft.Pending, error)
 	s.t.announced(h)
 	s.t.compareTiming(h)
 	if _, snapshot := request.(protocol.InstallSnapshotRequest); !snapshot {
-		s.t.callers.add(h.conn, h.From)
+		if first := s.t.callers.add(h.conn, h.From); first {
+			s.t.prepareReports(h.From)
+		}
 	}
 	return s.receiver.Receive(h.From, request), nil
 }
@@ -107,14 +109,17 @@ type callers struct {
 	conns map[*wire.Conn]protocol.NodeID
 }
 
-// add records that a peer has sent a request over conn.
-func (c *callers) add(conn *wire.Conn, from protocol.NodeID) {
+// add records that a peer has sent a request over conn. It returns true for the first one.
+func (c *callers) add(conn *wire.Conn, from protocol.NodeID) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	select {
 	case <-conn.Done(): // callers.remove has been called, or will be soon
+		return false
 	default:
+		before := len(c.conns)
 		c.conns[conn] = from
+		return len(c.conns) > before
 	}
 }
 

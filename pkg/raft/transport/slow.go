@@ -90,6 +90,9 @@ func (t *Transport) noteSlow(from protocol.NodeID, now time.Time, took time.Dura
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if p := t.peers[from]; p != nil && p.receivedSince(now.Add(-took)) {
+		return // the call has waited behind entries, which needs no longer timeouts
+	}
 	s := t.slow[from]
 	if s == nil {
 		s = &slowCalls{}

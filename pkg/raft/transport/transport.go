@@ -117,6 +117,7 @@ func New(opts Options) *Transport {
 	t.SetMembers(nil)
 	server := wire.ServerOptions{
 		Limits: opts.Limits, Codes: codes, OnClose: t.connectionClosed,
+		OnArriving: t.arriving, ArrivingInterval: opts.progressInterval(),
 		WriteTimeout: opts.writeTimeout(), FrameTimeout: opts.frameTimeout(),
 		HTTPAddress: opts.HTTPAddress, Logger: opts.Logger, Metrics: opts.Metrics.server(),
 	}

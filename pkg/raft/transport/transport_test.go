@@ -215,6 +215,7 @@ func TestWirePage(t *testing.T) {
 
 		installSnapshot: {InstallSnapshotArgs{}, protocol.InstallSnapshotReply{}},
 		timeoutNow:      {TimeoutNowArgs{}, protocol.TimeoutNowReply{}},
+		progress:        {ProgressArgs{}, ProgressReply{}},
 	} {
 		_, section, found := strings.Cut(string(page), "### `"+method+"`")
 		if !found {

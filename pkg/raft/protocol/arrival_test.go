@@ -1,0 +1,79 @@
+package protocol
+
+import (
+	"testing"
+	"time"
+)
+
+func TestPeerReceives_KeepsTheLeaderButGrantsNothing(t *testing.T) {
+	n := leaderOf(t, 1)
+	n.opts.LeaseReads = true
+	for range 20 {
+		now := n.now.Add(n.opts.HeartbeatInterval)
+		if !n.PeerReceives(now, "n2", Identity{}, 1) {
+			t.Fatalf("the report was refused by a %v", n.Role())
+		}
+		n.opts.DiskTimeout = -1 // the test saves nothing
+		n.Tick(now)
+	}
+	if p := n.progress["n2"]; n.holdsLease() || p.match != 0 {
+		t.Errorf("reports gave a lease (%v) or acknowledged %d entries", n.holdsLease(), p.match)
+	}
+	if n.PeerReceives(n.now, "n2", Identity{}, 0) || n.PeerReceives(n.now, "n9", Identity{}, 1) {
+		t.Error("a report of another term or of no member has counted")
+	}
+	n.Tick(n.now.Add(n.opts.ElectionTimeout))
+	if n.PeerReceives(n.now, "n2", Identity{}, 1) {
+		t.Error("the node still leads after an election timeout without reports")
+	}
+}
+
+func TestLeaderSends_CountsOnlyForTheOwnLeader(t *testing.T) {
+	for name, c := range map[string]struct {
+		from      NodeID
+		directory string
+		term      Term
+		counts    bool
+	}{
+		"the leader":            {"n2", "", 2, true},
+		"a later leader":        {"n3", "", 3, true},
+		"an earlier term":       {"n2", "", 1, false},
+		"a damaged term":        {"n2", "", MaxTerm + 1, false},
+		"for another directory": {"n3", "other", 3, false},
+	} {
+		n := newTestNode(t, "n1", 3, nil)
+		n.Receive(n.now, Message{From: "n2", To: "n1", Body: AppendEntriesRequest{Term: 2, LeaderID: "n2"}})
+		due := n.Deadline()
+		n.LeaderSends(due, c.from, AppendEntriesRequest{Term: c.term, LeaderID: c.from, ToDirectory: c.directory})
+		if got := n.Deadline().After(due); got != c.counts {
+			t.Errorf("%s: the election timer has restarted: %v", name, got)
+		}
+	}
+}
+
+// A heartbeat needs no sync, so its reply comes before that of the probe ahead of it.
+func TestProbe_IsRepeatedUnlessItWasArriving(t *testing.T) {
+	for _, arriving := range []bool{false, true} {
+		n := leaderOf(t, 20)
+		appendTo(t, n, n.now, "n2")
+		heartbeat := n.Replicate(n.now.Add(time.Second), "n2").Send[0]
+		want := Index(0)
+		if arriving {
+			n.PeerReceives(n.now, "n2", Identity{}, 1)
+			want = 16
+		}
+		n.Receive(n.now, Message{From: "n2", To: "n1", RequestID: heartbeat.RequestID, Body: AppendEntriesReply{Term: 1, Success: true}})
+		if _, next := appendTo(t, n, n.now, "n2"); next.PrevLogIndex != want {
+			t.Errorf("arriving: %v; the next entries follow %d, want %d", arriving, next.PrevLogIndex, want)
+		}
+	}
+}
+
+func TestChunk_IsNotAbandonedWhileItArrives(t *testing.T) {
+	sent := time.Unix(1, 0)
+	p := progress{inflight: []inflight{{kind: sentChunk, sent: sent}}, receiving: sent.Add(time.Millisecond)}
+	p.abandonChunk(sent.Add(time.Second))
+	if p.count(sentChunk) != 1 {
+		t.Error("the chunk will be sent again")
+	}
+}

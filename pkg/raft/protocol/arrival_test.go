@@ -69,11 +69,28 @@ func TestProbe_IsRepeatedUnlessItWasArriving(t *testing.T) {
 	}
 }
 
-func TestChunk_IsNotAbandonedWhileItArrives(t *testing.T) {
-	sent := time.Unix(1, 0)
-	p := progress{inflight: []inflight{{kind: sentChunk, sent: sent}}, receiving: sent.Add(time.Millisecond)}
-	p.abandonChunk(sent.Add(time.Second))
-	if p.count(sentChunk) != 1 {
-		t.Error("the chunk will be sent again")
+func TestChunk_AfterASilence(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		age, wait      time.Duration // before and after the end of the silence
+		reported, kept bool
+	}{
+		"old":            {age: 200 * ms},
+		"new":            {age: 10 * ms, wait: 200 * ms, kept: true},
+		"never reported": {age: 100 * ms, wait: 300 * ms},
+		"arriving":       {age: 200 * ms, wait: time.Second, reported: true, kept: true},
+	} {
+		n := leaderOf(t, 0)
+		p := &progress{inflight: []inflight{{kind: sentChunk, sent: n.now.Add(-c.age)}}}
+		if c.reported {
+			p.receiving = n.now
+		}
+		n.abandonChunk(p, inflight{sent: n.now})
+		n.now = n.now.Add(c.wait)
+		p.contact = n.now
+		n.abandonChunk(p, inflight{sent: n.now})
+		if kept := p.count(sentChunk) == 1; kept != c.kept {
+			t.Errorf("%s: the chunk is still awaited: %v", name, kept)
+		}
 	}
 }

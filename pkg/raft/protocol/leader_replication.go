@@ -202,9 +202,7 @@ func (n *Node) handleAppendEntriesReply(m Message, reply AppendEntriesReply) {
 		return
 	}
 	n.pauseAfterQueuedHeartbeat(m.From, p, f)
-	if n.now.Sub(p.contact) > 2*n.opts.HeartbeatInterval {
-		p.abandonChunk(f.sent)
-	}
+	n.abandonChunk(p, f)
 	p.accepted(n.now, f)
 	if reply.Success {
 		if f.last > p.match {

@@ -80,15 +80,23 @@ func (n *Node) chunkFailed(p *progress) {
 	}
 }
 
-// abandonChunk stops waiting for a chunk that was sent before the given time, so that the leader sends it again. The peer has
-// just replied after a silence, so the chunk was most likely lost. Waiting for its deadline would delay the snapshot by more
-// than a second. A chunk that the peer has reported as arriving is not lost.
-func (p *progress) abandonChunk(before time.Time) {
+// abandonChunk stops waiting for a chunk that was sent during a silence of the peer, so that the leader sends it again. The peer has
+// answered a later request, so the chunk was most likely lost. Waiting for its deadline would delay the snapshot by more than a second.
+// A chunk from the last moment of the silence may be crossing a narrow link, so the peer gets time to report that.
+func (n *Node) abandonChunk(p *progress, answered inflight) {
+	interval := n.opts.HeartbeatInterval
+	if n.now.Sub(p.contact) > 2*interval {
+		p.silentUntil = answered.sent
+	}
 	for _, f := range p.inflight {
-		if f.kind == sentChunk && f.sent.Before(before) && !p.wasReceiving(f) {
-			p.lose(f.requestID)
-			return
+		if f.kind != sentChunk || !f.sent.Before(p.silentUntil) || p.wasReceiving(f) {
+			continue
 		}
+		reportMayCome := p.silentUntil.Sub(f.sent) <= interval && n.now.Sub(f.sent) < 3*interval
+		if !reportMayCome {
+			p.lose(f.requestID)
+		}
+		return
 	}
 }
 

@@ -56,6 +56,7 @@ type progress struct {
 	retryAt        time.Time        // after a failure, nothing is sent before this time
 	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot, or report that one is arriving
 	receiving      time.Time        // time of the last such report
+	silentUntil    time.Time        // send time of the request whose reply ended the last silence
 	replied        bool             // false: contact is only the time at which this leader began to send to the peer
 	advanced       time.Time        // when the peer last acknowledged new entries
 	lastSent       time.Time        // send time of the last AppendEntries, including heartbeats

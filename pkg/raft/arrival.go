@@ -8,16 +8,17 @@ import (
 )
 
 // Arrival names a leader's request of which a follower has received a part. A Transport that can see this should report it to
-// Replica.PeerReceives on the leader, once in each heartbeat interval in which more has arrived. Otherwise each request must cross the link
-// within its timeout, and within an election timeout.
+// Replica.PeerReceives on the leader, once in each heartbeat interval. Otherwise each request must cross the link within its timeout,
+// and within an election timeout.
 type Arrival struct {
 	Term         protocol.Term
 	Snapshot     bool           // the request is InstallSnapshot, not AppendEntries
 	PrevLogIndex protocol.Index // of AppendEntries
+	Idle         time.Duration  // since the follower received the last byte
 }
 
-// PeerReceives reports that a peer, which knows no later term, has received more of a request. The timeouts of that request and of those
-// behind it start again. If it returns true, this replica leads the request's term: tell that to LeaderSends on the peer.
+// PeerReceives reports that a peer, which knows no later term, is receiving a request. The timeouts of that request and of those behind it
+// start again. If it returns true, this replica leads the request's term: tell that to LeaderSends on the peer.
 func (r *Replica) PeerReceives(from protocol.NodeID, who protocol.Identity, a Arrival) bool {
 	r.lock()
 	defer r.mu.Unlock()
@@ -27,11 +28,11 @@ func (r *Replica) PeerReceives(from protocol.NodeID, who protocol.Identity, a Ar
 		return false
 	}
 	if a.Snapshot {
-		restartTimeouts(p.chunkCalls, now, true)
+		restartTimeouts(p.chunkCalls, now, a.Idle, true)
 	} else {
 		// If no call matches, the request was given up, and all calls wait behind it.
 		first := max(0, slices.IndexFunc(p.calls, a.matches))
-		restartTimeouts(p.calls[first:], now, true)
+		restartTimeouts(p.calls[first:], now, a.Idle, true)
 	}
 	return r.node.PeerReceives(now, from, who, a.Term)
 }

@@ -53,9 +53,9 @@ func (c *call) expire() {
 	time.AfterFunc(min(left, c.r.opts.RPCTimeout), c.expire) // c.extended can also move back
 }
 
-// restartTimeouts gives calls their whole timeout again. On a narrow link, entries also wait as long as those ahead of them, because
-// their failure would make the leader send those again too.
-func restartTimeouts(calls []*call, now time.Time, narrow bool) {
+// restartTimeouts gives calls their whole timeout again, less the time for which the link has been idle. On a narrow link, entries also
+// wait as long as those ahead of them, because their failure would make the leader send those again too.
+func restartTimeouts(calls []*call, now time.Time, idle time.Duration, narrow bool) {
 	var longest time.Duration
 	for _, c := range calls {
 		timeout := c.timeout()
@@ -63,6 +63,9 @@ func restartTimeouts(calls []*call, now time.Time, narrow bool) {
 		if c.narrow && len(c.entries()) > 0 {
 			longest = max(longest, timeout)
 			timeout = longest
+		}
+		if !protocol.IsHeartbeat(c.message.Body) { // more heartbeats would only pile up
+			timeout -= max(0, idle)
 		}
 		c.extended = now.Add(timeout)
 	}
@@ -75,7 +78,7 @@ func (c *call) endLocked(now time.Time, replied bool) {
 	i := slices.Index(calls, c)
 	behind := calls[i+1:]
 	if replied && len(behind) > 0 && protocol.LogBytes(c.entries()) >= largeRequest {
-		restartTimeouts(behind, now, false)
+		restartTimeouts(behind, now, 0, false)
 	}
 	*c.queue = slices.Delete(calls, i, i+1)
 }

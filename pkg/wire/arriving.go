@@ -3,6 +3,7 @@ package wire
 import (
 	"bytes"
 	"net"
+	"sync"
 	"time"
 )
 
@@ -33,6 +34,7 @@ func moveToEnd(body []byte, name string) {
 type Arriving struct {
 	Conn   *Conn
 	Method string
+	Idle   time.Duration // since the last byte
 
 	argument []byte // incomplete
 	dec      decoder
@@ -74,20 +76,24 @@ func splitPartial(partial []byte) (method string, argument []byte, ok bool) {
 }
 
 // arrivalWatch is a server's socket that calls ServerOptions.OnArriving. It lies below TLS, which returns nothing until a whole record
-// has arrived. Only the goroutine that reads requests uses its fields.
+// has arrived.
 type arrivalWatch struct {
 	net.Conn
 	codec *serverCodec // nil until the connection is authenticated
+	frame uint64       // the number of the frame for which the last read was made, from 1
 
-	frame    uint64    // the number of the frame for which the last read was made, from 1
-	began    time.Time // when that frame was first seen to be incomplete; zero: not yet
-	reported time.Time
+	mu      sync.Mutex // guards the fields below, and keeps Read from returning while the scanner's buffer is in use
+	slow    uint64     // the last frame that needed several reads
+	waiting time.Time  // when the current read inside a frame began; zero: there is none
+	due     time.Time  // of the next report
+	timer   *time.Timer
 }
 
-// Read implements net.Conn. Each call shows that the previous one has brought bytes.
+// Read implements net.Conn.
 func (w *arrivalWatch) Read(b []byte) (int, error) {
 	if w.codec != nil && w.isInsideFrame() {
-		w.report(time.Now())
+		w.beginWait()
+		defer w.endWait()
 	}
 	return w.Conn.Read(b)
 }
@@ -95,28 +101,49 @@ func (w *arrivalWatch) Read(b []byte) (int, error) {
 // isInsideFrame notes a read, and reports whether it continues a frame.
 func (w *arrivalWatch) isInsideFrame() bool {
 	scanner := w.codec.reader.scanner
-	if w.frame == scanner.taken+1 {
-		return true
-	}
+	again := w.frame == scanner.taken+1
 	w.frame = scanner.taken + 1
-	w.began = time.Time{}
-	return len(scanner.Partial()) > 0
+	return again || len(scanner.Partial()) > 0
 }
 
-func (w *arrivalWatch) report(now time.Time) {
+func (w *arrivalWatch) beginWait() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.waiting = time.Now()
+	if earliest := w.waiting.Add(slowFrame); w.slow != w.frame && w.due.Before(earliest) {
+		w.due = earliest
+	}
+	w.slow = w.frame
+	if w.timer == nil {
+		w.timer = time.AfterFunc(time.Hour, w.report)
+	}
+	w.timer.Reset(w.due.Sub(w.waiting))
+}
+
+func (w *arrivalWatch) endWait() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.waiting = time.Time{}
+	w.timer.Stop()
+}
+
+func (w *arrivalWatch) report() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now := time.Now()
+	if w.waiting.IsZero() || now.Before(w.due) {
+		return // the read for which the timer was set has ended
+	}
 	c := w.codec
-	if w.began.IsZero() {
-		w.began = now
-	}
-	if now.Sub(w.began) < slowFrame || now.Sub(w.reported) < c.server.options.ArrivingInterval {
-		return
-	}
 	method, argument, ok := splitPartial(c.reader.scanner.Partial())
 	if !ok {
 		return
 	}
-	w.reported = now
-	if c.server.options.OnArriving(Arriving{Conn: c.conn, Method: method, argument: argument, dec: newDecoder(c.server.handle)}) {
-		c.reader.extend(now)
+	options := &c.server.options
+	w.due = now.Add(options.ArrivingInterval)
+	request := Arriving{Conn: c.conn, Method: method, Idle: now.Sub(w.waiting), argument: argument, dec: newDecoder(c.server.handle)}
+	if options.OnArriving(request) {
+		c.reader.extend(w.waiting)
+		w.timer.Reset(options.ArrivingInterval)
 	}
 }

@@ -26,7 +26,7 @@
 //	net/rpc call           runs one method                      the method
 //	responseWriter         writes responses that are ready      an empty buffer
 //
-// No goroutine holds two of the package's locks at the same time.
+// No goroutine holds two of the package's locks at the same time, except that arrivalWatch.mu is taken before others.
 //
 // The codecs use go-msgpack's encoder and decoder. Its ready-made RPC codecs are not used: they read without a buffer,
 // hang on values that cannot be encoded, and have no limits.

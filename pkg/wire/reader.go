@@ -71,11 +71,11 @@ func (r *frameReader) updateDeadline() error {
 	return r.setDeadlineLocked()
 }
 
-// extend gives the current frame its whole timeout again.
-func (r *frameReader) extend(now time.Time) {
+// extend gives the current frame its whole timeout again, counted from the given time.
+func (r *frameReader) extend(from time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.deadline = now.Add(r.frameTimeout)
+	r.deadline = from.Add(r.frameTimeout)
 	_ = r.setDeadlineLocked() // fails only on a closed connection, where reads fail anyway
 }
 

@@ -38,8 +38,8 @@ type ServerOptions struct {
 	// OnClose, unless nil, is called once for each connection when no more requests can arrive over it. Methods may still
 	// be running, but no call of Arrived follows. It must not block.
 	OnClose func(*Conn)
-	// OnArriving, unless nil, is called while a request arrives slowly, each time that more of it has come. If it returns true,
-	// FrameTimeout starts again. It must not block.
+	// OnArriving, unless nil, is called repeatedly while a request arrives slowly. If it returns true, FrameTimeout counts from the
+	// request's latest byte. If it returns false, the next call waits for more bytes. It must not block.
 	OnArriving func(Arriving) bool
 	// ArrivingInterval is the least time between two calls of OnArriving for one connection; 0: 100 ms.
 	ArrivingInterval time.Duration

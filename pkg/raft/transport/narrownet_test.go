@@ -15,10 +15,11 @@ import (
 
 // narrowNet is a network in memory, for virtual time. Like chaosproxy, it limits the requests of each connection.
 type narrowNet struct {
-	rate     int // bytes per second
-	buffered int // how many requests a connection accepts while it delivers another one
-	ports    map[string]*port
-	relays   sync.WaitGroup
+	rate         int // bytes per second
+	buffered     int // how many requests a connection accepts while it delivers another one
+	ports        map[string]*port
+	stalledUntil atomic.Int64 // in Unix nanoseconds; large requests stand still until then
+	relays       sync.WaitGroup
 }
 
 // port is one node's listener and dialler.
@@ -106,6 +107,9 @@ func (n *narrowNet) deliver(queue <-chan []byte, to net.Conn) {
 	for frame := range queue {
 		for piece := range slices.Chunk(frame, n.rate/10) {
 			time.Sleep(time.Duration(len(piece)) * time.Second / time.Duration(n.rate))
+			if len(frame) > 10_000 {
+				time.Sleep(time.Until(time.Unix(0, n.stalledUntil.Load())))
+			}
 			_, _ = to.Write(piece) // after an error, the queue must still be emptied
 		}
 	}

@@ -3,6 +3,7 @@ package transport
 import (
 	"context"
 	"errors"
+	"net"
 	"time"
 
 	"whitewater/pkg/raft"
@@ -11,7 +12,7 @@ import (
 )
 
 type (
-	// ProgressArgs is the argument of Node.Progress, with which a follower reports that it has received more of a request.
+	// ProgressArgs is the argument of Node.Progress, with which a follower reports that a request is arriving.
 	ProgressArgs struct {
 		Header
 		raft.Arrival
@@ -46,21 +47,44 @@ type requestHead struct {
 	ToDirectory string
 }
 
+// headFirstConn sends the head of a large request in a TLS record of its own, because a receiver can read only whole records.
+type headFirstConn struct{ net.Conn }
+
+func (c headFirstConn) Write(b []byte) (int, error) {
+	const head, fullRecord = 2 << 10, 16 << 10
+	if len(b) <= fullRecord {
+		return c.Conn.Write(b)
+	}
+	if n, err := c.Conn.Write(b[:head]); err != nil {
+		return n, err
+	}
+	n, err := c.Conn.Write(b[head:])
+	return head + n, err
+}
+
 // progressInterval returns the least time between two reports about one connection.
 func (o Options) progressInterval() time.Duration {
 	timing := protocol.Options{HeartbeatInterval: o.Timing.HeartbeatInterval}.WithDefaults()
 	return min(timing.HeartbeatInterval, o.RPCTimeout/4)
 }
 
-// arriving starts to report a slow request to its sender. It returns false if this node has no use for the request.
+// maxStall returns for how long reports go on without a new byte. A full link loses packets, and TCP then delivers nothing for several
+// round trips.
+func (o Options) maxStall() time.Duration { return 4 * o.RPCTimeout }
+
+// arriving starts to report a slow request to its sender. It returns false if this node has no use for the request, or it is stuck.
 func (t *Transport) arriving(request wire.Arriving) bool {
 	receiver, ok := t.receiver.(progressReceiver)
 	hasData := request.Method == appendEntries || request.Method == installSnapshot
+	if !ok || !hasData || request.Idle > t.opts.maxStall() {
+		return false
+	}
 	var head requestHead
-	if !ok || !hasData || request.Decode(&head) != nil {
+	if request.Decode(&head) != nil {
 		return false
 	}
 	head.conn = request.Conn
+	head.Idle = request.Idle
 	head.Snapshot = request.Method == installSnapshot
 	service := Service{t, receiver}
 	if service.check(&head.Header) != nil || head.Term < receiver.Leader().Term {

@@ -164,6 +164,20 @@ func TestNarrowLink_CarriesASnapshotToAJoiningNode(t *testing.T) {
 	})
 }
 
+func (c *narrowCluster) stall(d time.Duration) {
+	c.net.stalledUntil.Store(time.Now().Add(d).UnixNano())
+}
+
+func TestNarrowLink_OutlastsLostPackets(t *testing.T) {
+	runNarrow(t, megabit, 100, func(c *narrowCluster) {
+		c.propose(1, 1_000_000)
+		c.propose(1, 1)
+		time.Sleep(150 * time.Millisecond)
+		c.stall(1400 * time.Millisecond)
+		c.wantTransfer(c.follower, 1_000_000)
+	})
+}
+
 func TestNarrowLink_StatusDoesNotWaitBehindEntries(t *testing.T) {
 	runNarrow(t, megabit, 100, func(c *narrowCluster) {
 		c.propose(1, 500_000)
@@ -188,12 +202,13 @@ func TestNarrowLink_LostRequestIsRepeatedInTime(t *testing.T) {
 }
 
 // The link still delivers the old leader's data for seven seconds.
-func TestNarrowLink_DoesNotDelayAnElection(t *testing.T) {
+func TestNarrowLink_FailedLeaderIsReplaced(t *testing.T) {
 	for name, row := range map[string]struct {
 		fail  func(*narrowCluster)
 		limit time.Duration
 	}{
 		"killed": {func(c *narrowCluster) { c.members[c.leader].stop(c.T) }, narrowTimeout / 2},
+		"stuck":  {func(c *narrowCluster) { c.stall(time.Minute) }, 2*time.Second + 2*narrowTimeout},
 		"silent": {func(c *narrowCluster) { c.net.ports[string(c.leader)].deaf.Store(true) }, 2 * narrowTimeout},
 	} {
 		t.Run(name, func(t *testing.T) {

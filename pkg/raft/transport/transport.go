@@ -137,7 +137,11 @@ func (t *Transport) newClient(id protocol.NodeID, address string, metrics wire.C
 	}
 	if t.opts.Security != nil {
 		options.Dial = func(ctx context.Context, address string) (net.Conn, error) {
-			return t.opts.Security.Dial(ctx, string(id), address)
+			conn, err := t.opts.Security.Dial(ctx, string(id), address)
+			if err != nil {
+				return nil, err
+			}
+			return headFirstConn{conn}, nil
 		}
 	}
 	return wire.NewClient(options)

@@ -27,7 +27,7 @@ type action func(args []string, stdout, stderr io.Writer) int
 // commands returns all commands in the order of the help.
 func commands() []command {
 	return []command{
-		{"status", "", "show all nodes of a cluster; exit code 1 if it cannot commit", 0, 0, statusCommand},
+		{"status", "", "show all nodes of a cluster; exit code 1 if nothing commits", 0, 0, statusCommand},
 		{"get", "KEY", "print the value of a key", 1, 1, getCommand},
 		{"put", "KEY [VALUE]", "set a key to VALUE, or to standard input", 1, 2, putCommand},
 		{"delete", "KEY", "delete a key", 1, 1, deleteCommand},

@@ -128,7 +128,8 @@ func FuzzParse(f *testing.F) {
 // isForOtherSystem reports whether a shipped scenario file was written for a system other than raftnode.
 func isForOtherSystem(name string) bool {
 	switch name {
-	case "found/crash-in-first-start.yaml", "found/transactions.yaml", "scenarios/one-process.yaml", "scenarios/primary-outage.yaml":
+	case "found/crash-in-first-start.yaml", "found/transactions.yaml",
+		"scenarios/one-process.yaml", "scenarios/primary-outage.yaml", "scenarios/rolling-restart.yaml":
 		return true
 	}
 	besideItsSystem, _ := filepath.Match("found/*/scenarios/*", name) // the pattern is correct
@@ -147,7 +148,7 @@ func TestParse_FilesOfReleases(t *testing.T) {
 		t.Fatal(err)
 	}
 	storedIn := map[string]string{} // by the text of a file
-	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 55, "6b66484d": 6, "bee8d125": 14} {
+	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 55, "6b66484d": 6, "bee8d125": 14, "a388caaa": 11} {
 		archive, err := txtar.ParseFile(filepath.Join("testdata", "releases", release+".txtar"))
 		if err != nil || len(archive.Files) != files {
 			t.Fatalf("%s: %v, want %d files", release, err, files)

@@ -12,8 +12,9 @@
 //
 //	go test ./test/upgrade -run TestWrite -write RELEASE
 //
-// Add a packed folder of one of its hunts as hunt.zip, and some of its runs to package runfoldertest. Empty the list of corrections
-// in results_test.go, which compares today's harness with the last release.
+// Add a packed folder of one of its hunts as hunt.zip, and some of its runs to package runfoldertest. If it has changed the format of
+// checklists or of known findings, add those too, as in checklist_test.go.
+// Empty the list of corrections in results_test.go, which compares today's harness with the last release.
 //
 // Never write a folder again or edit it to make a test pass: users have such files.
 package upgrade

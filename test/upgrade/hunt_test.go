@@ -13,15 +13,18 @@ import (
 
 // Each release has hunted for a planted bug until it found it. hunt.zip is that folder, without pages and nodes' data.
 func TestStored_Hunt(t *testing.T) {
-	t.Run("c19c431d", func(t *testing.T) { testHunt(t, "testdata/c19c431d/hunt.zip", "linearizability", 1) })
+	t.Run("c19c431d", func(t *testing.T) { testHunt(t, "testdata/c19c431d/hunt.zip", "linearizability", 1, "found", "smallest") })
 	t.Run("6b66484d", func(t *testing.T) {
-		testHunt(t, "testdata/6b66484d/hunt.zip", "linearizability: write applied twice", 2)
+		testHunt(t, "testdata/6b66484d/hunt.zip", "linearizability: write applied twice", 2, "found", "smallest")
 	})
 	t.Run("d6864e3f", func(t *testing.T) {
-		testHunt(t, "testdata/d6864e3f/hunt.zip", "exactly-once: write applied twice", 2)
+		testHunt(t, "testdata/d6864e3f/hunt.zip", "exactly-once: write applied twice", 2, "found", "smallest")
 	})
 	t.Run("bee8d125", func(t *testing.T) {
-		testHunt(t, "testdata/bee8d125/hunt.zip", "command: finally_booked_once", 1)
+		testHunt(t, "testdata/bee8d125/hunt.zip", "command: finally_booked_once", 1, "found", "smallest")
+	})
+	t.Run("a388caaa", func(t *testing.T) {
+		testHunt(t, "testdata/a388caaa/hunt.zip", chargedTwice, 2, "found") // a single fault is not shrunk
 	})
 }
 
@@ -35,7 +38,7 @@ func unpack(t *testing.T, archive string) string {
 	return dir
 }
 
-func testHunt(t *testing.T, archive, cause string, runs int) {
+func testHunt(t *testing.T, archive, cause string, runs int, examples ...string) {
 	stored, err := huntfolder.Open(unpack(t, archive))
 	must(t, err)
 	merged, err := huntfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*huntfolder.Folder{stored}, "")
@@ -46,7 +49,7 @@ func testHunt(t *testing.T, archive, cause string, runs int) {
 		must(t, err)
 		equal(t, "verdict", summary.Verdict, check.Fail)
 		equal(t, "runs, failed runs and causes", []int{summary.Runs, summary.Failed, len(summary.Failures)}, []int{runs, 1, 1})
-		for _, example := range []string{"found", "smallest"} {
+		for _, example := range examples {
 			result, err := judge.Rewrite(t.Context(), filepath.Join(folder.Dir, huntfolder.FailurePath(cause), example))
 			must(t, err)
 			equal(t, "today's verdict on the "+example+" run", result.Verdict, check.Fail)

@@ -31,6 +31,7 @@ func releases() []release {
 		{commit: "6b66484d"},
 		{commit: "d6864e3f"},
 		{commit: "bee8d125"},
+		{commit: "a388caaa"},
 	}
 }
 

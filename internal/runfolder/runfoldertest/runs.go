@@ -51,6 +51,11 @@ func Runs() []Run {
 		{"bee8d125-suite-write-lost", "fail", "lost-writes"},
 		{"bee8d125-rounds", "pass", ""},
 		{"bee8d125-rounds-booked-twice", "fail", "test-command"},
+		{"a388caaa-raftnode", "pass", ""},
+		{"a388caaa-vote-twice", "pass", "vote-once"},
+		{"a388caaa-etcd", "pass", ""},
+		{"a388caaa-suite", "pass", ""},
+		{"a388caaa-suite-charged-twice", "fail", "test-command"},
 	}
 }
 

@@ -13,7 +13,9 @@ import (
 
 // Each release has hunted for a planted bug until it found it. hunt.zip is that folder, without pages and nodes' data.
 func TestStored_Hunt(t *testing.T) {
-	t.Run("c19c431d", func(t *testing.T) { testHunt(t, "testdata/c19c431d/hunt.zip", "linearizability", 1, "found", "smallest") })
+	t.Run("c19c431d", func(t *testing.T) {
+		testHunt(t, "testdata/c19c431d/hunt.zip", "linearizability", 1, "found", "smallest")
+	})
 	t.Run("6b66484d", func(t *testing.T) {
 		testHunt(t, "testdata/6b66484d/hunt.zip", "linearizability: write applied twice", 2, "found", "smallest")
 	})

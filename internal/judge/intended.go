@@ -35,7 +35,7 @@ func (b *plantedBug) isIntended(f check.Finding) bool {
 		return false
 	case f.Check == "heartbeat-rate": // wrong state does not make heartbeats faster
 		return b.demands(f)
-	case b.plan.Cluster.Mutant != "":
+	case plan.PlantsBug(b.plan):
 		return true
 	case f.Check == "witness" && b.witness != nil && !b.demands(f):
 		return b.witnessSawOnly(b.plan.ExpectFail.Witness)

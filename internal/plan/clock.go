@@ -25,3 +25,6 @@ func (s *Plan) ClockError(sys *system.System) error {
 func (s *Plan) NeedsMutants() bool {
 	return s.Cluster.Mutant != "" || s.MovesClocks() && cluster.OwnClocksError() != nil
 }
+
+// PlantsBug reports whether the nodes of a scenario run with a planted bug.
+func PlantsBug(p *Plan) bool { return p.Cluster.Mutant != "" }

@@ -69,6 +69,7 @@ func troubles() []trouble {
 		{"RaftCommitStalled", courses{leads: always, "n1 raft_last_log_index": rising(3, 9, 0), "n1 raft_commit_index": rising(0, 9, 0)}},
 		{"RaftOverloaded", courses{"n1 raft_proposals_total result=overloaded": rising(0, 0, 1)}},
 		{"RaftFollowerLags", courses{"n1 raft_last_log_index": blip(0, 20000, 20000), "n1 raft_peer_match_index peer=n2": level(20000, 0)}},
+		{"RaftSecondCluster", courses{"n1 raft_foreign_peers": level(0, 2)}},
 		{"RaftDiskHangs", courses{"n1 raft_disk_hangs": level(0, 1)}},
 		{"RaftDiskFull", courses{"n1 raft_disk_full": level(0, 1)}},
 		{"RaftDiskFull", courses{"n1 raft_storage_free_bytes": level(9<<30, 1<<30), "n1 raft_snapshot_size_bytes": level(1<<30, 1<<30)}},

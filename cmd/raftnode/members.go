@@ -38,7 +38,8 @@ func (c *config) explainOtherDirectory(err error) error {
 	}
 	id := c.raft.ID
 	return fmt.Errorf("%w: the old directory held its votes and its log, and without them the cluster could lose data. "+
-		"Remove %s and add it again: DELETE /v1/members/%s at the leader, start this node with --join and an empty --data-dir, then POST /v1/members",
+		"Remove %s and add it again: DELETE /v1/members/%s at the leader, start this node with --join and an empty --data-dir, then POST /v1/members. "+
+		"If a majority has lost its data, there is no leader: first run raftnode recover on a node that still has the data",
 		err, id, id)
 }
 

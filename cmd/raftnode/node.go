@@ -75,7 +75,11 @@ func (n *node) wait(ctx context.Context) (string, error) {
 	case err := <-n.failed:
 		return "", err
 	case <-n.replica.Done():
-		return "", n.config.explainOtherDirectory(n.replica.Err())
+		err := n.replica.Err()
+		if errors.Is(err, protocol.ErrOtherDirectory) {
+			return "", errors.Join(n.config.explainOtherDirectory(err), n.log.Bar())
+		}
+		return "", err
 	}
 }
 

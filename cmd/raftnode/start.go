@@ -82,6 +82,9 @@ func (n *node) openStorage() error {
 	n.log, n.recovered = log, recovered
 	n.closers = append(n.closers, log.Close)
 	fmt.Fprintln(n.stdout, recoveredLine(options.Dir, recovered))
+	if recovered.Barred {
+		return n.config.explainOtherDirectory(fmt.Errorf("%w, as an earlier run on %s has found", protocol.ErrOtherDirectory, options.Dir))
+	}
 	return n.config.checkVoters(recovered)
 }
 

@@ -144,6 +144,12 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} in {{ $labels.cluster }} is so full that the node refuses writes."
 
+      - alert: RaftSecondCluster
+        expr: raft_foreign_peers > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }} of {{ $labels.cluster }} has met a second cluster with the same id."
+
       # Bugs: none of these may ever fire.
       - alert: RaftTwoLeadersInOneTerm
         expr: count_values by (cluster) ("term", raft_last_won_term > 0) > 1

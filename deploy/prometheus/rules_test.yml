@@ -377,6 +377,18 @@ tests:
           - exp_labels: {cluster: c, node: n1, output: stderr, severity: warning}
             exp_annotations: {summary: "n1 of c drops lines of its stderr."}
       - {eval_time: 340s, alertname: RaftLinesDropped}
+  - name: RaftSecondCluster, two peers have founded the cluster again
+    interval: 1s
+    input_series:
+      - {series: 'raft_foreign_peers{cluster="c",node="n3"}', values: '0x9 2x29 0x20'}
+    alert_rule_test:
+      - {eval_time: 5s, alertname: RaftSecondCluster}
+      - eval_time: 30s
+        alertname: RaftSecondCluster
+        exp_alerts:
+          - exp_labels: {cluster: c, node: n3, severity: critical}
+            exp_annotations: {summary: "n3 of c has met a second cluster with the same id."}
+      - {eval_time: 50s, alertname: RaftSecondCluster}
   - name: RaftDiskFull, the disk is full for half a minute
     interval: 1s
     input_series:

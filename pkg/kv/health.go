@@ -61,6 +61,7 @@ func (s *Service) readyChecks() []check {
 			return s.linearize(ctx)
 		}},
 		{"commit", s.checkCommit},
+		{"cluster", s.checkCluster},
 	}
 }
 
@@ -112,7 +113,12 @@ func (s *Service) runChecks(w http.ResponseWriter, r *http.Request, checks []che
 	status := http.StatusOK
 	var lines strings.Builder
 	for _, c := range checks {
-		if err := c.run(r.Context()); err != nil {
+		err := c.run(r.Context())
+		if _, warns := errors.AsType[warningError](err); warns {
+			fmt.Fprintf(&lines, "[+]%s ok, but %v\n", c.name, err)
+			continue
+		}
+		if err != nil {
 			status = http.StatusServiceUnavailable
 			fmt.Fprintf(&lines, "[-]%s %v\n", c.name, err)
 			continue

@@ -28,7 +28,8 @@ type statusBody struct {
 	Members      []protocol.NodeID `json:"members"`
 	Incarnation  string            `json:"incarnation"`
 
-	Heartbeats *overview.Heartbeats `json:"heartbeats,omitempty"`
+	Heartbeats   *overview.Heartbeats `json:"heartbeats,omitempty"`
+	ForeignPeers []protocol.NodeID    `json:"foreign_peers,omitempty"`
 }
 
 func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
@@ -37,6 +38,7 @@ func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
 		ID: st.ID, Cluster: s.options.Cluster, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
 		LastIndex: st.LastIndex, DurableIndex: st.DurableIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
 		Members: st.Configuration.IDs(), Incarnation: s.options.Incarnation, Heartbeats: s.heartbeats(),
+		ForeignPeers: st.ForeignPeers,
 	})
 	return nil
 }

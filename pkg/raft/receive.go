@@ -23,13 +23,19 @@ type reply struct {
 // Receive gives the protocol a peer's request. It does not block; Wait returns the reply. Call it for the requests of one
 // peer in the order in which they were sent.
 func (r *Replica) Receive(from protocol.NodeID, request protocol.Body) *Pending {
+	return r.ReceiveFrom(from, "", request)
+}
+
+// ReceiveFrom is like Receive, and also takes the id of the sender's data directory. Without it, the replica can recognise a second
+// cluster only in requests that have a Lineage.
+func (r *Replica) ReceiveFrom(from protocol.NodeID, directory string, request protocol.Body) *Pending {
 	p := &Pending{r: r, reply: make(chan reply, 1)}
 	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { // fails only with ErrStopped, which Wait detects itself
 		r.lastRequestID++
 		p.requestID = r.lastRequestID
 		r.received[p.requestID] = p
 		r.stats.received(request)
-		return n.Receive(now, protocol.Message{From: from, To: r.opts.ID, RequestID: p.requestID, Body: request})
+		return n.Receive(now, protocol.Message{From: from, To: r.opts.ID, RequestID: p.requestID, Body: request, FromDirectory: directory})
 	})
 	return p
 }

@@ -106,6 +106,8 @@ func (r *Replica) observe(now time.Time, e protocol.Event) {
 		} else {
 			r.opts.Logger.Info("the disk has space again: this node accepts writes", "free_bytes", e.Free, "needed_bytes", e.Reserve)
 		}
+	case protocol.SecondClusterFound:
+		r.opts.Logger.Error("peer belongs to a second cluster with the same id", "peer", e.Peer, "advice", protocol.SecondClusterAdvice)
 	case protocol.ProtocolViolated:
 		r.opts.Logger.Error("peer broke the protocol", "peer", e.Peer, "what", e.What)
 	}

@@ -32,6 +32,8 @@ type State struct {
 	Heartbeats *Heartbeats `json:"heartbeats,omitempty"` // nil: the node runs an older release
 
 	CommitStall *CommitStall `json:"commit_stall,omitempty"` // only on a leader that commits nothing
+
+	SecondCluster *SecondCluster `json:"second_cluster,omitempty"` // nil: it has met none
 }
 
 // Heartbeats counts the heartbeats of a node to the peer that got the most.

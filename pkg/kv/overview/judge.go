@@ -23,7 +23,7 @@ func (c *Cluster) Judge() {
 			committed = max(committed, n.CommitIndex)
 		}
 	}
-	c.Problems = []string{}
+	c.Problems = append([]string{}, c.secondClusters()...)
 	if !c.Quorum {
 		c.Problems = append(c.Problems, c.whyNoQuorum())
 	}

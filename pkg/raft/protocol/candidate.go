@@ -73,6 +73,7 @@ func (n *Node) requestVotes(term Term) {
 			Term: term, CandidateID: n.opts.ID,
 			LastLogIndex: last.Index, LastLogTerm: last.Term,
 			PreVote: n.campaign.preVote, Transfer: n.campaign.transfer, ToDirectory: n.directoryOf(peer),
+			Lineage: n.lineageText(),
 		})
 	}
 }

@@ -341,6 +341,7 @@ func (c *cluster) send(m Message) {
 	sender := c.nodes[m.From]
 	life, requestID := sender.life, m.RequestID
 	request := !IsReply(m.Body)
+	m.FromDirectory = sender.directory(m.From)
 	if reply, ok := m.Body.(InstallSnapshotReply); ok && reply.Installed && sender.durable.Snapshot.Index < sender.snapshot.Index {
 		c.fail("%s acknowledges a snapshot at %d, which is not on its disk", m.From, sender.snapshot.Index)
 	}

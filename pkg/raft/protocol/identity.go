@@ -85,3 +85,13 @@ func addressee(body Body) string {
 	}
 	return ""
 }
+
+// replier returns the identity in a reply; zero if it has none.
+func replier(body Body) Identity {
+	if reply, ok := body.(interface{ identity() Identity }); ok {
+		return reply.identity()
+	}
+	return Identity{}
+}
+
+func (who Identity) identity() Identity { return who }

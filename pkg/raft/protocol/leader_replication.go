@@ -175,13 +175,7 @@ func (n *Node) track(p *progress, f inflight) uint64 {
 func (n *Node) matchReply(m Message, term Term, who Identity, kinds ...requestKind) (p *progress, f inflight, ok bool) {
 	p = n.progress[m.From]
 	if p != nil && n.isReplaced(m.From, who) {
-		if p.find(m.RequestID) >= 0 {
-			p.replaced = true
-			n.requestFailed(p, m.RequestID)
-			if p.state == StateSnapshot {
-				p.become(snapshotDropped)
-			}
-		}
+		n.endUncounted(m)
 		return nil, inflight{}, false
 	}
 	if n.seesHigherTerm(term) || p == nil {

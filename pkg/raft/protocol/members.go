@@ -106,6 +106,9 @@ func (n *Node) configurationAt(index Index) string {
 
 // reconfigured updates what depends on the current configuration.
 func (n *Node) reconfigured() {
+	for _, held := range n.configurations {
+		n.lineage.advance(held.Configuration)
+	}
 	c := n.config()
 	n.quorum = c.quorum()
 	n.peers = slices.DeleteFunc(c.IDs(), func(id NodeID) bool { return id == n.opts.ID })

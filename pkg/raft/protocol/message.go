@@ -8,6 +8,8 @@ type Message struct {
 	From, To  NodeID
 	RequestID uint64
 	Body      Body
+
+	FromDirectory string // the data directory of a request's sender; empty: not known
 }
 
 // Body is one of the message types of this package.
@@ -63,6 +65,8 @@ type AppendEntriesRequest struct {
 	Entries      []Entry
 	LeaderCommit Index
 	ToDirectory  string // the receiver's data directory, according to the configuration; empty: not known
+
+	Lineage string `codec:",omitempty"` // identifies the sender's cluster; empty once the receiver is known to have ToDirectory
 }
 
 // AppendEntriesReply answers an AppendEntriesRequest.
@@ -75,6 +79,8 @@ type AppendEntriesReply struct {
 	ConflictTerm  Term
 	ConflictIndex Index
 	DiskFull      bool // the logs match, but the follower has no space for the entries
+
+	Lineage string `codec:",omitempty"` // not empty: the request was refused as one of another cluster, and no other field is set
 }
 
 // RequestVoteRequest asks for a vote (§5.2). With PreVote it asks whether the receiver would grant one (thesis §9.6);
@@ -87,6 +93,8 @@ type RequestVoteRequest struct {
 	PreVote      bool
 	Transfer     bool // the leader asked for this election, so voters may vote although the leader is alive
 	ToDirectory  string
+
+	Lineage string `codec:",omitempty"` // identifies the sender's cluster
 }
 
 // RequestVoteReply answers a RequestVoteRequest. Term is the voter's.
@@ -94,6 +102,8 @@ type RequestVoteReply struct {
 	Identity
 	Term        Term
 	VoteGranted bool
+
+	Lineage string `codec:",omitempty"` // as in AppendEntriesReply
 }
 
 // ConfirmLeaderRequest asks whether the receiver has seen a higher term than the sender's. If a majority has not, the
@@ -138,6 +148,8 @@ type InstallSnapshotRequest struct {
 	Data              []byte
 	Done              bool // the last chunk
 	ToDirectory       string
+
+	Lineage string `codec:",omitempty"` // as in AppendEntriesRequest
 }
 
 // Meta describes the snapshot that the chunk belongs to.

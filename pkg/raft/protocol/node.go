@@ -34,6 +34,11 @@ type Node struct {
 	peers  []NodeID // all members except this node
 	quorum quorum
 
+	// To keep other clusters apart.
+	lineage         lineage
+	leaderDirectory string               // data directory of the last leader that was admitted, which this node's log may not name yet
+	foreignPeers    map[NodeID]time.Time // when each last showed that it belongs to a second cluster
+
 	// As a follower.
 	leaderCommit  Index     // highest commit index that the leader has sent
 	verified      Index     // up to here this log matches the leader's
@@ -91,6 +96,7 @@ func New(opts Options, state State, now time.Time) (*Node, error) {
 		commitIndex:   state.Snapshot.Index,
 		now:           now,
 		started:       now,
+		foreignPeers:  make(map[NodeID]time.Time),
 		lastHeartbeat: make(map[NodeID]time.Time),
 		space:         diskSpace{free: unlimited, unknown: opts.MinFreeBytes > 0},
 	}
@@ -136,7 +142,7 @@ func (n *Node) Receive(now time.Time, m Message) Output {
 		}
 		m.Body = emptyReply(m.Body, Identity{}, 0) // the request that it answers must still end
 	}
-	if n.misdirected(m) {
+	if n.keepsApart(m) || n.misdirected(m) {
 		return n.take()
 	}
 	switch body := m.Body.(type) {

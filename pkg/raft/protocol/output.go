@@ -54,6 +54,7 @@ func (n *Node) newRequestID() uint64 {
 
 // send sends a request that depends on no unsaved state.
 func (n *Node) send(to NodeID, requestID uint64, body Body) {
+	body = n.withLineage(to, body)
 	n.out.Send = append(n.out.Send, Message{From: n.opts.ID, To: to, RequestID: requestID, Body: body})
 }
 
@@ -70,6 +71,7 @@ func (n *Node) sendDurable(to NodeID, requestID uint64, body Body) {
 
 // take ends an input and returns its output.
 func (n *Node) take() Output {
+	n.forgetForeign()
 	n.out.Persist = n.issue()
 	n.sendOrHold(n.disk.hardIn, n.sendWhenTermDurable)
 	n.sendOrHold(n.disk.issued, n.sendWhenDurable)

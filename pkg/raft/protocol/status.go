@@ -1,6 +1,10 @@
 package protocol
 
-import "time"
+import (
+	"maps"
+	"slices"
+	"time"
+)
 
 // Role returns the present role.
 func (n *Node) Role() Role { return n.role }
@@ -65,6 +69,9 @@ type Status struct {
 	ConfigurationIndex     Index         // index of its entry or of the snapshot that holds it; 0: the cluster started with it
 	ConfigurationCommitted bool
 
+	// ForeignPeers belong to a cluster that was founded apart from this node's. This node takes nothing from them. Ascending.
+	ForeignPeers []NodeID
+
 	DiskFull      bool                  // a leader would refuse proposals, because the disk has too little space
 	DiskHangs     bool                  // storage has finished nothing for DiskTimeout
 	DiskWaiting   time.Time             // start of the current wait for storage to finish a batch; zero: none is pending
@@ -93,6 +100,9 @@ func (n *Node) Status() Status {
 		CommitIndex: n.commitIndex, AppliedIndex: n.lastApplied, Snapshot: n.snapshot,
 		LeaderContact: n.leaderContact, DiskHangs: n.diskHangs(), DiskFull: n.diskFull(),
 		Configuration: n.config(), ConfigurationIndex: n.configIndex(), ConfigurationCommitted: n.configIndex() <= n.commitIndex,
+	}
+	if len(n.foreignPeers) > 0 {
+		s.ForeignPeers = slices.Sorted(maps.Keys(n.foreignPeers))
 	}
 	s.DueIndex = n.clusterCommit.due(n.now)
 	s.LagUnknown = n.role != Leader && n.leaderContact.IsZero()

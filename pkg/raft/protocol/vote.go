@@ -5,7 +5,7 @@ type VoteDecision string
 
 // The decisions, in the order in which they are checked.
 const (
-	NotMember    VoteDecision = "not_member" // this node is not a member yet, or the request names a data directory that is not this node's
+	NotMember    VoteDecision = "not_member" // this node is not a member yet, or the request is for another data directory or cluster
 	StaleTerm    VoteDecision = "stale_term"
 	LeaderAlive  VoteDecision = "leader_alive"
 	AlreadyVoted VoteDecision = "already_voted"

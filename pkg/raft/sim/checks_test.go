@@ -21,6 +21,7 @@ type breach struct {
 func breaches() []breach {
 	return slices.Concat(
 		figureBreaches(), promiseBreaches(), replyBreaches(), diskBreaches(), serviceBreaches(), sessionBreaches(), endBreaches(),
+		historyBreaches(),
 	)
 }
 

@@ -31,6 +31,7 @@ func TestChecks_Mutants(t *testing.T) {
 		{Durability, "vote-forgotten", []string{"n", " starts "}},
 		{Durability, "ack-before-fsync", []string{"n", " starts ", ", but had acknowledged "}},
 		{StorageRecovers, "dir-not-synced", []string{"n", " cannot start: "}},
+		{OneHistory, "second-cluster-mixes", []string{"n", " cluster"}},
 		{FreshReads, "read-unconfirmed", []string{"n", " serves read #", " from index "}},
 		{FreshReads, "read-shares-index", []string{"n", " serves read #", " from index "}},
 		{HeartbeatLimit, "heartbeat-storm", []string{"n", " sends n", " 11 heartbeats within "}},

@@ -36,7 +36,7 @@ func (s *server) duration(job engine.Job) time.Duration {
 // runJob does a job and reports it to the engine.
 func (s *server) runJob(w engine.Worker, job engine.Job) {
 	if apply, ok := job.(*engine.Apply); ok {
-		s.r.oracle.applies(s, apply.Entries)
+		s.oracle().applies(s, apply.Entries)
 	}
 	if err := job.Run(context.Background()); err != nil {
 		if _, ok := job.(*engine.Apply); ok {
@@ -52,12 +52,12 @@ func (s *server) runJob(w engine.Worker, job engine.Job) {
 	}
 	switch job := job.(type) {
 	case *engine.Apply:
-		s.r.oracle.applied(s, job.Entries)
+		s.oracle().applied(s, job.Entries)
 		s.serve()
 	case *engine.Restore:
 		if job.Restored() {
 			s.r.counts["restores"]++
-			s.r.oracle.restored(s, job.Snapshot)
+			s.oracle().restored(s, job.Snapshot)
 		}
 		s.serve()
 	case *engine.SaveSnapshot:

@@ -52,6 +52,7 @@ type pending struct {
 
 // send carries a message. A reply goes to the incarnation that sent the request.
 func (n *network) send(s *server, m protocol.Message) {
+	m.FromDirectory = s.directory
 	if protocol.IsReply(m.Body) {
 		p, ok := s.pending[m.RequestID]
 		if !ok {
@@ -116,7 +117,7 @@ func (n *network) arrive(from, to *server, life int, sent time.Duration, m proto
 		to.now(life, func() {
 			n.trace(Delivery{Message: m, Sent: sent, promise: p})
 			delete(to.calls, m.RequestID)
-			to.input(func(node *protocol.Node, now time.Time) protocol.Output { return node.Receive(now, m) })
+			to.receive(m)
 			n.r.oracle.answered(to, m)
 		})
 		return
@@ -127,7 +128,7 @@ func (n *network) arrive(from, to *server, life int, sent time.Duration, m proto
 		to.pending[to.lastRequestID] = pending{from, life, m.RequestID, p}
 		m.RequestID = to.lastRequestID
 		before := to.Deadline()
-		to.input(func(node *protocol.Node, now time.Time) protocol.Output { return node.Receive(now, m) })
+		to.receive(m)
 		if to.up && to.Deadline().After(before) {
 			n.r.liveness.timerRestarted(to, m)
 		}

@@ -147,8 +147,11 @@ func (f *faults) removeWiped() {
 
 // otherDirectory handles a node that stops because the cluster knows it by another data directory.
 func (f *faults) otherDirectory(s *server) {
+	if err := s.log.Bar(); err != nil {
+		s.storageFailed(err)
+	}
 	s.stop("its cluster knows it by another directory")
-	if f.wiped != s {
+	if f.wiped != s && !f.r.loss.hasWiped(s) {
 		f.r.broken(StorageRecovers, "%s ends as if it had lost its disk", s.id)
 	}
 }

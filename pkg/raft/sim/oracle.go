@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -214,7 +215,7 @@ func (o *oracle) acknowledges(s *server, term protocol.Term, index protocol.Inde
 
 // answered checks that a node has adopted the term of a reply. Replies from a wrong data directory are ignored.
 func (o *oracle) answered(s *server, m protocol.Message) {
-	if member, _ := s.before.Member(m.From); member.Directory != "" && member.Directory != o.r.byID[m.From].directory {
+	if member, _ := s.before.Member(m.From); member.Directory != "" && member.Directory != cmp.Or(m.FromDirectory, o.r.byID[m.From].directory) {
 		return
 	}
 	if term := termOf(m.Body); s.up && term > s.Term() {

@@ -20,6 +20,9 @@ type Plan struct {
 	Faults   []Fault   `yaml:",omitempty"` // ascending by At
 	Core     uint64    // seed for choosing the majority that is healed first
 	Broken   bool      // true: nodes outside that majority can keep running with some links cut; false: they are down
+
+	// Wiped lists nodes, counted from 0. At the end of the run they all lose their disks, and start with their first settings.
+	Wiped []int `yaml:",omitempty"`
 }
 
 // Tuning is how the nodes are configured. Zero fields mean Raft's defaults.

@@ -59,8 +59,18 @@ func Draw(seed uint64) Plan {
 	if p.Tuning.MinFreeBytes > 0 {
 		p.drawFullDisks(stream(seed, "full disks", 0))
 	}
+	p.drawWiped(stream(seed, "wiped", 0))
 	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
 	return p
+}
+
+// drawWiped lets every fourth run end with the loss of any set of disks.
+func (p *Plan) drawWiped(r *rand.Rand) {
+	if r.IntN(4) == 0 {
+		all := r.Perm(p.Nodes + p.Spares)
+		p.Wiped = all[:1+r.IntN(len(all))]
+		slices.Sort(p.Wiped)
+	}
 }
 
 // drawRequests draws six to thirteen requests a second for few keys. Most runs continue them while the cluster is healed.

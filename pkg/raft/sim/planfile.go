@@ -33,6 +33,11 @@ func (p Plan) Validate() error {
 			return fmt.Errorf("plan: request %d: there is no client %d, or no kind %q", i, r.Client, r.Kind)
 		}
 	}
+	for _, node := range p.Wiped {
+		if node < 0 || node >= nodes {
+			return fmt.Errorf("plan: wiped: there is no node %d", node)
+		}
+	}
 	for i, f := range p.Faults {
 		if min(f.Target.Node, f.Other.Node) < 0 || max(f.Target.Node, f.Other.Node) >= nodes || !slices.Contains(faultKinds, f.Kind) {
 			return fmt.Errorf("plan: fault %d: there is no node %d or %d, or no kind %q", i, f.Target.Node, f.Other.Node, f.Kind)

@@ -23,6 +23,9 @@ func (p Plan) String() string {
 	for _, f := range p.Faults {
 		fmt.Fprintf(&b, "  at %-10v %s\n", f.At, f)
 	}
+	for _, node := range p.Wiped {
+		fmt.Fprintf(&b, "  at the end    %s loses its disk\n", nodeID(node))
+	}
 	return b.String()
 }
 

@@ -55,7 +55,7 @@ type reading struct {
 func (s *server) request(op Operation, tell func(reply)) {
 	if op.Kind == Get {
 		s.readID++
-		r := &reading{id: s.readID, op: op, floor: protocol.Index(len(s.r.oracle.committed)), tell: tell}
+		r := &reading{id: s.readID, op: op, floor: protocol.Index(len(s.oracle().committed)), tell: tell}
 		s.reads = append(s.reads, r)
 		s.input(func(n *protocol.Node, now time.Time) protocol.Output { return n.Read(now, r.id) })
 		return
@@ -115,7 +115,7 @@ func (s *server) serve() {
 	s.writes = slices.DeleteFunc(s.writes, func(w proposed) bool {
 		a, ok := w.answer()
 		if ok {
-			s.r.oracle.answeredClient(s, w.op, a)
+			s.oracle().answeredClient(s, w.op, a)
 			w.tell(reply{answer: a})
 		}
 		return ok

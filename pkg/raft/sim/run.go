@@ -23,6 +23,7 @@ type run struct {
 	liveness liveness
 	history  history
 	faults   faults
+	loss     diskLoss
 
 	digest     digest
 	operations uint64 // number of operations that have begun
@@ -47,6 +48,7 @@ func Run(o Options, plan Plan) (report Report) {
 	r.advance(plan.Duration, never)
 	r.heal()
 	r.converge()
+	r.loseDisks()
 	return report
 }
 

@@ -90,6 +90,10 @@ func (s *server) start() {
 		s.notStarted(err)
 		return
 	}
+	if found.Barred {
+		_ = log.Close() // nothing was written
+		return
+	}
 	s.drawAddress()
 	s.life++
 	s.disk.bitFlipped = false
@@ -97,7 +101,7 @@ func (s *server) start() {
 	s.log, s.machine, s.directory = log, s.r.o.Service.NewMachine(), found.DirectoryID
 	s.wake, s.chunks = 0, map[protocol.NodeID]*engine.ChunkReader{}
 	s.pending, s.calls, s.reads, s.writes = map[uint64]pending{}, map[uint64]bool{}, nil, nil
-	s.r.oracle.recovered(s, found.State)
+	s.oracle().recovered(s, found.State)
 	parts := engine.Parts{State: found.State, Storage: log, Log: log, Snapshots: log, StateMachine: s.machine, Applied: log.SetApplied}
 	e, err := engine.New(s.options(found), parts, s.r.time())
 	if err != nil {
@@ -165,7 +169,7 @@ func (s *server) stop(why string) {
 	}
 	_ = s.log.Close() // a log that has failed returns its error once more
 	s.disk.stopped()
-	s.r.oracle.stopped(s)
+	s.oracle().stopped(s)
 	for _, other := range s.r.servers {
 		if other != s {
 			s.r.network.connectionLost(s, other)
@@ -210,7 +214,7 @@ func (s *server) step(change func(now time.Time) protocol.Output) {
 	before := s.Checkpoint()
 	s.before = s.Configuration()
 	out := change(s.r.time())
-	s.r.oracle.stepped(s, before)
+	s.oracle().stepped(s, before)
 	if errors.Is(out.Err, protocol.ErrOtherDirectory) {
 		s.r.faults.otherDirectory(s)
 		return
@@ -228,7 +232,7 @@ func (s *server) deliver(out protocol.Output) {
 		s.observe(e)
 	}
 	if out.Persist != nil {
-		s.r.oracle.issued(s, *out.Persist)
+		s.oracle().issued(s, *out.Persist)
 	}
 	for _, m := range out.Send {
 		s.send(m)
@@ -270,7 +274,7 @@ func (s *server) look(planned time.Duration) {
 
 // send gives a message to the network.
 func (s *server) send(m protocol.Message) {
-	s.r.oracle.sends(s, m)
+	s.oracle().sends(s, m)
 	if reply, ok := m.Body.(protocol.AppendEntriesReply); ok && reply.DiskFull {
 		s.r.counts["entries without space"]++
 	}

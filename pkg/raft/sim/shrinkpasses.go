@@ -30,6 +30,10 @@ func until(p Plan, end time.Duration) Plan {
 }
 
 func (s *shrinker) dropFaults() {
+	s.drop(func(p Plan) int { return len(p.Wiped) }, func(p Plan, from, to int) Plan {
+		p.Wiped = slices.Concat(p.Wiped[:from], p.Wiped[to:])
+		return p
+	})
 	s.drop(func(p Plan) int { return len(p.Faults) }, func(p Plan, from, to int) Plan {
 		p.Faults = slices.Delete(slices.Clone(p.Faults), from, to)
 		return p
@@ -111,6 +115,10 @@ func withoutNode(p Plan, gone int) Plan {
 }
 
 func retargeted(p Plan, place func(int) int) Plan {
+	p.Wiped = slices.Clone(p.Wiped)
+	for i, node := range p.Wiped {
+		p.Wiped[i] = place(node)
+	}
 	p.Faults = slices.Clone(p.Faults)
 	for i := range p.Faults {
 		f := &p.Faults[i]

@@ -8,7 +8,7 @@ import (
 
 // observe handles one event of a node.
 func (s *server) observe(e protocol.Event) {
-	o := &s.r.oracle
+	o := s.oracle()
 	switch e := e.(type) {
 	case protocol.RoleChanged:
 		if e.To == protocol.Leader {
@@ -23,6 +23,8 @@ func (s *server) observe(e protocol.Event) {
 		o.acknowledges(s, e.Term, e.Last)
 	case protocol.EntriesCommitted:
 		o.commits(s, e)
+	case protocol.SecondClusterFound:
+		s.foundSecondCluster(s.r.byID[e.Peer])
 	case protocol.ProtocolViolated:
 		if s.r.counts["disks lost"] > 0 && strings.Contains(e.What, "directory") {
 			break // this is how a node learns that it lost its disk

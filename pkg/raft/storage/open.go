@@ -83,6 +83,10 @@ func (l *Log) load() (Recovered, error) {
 	if err := m.checkOwner(l.options); err != nil {
 		return Recovered{}, err
 	}
+	barred, err := isBarred(l.dir, m)
+	if err != nil {
+		return Recovered{}, err
+	}
 	r := &recovery{
 		dir: l.dir, logger: l.options.Logger, versions: l.options.Versions,
 		log: recoveredLog{limit: l.options.LogMemoryBytes}, places: &l.places,
@@ -118,6 +122,7 @@ func (l *Log) load() (Recovered, error) {
 		return Recovered{}, err
 	}
 	found.ClusterID, found.Bootstrap, found.State.Applied = m.Cluster, m.Bootstrap, applied
+	found.Barred = barred
 	if err := l.snapshots.removeUnused(unused); err != nil {
 		return Recovered{}, err
 	}

@@ -59,6 +59,7 @@ type Recovered struct {
 	TornBytes   int64             // size of a torn write that was removed; 0: none
 	TornFile    string            // the segment that had the torn write, relative to the data directory
 	TornCopy    string            // the file with a copy of the torn write; empty if all its bytes were zero
+	Barred      bool              // Log.Bar was called: do not start a node on this directory
 }
 
 func (o Options) withDefaults() Options {

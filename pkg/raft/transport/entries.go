@@ -13,7 +13,11 @@ import (
 func (a AppendEntriesArgs) AppendMsgpack(dst []byte) []byte {
 	text := func(name, value string) { dst = wire.AppendString(wire.AppendString(dst, name), value) }
 	number := func(name string, value uint64) { dst = wire.AppendUint(wire.AppendString(dst, name), value) }
-	dst = wire.AppendMap(dst, 16)
+	fields := 16
+	if a.Lineage != "" {
+		fields++
+	}
+	dst = wire.AppendMap(dst, fields)
 	text("Address", a.Address)
 	text("Cluster", a.Cluster)
 	text("Directory", a.Directory)
@@ -23,6 +27,9 @@ func (a AppendEntriesArgs) AppendMsgpack(dst []byte) []byte {
 	number("LeaderCommit", uint64(a.LeaderCommit))
 	text("LeaderID", string(a.LeaderID))
 	text("LeaderURL", a.LeaderURL)
+	if a.Lineage != "" {
+		text("Lineage", a.Lineage)
+	}
 	number("PrevLogIndex", uint64(a.PrevLogIndex))
 	number("PrevLogTerm", uint64(a.PrevLogTerm))
 	text("ReadMode", a.ReadMode)
@@ -74,6 +81,8 @@ func (a *AppendEntriesArgs) ParseMsgpack(body []byte) bool {
 			a.LeaderID = protocol.NodeID(c.Bytes())
 		case "LeaderURL":
 			a.LeaderURL = string(c.Bytes())
+		case "Lineage":
+			a.Lineage = string(c.Bytes())
 		case "PrevLogIndex":
 			a.PrevLogIndex = protocol.Index(c.Uint())
 		case "PrevLogTerm":

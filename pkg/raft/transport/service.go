@@ -85,6 +85,9 @@ func (s *Service) admit(h *Header, request protocol.Body) (*raft.Pending, error)
 			s.t.prepareReports(h.From)
 		}
 	}
+	if replica, ok := s.receiver.(*raft.Replica); ok { // not by interface, which would bypass a wrapper's own Receive
+		return replica.ReceiveFrom(h.From, h.Directory, request), nil
+	}
 	return s.receiver.Receive(h.From, request), nil
 }
 

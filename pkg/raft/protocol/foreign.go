@@ -1,0 +1,54 @@
+package protocol
+
+import (
+	"fmt"
+	"maps"
+	"time"
+)
+
+// foreignTimeouts is for how many election timeouts a node with a leader still reports a foreign peer that has gone silent.
+const foreignTimeouts = 10
+
+// SecondClusterAdvice tells an operator what to do about Status.ForeignPeers.
+const SecondClusterAdvice = "stop the nodes whose data you do not want, and add them again with --join and an empty --data-dir; " +
+	"if the others are no majority, first run raftnode recover on one of them"
+
+// SecondClusterFound is emitted when a peer turns out to belong to a cluster that was founded apart from this node's.
+type SecondClusterFound struct{ Peer NodeID }
+
+func (SecondClusterFound) isEvent() {}
+
+// reportForeign adds a peer to Status.ForeignPeers.
+func (n *Node) reportForeign(peer NodeID) {
+	if _, reported := n.foreignPeers[peer]; !reported {
+		if len(n.foreignPeers) >= MaxMembers {
+			return
+		}
+		n.emit(SecondClusterFound{Peer: peer})
+	}
+	n.foreignPeers[peer] = n.now
+}
+
+// forgetForeign ends old reports. A node without a leader keeps them: the second cluster stops itself, but the operator must still act.
+func (n *Node) forgetForeign() {
+	if len(n.foreignPeers) == 0 || n.leader == "" {
+		return
+	}
+	maps.DeleteFunc(n.foreignPeers, func(_ NodeID, seen time.Time) bool {
+		return n.now.Sub(seen) > foreignTimeouts*n.opts.ElectionTimeout
+	})
+}
+
+// stopIfLost stops a founder if a peer's cluster knows it by another directory. Once this node has a history, it believes only a fellow
+// founder that has never taken part in that history. So no stray node can stop a cluster whose founders have all replied.
+func (n *Node) stopIfLost(peer NodeID, theirs lineage) {
+	own := n.opts.Identity.Directory
+	if len(n.opts.Members) == 0 || !theirs.contradicts(n.opts.ID, own) {
+		return
+	}
+	foundedAgain := n.lineage.isApartFrom(theirs) && n.lineage.awaitsFounder(peer)
+	if foundedAgain || !n.lineage.isFounded() {
+		expected, _ := theirs.Member(n.opts.ID)
+		n.out.Err = fmt.Errorf("%w: %s expects %.256q, this is %q", ErrOtherDirectory, peer, expected.Directory, own)
+	}
+}

@@ -6,6 +6,10 @@ import "time"
 // that the request is arriving, and the leader answers that it still leads. Both only postpone timers: they acknowledge no entry, confirm
 // no read and extend no lease.
 
+// maxUnanswered is how many tries of a request may arrive and get no reply, before the peer's reports stop counting as contact. One can be
+// due to a broken connection. If all replies are lost, the reports of endless repetitions must not keep the leader in office.
+const maxUnanswered = 2
+
 // PeerReceives reports that a peer is receiving a request that this node sent in term, and that the peer knows no later term. It returns
 // whether this node leads that term and counts the peer as reachable.
 func (n *Node) PeerReceives(now time.Time, peer NodeID, who Identity, term Term) bool {
@@ -16,9 +20,12 @@ func (n *Node) PeerReceives(now time.Time, peer NodeID, who Identity, term Term)
 	if p.replaced || n.isReplaced(peer, who) {
 		return false
 	}
+	p.receiving = now
+	if p.unanswered >= maxUnanswered {
+		return false
+	}
 	p.contact = now
 	p.replied = true
-	p.receiving = now
 	return true
 }
 
@@ -38,6 +45,14 @@ func (n *Node) LeaderSends(now time.Time, from NodeID, head AppendEntriesRequest
 
 // wasReceiving reports whether the peer has reported an arriving request since f was sent. That was f, or one that f may wait behind.
 func (p *progress) wasReceiving(f inflight) bool { return p.receiving.After(f.sent) }
+
+// countUnanswered notes a failed request if the peer was receiving it. Requests that were in flight together count as one try.
+func (p *progress) countUnanswered(f inflight) {
+	hasData := f.kind == sentEntries || f.kind == sentChunk
+	if hasData && f.epoch == p.epoch && p.wasReceiving(f) {
+		p.unanswered++
+	}
+}
 
 // skipArrivingProbe moves p.next past a probe that is still on its way when another request has shown that the logs match. A probe that
 // the other request has overtaken is most likely lost, and a small one costs little, so these are sent again.

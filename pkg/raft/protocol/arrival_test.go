@@ -94,3 +94,31 @@ func TestChunk_AfterASilence(t *testing.T) {
 		}
 	}
 }
+
+// If only the replies are lost, the peer reports each repetition, and the leader can commit nothing.
+func TestPeerReceives_StopsCountingWhileRepliesAreLost(t *testing.T) {
+	n := leaderOf(t, 1)
+	later := func() time.Time { return n.now.Add(n.opts.HeartbeatInterval) }
+	for try, want := range []bool{true, true, false, false} {
+		request := n.Replicate(later(), "n2").Send[0]
+		if got := n.PeerReceives(later(), "n2", Identity{}, 1); got != want {
+			t.Errorf("the report of try %d counts: %v", try+1, got)
+		}
+		n.Failed(later(), "n2", request.RequestID)
+	}
+	request := n.Replicate(later(), "n2").Send[0]
+	n.Receive(n.now, Message{From: "n2", To: "n1", RequestID: request.RequestID, Body: AppendEntriesReply{Term: 1, Success: true}})
+	if !n.PeerReceives(later(), "n2", Identity{}, 1) {
+		t.Error("a report after a reply does not count")
+	}
+}
+
+func TestPeerReceives_CountsOnlyForTheMembersDirectory(t *testing.T) {
+	n := leaderOf(t, 1)
+	n.recordIdentities(map[NodeID]Identity{"n2": {Directory: "own"}})
+	for directory, want := range map[string]bool{"own": true, "other": false, "": false} {
+		if got := n.PeerReceives(n.now, "n2", Identity{Directory: directory}, 1); got != want {
+			t.Errorf("a report from the directory %q counts: %v", directory, got)
+		}
+	}
+}

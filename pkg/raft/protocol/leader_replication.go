@@ -237,6 +237,7 @@ func (n *Node) requestFailed(p *progress, requestID uint64) {
 		return
 	}
 	p.retryAt = n.now.Add(n.opts.HeartbeatInterval / 8)
+	p.countUnanswered(f)
 	if f.kind == sentChunk {
 		n.chunkFailed(p)
 	}

@@ -56,6 +56,7 @@ type progress struct {
 	retryAt        time.Time        // after a failure, nothing is sent before this time
 	contact        time.Time        // time of the last reply to AppendEntries or InstallSnapshot, or report that one is arriving
 	receiving      time.Time        // time of the last such report
+	unanswered     int              // tries since the last reply that were reported as arriving, and then failed
 	silentUntil    time.Time        // send time of the request whose reply ended the last silence
 	replied        bool             // false: contact is only the time at which this leader began to send to the peer
 	advanced       time.Time        // when the peer last acknowledged new entries
@@ -146,6 +147,7 @@ func (p *progress) refused(f inflight, again time.Time) {
 // accepted records a reply in which the peer accepted this node as its leader, even if the consistency check failed.
 func (p *progress) accepted(now time.Time, f inflight) {
 	p.contact, p.replied = now, true
+	p.unanswered = 0
 	p.leaseFrom = maxTime(p.leaseFrom, f.sent)
 	if f.kind != sentHeartbeat {
 		return

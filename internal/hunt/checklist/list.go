@@ -155,8 +155,10 @@ func (l *lister) addLink(on link) {
 	}
 	l.byFrequency(effects, func(u *usage) int { return u.effects })
 	l.byFrequency(reads, func(u *usage) int { return 2*u.found + min(u.empty, 1) })
+	reads = l.preferData(reads)
 	l.addWays(effects, " at a write", request.CloseReply)
 	l.addWays(reads, " at a read", request.Lose, request.Close)
+	l.addReadErrors(reads)
 	l.addFirst(slices.Concat(effects, reads), Item{Kind: OnLink, Fault: "rate limit", Aim: request.Aim{Then: request.Throttle}})
 	l.addFirst(all, Item{Kind: OnLink, Fault: "deadlock", Aim: request.Aim{Then: request.Abort}})
 	l.addFirst(all, Item{Kind: Series, Fault: "many deadlocks", Aim: request.Aim{Then: request.Abort, Times: seriesLength}, IsOptional: true})

@@ -44,6 +44,7 @@ type usage struct {
 	causes      []cause // the first few
 	unprompted  int     // requests that have followed no failure
 	inStart     bool    // it was also made during the start
+	namesNoData bool    // see [request.Purpose]
 
 	transactions []*transaction // that end with this commit
 	inside       int            // the transactions that have had this write
@@ -208,6 +209,7 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 		} else {
 			u.found++
 		}
+		u.namesNoData = p.NamesNoData
 		c.read = u
 		c.wasEmpty = isEmpty
 		c.wasInside = c.isOpen

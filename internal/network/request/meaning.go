@@ -14,6 +14,8 @@ type Purpose struct {
 	MayBeUncommitted bool
 	ByServer         bool // the callee sends it unasked, so only the actions at a reply can hit it
 	OneWay           bool // it needs no reply, so only the actions before a reply can hit it
+	// NamesNoData says that it reads no table or key, like the SELECT 1 with which a pool tests a connection.
+	NamesNoData bool
 	// HasHeartbeat says that the protocol itself ends a wait on a dead connection, though only after minutes.
 	HasHeartbeat bool
 	// StandsFor names another request that does the same work, and in whose place a new connection sends this one.

@@ -24,6 +24,7 @@ func Purpose(name string) request.Purpose {
 			p.MayWrite = p.MayWrite || !onlyReads(one)
 		}
 	}
+	p.NamesNoData = !p.Prepares && !p.MayWrite && !strings.Contains(name, " FROM")
 	p.MayBeUncommitted = p.MayWrite && !p.Commits
 	return p
 }

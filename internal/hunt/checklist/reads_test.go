@@ -1,0 +1,31 @@
+package checklist_test
+
+import (
+	"slices"
+	"testing"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/checklist/checklisttest"
+	"whitewater/internal/network/request"
+)
+
+func TestList_FailsEachReadOnce(t *testing.T) {
+	const ping, login, invoices = "SELECT", "SELECT FROM sessions", "SELECT FROM invoices"
+	pass := slices.Concat(slices.Repeat([]string{ping}, 30), slices.Repeat([]string{login}, 6), []string{invoices})
+	records := checklisttest.Passes(3, checklisttest.Connection("api", "db", pass...))
+	for then, faults := range map[request.Action][]string{request.Refuse: nil, request.Close: {"close"}} {
+		items, _ := listOf(checklisttest.Drawer(t, faults...), records)
+		var failed []string
+		for _, i := range items {
+			if i.Aim.Then == then {
+				failed = append(failed, i.Aim.Name)
+			}
+			if i.Subject == checklist.OfConnections && i.Aim.Name == ping {
+				t.Errorf("%s aims at the ping", i.Name())
+			}
+		}
+		if want := []string{login, invoices, ping}; !slices.Equal(failed, want) {
+			t.Errorf("%s hits %q, want %q", then, failed, want)
+		}
+	}
+}

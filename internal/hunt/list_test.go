@@ -108,6 +108,14 @@ func TestList_AWarningGetsItsFault(t *testing.T) {
 	}
 }
 
+func TestList_AWarningThatShowsLateGetsItsFault(t *testing.T) {
+	for request, item := range map[string]string{charge: chargeLost, commit: commitLost} {
+		lost := bugAt("a write is gone", request)
+		lost.Verdict = check.Pass
+		wantList(t, world{bugs: []bug{lost}, isLate: true, faults: []string{}}.list(t), check.Pass, checklist.Warned, item)
+	}
+}
+
 func TestList_AFaultThatMeetsNothingIsNotSurvived(t *testing.T) {
 	folder := world{faults: []string{"lose-reply"}, misses: charge}.list(t)
 	wantList(t, folder, check.Unknown, checklist.Unjudged, chargeLost)

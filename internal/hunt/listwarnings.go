@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -32,6 +33,7 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 	board := r.hunt.list.board
 	p := &passedRound{listRun: r, number: n, ran: ran, hit: hit, open: without(hit, taken)}
 	warnings := p.warnings()
+	r.hunt.list.showsLate = r.hunt.list.showsLate || slices.ContainsFunc(warnings, p.spansRounds)
 	isUnstudied := ran.Result.Verdict == check.Fail && !ran.PassesOtherwise // the run had failed anyway
 	switch {
 	case len(p.open) == 0:
@@ -39,7 +41,7 @@ func (r *listRun) concludeRound(n int, hit, taken []checklist.Item, ran trial.Ca
 	case isUnstudied && slices.ContainsFunc(warnings, isOfTest):
 		board.Release(p.open...)
 		return nil
-	case len(warnings) > 0 && r.rounds[n].IsOnly(hit[0], ran.Result.Faults):
+	case len(warnings) > 0 && !p.spansRounds(warnings[0]) && r.rounds[n].IsOnly(hit[0], ran.Result.Faults):
 		p.reopenCleanFault(warnings)
 		return r.hunt.keepFor(hit[0], checklist.Outcome{Standing: checklist.Warned, Text: textOf(warnings[0])}, ran.Spec.Dir, board.Blame)
 	case r.hunt.o.ShrinkFor > 0:
@@ -79,8 +81,10 @@ func (p *passedRound) warnings() []runfolder.Warning {
 	}
 	var ofTests, others []runfolder.Warning
 	for _, w := range all {
+		first, last := p.roundsOf(w)
 		switch {
-		case w.When == 0 || w.Check == check.NameLoad || roundAt(p.plan, p.ran.Result, w.When) != p.number:
+		case w.When == 0 && w.Until == 0, w.Check == check.NameLoad:
+		case p.number < first || last < p.number:
 		case isOfTest(w):
 			ofTests = append(ofTests, w)
 		default:
@@ -90,11 +94,23 @@ func (p *passedRound) warnings() []runfolder.Warning {
 	return append(others, ofTests...)
 }
 
+// roundsOf returns the first and the last round in which the cause of a warning can lie.
+func (p *passedRound) roundsOf(w runfolder.Warning) (first, last int) {
+	first = roundAt(p.plan, p.ran.Result, cmp.Or(w.When, w.Since))
+	last = roundAt(p.plan, p.ran.Result, cmp.Or(w.When, w.Until))
+	return first, last
+}
+
+func (p *passedRound) spansRounds(w runfolder.Warning) bool {
+	first, last := p.roundsOf(w)
+	return first < last
+}
+
 // trace makes suspects of the items that may have caused a warning, if that is worth the time.
 func (p *passedRound) trace(w runfolder.Warning) {
 	l := p.hunt.list
 	isNew := !slices.ContainsFunc(l.narrowed, func(known string) bool { return huntfolder.SameWords(known, textOf(w)) })
-	isSought := p.rounds[p.number].IsSuspect || p.hit[0].Kind.Hangs()
+	isSought := p.rounds[p.number].IsSuspect || p.hit[0].Kind.Hangs() || w.Until != 0
 	at := slices.IndexFunc(p.ran.Oddities, func(o judge.Oddity) bool { return o.Warning == w })
 	switch {
 	case at >= 0 && !p.hit[0].Kind.Hangs():

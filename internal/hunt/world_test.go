@@ -114,6 +114,8 @@ func (w world) judge(faults []check.Fault) trial.Outcome {
 		}
 		switch {
 		case slices.ContainsFunc(b.at, isSpared):
+		case b.Verdict == check.Pass && w.isLate:
+			warnings = append(warnings, runfolder.Warning{Check: b.Check, Text: b.Summary, Since: 1, Until: int64(len(faults))})
 		case b.Verdict == check.Pass:
 			warnings = append(warnings, runfolder.Warning{Check: b.Check, Text: b.Summary, When: when})
 		case w.isLate:

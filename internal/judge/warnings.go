@@ -57,8 +57,11 @@ func warningOf(f check.Finding) runfolder.Warning {
 	if f.Excuse == excuseLeftovers { // it is about no fault, and its remedy must not be cut off
 		const longestQuote = 170
 		w.Text = strings.Replace(w.Text, f.Said, phrase.Cut(f.Said, longestQuote), 1)
-	} else if f.Seen == 0 { // otherwise it may have happened at any time in between
+	} else if f.Seen == 0 {
 		w.When = f.When
+	} else if f.Kind != writes.KindUnclear { // an unclear change may need no fault
+		w.Since = f.When
+		w.Until = f.Seen
 	}
 	return w
 }

@@ -115,6 +115,9 @@ func TestAdmission_WhoStops(t *testing.T) {
 		stops      bool
 	}{
 		"a founder of the second cluster":    {"n1/b: n1/b n2/b n3", survivor, true},
+		"a founder beside a later member":    {"n1/b: n1/b n2/b n3", "n4/a: n1/a n2/a n4/a", true},
+		"a survivor that awaits a founder":   {"n3/a: n1/a n2 n3/a", "n1/b: n1/b n2/b n3", false},
+		"a replacement that is left alone":   {"n1/b: n1/b", survivor, false},
 		"an empty founder":                   {"n1/b", survivor, true},
 		"a late founder":                     {"n1/a", "n3/a: n1 n2/a n3/a", false},
 		"the survivor":                       {survivor, "n1/b: n1/b n2/b n3", false},
@@ -131,6 +134,18 @@ func TestAdmission_WhoStops(t *testing.T) {
 			if err := deliver(peer, nodeWith(t, c.node), body).Err; errors.Is(err, ErrOtherDirectory) != c.stops {
 				t.Errorf("%s, %T: error %v, want a stop: %v", name, body, err, c.stops)
 			}
+		}
+	}
+}
+
+func TestAdmission_ASoleFounderStopsUnlessItsClusterHasGrown(t *testing.T) {
+	peer := nodeWith(t, survivor)
+	for node, stops := range map[string]bool{"n1/b: n1/b": true, "n1/b: n1/b n4/b": false, "n1/a: n1/a": false} {
+		n := nodeWith(t, node)
+		n.opts.Members = memberIDs(1)
+		err := deliver(peer, n, RequestVoteRequest{Term: 2, PreVote: true, ToDirectory: "n1/a", Lineage: peer.lineageText()}).Err
+		if errors.Is(err, ErrOtherDirectory) != stops {
+			t.Errorf("%s: error %v, want a stop: %v", node, err, stops)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package protocol
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 )
 
@@ -39,16 +40,24 @@ func (n *Node) forgetForeign() {
 	})
 }
 
-// stopIfLost stops a founder if a peer's cluster knows it by another directory. Once this node has a history, it believes only a fellow
-// founder that has never taken part in that history. So no stray node can stop a cluster whose founders have all replied.
+// stopIfLost stops a founder if a peer's cluster knows it by another directory. An established cluster goes on, or a stray node
+// could stop it.
 func (n *Node) stopIfLost(peer NodeID, theirs lineage) {
 	own := n.opts.Identity.Directory
 	if len(n.opts.Members) == 0 || !theirs.contradicts(n.opts.ID, own) {
 		return
 	}
-	foundedAgain := n.lineage.isApartFrom(theirs) && n.lineage.awaitsFounder(peer)
+	foundedAgain := n.lineage.isApartFrom(theirs) && !n.isEstablished()
 	if foundedAgain || !n.lineage.isFounded() {
 		expected, _ := theirs.Member(n.opts.ID)
 		n.out.Err = fmt.Errorf("%w: %s expects %.256q, this is %q", ErrOtherDirectory, peer, expected.Directory, own)
 	}
+}
+
+// isEstablished reports whether all founders have replied to a leader. A sole founder needs the reply of a node that has joined it.
+func (n *Node) isEstablished() bool {
+	if len(n.opts.Members) == 1 {
+		return len(n.lineage.Directories) > 1
+	}
+	return !slices.ContainsFunc(n.opts.Members, n.lineage.awaitsFounder)
 }

@@ -30,6 +30,20 @@ func TestLostDisks_EverySet(t *testing.T) {
 	}
 }
 
+// TestLostDisks_SoleFounder: it elects itself at once. With two members a candidate tells it of its loss, and with three a leader can.
+func TestLostDisks_SoleFounder(t *testing.T) {
+	for _, added := range [][]protocol.Member{{{ID: "n2"}}, {{ID: "n2"}, {ID: "n3"}}} {
+		plan := quiet()
+		plan.Nodes, plan.Spares, plan.Wiped = 1, len(added), []int{0}
+		r := stage(t, plan, 4*time.Second)
+		r.faults.ask(r.leader(), protocol.Change{Add: added})
+		r.loseDisks()
+		if r.failure != nil || r.byID["n1"].up {
+			t.Errorf("with %v: n1 must stop; failure %v\n%s", added, r.failure, r.standings())
+		}
+	}
+}
+
 // TestLostDisks_AllPeersAreReplaced: a member that sleeps through that catches up. A removed node needs an empty directory, once no
 // member remembers a directory that it knows.
 func TestLostDisks_AllPeersAreReplaced(t *testing.T) {

@@ -96,8 +96,9 @@ func TestWithoutValues(t *testing.T) {
 
 func TestPurpose(t *testing.T) {
 	for want, names := range map[request.Purpose][]string{
-		{}:               {"SELECT FROM t", "SELECT now", "BEGIN; SELECT FROM t"},
-		{Prepares: true}: {"SAVEPOINT", "ROLLBACK TO SAVEPOINT", "DEALLOCATE", "prepare WITH DELETE FROM t"},
+		{}:                  {"SELECT FROM t", "BEGIN; SELECT FROM t"},
+		{NamesNoData: true}: {"SELECT", "SELECT now"},
+		{Prepares: true}:    {"SAVEPOINT", "ROLLBACK TO SAVEPOINT", "DEALLOCATE", "prepare WITH DELETE FROM t"},
 		{Prepares: true, LogsIn: true, Greets: true}:            {"login"},
 		{Prepares: true, Begins: true}:                          {"BEGIN"},
 		{Prepares: true, Begins: true, Aborts: true}:            {"ROLLBACK"},

@@ -54,7 +54,7 @@ func (f *partitionFlags) start(ctx context.Context, s *session, p chaos.Partitio
 	p.DurationMS = milliseconds(f.duration)
 	made, err := chaos.Do(ctx, s.client, p)
 	if errors.Is(err, chaos.ErrPartitionExists) {
-		return fmt.Errorf("%w: %q is active; heal it first to change it", err, p.Name)
+		return fmt.Errorf("partition already exists: %q is active; heal it first to change it", p.Name)
 	}
 	if err != nil {
 		return err

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"whitewater/internal/check"
+	"whitewater/internal/check/writes"
 	"whitewater/internal/plan"
 	"whitewater/pkg/harness/record"
 )
@@ -43,5 +44,16 @@ func TestWarnings_AnEarlierTryHidesNoExcuseOfTheLast(t *testing.T) {
 	joined := join([]check.Finding{try("tried-again"), try("tried-again"), try("not-yet-noticed")}, quotesOf(&j.course))
 	if got := fmt.Sprint(j.warnings(joined)); got != "[c: not-yet-noticed]" {
 		t.Error(got)
+	}
+}
+
+func TestWarnings_ALostWriteHasAnInterval(t *testing.T) {
+	lost := check.Finding{Check: writes.NameLost, Verdict: check.Allowed, When: 3, Seen: 9}
+	if w := warningOf(lost); w.When != 0 || w.Since != 3 || w.Until != 9 {
+		t.Errorf("a loss: %+v", w)
+	}
+	lost.Kind = writes.KindUnclear
+	if w := warningOf(lost); w.When != 0 || w.Until != 0 {
+		t.Errorf("an unclear change: %+v", w)
 	}
 }

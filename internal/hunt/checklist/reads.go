@@ -19,7 +19,7 @@ func (l *lister) preferData(reads []route) []route {
 	return append(ofData, others...)
 }
 
-// addReadErrors makes each read of a link fail once, because each has its own error handling. The first has the faults of its link already.
+// addReadErrors makes each read of a link fail once, because each has its own error handling.
 // An error is preferred, since many client libraries hide a broken connection by a retry.
 func (l *lister) addReadErrors(reads []route) {
 	type way struct {
@@ -27,10 +27,12 @@ func (l *lister) addReadErrors(reads []route) {
 		fault string
 	}
 	ways := []way{{request.Refuse, "error"}, {request.Close, "closed"}, {request.Lose, "reset"}}
-	for _, one := range reads[min(1, len(reads)):] {
+	for _, one := range reads {
 		at := slices.IndexFunc(ways, func(w way) bool { return l.allowed[one.aim(w.then)] })
-		if at >= 0 {
-			l.add(Item{Kind: OnLink, Fault: ways[at].fault, Aim: one.aim(ways[at].then), IsOptional: true}) // a cache may take it over
+		if at < 0 {
+			continue
 		}
+		isInEachPass := l.Passes > 0 && l.Survey.routes[one].served >= l.Passes // any other may only refresh a cache
+		l.add(Item{Kind: OnLink, Fault: ways[at].fault, Aim: one.aim(ways[at].then), IsOptional: !isInEachPass})
 	}
 }

@@ -17,7 +17,7 @@ func TestList_FailsEachReadOnce(t *testing.T) {
 		items, _ := listOf(checklisttest.Drawer(t, faults...), records)
 		var failed []string
 		for _, i := range items {
-			if i.Aim.Then == then {
+			if i.Aim.Then == then && i.Subject == i.Aim.Name {
 				failed = append(failed, i.Aim.Name)
 			}
 			if i.Subject == checklist.OfConnections && i.Aim.Name == ping {
@@ -26,6 +26,19 @@ func TestList_FailsEachReadOnce(t *testing.T) {
 		}
 		if want := []string{login, invoices, ping}; !slices.Equal(failed, want) {
 			t.Errorf("%s hits %q, want %q", then, failed, want)
+		}
+	}
+}
+
+func TestList_DemandsTheErrorOfAReadThatEachPassMakes(t *testing.T) {
+	records := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /rates"))
+	source := checklist.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1}
+	for passes, isOptional := range map[int]bool{3: false, 9: true} {
+		source.Passes = passes
+		items, _ := checklist.List(source)
+		at := slices.IndexFunc(items, func(i checklist.Item) bool { return i.Name() == "api → pay: GET /rates: error" })
+		if at < 0 || items[at].IsOptional != isOptional {
+			t.Errorf("3 reads in %d passes: %+v", passes, items)
 		}
 	}
 }

@@ -57,6 +57,7 @@ func broken() map[string][]attempt {
 	const ops, open = ", {await: {ops: 30}}", "accepted a connection at"
 	const damage = "{load: drain}, {kill: n2}, {damage: {of: n2%s}}, {restart: n2}, {load: resume}"
 	withStatus := append(idle(), "ready:", `status: [{url: "http://${listen.client}/status", term: term}]`+"\nready:")
+	const unseen = `no message had the method "Pong" (seen: "Ping")`
 	timeless := append(idle(), "[SELF,", "[sh, -c, 'echo ready; exec sleep infinity',") // even an idle Go program reads its clocks
 	all := map[string][]attempt{
 		"kill": {
@@ -82,11 +83,14 @@ func broken() map[string][]attempt {
 		"partition": {{"{partition: {groups: [n1, rest]}}" + ops, bypass(), "${addr.PORT}"}},
 		"toxic":     {{"{toxic: {type: latency, attributes: {latency: 5}}}" + ops, bypass(), "${addr.PORT}"}},
 		"preset":    {{"{preset: flaky-wifi}" + ops, bypass(), "${addr.PORT}"}},
-		"trigger":   {{"{trigger: {when: {method: Pong}, do: [{drop: {method: Ping}}]}}" + ops, nil, "no message matched"}},
+		"trigger":   {{"{trigger: {when: {method: Pong}, do: [{drop: {method: Ping}}]}}" + ops, nil, unseen}},
 	}
 	for kind, keys := range map[string]string{"drop": "", "error": "", "delay": ", delay: 5ms", "duplicate": "", "reorder": "", "hold": "", "corrupt": ", field: Term"} {
-		all[kind] = []attempt{{fmt.Sprintf("{%s: {method: Pong%s}}", kind, keys) + ops, nil, "check its nodes and filters"}}
+		all[kind] = []attempt{{fmt.Sprintf("{%s: {method: Pong%s}}", kind, keys) + ops, nil, unseen}}
 	}
+	all["drop"] = append(all["drop"], attempt{"{drop: {method: Ping, match: 'Term == 987654321'}}" + ops, nil, "check its nodes and filters"})
+	all["trigger"] = append(all["trigger"],
+		attempt{"{trigger: {when: {method: Ping, match: 'Term == 987654321'}, do: [{drop: {method: Ping}}]}}" + ops, nil, "no message matched"})
 	return all
 }
 

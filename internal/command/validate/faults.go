@@ -6,6 +6,7 @@ import (
 	"os"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/stage"
@@ -182,13 +183,13 @@ func (r *run) disk() Row {
 			return row
 		}
 	}
-	stored := count(files, "file") + " under ${data}"
+	stored := phrase.Count(files, "file") + " under ${data}"
 	if r.sys.Compose { // the folders of a container's user cannot always be read
 		stored = "the volumes are watched"
 	}
 	switch syncs := f.Effect[stage.EffectHits]; {
 	case syncs > 0:
-		row.Result, row.Seen = Works, fmt.Sprintf("%s; %s in %v", stored, count(int(syncs), "sync"), rounded(f.To-f.From))
+		row.Result, row.Seen = Works, fmt.Sprintf("%s; %s in %v", stored, phrase.Count(int(syncs), "sync"), rounded(f.To-f.From))
 	case !r.course.Served:
 		row.Result, row.Seen = Unknown, "only a working client can show it"
 	case r.sys.Has(system.NoLoad):
@@ -200,14 +201,6 @@ func (r *run) disk() Row {
 		row.Advice, row.Ability = "turn the system's syncs on in `command` or `files`; without them, power-loss fails and slow-disk has no effect", ""
 	}
 	return row
-}
-
-// count returns a number with its noun, such as "1 sync" or "2 syncs".
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 // countFiles counts the files below a folder that are not empty. What cannot be read does not count.

@@ -90,7 +90,9 @@ func (c *cluster) reply(conn *connection, f *link.ObservedFrame, a *pending, m *
 		c.w.counts.ignore(ignoredLimit)
 		return
 	}
-	c.checkTerm(conn, f, a, from, m.term)
+	if !m.isRefusal() {
+		c.checkTerm(conn, f, a, from, m.term)
+	}
 	from.noteTerm(conn, f, m.term)
 	if a.method == requestVote && !a.preVote && m.granted {
 		c.checkVote(conn, f, from, vote{term: a.term, candidate: a.from})

@@ -52,6 +52,10 @@ type message struct {
 	preVote, granted             bool
 }
 
+// isRefusal reports whether a reply has neither a term nor an identity. A node hides both from a sender that may belong to another
+// cluster, such as a founder whose directory it has not recorded yet.
+func (m *message) isRefusal() bool { return m.term == 0 && len(m.directory) == 0 }
+
 // maxName is the longest name that is accepted.
 const maxName = 256
 

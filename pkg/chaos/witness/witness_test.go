@@ -105,6 +105,17 @@ func TestTerm(t *testing.T) {
 	s.expect("term: n2 replies in term 8, but was in term 9 before it got the request")
 }
 
+// TestTerm_Refusal: a reply without term and identity says nothing about the term. With an identity, term 0 has fallen.
+func TestTerm_Refusal(t *testing.T) {
+	s := newStage(t, Options{})
+	s.connect("n2", "n3").campaign(9, false)
+	l := s.connect("n1", "n2")
+	l.ask("Raft.ReadIndex", fields{"Term": 9}).answer(fields{"Term": 0})
+	s.expect()
+	l.lead(9, 0).answer(fields{"Term": 0})
+	s.expect("term: n2 replies in term 0, but was in term 9 before it got the request")
+}
+
 // TestTerm_Restart: the same over a restart, which the connections show, and by a reply.
 func TestTerm_Restart(t *testing.T) {
 	s := newStage(t, Options{})

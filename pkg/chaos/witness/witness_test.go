@@ -110,6 +110,7 @@ func TestTerm_Refusal(t *testing.T) {
 	s := newStage(t, Options{})
 	s.connect("n2", "n3").campaign(9, false)
 	l := s.connect("n1", "n2")
+	l.lead(9, 0).answer(fields{"Term": 9}) // only now does the witness know the directory
 	l.ask("Raft.ReadIndex", fields{"Term": 9}).answer(fields{"Term": 0})
 	s.expect()
 	l.lead(9, 0).answer(fields{"Term": 0})

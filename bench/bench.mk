@@ -24,7 +24,7 @@ bench-judge: ## measure time and peak memory of the checkers on large histories,
 	$(GO) test -p 1 -run '^$$' -bench . -benchtime 1x -timeout 30m ./internal/check/linear ./internal/command/jepsen ./internal/check/txn
 
 .PHONY: bench-hunt
-bench-hunt: build $(if $(PROGRAMS)$(APP),,found-programs) ## measure how soon the hunt finds bugs; takes hours, and continues where it stopped. APP=1 measures rounds with your application. ARGS=--help lists the flags: docs/project/found.md
+bench-hunt: build $(if $(PROGRAMS)$(APP),,found-programs) ## measure how soon the hunt finds bugs; takes hours, and continues where it stopped. APP=1 measures rounds with your application. ARGS=--help lists the flags: docs/project/performance.md#the-hunt
 ifdef APP
 	$(GO) build -o $(BIN)/ ./scripts/benchrounds
 	$(BIN)/benchrounds --harness $(BIN)/harness --out $(OUT)/bench-rounds $(value ARGS)

@@ -14,7 +14,7 @@ command:
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -XX:-UsePerfData
-  - -Dzookeeper.snapshot.trust.empty=true # otherwise an early power loss keeps a member from starting: see docs/project/found.md
+  - -Dzookeeper.snapshot.trust.empty=true # otherwise an early power loss keeps a member from starting: see found/zookeeper/README.md
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - -Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.NIOServerCnxn=error # or each poll of the status is logged
   - -cp

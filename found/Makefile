@@ -3,7 +3,7 @@
 CRASHES := --arg --backend-batch-interval=1ms found/crashes-at-sync.yaml
 
 .PHONY: found-etcd
-found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current release: docs/project/found.md
+found-etcd: build ## find a known bug of etcd 3.5.2, and none in a current release: found/etcd/README.md
 	cd found/etcd-3.5.2 && $(GO) build -o ../../$(BIN)/etcd-3.5.2 go.etcd.io/etcd/server/v3
 	cd found/etcd && $(GO) build -o ../../$(BIN)/etcd-current go.etcd.io/etcd/server/v3
 	$(BIN)/harness test etcd --program $(BIN)/etcd-3.5.2 $(CRASHES) --must-fail linearizability,durability --out $(OUT) --seed $(SEED)
@@ -111,7 +111,7 @@ POSTGRES = $(BIN)/harness test found/postgres/single.yaml --arg=--fsync=off $(TR
 
 .PHONY: found-serializable
 found-serializable: build ## find G2-item in PostgreSQL 12.3, whose programs are in the folder OLD, and none in the PostgreSQL of PATH
-	@test -x "$(OLD)/postgres" || { echo 'set OLD to the bin folder of PostgreSQL 12.3: docs/project/found.md'; exit 1; }
+	@test -x "$(OLD)/postgres" || { echo 'set OLD to the bin folder of PostgreSQL 12.3: found/postgres/README.md'; exit 1; }
 	PATH="$(abspath $(OLD)):$$PATH" $(POSTGRES) --must-fail isolation
 	$(POSTGRES)
 

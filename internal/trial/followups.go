@@ -102,7 +102,7 @@ func ofAVerdict() []FollowUp {
 		Name:    "control runs",
 		When:    "The run has failed, and `--control` is on, as it is in a hunt.",
 		Runs:    "The same load without the faults, usually once. If that fails too, about ten more, by turns with and without the instrumentation.",
-		Outcome: "They say [what the failure needs](../concepts/control-runs.md). If it shows only under the instrumentation, the run is unknown.",
+		Outcome: "They say [what the failure needs](../concepts/verdicts.md#control-runs). If it shows only under the instrumentation, the run is unknown.",
 		applies: (*inquiry).needsControl, make: (*inquiry).control,
 	}}
 }

@@ -46,8 +46,8 @@ func rareTests() rareList {
 		})
 	}
 	// The other guides always run: those for applications, and those that share their files.
-	for _, name := range strings.Fields("client-program clock-faults console database failpoints go histories http-client " +
-		"install maelstrom metric-rules mit-lab network-faults shards skip-time troubleshooting write-a-scenario") {
+	for _, name := range strings.Fields("client clock-faults console database failpoints go histories " +
+		"install maelstrom mit-lab network-faults shards skip-time troubleshooting write-a-scenario") {
 		list = append(list, rare{
 			name: "the guide " + name + ".md", pattern: "^TestPages$/^" + name + `\.md$`,
 			folders: []string{"docs/guides/" + name + ".md", "test/doctest", "examples", "internal/report/terminal"},

@@ -21,7 +21,11 @@ var (
 // TestLinks: every link between pages leads to a file, and to a heading if it names one.
 func TestLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^):\s#]*)(?:#([^)\s]*))?\)`)
-	for _, page := range append(pages(t), "README.md", "CONTRIBUTING.md", "CHANGELOG.md") {
+	accounts, err := fs.Glob(os.DirFS(project), "found/*/README.md")
+	if err != nil || len(accounts) == 0 {
+		t.Fatalf("no accounts of bugs: %v", err)
+	}
+	for _, page := range slices.Concat(pages(t), accounts, []string{"README.md", "CONTRIBUTING.md", "CHANGELOG.md"}) {
 		for _, match := range link.FindAllStringSubmatch(read(t, page), -1) {
 			file, heading := match[1], match[2]
 			target := page

@@ -66,6 +66,8 @@ type Options struct {
 	Listed    func(Listed)
 	Suspected func(faults int, symptom string)
 	Settled   func(checklist.Entry)
+	// Judged is called with the entries of one place and subject, once each of them has its outcome.
+	Judged func(row []checklist.Entry)
 }
 
 // MaxCauses is how many failures with different causes a hunt keeps and shrinks. Further ones are only counted.

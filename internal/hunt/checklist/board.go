@@ -271,7 +271,7 @@ func (b *Board) conflict(x, y Item) bool {
 // Settle gives items their outcome.
 func (b *Board) Settle(o Outcome, items ...Item) {
 	for _, i := range items {
-		*b.byName[i.Name()] = entry{Entry: Entry{i, o}}
+		*b.byName[i.Name()] = entry{Entry: Entry{Item: i, Outcome: o}}
 	}
 }
 

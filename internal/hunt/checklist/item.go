@@ -122,6 +122,7 @@ type Outcome struct {
 	Cause    string   `json:"cause,omitempty"`    // of the hunt's failure that it has shown, or would repeat
 	Folder   string   `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
 	Command  string   `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
+	Scenario string   `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run
 	InDoubt  bool     `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
 
 	Sightings []known.Sighting `json:"sightings,omitempty"` // of one that is known or in doubt
@@ -131,6 +132,9 @@ type Outcome struct {
 type Entry struct {
 	Item
 	Outcome
+	Attempts []Attempt `json:"attempts,omitempty"` // those that are judged; only a suite has them
+	// Skipped counts the further occurrences at which a masked fault was not repeated, because of a limit.
+	Skipped int `json:"skipped,omitempty"`
 }
 
 // MayShowInAnotherTest reports whether it loses an effect of a service, or its reply, in only one of the tests that cause that effect.

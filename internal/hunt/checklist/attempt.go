@@ -1,0 +1,30 @@
+package checklist
+
+import "whitewater/internal/evidence/attempt"
+
+// Site is a request together with the call of the suite that causes it.
+type Site struct {
+	Request string `json:"request,omitempty"` // "": the fault is at no request
+	Call    string `json:"call,omitempty"`    // "": any; "none": only background work
+	Times   int    `json:"times,omitempty"`   // in one run of the suite
+	// IsSpare means that it is tried only if the service has masked the fault at another site, or has timed out there.
+	IsSpare bool `json:"spare,omitempty"`
+	// IsSample means that tests run at the same time there, and that their requests cannot be told apart.
+	IsSample bool `json:"sample,omitempty"`
+}
+
+// Attempt is one fault at one occurrence of a site, and what has become of it.
+type Attempt struct {
+	Site     Site             `json:"site,omitzero"`
+	Nth      int              `json:"nth"` // from 1
+	Standing Standing         `json:"standing"`
+	Evidence attempt.Evidence `json:"evidence,omitzero"`
+	Tests    string           `json:"tests,omitempty"`     // what they have made of it; "": none has noticed
+	TimedOut bool             `json:"timed_out,omitempty"` // the caller has given up waiting
+}
+
+// IsHidden reports whether the client was told of success, an effect was not done as often as usual, and no test has noticed.
+func (a Attempt) IsHidden() bool {
+	e := a.Evidence
+	return a.Standing == Survived && a.Tests == "" && e.IsMasked && e.IsWrite && e.Usual > 0 && e.Done != e.Usual
+}

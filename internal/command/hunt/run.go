@@ -110,7 +110,10 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	o.NotStarted = line.NotStarted
 	o.Listed = line.Listed
 	o.Suspected = line.Suspected
-	o.Settled = line.Settled
+	o.Judged = line.JudgedInHunt
+	if f.OnlyList {
+		o.Judged = line.Judged
+	}
 	h, err := hunt.New(o)
 	if err != nil {
 		return "", err
@@ -137,7 +140,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	}
 	ended := &huntfolder.Folder{Dir: o.Folder.Dir, Manifest: o.Folder.Manifest} // runs that were given up may still read the other
 	err = errors.Join(err, f.noteEnd(ended, o.Drawer.System, end))
-	verdict, concludeErr := concludeHunt(out, ended)
+	verdict, concludeErr := concludeHunt(line, ended)
 	if err != nil || ctx.Err() != nil {
 		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again())
 		verdict = cutShort(verdict)

@@ -17,7 +17,7 @@ func (f *Folder) SetAccepted(accepted known.List, proposes bool) error {
 	if list != nil && !slices.Equal(accepted, f.Manifest.Accepted) {
 		for i, e := range list.Entries {
 			if e.InDoubt || slices.Contains([]checklist.Standing{checklist.Failed, checklist.Known, checklist.LeftOut}, e.Standing) {
-				list.Entries[i].Outcome = checklist.Outcome{}
+				list.Entries[i] = checklist.Entry{Item: e.Item}
 			}
 		}
 		if err := f.SaveChecklist(*list); err != nil {
@@ -43,7 +43,7 @@ func (s *Summary) compareWithAccepted(m Manifest, runs []Run) {
 	if s.Checklist != nil {
 		for _, e := range s.Checklist.Entries {
 			seen = append(seen, e.Sightings...)
-			if e.InDoubt {
+			if e.InDoubt || e.Standing == checklist.Failed {
 				open = append(open, e.Sightings...)
 			}
 		}

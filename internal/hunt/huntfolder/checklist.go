@@ -121,7 +121,7 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 	case s.Checklist == nil:
 		all = append(all, "no run has shown what the system does")
 	case c.Size() == 0 && (m.Shards == 1 || m.Shard == 0):
-		all = append(all, "there is no fault to try: no request between the services was seen, and --faults or the system file spares them all")
+		all = append(all, "there is no fault to try: "+c.whyEmpty(m))
 	case untried > 0:
 		all = append(all, fmt.Sprintf("%d of %d faults are not yet tried", untried, c.Size()))
 	}
@@ -129,6 +129,17 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 		all = append(all, fmt.Sprintf("%d of %d faults could not be made or judged", unjudged, c.Size()))
 	}
 	return all
+}
+
+// whyEmpty says why a list has no fault that counts.
+func (c *Checklist) whyEmpty(m Manifest) string {
+	switch {
+	case len(c.Entries) > 0:
+		return "none of the listed faults found anything to act on"
+	case len(m.Without) > 0:
+		return "none of the kinds that --faults allows fits what the system was seen to do; allow more kinds"
+	}
+	return "none fits the requests that were seen, if any, and the system file spares the services"
 }
 
 // withoutAttributed removes the warnings that an item of the list has.

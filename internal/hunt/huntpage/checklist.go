@@ -56,6 +56,14 @@ type listCell struct {
 // Happened says what the fault is.
 func (c listCell) Happened() string { return c.Item.String() }
 
+// Remark explains a mark that stands outside the table, if it needs that.
+func (c listCell) Remark() string {
+	if c.Standing == checklist.Known || c.Standing == checklist.LeftOut {
+		return " (" + c.Look.Word + ")"
+	}
+	return ""
+}
+
 func (h *Hunt) cellOf(e checklist.Entry) listCell {
 	c := listCell{Entry: e, Look: lookOf(e.Standing)}
 	if i := slices.IndexFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
@@ -70,6 +78,9 @@ func (h *Hunt) cellOf(e checklist.Entry) listCell {
 	if _, err := os.Stat(filepath.Join(h.dir, report)); err == nil {
 		c.Report, c.Link = filepath.Join(h.dir, report), (&url.URL{Path: report}).EscapedPath()
 		c.Again = e.Command + " " + shell.Quote(filepath.Join(h.dir, e.Folder, runfolder.ScenarioFile))
+	}
+	if filepath.IsLocal(e.Scenario) {
+		c.Again = e.Command + " " + shell.Quote(filepath.Join(h.dir, e.Folder, e.Scenario))
 	}
 	return c
 }
@@ -103,19 +114,6 @@ func (h *Hunt) cellsWith(standings ...checklist.Standing) (all []listCell) {
 	return all
 }
 
-// faultOf says what has happened before a failure that one fault of the list has shown; "" for another failure.
-func (h *Hunt) faultOf(g huntfolder.Group) string {
-	if h.Checklist == nil {
-		return ""
-	}
-	for _, e := range h.Checklist.Entries {
-		if e.Standing == checklist.Failed && e.Cause == g.Cause {
-			return line(e.Item.String())
-		}
-	}
-	return ""
-}
-
 // listCounts says what has become of the faults, as in "69 survived, 1 failed, 1 with a warning".
 func (h *Hunt) listCounts() string {
 	var parts []string
@@ -140,6 +138,7 @@ func (h *Hunt) gapsOfList() (notes []string) {
 	if h.Checklist == nil {
 		return nil
 	}
+	notes = h.notesOfSamples()
 	if len(h.Checklist.Rare) > 0 {
 		notes = append(notes, "the load caused these too seldom to inject a fault into them: "+firstFew(h.Checklist.Rare))
 	}
@@ -172,7 +171,8 @@ func firstFew(names []string) string {
 type pageList struct {
 	Counts, Share    string
 	Rows, Migrations []*listRow
-	Warned, Unjudged []listCell
+	Unjudged         []finding
+	Hidden           list[*hiddenRow]
 }
 
 // listOnPage returns nil if the hunt has no list. The gravest rows come first, and those that were not tried last.
@@ -180,17 +180,17 @@ func (h *Hunt) listOnPage() *pageList {
 	if h.Checklist == nil {
 		return nil
 	}
-	p := &pageList{Counts: h.listCounts(), Share: h.listShare(), Warned: h.cellsWith(checklist.Warned), Unjudged: h.cellsWith(checklist.Unjudged)}
+	p := &pageList{Counts: h.listCounts(), Share: h.listShare(), Unjudged: h.listUnjudged(), Hidden: cut(h.hiddenRows(), maxCounts)}
 	gravity := func(r *listRow) (most int) {
 		for _, c := range r.Cells {
-			most = max(most, slices.Index(checklist.Standings(), c.Standing))
+			most = max(most, gravityOf(c.Standing))
 		}
 		return most
 	}
 	rows := h.listRows()
 	slices.SortStableFunc(rows, func(a, b *listRow) int { return cmp.Compare(gravity(b), gravity(a)) })
 	for _, r := range rows {
-		if r.Subject == checklist.OfFirstStart && gravity(r) <= slices.Index(checklist.Standings(), checklist.Survived) {
+		if r.Subject == checklist.OfFirstStart && gravity(r) <= gravityOf(checklist.Survived) {
 			p.Migrations = append(p.Migrations, r)
 		} else {
 			p.Rows = append(p.Rows, r)
@@ -210,6 +210,9 @@ func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 		r.Scenario, r.Seconds = line(e.Name()), seconds
 		r.Summary = line(cmp.Or(e.Text, c.Look.Word))
 		r.Story = line(c.Happened()) + ": " + r.Summary
+		if facts := c.Facts(); facts != "" && e.Standing == checklist.Failed {
+			r.Story += "\n" + facts
+		}
 		r.Report, r.Again = cmp.Or(c.Report, r.Report), cmp.Or(c.Again, r.Again)
 		r.Verdict = check.Pass
 		switch e.Standing {

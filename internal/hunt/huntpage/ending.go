@@ -21,14 +21,17 @@ const maxPrinted = 20
 const maxReasons = 5
 
 // WriteEnding prints each failure with its smallest scenario, and then one line about the whole hunt.
+// If w is the hunt's [Line], the rows of a checklist that it has shown are not repeated.
 func (h *Hunt) WriteEnding(w io.Writer) error {
 	var lines []string
 	add := func(label, text string) { lines = append(lines, fmt.Sprintf("%-7s %s", label, text)) }
 	show := func(label string, g huntfolder.Group) {
 		lines = append(lines, "")
 		add(label, fmt.Sprintf("%s (%s)", headline(g.Text()), frequency(g)))
-		if fault := h.faultOf(g); fault != "" {
-			add("", "its only fault: "+fault)
+		if f := h.findingOf(g); f != nil {
+			for _, text := range f.linesInHunt() {
+				add("", text)
+			}
 		}
 		if g.Excuse != "" {
 			add("", "in doubt: it is unconfirmed because of "+line(g.Excuse)+", but recurred when its scenario was repeated")
@@ -46,9 +49,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	failed := h.Failures
 	if h.isList() {
 		failed = slices.DeleteFunc(slices.Clone(failed), func(g huntfolder.Group) bool {
-			return h.faultOf(g) != "" && (g.Control == nil || g.Control.Outcome == runfolder.NeedsFaults)
+			return h.findingOf(g) != nil && (g.Control == nil || g.Control.Outcome == runfolder.NeedsFaults)
 		})
-		lines = slices.Concat([]string{""}, h.listTable(), h.listFindings(checklist.Known), h.listFindings(checklist.Unjudged), h.listFindings(checklist.Failed))
+		lines = h.listEnding(w)
 	}
 	for _, g := range cut(h.Instrumented, maxPrinted).Shown {
 		show("unknown", g)
@@ -64,7 +67,7 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 		add("fail", "… and "+count(failures.More, "more cause"))
 	}
 	if h.Checklist != nil {
-		lines = append(lines, h.listFindings(checklist.Warned)...)
+		lines = slices.Concat(lines, paragraphs(h.listWarnings()), h.hiddenLines())
 	}
 	lines = append(lines, h.proposal()...)
 	lines = append(lines, "")
@@ -111,6 +114,19 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	}
 	_, err := io.WriteString(w, strings.Join(lines, "\n"))
 	return err
+}
+
+// listEnding returns the rows of the checklist that an output still lacks, and the findings.
+func (h *Hunt) listEnding(w io.Writer) []string {
+	layOut := new(table).add
+	if live, isLive := w.(*Line); isLive {
+		layOut = live.addRows
+	}
+	rows := layOut(h.listRows()...)
+	if len(rows) > 0 {
+		rows = slices.Insert(rows, 0, "")
+	}
+	return slices.Concat(rows, paragraphs(h.findings(checklist.Known)), paragraphs(h.listUnjudged()), paragraphs(h.findings(checklist.Failed)))
 }
 
 // tallies returns a line each about the properties and the requests, if there are any.
@@ -165,9 +181,18 @@ func (e *example) lines() []string {
 // isList reports whether the hunt consists of its checklist.
 func (h *Hunt) isList() bool { return h.Manifest.OnlyList && h.Checklist != nil }
 
+// seconds returns the length of the search, or of a checklist with its control runs and repeats.
+func (h *Hunt) seconds() float64 {
+	if h.isList() {
+		return max(h.Seconds, h.Checklist.Seconds)
+	}
+	return h.Seconds
+}
+
 func (h *Hunt) totals() string {
 	if h.isList() {
-		return fmt.Sprintf("%s in %s: %s", count(h.Checklist.Size(), "fault"), duration(max(h.Seconds, h.Checklist.Seconds)), h.listCounts())
+		return fmt.Sprintf("%s in %s: %s; %s, %s", count(h.Checklist.Size(), "fault"), duration(h.seconds()), h.listCounts(),
+			count(len(h.Failures), "finding"), count(h.warningCount(), "warning"))
 	}
 	text := fmt.Sprintf("%s in %s of search (%s passed, %s failed, %s unknown), %s", count(h.Runs, "run"), duration(h.Seconds),
 		digits(h.Passed), digits(h.Failed), digits(h.Unknown), count(len(h.Failures), "distinct failure"))
@@ -176,6 +201,9 @@ func (h *Hunt) totals() string {
 	}
 	if len(h.Known) > 0 {
 		text += fmt.Sprintf(" and %d known", len(h.Known))
+	}
+	if n := h.warningCount(); n > 0 {
+		text += "; " + count(n, "warning")
 	}
 	if h.Checklist != nil && h.Checklist.Size() > 0 {
 		text += "; " + h.listShare()
@@ -194,7 +222,7 @@ func (h *Hunt) Results() []runfolder.Result {
 		return h.resultsOf(whole, slices.Concat(h.Failures, h.InDoubt))
 	}
 	whole.Scenario = "checklist " + h.name()
-	others := slices.DeleteFunc(slices.Concat(h.Failures, h.InDoubt), func(g huntfolder.Group) bool { return h.faultOf(g) != "" })
+	others := slices.DeleteFunc(slices.Concat(h.Failures, h.InDoubt), func(g huntfolder.Group) bool { return h.findingOf(g) != nil })
 	faults := h.listResults(whole)
 	isTold := func(r runfolder.Result) bool { return r.Verdict == h.Verdict }
 	if len(others) == 0 && len(h.Warnings) == 0 && slices.ContainsFunc(faults, isTold) {

@@ -12,6 +12,7 @@ import (
 	"time"
 	"unicode"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
@@ -166,11 +167,9 @@ func lineOfAtMost(text string, most int) string {
 	return text
 }
 
+// count is [phrase.Count] with grouped digits.
 func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return digits(n) + " " + noun + "s"
+	return digits(n) + strings.TrimPrefix(phrase.Count(n, noun), strconv.Itoa(n))
 }
 
 // digits groups the digits of a count by three.

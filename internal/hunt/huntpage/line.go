@@ -3,6 +3,7 @@ package huntpage
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -14,15 +15,27 @@ import (
 	"whitewater/internal/report/terminal"
 )
 
-// Line shows a hunt on a terminal, as one line that changes. Any other output gets a new line now and then, and one for each run that is under way.
+// Line shows a hunt on a terminal, as one line that changes. Any other output gets a new line now and then.
+// Unless the hunt is only a checklist, that output also gets one for each run that is under way.
 type Line struct {
 	out   io.Writer
 	style terminal.Style
-	mu    sync.Mutex // guards out
+	mu    sync.Mutex // guards out and table
+	table table
 }
 
 // NewLine returns a line that shows nothing yet.
-func NewLine(out io.Writer, style terminal.Style) *Line { return &Line{out: out, style: style} }
+func NewLine(out io.Writer, style terminal.Style) *Line {
+	// Later rows are not known yet, so the columns begin with widths that fit most.
+	return &Line{out: out, style: style, table: table{placeWidth: 18, subjectWidth: 40}}
+}
+
+// Write prints text as it is. The progress must not be shown at that time.
+func (l *Line) Write(text []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.out.Write(text)
+}
 
 // Follow shows the progress until stop is called.
 func (l *Line) Follow(progress func() hunt.Progress) (stop func()) {
@@ -56,6 +69,10 @@ func (l *Line) Follow(progress func() hunt.Progress) (stop func()) {
 const mostShown = 4
 
 func (l *Line) showProgress(p hunt.Progress) {
+	if p.OnlyList {
+		l.show(progressText(p)+waitText(p), false)
+		return
+	}
 	if l.style.Live {
 		l.show(liveText(p, l.style.Width), false)
 		return
@@ -64,6 +81,22 @@ func (l *Line) showProgress(p hunt.Progress) {
 	for _, a := range p.Doing[:min(len(p.Doing), mostShown)] {
 		l.show("("+activityText(a)+")", false)
 	}
+}
+
+// waitText says why the count of a checklist stands still, or returns "". It uses no outlook of a run, because that may name a step.
+func waitText(p hunt.Progress) string {
+	for _, a := range p.Doing {
+		switch {
+		case a.Purpose != "":
+			return "; " + a.Purpose
+		case p.Listed > 0:
+		case a.Waiting != "":
+			return "; waiting for " + a.Waiting
+		case a.Phase == "start":
+			return "; starting the system"
+		}
+	}
+	return ""
 }
 
 // liveText has room only for the oldest run. If that is slow, it takes turns with the counts.
@@ -98,6 +131,10 @@ func (l *Line) NotStarted(cause string) {
 
 // Found announces a failure.
 func (l *Line) Found(f huntfolder.Failure) {
+	if f.Item != "" {
+		l.show(fmt.Sprintf("found after %.0fs, at %s: %s", f.At, f.Item, line(f.Summary)), true)
+		return
+	}
 	l.show(fmt.Sprintf("found after %.0fs, in run %d: %s", f.At, f.Run, f.Cause), true)
 }
 
@@ -110,18 +147,41 @@ func (l *Line) Listed(list hunt.Listed) {
 	l.show(text+fmt.Sprintf("up to %s to try, in about %s", count(list.Faults, "fault"), roughly(list.Length)), true)
 }
 
-// Suspected announces that a round of the checklist has gone wrong.
+// Suspected announces that one fault is being confirmed, or that the faults before a checkpoint are being halved.
 func (l *Line) Suspected(faults int, symptom string) {
-	next := "which are now tried apart"
+	text := fmt.Sprintf("searching %s for the cause of", count(faults, "fault"))
 	if faults == 1 {
-		next = "which is now tried on a new system"
+		text = "trying a fault again on a new system, to confirm"
 	}
-	l.show(fmt.Sprintf("a round points at %s, %s: %s", count(faults, "fault"), next, line(symptom)), true)
+	l.show(text+": "+line(symptom), true)
 }
 
-// Settled announces the warning or the doubt of a fault.
-func (l *Line) Settled(e checklist.Entry) {
-	l.show(lookOf(e.Standing).Mark+" "+e.Name()+": "+line(e.Text), true)
+// Judged prints a row of the checklist. The entries must have the same place and subject.
+func (l *Line) Judged(entries []checklist.Entry) {
+	if len(entries) == 0 {
+		return
+	}
+	row := &listRow{Place: line(entries[0].Place), Subject: line(entries[0].Subject)}
+	for _, e := range entries {
+		row.Cells = append(row.Cells, listCell{Entry: e, Look: lookOf(e.Standing)})
+	}
+	for _, text := range l.addRows(row) {
+		l.replace(text, true)
+	}
+}
+
+// JudgedInHunt is like [Line.Judged], but omits a row that has only ticks.
+func (l *Line) JudgedInHunt(entries []checklist.Entry) {
+	if slices.ContainsFunc(entries, func(e checklist.Entry) bool { return gravityOf(e.Standing) > gravityOf(checklist.Survived) }) {
+		l.Judged(entries)
+	}
+}
+
+// addRows returns the lines of those rows that are new or have changed.
+func (l *Line) addRows(rows ...*listRow) []string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.table.add(rows...)
 }
 
 // listText is the progress of a hunt that ends with its checklist.
@@ -130,7 +190,7 @@ func listText(p hunt.Progress) string {
 		return "learning what the system does"
 	}
 	text := fmt.Sprintf("%d of %s tried", p.Listed-p.ListedLeft, count(p.Listed, "fault"))
-	if p.ListedLeft > 0 {
+	if p.ListedLeft > 0 && p.ListedRest > 0 {
 		text += ", the rest in about " + roughly(p.ListedRest)
 	}
 	if p.Failures > 0 {
@@ -162,7 +222,7 @@ func progressText(p hunt.Progress) string {
 		text = listText(p)
 	}
 	if p.Suspects > 0 {
-		text += fmt.Sprintf("; %s of a round that went wrong still to try", count(p.Suspects, "fault"))
+		text += fmt.Sprintf("; trying %s again", count(p.Suspects, "fault"))
 	}
 	if p.Allowed > 0 {
 		text += fmt.Sprintf("; at most %v more for this failure", p.Allowed.Round(time.Second))
@@ -192,19 +252,22 @@ func roughly(d time.Duration) string {
 	return fmt.Sprintf("%d h", d.Round(time.Hour)/time.Hour)
 }
 
-// show replaces the line with a text, which can contain output of a node. An output that fails must not end the hunt.
+// show replaces the line with a text, which can contain output of a node.
 func (l *Line) show(text string, stays bool) {
 	text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }), " ")
 	if runes := []rune(text); !stays && l.style.Width > 0 && len(runes) >= l.style.Width {
 		text = string(runes[:l.style.Width-1])
 	}
+	l.replace(text, stays)
+}
+
+// replace is like show for a text that is printable already. An output that fails must not end the hunt.
+func (l *Line) replace(text string, stays bool) {
 	if stays || !l.style.Live {
 		text += "\n"
 	}
 	if l.style.Live {
 		text = "\r\x1b[K" + text
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	_, _ = io.WriteString(l.out, text)
+	_, _ = io.WriteString(l, text)
 }

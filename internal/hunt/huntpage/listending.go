@@ -2,6 +2,7 @@ package huntpage
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -9,60 +10,115 @@ import (
 	"whitewater/internal/hunt/checklist"
 )
 
-// listTable returns a line for each row of the checklist.
-func (h *Hunt) listTable() (lines []string) {
-	const widestSubject, mostNamed = 48, 5
-	rows := h.listRows()
-	placeWidth, subjectWidth := 0, 0
-	for _, r := range rows {
-		r.Subject = phrase.Cut(r.Subject, widestSubject)
-		placeWidth = max(placeWidth, utf8.RuneCountInString(r.Place))
-		subjectWidth = max(subjectWidth, utf8.RuneCountInString(r.Subject))
+const (
+	widestSubject = 48
+	maxOthers     = 8 // faults below a finding in a terminal
+)
+
+// table lays out the rows of a checklist for a terminal, and remembers them.
+type table struct {
+	placeWidth, subjectWidth int
+	printed                  map[[2]string]string // the last marks, by place and subject
+}
+
+// widen makes room for a row.
+func (t *table) widen(r *listRow) {
+	t.placeWidth = max(t.placeWidth, utf8.RuneCountInString(r.Place))
+	t.subjectWidth = max(t.subjectWidth, utf8.RuneCountInString(phrase.Cut(r.Subject, widestSubject)))
+}
+
+// add returns a line for each row, unless it is empty or was added with the same marks before.
+func (t *table) add(rows ...*listRow) (lines []string) {
+	if t.printed == nil {
+		t.printed = map[[2]string]string{}
 	}
 	for _, r := range rows {
-		var cells []string
-		counted := map[checklist.Standing]int{}
-		for _, c := range r.Cells {
-			isPlain := c.Standing == checklist.Survived || c.Standing == checklist.Untried || c.Standing == checklist.LeftOut
-			switch {
-			case c.Standing == checklist.NotApplicable:
-			case isPlain && r.Subject == checklist.OfConnections && len(r.Cells) > mostNamed:
-				counted[c.Standing]++
-			default:
-				cells = append(cells, c.Look.Mark+" "+line(c.Fault))
-			}
+		t.widen(r)
+	}
+	for _, r := range rows {
+		name := [2]string{r.Place, r.Subject}
+		marks := r.marks()
+		if marks == t.printed[name] {
+			continue
 		}
-		var counts []string
-		for _, s := range []checklist.Standing{checklist.Survived, checklist.LeftOut, checklist.Untried} {
-			if counted[s] > 0 {
-				counts = append(counts, fmt.Sprint(lookOf(s).Mark, " ", counted[s]))
-			}
-		}
-		cells = append(counts, cells...)
-		if len(cells) > 0 {
-			lines = append(lines, fmt.Sprintf("%-*s  %-*s  %s", placeWidth, r.Place, subjectWidth, r.Subject, strings.Join(cells, "   ")))
-		}
+		t.printed[name] = marks
+		lines = append(lines, fmt.Sprintf("%-*s  %-*s  %s", t.placeWidth, r.Place, t.subjectWidth, phrase.Cut(r.Subject, widestSubject), marks))
 	}
 	return lines
 }
 
-// listFindings returns a paragraph for each fault that has one of some standings.
-func (h *Hunt) listFindings(standings ...checklist.Standing) (lines []string) {
-	cells := cut(h.cellsWith(standings...), maxPrinted)
-	for _, c := range cells.Shown {
-		lines = append(lines, "", c.Look.Mark+" "+line(c.Happened()), "  "+headline(c.Text))
-		if c.Standing == checklist.Known {
-			lines[len(lines)-1] += " (known)"
-		}
-		if c.Report != "" {
-			lines = append(lines, "  report: "+c.Report)
-		}
-		if c.Again != "" {
-			lines = append(lines, "  again:  "+c.Again)
+// marks returns the faults of a row with their marks. Of the many faults of a link, it only counts the plain ones.
+func (r *listRow) marks() string {
+	const mostNamed = 5
+	plain := []checklist.Standing{checklist.Survived, checklist.LeftOut, checklist.Untried}
+	isLong := r.Subject == checklist.OfConnections && len(r.Cells) > mostNamed
+	var counts, named []string
+	counted := map[checklist.Standing]int{}
+	for _, c := range r.Cells {
+		switch {
+		case c.Standing == checklist.NotApplicable:
+		case isLong && slices.Contains(plain, c.Standing) && c.Skipped == 0:
+			counted[c.Standing]++
+		default:
+			named = append(named, c.Look.Mark+" "+c.Label())
 		}
 	}
-	if cells.More > 0 {
-		lines = append(lines, "… and "+count(cells.More, "more fault")+" on the page")
+	for _, s := range plain {
+		if counted[s] > 0 {
+			counts = append(counts, fmt.Sprint(lookOf(s).Mark, " ", counted[s]))
+		}
+	}
+	return strings.Join(append(counts, named...), "   ")
+}
+
+// paragraphs returns a paragraph for each finding. Only its first line is not indented.
+func paragraphs(all []finding) (lines []string) {
+	findings := cut(all, maxPrinted)
+	for _, f := range findings.Shown {
+		lines = append(lines, "", f.Look.Mark+" "+line(f.Happened()))
+		if facts := f.Facts(); facts != "" {
+			lines = append(lines, "  "+facts)
+		}
+		lines = append(lines, "  "+headline(f.Text)+f.Remark())
+		for _, text := range f.otherLines() {
+			lines = append(lines, "  "+text)
+		}
+		if f.Report != "" {
+			lines = append(lines, "  report: "+f.Report)
+		}
+		if f.Again != "" {
+			lines = append(lines, "  again:  "+f.Again)
+		}
+	}
+	if findings.More > 0 {
+		lines = append(lines, "… and "+count(findings.More, "more fault")+" on the page")
 	}
 	return lines
+}
+
+// otherLines lists the other faults of a finding.
+func (f finding) otherLines() (lines []string) {
+	const indent = "        "
+	others := cut(f.Others, maxOthers)
+	label := "also:   "
+	for _, o := range others.Shown {
+		lines = append(lines, label+o.Look.Mark+" "+line(o.Happened())+o.Remark())
+		if o.Message != "" {
+			lines = append(lines, indent+"  "+line(o.Message))
+		}
+		label = indent
+	}
+	if others.More > 0 {
+		lines = append(lines, indent+"… and "+count(others.More, "more fault")+" on the page")
+	}
+	return lines
+}
+
+// linesInHunt returns what a finding adds to the paragraph of a hunt's failure.
+func (f finding) linesInHunt() []string {
+	lines := []string{"its only fault: " + line(f.Happened())}
+	if facts := f.Facts(); facts != "" {
+		lines = append(lines, facts)
+	}
+	return append(lines, f.otherLines()...)
 }

@@ -31,7 +31,7 @@ var (
 
 var pageTemplate = template.Must(template.New("hunt").Funcs(template.FuncMap{
 	"line": line, "count": count, "digits": digits, "duration": duration, "frequency": frequency,
-	"capital": phrase.Capital,
+	"capital": phrase.Capital, "code": withCode,
 }).Parse(pageHTML))
 
 // list is the beginning of a list, and the length of the rest.
@@ -49,8 +49,8 @@ func cut[T any](all []T, most int) list[T] {
 type failure struct {
 	huntfolder.Group
 	Example   *example
-	After     string // the fault of the checklist that has shown it; "": none
-	FirstLink string // to the report of the run that the smallest scenario was made from
+	Finding   *finding // nil: no fault of the checklist has shown it
+	FirstLink string   // to the report of the run that the smallest scenario was made from
 
 	FaultlessLink, BareLink string // to the reports of control runs
 }
@@ -59,7 +59,7 @@ func (h *Hunt) failures(all []huntfolder.Group) list[failure] {
 	groups := cut(all, maxGroups)
 	failures := list[failure]{More: groups.More}
 	for _, g := range groups.Shown {
-		f := failure{Group: g, Example: h.exampleOf(g), After: h.faultOf(g)}
+		f := failure{Group: g, Example: h.exampleOf(g), Finding: h.findingOf(g)}
 		if g.Failure != nil && g.Failure.Best().Report != g.Failure.Found.Report {
 			_, f.FirstLink = h.locate(g.Cause, g.Failure.Found.Report)
 		}
@@ -82,6 +82,7 @@ func (h *Hunt) WritePage(w io.Writer) error {
 		"Hunt": h, "Name": h.name(), "Headline": h.headline(), "Missing": h.MissingText(h.Manifest), "Remarks": h.remarks(),
 		"Failures": h.failures(h.Failures), "InDoubt": h.failures(h.InDoubt), "Instrumented": h.failures(h.Instrumented),
 		"Warnings": cut(h.warnings(), maxGroups), "Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
+		"ListWarnings": h.listWarnings(), "WarningCount": h.warningCount(), "Seconds": h.seconds(),
 		"List": h.listOnPage(), "Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
 		"Requests": h.requestRows(false), "FirstRequests": h.requestRows(true), "RequestCounts": h.requestCounts(), "Actions": request.Actions(),
 		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(), "Coverage": h.coverage(),

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
@@ -37,10 +36,13 @@ func (h *Hunt) warnings() (all []warning) {
 	return all
 }
 
+// warningCount counts the distinct warnings, with or without a fault of the checklist.
+func (h *Hunt) warningCount() int { return len(h.listWarnings()) + len(h.Warnings) }
+
 // resultWarnings returns the warnings in the form that a scenario's result has.
 func (h *Hunt) resultWarnings() (all []runfolder.Warning) {
-	if h.Checklist != nil && !h.isList() {
-		for _, c := range h.cellsWith(checklist.Warned) {
+	if !h.isList() {
+		for _, c := range h.listWarnings() {
 			all = append(all, runfolder.Warning{Check: "checklist", Text: line(c.Happened()) + ": " + headline(c.Text)})
 		}
 	}

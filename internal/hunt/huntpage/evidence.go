@@ -1,0 +1,130 @@
+package huntpage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/hunt/checklist"
+)
+
+// maxAttempts limits the table behind one mark.
+const maxAttempts = 24
+
+// evidenceRow is one attempt as it is shown. A field is empty if its fact is not known.
+type evidenceRow struct {
+	Look                               look
+	Request, Call, Answer, Done, Tests string
+	Nth                                int
+}
+
+func evidenceOf(a checklist.Attempt) evidenceRow {
+	row := evidenceRow{Look: lookOf(a.Standing), Request: a.Site.Request, Call: callOf(a), Nth: a.Nth, Tests: a.Tests}
+	if a.Standing == checklist.NotApplicable {
+		row.Tests = "the fault missed"
+		return row
+	}
+	row.Answer = a.Evidence.Answer
+	row.Done = howOften(a.Evidence)
+	if a.Standing != checklist.Unjudged {
+		row.Tests = cmp.Or(a.Tests, "none noticed")
+	}
+	return row
+}
+
+// callOf names the work that an attempt has hit, or has missed. It returns "" for a fault at no request.
+func callOf(a checklist.Attempt) string {
+	hasMissed := a.Standing == checklist.NotApplicable
+	switch {
+	case a.Evidence.Call != "":
+		return "`" + a.Evidence.Call + "`"
+	case a.Site.Request == "", hasMissed && a.Site.Call == "":
+		return ""
+	case hasMissed && a.Site.Call != "none":
+		return "`" + a.Site.Call + "`"
+	case a.Site.IsSample:
+		return "one of several parallel calls"
+	}
+	return "background work"
+}
+
+// howOften says how often a request was done, as in "twice (usually once)". It returns "" if that was not counted.
+func howOften(e attempt.Evidence) string {
+	switch e.Usual {
+	case 0:
+		return ""
+	case e.Done:
+		return times(e.Done)
+	}
+	return fmt.Sprintf("%s (usually %s)", times(e.Done), times(e.Usual))
+}
+
+func times(n int) string {
+	return cmp.Or(map[int]string{0: "never", 1: "once", 2: "twice"}[n], count(n, "time"))
+}
+
+// Evidence returns the attempts of a fault, the gravest first.
+func (c listCell) Evidence() list[evidenceRow] {
+	attempts := slices.Clone(c.Attempts)
+	slices.SortStableFunc(attempts, func(a, b checklist.Attempt) int { return cmp.Compare(gravityOf(b.Standing), gravityOf(a.Standing)) })
+	var rows []evidenceRow
+	for _, a := range attempts {
+		rows = append(rows, evidenceOf(a))
+	}
+	return cut(rows, maxAttempts)
+}
+
+func gravityOf(s checklist.Standing) int { return slices.Index(checklist.Standings(), s) }
+
+// Facts returns the evidence of the attempt that has decided the fault's mark, in one line. It returns "" if there is none.
+func (c listCell) Facts() string {
+	at := slices.IndexFunc(c.Attempts, func(a checklist.Attempt) bool { return a.Standing == c.Standing })
+	if at < 0 {
+		return ""
+	}
+	row := evidenceOf(c.Attempts[at])
+	var parts []string
+	for _, fact := range [][2]string{{"call", row.Call}, {"answer", row.Answer}, {"effect done", row.Done}} {
+		if fact[1] != "" {
+			parts = append(parts, fact[0]+": "+fact[1])
+		}
+	}
+	return line(strings.Join(parts, "; "))
+}
+
+// Label is the fault's name in its row. If a limit has cut the attempts short, it counts them, as in "reply lost (8 of 40)".
+func (c listCell) Label() string {
+	if c.Skipped == 0 {
+		return line(c.Fault)
+	}
+	return fmt.Sprintf("%s (%d of %d)", line(c.Fault), len(c.Attempts), len(c.Attempts)+c.Skipped)
+}
+
+// notesOfSamples says which ticks do not stand for every test.
+func (h *Hunt) notesOfSamples() (notes []string) {
+	var sampled []string
+	for _, c := range h.cellsWith(checklist.Survived) {
+		if slices.ContainsFunc(c.Attempts, func(a checklist.Attempt) bool { return a.Site.IsSample }) {
+			sampled = appendNew(sampled, c.Place+": "+c.Subject)
+		}
+	}
+	if len(sampled) > 0 {
+		notes = append(notes, "these ticks are samples, because the requests of parallel tests cannot be told apart "+
+			"(run the tests one at a time to try each call): "+firstFew(sampled))
+	}
+	if at := slices.IndexFunc(h.Checklist.Entries, func(e checklist.Entry) bool { return e.Skipped > 0 }); at >= 0 {
+		label := listCell{Entry: h.Checklist.Entries[at]}.Label()
+		notes = append(notes, fmt.Sprintf("%q means that the fault was tried at only so many of the request's occurrences", label))
+	}
+	return notes
+}
+
+// appendNew appends a text, unless the list has it already.
+func appendNew(all []string, text string) []string {
+	if slices.Contains(all, text) {
+		return all
+	}
+	return append(all, text)
+}

@@ -3,7 +3,6 @@ package suite
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -19,6 +18,9 @@ type Failure struct {
 	Status    string        `json:"status,omitempty"`    // of HTTP, if the test has compared one but says only its own message
 	Took      time.Duration `json:"took,omitempty"`      // 0: unknown
 	IsBrief   bool          `json:"brief,omitempty"`     // other tests have made all the waits of its try
+
+	// MayBeCutShort means that a request of its try has lasted longer than any test. So some test has ended without waiting for a reply.
+	MayBeCutShort bool `json:"cut_short,omitempty"`
 
 	// Course has a word for each of the first failed assertions of a Go test: see [wordFor]. Without a report, it has a line for each test.
 	Course string `json:"course,omitempty"`
@@ -94,20 +96,8 @@ func Describe(all []Failure) string {
 var (
 	word   = regexp.MustCompile(`\w[\w.-]*\w|\w`)
 	quoted = regexp.MustCompile(`\B(?:'[^']*'|"[^"]*")`)
-	amount = regexp.MustCompile(`\b\d+(?:\.\d+)?`) // a unit may follow
 	number = regexp.MustCompile(`\b\d+(?:\.\d+)?\b`)
 )
-
-// namesItsTime reports whether the test has said about how long it took, as one does that its runner has ended.
-func (f Failure) namesItsTime() bool {
-	const shortestLimit = 500 * time.Millisecond
-	isItsTime := func(digits string) bool {
-		value, _ := strconv.ParseFloat(digits, 64)
-		isNear := func(seconds float64) bool { return math.Abs(seconds-f.Took.Seconds()) <= f.Took.Seconds()/4 }
-		return isNear(value) || isNear(value/1000)
-	}
-	return f.Took >= shortestLimit && slices.ContainsFunc(amount.FindAllString(f.Assertion, -1), isItsTime)
-}
 
 // quotesOneOf reports whether the test names the status of one of some errors of a try, as in "assert 503 == 200".
 func (f Failure) quotesOneOf(errors []string) bool {

@@ -101,10 +101,10 @@ func (s Study) mayHaveTimedOut(t Try, f Failure) bool {
 	switch {
 	case s.Patience > 0 && t.Slowest >= s.Patience, t.Slowest >= shortestLimit && s.hasGivenUpARequest(t, f):
 		return true
-	case f.direction() != 0: // it has compared two values
-		return false
 	case f.Took > 0:
-		return f.namesItsTime()
+		return f.MayBeCutShort || f.reportsTimeLimit()
+	case f.direction() != 0: // nothing was observed of this test, and a runner that ends one compares no values
+		return false
 	}
 	return !slices.ContainsFunc(s.calmPasses(), func(calm Try) bool { return t.Served < calm.Served+shortestLimit }) && t.Served >= shortestLimit
 }

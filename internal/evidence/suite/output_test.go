@@ -44,9 +44,9 @@ func TestReader_QuotesRealRunners(t *testing.T) {
 	}
 }
 
-func TestFailure_OfATimeLimitNamesItsTime(t *testing.T) {
+func TestFailure_ReportsTheTimeLimitOfItsRunner(t *testing.T) {
 	for _, file := range []string{"jest.xml", "vitest.xml", "mocha.xml", "node.xml"} {
-		if all := failuresOfFile(t, file); all[0].namesItsTime() || !all[1].namesItsTime() {
+		if all := failuresOfFile(t, file); all[0].reportsTimeLimit() || !all[1].reportsTimeLimit() {
 			t.Errorf("%s: %+v", file, all)
 		}
 	}

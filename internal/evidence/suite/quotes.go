@@ -34,6 +34,17 @@ func (f Failure) comparesValues() bool {
 	return Failure{Assertion: address.ReplaceAllString(f.Assertion, "")}.direction() != 0
 }
 
+// timeLimit matches how runners and tests say that time has run out, as in "Timeout of 600ms exceeded".
+var timeLimit = regexp.MustCompile(`(?i)\b(timed? ?out|time limit|aborted|exceeded|took)( of| in| after| more than| longer than)?[ :(>]+` +
+	`[\d.]+ ?(m?s|secs?|(milli)?seconds?)\b|within the time-out \d+`)
+
+// reportsTimeLimit reports whether a slow test says only that it has exceeded a time limit. Times alone cannot show that if many replies
+// were a little slow, or if the reply came just at the limit. Folders of earlier releases also lack [Failure.MayBeCutShort].
+func (f Failure) reportsTimeLimit() bool {
+	rest := Failure{Assertion: timeLimit.ReplaceAllString(f.Assertion, "")}
+	return f.Took >= shortestTimeLimit && timeLimit.MatchString(f.Assertion) && !rest.comparesValues()
+}
+
 // endsWithOneOf reports whether the last words of a test only put one of some errors of its try into words, as in "connection reset".
 func (f Failure) endsWithOneOf(errors []string) bool {
 	last := f.Assertion[strings.LastIndex(f.Assertion, "\n")+1:]

@@ -59,6 +59,7 @@ func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
 		try.Failures = inReports[:min(len(inReports), mostFailures)]
 		try.Tests = max(0, testsIn(reports)-len(inReports))
 		try.markBrief(times)
+		try.markCutShort(times)
 		return try
 	}
 	failed, passed, plain := decodeGoTest(output)

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -76,6 +77,34 @@ func TestStudy_Judge(t *testing.T) {
 	} {
 		if got := study.Judge(c.try, c.try.Failures[0], Circumstances{AfterPass: true, HalfDone: true}); got != c.want {
 			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
+
+func TestStudy_JudgeTellsATimeLimitFromAWrongResult(t *testing.T) {
+	const report = `<testsuite><testcase name="a" time="%v"/><testcase name="b" time="%v"><failure message=%q/></testcase></testsuite>`
+	for _, c := range []struct {
+		other, took float64 // in seconds; the slowest reply takes two
+		says        string
+		want        Meaning
+	}{
+		{0.1, 2, "[1200, 1200]: want 1 charge, got 2", Wrong},
+		{0.1, 2, "the balance is 2000", Wrong},
+		{0.1, 2, "after a timeout 2 charges exist", Wrong},
+		{0.1, 2, "the first timed out after 2s: got 2 charges, want 1", Wrong},
+		{2, 1, "charged twice", Wrong},
+		{0.1, 0.1, "charged twice", Wrong},
+		{0.1, 1, "execution expired", Waited},
+		{0.1, 1, "stopped at step 1 of 3", Waited},
+		{0.1, 2, "Failed: Timeout (>2.0s) from pytest-timeout.", Waited},
+		{0.1, 2, "This test was aborted after 2 seconds", Waited},
+		{0.1, 2, "execution exceeded timeout of 500 ms by 1500 ms", Waited},
+		{0.1, 2, "the order took 2.01 s", Waited},
+	} {
+		try := Try{Legible: true, Slowest: 2003 * time.Millisecond}
+		try = new(Reader).Failed(try, "", [][]byte{fmt.Appendf(nil, report, c.other, c.took, c.says)})
+		if got := (Study{Calm: passes(5)}).Judge(try, try.Failures[0], Circumstances{AfterPass: true, HalfDone: true}); got != c.want {
+			t.Errorf("%+v: %v", c, got)
 		}
 	}
 }

@@ -23,6 +23,19 @@ func (t *Try) markBrief(tests []time.Duration) {
 	}
 }
 
+// shortestTimeLimit is the least time after which a runner ends a test.
+const shortestTimeLimit = 500 * time.Millisecond
+
+// markCutShort sets [Failure.MayBeCutShort] for the tests that have run long enough for a time limit. "tests" has the times of all tests.
+func (t *Try) markCutShort(tests []time.Duration) {
+	if len(tests) == 0 || slices.Max(tests) >= t.Slowest*9/10 { // reports round their times
+		return
+	}
+	for n, f := range t.Failures {
+		t.Failures[n].MayBeCutShort = f.Took >= shortestTimeLimit
+	}
+}
+
 // waits returns those so far.
 func (t *Tape) waits() []time.Duration {
 	if t.idle < shortestSleep || len(t.try.Waits) > mostErrors {

@@ -10,11 +10,13 @@ import (
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/steady"
 	"whitewater/internal/instrument/disk"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/app"
 )
 
@@ -47,7 +49,7 @@ func (b *bestEffort) step(ctx context.Context, st *plan.Step, round string) erro
 	case app.IsSkip(st), app.AwaitsSteady(st): // it has its own limit
 		err = do(ctx)
 	case b.mayStartNodes(st):
-		err = b.start(ctx, time.Duration(st.Within), do)
+		err = b.start(ctx, time.Duration(st.Within), b.usualStart(st), do)
 	default:
 		err = withTimeout(ctx, st.Within.Or(r.o.System.Patience()), do)
 	}
@@ -94,11 +96,36 @@ func (b *bestEffort) mayStartNodes(st *plan.Step) bool {
 	return false
 }
 
+// usualStart returns how long the nodes of a step need to start. One service may need far less than the whole system.
+func (b *bestEffort) usualStart(st *plan.Step) time.Duration {
+	heal, heals := st.Action.(*fault.Heal)
+	if !heals || st.Within == 0 {
+		return b.longestStart
+	}
+	e, err := b.run.stage.Ledger.Active(string(*heal))
+	if err != nil {
+		return b.longestStart
+	}
+	learned, _ := runfolder.ReadSteady(b.run.record.Folder) // without it, the wait is only longer
+	return b.startOf(e.Down, learned.Services)
+}
+
+// startOf returns the longest start among the services of some nodes. That of the whole system stands in for an unknown one.
+func (b *bestEffort) startOf(nodes []string, services map[string]steady.Service) time.Duration {
+	roles := cluster.RolesOf(b.run.o.System)
+	var longest time.Duration
+	for _, node := range nodes {
+		own := services[roles[node].Service].Start
+		longest = max(longest, cmp.Or(own, b.longestStart))
+	}
+	return cmp.Or(longest, b.longestStart)
+}
+
 // start calls a function that starts nodes. Without a limit, they have as long as the system's file allows. A plan sets a limit where
-// another fault may keep them from becoming ready; they then still get more time than any start has needed.
-func (b *bestEffort) start(ctx context.Context, limit time.Duration, do func(context.Context) error) error {
+// another fault may keep them from becoming ready; they then still get more time than their usual start.
+func (b *bestEffort) start(ctx context.Context, limit, usual time.Duration, do func(context.Context) error) error {
 	if limit != 0 || b.stuck {
-		return withTimeout(ctx, max(cmp.Or(limit, b.run.o.System.Patience()), b.longestStart*3/2), do)
+		return withTimeout(ctx, max(cmp.Or(limit, b.run.o.System.Patience()), usual*3/2), do)
 	}
 	began := time.Now()
 	err := do(ctx)
@@ -144,5 +171,5 @@ func (b *bestEffort) healOverdue(ctx context.Context) error {
 	if len(down) == 0 {
 		return nil
 	}
-	return b.start(ctx, 0, func(ctx context.Context) error { return s.Restart(ctx, down) })
+	return b.start(ctx, 0, b.longestStart, func(ctx context.Context) error { return s.Restart(ctx, down) })
 }
